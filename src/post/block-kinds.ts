@@ -1,10 +1,14 @@
-// What a code block is. Its text counts for more than its language, which authors and highlighters choose for the colours.
+// Classifies code blocks. The content matters more than the declared language, which is often chosen just for its
+// highlighting.
 import { SCRIPT_NAMES } from '../core/lesson/parse/fence-names.ts';
 import { isKnownCommand, isLikelyOutput } from './line-kinds.ts';
 import { lineStart } from './post-limits.ts';
 import { promptHeading, splitAmbiguousPrompt, splitPrompt } from './prompts.ts';
 
-/** Files in these languages often quote commands, so only their first line can make them a block of commands. */
+/**
+ * Languages whose files often contain commands. Such a block only counts as shell input if it starts with a command or
+ * prompt.
+ */
 const FILE_LANGUAGE =
 	/^(?:ya?ml|json|toml|ini|diff|dockerfile|makefile|nginx|html|markdown|md|mermaid|python|js|javascript)$/;
 
@@ -24,7 +28,7 @@ export function hasCommands(code: string): boolean {
 	);
 }
 
-/** Whether a block is a script or a terminal session. */
+/** Returns true if a block is a shell script or a terminal transcript. */
 export function isShell(code: string, language: string): boolean {
 	const first = firstLine(code);
 	if (language === 'output') return false;

@@ -5,11 +5,11 @@ export interface PostedCommand {
 	/** The machine in the command's prompt, or ''. */
 	node: string;
 	text: string;
-	/** What's typed into the running command, such as a shell in a container. */
+	/** Lines of input for the running command, such as an interactive shell in a container. */
 	typed?: string[];
 }
 
-/** The commands of a block that the author has chosen to run, as with `for="prev"`. */
+/** Extracts the commands from a block that the author has marked as runnable, for example with `for="prev"`. */
 export const commandsIn = (code: string): PostedCommand[] =>
 	readTranscript(normalizeText(code), { isScript: true })
 		.filter((entry) => entry.type === 'command')

@@ -1,5 +1,5 @@
-// Finds the end of a command. The simulation's bash parser is bigger than the whole reader, and would have to parse the
-// command again for each line, so this scanner only tracks what's still open.
+// Finds the end of a multi-line command by tracking unclosed quotes, brackets and heredocs. The full bash parser is too
+// large for this bundle, and would reparse the command for every line.
 import { POST_LIMITS } from './post-limits.ts';
 
 const TOKEN = /\\.?|<<<|<<-? ?\\?(?:'[\w-]+'|"[\w-]+"|[A-Za-z_][\w-]*)|\$\(|&&|\s+|[^\s\\'"`()<;&|$]+|./g;
@@ -9,7 +9,7 @@ const CLOSERS: ReadonlyMap<string, string> = new Map(
 const BEFORE_COMMAND = /^(?:[;&|(){!]|&&|\$\(|do|then|else|)$/;
 
 class ShellScanner {
-	/** The quotes, brackets and keywords that are still to come, innermost last. */
+	/** A stack of the expected closing quotes, brackets and keywords. */
 	private readonly expected: string[] = [];
 	private readonly heredocs: string[] = [];
 	private lastToken = '';
@@ -24,7 +24,9 @@ class ShellScanner {
 		return !isJoined && this.expected.length + this.heredocs.length === 0;
 	}
 
-	/** @returns the line as bash needs it: without spaces after a last backslash, which also replaces Windows' marks */
+	/**
+	 * Scans one line. Returns it with trailing spaces removed, and Windows line continuations converted to backslashes.
+	 */
 	read(written: string): string {
 		if (this.isInHeredoc) {
 			if (written.trim() !== this.heredocs[0]) return written;
@@ -59,12 +61,12 @@ class ShellScanner {
 	}
 }
 
-/** bash's `> `, PowerShell's `>> ` and zsh's `heredoc> `. */
+/** Matches continuation prompts, such as bash's `> `, PowerShell's `>> ` and zsh's `heredoc> `. */
 const SECOND_PROMPT = /^(?:>|heredoc|d?quote|for|pipe)?> ?/;
 
 /**
- * The lines of the command that begins with `start` and may go on at `lines[next]`.
- * @returns undefined if the command never ends
+ * Returns all lines of the command that begins with `start` and may continue at `lines[next]`. Returns undefined if the
+ * command is incomplete.
  */
 export function commandLines(
 	start: string,

@@ -1,4 +1,4 @@
-// Where a post names the file that a code block shows.
+// Infers the name of the file shown in a code block from the post's text and commands.
 import { hasCommands } from './block-kinds.ts';
 import { sentencesOf } from './plain-text.ts';
 import { lineStart } from './post-limits.ts';
@@ -12,7 +12,7 @@ const ENDS_WITH_NAME = new RegExp(`${NAME}(?: file| ?文件)?[:：]?$`);
 const SAVE_AS = /(?:\bsave\b[^.`]* (?:as|to|in)|\bfile (?:called|named)|保存[为到成]) *`([\w./~-]+)`/i;
 const ABOUT_SAVING =
 	/\b(?:sav(?:e|ed|ing)|creat(?:e|ing)|write|put|paste|copy|add|append|edit|update|change|replace|named?|call(?:ed)?|here(?:['’]s| is)|contents?|following|like this)\b|保存|存为|存成|创建|新建|编写|写入|编辑|修改|添加|追加|内容|如下/i;
-/** The rest of a URL, or a product such as Node.js. */
+/** Matches false positives: URL fragments, and product names such as Node.js. */
 const NOT_A_FILE = /^\/\/|^[A-Z]\w+\.js$/;
 
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
@@ -22,8 +22,8 @@ export const fileNameIn = (text: string): string | undefined => lineStart(text).
 export const nameInComment = (code: string): string | undefined => NAME_IN_COMMENT.exec(lineStart(code))?.[1];
 
 /**
- * The files that the paragraph above a block asks for, the likeliest first.
- * @param plain the paragraph without any markup
+ * Returns candidate file names from the paragraph above a block, most likely first.
+ * @param plain the paragraph without markup
  */
 export function namesInLead(lead: string, plain: string = lead.replaceAll('`', '')): string[] {
 	const mentioned = sentencesOf(plain)
@@ -38,11 +38,11 @@ export const asksToAppend = (lead: string): boolean => /\b(?:add|append)\b|添�
 export const editedFile = (command: string): string | undefined =>
 	/^(?:sudo +)?(?:nano|vim?|nvim|emacs|code|gedit) +([\w./~-]+)$/.exec(command)?.[1];
 
-/** The first stack file of a `docker stack deploy`. */
+/** Returns the first stack file passed to a `docker stack deploy` command. */
 export const deployedFile = (command: string): string | undefined =>
 	/\bstack +(?:deploy|up)\b[^]*?\s(?:-c|--compose-file)[ =]+["']?(?:\.\/)?([\w/~][\w./-]*)/.exec(command)?.[1];
 
-/** Whether a block can be the contents of this file. After "Create `a.txt`", it can also be the command that does so. */
+/** Returns true if a block could be the named file's content, rather than a command that creates or uses the file. */
 export function canBeFile(name: string, code: string, language: string, isShell: boolean): boolean {
 	if (!isShell) return !/^ya?ml$/.test(language) || !/\.(?!ya?ml$)\w+$|file$/.test(name);
 	if (code.startsWith('#!')) return true;

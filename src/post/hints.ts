@@ -1,4 +1,5 @@
-// The author's hints: `data-swarmlab="on worker1; fails"` above a block, or `# swarmlab: on worker1` in it.
+// Parses the author's hints, such as `data-swarmlab="on worker1; fails"` above a block, or `# swarmlab: on worker1`
+// inside it.
 import { isIpAddress } from '../core/sim/net/ip-address.ts';
 import { isMachineName } from './machine-facts.ts';
 import { POST_LIMITS } from './post-limits.ts';
@@ -8,7 +9,7 @@ export interface BlockHints {
 	skip?: true;
 	run?: true;
 	fails?: true;
-	/** The block itself is set-up for the next one. */
+	/** True if the block is setup for the next block. */
 	setup?: true;
 	on?: string[];
 	file?: string;
@@ -22,15 +23,15 @@ export const splitHintComments = (code: string): { hints: string[]; code: string
 	code: code.replace(COMMENT, '')
 });
 
-/** Collects hints until their block comes. */
+/** Parses hints, and accumulates them until the next code block. */
 export class HintReader {
 	readonly problems: HintProblem[] = [];
-	/** The `machines` hint: addresses by name. */
+	/** IP addresses by machine name, from the `machines` hint. */
 	readonly machines = new Map<string, string | undefined>();
 	private pending: BlockHints = {};
 	private unused: HintProblem[] = [];
 
-	/** @returns the commands after `setup:`, or '' */
+	/** Parses a hint string. Returns the commands after `setup:`, or '' if there are none. */
 	read(text: string, part: number): string {
 		const setup = /(?:^|[;\n])[ \t]*setup[:：]/.exec(text);
 		for (const written of text.slice(0, setup?.index).split(/[;；\n]/)) {
@@ -45,7 +46,7 @@ export class HintReader {
 		return commands;
 	}
 
-	/** The hints for the block that has just begun. */
+	/** Returns the accumulated hints for the current block, and clears them. */
 	take(): BlockHints {
 		const hints = this.pending;
 		this.pending = {};
@@ -53,7 +54,7 @@ export class HintReader {
 		return hints;
 	}
 
-	/** All problems, once the post has ended. */
+	/** Returns all invalid and unused hints. Call this at the end of the post. */
 	finish(): HintProblem[] {
 		return [...this.problems, ...this.unused];
 	}

@@ -1,4 +1,4 @@
-// Whether a line without a prompt is a command or output.
+// Heuristics that classify a line without a prompt as a command or as output.
 import { MISSING_ON_MACHINES } from '../core/linux/missing-commands.ts';
 import { lineStart } from './post-limits.ts';
 
@@ -17,7 +17,7 @@ const OTHER_LANGUAGE = /^(?:export (?:default|const|function|class|async|let|int
 const QUOTES_AND_COMMENTS = /"[^"]*"|'[^']*'|<[^<>]*>|\s(?:#|\/\/).*/g;
 const SENTENCE_WORD = /^(?:the|is|will|your|to|\p{Script=Han}+)$/u;
 
-/** Whether a line runs a well-known program, and isn't a sentence that begins with the program's name. */
+/** Returns true if a line runs a well-known program, and isn't just a sentence starting with the program's name. */
 export function isKnownCommand(line: string): boolean {
 	const start = lineStart(line);
 	if (SHELL_SYNTAX.test(start) || SWARM_COMMAND.test(start)) return true;
@@ -29,7 +29,7 @@ export function isKnownCommand(line: string): boolean {
 }
 
 const CERTAIN_OUTPUT: readonly RegExp[] = [
-	/^[A-Z]+(?: [A-Z]+)?\s{2,}[A-Z]/, // a table's head
+	/^[A-Z]+(?: [A-Z]+)?\s{2,}[A-Z]/, // a table header
 	/^[A-Z][a-z]+ [a-z]+[ :]/, // a sentence
 	/^\S+:(?: |$)/, // a label
 	/^(?=[a-z]*\d)[a-z\d]{12,}(?:$| {2})/, // an ID
@@ -39,7 +39,7 @@ const CERTAIN_OUTPUT: readonly RegExp[] = [
 const LIKELY_OUTPUT: readonly RegExp[] = [
 	/^[A-Z][\w-]*(?: |$)/,
 	/^(?:[^\w./~$([{"]|\d|[[{]+$|[a-z]{12,}$)/,
-	/^(?!(?:docker|sudo) +[a-z]+\b)\S+ {2,}\S/, // a table's row
+	/^(?!(?:docker|sudo) +[a-z]+\b)\S+ {2,}\S/, // a table row
 	/^[^#'"]*[，。]|^\w+\p{Script=Han}/u
 ];
 

@@ -1,4 +1,5 @@
-// Readers have a terminal on each machine, so a login doesn't run: it says where the next commands do.
+// Handles `ssh` and similar commands in a post. They aren't run, because readers have a terminal on every machine.
+// Instead, they select the machine for the following commands.
 import { IP_ADDRESS, isPlaceholder, MANAGER } from './machine-facts.ts';
 import { POST_LIMITS } from './post-limits.ts';
 import { commandSteps, type CommandStep, type Step } from './steps.ts';
@@ -14,10 +15,13 @@ import {
 	summaryOf
 } from './swarm-commands.ts';
 
-/** `ssh HOST docker swarm …` says which machine forms or joins the swarm. */
+/** Matches `ssh HOST docker swarm …`, which names the machine that creates or joins the swarm. */
 const REMOTE_SWARM = /^ssh (?:[\w-]+@)?([a-z][\w-]*) (["']?)((?:sudo )?docker swarm [^]+)\2$/i;
 
-/** Prompts that don't name one node: the computer that runs the virtual machines, or clones that all have the same name. */
+/**
+ * Returns the host names in prompts that don't identify a node, such as the VM host or a name shared by cloned
+ * machines.
+ */
 function misleadingPrompts(commands: readonly CommandStep[]): Set<string> {
 	const names = new Set(['localhost']);
 	const members = new Set<string>();
@@ -38,7 +42,7 @@ function loginIn({ text, summary }: CommandStep): { host: string; command: strin
 	return OTHER_LOGIN.test(summary) ? { host: IP_ADDRESS.exec(summary)?.[0] ?? '', command: undefined } : undefined;
 }
 
-/** Removes the logins, and sets `node` in the commands after them to the host's name or address. */
+/** Removes login commands, and sets `node` on the following commands to the login's host name or address. */
 export function followLogins(steps: readonly Step[]): Step[] {
 	const misleading = misleadingPrompts(commandSteps(steps));
 	const members = new Set<string>();
@@ -56,7 +60,7 @@ export function followLogins(steps: readonly Step[]): Step[] {
 		const { summary } = step;
 		if (MANAGES_MACHINES.test(summary)) return [{ ...step, node }];
 		if (INIT.test(summary)) founder = current;
-		// Posts rarely log out, so a login ends at the first command that can't be meant for its machine.
+		// Posts rarely show a logout, so end the login at the first command that makes no sense on that machine.
 		const isForManager = NEEDS_MANAGER.test(summary) || /join-token|network create/.test(summary);
 		if (isForManager && current !== (founder ?? current) && !MANAGER.test(current)) current = '';
 		if (JOIN.test(summary) ? members.has(current) : summary.endsWith('swarm leave') && current === founder)

@@ -1,18 +1,18 @@
-// What a post's output, tables and sentences say about its machines.
+// Extracts machine names, addresses and roles from a post's output, tables and prose.
 import { RESERVED_NAMES } from './post-limits.ts';
 
 export const MANAGER = /manager|master|mgr|leader/i;
 export const IP_ADDRESS = /\b(?:\d{1,3}\.){3}\d{1,3}\b/;
 
-/** A row of `docker node ls`, with the host name and the manager status. */
+/** Matches a row of `docker node ls`, capturing the host name and the manager status. */
 export const NODE_ROW =
 	/^[# ]*[\w.…<>-]+[ \t*]+([\w-]+)(?:\.[\w.-]*)?[ \t]+(?:Accepted +)?(?:Ready|Down)[ \t]+(?:Active|Drain|Pause)[ \t]*(Leader|Reachable|Unreachable)?/gm;
-/** A row of `docker service ps`, with the node. */
+/** Matches a row of `docker service ps`, capturing the node. */
 export const TASK_ROW = /^\w+ +[\w-]+\.\w+ +\S+ +([a-z][\w-]*) +Running +Running/gm;
-/** A node's name in a `docker node` command, or in a constraint. */
+/** Matches a node's name in a `docker node` command or a placement constraint. */
 export const NODE_OPERAND =
 	/\bdocker node (?:update|promote|demote|rm|ps|inspect)(?: +--(?:pretty|force)| +--[\w-]+=\S+| +--[\w-]+ [^\s-]\S*)* +(?!self\b|your|(?=[a-z]*\d+[a-z])[a-z\d]{12})([a-z][\w-]*)(?: +-.*| +#.*)?$|node\.hostname *== *([a-z][\w-]*)/gim;
-/** A command that creates or names a machine. */
+/** Matches a command that creates a machine or sets its host name. */
 export const CREATED_MACHINE =
 	/(?:docker-machine create(?: .*)? |set-hostname )([a-z][\w-]*)$|multipass launch.* (?:-n|--name) ([a-z][\w-]*)/gim;
 
@@ -23,15 +23,18 @@ const NUMBERS = ['one一', 'two两', 'three三', 'four四', 'five五', 'six六']
 export const isMachineName = (name: string): boolean =>
 	!RESERVED_NAMES.includes(name) && /^[A-Za-z\d][\w-]{0,62}$/.test(name);
 
-/** A word that readers are meant to replace, such as `node_name` or `your-server-ip`. */
+/** Returns true for a name that readers are meant to replace, such as `node_name` or `your-server-ip`. */
 export const isPlaceholder = (name: string): boolean =>
 	/your|name$|^node(?:id)?$|(?:^|[_-])(?:ip|id|here|address)$/i.test(name);
 
-/** The machines that one of the patterns above finds. */
+/** Returns the machine names captured by a pattern's first or second group. */
 export const namesMatching = (pattern: RegExp, text: string): string[] =>
 	[...text.matchAll(pattern)].map(([, name, other]) => name ?? other!);
 
-/** Names such as `worker1`. `node1` and `node-01` are one machine, so only the commonest spelling of each kind counts. */
+/**
+ * Finds numbered names such as `worker1`. If a post mixes spellings such as `node1` and `node-01`, only the most common
+ * is used.
+ */
 export function numberedNames(text: string): string[] {
 	const all: string[] = text.match(NUMBERED_NAME) ?? [];
 	const kindOf = (name: string): string => name.replace(/-?\d+$/, '');
@@ -43,7 +46,7 @@ export function numberedNames(text: string): string[] {
 	return [...new Set(all)].filter((name) => commonest.get(kindOf(name)) === spellingOf(name)).sort();
 }
 
-/** Addresses by machine, from the short lines of a hosts file, a table or a list. */
+/** Extracts IP addresses by machine name from the lines of a hosts file, table or list. */
 export function listedAddresses(text: string): Map<string, string> {
 	const names = new Map<string, string>();
 	for (const line of text.split('\n')) {
@@ -56,7 +59,7 @@ export function listedAddresses(text: string): Map<string, string> {
 	return new Map([...names].map(([address, name]) => [name, address]));
 }
 
-/** The number of workers, from "two workers", or else from "4 台服务器". */
+/** Infers the number of workers from phrases such as "two workers" or "4 servers", in English or Chinese. */
 export function countedWorkers(text: string): number | undefined {
 	const count = (things: string): number | undefined => {
 		const word = new RegExp(
@@ -70,7 +73,7 @@ export function countedWorkers(text: string): number | undefined {
 	return count('worker|工作节点') ?? (all && all - 1);
 }
 
-/** The role according to the first clue that mentions only one of the two. */
+/** Returns the role from the first clue that mentions either a manager or a worker, but not both. */
 export function roleIn(clues: readonly (string | undefined)[]): 'manager' | 'worker' | undefined {
 	const clue = clues.find((one = '') => MANAGER.test(one) !== /worker/i.test(one));
 	if (clue === undefined) return undefined;

@@ -1,4 +1,4 @@
-// From reports to marks, for the class page and for `swarmlab grade`.
+// Computes marks from learners' reports, for the class page and `swarmlab grade`.
 import { assignedSeed, assignmentKey, type Assignment } from '../../core/grading/assignment.ts';
 import type { ReplayResult } from '../../core/grading/attempt.ts';
 import { isForAssignment, marksOf, withVerdict, type Mark } from '../../core/grading/marks.ts';
@@ -18,10 +18,10 @@ export interface Replay {
 	attempts: unknown;
 }
 
-/** Nothing is for this one, so every file is "not verified". */
+/** A placeholder for when there's no assignment. No file matches it, so every file is marked "not verified". */
 const NO_ASSIGNMENT: Assignment = { class: '', title: '', due: Infinity, lessons: [] };
 
-/** The assignment that most files name, as most of them describe it. A single file can say anything. */
+/** Infers the assignment by majority vote among the files, because a single file can't be trusted. */
 export function commonAssignment(reports: readonly Report[]): Assignment | undefined {
 	const commonest = (all: readonly Assignment[], textOf: (one: Assignment) => string): Assignment[] => {
 		const groups = new Map<string, Assignment[]>();
@@ -33,7 +33,7 @@ export function commonAssignment(reports: readonly Report[]): Assignment | undef
 	return commonest(commonest(named, assignmentKey), JSON.stringify)[0];
 }
 
-/** What has to be replayed before these reports can be marked. The shortest come first, so that they don't wait for a long one. */
+/** Returns the replays needed to mark the reports, shortest first, so that a long replay doesn't delay the rest. */
 export function replaysOf(
 	assignment: Assignment,
 	lessons: readonly ClassLesson[],
@@ -51,13 +51,16 @@ export function replaysOf(
 		.sort((a, b) => lengthOf(a) - lengthOf(b));
 }
 
-/** The virtual milliseconds that a replay's recordings claim to have. They haven't been checked yet. */
+/** Returns the total duration of a replay's recordings, in virtual ms. The recordings haven't been validated yet. */
 function lengthOf({ attempts }: Replay): number {
 	const all = (Array.isArray(attempts) ? attempts : []) as ({ recording?: { end?: unknown } } | null)[];
 	return all.reduce((sum, one) => sum + (typeof one?.recording?.end === 'number' ? one.recording.end : 0), 0);
 }
 
-/** @param replayed the results of `replaysOf`, by lesson */
+/**
+ * Computes the mark for each row.
+ * @param replayed returns a report's replay results, by lesson ID
+ */
 export function markAll(
 	assignment: Assignment | undefined,
 	lessons: readonly ClassLesson[],
@@ -83,7 +86,7 @@ export function markAll(
 	});
 }
 
-/** A row is "not graded yet" exactly as long as it has no points, from its replays or from the teacher. */
+/** Applies the teacher's correction to a mark. The verdict is 'ungraded' if and only if the result has no points. */
 function corrected(calculated: Mark, correction: Correction): Mark {
 	const judged = correction.verdict === 'ungraded' ? calculated : withVerdict(calculated, correction.verdict);
 	const points = correction.points ?? judged.points;
@@ -96,7 +99,7 @@ function withTodaysSteps({ lessons: all }: Report, lessons: readonly ClassLesson
 	return { ...all, ...Object.fromEntries(renamed) };
 }
 
-/** The progress with the ticks that the replays have confirmed, in the place of its own. */
+/** Replaces the completed steps that a file claims with those that the replays confirmed. */
 function confirmed(
 	claimed: Readonly<Record<string, Progress>>,
 	lessons: readonly ClassLesson[],
@@ -104,7 +107,7 @@ function confirmed(
 ): Record<string, Progress> {
 	const entries = lessons.flatMap(({ id }, i): [string, Progress][] => {
 		const { done, assisted, isCutShort } = mark.lessons[i]!;
-		// Where a replay was cut short says nothing about where the learner is.
+		// Keep the claimed progress if the replay was cut short, because later steps weren't checked.
 		if (isCutShort && claimed[id]) return [[id, claimed[id]]];
 		const own = claimed[id] ?? (done.length > 0 ? { step: '', assisted: [], answers: {} } : undefined);
 		return own ? [[id, { ...own, done, assisted: [...own.assisted, ...assisted] }]] : [];

@@ -1,4 +1,4 @@
-// Finds the names in a roster, as spreadsheets and learning platforms save it.
+// Extracts learners' names from a roster exported by a spreadsheet or learning platform.
 import { dsvFormat } from 'd3';
 import { NotTextError, textIn } from '../../common/text-in.ts';
 
@@ -7,30 +7,31 @@ const MOST = { bytes: 1_000_000, rows: 2000, columns: 30 };
 export type ListProblem = 'workbook' | 'large' | 'empty';
 
 export interface NameList {
-	/** Empty if there are none. */
+	/** The header row, or an empty array if the roster has none. */
 	headings: string[];
 	rows: string[][];
 	/** Indexes of the columns that make up a name. */
 	columns: number[];
 }
 
-// Headings in small letters, without accents, spaces and punctuation. A spreadsheet needn't be in the page's language.
+// Matches the heading of a full-name column in several languages. Headings are first lower-cased and stripped of
+// accents, spaces and punctuation.
 const WHOLE =
 	/^((full|display|students?|learner|participant)?names?|(student|learner|participant)s?|(学生|学员)?姓名|学生|学员|名字|nom(complet|e?t?prenom)?|prenome?t?nom|(nombre|nome)(completo)?|vollstandigername|naam|氏名|фио)$/;
 const GIVEN =
 	/^((student)?(first|given|fore)(names?)?|名|vorname|prenoms?|nombres|voornaam|imie|fornamn|fornavn|etunimi|имя)$/;
 const FAMILY =
 	/^((student)?(last|family|sur)(name)?|姓氏?|nachname|familienname|nom(defamille|dusage|usuel|denaissance|patronymique)|apellidos?|sobrenome|apelido|cognome|achternaam|nazwisko|efternamn|e[ft]ternavn|sukunimi|фамилия)$/;
-/** Canvas has these among its students. */
+/** Matches rows in a Canvas export that aren't real students. */
 const NOBODY = /^(points possible|student, test)$/i;
 
-/** @param encodings what it may be in if it isn't Unicode */
+/** @param encodings the encodings to try if the file isn't Unicode */
 export async function listInFile(file: Blob, encodings: readonly string[]): Promise<NameList | ListProblem> {
 	if (file.size > MOST.bytes) return 'large';
 	const bytes = new Uint8Array(await file.arrayBuffer());
 	try {
 		const text = textIn(bytes, encodings);
-		// Excel's "CSV (Macintosh)" ends lines with CR alone, and has its accents where Windows has these signs.
+		// Detect Excel's "CSV (Macintosh)" format by its CR line endings and its accented letters in the range 0x80–0x9F.
 		const isMac =
 			bytes.includes(13) &&
 			!bytes.includes(10) &&
@@ -46,10 +47,11 @@ export async function listInFile(file: Blob, encodings: readonly string[]): Prom
 export function listIn(text: string): NameList | ListProblem {
 	if (text.length > MOST.bytes) return 'large';
 	let all = rowsIn(text);
-	// "Ana Lima, Ben Okafor, Cleo Park"
+	// Treat a single line such as "Ana Lima, Ben Okafor, Cleo Park" as one name per cell.
 	if (all.length === 1 && all[0]!.length > 2 && !text.includes('\t') && namedColumns(all[0]!).length === 0)
 		all = all[0]!.map((cell) => [cell]);
-	// A title may come first. If "Student" is in a column again and again, it's a role.
+	// Find the header row, which may follow a title. A heading must be unique in its column, because "Student" can also
+	// be a role on every row.
 	const isHeading = (row: string[], column: number): boolean =>
 		all.filter((other) => other[column] === row[column]).length === 1;
 	const at = all.slice(0, 10).findIndex((row) => namedColumns(row).some((column) => isHeading(row, column)));
@@ -67,7 +69,7 @@ export function namesIn({ rows, columns }: NameList): string[] {
 			.join(' ')
 			.trim()
 	);
-	// Names with two characters are often padded to the width of three.
+	// Remove spaces inside Chinese names, because two-character names are often padded to three.
 	return names
 		.filter((name) => name !== '' && !NOBODY.test(name))
 		.map((name) => name.replace(/(?<=\p{sc=Han}) (?=\p{sc=Han})/gu, ''));
@@ -102,12 +104,15 @@ function namedColumns(row: readonly string[]): number[] {
 	const [whole = -1, given = -1, family = -1] = [WHOLE, GIVEN, FAMILY].map((heading) =>
 		words.findIndex((word, i) => heading.test(word) && !/[\d#]/.test(row[i]!))
 	);
-	// Next to one part of a name, "Name" is the other part.
+	// If there's a column for only the given or family name, treat the "Name" column as the other part.
 	const parts = [...new Set([given < 0 ? whole : given, family < 0 ? whole : family])].filter((column) => column >= 0);
 	return words[family]?.startsWith('姓') ? parts.reverse() : parts;
 }
 
-/** Without headings: the first column with words, and the next one too if that holds the other half of the names. */
+/**
+ * Guesses the name columns of a roster without headings: the first text column, plus the next if names are split across
+ * two.
+ */
 function likelyColumns(rows: readonly (readonly string[])[]): number[] {
 	const cellsOf = (column: number): string[] => rows.map((row) => row[column] ?? '');
 	const mostly = (column: number, pattern: RegExp): boolean =>

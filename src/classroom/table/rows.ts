@@ -1,4 +1,4 @@
-// Which files are one learner's, and which of them counts.
+// Groups uploaded files by learner, and chooses which file to grade.
 import { assignmentKey, normalizeName, type Assignment } from '../../core/grading/assignment.ts';
 import { isForAssignment } from '../../core/grading/marks.ts';
 import { isSamePerson, wordsOf } from '../../core/grading/names.ts';
@@ -9,21 +9,21 @@ import type { Refused, Report } from '../uploads/report.ts';
 
 /** One learner in the teacher's table. */
 export interface Row {
-	/** It stays the same while a live learner works. */
+	/** The row's ID, which is stable across a learner's updates in a live class. */
 	key: string;
 	name: string;
 	account: Account | undefined;
-	/** Their student number. */
+	/** The learner's student number. */
 	number: string | undefined;
-	/** The one that counts. */
+	/** The report that's graded. */
 	report: Report;
 	others: Report[];
-	/** What the teacher has done to it. */
+	/** Whether the teacher created this row by merging or splitting. */
 	made: Decision['made'];
 	correction: Correction | undefined;
 }
 
-/** What's known about whose a file is, or a group of them. Two that differ in any of these are two learners. */
+/** The fields that identify a file's owner. Files with conflicting values belong to different learners. */
 const IDENTITIES = ['label', 'account', 'seat', 'number'] as const;
 type Identity = Record<(typeof IDENTITIES)[number], string | undefined>;
 
@@ -31,15 +31,16 @@ interface Entry {
 	report: Report;
 	account: Account | undefined;
 	decision: Decision;
-	/** The name in it isn't the uploader's, so it may be a classmate's file. */
+	/** True if the name in the file differs from the uploader's name, so it may be a classmate's file. */
 	isForeign: boolean;
 }
 
 const MOST_LETTERS = 200;
 
 /**
- * A row for each learner, also for those whose upload can't be read. The same name alone never makes two files one learner's.
- * @param assignment an intact file for it isn't replaced by a newer one that proves less
+ * Groups reports into one row per learner, including learners whose upload is unreadable. A matching name alone only
+ * groups files that have no learner ID.
+ * @param assignment if given, an intact file for this assignment is preferred over other files, even newer ones
  */
 export function rowsOf(
 	{ reports, refused = [] }: { reports: readonly Report[]; refused?: readonly Refused[] },
@@ -62,7 +63,7 @@ export function rowsOf(
 	return { rows, removed };
 }
 
-/** With what tells namesakes apart. */
+/** Returns the learner's name, with an ID to distinguish learners who share a name. */
 export function labelOf({ name, account, number }: Row): string {
 	const id = account?.isAnonymous ? undefined : (account?.id ?? number);
 	return id ? `${name} (${id})` : name;
@@ -72,7 +73,7 @@ function grouped(entries: readonly Entry[]): Entry[][] {
 	const groups: { identity: Identity; entries: Entry[] }[] = [];
 	const byLink = new Map<string, Set<(typeof groups)[number]>>();
 	const known = entries.map((entry) => ({ entry, identity: identityOf(entry) }));
-	// Those that are known best come first, so that the others can join them.
+	// Process the most reliably identified files first, so that the others can join their groups.
 	const rank = ({ entry, identity }: (typeof known)[number]): number =>
 		[...IDENTITIES.map((kind) => identity[kind]), entry.report.id, true].findIndex(Boolean);
 	for (const { entry, identity } of known.sort((a, b) => rank(a) - rank(b))) {
@@ -81,7 +82,7 @@ function grouped(entries: readonly Entry[]): Entry[][] {
 			identity[kind] ? `${kind} ${identity[kind]}` : []
 		);
 		const likely = isForeign ? [] : linksOf(report);
-		// The first version's files have nothing but a name, and only in their path.
+		// The oldest file format has no learner ID, so those files can only be matched by the name in their path.
 		const byName = report.name && !isForeign ? [`name ${normalizeName(report.name)}`] : [];
 		const linked = (links: readonly string[]): typeof groups => links.flatMap((link) => [...(byLink.get(link) ?? [])]);
 		const agrees = ({ identity: other }: (typeof groups)[number]): boolean =>
@@ -100,18 +101,18 @@ function identityOf({ report: { seat, number }, account, decision: { label } }: 
 	return { label, account: account && accountKey(account), seat, number: number && normalizeName(number) };
 }
 
-/** What two files of one learner can have in common. */
+/** Returns keys for a report. Two reports that share a key probably belong to the same learner. */
 function linksOf(report: Report): string[] {
 	const { id, number, assignment, seat, lessons } = report;
 	const name = normalizeName(report.name.slice(0, MOST_LETTERS));
-	// Whoever goes on at another computer takes their recordings along, and the times of their first steps.
+	// Recordings and step timestamps stay the same when a learner moves their progress to another computer.
 	const times = Object.values(lessons).flatMap(({ reached = {} }) => Object.values(reached).slice(0, 1));
 	const own = [id, ...times, ...Object.values(hashesOf(report)).flat()].filter(Boolean);
 	return [
 		...own.map((link) => `under ${name} ${link}`),
-		// Anybody can mistype a number, so some of the name has to agree.
+		// Student numbers can be mistyped, so part of the name must match too.
 		...(number ? [name, ...wordsOf(name).slice(0, 5)].map((word) => `number ${normalizeName(number)} ${word}`) : []),
-		// A renamed copy still has the ID of its original, so where there are marks, that isn't enough.
+		// The ID alone isn't enough for assignments and live classes, because a copied file keeps its original ID.
 		...(id && !assignment && !seat ? [`browser ${id}`] : [])
 	];
 }
@@ -140,12 +141,12 @@ function rowOf(entries: readonly Entry[], assignment: Assignment | undefined): R
 function nameOf({ id, name, assignment }: Report, account: Account | undefined): string {
 	if (!account) return name;
 	if (account.isAnonymous) return `${account.name} ${account.id}`.trim();
-	// Only marks go back to the platform. Otherwise, learners keep the name that they've typed.
+	// Outside assignments, use the name that the learner entered, because no marks are exported to the platform.
 	if (id && !assignment) return name;
 	return account.name && !isSamePerson(account.name, name) ? account.name : name || account.id;
 }
 
-/** The table only draws a row again if it has another report. */
+/** Caches the placeholder reports, because the table re-renders a row whenever its report object changes. */
 const standIns = new WeakMap<Refused, Report>();
 
 function standInFor(refused: Refused): Report {

@@ -10,36 +10,36 @@ export type StepState = 'done' | 'assisted' | 'skipped' | 'todo';
 export interface ClassLesson {
 	id: string;
 	title: string;
-	steps: readonly { id: string; title: string; /** Earlier IDs. */ was?: readonly string[] }[];
+	steps: readonly { id: string; title: string; /** The step's former IDs. */ was?: readonly string[] }[];
 }
 
 interface Place {
-	/** Index in the lessons of the class. */
+	/** Index into the class's lessons. */
 	lesson: number;
 	step: number;
 }
 
-/** One learner in the table. */
+/** A summary of one learner's progress, for the class table. */
 export interface Standing {
 	report: Report;
-	/** By lesson of the class; undefined: not begun. */
+	/** The step states for each of the class's lessons, or undefined for a lesson that hasn't been started. */
 	lessons: (readonly StepState[] | undefined)[];
-	/** Where the learner is; undefined after the last lesson. */
+	/** The learner's current step, or undefined if all lessons are finished. */
 	at: Place | undefined;
-	/** They've finished or skipped that step, and haven't gone on yet. */
+	/** True if the learner has completed or skipped the current step, but hasn't moved on. */
 	isThrough: boolean;
 	hasBegun: boolean;
 	done: number;
-	/** Steps whose solution was shown, done or not. */
+	/** The number of steps whose solution was revealed, including unfinished steps. */
 	assisted: number;
 	skipped: number;
 	/** Commands run in the current step. */
 	tries: number;
-	/** When the last step was reached, in milliseconds since 1970; 0 if that isn't known. */
+	/** The time of the latest completed step in Unix milliseconds, or 0 if unknown. */
 	lastAt: number;
 }
 
-/** The same, once the recordings have been replayed. */
+/** A learner's progress summary, with the mark from replaying their recordings. */
 export interface Marked extends Standing {
 	row: Row;
 	mark: Mark;
@@ -76,21 +76,21 @@ export function standingOf(report: Report, lessons: readonly ClassLesson[]): Sta
 	};
 }
 
-/** Somebody who looks at the solution and goes on without it has looked all the same. */
+/** Returns a step's state. A step counts as assisted once its solution was revealed, even if it wasn't completed. */
 function stateOf(step: string, { done, assisted, skipped = [] }: Progress): StepState {
 	if (assisted.includes(step)) return 'assisted';
 	if (done.includes(step)) return 'done';
 	return skipped.includes(step) ? 'skipped' : 'todo';
 }
 
-/** Learners can send any number, and not every number is a date. */
+/** Returns the latest completion time. Out-of-range timestamps are ignored, because learners' data is untrusted. */
 const lastReached = (progress: Progress | undefined): number =>
 	Object.values(progress?.reached ?? {}).reduce(
 		(last, time) => (time > last && time < Date.UTC(9999) ? time : last),
 		0
 	);
 
-/** The step that the learner had open, if that's known and in one of these lessons. */
+/** Returns the step that the learner had open, or undefined if it's unknown or not in `lessons`. */
 function seenAt(
 	{ at }: Report,
 	lessons: readonly ClassLesson[],
@@ -102,7 +102,7 @@ function seenAt(
 	return step < 0 ? undefined : { lesson, step };
 }
 
-/** Otherwise, a guess: the first step to do in the lesson that was used last, beginning with the one that was open. */
+/** Guesses the learner's position: the next unfinished step in the most recently used lesson. */
 function placeOf(lessons: readonly ClassLesson[], progress: readonly (Progress | undefined)[]): Place | undefined {
 	const isOpen = (lesson: number, step: number): boolean => {
 		const own = progress[lesson];
@@ -126,18 +126,18 @@ function placeOf(lessons: readonly ClassLesson[], progress: readonly (Progress |
 	return next === undefined ? undefined : { lesson: next, step: 0 };
 }
 
-/** The step where most learners are. */
+/** The step on which the most learners are currently working. */
 export interface HeldUp extends Place {
 	learners: number;
-	/** Commands that they ran there, on average. */
+	/** The average number of commands that these learners have run in the step. */
 	tries: number;
 }
 
-/** @returns undefined if there aren't two learners at any step */
+/** Finds the unfinished step with the most learners. Returns undefined if no step has at least two. */
 export function heldUpAt(standings: readonly Standing[]): HeldUp | undefined {
 	const places = new Map<string, Standing[]>();
 	for (const standing of standings) {
-		// Nobody is held up by a lesson that they haven't opened.
+		// Skip learners who have finished their step, or haven't started the lesson.
 		if (!standing.at || standing.isThrough || !standing.lessons[standing.at.lesson]) continue;
 		const key = `${standing.at.lesson}/${standing.at.step}`;
 		places.set(key, [...(places.get(key) ?? []), standing]);

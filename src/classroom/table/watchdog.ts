@@ -1,8 +1,11 @@
-/** A worker reports this often while it replays, in real milliseconds. */
+/** The interval between a replay worker's progress reports, in real ms. */
 export const REPORT_EVERY_MS = 2000;
 const MOST_MISSED_REPORTS = 120;
 
-/** Notices a replay that hangs in a single step. It counts ticks instead of reading the clock, so a laptop can sleep meanwhile. */
+/**
+ * Detects a replay that has stopped reporting progress. Counts timer ticks instead of elapsed time, so that a sleeping
+ * laptop doesn't trigger it.
+ */
 export class Watchdog {
 	private missed = 0;
 	private readonly timer: ReturnType<typeof setInterval>;

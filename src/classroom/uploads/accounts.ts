@@ -1,44 +1,56 @@
-// Who has uploaded a file, from the way that learning platforms name their downloads.
+// Identifies who uploaded a file, based on the file naming schemes of learning platforms.
 import { normalizeName } from '../../core/grading/assignment.ts';
 import { isSamePerson } from '../../core/grading/names.ts';
 import { groupBy } from '../../core/view/group-by.ts';
 
-/** A learner on a platform. */
+/** A learner's account on a learning platform. */
 export interface Account {
 	platform: 'Moodle' | 'Canvas' | 'Gradescope';
 	id: string;
-	/** As the platform writes it. Under anonymous marking, it's a word such as "Participant", or ''. */
+	/** The learner's name on the platform. With anonymous marking, it's '' or a placeholder such as "Participant". */
 	name: string;
 	isAnonymous?: boolean;
 }
 
-/** A file, whether it could be read or not. */
+/** An uploaded file, which may be unreadable. */
 interface Upload {
 	source: string;
-	/** Only files with an ID have a name that the learner has typed. */
+	/** The learner ID in the file. If it's missing, `name` wasn't entered by the learner. */
 	id?: string | undefined;
 	name?: string;
-	/** From Gradescope's metadata. */
+	/** The uploader according to Gradescope's metadata. */
 	account?: Account;
 }
 
 interface Candidate extends Account {
-	/** The words after the number, in a folder that may be Moodle's. */
+	/** The suffix after the ID, if the path matched `MOODLE_TRANSLATED`. */
 	ending?: string;
-	/** Teachers don't give their own folders and files such names. */
+	/** True if the path is too distinctive to have matched by coincidence. */
 	isCertain?: boolean;
 }
 
-/** `Amara Okafor_4711_assignsubmission_file`, as a folder or before a file's name (mod/assign/classes/downloader.php). */
+/**
+ * Matches Moodle's folder names and file prefixes, such as `Amara Okafor_4711_assignsubmission_file`. Source: Moodle
+ * mod/assign/classes/downloader.php.
+ */
 const MOODLE = /^(.*?)_(\d+)_assignsubmission/;
-/** The same with a translated ending. That's a guess: Moodle's source has the same ending in every language. */
+/**
+ * Like `MOODLE`, but with a translated suffix. This is speculative: Moodle's source uses the same suffix in every
+ * language.
+ */
 const MOODLE_TRANSLATED = /^([^_]+)_(\d+)_([^_\d.]+)(?:_|$)/;
-/** `okaforamara_LATE_4711_9001_file.json`, or `anon_x7Kq2_9001_file.json` (lib/content_zipper.rb). */
+/**
+ * Matches Canvas file names such as `okaforamara_LATE_4711_9001_file.json` and `anon_x7Kq2_9001_file.json`. Source:
+ * Canvas lib/content_zipper.rb.
+ */
 const CANVAS = /^(?:(?:LATE_)?anon_([a-z\d]{5})|([^\s.]*?)_(?:LATE_)?(\d+))_(?:[1-9]\d*_.|(?:text|link)\.html$)/i;
 const DATE = /^\D*_20\d\d_\d\d?_\d\d?(?!\d)/;
 const GRADESCOPE = /^submission_(\d+)$/;
 
-/** The outermost comes first, because learners choose the names inside their uploads. */
+/**
+ * Returns the accounts that a path may refer to, outermost first. Inner names are less reliable, because learners
+ * choose them.
+ */
 export function candidatesIn(path: string): Candidate[] {
 	return path.split('/').flatMap((part): Candidate | [] => {
 		let found = MOODLE.exec(part);
@@ -53,7 +65,10 @@ export function candidatesIn(path: string): Candidate[] {
 
 export const accountKey = ({ platform, id }: Account): string => `${platform} ${id}`;
 
-/** The accounts of those files that have one. It takes all files to tell `week_3_2027_files` from one learner's upload. */
+/**
+ * Maps files to their uploaders' accounts. All files are considered together, because a name like `week_3_2027_files`
+ * can match a platform's pattern by accident.
+ */
 export function accountsOf<T extends Upload>(files: readonly T[]): Map<T, Account> {
 	const all = files.flatMap((file) => candidatesIn(file.source).map((candidate) => ({ file, candidate })));
 	type Found = typeof all;
@@ -64,7 +79,7 @@ export function accountsOf<T extends Upload>(files: readonly T[]): Map<T, Accoun
 	const fits = (some: Found): boolean =>
 		some.some(({ file, candidate }) => file.id && isSamePerson(file.name ?? '', candidate.name));
 
-	// A download has several uploads that are named in the same way, from different people.
+	// A real platform export contains files from several people that follow the same naming scheme.
 	const layoutOf = ({ candidate }: Found[number]): string => candidate.ending ?? candidate.platform;
 	const isDownload = new Map(
 		[...groupBy(all, layoutOf)].map(([layout, some]) => [layout, ids(some) > 1 && (people(some) > 1 || fits(some))])
@@ -73,13 +88,14 @@ export function accountsOf<T extends Upload>(files: readonly T[]): Map<T, Accoun
 		[...groupBy(all, ({ candidate }) => `${accountKey(candidate)} ${candidate.ending}`).values()].flatMap((own) => {
 			const { isCertain, ending } = own[0]!.candidate;
 			const isAmongOthers = isDownload.get(layoutOf(own[0]!));
-			// Somebody may have started again under another name, and uploaded both files.
+			// Allow two names per account, because a learner may have restarted under another name and uploaded both files.
 			const mostNames = isAmongOthers && !ending ? 2 : 1;
 			const isOnePerson = count(own, ({ candidate }) => candidate.name) <= 1 && (people(own) <= mostNames || fits(own));
 			return isCertain || (isOnePerson && (isAmongOthers || !ending)) ? own : [];
 		})
 	);
-	// Under anonymous marking, Moodle calls everybody "Participant", in the teacher's language.
+	// Detect anonymous marking, in which Moodle gives every learner the same name ("Participant", in the teacher's
+	// language).
 	const moodle = [...credible].filter(({ candidate }) => candidate.platform === 'Moodle');
 	const isAnonymous =
 		count(moodle, ({ candidate }) => candidate.name) === 1 && ids(moodle) > 1 && people(moodle) > 0 && !fits(moodle);
@@ -94,8 +110,8 @@ export function accountsOf<T extends Upload>(files: readonly T[]): Map<T, Accoun
 }
 
 /**
- * From a list of users in Gradescope's metadata. The keys of its YAML begin with a colon.
- * @param typed the name in the file, which chooses among the members of a group
+ * Picks an account from a list of users in Gradescope's metadata, whose YAML keys start with a colon.
+ * @param typed the name in the progress file, used to choose among the members of a group
  */
 export function gradescopeAccount(users: unknown, typed = ''): Account | undefined {
 	const accounts = (Array.isArray(users) ? users : []).flatMap((user: Record<string, unknown> | null): Account | [] => {

@@ -5,29 +5,35 @@ import { isGzip, isOurs, isZip, ZIP_MOST } from './file-kinds.ts';
 import { MOST_BYTES, ReportError, type Problem } from './report.ts';
 import { nameReader } from './zip-names.ts';
 
-/** What may still be unpacked. */
+/** The remaining budget for unpacking archives. */
 export interface Allowance {
 	bytes: number;
 	files: number;
 }
 
 interface Entry {
-	/** '' in a gzip file. */
+	/** The path within the archive, or '' for a gzip file. */
 	name: string;
-	/** Or why it wasn't unpacked. */
+	/** The file's bytes, or the reason why it wasn't unpacked. */
 	content: Uint8Array | Problem;
 }
 
-/** Each byte of a chunk can become a thousand. */
+/** Decompress in small chunks, because deflated data can expand a thousandfold. */
 const CHUNK_BYTES = 8192;
 const LEAST_PORTION = 10;
 const MOST_PORTIONS = 50;
 const MOST_TAR_BYTES = 2 * MOST_BYTES;
-/** Learners add reports and screenshots, which would soon use up the allowance. */
+/**
+ * File types that can't contain progress. Skipping them keeps documents and screenshots from using up the unpacking
+ * budget.
+ */
 const NEVER_PROGRESS = /\.(pdf|png|jpe?g|gif|heic|webp|bmp|mp4|mov|webm|docx?|pptx?|xlsx?|od[pst])$/i;
 const ARCHIVE = /\.(zip|tar|t?gz)$/i;
 
-/** What a zip, gzip or tar file contains. It yields wherever it can pause. @throws ReportError */
+/**
+ * Extracts a zip, gzip or tar file. Yields periodically, so that the caller can pause.
+ * @throws ReportError if the archive is invalid or too large
+ */
 export function* filesInArchive(bytes: Uint8Array, allowance: Allowance): Generator<void, Entry[]> {
 	try {
 		if (isZip(bytes)) return yield* filesInZip(bytes, allowance);
@@ -44,7 +50,7 @@ function* filesInZip(zip: Uint8Array, allowance: Allowance): Generator<void, Ent
 	const pathOf = (name: string): string => tidy(readName(name));
 	const { wanted, contents, bytes } = listOf(zip, allowance, pathOf);
 	if (yield* inflatesBeyond(bytes + MOST_BYTES, zip, new Set(wanted))) throw new ReportError('largeZip');
-	// Each portion reads the whole list again.
+	// Limit the number of batches, because each batch rereads the zip's directory.
 	const size = Math.max(LEAST_PORTION, Math.ceil(wanted.length / MOST_PORTIONS));
 	for (let at = 0; at < wanted.length; at += size) {
 		unzip(zip, wanted.slice(at, at + size), contents);
@@ -55,7 +61,10 @@ function* filesInZip(zip: Uint8Array, allowance: Allowance): Generator<void, Ent
 
 type Contents = Map<string, Entry['content']>;
 
-/** Which files in a zip file are worth unpacking, their size, and why the others aren't. @throws ReportError */
+/**
+ * Scans a zip's directory. Returns the files to unpack, their total size, and the reasons for skipping the others.
+ * @throws ReportError if the zip exceeds the budget
+ */
 function listOf(
 	zip: Uint8Array,
 	allowance: Allowance,
@@ -71,7 +80,7 @@ function listOf(
 			if (NEVER_PROGRESS.test(path)) list.contents.set(name, 'other');
 			else if (!isPacked && originalSize > MOST_BYTES) list.contents.set(name, 'size');
 			else {
-				// An archive in it hardly grows. What counts is what comes out of that.
+				// Don't charge a nested archive to the budget. Its contents are charged when it's unpacked.
 				allowance.bytes -= isPacked ? 0 : originalSize;
 				list.bytes += originalSize;
 				if (allowance.bytes < 0 || list.bytes > 2 * zip.length + ZIP_MOST.unpackedBytes)
@@ -84,7 +93,10 @@ function listOf(
 	return list;
 }
 
-/** One damaged file makes `unzipSync` give up on all of them, so then each half is tried by itself. */
+/**
+ * Extracts the named files. One corrupt file makes `unzipSync` fail entirely, so on failure each half is retried
+ * separately.
+ */
 function unzip(zip: Uint8Array, names: readonly string[], contents: Contents): void {
 	const portion = new Set(names);
 	try {
@@ -97,7 +109,10 @@ function unzip(zip: Uint8Array, names: readonly string[], contents: Contents): v
 	}
 }
 
-/** The sizes in a zip file's list may be wrong, and `unzipSync` can't be stopped. So this counts what really comes out. */
+/**
+ * Returns true if the files decompress to more than the given limit. This guards against zip bombs: declared sizes may
+ * be false, and `unzipSync` can't be interrupted.
+ */
 function* inflatesBeyond(most: number, zip: Uint8Array, names: ReadonlySet<string>): Generator<void, boolean> {
 	let bytes = 0;
 	const stream = new Unzip((file) => {
@@ -111,12 +126,12 @@ function* inflatesBeyond(most: number, zip: Uint8Array, names: ReadonlySet<strin
 			yield;
 		}
 	} catch {
-		// A stream can lose its way in a zip file that contains another one.
+		// Ignore errors, because the streaming parser can fail on a valid zip that contains another zip.
 	}
 	return bytes > most;
 }
 
-/** @throws ReportError */
+/** @throws ReportError if the decompressed data is too large */
 function gunzipped(packed: Uint8Array, allowance: Allowance): Uint8Array {
 	const bytes = new Uint8Array(MOST_TAR_BYTES);
 	let length = 0;
@@ -131,7 +146,7 @@ function gunzipped(packed: Uint8Array, allowance: Allowance): Uint8Array {
 	return bytes.slice(0, length);
 }
 
-/** @throws ReportError */
+/** @throws ReportError if the tar file is invalid or too large */
 function filesInTar(bytes: Uint8Array): Entry[] {
 	if (bytes.length > MOST_TAR_BYTES) throw new ReportError('size');
 	const entries = readTar(textOf([...bytes]));

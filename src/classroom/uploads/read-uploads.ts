@@ -1,4 +1,4 @@
-// From files and archives to reports, for the class page and for `swarmlab grade`.
+// Reads uploaded files and archives into reports, for the class page and `swarmlab grade`.
 import { FAILSAFE_SCHEMA, load } from 'js-yaml';
 import { decodeTextFile } from '../../core/formats/file-text.ts';
 import type { Steps } from '../progress/code.ts';
@@ -7,21 +7,21 @@ import { filesInArchive, type Allowance } from './archives.ts';
 import { isArchive, ZIP_MOST } from './file-kinds.ts';
 import { readReportFile, ReportError, type GivenFile, type Refused, type Report } from './report.ts';
 
-/** A platform's zip file with a learner's zip file with a .tar.gz in it. */
+/** Maximum archive nesting. It allows a .tar.gz inside a learner's zip inside a platform's zip. */
 const MOST_DEPTH = 4;
 const METADATA = /^(.*\/)?submission_metadata\.yml$/;
 
-/** Collects what can be read. Whatever is wrong with one file, it never stops the others. */
+/** Collects reports from uploaded files. An error in one file is recorded, and doesn't affect the others. */
 export class Uploads {
 	private readonly reports: Report[] = [];
 	private readonly refused: Refused[] = [];
-	/** From Gradescope's export, by the submission's folder. */
+	/** The submitters in Gradescope's metadata, by submission folder. */
 	private readonly submitters = new Map<string, unknown>();
 
-	/** @param steps only asked for if there's a code */
+	/** @param steps the lessons' step IDs, which are only needed for decoding progress codes */
 	constructor(private readonly steps: Steps | (() => Steps)) {}
 
-	/** It yields wherever it can pause. */
+	/** Reads a file or archive. Yields periodically, so that the caller can pause. */
 	*add(file: GivenFile, depth = 0, allowances = new Map<string, Allowance>()): Generator<void, void> {
 		const { path, bytes } = file;
 		yield;
@@ -42,7 +42,7 @@ export class Uploads {
 	get all(): { reports: Report[]; refused: Refused[] } {
 		const withAccount = <T extends { source: string; name?: string }>(file: T): T => {
 			const [folder = ''] = /^(.*?\/)??submission_\d+(?=\/)/.exec(file.source) ?? [];
-			// Inside somebody's upload to another platform, the metadata is theirs, too.
+			// Ignore Gradescope metadata inside an upload to another platform, because the learner could have written it.
 			const isInside = candidatesIn(folder).some(({ platform, ending }) => platform !== 'Gradescope' && !ending);
 			const account = isInside ? undefined : gradescopeAccount(this.submitters.get(folder), file.name);
 			return account ? { ...file, account } : file;
@@ -52,7 +52,7 @@ export class Uploads {
 
 	private *unpack(file: GivenFile, depth: number, allowances: Map<string, Allowance>): Generator<void, void> {
 		if (depth >= MOST_DEPTH) throw new ReportError('zip');
-		// Each learner has an allowance of their own, so that nobody can use up that of the others.
+		// Give each uploader a separate budget, so that one large upload can't block the others.
 		const candidates = candidatesIn(file.path);
 		const uploader = candidates.find(({ ending }) => !ending) ?? candidates[0];
 		const key = uploader ? accountKey(uploader) : '';
@@ -67,7 +67,7 @@ export class Uploads {
 	}
 
 	private readMetadata({ path, bytes }: GivenFile): void {
-		// Without Ruby's tags, and with only text for values, so that a student number such as 007 stays as it is.
+		// Strip Ruby's YAML tags, and parse all values as strings to preserve student numbers such as 007.
 		const text = decodeTextFile(bytes).replace(/ !(ruby\/\S+|binary)/g, '');
 		const all = load(text, { schema: FAILSAFE_SCHEMA }) as Record<string, Record<string, unknown> | null>;
 		for (const [name, submission] of Object.entries(all))

@@ -8,14 +8,14 @@ function remembered<T>(make: (report: Report) => T): (report: Report) => T {
 }
 
 /**
- * It's the same if a file is dropped again, but not if somebody else has uploaded it. The teacher's decisions are stored under it,
- * so the result must stay the same.
+ * Identifies a report by its content and uploader. The teacher's decisions are stored under this key, so the algorithm
+ * must not change.
  */
 export const reportKey = remembered((report): string => {
 	const { seat, source, name, savedAt, lessons, state, assignment, checksum } = report;
 	if (seat && !assignment) return `seat ${seat}`;
 	const uploader = [seat, report.account?.id, ...candidatesIn(source).map(accountKey)];
-	// An edited copy has the same checksum as its original, but another state.
+	// Include `state`, because an edited copy has the same stored checksum as its original.
 	const content = state === 'missing' ? source : [name, savedAt, lessons, state, checksum];
 	return sha256Hex(JSON.stringify([uploader, content])).slice(0, 20);
 });

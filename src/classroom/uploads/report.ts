@@ -8,42 +8,42 @@ import { isTooDeep, stateOf } from '../progress/checksum.ts';
 import { CodeError, codesIn, readCode, type Steps } from '../progress/code.ts';
 import { candidatesIn, type Account } from './accounts.ts';
 
-/** The progress of one learner at one moment, from a file or a code. */
+/** A snapshot of one learner's progress, read from a progress file or code. */
 export interface Report {
-	/** Of the file, with its folders; '' for a pasted code. */
+	/** The file's path, or '' for a pasted code. */
 	source: string;
-	/** undefined: files of older versions don't say whose they are. */
+	/** The learner's ID, or undefined for old files that don't identify their owner. */
 	id: string | undefined;
 	name: string;
 	/** The student number, if the learner has given one. */
 	number?: string;
 	/** Name of the class, or ''. */
 	class: string;
-	/** When it was saved, in milliseconds since 1970; 0 if that isn't known. */
+	/** The time of saving in Unix milliseconds, or 0 if unknown. */
 	savedAt: number;
 	lessons: Readonly<Record<string, Progress>>;
-	/** What was on their screen, if it says so. Without a step, it's the one in the lesson's progress. */
+	/** The lesson and step that the learner had open, if known. `step` defaults to the step in the lesson's progress. */
 	at?: { lesson: string; step?: string };
-	/** Who has sent it, in a live class. */
+	/** The sender's seat ID in a live class. */
 	seat?: string;
-	/** A code that was changed can't be read at all, so those that can are intact. */
+	/** The file's integrity. Progress codes are always 'intact', because modified codes fail to decode. */
 	state: Submission['state'];
-	/** '' without one. */
+	/** The file's checksum, or '' if it has none. */
 	checksum: string;
-	/** Lessons of a code whose steps are different here. */
+	/** The number of lessons in a progress code that don't match this site's lessons. */
 	unknown: number;
-	/** The one that it says it's for. Only such files have the following. */
+	/** The assignment that the file claims to be for. `attempts` is only set if this is. */
 	assignment?: Assignment;
-	/** By lesson; they're checked when they're replayed. */
+	/** Recorded attempts by lesson ID. They aren't validated until they're replayed. */
 	attempts?: Readonly<Record<string, unknown>>;
-	/** Who has uploaded it, if Gradescope's metadata says so. Other platforms say it in `source`. */
+	/** The uploader according to Gradescope's metadata. Other platforms encode the uploader in `source`. */
 	account?: Account;
 }
 
 export type Problem =
 	'json' | 'other' | 'newer' | 'encoding' | 'size' | 'empty' | 'zip' | 'largeZip' | 'badCode' | 'noCode';
 
-/** A file that can't be counted. */
+/** An uploaded file that was rejected, and the reason. */
 export interface Refused {
 	source: string;
 	why: Problem;
@@ -57,22 +57,22 @@ export class ReportError extends Error {
 	}
 }
 
-/** The recordings of the whole course take a fraction of this. */
+/** Maximum size of a progress file. Recordings of the whole course are much smaller than this. */
 export const MOST_BYTES = 4_000_000;
 
-/** A file as the teacher has it, perhaps from a zip file. */
+/** A file provided by the teacher, or extracted from an archive. */
 export interface GivenFile {
-	/** With its folders. */
 	path: string;
 	bytes: Uint8Array;
-	/** In milliseconds since 1970; 0 if that isn't known. */
+	/** The modification time in Unix milliseconds, or 0 if unknown. */
 	changedAt: number;
 }
 
 /**
- * @param steps only asked for if there's a code
- * @param onBadCode with it, a code that can't be read doesn't stop the others in a chat
- * @throws ReportError
+ * Reads a progress file, or a text file that contains progress codes.
+ * @param steps the lessons' step IDs, which are only needed for codes
+ * @param onBadCode if given, called for each invalid code instead of throwing
+ * @throws ReportError if the file can't be read
  */
 export function readReportFile(
 	{ path, bytes, changedAt }: GivenFile,
@@ -93,7 +93,8 @@ export function readReportFile(
 		const damaged = damagedReport(text, path, changedAt);
 		if (damaged) return [damaged];
 	}
-	// Somebody may have saved a chat. In a progress file, a code is something that was typed into a terminal.
+	// Look for progress codes, in case this is a saved chat. Don't search progress files, where a code could only be
+	// terminal input.
 	const codes = progressIn(file) ? [] : codesIn(text);
 	if (codes.length > 0)
 		return codes.flatMap((code) => {
@@ -116,13 +117,14 @@ function reportOf(file: unknown, source: string, changedAt: number): Report {
 	const lessons = progressIn(given);
 	if (!lessons) throw new ReportError('json');
 	const head = headOf(given, source, changedAt);
-	// No browser has saved this, so it isn't put into the row of one.
+	// Swarmlab never writes such deeply nested files. Drop the ID, so that the file isn't grouped with a real learner's
+	// files.
 	if (isTooDeep(given)) return { ...head, id: undefined, lessons: {}, state: 'damaged' };
 	if (Object.keys(lessons).length === 0 && !head.assignment) throw new ReportError('empty');
 	return { ...head, lessons, state: stateOf(given), ...(head.assignment && { attempts: attemptsIn(given) }) };
 }
 
-/** Whose file it is, and what it's for. */
+/** Extracts a report's metadata, such as its owner and assignment. */
 function headOf(
 	file: Readonly<Record<string, unknown>>,
 	source: string,
@@ -145,7 +147,9 @@ function headOf(
 	};
 }
 
-/** If a file for an assignment is cut off or garbled, its beginning may still say who has to send it again. */
+/**
+ * Recovers the metadata from the start of a corrupt assignment file, so that the teacher can see who has to resubmit.
+ */
 function damagedReport(text: string, source: string, changedAt: number): Report | undefined {
 	try {
 		const start = JSON.parse(`${text.slice(0, text.search(/,\s*"lessons":/))}}`) as Record<string, unknown>;
@@ -156,7 +160,10 @@ function damagedReport(text: string, source: string, changedAt: number): Report 
 	}
 }
 
-/** @throws ReportError */
+/**
+ * Decodes a progress code into a report.
+ * @throws ReportError if the code is damaged or from a newer version
+ */
 export function readReportCode(code: string, steps: Steps, source = ''): Report {
 	try {
 		const { lessons, signature, unknown } = readCode(code, steps);
@@ -179,7 +186,7 @@ export function readReportCode(code: string, steps: Steps, source = ''): Report 
 	}
 }
 
-/** What a file's name says about whose it is. */
+/** Guesses the learner's name from a file's path. */
 export function nameFrom(path: string): string {
 	const parts = path.split('/');
 	const submitted = candidatesIn(path).find(({ isCertain }) => isCertain)?.name;

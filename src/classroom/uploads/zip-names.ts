@@ -1,26 +1,28 @@
 import { textIn } from '../../common/text-in.ts';
 
-/** The upper half of code page 850, which Windows uses for names in Western zip files. Browsers can't decode it. */
+/**
+ * The upper half of code page 850, which Western versions of Windows use for file names in zips. TextDecoder doesn't
+ * support it.
+ */
 const WESTERN =
 	'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\xad±‗¾¶§÷¸°¨·¹³²■\xa0';
 
-// The list at the end of a zip file (PKWARE's APPNOTE, 4.3.12).
+// The signature of a zip's central directory header. Source: PKWARE APPNOTE, 4.3.12.
 const SIGNATURE = 0x02014b50;
 const HEADER_BYTES = 46;
 const UTF8_FLAG = 0x800;
 const MOST_LIST_BYTES = 10_000_000;
 
 /**
- * fflate decodes a name as UTF-8 if the zip file says so, and otherwise gives a character for each byte. It doesn't say which it
- * has done, and "Müller" could be either.
- * @returns what turns fflate's names into the real ones
+ * Returns a function that fixes the encoding of file names from fflate. fflate decodes a name as UTF-8 if the zip's
+ * flag is set, and as Latin-1 otherwise, but doesn't expose the flag.
  */
 export function nameReader(zip: Uint8Array): (name: string) => string {
 	let declared: Set<string> | undefined;
 	return (name) => {
 		if (!/[\x80-\xff]/.test(name) || /[^\0-\xff]/.test(name) || (declared ??= utf8Names(zip)).has(name)) return name;
 		const bytes = Uint8Array.from(name, (character) => Math.max(0x20, character.charCodeAt(0)));
-		// macOS writes UTF-8 without saying so, and Chinese Windows writes GBK.
+		// Detect the encoding: macOS writes UTF-8 without setting the flag, and Chinese Windows writes GBK.
 		const text = textIn(bytes, []);
 		return text.length < bytes.length
 			? text

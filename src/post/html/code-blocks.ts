@@ -2,7 +2,10 @@
 import { codeText, isGutter } from './code-text.ts';
 import { classOf, everySibling, isBlank, isControl, isElement } from './nodes.ts';
 
-/** Most highlighters write a `pre`. The others are Rouge with a row for each line, SyntaxHighlighter, Enlighter, Crayon, its successor, gists and CodeMirror. */
+/**
+ * Selects code blocks. Most highlighters use <pre>. The other selectors cover Rouge tables, SyntaxHighlighter,
+ * Enlighter, Crayon, Urvanov, GitHub gists and CodeMirror.
+ */
 const CODE =
 	'pre:not(.enlighter-origin), table.rouge-line-table, div.syntaxhighlighter, .enlighter, .crayon-pre, .urvanov-syntax-highlighter-pre, .js-file-line-container, .CodeMirror, .cm-content';
 
@@ -21,7 +24,7 @@ export interface CodeBlock {
 	title: string;
 }
 
-/** The code blocks in an element, or the one that it is. */
+/** Returns the code blocks in `root`, which may itself be a code block. */
 export function codeBlocksIn(root: Element): CodeBlock[] {
 	const blocks: CodeBlock[] = [];
 	for (const code of root.matches(CODE) ? [root] : root.querySelectorAll(`${CODE}, p > code`)) {
@@ -36,13 +39,16 @@ export function codeBlocksIn(root: Element): CodeBlock[] {
 	return blocks;
 }
 
-/** A paragraph with only code in it counts as a block, unless it's a single word, such as a file's name. */
+/**
+ * Returns true if inline code fills its whole paragraph, and so counts as a block. Single words, such as file names,
+ * don't count.
+ */
 const standsAlone = (code: Element): boolean => everySibling(code, isBlank) && /\S\s+\S/.test(code.textContent);
 
 const isInGutter = (code: Element): boolean =>
 	[code, code.parentElement, code.closest('td')].some((element) => element && isGutter(element));
 
-/** The code's element and its wrappers, from the inside out. */
+/** Returns the code element and its wrappers, innermost first. */
 function layersOf(code: Element, root: Element): Element[] {
 	const layers = [code];
 	let count = 1;
@@ -50,13 +56,17 @@ function layersOf(code: Element, root: Element): Element[] {
 		at = at.parentElement!;
 		if (!WRAPPER_TAG.test(at.localName)) break;
 		layers.push(at);
-		// Other boxes with nothing but this block, such as a tab, belong to the page.
+		// Only count wrappers that look like highlighter markup. Other containers, such as tabs, are part of the page's
+		// layout.
 		if (/^(?:figure|table)$/.test(at.localName) || WRAPPER_CLASS.test(classOf(at))) count = layers.length;
 	}
 	return layers.slice(0, count);
 }
 
-/** Whether a neighbour of some code is part of its block: a label, a button, line numbers, or a copy for the dark theme. */
+/**
+ * Returns true if a sibling node is part of the code block: a label, a button, line numbers, or a duplicate for the
+ * dark theme.
+ */
 function isDecoration(node: Node, code: Element): boolean {
 	if (!isElement(node)) return isBlank(node);
 	if (isControl(node) || isGutter(node)) return true;
@@ -92,8 +102,8 @@ function titleOf(layers: readonly Element[], code: Element): string {
 }
 
 /**
- * The code of an element with `for`: the block in it, or else the one directly above.
- * Markdown puts the element into a paragraph, so the block may be a neighbour of its parent.
+ * Finds the code block inside or directly above a `<swarm-lab for>`. Also checks the siblings of its ancestors, because
+ * Markdown wraps the element in a paragraph.
  */
 export function codeFor(lab: Element): CodeBlock | undefined {
 	const [own] = codeBlocksIn(lab);

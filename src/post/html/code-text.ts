@@ -2,23 +2,23 @@
 import { classOf, isBlank, isControl, isElement, isText } from './nodes.ts';
 
 const NUMBER_CLASS = /gutter|line[-_]*n[ou]|numbering|(?:^|[\s-])(?:lnt?|lnr|gl|nums|numbers|blob-num)(?:\s|$)/i;
-/** Highlighters that write no classes set their line numbers apart with these. */
+/** Inline styles that identify line numbers in highlighters that don't use classes. */
 const NUMBER_STYLE = /user-select|margin|padding/;
 const LINE_CLASS = /(?:^|\s)(?:(?:code|token|highlight|grvsc)-)?line(?:\s|$)/;
 const TOOL_CLASS = /copy|clipboard|toolbar|annotation|conum|CodeMirror-(?:measure|cursors)/i;
 
-/** Whether it holds line numbers. It's empty if a style sheet draws them. */
+/** Returns true if the element holds line numbers. It may be empty if the numbers are drawn with CSS. */
 export function isGutter(element: Element): boolean {
 	const isSetApart =
 		NUMBER_CLASS.test(classOf(element)) ||
 		(element.localName === 'td' && element.nextElementSibling !== null) ||
 		(NUMBER_STYLE.test(element.getAttribute('style') ?? '') && element.nextSibling !== null && !isBlank(element));
-	// A numbered line can have such a class, too, and may be empty or hold only a number.
+	// Exclude code lines, which can also have a line-number class and be empty or numeric.
 	const isRow = element.localName === 'tr' || LINE_CLASS.test(classOf(element));
 	return isSetApart && !isRow && /^[\d\s.:|]*$/.test(element.textContent);
 }
 
-/** Whether it ends a line, even if no line break follows. */
+/** Returns true if the element represents a line, and so implies a line break. */
 const isLine = (element: Element): boolean =>
 	/^(?:div|li|p|pre|tr)$/.test(element.localName) ||
 	LINE_CLASS.test(classOf(element)) ||
@@ -31,7 +31,10 @@ const isTool = (element: Element): boolean =>
 	isControl(element) ||
 	(element.localName !== 'code' && TOOL_CLASS.test(classOf(element)) && !element.querySelector('code'));
 
-/** Where a `pre` has its text in `code`, any other elements in it are labels and buttons. */
+/**
+ * Returns the child nodes that contain code. If a <pre> wraps its text in <code>, its other children are labels and
+ * buttons.
+ */
 function contentOf(block: Element): Node[] {
 	const nodes = [...block.childNodes];
 	const hasOwnText = nodes.some((node) => isText(node) && !isBlank(node));
@@ -39,10 +42,10 @@ function contentOf(block: Element): Node[] {
 	return nodes.filter((node) => isText(node) || /^(?:CODE|BR|SAMP|KBD)$/.test(node.nodeName));
 }
 
-/** The code in a block, without line numbers, buttons, or empty lines around it. */
+/** Returns a block's code without line numbers, buttons or surrounding blank lines. */
 export function codeText(block: Element): string {
 	const written: string[] = [];
-	/** A line's element has ended. The markup may or may not have a line break after it. */
+	/** True after a line element has ended. A newline is then added, unless the markup has its own. */
 	let owesBreak = false;
 	const isInLine = (): boolean => written.at(-1)?.endsWith('\n') === false;
 
@@ -59,7 +62,7 @@ export function codeText(block: Element): string {
 		const endsLine = isLine(node);
 		if (endsLine && (owesBreak || isInLine())) write('\n');
 		const start = written.length;
-		// Some themes draw the prompt from this attribute, so that it isn't copied.
+		// Include prompts from `data-prefix`, which some themes use to keep them out of copied text.
 		const prompt = node.getAttribute('data-prefix') ?? '';
 		if (/[$#>]$/.test(prompt)) write(`${prompt} `);
 		for (const child of node.childNodes) visit(child);

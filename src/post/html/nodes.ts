@@ -1,4 +1,4 @@
-// These only use what both browsers and Node's DOM libraries have, so there's no `instanceof` and no computed style.
+// DOM helpers that work both in browsers and with Node's DOM libraries, so they avoid `instanceof` and computed styles.
 
 const ELEMENT_NODE = 1;
 const TEXT_NODE = 3;

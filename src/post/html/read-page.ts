@@ -1,16 +1,16 @@
-// Turns a page into the list of texts, code blocks and hints that a plan is made from.
+// Converts a page's DOM into a list of paragraphs, code blocks and hints for `planPost`.
 import type { PostPart } from '../post-types.ts';
 import { codeBlocksIn, codeFor } from './code-blocks.ts';
 import { isControl, isElement, isText } from './nodes.ts';
 
 const HINT = 'data-swarmlab';
 const INLINE = /^(?:a|abbr|b|cite|del|em|font|i|img|ins|mark|q|s|samp|small|span|strong|sub|sup|time|u|var|wbr)$/;
-/** Menus, the links to headings, a highlighter's hidden original, and what belongs to other labs. */
+/** Selects elements to ignore: navigation, heading anchors, a highlighter's hidden copy of the code, and other labs. */
 const NOT_THE_POST = 'nav, a.anchor[hidden], .headerlink, .enlighter-origin, swarm-lab:not([post])';
 
 export interface PagePart {
 	part: PostPart;
-	/** For code, it's the block's outermost wrapper. */
+	/** The part's DOM element. For a code block, this is its outermost wrapper. */
 	element: Element;
 }
 
@@ -64,12 +64,13 @@ export function readPage(root: Element): PagePart[] {
 }
 
 /**
- * The element that holds the post, without the comments and sidebars around it.
- * @param selector the author's choice, or ''. If it's invalid or matches nothing, there's no post
- * @param tag the `<swarm-lab post>`, if the page has one
+ * Returns the element that contains the post, excluding reader comments and sidebars.
+ * @param selector the author's selector, or '' to detect the element. The result is null if the selector is invalid or
+ * matches nothing.
+ * @param tag the `<swarm-lab post>` element, if any
  */
 export function postRoot(document: Document, selector: string, tag?: Element | null): Element | null {
-	// JSX writes an attribute without a value as "true".
+	// Treat "true" as no selector, because that's how JSX renders an attribute without a value.
 	if (selector !== '' && selector !== 'true')
 		try {
 			return tag?.closest(selector) ?? document.querySelector(selector);
@@ -79,7 +80,7 @@ export function postRoot(document: Document, selector: string, tag?: Element | n
 	const own = tag?.closest('article');
 	if (own) return own;
 	const candidates = [...document.querySelectorAll('article'), ...document.querySelectorAll('main')];
-	// Comments can be articles, too, so one only counts if the page's first block is in it.
+	// Reader comments can also be <article> elements, so choose the element that contains the first code block.
 	const [first] = codeBlocksIn(document.querySelector('main') ?? document.body);
 	return candidates.find((element) => first && element.contains(first.element)) ?? document.body;
 }
