@@ -58,7 +58,7 @@
 
 	async function start(): Promise<void> {
 		await measuring.start(parameter);
-		// Mark the step as measured once all runs finish, unless the parameter has its baseline value.
+		// Mark the step as measured once all runs finish, unless the parameter is set to the value that shows no effect.
 		if (measuring.state === 'done' && parameter !== EXPERIMENTS[measure].blank) session.notes.measured[step.id] = true;
 	}
 

@@ -1,4 +1,4 @@
-<!-- @component What the step wants from the learner, pinned above its buttons: the goals, and whatever else is left to do. -->
+<!-- @component Lists the step's goals and any other remaining work, pinned above the navigation buttons. -->
 <script lang="ts">
 	import { checksOf } from '../../../core/lesson/lesson-types.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -12,7 +12,7 @@
 
 	interface Props {
 		session: Session;
-		/** There's little room, so only one open goal is shown until the learner asks for all. */
+		/** True to save space by showing only the first unreached goal until the list is expanded. */
 		compact?: boolean;
 	}
 
@@ -21,7 +21,7 @@
 	const { guide } = lessonNav;
 	let t = $derived(settings.t.goals);
 	let checks = $derived(checksOf(guide.step));
-	/** At the moment in view. */
+	/** The state of each goal at the displayed time. */
 	let states = $derived(session.facts.lessonState?.steps[lessonNav.step]?.checks);
 	let isLast = $derived(lessonNav.step === (lessonNav.lesson?.steps.length ?? 0) - 1);
 
@@ -35,23 +35,31 @@
 			: (guide.preview?.reached.includes(index) ??
 				((states?.[index]?.passed === true || index < failed) && index !== failed && !guide.undone.includes(index)));
 	let firstOpen = $derived(guide.goals.find((index) => !isReached(index)));
-	/** In the past, a goal may be open that has been reached since. */
+	/**
+	 * True if the step is complete at the displayed time. When viewing history, a completed step can have unreached
+	 * goals.
+	 */
 	let isFinished = $derived(guide.isOver && firstOpen === undefined && (checks.length > 0 || isLast));
 	let reached = $derived(guide.goals.filter(isReached).length);
 
-	/** The step whose goals the learner has unfolded. */
+	/** ID of the step whose goal list the learner has expanded. */
 	let unfolded = $state<string>();
 	let isFolded = $derived(unfolded !== guide.step.id);
-	/** Folded, a line that says what to do takes the place of the goals. */
+	/** True if there is a status line, which says either that the step is complete or what to do next. */
 	let hasLine = $derived(isFinished || guide.todo !== undefined);
-	/** The goals that stay in view while the list is folded. */
+	/** The goals that remain visible while the list is collapsed. */
 	let kept = $derived(guide.goals.filter((index) => !isReached(index)).slice(0, compact || isCopy ? 1 : undefined));
 	let shown = $derived(isFolded ? kept : guide.goals);
 	let canFold = $derived(kept.length < guide.goals.length);
-	/** The button gets a row of its own, unless room is short or "Step complete" says the same. */
+	/**
+	 * True if the expand button has its own summary row. The row is omitted to save space, or when "Step complete" is
+	 * shown.
+	 */
 	let hasSummary = $derived(compact ? kept.length === 0 && !hasLine : !isFinished);
 
-	/** Milliseconds after which a command that's still running counts as a try. Most have ended by then. */
+	/**
+	 * Time after which a command that is still running counts as an attempt at the goals. Most commands finish sooner.
+	 */
 	const RUNNING_MS = 1500;
 	let isSlow = $state(false);
 	$effect(() => {
@@ -158,7 +166,7 @@
 		font-weight: 600;
 	}
 
-	/* The reason goes on below the button. */
+	/* Reserve a column for the expand button. A goal's explanation can still use the full width below it. */
 	.folds :global(li:not([hidden])) {
 		grid-template-columns: 20px minmax(0, 1fr) auto 1.75rem;
 	}

@@ -1,4 +1,4 @@
-<!-- @component The hint ladder of a step: nudge, where to look, then the solution line by line. -->
+<!-- @component Reveals a step's hints one at a time, and then its solution line by line. -->
 <script lang="ts">
 	import type { Attempt } from '../../../core/lesson/lesson-types.ts';
 	import { firstClick } from '../../ui/dom/first-click.ts';
@@ -17,9 +17,9 @@
 		/** HTML of each hint. */
 		hints: readonly string[];
 		solution: Attempt | undefined;
-		/** The solution isn't just the step's own commands, so the last hint offers it. */
+		/** True if the solution isn't already visible in the step's text. A button after the last hint then offers it. */
 		isSecret: boolean;
-		/** When the step was entered. */
+		/** The virtual time at which the learner entered the step. */
 		since: number;
 		shown: number;
 		lines: number;
@@ -43,7 +43,7 @@
 			return run && { ...run };
 		});
 	});
-	/** A hint that points at a diagram says where to look. */
+	/** Returns true if a hint contains a link that highlights part of a diagram. */
 	const shows = (html: string): boolean => html.includes('data-points-at');
 	let faults = $derived.by(() => {
 		void session.facts.version;

@@ -1,4 +1,7 @@
-<!-- @component One step of the lesson: progress cells, text, commands, questions and hints; below them its goals and buttons. -->
+<!--
+	@component The lesson pane. It shows the current step's text, commands, questions and hints, followed by its goals
+	and navigation buttons.
+-->
 <script lang="ts">
 	import { tick, untrack } from 'svelte';
 	import { checksOf, solutionOf } from '../../../core/lesson/lesson-types.ts';
@@ -42,12 +45,12 @@
 	let isAtEnd = $derived(
 		incident ? session.phase === 'live' && !session.isCauseHidden : step === lesson.steps.at(-1) && guide.isDone
 	);
-	// Both elements are null once the learner has left, which can happen during any `await`.
+	// `pane` and `heading` become null on unmount, which can happen during any `await`.
 	let pane: HTMLElement | null;
 	let heading: HTMLElement | null;
 	let terms: Terms;
 
-	/** Below this height in pixels, several goals would leave too little for the text. */
+	/** Below this pane height in pixels, the goal list is collapsed to leave space for the text. */
 	const ROOMY = 560;
 	let size = $state.raw<DOMRectReadOnly | undefined>();
 	let isLow = $derived(size !== undefined && size.height < ROOMY * settings.scale);
@@ -60,7 +63,7 @@
 		if (isForward) heading?.focus({ preventScroll: true });
 	}
 
-	// What appears later in the step mustn't have to be loaded then.
+	// Preload the components of all blocks in the step, so that hidden blocks appear without delay.
 	$effect(() => {
 		for (const part of partsFor([step])) void part.now;
 	});
@@ -70,7 +73,7 @@
 	let linesShown = $derived(settings.isPresenting ? 0 : (session.notes.lines[step.id] ?? 0));
 	let hasSolution = $derived(!settings.isPresenting && solutionOf(step).length > 0);
 
-	/** Opens one more hint or line of the solution, if there is one, and shows the last. */
+	/** Reveals the next hint or solution line, if there is one, and scrolls it into view. */
 	async function climb(what: 'hints' | 'lines', most: number): Promise<void> {
 		const { id } = step;
 		if (what === 'lines' && linesShown === 0 && !(await lessons.maySee(lesson.id, id))) return;
@@ -85,7 +88,7 @@
 		bringIntoView(last.parentElement!.lastElementChild!);
 		voice.read(last);
 	}
-	// This never opens the solution: it's asked for where it's said what that costs.
+	// Reveals the next hint. It never reveals the solution, which is only offered next to a warning about its cost.
 	const nextHint = (): void => void (guide.isAsked || hints.length === 0 || climb('hints', hints.length));
 	const nextLine = (): void => void climb('lines', solutionOf(step).filter(({ type }) => type !== 'wait').length);
 
@@ -94,7 +97,7 @@
 		return () => (workspace.onHint = undefined);
 	});
 
-	// What was reached, answered or shown is kept; opening a lesson alone keeps nothing.
+	// True once the step's goals are reached, which triggers saving progress. Merely opening a lesson saves nothing.
 	let reached = $derived(
 		guide.isDone && checksOf(step).length > 0 && session.phase === 'live' && !session.playback.status.replaying
 	);
@@ -103,7 +106,7 @@
 			untrack(() => saving.saveProgress());
 	});
 
-	// After a command, the question below it comes into view with all of its answers.
+	// Number of finished commands. When it changes, a partly visible question is scrolled fully into view.
 	let ended = $derived([...guide.runs.values()].filter(({ code }) => code !== undefined).length);
 	$effect(() => {
 		void size?.height;
@@ -111,7 +114,7 @@
 		if (question && !untrack(() => guide.nextAct && !guide.isAsked)) bringIntoView(question);
 	});
 
-	// With little room, the text goes on below what has just run, as far as the next thing to do.
+	// In the compact layout, scroll to the next action after each command.
 	$effect(() => {
 		if (!pane || guide.lastAct < 0 || !voice.isListening || !untrack(() => isCompact)) return;
 		const next = nextAction(pane);
@@ -120,7 +123,10 @@
 		bringIntoView(next);
 	});
 
-	/** Words and "Show me" stand in HTML that was made from the lesson's text. */
+	/**
+	 * Handles clicks on glossary terms, "Show me" links and browser links. Uses event delegation, because they are part
+	 * of the lesson's generated HTML.
+	 */
 	function pressed(event: MouseEvent): void {
 		const button = (event.target as Element).closest<HTMLElement>('[data-term], [data-points-at], [data-browse]');
 		const mark = button?.dataset['pointsAt'];
@@ -138,7 +144,7 @@
 		workspace.showTerminal();
 	}
 
-	/** Brings the diagram into view and rings the marks for a while. */
+	/** Shows a diagram and briefly highlights the objects that `mark` refers to. */
 	function showMark(mark: string): void {
 		const { diagram, things } = resolveMarkLink(mark, session.facts.cluster);
 		workspace.showDiagram(diagram);

@@ -1,4 +1,7 @@
-<!-- @component At the foot of the lesson: back, a hint, help, and on to the next step; after the last one to the next lesson. -->
+<!--
+	@component The lesson's footer, with the Back, Hint, "Stuck?" and Next buttons. In the last step, Next opens the next
+	lesson.
+-->
 <script lang="ts">
 	import { classOf, courseOf } from '../../work/progress/learner.ts';
 	import { firstClick } from '../../ui/dom/first-click.ts';
@@ -15,7 +18,7 @@
 		frame: Frame | undefined;
 		onturn: (index: number, isForward: boolean) => void;
 		onhint: () => void;
-		/** undefined if the step has none to show. */
+		/** Reveals the solution. Undefined if the step has no solution to show. */
 		onsolution: (() => void) | undefined;
 	}
 
@@ -33,13 +36,16 @@
 		const titles = lessons.map((lesson) => ({ ...lesson, title: lesson.title[settings.language], chapter: null }));
 		const course = courseOf(titles, classOf(app.course.learner));
 		const at = course.findIndex(({ id }) => id === lessonNav.lesson?.id);
-		// Only a class's plan leads from the route into an optional stage.
+		// Skip optional lessons, unless the current lesson is optional or a class plan defines the order.
 		const staysOnRoute = course === titles && !course[at]?.optional;
 		const from = incident && staysOnRoute ? incident.placeOnRoute(at, app.saving.allProgress) : at;
 		return course.slice(from + 1).find(({ optional }) => !(staysOnRoute && optional));
 	});
 	let hasHints = $derived(guide.step.blocks.some(({ type }) => type === 'hint') && (!incident || session.isUnsolved));
-	/** The step that's offered in place of Back: the challenge at a lesson's beginning, and the beginning after that jump. */
+	/**
+	 * Target step of the shortcut that replaces the Back button, or -1 for none. The first step offers the challenge, and
+	 * after that jump the challenge offers the first step.
+	 */
 	let jump = $derived.by(() => {
 		const { lesson, step } = lessonNav;
 		if (!lesson || lesson.project || frame || !lessonNav.isSimulated) return -1;
@@ -55,12 +61,15 @@
 	});
 	let isStuckOpen = $state(false);
 
-	/** Milliseconds for which Next rests after it was pressed. Not every browser counts the taps of a double tap. */
+	/**
+	 * How long Next is disabled after a click. This guards against double taps, which some browsers report as two single
+	 * clicks.
+	 */
 	const RESTS_MS = 700;
 	let isResting = $state(false);
 	let isBusy = $derived(isResting || lessonNav.isSkipping || session.time.isChanging);
 	let isReady = $derived((guide.isOver || frame?.isWatched === true) && !isBusy);
-	/** The step in which Next was pressed too early. */
+	/** ID of the step in which Next was clicked before the step was complete. */
 	let refusedIn = $state<string>();
 	let isRefused = $derived(refusedIn === guide.step.id && !guide.isOver && !lessonNav.isSkipping);
 	const REFUSAL_MS = 6000;
@@ -87,7 +96,7 @@
 </div>
 <footer>
 	{#if lessonNav.isPractice}
-		<!-- A practice session has only one step. -->
+		<!-- No Back button, because a practice session has only one step. -->
 	{:else if jump >= 0}
 		<button
 			class="button ghost shortcut"
@@ -172,7 +181,7 @@
 		white-space: normal;
 	}
 
-	/* A dashed outline would draw the eye to what can't be used. */
+	/* Hide the dashed border, which would draw attention to a disabled button. */
 	.ghost:disabled {
 		border-color: transparent;
 	}

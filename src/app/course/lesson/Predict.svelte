@@ -1,4 +1,7 @@
-<!-- @component A question before the surprise; afterwards what was said, what happened and why. Never scored. -->
+<!--
+	@component Asks the learner to predict a result, and later shows their answer, the actual result and an explanation.
+	Predictions aren't scored.
+-->
 <script lang="ts">
 	import { tick, untrack } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -20,25 +23,27 @@
 	let order = $derived(shownOrder(block, session.begun?.lesson, key));
 	let answer = $derived(session.notes.answers[key]);
 	let isTold = $derived(answer === undefined && isResultRevealed(session, step, block));
-	/** How it turned out; undefined as long as it hasn't happened. */
+	/** The actual outcome, or undefined until it's known. */
 	let verdict = $derived.by(() => {
 		void session.facts.version;
 		return verdictOf(session, step, block);
 	});
 
 	let t = $derived(settings.t.predict);
-	/** Its place on the page. Answers are stored by their place in the lesson's file. */
+	/**
+	 * Display position of the selected choice, or -1 for none. `order` maps it to the choice's index in the lesson file.
+	 */
 	let chosen = $state(-1);
 	let sure = $state<Answer['sure']>('fairly');
 	let said = $derived(answer ? choices[answer.choice] : undefined);
 	let came = $derived(choices.filter((_, i) => verdict?.came.includes(i)));
-	/** Several answers can be true at once: the one the lesson expects says it best. */
+	/** The choice to show as the actual result. If several choices came true, prefer the lesson's expected answer. */
 	let outcome = $derived(came.find(({ right }) => right) ?? came[0]);
 	let isRight = $derived(said !== undefined && came.includes(said));
 	let title = $derived(said ? t.kept : t.question);
 	let box: HTMLElement;
 
-	/** The button that had the focus disappears with the question, so the answer gets it. */
+	/** Saves the answer. Moves focus to the answer's summary, because the focused button is removed. */
 	async function keep(choice: number): Promise<void> {
 		session.notes.answers[key] = { choice, sure, at: session.facts.past.events.at(-1)?.seq ?? 0 };
 		await tick();
@@ -48,7 +53,7 @@
 	function choose(index: number): void {
 		chosen = index;
 		box.querySelectorAll<HTMLElement>('[role=radio]')[index]?.focus();
-		// So that the button that saves it is in view, too.
+		// Scroll the save button into view as well.
 		const button = box.querySelector('.keep');
 		if (button) bringIntoView(button);
 	}
@@ -65,7 +70,8 @@
 		choose((Math.max(0, chosen) + way + choices.length) % choices.length);
 	}
 
-	// By the time of the verdict, the question has often been scrolled away. So it moves below the command that answered it.
+	// True while an answered prediction awaits its outcome. The outcome is shown below the command that decided it,
+	// because the question has often scrolled out of view.
 	let isAwaited = false;
 	$effect(() => {
 		const isJudged = verdict !== undefined;

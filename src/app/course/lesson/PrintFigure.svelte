@@ -1,4 +1,4 @@
-<!-- @component A diagram on paper as it stood at a step's end, with its sentence. Takes what was `pictured`. -->
+<!-- @component Prints a diagram as it was at the end of a step, with a caption. -->
 <script lang="ts">
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import type { Pictured } from './step-ends.ts';
@@ -30,7 +30,7 @@
 		break-inside: avoid;
 	}
 
-	/* Drawn as wide as on a screen, and made as small as the column is wide. */
+	/* Lay the diagram out at screen width, and then scale it down to fit the printed column. */
 	.picture {
 		width: 60rem;
 		zoom: 0.56;

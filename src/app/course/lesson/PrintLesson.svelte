@@ -1,6 +1,6 @@
-<!-- @component
-The whole lesson on paper: every step with its commands and what they printed, questions and goals, the diagram at its end; answers
-and what links lead to come last. Takes the lesson and the session it was done in.
+<!--
+	@component The print version of a lesson. Each step includes its commands with their output, its questions, its goals
+	and its final diagram. Answers and link URLs are listed at the end.
 -->
 <script lang="ts">
 	import { checksOf } from '../../../core/lesson/lesson-types.ts';
@@ -38,7 +38,7 @@ and what links lead to come last. Takes the lesson and the session it was done i
 		return { intro: numberLinks(lesson.intro, targets), steps, answers, targets };
 	});
 
-	/** What the commands of a step printed, by index of the block. */
+	/** Returns the output of a step's commands, by block index. */
 	function outputs(index: number): Map<number, string> {
 		void session.facts.version;
 		const since = session.facts.timeline.moments.find(
@@ -58,7 +58,7 @@ and what links lead to come last. Takes the lesson and the session it was done i
 </script>
 
 <svelte:head>
-	<!-- Margins of the paper take text from the style sheet alone. -->
+	<!-- Inject a style sheet, because text in the page margins can only be set through CSS. -->
 	{@html `<style>${pageMargins(lesson.title)}</style>`}
 </svelte:head>
 
@@ -137,7 +137,7 @@ and what links lead to come last. Takes the lesson and the session it was done i
 		break-after: avoid;
 	}
 
-	/* A table's head comes again on every page that its body goes on to: so does the title of the step. */
+	/* Lay each step out as a table, because browsers repeat a table's header (the step's title) on every printed page. */
 	.step {
 		display: table;
 		width: 100%;

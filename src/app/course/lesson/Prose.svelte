@@ -1,6 +1,6 @@
-<!-- @component A piece of a lesson's text: HTML that was made from its Markdown. -->
+<!-- @component Displays a section of lesson text, given as HTML rendered from Markdown. -->
 <script lang="ts">
-	let { html, small = false }: { html: string; /** As in a note. */ small?: boolean } = $props();
+	let { html, small = false }: { html: string; /** True for the smaller font used in notes. */ small?: boolean } = $props();
 </script>
 
 <div class="prose" class:small>{@html html}</div>

@@ -1,4 +1,4 @@
-<!-- @component A small menu that saves a part of a lesson as a picture. -->
+<!-- @component A menu that saves a figure or plot as an SVG or PNG file. -->
 <script lang="ts">
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Icon from '../../ui/icons/Icon.svelte';

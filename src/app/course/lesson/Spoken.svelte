@@ -1,4 +1,4 @@
-<!-- @component The lesson's live region. It tells of goals and faults, and of whatever else the voice is given. -->
+<!-- @component The lesson's ARIA live region. It announces goals, faults and other updates to screen readers. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { checksOf } from '../../../core/lesson/lesson-types.ts';
@@ -15,7 +15,7 @@
 	let t = $derived(settings.t);
 	let checks = $derived(checksOf(guide.step));
 
-	/** Milliseconds for which a reason has to stay the same before it's worth saying. */
+	/** Debounce delay before announcing why a goal hasn't been reached. */
 	const STEADY_MS = 1500;
 
 	let here = $derived(`${lessonNav.lesson?.id}/${lessonNav.lesson?.language}/${guide.step.id}`);
@@ -28,7 +28,7 @@
 		return () => clearTimeout(timer);
 	});
 
-	/** Says each line when it's new in the list. */
+	/** Announces each entry of `lines` when its key first appears. */
 	function sayNew(lines: () => Record<string, string>): void {
 		let before: Record<string, string> = {};
 		$effect(() => {
@@ -48,7 +48,7 @@
 		return { ...Object.fromEntries(reached), ...(isOver && { over: isLast ? t.goals.lessonDone : t.goals.stepDone }) };
 	});
 
-	/** Only about the first goal that's open. */
+	/** The announcement for what's still missing. It only covers the first unreached goal. */
 	let missing = $derived.by(() => {
 		const open = guide.goals.find((i) => !guide.state?.checks[i]?.passed || guide.undone.includes(i));
 		if (open === undefined)
@@ -69,7 +69,7 @@
 		return () => clearTimeout(timer);
 	});
 
-	/** On a small screen, the lesson is hidden while the terminal is in use. */
+	/** Moves the live region to `body`, so that it still works when a small screen hides the lesson pane. */
 	function staysAudible(region: HTMLElement): () => void {
 		document.body.append(region);
 		return () => region.remove();

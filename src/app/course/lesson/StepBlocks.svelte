@@ -1,4 +1,4 @@
-<!-- @component What stands in a step, in its order. blocks.ts knows how each type of block looks. What appears later is brought into view. -->
+<!-- @component Renders a step's blocks in order, and scrolls newly revealed blocks into view. -->
 <script lang="ts">
 	import type { Block } from '../../../core/lesson/lesson-types.ts';
 	import { runsOf } from '../catalog/step-run.ts';
@@ -11,7 +11,7 @@
 
 	interface Props {
 		session: Session;
-		/** The blocks to show. The others would give away a result. */
+		/** The blocks to show. The remaining blocks are hidden because they would reveal a result. */
 		open: readonly Block[];
 		voice: Voice;
 	}
@@ -20,13 +20,16 @@
 	const { guide } = useApp().lessonNav;
 	let { step, since } = $derived(guide);
 
-	/** At the moment in view. */
+	/** The latest run of each command block, at the displayed time. */
 	let runs = $derived.by(() => {
 		void session.facts.version;
 		return runsOf(step, session.facts.cluster.commands, since, session.notes.clicks);
 	});
 
-	/** The blocks in their order on the page. A verdict goes back to its question's place if its command is undone. */
+	/**
+	 * The blocks in display order. A resolved prediction moves below the command that decided it, and moves back if that
+	 * command is undone.
+	 */
 	let placed = $derived(
 		step.blocks
 			.map((block, i) => {
@@ -48,7 +51,7 @@
 
 {#snippet placedBlock(block: Block, i: number, place: number = i)}
 	{@const Look = lookOf(block)}
-	<!-- A look that's loaded late is no news, so its place is there before. -->
+	<!-- Render the wrapper even while its component is loading, so that the block isn't later announced as new. -->
 	{#if open.includes(block)}
 		<div
 			class="block"
@@ -70,7 +73,7 @@
 {/snippet}
 
 {#each placed as { block, i, place } (`${step.id}/${i}/${place}`)}
-	<!-- A turn draws the cards that it hides. -->
+	<!-- Skip blocks that belong to a "Your turn" exercise, which renders them itself. -->
 	{#if !block.turn}{@render placedBlock(block, i, place)}{/if}
 {/each}
 {#each guide.repairs as text (text)}

@@ -1,4 +1,4 @@
-<!-- @component The cell of a step. One that was skipped has an arrow that leads past it. -->
+<!-- @component The hexagon that shows a step's state. Skipped steps have a double arrow. -->
 <script lang="ts">
 	import type { CellView } from '../catalog/overview.ts';
 	import ProgressCell from '../../ui/icons/ProgressCell.svelte';

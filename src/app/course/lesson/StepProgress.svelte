@@ -1,4 +1,7 @@
-<!-- @component The steps of the lesson as cells, done ones filled: each turns to its step, or asks before it starts the machines anew. -->
+<!--
+	@component The lesson's progress bar, with a clickable cell for each step. Jumps that restart the machines need
+	confirmation.
+-->
 <script lang="ts">
 	import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 	import type { CellView } from '../catalog/overview.ts';
@@ -20,7 +23,7 @@
 	const { settings, lessonNav, saving } = app;
 	let t = $derived(settings.t.step);
 	let open = $state(false);
-	/** Index of a step that needs new machines, while the learner is asked about it. */
+	/** Index of the step to jump to, while the confirmation dialog is open. */
 	let jump = $state<number | undefined>();
 
 	function cellOf(index: number): CellView['state'] {
@@ -35,7 +38,10 @@
 		return challenge ? 'challenge' : 'todo';
 	}
 
-	/** Steps that were seen, and the one after the last of them, are turned to; farther ones need the machines played there. */
+	/**
+	 * Returns true if a step can be opened without restarting the machines, because it or its predecessor has been
+	 * visited.
+	 */
 	function reachable(index: number): boolean {
 		const steps = session.facts.lessonState?.steps ?? [];
 		return (steps[index]?.visited ?? false) || (steps[index - 1]?.visited ?? false);

@@ -1,4 +1,7 @@
-<!-- @component Scrolls a step's text: remembers where the learner was, and says what's out of view. -->
+<!--
+	@component The scroll container for a step's text. It restores the scroll position, and indicates when there is more
+	content below.
+-->
 <script lang="ts">
 	import { tick, type Snippet } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -8,7 +11,7 @@
 
 	interface Props {
 		session: Session;
-		/** Different for each step of each lesson. */
+		/** A unique key for the current lesson and step. */
 		here: string;
 		onclick: (event: MouseEvent) => void;
 		children: Snippet;
@@ -18,7 +21,10 @@
 	const settings = useSettings();
 	let scroller: HTMLElement;
 
-	/** Every step begins at its top; after a reload, or a look elsewhere, it's where the learner left it. */
+	/**
+	 * Key of the last displayed step. A different step scrolls to the top, while the first render restores the saved
+	 * position.
+	 */
 	let shown = '';
 	let isComplete = $derived(session.phase === 'live' || session.preview?.step !== undefined);
 	$effect(() => {
@@ -26,17 +32,17 @@
 		if (shown !== '' && shown !== key) {
 			restoring = undefined;
 			session.notes.scroll = 0;
-			// Scrolling lays out the new step, which the next frame does anyway.
+			// Scroll in the next frame, to avoid forcing an extra layout now.
 			requestAnimationFrame(() => scroller?.scrollTo(0, 0));
 		} else if (isComplete && shown === '' && session.notes.scroll > 0) {
 			void tick().then(() => restoreScroll(session.notes.scroll, RESTORING_MS / RESTORE_EVERY_MS));
 		}
 		if (isComplete) shown = key;
 	});
-	/** Goals, answers and fonts arrive after the machines, and the step is shorter without them. So it's tried for a while. */
+	/** How long to keep trying to restore the scroll position. The content grows as goals, answers and fonts load. */
 	const RESTORING_MS = 5000;
 	const RESTORE_EVERY_MS = 100;
-	/** How far it could be scrolled so far. */
+	/** The scroll offset reached so far while restoring, or undefined when not restoring. */
 	let restoring: number | undefined;
 	function restoreScroll(wanted: number, tries: number): void {
 		if (!scroller) return;
@@ -46,19 +52,19 @@
 			setTimeout(() => restoring !== undefined && restoreScroll(wanted, tries - 1), RESTORE_EVERY_MS);
 	}
 	function scrolled(): void {
-		// The last event can come after the lesson has gone.
+		// A final scroll event can fire after the component is unmounted.
 		if (!scroller) return;
 		lookBelow();
 		if (shown === '' || !isComplete) return;
 		if (restoring !== undefined && Math.abs(scroller.scrollTop - restoring) < 1) return;
-		// The learner scrolls.
+		// The learner scrolled manually, so stop restoring the saved position.
 		restoring = undefined;
 		session.notes.scroll = scroller.scrollTop;
 	}
 
-	/** Pixels at the end that have nothing to read. */
+	/** Height of the empty space below the text, in pixels. */
 	const PADDING = 40;
-	/** The most pixels that a goal's reason takes. */
+	/** Maximum height of the explanation under a goal, in pixels. */
 	const REASON = 100;
 	let below = $state<'text' | 'answers' | 'question' | 'next' | undefined>();
 	let nextName = $state('');
@@ -79,7 +85,7 @@
 		let height = 0;
 		const observer = new ResizeObserver(() => {
 			if (!scroller) return;
-			// A reason that appears at a goal mustn't cover the command that has just been pressed.
+			// If a goal's explanation shrinks the scroll area, scroll by the same amount to keep the clicked command visible.
 			const lost = height - scroller.clientHeight;
 			if (hasPressed && lost > 0 && lost < REASON && scroller.scrollTop > 0 && !below) scroller.scrollTop += lost;
 			if (lost > 0) keepInView();
@@ -110,7 +116,7 @@
 	<div class="scroll" bind:this={scroller} onclick={pressed} onscroll={scrolled}>
 		<div {@attach watchSize}>{@render children()}</div>
 	</div>
-	<!-- Only for the eye: the keyboard and screen readers go through all of the text anyway. -->
+	<!-- The "more below" indicator is purely visual. Keyboard and screen reader users reach all of the text anyway. -->
 	{#if below}
 		<div class="edge" aria-hidden="true">
 			<div role="presentation" class="more-below" data-below={below} onclick={showMore}>
@@ -133,7 +139,7 @@
 	}
 
 	.scroll {
-		/* Hidden words in it must not stretch the page. */
+		/* Contain absolutely positioned screen reader text, which would otherwise stretch the page. */
 		position: relative;
 		flex: 1;
 		min-height: 0;
@@ -143,7 +149,7 @@
 		scroll-padding-bottom: 2.25rem;
 	}
 
-	/* As wide as the text, so it's the text's lower edge and hides no part of a line. */
+	/* The indicator spans the full width, so that it doesn't cover just part of a line. */
 	.edge {
 		position: absolute;
 		inset: auto 0 0;
@@ -176,7 +182,7 @@
 		text-overflow: ellipsis;
 	}
 
-	/* A low embed has no line to spare. */
+	/* Very short embeds have no space for a full-width indicator. */
 	@media (max-height: 360px) {
 		.edge {
 			left: auto;

@@ -1,4 +1,7 @@
-<!-- @component The rows of "Stuck?": undo, restart, the cheat sheet, the solution and skip. None of them loses any work. -->
+<!--
+	@component The items of the "Stuck?" menu: undo, restart, cheat sheet, solution and skip. None of them discards the
+	learner's work.
+-->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { IconName } from '../../ui/icons/icons.ts';
@@ -14,10 +17,10 @@
 		session: Session;
 		/** Index of the step that the lesson begins with. */
 		first: number;
-		/** undefined where there's none. */
+		/** Reveals the solution. Undefined if the step has none. */
 		onsolution: (() => void) | undefined;
 		onskip: (() => void) | undefined;
-		/** A row has been chosen. */
+		/** Called when any menu item is selected. */
 		onchoose: () => void;
 	}
 
@@ -26,10 +29,13 @@
 	const { settings, lessonNav } = app;
 	let t = $derived(settings.t.step);
 	let incident = $derived(lessonNav.lesson?.incident && wordsIn(settings));
-	/** In a class, the lesson can still become an assignment. */
+	/**
+	 * Returns the warning for viewing a solution. Class members are always warned about points, because the lesson may be
+	 * assigned later.
+	 */
 	const costOf = (usual: string): string =>
 		lessonNav.isPractice ? '' : app.course.learner?.plan ? t.stuck.noPoints : usual;
-	/** What Undo would take back. It leaves the earlier steps alone. */
+	/** The action that Undo would revert, or undefined if the current step has no actions. */
 	let last = $derived.by(() => {
 		void session.facts.version;
 		const { moments } = session.facts.present.timeline;
@@ -39,7 +45,7 @@
 	});
 
 	function choose(event: MouseEvent, act: () => unknown): void {
-		// The row is about to disappear.
+		// Move focus to the menu's button, because the focused item is about to be removed.
 		(event.currentTarget as Element).closest('footer')?.querySelector<HTMLElement>('.stuck')?.focus();
 		onchoose();
 		act();

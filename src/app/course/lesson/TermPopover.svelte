@@ -1,11 +1,14 @@
-<!-- @component What a word of the lesson means: its name, one sentence, its name in the other language, and the way to all words. Opens at the word, which gets the focus back. -->
+<!--
+	@component A popover with a glossary term's definition and translation, and a button for the full glossary. Escape
+	returns focus to the term.
+-->
 <script lang="ts">
 	import type { Term } from '../../../core/lesson/lesson-types.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 
 	interface Props {
 		term: Term;
-		/** The word in the text. */
+		/** The element of the term in the lesson's text. */
 		anchor: HTMLElement;
 		onall: () => void;
 		onclose: () => void;
@@ -18,7 +21,9 @@
 	let height = $state(120);
 	const WIDTH = 280 * settings.scale;
 
-	/** Below the word, or above it where there is no room; inside the window. */
+	/**
+	 * The popover's position, clamped to the window. It opens below the term if there is space, and above it otherwise.
+	 */
 	let place = $derived.by(() => {
 		const box = anchor.getClientRects()[0] ?? anchor.getBoundingClientRect();
 		const below = box.bottom + 6 + height < innerHeight - 8;
@@ -29,7 +34,7 @@
 	});
 
 	$effect(() => {
-		// Held: when the popover goes, what it was given has gone before it.
+		// Capture the anchor, because props are no longer readable when the cleanup runs.
 		const word = anchor;
 		word.setAttribute('aria-expanded', 'true');
 		body.focus({ preventScroll: true });

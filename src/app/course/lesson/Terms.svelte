@@ -1,4 +1,4 @@
-<!-- @component Explains the term that was clicked in a lesson's text, and lists all of them on request. -->
+<!-- @component Manages the popover for a clicked glossary term, and the dialog that lists all terms. -->
 <script lang="ts">
 	import type { Term } from '../../../core/lesson/lesson-types.ts';
 	import { LESSON_EXTRAS } from './parts.ts';

@@ -1,6 +1,6 @@
 /**
- * The answer that a key chooses while the focus is in a question: a digit names it. Elsewhere, digits go to the terminal, so
- * they're only shown at the answers then.
+ * Returns the index of the answer that a digit key selects, or undefined for other keys. Stops a handled event, so that
+ * the digit doesn't reach the terminal.
  */
 export function answerOfKey(event: KeyboardEvent, count: number): number | undefined {
 	const index = Number(event.key) - 1;

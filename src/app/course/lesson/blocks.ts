@@ -8,18 +8,18 @@ import Command from './blocks/Command.svelte';
 import Fault from './blocks/Fault.svelte';
 import Text from './blocks/Text.svelte';
 
-/** What a block is given. */
+/** The props passed to every block component. */
 export interface BlockProps<Type extends Block['type']> {
 	session: Session;
 	step: Step;
 	block: BlockOf<Type>;
-	/** Names it among all blocks of the lesson. */
+	/** Uniquely identifies the block within the lesson. */
 	id: string;
-	/** When the step was entered. */
+	/** The virtual time at which the learner entered the step. */
 	since: number;
-	/** The latest run of its command. */
+	/** The latest run of the block's command, if any. */
 	run: CommandView | undefined;
-	/** Draws another block of the step. */
+	/** Renders another block of the same step. */
 	placedBlock?: Snippet<[block: Block, index: number]>;
 }
 
@@ -31,8 +31,8 @@ interface LateLook<Type extends Block['type']> {
 }
 
 /**
- * How each type of block looks, or where that comes from when it's needed. undefined: the step shows it below its text. What
- * the parser has to know about blocks is in core/lesson/parse/blocks.ts, and paper/papers.ts prints them.
+ * The component for each block type, either imported directly or loaded lazily. Types without a component, such as
+ * goals and hints, are rendered separately below the step's text.
  */
 const LOOKS: { readonly [Type in Block['type']]: Look<Type> | LateLook<Type> | undefined } = {
 	html: Text,
@@ -55,13 +55,13 @@ const LOOKS: { readonly [Type in Block['type']]: Look<Type> | LateLook<Type> | u
 	change: { part: FILE_CARDS, late: () => FILE_CARDS.now?.File }
 };
 
-/** The component that shows a block in its step. undefined: none does, or it's still being loaded. */
+/** Returns the component for a block, or undefined if there is none or it's still loading. */
 export function lookOf({ type }: Block): Look<Block['type']> | undefined {
 	const look = LOOKS[type];
 	return (look && 'late' in look ? look.late() : look) as Look<Block['type']> | undefined;
 }
 
-/** What has to be loaded before all of these steps can be shown. */
+/** Returns the lazy modules needed to render the given steps. */
 export const partsFor = (steps: readonly Step[]): Lazy<object>[] =>
 	steps.flatMap(({ blocks }) =>
 		blocks.flatMap(({ type }) => {

@@ -1,12 +1,12 @@
 import type { Snippet } from 'svelte';
 
-/** How a lesson differs when it's embedded in another page. */
+/** Options for a lesson that is embedded in another page. */
 export interface Frame {
-	/** Indexes of the first and the last step that it has. */
+	/** Indexes of the first and last embedded steps. */
 	first: number;
 	last: number;
-	/** Nobody can type, so Next plays the step. */
+	/** True if the reader can't type, in which case Next plays the step automatically. */
 	isWatched: boolean;
-	/** Takes the place of Next in the last step. */
+	/** Rendered instead of the Next button in the last step. */
 	onward: Snippet;
 }

@@ -1,4 +1,7 @@
-<!-- @component What learners take with them: a list that prints on a sheet of its own, and their files from this chapter. -->
+<!--
+	@component A checklist that can be printed on its own, with a button to download the learner's files from this
+	chapter.
+-->
 <script lang="ts">
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import { useTool } from '../../../simulation/worker-client/client.ts';

@@ -1,4 +1,4 @@
-<!-- @component A command between the text. -->
+<!-- @component Renders a step's `command` block. -->
 <script lang="ts">
 	import type { BlockProps } from '../blocks.ts';
 	import Command from '../Command.svelte';

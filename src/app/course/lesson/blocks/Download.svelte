@@ -1,4 +1,6 @@
-<!-- @component A project's download: the learner's files and commands as one folder for real servers. -->
+<!--
+	@component Lets the learner download their project's files and commands as a ZIP archive, for use on real servers.
+-->
 <script lang="ts">
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import { useTool } from '../../../simulation/worker-client/client.ts';

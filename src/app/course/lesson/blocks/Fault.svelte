@@ -1,4 +1,4 @@
-<!-- @component A fault between the text. -->
+<!-- @component Renders a step's `fault` block. -->
 <script lang="ts">
 	import type { BlockProps } from '../blocks.ts';
 	import FaultCommand from '../FaultCommand.svelte';

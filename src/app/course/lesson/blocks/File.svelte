@@ -1,4 +1,4 @@
-<!-- @component Lines of a file between the text, or a change to one. -->
+<!-- @component Renders a step's `file` block (an excerpt) or `change` block (an edit). -->
 <script lang="ts">
 	import type { FileExcerpt } from '../../../../core/lesson/files/change.ts';
 	import { shortPath } from '../../../../core/lesson/files/file-names.ts';

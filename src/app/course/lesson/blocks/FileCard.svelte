@@ -1,4 +1,4 @@
-<!-- @component A file in a step: its name, what a click does, and lines of it. -->
+<!-- @component A clickable card with a file's name and some of its lines. -->
 <script lang="ts">
 	import { shortPath } from '../../../../core/lesson/files/file-names.ts';
 	import type { FileLocation } from '../../../../core/world/file-inputs.ts';
@@ -12,12 +12,12 @@
 		lines: readonly ShownLine[];
 		hint: string;
 		isDone?: boolean;
-		/** Why the click hasn't worked. */
+		/** The error message if the card's action failed, or ''. */
 		problem: string;
-		/** For screen readers: what the click has done. */
+		/** The success message for screen readers. */
 		said?: string;
 		onpress: () => void;
-		/** Offered below the problem. */
+		/** A button shown below the error message. */
 		remedy?: { text: string; act: () => void } | undefined;
 	}
 
@@ -28,7 +28,7 @@
 		if (problem) below?.scrollIntoView({ block: 'nearest' });
 	});
 
-	/** Somebody who selects lines wants to copy them. */
+	/** Handles a click on the lines, unless the user is selecting text to copy. */
 	function pressLines(): void {
 		if (getSelection()?.isCollapsed !== false) onpress();
 	}
@@ -43,7 +43,7 @@
 			>
 		</button>
 		{#if lines.length > 0}
-			<!-- The keyboard has the button above. -->
+			<!-- No key handler is needed, because the button above performs the same action. -->
 			<div class="lines" role="presentation" onclick={firstClick(pressLines)}><FileLines {lines} /></div>
 		{/if}
 	</div>

@@ -1,4 +1,4 @@
-<!-- @component A change to a file: a click makes it, and shows its lines in the editor. -->
+<!-- @component Shows an edit to a file. Clicking it applies the edit and opens the changed lines in the editor. -->
 <script lang="ts">
 	import { applyChange } from '../../../../core/lesson/files/apply-change.ts';
 	import type { FileChange } from '../../../../core/lesson/files/change.ts';
@@ -36,7 +36,7 @@
 			files.open(machine, path, applied.lines);
 		} else {
 			problem = t.misfit[applied.is](shortPath(path), machine);
-			// On a phone, the editor would hide the message if it opened by itself.
+			// Offer a button instead of opening the editor, which would hide the error message on a phone.
 			if (applied.is !== 'no file') remedy = { text: t.open, act: () => files.open(machine, path) };
 		}
 	}

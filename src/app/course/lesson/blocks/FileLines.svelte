@@ -1,4 +1,4 @@
-<!-- @component Lines of a file or of a diff. A long line goes on below its own beginning. -->
+<!-- @component Displays lines of a file or diff. Long lines wrap with a hanging indent. -->
 <script lang="ts">
 	import type { ShownLine } from './shown-lines.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';

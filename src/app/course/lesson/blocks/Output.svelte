@@ -4,7 +4,7 @@
 	import CodeLines from '../../../ui/widgets/CodeLines.svelte';
 
 	let { block }: { block: BlockOf<'output'> } = $props();
-	/** Columns have to stay below each other, so they scroll sideways. */
+	/** True if the text has aligned columns. Tables scroll horizontally instead of wrapping. */
 	let isTable = $derived(/\S {2,}\S/.test(block.text));
 </script>
 

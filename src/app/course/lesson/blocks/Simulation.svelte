@@ -1,4 +1,6 @@
-<!-- @component A figure in a step. It has a cluster of its own, so nothing that happens in it touches the lesson's. -->
+<!--
+	@component An interactive figure in a step. It simulates its own cluster, so it can't affect the lesson's cluster.
+-->
 <script lang="ts">
 	import { isRemoteLesson } from '../../../page/routing/remote-lesson.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
@@ -11,7 +13,9 @@
 	let { figure, still } = $derived(block);
 	let { language } = $derived(settings);
 	let words = $derived(FIGURE_WORDS[language].now);
-	/** Only the site's own lessons have frames for their figures. */
+	/**
+	 * The lesson's catalog entry, or undefined for a remote lesson. Only figures in this site's lessons can be embedded.
+	 */
 	let lesson = $derived(course.lessons.find(({ id }) => id === lessonNav.lesson?.id && !isRemoteLesson(id)));
 </script>
 

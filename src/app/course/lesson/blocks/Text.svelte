@@ -1,4 +1,4 @@
-<!-- @component The text between commands, and notes. -->
+<!-- @component Renders a step's prose and note blocks. -->
 <script lang="ts">
 	import type { BlockOf } from '../../../../core/lesson/lesson-types.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';

@@ -1,13 +1,13 @@
 import { HUNK_SEPARATOR, type FileChange, type FileExcerpt } from '../../../../core/lesson/files/change.ts';
 
 export interface ShownLine {
-	/** '' if the lines aren't a diff. */
+	/** The diff marker, such as `+` or `-`. Empty if the lines aren't a diff. */
 	mark: string;
 	indent: number;
 	text: string;
 }
 
-/** The lines of a file, or of a new one. */
+/** Prepares the lines of a file excerpt for display. */
 export const linesOfPart = ({ lines }: FileExcerpt): ShownLine[] => movedLeft(lines.map((line) => shown('', line)));
 
 export function linesOfChange({ lines, isNew }: FileChange): ShownLine[] {
@@ -21,7 +21,7 @@ function shown(mark: string, line: string): ShownLine {
 	return { mark, text, indent: line.slice(0, line.length - text.length).replaceAll('\t', '    ').length };
 }
 
-/** The column is narrow, so what all lines are indented by is left out. */
+/** Removes the indentation common to all lines, to save space in the narrow lesson column. */
 function movedLeft(lines: readonly ShownLine[]): ShownLine[] {
 	const least = Math.min(...lines.filter(({ text }) => text !== '').map(({ indent }) => indent));
 	return lines.map((line) => ({ ...line, indent: Math.max(0, line.indent - least) }));

@@ -2,7 +2,7 @@ import { isLanguage } from '../../../../core/locale/languages.ts';
 import { FIGURE_WORDS } from '../../figure/parts.ts';
 import Simulation from './Simulation.svelte';
 
-/** Gets the words ahead, because printing doesn't wait for files. */
+/** Returns the figure component after preloading its UI texts, because printing doesn't wait for lazy modules. */
 export async function load(): Promise<{ Simulation: typeof Simulation }> {
 	const { lang } = document.documentElement;
 	if (isLanguage(lang)) await FIGURE_WORDS[lang].request();

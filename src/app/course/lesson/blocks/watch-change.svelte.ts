@@ -2,7 +2,7 @@ import { applyChange } from '../../../../core/lesson/files/apply-change.ts';
 import type { FileChange } from '../../../../core/lesson/files/change.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 
-/** Follows whether a file has a change. It also counts if the learner makes the change by hand, and not any more if they undo it. */
+/** Reactively tracks whether a file contains a change, including when the learner applies or reverts it by hand. */
 export function watchChange(
 	session: () => Session,
 	change: () => FileChange | undefined
@@ -18,7 +18,7 @@ export function watchChange(
 			(text) => {
 				if (isLatest) watched.isThere = applyChange(wanted, text).is === 'there';
 			},
-			// The machines are still starting, or they've just been replaced.
+			// Ignore read errors, which occur while the machines are starting or being replaced.
 			() => {}
 		);
 		return () => (isLatest = false);

@@ -1,4 +1,7 @@
-<!-- @component Below a finished lesson: what to remember, an incident to solve, and the predictions that the learner missed. -->
+<!--
+	@component The summary below a finished lesson: the key points, a suggested incident, and the learner's wrong
+	predictions.
+-->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { checksOf, type Lesson } from '../../../../core/lesson/lesson-types.ts';
@@ -40,7 +43,10 @@
 
 	let { step } = $derived(lessonNav.guide);
 	let lastWords = $derived(lastWordsOf(step));
-	/** Nothing above the ending is still unread. A step without goals is done as soon as it opens. */
+	/**
+	 * True if scrolling to the summary would skip no unread content. Steps without goals are excluded, because they are
+	 * complete as soon as they open.
+	 */
 	let isNext = $derived(
 		step.challenge &&
 			checksOf(step).length > 0 &&
@@ -51,16 +57,16 @@
 	function appear(section: HTMLElement): void {
 		untrack(() => {
 			if (checksOf(step).length > 0 && voice.isListening) voice.read(section);
-			// On a phone, the diagram below the text would leave room for two lines.
+			// Close the diagram on phones, where it would leave space for only two lines of text.
 			if (step.challenge && settings.layout === 'phone') workspace.companion = undefined;
 		});
 	}
 
 	let incidentId = $derived(incident?.id);
 	function scrollTo(section: HTMLElement): void {
-		// The incident can arrive later, and needs room too.
+		// Scroll again when the suggested incident loads, because it makes the section taller.
 		void incidentId;
-		// Other blocks ask to be shown in this frame, so the ending takes the next one.
+		// Wait an extra frame, so that this runs after other new blocks have scrolled themselves into view.
 		if (isNext) requestAnimationFrame(() => requestAnimationFrame(() => bringIntoView(section)));
 	}
 </script>

@@ -1,4 +1,6 @@
-<!-- @component Above a challenge or an incident that the learner is repeating: says that nothing is at stake. -->
+<!--
+	@component A note above a practice challenge or incident, explaining that it doesn't affect the learner's progress.
+-->
 <script lang="ts">
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import { PRACTICE_WORDS } from '../../catalog/practice-words.ts';

@@ -2,7 +2,7 @@ import type { Block, Step } from '../../../../core/lesson/lesson-types.ts';
 import { closingOf } from '../../catalog/closing.ts';
 import { isAfterGoals } from '../../catalog/open-blocks.ts';
 
-/** The blocks that appear when a step's goals are reached. */
+/** Returns the blocks that are revealed when a step's goals are reached. */
 export function shownAfterGoals(step: Step): Block[] {
 	const closing: readonly Block[] = closingOf(step);
 	return step.blocks.filter(
@@ -12,8 +12,8 @@ export function shownAfterGoals(step: Step): Block[] {
 }
 
 /**
- * The closing text that's shown below a lesson's ending, so that scrolling to the ending skips nothing. If there's something to do
- * after the goals, such as a download, everything stays in its place.
+ * Returns the closing text to move below the lesson's summary, so that scrolling to the summary doesn't skip it.
+ * Returns no blocks if any are interactive, such as a download.
  */
 export function lastWordsOf(step: Step): Block[] {
 	const blocks = shownAfterGoals(step);

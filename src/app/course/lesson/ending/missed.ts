@@ -11,9 +11,9 @@ interface MissedPrediction {
 }
 
 /**
- * The predictions that turned out otherwise than the learner said. Skipped ones don't count.
- * @param answers by `answerKey`
- * @param verdictOf what happened in the learner's own run. Where that isn't known, the lesson's answer counts
+ * Returns the predictions that the learner got wrong, excluding skipped predictions.
+ * @param answers the learner's answers, by `answerKey`
+ * @param verdictOf returns the outcome in the learner's session; if undefined, the lesson's expected answer is used
  */
 export function missedPredictions(
 	steps: readonly Step[],

@@ -1,5 +1,6 @@
-<!-- @component
-While a debrief's diagram shows the problem: the settings that decide it and the first errors, on tags. A tag and its outlined object have the same letter.
+<!--
+	@component Annotates the diagram in an incident's debrief with the relevant settings and the first errors. A letter
+	links each label to an outlined object in the diagram.
 -->
 <script lang="ts">
 	import { tick, untrack } from 'svelte';
@@ -16,7 +17,7 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 
 	let { session, diagram }: { session: Session; diagram: HTMLElement } = $props();
 	const settings = useSettings();
-	/** Marks glide for less than this many milliseconds. */
+	/** Time to wait for the diagram's animations to finish before measuring. */
 	const SETTLES_MS = 200;
 	let t = $derived(wordsIn(settings));
 
@@ -43,10 +44,13 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 	let corner = $state.raw({ x: 0, y: 0 });
 	let list = $state<HTMLElement>();
 
-	/** Numbers would look like counts or like the slots of tasks. */
+	/** Returns a label's letter. Numbers could be mistaken for counts or task slots. */
 	const letterOf = (index: number): string => String.fromCharCode(65 + index);
 
-	/** Puts the tags in the order of their objects, without what the diagram already says. */
+	/**
+	 * Sorts the labels by their objects' positions and computes the outlines. Omits settings that the diagram already
+	 * shows.
+	 */
 	async function arrange(): Promise<void> {
 		const origin = diagram.getBoundingClientRect().left;
 		shown = tags
@@ -85,7 +89,7 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 		const [changes, sizes] = [new MutationObserver(soon), new ResizeObserver(soon)];
 		changes.observe(diagram, { subtree: true, childList: true, attributeFilter: ['transform', 'height'] });
 		sizes.observe(diagram);
-		// The area around the diagram can shrink by itself, which moves the tags.
+		// Also observe the surrounding section, because resizing it moves the labels.
 		sizes.observe(diagram.closest('section') ?? diagram);
 		diagram.addEventListener('scroll', soon, true);
 		return () => {
@@ -108,7 +112,7 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 				{/each}
 			</g></svg
 		>
-		<!-- A list that scrolls has to be reached by keyboard. -->
+		<!-- The list is focusable so that it can be scrolled with the keyboard. -->
 		<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 		<ul bind:this={list} aria-label={t.clues} tabindex="0" style:--indent="{shown[0]!.left}px">
 			{#each shown as { kind, name, marks, settings: lines, errors: reported }, i (`${kind} ${name}`)}
@@ -190,7 +194,7 @@ While a debrief's diagram shows the problem: the settings that decide it and the
 		outline-offset: -2px;
 	}
 
-	/* Moves the tags below their objects, as far as there's room. */
+	/* A shrinkable spacer that aligns the labels with their objects where space allows. */
 	ul::before {
 		content: '';
 		flex: 0 10000 calc(var(--indent) - 0.75rem);

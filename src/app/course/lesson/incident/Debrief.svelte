@@ -1,4 +1,7 @@
-<!-- @component Below an incident's report: what stays hidden for now, and afterwards the cause, the commands and the visitors. -->
+<!--
+	@component An incident's debrief. It shows the cause, the learner's commands, a solution, and the effect on simulated
+	visitors. Until the incident ends, it shows a placeholder.
+-->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { mistakeOf } from '../../../../core/lesson/incident/mistake.ts';
@@ -39,7 +42,7 @@
 	$effect(() => {
 		if (openedAt < Infinity) void untrack(() => session.recording()).then((recording) => (inputs = recording.inputs));
 	});
-	// The learner's commands are counted when the debrief opens.
+	// The learner's commands and edits up to the time when the debrief opened.
 	let own = $derived(ownDeeds(session.facts.present.cluster, inputs, session.arrival, openedAt));
 	let visitors = $derived.by(() => {
 		void [session.facts.version, session.facts.traffic];
@@ -54,13 +57,17 @@
 		void session.time.seek(to);
 	}
 
-	// Any sooner, the choice of diagram would be a hint.
+	// The diagram that illustrates the cause. It's undefined until the debrief, because the choice of diagram would be a
+	// hint.
 	let view = $derived(session.isCauseHidden || session.phase !== 'live' ? undefined : cause.step.view);
 	$effect(() => {
 		if (view) workspace.focus = view;
 	});
 
-	/** It only takes the focus if the learner has just asked for it. */
+	/**
+	 * True if the debrief was hidden earlier. It only takes focus when it's revealed, not when a finished incident is
+	 * reopened.
+	 */
 	let wasVeiled = false;
 	$effect(() => void (wasVeiled ||= session.phase === 'live' && session.isCauseHidden));
 	function appear(heading: HTMLElement): void {
@@ -88,7 +95,7 @@
 			{#if block.type === 'html'}<div lang={lesson.language}><Prose html={block.html} /></div>
 			{:else if block.type === 'output'}<pre>{block.text}</pre>{/if}
 		{/each}
-		<!-- Remarks are about the latest fix that has passed, so each test replaces them. -->
+		<!-- Remount the remarks after each test, because they describe the most recent passing fix. -->
 		{#if fixedAt !== undefined && canHaveRisks && !test.isRunning && !test.failure}
 			{#key session.begun}<Remarks {session} {lesson} isNews={test.isRepeat && !!test.report} />{/key}
 		{/if}

@@ -1,4 +1,4 @@
-<!-- @component Commands, faults and edits, one below the other. -->
+<!-- @component A list of commands, faults and file edits. -->
 <script lang="ts">
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import type { Deed } from './account.ts';

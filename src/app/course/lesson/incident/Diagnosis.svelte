@@ -1,4 +1,7 @@
-<!-- @component Before a debrief: asks what the cause was. The answer stays with the session, and is never scored. -->
+<!--
+	@component Asks the learner to identify an incident's cause before the debrief. The answer is saved with the session
+	and isn't scored.
+-->
 <script lang="ts">
 	import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
 	import { shownOrder } from '../../../../core/lesson/questions/shown-order.ts';

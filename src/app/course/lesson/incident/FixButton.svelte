@@ -1,4 +1,6 @@
-<!-- @component "I've fixed it", in the place of Next. Once that has passed, "Test again" is in the place of Hint. -->
+<!--
+	@component The button that tests an incident's fix. It reads "I've fixed it", or "Test again" after a fix has passed.
+-->
 <script lang="ts">
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';

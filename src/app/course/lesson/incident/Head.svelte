@@ -1,4 +1,4 @@
-<!-- @component Above an incident's title: how hard it is, and which variant. -->
+<!-- @component Shows an incident's difficulty and variant number above its title. -->
 <script lang="ts">
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import { wordsIn } from './words.ts';

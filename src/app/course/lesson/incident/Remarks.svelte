@@ -1,4 +1,7 @@
-<!-- @component In a debrief: the risks that a fix leaves. They're found on a copy of the cluster as it was when a fix last passed. -->
+<!--
+	@component Lists the risks that remain after an incident's fix. They are computed on a copy of the cluster at the
+	time of the last passing test.
+-->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { escapeText } from '../../../../core/formats/html.ts';
@@ -14,7 +17,7 @@
 	interface Props {
 		session: Session;
 		lesson: Lesson;
-		/** The learner has tested again, and is waiting for these. */
+		/** True if the learner has just repeated the test. The results are then scrolled into view. */
 		isNews: boolean;
 	}
 

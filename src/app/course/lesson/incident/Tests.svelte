@@ -1,4 +1,4 @@
-<!-- @component An incident's goals, with how far the last test of a copy got. -->
+<!-- @component Lists an incident's goals with the results of the last test. -->
 <script lang="ts">
 	import { whyFixFailed } from '../../../../common/fix-failure.ts';
 	import { checksOf } from '../../../../core/lesson/lesson-types.ts';
@@ -19,7 +19,7 @@
 	let test = $derived(fixTestOf(session));
 	let failure = $derived(test.failure);
 	let isPassed = $derived(guide.isDone && !test.isRunning && !failure && test.report !== 'crashed');
-	/** In the language of the moment. */
+	/** The explanation of the test failure, in the current language. */
 	let say = $derived(failure && whyFixFailed(failure, guide.step, t));
 	let status = $derived.by(() => {
 		if (session.phase !== 'live') return t.preparing;
@@ -37,7 +37,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="goals" id="goals" role="group" aria-label={settings.t.goals.title} tabindex="0" aria-live="polite">
-	<!-- The debrief needs the room. -->
+	<!-- Hide the goals once the incident has ended, to leave space for the debrief. -->
 	<ul hidden={guide.isDone ? !failure : session.isCauseHidden && !session.isUnsolved} {@attach showFailure}>
 		{#each checks as { goal }, index (index)}
 			<Goal
