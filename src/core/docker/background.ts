@@ -1,13 +1,13 @@
 import { Deferred, self, Signal, type Proc, type Process } from '../sim/process.ts';
 
-/** Something the command does beside its main work: waits for an exit, pumps standard input. */
+/** Work that runs concurrently with a command, such as waiting for a container to exit or copying stdin. */
 export interface Background<T> {
-	/** Waits for its end. @throws what it threw */
+	/** Waits for the task to finish. Returns its result, or rethrows its error. */
 	result(): Process<T>;
 	stop(): void;
 }
 
-/** Runs `work` as a process of its own, in the same job. */
+/** Runs `work` as a separate process in the caller's scope. */
 export function* inBackground<T>(name: string, work: Process<T>): Process<Background<T>> {
 	const parent = yield* self();
 	const outcome = new Deferred<T>();

@@ -3,10 +3,7 @@ import type { Process } from '../sim/process.ts';
 import type { Stringer } from '../template/value.ts';
 import type { CommandContext } from './context.ts';
 
-/**
- * The type of a flag's value, by the word the help screen shows ("bool" shows none). How each one is checked and kept
- * is in flag-types.ts.
- */
+/** The type of a flag's value. Most names match those on Docker's help screens. The parsers are in flag-types.ts. */
 export type FlagType =
 	| 'bool'
 	| 'bytes'
@@ -50,22 +47,22 @@ export interface Flag extends Versioned<Flag> {
 	readonly name: string;
 	readonly short?: string;
 	readonly type: FlagType;
-	/** Default as the help screen shows it (text without its quotes). Absent: the type's zero, not shown. */
+	/** The default value as shown in help, without quotes. If omitted, the default is the type's zero value. */
 	readonly def?: string;
 	readonly text: string;
-	/** Refuses values that the type lets pass. @throws ValueError */
+	/** Extra validation, in addition to that of the flag's type. @throws ValueError */
 	readonly check?: (text: string) => void;
-	/** Docker has it, Swarmlab does not simulate it: using it is an error that says so. */
+	/** True if Swarmlab doesn't simulate this flag. Using the flag is then an error. */
 	readonly leftOut?: true;
-	/** The flag it only renames: what is given is found under that name. */
+	/** Makes this flag an alias: its value is stored under this other flag name. */
 	readonly as?: string;
-	/** How its type is called on help screens, where not as it is called here. */
+	/** The type name to show in help, if it differs from `type`. */
 	readonly shownType?: 'list' | 'bytes' | 'mount' | 'value' | 'string' | 'stringArray' | 'scale';
-	/** The error for giving it a second time; '' or absent if that's allowed. */
+	/** The error message for repeating the flag. If empty or omitted, the flag may be repeated. */
 	readonly once?: string;
-	/** Not on the help screen. */
+	/** True if the flag is omitted from help. */
 	readonly hidden?: boolean;
-	/** What to use instead: said whenever it is given. */
+	/** The deprecation notice to print whenever the flag is used. */
 	readonly deprecated?: string;
 }
 
@@ -73,7 +70,7 @@ export interface Flag extends Versioned<Flag> {
 export interface Arity {
 	readonly min: number;
 	readonly max?: number;
-	/** The few commands whose count is checked by cobra itself, with its words. */
+	/** True if a wrong argument count gives cobra's built-in error message instead of Docker's. */
 	readonly plain?: true;
 }
 
@@ -86,47 +83,47 @@ export function minArgs(count: number): Arity {
 	return { min: count };
 }
 
-/** What stands at the Tab key after a command: kinds of names the engine knows. */
+/** The kinds of objects whose names can be tab-completed. */
 export type Completes = 'node' | 'service' | 'container' | 'network' | 'image' | 'secret' | 'config' | 'volume';
 
-/** One command, as data. `docker service scale` is the row with path 'service scale'. */
+/** The definition of a command. For example, `docker service scale` has the path 'service scale'. */
 export interface Command extends Versioned<Command> {
-	/** Words after `docker`. */
+	/** The words that follow `docker` on the command line. */
 	readonly path: string;
-	/** The same command under another path with its own help screen ('ps' for 'container ls'). */
+	/** Additional paths for this command, each with its own help screen, such as 'ps' for 'container ls'. */
 	readonly also?: readonly string[];
 	/** Paths listed under "Aliases:" in the help screen; empty for none. */
 	readonly aliases?: readonly string[];
 	/** Rest of the usage line: '[OPTIONS] NODE [NODE...]'. */
 	readonly use: string;
 	readonly short: string;
-	/** Stands in its own help screen instead of `short`. */
+	/** A longer description that replaces `short` on the command's own help screen. */
 	readonly long?: string;
-	/** What stands under "Examples:" in its help screen. */
+	/** The "Examples:" section of the help screen. */
 	readonly example?: string;
 	readonly flags: readonly Flag[];
 	readonly args: Arity;
-	/** false: flags end at the first argument (`docker run IMAGE ls -l`). */
+	/** If false, flag parsing stops at the first positional argument, as in `docker run IMAGE ls -l`. */
 	readonly interspersed?: false;
-	/** Without any flag it prints its help screen (`docker swarm update`). */
+	/** If true, the command prints its help when run without flags, like `docker swarm update`. */
 	readonly helpWithoutFlags?: true;
-	/** What its arguments are, for completion. */
+	/** The kind of object to suggest when tab-completing arguments. */
 	readonly completes?: Completes;
-	/** Absent: known to Docker, not simulated. */
+	/** Runs the command and returns its exit code. Omitted for commands that aren't simulated. */
 	run?(context: CommandContext): Process<number>;
 }
 
-/** A word before commands: `docker service`. */
+/** A group of subcommands, such as `docker service`. */
 export interface Group extends Versioned<Group> {
 	readonly path: string;
 	readonly short: string;
-	/** Section of the top help screen. */
+	/** The section of `docker --help` that lists the group. */
 	readonly section: 'management' | 'swarm';
-	/** Docker has it, Swarmlab simulates nothing of it. */
+	/** True if none of the group's commands are simulated. */
 	readonly leftOut?: true;
-	/** `docker stack` has options of its own in its usage line. */
+	/** Overrides the rest of the usage line, for groups with their own options, such as `docker stack`. */
 	readonly use?: string;
-	/** Options before its commands, in old clients. */
+	/** Flags that old clients accept before the subcommand. */
 	readonly flags?: readonly Flag[];
 }
 
@@ -134,7 +131,7 @@ export interface Group extends Versioned<Group> {
 export interface Column<T> extends Versioned<Column<T>> {
 	/** Name in Go templates ({{.Name}}). */
 	readonly name: string;
-	/** Absent: it has none, and a table's head says so. */
+	/** The column heading. Omitted for fields that have no heading in Docker. */
 	readonly header?: string;
 	readonly value: (
 		row: T

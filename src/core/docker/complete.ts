@@ -9,7 +9,7 @@ import type { EngineClient } from './engine-client.ts';
 import { CliError } from './errors.ts';
 import type { CommandTree } from './help.ts';
 
-/** Values of flags that take one of a few words. */
+/** The values to suggest for flags that have a fixed set of choices. */
 const FLAG_WORDS: Record<string, readonly string[]> = {
 	availability: ['active', 'drain', 'pause'],
 	'endpoint-mode': ['dnsrr', 'vip'],
@@ -23,8 +23,8 @@ const FLAG_WORDS: Record<string, readonly string[]> = {
 };
 
 /**
- * Completions of `word`, sorted: commands, flags, values of flags, and the names the engine knows.
- * @param words before it, from the program's name on
+ * Returns the sorted completions of `word`: commands, flags, flag values or object names.
+ * @param words the preceding words, starting with the program name
  */
 export function* completeWord(
 	tree: CommandTree,
@@ -67,7 +67,7 @@ function commandOf(tree: CommandTree, words: readonly string[]): { command: Comm
 	return { command: undefined, depth: 0 };
 }
 
-/** The next words after what is typed of a path. */
+/** Returns the subcommand names that can follow `words`. */
 function childNames(tree: CommandTree, words: readonly string[]): string[] {
 	const paths = [
 		...tree.groups.filter((row) => hasCommands(tree, row.path)).map((row) => row.path),
@@ -80,7 +80,7 @@ function childNames(tree: CommandTree, words: readonly string[]): string[] {
 		.filter((name) => name !== '');
 }
 
-/** Whether anything of a group is simulated. */
+/** Returns true if at least one of the group's commands is simulated. */
 function hasCommands(tree: CommandTree, group: string): boolean {
 	return tree.commands.some((row) => row.run && row.path.startsWith(`${group} `));
 }
@@ -89,7 +89,7 @@ function flagNames(flags: readonly Flag[]): string[] {
 	return [...flags.filter((flag) => !flag.leftOut && !flag.hidden).map((flag) => `--${flag.name}`), '--help'];
 }
 
-/** The flag that the word before the cursor leaves waiting for its value. */
+/** Returns the flag named by `word`, if that flag expects a value in the next word. */
 function awaitedFlag(flags: readonly Flag[], word: string): Flag | undefined {
 	if (!word.startsWith('-') || word.includes('=')) return undefined;
 	const flag = word.startsWith('--')
@@ -111,14 +111,14 @@ function* argumentsOf(engine: EngineClient, command: Command, args: readonly str
 	if (command.path === 'swarm join-token') return ['manager', 'worker'];
 	if (!command.completes) return [];
 	const plain = args.filter((arg) => !arg.startsWith('-'));
-	// What follows the image or container belongs to the program inside.
+	// Don't complete after the image or container name, because the remaining arguments are the container's command.
 	if (command.interspersed === false && plain.length > 0) return [];
 	const found = yield* names(engine, command.completes);
 	if (command.path === 'service scale') return found.map((name) => `${name}=`);
 	return found.filter((name) => !args.includes(name));
 }
 
-/** Names the engine knows. One that does not answer, or may not, has none. */
+/** Lists the names of all objects of a kind. Returns an empty list if the request fails. */
 function* names(engine: EngineClient, kind: Completes): Process<string[]> {
 	try {
 		switch (kind) {

@@ -3,7 +3,7 @@ import { absolutePath } from '../sim/fs/paths.ts';
 import { base64, fromBase64 } from '../formats/base64.ts';
 import { jsonSyntaxError } from '../formats/json-syntax.ts';
 
-/** What is known of one registry. */
+/** The credentials for one registry. */
 export interface AuthConfig {
 	username?: string;
 	password?: string;
@@ -11,7 +11,9 @@ export interface AuthConfig {
 	serveraddress?: string;
 }
 
-/** Keys as the client writes them, in its order. Source: recorded by test/core/docker/real-client (login). */
+/**
+ * The keys of config.json, in the order the real client writes them. Recorded by test/core/docker/real-client (login).
+ */
 const KEYS = [
 	'HttpHeaders',
 	'psFormat',
@@ -43,12 +45,12 @@ type Setting = (typeof KEYS)[number];
 /** Settings that hold the default --format of a list. */
 export type FormatSetting = Extract<Setting, `${string}Format`>;
 
-/** Address under which Docker Hub's credentials are kept. */
+/** The key for Docker Hub's credentials in config.json. */
 export const HUB = 'https://index.docker.io/v1/';
 
 /** ~/.docker/config.json on the machine's disk: credentials, the current context, default formats. */
 export class ConfigFile {
-	/** What is wrong with the file: a warning before everything else. */
+	/** The warning to print at startup if the file can't be parsed. */
 	readonly fault: string | undefined;
 	readonly path: string;
 	private auths: Record<string, AuthConfig> = {};
@@ -57,7 +59,7 @@ export class ConfigFile {
 	constructor(
 		private readonly files: Files,
 		private readonly cwd: string,
-		/** As given by --config, DOCKER_CONFIG or the home directory. */
+		/** The config directory, from `--config` or DOCKER_CONFIG. The default is ~/.docker. */
 		readonly directory: string
 	) {
 		this.path = `${directory}/config.json`;
@@ -88,19 +90,19 @@ export class ConfigFile {
 		this.save();
 	}
 
-	/** Of a registry ('registry:5000', or HUB); without credentials only its address. */
+	/** Returns the stored credentials for a registry. If there are none, only `serveraddress` is set. */
 	authOf(server: string): AuthConfig {
 		const found =
 			this.auths[server] ?? Object.entries(this.auths).find(([address]) => hostOf(address) === hostOf(server))?.[1];
 		return found ? { ...found, serveraddress: server } : { serveraddress: server };
 	}
 
-	/** By their registries. */
+	/** All stored credentials, by registry address. */
 	get logins(): Readonly<Record<string, AuthConfig>> {
 		return this.auths;
 	}
 
-	/** @returns false when exactly this is kept already */
+	/** Saves a registry's credentials. Returns false if they're unchanged. */
 	keep(server: string, auth: AuthConfig): boolean {
 		const kept = this.auths[server];
 		const same =
@@ -119,7 +121,7 @@ export class ConfigFile {
 		this.save();
 	}
 
-	/** @returns what is wrong */
+	/** Loads the parsed JSON. Returns an error message if it's invalid. */
 	private take(found: Record<string, unknown>): string | undefined {
 		const auths = (found['auths'] ?? {}) as Record<string, Record<string, string>>;
 		for (const [server, entry] of Object.entries(auths)) {
@@ -157,7 +159,7 @@ export class ConfigFile {
 	}
 }
 
-/** Where credentials for an image are kept. */
+/** Returns the credentials key for an image's registry domain. */
 export function registryOf(domain: string): string {
 	return domain === 'docker.io' ? HUB : domain;
 }
@@ -167,7 +169,9 @@ export function hostOf(server: string): string {
 	return server.replace(/^https?:\/\//, '').replace(/\/.*$/s, '');
 }
 
-/** X-Registry-Auth: base64 for URLs, of JSON. Nothing known is `{}`. */
+/**
+ * Encodes credentials as URL-safe base64 JSON for the X-Registry-Auth header. Missing credentials are encoded as `{}`.
+ */
 export function encodeAuth(auth: AuthConfig): string {
 	const { username, password, identitytoken, serveraddress } = auth;
 	const known = username !== undefined || identitytoken !== undefined;
@@ -182,13 +186,13 @@ export function encodeAuth(auth: AuthConfig): string {
 	return base64(JSON.stringify(fields)).replaceAll('+', '-').replaceAll('/', '_');
 }
 
-/** What Go's encoding/json calls a value of JSON. */
+/** Returns the name that Go's encoding/json uses for a value's type in errors. */
 function goKind(value: unknown): string {
 	if (Array.isArray(value)) return 'array';
 	return typeof value === 'boolean' ? 'bool' : typeof value;
 }
 
-/** Go writes maps by their keys. */
+/** Sorts object keys recursively, as Go does when it serialises maps. */
 function sortedMap(value: unknown): unknown {
 	if (value === null || typeof value !== 'object' || Array.isArray(value)) return value;
 	const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));

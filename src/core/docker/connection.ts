@@ -13,17 +13,19 @@ import type { FlagValues, ParsedArguments } from './flags.ts';
 import { LOCAL_HOST, parseHost } from './values/host.ts';
 
 export interface DockerOptions {
-	/** The engine behind /var/run/docker.sock. A status of 0 means that nobody listens. */
+	/** Handles requests to /var/run/docker.sock. A response with status 0 means that the daemon isn't listening. */
 	readonly handler: ApiHandler;
-	/** Of the client; the engine may be of another one. */
+	/** The client's Docker version, which may differ from the engine's. */
 	readonly era: Era;
-	/** Engines elsewhere, for -H tcp://… and DOCKER_HOST. */
+	/** Connects to a remote engine, for `-H tcp://…` and DOCKER_HOST. */
 	readonly dial?: (machine: MachineApi, host: string) => ApiHandler | undefined;
-	/** Commands that start at this virtual time or later take time (own-time.ts). If it's missing, none do. */
+	/**
+	 * The virtual time from which commands have a simulated latency (see latency.ts). If omitted, they have no latency.
+	 */
 	readonly takesTimeFrom?: number;
 }
 
-/** All that a command has at hand, from the words before and behind it, the environment and the config file. */
+/** Builds a command's context from the parsed command line, the environment and the config file. */
 export function* openContext(
 	options: DockerOptions,
 	sys: Sys,
@@ -52,7 +54,7 @@ export function* openContext(
 	});
 }
 
-/** For help screens: they depend on how old the engine is. */
+/** Returns an engine client for help screens, which hide features that the engine doesn't support. */
 export function engineForHelp(options: DockerOptions, sys: Sys, globals: FlagValues): EngineClient {
 	const directory = configDirectory(sys, globals);
 	const files = sys.machine.files;
@@ -69,7 +71,7 @@ function engineAt({ handler, host }: Endpoint, era: Era, sys: Sys, config: Confi
 	return new EngineClient(failing(error), era, host);
 }
 
-/** Source: moby client/utils.go, parseMajorMinor. */
+/** Returns an error message if the API version is malformed. Source: moby client/utils.go, parseMajorMinor. */
 function versionFault(version: string): string | undefined {
 	if (/^(\d+\.\d+)?$/.test(version)) return undefined;
 	const form = 'must be formatted <major>.<minor>';
@@ -82,19 +84,19 @@ function configDirectory(sys: Sys, globals: FlagValues): string {
 	return sys.env.get('DOCKER_CONFIG') || `${sys.env.get('HOME') ?? ''}/.docker`;
 }
 
-/** Which engine a command speaks to. */
+/** The engine that a command connects to. */
 interface Endpoint {
-	/** Name of the context; 'default' also where -H or DOCKER_HOST choose. */
+	/** The Docker context's name. It's 'default' if `-H` or DOCKER_HOST selects the engine. */
 	readonly context: string;
-	/** As error texts name it. */
+	/** The address shown in error messages. */
 	readonly host: string;
 	readonly handler: ApiHandler;
 }
 
 /**
- * -H, --context, DOCKER_HOST, DOCKER_CONTEXT, the current context, in this order. What is wrong with them is told when
- * the engine is first asked: commands about contexts work without.
- * @throws CliError for -H with --context
+ * Selects the engine from `-H`, `--context`, DOCKER_HOST, DOCKER_CONTEXT or the current context, in that order. Errors
+ * are deferred to the first request, so that `docker context` commands still work.
+ * @throws CliError if both `-H` and `--context` are set
  */
 function chooseEndpoint(
 	options: DockerOptions,
@@ -132,7 +134,7 @@ function handlerFor(options: DockerOptions, sys: Sys, host: string): ApiHandler 
 	if (dialled) return dialled;
 
 	const address = host.replace(/^tcp:\/\//, '').replace(/\/.*$/, '');
-	// On the machine itself nobody listens; elsewhere, there is no way to get there.
+	// Simulate a failed connection: "refused" for a local address, and "no route to host" for a remote one.
 	const isHere = !host.startsWith('tcp:') || /^(localhost|127\.|\[::1\])/.test(address);
 	let body: { body?: string } = isHere ? {} : { body: `dial tcp ${address}: connect: no route to host` };
 	const socket = /^unix:\/\/(.*)/.exec(host)?.[1];

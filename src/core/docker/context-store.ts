@@ -4,7 +4,7 @@ import { CliError } from './errors.ts';
 import { goQuote } from '../formats/go-quote.ts';
 import { sha256Hex } from '../formats/sha256.ts';
 
-/** One `docker context`, as its meta.json holds it. */
+/** The contents of a Docker context's meta.json. */
 export interface ContextMeta {
 	Name: string;
 	Metadata: { Description?: string };
@@ -15,16 +15,18 @@ const NAME = /^[a-zA-Z0-9][a-zA-Z0-9_.+-]+$/;
 
 export const DEFAULT_CONTEXT = 'default';
 
-/** Contexts under ~/.docker/contexts, one directory each, named by the digest of the name. */
+/**
+ * Stores Docker contexts under ~/.docker/contexts. Each context has a directory named after the SHA-256 of its name.
+ */
 export class ContextStore {
 	constructor(
 		private readonly files: Files,
 		private readonly cwd: string,
-		/** Of the client's configuration. */
+		/** The client's config directory. */
 		private readonly directory: string
 	) {}
 
-	/** By name, without `default`. */
+	/** Returns the stored contexts, sorted by name. The built-in `default` context isn't included. */
 	list(): ContextMeta[] {
 		const root = absolutePath(this.cwd, `${this.directory}/contexts/meta`);
 		if (!this.files.isDirectory(root)) return [];
@@ -39,7 +41,7 @@ export class ContextStore {
 		return this.files.exists(absolutePath(this.cwd, `${this.paths(name).MetadataPath}/meta.json`));
 	}
 
-	/** @throws CliError `context "x": context not found: open …` */
+	/** @throws CliError if the context doesn't exist */
 	get(name: string): ContextMeta {
 		const path = `${this.paths(name).MetadataPath}/meta.json`;
 		if (!this.has(name)) {
@@ -70,7 +72,7 @@ export class ContextStore {
 	}
 }
 
-/** @throws CliError when no context may be called so */
+/** @throws CliError if the name is invalid or reserved */
 export function checkContextName(name: string): void {
 	if (name === '') throw new CliError('context name cannot be empty');
 	if (name === DEFAULT_CONTEXT) throw new CliError(`${goQuote(name)} is a reserved context name`);

@@ -13,23 +13,23 @@ import { MESSAGES } from './messages.ts';
 import { Patience } from './patience.ts';
 import { parseHost } from './values/host.ts';
 
-/** What a command has at hand while it runs. */
+/** The arguments, configuration and engine connection of a running command. */
 export interface CommandParts {
 	readonly sys: Sys;
 	readonly era: Era;
 	readonly engine: EngineClient;
 	readonly command: Command;
-	/** As typed: 'ps' or 'container ls'. */
+	/** The command path that the user typed, such as 'ps' or 'container ls'. */
 	readonly path: string;
 	readonly flags: FlagValues;
 	readonly args: readonly string[];
-	/** `docker -D` */
+	/** True if `--debug` is set. */
 	readonly isDebug: boolean;
-	/** Flags before the command. */
+	/** The global flags, which come before the command name. */
 	readonly globals: FlagValues;
 	readonly config: ConfigFile;
 	readonly contexts: ContextStore;
-	/** Of the endpoint; 'default' also where -H or DOCKER_HOST choose. */
+	/** The Docker context's name. It's 'default' if `-H` or DOCKER_HOST selects the engine. */
 	readonly contextName: string;
 }
 
@@ -69,12 +69,12 @@ export class CommandContext implements CommandParts {
 		return this.sys.machine.sim.wallMs;
 	}
 
-	/** Where the engine of the default context is, whatever context is in use. */
+	/** Returns the engine address of the default context, even if another context is active. */
 	localHost(): string {
 		return parseHost(this.globals.list('host')[0] ?? this.sys.env.get('DOCKER_HOST') ?? '');
 	}
 
-	/** Whether a change of a service is followed until it has converged; there is nothing to follow by before API 1.29. */
+	/** True if the command should wait for the service to converge. This requires API 1.29 or later. */
 	get waitsForTasks(): boolean {
 		const canWait = this.era.capabilities.progress && !isOlder(this.engine.apiVersion, '1.29');
 		return canWait && !this.flags.bool('detach');
@@ -97,8 +97,8 @@ export class CommandContext implements CommandParts {
 	}
 
 	/**
-	 * Does something for each argument, goes on after refusals, and prints them at the end, each on its own line.
-	 * @returns 1 when anything was refused.
+	 * Runs the callback for each name, continuing after errors, and prints the errors at the end.
+	 * @returns the exit code: 1 if any call failed, otherwise 0
 	 */
 	*forEach(names: readonly string[], act: (name: string) => Process<void>): Process<number> {
 		const errors: CliError[] = [];

@@ -4,10 +4,10 @@ import type { Era } from '../era/era.ts';
 import type { Process } from '../sim/process.ts';
 import { CliError, ConnectionError, EndpointError, EngineError } from './errors.ts';
 
-/** A list: the name once for each. */
+/** Query parameters. An array value repeats the parameter once per item. */
 export type Query = Record<string, string | readonly string[] | undefined>;
 
-/** {"label":["a=b"]} of a list request, before it is written as {"label":{"a=b":true}}. */
+/** The filters of a list request, such as `{ label: ['a=b'] }`. `encodeFilters` converts them to the wire format. */
 export type FilterQuery = Record<string, readonly string[]>;
 
 export interface RequestOptions {
@@ -17,38 +17,42 @@ export interface RequestOptions {
 }
 
 /**
- * The client's end of the Engine API: version prefix, query, error statuses. Every command goes through it.
+ * The Engine API client that all commands use. It negotiates the API version, encodes requests and turns error
+ * responses into exceptions.
  *
- * A response with status 0 means that nobody listens (the daemon is down, the machine is not reachable).
+ * A response with status 0 means that the connection failed.
  */
 export class EngineClient {
-	/** Version used in paths: the older of client and engine, once negotiated. */
+	/** The API version used in request paths. Negotiation lowers it if the engine is older than the client. */
 	apiVersion: string;
-	/** Headers of the answer to the ping; undefined before it, or when it failed. */
+	/** The headers of the ping response, or undefined if no ping has succeeded. */
 	ping: Record<string, string> | undefined;
 	private negotiated = false;
 
 	constructor(
 		private readonly handler: ApiHandler,
 		private readonly era: Era,
-		/** Where the engine is, as error texts name it: 'unix:///var/run/docker.sock'. */
+		/** The engine's address as shown in errors, such as 'unix:///var/run/docker.sock'. */
 		readonly host: string,
-		/** HttpHeaders of the config file. */
+		/** The `HttpHeaders` setting from config.json. */
 		private readonly extraHeaders: Readonly<Record<string, string>> = {},
-		/** DOCKER_API_VERSION: the version to speak, whatever the engine speaks; '' for none. */
+		/** The value of DOCKER_API_VERSION, or an empty string to negotiate the version. */
 		private readonly fixedVersion = ''
 	) {
 		this.apiVersion = fixedVersion || era.client.apiVersion;
 	}
 
-	/** As `docker version` shows it: what was agreed upon or fixed, else the client's own. */
+	/**
+	 * The API version that `docker version` shows. It's the client's default unless a version was negotiated or set
+	 * explicitly.
+	 */
 	get shownVersion(): string {
 		return this.ping || this.fixedVersion !== '' ? this.apiVersion : this.era.client.apiVersion;
 	}
 
 	/**
-	 * HEAD /_ping, once; GET where an engine knows no HEAD. One that does not tell its version is taken for 1.24. Old
-	 * clients do not ask: they speak their own version (negotiation came with 1.13). Source: moby client/ping.go, client.go.
+	 * Pings the engine once to negotiate the API version, assuming 1.24 if the engine doesn't report one. Docker 1.12
+	 * clients don't negotiate. Source: moby client/ping.go, client.go.
 	 */
 	*negotiate(): Process<void> {
 		if (this.negotiated || this.era.commandLine === 'mflag') return;
@@ -61,15 +65,16 @@ export class EngineClient {
 			return;
 		}
 		this.ping = response.headers;
-		// Since 29, a version that was asked for is only the newest one to use.
+		// Before Docker 29, DOCKER_API_VERSION disables negotiation. Since 29, it only sets the maximum version.
 		if (this.fixedVersion !== '' && !this.era.capabilities.checksValues) return;
 		const engine = headerOf(response.headers, 'Api-Version') || '1.24';
-		// A client that can't go back that far keeps its own version, and the engine refuses each request.
+		// If the engine is older than the client supports, keep the client's version. The engine then rejects every
+		// request.
 		if (isOlder(engine, this.era.client.minApiVersion)) return;
 		if (isOlder(engine, this.apiVersion)) this.apiVersion = engine;
 	}
 
-	/** For what is told without an engine as well: an endpoint that does not exist is found out later. */
+	/** Like `negotiate`, but ignores an invalid endpoint, so that help screens work without an engine. */
 	*tryNegotiate(): Process<void> {
 		try {
 			yield* this.negotiate();
@@ -79,7 +84,7 @@ export class EngineClient {
 		}
 	}
 
-	/** @throws EngineError for every status from 400, ConnectionError when nobody listens */
+	/** Sends a request. @throws EngineError for status 400 and above, or ConnectionError if the connection fails */
 	*request(method: ApiRequest['method'], path: string, options: RequestOptions = {}): Process<ApiResponse> {
 		yield* this.negotiate();
 		const object = this.era.capabilities.trimsNames ? namedObject(path) : path;
@@ -95,7 +100,7 @@ export class EngineClient {
 		const response = yield* this.handler(request);
 		if (response.status === 0) throw this.noConnection(request, response);
 		if (response.status >= 400) {
-			// The clients of 1.12 name only what they asked for; what they were to remove the engine names.
+			// Older clients replace a 404 message with their own. Docker 1.12 only does so for GET requests.
 			const names =
 				this.era.capabilities.namesMissing && (request.method === 'GET' || this.era.commandLine !== 'mflag');
 			const missing = names ? missingObject(request, response, this.era.commandLine === 'cobra') : undefined;
@@ -117,8 +122,8 @@ export class EngineClient {
 	}
 
 	/**
-	 * Before API 1.30 an engine went by this header; clients before 28 send it to every engine.
-	 * Source: moby client/service_create.go of 20.10 and 28.2.
+	 * Returns the `version` header for service create and update requests. Engines need it before API 1.30, and clients
+	 * before Docker 28 always send it. Source: moby client/service_create.go in 20.10 and 28.2.
 	 */
 	private versionHeader(path: string): Record<string, string> {
 		if (this.era.commandLine === 'mflag' || !/^\/services\/(create|[^/]+\/update)$/.test(path)) return {};
@@ -145,7 +150,10 @@ export class EngineClient {
 		return new ConnectionError(`Cannot connect to the Docker daemon at ${this.host}. Is the docker daemon running?`);
 	}
 
-	/** @returns undefined if the client only asks whether the daemon is running. Source: moby client/request.go. */
+	/**
+	 * Returns the message for a socket error, or undefined to use the generic "Is the docker daemon running?" message.
+	 * Source: moby client/request.go.
+	 */
 	private socketFault(request: ApiRequest, reason: string): string | undefined {
 		const { host, era } = this;
 		const { namesApi, saysPlease } = era.capabilities;
@@ -160,12 +168,15 @@ export class EngineClient {
 	}
 }
 
-/** As Go's HTTP client words it. */
+/** Formats a request error like Go's HTTP client. */
 function failedRequest({ method, path }: ApiRequest, address: string, reason: string): string {
 	return `${method[0]! + method.slice(1).toLowerCase()} "http://${address}${path}": ${reason}`;
 }
 
-/** Names without the space around them. Source: docker/docker v28 client/utils.go, trimID. @throws CliError for none */
+/**
+ * Trims whitespace from the object name in a request path. Source: docker/docker v28 client/utils.go, trimID. @throws
+ * CliError if the name is empty
+ */
 function namedObject(path: string): string {
 	const [start, kind = '', name = ''] = /^\/(\w+)\/([^/]*)/.exec(path) ?? [];
 	if (start === undefined || !(kind in MISSING) || kind === 'images') return path;
@@ -173,7 +184,7 @@ function namedObject(path: string): string {
 	return `/${kind}/${name.trim()}${path.slice(start.length)}`;
 }
 
-/** Kinds of objects that clients up to 20.10 name themselves when they are not there. Source: a real client 20.10.24. */
+/** Maps API path segments to the nouns used in errors, such as "No such container". Recorded from client 20.10.24. */
 const MISSING: Readonly<Record<string, string>> = {
 	containers: 'container',
 	images: 'image',
@@ -188,7 +199,7 @@ const MISSING: Readonly<Record<string, string>> = {
 
 function missingObject({ method, path }: ApiRequest, { status }: ApiResponse, isCobra: boolean): string | undefined {
 	if (status !== 404 || (method !== 'GET' && method !== 'DELETE')) return undefined;
-	// Of objects below others and of lists the engine's words stand as they are; names of images have slashes.
+	// Only requests for a single object or an archive get a client-side message. Image names may contain slashes.
 	const archive = /\/containers\/([^/]+)\/archive\?path=([^&]*)/.exec(path);
 	if (archive && isCobra) return `Error: No such container:path: ${archive[1]!}:${decodeURIComponent(archive[2]!)}`;
 	const [, kind = '', name = ''] =
@@ -205,7 +216,9 @@ export function headerOf(headers: Record<string, string>, name: string): string 
 	return undefined;
 }
 
-/** The JSON of a `filters` parameter; undefined when nothing is asked. Keys and values sorted, as Go prints maps. */
+/**
+ * Encodes the `filters` query parameter, sorting keys and values as Go does. Returns undefined if there are no filters.
+ */
 export function encodeFilters(filters: FilterQuery): string | undefined {
 	const keys = Object.keys(filters)
 		.filter((key) => filters[key]!.length > 0)

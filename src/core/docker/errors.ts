@@ -1,4 +1,6 @@
-/** What the user did wrong, or the engine refused: text for stderr and an exit code. Everything else is an invariant. */
+/**
+ * An expected failure, with a message for stderr and an exit code. Other error types aren't shown as command errors.
+ */
 export class CliError extends Error {
 	override name = 'CliError';
 	constructor(
@@ -9,7 +11,9 @@ export class CliError extends Error {
 	}
 }
 
-/** An answer of the engine with an error status. `plain` is its message, without the client's prefix. */
+/**
+ * An error response from the engine. `daemonMessage` is the message without the "Error response from daemon" prefix.
+ */
 export class EngineError extends CliError {
 	override name = 'EngineError';
 	constructor(
@@ -21,17 +25,17 @@ export class EngineError extends CliError {
 	}
 }
 
-/** There is no knowing where the engine is: a host or context that does not exist. */
+/** Thrown if the engine's address can't be determined, because the host or context is invalid. */
 export class EndpointError extends CliError {
 	override name = 'EndpointError';
 }
 
-/** Nobody listens on the socket. */
+/** Thrown if the client can't connect to the engine. */
 export class ConnectionError extends CliError {
 	override name = 'ConnectionError';
 }
 
-/** A bad flag value; the parser puts `invalid argument "x" for "--flag" flag: ` before its message. */
+/** Thrown for an invalid flag value. The flag parser prefixes the message with the flag's name and value. */
 export class ValueError extends Error {
 	override name = 'ValueError';
 }

@@ -8,7 +8,10 @@ import type { ReadEnd } from '../sim/stream.ts';
 import type { CommandContext } from './context.ts';
 import { CliError } from './errors.ts';
 
-/** A file of the machine the client runs on. @throws CliError with Go's text: 'open x: no such file or directory' */
+/**
+ * Reads a file or pipe on the client's machine. @throws CliError with a Go-style message, such as 'open x: no such file
+ * or directory'
+ */
 export function* readTextFile(context: CommandContext, path: string): Process<string> {
 	yield* pause();
 	const pipe = readerAt(context.sys, path);
@@ -16,7 +19,7 @@ export function* readTextFile(context: CommandContext, path: string): Process<st
 	return textOnDisk(context.sys.machine.files, context.sys.cwd, path);
 }
 
-/** The same for a file that's no pipe. */
+/** Reads a regular file synchronously. @throws CliError with a Go-style message */
 export function textOnDisk(files: Files, cwd: string, path: string): string {
 	try {
 		return files.read(absolutePath(cwd, path));
@@ -27,7 +30,7 @@ export function textOnDisk(files: Files, cwd: string, path: string): string {
 	}
 }
 
-/** A file, or standard input for '-'. */
+/** Reads a file, or stdin if `path` is '-'. */
 export function* readFileOrStdin(context: CommandContext, path: string): Process<string> {
 	return yield* path === '-' ? readToEnd(context, context.sys.stdin) : readTextFile(context, path);
 }
@@ -39,7 +42,7 @@ function* readToEnd(context: CommandContext, from: ReadEnd): Process<string> {
 		if (chunk === undefined) break;
 		text = appendChecked(text, chunk);
 	}
-	// What was interrupted while it read does nothing with it.
+	// If Ctrl-C was pressed during the read, abort now instead of using the input.
 	if (context.patience.isTried) throw new Signal('SIGINT');
 	return text;
 }

@@ -19,7 +19,7 @@ import { parseUlimit } from './values/ulimit.ts';
 import type { FlagType } from './command.ts';
 
 interface FlagKind {
-	/** Values given one after another are collected; otherwise the last one counts. */
+	/** True if a repeated flag accumulates its values. Otherwise, the last value wins. */
 	readonly repeats: boolean;
 	/** @throws ValueError */
 	parse(text: string): unknown;
@@ -29,7 +29,7 @@ const asIs = (text: string): unknown => text;
 const one = (parse: (text: string) => unknown): FlagKind => ({ repeats: false, parse });
 const many = (parse: (text: string) => unknown): FlagKind => ({ repeats: true, parse });
 
-/** How each flag type reads its value. Texts: usage errors of the clients 28.2.2 and 29.5.2. */
+/** The parser for each flag type. The error messages match clients 28.2.2 and 29.5.2. */
 export const FLAG_KINDS: Readonly<Record<FlagType, FlagKind>> = {
 	bool: one(parseBool),
 	bytes: one(parseBytes),
@@ -59,7 +59,7 @@ export const FLAG_KINDS: Readonly<Record<FlagType, FlagKind>> = {
 	string: one(asIs),
 	stringToString: many(parsePairs),
 	strings: many((text) => splitCsv(text)),
-	// As much as there is: -1.
+	// -1 means unlimited swap.
 	'swap-bytes': one((text) => (text === '-1' ? -1 : parseBytes(text))),
 	'throttle-bytes': many(bytesPerSecond),
 	'throttle-count': many(operationsPerSecond),
@@ -89,7 +89,7 @@ function parsePair(text: string): { key: string; value: string } {
 	return at < 0 ? { key: text, value: '' } : { key: text.slice(0, at), value: text.slice(at + 1) };
 }
 
-/** 'host=a,ca=b'. Source: spf13/pflag string_to_string.go. */
+/** Parses pairs such as 'host=a,ca=b'. Source: spf13/pflag string_to_string.go. */
 function parsePairs(text: string): Record<string, string> {
 	const pairs = splitCsv(text).map((pair): [string, string] => {
 		const at = pair.indexOf('=');

@@ -3,10 +3,10 @@ import { ValueError } from './errors.ts';
 import { goQuote } from '../formats/go-quote.ts';
 import { FLAG_KINDS } from './flag-types.ts';
 
-/** A command line that does not parse; the caller adds the usage block and exits with 125. */
+/** Thrown if the flags can't be parsed. The caller adds the usage text and sets the exit code. */
 export class FlagError extends Error {
 	override name = 'FlagError';
-	/** Of a bad value: as the clients of 1.12 put it, who named what was typed. */
+	/** @param oldMessage the message that Docker 1.12 prints for the same error */
 	constructor(
 		message: string,
 		readonly oldMessage = message
@@ -15,11 +15,11 @@ export class FlagError extends Error {
 	}
 }
 
-/** What was given on the command line, by flag name. */
+/** The parsed flag values of a command line. */
 export class FlagValues {
-	/** Names in the order they were given. */
+	/** The names of the flags that were set, in command-line order. */
 	readonly given: string[] = [];
-	/** What is said of deprecated ones among them. */
+	/** Warnings for the deprecated flags that were used. */
 	readonly notes: string[] = [];
 	private readonly values = new Map<string, unknown[]>();
 	private readonly texts = new Map<string, string[]>();
@@ -59,22 +59,25 @@ export class FlagValues {
 		return (this.single(name) ?? '') as string;
 	}
 
-	/** A number; durations are in nanoseconds. */
+	/** Returns a numeric flag's value. Durations are in nanoseconds. */
 	number(name: string): number {
 		return (this.single(name) ?? 0) as number;
 	}
 
-	/** The parsed values of a flag that may be repeated. */
+	/** Returns all parsed values of a repeatable flag. */
 	all<T>(name: string): T[] {
 		return (this.values.get(name) ?? []) as T[];
 	}
 
-	/** The values as typed. */
+	/** Returns a flag's raw, unparsed values. */
 	list(name: string): string[] {
 		return [...(this.texts.get(name) ?? [])];
 	}
 
-	/** undefined also for a flag that this era does not have. */
+	/**
+	 * Returns a flag's last value or its default. Returns undefined if it has neither, or doesn't exist in this Docker
+	 * version.
+	 */
 	single(name: string): unknown {
 		const values = this.values.get(name);
 		if (values) return values[values.length - 1];
@@ -87,13 +90,13 @@ export class FlagValues {
 export interface ParsedArguments {
 	values: FlagValues;
 	args: string[];
-	/** `--help` or `-h` was given. */
+	/** The help flag that was used, if any. */
 	help: '--help' | '-h' | undefined;
 }
 
 /**
- * Splits a command's words into flags and arguments, by the rules of Go's pflag.
- * @throws FlagError with pflag's text
+ * Splits a command line into flags and positional arguments, following the rules of Go's pflag.
+ * @throws FlagError with pflag's message
  */
 export function parseFlags(flags: readonly Flag[], words: readonly string[], interspersed: boolean): ParsedArguments {
 	const values = new FlagValues(flags);
@@ -162,7 +165,7 @@ export function parseFlags(flags: readonly Flag[], words: readonly string[], int
 		}
 	}
 
-	/** @param typed what named the flag: '--publish', or the letters behind '-' */
+	/** @param typed the flag as the user wrote it, used in Docker 1.12's error message */
 	function store(flag: Flag, text: string, typed: string): void {
 		try {
 			values.set(flag, text);

@@ -2,19 +2,19 @@ import type { Era } from '../era/era.ts';
 import type { VersionRange } from '../era/rows.ts';
 import type { Command, Flag, Group } from './command.ts';
 
-/** Renders help screens from rows. Layout: the clients 28.2.2 and 20.10.24. */
+/** Renders help screens from the command definitions. The layout matches clients 28.2.2 and 20.10.24. */
 
-/** Types whose default stands in quotes. */
+/** Flag types whose default value is shown in quotes. */
 const QUOTED = new Set(['string']);
 
 export interface CommandTree {
 	readonly groups: readonly Group[];
 	readonly commands: readonly Command[];
-	/** The `docker` row itself: global flags. */
+	/** The global flags and description of the `docker` command. */
 	readonly root: { readonly flags: readonly Flag[]; readonly short: string };
-	/** Commands in the top screen's first section, in its order. */
+	/** The entries of the "Common Commands" help section, in display order. */
 	readonly common: readonly string[];
-	/** Rows of the top screen that are no commands of ours, by section. */
+	/** Extra entries in `docker --help` that have no command definition. */
 	readonly listed: readonly Listed[];
 }
 
@@ -24,12 +24,12 @@ interface Listed extends VersionRange {
 	readonly section: 'management' | 'commands';
 }
 
-/** Older screens begin with an empty line, and name aliases in the same group by their last word. */
+/** Returns true if the client uses the old help layout, which has a leading blank line and short alias names. */
 function isOld(era: Era): boolean {
 	return !era.capabilities.sortedHelp;
 }
 
-/** `docker service create --help` */
+/** Returns a command's help screen, as in `docker service create --help`. */
 export function commandHelp(command: Command, path: string, columns: number, era: Era): string {
 	const use = command.use === '' ? '' : ` ${command.use}`;
 	let text = `${opening(era)}docker ${path}${use}\n\n${command.long ?? command.short}\n`;
@@ -47,13 +47,13 @@ function aliasesOf({ aliases = [] }: Command, path: string, era: Era): string[] 
 	return others.length > 1 ? others.map(lastWord) : [];
 }
 
-/** What stands before the usage line. */
+/** Returns the "Usage:" prefix, whose whitespace depends on the Docker version. */
 function opening(era: Era): string {
 	if (!isOld(era)) return 'Usage:  ';
 	return era.capabilities.usageTab ? '\nUsage:\t' : '\nUsage:  ';
 }
 
-/** `docker service --help` */
+/** Returns a group's help screen, as in `docker service --help`. */
 export function groupHelp(tree: CommandTree, group: Group, columns: number, era: Era, withHidden = false): string {
 	const rows = subcommands(tree, group.path).map((command) => ({
 		name: lastWord(command.path),
@@ -68,7 +68,7 @@ export function groupHelp(tree: CommandTree, group: Group, columns: number, era:
 	);
 }
 
-/** `docker --help` */
+/** Returns the output of `docker --help`. */
 export function topHelp(tree: CommandTree, columns: number, era: Era): string {
 	const top = topCommands(tree);
 	const listed = tree.listed.filter((row) => row.section === 'management');
@@ -134,7 +134,7 @@ function groupOf(path: string): string {
 	return path.slice(0, path.lastIndexOf(' ') + 1);
 }
 
-/** Names to the left, wrapped texts to the right, as Go's pflag lays them out in `columns` columns. */
+/** Formats the flag list of a help screen like Go's pflag, wrapping the descriptions to the terminal width. */
 export function flagUsages(flags: readonly Flag[], columns: number): string {
 	const sorted = [...flags].sort((a, b) => (a.name < b.name ? -1 : 1));
 	const lefts = sorted.map((flag) => {
@@ -150,7 +150,9 @@ function flagText(flag: Flag): string {
 	return `${flag.text} (default ${QUOTED.has(flag.type) ? `"${flag.def}"` : flag.def})`;
 }
 
-/** Words are moved to the next line after `columns`; a last line may run over by up to five characters. */
+/**
+ * Word-wraps a description like pflag. The last line may be up to five characters longer, to avoid a short orphan word.
+ */
 function wrap(indent: number, columns: number, text: string): string {
 	const slop = 5;
 	let left = indent;

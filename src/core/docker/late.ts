@@ -8,16 +8,16 @@ interface Client {
 	clientProgram: (options: DockerOptions) => Required<Program>;
 }
 
-/** The client since 1.13, with its first commands: main.ts. */
+/** The client for Docker 1.13 and later (main.ts). It only includes the commands in first-commands.ts. */
 export const dockerClient = new LazyModule<Client>('the docker client');
-/** The clients of 1.12: v1.12/main.ts. */
+/** The client for Docker 1.12 (v1.12/main.ts). */
 export const oldClient = new LazyModule<Client>('the docker client of 1.12');
-/** `node ls` and `service ls`: commands/first-lists.ts. */
+/** The `node ls` and `service ls` commands (commands/first-lists.ts). */
 export const firstLists = new LazyModule<{ FIRST_LISTS: readonly Command[] }>("docker's first lists");
-/** All commands: commands/tree.ts. */
+/** The full command tree (commands/tree.ts). */
 export const allCommands = new LazyModule<{ COMMAND_TREE: CommandTree }>("docker's commands");
 
-/** The `docker` program of one machine. */
+/** Creates a machine's `docker` program. The client's code is loaded on first use. */
 export function dockerProgram(options: DockerOptions): Program {
 	const client = options.era.commandLine === 'mflag' ? oldClient : dockerClient;
 	return {
@@ -31,7 +31,7 @@ export function dockerProgram(options: DockerOptions): Program {
 	};
 }
 
-/** `docker-compose`, as older guides write it. */
+/** Creates the `docker-compose` program, an alias for `docker compose` that older guides use. */
 export function composeProgram(options: DockerOptions): Program {
 	return {
 		name: 'docker-compose',

@@ -21,10 +21,10 @@ import { LOCAL_HOST } from './values/host.ts';
 /** Source: logrus ParseLevel. */
 const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'warning', 'error', 'fatal', 'panic'];
 
-/** Without a terminal on standard input help screens are as wide as this. */
+/** The width of help screens if stdin isn't a terminal. */
 const COLUMNS = 80;
 
-/** The `docker` program of a machine with a client since 1.13. */
+/** Creates the `docker` program for Docker 1.13 and later. */
 export function clientProgram(options: DockerOptions): Required<Program> {
 	const { era, handler } = options;
 	return {
@@ -37,7 +37,7 @@ export function clientProgram(options: DockerOptions): Required<Program> {
 	};
 }
 
-/** All that the client knows, or only the first commands if the words begin with one of them. */
+/** Returns the smallest command tree that contains the requested command, to avoid loading all commands. */
 function* treeFor({ id }: Era, [group, verb]: readonly string[]): Process<CommandTree> {
 	const isMeant = ({ path }: { path: string }): boolean => path === `${group} ${verb}`;
 	if (FIRST_COMMANDS.some(isMeant)) return treeOf(FIRST_COMMANDS, id);
@@ -53,10 +53,10 @@ function* runClient(options: DockerOptions, sys: Sys): Process<number> {
 		usage: 'docker [OPTIONS] COMMAND [ARG...]',
 		help: 'docker',
 		era,
-		// Cobra adds the command that it lists (20.10) after it has read the flags.
+		// Omit `completion`, because cobra only adds that command after parsing the flags.
 		screen: () => topHelp({ ...tree, listed: [] }, columns, era)
 	});
-	// Before a command `--version` says nothing, and `--help` asks for the command's.
+	// If a command follows, `--version` is ignored and `--help` applies to that command.
 	const isAlone = globals.args.length === 0;
 	if (globals.help && isAlone) {
 		if (globals.help === '-h') yield* sys.stderr.write(shorthandNote(era));
@@ -97,7 +97,7 @@ function* runClient(options: DockerOptions, sys: Sys): Process<number> {
 		return yield* runGroup(sys, tree, era, engine, found.group, found.rest, columns);
 	}
 	const { command, path, rest } = found;
-	// Of some commands that are left out the flags are not even known.
+	// Some unsimulated commands have no flag definitions, so reject them before parsing their flags.
 	if (!command.run && command.flags.length === 0 && !rest.includes('--help')) throw notSimulated(path);
 	const usage = { usage: `docker ${path}${command.use === '' ? '' : ` ${command.use}`}`, help: `docker ${path}`, era };
 	const parsed = parseOrFail(command.flags, rest, command.interspersed !== false, usage);
@@ -110,7 +110,7 @@ function* runClient(options: DockerOptions, sys: Sys): Process<number> {
 		yield* sys.stdout.write((asksHelp === '-h' ? shorthandNote(era) : '') + commandHelp(shown, path, columns, era));
 		return 0;
 	}
-	// What the engine is too old for comes before what is wrong with the words (docker/cli cmd/docker/docker.go, setValidateArgs).
+	// Check the API version before the argument count, like docker/cli (cmd/docker/docker.go, setValidateArgs).
 	yield* refuseNewer(context);
 	checkArity(command, path, parsed.args, usage);
 	if (!command.run) throw notSimulated(path);
@@ -130,11 +130,11 @@ interface UsageLines {
 	usage: string;
 	help: string;
 	era: Era;
-	/** The screen that older clients add for what has commands below it. */
+	/** Returns the help screen that older clients append to flag errors for commands with subcommands. */
 	screen?: () => string;
 }
 
-/** @throws CliError (125) with the usage block */
+/** Parses flags. @throws CliError with exit code 125 and the usage text */
 function parseOrFail(
 	flags: readonly Flag[],
 	words: readonly string[],
@@ -156,7 +156,7 @@ function parseOrFail(
 	}
 }
 
-/** Without what the engine is too old for, or its node not in the swarm for. */
+/** Removes the commands that help should hide because of the engine's API version or swarm state. */
 function knownTo(tree: CommandTree, engine: EngineClient, era: Era): CommandTree {
 	const commands = tree.commands.filter((command) => isKnown(engine, command));
 	if (!era.capabilities.sortedHelp) return { ...tree, commands };
@@ -164,7 +164,7 @@ function knownTo(tree: CommandTree, engine: EngineClient, era: Era): CommandTree
 	return { ...tree, groups: tree.groups.filter(isShown), commands: commands.filter(isShown) };
 }
 
-/** `docker --help`, as far as the engine is there to tell what it knows. */
+/** Returns `docker --help`. Newer clients ping the engine first, and hide the groups that it can't run. */
 function* topScreen(
 	tree: CommandTree,
 	era: Era,
@@ -187,7 +187,7 @@ function isKnown({ apiVersion }: EngineClient, { api }: Pick<Flag, 'api'>): bool
 	return api === undefined || !isOlder(apiVersion, api);
 }
 
-/** Source: docker/cli cmd/docker/docker.go, isSupported. */
+/** Rejects a command or flags that need a newer API version. Source: docker/cli cmd/docker/docker.go, isSupported. */
 function* refuseNewer({ command, path, flags, engine }: CommandContext): Process<void> {
 	const given = command.flags
 		.filter(({ name }) => flags.given.includes(name))
@@ -201,7 +201,7 @@ function* refuseNewer({ command, path, flags, engine }: CommandContext): Process
 	if (refusals.length > 0) throw new CliError(refusals.join('\n'));
 }
 
-/** Never silently ignored: a flag that changes nothing here says so. */
+/** Rejects flags that Swarmlab doesn't simulate, so that they're never silently ignored. */
 function refuseLeftOut(flags: readonly Flag[], parsed: ParsedArguments, path: string): void {
 	for (const name of parsed.values.given) {
 		if (flags.find((flag) => flag.name === name)?.leftOut) {
@@ -210,7 +210,7 @@ function refuseLeftOut(flags: readonly Flag[], parsed: ParsedArguments, path: st
 	}
 }
 
-/** Texts: the client 28.2.2. */
+/** Validates the number of arguments. The messages match client 28.2.2. */
 function checkArity(command: Command, path: string, args: readonly string[], { usage, era }: UsageLines): void {
 	const { min, max } = command.args;
 	if (args.length >= min && (max === undefined || args.length <= max)) return;
@@ -226,7 +226,7 @@ function checkArity(command: Command, path: string, args: readonly string[], { u
 		verb = 'See';
 	} else if (min === 0) {
 		problem = `requires at most ${count(max)}`;
-		// So it stands in the real client.
+		// The real client has this typo.
 		verb = 'SRun';
 	} else problem = `requires at least ${min} and at most ${count(max)}`;
 	throw new CliError(
@@ -234,7 +234,7 @@ function checkArity(command: Command, path: string, args: readonly string[], { u
 	);
 }
 
-/** Texts: the same commands by the client 20.10.24. */
+/** Creates the error for a wrong number of arguments, as worded by client 20.10.24. */
 function oldArityError({ args: { min, max }, short }: Command, path: string, usage: string): CliError {
 	const count = (n: number): string => `${n} argument${n === 1 ? '' : 's'}`;
 	let problem: string;
@@ -256,7 +256,7 @@ function unknownCommand(era: Era, name: string): CliError {
 
 type Found = { command: Command; path: string; rest: string[] } | { group: Group; rest: string[] };
 
-/** The longest row that the words begin with. */
+/** Finds the command or group that matches the longest prefix of `words`. */
 function findCommand(tree: CommandTree, words: readonly string[]): Found | undefined {
 	const group = tree.groups.find((row) => row.path === words[0]);
 	// Buildx is a plugin, so it isn't among the groups.
@@ -277,7 +277,7 @@ function commandAt(tree: CommandTree, typed: string): { command: Command; path: 
 	return command && { command, path: namedPath(command, typed) };
 }
 
-/** Under an alias ('node list') texts still name the command itself. */
+/** Returns the path to show in messages. Aliases such as 'node list' are replaced by the canonical path. */
 function namedPath(command: Command, path: string): string {
 	return path === command.path || command.also?.includes(path) ? path : command.path;
 }
@@ -317,7 +317,7 @@ function* runGroup(
 	return 0;
 }
 
-/** `docker help service create` */
+/** Implements `docker help COMMAND`. */
 function* printHelpTopic(
 	sys: Sys,
 	tree: CommandTree,

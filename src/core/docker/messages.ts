@@ -1,8 +1,8 @@
 import type { ErrorRewrite } from '../era/rows.ts';
 
 /**
- * What other clients say of a mistake, where 28.2 says something else. Source: the clients 29.5.2, 20.10.24, 19.03.13 and
- * 1.12.3, with the same command lines (test/conformance).
+ * Rules that rewrite Docker 28.2's error messages for other versions. Recorded from clients 29.5.2, 20.10.24, 19.03.13
+ * and 1.12.3 (test/conformance).
  */
 export const MESSAGES: readonly ErrorRewrite[] = [
 	{
@@ -85,7 +85,7 @@ export const MESSAGES: readonly ErrorRewrite[] = [
 		today: /^Please specify a Compose file \(with --compose-file\)/,
 		then: 'Please specify either a bundle file (with --bundle-file) or a Compose file (with --compose-file).'
 	},
-	// The schema's checker named the property where there is one.
+	// Older schema validators start this message with the property name instead of its parent's path.
 	{
 		until: '19.03',
 		today: /^\S+ Additional property (\S+) is not allowed/,

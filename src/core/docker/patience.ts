@@ -1,34 +1,34 @@
 import { Signal, type Process } from '../sim/process.ts';
 
-/** The third signal: nothing that a command catches. */
+/** Thrown on the third SIGINT or SIGTERM to force the client to exit. Commands must not catch it. */
 export class ForcedExit extends Error {
 	override name = 'ForcedExit';
 }
 
 /**
- * How the clients since 28 take SIGINT and SIGTERM: the first cancels what they do, and where that cannot be cancelled
- * (a terminal that is read, a container whose end is waited for) nothing happens until the third.
- * Source: docker/cli cmd/docker/docker.go, forceExitAfter3TerminationSignals; asked of the client 28.2.2.
+ * Handles SIGINT and SIGTERM like Docker 28 and later. During operations that can't be cancelled, such as reading
+ * stdin, the client only exits on the third signal.
+ * Source: docker/cli cmd/docker/docker.go, forceExitAfter3TerminationSignals; checked against client 28.2.2.
  */
 export class Patience {
 	private signals = 0;
 
-	/** @param isEndless whether the client is one of those that wait */
+	/** @param catchesSignals false for older clients, which exit on the first signal */
 	constructor(private readonly isEndless: boolean) {}
 
-	/** The client was told to end and has not. */
+	/** True if at least one termination signal has been caught. */
 	get isTried(): boolean {
 		return this.signals > 0;
 	}
 
-	/** Takes what a step of waiting threw. @throws it, when it is no such signal; ForcedExit at the third */
+	/** Counts a termination signal, and throws ForcedExit on the third. Any other error is rethrown. */
 	take(error: unknown): void {
 		if (!this.isEndless || !isTermination(error)) throw error;
 		this.signals++;
 		if (this.signals === 3) throw new ForcedExit('\ngot 3 SIGTERM/SIGINTs, forcefully exiting\n');
 	}
 
-	/** Does a step of waiting again as often as it is interrupted. */
+	/** Runs `step`, restarting it after each caught signal. */
 	*through<T>(step: () => Process<T>): Process<T> {
 		for (;;)
 			try {

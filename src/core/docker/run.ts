@@ -7,10 +7,10 @@ import { MESSAGES } from './messages.ts';
 import { OWN_TIME_MS } from './own-time.ts';
 import { ForcedExit } from './patience.ts';
 
-/** What a command costs (sim/limits/budget.ts), with the engine's part of it. */
+/** The budget cost of one docker command, including the engine's work (see sim/budget.ts). */
 const STEPS_OF_CLIENT = 400;
 
-/** Runs a client with the time that it takes, and prints its errors in the words of its era. */
+/** Runs a client with simulated latency. Errors are printed in the wording of the client's Docker version. */
 export function* runAs(
 	client: (options: DockerOptions, sys: Sys) => Process<number>,
 	options: DockerOptions,

@@ -1,11 +1,11 @@
 import { headerOf, type EngineClient } from './engine-client.ts';
 
-/** What a node has to be for a command to be shown in a list; run it may be anywhere, and the engine refuses. */
+/** The swarm state required for a command to appear in help. Hidden commands can still be run. */
 type Need = 'manager' | 'active';
 
 /**
- * By path; a group's need is that of all its commands.
- * Source: the lists of the client 28.2.2 on nodes in no swarm, workers, managers and locked managers.
+ * The requirements by command or group path. Recorded from client 28.2.2 on standalone nodes, workers, managers and
+ * locked managers.
  */
 const NEEDS: Readonly<Record<string, Need>> = {
 	config: 'manager',
@@ -22,7 +22,10 @@ const NEEDS: Readonly<Record<string, Need>> = {
 	'volume update': 'manager'
 };
 
-/** Whether the engine's node is known to be none on which the command works. Engines before 23.0 do not tell. */
+/**
+ * Returns true if help should hide a command because of the node's swarm state. Engines before Docker 23.0 don't report
+ * that state, so nothing is hidden.
+ */
 export function isHiddenBySwarm(path: string, engine: EngineClient): boolean {
 	const need = NEEDS[path];
 	const told = headerOf(engine.ping ?? {}, 'Swarm');

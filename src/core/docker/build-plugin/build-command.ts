@@ -20,7 +20,7 @@ import { withDockerfile, type BuildContext } from './build-context.ts';
 import { buildImage, packContext, sendBuild, type BuildRequest } from './build-image.ts';
 import type { ProgressMode } from './progress.ts';
 
-/** The build goes on without these. */
+/** Flags that are accepted but have no effect on the build. */
 const IGNORED_FLAGS = [
 	'allow',
 	'annotation',
@@ -38,7 +38,7 @@ const DEPRECATED = `DEPRECATED: The legacy builder is deprecated and will be rem
             environment-variable.
 `;
 
-/** `docker build`. Recorded in test/testdata/build. */
+/** Runs `docker build`. Output of the real command is recorded in test/testdata/build. */
 export function* build(context: CommandContext): Process<number> {
 	const { era, flags, sys } = context;
 	const { buildx } = era.capabilities;
@@ -113,7 +113,10 @@ function checkTag({ era, path }: CommandContext, tag: string, isBuildKit: boolea
 	}
 }
 
-/** @param valueOf for a name without a value */
+/**
+ * Parses NAME=VALUE strings.
+ * @param valueOf supplies the value for a NAME without `=`
+ */
 function pairsOf(texts: readonly string[], valueOf: (name: string) => string | undefined): Map<string, string> {
 	const pairs = new Map<string, string>();
 	for (const text of texts) {
@@ -133,7 +136,7 @@ function progressOf({ flags, sys }: CommandContext): ProgressMode {
 	throw new CliError(`invalid progress mode ${mode}`);
 }
 
-/** An archive, or a Dockerfile without any other files. */
+/** Reads the build context from stdin, which holds either a tar archive or just a Dockerfile. */
 function* contextFromStdin(context: CommandContext): Process<BuildContext> {
 	const text = yield* readFileOrStdin(context, '-');
 	const entries = readTar(text);
@@ -141,7 +144,7 @@ function* contextFromStdin(context: CommandContext): Process<BuildContext> {
 	return { entries, dockerfile: context.flags.string('file') || 'Dockerfile' };
 }
 
-/** @returns the image's ID */
+/** Builds with the legacy builder, and returns the image ID. */
 function* buildClassic(context: CommandContext, request: BuildRequest, packed: BuildContext): Process<string> {
 	const { flags } = context;
 	const isQuiet = request.progress === 'quiet';
@@ -158,7 +161,7 @@ function* buildClassic(context: CommandContext, request: BuildRequest, packed: B
 		if (message.error !== undefined) throw new CliError(message.error, message.errorDetail?.code ?? 1);
 		if (isQuiet) return;
 		if (message.stream === undefined) return yield* showMessage(display, message);
-		// The lines of a pull stay as they are from here on.
+		// Start a new display, so that the progress lines of earlier pulls aren't redrawn.
 		display = new ProgressDisplay(context, 'stdout');
 		yield* context.print(message.stream);
 	});
@@ -166,7 +169,7 @@ function* buildClassic(context: CommandContext, request: BuildRequest, packed: B
 	return id;
 }
 
-/** `docker builder prune` */
+/** Runs `docker builder prune`. */
 export function* prune(context: CommandContext): Process<number> {
 	const { flags, engine, era } = context;
 	const all = flags.bool('all');

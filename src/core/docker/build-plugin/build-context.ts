@@ -7,22 +7,22 @@ import type { Regex } from '../../formats/regex/regex.ts';
 import { packTree, type TarEntry } from '../../formats/tar.ts';
 import { CliError } from '../errors.ts';
 
-/** What the engine gets. */
+/** The files that are sent to the engine for a build. */
 export interface BuildContext {
 	entries: readonly TarEntry[];
-	/** The name of the Dockerfile among them. */
+	/** The name of the Dockerfile in `entries`. */
 	dockerfile: string;
 }
 
 interface Rule {
 	pattern: Regex;
-	/** It begins with `!`. */
+	/** True if the rule starts with `!`, which re-includes the matching paths. */
 	keeps: boolean;
 }
 
 /**
- * A directory without what its .dockerignore excludes.
- * @param dockerfile its absolute path
+ * Packs a directory into a build context, skipping the files that .dockerignore excludes.
+ * @param dockerfile the absolute path of the Dockerfile
  * @throws CliError
  */
 export function packDirectory(files: Files, directory: string, dockerfile: string, isBuildKit: boolean): BuildContext {
@@ -41,7 +41,7 @@ export function packDirectory(files: Files, directory: string, dockerfile: strin
 	}
 }
 
-/** For a Dockerfile that isn't part of the context. */
+/** Adds an external Dockerfile to a build context. */
 export function withDockerfile(entries: readonly TarEntry[], content: string, path = 'Dockerfile'): BuildContext {
 	const name = added(path);
 	return {
@@ -54,7 +54,7 @@ function added(path: string): string {
 	return ADDED_DOCKERFILE + path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** Source: moby/patternmatcher and its ignorefile. */
+/** Parses a .dockerignore file. Source: moby/patternmatcher, package ignorefile. */
 function rulesOf(text: string): Rule[] {
 	const lines = text.replace(/^\ufeff/, '').split('\n');
 	return lines
@@ -69,7 +69,7 @@ function rulesOf(text: string): Rule[] {
 		});
 }
 
-/** The last rule decides that matches a path or a directory above it. */
+/** Filters out ignored entries. If several rules match a path or its parent directories, the last rule wins. */
 function withoutIgnored(entries: readonly TarEntry[], rules: readonly Rule[]): TarEntry[] {
 	const kept = new Set<string>();
 	for (const { name } of entries) {

@@ -16,11 +16,11 @@ import { BuildProgress, excerpt, type ProgressMode } from './progress.ts';
 type Client = Pick<CommandContext, 'sys' | 'era' | 'engine' | 'config'>;
 
 export interface BuildRequest {
-	/** A directory. */
+	/** The path of the context directory. */
 	context: string;
-	/** Its path; the context's Dockerfile if it's missing. */
+	/** The path of the Dockerfile. Defaults to the Dockerfile in the context directory. */
 	dockerfile?: string;
-	/** The text of the Dockerfile, in the place of a file. */
+	/** Dockerfile contents to use instead of reading a file. */
 	inline?: string;
 	tags: readonly string[];
 	args?: ReadonlyMap<string, string>;
@@ -30,12 +30,12 @@ export interface BuildRequest {
 	extraHosts?: readonly string[];
 	noCache?: boolean;
 	pull?: boolean;
-	/** Pushes all tags at the end. */
+	/** If true, all tags are pushed after the build. */
 	push?: boolean;
 	progress?: ProgressMode;
-	/** Of Compose. Steps then read '[web 1/3] FROM …'. */
+	/** The Compose service being built. Step names include it: '[web 1/3] FROM …'. */
 	service?: string;
-	/** Where the progress goes; stderr if it's missing. */
+	/** The stream to write progress to. Defaults to stderr. */
 	to?: 'stdout' | 'stderr';
 }
 
@@ -107,7 +107,7 @@ export function packContext({ sys }: Client, request: BuildRequest, isBuildKit: 
 	);
 }
 
-/** @param more further parameters of POST /build. @returns lines of BuildMessage */
+/** Sends POST /build, and returns a stream with one JSON BuildMessage per line. */
 export function* sendBuild(
 	{ engine, config }: Client,
 	request: BuildRequest,
@@ -134,7 +134,7 @@ export function* sendBuild(
 	return stream;
 }
 
-/** As one more step. Source: buildx build/build.go, pushWithMoby. */
+/** Pushes an image, and shows the push as an extra build step. Source: buildx build/build.go, pushWithMoby. */
 function* push(client: Client, progress: BuildProgress, tag: string): Process<void> {
 	const { sim } = client.sys.machine;
 	const { familiar, tag: given } = parseReference(tag);

@@ -12,12 +12,12 @@ interface Step {
 	startMs: number;
 	parts: Part[];
 	warnings: string[];
-	/** Its last lines, each with its time. */
+	/** The last lines of the step's output, each prefixed with the elapsed time. */
 	output: string[];
 	end?: Extract<BuildEvent, { kind: 'end' }> & { ms: number };
 }
 
-/** So many lines of a step's output are shown after it has failed, and on a terminal while it's running. */
+/** The number of output lines to show for a failed step. */
 const KEPT_LINES = 10;
 const LIVE_LINES = 6;
 const REDRAW_MS = 100;
@@ -34,7 +34,7 @@ export class BuildProgress {
 	private drawnLines = 0;
 	private drawnMs = 0;
 
-	/** @param service comes first in the name of each step */
+	/** @param service the Compose service name, used as a prefix for step names */
 	constructor(
 		private readonly sys: Sys,
 		to: 'stdout' | 'stderr',
@@ -63,7 +63,7 @@ export class BuildProgress {
 		yield* this.out.write(`${opening}${event.kind === 'begin' ? '\n' : ''}${numbered}`);
 	}
 
-	/** The last picture, the output of the step that has failed, and the warnings. */
+	/** Draws the final progress, then prints the output of any failed step and the warnings. */
 	*finish(): Process<void> {
 		if (this.mode === 'quiet') return;
 		if (this.mode === 'tty') yield* this.draw(true);
@@ -78,7 +78,7 @@ export class BuildProgress {
 		if (lines.length > 0) yield* this.out.write(`${lines.join('\n')}\n`);
 	}
 
-	/** @returns the event's lines in the plain form */
+	/** Applies an event to the list of steps, and returns the lines to print for `--progress=plain`. */
 	private take(event: BuildEvent): string[] {
 		if (event.kind === 'begin') {
 			const { service } = this;
@@ -123,7 +123,7 @@ export class BuildProgress {
 		const done = steps.filter(({ end }) => end).length;
 		const state = `[+] Building ${seconds(this.now - this.startMs)} (${done}/${steps.length}) ${isLast ? 'FINISHED' : ''}`;
 		const rows = steps.flatMap((step) => this.rowsOf(step));
-		// What has scrolled off the screen can't be drawn again.
+		// Limit the rows to the terminal height, because lines that scroll off the screen can't be redrawn.
 		const lines = [this.aligned(state, 'docker:default'), ...(isLast ? rows : rows.slice(-Math.max(1, size.rows - 2)))];
 		const back = this.drawnLines > 0 ? `\x1b[${this.drawnLines}A\r\x1b[J` : '';
 		this.drawnLines = lines.length;
@@ -145,7 +145,7 @@ export class BuildProgress {
 		];
 	}
 
-	/** One line of the terminal's width. */
+	/** Returns a line as wide as the terminal, with `right` aligned to the right edge. */
 	private aligned(left: string, right: string): string {
 		const room = Math.max(0, this.size.columns - right.length - 3);
 		return `${left
@@ -163,7 +163,7 @@ function coloured(text: string, colour: number | undefined): string {
 	return colour === undefined ? text : `\x1b[${colour}m${text}\x1b[0m`;
 }
 
-/** The lines that an error is about, with those around them. Source: buildkit solver/errdefs/source.go. */
+/** Formats the Dockerfile lines that caused an error, with some context. Source: buildkit solver/errdefs/source.go. */
 export function excerpt(name: string, text: string, first: number, last: number): string {
 	const lines = text.split(/\r?\n/);
 	let [from, to] = [first, Math.min(last, lines.length)];

@@ -4,14 +4,16 @@ import { readTextFile } from '../files.ts';
 import { cutPair } from '../values/csv.ts';
 import type { Process } from '../../sim/process.ts';
 
-/** The variables of --env-file: one KEY=value per line, comments with #. A KEY alone is taken from the environment. */
+/**
+ * Reads `--env-file` files, which have one KEY=value per line. A KEY without `=` takes its value from the environment.
+ */
 export function* readEnvFiles(context: CommandContext, paths: readonly string[]): Process<string[]> {
 	return yield* readPairFiles(context, paths, (key) => context.sys.env.get(key));
 }
 
 /**
- * Those of --label-file, too, where a KEY alone says nothing. Source: docker/cli pkg/kvfile.
- * @param valueOf of a KEY alone
+ * Reads KEY=value files for `--env-file` and `--label-file`. Source: docker/cli pkg/kvfile.
+ * @param valueOf supplies the value for a KEY without `=`, or returns undefined to skip the key
  */
 export function* readPairFiles(
 	context: CommandContext,
@@ -24,7 +26,7 @@ export function* readPairFiles(
 	return variables;
 }
 
-/** Those in the text of one file. @throws CliError */
+/** Parses the text of one file into KEY=value strings. @throws CliError */
 export function pairsIn(text: string, path: string, valueOf: (key: string) => string | undefined): string[] {
 	const variables: string[] = [];
 	for (const raw of text.split('\n')) {
@@ -39,7 +41,7 @@ export function pairsIn(text: string, path: string, valueOf: (key: string) => st
 	return variables;
 }
 
-/** What cannot be opened is told as it is; what opens and cannot be read is no such file. */
+/** Reads an env file. Like Docker, adds the prefix "invalid env file" to read errors, but not to open errors. */
 function* readPairs(context: CommandContext, path: string): Process<string> {
 	if (path === '') throw new CliError('open : no such file or directory');
 	try {

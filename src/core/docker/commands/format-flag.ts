@@ -1,6 +1,6 @@
 import type { Flag } from '../command.ts';
 
-/** `--format` of the commands that show all of something. */
+/** The `--format` flag of inspect commands. */
 export const INSPECT_FORMAT: Flag = {
 	name: 'format',
 	short: 'f',
@@ -12,7 +12,7 @@ Refer to https://docs.docker.com/go/formatting/ for more information about forma
 	was: { '20.10': { text: 'Format the output using the given Go template' } }
 };
 
-/** `--format` of the commands that print a table. */
+/** Returns the `--format` flag of a list command. */
 export function listFormat(rows: string): Flag {
 	return {
 		name: 'format',

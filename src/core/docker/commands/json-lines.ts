@@ -1,7 +1,7 @@
 import type { ApiStream } from '../../api/wire/http.ts';
 import type { Process } from '../../sim/process.ts';
 
-/** Reads a stream of JSON values, one to a line; `act` also gets the line as it came. Closes the stream at the end. */
+/** Reads newline-delimited JSON, and passes each value and its raw line to the callback. Always closes the stream. */
 export function* jsonLines<T>(stream: ApiStream, act: (value: T, line: string) => Process<void>): Process<void> {
 	let open = '';
 	try {

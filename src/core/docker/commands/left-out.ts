@@ -1,9 +1,6 @@
 import { ANY_ARGS, type Command } from '../command.ts';
 
-/**
- * Commands that Docker has and Swarmlab does not simulate: they are listed, have their help screens where those are
- * recorded, and say so when they are run.
- */
+/** Docker commands that Swarmlab doesn't simulate. They appear in help, but running them is an error. */
 export const LEFT_OUT: readonly Command[] = [
 	{
 		path: 'search',

@@ -1,11 +1,14 @@
 import { CliError } from '../errors.ts';
 import type { StreamChunk } from '../../api/wire/http.ts';
 
-/** Cuts the chunks of a multiplexed stream into lines, each kind of output by itself. A terminal's output passes as it is. */
+/**
+ * Splits a multiplexed stream into lines, buffering stdout and stderr separately. Raw TTY output passes through
+ * unchanged.
+ */
 export class LineSplitter {
 	private readonly open: Record<StreamChunk['kind'], string> = { stdout: '', stderr: '', error: '', raw: '' };
 
-	/** Whole lines, with their line feed. */
+	/** Adds a chunk, and returns the lines that are now complete, including their newlines. */
 	push(kind: StreamChunk['kind'], text: string): string[] {
 		if (kind === 'raw') return [text];
 		// Source: docker's stdcopy.StdCopy.
@@ -16,7 +19,7 @@ export class LineSplitter {
 		return lines;
 	}
 
-	/** What came without a line feed at the end. */
+	/** Returns any buffered text that didn't end with a newline. */
 	rest(): { kind: StreamChunk['kind']; line: string }[] {
 		return (['stdout', 'stderr'] as const)
 			.map((kind) => ({ kind, line: this.open[kind] }))

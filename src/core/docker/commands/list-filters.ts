@@ -1,7 +1,7 @@
 import type { FilterQuery } from '../engine-client.ts';
 import type { FlagValues } from '../flags.ts';
 
-/** What was given with --filter, by key. */
+/** Returns the `--filter` values, grouped by key. */
 export function filtersOf(flags: FlagValues, name = 'filter'): Record<string, string[]> {
 	const filters: Record<string, string[]> = {};
 	for (const filter of flags.all<{ key: string; value: string } | undefined>(name)) {

@@ -76,13 +76,16 @@ export const login: Command = {
 	}
 };
 
-/** Whether the learner may have a real account on this registry. */
+/** Returns true if the registry may exist in the real world, where the learner could have an account. */
 function mayBeReal(server: string): boolean {
 	const host = server.replace(/:\d+$/, '');
 	return server === HUB || (/\.[a-z]{2,}$/i.test(host) && !/(^|\.)(example(\.\w+)?|test|localhost)$/.test(host));
 }
 
-/** Unlike the notes of sim/notes.ts, this one comes every time, and before the prompt. */
+/**
+ * Prints a Swarmlab notice immediately. This bypasses sim/notes.ts, because the notice must appear before every login
+ * prompt.
+ */
 function* printNote(context: CommandContext, text: string): Process<void> {
 	yield* context.warn(context.sys.terminal(2) ? inNoteColour(text) : text);
 }
@@ -125,7 +128,7 @@ function* givenCredentials(context: CommandContext): Process<{ username: string;
 	return { username, password };
 }
 
-/** undefined: they are no longer good. */
+/** Tries to log in with the stored credentials. Returns undefined if they're rejected. */
 function* loginWithKept(context: CommandContext, server: string, kept: AuthConfig): Process<LoginAnswer | undefined> {
 	try {
 		return yield* ask(context, server, kept);
@@ -172,7 +175,10 @@ function* ask(context: CommandContext, server: string, auth: AuthConfig): Proces
 	return yield* context.engine.post<LoginAnswer>('/auth', {}, { username, password, serveraddress: server });
 }
 
-/** Docker Hub has several names; others are kept by their host alone. */
+/**
+ * Returns the key under which a registry's credentials are stored: `HUB` for all of Docker Hub's names, and otherwise
+ * the host.
+ */
 export function registryAddress(given: string): string {
 	const host = hostOf(given);
 	return ['', 'docker.io', 'index.docker.io', 'registry-1.docker.io'].includes(host) ? HUB : host;

@@ -10,7 +10,7 @@ export const MOUNT_TYPE: Pick<Flag, 'type' | 'shownType' | 'was'> = {
 	was: { '28.2': { type: 'mount' } }
 };
 
-/** Sources that begin with a dot are seen from where the command is typed. Source: docker/cli opts/mount.go. */
+/** Returns a flag's mounts, resolving sources that start with a dot against `cwd`. Source: docker/cli opts/mount.go. */
 export function mountsOf(flags: FlagValues, flag: string, cwd: string): Mount[] {
 	return flags
 		.all<Mount>(flag)

@@ -1,14 +1,14 @@
 import type { CommandContext } from '../context.ts';
 
-/** Lines of a text and, behind it, an address. */
+/** The lines of an "Info" message. Each line may end with a URL. */
 export type Note = readonly (readonly [text: string, address?: string])[];
 
-/** What stands before a note. */
+/** Returns the prefix of an "Info" message. */
 export function infoHead(isTerminal: boolean): string {
 	return isTerminal ? '\x1b[1m\x1b[106m\x1b[30mi\x1b[0m\x1b[0m \x1b[96mInfo → \x1b[0m\x1b[0m' : ' Info -> ';
 }
 
-/** Source: the client 28.2.2 at a pipe and at a terminal (docker/cli internal/tui/note.go). */
+/** Formats an "Info" message like client 28.2.2. Source: docker/cli internal/tui/note.go. */
 export function note(context: CommandContext, lines: Note): string {
 	const isPlain = !context.sys.terminal(1);
 	const head = infoHead(!isPlain);

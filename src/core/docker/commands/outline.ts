@@ -5,7 +5,7 @@ import type { CommandTree } from '../help.ts';
 import { ROOT } from './root.ts';
 import { KUBECONFIG, ORCHESTRATOR } from './stack/kubernetes-flags.ts';
 
-/** What every command line needs: the tree without its commands. */
+/** The root flags and command groups. The commands themselves are loaded separately. */
 export const OUTLINE: Omit<CommandTree, 'commands'> = {
 	root: ROOT,
 	groups: [
@@ -50,7 +50,7 @@ export const OUTLINE: Omit<CommandTree, 'commands'> = {
 			short: 'Manage Swarm stacks',
 			section: 'swarm',
 			use: '[OPTIONS]',
-			// Hidden as long as no Kubernetes is asked for, but not from the screen after an unknown word.
+			// `--kubeconfig` is hidden from normal help, but the usage screen for an unknown subcommand still lists it.
 			flags: [{ ...KUBECONFIG, hidden: true }, ORCHESTRATOR],
 			was: { '20.10': { short: 'Manage Docker stacks' } }
 		},
@@ -58,7 +58,7 @@ export const OUTLINE: Omit<CommandTree, 'commands'> = {
 	],
 	common: ['run', 'exec', 'ps', 'build', 'pull', 'push', 'images', 'login', 'logout', 'search', 'version', 'info'],
 	listed: [
-		// Debian's build lists cobra's own command.
+		// Debian's build of Docker 20.10 lists cobra's built-in `completion` command.
 		{
 			path: 'completion',
 			short: 'Generate the autocompletion script for the specified shell',
@@ -71,7 +71,7 @@ export const OUTLINE: Omit<CommandTree, 'commands'> = {
 
 const known = new WeakMap<readonly Command[], Map<EraId, CommandTree>>();
 
-/** What the client of an era knows of these commands, in its words. */
+/** Returns the command tree of one Docker version, with that version's flags and help texts. The result is cached. */
 export function treeOf(commands: readonly Command[], era: EraId): CommandTree {
 	const withFlags = <Row extends { readonly flags?: readonly Flag[] }>(row: Row): Row =>
 		row.flags ? { ...row, flags: rowsForEra(era, row.flags) } : row;

@@ -2,7 +2,7 @@ import { lineBuffered } from '../../sim/stream.ts';
 import type { CommandContext } from '../context.ts';
 import type { Process } from '../../sim/process.ts';
 
-/** Asks for a line; what must not be seen is typed without echo. */
+/** Prompts for a line of input. If `isShown` is false, terminal echo is turned off. */
 export function* prompt(context: CommandContext, question: string, isShown: boolean): Process<string> {
 	yield* context.print(question);
 	const restore = isShown ? undefined : context.sys.terminal(0)?.setNoEcho();
@@ -15,7 +15,7 @@ export function* prompt(context: CommandContext, question: string, isShown: bool
 	}
 }
 
-/** One line of standard input, without its end. */
+/** Reads one line from stdin, without the newline. */
 export function* readLine(context: CommandContext): Process<string> {
 	const text = (yield* lineBuffered(context.sys.stdin).read()) ?? '';
 	return text.split('\n', 1)[0]!;

@@ -3,7 +3,7 @@ import { CliError } from '../errors.ts';
 import { readFileOrStdin } from '../files.ts';
 import type { Process } from '../../sim/process.ts';
 
-/** Content of a secret or config, from a file or standard input. @throws CliError */
+/** Reads the content of a secret or config from a file or stdin. @throws CliError */
 export function* readContent(context: CommandContext, path: string): Process<string> {
 	if (!context.era.capabilities.namesContent) return yield* readOld(context, path);
 	const source = path === '-' ? 'STDIN' : path;
@@ -17,7 +17,7 @@ export function* readContent(context: CommandContext, path: string): Process<str
 	}
 }
 
-/** Clients up to 20.10 left it to the engine to refuse nothing at all. */
+/** Reads the content like clients up to Docker 20.10, which don't check for empty data. */
 function* readOld(context: CommandContext, path: string): Process<string> {
 	try {
 		return yield* readFileOrStdin(context, path);

@@ -1,6 +1,6 @@
 import type { Flag } from '../command.ts';
 
-/** Docker 29 still takes these flags, and says that they no longer do anything. */
+/** Docker 29 still accepts the flags in this file, but only prints a deprecation warning for them. */
 export const NO_CONTENT_TRUST: Flag = {
 	name: 'disable-content-trust',
 	type: 'bool',

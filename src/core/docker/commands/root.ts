@@ -1,6 +1,6 @@
 import type { CommandTree } from '../help.ts';
 
-/** `docker` itself. */
+/** The description and global flags of the `docker` command. */
 export const ROOT: CommandTree['root'] = {
 	short: 'A self-sufficient runtime for containers',
 	flags: [

@@ -1,4 +1,4 @@
-// Configs and secrets: data that the swarm keeps. What their commands have alike.
+// Code shared by the `docker config` and `docker secret` commands.
 import type { Config } from '../../api/wire/config.ts';
 import type { Secret } from '../../api/wire/secret.ts';
 import type { Process } from '../../sim/process.ts';
@@ -14,7 +14,7 @@ import { humanDuration } from '../format/units.ts';
 import { INSPECT_FORMAT, listFormat } from './format-flag.ts';
 import { filtersOf } from './list-filters.ts';
 
-/** Secrets came first. */
+/** The API versions that introduced secrets and configs. */
 const API_VERSIONS = { secret: '1.25', config: '1.30' } as const;
 
 export interface DataRow<T extends Config | Secret> {
@@ -22,7 +22,10 @@ export interface DataRow<T extends Config | Secret> {
 	nowMs: number;
 }
 
-/** @param own columns of the kind, behind the name */
+/**
+ * Returns the table columns for configs or secrets.
+ * @param extra additional columns to insert after the name
+ */
 export function dataColumns<T extends Config | Secret>(own: Column<DataRow<T>>[] = []): Column<DataRow<T>>[] {
 	return [
 		{ name: 'ID', header: 'ID', value: ({ object }) => object.ID },
@@ -41,7 +44,10 @@ export function dataColumns<T extends Config | Secret>(own: Column<DataRow<T>>[]
 	];
 }
 
-/** @param columns those of the table are the ones in `shown`, by name */
+/**
+ * Defines `config ls` or `secret ls`.
+ * @param shown the names of the columns in the default table
+ */
 export function listing<T extends Config | Secret>(
 	kind: 'config' | 'secret',
 	columns: Column<DataRow<T>>[],
@@ -78,7 +84,10 @@ export function listing<T extends Config | Secret>(
 	};
 }
 
-/** @param describe what --pretty prints of one */
+/**
+ * Defines `config inspect` or `secret inspect`.
+ * @param describe formats an object for `--pretty`
+ */
 export function inspecting<T extends Config | Secret>(
 	kind: 'config' | 'secret',
 	describe: (object: T) => string
@@ -104,7 +113,7 @@ export function inspecting<T extends Config | Secret>(
 					falls: true,
 					nested: true
 				});
-			// All or nothing: the client writes when it has them all.
+			// Like the real client, print nothing unless all objects were found.
 			let text = '';
 			for (const name of context.args) text += describe(yield* fetch(name));
 			yield* context.print(text);
@@ -113,7 +122,7 @@ export function inspecting<T extends Config | Secret>(
 	};
 }
 
-/** The labels as --pretty prints them; '' where there are none. */
+/** Formats labels for `--pretty`. Returns an empty string if there are no labels. */
 export function prettyLabels(labels: Readonly<Record<string, string>> | null): string {
 	const entries = sortedEntries(labels);
 	if (entries.length === 0) return '';

@@ -102,7 +102,7 @@ import { prune as volumePrune } from './volume/prune.ts';
 import { rm as volumeRm } from './volume/rm.ts';
 import { update as volumeUpdate } from './volume/update.ts';
 
-/** Everything the client of the cobra command line (1.13 and later) knows. */
+/** All commands of the cobra-based clients (Docker 1.13 and later). */
 export const COMMAND_TREE: CommandTree = {
 	...OUTLINE,
 	commands: [

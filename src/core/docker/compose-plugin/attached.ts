@@ -11,12 +11,12 @@ import { startProject } from './start.ts';
 import { stopServices } from './stop.ts';
 
 const INTERRUPTED = 130;
-/** Enough for the news of the containers that were stopped last. */
+/** How long to wait for the final exit events after stopping the containers, in ms. */
 const LAST_EVENTS_MS = 50;
 
 /**
- * The second half of `up` without -d: starts the containers and prints their output, until all have ended. Ctrl-C stops
- * them, and a second one kills them. Source: docker/compose pkg/compose/up.go.
+ * Starts the containers of `compose up` without `-d`, and prints their output until all have exited. The first Ctrl-C
+ * stops them, and the second kills them. Source: docker/compose pkg/compose/up.go.
  */
 export class AttachedRun {
 	private readonly jobs = new Jobs();
@@ -32,7 +32,10 @@ export class AttachedRun {
 		this.printer = new LogPrinter(session, true);
 	}
 
-	/** @param shown the services whose output is printed @returns the exit code */
+	/**
+	 * Runs until the containers exit, and returns the exit code.
+	 * @param shown the services whose output is printed
+	 */
 	*run(shown: readonly string[]): Process<number> {
 		const { session, project, jobs } = this;
 		const containers = yield* containersOf(session.engine, project.name);
@@ -69,7 +72,7 @@ export class AttachedRun {
 		}
 	}
 
-	/** Compose prints an error without a text. */
+	/** Fails with the given exit code and an empty error message, as Compose does. */
 	private fail(code: number): never {
 		throw new CliError('', code);
 	}
@@ -92,7 +95,10 @@ export class AttachedRun {
 		yield* this.jobs.add(this.stop());
 	}
 
-	/** Containers that never started don't end either, so this ends the other jobs. */
+	/**
+	 * Stops the services and then cancels the background jobs, which could otherwise wait forever for containers that
+	 * never started.
+	 */
 	private *stop(): Process<void> {
 		yield* stopServices(this.session, this.project, this.session.args);
 		yield* sleep(LAST_EVENTS_MS);
@@ -109,7 +115,7 @@ export class AttachedRun {
 			try {
 				yield* progress.step(`Container ${name}`, ['Killing', 'Killed'], engine.post(`/containers/${id}/kill`));
 			} catch (error) {
-				// It has ended meanwhile.
+				// Ignore engine errors, because the container may already have exited.
 				if (!(error instanceof EngineError)) throw error;
 			}
 		});

@@ -10,9 +10,9 @@ import { COMMANDS, DRY_RUN, GLOBAL_FLAGS, LEFT_OUT } from './commands/tree.ts';
 import { Session, type ComposeCommand } from './session.ts';
 
 /**
- * `docker compose`.
- * @param dockerFlags those before `compose`
- * @param words those after it
+ * Runs `docker compose`.
+ * @param dockerFlags the global flags before the word `compose`
+ * @param words the arguments after `compose`
  */
 export function* runCompose(
 	options: DockerOptions,
@@ -48,7 +48,7 @@ export function* runCompose(
 	return yield* run(yield* Session.open(context, globals.values));
 }
 
-/** Unlike the client, Compose adds no usage to the mistake. */
+/** Parses flags. Unlike the docker client, Compose doesn't print the usage after a flag error. */
 function parse(flags: readonly Flag[], words: readonly string[], interspersed: boolean): ParsedArguments {
 	try {
 		return parseFlags(flags, words, interspersed);

@@ -9,11 +9,11 @@ import { canonicalText } from './project/print.ts';
 import { imageOf, type Project, type Service } from './project/project.ts';
 
 /**
- * A service as a container. Of `deploy`, only `replicas`, `resources` and `restart_policy` count; Compose ignores the rest
- * without a word. Source: docker/compose pkg/compose/create.go.
+ * Converts a service to a container create request. Within `deploy`, Compose only uses `replicas`, `resources` and
+ * `restart_policy`. Source: docker/compose pkg/compose/create.go.
  */
 
-/** Keys whose values the engine gets as they are, under these names. */
+/** Maps Compose keys to the API fields that take their values unchanged. */
 const CONFIG_FIELDS = {
 	command: 'Cmd',
 	domainname: 'Domainname',
@@ -54,7 +54,9 @@ const HOST_FIELDS = {
 	uts: 'UTSMode'
 };
 
-/** Without mounts and networks. @throws CliError */
+/**
+ * Builds the create request for one of a service's containers. The caller adds mounts and networks. @throws CliError
+ */
 export function containerRequest(
 	project: Project,
 	name: string,
@@ -101,7 +103,10 @@ export function containerRequest(
 	};
 }
 
-/** A container is made again when this changes. What's in the files of secrets and configs isn't part of it. */
+/**
+ * Hashes a service's configuration. Containers are recreated when the hash changes. The contents of secrets and configs
+ * aren't included.
+ */
 export function serviceHash({
 	build: _b,
 	pull_policy: _p,
@@ -115,7 +120,10 @@ export function serviceHash({
 	return sha256Hex(canonicalText('services', settings));
 }
 
-/** By the names of the networks, the first one first. A service's name leads to all its containers. */
+/**
+ * Returns a container's [network name, endpoint] pairs, highest priority first. Every endpoint has the service name as
+ * an alias.
+ */
 export function endpointsOf(project: Project, name: string, number: number): [string, Partial<EndpointSettings>][] {
 	const attachments = Object.entries(project.services.get(name)!.networks ?? {});
 	attachments.sort(([a, x], [b, y]) => (y?.priority ?? 0) - (x?.priority ?? 0) || (a < b ? -1 : 1));

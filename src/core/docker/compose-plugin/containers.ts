@@ -5,7 +5,7 @@ import { emptyMap } from '../compose/yaml/read.ts';
 import { encodeFilters, type EngineClient } from '../engine-client.ts';
 import type { Dependency, Project, Service, Volume } from './project/project.ts';
 
-/** Compose keeps no state of its own. It knows what it has made by these labels. */
+/** The labels that Compose uses to find its resources. Compose stores no other state. */
 export const LABEL = {
 	project: 'com.docker.compose.project',
 	service: 'com.docker.compose.service',
@@ -22,7 +22,7 @@ export const LABEL = {
 	version: 'com.docker.compose.version'
 } as const;
 
-/** The version of Compose whose words we use. */
+/** The Compose version whose output we reproduce. */
 export const VERSION = '5.5.1';
 
 /** A container of a project. */
@@ -30,7 +30,7 @@ export interface Container {
 	readonly id: string;
 	readonly name: string;
 	readonly service: string;
-	/** Among those of its service, from 1. */
+	/** The container's number within its service, starting at 1. */
 	readonly number: number;
 	readonly summary: ContainerSummary;
 }
@@ -39,7 +39,7 @@ export function ofProject(name: string, ...labels: string[]): string | undefined
 	return encodeFilters({ label: [`${LABEL.project}=${name}`, ...labels] });
 }
 
-/** Stopped ones, too, sorted by their names. */
+/** Lists a project's containers, including stopped ones, sorted by name. */
 export function* containersOf(engine: EngineClient, project: string): Process<Container[]> {
 	const all = yield* engine.get<ContainerSummary[]>('/containers/json', {
 		all: '1',
@@ -59,7 +59,7 @@ export function ofService(containers: readonly Container[], service: string): Co
 	return containers.filter((container) => container.service === service);
 }
 
-/** Those whose service isn't in the files any more. */
+/** Returns the containers whose service is no longer defined in the Compose files. */
 export function orphansIn(containers: readonly Container[], { services, disabled }: Project): Container[] {
 	return containers.filter(({ service }) => !services.has(service) && !disabled.has(service));
 }
@@ -68,7 +68,10 @@ export function containerName(project: Project, service: string, number: number)
 	return project.services.get(service)!.container_name || `${project.name}-${service}-${number}`;
 }
 
-/** As logs name it: without the project, unless somebody has chosen the name. */
+/**
+ * Returns the container name to show in logs. Generated names lose their project prefix, and custom names are
+ * unchanged.
+ */
 export function shortName(name: string, labels: Labels): string {
 	const short = `${labels[LABEL.service]}-${labels[LABEL.number]}`;
 	return name === `${labels[LABEL.project]}-${short}` ? short : name;
@@ -85,7 +88,9 @@ export function* listed(engine: EngineClient, kind: 'network' | 'volume', filter
 	return (yield* engine.get<{ Volumes: Listed[] | null }>('/volumes', { filters })).Volumes ?? [];
 }
 
-/** What the engine knows of a project, for when there's no file. */
+/**
+ * Reconstructs a project from the labels of its containers, networks and volumes. Used when there's no Compose file.
+ */
 export function* projectFromLabels(engine: EngineClient, given: string): Process<Project> {
 	const name = given.toLowerCase();
 	const services = new Map<string, Service>();
@@ -94,7 +99,8 @@ export function* projectFromLabels(engine: EngineClient, given: string): Process
 			const [other = '', condition = '', restart] = text.split(':');
 			return [other, { condition, restart: restart === 'true', required: true }];
 		});
-		// Containers of different ages could make a circle.
+		// Skip dependencies that would form a cycle. This can happen if the containers were created from different versions
+		// of the file.
 		const known = dependencies.filter(([other]) => other !== service && !dependsOn(services, other, service));
 		services.set(service, { image: summary.Image, depends_on: Object.fromEntries(known) });
 	}

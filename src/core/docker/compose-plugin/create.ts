@@ -14,12 +14,12 @@ import { makeResource, neededResources, usersOf } from './resources.ts';
 import type { Session } from './session.ts';
 import { removeContainer, stopContainer } from './stop.ts';
 
-/** What a container costs (sim/limits/budget.ts), with the engine's part of it. */
+/** The budget cost of creating one container, including the engine's work (see sim/budget.ts). */
 const STEPS_OF_CONTAINER = 400;
 
 /**
- * The first half of `up`: makes what the project is missing, and makes again what has changed. Unlike a swarm, Compose does
- * this once, when it's asked to. Source: docker/compose pkg/compose/create.go, reconcile.go.
+ * Creates the project's missing resources and containers, and recreates outdated ones. This is the first phase of
+ * `compose up`. Source: docker/compose pkg/compose/create.go, reconcile.go.
  * @throws CliError
  */
 export function* createProject(session: Session, project: Project): Process<void> {
@@ -42,7 +42,7 @@ export function* createProject(session: Session, project: Project): Process<void
 	const plans = new Map(
 		[...project.services.keys()].map((name) => [name, planFor(session, project, name, left, images)])
 	);
-	// A service with `restart: true` in its `depends_on` waits until that dependency has been made again.
+	// Containers with `restart: true` in `depends_on` are stopped while that dependency is recreated.
 	const waiting = left.filter(({ service }) =>
 		dependenciesOf(project, service).some(([other, { restart }]) => restart && plans.get(other)!.outdated.length > 0)
 	);
@@ -63,12 +63,12 @@ export function* createProject(session: Session, project: Project): Process<void
 	});
 }
 
-/** What happens to the containers of one service. */
+/** The changes needed to bring one service's containers up to date. */
 interface Plan {
 	readonly kept: readonly Container[];
 	readonly outdated: readonly Container[];
 	readonly surplus: readonly Container[];
-	/** The numbers of new ones. */
+	/** The container numbers to create. */
 	readonly missing: readonly number[];
 }
 
@@ -131,7 +131,7 @@ class ContainerMaker {
 		yield* this.session.progress.step(id, ['Recreate', 'Recreated'], this.failingAs(id, this.swap(old)));
 	}
 
-	/** The new container is made first, so the old one keeps running if that fails. */
+	/** Replaces a container. The new container is created first, so that the old one keeps running if creation fails. */
 	private *swap(old: Container): Process<void> {
 		const { engine, timeout } = this.session;
 		const name = containerName(this.project, this.service, old.number);
@@ -150,7 +150,7 @@ class ContainerMaker {
 		}
 	}
 
-	/** @returns its ID */
+	/** Creates a container and returns its ID. */
 	private *create(name: string, number: number, old?: Container): Process<string> {
 		const { session, project } = this;
 		const { engine } = session;
@@ -162,7 +162,7 @@ class ContainerMaker {
 		const endpoints = endpointsOf(project, this.service, number).map(
 			([network, endpoint]) => [network, links.length > 0 ? { ...endpoint, Links: links } : endpoint] as const
 		);
-		// Older engines only take one network for a new container.
+		// Before API 1.44, a create request can only name one network, so connect the others afterwards.
 		const later = isOlder(engine.apiVersion, '1.44') ? endpoints.splice(1) : [];
 		request.NetworkingConfig = { EndpointsConfig: Object.fromEntries(endpoints) };
 		request.HostConfig = {
@@ -188,7 +188,7 @@ class ContainerMaker {
 		return summary.Mounts.filter(({ Type, Destination }) => Type === 'volume' && targets.includes(Destination));
 	}
 
-	/** As 'container:alias'. */
+	/** Returns the service's links in the form 'container:alias'. */
 	private *links(): Process<string[]> {
 		const { links = [] } = this.project.services.get(this.service)!;
 		const containers = links.length === 0 ? [] : yield* containersOf(this.session.engine, this.project.name);

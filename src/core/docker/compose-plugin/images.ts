@@ -29,7 +29,10 @@ export function* localImage({ engine }: Session, name: string): Process<LocalIma
 	return yield* unlessMissing(engine.get<LocalImage>(`/images/${name}/json`));
 }
 
-/** Pulls or builds what `up` needs. An image that's there isn't built again, whatever has changed. @returns by name */
+/**
+ * Pulls or builds the images that `up` needs, and returns them by name. Existing images are reused unless the pull
+ * policy says otherwise.
+ */
 export function* provideImages(session: Session, project: Project): Process<Map<string, LocalImage>> {
 	const { flags } = session;
 	const services = [...project.services];
@@ -59,14 +62,14 @@ export function* provideImages(session: Session, project: Project): Process<Map<
 }
 
 /**
- * Compose tries to pull an image before it builds it. Our public registries answer any name of the form `someone/app` with a
- * stand-in, which would take the place of the learner's own image, so we don't ask them.
+ * Returns true for names like `someone/app`, for which our simulated public registries return a stand-in image. Compose
+ * pulls before it builds, so the stand-in would replace the learner's own image.
  */
 function isMadeUp(image: string): boolean {
 	return image.includes('/') && !/^(localhost|[^/]*:\d+)\//.test(image);
 }
 
-/** @returns why it has failed */
+/** Pulls an image and reports the progress. Returns the error if the pull fails, instead of throwing it. */
 export function* pull(
 	{ context, engine, progress }: Session,
 	image: string,
@@ -109,13 +112,13 @@ function layerStep(image: string, { id = '', status = '', progressDetail }: Json
 
 interface BuildOptions {
 	readonly isQuiet: boolean;
-	/** NAME=value, or a name alone for the variable's value. */
+	/** Build arguments as NAME=value. A NAME without `=` takes its value from the environment. */
 	readonly args?: readonly string[];
 	readonly noCache?: boolean;
 	readonly pull?: boolean;
 }
 
-/** One after the other, where Compose builds them all at once. @throws CliError */
+/** Builds the services' images one at a time. The real Compose builds them in parallel. @throws CliError */
 export function* buildServices(
 	session: Session,
 	project: Project,
@@ -158,7 +161,7 @@ export function* buildServices(
 	yield* tell('done', 'Built');
 }
 
-/** Only images that the project builds and names are pushed. @throws CliError */
+/** Pushes the images of the services that have both `build` and `image`. @throws CliError */
 export function* pushServices({ context, flags, progress }: Session, project: Project): Process<void> {
 	const tags: string[] = [];
 	for (const [name, { build, image }] of project.services) {

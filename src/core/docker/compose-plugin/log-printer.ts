@@ -5,15 +5,18 @@ import type { Session } from './session.ts';
 
 const COLOURS = ['36', '33', '32', '35', '34', '36;1', '33;1', '32;1', '35;1', '34;1'];
 
-/** The output of several containers, each line behind its container's name. Source: docker/compose cmd/formatter/logs.go. */
+/**
+ * Prints the output of several containers, prefixing each line with the container's name. Source: docker/compose
+ * cmd/formatter/logs.go.
+ */
 export class LogPrinter {
-	/** After Ctrl-C, Compose prints nothing more of its containers. */
+	/** Set after Ctrl-C to suppress further container output. */
 	isMuted = false;
 	private readonly colours = new Map<string, string>();
-	/** Of the longest name that has come up so far. */
+	/** The length of the longest container name printed so far. */
 	private width = 0;
 
-	/** @param isAttached `up` keeps standard error apart, and takes its timestamps from its own clock */
+	/** @param isAttached true for `compose up`, which keeps stderr separate and generates its own timestamps */
 	constructor(
 		private readonly session: Session,
 		private readonly isAttached: boolean
@@ -37,7 +40,7 @@ export class LogPrinter {
 		}
 	}
 
-	/** @param news such as 'exited with code 0' */
+	/** Prints a status line for a container, such as 'web-1 exited with code 0'. */
 	*tell(name: string, news: string): Process<void> {
 		if (!this.isMuted) yield* this.session.context.print(this.inColourOf(name, `\r\x1b[K${name} ${news}\n`));
 	}

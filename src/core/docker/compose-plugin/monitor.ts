@@ -12,15 +12,18 @@ import type { Jobs } from './parallel.ts';
 import type { Session } from './session.ts';
 import { unlessMissing } from './stop.ts';
 
-/** The last lines of a container can come just after the news of its end. */
+/** How long to wait after a `die` event for the container's remaining output, in ms. */
 const LAST_LINES_MS = 1;
 
-/** Prints the output of some services, and follows their containers as they come and go. Source: docker/compose pkg/compose/monitor.go. */
+/**
+ * Prints the output of services, and tracks their containers as they start and exit. Source: docker/compose
+ * pkg/compose/monitor.go.
+ */
 export class Monitor {
-	/** Hears of each container that ends. */
+	/** Called whenever a container exits. */
 	onExit: ((service: string, code: number) => Process<void>) | undefined;
 	private readonly watched = new Set<string>();
-	/** Those whose output we already get when they start. */
+	/** IDs of the containers that we're already attached to. */
 	private readonly attached = new Set<string>();
 	private events: ApiStream | undefined;
 
@@ -30,7 +33,7 @@ export class Monitor {
 		private readonly jobs: Jobs
 	) {}
 
-	/** Prints what a container writes from now on. It doesn't have to be running yet. */
+	/** Attaches to a container and prints its future output. The container doesn't have to be running yet. */
 	*attach({ id, name, summary }: Container): Process<void> {
 		const { stream } = yield* this.session.engine.request('POST', `/containers/${id}/attach`, {
 			query: { stream: '1', stdout: '1', stderr: '1' },
@@ -53,7 +56,7 @@ export class Monitor {
 		}
 	}
 
-	/** Adds a job that lasts until the last container of these services has ended. */
+	/** Starts a background job that handles container events until all containers of these services have exited. */
 	*watch(project: string, services: readonly string[], containers: readonly Container[]): Process<void> {
 		for (const { id, service } of containers) if (services.includes(service)) this.watched.add(id);
 		if (this.watched.size === 0) return;

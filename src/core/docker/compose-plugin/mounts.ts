@@ -8,9 +8,9 @@ import type { FileObject, FileReference, Project, Service, ServiceVolume } from 
 import type { Session } from './session.ts';
 
 /**
- * A service's volumes, secrets and configs. Without a swarm, a secret is only a file of the machine that's mounted into the
- * container. Source: docker/compose pkg/compose/create.go, secrets.go.
- * @param inherited the anonymous volumes of the container that this one replaces
+ * Builds the mounts for a service's volumes, secrets and configs. Outside a swarm, secrets and configs are bind-mounted
+ * host files. Source: docker/compose pkg/compose/create.go, secrets.go.
+ * @param inherited the anonymous volumes of the container being replaced
  * @throws CliError
  */
 export function* mountsOf(
@@ -38,7 +38,10 @@ export function* mountsOf(
 	};
 }
 
-/** As a text for `Binds` where that can say it all; the engine makes a missing directory only for those. */
+/**
+ * Converts a volume to a `Binds` string if possible, and otherwise to a Mount. The engine only creates missing host
+ * directories for `Binds`.
+ */
 function mountOf(
 	project: Project,
 	{ type, source = '', target, read_only, bind, volume, tmpfs }: ServiceVolume
@@ -77,7 +80,7 @@ function filesOf(project: Project, service: Service): GivenFile[] {
 	);
 }
 
-/** The file to mount; undefined for what `copyFiles` brings. */
+/** Returns the host file to mount for a secret or config, or undefined if `copyFiles` supplies the content instead. */
 function* sourceOf(
 	{ context, progress }: Session,
 	{ kind, reference, object }: GivenFile

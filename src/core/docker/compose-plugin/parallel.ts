@@ -3,14 +3,14 @@ import { Deferred, park, WaitQueue, type Process } from '../../sim/process.ts';
 import { inBackground, type Background } from '../background.ts';
 import { dependenciesOf, dependentsOf, type Project } from './project/project.ts';
 
-/** Things that a command does at the same time. Whoever makes one has to `stop` it in the end. */
+/** A group of concurrent jobs. The owner must call `stop` when it's done with the group. */
 export class Jobs {
 	private readonly running = new Set<Background<void>>();
 	private readonly changed = new WaitQueue();
 	private failure: { error: unknown } | undefined;
 	private isFinished = false;
 
-	/** @returns what stops it */
+	/** Starts a job, and returns a function that cancels it. */
 	*add(work: Process<void>): Process<() => void> {
 		if (this.running.size >= LIMITS.processes) throw new LimitError('processes');
 		const jobs = this;
@@ -34,13 +34,13 @@ export class Jobs {
 		};
 	}
 
-	/** Until all have ended. @throws what the first one throws */
+	/** Waits for all jobs to finish. Throws as soon as any job fails. */
 	*wait(): Process<void> {
 		while (this.running.size > 0 && !this.failure && !this.isFinished) yield* park(this.changed, undefined, true);
 		if (this.failure) throw this.failure.error;
 	}
 
-	/** Lets `wait` return, although some are still running. */
+	/** Makes `wait` return even if jobs are still running. */
 	finish(): void {
 		this.isFinished = true;
 		this.changed.notifyAll();
@@ -51,7 +51,7 @@ export class Jobs {
 	}
 }
 
-/** The first failure ends them all. */
+/** Runs the callback for all items concurrently. The first error cancels the remaining calls. */
 export function* inParallel<T>(items: Iterable<T>, act: (item: T) => Process<void>): Process<void> {
 	const jobs = new Jobs();
 	try {
@@ -62,7 +62,10 @@ export function* inParallel<T>(items: Iterable<T>, act: (item: T) => Process<voi
 	}
 }
 
-/** Does something for each service as soon as it's done for its dependencies, or for its dependents. */
+/**
+ * Runs the callback for every service, in parallel where possible. `first` selects whether each service waits for its
+ * dependencies or its dependents.
+ */
 export function* inOrder(
 	project: Project,
 	first: 'dependencies' | 'dependents',

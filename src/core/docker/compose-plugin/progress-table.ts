@@ -1,11 +1,11 @@
-/** News about a container, network, volume or image. */
+/** A progress update for a container, network, volume or image. */
 export interface Step {
-	/** 'Container shop-web-1' */
+	/** The label of the resource, such as 'Container shop-web-1'. */
 	readonly id: string;
 	readonly state: 'working' | 'done' | 'warning' | 'error';
 	readonly text: string;
 	readonly details?: string;
-	/** Of a layer: its image, and how much of it has been moved, from 0 to 1. */
+	/** Set for image layers. `of` identifies the image, and `share` is the fraction transferred, from 0 to 1. */
 	readonly part?: { readonly of: string; readonly share: number };
 }
 
@@ -28,7 +28,7 @@ interface Row {
 /** The table that Compose draws on a terminal. Source: docker/compose cmd/display/tty.go. */
 export class ProgressTable {
 	private readonly rows = new Map<string, Row>();
-	/** Of the last frame. */
+	/** The number of lines in the last frame drawn. */
 	private height = 0;
 
 	constructor(
@@ -41,14 +41,14 @@ export class ProgressTable {
 		this.rows.set(step.id, { step, startMs: this.rows.get(step.id)?.startMs ?? now, endMs: now });
 	}
 
-	/** What takes the last frame off the screen. */
+	/** Returns the escape sequence that erases the last frame. */
 	erase(): string {
 		const { height } = this;
 		this.height = 0;
 		return height === 0 ? '' : `\x1b[${height}A\x1b[0G\x1b[J`;
 	}
 
-	/** What draws it over the last frame. */
+	/** Returns the terminal output that draws the table over the last frame. */
 	frame(screen: { readonly columns: number; readonly rows: number }): string {
 		const all = [...this.rows.values()];
 		if (all.length === 0) return '';
@@ -65,7 +65,7 @@ export class ProgressTable {
 		return `\x1b[?25l${up}\x1b[0G${lines.join('\n')}\n\x1b[?25h`;
 	}
 
-	/** No line is wider than the screen, because the next frame wouldn't cover it. */
+	/** Formats the rows, truncated to the screen width. Wrapped lines would break the redraw. */
 	private lines(rows: readonly Row[], columns: number): string[] {
 		const { now } = this.clock;
 		const cells = rows.map(({ step, startMs, endMs }) => ({

@@ -8,16 +8,16 @@ import { coloured, ProgressTable, type Step } from './progress-table.ts';
 const FRAME_MS = 100;
 
 interface Options {
-	/** As --progress has it. */
+	/** The value of `--progress`. */
 	readonly mode: string;
 	readonly isColourless: boolean;
 	readonly stream: 'stdout' | 'stderr';
 }
 
-/** What Compose says about its work: a line per step, or on a terminal a table that it draws again and again. */
+/** Reports Compose's progress, either as one line per update or as a live table on a terminal. */
 export class Progress {
 	readonly mode: 'tty' | 'plain' | 'quiet';
-	/** On a terminal, `up` without -d doesn't say that containers start. */
+	/** False to hide "Starting" and "Started" on a terminal, as `up` does without `-d`. */
 	showsStarts = true;
 	private table: ProgressTable | undefined;
 	private isPaused = false;
@@ -36,7 +36,7 @@ export class Progress {
 		this.startMs = sys.machine.sim.now;
 	}
 
-	/** Collects the steps of `work` in a table with this title. */
+	/** Runs `work`. On a terminal, its progress appears in a live table with the given title. */
 	*during(title: string, work: Process<void>): Process<void> {
 		if (this.mode !== 'tty') return yield* work;
 		const jobs = new Jobs();
@@ -51,7 +51,7 @@ export class Progress {
 		}
 	}
 
-	/** Lets `work` have the terminal. The table goes on below what it prints. */
+	/** Hides the progress table while `work` uses the terminal. The table is then redrawn below the new output. */
 	*aside<T>(work: Process<T>): Process<T> {
 		const wasPaused = this.isPaused;
 		this.isPaused = true;
@@ -72,7 +72,7 @@ export class Progress {
 		else yield* this.write(`${id} ${coloured(state === 'working' ? 'done' : state, text)} ${details}\n`);
 	}
 
-	/** Says that something begins, does it, and says that it's done. */
+	/** Runs `work`, reporting a status before and after it, such as "Creating" and "Created". */
 	*step<T>(id: string, [before, after]: readonly [string, string], work: Process<T>): Process<T> {
 		yield* this.tell({ id, state: 'working', text: before });
 		const result = yield* work;
@@ -80,7 +80,7 @@ export class Progress {
 		return result;
 	}
 
-	/** A line of Compose's log. Source: logrus. */
+	/** Prints a warning in the format of logrus, the logging library that Compose uses. */
 	*warn(text: string): Process<void> {
 		const { sim } = this.sys.machine;
 		const seconds = String(Math.floor((sim.now - this.startMs) / 1000)).padStart(4, '0');

@@ -18,15 +18,17 @@ import { removeContainer, stopContainer } from './stop.ts';
 
 type Kind = 'network' | 'volume';
 
-/** One that has to be made. */
+/** A network or volume that needs to be created or recreated. */
 interface Needed {
 	readonly kind: Kind;
 	readonly key: string;
-	/** It's there, but with other settings. */
+	/** True if the resource exists, but with different settings. */
 	readonly isOutdated: boolean;
 }
 
-/** @throws CliError for an external one that isn't there */
+/**
+ * Returns the networks and volumes that are missing or outdated. @throws CliError if an external resource doesn't exist
+ */
 export function* neededResources(session: Session, project: Project): Process<Needed[]> {
 	const needed: Needed[] = [];
 	for (const kind of ['network', 'volume'] as const) {
@@ -53,7 +55,7 @@ export function* neededResources(session: Session, project: Project): Process<Ne
 
 function* refuseMissing({ engine }: Session, kind: Kind, name: string): Process<void> {
 	if (kind === 'volume') throw new CliError(`external volume "${name}" not found`);
-	// A worker only hears of an overlay when something on it uses it.
+	// In a swarm, assume that the network exists. A worker only lists an overlay network once a local container uses it.
 	if ((yield* engine.get<SystemInfo>('/info')).Swarm.LocalNodeState !== 'inactive') return;
 	throw new CliError(`network ${name} declared as external, but could not be found`);
 }
@@ -81,7 +83,7 @@ function hashOf(kind: Kind, wanted: Volume): string {
 	return sha256Hex(canonicalText(`${kind}s`, wanted));
 }
 
-/** The containers that are in the way of making it again. */
+/** Returns the containers that use an outdated resource, and so block its recreation. */
 export function usersOf(
 	project: Project,
 	{ kind, key, isOutdated }: Needed,
@@ -95,7 +97,10 @@ export function usersOf(
 	});
 }
 
-/** @param users of a network are stopped and moved to the new one, and those of a volume are removed */
+/**
+ * Creates or recreates a network or volume.
+ * @param users the containers using the old resource. They're reconnected for a network, and removed for a volume.
+ */
 export function* makeResource(
 	session: Session,
 	project: Project,

@@ -11,18 +11,18 @@ import { Disk } from './project/disk.ts';
 import { environmentOf, isOn, keysLeftOut, loadProject, type ProjectOptions } from './project/load.ts';
 import { withoutUnused, type Project } from './project/project.ts';
 
-/** A command of Compose. Its path is the word after `docker compose`. */
+/** A Compose subcommand. `path` is the word after `docker compose`. */
 export interface ComposeCommand extends Omit<Command, 'run'> {
 	run(session: Session): Process<number>;
 }
 
-/** What a command of Compose has at hand. */
+/** The state of one `docker compose` invocation. */
 export class Session {
 	readonly engine: EngineClient;
 	readonly flags: FlagValues;
 	readonly args: readonly string[];
 	readonly progress: Progress;
-	/** The shell's variables, and those of `.env`. */
+	/** The shell's variables, merged with those from `.env`. */
 	readonly environment: ReadonlyMap<string, string>;
 	readonly hasColours: boolean;
 
@@ -56,12 +56,12 @@ export class Session {
 		}
 	}
 
-	/** Whether a variable such as COMPOSE_REMOVE_ORPHANS says yes. */
+	/** Returns true if a boolean environment variable, such as COMPOSE_REMOVE_ORPHANS, is enabled. */
 	isSet(variable: string): boolean {
 		return isOn(this.environment.get(variable));
 	}
 
-	/** `-t`, as the engine takes it. */
+	/** The `--timeout` value as a query parameter, or undefined if the flag isn't set. */
 	get timeout(): string | undefined {
 		return this.flags.changed('timeout') ? String(this.flags.number('timeout')) : undefined;
 	}
@@ -71,8 +71,8 @@ export class Session {
 	}
 
 	/**
-	 * The project of the Compose files.
-	 * @param services with what they depend on; none for all
+	 * Loads the project from the Compose files, and prints any warnings.
+	 * @param services the services to select, along with their dependencies. If empty, all are selected.
 	 * @throws CliError
 	 */
 	*project(services: readonly string[], { readsEnvFiles = true } = {}): Process<Project> {
@@ -86,7 +86,10 @@ export class Session {
 		}
 	}
 
-	/** For commands about containers that are there already. With a name, they need no file. @throws CliError */
+	/**
+	 * Loads the project for commands that act on existing containers. If a project name is given, container labels can
+	 * replace the Compose file. @throws CliError
+	 */
 	*runningProject(services: readonly string[]): Process<Project> {
 		const name = this.globals.string('project-name');
 		if (name !== '' && !this.globals.changed('file')) return yield* projectFromLabels(this.engine, name);

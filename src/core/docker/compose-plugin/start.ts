@@ -11,11 +11,11 @@ import type { Session } from './session.ts';
 
 const POLL_MS = 500;
 const COMPLETED = 'service_completed_successfully';
-/** What --wait waits for. */
+/** The dependency condition that `--wait` uses. */
 const READY = 'running_or_healthy';
 
 /**
- * Starts each service when what it depends on is ready, and with --wait, waits for all of them. A swarm knows no such order.
+ * Starts each service once its dependencies are ready. With `--wait`, also waits for all services to become ready.
  * Source: docker/compose pkg/compose/start.go, convergence.go.
  * @throws CliError
  */
@@ -46,10 +46,10 @@ export function* startProject(session: Session, project: Project): Process<void>
 	);
 }
 
-/** Why a dependency will never be ready. */
+/** Thrown when a dependency can no longer meet its condition. */
 class NotReady extends CliError {}
 
-/** Looks at the containers of dependencies until they meet their conditions. */
+/** Polls containers until they meet their `depends_on` conditions. */
 export class Waiter {
 	constructor(
 		private readonly session: Session,
@@ -57,7 +57,10 @@ export class Waiter {
 		private readonly containers: readonly Container[]
 	) {}
 
-	/** @param late the error when --wait-timeout is over @throws CliError */
+	/**
+	 * Waits until all dependencies meet their conditions. @throws CliError if a dependency fails or `--wait-timeout`
+	 * expires
+	 */
 	*waitFor(dependent: string, dependencies: readonly [string, Dependency][], late = ''): Process<void> {
 		const { context, flags, progress } = this.session;
 		const deadline = context.nowMs + (flags.number('wait-timeout') * 1000 || Infinity);
@@ -100,7 +103,10 @@ export class Waiter {
 		}
 	}
 
-	/** @throws NotReady */
+	/**
+	 * Returns true if one of the service's containers has exited successfully. @throws DependencyError for a non-zero
+	 * exit code
+	 */
 	private *hasEnded(service: string): Process<boolean> {
 		for (const container of ofService(this.containers, service)) {
 			const { Status, ExitCode } = yield* this.stateOf(container);
@@ -111,7 +117,11 @@ export class Waiter {
 		return false;
 	}
 
-	/** @param mayJustRun whether running is enough for a container without a health check @throws NotReady */
+	/**
+	 * Returns true if the service's containers are healthy.
+	 * @param fallbackRunning true to accept a running container that has no health check
+	 * @throws DependencyError
+	 */
 	private *isHealthy(service: string, mayJustRun: boolean): Process<boolean> {
 		for (const container of ofService(this.containers, service)) {
 			const { Status, ExitCode, Health } = yield* this.stateOf(container);

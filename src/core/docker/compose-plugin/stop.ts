@@ -5,7 +5,7 @@ import { inOrder, inParallel } from './parallel.ts';
 import type { Project } from './project/project.ts';
 import type { Session } from './session.ts';
 
-/** Each before what it depends on. @param names none for all */
+/** Stops the named services, or all services if `names` is empty. Services stop before their dependencies. */
 export function* stopServices(session: Session, project: Project, names: readonly string[]): Process<void> {
 	const containers = yield* containersOf(session.engine, project.name);
 	yield* inOrder(project, 'dependents', function* (service) {
@@ -19,7 +19,10 @@ export function* stopContainer({ engine, progress, timeout }: Session, { id, nam
 	yield* progress.step(`Container ${name}`, ['Stopping', 'Stopped'], unlessMissing(request));
 }
 
-/** @param withVolumes its anonymous ones */
+/**
+ * Stops and removes a container.
+ * @param withVolumes true to also remove its anonymous volumes
+ */
 export function* removeContainer(session: Session, container: Container, withVolumes = false): Process<void> {
 	yield* stopContainer(session, container);
 	const request = session.engine.delete(`/containers/${container.id}`, {
@@ -29,7 +32,7 @@ export function* removeContainer(session: Session, container: Container, withVol
 	yield* session.progress.step(`Container ${container.name}`, ['Removing', 'Removed'], unlessMissing(request));
 }
 
-/** The answer to a request; undefined if what it's about isn't there. */
+/** Runs a request, and returns undefined if it fails with "not found". */
 export function* unlessMissing<T>(request: Process<T>): Process<T | undefined> {
 	try {
 		return yield* request;

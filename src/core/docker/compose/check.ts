@@ -27,37 +27,37 @@ import type { ComposeFile } from './types.ts';
 import { YamlLines } from './yaml/lines.ts';
 import { isMap, type Yaml, type YamlMap } from './yaml/read.ts';
 
-/** What there's to say about a line of a stack file. */
+/** An error or warning about one line of a stack file. */
 export type Finding = {
-	/** From 1. */
+	/** The line number, starting at 1. */
 	line: number;
-	/** '' if it isn't about one. */
+	/** The affected service, or an empty string if the finding isn't about a service. */
 	service: string;
 } & (
-	| /** `docker stack deploy` refuses the file, in these words. */ { kind: 'error'; message: string }
+	| /** `docker stack deploy` would reject the file with this message. */ { kind: 'error'; message: string }
 	| { kind: 'ignored'; key: string; isSilent: boolean; isUsed: boolean }
-	/** A variable without a value or a default, which becomes ''. */
+	/** An unset variable without a default, which expands to an empty string. */
 	| { kind: 'unset'; variable: string }
 	| ({ kind: 'misread' } & Misread)
 );
 
-/** Where `docker stack deploy` would run. */
+/** The environment in which `docker stack deploy` would run. */
 export interface StackSurroundings {
-	/** Of the client. */
+	/** The client's Docker version. */
 	era: Era;
 	files: Files;
 	environment: ReadonlyMap<string, string>;
-	/** The file is deployed together with others, so it needn't be complete. */
+	/** True if the file is deployed together with other files, and so may be incomplete. */
 	isPartial?: boolean;
 }
 
-/** Docker stops at the first one. */
+/** The maximum number of schema errors to report. Docker itself only reports the first. */
 const MOST_SCHEMA_ERRORS = 10;
 
 /**
- * What `docker stack deploy` would say about a file before it asks the swarm for anything, and what it would pass over, by line.
- * It runs the command's own loader, and changes nothing.
- * @param path where the file is; `text` counts, not what's on the disk
+ * Checks a stack file with the loader of `docker stack deploy`, without contacting the swarm. Returns the errors and
+ * warnings, sorted by line.
+ * @param path the file's location, used to resolve relative paths
  */
 export function checkStack(text: string, path: string, surroundings: StackSurroundings): Finding[] {
 	try {
@@ -73,7 +73,7 @@ class StackCheck {
 	private readonly content: YamlMap;
 	private readonly lines: YamlLines;
 
-	/** @throws CliError if it isn't YAML */
+	/** @throws CliError if `text` isn't valid YAML */
 	constructor(
 		private readonly text: string,
 		private readonly path: string,
@@ -113,7 +113,7 @@ class StackCheck {
 		return { line: this.lines.lineOf(place, word), service: place[0] === 'services' ? (place[1] ?? '') : '' };
 	}
 
-	/** compose.prod.yaml is meant to come after compose.yaml, so it needn't be complete. */
+	/** Returns the file that this file probably overrides, such as compose.yaml for compose.prod.yaml, if it exists. */
 	private base(): YamlMap | undefined {
 		const stem = /^(.*\/[^./]+)\.[^/]+\.ya?ml$/.exec(this.path)?.[1];
 		const { files } = this.surroundings;
@@ -126,7 +126,10 @@ class StackCheck {
 		}
 	}
 
-	/** To get beyond a value that the schema refuses, the file is loaded again without it. */
+	/**
+	 * Collects the file's errors. The loader stops at the first one, so we remove each invalid value and load the file
+	 * again.
+	 */
 	private errors(before: readonly YamlMap[]): Finding[] {
 		const found: Finding[] = [];
 		const content = this.parse(this.text);
@@ -140,7 +143,7 @@ class StackCheck {
 				found.push(...this.takeForbidden(content, loaded.options));
 				if (found.length > 0 && before.length === 0) continue;
 			}
-			// It may only be there because something was taken out.
+			// Only report a non-schema error if it comes first, because removing values may have caused it.
 			if (!(loaded instanceof SchemaError)) return found.length > 0 ? found : [this.error(loaded)];
 			found.push(this.error(loaded));
 			if (!takeOut(content, placeOf(loaded))) break;
@@ -179,7 +182,7 @@ class StackCheck {
 	}
 }
 
-/** What `deploy` refuses once it has loaded the files, without the swarm. */
+/** Returns the errors that `stack deploy` finds after loading the files, excluding those that need the swarm. */
 export function deployErrors(file: ComposeFile, { era, files }: StackSurroundings): CliError[] {
 	const stack = new StackName('stack');
 	const errors: unknown[] = [];
@@ -192,7 +195,7 @@ export function deployErrors(file: ComposeFile, { era, files }: StackSurrounding
 		const error = attempt(() =>
 			at(['services', name], () => {
 				checkReferences(service, file, stack);
-				// Only the swarm knows the ID of a credential spec's config.
+				// Skip the credential spec, because its config ID can only be looked up in the swarm.
 				const { credential_spec: _, ...rest } = service;
 				serviceSpec(stack, name, rest, file, [], [], era.capabilities);
 			})
@@ -202,10 +205,13 @@ export function deployErrors(file: ComposeFile, { era, files }: StackSurrounding
 	return errors.filter((error) => error instanceof CliError);
 }
 
-/** The name of the network, volume or the like that an error misses. */
+/** Extracts the name from an error such as `undefined network "x"`. */
 export const undefinedName = ({ message }: CliError): string | undefined => /undefined \w+ "(.*)"/.exec(message)?.[1];
 
-/** Checks and merges files with the command's own loader. @param path that of the first one */
+/**
+ * Validates and merges files with the loader of `stack deploy`. Returns the error instead of throwing it.
+ * @param path the path of the first file
+ */
 export function tryLoading(
 	contents: readonly YamlMap[],
 	path: string,
@@ -233,7 +239,7 @@ function attempt<T>(run: () => T): T | CliError {
 	}
 }
 
-/** The loader only waits for files and for the terminal, and here it has to wait for neither. */
+/** Runs a process to completion synchronously. This is safe here, because the loader's I/O callbacks never block. */
 function finished<T>(process: Process<T>): T {
 	for (;;) {
 		const step = process.next();
@@ -241,7 +247,10 @@ function finished<T>(process: Process<T>): T {
 	}
 }
 
-/** Removes a key. Items of lists keep their numbers, so the whole list goes for one of them. @returns whether it was there */
+/**
+ * Removes the key at a path, and returns true if it existed. For a list item, it removes the whole list, so that no
+ * indexes shift.
+ */
 function takeOut(map: Yaml | undefined, [key, ...rest]: Place): boolean {
 	if (key === undefined || !isMap(map) || !(key in map)) return false;
 	return rest.length > 0 && isMap(map[key]) ? takeOut(map[key], rest) : delete map[key];

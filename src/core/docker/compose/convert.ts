@@ -29,7 +29,7 @@ import type {
 } from './types.ts';
 import { isUserDefinedNetwork } from '../../api/wire/predefined-networks.ts';
 
-/** Services of a Compose file as the swarm takes them. Source: docker/cli cli/compose/convert. */
+/** Converts Compose services to swarm service specs. Source: docker/cli cli/compose/convert. */
 
 export const IMAGE_LABEL = 'com.docker.stack.image';
 
@@ -107,7 +107,7 @@ export function serviceSpec(
 	};
 }
 
-/** Empty texts and lists are absent in Docker's JSON. */
+/** Returns `{ [key]: value }`, or an empty object if the string is empty, like Go's `omitempty`. */
 function text<K extends string>(key: K, value: string | undefined): Partial<Record<K, string>> {
 	return value === undefined || value === '' ? {} : ({ [key]: value } as Record<K, string>);
 }
@@ -227,7 +227,7 @@ function healthConfig(health: HealthCheckConfig | undefined): HealthConfig | und
 	};
 }
 
-/** Services without networks are on the stack's default network. */
+/** Returns a service's network attachments. A service without `networks` joins the stack's default network. */
 function networkAttachments(
 	name: string,
 	service: ServiceConfig,
@@ -275,7 +275,7 @@ function credentialSpec(
 	throw new CliError(`invalid credential spec: spec specifies config ${spec.config}, but no such config can be found`);
 }
 
-/** 'host:ip' as the API has it: 'ip host'. */
+/** Converts 'host:ip' to the 'ip host' format used in service specs. */
 function swarmHost(pair: string): string {
 	const at = pair.indexOf(':');
 	return `${pair.slice(at + 1)} ${pair.slice(0, at)}`;

@@ -8,9 +8,9 @@ import { Float } from './yaml/scalar.ts';
 import { isMap, type Yaml, type YamlMap } from './yaml/read.ts';
 
 /**
- * A valid section of a Compose file as a structure. Source: go-viper/mapstructure (rules and texts of errors).
- * @param warn takes what Docker logs while it reads
- * @throws CliError with every fault, each on a line
+ * Decodes a validated section of a Compose file. The rules and error messages follow go-viper/mapstructure.
+ * @param warn receives the warnings that Docker logs during decoding
+ * @throws CliError listing all errors, one per line
  */
 export function decode(shape: Shape, value: Yaml, warn?: (text: string) => void): Decoded {
 	const decoder = new Decoder();
@@ -25,12 +25,12 @@ export function decode(shape: Shape, value: Yaml, warn?: (text: string) => void)
 
 export class Decoder {
 	readonly faults: string[] = [];
-	/** Of the first fault. */
+	/** The key path of the first error. */
 	readonly place: string[] = [];
-	/** What Docker logs on the side while it reads. */
+	/** Warnings that Docker logs during decoding. */
 	readonly warnings: string[] = [];
 
-	/** undefined: nothing was decoded, the zero remains. */
+	/** Decodes a value. Returns undefined for null or invalid input, which leaves the field at its zero value. */
 	value(shape: Shape, value: Yaml, name: string): Decoded {
 		if (value === null) return undefined;
 		switch (shape.kind) {
@@ -53,7 +53,7 @@ export class Decoder {
 		}
 	}
 
-	/** `value`, for what's under a key or an index. */
+	/** Decodes a child value, and adds its key to `errorPath` if it contains the first error. */
 	private entry(key: string, shape: Shape, value: Yaml, name: string): Decoded {
 		const isFirst = this.faults.length === 0;
 		const decoded = this.value(shape, value, name);
@@ -61,7 +61,7 @@ export class Decoder {
 		return decoded;
 	}
 
-	/** Faults of a conversion name the place. */
+	/** Runs a conversion. A ValueError is recorded with the field's name instead of being thrown. */
 	private guarded(name: string, convert: () => Decoded): Decoded {
 		try {
 			return convert();
@@ -150,7 +150,6 @@ export class Decoder {
 	}
 }
 
-/** Names are compared without regard to case when none fits exactly. */
 function valueOf(value: YamlMap, key: string): Yaml | undefined {
 	return key in value ? value[key] : undefined;
 }
@@ -159,7 +158,7 @@ function goName(field: Field): string {
 	return field.go ?? (field.key.includes('_') ? field.key : field.key[0]!.toUpperCase() + field.key.slice(1));
 }
 
-/** A number with single precision, by its shortest digits: 0.1, not 0.10000000149011612. */
+/** Rounds to float32, and returns the shortest decimal for that value: 0.1 instead of 0.10000000149011612. */
 function shortestFloat32(value: number): number {
 	const rounded = Math.fround(value);
 	for (let digits = 1; digits < 9; digits++) {

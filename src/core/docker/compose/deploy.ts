@@ -20,7 +20,7 @@ import type { Service, ServiceSpec, ServiceUpdateResponse } from '../../api/wire
 import type { SystemInfo } from '../../api/wire/system.ts';
 import type { Process } from '../../sim/process.ts';
 
-/** `docker stack deploy`. */
+/** Runs `docker stack deploy`. */
 export function* deploy(context: CommandContext): Process<number> {
 	const { flags } = context;
 	const stack = new StackName(context.args[0]!);
@@ -43,7 +43,7 @@ export function* deploy(context: CommandContext): Process<number> {
 	const ids = yield* deployServices(context, yield* specsOf(context, file, stack), stack, resolve);
 	if (!flags.changed('detach') || flags.bool('detach')) return 0;
 	const errors = yield* waitForServices(context, ids, flags.bool('quiet'));
-	// Nothing is said of what was cancelled, nor of anything else then.
+	// If Ctrl-C cancelled the wait, exit successfully without reporting any errors.
 	if (errors.some((error) => error.endsWith(CANCELED))) return 0;
 	if (errors.length > 0) throw new CliError(errors.join('\n'));
 	return 0;
@@ -92,7 +92,7 @@ function* servicesOf(context: CommandContext, stack: StackName): Process<Service
 
 function* createNetworks(context: CommandContext, file: ComposeFile, stack: StackName): Process<void> {
 	const { own, external } = networksOf(file, stack, context.engine.apiVersion);
-	// Networks that every engine has are not looked for.
+	// Skip predefined networks such as `host`, which exist on every engine.
 	for (const name of external) if (isUserDefinedNetwork(name)) yield* checkExternal(context, name);
 	const filters = encodeFilters({ label: [stack.filter] });
 	const existing = yield* context.engine.get<Network[]>('/networks', { filters });
@@ -118,7 +118,7 @@ function* checkExternal(context: CommandContext, name: string): Process<void> {
 	}
 }
 
-/** A refusal with what was being done before it. */
+/** Runs a request, and prefixes the message of any CliError with `what`. */
 function* explained<T>(what: string, request: Process<T>): Process<T> {
 	try {
 		return yield* request;
@@ -128,7 +128,7 @@ function* explained<T>(what: string, request: Process<T>): Process<T> {
 	}
 }
 
-/** Secrets or configs: those that are there are updated (only their labels can be), others created. */
+/** Creates missing secrets or configs, and updates existing ones. The swarm only allows their labels to change. */
 function* setObjects(context: CommandContext, kind: 'secret' | 'config', specs: readonly SecretSpec[]): Process<void> {
 	for (const spec of specs) {
 		let existing: (ObjectMeta & { ID: string }) | undefined;
@@ -161,7 +161,7 @@ function* specsOf(context: CommandContext, file: ComposeFile, stack: StackName):
 	return specs;
 }
 
-/** @returns the IDs of the services */
+/** Creates or updates each service, and returns the service IDs. */
 function* deployServices(
 	context: CommandContext,
 	specs: readonly ServiceSpec[],
@@ -195,7 +195,7 @@ function* updateService(context: CommandContext, service: Service, spec: Service
 	const container = spec.TaskTemplate.ContainerSpec!;
 	const isSameImage = container.Image === service.Spec.Labels?.[IMAGE_LABEL];
 	const current = service.Spec.TaskTemplate.ContainerSpec?.Image;
-	// An image that has not changed keeps the digest of the last time: otherwise all tasks would be replaced.
+	// Keep the pinned digest if the image name is unchanged, to avoid replacing all tasks.
 	if (resolve !== 'always' && isSameImage && current !== undefined) container.Image = current;
 	spec.TaskTemplate.ForceUpdate = service.Spec.TaskTemplate.ForceUpdate;
 	const auth = registryAuth(context, spec);

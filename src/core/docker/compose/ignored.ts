@@ -1,7 +1,7 @@
 import type { Place } from './place.ts';
 import { isMap, type Yaml, type YamlMap } from './yaml/read.ts';
 
-/** Options that Compose has and stacks pass over. Source: docker/cli cli/compose/types. */
+/** Compose options that `stack deploy` ignores with a warning. Source: docker/cli cli/compose/types. */
 export const UNSUPPORTED = [
 	'build',
 	'cgroupns_mode',
@@ -24,13 +24,13 @@ export const DEPRECATED: Record<string, string> = {
 	container_name: 'Setting the container name is not supported.',
 	expose: "Exposing ports is unnecessary - services on the same network can access each other's containers on any port."
 };
-/** The schema allows these, and then they're left out of the service without a word. Source: docker/cli cli/compose/convert. */
+/** Options that pass validation but are then silently ignored. Source: docker/cli cli/compose/convert. */
 const SILENT = ['depends_on', 'tmpfs'];
 const SILENT_IN_NETWORKS = ['ipv4_address', 'ipv6_address'];
 
 const IGNORED = [...UNSUPPORTED, ...Object.keys(DEPRECATED), ...SILENT];
 
-/** Whether Swarm ignores the key at this place. */
+/** Returns true if Swarm ignores the key at this path. */
 export function isIgnored(place: Place): boolean {
 	const [top, , key = '', , option = ''] = place;
 	if (top !== 'services') return false;
@@ -40,13 +40,16 @@ export function isIgnored(place: Place): boolean {
 
 export interface IgnoredKey {
 	place: Place;
-	/** `docker stack deploy` doesn't mention it. */
+	/** True if `docker stack deploy` prints no warning about the key. */
 	isSilent: boolean;
-	/** `restart: on-failure` becomes the restart policy if there's no other, although Docker says that it ignores the key. */
+	/**
+	 * True if the key takes effect despite Docker's warning. This happens for `restart: on-failure` if there's no
+	 * `restart_policy`.
+	 */
 	isUsed: boolean;
 }
 
-/** The keys of a file that Swarm ignores. */
+/** Returns the keys in a file that Swarm ignores. */
 export function ignoredKeys(file: YamlMap): IgnoredKey[] {
 	return entriesOf(file['services']).flatMap(([name, service]) => {
 		const options = new Map(entriesOf(service));

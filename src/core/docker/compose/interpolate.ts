@@ -5,14 +5,17 @@ import { substitute, TemplateFault, type Lookup } from './template.ts';
 import { Float } from './yaml/scalar.ts';
 import { emptyMap, isMap, type Yaml, type YamlMap } from './yaml/read.ts';
 
-/** Replaces variables in every text of a file. @throws CliError that names the place */
+/** Expands the variables in every string value of a file. @throws CliError with the path of the invalid value */
 export function interpolate(file: YamlMap, lookup: Lookup): YamlMap {
 	return mapTexts(file, (value, path, place) => at(place, () => text(value, path, lookup)));
 }
 
 type Change = (text: string, path: readonly string[], place: Place) => Yaml;
 
-/** A copy of a file in which every text is changed. In paths, `[]` stands for an item of a list, and places have its index. */
+/**
+ * Returns a copy of the file with `change` applied to every string value. The callback gets two key paths: one with
+ * `[]` for list items, and one with their indexes.
+ */
 export function mapTexts(file: YamlMap, change: Change): YamlMap {
 	return inside(file, [], [], change) as YamlMap;
 }
@@ -42,7 +45,7 @@ function text(value: string, path: readonly string[], lookup: Lookup): Yaml {
 	return cast ? castAt(path, cast, replaced) : replaced;
 }
 
-/** @throws CliError that names the place */
+/** Casts an interpolated string to its field's type. @throws CliError with the field's path */
 export function castAt(path: readonly string[], cast: Cast, text: string): Yaml {
 	try {
 		return cast(text);
@@ -55,7 +58,7 @@ export function castAt(path: readonly string[], cast: Cast, text: string): Yaml 
 }
 
 function matches(pattern: readonly string[], path: readonly string[]): boolean {
-	// A key may hold dots itself: the path is compared as Docker writes it.
+	// Like Docker, join and re-split the path, so a key that contains dots counts as several segments.
 	const parts = path.join('.').split('.');
 	return pattern.length === parts.length && pattern.every((part, i) => part === '*' || part === parts[i]);
 }
@@ -83,7 +86,10 @@ export const toBoolean: Cast = (value) => {
 	throw new CliError(`invalid boolean: ${value}`);
 };
 
-/** Where a text that came from variables becomes something else. Source: docker/cli cli/compose/loader/interpolate.go. */
+/**
+ * The fields whose interpolated strings are cast to numbers or booleans. Source: docker/cli
+ * cli/compose/loader/interpolate.go.
+ */
 const CASTS: readonly (readonly [string, Cast])[] = [
 	['services.*.configs.[].mode', toInt],
 	['services.*.secrets.[].mode', toInt],

@@ -16,20 +16,20 @@ import { emptyMap, ForeignMap, isMap, readYaml, YamlError, type Yaml, type YamlM
 
 type ComposeDialect = Era['capabilities']['compose'];
 
-/** Where Compose files stand and what they see. */
+/** The loader's input: the parsed Compose files and their environment. */
 export interface ComposeSources {
-	/** What the client of an era knows of Compose files. */
+	/** The Compose file versions that the client supports. */
 	readonly dialect: ComposeDialect;
 	readonly files: readonly { readonly name: string; readonly content: YamlMap }[];
 	readonly workingDirectory: string;
 	readonly environment: ReadonlyMap<string, string>;
-	/** The variables of an env_file. */
+	/** Reads an `env_file` and returns its KEY=value entries. */
 	readonly envFile: (path: string) => Process<string[]>;
-	/** What the client logs on the side. */
+	/** Prints a warning. */
 	readonly warn: (text: string) => Process<void>;
 }
 
-/** A file holds options that Compose 2 had and stacks never took over. */
+/** Thrown if a file uses options from Compose format 2 that stacks don't support. */
 export class ForbiddenOptions extends CliError {
 	override name = 'ForbiddenOptions';
 	constructor(readonly options: readonly string[]) {
@@ -37,7 +37,7 @@ export class ForbiddenOptions extends CliError {
 	}
 }
 
-/** A file isn't YAML. */
+/** Thrown if a file isn't valid YAML. */
 export class SyntaxFault extends CliError {
 	override name = 'SyntaxFault';
 	constructor(
@@ -48,7 +48,7 @@ export class SyntaxFault extends CliError {
 	}
 }
 
-/** A file has something that its version doesn't allow. */
+/** Thrown if a file violates the schema for its Compose version. */
 export class SchemaError extends CliError {
 	override name = 'SchemaError';
 }
@@ -83,14 +83,14 @@ export function* loadCompose(sources: ComposeSources, skipInterpolation = false)
 	return mergeFiles(files);
 }
 
-/** What clients since 25.0 check before they deploy. @throws CliError */
+/** Validates a service's image reference, as clients have done since Docker 25.0. @throws CliError */
 export function checkImage(name: string, { image }: ServiceConfig): void {
 	const fault = image === undefined ? 'no image specified' : imageFault(image);
 	if (fault === undefined) return;
 	throw placed(['services', name, 'image'], new CliError(`invalid image reference for service ${name}: ${fault}`));
 }
 
-/** Which of some options the services of the files have, sorted. */
+/** Returns the subset of `options` that any service in the files uses, sorted. */
 export function optionsIn(files: readonly YamlMap[], options: readonly string[]): string[] {
 	const found = new Set<string>();
 	for (const file of files) {
@@ -115,12 +115,15 @@ const FORBIDDEN: Record<string, string> = {
 	memswap_limit: RESOURCES
 };
 
-/** Each forbidden option with what to do instead. */
+/** Formats the forbidden options, each with Docker's advice. */
 export function forbiddenText(options: readonly string[]): string {
 	return options.map((option) => `${option}: ${FORBIDDEN[option]!}`).join('\n\n');
 }
 
-/** Source: docker/cli cli/compose/schema/schema.go, Version, of 20.10 and of 28. */
+/**
+ * Returns a file's Compose version. The default depends on the client. Source: docker/cli 20.10 and 28,
+ * cli/compose/schema/schema.go.
+ */
 function versionOf(file: YamlMap, { newest, versionless }: ComposeDialect): string {
 	if (!versionless) {
 		const version = 'version' in file ? goString(file['version']) : '1.0';
@@ -139,7 +142,10 @@ function checkSchema(file: YamlMap, version: string, { newest }: ComposeDialect,
 	if (fault !== undefined) throw placed(fault.place, new SchemaError(fault.text));
 }
 
-/** As JSON sees it: moments are texts; an empty list that no interpolation has made anew is null (a nil slice in Go). */
+/**
+ * Converts a YAML value to JSON for schema validation. If interpolation was skipped (`isRaw`), empty lists become null,
+ * like nil slices in Go.
+ */
 function asJson(value: Yaml, isRaw: boolean): unknown {
 	if (value instanceof ForeignMap) {
 		throw new CliError('json: unsupported type: map[interface {}]interface {}');
@@ -222,7 +228,7 @@ function* loadService(value: YamlMap, sources: ComposeSources): Process<ServiceC
 	return service;
 }
 
-/** Variables without a value take that of the client's environment, and stay empty without one. */
+/** Copies variables into `target`. Empty or missing values are taken from the client's environment if possible. */
 function setVariables(
 	target: Map<string, string | null>,
 	variables: ReadonlyMap<string, string | null>,
@@ -284,7 +290,7 @@ function* loadFileObjects(
 	return result;
 }
 
-/** `external: {name: x}` is the old way to say `name: x, external: true`. */
+/** Sets an external object's name, converting the legacy form `external: {name: x}` to `name: x`. */
 function* nameExternal(
 	kind: string,
 	name: string,
@@ -325,7 +331,7 @@ function addExtras(object: { extras?: Map<string, unknown> }, value: Yaml | unde
 	if (extras) object.extras = extras;
 }
 
-/** As Go's filepath.Join cleans it. */
+/** Resolves a relative path against `directory`, and cleans it like Go's filepath.Join. */
 function absolute(directory: string, path: string): string {
 	if (path.startsWith('/')) return path;
 	const parts: string[] = [];

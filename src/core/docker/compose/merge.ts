@@ -8,8 +8,8 @@ import type {
 } from './types.ts';
 
 /**
- * Later files over earlier ones: single values are replaced, lists joined, ports, volumes, secrets and configs merged
- * by what they are about. Source: docker/cli cli/compose/loader/merge.go and dario.cat/mergo.
+ * Merges later Compose files into the first. Scalars are replaced and most lists are concatenated, but ports, volumes,
+ * secrets and configs are merged by key. Source: docker/cli cli/compose/loader/merge.go and dario.cat/mergo.
  */
 export function mergeFiles(files: readonly { name: string; content: ComposeFile }[]): ComposeFile {
 	const base = files[0]!.content;
@@ -38,7 +38,7 @@ function mergeService(base: ServiceConfig, override: ServiceConfig): ServiceConf
 	return merged;
 }
 
-/** Lists whose items have a key: the later item of a key wins; sorted by the key. */
+/** Merges two lists by key, preferring items from `override`. The result is sorted by key. */
 function merge<T>(
 	base: T[] | undefined,
 	override: T[] | undefined,
@@ -52,7 +52,7 @@ function merge<T>(
 
 type Plain = Record<string, unknown>;
 
-/** @param path where in the service: 'deploy.labels' */
+/** @param path the dotted path within the service, such as 'deploy.labels' */
 function mergeValues(base: unknown, override: unknown, path: string): unknown {
 	if (override === undefined || override === null) return base;
 	if (base === undefined || base === null) return override;
@@ -82,7 +82,7 @@ function mergeValues(base: unknown, override: unknown, path: string): unknown {
 		}
 		return merged;
 	}
-	// A zero behind a pointer replaces a number, but neither a text, a boolean nor a duration.
+	// Empty values don't override the base value. Counts such as `replicas: 0` are the exception.
 	return isEmpty(override, path) ? base : override;
 }
 
@@ -95,7 +95,7 @@ function isEmpty(value: unknown, path: string): boolean {
 
 type Logging = NonNullable<ServiceConfig['logging']>;
 
-/** Options are joined when both mean the same driver. */
+/** Merges the logging options, unless `override` selects a different driver. */
 function mergeLogging(base: Logging, override: Logging): Logging {
 	if (base.driver !== undefined && override.driver !== undefined && base.driver !== override.driver) return override;
 	const driver = base.driver ?? override.driver;

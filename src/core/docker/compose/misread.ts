@@ -1,13 +1,16 @@
-// Values that Docker accepts without a warning, but that can't do what their author meant.
+// Detects values that Docker silently accepts but that are almost certainly mistakes.
 import { mapTexts } from './interpolate.ts';
 import type { Place } from './place.ts';
 import type { YamlMap } from './yaml/read.ts';
 
-/** Swarm accepts a constraint with any other key, but no node ever meets it (swarm/constraint.ts). */
+/** Matches the valid constraint keys. Swarm accepts other keys too, but then no node matches (swarm/constraint.ts). */
 const KNOWN_KEY = /^(node\.(id|hostname|ip|role|platform\.(os|arch))|(node|engine)\.labels\..+)$/i;
 
 export interface Misread {
-	/** A constraint's key that no node has, a preference that isn't about a label, or a volume's name that's taken for a drive. */
+	/**
+	 * The kind of mistake: an unknown constraint key, a spread preference that isn't a label, or a one-letter volume name
+	 * parsed as a Windows drive.
+	 */
 	cause: 'constraint' | 'spread' | 'drive';
 	word: string;
 }

@@ -4,7 +4,7 @@ import { at } from './place.ts';
 import type { StackName } from './stack-name.ts';
 import type { ServiceVolumeConfig, VolumeConfig } from './types.ts';
 
-/** Volumes of a service as mounts. Source: docker/cli cli/compose/convert/volume.go. @throws CliError */
+/** Converts a service's volumes to mounts. Source: docker/cli cli/compose/convert/volume.go. @throws CliError */
 export function mountsOf(
 	volumes: readonly ServiceVolumeConfig[],
 	known: ReadonlyMap<string, VolumeConfig>,
@@ -15,7 +15,7 @@ export function mountsOf(
 
 type Option = 'bind' | 'cluster' | 'image' | 'tmpfs' | 'volume';
 
-/** Which options do not go with a type, in the order in which they are refused. */
+/** The options that are invalid for each mount type, in the order Docker checks them. */
 const INCOMPATIBLE: Record<string, readonly Option[]> = {
 	volume: ['image', 'tmpfs', 'bind', 'cluster'],
 	image: ['volume', 'bind', 'tmpfs', 'cluster'],

@@ -16,7 +16,10 @@ import type { ComposeFile, FileObjectConfig, FileReferenceConfig, ServiceConfig 
 
 /** Networks, secrets and configs of a Compose file. Source: docker/cli cli/compose/convert/compose.go. */
 
-/** Networks that services use, by their names in the swarm. */
+/**
+ * Returns the networks that the services use: create requests for the stack's own networks, and the names of external
+ * ones.
+ */
 export function networksOf(
 	file: ComposeFile,
 	stack: StackName,
@@ -109,7 +112,7 @@ export function* serviceConfigs(
 	return found.sort((a, b) => compare(a.ConfigName, b.ConfigName));
 }
 
-/** @throws CliError if a service has a secret or a config that the file doesn't define */
+/** @throws CliError if the service refers to a secret or config that the file doesn't define */
 export function checkReferences(service: ServiceConfig, file: ComposeFile, stack: StackName): void {
 	for (const kind of ['secret', 'config'] as const)
 		for (const [i, reference] of (service[`${kind}s`] ?? []).entries())

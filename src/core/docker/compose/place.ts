@@ -1,21 +1,24 @@
 import type { Process } from '../../sim/process.ts';
 import { CliError } from '../errors.ts';
 
-/** Keys and list indexes that lead from the top of a Compose file to a value. */
+/** The keys and list indexes from the root of a Compose file to a value. */
 export type Place = readonly string[];
 
-/** Docker's errors name no lines, so the loader notes on the side which part of the file each is about. */
+/**
+ * The key path of each loader error. Docker's messages have no line numbers, so the editor uses these paths to find the
+ * line.
+ */
 const places = new WeakMap<CliError, Place>();
 
 export const placeOf = (error: CliError): Place => places.get(error) ?? [];
 
-/** Puts `place` before what's known of an error's place. */
+/** Prepends `path` to the key path recorded for an error, and returns the error. */
 export function placed<Thrown>(place: Place, error: Thrown): Thrown {
 	if (error instanceof CliError) places.set(error, [...place, ...placeOf(error)]);
 	return error;
 }
 
-/** Does something with one part of a file. */
+/** Calls `run`, and prepends `path` to the key path of any CliError that it throws. */
 export function at<T>(place: Place, run: () => T): T {
 	try {
 		return run();

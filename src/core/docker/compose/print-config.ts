@@ -4,7 +4,7 @@ import { loadCompose } from './load.ts';
 import { printCompose } from './print.ts';
 import { composeSources } from './sources.ts';
 
-/** `docker stack config`. */
+/** Runs `docker stack config`. */
 export function* printConfig(context: CommandContext): Process<number> {
 	const sources = yield* composeSources(context);
 	yield* context.print(printCompose(yield* loadCompose(sources, context.flags.bool('skip-interpolation'))));

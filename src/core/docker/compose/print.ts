@@ -4,7 +4,7 @@ import type { ComposeFile } from './types.ts';
 import { Float, Timestamp } from './yaml/scalar.ts';
 import { compareKeys, writeYaml, type YamlOut } from './yaml/write.ts';
 
-/** A Compose file as `docker stack config` shows it. */
+/** Formats a Compose file for `docker stack config`. */
 export function printCompose(file: ComposeFile): string {
 	const root = new Map<string, YamlOut>([
 		['version', file.version],
@@ -68,7 +68,7 @@ function addExtras(target: Map<string, YamlOut>, extras: ReadonlyMap<string, unk
 	if (extras) for (const [key, value] of mapOut(undefined, extras)) target.set(key, value);
 }
 
-/** A value of an extension, as it stood in the file. */
+/** Converts a value that has no shape, such as an `x-` extension, for YAML output. */
 export function plainOut(value: unknown): YamlOut {
 	if (value === null || typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
 		return value;

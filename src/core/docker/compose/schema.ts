@@ -1,6 +1,6 @@
 /**
- * What a Compose file may hold, by its version 3.0 … 3.13. Facts: docker/cli cli/compose/schema/data.
- * The words of violations are in validate.ts.
+ * The JSON schemas of Compose file versions 3.0 to 3.13. Source: docker/cli cli/compose/schema/data. The error messages
+ * are in validate.ts.
  */
 
 export type JsonType = 'array' | 'boolean' | 'integer' | 'null' | 'number' | 'object' | 'string';
@@ -8,9 +8,9 @@ export type JsonType = 'array' | 'boolean' | 'integer' | 'null' | 'number' | 'ob
 export interface Schema {
 	readonly types?: readonly JsonType[];
 	readonly properties?: Readonly<Record<string, Schema>>;
-	/** Names by pattern, beside `properties`. */
+	/** Schemas for keys that match a pattern, like JSON Schema's `patternProperties`. */
 	readonly patterns?: readonly (readonly [RegExp, Schema])[];
-	/** No other names. */
+	/** True if unknown keys are rejected, like `additionalProperties: false`. */
 	readonly closed?: true;
 	readonly required?: readonly string[];
 	readonly items?: Schema;
@@ -63,7 +63,7 @@ class SchemaOf {
 			properties: defined({
 				version: text,
 				services: named(this.service()),
-				// Networks whose names do not fit the pattern are let pass.
+				// Unlike the other sections, `networks` allows names that don't match the pattern.
 				networks: { types: ['object'], patterns: [[NAME, this.network()]] },
 				volumes: named(this.volume()),
 				secrets: this.since(1, named(this.fileObject('secret'))),

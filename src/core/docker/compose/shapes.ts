@@ -1,11 +1,11 @@
 /**
- * The fields of a Compose file in the order in which `docker stack config` prints them, and how each is read.
- * Facts: docker/cli cli/compose/types. One table for reading (decode.ts), merging (merge.ts) and printing (print.ts).
+ * Describes the fields of a Compose file for decode.ts and print.ts, in the order `docker stack config` prints them.
+ * Source: docker/cli cli/compose/types.
  */
 
 export type ScalarKind = 'string' | 'int' | 'uint' | 'bool' | 'float' | 'duration' | 'bytes';
 
-/** Values with a short form, or that are lists in the file and maps afterwards; each is read by a function of its own. */
+/** Kinds of values that have several syntaxes. Each kind has a decoder in transformers.ts. */
 export type SpecialKind =
 	| 'build'
 	| 'command'
@@ -31,12 +31,12 @@ export type Shape =
 	| { readonly kind: 'struct'; readonly fields: readonly Field[]; readonly pointer?: true };
 
 export interface Field {
-	/** Name in the file. */
+	/** The YAML key. */
 	readonly key: string;
 	readonly shape: Shape;
-	/** Go's name of it, as errors show it; absent: the key when it has an underscore, else the key capitalised. */
+	/** The Go field name shown in errors. Defaults to the key, which is capitalised unless it contains an underscore. */
 	readonly go?: string;
-	/** Printed even when it has its zero. */
+	/** True if the field is printed even when it's zero or empty. */
 	readonly always?: true;
 }
 

@@ -6,7 +6,7 @@ import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { parseCompose, type ComposeSources } from './load.ts';
 
-/** The Compose files that -c names, read and parsed. @throws CliError */
+/** Reads and parses the files given with `--compose-file`. @throws CliError */
 export function* composeSources(context: CommandContext): Process<ComposeSources> {
 	const names = context.flags.all<string[]>('compose-file').flat();
 	const { compose } = context.era.capabilities;

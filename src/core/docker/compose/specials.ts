@@ -13,7 +13,7 @@ type Special = (decoder: Decoder, of: Shape | undefined, value: Yaml, name: stri
 const TEXTS: Shape = { kind: 'list', of: { kind: 'string' } };
 const TEXT_MAP: Shape = { kind: 'map', of: { kind: 'string' } };
 
-/** How each short form is read. Source: docker/cli cli/compose/loader (transformers). */
+/** Decoders for the values that have several syntaxes. Source: docker/cli cli/compose/loader (transformers). */
 export const SPECIALS: Record<SpecialKind, Special> = {
 	build: (decoder, of, value, name) =>
 		decoder.value(of!, typeof value === 'string' ? wrap('context', value) : value, name),
@@ -78,7 +78,7 @@ function wrap(key: string, value: Yaml): Yaml {
 	return map;
 }
 
-/** `KEY: value` or `- KEY=value`; `absent` stands for a key without a value. */
+/** Converts `KEY: value` or `- KEY=value` entries to a sorted map. Keys without a value get `absent`. */
 function mapOrList(value: Yaml, absent: null | ''): Map<string, Decoded> {
 	const entries: [string, Decoded][] = Array.isArray(value)
 		? value.map((entry) => {
@@ -91,7 +91,7 @@ function mapOrList(value: Yaml, absent: null | ''): Map<string, Decoded> {
 	return new Map(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** 'host:ip' of a list in any of its forms or of a map; brackets around IPv6 addresses are taken off. */
+/** Normalises `extra_hosts` to 'host:ip' strings, removing any brackets around IPv6 addresses. */
 function hosts(value: Yaml): string[] {
 	const pairs: string[] = [];
 	if (Array.isArray(value)) {

@@ -1,9 +1,9 @@
 import { CliError } from '../errors.ts';
 
-/** The label that ties everything of a stack together. */
+/** The label that identifies which stack an object belongs to. */
 export const NAMESPACE_LABEL = 'com.docker.stack.namespace';
 
-/** A stack's name, and what it makes of names and labels. */
+/** A stack's name, with helpers for the names and labels of the stack's objects. */
 export class StackName {
 	/** @throws CliError for an empty name */
 	constructor(readonly name: string) {
@@ -22,7 +22,7 @@ export class StackName {
 		return { ...Object.fromEntries(labels ?? []), [NAMESPACE_LABEL]: this.name };
 	}
 
-	/** Of a list request. */
+	/** The label filter that selects this stack's objects in a list request. */
 	get filter(): string {
 		return `${NAMESPACE_LABEL}=${this.name}`;
 	}

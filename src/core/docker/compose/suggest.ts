@@ -1,24 +1,27 @@
 import { isIgnored } from './ignored.ts';
 import { composeSchema, type Schema } from './schema.ts';
 
-/** What could be typed at a place of a stack file. */
+/** The completions for a cursor position in a stack file. */
 export interface Suggestions {
-	/** Where the word begins that they replace. */
+	/** The start offset of the word to replace. */
 	from: number;
 	options: Suggestion[];
 }
 
 export interface Suggestion {
 	word: string;
-	/** `value` is no key. The others are keys, and say what follows: a text on the same line, or a block below it. */
+	/** 'value' if the suggestion is a value. For a key, this is the kind of value that the key takes. */
 	kind: 'value' | 'text' | 'mapping' | 'list';
 	isIgnored: boolean;
 }
 
-/** Stands for an item of a list in a place. */
+/** The path segment for a list item. */
 const ITEM = '[]';
 
-/** Words that the schema leaves open, and that the client or the swarm checks later. By the end of their place. */
+/**
+ * Suggested values for fields that the schema declares as plain strings. Each pattern matches a space-separated key
+ * path.
+ */
 const WORDS: readonly (readonly [RegExp, readonly string[]])[] = [
 	[/ deploy mode$/, ['replicated', 'global', 'replicated-job', 'global-job']],
 	[/ deploy endpoint_mode$/, ['vip', 'dnsrr']],
@@ -36,9 +39,9 @@ const WORDS: readonly (readonly [RegExp, readonly string[]])[] = [
 const KEY = /^( *(?:- +)*)["']?([\w.-]+)["']?:(?=\s|$)/;
 
 /**
- * Keys and values from the schema that `docker stack deploy` uses. A file is rarely valid YAML while somebody is typing, so it goes by
- * indentation.
- * @param newest the last version 3.x that the client knows
+ * Suggests keys and values from the schema of `docker stack deploy`. It relies on indentation instead of parsing,
+ * because a file being edited is rarely valid YAML.
+ * @param newest the highest minor version (3.x) that the client supports
  */
 export function suggestions(text: string, offset: number, newest: number): Suggestions | undefined {
 	const lines = text.split('\n');
@@ -69,10 +72,13 @@ export function suggestions(text: string, offset: number, newest: number): Sugge
 const isBlank = (line: string): boolean => /^\s*(#|$)/.test(line);
 const leadOf = (line: string): string => /^ *(?:- +)*/.exec(line)![0];
 
-/** The keys and list items that a line is in. @param lead its spaces and dashes */
+/**
+ * Returns the key path of a line.
+ * @param lead the line's leading spaces and dashes
+ */
 function placeAt(lines: readonly string[], row: number, lead: string): string[] {
 	const place: string[] = [];
-	/** What it's in begins before this column. */
+	/** The next parent must start to the left of this column. */
 	let column = lead.length;
 	const takeDashes = (start: string): void => {
 		for (
@@ -81,7 +87,7 @@ function placeAt(lines: readonly string[], row: number, lead: string): string[] 
 			dash = start.lastIndexOf('-', dash - 2)
 		) {
 			place.unshift(ITEM);
-			// A list's dashes may stand right below its key.
+			// Add 0.5, because YAML allows a list's dashes to start in the same column as the parent key.
 			column = dash + 0.5;
 			if (dash < 2) break;
 		}
@@ -100,7 +106,7 @@ function placeAt(lines: readonly string[], row: number, lead: string): string[] 
 	return place;
 }
 
-/** The other keys of the mapping that a line is in. */
+/** Returns the other keys in the mapping that contains this line. */
 function keysBeside(lines: readonly string[], row: number, lead: string): Set<string> {
 	const keys = new Set<string>();
 	const take = (line: string): void => {
@@ -150,7 +156,7 @@ function valuesAt(place: readonly string[], schemas: readonly Schema[], lines: r
 	];
 }
 
-/** What a file defines at its top level: its volumes, for example. */
+/** Returns the names defined in a top-level section, such as `volumes`. */
 function namesIn(lines: readonly string[], section: string): string[] {
 	const row = lines.findIndex((line) => line.startsWith(`${section}:`));
 	const first = row < 0 ? undefined : lines.slice(row + 1).find((line) => !isBlank(line));

@@ -2,14 +2,14 @@
 
 export type Lookup = (name: string) => string | undefined;
 
-/** A text with a $ that begins no variable, or a variable that has to be set and is not. */
+/** Thrown for invalid `$` syntax, or if a required variable isn't set. */
 export class TemplateFault extends Error {
 	override name = 'TemplateFault';
 }
 
 const VARIABLE = /\$(?:(\$)|([_a-z][_a-z0-9]*(?::?[-?][^}]*)?)|\{([_a-z][_a-z0-9]*(?::?[-?][^}]*)?)\}|())/gi;
 
-/** @throws TemplateFault with the template or the reason */
+/** Expands the variables in one string. @throws InterpolationError */
 export function substitute(template: string, lookup: Lookup): string {
 	let fault: TemplateFault | undefined;
 	const text = template.replace(VARIABLE, (_, escaped?: string, named?: string, braced?: string) => {
@@ -20,7 +20,7 @@ export function substitute(template: string, lookup: Lookup): string {
 			return '';
 		}
 		try {
-			// A later variable without a fault takes back the fault of an earlier one, as it does in Docker.
+			// As in Docker, a valid variable clears any error from earlier in the string.
 			fault = undefined;
 			return evaluate(expression, lookup);
 		} catch (error) {
@@ -33,7 +33,7 @@ export function substitute(template: string, lookup: Lookup): string {
 	return text;
 }
 
-/** Looks for the operators anywhere in the expression, in this order. */
+/** Evaluates one variable expression. Operators are tried in the order of `OPERATORS`, regardless of their position. */
 function evaluate(expression: string, lookup: Lookup): string {
 	for (const [operator, isMissing, isRequired] of OPERATORS) {
 		const at = expression.indexOf(operator);

@@ -1,6 +1,6 @@
 /**
- * A Compose file as Docker understands it: short forms written out, names as in the file. A field is absent when it
- * has its type's zero; fields that Docker keeps as pointers (replicas, parallelism …) may be zero.
+ * A loaded Compose file, with all short syntax expanded. Zero values are omitted, except in fields that are pointers in
+ * Go, such as `replicas`.
  */
 
 export interface ComposeFile {
@@ -13,7 +13,7 @@ export interface ComposeFile {
 	extras: Map<string, unknown>;
 }
 
-/** Durations are nanoseconds. */
+/** A service in a Compose file. Durations are in nanoseconds. */
 export interface ServiceConfig {
 	cap_add?: string[];
 	cap_drop?: string[];

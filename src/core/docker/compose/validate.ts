@@ -5,11 +5,9 @@ import type { Place } from './place.ts';
 import type { JsonType, Schema } from './schema.ts';
 
 /**
- * Checks a value against a schema and tells the violation that Docker would name: the one with the longest path.
- * Source: xeipuuv/gojsonschema (order of checks, scores, texts), docker/cli cli/compose/schema (which one is told).
- * Where Docker goes through a Go map in any order, names are taken in alphabetical order.
- * @param value plain JSON: objects, lists, strings, numbers, booleans, null
- * @returns the sentence and what it's about, undefined for a valid value
+ * Validates a JSON value against a schema. Like Docker, it returns the most deeply nested violation, or undefined if
+ * the value is valid. Keys are visited in alphabetical order instead of Go's random order.
+ * Source: xeipuuv/gojsonschema and docker/cli cli/compose/schema.
  */
 export function violation(schema: Schema, value: unknown): { text: string; place: Place } | undefined {
 	const { errors } = check(schema, value, []);
@@ -31,12 +29,15 @@ interface Violation {
 	readonly place: Place;
 	readonly depth: number;
 	readonly text: string;
-	/** Of a value of the wrong type. */
+	/** The allowed types, if this is a type error. */
 	readonly expected?: readonly JsonType[];
 	readonly isOneOf?: boolean;
 }
 
-/** The closest of several alternatives is the one with the highest score. */
+/**
+ * The result of validating a value. If no `oneOf` alternative matches, the errors of the highest-scoring one are
+ * reported.
+ */
 interface Result {
 	errors: Violation[];
 	score: number;

@@ -2,11 +2,11 @@ import { formatG } from './yaml/numbers.ts';
 import { Float, Timestamp } from './yaml/scalar.ts';
 import { isMap, type Yaml } from './yaml/read.ts';
 
-/** What a value of a Compose file becomes: structures as objects, maps as Map. undefined: it was not given. */
+/** A decoded Compose value. Go structs become objects, Go maps become Maps, and missing values are undefined. */
 export type Decoded =
 	undefined | null | boolean | number | string | Decoded[] | Map<string, Decoded> | { [key: string]: Decoded };
 
-/** As Go's fmt.Sprint prints a value. */
+/** Formats a value like Go's fmt.Sprint. */
 export function goString(value: Yaml): string {
 	if (value === null) return '<nil>';
 	if (value instanceof Float) return formatG(value.value);
@@ -21,7 +21,7 @@ export function goString(value: Yaml): string {
 	return String(value);
 }
 
-/** Go's name of a value's type. */
+/** Returns the Go type name of a value, for error messages. */
 export function goTypeName(value: Yaml): string {
 	if (value === null) return '<nil>';
 	if (value instanceof Float) return 'float64';

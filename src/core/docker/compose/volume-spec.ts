@@ -2,7 +2,10 @@ import { ValueError } from '../errors.ts';
 import { volumeSections } from '../values/volume-sections.ts';
 import { emptyMap, type Yaml } from './yaml/read.ts';
 
-/** 'data:/var/lib/data:ro' in its long form. Source: docker/cli cli/compose/loader/volume.go. @throws ValueError */
+/**
+ * Parses the short volume syntax, such as 'data:/var/lib/data:ro'. Source: docker/cli cli/compose/loader/volume.go.
+ * @throws ValueError
+ */
 export function parseVolume(spec: string): Yaml {
 	if (spec === '') throw new ValueError('invalid empty volume spec');
 	const volume = emptyMap();

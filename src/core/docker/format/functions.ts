@@ -7,7 +7,9 @@ import { bytesOf, textOf } from '../../sim/utf8.ts';
 
 const onText = (change: (source: string) => string): Func => func('string', (arg) => text(change(String(arg.v))));
 
-/** What a `--format` template can call: Go's own functions and those of docker/cli (templates/templates.go). */
+/**
+ * The functions available in `--format` templates: Go's built-ins plus those from docker/cli templates/templates.go.
+ */
 export const CLI_FUNCTIONS: ReadonlyMap<string, Func> = new Map([
 	...FUNCTIONS,
 	...Object.entries({
@@ -22,7 +24,10 @@ export const CLI_FUNCTIONS: ReadonlyMap<string, Func> = new Map([
 	})
 ]);
 
-/** In a table's head the names stay as they are. Source: docker/cli templates.go, HeaderFunctions. */
+/**
+ * Returns a function that leaves its argument unchanged, so that table headers aren't transformed. Source: docker/cli
+ * templates.go, HeaderFunctions.
+ */
 const asIs = (parameters: string): Func => func(parameters, (value) => value);
 export const HEADER_FUNCTIONS: ReadonlyMap<string, Func> = new Map(
 	Object.entries({
@@ -41,7 +46,7 @@ function split(source: Value, separator: Value): string[] {
 	return by === '' ? [...from] : from.split(by);
 }
 
-/** strings.Title: a letter begins a word unless it follows a letter, a digit or '_'. */
+/** Capitalises the first letter of each word, like Go's strings.Title. */
 function title(source: string): string {
 	let last = ' ';
 	return [...source]

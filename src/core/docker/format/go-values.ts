@@ -2,9 +2,9 @@ import { DurationError, parseGoDuration } from '../../formats/go-duration.ts';
 import { ValueError } from '../errors.ts';
 import { goQuote } from '../../formats/go-quote.ts';
 
-/** Reading and writing values the way Go's standard library does, with its error texts. */
+/** Parses and formats values like Go's standard library, with the same error messages. */
 
-/** '1m30s' in nanoseconds. @throws ValueError with the text of time.ParseDuration */
+/** Parses a duration such as '1m30s' into nanoseconds, like Go's time.ParseDuration. @throws ValueError */
 export function parseDurationNs(text: string): number {
 	try {
 		return parseGoDuration(text);
@@ -13,7 +13,7 @@ export function parseDurationNs(text: string): number {
 	}
 }
 
-/** @throws ValueError with the text of strconv */
+/** Parses an integer like Go's strconv.ParseInt or ParseUint with base 0. @throws ValueError */
 export function parseIntText(text: string, func: 'ParseInt' | 'ParseUint', bits = 64): number {
 	const fail = (why: string): never => {
 		throw new ValueError(`strconv.${func}: parsing ${goQuote(text)}: ${why}`);
@@ -22,7 +22,7 @@ export function parseIntText(text: string, func: 'ParseInt' | 'ParseUint', bits 
 		func === 'ParseInt'
 			? /^[-+]?(0[xX][0-9a-fA-F]+|0[oO]?[0-7]*|0[bB][01]+|[1-9]\d*)$/
 			: /^(0[xX][0-9a-fA-F]+|0[oO]?[0-7]*|0[bB][01]+|[1-9]\d*)$/;
-	// Digits may be grouped: 1_000.
+	// Go allows underscores between digits, as in 1_000.
 	const digits = /^[-+]?\w+$/.test(text) ? text.replace(/(?<=[0-9a-zA-Z])_(?=[0-9a-zA-Z])/g, '') : text;
 	if (!pattern.test(digits)) fail('invalid syntax');
 	const value = parseInteger(digits);
@@ -38,7 +38,7 @@ function parseInteger(text: string): bigint {
 	return sign * BigInt(octal ? `0o${octal[1]!}` : digits);
 }
 
-/** A plain unsigned decimal, as strconv.ParseUint(text, 10, bits). @throws ValueError */
+/** Parses an unsigned decimal integer, like strconv.ParseUint(text, 10, bits). @throws ValueError */
 export function parseUint10(text: string, bits = 64): number {
 	if (!/^\d+$/.test(text)) throw new ValueError(`strconv.ParseUint: parsing ${goQuote(text)}: invalid syntax`);
 	if (BigInt(text) > 2n ** BigInt(bits) - 1n) {
@@ -47,7 +47,7 @@ export function parseUint10(text: string, bits = 64): number {
 	return Number(text);
 }
 
-/** A plain decimal with a sign, as strconv.ParseInt(text, 10, 64). @throws ValueError */
+/** Parses a signed decimal integer, like strconv.ParseInt(text, 10, 64). @throws ValueError */
 export function parseInt10(text: string): number {
 	if (!/^[-+]?\d+$/.test(text)) throw new ValueError(`strconv.ParseInt: parsing ${goQuote(text)}: invalid syntax`);
 	const value = BigInt(text.replace(/^\+/, ''));
@@ -64,7 +64,7 @@ export function parseFloatText(text: string): number {
 	return value;
 }
 
-/** '64m' in bytes, as go-units RAMInBytes. @throws ValueError */
+/** Parses a size such as '64m' into bytes, like RAMInBytes in go-units. @throws ValueError */
 export function parseBytes(text: string): number {
 	const digits = /^(.*[\d. ])?(.*)$/s.exec(text)!;
 	if (digits[1] === undefined) throw new ValueError(`invalid size: '${text}'`);
@@ -76,7 +76,7 @@ export function parseBytes(text: string): number {
 	return Math.floor(number * 1024 ** (unit[1] ? 'kmgtp'.indexOf(unit[1].toLowerCase()) + 1 : 0));
 }
 
-/** '1.5' CPUs in billionths. @throws ValueError */
+/** Parses a CPU count such as '1.5' into NanoCPUs. @throws ValueError */
 export function parseDecimal(text: string): number {
 	const fraction = /^([-+]?\d+)\/(\d+)$/.exec(text);
 	const value = fraction ? Number(fraction[1]) / Number(fraction[2]) : Number(text);
@@ -87,10 +87,10 @@ export function parseDecimal(text: string): number {
 	return Math.round(nano);
 }
 
-/** Go's %g with `digits` significant digits. */
+/** Formats a number like Go's %g, with `digits` significant digits. */
 export function significant(value: number, digits: number): string {
 	const text = value.toPrecision(digits);
-	// %g: no zeroes at the end of the fraction, two digits of exponent at least.
+	// Like %g, drop trailing zeros and pad the exponent to two digits.
 	const [number = '', exponent] = text.split('e');
 	const short = number.includes('.') ? number.replace(/\.?0+$/, '') : number;
 	return exponent === undefined ? short : `${short}e${exponent.replace(/^([-+])(\d)$/, '$10$2')}`;

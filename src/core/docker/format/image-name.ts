@@ -1,18 +1,18 @@
 import { CliError } from '../errors.ts';
 
-/** Image references. Source: distribution/reference (familiar names, default tag). */
+/** A parsed image reference. Source: distribution/reference. */
 export interface ImageReference {
-	/** Without docker.io/ and library/. */
+	/** The short name, without the `docker.io/` and `library/` prefixes. */
 	readonly familiar: string;
-	/** With registry: 'docker.io/library/nginx' */
+	/** The fully qualified name, such as 'docker.io/library/nginx'. */
 	readonly full: string;
-	/** 'docker.io', 'registry:5000' */
+	/** The registry, such as 'docker.io' or 'registry:5000'. */
 	readonly domain: string;
 	readonly tag: string | undefined;
 	readonly digest: string | undefined;
 }
 
-/** Parses 'nginx:1.27', 'hypriot/rpi-whoami', 'host:5000/x@sha256:…'; undefined for what is no reference. */
+/** Parses an image reference such as 'nginx:1.27' or 'host:5000/x@sha256:…'. Returns undefined if it's invalid. */
 export function parseImage(text: string): ImageReference | undefined {
 	const match = /^([^@]+?)(?::([\w][\w.-]{0,127}))?(?:@(sha256:[0-9a-f]{64}))?$/.exec(text);
 	if (!match) return undefined;
@@ -30,7 +30,7 @@ export function parseImage(text: string): ImageReference | undefined {
 	return { familiar, full: `${domain}/${path}`, domain, tag: match[2], digest: match[3] };
 }
 
-/** What stands before the first slash is a registry, or a name at Docker Hub. */
+/** Returns true if the first component of an image name is a registry host instead of a Docker Hub namespace. */
 function isDomain(first: string): boolean {
 	return first !== '' && (/[.:]/.test(first) || first === 'localhost' || first.toLowerCase() !== first);
 }
@@ -38,7 +38,7 @@ function isDomain(first: string): boolean {
 const LABEL = '(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])';
 const DOMAIN = new RegExp(String.raw`^(?:${LABEL}(?:\.${LABEL})*|\[[a-fA-F0-9:]+\])(?::[0-9]+)?$`);
 
-/** @throws CliError `invalid reference format`, with the reason where Docker gives one */
+/** Like `parseImage`, but throws a CliError with Docker's message if the reference is invalid. */
 export function parseReference(text: string): ImageReference {
 	const image = parseImage(text);
 	if (image) return image;
@@ -47,7 +47,7 @@ export function parseReference(text: string): ImageReference {
 	throw new CliError(imageFault(text) ?? 'invalid reference format');
 }
 
-/** As tables show an image: without the digest when there is a tag. */
+/** Shortens an image reference for tables. The digest is dropped if there's a tag. */
 export function familiarImage(text: string, truncate = true): string {
 	const image = parseImage(text);
 	if (!image || !truncate) return text;
@@ -55,14 +55,16 @@ export function familiarImage(text: string, truncate = true): string {
 	return image.digest === undefined ? text : `${image.familiar}@${image.digest}`;
 }
 
-/** 'nginx' as 'nginx:latest'. */
+/** Appends ':latest' if the reference has no tag or digest. */
 export function withDefaultTag(text: string): string {
 	const image = parseImage(text);
 	if (!image || image.tag !== undefined || image.digest !== undefined) return text;
 	return `${image.familiar}:latest`;
 }
 
-/** What is wrong with a text that should name an image; undefined when nothing is. Texts: distribution/reference. */
+/**
+ * Returns the error message for an invalid image reference, or undefined if it's valid. Source: distribution/reference.
+ */
 export function imageFault(text: string): string | undefined {
 	if (/^[0-9a-f]{64}$/.test(text) || parseImage(text)) return undefined;
 	const slash = text.indexOf('/');

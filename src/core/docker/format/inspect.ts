@@ -10,19 +10,19 @@ import { goJson } from '../../formats/go-json.ts';
 
 interface InspectOptions {
 	format: string;
-	/** The Go type that today's client keeps what it found in. */
+	/** The Go type of the inspected object, by its current name in format/structs. */
 	type?: string | ((found: unknown) => string | undefined);
-	/** Where the typed value has no such field the engine's own JSON is looked at. */
+	/** If true, a template that fails on the Go type is retried on the raw JSON. */
 	falls?: boolean;
-	/** Some commands print JSON with <, > and & escaped. */
+	/** True to escape <, > and & in JSON output. */
 	escapesHtml?: boolean;
-	/** Old clients print this command's errors inside their own. */
+	/** True if the real command wraps its errors, which older clients print as "Status: …, Code: 1". */
 	nested?: true;
 }
 
 /**
- * What every `inspect` does: looks the names up one after another, prints what it found as JSON or by a template, and
- * after that what went wrong.
+ * Implements the `inspect` commands. Fetches each object, prints the results as JSON or with a template, and then
+ * prints any errors.
  */
 export function* inspectAll(
 	context: CommandContext,
@@ -56,7 +56,7 @@ export function* inspectAll(
 	return 1;
 }
 
-/** @throws CliError for a bad template, and so does what it returns */
+/** Compiles the template into a render function. Both compiling and rendering can throw CliError. */
 function renderer(era: EraId, { format, type, falls, nested }: InspectOptions): (found: unknown) => string {
 	let template: Template;
 	try {

@@ -1,4 +1,4 @@
-/** What the client has decoded into Go's types and encodes again: times lose the zeros at their end. */
+/** Strips trailing zeros from the fractional seconds of all timestamps, as a round trip through Go's time.Time does. */
 export function decoded<T>(value: T): T {
 	if (typeof value === 'string')
 		return value.replace(TIME, (_, time: string, digits: string) => {

@@ -5,9 +5,9 @@ import { cellsOf, layOut, type ListOptions } from './print-list.ts';
 import { Row, Template, TemplateError, TemplateSyntaxError } from './template.ts';
 
 /**
- * The text of a list; what -q alone prints is not its business.
- * @param configured the format that the config file has for it
- * @throws CliError for a bad template
+ * Renders a list as a table or with a template. Plain `--quiet` output is handled by `printList` instead.
+ * @param configured the default format from config.json
+ * @throws CliError for an invalid template
  */
 export function renderList<T>(era: Era, options: ListOptions<T>, configured = ''): string {
 	let source = options.format || configured;
@@ -32,7 +32,7 @@ export function renderList<T>(era: Era, options: ListOptions<T>, configured = ''
 	}
 }
 
-/** A template's fault as the client reports it. */
+/** Converts a template error to a CliError. Other errors are returned unchanged. */
 export function templateFault(error: unknown, exitCode = 1): unknown {
 	if (error instanceof TemplateError || error instanceof TemplateSyntaxError) {
 		return new CliError(`template parsing error: ${error.message}`, exitCode);

@@ -4,8 +4,9 @@ import { ValueError } from '../errors.ts';
 import { parseTime } from '../../formats/go-time.ts';
 
 /**
- * --since and --until: a duration before now (whole seconds: `docker events --until 0s` ends with the last one), seconds since 1970, or a date; as the API wants it (seconds, with
- * nanoseconds after the point). `flag`: named in the error of a bad one. Source: moby api/types/time/timestamp.go.
+ * Converts a `--since` or `--until` value to Unix seconds. Accepts a date, a Unix time, or a duration before now, which
+ * is rounded down to a whole second. Source: moby api/types/time/timestamp.go.
+ * @param flag the flag name to show in errors
  */
 export function parseMoment(text: string, nowMs: number, flag?: string): string {
 	if (/^\d+(\.\d+)?$/.test(text)) return text;

@@ -1,4 +1,7 @@
-/** Order of names that counts digits as numbers: 'a2' before 'a10'. Source: fvbommel/sortorder as used by docker/cli. */
+/**
+ * Compares strings in natural order, so that 'a2' sorts before 'a10'. Source: fvbommel/sortorder, as used by
+ * docker/cli.
+ */
 export function naturalCompare(a: string, b: string): number {
 	let i = 0;
 	let j = 0;
@@ -14,7 +17,7 @@ export function naturalCompare(a: string, b: string): number {
 			i += left.length;
 			j += right.length;
 		} else {
-			// Digits come before everything else.
+			// Digits sort before all other characters.
 			if (isDigit(a[i]!) !== isDigit(b[j]!)) return isDigit(a[i]!) ? -1 : 1;
 			if (a[i] !== b[j]) return a[i]! < b[j]! ? -1 : 1;
 			i++;

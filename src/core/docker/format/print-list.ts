@@ -9,31 +9,31 @@ import { alignColumns } from './table.ts';
 import { spacedUnits } from './units.ts';
 
 export interface ListOptions<T> {
-	/** The --format text; '' and 'table' mean `table`. */
+	/** The `--format` value. An empty string selects the default format. */
 	readonly format: string;
-	/** Where the config file may hold a format for this list. */
+	/** The config.json key that overrides this list's default format. */
 	readonly setting?: FormatSetting;
-	/** Template of the default table; its columns are `columns` by name. */
+	/** The template of the default table. Its fields refer to `columns` by name. */
 	readonly table: string;
 	readonly columns: readonly Column<T>[];
 	readonly rows: readonly T[];
-	/** Go's name of a row's type, for template errors: '*node.nodeContext'. */
+	/** The row's Go type name, shown in template errors. For example, '*node.nodeContext'. */
 	readonly typeName: string;
-	/** What `--format raw` stands for, and what together with -q; where absent it is a text like any other. */
+	/** The template for `--format raw`. If omitted, "raw" is printed literally. */
 	readonly raw?: string;
 	readonly quietRaw?: string;
-	/** What -q prints of a row. */
+	/** Formats a row for `--quiet`. Undefined if that flag isn't set. */
 	readonly quiet?: ((row: T) => string) | undefined;
-	/** -q counts even where a template is given, too. */
+	/** True if `--quiet` takes precedence over `--format`. */
 	readonly quietWins?: boolean;
-	/** A cell of nothing ends each row, but not the head (network ls of 1.12). */
+	/** True to end each data row with a tab, as `network ls` does in Docker 1.12. */
 	readonly endsInTab?: boolean;
-	/** Least width of a column (default: the era's) and the space after it (default 3). */
+	/** The minimum column width. The default depends on the Docker version. */
 	readonly minWidth?: number;
 	readonly padding?: number;
 }
 
-/** Prints a list as a table, by a template or as names only. @throws CliError for a bad template */
+/** Prints a list according to `--format` and `--quiet`. @throws CliError for an invalid template */
 export function* printList<T>(context: CommandContext, options: ListOptions<T>): Process<void> {
 	const { format, quiet } = options;
 	if (quiet && (format === '' || format === 'table' || (options.quietWins && format !== 'raw'))) {
@@ -44,7 +44,7 @@ export function* printList<T>(context: CommandContext, options: ListOptions<T>):
 	yield* context.print(renderList(context.era, options, configured));
 }
 
-/** Fills a template once for each row, and once for the head of a table. */
+/** Renders a table's rows and its header. */
 interface Filler {
 	row(cells: ReadonlyMap<string, unknown>): string;
 	head(titles: ReadonlyMap<string, unknown>): string;
@@ -79,9 +79,8 @@ function inSpacedUnits<T>(column: Column<T>): Column<T> {
 	};
 }
 
-/** In the header line a cell that takes an argument shows it: {{.Label "zone"}} is headed "zone". */
+/** Returns a column's heading. The heading of `Label` depends on its argument: {{.Label "zone"}} gives "zone". */
 function headerCell<T>(column: Column<T>): unknown {
 	if (column.header !== undefined) return column.header;
-	// Others have no title: the template finds none in the map of titles.
 	return column.name === 'Label' ? (name: string) => (name.split('.').pop() ?? '').replace(/[-_]/g, ' ') : undefined;
 }

@@ -2,21 +2,23 @@ import type { CommandContext } from '../context.ts';
 import type { Process } from '../../sim/process.ts';
 import { significant } from './go-values.ts';
 
-/** One line of progress: a task's bar, a layer's download, or (without id) a remark. */
+/**
+ * One line of progress output, such as a task's state or a layer download. Messages without an `id` are printed as
+ * plain lines.
+ */
 export interface ProgressMessage {
 	id?: string;
 	status: string;
-	/** Draws a bar; `hideCounts` leaves out "1.2MB/3MB". undefined: no bar at all, the line ends with a newline. */
+	/** The progress bar, if any. `hideCounts` omits numbers such as "1.2MB/3MB". */
 	bar?: { current: number; total: number; hideCounts?: boolean; units?: string };
 }
 
-/** Terminals narrower than this show no bars. */
+/** Progress bars are only drawn if the terminal is wider than this. */
 const BAR_COLUMNS = 110;
 
 /**
- * Draws progress: at a terminal every id has its line, rewritten in place; elsewhere lines follow one another and
- * bars are left out. The escape sequences are the client's own.
- * Source: moby pkg/jsonmessage.
+ * Draws progress messages. On a terminal, each ID has a line that's updated in place. Otherwise, messages are appended
+ * and bars are omitted. Source: moby pkg/jsonmessage.
  */
 export class ProgressDisplay {
 	private readonly lines = new Map<string, number>();

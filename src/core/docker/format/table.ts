@@ -1,6 +1,6 @@
 /**
- * Aligns cells that end in a tab into columns at least 10 wide and 3 apart; the last cell of a line is free.
- * Source: Go's text/tabwriter with minwidth 10, tabwidth 1, padding 3, as docker/cli uses it (20, 1, 3 in old clients).
+ * Aligns tab-separated cells into columns, like Go's text/tabwriter. The last cell of each line isn't padded. The
+ * defaults match docker/cli.
  */
 export function alignColumns(text: string, minWidth = 10, padding = 3): string {
 	const trailing = text.endsWith('\n');
@@ -9,7 +9,7 @@ export function alignColumns(text: string, minWidth = 10, padding = 3): string {
 	format(0, lines.length, 0);
 	return out.join('\n') + (trailing ? '\n' : '');
 
-	/** A column is a block of neighbouring lines that all have a cell ended by a tab there. */
+	/** Pads one column in a range of lines. Each run of consecutive lines that have this column gets its own width. */
 	function format(from: number, to: number, column: number): void {
 		for (let i = from; i < to; i++) {
 			const line = lines[i]!;

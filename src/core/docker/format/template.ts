@@ -12,38 +12,38 @@ export { Row, TemplateError, TemplateSyntaxError };
 const HEADING = new Map([...CLI_FUNCTIONS, ...HEADER_FUNCTIONS]);
 
 /**
- * A `--format` template, as Go's text/template and docker/cli's functions make it. Values are JSON values; with a type
- * (format/structs) they behave like the client's Go structures: a known field that is absent has its zero value, an
- * unknown one is an error that names the type. Without one they are maps.
+ * A `--format` template that runs on JSON values. If a Go type from format/structs is given, missing fields have zero
+ * values and unknown fields are errors. Otherwise, objects behave like Go maps.
  */
 export class Template {
 	private readonly templates: ReadonlyMap<string, readonly Node[]>;
 
-	/** @throws TemplateSyntaxError with Go's text */
+	/** @throws TemplateSyntaxError with Go's error message */
 	constructor(
 		private readonly source: string,
-		/** Name in error texts. */
+		/** The template name shown in error messages. */
 		private readonly name = ''
 	) {
 		this.templates = parseTemplate(source, name, (fn) => CLI_FUNCTIONS.has(fn));
 	}
 
 	/**
-	 * @param type as today's client calls it
-	 * @param era that of the client; without it, today's
-	 * @throws TemplateError with Go's text
+	 * Renders the template.
+	 * @param type the Go type of `data`, by its current name in format/structs
+	 * @param era the client's Docker version, which defaults to DEFAULT_ERA
+	 * @throws TemplateError
 	 */
 	execute(data: unknown, type?: string, era?: EraId): string {
 		const { types, nameOf } = clientTypes(era);
 		return this.run(type === undefined ? dynamic(data) : typed(nameOf(type), data), types, false);
 	}
 
-	/** On the engine's JSON, of whose shape nothing is known; what is not there is an error. */
+	/** Renders the template on untyped JSON. A missing key is an error. */
 	executeRaw(data: unknown): string {
 		return this.run(dynamic(withNumbersAsText(data)), clientTypes().types, true);
 	}
 
-	/** The head of a table: in it functions leave names as they are, and what fails ends it. */
+	/** Renders a table header. Functions such as `upper` have no effect here, and an error only truncates the output. */
 	executeHeader(titles: Row): string {
 		const { source, name, templates } = this;
 		const out = { text: '' };

@@ -6,16 +6,16 @@ import { OBJECT_TYPES } from './structs/objects.ts';
 import { SWARM_TYPES } from './structs/swarm.ts';
 import { SYSTEM_TYPES } from './structs/system.ts';
 
-/** The Go types in which a client keeps the engine's answers. */
+/** The Go types that one client version decodes API responses into. */
 interface ClientTypes {
 	readonly types: Types;
-	/** What this client calls a type that today's client calls so. */
+	/** Maps a type's current name to its name in this client version. */
 	readonly nameOf: (type: string) => string;
 }
 
 /**
- * `structs` has the types of all versions, in the grammar of `core/template/types.ts`. Lines can end with the first and
- * the last version that had them, and a structure can have had another name:
+ * The Go types of all Docker versions, in the syntax of `core/template/types.ts`. `since` and `until` limit a line to
+ * certain versions, and `was` gives a struct's former name:
  *
  *     container.State was types.ContainerState until 20.10
  *       Platform string since 19.03

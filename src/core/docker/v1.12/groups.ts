@@ -9,15 +9,17 @@ import { ls as serviceLs } from './service-ls.ts';
 import * as swarm from './swarm.ts';
 import * as policies from './swarm-policies.ts';
 
-/** A word before commands, as one client of 1.12 knew it. */
+/** A command group in a Docker 1.12 client. */
 export interface OldGroup {
 	readonly path: string;
 	readonly short: string;
-	/** In the order of the help screen. */
+	/** The subcommands, in help screen order. */
 	readonly commands: readonly Command[];
 }
 
-/** The groups that have rows of their own. Some commands have one for each client. */
+/**
+ * The groups with their own Docker 1.12 definitions. Some commands have separate versions for 1.12.0-rc1 and 1.12.3.
+ */
 const SWARM_GROUPS: readonly OldGroup[] = [
 	{
 		path: 'node',
@@ -67,8 +69,8 @@ const SWARM_GROUPS: readonly OldGroup[] = [
 ];
 
 /**
- * Groups that use today's rows, with the sentences of rc1 and of 1.12.3. What these commands print has only changed in the
- * width of tables. Source: api/client/{network,volume} of each tag.
+ * Builds the `network` and `volume` groups from the modern commands, with Docker 1.12's descriptions. Their output only
+ * differs in column widths. Source: api/client/{network,volume} in both 1.12 tags.
  */
 function groupsAsToday(today: readonly Command[]): OldGroup[] {
 	const asToday = (path: string, rc1: string, final = rc1): Command[] => {
@@ -106,13 +108,16 @@ function groupsAsToday(today: readonly Command[]): OldGroup[] {
 	];
 }
 
-/** `swarm`, `node` or `service`, which don't wait for today's commands to load. */
+/**
+ * Looks up the `swarm`, `node` or `service` group. These groups are available before the modern command tree has
+ * loaded.
+ */
 export function swarmGroupNamed(path: string, era: EraId): OldGroup | undefined {
 	const group = SWARM_GROUPS.find((row) => row.path === path);
 	return group && knownIn(era, group);
 }
 
-/** In alphabetical order. @param today all commands of today's client */
+/** Returns all command groups of a Docker 1.12 client, sorted by name. */
 export function allGroups(era: EraId, today: readonly Command[]): OldGroup[] {
 	return [...groupsAsToday(today), ...SWARM_GROUPS]
 		.map((group) => knownIn(era, group))
@@ -123,7 +128,7 @@ function knownIn(era: EraId, group: OldGroup): OldGroup {
 	return { ...group, commands: group.commands.filter((row) => isInEra(era, row)).map((row) => inItsWords(row, era)) };
 }
 
-/** With its flags and its usage line as they were. A volume's name was a flag only. */
+/** Returns a command with Docker 1.12's flags and usage line. In 1.12, `volume create` takes no positional name. */
 export function inItsWords(row: Command, era: EraId): Command {
 	const { use = row.use } = helpTexts(row.path, era);
 	const flags = rowsForEra(era, row.flags);

@@ -3,14 +3,14 @@ import { isInEra } from '../../era/rows.ts';
 
 interface HelpText {
 	readonly use?: string;
-	/** Stands in its help screen instead of the short sentence. */
+	/** A longer description that replaces the summary on the command's help screen. */
 	readonly long?: string;
 	readonly example?: string;
-	/** Texts of flags, with the default that they name. */
+	/** Flag descriptions by flag name, including any "(default …)" suffix. */
 	readonly flags?: Readonly<Record<string, string>>;
 }
 
-/** What `create` and `run` say alike. */
+/** Flag descriptions shared by `docker create` and `docker run`. */
 const OF_NEW_CONTAINERS: Readonly<Record<string, string>> = {
 	'blkio-weight': 'Block IO (relative weight), between 10 and 1000',
 	'blkio-weight-device': 'Block IO weight (relative device weight) (default [])',
@@ -229,8 +229,8 @@ const RC1: Readonly<Record<string, HelpText>> = {
 };
 
 /**
- * How the clients of 1.12 put what today's rows say otherwise, by path.
- * Source: their help screens (test/core/docker/old-help).
+ * Returns a command's Docker 1.12 help texts, where they differ from the modern ones. Source: the recorded screens in
+ * test/core/docker/old-help.
  */
 export function helpTexts(path: string, era: EraId): HelpText {
 	const both = BOTH[path] ?? {};

@@ -9,14 +9,13 @@ import type { TopCommand } from './top-commands.ts';
 import type { OldGroup } from './groups.ts';
 
 /**
- * Help screens as the clients of 1.12 laid them out: their own flag package at the top, cobra below.
- * Source: docker/docker v1.12.0-rc1 and v1.12.3, cmd/docker/docker.go and
+ * Renders the help screens of Docker 1.12. Source: docker/docker v1.12.0-rc1 and v1.12.3, cmd/docker/docker.go and
  * cli/cobraadaptor/adaptor.go.
  */
 
 const HELP_FLAG: Flag = { name: 'help', type: 'bool', text: 'Print usage' };
 
-/** What lists show that hold nothing. */
+/** The default value that help shows for each list or map type. */
 const EMPTY: Readonly<Record<string, string>> = {
 	list: '[]',
 	filter: '[]',
@@ -27,10 +26,10 @@ const EMPTY: Readonly<Record<string, string>> = {
 	network: '[]'
 };
 
-/** Types that this client's help calls by their name; all others are "value". */
+/** The flag types that Docker 1.12's help shows by name. All others appear as "value". */
 const NAMED_TYPES = new Set(['bool', 'string', 'int', 'uint', 'duration']);
 
-/** `docker swarm`: begins with an empty line. */
+/** Returns a group's help screen, as in `docker swarm --help`. */
 export function groupHelp(group: OldGroup): string {
 	const rows = group.commands.map((command) => `  ${lastWord(command.path).padEnd(11)} ${command.short}\n`);
 	return (
@@ -57,18 +56,18 @@ export function commandHelp(command: Command, era: EraId): string {
 	return `${head}Options:\n${flagUsages([...flags, HELP_FLAG], Infinity)}`;
 }
 
-/** Types of today's rows have today's words: "list" came later. */
+/** Maps a modern flag type, such as "list", to the type name in Docker 1.12's help. */
 function shownType(flag: OldFlag, asText: readonly string[]): FlagType {
 	if (asText.includes(flag.type)) return 'string';
 	if (flag.shownType === 'value' || flag.shownType === 'string') return flag.shownType;
 	return NAMED_TYPES.has(flag.type) ? flag.type : 'value';
 }
 
-/** Types that these commands read as texts. */
+/** Flag types that were plain strings in Docker 1.12's `run` and `create`. */
 const OF_CONTAINERS: readonly string[] = ['bytes', 'swap-bytes', 'network'];
 const AS_TEXT: Readonly<Record<string, readonly string[]>> = { run: OF_CONTAINERS, create: OF_CONTAINERS };
 
-/** Names and texts in two columns, without types. Source: docker/docker v1.12.3, pkg/mflag, PrintDefaults. */
+/** Formats flags in two columns, without their types. Source: docker/docker v1.12.3, pkg/mflag, PrintDefaults. */
 function mflagUsages(flags: readonly Flag[]): string {
 	const lines = [...flags]
 		.sort((a, b) => ((a.short ?? a.name) < (b.short ?? b.name) ? -1 : 1))
@@ -76,7 +75,7 @@ function mflagUsages(flags: readonly Flag[]): string {
 	return alignColumns(lines.join(''), 20);
 }
 
-/** The help screen has a tab where usage errors have blanks. */
+/** Returns the usage line. `gap` is a tab on help screens, and two spaces in most errors. */
 export function usageLine(command: Command, gap = '  '): string {
 	return `Usage:${gap}docker ${command.path}${command.use === '' ? '' : ` ${command.use}`}`;
 }
@@ -85,7 +84,7 @@ function lastWord(path: string): string {
 	return path.slice(path.lastIndexOf(' ') + 1);
 }
 
-/** `docker` without a command. */
+/** Returns the help screen for `docker` without a command. */
 export function topHelp(commands: readonly TopCommand[]): string {
 	const rows = commands.map(({ name, text }) => `    ${name.slice(0, 10).padEnd(10)}${text}\n`);
 	const options = OPTIONS.map(([left, text]) => `  ${left.padEnd(32)}${text}\n`);

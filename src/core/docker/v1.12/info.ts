@@ -4,7 +4,7 @@ import { bytesSize, humanDuration } from '../format/units.ts';
 import type { SwarmInfo } from '../../api/wire/swarm.ts';
 import type { SystemInfo } from '../../api/wire/system.ts';
 
-/** Resources the engine could miss, and what the client then says. */
+/** The warning to print for each feature that the engine may lack. */
 const WARNINGS: readonly (readonly [string, string])[] = [
 	['MemoryLimit', 'No memory limit support'],
 	['SwapLimit', 'No swap limit support'],
@@ -19,7 +19,7 @@ const WARNINGS: readonly (readonly [string, string])[] = [
 	['BridgeNfIp6tables', 'bridge-nf-call-ip6tables is disabled']
 ];
 
-/** Order and indents: docker/docker v1.12.0-rc1 and v1.12.3, api/client/info.go. */
+/** The layout follows api/client/info.go in docker/docker v1.12.0-rc1 and v1.12.3. */
 export const info: Command = {
 	path: 'info',
 	use: '',
@@ -49,7 +49,7 @@ function describe(info: SystemInfo, { era, isDebug }: CommandContext): string {
 	add('Server Version', info.ServerVersion);
 	add('Storage Driver', info.Driver);
 	for (const [name, value] of info.DriverStatus ?? []) lines.push(` ${name}: ${value}`);
-	// Of a standalone Swarm, which leaves out much else.
+	// Only standalone Swarm managers send SystemStatus.
 	for (const [name, value] of (info['SystemStatus'] as [string, string][] | null | undefined) ?? [])
 		lines.push(`${name}: ${value}`);
 	add('Logging Driver', info.LoggingDriver);

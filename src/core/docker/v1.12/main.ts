@@ -17,7 +17,7 @@ import { MFLAG_COMMANDS } from './mflag-commands.ts';
 import { TOP_COMMANDS } from './top-commands.ts';
 import { oldTree, topCommand } from './tree.ts';
 
-/** The `docker` program of a machine with one of the clients of 1.12. */
+/** Creates the `docker` program for Docker 1.12. */
 export function clientProgram(options: DockerOptions): Required<Program> {
 	return {
 		name: 'docker',
@@ -35,8 +35,9 @@ function* todaysCommands(): Process<readonly Command[]> {
 }
 
 /**
- * The command line of the clients of 1.12: their own flag package before the command, cobra after it.
- * Wordings: docker/docker v1.12.0-rc1 and v1.12.3, cli/cli.go, cli/required.go, cli/flagerrors.go, cmd/docker/docker.go.
+ * Runs a Docker 1.12 command line. The real client parses global flags with its mflag package, and most commands with
+ * cobra.
+ * Source: docker/docker v1.12.0-rc1 and v1.12.3, cli/cli.go, cli/required.go, cli/flagerrors.go, cmd/docker/docker.go.
  */
 function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 	const { era } = options;
@@ -114,7 +115,7 @@ function parse(
 	}
 }
 
-/** `docker swarm` and `docker swarm foo`: the usage, on standard error. */
+/** Prints a group's help if the subcommand is missing or unknown. */
 function* printGroup(sys: Sys, group: OldGroup, rest: readonly string[], exitCode: number): Process<number> {
 	const word = rest[0];
 	if (word === '--help' || word === '-h') {

@@ -4,7 +4,10 @@ import { bytesSize } from '../format/units.ts';
 import type { Era } from '../../era/era.ts';
 import type { Node } from '../../api/wire/node.ts';
 
-/** `node inspect --pretty`. Source of tabs and blanks: api/client/node/inspect.go of v1.12.0-rc1 and v1.12.3. */
+/**
+ * Formats a node for `node inspect --pretty`. The whitespace matches api/client/node/inspect.go in v1.12.0-rc1 and
+ * v1.12.3.
+ */
 export function describeNode(node: Node, { capabilities }: Era): string {
 	const { Description: description, Spec: spec, Status: status, ManagerStatus: manager } = node;
 	const isFinal = capabilities.joinTokens;

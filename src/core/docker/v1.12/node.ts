@@ -21,7 +21,7 @@ import { filterDesired, printTasks, PS_FLAGS, TASKS_FLAGS } from './tasks.ts';
 const RC1 = { until: '1.12.0-rc1' } as const;
 const FINAL = { since: '1.12.3' } as const;
 
-/** GET, change, POST for each node, also where nothing changes; the first refusal ends it. */
+/** Defines a command that updates each named node, even if nothing changes. It stops at the first error. */
 function changing(
 	verb: string,
 	short: string,
@@ -48,7 +48,7 @@ function* changeNode(context: CommandContext, name: string, change: (node: Node)
 	const node = yield* context.engine.get<Node>(`/nodes/${name}`);
 	change(node);
 	yield* context.engine.post(`/nodes/${node.ID}/update`, { version: String(node.Version.Index) }, node.Spec);
-	// The release candidate's helper named the node as well.
+	// Docker 1.12.0-rc1 also prints the node's name on a separate line.
 	if (!context.era.capabilities.joinTokens) yield* context.printLine(name);
 	yield* context.printLine(done);
 }
@@ -57,7 +57,7 @@ const accepted = (node: Node): void => void (node.Spec.Membership = 'accepted');
 const manager = (node: Node): void => void (node.Spec.Role = 'manager');
 const worker = (node: Node): void => void (node.Spec.Role = 'worker');
 
-/** Lets a node in that waits because the acceptance policy did not. */
+/** `node accept` admits a pending node that the swarm didn't accept automatically. */
 export const accept = changing(
 	'accept',
 	'Accept a node in the swarm',
@@ -182,5 +182,5 @@ export const tasks: Command = {
 	...RC1
 };
 
-/** `node tasks` became `node ps` (1.12.0-rc3). */
+/** `node tasks` was renamed to `node ps` in 1.12.0-rc3. */
 export const ps: Command = { ...taskList, path: 'node ps', flags: PS_FLAGS, ...FINAL };

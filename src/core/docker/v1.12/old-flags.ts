@@ -1,14 +1,14 @@
 import type { Flag } from '../command.ts';
 
 /**
- * A flag as the help screens of 1.12 show it: types that are not Go's own are all called "value", and a default is what
- * the value's String() gives, even when nothing was set. Source: docker/docker v1.12.3, the vendored pflag.
+ * A Docker 1.12 flag. Its help shows a default even for an empty value, such as "[]" or "0 B". Source: the pflag
+ * version vendored in docker/docker v1.12.3.
  */
 export interface OldFlag extends Flag {
 	readonly shownDefault?: string;
 }
 
-/** Words that stand for a kind of value: how its type and its empty default are shown. */
+/** The type name and default that help shows for each kind of flag. */
 const KINDS = {
 	list: { shownType: 'value', shownDefault: '[]' },
 	cpu: { shownType: 'value', shownDefault: '0.000' },
@@ -19,10 +19,10 @@ const KINDS = {
 
 type Kind = keyof typeof KINDS;
 
-/** Name, how it is shown, text; and a default, where there is one. */
+/** A compact definition of a Docker 1.12 flag. `more` overrides any other properties. */
 export type OldFlagRow = readonly [name: string, kind: Kind, text: string, more?: Partial<OldFlag>];
 
-/** Rows of today (they know how a value is read and whether it is simulated) with the words of then. */
+/** Builds Docker 1.12 flags by combining the modern flags' parsing rules with the old help texts. */
 export function oldFlags(today: readonly Flag[], rows: readonly OldFlagRow[]): OldFlag[] {
 	return rows.map(([name, kind, text, more]) => {
 		const row: Flag = today.find((flag) => flag.name === name) ?? { name, type: 'string', text };

@@ -14,7 +14,7 @@ const RESOURCES: readonly OldFlagRow[] = [
 	['reserve-memory', 'memory', 'Reserve Memory']
 ];
 
-/** Flags of create and update alike. */
+/** Flags shared by `service create` and `service update`. */
 const COMMON: readonly OldFlagRow[] = [
 	...RESOURCES,
 	['name', 'plain', 'Service name'],
@@ -73,7 +73,7 @@ export const UPDATE_FLAGS = oldFlags(update.flags, [
 	['mount-add', 'plain', 'Add or update a mount on a service', FINAL],
 	['constraint-add', 'list', 'Add or update placement constraints', FINAL],
 	['publish-add', 'list', 'Add or update a published port', FINAL],
-	// The release candidate replaced whole lists.
+	// In 1.12.0-rc1, these flags replace the whole value, and there are no `-add` or `-rm` variants.
 	['command', 'list', 'Service command', { ...RC1, leftOut: true }],
 	['arg', 'list', 'Service command args', { ...RC1, leftOut: true }],
 	['mode', 'plain', 'Service mode (replicated or global)', { ...RC1, def: 'replicated', leftOut: true }],

@@ -11,11 +11,11 @@ import type { Process } from '../../sim/process.ts';
 
 interface ServiceRow {
 	service: Service;
-	/** Tasks in state running on nodes that are ready. */
+	/** The number of running tasks on ready nodes. */
 	running: number;
 }
 
-/** In rc1, the third column only has the number of replicas that should run. */
+/** In 1.12.0-rc1, the third column only shows the desired replica count. */
 const columns: Column<ServiceRow>[] = [
 	{ name: 'ID', header: 'ID', value: ({ service }) => shortId(service.ID) },
 	{ name: 'Name', header: 'NAME', value: ({ service }) => service.Spec.Name },
@@ -76,7 +76,7 @@ export const ls: readonly Command[] = [
 	{ ...row, use: '[OPTIONS]', since: '1.12.3' }
 ];
 
-/** The client counted itself: all tasks of the services, all nodes. */
+/** Counts each service's running tasks. Docker 1.12's API doesn't report these counts. */
 function* countRunning(context: CommandContext, services: readonly Service[]): Process<Map<string, number>> {
 	const running = new Map<string, number>();
 	const filters = { service: services.map((service) => service.ID) };

@@ -5,7 +5,10 @@ import { parseTime } from '../../formats/go-time.ts';
 import { bytesSize, humanDuration, spacedUnits } from '../format/units.ts';
 import type { ContainerSpec, Service } from '../../api/wire/service.ts';
 
-/** `service inspect --pretty`. Source of tabs, blanks and misspellings: api/client/service/inspect.go of each tag. */
+/**
+ * Formats a service for `inspect --pretty`. The whitespace and typos match api/client/service/inspect.go in
+ * v1.12.0-rc1.
+ */
 
 export function describeServiceRc1(service: Service): string {
 	const { Spec: spec } = service;

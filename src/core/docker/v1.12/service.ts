@@ -20,13 +20,16 @@ import { describeServiceFinal, describeServiceRc1 } from './service-pretty.ts';
 
 /** Source: docker/docker v1.12.0-rc1 and v1.12.3, api/client/service. */
 
-/** A row of today with the words of then; of its aliases only the second name was there. */
+/** Derives a Docker 1.12 command from a modern one, dropping the modern aliases. */
 function then(row: Command, changes: Partial<Command>): Command {
 	const { aliases: _aliases, also: _also, ...rest } = row;
 	return { ...rest, ...changes };
 }
 
-/** These clients sent every part of the spec, also what was not said. Source: api/client/service/opts.go of both tags. */
+/**
+ * Docker 1.12 always sends the restart policy and update config, even if no flags set them. Source:
+ * api/client/service/opts.go.
+ */
 export const create = then(createRow, {
 	flags: CREATE_FLAGS,
 	*run(context) {
@@ -118,7 +121,7 @@ export const inspect: readonly Command[] = [
 	}
 ];
 
-/** `service tasks` became `service ps` (1.12.0-rc3). */
+/** The shared implementation of `service tasks` and `service ps`, its name since 1.12.0-rc3. */
 const taskList: Omit<Command, 'path' | 'use' | 'flags'> = {
 	short: 'List the tasks of a service',
 	args: exactArgs(1),

@@ -6,8 +6,8 @@ import type { OldFlag } from './old-flags.ts';
 import type { Swarm, SwarmInitRequest, SwarmJoinRequest, SwarmSpec } from '../../api/wire/swarm.ts';
 
 /**
- * `docker swarm` before there were tokens: an acceptance policy and, if one likes, a secret decide who may join.
- * Source: docker/docker v1.12.0-rc1 api/client/swarm.
+ * The `docker swarm` commands of 1.12.0-rc1, which used an acceptance policy and an optional secret instead of join
+ * tokens. Source: docker/docker v1.12.0-rc1 api/client/swarm.
  */
 
 const RC1 = { until: '1.12.0-rc1' } as const;
@@ -139,7 +139,7 @@ export const inspect: Command = {
 
 type Policy = NonNullable<SwarmSpec['AcceptancePolicy']>;
 
-/** Workers come in by themselves, managers wait for `node accept`, unless --auto-accept says otherwise. */
+/** By default, workers are accepted automatically, but managers need `node accept`. */
 const DEFAULTS: Readonly<Record<string, boolean>> = { worker: true, manager: false };
 
 function acceptancePolicy(flags: FlagValues, current?: Policy): Policy {
@@ -154,7 +154,10 @@ function acceptancePolicy(flags: FlagValues, current?: Policy): Policy {
 	};
 }
 
-/** @returns undefined when nothing was said. Texts: api/client/swarm/opts.go, AutoAcceptOption. */
+/**
+ * Parses `--auto-accept` into a set of roles. Returns undefined if the flag isn't set. Source:
+ * api/client/swarm/opts.go, AutoAcceptOption.
+ */
 function autoAccepted(words: readonly string[]): Set<string> | undefined {
 	if (words.length === 0) return undefined;
 	const roles = new Set<string>();

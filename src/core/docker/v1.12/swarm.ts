@@ -9,7 +9,7 @@ import type { SystemInfo } from '../../api/wire/system.ts';
 import type { Process } from '../../sim/process.ts';
 import type { OldFlag } from './old-flags.ts';
 
-/** `docker swarm` with tokens. Source: docker/docker v1.12.3 api/client/swarm. */
+/** The `docker swarm` commands of 1.12.3, which use join tokens. Source: docker/docker v1.12.3 api/client/swarm. */
 
 const FINAL = { since: '1.12.3' } as const;
 
@@ -90,7 +90,7 @@ export const join: Command = {
 			yield* context.printLine('This node joined a swarm as a manager.');
 		} catch (error) {
 			if (!(error instanceof CliError)) throw error;
-			// Whoever may not look at nodes is a worker; of anything else the client says nothing.
+			// Only managers can inspect nodes, so this error means that we joined as a worker. Other errors are ignored.
 			if (error.message.includes('This node is not a swarm manager.'))
 				yield* context.printLine('This node joined a swarm as a worker.');
 		}
@@ -120,7 +120,7 @@ export const joinToken: Command = {
 				rotateManagerToken: String(role === 'manager')
 			};
 			yield* context.engine.post('/swarm/update', query, before.Spec);
-			// Misspelt until 1.13.
+			// Docker 1.12 misspells "Successfully".
 			if (!quiet) yield* context.print(`Succesfully rotated ${role} join token.\n\n`);
 		}
 		const swarm = yield* context.engine.get<Swarm>('/swarm');
@@ -134,7 +134,7 @@ export const joinToken: Command = {
 	}
 };
 
-/** On three lines, so that it can be pasted as it stands. */
+/** Prints the join command, split over three lines with backslashes. */
 function* printJoinCommand(context: CommandContext, nodeId: string, role: 'worker' | 'manager'): Process<void> {
 	const swarm = yield* context.engine.get<Swarm>('/swarm');
 	const node = yield* context.engine.get<Node>(`/nodes/${nodeId}`);

@@ -8,14 +8,11 @@ import { NameResolver } from '../commands/service/task-table.ts';
 import type { Task } from '../../api/wire/task.ts';
 import type { Process } from '../../sim/process.ts';
 
-/**
- * The table of `service tasks` and `node tasks`, which became `ps`.
- * Source: docker/docker v1.12.0-rc1 and v1.12.3, api/client/task/print.go.
- */
+/** A row in Docker 1.12's task lists. Source: docker/docker v1.12.0-rc1 and v1.12.3, api/client/task/print.go. */
 interface TaskRow {
 	task: Task;
 	name: string;
-	/** Indented under a newer task of the same slot. */
+	/** The task's name, indented if a newer task has the same slot. */
 	indented: string;
 	service: string;
 	node: string;
@@ -65,10 +62,10 @@ const RC1_TABLE = '{{.ID}}\t{{.Name}}\t{{.Service}}\t{{.Image}}\t{{.LastState}}\
 const FINAL_TABLE = '{{.ID}}\t{{.Name}}\t{{.Image}}\t{{.Node}}\t{{.DesiredState}}\t{{.CurrentState}}\t{{.Error}}';
 const LONGEST_ERROR = 30;
 
-/** `tasks` showed what is meant to run unless --all; `ps` shows everything. */
+/** Adds the default filter of 1.12.0-rc1, which hides stopped tasks unless `--all` is set. */
 export function filterDesired(context: CommandContext, filters: Record<string, readonly string[]>): void {
 	if (context.era.capabilities.joinTokens) return;
-	// So the release candidate spelled it.
+	// In 1.12.0-rc1, the filter name has an underscore instead of a hyphen.
 	if (!context.flags.bool('all') && !filters['desired_state']) filters['desired_state'] = ['running', 'accepted'];
 }
 

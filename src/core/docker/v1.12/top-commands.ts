@@ -8,8 +8,8 @@ export interface TopCommand {
 }
 
 /**
- * All that stands under `docker`, in the order of its screen. Texts: docker/docker v1.12.0-rc1 and v1.12.3, api/client
- * (the Short of each command) and cli/usage.go.
+ * The top-level commands, in help screen order. Source: docker/docker v1.12.0-rc1 and v1.12.3, api/client and
+ * cli/usage.go.
  */
 export const TOP_COMMANDS: readonly TopCommand[] = [
 	{ name: 'attach', text: 'Attach to a running container' },

@@ -8,7 +8,10 @@ import { info } from './info.ts';
 import { TOP_COMMANDS } from './top-commands.ts';
 import { version } from './version.ts';
 
-/** A command under `docker` itself, which is usually today's row; without `run` when Swarmlab leaves it out. */
+/**
+ * Returns a top-level Docker 1.12 command, or undefined if there is none. Most commands reuse the modern
+ * implementation.
+ */
 export function topCommand(name: string, era: EraId, today: readonly Command[]): Command | undefined {
 	if (name === 'version') return version;
 	if (name === 'info') return inItsWords(info, era);
@@ -20,7 +23,7 @@ export function topCommand(name: string, era: EraId, today: readonly Command[]):
 	return inItsWords({ ...rest, path: name, short: text }, era);
 }
 
-/** Everything that the client of an era knew. @param today all commands of today's client */
+/** Returns the full command tree of a Docker 1.12 client. */
 export function oldTree(era: EraId, today: readonly Command[]): CommandTree {
 	const groups = allGroups(era, today);
 	const top = TOP_COMMANDS.flatMap(({ name }) => topCommand(name, era, today) ?? []);

@@ -1,7 +1,10 @@
 import { ValueError } from '../errors.ts';
 import { parseBytes, parseUint10 } from '../format/go-values.ts';
 
-/** Limits of block devices: `/dev/sda:1mb`. Texts: docker/cli opts/weightdevice.go, throttledevice.go. Each @throws ValueError. */
+/**
+ * Parses a device weight such as `/dev/sda:200`. The errors in this file follow docker/cli opts/weightdevice.go and
+ * throttledevice.go. @throws ValueError
+ */
 
 export function weightDevice(text: string): { Path: string; Weight: number } {
 	const { path, value } = split(text);

@@ -1,10 +1,13 @@
-/** 'CAP_NET_ADMIN' for 'net_admin'. */
+/** Normalises a capability name, for example 'net_admin' to 'CAP_NET_ADMIN'. */
 export function capability(name: string): string {
 	const upper = name.trim().toUpperCase();
 	return upper === 'ALL' || upper === 'RESET' || upper.startsWith('CAP_') ? upper : `CAP_${upper}`;
 }
 
-/** What is added and dropped in the end: ALL stands for all others, adding goes before dropping. Source: docker/cli opts. */
+/**
+ * Normalises the lists of added and dropped capabilities. 'ALL' replaces the rest of its list, and adding wins over
+ * dropping. Source: docker/cli opts.
+ */
 export function effectiveCapabilities(
 	add: readonly string[],
 	drop: readonly string[]

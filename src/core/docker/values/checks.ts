@@ -3,7 +3,7 @@ import { ValueError } from '../errors.ts';
 import { parseDurationNs } from '../format/go-values.ts';
 import { cutPair } from './csv.ts';
 
-/** What flags refuse beyond their types. Texts: docker/cli opts. Each @throws ValueError. */
+/** The flag validators in this file throw ValueError, with the messages from docker/cli's opts package. */
 
 export function checkIpAddress(text: string): void {
 	if (!isIpAddress(text.trim())) throw new ValueError(`IP address is not correctly formatted: ${text}`);
@@ -64,7 +64,7 @@ export function checkCgroupRule(text: string): void {
 	}
 }
 
-/** What a container may set. Source: docker/cli opts/opts.go, ValidateSysctl. */
+/** Rejects sysctls that a container isn't allowed to set. Source: docker/cli opts/opts.go, ValidateSysctl. */
 export function checkSysctl(text: string): void {
 	const { key, value } = cutPair(text);
 	const isKnown = SYSCTLS.includes(key) || key.startsWith('net.') || key.startsWith('fs.mqueue.');

@@ -2,7 +2,10 @@ import { formatSubnet, isIpAddress, subnetContaining } from '../../sim/net/ip-ad
 import { ValueError } from '../errors.ts';
 import { prefixFault } from './ip.ts';
 
-/** '10.10.0.0/16' with its host bits cleared; an IPv6 subnet stays as it is. @throws ValueError */
+/**
+ * Parses a CIDR such as '10.10.0.0/16' and clears its host bits. IPv6 subnets are returned unchanged. @throws
+ * ValueError
+ */
 export function parseCidr(text: string): string {
 	if (text.includes(':') && prefixFault(text.trim()) === undefined) return text.trim();
 	const [, address = '', prefix] = /^(.*)\/(\d{1,2})$/.exec(text.trim()) ?? [];

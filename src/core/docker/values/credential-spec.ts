@@ -1,8 +1,8 @@
 import { ValueError } from '../errors.ts';
 
-/** Where a container of Windows finds its account. All three are always written. */
+/** The location of a Windows container's account credentials. Unused fields are sent as empty strings. */
 export interface CredentialSpec {
-	/** Name of a config; the API wants its ID. */
+	/** The name of a config. It must be replaced by the config's ID before the spec is sent. */
 	Config: string;
 	File: string;
 	Registry: string;
@@ -14,7 +14,10 @@ const PLACES = [
 	['registry://', 'Registry']
 ] as const;
 
-/** '' takes a service's credential spec away. Source: docker/cli service/opts.go. @throws ValueError */
+/**
+ * Parses `--credential-spec`. An empty value removes the service's credential spec. Source: docker/cli service/opts.go.
+ * @throws ValueError
+ */
 export function parseCredentialSpec(text: string): CredentialSpec {
 	const spec: CredentialSpec = { Config: '', File: '', Registry: '' };
 	if (text === '') return spec;

@@ -1,8 +1,8 @@
 import { ValueError } from '../errors.ts';
 
 /**
- * The fields of one line of comma-separated values; a field in double quotes may hold commas, and lines.
- * Source and texts: Go's encoding/csv, Reader.Read. @throws ValueError
+ * Splits one CSV record into fields, like Go's encoding/csv. Quoted fields may contain commas and newlines. @throws
+ * ValueError
  */
 export function splitCsv(text: string): string[] {
 	let rest = text.replace(/^(?:\r?\n)+/, '');
@@ -44,7 +44,7 @@ function bytes(text: string): number {
 	return count;
 }
 
-/** 'key=value' cut at the first '='; value undefined without one. */
+/** Splits 'key=value' at the first '='. `value` is undefined if there's no '='. */
 export function cutPair(field: string): { key: string; value: string | undefined } {
 	const at = field.indexOf('=');
 	return at < 0 ? { key: field, value: undefined } : { key: field.slice(0, at), value: field.slice(at + 1) };

@@ -1,10 +1,10 @@
-/** Keeps back what may become the keys to detach. Source: moby/term proxy.go. */
+/** Detects the detach key sequence in terminal input, buffering partial matches. Source: moby/term proxy.go. */
 export class DetachWatch {
 	private held = '';
 
 	constructor(private readonly keys: string) {}
 
-	/** @returns what goes on to the container; undefined once the keys are complete */
+	/** Returns the input to forward to the container, or undefined once the whole detach sequence has been typed. */
 	pass(text: string): string | undefined {
 		let passed = '';
 		for (const key of text) {

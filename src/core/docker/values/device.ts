@@ -15,7 +15,10 @@ export interface DeviceRequest {
 	Options: Record<string, string> | null;
 }
 
-/** `/dev/sda[:/dev/xvda][:rwm]`. Texts: docker/cli container/opts.go, validateLinuxPath. @throws ValueError */
+/**
+ * Parses a `--device` value: `/dev/sda[:/dev/xvda][:rwm]`. Source: docker/cli container/opts.go, validateLinuxPath.
+ * @throws ValueError
+ */
 export function parseDevice(text: string): DeviceMapping {
 	const parts = text.split(':');
 	if (parts.length > 3 || parts[0] === '') throw new ValueError(`bad format for path: ${text}`);
@@ -28,12 +31,15 @@ export function parseDevice(text: string): DeviceMapping {
 	return { PathOnHost: host, PathInContainer: target || host, CgroupPermissions: mode };
 }
 
-/** `vendor.com/class=name` names a device by the Container Device Interface. */
+/** Returns true for a Container Device Interface name, such as `vendor.com/class=name`. */
 export function isDeviceName(text: string): boolean {
 	return /^[A-Za-z][\w.-]*\/[A-Za-z][\w-]*=[\w.:-]+$/.test(text);
 }
 
-/** `all`, `2`, `device=GPU-1,capabilities=compute`. Texts: docker/cli opts/gpus.go. @throws ValueError */
+/**
+ * Parses a `--gpus` value, such as `all`, `2` or `device=GPU-1,capabilities=compute`. Source: docker/cli opts/gpus.go.
+ * @throws ValueError
+ */
 export function parseGpus(text: string): DeviceRequest {
 	const request: DeviceRequest = { Driver: '', Count: 0, DeviceIDs: null, Capabilities: [['gpu']], Options: {} };
 	const seen = new Set<string>();

@@ -4,13 +4,13 @@ import { cutPair, splitCsv } from './csv.ts';
 
 export type ExternalCa = NonNullable<NonNullable<SwarmSpec['CAConfig']>['ExternalCAs']>[number];
 
-/** As typed: its certificate is in a file that is still to be read. */
+/** A parsed `--external-ca` value. The caller still has to read the certificate from `certFile`. */
 export interface TypedExternalCa {
 	ca: ExternalCa;
 	certFile?: string;
 }
 
-/** 'protocol=cfssl,url=https://…'. @throws ValueError */
+/** Parses a value such as 'protocol=cfssl,url=https://…'. @throws ValueError */
 export function parseExternalCa(text: string): TypedExternalCa {
 	const ca: ExternalCa & { CACert: string } = { Protocol: '', URL: '', CACert: '' };
 	let certFile: string | undefined;

@@ -2,13 +2,13 @@ import { ValueError } from '../errors.ts';
 import { parseIntText } from '../format/go-values.ts';
 import { cutPair, splitCsv } from './csv.ts';
 
-/** What --secret and --config ask for: which object, and the file it becomes in the container. */
+/** A parsed `--secret` or `--config` value: the object's name, and its target file in the container. */
 export interface FileReference {
 	source: string;
 	file: { Name: string; UID: string; GID: string; Mode: number };
 }
 
-/** 'name' or 'source=name,target=file,uid=0,gid=0,mode=0400'. @throws ValueError */
+/** Parses 'name' or 'source=name,target=file,uid=0,gid=0,mode=0400'. @throws ValueError */
 export function parseFileReference(text: string, kind: 'config' | 'secret'): FileReference {
 	const fields = splitCsv(text);
 	const reference: FileReference = { source: '', file: { Name: '', UID: '0', GID: '0', Mode: 0o444 } };

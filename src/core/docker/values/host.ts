@@ -5,8 +5,9 @@ export const LOCAL_HOST = 'unix:///var/run/docker.sock';
 const PORT = '2375';
 
 /**
- * What -H, DOCKER_HOST or a context name, with everything filled in: 'unix://…' or 'tcp://host:port'.
- * @throws CliError. Source: docker/cli opts/hosts.go; recorded by test/core/docker/real-client (contexts).
+ * Normalises an engine address, filling in the default scheme, host and port. Source: docker/cli opts/hosts.go;
+ * recorded by test/core/docker/real-client (contexts).
+ * @throws CliError
  */
 export function parseHost(text: string): string {
 	const given = text.trim();

@@ -9,7 +9,7 @@ export function parseIp(text: string): string {
 	return text.trim();
 }
 
-/** '10.0.0.1,10.0.1.1'. Source: spf13/pflag ip_slice.go. @throws ValueError */
+/** Parses a comma-separated list of IP addresses. Source: spf13/pflag ip_slice.go. @throws ValueError */
 export function parseIps(text: string): string[] {
 	if (text === '') return [];
 	return splitCsv(text.replace(/["'`]/g, '')).map((address) => {
@@ -18,7 +18,10 @@ export function parseIps(text: string): string[] {
 	});
 }
 
-/** What Go's netip.ParseAddr says about a text; undefined for an address. Mistakes in IPv6 aren't told apart. */
+/**
+ * Returns the error message of Go's netip.ParseAddr, or undefined for a valid address. All IPv6 errors get a generic
+ * message.
+ */
 export function addressFault(text: string): string | undefined {
 	if (isIpAddress(text)) return undefined;
 	const isIpv4 = /[.:]/.exec(text)?.[0] === '.';
@@ -44,7 +47,7 @@ function ipv4Fault(text: string): string {
 	return 'IPv4 address too short';
 }
 
-/** The same for netip.ParsePrefix and '10.0.0.0/24'. */
+/** Returns the error message of Go's netip.ParsePrefix, or undefined for a valid prefix such as '10.0.0.0/24'. */
 export function prefixFault(text: string): string | undefined {
 	const fault = (why: string): string => `netip.ParsePrefix(${goQuote(text)}): ${why}`;
 	const slash = text.lastIndexOf('/');

@@ -4,7 +4,7 @@ import { ValueError } from '../errors.ts';
 import { parseBytes } from '../format/go-values.ts';
 import { cutPair, splitCsv } from './csv.ts';
 
-/** A mount while it is being read; the API's `Mount` when it is whole. */
+/** A partially parsed mount. */
 interface Draft {
 	Type: string;
 	Source?: string;
@@ -28,7 +28,7 @@ interface Draft {
 	TmpfsOptions?: { SizeBytes?: number; Mode?: number };
 }
 
-/** 'type=volume,source=data,target=/data'. @throws ValueError */
+/** Parses a `--mount` value such as 'type=volume,source=data,target=/data'. @throws ValueError */
 export function parseMount(text: string): Mount {
 	const mount: Draft = { Type: 'volume' };
 	for (const field of splitCsv(text)) {
@@ -49,10 +49,13 @@ export function parseMount(text: string): Mount {
 	return checked(mount);
 }
 
-/** Options that are true or false, and true if they have no value. */
+/** Boolean mount options. Naming one without a value sets it to true. */
 const SWITCHES = ['readonly', 'ro', 'volume-nocopy', 'bind-create-src'];
 
-/** The same for the client 29, which refuses blanks and empty values, and leaves the target to the engine. @throws ValueError */
+/**
+ * Parses `--mount` like Docker 29, which rejects stray whitespace and empty values, but doesn't require a target.
+ * @throws ValueError
+ */
 export function parseStrictMount(text: string): Mount {
 	if (text.trim() === '') throw new ValueError('value is empty');
 	const mount: Draft = { Type: 'volume' };
@@ -194,7 +197,7 @@ function sizeValue(key: string, value: string): number {
 	}
 }
 
-/** The fields in the order the API documents them, whatever order they were typed in. */
+/** Returns the mount with its fields in the API's order. */
 function ordered(mount: Draft): Mount {
 	const keys = [
 		'Type',
@@ -212,7 +215,7 @@ function ordered(mount: Draft): Mount {
 	return result;
 }
 
-/** How what is mounted below takes part. Source: docker/cli opts/mount.go. */
+/** Applies `bind-recursive`, which controls how submounts are included. Source: docker/cli opts/mount.go. */
 function setRecursive(mount: Draft, value: string): void {
 	switch (value) {
 		case 'enabled':

@@ -6,7 +6,7 @@ export interface NetworkAttachment {
 	Target: string;
 	Aliases?: string[];
 	DriverOpts?: Record<string, string>;
-	/** The rest is for single containers; services take no notice of it. */
+	/** This field and the ones below only apply to standalone containers. Services ignore them. */
 	Links?: string[];
 	IPv4Address?: string;
 	IPv6Address?: string;
@@ -15,7 +15,7 @@ export interface NetworkAttachment {
 	GwPriority?: number;
 }
 
-/** 'net' or 'name=net,alias=a,driver-opt=k=v'. @throws ValueError */
+/** Parses a `--network` value: 'net' or 'name=net,alias=a,driver-opt=k=v'. @throws ValueError */
 export function parseNetworkAttachment(text: string): NetworkAttachment {
 	if (!/\w=\w/.test(text)) return { Target: text };
 	const attachment: NetworkAttachment = { Target: '' };
@@ -60,7 +60,7 @@ export function parseNetworkAttachment(text: string): NetworkAttachment {
 	return attachment;
 }
 
-/** The client 29 reads the addresses, too. @throws ValueError */
+/** Validates the IP addresses in a `--network` value, as Docker 29 does. @throws ValueError */
 export function checkAttachmentAddresses(text: string): void {
 	const { IPv4Address, IPv6Address, LinkLocalIPs = [] } = parseNetworkAttachment(text);
 	for (const address of [IPv4Address, IPv6Address, ...LinkLocalIPs]) {

@@ -4,7 +4,7 @@ export interface PlacementPreference {
 	Spread: { SpreadDescriptor: string };
 }
 
-/** 'spread=node.labels.zone'. @throws ValueError */
+/** Parses a value such as 'spread=node.labels.zone'. @throws ValueError */
 export function parsePlacementPreference(text: string): PlacementPreference {
 	const at = text.indexOf('=');
 	if (at <= 0) throw new ValueError('placement preference must be of the format "<strategy>=<arg>"');

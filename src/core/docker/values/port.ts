@@ -3,10 +3,10 @@ import { ValueError } from '../errors.ts';
 import { parseUint10 } from '../format/go-values.ts';
 import { cutPair, splitCsv } from './csv.ts';
 
-/** '8080:80/tcp' and its relatives, as `docker run -p` reads it. Several for a range. */
+/** The mapping for one container port, parsed from a value such as '8080:80/tcp'. */
 export interface PortMapping {
 	hostIp: string;
-	/** '' when any free port will do. */
+	/** The host port or port range. An empty string means any free port. */
 	hostPort: string;
 	containerPort: number;
 	protocol: Protocol;
@@ -14,14 +14,14 @@ export interface PortMapping {
 
 type Protocol = 'tcp' | 'udp' | 'sctp';
 
-/** The value of `--publish` of a service, short or long form. @throws ValueError */
+/** Parses a service's `--publish` value, in short or long syntax. @throws ValueError */
 export function parsePortFlag(text: string): PortConfig[] {
 	if (/\w+=\w+(,\w+=\w+)*/.test(text)) return [parseLongForm(text)];
 	return parsePortMapping(text).flatMap((mapping) => {
 		if (mapping.hostIp !== '') throw new ValueError('hostip is not supported');
 		const port = { Protocol: mapping.protocol, TargetPort: mapping.containerPort };
 		if (mapping.hostPort === '') return [{ ...port, PublishMode: 'ingress' as const }];
-		// A range before one port of the containers: each of them leads there.
+		// If the host side is a range, publish every port in it to the same target port.
 		const [first = 0, last = first] = mapping.hostPort.split('-').map(Number);
 		return Array.from({ length: last - first + 1 }, (_, i) => ({
 			...port,
@@ -79,7 +79,10 @@ function portNumber(what: string, text: string): number {
 	}
 }
 
-/** '[ip:][host:]container[/protocol]' with ranges. Texts: docker/go-connections, nat.ParsePortSpec. @throws ValueError */
+/**
+ * Parses '[ip:][host:]container[/protocol]', where the ports may be ranges. Source: docker/go-connections,
+ * nat.ParsePortSpec. @throws ValueError
+ */
 export function parsePortMapping(text: string): PortMapping[] {
 	const parts = text.split(':');
 	const [container = '', given = ''] = parts.pop()!.split('/');

@@ -2,11 +2,11 @@ import { ValueError } from '../errors.ts';
 import { goQuote } from '../../formats/go-quote.ts';
 
 /**
- * An address of a TCP port as Docker's client takes it: 'host', 'host:port', ':port', '[::1]:port', a path behind it.
- * @param rest without 'tcp://'
- * @param given as it was typed, for messages
- * @returns 'host:port' and the path
- * @throws ValueError. Source: docker/cli opts/hosts.go, ParseTCPAddr, with Go's url.Parse and net.SplitHostPort
+ * Normalises a TCP address to 'host:port' plus any path, filling in defaults. Source: docker/cli opts/hosts.go,
+ * ParseTCPAddr.
+ * @param rest the address without 'tcp://'
+ * @param given the original input, for error messages
+ * @throws ValueError
  */
 export function parseTcpAddress(rest: string, given: string, defaults: { host: string; port: string }): string {
 	const [, authority = '', path = ''] = /^([^/?#]*)([^?#]*)/.exec(rest) ?? [];
@@ -18,14 +18,14 @@ export function parseTcpAddress(rest: string, given: string, defaults: { host: s
 	return joinHostPort(found.host || defaults.host, found.port || defaults.port) + path;
 }
 
-/** Where a node of a swarm listens, as --listen-addr takes it. @returns 'host:port' @throws ValueError */
+/** Normalises a `--listen-addr` value to 'host:port'. @throws ValueError */
 export function parseNodeAddress(text: string): string {
 	const rest = text.startsWith('tcp://') ? text.slice(6) : text;
 	if (rest.includes('://')) throw new ValueError(`invalid proto, expected tcp: ${text}`);
 	return rest === '' ? '0.0.0.0:2377' : parseTcpAddress(rest, text, { host: '0.0.0.0', port: '2377' });
 }
 
-/** What Go's url.Parse says of a host with a port; undefined if it takes it. */
+/** Returns the error message of Go's url.Parse for an invalid 'host:port', or undefined if it's valid. */
 function whatUrlsForbid(address: string): string | undefined {
 	const close = address.lastIndexOf(']');
 	if (address.startsWith('[') && close < 0) return "missing ']' in host";

@@ -11,7 +11,7 @@ export interface Ulimit {
 const ULIMITS =
 	'as core cpu data fsize locks memlock msgqueue nice nofile nproc rss rtprio rttime sigpending stack'.split(' ');
 
-/** 'nofile=1024:2048' (soft, then hard). Source: docker/go-units, ParseUlimit. @throws ValueError */
+/** Parses 'name=soft[:hard]', such as 'nofile=1024:2048'. Source: docker/go-units, ParseUlimit. @throws ValueError */
 export function parseUlimit(text: string): Ulimit {
 	const { key, value } = cutPair(text);
 	if (value === undefined) throw new ValueError(`invalid ulimit argument: ${text}`);
@@ -19,7 +19,7 @@ export function parseUlimit(text: string): Ulimit {
 	const limits = value.split(':');
 	if (limits.length > 2)
 		throw new ValueError(`too many limit value arguments - ${value}, can only have up to two, \`soft[:hard]\``);
-	// The second is looked at first.
+	// Parse the hard limit first, so that errors come in the same order as in go-units.
 	const given = limits[1] === undefined ? undefined : parseInt10(limits[1]);
 	const soft = parseInt10(limits[0]!);
 	const hard = given ?? soft;

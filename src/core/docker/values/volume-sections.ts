@@ -1,4 +1,6 @@
-/** 'data:/var/lib/data:ro' cut at colons, except after a single letter, which is a Windows drive. */
+/**
+ * Splits a volume spec at its colons. A colon after a single letter is kept, because it's part of a Windows drive name.
+ */
 export function volumeSections(spec: string): string[] {
 	const sections = [''];
 	for (const char of spec) {

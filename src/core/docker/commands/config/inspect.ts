@@ -5,7 +5,7 @@ import { inspecting, prettyLabels } from '../swarm-data.ts';
 
 export const inspect = inspecting('config', describe);
 
-/** `--pretty` */
+/** Formats a config for `inspect --pretty`. */
 function describe({ ID: id, Spec: spec, CreatedAt: created, UpdatedAt: updated }: Config): string {
 	let text = `ID:\t\t\t${id}\nName:\t\t\t${spec.Name}\n`;
 	text += prettyLabels(spec.Labels);

@@ -7,7 +7,7 @@ import { DetachWatch } from '../../values/detach-keys.ts';
 import { CliError } from '../../errors.ts';
 import { isTermination } from '../../patience.ts';
 
-/** The keys to detach were typed. Whoever does not expect it ends with it. */
+/** Thrown when the user types the detach key sequence. If uncaught, it makes the command fail. */
 export class Detached extends CliError {
 	constructor() {
 		super('read escape sequence');
@@ -15,10 +15,10 @@ export class Detached extends CliError {
 }
 
 /**
- * Joins the client's terminal to a container's: its output to ours, our input to it, until its output ends.
- * @throws Detached
- * @param options.interrupted what Ctrl-C does to a client since 28, besides what `onSignal` does
- * @param options.onSignal told of Ctrl-C and the like when there is no terminal in between; without it they end the client
+ * Connects the client's stdin, stdout and stderr to a container until the container's output ends.
+ * @param options.interrupted whether Ctrl-C stops the streaming, in Docker 28 and later
+ * @param options.onSignal forwards signals to a container that has no TTY
+ * @throws DetachedError
  */
 export function* exchange(
 	context: CommandContext,
@@ -32,7 +32,7 @@ export function* exchange(
 ): Process<void> {
 	const terminal = options.tty ? context.sys.terminal(0) : undefined;
 	const restore = options.input && terminal ? terminal.setRaw() : undefined;
-	// A terminal that is not raw puts a carriage return of its own before each end of a line.
+	// A terminal in cooked mode adds an extra carriage return before each newline.
 	const isCooked = options.tty && !restore && context.isTerminal;
 	let isDetached = false;
 	const leave = (): void => {
@@ -93,12 +93,12 @@ function* pumpInput(
 	}
 }
 
-/** All of a stream to where it belongs. */
+/** Copies a stream to stdout and stderr until it ends. */
 export function* copyOutput(context: CommandContext, stream: ApiStream): Process<void> {
 	yield* exchange(context, stream, { input: false, tty: false });
 }
 
-/** Older clients fall back to the default keys instead. @throws CliError */
+/** Throws a CliError if the detach keys are invalid. Older clients skip this check and use the default keys. */
 export function checkDetachKeys({ flags, config, era }: CommandContext): void {
 	const text = flags.string('detach-keys') || config.string('detachKeys');
 	if (!era.capabilities.checksValues || detachKeys(text) !== undefined) return;

@@ -37,7 +37,7 @@ export const attach: Command = {
 			yield* engine.post(`/containers/${container.Id}/kill`, { signal: signal.replace('SIG', '') });
 		};
 		if (tty) {
-			// So that what runs there draws its prompt again.
+			// Resize the TTY and then restore its size, to make the container's shell redraw its prompt.
 			yield* resize(context, container.Id, undefined, 1);
 			yield* resize(context, container.Id);
 		}

@@ -14,10 +14,10 @@ import type { PathStat } from '../../../api/wire/container.ts';
 import { humanSize } from '../../format/units.ts';
 import type { Process } from '../../../sim/process.ts';
 
-/** Bits of os.FileMode. */
+/** The directory bit of Go's os.FileMode. */
 const DIRECTORY = 2 ** 31;
 
-/** Source: docker/cli cli/command/container/cp.go; texts by the real client 28.2.2. */
+/** Source: docker/cli cli/command/container/cp.go. The messages match client 28.2.2. */
 export const cp: Command = {
 	path: 'container cp',
 	also: ['cp'],
@@ -68,7 +68,10 @@ interface ContainerPath {
 	path: string;
 }
 
-/** 'web:/tmp'; what begins with a dot or a slash is a path on this machine. */
+/**
+ * Splits an argument such as 'web:/tmp' into container and path. Arguments that start with a dot or slash are local
+ * paths.
+ */
 function splitPath(text: string): ContainerPath {
 	const colon = text.indexOf(':');
 	if (colon < 1 || /^[./]/.test(text)) return { container: '', path: text };
@@ -161,7 +164,7 @@ function* statIfThere({ engine }: CommandContext, to: ContainerPath, path: strin
 	try {
 		return statOf(yield* engine.request('HEAD', archivePath(to), { query: { path } }));
 	} catch (error) {
-		// Whether the container or only the path is missing is told by the copying itself.
+		// Ignore "not found". If the container itself is missing, the copy request will report that.
 		if (isNotFound(error)) return undefined;
 		throw error;
 	}
@@ -181,7 +184,10 @@ function localStat(context: CommandContext, path: string, follow: boolean): stri
 	}
 }
 
-/** At a terminal alone. @param knowsFiles whether the client has looked at the sizes of the files */
+/**
+ * Prints the "Successfully copied" message if stderr is a terminal.
+ * @param hasFileSizes true if the real client would know the file sizes as well as the archive size
+ */
 function* tellSize(context: CommandContext, archive: string, target: string, knowsFiles: boolean): Process<void> {
 	if (context.flags.bool('quiet') || !context.sys.terminal(2)) return;
 	let size = humanSize(byteLength(archive), 3);

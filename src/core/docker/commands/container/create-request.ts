@@ -25,8 +25,8 @@ import { refusal } from './refusal.ts';
 import { securityOptionsOf } from './security-options.ts';
 
 /**
- * The body of POST /containers/create; every field the client sends, used or not. What is
- * wrong is found in the client's order (docker/cli container/opts.go, parse), and ends with a pointer to the help.
+ * Builds the body of POST /containers/create, including the unused fields that the real client sends. Flags are
+ * validated in the same order as in docker/cli (container/opts.go, parse).
  */
 export function* createRequestOf(context: CommandContext): Process<ContainerCreateRequest> {
 	try {
@@ -130,12 +130,12 @@ function streams(flags: FlagValues): string[] {
 	return flags.list('attach').map((name) => name.toLowerCase());
 }
 
-/** As the API's client writes them: with their prefix, in order. */
+/** Returns the capabilities in a flag, sorted and prefixed with CAP_, as Docker's API client sends them. */
 function capabilities(flags: FlagValues, name: string): string[] | null {
 	return flags.changed(name) ? [...new Set(flags.list(name).map(capability))].sort() : null;
 }
 
-/** What has a source is a bind; a path alone is a volume without a name. */
+/** Splits the `--volume` values into binds, which have a source, and anonymous volumes, which don't. */
 function volumesOf(context: CommandContext): { binds: string[]; volumes: Record<string, Record<string, never>> } {
 	const texts = context.flags.list('volume');
 	if (texts.includes('')) throw new ValueError('invalid empty volume spec');
@@ -146,7 +146,10 @@ function volumesOf(context: CommandContext): { binds: string[]; volumes: Record<
 	};
 }
 
-/** Read by the loader of Compose files. Source: docker/cli container/opts.go, parse. @throws ValueError */
+/**
+ * Returns true if a volume spec has a source. Like docker/cli (container/opts.go), this uses the Compose volume syntax.
+ * @throws ValueError
+ */
 function hasSource(text: string): boolean {
 	const sections = text.length <= 2 ? [text] : volumeSections(text);
 	for (const [i, section] of sections.entries()) {
@@ -160,7 +163,10 @@ function flagGiven(flags: FlagValues, name: string): boolean {
 	return flags.given.includes(name);
 }
 
-/** `-e NAME` takes the variable over; where there is none the word goes as it is. Source: docker/cli opts/env.go, ValidateEnv. */
+/**
+ * Expands `-e NAME` with the value from the client's environment, if the variable is set. Source: docker/cli
+ * opts/env.go, ValidateEnv.
+ */
 function fromEnvironment(context: CommandContext, text: string): string[] {
 	if (text.includes('=')) return [text];
 	const value = context.sys.env.get(text);
@@ -184,7 +190,10 @@ function portsOf(flags: FlagValues): {
 	return { exposed, bindings };
 }
 
-/** 'published=8080,target=80' as '8080:80/tcp'. Source: docker/cli container/opts.go, convertToStandardNotation. */
+/**
+ * Converts 'published=8080,target=80' to '8080:80/tcp'. Source: docker/cli container/opts.go,
+ * convertToStandardNotation.
+ */
 function shortForm(text: string): string {
 	if (!text.includes('=')) return text;
 	const fields: Record<string, string> = { protocol: 'tcp', published: '', target: '' };
@@ -196,7 +205,7 @@ function shortForm(text: string): string {
 	return `${fields['published']}:${fields['target']}/${fields['protocol']}`;
 }
 
-/** '80', '53/udp', '100-102'. */
+/** Expands an `--expose` value, such as '80', '53/udp' or '100-102', into a list of ports. */
 function exposedPorts(text: string): string[] {
 	if (text.includes(':')) throw new ValueError(`invalid port format for --expose: ${text}`);
 	const [range = '', protocol = 'tcp'] = text.split('/');
@@ -210,7 +219,7 @@ function exposedPorts(text: string): string[] {
 	}
 }
 
-/** Rows, then columns, when there is a terminal. */
+/** Returns the terminal size as [rows, columns], or [0, 0] if stdout isn't a terminal. */
 export function consoleSize(context: CommandContext): [number, number] {
 	const terminal = context.sys.terminal(1);
 	return terminal ? [terminal.rows, terminal.columns] : [0, 0];

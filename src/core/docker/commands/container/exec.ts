@@ -42,7 +42,7 @@ export const exec: Command = {
 		const tty = flags.bool('tty');
 		const input = flags.bool('interactive') && !detached;
 		if (tty && input && !context.sys.terminal(0)) throw new CliError('the input device is not a TTY');
-		// The clients of 1.12 did not look first.
+		// Check that the container exists. Docker 1.12 clients skip this request.
 		if (context.era.commandLine === 'cobra') yield* inspectContainer(engine, container);
 		const env = [...(yield* readEnvFiles(context, flags.list('env-file'))), ...flags.list('env')];
 		const request: ExecCreateRequest = {
@@ -71,7 +71,7 @@ export const exec: Command = {
 		if (tty) yield* resize(context, id, `/exec/${id}/resize`);
 		if (response.stream) {
 			yield* exchange(context, response.stream, { input, tty, interrupted: 'stops' });
-			// A client since 28 that is interrupted has nothing to complain of.
+			// Since Docker 28, an interrupted `exec` exits successfully.
 			if (context.patience.isTried) return 0;
 		}
 		const state = yield* engine.get<ExecInspect>(`/exec/${id}/json`);

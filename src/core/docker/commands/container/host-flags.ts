@@ -4,7 +4,7 @@ import type { FlagValues } from '../../flags.ts';
 import { isDeviceName, parseDevice, type DeviceMapping, type DeviceRequest } from '../../values/device.ts';
 import { pairs } from '../service/spec-from-flags.ts';
 
-/** Flags whose value goes into a field of HostConfig as it is. */
+/** Maps flags to the HostConfig fields that take their values unchanged. */
 const PLAIN = {
 	string: {
 		'cgroup-parent': 'CgroupParent',
@@ -41,7 +41,7 @@ const PLAIN = {
 		'read-only': 'ReadonlyRootfs',
 		rm: 'AutoRemove'
 	},
-	/** Lists that are null when nothing was asked. */
+	/** Lists that are null if the flag isn't set. */
 	list: {
 		'add-host': 'ExtraHosts',
 		'device-cgroup-rule': 'DeviceCgroupRules',
@@ -49,7 +49,7 @@ const PLAIN = {
 		link: 'Links',
 		'volumes-from': 'VolumesFrom'
 	},
-	/** Lists that are empty when nothing was asked. */
+	/** Lists that are empty if the flag isn't set. */
 	emptyList: { dns: 'Dns', 'dns-option': 'DnsOptions', 'dns-search': 'DnsSearch' },
 	values: {
 		'blkio-weight-device': 'BlkioWeightDevice',
@@ -76,13 +76,13 @@ export function plainHostFields(flags: FlagValues): HostConfig {
 	return fields;
 }
 
-/** 'a=1.2.3.4' is the newer way of writing 'a:1.2.3.4'. */
+/** Converts the newer syntax 'host=1.2.3.4' to 'host:1.2.3.4'. */
 function withColon(host: string): string {
 	const at = host.search(/[:=]/);
 	return `${host.slice(0, at)}:${host.slice(at + 1)}`;
 }
 
-/** Devices by path, and those that a driver has to find. @throws ValueError */
+/** Converts `--device` and `--gpus` to device mappings and driver requests. @throws ValueError */
 export function devicesOf(flags: FlagValues): { Devices: DeviceMapping[]; DeviceRequests: DeviceRequest[] | null } {
 	const texts = flags.list('device');
 	const names = texts.filter(isDeviceName);
@@ -96,7 +96,10 @@ export function devicesOf(flags: FlagValues): { Devices: DeviceMapping[]; Device
 
 const isMember = (mode: string): boolean => /^container:/.test(mode);
 
-/** What Docker's API knows as modes; ipc and isolation are looked at by the engine alone. In the client's order. */
+/**
+ * The namespace modes that the client validates, in docker/cli's order. Only the engine validates `--ipc` and
+ * `--isolation`.
+ */
 const MODES: readonly (readonly [flag: string, what: string, isValid: (mode: string) => boolean])[] = [
 	['pid', 'PID', (mode) => mode === '' || mode === 'host' || isMember(mode)],
 	['uts', 'UTS', (mode) => mode === '' || mode === 'host'],
@@ -111,7 +114,10 @@ export function checkModes(flags: FlagValues): void {
 	}
 }
 
-/** 'on-failure:3'. Source: docker/cli opts/parse.go, ParseRestartPolicy. @throws ValueError */
+/**
+ * Parses a `--restart` value such as 'on-failure:3'. Source: docker/cli opts/parse.go, ParseRestartPolicy. @throws
+ * ValueError
+ */
 export function restartPolicyOf(flags: FlagValues): { Name: string; MaximumRetryCount: number } {
 	const text = flags.string('restart');
 	const at = text.indexOf(':');
@@ -131,7 +137,7 @@ export function logConfigOf(flags: FlagValues): { Type: string; Config: Record<s
 	return { Type: driver, Config: pairs(flags.list('log-opt')) ?? {} };
 }
 
-/** undefined when none was asked. @throws ValueError */
+/** Returns the `--storage-opt` values, or undefined if the flag isn't set. @throws ValueError */
 export function storageOptions(flags: FlagValues): Record<string, string> | undefined {
 	if (!flags.changed('storage-opt')) return undefined;
 	for (const text of flags.list('storage-opt')) {
@@ -140,7 +146,7 @@ export function storageOptions(flags: FlagValues): Record<string, string> | unde
 	return pairs(flags.list('storage-opt'));
 }
 
-/** In the client's order. @throws ValueError */
+/** Rejects negative health check options, in the same order as docker/cli. @throws ValueError */
 export function checkHealthFlags(flags: FlagValues): void {
 	const names = ['interval', 'timeout', 'retries', 'start-period', 'start-interval'].map((name) => `health-${name}`);
 	const negative = flags.bool('no-healthcheck') ? undefined : names.find((name) => flags.number(name) < 0);

@@ -79,7 +79,7 @@ export const containerColumns: Column<ContainerRow>[] = [
 					.length
 			)
 	},
-	// Only engines with several platforms per image fill it in.
+	// Only engines that store multi-platform images report the platform.
 	{ name: 'Platform', header: 'PLATFORM', since: '28.2', value: ({ container }) => platformOf(container) },
 	{ name: 'HealthStatus', header: 'HEALTH STATUS', since: '29', value: ({ container }) => healthOf(container) },
 	{
@@ -98,7 +98,7 @@ function platformOf({ ImageManifestDescriptor: manifest }: ContainerSummary): St
 	return new Stringer([os, architecture, variant].filter(Boolean).join('/'), manifest.platform);
 }
 
-/** Engines before API 1.52 only tell it in the status. */
+/** Returns the health status. Before API 1.52, it has to be extracted from the Status text. */
 function healthOf({ Health, Status }: ContainerSummary): string {
 	return Health?.Status ?? /\((?:health: )?(healthy|unhealthy|starting)\)$/.exec(Status)?.[1] ?? '';
 }
@@ -127,7 +127,7 @@ export const ls: Command = {
 			type: 'int',
 			def: '-1',
 			text: 'Show n last created containers (includes all states)',
-			// Help shows `-n, -- int`.
+			// In 1.12.0-rc1, the flag has no long name, so help shows `-n, -- int`.
 			was: { '1.12.0-rc1': { name: '', as: 'last' } }
 		},
 		{ name: 'latest', short: 'l', type: 'bool', text: 'Show the latest created container (includes all states)' },
@@ -148,7 +148,7 @@ export const ls: Command = {
 		const quiet = flags.bool('quiet');
 		tryFormat(context, format);
 		const last = flags.bool('latest') ? 1 : flags.number('last');
-		// The word json asks for no sizes; `--size=false` is an answer, too.
+		// Request sizes if the template may print them, except with `--format json` or an explicit `--size=false`.
 		const wantsSize = format !== 'json' && /\.Size|json/.test(format);
 		const withSize = flags.bool('size') || (!quiet && !flags.changed('size') && wantsSize);
 		const containers = yield* context.engine.get<ContainerSummary[]>('/containers/json', {
@@ -189,7 +189,9 @@ function commandText({ container, truncate, era }: ContainerRow): string {
 
 const IGNORED = 'WARNING: Ignoring custom format, because both --format and --quiet are set.';
 
-/** A template is tried on no container before the engine is asked: it says whether sizes are wanted. */
+/**
+ * Runs the template on an empty container. Like docker/cli, this reports template errors before contacting the engine.
+ */
 function tryFormat(context: CommandContext, format: string): void {
 	const source = (format || context.config.string('psFormat')).trim().replace(/^table/, '');
 	if (source === 'json' || source === '') return;
@@ -205,7 +207,7 @@ function tryFormat(context: CommandContext, format: string): void {
 	}
 }
 
-/** Other engines than ours leave fields out. */
+/** Widens the type so that every field may be missing, because other engines omit some fields. */
 function given(container: ContainerSummary): { [K in keyof ContainerSummary]: ContainerSummary[K] | null | undefined } {
 	return container;
 }
@@ -218,11 +220,11 @@ function imageText({ container, truncate }: ContainerRow): string {
 	return familiarImage(container.Image);
 }
 
-/** Without the names that links give it. */
+/** Formats a container's names. Truncated output omits link aliases, which contain a slash. */
 function namesText({ container, truncate }: ContainerRow): string {
 	const names = (given(container).Names ?? []).map((name) => name.replace(/^\//, ''));
 	const own = names.find((name) => !name.includes('/'));
-	// Where all have a slash (a standalone Swarm's 'node-1/db') none is a link's.
+	// If every name contains a slash, as in standalone Swarm ('node-1/db'), show them all.
 	return truncate && own !== undefined ? own : names.join(',');
 }
 
@@ -232,7 +234,7 @@ function sizeText({ container }: ContainerRow): string {
 	return total > 0 ? `${written} (virtual ${humanSize(total, 3)})` : written;
 }
 
-/** '80/tcp', '0.0.0.0:8088->80/tcp': ports side by side become ranges. Source: docker/cli formatter, DisplayablePorts. */
+/** Formats the PORTS column, merging consecutive ports into ranges. Source: docker/cli formatter, DisplayablePorts. */
 function portsCell({ container, era }: ContainerRow): string {
 	const text = portsText(given(container).Ports ?? []);
 	return era.capabilities.ipv6Brackets ? text : text.replace(/\[([\da-f:]+)\]/g, '$1');

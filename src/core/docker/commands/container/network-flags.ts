@@ -4,7 +4,7 @@ import type { FlagValues } from '../../flags.ts';
 import type { NetworkAttachment } from '../../values/network-attachment.ts';
 import { isUserDefinedNetwork } from '../../../api/wire/predefined-networks.ts';
 
-/** What a client sends of an endpoint of which nothing was said. */
+/** The endpoint settings that the client sends if no options are set. */
 export const EMPTY_ENDPOINT: EndpointSettings = {
 	IPAMConfig: null,
 	Links: null,
@@ -23,7 +23,7 @@ export const EMPTY_ENDPOINT: EndpointSettings = {
 	DNSNames: null
 };
 
-/** What a flag says of the first network, and what it may not be said together with. In the client's order. */
+/** Flags that apply to the first network, as [flag, field, conflict message], in docker/cli's order. */
 const OF_THE_FIRST = [
 	['network-alias', 'Aliases', '--network-alias and per-network alias'],
 	['link', 'Links', '--link and per-network links'],
@@ -33,7 +33,7 @@ const OF_THE_FIRST = [
 	['link-local-ip', 'LinkLocalIPs', '--link-local-ip and per-network link-local IP addresses']
 ] as const;
 
-/** Under either name of the flag. */
+/** Returns the values of `--network` and its alias `--net`. */
 function networksOf(flags: FlagValues): NetworkAttachment[] {
 	return [...flags.all<NetworkAttachment>('net'), ...flags.all<NetworkAttachment>('network')];
 }
@@ -42,7 +42,10 @@ export function networkMode(flags: FlagValues): string {
 	return networksOf(flags)[0]?.Target ?? 'default';
 }
 
-/** Networks of a new container. Source: docker/cli container/opts.go, parseNetworkOpts. @throws ValueError */
+/**
+ * Builds the network endpoints of a new container. Source: docker/cli container/opts.go, parseNetworkOpts. @throws
+ * ValueError
+ */
 export function endpointsOf(flags: FlagValues): Record<string, EndpointSettings> {
 	const given = networksOf(flags);
 	const wanted: NetworkAttachment[] = given.length > 0 ? given : [{ Target: 'default' }];
@@ -51,7 +54,7 @@ export function endpointsOf(flags: FlagValues): Record<string, EndpointSettings>
 		const endpoint = endpointOf(i === 0 ? withFlags(attachment, flags) : attachment);
 		const { Target: name } = attachment;
 		if (endpoints[name]) throw new ValueError(`network "${name}" is specified multiple times`);
-		// One network without more to say about it is told by HostConfig.NetworkMode alone.
+		// A single network without options needs no endpoint, because HostConfig.NetworkMode already names it.
 		if (given.length === 1 && JSON.stringify(endpoint) === JSON.stringify(EMPTY_ENDPOINT)) continue;
 		endpoints[name] = endpoint;
 	}
@@ -70,7 +73,7 @@ function withFlags(attachment: NetworkAttachment, flags: FlagValues): NetworkAtt
 		if (before !== undefined && before.length > 0) {
 			throw new ValueError(`conflicting options: cannot specify both ${both}`);
 		}
-		// On the default network a link is one of the old kind (HostConfig.Links).
+		// Links on the default network are legacy links, which belong in HostConfig.Links instead.
 		if (field === 'Links' && !isUserDefinedNetwork(attachment.Target)) continue;
 		if (field === 'Aliases' || field === 'Links' || field === 'LinkLocalIPs') whole[field] = flags.list(flag);
 		else whole[field] = flags.string(flag);

@@ -39,7 +39,7 @@ export const prune: Command = {
 	}
 };
 
-/** @returns what was deleted, as the client lists it, and the bytes */
+/** Removes stopped containers. Returns the text to print and the number of bytes reclaimed. */
 export function* pruneContainers(
 	context: CommandContext,
 	filters: FilterQuery

@@ -2,9 +2,9 @@ import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
 
 /**
- * `docker run` and `docker create` end with a pointer to their help; until 20.10 not where the start failed.
- * Source of the wordings: the clients 28.2.2, 20.10.24, 19.03, 1.12.3 and 1.12.0-rc1, asked for an engine that is not there
- * and for a restart policy that is none.
+ * Creates an error for `docker run` or `docker create` that ends with a hint to use `--help`. Up to Docker 20.10, start
+ * failures have no hint.
+ * The wording was recorded from clients 28.2.2, 20.10.24, 19.03, 1.12.3 and 1.12.0-rc1.
  */
 export function refusal(
 	{ era, path }: Pick<CommandContext, 'era' | 'path'>,
@@ -12,7 +12,7 @@ export function refusal(
 	code = 125,
 	isStarting = false
 ): CliError {
-	// 1.12 put a second dot behind the engine's.
+	// Docker 1.12 appends a full stop even if the message already ends with one.
 	const sentence = `${era.commandLine === 'mflag' ? text : text.replace(/\.$/, '')}.`;
 	if (isStarting && !era.capabilities.problemFirst) return new CliError(`docker: ${sentence}`, code);
 	const help = `'docker ${path.replace(/^container /, '')} --help'`;

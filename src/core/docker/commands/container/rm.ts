@@ -28,7 +28,7 @@ export const rm: Command = {
 					force: flags.bool('force') ? '1' : undefined
 				});
 			} catch (error) {
-				// What is not there need not be removed by force: told, but no failure.
+				// With `--force`, a missing container only causes a warning.
 				if (!(isNotFound(error) && flags.bool('force') && context.era.capabilities.forgivingForce)) throw error;
 				return yield* context.warn((error as Error).message);
 			}

@@ -14,7 +14,7 @@ import { checkAttachmentAddresses } from '../../values/network-attachment.ts';
 import { MOUNT_TYPE } from '../mounts.ts';
 import { NO_CONTENT_TRUST, NO_KERNEL_MEMORY } from '../removed-flags.ts';
 
-/** Flags for Windows, which later clients only show there. */
+/** Marks Windows-only flags. Clients after 1.12 hide these flags on Linux. */
 const WINDOWS = { until: '1.12.3', leftOut: true } as const;
 
 /** Flags that `docker run` and `docker create` share. */
@@ -184,7 +184,7 @@ export const CREATE_FLAGS: readonly Flag[] = [
 	},
 	{ name: 'mount', ...MOUNT_TYPE, since: '19.03', text: 'Attach a filesystem mount to the container' },
 	{ name: 'name', type: 'string', text: 'Assign a name to the container' },
-	// Later clients take the old name, too, without listing it.
+	// Newer clients still accept the old name `--net`, but hide it from help.
 	{ name: 'net', type: 'network', since: '1.12.3', text: 'Connect a container to a network', hidden: true },
 	{
 		name: 'network',
@@ -257,7 +257,7 @@ export const CREATE_FLAGS: readonly Flag[] = [
 	{ name: 'workdir', short: 'w', type: 'string', text: 'Working directory inside the container' }
 ];
 
-/** What is different about them in `docker run`. */
+/** Overrides for the shared flags that differ between `docker run` and `docker create`. */
 const OF_RUN: Readonly<Record<string, Partial<Flag>>> = {
 	pull: {
 		text: 'Pull image before running ("always", "missing", "never")',

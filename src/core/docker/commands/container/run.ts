@@ -38,20 +38,21 @@ export const run: Command = {
 		if (removes) delete request.HostConfig?.['AutoRemove'];
 		const created = yield* guarded(context, createContainer(context, request));
 		for (const warning of created.Warnings ?? []) yield* context.warn(`WARNING: ${warning}`);
-		// Source: docker/docker v1.12.3, api/client/container/run.go: only now.
+		// Docker 1.12 only checks this conflict after creating the container. Source: docker/docker v1.12.3,
+		// api/client/container/run.go.
 		if (removes && /^(always|on-failure)/.test(flags.string('restart')))
 			throw new CliError('Conflicting options: --restart and --rm');
 		if (detached) return yield* runDetached(context, created.Id);
 		try {
 			return yield* runAttached(context, created.Id, request);
 		} finally {
-			// Until 1.12 it was the client that removed.
+			// In Docker 1.12, the client implements `--rm` instead of the engine.
 			if (removes) yield* context.engine.delete(`/containers/${created.Id}`, { v: '1', force: '1' });
 		}
 	}
 };
 
-/** Creates the container; when the engine does not have the image, pulls it first. */
+/** Creates a container, pulling its image first if necessary. */
 export function* createContainer(
 	context: CommandContext,
 	request: ContainerCreateRequest
@@ -79,7 +80,10 @@ export function* createContainer(
 	}
 }
 
-/** 'linux/amd64'. @throws CliError */
+/**
+ * Returns the normalised `--platform` value, such as 'linux/amd64', or undefined if the flag isn't set. @throws
+ * CliError
+ */
 function createPlatform(context: CommandContext): string | undefined {
 	refuseContentTrust(context);
 	const json = platformQuery(
@@ -91,7 +95,10 @@ function createPlatform(context: CommandContext): string | undefined {
 	return [os, architecture, ...(variant === undefined ? [] : [variant])].join('/');
 }
 
-/** `--cidfile`: must not be there before, and holds the ID when there is one. Source: docker/cli container/create.go, newCIDFile. */
+/**
+ * Checks that the `--cidfile` doesn't exist yet, and returns a function that writes the container ID to it. Source:
+ * docker/cli container/create.go, newCIDFile.
+ */
 function newIdFile(
 	{ sys }: CommandContext,
 	given: unknown
@@ -112,7 +119,7 @@ function* runDetached(context: CommandContext, id: string): Process<number> {
 	try {
 		yield* guarded(context, context.engine.post(`/containers/${id}/start`), true);
 	} finally {
-		// The ID is shown also when the start failed, for example because a port is taken.
+		// Print the ID even if the start failed, for example because a port is in use.
 		waiting.stop();
 		yield* context.printLine(id);
 	}
@@ -158,7 +165,7 @@ function* runAttached(context: CommandContext, id: string, request: ContainerCre
 	}
 }
 
-/** What waits for the container's end is told that there will be none; so these clients said until 20.10. */
+/** Starts the container. If that fails, some older clients also log that their pending wait request was cancelled. */
 function* starting(context: CommandContext, id: string): Process<void> {
 	try {
 		yield* guarded(context, context.engine.post(`/containers/${id}/start`), true);
@@ -171,19 +178,25 @@ function* starting(context: CommandContext, id: string): Process<void> {
 	}
 }
 
-/** @param by how much larger than the terminal */
+/**
+ * Resizes the container's TTY to match the client's terminal.
+ * @param extra the number of rows and columns to add
+ */
 export function* resize(context: CommandContext, id: string, path = `/containers/${id}/resize`, by = 0): Process<void> {
 	const terminal = context.sys.terminal(1);
 	if (!terminal) return;
 	try {
 		yield* context.engine.post(path, { h: String(terminal.rows + by), w: String(terminal.columns + by) });
 	} catch (error) {
-		// The container may have ended already. Docker's client carries on, and shows its output.
+		// Ignore API errors, as Docker does, because the container may already have exited.
 		if (!(error instanceof CliError)) throw error;
 	}
 }
 
-/** What goes wrong before the container runs: 127 for a command that is not there, 126 for one that may not run, else 125. */
+/**
+ * Runs `work` and gives its errors the exit codes of `docker run`: 127 if the command wasn't found, 126 if it can't be
+ * executed, and 125 otherwise.
+ */
 function* guarded<T>(context: CommandContext, work: Process<T>, isStarting = false): Process<T> {
 	try {
 		return yield* work;

@@ -4,7 +4,9 @@ import { CliError } from '../../errors.ts';
 import { goQuote } from '../../../formats/go-quote.ts';
 import { readTextFile } from '../../files.ts';
 
-/** What `systempaths=unconfined` leaves open is said beside the options. */
+/**
+ * The HostConfig fields set by `--security-opt`. The option `systempaths=unconfined` is sent as two empty path lists.
+ */
 export interface SecurityOptions {
 	SecurityOpt: string[] | null;
 	MaskedPaths: string[] | null;

@@ -7,7 +7,7 @@ import { resize } from './run.ts';
 import { watchExit } from './wait-request.ts';
 import { inspectContainer } from '../../inspect-container.ts';
 
-/** Later clients only have them for experimental engines. */
+/** Marks the checkpoint flags. Clients after 19.03 only offer them if the engine is in experimental mode. */
 const CHECKPOINTS = { since: '19.03', until: '19.03', leftOut: true } as const;
 
 export const start: Command = {
@@ -62,7 +62,7 @@ function* startAttached(context: CommandContext): Process<number> {
 		if (container.Config.Tty) yield* resize(context, container.Id);
 		if (response.stream)
 			yield* exchange(context, response.stream, { input, tty: container.Config.Tty, interrupted: 'stops' });
-		// What is interrupted tells the container nothing, and has nothing to complain of (asked of the client 28.2.2).
+		// Like client 28.2.2, exit successfully after Ctrl-C, without signalling the container.
 		if (context.patience.isTried) return 0;
 		return (yield* waiting.result()).StatusCode;
 	} catch (error) {

@@ -9,17 +9,17 @@ import { shortId } from '../../format/units.ts';
 import { isTermination } from '../../patience.ts';
 import { jsonLines } from '../json-lines.ts';
 
-/** A container whose numbers are shown. */
+/** One container in the output of `docker stats`. */
 export interface Watched {
-	/** As typed, or the short ID. */
+	/** The container name given on the command line, or the short ID if no names were given. */
 	readonly container: string;
 	stats?: ContainerStats;
-	/** The numbers are not too old. */
+	/** False if `stats` is missing or stale. */
 	isValid: boolean;
 }
 
 export const REFRESH_MS = 500;
-/** Numbers that nobody has renewed for so long are shown no more. */
+/** How long the last stats stay visible after their stream ends, in ms. */
 const STALE_MS = 2000;
 
 interface Follower extends Watched {
@@ -29,8 +29,8 @@ interface Follower extends Watched {
 }
 
 /**
- * Draws the numbers of containers again and again over what stands there; without names of all that run.
- * Source: docker/cli v28 and v29, container/stats.go, RunStats and collect.
+ * Redraws the stats table until interrupted. Shows all running containers if no names were given. Source: docker/cli
+ * v28 and v29, container/stats.go, RunStats and collect.
  */
 export function* watchStats(context: CommandContext, render: (watched: readonly Watched[]) => string): Process<number> {
 	const watched: Follower[] = [];
@@ -65,10 +65,10 @@ export function* watchStats(context: CommandContext, render: (watched: readonly 
 			yield* context.patience.through(pause);
 			if (context.patience.isTried) for (const one of watched) one.isValid = false;
 			const frame = `\x1b[H${render(watched)}`;
-			// The client puts the erasing copy behind the plain one: each line is written twice.
+			// The real client prints each frame twice: first plain, then with erase-line sequences.
 			const erasing = frame.split('\n').map((line) => `${line} \x1b[K\n`);
 			yield* context.print(`${frame}${erasing.join('')}\x1b[J`);
-			// The stream of events ends with the first Ctrl-C; with names there is none that could.
+			// Ctrl-C ends the command by closing the event stream, which is only open if no container names were given.
 			if (context.patience.isTried && names.length === 0) return 130;
 		}
 	} catch (error) {

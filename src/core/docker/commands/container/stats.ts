@@ -14,7 +14,7 @@ interface StatsRow extends Watched {
 
 const NOTHING = '--';
 
-/** What is shown of an answer that is not too old. */
+/** Returns a column formatter that calls `show` for valid stats, and returns `otherwise` for missing or stale stats. */
 function known(show: (stats: ContainerStats) => string, otherwise = NOTHING): (row: StatsRow) => string {
 	return ({ stats, isValid }) => (isValid && stats ? show(stats) : otherwise);
 }
@@ -117,7 +117,7 @@ function cpuPercent(stats: ContainerStats): number {
 	return system > 0 && used > 0 ? (used / system) * cpus * 100 : 0;
 }
 
-/** Without the page cache that the kernel could give back (cgroup v1 and v2 name it differently). */
+/** Returns the memory usage minus the reclaimable page cache. The cache has different keys in cgroup v1 and v2. */
 function memoryUsed({ memory_stats: memory }: ContainerStats): number {
 	const usage = memory.usage ?? 0;
 	const inactive = memory.stats?.['total_inactive_file'] ?? memory.stats?.['inactive_file'] ?? 0;

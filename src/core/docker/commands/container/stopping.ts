@@ -1,6 +1,6 @@
 import { minArgs, type Command } from '../../command.ts';
 
-/** `stop` and `restart`: both end a container by a signal and, after a while, by SIGKILL. */
+/** Defines `docker stop` or `docker restart`, which have the same flags. */
 export function stopping(word: 'stop' | 'restart', short: string): Command {
 	return {
 		path: `container ${word}`,

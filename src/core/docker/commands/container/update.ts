@@ -67,7 +67,7 @@ export const update: Command = {
 	}
 };
 
-/** Fields of the request that are numbers, and their flags. */
+/** Maps the numeric request fields to their flags. */
 const FIELDS: Readonly<Record<string, string>> = {
 	BlkioWeight: 'blkio-weight',
 	CpuShares: 'cpu-shares',

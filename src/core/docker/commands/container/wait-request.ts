@@ -3,10 +3,7 @@ import { inBackground, type Background } from '../../background.ts';
 import type { ContainerWaitResponse } from '../../../api/wire/container.ts';
 import { sleep, type Process } from '../../../sim/process.ts';
 
-/**
- * POST /containers/{id}/wait: the engine sends its headers at once and the exit code as the body when the container
- * has ended.
- */
+/** Waits for a container to exit. The engine sends the response headers immediately, and the body after the exit. */
 export function* waitForExit(context: CommandContext, id: string, condition?: string): Process<ContainerWaitResponse> {
 	const response = yield* context.engine.request('POST', `/containers/${id}/wait`, { query: { condition } });
 	const { stream } = response;
@@ -20,7 +17,10 @@ export function* waitForExit(context: CommandContext, id: string, condition?: st
 	return JSON.parse(text) as ContainerWaitResponse;
 }
 
-/** Asks before a start to be told of the end: afterwards it could be too late. */
+/**
+ * Waits for a container's exit in the background. Call this before starting the container, so that a quick exit isn't
+ * missed.
+ */
 export function* watchExit(
 	context: CommandContext,
 	id: string,

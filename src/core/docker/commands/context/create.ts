@@ -42,7 +42,7 @@ function metaOf(context: CommandContext, name: string): ContextMeta {
 		if (docker.length > 0) throw new CliError('cannot use --docker flag when --from is set');
 		return copyOf(context, from, name, described);
 	}
-	// Without an endpoint it is a copy of what is in use.
+	// If no endpoint is given, copy the current context.
 	if (docker.length === 0) return copyOf(context, context.contextName, name, described);
 	try {
 		return { Name: name, Metadata: described(), Endpoints: { docker: endpointOf(context, docker) } };

@@ -2,7 +2,7 @@ import type { CommandContext } from '../../context.ts';
 import { DEFAULT_CONTEXT, type ContextMeta } from '../../context-store.ts';
 import { CliError } from '../../errors.ts';
 
-/** What `--docker host=…,skip-tls-verify=…` may hold; the help screens list it. */
+/** Help text that lists the keys of the `--docker` flag. */
 export const ENDPOINT_HELP = `Docker endpoint config:
 
 NAME                DESCRIPTION
@@ -22,7 +22,9 @@ const TLS_FILES = ['ca', 'cert', 'key'];
 
 type Endpoint = NonNullable<ContextMeta['Endpoints']['docker']>;
 
-/** @throws CliError. Source: docker/cli cli/command/context/options.go */
+/**
+ * Builds an endpoint from the `--docker` options. Source: docker/cli cli/command/context/options.go. @throws CliError
+ */
 export function endpointOf(context: CommandContext, given: readonly Record<string, string>[]): Endpoint {
 	const config = Object.assign({}, ...given) as Record<string, string>;
 	const unknown = Object.keys(config).filter((key) => !KEYS.includes(key));

@@ -15,7 +15,7 @@ interface ContextRow {
 	error: string;
 }
 
-/** As wide as the longest error of the table. */
+/** The maximum width of the ERROR column, in characters. */
 const ERROR_WIDTH = 45;
 
 const contextColumns: Column<ContextRow>[] = [

@@ -5,9 +5,9 @@ import { absolutePath } from '../../../sim/fs/paths.ts';
 import type { Process } from '../../../sim/process.ts';
 
 /**
- * Where an archive goes: a file, or the standard output. It is checked before the engine is asked.
- * Source: docker/cli cli/command/image/save.go; moby/sys/atomicwriter; the clients 28.2.2 and 20.10.24.
- * @param doing 'save image'
+ * Validates `--output`, and returns a function that writes an archive to that file or to stdout. Source: docker/cli
+ * cli/command/image/save.go, moby/sys/atomicwriter, and clients 28.2.2 and 20.10.24.
+ * @param action describes the operation in error messages, such as 'save image'
  * @throws CliError
  */
 export function archiveOutput(context: CommandContext, doing: string): (archive: string) => Process<void> {
@@ -42,8 +42,8 @@ export function archiveOutput(context: CommandContext, doing: string): (archive:
 }
 
 /**
- * A file that is sent to the engine.
- * @param request method and path as an error names them: 'Post /images/load?quiet=1'
+ * Reads an archive file for upload to the engine.
+ * @param request the request path to show in errors, such as '/images/load?quiet=1'
  * @throws CliError
  */
 export function readArchiveFile(context: CommandContext, path: string, request: string): string {
@@ -53,7 +53,7 @@ export function readArchiveFile(context: CommandContext, path: string, request: 
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
 		if (error.code !== 'EISDIR') throw new CliError(`open ${path}: ${error.text.toLowerCase()}`);
-		// It can be opened; the request fails while it is read.
+		// Go can open a directory, so the real client only fails later, while sending the request body.
 		const host = encodeURIComponent(engine.host.replace(/^unix:\/\//, ''));
 		const url = `http://${host}/v${engine.apiVersion}${request}`;
 		throw new ConnectionError(`error during connect: Post "${url}": read ${path}: is a directory`);

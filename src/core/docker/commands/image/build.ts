@@ -4,7 +4,7 @@ import { NO_CONTENT_TRUST } from '../removed-flags.ts';
 
 /** A flag that only buildx has. */
 const newer = (name: string, type: FlagType, text: string): Flag => ({ name, type, text, since: '28.2' });
-/** One of the classic builder. Buildx takes it without listing it. */
+/** A flag of the legacy builder. Buildx accepts these flags, but hides them from help. */
 const older = (name: string, type: FlagType, text: string): Flag => ({
 	name,
 	type,

@@ -36,7 +36,7 @@ export const imageColumns: Column<ImageRow>[] = [
 	},
 	{ name: 'CreatedAt', header: 'CREATED AT', value: ({ image }) => unixTimeString(image.Created) },
 	{ name: 'Size', header: 'SIZE', value: ({ image }) => humanSize(image.Size, 3) },
-	// Counted by `docker system df` alone; -1 where nobody counted.
+	// The engine reports -1 if it didn't count the containers.
 	{ name: 'Containers', header: 'CONTAINERS', value: ({ image }) => counted(image.Containers, String) },
 	{ name: 'VirtualSize', header: 'SIZE', until: '28.2', value: ({ image }) => humanSize(image.Size) },
 	{ name: 'SharedSize', header: 'SHARED SIZE', value: ({ image }) => counted(image.SharedSize, humanSize) },
@@ -128,7 +128,10 @@ function hasName({ RepoTags }: ImageSummary): boolean {
 	return (RepoTags ?? []).some((name) => name !== `${NONE}:${NONE}`);
 }
 
-/** The first flag that only the old table has, as errors call it. Source: docker/cli cli/command/image/list.go. */
+/**
+ * Returns the name of the first flag that conflicts with `--tree`, for the error message. Source: docker/cli
+ * cli/command/image/list.go.
+ */
 function besideTree(flags: FlagValues): string | undefined {
 	const others = { quiet: 'quiet', 'no-trunc': 'no-trunc', digests: 'show-digest' };
 	const given = Object.entries(others).find(([name]) => flags.bool(name));
@@ -143,7 +146,7 @@ function refuseBesideTree(flags: FlagValues): void {
 
 const VERBS = 'build history import inspect list load ls prune pull push rm save tag'.split(' ');
 
-/** For `docker images ls`. */
+/** Prints a hint if the user typed something like `docker images ls` instead of `docker image ls`. */
 function* hintAtVerb(context: CommandContext, images: readonly ImageSummary[]): Process<void> {
 	const [word = ''] = context.args;
 	const { verbHint } = context.era.capabilities;
@@ -152,8 +155,8 @@ function* hintAtVerb(context: CommandContext, images: readonly ImageSummary[]): 
 }
 
 /**
- * One row per tag; with digests one per tag and digest; what has neither is <none>. What has a digest alone shows it
- * for `--digests` only. Source: docker/cli formatter, imageFormatTaggedAndDigest.
+ * Returns an image's table rows: one per tag, or one per tag and digest if digests are shown. Untagged images get the
+ * tag `<none>`. Source: docker/cli formatter, imageFormatTaggedAndDigest.
  */
 function rowsOf(
 	image: ImageSummary,

@@ -5,7 +5,10 @@ import { architectureOf, isKnownArchitecture, isKnownSystem } from '../../../api
 
 export const PLATFORM_FORM = 'Formatted as "os[/arch[/variant]]" (e.g., "linux/amd64")';
 
-/** `--platform` of `docker save` and `docker load`, which takes a list since 29. @param end of its text in 29 */
+/**
+ * Returns the `--platform` flag of `docker save` and `docker load`, which takes a list since Docker 29.
+ * @param end a suffix for the help text
+ */
 export function platformFlag(verb: 'Save' | 'Load', end = ''): Flag {
 	return {
 		name: 'platform',
@@ -19,8 +22,8 @@ export function platformFlag(verb: 'Save' | 'Load', end = ''): Flag {
 }
 
 /**
- * `--platform` as newer routes take it: JSON. Source: containerd/platforms, Parse.
- * @returns undefined without one. @throws CliError
+ * Returns `--platform` as a JSON query parameter, or undefined if the flag isn't set. Source: containerd/platforms,
+ * Parse. @throws CliError
  */
 export function platformQuery(context: CommandContext, prefix = 'invalid platform: '): string | undefined {
 	const [text = '', ...others] = context.flags.all<string | string[]>('platform').flat();
@@ -38,7 +41,7 @@ export function platformJson(text: string, prefix = ''): string {
 	}
 }
 
-/** Signed images are not modelled; that nothing is to be checked can be said. */
+/** Rejects `--disable-content-trust=false`, because signed images aren't simulated. */
 export function refuseContentTrust(context: CommandContext): void {
 	const { flags, path } = context;
 	if (flags.bool('disable-content-trust') || !context.era.capabilities.contentTrust) return;

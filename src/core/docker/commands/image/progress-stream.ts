@@ -6,7 +6,7 @@ import type { JsonMessage } from '../../../api/wire/image.ts';
 import type { Process } from '../../../sim/process.ts';
 import { jsonLines } from '../json-lines.ts';
 
-/** What a pull or a push tells, drawn as it comes. @throws CliError for what went wrong on the way */
+/** Displays the progress messages of a pull or push as they arrive. @throws CliError if the stream reports an error */
 export function* showProgress(
 	context: CommandContext,
 	stream: ApiStream,

@@ -36,7 +36,7 @@ export const prune: Command = {
 	}
 };
 
-/** @returns what was deleted, as the client lists it, and the bytes */
+/** Removes unused images. Returns the text to print and the number of bytes reclaimed. */
 export function* pruneImages(
 	context: CommandContext,
 	all: boolean,

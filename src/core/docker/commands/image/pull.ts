@@ -41,7 +41,7 @@ export const pull: Command = {
 	}
 };
 
-/** POST /images/create, its progress drawn as it comes. @throws CliError */
+/** Pulls an image and displays the progress. @throws CliError */
 export function* pullImage(
 	context: CommandContext,
 	name: string,

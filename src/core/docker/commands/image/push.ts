@@ -65,7 +65,7 @@ Image index won't be pushed, meaning that other manifests, including attestation
 	}
 };
 
-/** Pushes one tag for another command, which shows the progress in its own way. @throws CliError */
+/** Pushes one tag, and passes each progress message to a callback. @throws CliError */
 export function* pushImage(
 	{ engine, config }: Pick<CommandContext, 'engine' | 'config'>,
 	name: string,

@@ -35,7 +35,7 @@ export const rm: Command = {
 					platforms
 				});
 			} catch (error) {
-				// With --force an image that is not there is told, but no failure.
+				// With `--force`, a missing image is reported but doesn't affect the exit code.
 				if (!flags.bool('force') || !isNotFound(error)) refusals++;
 				throw error;
 			}

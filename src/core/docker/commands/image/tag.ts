@@ -22,7 +22,7 @@ export const tag: Command = {
 				throw new CliError(`Error parsing reference: ${goQuote(text)} is not a valid repository/tag: ${error.message}`);
 			}
 		};
-		// An ID is no reference with a name, but it may stand for the source.
+		// The source may be a full image ID, which wouldn't parse as a reference.
 		if (!/^[0-9a-f]{64}$/.test(source)) parse(source);
 		const reference = parse(target);
 		if (reference.digest !== undefined) throw new CliError('refusing to create a tag with a digest reference');

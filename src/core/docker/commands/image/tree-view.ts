@@ -5,7 +5,7 @@ import { byteLength } from '../../../sim/utf8.ts';
 import type { Process } from '../../../sim/process.ts';
 import { infoHead } from '../note.ts';
 
-/** Escape codes of a terminal. Source: the clients 28.2.2 and 29.5.2; docker/cli cli/command/image/tree.go, internal/tui. */
+/** ANSI colour codes. Source: clients 28.2.2 and 29.5.2; docker/cli cli/command/image/tree.go, internal/tui. */
 const COLORS = {
 	warning: '\x1b[93m',
 	title: '\x1b[39m\x1b[1m',
@@ -23,7 +23,7 @@ const BRANCH = '└─ ';
 const GAP = '   ';
 const MIN_NAMES = 12;
 
-/** What a line says about an image, or about one of its platforms. */
+/** The column values for an image or for one of its platforms. */
 interface Details {
 	id: string;
 	diskBytes: number;
@@ -40,7 +40,7 @@ interface Column {
 	title: string;
 	width: number;
 	isRight?: true;
-	/** Absent: the column with the mark for images in use. */
+	/** Formats the cell. Omitted for the EXTRA column, which shows the "in use" badge. */
 	value?: (details: Details) => string;
 }
 
@@ -52,8 +52,8 @@ const DETAILS: readonly Column[] = [
 ];
 
 /**
- * `docker images` since 29, and `docker images --tree`.
- * @param isExpanded one entry for each image with its platforms below it, instead of one line for each name
+ * Prints the layout of `docker images --tree`, which Docker 29 also uses by default.
+ * @param isExpanded true to list each image with its platforms, false for one line per name
  */
 export function* printTree(
 	context: CommandContext,
@@ -64,7 +64,7 @@ export function* printTree(
 	const terminal = context.sys.terminal(1);
 	const isColored = terminal !== undefined && !(imagesByName && context.sys.env.get('NO_COLOR'));
 	const paint = (color: Color, text: string): string =>
-		// In 28.2, the head is bold wherever it goes.
+		// Docker 28.2 prints the header in bold even if stdout isn't a terminal.
 		color !== undefined && (isColored || (color === 'title' && !imagesByName))
 			? `${COLORS[color]}${text}\x1b[0m`
 			: text;
@@ -109,13 +109,13 @@ export function* printTree(
 	yield* context.print(`${lines.join('\n')}\n`);
 }
 
-/** At the right edge. */
+/** Returns the right-aligned legend for the "in use" badge. */
 function legend(width: number, isColored: boolean, end: string): string {
 	const text = `${infoHead(isColored)} ${isColored ? IN_USE : 'U'} In Use${end}`;
 	return ' '.repeat(Math.max(0, width - text.replace(/\x1b\[[\d;]*m/g, '').length)) + text;
 }
 
-/** As many columns as there's room for, and the width that's left for the names. */
+/** Returns the columns that fit into `width`, and the width of the name column. */
 function fit(width: number, entries: readonly Entry[], countsUntagged: boolean): { names: number; columns: Column[] } {
 	let room = width;
 	const columns: Column[] = [];
@@ -126,13 +126,13 @@ function fit(width: number, entries: readonly Entry[], countsUntagged: boolean):
 	}
 	const widths = entries.flatMap(({ names, platforms }) => [
 		...(names.length === 0 && countsUntagged ? [UNTAGGED] : names).map((name) => name.length),
-		// The client counts the bytes of the branch.
+		// The real client measures the tree prefix in bytes, not characters.
 		...platforms.map(({ name }) => byteLength(BRANCH + name))
 	]);
 	return { names: Math.min(room, Math.max('IMAGE'.length, ...widths)), columns };
 }
 
-/** Newest first, each with its longest name first. */
+/** Sorts images newest first, and each image's names longest first. */
 function byAge(images: readonly ImageSummary[]): Entry[] {
 	return [...images]
 		.sort((a, b) => b.Created - a.Created)
@@ -144,7 +144,7 @@ function byAge(images: readonly ImageSummary[]): Entry[] {
 		}));
 }
 
-/** Images without a name come last. */
+/** Sorts images by name, with untagged images last. */
 function byName(images: readonly ImageSummary[], isExpanded: boolean): Entry[] {
 	const entries = images.flatMap((image) => {
 		const entry = entryOf(image, isExpanded);

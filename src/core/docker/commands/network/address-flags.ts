@@ -1,6 +1,6 @@
 import type { Flag } from '../../command.ts';
 
-/** A list of addresses or subnets. Before 29, the client took any text for them. */
+/** Defines a flag that takes IP addresses or subnets. Clients before Docker 29 accept any string instead. */
 export function parsedSince29(name: string, type: 'ipSlice' | 'ipNetSlice', text: string): Flag[] {
 	return [
 		{ name, type: 'strings', until: '28.2', text },

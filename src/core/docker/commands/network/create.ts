@@ -78,7 +78,10 @@ function toMap(flags: FlagValues, name: string): Record<string, string> {
 	return Object.fromEntries(flags.all<{ key: string; value: string }>(name).map(({ key, value }) => [key, value]));
 }
 
-/** One configuration per subnet; ranges and gateways go to the subnet that holds them. Texts: docker/cli network/create.go. */
+/**
+ * Builds one IPAM config per subnet, and assigns each range and gateway to the subnet that contains it. Source:
+ * docker/cli network/create.go.
+ */
 function ipamConfigs(flags: FlagValues, era: Era): IpamConfig[] {
 	const subnets = flags.all<string[]>('subnet').flat();
 	const ranges = flags.all<string[]>('ip-range').flat();
@@ -122,7 +125,7 @@ function ipamConfigs(flags: FlagValues, era: Era): IpamConfig[] {
 
 const CIDR = /^([\d.]+|[\da-fA-F:.]*:[\da-fA-F:.]*)\/\d+$/;
 
-/** Whether an IPv4 address or network lies in a network. @throws CliError when the network is none */
+/** Returns true if `network` contains the IPv4 address or subnet. @throws CliError for an invalid CIDR */
 function isInside(network: string, address: string): boolean {
 	for (const [text, what] of [
 		[network, 'invalid subnet: '],
@@ -136,7 +139,7 @@ function isInside(network: string, address: string): boolean {
 	return isSameSubnet(base!, address.split('/')[0]!, Number(bits));
 }
 
-/** Of IPv4 the four parts and the length of the prefix are looked at. */
+/** Validates the octets and prefix length of an IPv4 CIDR. IPv6 is always accepted. */
 function isAddress(text: string): boolean {
 	if (text.includes(':')) return true;
 	const [address = '', bits] = text.split('/');

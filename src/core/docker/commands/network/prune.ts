@@ -32,7 +32,7 @@ export const prune: Command = {
 	}
 };
 
-/** @returns what was deleted, as the client lists it, and the bytes */
+/** Removes unused networks, and returns the text to print. `reclaimed` is always 0. */
 export function* pruneNetworks(
 	context: CommandContext,
 	filters: FilterQuery

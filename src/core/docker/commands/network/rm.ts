@@ -25,7 +25,7 @@ export const rm: Command = {
 				const isIngress = yield* context.engine.get<Network>(`/networks/${name}`);
 				if (isIngress.Ingress && !(yield* confirm(context, INGRESS_WARNING))) continue;
 			} catch (error) {
-				// What the lookup says does not matter: the removal says it again.
+				// Ignore lookup errors, because the DELETE request below will report them.
 				if (!(error instanceof CliError)) throw error;
 			}
 			try {

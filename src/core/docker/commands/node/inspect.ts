@@ -19,7 +19,7 @@ export const inspect: Command = {
 	args: minArgs(1),
 	completes: 'node',
 	*run(context) {
-		// Unlike with services `--pretty` wins over a format.
+		// `--pretty` overrides `--format` here, whereas `service inspect` rejects the combination.
 		const format = context.flags.bool('pretty') ? 'pretty' : context.flags.string('format');
 		if (format.startsWith('pretty') && format !== 'pretty')
 			throw new CliError('cannot supply extra formatting options to the pretty template');
@@ -41,12 +41,12 @@ export const inspect: Command = {
 function* printPretty(context: CommandContext, fetch: (name: string) => Process<Node>): Process<number> {
 	let text = '';
 	for (const name of context.args) text += describe(yield* fetch(name));
-	// All or nothing: the client writes when it has them all.
+	// Like the real client, print nothing unless all nodes were found.
 	yield* context.print(text);
 	return 0;
 }
 
-/** `node inspect --pretty`, with the client's mixture of blanks and tabs. */
+/** Formats a node for `node inspect --pretty`. The mix of spaces and tabs matches the real client. */
 function describe(node: Node): string {
 	const { Description: description, Spec: spec, Status: status, ManagerStatus: manager } = node;
 	let text = `ID:\t\t\t${node.ID}\n`;

@@ -4,17 +4,17 @@ import type { Node } from '../../../api/wire/node.ts';
 import type { SystemInfo } from '../../../api/wire/system.ts';
 import type { Process } from '../../../sim/process.ts';
 
-/** `self` as the ID of the node that is asked; only inspect and ps understand it. */
+/** Resolves the name `self` to the current node's ID. Only `node inspect` and `node ps` accept that name. */
 export function* resolveSelf(context: CommandContext, name: string): Process<string> {
 	if (name !== 'self') return name;
 	const info = yield* context.engine.get<SystemInfo>('/info');
 	if (info.Swarm.NodeID !== '') return info.Swarm.NodeID;
-	// A node without an ID: asking for the list gets the daemon's explanation.
+	// The engine has no node ID. List the nodes to get the daemon's error, which explains why.
 	yield* context.engine.get<Node[]>('/nodes');
 	throw new CliError('node ID not found in /info');
 }
 
-/** GET, change, POST: what update, promote and demote have in common. */
+/** Fetches each node, applies `change`, and posts the new spec. Shared by `node update`, `promote` and `demote`. */
 export function* updateNodes(
 	context: CommandContext,
 	names: readonly string[],

@@ -75,7 +75,9 @@ export function managerStatus(node: Node): string {
 	return node.ManagerStatus.Leader ? 'Leader' : capitalized(node.ManagerStatus.Reachability ?? '');
 }
 
-/** Source: docker/cli command/node/formatter.go, TLSStatus: the whole TLSInfo must be equal. */
+/**
+ * Returns 'Ready' if the node's TLS info matches the swarm's. Source: docker/cli command/node/formatter.go, TLSStatus.
+ */
 function tlsStatus({ node, tlsOfSwarm }: NodeRow): string {
 	const info = node.Description.TLSInfo as Node['Description']['TLSInfo'] | undefined;
 	if (!tlsOfSwarm?.TrustRoot || !info?.TrustRoot) return 'Unknown';

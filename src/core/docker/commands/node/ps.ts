@@ -28,7 +28,7 @@ export const ps: Command = {
 		for (const name of names) {
 			try {
 				const node = yield* context.engine.get<Node>(`/nodes/${yield* resolveSelf(context, name)}`);
-				// The client keeps adding IDs to one filter, so a second node lists the first one's tasks again.
+				// The real client reuses one filter for all nodes, so each request also returns the tasks of the earlier nodes.
 				(filters.node ??= []).push(node.ID);
 				tasks.push(...(yield* context.engine.get<Task[]>('/tasks', { filters: encodeFilters(filters) })));
 			} catch (error) {

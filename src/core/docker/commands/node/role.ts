@@ -1,7 +1,10 @@
 import { minArgs, type Command } from '../../command.ts';
 import { updateNodes } from './lookup.ts';
 
-/** `promote` and `demote`: a node that has the role already is left alone. @param done what is printed of a node */
+/**
+ * Defines `node promote` or `node demote`. Nodes that already have the role are skipped.
+ * @param done returns the success message for a node
+ */
 export function changingRole(
 	word: 'promote' | 'demote',
 	short: string,

@@ -4,7 +4,7 @@ import { inspecting, prettyLabels } from '../swarm-data.ts';
 
 export const inspect = inspecting('secret', describe);
 
-/** `--pretty` */
+/** Formats a secret for `inspect --pretty`. */
 function describe({ ID: id, Spec: spec, CreatedAt: created, UpdatedAt: updated }: Secret): string {
 	let text = `ID:              ${id}\nName:              ${spec.Name}\n`;
 	text += prettyLabels(spec.Labels);

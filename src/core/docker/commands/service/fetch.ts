@@ -3,8 +3,8 @@ import type { Service, ServiceSpec } from '../../../api/wire/service.ts';
 import type { Process } from '../../../sim/process.ts';
 
 /**
- * A service with its spec as it is stored, for looking at it or for sending it back changed. Today's clients
- * know a privilege that older engines leave out, and write it.
+ * Fetches a service. Fills in fields that older engines omit but newer clients always serialise, such as
+ * NoNewPrivileges.
  */
 export function* fetchService(context: CommandContext, name: string, insertDefaults = false): Process<Service> {
 	const service = yield* context.engine.get<Service>(`/services/${name}`, {
@@ -18,7 +18,10 @@ export function* fetchService(context: CommandContext, name: string, insertDefau
 	return service;
 }
 
-/** What the engines of 1.12 leave out and the types of newer clients always write. Source: moby api/types/swarm. */
+/**
+ * Adds zero values for fields that Docker 1.12 engines omit, as decoding into the client's Go structs would. Source:
+ * moby api/types/swarm.
+ */
 function completeSpec(spec: ServiceSpec): ServiceSpec {
 	const { Name, Labels = null, TaskTemplate, ...rest } = spec;
 	const complete = { Name, Labels, TaskTemplate: { ...TaskTemplate }, ...rest };

@@ -2,8 +2,8 @@ import { CliError } from '../../errors.ts';
 import type { GenericResource } from '../../../api/wire/service.ts';
 
 /**
- * 'gpu=2' texts as the API has them. Source: docker/cli service/opts.go, ParseGenericResources (the texts make one
- * line of values, a quoted one each); swarmkit api/genericresource, Parse. @throws CliError
+ * Parses values such as 'gpu=2' into generic resources. Source: docker/cli service/opts.go, ParseGenericResources;
+ * swarmkit api/genericresource, Parse. @throws CliError
  */
 export function genericResources(texts: readonly string[]): GenericResource[] {
 	const fail = (why: string): never => {

@@ -7,7 +7,7 @@ import type { DistributionInspect } from '../../../api/wire/image.ts';
 import type { ServiceSpec } from '../../../api/wire/service.ts';
 import type { Process } from '../../../sim/process.ts';
 
-/** The header that --with-registry-auth adds: what the config file knows of the image's registry. */
+/** Returns the header for `--with-registry-auth`, which holds the stored credentials for the image's registry. */
 export function registryAuth(context: CommandContext, spec: Pick<ServiceSpec, 'TaskTemplate'>): Record<string, string> {
 	if (!context.flags.bool('with-registry-auth')) return {};
 	const image = parseImage(spec.TaskTemplate.ContainerSpec?.Image ?? '');
@@ -16,9 +16,9 @@ export function registryAuth(context: CommandContext, spec: Pick<ServiceSpec, 'T
 }
 
 /**
- * Asks the registry (through the engine) for the image's digest and platforms and writes them into the spec, so that
- * every node runs the same image. Engines before API 1.30 look for themselves (docker/cli cli/command/service/create.go).
- * @returns the client's warning when the registry did not answer
+ * Looks up the image's digest and platforms and writes them into the spec, so that every node runs the same image.
+ * Before API 1.30, this is left to the engine (docker/cli cli/command/service/create.go).
+ * @returns a warning if the registry lookup failed
  */
 export function* pinImage(
 	context: CommandContext,
@@ -39,7 +39,8 @@ export function* pinImage(
 		const found = yield* context.engine.get<DistributionInspect>(`/distribution/${asked}/json`, {}, auth);
 		container.Image = `${asked}@${found.Descriptor.digest}`;
 		const platforms = found.Platforms.map(({ architecture, os }) => ({
-			// SwarmKit has no variants, so the client leaves arm out (docker/client service_create.go).
+			// Omit the architecture for ARM, because SwarmKit doesn't support ARM variants. Source: docker/client
+			// service_create.go.
 			...(architecture.toLowerCase() !== 'arm' && { Architecture: architecture }),
 			OS: os
 		}));
@@ -56,7 +57,7 @@ export function* pinImage(
 	}
 }
 
-/** Without asking the registry an image gets at least its default tag. */
+/** Adds the default tag to the spec's image if it has none. */
 export function tagImage(spec: Pick<ServiceSpec, 'TaskTemplate'>): void {
 	const container = spec.TaskTemplate.ContainerSpec;
 	if (container?.Image !== undefined) container.Image = withDefaultTag(container.Image);

@@ -44,7 +44,10 @@ export const inspect: Command = {
 	}
 };
 
-/** All or nothing: the client writes when it has them all. Source: docker/cli service/formatter.go, InspectFormatWrite. */
+/**
+ * Prints services for `--pretty`. If any lookup fails, nothing is printed. Source: docker/cli service/formatter.go,
+ * InspectFormatWrite.
+ */
 function* printPretty(context: CommandContext, fetch: (name: string) => Process<Service>): Process<number> {
 	let text = '';
 	for (const name of context.args) {

@@ -66,11 +66,11 @@ export const logs: Command = {
 interface LogSource {
 	kind: 'service' | 'task';
 	isTty: boolean;
-	/** Length of the longest slot number, for aligning. */
+	/** The number of digits in the highest slot number, used to align the log prefixes. */
 	width: number;
 }
 
-/** A service by that name, or else a task. */
+/** Looks up `name` as a service first, and then as a task. */
 function* findSource(context: CommandContext, name: string): Process<LogSource> {
 	try {
 		const service = yield* context.engine.get<Service>(`/services/${name}`, { insertDefaults: 'false' });
@@ -92,7 +92,7 @@ function* findSource(context: CommandContext, name: string): Process<LogSource> 
 	}
 }
 
-/** Puts `service.slot.task@node    | ` before each line, from the details the engine puts before it. */
+/** Writes log lines, replacing the engine's metadata with a `service.slot.task@node |` prefix. */
 class LogWriter {
 	private readonly names: NameResolver;
 	private readonly prefixes = new Map<string, string>();

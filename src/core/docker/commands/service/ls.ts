@@ -68,7 +68,7 @@ function modeText({ Spec: { Mode: mode } }: Service): string {
 	return mode.GlobalJob ? 'global job' : '';
 }
 
-/** Jobs leave out the limit per node: the line would be too long. */
+/** Formats the REPLICAS column. Jobs omit "max N per node" to keep the line short. */
 function replicasText(service: Service): string {
 	const {
 		RunningTasks: running,
@@ -89,9 +89,8 @@ function replicasText(service: Service): string {
 }
 
 /**
- * '*:80->80/tcp' of the ports that every node answers. Neighbours are joined to ranges, also those that lead to one port:
- * '*:8080-8081->80/tcp'; a range that has several targets takes none that it has already.
- * Source: docker/cli command/service/formatter.go, Ports; seen in a real swarm.
+ * Formats ingress ports as '*:80->80/tcp'. Consecutive ports are merged into ranges, even if they share one target:
+ * '*:8080-8081->80/tcp'. Source: docker/cli command/service/formatter.go, Ports.
  */
 function ingressPorts(ports: readonly PortConfig[]): string {
 	const sorted = ports

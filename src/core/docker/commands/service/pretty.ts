@@ -5,9 +5,7 @@ import { isZeroTime, parseTime } from '../../../formats/go-time.ts';
 import { bytesSize, humanDuration } from '../../format/units.ts';
 import type { ContainerSpec, Service, TaskSpec, UpdateConfig } from '../../../api/wire/service.ts';
 
-/**
- * `service inspect --pretty`, with the client's mixture of tabs and blanks.
- */
+/** Formats a service for `service inspect --pretty`. The mix of spaces and tabs matches the real client. */
 export function describeService(service: Service, networks: readonly string[], nowMs: number): string {
 	const { Spec: spec } = service;
 	const task = spec.TaskTemplate;

@@ -5,7 +5,10 @@ import type { Task } from '../../../api/wire/task.ts';
 import { invariant } from '../../../sim/invariant.ts';
 import type { Process } from '../../../sim/process.ts';
 
-/** Draws the state of a service's tasks and tells whether it has converged; one kind per service mode. */
+/**
+ * Draws the progress of a service's tasks. `update` returns true once the service has converged. There's one
+ * implementation per service mode.
+ */
 export interface ProgressUpdater {
 	update(
 		service: Service,
@@ -17,7 +20,9 @@ export interface ProgressUpdater {
 
 type Show = ProgressDisplay['show'];
 
-/** Steps of the bar; those from complete on are for comparing only. Source: docker/cli service/progress. */
+/**
+ * Numbers the task states in lifecycle order, for progress bars and comparisons. Source: docker/cli service/progress.
+ */
 const STEP: Record<string, number> = {
 	new: 1,
 	allocated: 2,
@@ -35,7 +40,7 @@ const STEP: Record<string, number> = {
 };
 const RUNNING = 9;
 const COMPLETE = 10;
-/** With more tasks only the overall line is drawn. */
+/** The maximum number of per-task progress bars. Larger services only show their overall progress. */
 const MOST_BARS = 20;
 const LONGEST_STATE = 'preparing'.length;
 const ERROR_WIDTH = 75;
@@ -74,7 +79,10 @@ function* showTask(show: Show, id: string, task: Task, steps = RUNNING): Process
 	yield* show({ id, status, bar: { current: stepOf(task.Status.State), total: steps, hideCounts: true } });
 }
 
-/** Of several tasks in one place the one that is wanted most; if equally wanted, the one that is not as far. */
+/**
+ * Returns true if `existing` should be shown instead of another task in the same slot or node. The lower desired state
+ * wins, and then the lower observed state.
+ */
 function isKept(existing: Task, other: Task): boolean {
 	const wanted = stepOf(existing.DesiredState) - stepOf(other.DesiredState);
 	return wanted < 0 || (wanted === 0 && stepOf(existing.Status.State) <= stepOf(other.Status.State));
@@ -83,7 +91,7 @@ function isKept(existing: Task, other: Task): boolean {
 class ReplicatedUpdater implements ProgressUpdater {
 	private initialized = false;
 	private done = false;
-	/** Slot → line, in the order slots were first seen. */
+	/** Maps slot numbers to display lines, which are assigned in the order the slots first appear. */
 	private readonly lines = new Map<number, number>();
 
 	constructor(private readonly show: Show) {}
@@ -115,7 +123,7 @@ class ReplicatedUpdater implements ProgressUpdater {
 		return running === replicas;
 	}
 
-	/** By slot number; Docker's own order is that of a Go map. */
+	/** Returns one task per slot, sorted by slot number. Docker itself uses random map order. */
 	private tasksBySlot(tasks: readonly Task[], active: ReadonlySet<string>): Task[] {
 		const bySlot = new Map<number, Task>();
 		for (const task of tasks) {
@@ -140,7 +148,7 @@ class GlobalUpdater implements ProgressUpdater {
 		const total = byNode.length;
 		if (!this.initialized) {
 			if (total === 0) {
-				// No tasks yet, or no node fits: nobody can tell which.
+				// Either the tasks haven't been created yet, or no node is eligible. The client can't distinguish these cases.
 				yield* this.show({ id: 'overall progress', status: 'waiting for new tasks', bar: { current: 0, total: 0 } });
 				return false;
 			}

@@ -9,16 +9,16 @@ import type { Task } from '../../../api/wire/task.ts';
 import { Signal, sleep, type Process } from '../../../sim/process.ts';
 import { createUpdater, type ProgressUpdater } from './progress-updaters.ts';
 
-/** How often the client looks, and how long tasks have to stay up unless the service says otherwise. */
+/** The interval between progress requests, in ms. */
 const POLL_MS = 200;
 const MONITOR_MS = 5000;
 
 /**
- * Follows a service until it has converged and stayed so for its monitor period.
- * Source: docker/cli service/progress.
- * @param name as typed (the ID after `service create`): the last line repeats it
- * @returns false when Ctrl-C came before the end
- * @throws CliError when an update or rollback was paused
+ * Shows a service's progress until it has converged and stayed stable for its monitor period. Source: docker/cli
+ * service/progress.
+ * @param name the service name or ID, which is repeated in the final message
+ * @returns false if interrupted by Ctrl-C
+ * @throws CliError if the update or rollback was paused
  */
 export function* waitForService(context: CommandContext, name: string, quiet: boolean): Process<boolean> {
 	const { show } = quietable(context, quiet);
@@ -79,7 +79,7 @@ export function* waitForService(context: CommandContext, name: string, quiet: bo
 			convergedAt ??= context.nowMs;
 			const left = monitorMs - (context.nowMs - convergedAt);
 			if (left >= 0) {
-				// The real clock has always moved on a little since: five seconds are shown as 5, not as 6.
+				// Round up, so that a five-second countdown starts at 5, as in the real client.
 				const seconds = Math.max(1, Math.ceil(left / 1000));
 				const text = `Waiting ${seconds} seconds to verify that tasks are stable...`;
 				yield* show({ id: 'verify', status: text, bar: { current: 0, total: 0 } });
@@ -91,20 +91,20 @@ export function* waitForService(context: CommandContext, name: string, quiet: bo
 		}
 		if (yield* interrupted()) {
 			if (!converged) {
-				// Since 28 the display ends with the same Ctrl-C: whether it still shows this is chance.
+				// Since Docker 28, a race in the real client sometimes drops these lines. We always print them.
 				yield* show({ status: 'Operation continuing in background.' });
 				yield* show({ status: `Use \`docker service ps ${name}\` to check progress.` });
 			}
-			// The client ends well: the service goes on without it.
+			// Ctrl-C isn't an error, because the operation continues in the swarm.
 			return false;
 		}
 	}
 }
 
-/** What is wrong with the services after one that somebody stopped looking at, since 28. */
+/** The error that Docker 28 and later report for each remaining service after Ctrl-C. */
 export const CANCELED = 'context canceled';
 
-/** Several services one after another. @returns what went wrong, each with the service's name before it */
+/** Waits for each service in turn. Returns the error messages, each prefixed with its service name. */
 export function* waitForServices(context: CommandContext, names: readonly string[], quiet = false): Process<string[]> {
 	const errors: string[] = [];
 	let isCanceled = false;
@@ -120,7 +120,7 @@ export function* waitForServices(context: CommandContext, names: readonly string
 	return errors;
 }
 
-/** What draws progress; `quiet` draws nothing. */
+/** Returns a progress display, which discards all messages if `quiet` is true. */
 export function quietable(context: CommandContext, quiet: boolean): Pick<ProgressDisplay, 'show'> {
 	const display = new ProgressDisplay(context);
 	return {
@@ -130,7 +130,7 @@ export function quietable(context: CommandContext, quiet: boolean): Pick<Progres
 	};
 }
 
-/** Waits for the next look. true: Ctrl-C came first. */
+/** Sleeps until the next poll. Returns true if Ctrl-C interrupted the sleep. */
 export function* interrupted(): Process<boolean> {
 	try {
 		yield* sleep(POLL_MS);

@@ -39,7 +39,10 @@ export const ps: Command = {
 	}
 };
 
-/** Full ID, full name, then a part of the ID. @throws CliError when none is known */
+/**
+ * Resolves each service by full ID, then by name, then by ID prefix. @throws CliError if no service is found, or a
+ * prefix is ambiguous
+ */
 function* findServices(
 	context: CommandContext,
 	names: readonly string[]

@@ -9,7 +9,7 @@ import type { Secret } from '../../../api/wire/secret.ts';
 import type { ConfigReference, NetworkAttachmentConfig, SecretReference } from '../../../api/wire/service.ts';
 import type { Process } from '../../../sim/process.ts';
 
-/** Names that stand for objects of the swarm, looked up before the spec is sent. */
+/** Resolves network names to IDs for a service spec. */
 
 export function* networkTargets(
 	context: CommandContext,
@@ -18,7 +18,7 @@ export function* networkTargets(
 	const targets: NetworkAttachmentConfig[] = [];
 	for (const attachment of wanted) {
 		const { Target: name, Aliases, DriverOpts } = attachment;
-		// Clients of 1.12 left the names to the engine.
+		// Docker 1.12 clients send the name, and let the engine resolve it.
 		const isOld = context.era.commandLine === 'mflag';
 		const Target = isOld ? name : (yield* context.engine.get<Network>(`/networks/${name}`, { scope: 'swarm' })).Id;
 		targets.push({
@@ -45,7 +45,10 @@ export function* secretReferences(
 	});
 }
 
-/** @param runtime configs that the container's runtime reads, not the container */
+/**
+ * Resolves config names to references.
+ * @param runtime configs that are passed to the container runtime instead of being mounted as files
+ */
 export function* configReferences(
 	context: CommandContext,
 	wanted: readonly FileReference[],

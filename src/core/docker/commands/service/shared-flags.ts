@@ -2,7 +2,8 @@ import type { Flag } from '../../command.ts';
 import { checkDuration, checkVariable } from '../../values/checks.ts';
 
 /**
- * Flags that `create` and `update` have alike. Defaults are create's alone: an update leaves what it is not told of.
+ * Returns the flags shared by `service create` and `service update`. Most defaults only apply to `create`, because an
+ * update leaves unspecified fields unchanged.
  *
  * Source: docker/cli cli/command/service/opts.go, addServiceFlags.
  */

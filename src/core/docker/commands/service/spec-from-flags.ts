@@ -28,10 +28,10 @@ import { mountsOf } from '../mounts.ts';
 import { genericResources } from './generic-resources.ts';
 import { readEnvFiles } from '../env-file.ts';
 
-/** A service's spec; without a name the engine invents one. */
+/** The body of a service create request. The engine generates a name if it's omitted. */
 export type ServiceRequest = Omit<ServiceSpec, 'Name'> & { Name?: string };
 
-/** The spec that `service create` sends, from its flags and arguments. Fields in the order of Docker's JSON. */
+/** Builds the spec that `service create` sends, from the command's flags and arguments. */
 export function* serviceSpecOf(context: CommandContext): Process<ServiceRequest> {
 	const { flags } = context;
 	const mode = serviceMode(flags, context.era);
@@ -115,14 +115,14 @@ function unknownMode(mode: string): CliError {
 	return new CliError(`Unknown mode: ${mode}, only replicated and global supported`);
 }
 
-/** Given, and not to be taken away. */
+/** Returns the `--credential-spec` value, or undefined if the flag is unset or empty. */
 export function credentialSpecOf(flags: FlagValues): CredentialSpec | undefined {
 	if (flags.list('credential-spec').at(-1) === undefined || flags.list('credential-spec').at(-1) === '')
 		return undefined;
 	return flags.single('credential-spec') as CredentialSpec;
 }
 
-/** The API wants the ID of the config that was named. */
+/** Replaces the config name in a credential spec with the config's ID, as the API requires. */
 export function withConfigId(credentials: CredentialSpec, configs: readonly ConfigReference[]): CredentialSpec {
 	const config = configs.find(({ ConfigName }) => ConfigName === credentials.Config);
 	return config ? { ...credentials, Config: config.ConfigID } : credentials;
@@ -166,7 +166,7 @@ function containerSpec({ flags, args, sys }: CommandContext, variables: readonly
 	return spec;
 }
 
-/** A variable without a value takes that of the client's environment. */
+/** Fills in variables that have no `=value` from the client's environment. */
 export function withValues(variables: readonly string[], environment: ReadonlyMap<string, string>): string[] {
 	return variables.map((variable) => {
 		const value = variable.includes('=') ? undefined : environment.get(variable);
@@ -174,7 +174,7 @@ export function withValues(variables: readonly string[], environment: ReadonlyMa
 	});
 }
 
-/** 'name:ip' as the API has it: 'ip name'. */
+/** Converts 'name:ip' to the 'ip name' format used in service specs. */
 export function swarmHost(text: string): string {
 	const at = text.indexOf(text.includes('=') ? '=' : ':');
 	if (at < 0) throw new CliError(`bad format for add-host: "${text}"`);
@@ -230,7 +230,7 @@ function placement(flags: FlagValues): Placement {
 
 export const RESTART_FLAGS = ['restart-condition', 'restart-delay', 'restart-max-attempts', 'restart-window'] as const;
 
-/** Nothing typed: the engine's defaults; anything typed: the client writes all of them. */
+/** Builds the restart policy. Returns undefined if no restart flag is set, so that the engine's defaults apply. */
 function restartPolicy(flags: FlagValues): RestartPolicy | undefined {
 	if (!flags.anyChanged(...RESTART_FLAGS)) return undefined;
 	return {
@@ -241,7 +241,10 @@ function restartPolicy(flags: FlagValues): RestartPolicy | undefined {
 	};
 }
 
-/** The client's defaults, written out as soon as one of the flags is used (docker/cli service/opts.go). */
+/**
+ * Returns the defaults that the client sends if any `--update-*` or `--rollback-*` flag is set. Source: docker/cli
+ * service/opts.go.
+ */
 export function defaultUpdateConfig(): UpdateConfig {
 	return { Parallelism: 1, FailureAction: 'pause', Monitor: 5e9, MaxFailureRatio: 0, Order: 'stop-first' };
 }
@@ -281,7 +284,7 @@ function endpointSpec(flags: FlagValues): EndpointSpec {
 	return { Mode: flags.string('endpoint-mode').toLowerCase(), ...(ports.length > 0 ? { Ports: ports } : {}) };
 }
 
-/** 'key=value' texts as a map; undefined when there are none. */
+/** Converts 'key=value' strings to a map. Returns undefined for an empty list. */
 export function pairs(texts: readonly string[]): Record<string, string> | undefined {
 	if (texts.length === 0) return undefined;
 	const map: Record<string, string> = {};
@@ -293,8 +296,8 @@ export function pairs(texts: readonly string[]): Record<string, string> | undefi
 }
 
 /**
- * Of several 'KEY=…' with one key the last, in its own place; but the same words twice, and a KEY alone, stay.
- * Source: docker/cli service/opts.go, makeEnv.
+ * Removes variables that a later entry overrides. Exact duplicates and keys without `=` are kept. Source: docker/cli
+ * service/opts.go, makeEnv.
  */
 function lastOfEach(variables: readonly string[]): string[] {
 	let env: string[] = [];
@@ -305,7 +308,7 @@ function lastOfEach(variables: readonly string[]): string[] {
 	return env;
 }
 
-/** Of several 'KEY=…' with one key the last, in the place of the first. */
+/** Deduplicates 'KEY=value' entries. Each key keeps its first position and its last value. */
 export function uniqueByKey(entries: readonly string[]): string[] {
 	const byKey = new Map<string, string>();
 	for (const entry of entries) byKey.set(cutPair(entry).key, entry);

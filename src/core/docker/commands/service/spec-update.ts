@@ -33,7 +33,7 @@ import {
 	withValues
 } from './spec-from-flags.ts';
 
-/** Changes a service's spec as the flags of `service update` say. Source: docker/cli service/update.go. */
+/** Applies the flags of `service update` to a spec, in place. Source: docker/cli service/update.go. */
 export function* changeSpec(context: CommandContext, spec: ServiceSpec): Process<void> {
 	const { flags } = context;
 	const task = spec.TaskTemplate;
@@ -58,7 +58,7 @@ export function* changeSpec(context: CommandContext, spec: ServiceSpec): Process
 		]);
 	}
 	yield* changeConfigs(context, container);
-	// Options alone change nothing, nor does a driver without a name: the client looks for the driver first.
+	// Like the real client, ignore `--log-opt` unless `--log-driver` is also set.
 	if (flags.string('log-driver') !== '') {
 		const options = Object.fromEntries(
 			flags.list('log-opt').map((text) => [cutPair(text).key, cutPair(text).value ?? ''])
@@ -70,7 +70,7 @@ export function* changeSpec(context: CommandContext, spec: ServiceSpec): Process
 }
 
 /**
- * Configs, and the credential spec, which may be one of them: a config for the runtime stays as long as it is that.
+ * Updates the configs and the credential spec. A runtime config is only kept while the credential spec refers to it.
  * Source: docker/cli service/update.go, getUpdatedConfigs, removeConfigs, updateCredSpecConfig.
  */
 function* changeConfigs(context: CommandContext, container: ContainerSpec): Process<void> {
@@ -128,7 +128,10 @@ function changeContainer(flags: FlagValues, container: ContainerSpec): void {
 	changeHealth(flags, container);
 }
 
-/** Source: docker/cli service/update.go, updateHealthcheck, which overlooks --health-start-interval. */
+/**
+ * Applies the health check flags. Like docker/cli (service/update.go, updateHealthcheck), this ignores
+ * `--health-start-interval`.
+ */
 function changeHealth(flags: FlagValues, container: ContainerSpec): void {
 	const options = ['cmd', 'interval', 'retries', 'timeout', 'start-period'].map((name) => `health-${name}`);
 	if (!flags.anyChanged('no-healthcheck', ...options)) return;
@@ -178,7 +181,7 @@ function changeLists({ flags, sys }: CommandContext, container: ContainerSpec): 
 		const targets = added.map((mount) => mount.Target ?? '');
 		if (new Set(targets).size < targets.length) throw new CliError('duplicate mount target');
 		const others = without(container.Mounts ?? [], targets, (mount) => mount.Target ?? '');
-		// What is to go goes even when it has just been added.
+		// `--mount-rm` also removes mounts that the same command adds.
 		const mounts = without([...others, ...added], flags.list('mount-rm'), (mount) => mount.Target ?? '').sort(
 			(a, b) => compare(a.Source ?? '', b.Source ?? '') || compare(a.Target ?? '', b.Target ?? '')
 		);
@@ -219,7 +222,10 @@ function changeLists({ flags, sys }: CommandContext, container: ContainerSpec): 
 	if (flags.anyChanged('cap-add', 'cap-drop')) changeCapabilities(flags, container);
 }
 
-/** What was given is taken back before it is dropped, and the other way round. Source: docker/cli, updateCapabilities. */
+/**
+ * Applies `--cap-add` and `--cap-drop`. Dropping a previously added capability only undoes the addition, and vice
+ * versa. Source: docker/cli, updateCapabilities.
+ */
 function changeCapabilities(flags: FlagValues, container: ContainerSpec): void {
 	let add = new Set(container.CapabilityAdd ?? []);
 	let drop = new Set(container.CapabilityDrop ?? []);
@@ -229,7 +235,7 @@ function changeCapabilities(flags: FlagValues, container: ContainerSpec): void {
 	if (toDrop.delete('RESET')) drop = new Set();
 	for (const name of toDrop) if (!toAdd.has(name) && !add.delete(name)) drop.add(name);
 	for (const name of toAdd) if (!drop.delete(name)) add.add(name);
-	// ALL stands for all others.
+	// 'ALL' makes the other entries redundant.
 	const listed = (names: Set<string>): string[] => (names.has('ALL') ? ['ALL'] : [...names].sort());
 	setOrDelete(container, 'CapabilityAdd', listed(add));
 	setOrDelete(container, 'CapabilityDrop', listed(drop));
@@ -300,10 +306,10 @@ function changeMode(flags: FlagValues, spec: ServiceSpec): void {
 		if (spec.Mode.Replicated) spec.Mode.Replicated.Replicas = flags.number('replicas');
 		else throw new CliError('replicas can only be used with replicated mode');
 	}
-	// --max-concurrent is a flag of the client that changes nothing (docker/cli service/update.go).
+	// The real client accepts `--max-concurrent` but ignores it (docker/cli service/update.go).
 }
 
-/** A network to take away may be named or given by its ID; one already there is not added twice. */
+/** Applies `--network-add` and `--network-rm`. Adding a network that's already attached is an error. */
 function* changeNetworks(context: CommandContext, task: TaskSpec): Process<void> {
 	const gone = new Set<string>();
 	for (const name of context.flags.list('network-rm')) {
@@ -329,14 +335,14 @@ function changeEndpoint(flags: FlagValues, spec: ServiceSpec): void {
 	const endpoint = (spec.EndpointSpec ??= {});
 	const gone = flags.all<PortConfig[]>('publish-rm').flat();
 	const added = flags.all<PortConfig[]>('publish-add').flat();
-	// What is to go is told from what stays by its mode, too: without one it is in ingress mode.
+	// A port is only removed if its target, protocol and publish mode all match.
 	const isGone = (port: PortConfig): boolean =>
 		gone.some(
 			(other) =>
 				other.TargetPort === port.TargetPort && protocolOf(other) === protocolOf(port) && modeOf(other) === modeOf(port)
 		);
 	const before = endpoint.Ports ?? [];
-	// What was there is not added again, even when it goes at the same time.
+	// Don't re-add an existing port, even if the same command removes it.
 	const known = new Set(before.map(portText));
 	setOrDelete(
 		endpoint,
@@ -348,10 +354,10 @@ function changeEndpoint(flags: FlagValues, spec: ServiceSpec): void {
 }
 
 const protocolOf = (port: PortConfig): string => port.Protocol ?? 'tcp';
-/** The API of Docker 1.12 has no modes yet. */
+/** Returns a port's publish mode. The default is 'ingress', because Docker 1.12's API has no such field. */
 const modeOf = (port: PortConfig): string => port.PublishMode ?? 'ingress';
 
-/** How the client tells ports from one another, and puts them in order. Source: docker/cli, portConfigToString. */
+/** Returns the key used to compare and sort ports. Source: docker/cli, portConfigToString. */
 function portText(port: PortConfig): string {
 	return `${port.PublishedPort ?? 0}:${port.TargetPort ?? 0}/${protocolOf(port)}/${modeOf(port)}`;
 }
@@ -371,7 +377,7 @@ function changeMap(
 	return changed;
 }
 
-/** What stays of `values`, those just added among them, after the flag `-rm`. */
+/** Returns `values` without the entries listed in `--<flag>-rm`. */
 function withoutOf(flags: FlagValues, flag: string, values: readonly string[]): string[] {
 	return without(values, flags.list(`${flag}-rm`), (value) => value);
 }
@@ -380,7 +386,7 @@ function without<T>(items: readonly T[], gone: readonly string[], nameOf: (item:
 	return items.filter((item) => !gone.includes(nameOf(item)));
 }
 
-/** Empty lists are absent in Docker's JSON. */
+/** Sets a list field, or deletes it if the list is empty, like Go's `omitempty`. */
 function setOrDelete<K extends string, T>(holder: Partial<Record<K, T[]>>, key: K, values: T[]): void {
 	if (values.length > 0) holder[key] = values;
 	else delete holder[key];

@@ -7,8 +7,8 @@ import { isOlder } from '../../../era/api-version.ts';
 import { encodeFilters, type EngineClient } from '../../engine-client.ts';
 
 /**
- * How many tasks run of how many. An engine before API 1.41 does not tell; the client then counts tasks itself, on
- * nodes that are not down. What a newer one does not tell is 0.
+ * Fills in each service's running and desired task counts. This is only needed before API 1.41, because newer engines
+ * report the counts themselves.
  *
  * Source: docker/cli command/service/helpers.go, AppendServiceStatus; 19.03 command/service/list.go, GetServicesStatus.
  */

@@ -12,7 +12,7 @@ import type { Service } from '../../../api/wire/service.ts';
 import type { Task } from '../../../api/wire/task.ts';
 import type { Process } from '../../../sim/process.ts';
 
-/** The table of `service ps`, `node ps` and `stack ps`. */
+/** A row in the output of `service ps`, `node ps` and `stack ps`. */
 export interface TaskRow {
 	task: Task;
 	name: string;
@@ -41,10 +41,10 @@ export const taskColumns: Column<TaskRow>[] = [
 const TABLE = '{{.ID}}\t{{.Name}}\t{{.Image}}\t{{.Node}}\t{{.DesiredState}}\t{{.CurrentState}}\t{{.Error}}\t{{.Ports}}';
 
 export interface TaskTableOptions {
-	/** IDs of nodes and services as names. */
+	/** True to show the names of nodes and services instead of their IDs. */
 	resolve: boolean;
 	truncate: boolean;
-	/** Prints IDs only: in full, except for a stack. */
+	/** True to print only task IDs. They're printed in full unless `shortIds` is set. */
 	quiet: boolean;
 	shortIds?: true;
 	format: string;
@@ -64,11 +64,12 @@ export function* printTasks(context: CommandContext, tasks: readonly Task[], opt
 			parseTime(b.task.CreatedAt) - parseTime(a.task.CreatedAt)
 	);
 	const isTable = !options.quiet && (options.format === '' || options.format.startsWith('table'));
-	// By ID, as in the real client: `node ps` with several nodes lists tasks more than once, and their last name counts.
+	// Key the display names by task ID, as the real client does. If `node ps` lists a task twice, both rows show the same
+	// name.
 	const shown = new Map<string, string>();
 	let previous = '';
 	for (const { task, name } of named) {
-		// Earlier tasks of the same slot hang below the newest one.
+		// Indent a slot's older tasks below its newest task.
 		shown.set(task.ID, isTable && name === previous ? ` \\_ ${name}` : name);
 		previous = name;
 	}
@@ -87,7 +88,7 @@ export function* printTasks(context: CommandContext, tasks: readonly Task[], opt
 	});
 }
 
-/** Names of nodes and services by ID, each asked once. */
+/** Resolves node and service IDs to names, and caches the results. */
 export class NameResolver {
 	private readonly known = new Map<string, string>();
 

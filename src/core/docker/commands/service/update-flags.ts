@@ -9,7 +9,7 @@ import {
 } from '../../values/checks.ts';
 import { MOUNT_TYPE } from '../mounts.ts';
 
-/** Flags that only `service update` has. What they do to the service is in spec-update.ts. */
+/** Flags that only `service update` has. They're applied in spec-update.ts. */
 export const UPDATE_FLAGS: readonly Flag[] = [
 	{ name: 'args', type: 'command', text: 'Service command args' },
 	{ name: 'config-add', type: 'config', api: '1.30', text: 'Add or update a config file on a service' },

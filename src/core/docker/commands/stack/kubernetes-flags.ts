@@ -1,6 +1,6 @@
 import type { Flag } from '../../command.ts';
 
-/** Of clients that could also use Kubernetes. */
+/** The `--orchestrator` flag of older clients, which could also deploy stacks to Kubernetes. */
 export const ORCHESTRATOR: Flag = {
 	name: 'orchestrator',
 	type: 'string',

@@ -16,7 +16,7 @@ interface Stack {
 const columns: Column<Stack>[] = [
 	{ name: 'Name', header: 'NAME', value: ({ name }) => name },
 	{ name: 'Services', header: 'SERVICES', value: ({ services }) => String(services) },
-	// Of stacks on Kubernetes; only in JSON.
+	// The Kubernetes namespace, which is always empty for a swarm stack.
 	{ name: 'Namespace', header: 'NAMESPACE', value: () => '', until: '20.10' },
 	{ name: 'Orchestrator', header: 'ORCHESTRATOR', value: () => 'Swarm', until: '20.10' }
 ];

@@ -68,7 +68,7 @@ function* remove(context: CommandContext, stack: StackName): Process<'nothing' |
 	return removals.every(Boolean) ? 'removed' : 'refused';
 }
 
-/** @returns whether all could be removed */
+/** Removes the services in name order. Returns true if all were removed. */
 export function* removeServices(context: CommandContext, services: readonly Service[]): Process<boolean> {
 	const named = services.map(({ ID, Spec }) => ({ id: ID, name: Spec.Name }));
 	return yield* removeAll(
@@ -99,13 +99,16 @@ function* removeAll(
 
 const ENDED = ['complete', 'shutdown', 'failed', 'rejected'];
 
-/** Each look adds at most one to what has ended: so does Docker (docker/cli stack/swarm/remove.go, waitOnTasks). */
+/**
+ * Waits for the stack's tasks to end. Like docker/cli (stack/swarm/remove.go, waitOnTasks), this counts at most one
+ * ended task per poll.
+ */
 function* waitForTasks(context: CommandContext, stack: StackName): Process<void> {
 	for (let ended = 0; ;) {
 		const tasks = yield* context.engine.get<Task[]>('/tasks', { filters: encodeFilters({ label: [stack.filter] }) });
 		if (tasks.some((task) => ENDED.includes(task.Status.State ?? ''))) ended++;
 		if (ended === tasks.length) return;
-		// Docker asks again at once, and an answer takes a moment.
+		// Docker polls without a pause. Sleep for 1 ms to model the request's round trip.
 		yield* sleep(1);
 	}
 }

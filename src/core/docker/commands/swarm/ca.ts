@@ -74,7 +74,10 @@ export const ca: Command = {
 	}
 };
 
-/** What belongs together. Source: docker/cli swarm/ca.go; asked of the client 28.2.2. */
+/**
+ * Rejects incomplete combinations of `--ca-cert`, `--ca-key` and `--external-ca`. Source: docker/cli swarm/ca.go,
+ * checked against client 28.2.2.
+ */
 function refuseHalves({ flags }: CommandContext, cert: string, key: string): void {
 	if (flags.changed('external-ca') && cert === '') {
 		throw new CliError(
@@ -88,7 +91,10 @@ function refuseHalves({ flags }: CommandContext, cert: string, key: string): voi
 	}
 }
 
-/** A root that is brought along takes the place of making a new one; an external CA gets its certificate. */
+/**
+ * Returns the CA config for a root rotation. Uses the given certificate and key if any, and otherwise makes the swarm
+ * generate new ones.
+ */
 function withRoot(
 	before: Swarm['Spec']['CAConfig'],
 	cert: string,
@@ -105,7 +111,7 @@ function withRoot(
 	};
 }
 
-/** What a flag names must be there and in PEM format, like any other value. */
+/** Reads the PEM file named by a flag. Returns an empty string if the flag isn't set. */
 function* pemFile(context: CommandContext, flag: string): Process<string> {
 	const path = context.flags.string(flag);
 	if (path === '') return '';
@@ -117,8 +123,8 @@ function* pemFile(context: CommandContext, flag: string): Process<string> {
 }
 
 /**
- * Draws how many nodes have new certificates, until the rotation is over or somebody stops looking.
- * Source: docker/cli swarm/progress/root_rotation.go. @returns false after Ctrl-C
+ * Shows the progress of a root CA rotation until it finishes. Returns false if interrupted by Ctrl-C. Source:
+ * docker/cli swarm/progress/root_rotation.go.
  */
 function* awaitRotation(context: CommandContext, quiet: boolean): Process<boolean> {
 	const { show } = quietable(context, quiet);
@@ -137,7 +143,7 @@ function* awaitRotation(context: CommandContext, quiet: boolean): Process<boolea
 	}
 }
 
-/** @returns whether all nodes have what they should have */
+/** Draws the rotation's progress bars. Returns true once every node has a new certificate and trusts the new root. */
 function* drawRotation(show: ProgressDisplay['show'], swarm: Swarm, nodes: readonly Node[]): Process<boolean> {
 	const wanted = swarm.TLSInfo;
 	const root = wanted.TrustRoot ?? '';
@@ -148,7 +154,7 @@ function* drawRotation(show: ProgressDisplay['show'], swarm: Swarm, nodes: reado
 	).length;
 	const roots = infos.filter((info) => info.TrustRoot === root).length;
 	const total = nodes.length;
-	// As long as certificates are being renewed, no root counts as rotated.
+	// The CA bar stays at zero until all TLS certificates have been renewed.
 	const isRenewed = certificates === total && !swarm.RootRotationInProgress;
 	const [digest, tls, ca] = ROWS;
 	yield* show({ id: digest[0], status: `sha256:${sha256Hex(root)}`, bar: { current: 0, total: 0 } });
@@ -157,7 +163,7 @@ function* drawRotation(show: ProgressDisplay['show'], swarm: Swarm, nodes: reado
 	return isRenewed && roots === total;
 }
 
-/** What is drawn, and what stands before its numbers: the last one is a character shorter. */
+/** The label and padding of each progress line. The padding aligns the two bars. */
 const ROWS = [
 	['desired root digest', ''],
 	['  rotated TLS certificates', ''],

@@ -124,7 +124,7 @@ export const init: Command = {
 	}
 };
 
-/** POST /swarm/init; where the engine could not choose an address the client tells how to name one. */
+/** Initialises the swarm and returns the node ID. Suggests `--advertise-addr` if the engine can't choose an address. */
 export function* initialize(context: CommandContext, request: SwarmInitRequest): Process<string> {
 	try {
 		return yield* context.engine.post<string>('/swarm/init', {}, request);
@@ -138,7 +138,7 @@ export function* initialize(context: CommandContext, request: SwarmInitRequest):
 	}
 }
 
-/** The block that tells how others join, as `swarm init` and `swarm join-token` print it. */
+/** Prints the `docker swarm join` command for a role, as shown by `swarm init` and `swarm join-token`. */
 export function* printJoinCommand(context: CommandContext, nodeId: string, role: 'worker' | 'manager'): Process<void> {
 	const node = yield* context.engine.get<Node>(`/nodes/${nodeId}`);
 	const swarm = yield* context.engine.get<Swarm>('/swarm');

@@ -22,7 +22,7 @@ export const joinToken: Command = {
 			yield* updateSwarm(context, before, before.Spec, role === 'worker' ? { worker: true } : { manager: true });
 			if (!context.flags.bool('quiet')) yield* context.print(`Successfully rotated ${role} join token.\n\n`);
 		}
-		// The second look is needed only after a rotation; the client always takes it.
+		// Fetch the current tokens, which a rotation may just have changed.
 		const swarm = yield* context.engine.get<Swarm>('/swarm');
 		if (context.flags.bool('quiet')) {
 			yield* context.printLine((role === 'worker' ? swarm.JoinTokens?.Worker : swarm.JoinTokens?.Manager) ?? '');

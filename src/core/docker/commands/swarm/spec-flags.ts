@@ -6,7 +6,7 @@ import { readTextFile } from '../../files.ts';
 import type { ExternalCa, TypedExternalCa } from '../../values/external-ca.ts';
 import type { Process } from '../../../sim/process.ts';
 
-/** Puts what was typed (and for `init` the defaults) into a swarm's spec. */
+/** Applies the explicitly set flags to a swarm spec, in place. */
 export function* applySwarmFlags(spec: SwarmSpec, context: CommandContext): Process<void> {
 	const { flags } = context;
 	if (flags.changed('task-history-limit')) {
@@ -56,7 +56,10 @@ export function isPem(text: string): boolean {
 	return /-----BEGIN [^\n]+-----\n[^]*-----END [^\n]+-----/.test(text);
 }
 
-/** The real client reads files while it reads flags: what is wrong with one is wrong with the flag. */
+/**
+ * Calls `read`, and reports its errors as an invalid flag value, because the real client reads these files during flag
+ * parsing.
+ */
 export function* flagFile(
 	{ command }: CommandContext,
 	flag: string,

@@ -1,6 +1,6 @@
 import type { Era } from '../../../era/era.ts';
 
-/** Blocks that several swarm commands print. */
+/** Returns the instructions for joining the swarm in the given role. */
 
 export function joinCommandText(role: string, token: string, address: string): string {
 	return (
@@ -9,7 +9,7 @@ export function joinCommandText(role: string, token: string, address: string): s
 	);
 }
 
-/** The client asked politely until 20.10. */
+/** Returns the instructions for unlocking a manager, or an empty string if there's no key. */
 export function unlockKeyText(key: string | undefined, era: Era): string {
 	if (!key) return '';
 	return (

@@ -27,7 +27,7 @@ export const unlock: Command = {
 	}
 };
 
-/** A line of standard input; at a terminal after a prompt and without echo. */
+/** Reads the unlock key from stdin. On a terminal, it shows a prompt and hides the input. */
 function* readKey(context: CommandContext): Process<string> {
 	if (!context.sys.terminal(0)) return (yield* readLine(context)).trim();
 	return (yield* prompt(context, 'Enter unlock key: ', false)).trim();

@@ -46,7 +46,7 @@ export const update: Command = {
 	}
 };
 
-/** POST /swarm/update with what is to be made anew. */
+/** Sends the swarm spec to the engine, and rotates the selected tokens or unlock key. */
 export function* updateSwarm(
 	context: CommandContext,
 	swarm: Swarm,

@@ -20,7 +20,7 @@ import { volumeColumns } from '../volume/ls.ts';
 
 interface UsageRow extends UsageOfKind<unknown> {
 	type: string;
-	/** Whether the share of the whole is shown. */
+	/** True to also show the reclaimable size as a percentage. */
 	withShare: boolean;
 }
 
@@ -165,7 +165,7 @@ function* printByTemplate(context: CommandContext, usage: DiskUsage, format: str
 		const row = new Row('*formatter.diskUsageContext', new Map<string, unknown>(Object.entries(whole)));
 		yield* context.print(new Template(source).execute(row));
 	} catch (error) {
-		// Run here and not by the printer of lists, which has words of its own.
+		// Report execution errors without the prefix that `printList` would add.
 		throw error instanceof TemplateError ? new CliError(error.message) : templateFault(error);
 	}
 }
@@ -181,7 +181,7 @@ function imageRows(context: CommandContext, usage: DiskUsage, truncate: boolean)
 	});
 }
 
-/** Without the size of the image beneath. */
+/** Returns the container rows, with sizes that exclude the image layers. */
 function containerRows(context: CommandContext, usage: DiskUsage, truncate: boolean): ContainerRow[] {
 	return (usage.Containers ?? []).map((container) => ({
 		container: { ...container, SizeRootFs: 0 },
@@ -195,7 +195,7 @@ function cacheRows({ nowMs }: CommandContext, usage: DiskUsage): CacheRow[] {
 	return (usage.BuildCache ?? []).map((record) => ({ ...record, nowMs }));
 }
 
-/** Without what images have, too. */
+/** Returns the build cache size in bytes, excluding layers shared with images. */
 function cacheSize(usage: DiskUsage): number {
 	return (usage.BuildCache ?? []).reduce((sum, { Shared, Size }) => sum + (Shared ? 0 : Size), 0);
 }

@@ -11,7 +11,7 @@ import { filtersOf } from '../list-filters.ts';
 import { jsonLines } from '../json-lines.ts';
 
 const SHAPE = '*events.Message';
-/** What older engines send before the type. */
+/** Matches the legacy fields that older engines send before "Type" in an event. */
 const OLD_FIELDS = /^\{"status":.*?,(?="Type":)/;
 
 export const events: Command = {
@@ -38,7 +38,7 @@ export const events: Command = {
 		});
 		if (!response.stream) return 0;
 		yield* jsonLines<EventMessage>(response.stream, function* (event, line) {
-			// 19 digits: JavaScript's numbers would lose the last ones.
+			// Read `timeNano` from the raw JSON, because its 19 digits exceed the precision of a JavaScript number.
 			const nanoseconds = /"timeNano":\s*(\d+)/.exec(line)?.[1] ?? String(event.timeNano);
 			if (format === 'json' || format === '{{json .}}')
 				yield* context.printLine(context.era.capabilities.leanEvents ? line.replace(OLD_FIELDS, '{') : line);
@@ -68,7 +68,7 @@ function templateOf(format: string, era: EraId): Template | undefined {
 	try {
 		if (format === '' || format === 'json') return undefined;
 		const template = new Template(format);
-		// It is tried before the engine is asked.
+		// Run the template on an empty event to report errors before contacting the engine.
 		template.execute({ Actor: { ID: '', Attributes: {} } }, SHAPE, era);
 		return template;
 	} catch (error) {
@@ -77,7 +77,7 @@ function templateOf(format: string, era: EraId): Template | undefined {
 	}
 }
 
-/** '2026-11-20T22:16:22.218358410Z container destroy <id> (name=…)' */
+/** Formats an event, for example '2026-11-20T22:16:22.218358410Z container destroy <id> (name=…)'. */
 function describe(event: EventMessage, nanoseconds: string): string {
 	const digits = nanoseconds.padStart(10, '0');
 	const time = new Date(Number(digits.slice(0, -9)) * 1000).toISOString().slice(0, 19);

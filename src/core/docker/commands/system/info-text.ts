@@ -3,7 +3,7 @@ import type { Era } from '../../../era/era.ts';
 import type { SwarmInfo } from '../../../api/wire/swarm.ts';
 import type { SystemInfo } from '../../../api/wire/system.ts';
 
-/** The server's part of `docker info`. Source: docker/cli cli/command/system/info.go. */
+/** Formats the Server section of `docker info`. Source: docker/cli cli/command/system/info.go. */
 export function describeInfo(info: SystemInfo, era: Era): string {
 	const lines: string[] = [];
 	const add = (indent: number, text: string): void => void lines.push(' '.repeat(indent) + text);
@@ -47,7 +47,7 @@ export function describeInfo(info: SystemInfo, era: Era): string {
 			);
 		}
 		const security = (info['SecurityOptions'] as string[] | null | undefined) ?? [];
-		// One that cannot be read and none is shown.
+		// If any security option is malformed, omit the whole section.
 		const isReadable = security.every(
 			(option) => !option.includes('=') || option.split(',').every((pair) => /^[^=]+=.+$/.test(pair))
 		);
@@ -105,7 +105,10 @@ export function describeInfo(info: SystemInfo, era: Era): string {
 	return lines.map((line) => line + '\n').join('');
 }
 
-/** What an engine warns of; of one that does not say, what is missing. Source: docker/cli system/info.go. */
+/**
+ * Returns the engine's warnings. If the engine sends no such field, derives them from the features it lacks. Source:
+ * docker/cli system/info.go.
+ */
 export function serverWarnings(info: SystemInfo): readonly string[] {
 	if (info.Warnings) return info.Warnings;
 	if (info.OSType === 'windows') return [];

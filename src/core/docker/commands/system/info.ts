@@ -20,7 +20,7 @@ const CLIENT_LINES: readonly { text: (client: ClientInfo) => string; since?: Era
 	{ text: ({ Plugins }) => pluginLines(Plugins ?? []), since: '28.2' }
 ];
 
-/** The client's part of what `docker info` knows. */
+/** The data for the Client section of `docker info`. */
 export interface ClientInfo {
 	Debug: boolean;
 	Context: string;
@@ -38,7 +38,7 @@ interface ClientPlugin {
 	Err?: string;
 }
 
-/** A plugin that cannot be used is told by a warning alone. */
+/** Formats the list of CLI plugins, skipping any that failed to load. */
 function pluginLines(plugins: readonly ClientPlugin[]): string {
 	const shown = plugins.filter(({ Err }) => !Err);
 	if (shown.length === 0) return '';
@@ -87,7 +87,7 @@ export const info: Command = {
 	}
 };
 
-/** Who built the client. */
+/** Returns the client's platform name, such as "Docker Engine - Community", if this version shows it. */
 function builderOf({ client, capabilities }: Era): Pick<ClientInfo, 'Platform'> {
 	return capabilities.terseInfo && client.platform !== '' ? { Platform: { Name: client.platform } } : {};
 }
@@ -110,7 +110,7 @@ function* printTemplate(
 	const { client, capabilities, id } = context.era;
 	const withClient = (server: Record<string, unknown>): Record<string, unknown> => ({
 		...decoded(server),
-		// Text, not a time.
+		// SystemTime is a plain string in Go, so keep it exactly as the engine sent it.
 		...(found && { SystemTime: found.SystemTime }),
 		CDISpecDirs: found?.['CDISpecDirs'] ?? null,
 		Warnings: found?.Warnings ?? null,
@@ -146,7 +146,7 @@ function* printTemplate(
 	if (fault) throw fault;
 }
 
-/** What this client's structures keep of an engine's answer, in their order. */
+/** Drops and reorders fields of the /info response, as decoding it into the client's Go structs would. */
 function known(found: SystemInfo | undefined): Record<string, unknown> {
 	if (!found) return {};
 	const { BridgeNfIptables: _4, BridgeNfIp6tables: _6, CDISpecDirs: _cdi, Warnings: _warnings, ...rest } = found;

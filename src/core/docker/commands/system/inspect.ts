@@ -7,10 +7,10 @@ import { inspectAll } from '../../format/inspect.ts';
 import type { SystemInfo } from '../../../api/wire/system.ts';
 import type { Process } from '../../../sim/process.ts';
 
-/** The kinds of objects in the order they are tried; those of the swarm only on a manager. */
+/** The object types that `docker inspect` tries, in order. Swarm objects are only tried on a manager. */
 const KINDS: {
 	type: string;
-	/** The Go type that the client keeps it in. */
+	/** The Go type that the real client decodes the response into. */
 	as: string;
 	path: (name: string) => string;
 	onManager?: true;
@@ -78,7 +78,7 @@ function* find(context: CommandContext, name: string, type: string): Process<{ f
 	const isOld = context.era.commandLine === 'mflag';
 	for (const kind of KINDS) {
 		if (type !== '' && kind.type !== type) continue;
-		// In 1.12 there were three kinds, and nobody was asked for more.
+		// Docker 1.12 could only inspect containers, images and tasks.
 		if (isOld && !['container', 'image', 'task'].includes(kind.type)) continue;
 		if (kind.onManager && type === '' && !isOld) {
 			isManager ??= (yield* context.engine.get<Partial<SystemInfo>>('/info')).Swarm?.ControlAvailable ?? false;
@@ -102,7 +102,10 @@ function* find(context: CommandContext, name: string, type: string): Process<{ f
 	);
 }
 
-/** 501: an engine that has no plugins; invalid names are no names of that kind. */
+/**
+ * Returns true if the error means that no object of this type has the name. This includes invalid names, and status 501
+ * from engines without plugin support.
+ */
 function isMissing(error: unknown): boolean {
 	return (
 		isNotFound(error) ||

@@ -24,7 +24,7 @@ interface ClientVersion {
 	Experimental?: boolean;
 }
 
-/** Width of the names before the values. */
+/** The width of the label column in `docker version`. */
 const NAMES = 20;
 
 export const version: Command = {
@@ -56,7 +56,7 @@ function* printTemplate(
 ): Process<void> {
 	try {
 		const template = new Template(format, 'version');
-		// The Go fields are named APIVersion; their JSON is ApiVersion.
+		// Templates use the Go field name APIVersion, but the JSON key is ApiVersion.
 		const go = <T extends { ApiVersion: string }>(value: T): T =>
 			Object.defineProperty({ ...value }, 'APIVersion', { value: value.ApiVersion, enumerable: false });
 		yield* context.printLine(
@@ -135,7 +135,7 @@ function describe(era: Era, client: ClientVersion, server: VersionResponse | und
 	return text;
 }
 
-/** Engines before API 1.35 do not list components. */
+/** Builds the Engine component for engines before API 1.35, which don't list their components. */
 function engineComponent(server: VersionResponse): { Name: string; Version: string; Details: Record<string, string> } {
 	return {
 		Name: 'Engine',

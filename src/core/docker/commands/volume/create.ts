@@ -13,7 +13,7 @@ export const AVAILABILITY: Flag = {
 	text: 'Cluster Volume availability ("active", "pause", "drain")'
 };
 
-/** Of cluster (CSI) volumes. */
+/** Flags for cluster (CSI) volumes. */
 const CLUSTER_FLAGS: readonly Flag[] = [
 	AVAILABILITY,
 	{ name: 'group', type: 'string', api: '1.42', text: 'Cluster Volume group (cluster volumes)' },
@@ -87,7 +87,10 @@ export const create: Command = {
 	}
 };
 
-/** The others alone make no cluster volume (docker/cli volume/create.go asks for `secrets`, a flag that is not there). */
+/**
+ * Setting any of these flags creates a cluster volume. `--secret` isn't included, because docker/cli (volume/create.go)
+ * misspells it as `secrets`.
+ */
 const ASKS_FOR_CLUSTER = [
 	'group',
 	'scope',
@@ -126,7 +129,7 @@ function clusterSpec(flags: FlagValues): ClusterVolumeSpec {
 	};
 }
 
-/** `segment=value,segment=value` */
+/** Parses a topology in the form `segment=value,segment=value`. */
 function topology(text: string): Topology {
 	return {
 		Segments: Object.fromEntries(

@@ -21,7 +21,7 @@ export const volumeColumns: Column<Volume>[] = [
 	{ name: 'Label', value: (volume) => (name: string) => volume.Labels?.[name] ?? '' },
 	{ name: 'Links', header: 'LINKS', value: (volume) => (volume.UsageData ? String(volume.UsageData.RefCount) : 'N/A') },
 	{ name: 'Size', header: 'SIZE', value: (volume) => (volume.UsageData ? humanSize(volume.UsageData.Size) : 'N/A') },
-	// Of cluster volumes alone.
+	// The remaining columns only apply to cluster volumes.
 	{
 		name: 'Availability',
 		header: 'AVAILABILITY',
@@ -62,7 +62,7 @@ export const ls: Command = {
 		volumes.sort((a, b) => naturalCompare(a.Name, b.Name));
 		yield* printList(context, {
 			...(isCluster ? {} : { setting: 'volumesFormat' }),
-			// Of cluster volumes there is one table only.
+			// `--format` is ignored with `--cluster`.
 			format: isCluster ? '' : context.flags.string('format'),
 			table: isCluster
 				? '{{.Name}}\t{{.Group}}\t{{.Driver}}\t{{.Availability}}\t{{.Status}}'
@@ -78,7 +78,7 @@ export const ls: Command = {
 	}
 };
 
-/** How far a cluster volume has come. Source: docker/cli formatter/volume.go. */
+/** Formats the STATUS column of a cluster volume. Source: docker/cli formatter/volume.go. */
 function statusText({ ClusterVolume: of }: Volume): string {
 	if (!of) return 'N/A';
 	if (!of.Info?.VolumeID) return 'pending creation';

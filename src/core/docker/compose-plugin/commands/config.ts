@@ -9,7 +9,7 @@ import { printProject } from '../project/print.ts';
 import { dependenciesOf, imageOf, type Project } from '../project/project.ts';
 import type { ComposeCommand } from '../session.ts';
 
-/** Flags that ask for a list instead of the whole project. */
+/** Flags that print a list instead of the whole project. */
 const LISTS: Record<string, (project: Project) => Iterable<string>> = {
 	services: dependenciesFirst,
 	volumes: ({ volumes }) => volumes.keys(),

@@ -6,7 +6,7 @@ import { parseFlags } from '../../flags.ts';
 import { containersOf, ofService } from '../containers.ts';
 import type { ComposeCommand } from '../session.ts';
 
-/** It's `docker exec -it` in the first container of a service. */
+/** `docker compose exec` delegates to `docker exec`, using the service's first running container by default. */
 export const exec: ComposeCommand = {
 	path: 'exec',
 	use: '[OPTIONS] SERVICE COMMAND [ARGS...]',

@@ -102,7 +102,7 @@ export const ps: ComposeCommand = {
 	}
 };
 
-/** Those to show; undefined for all. */
+/** Returns the container states to list, or undefined to list all containers. */
 function statesOf(flags: FlagValues): string[] | undefined {
 	const states = flags.list('status');
 	if (flags.string('filter') !== '') {

@@ -5,10 +5,10 @@ import { dependenciesOf, dependentsOf, withEnabled, withServices, type Dependenc
 import type { ComposeCommand } from '../session.ts';
 import { Waiter } from '../start.ts';
 
-/** Only `restart: true` in `depends_on` ties one restart to another. */
+/** Returns true if a `depends_on` entry has `restart: true`. */
 const isTied = ([, { restart }]: [string, Dependency]): boolean => restart === true;
 
-/** It restarts the containers as they are, so changes to the files don't count. */
+/** `docker compose restart` restarts the existing containers. It doesn't apply changes to the Compose files. */
 export const restart: ComposeCommand = {
 	path: 'restart',
 	use: '[OPTIONS] [SERVICE...]',

@@ -32,7 +32,7 @@ export const COMMANDS: readonly ComposeCommand[] = [
 	version
 ];
 
-/** Compose has them, and we only list them. */
+/** Compose commands that appear in help but aren't simulated, with their descriptions. */
 export const LEFT_OUT: Readonly<Record<string, string>> = {
 	attach: "Attach local standard input, output, and error streams to a service's running container",
 	bridge: 'Convert compose files into another model',
@@ -57,10 +57,10 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
 	watch: 'Watch build context for service and rebuild/refresh containers when files are updated'
 };
 
-/** Every command has it. */
+/** The `--dry-run` flag, which is added to every Compose command. */
 export const DRY_RUN: Flag = { name: 'dry-run', type: 'bool', text: 'Execute command in dry run mode', leftOut: true };
 
-/** Between `compose` and the command. */
+/** Flags that go between `docker compose` and the subcommand. */
 export const GLOBAL_FLAGS: readonly Flag[] = [
 	DRY_RUN,
 	{ name: 'all-resources', type: 'bool', text: 'Include all resources, even those not used by services' },

@@ -164,7 +164,7 @@ function checkFlags(flags: FlagValues): void {
 	}
 }
 
-/** What --pull, --build and --scale say counts instead of the files. */
+/** Overrides the project's settings with `--pull`, `--build` and `--scale`. */
 function applyFlags(flags: FlagValues, project: Project): void {
 	const policy = flags.string('pull').replace('if_not_present', 'missing');
 	if (flags.changed('pull') && !['always', 'never', 'build', 'missing'].includes(policy)) {

@@ -8,8 +8,8 @@ import { shapeAt, type Shape } from './shape.ts';
 import { FILE } from './shapes.ts';
 
 /**
- * Checks a file, and names the mistake that Compose would: the one with the longest path. Compose has another validator than
- * `docker stack` (compose/validate.ts), with other words. Source: compose-go schema.
+ * Validates a Compose file. Like compose-go's schema package, it reports the most deeply nested error. `docker stack`
+ * has a separate validator (compose/validate.ts).
  * @throws CliError
  */
 export function checkFile(name: string, file: YamlMap): void {
@@ -19,7 +19,7 @@ export function checkFile(name: string, file: YamlMap): void {
 	if (worst) throw new CliError(`validating ${name}: ${worst.text}`);
 }
 
-/** What Compose trips over before it validates. */
+/** Reports the errors that the real Compose finds before schema validation. */
 function checkServices(services: Yaml | undefined): void {
 	if (services === undefined || services instanceof ForeignMap) return;
 	if (!isMap(services)) throw new CliError('services must be a mapping');

@@ -3,7 +3,7 @@ import type { YamlMap } from '../../compose/yaml/read.ts';
 import { CliError } from '../../errors.ts';
 import { dependenciesOf, scaleOf, type Project, type Service } from './project.ts';
 
-/** Whether the parts of a project fit together. Source: compose-go validation and loader/validate.go. */
+/** Consistency checks for a loaded project. Source: compose-go validation and loader/validate.go. */
 
 const SOURCES = { secrets: ['file', 'environment'], configs: ['file', 'environment', 'content'] };
 
@@ -72,7 +72,7 @@ function contradictionIn(name: string, service: Service): string | undefined {
 		}
 	}
 	if (scaleOf(service) <= 1 || !service.container_name) return undefined;
-	// Compose has the two names the wrong way round.
+	// The real Compose swaps the key and the service name in this message.
 	return `services.${scaleKey(service)}: can't set container_name and ${name} as container name must be unique`;
 }
 
@@ -108,12 +108,12 @@ function checkCycles(project: Project): void {
 	for (const name of project.services.keys()) visit(name, []);
 }
 
-/** @throws CliError if two services want the same name for their containers */
+/** @throws CliError if two services have the same `container_name` */
 export function checkContainerNames(project: Project): void {
 	const taken = new Set<string>();
 	for (const [name, { container_name: wanted }] of project.services) {
 		if (!wanted) continue;
-		// Compose means to name the other service, and prints an empty structure instead.
+		// The real Compose has a bug that prints `{}` instead of the other service's name.
 		if (taken.has(wanted))
 			throw new CliError(`services.${name}: container name "${wanted}" is already in use by service {}"`);
 		taken.add(wanted);

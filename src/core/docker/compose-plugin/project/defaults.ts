@@ -8,7 +8,7 @@ import type { Reading } from './read-files.ts';
 
 type Whereabouts = Pick<Project, 'name' | 'directory' | 'files' | 'environment'>;
 
-/** The merged files, with what goes without saying in them. Source: compose-go loader, Normalize. */
+/** Builds a project from the merged files, filling in defaults. Source: compose-go loader, Normalize. */
 export function projectOf(content: YamlMap, where: Whereabouts): Project {
 	const section = (key: string): [string, Yaml][] => Object.entries((content[key] ?? {}) as YamlMap);
 	const services = section('services').map(
@@ -36,7 +36,10 @@ export function projectOf(content: YamlMap, where: Whereabouts): Project {
 	};
 }
 
-/** Services that extend each other share their parts, so those are copied before they're changed. */
+/**
+ * Returns a copy of the service with defaults applied. Nested objects are copied before any change, because `extends`
+ * shares them between services.
+ */
 function withDefaults(written: Service, { environment }: Whereabouts): Service {
 	const service = copy(written);
 	const resolved = (variables: Record<string, string | null>): [string, string | null][] =>
@@ -69,7 +72,10 @@ function copy<T extends object>(value: T): T {
 	return mapOf(value as YamlMap) as T;
 }
 
-/** Moves the variables of a service's `env_file` into its `environment`, whose own win. @throws CliError */
+/**
+ * Merges a service's `env_file` variables into its `environment`. Existing `environment` entries take precedence.
+ * @throws CliError
+ */
 export function readEnvFiles(service: Service, reading: Reading): void {
 	const found = new Map<string, string>();
 	const own = service.environment ?? copy<Record<string, string | null>>({});

@@ -4,16 +4,16 @@ import { requireMemory } from '../../../sim/limits/limits.ts';
 import { spend } from '../../../sim/process.ts';
 import { CliError } from '../../errors.ts';
 
-/** What a file takes besides its text. It ends files that include each other again and again. */
+/** Extra bytes charged for every file read, so that runaway includes hit the memory limit. */
 const FILE_SIZE = 1 << 16;
 
-/** The files that a project is read from, by their absolute paths. */
+/** Reads a project's files by absolute path. */
 export class Disk {
 	private size = 0;
 
 	constructor(
 		private readonly files: Files,
-		/** What came through pipes, which can only be read once: `-` and `<(…)`. */
+		/** The buffered contents of stdin and `<(…)` pipes, which can only be read once. */
 		private readonly piped: ReadonlyMap<string, string>
 	) {}
 
@@ -21,7 +21,7 @@ export class Disk {
 		return this.piped.has(path) || (this.files.exists(path) && !this.files.isDirectory(path));
 	}
 
-	/** @throws CliError with Go's text */
+	/** Returns a file's text. @throws CliError with a Go-style message */
 	read(path: string): string {
 		try {
 			const text = this.piped.get(path) ?? this.files.read(path);

@@ -5,9 +5,9 @@ import { CliError } from '../../errors.ts';
 import { fillIn, type Variables } from './variables.ts';
 
 /**
- * Reads `.env` or an `env_file` into `found`. Unlike `docker run` and `docker stack`, Compose takes quotes and comments off
- * the values, and fills in variables. Source: compose-go dotenv.
- * @param outer what counts before the file's own variables
+ * Parses `.env` or an `env_file` into `found`. Unlike `docker run`, Compose strips quotes and comments from values and
+ * expands variables. Source: compose-go dotenv.
+ * @param outer variables that take precedence over the file's own during expansion
  * @throws CliError
  */
 export function readDotenv(
@@ -52,7 +52,7 @@ class Dotenv {
 
 	private readSetting(found: Map<string, string>): void {
 		const name = this.name();
-		// A name alone takes the value that it has outside.
+		// A name without `=` inherits its value from the environment.
 		const value = this.take(/[=:]/y) === '' ? this.variables.lookup(name) : this.value();
 		if (value === undefined) return;
 		requireMemory((this.size += value.length));
@@ -96,7 +96,7 @@ class Dotenv {
 		return fillIn(unescaped, this.variables);
 	}
 
-	/** @param pattern a sticky one */
+	/** Consumes and returns the text that matches at the current position. `pattern` must have the sticky flag. */
 	private take(pattern: RegExp): string {
 		pattern.lastIndex = this.at;
 		const taken = pattern.exec(this.text)?.[0] ?? '';

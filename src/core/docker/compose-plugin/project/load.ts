@@ -13,7 +13,10 @@ import { shapeAt, type Shape } from './shape.ts';
 import { FILE } from './shapes.ts';
 import { withVariables } from './variables.ts';
 
-/** What the command line says about the project, and where it's typed. Empty texts and lists weren't given. */
+/**
+ * The command-line options and environment for loading a project. An empty string or list means that the option wasn't
+ * set.
+ */
 export interface ProjectOptions {
 	readonly files: readonly string[];
 	readonly name: string;
@@ -27,9 +30,10 @@ export interface ProjectOptions {
 }
 
 /**
- * Finds the project's files and reads them. Source: compose-go cli and loader.
- * @param services with what they depend on; none for all whose profile is active
- * @param readsEnvFiles false for commands that create no containers
+ * Finds and loads the project's files. Source: compose-go cli and loader.
+ * @param services the services to select, along with their dependencies. If empty, all services in active profiles are
+ * selected.
+ * @param readsEnvFiles false for commands that don't create containers
  * @throws CliError
  */
 export function loadProject(options: ProjectOptions, services: readonly string[], readsEnvFiles: boolean): Project {
@@ -48,7 +52,7 @@ export function loadProject(options: ProjectOptions, services: readonly string[]
 	const whole = projectOf(content, { name, directory, files, environment });
 	const profiles = options.profiles.length > 0 ? options.profiles : listIn(environment, 'COMPOSE_PROFILES');
 	checkConsistency(withProfiles(whole, profiles));
-	// A service that's asked for by name turns its profiles on.
+	// Naming a service on the command line activates its profiles.
 	const implied = services.flatMap((service) => whole.services.get(service)?.profiles ?? []);
 	const project = withServices(withProfiles(whole, [...profiles, ...implied]), services, dependenciesOf);
 	if (implied.length > 0) checkConsistency(project);
@@ -56,7 +60,10 @@ export function loadProject(options: ProjectOptions, services: readonly string[]
 	return project;
 }
 
-/** The shell's variables and those of the first `.env`, which can say where the Compose files are. @throws CliError */
+/**
+ * Returns the shell's variables merged with `.env`. This runs before the Compose files are located, because `.env` can
+ * set COMPOSE_FILE. @throws CliError
+ */
 export function environmentOf(options: ProjectOptions): Map<string, string> {
 	const environment = new Map([['PWD', options.cwd], ...options.environment]);
 	addDotenv(environment, directoryFor(options, options.files), options);
@@ -130,7 +137,7 @@ function existing(file: string, { cwd, disk }: ProjectOptions): string {
 	}
 }
 
-/** What was given, or else `name` in the files, or else the directory's name. */
+/** Chooses the project name: the explicit name if set, then the files' `name` key, then the directory name. */
 function nameOf(given: string | undefined, files: readonly string[], reading: Reading): string {
 	const tidy = (name: string): string =>
 		name
@@ -156,7 +163,7 @@ function withProfiles(project: Project, active: readonly string[]): Project {
 	);
 }
 
-/** The keys of the project that we don't act on, such as `post_start` or `build.ssh`. */
+/** Returns the keys used in the project that we don't simulate, such as `post_start` or `build.ssh`. */
 export function keysLeftOut(project: Project): string[] {
 	const inside = (shape: Shape, value: Yaml, path: readonly string[]): string[] => {
 		if (shape.leftOut) return [path.join('.')];

@@ -9,7 +9,7 @@ import { cutPair } from '../../values/csv.ts';
 import { parsePortMapping } from '../../values/port.ts';
 import type { Place } from './shape.ts';
 
-/** The long form of each short one. Source: compose-go transform. */
+/** Functions that expand Compose's short syntax to the long syntax. Source: compose-go transform. */
 
 export function mapOf(entries: Record<string, Yaml>): YamlMap {
 	return Object.assign(emptyMap(), entries);
@@ -19,18 +19,21 @@ export function listOf(value: Yaml): Yaml[] {
 	return Array.isArray(value) ? value : [value];
 }
 
-/** A text alone is the value of this key. */
+/** Returns a transform that wraps a string as `{ [key]: string }`. */
 export function under(key: string): (value: Yaml) => Yaml {
 	return (value) => (typeof value === 'string' ? mapOf({ [key]: value }) : value);
 }
 
-/** A list of names is a mapping with this value for each. */
+/** Returns a transform that converts a list of names to a mapping, using `value()` for each entry. */
 export function named(value: () => Yaml): (names: Yaml) => Yaml {
 	return (names) =>
 		Array.isArray(names) ? mapOf(Object.fromEntries(names.map((name) => [name as string, value()]))) : names;
 }
 
-/** `KEY: value` or `- KEY=value`. @param absent the value of a key that has none */
+/**
+ * Returns a transform that converts `KEY: value` or `- KEY=value` entries to a string map.
+ * @param absent the value to use for a key without a value
+ */
 export function pairs(absent: null | ''): (value: Yaml) => Yaml {
 	return (value) => {
 		const result = emptyMap();
@@ -41,7 +44,7 @@ export function pairs(absent: null | ''): (value: Yaml) => Yaml {
 	};
 }
 
-/** As 'host=address'. */
+/** Normalises `extra_hosts` to a list of 'host=address' strings. */
 export function hosts(value: Yaml): Yaml {
 	if (isMap(value)) {
 		return Object.entries(value).flatMap(([host, all]) => listOf(all).map((address) => `${host}=${goString(address)}`));
@@ -116,7 +119,7 @@ function volumeOf(text: string): YamlMap {
 	return long;
 }
 
-/** `external: {name: x}` is the old way to say `name: x, external: true`. */
+/** Converts the legacy form `external: {name: x}` to `name: x, external: true`. */
 export function resource(value: Yaml, place: Place): Yaml {
 	if (!isMap(value) || !isMap(value['external'])) return value;
 	const { name } = value['external'];
@@ -127,7 +130,7 @@ export function resource(value: Yaml, place: Place): Yaml {
 	return mapOf({ ...value, name, external: true });
 }
 
-/** A local volume can be bound to a directory, whose path may be relative. */
+/** Normalises a named volume. If a local volume binds a host directory, the directory's path is made absolute. */
 export function namedVolume(value: Yaml, place: Place): Yaml {
 	const long = resource(value, place);
 	const options = isMap(long) && long['driver'] === 'local' ? long['driver_opts'] : undefined;
@@ -138,7 +141,7 @@ export function namedVolume(value: Yaml, place: Place): Yaml {
 	});
 }
 
-/** For a value that Compose reads last of all. @throws CliError */
+/** Returns a transform that parses string values, and reports failures as Compose's "decoding failed" error. */
 export function decoded(parse: (text: string) => Yaml): (value: Yaml, place: Place) => Yaml {
 	return (value, { path: [section, name, ...rest] }) => {
 		if (typeof value !== 'string') return value;

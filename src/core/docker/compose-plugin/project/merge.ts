@@ -2,7 +2,7 @@ import { emptyMap, isMap, type Yaml } from '../../compose/yaml/read.ts';
 import { mapOf } from './long-forms.ts';
 import { shapeAt, type Place, type Shape } from './shape.ts';
 
-/** A checked value with everything in it in its long form. @throws CliError */
+/** Recursively expands a validated value to the long syntax. @throws CliError */
 export function inLongForm(shape: Shape, value: Yaml, place: Place): Yaml {
 	const long = shape.read ? shape.read(value, place) : value;
 	const below = (key: string): Place => ({ ...place, path: [...place.path, key] });
@@ -17,8 +17,8 @@ export function inLongForm(shape: Shape, value: Yaml, place: Place): Yaml {
 }
 
 /**
- * A later file's value over an earlier one's, both in their long forms. These rules aren't those of `docker stack`
- * (compose/merge.ts), which replaces whole networks and ignores `false`. Source: compose-go override.
+ * Merges a later file's value into an earlier one. Both must be in long syntax. `docker stack` has different rules
+ * (compose/merge.ts). Source: compose-go override.
  */
 export function merged(shape: Shape, before: Yaml | undefined, after: Yaml): Yaml {
 	if (before === undefined || shape.isReplaced?.(before, after)) return after;
@@ -34,7 +34,7 @@ function withoutDoubles({ keyOf }: Shape, items: Yaml[]): Yaml[] {
 	return keyOf ? [...new Map(items.map((item) => [keyOf(item), item])).values()] : items;
 }
 
-/** A copy without what the keys lead to. */
+/** Returns a copy of `value` without the entry at the given key path. */
 export function without(value: Yaml, [key, ...rest]: readonly string[]): Yaml {
 	if (!isMap(value) || key === undefined || !(key in value)) return value;
 	const result = mapOf(value);

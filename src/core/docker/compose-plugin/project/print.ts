@@ -7,7 +7,9 @@ import type { Project } from './project.ts';
 import type { Shape } from './shape.ts';
 import { FILE } from './shapes.ts';
 
-/** A project as `docker compose config` shows it. It can be read again, so each `$` is doubled. */
+/**
+ * Formats a project for `docker compose config`. Each `$` is escaped as `$$`, so that the output can be loaded again.
+ */
 export function printProject(project: Project, format: 'yaml' | 'json'): string {
 	const content = mapOf({ name: project.name, ...project.extensions });
 	for (const section of ['services', 'networks', 'volumes', 'secrets', 'configs'] as const) {
@@ -19,7 +21,7 @@ export function printProject(project: Project, format: 'yaml' | 'json'): string 
 	return text.replaceAll('$', () => '$$');
 }
 
-/** The same text for the same settings, however the files have written them. */
+/** Serialises settings in a canonical form, so that equivalent settings have the same hash. */
 export function canonicalText(section: 'services' | 'networks' | 'volumes', settings: object): string {
 	return goJson(asJson(out(FILE.fields![section]!.entries!, mapOf(settings as YamlMap), true) ?? null));
 }

@@ -1,28 +1,34 @@
 import { CliError } from '../../errors.ts';
 import type { YamlMap } from '../../compose/yaml/read.ts';
 
-/** What the Compose files say, merged and in their long forms. Keys are the files'; durations are in nanoseconds. */
+/**
+ * The merged and normalised contents of the Compose files. Field names match the YAML keys, and durations are in
+ * nanoseconds.
+ */
 export interface Project {
 	readonly name: string;
 	readonly directory: string;
 	readonly files: readonly string[];
-	/** The shell's variables, and those of `.env`. */
+	/** The shell's variables, merged with those from `.env`. */
 	readonly environment: ReadonlyMap<string, string>;
-	/** In alphabetical order. */
+	/** The enabled services, sorted by name. */
 	readonly services: ReadonlyMap<string, Service>;
-	/** Services whose profile isn't active, or that the command isn't about. */
+	/** Services that are in an inactive profile or weren't selected on the command line. */
 	readonly disabled: ReadonlyMap<string, Service>;
 	readonly networks: ReadonlyMap<string, Network>;
 	readonly volumes: ReadonlyMap<string, Volume>;
 	readonly secrets: ReadonlyMap<string, FileObject>;
 	readonly configs: ReadonlyMap<string, FileObject>;
-	/** The keys at the top that begin with `x-`. */
+	/** Top-level keys that start with `x-`. */
 	readonly extensions: YamlMap;
 }
 
 type Texts = Record<string, string>;
 
-/** The keys that commands look into. Those that are only passed on to the engine are in container-request.ts. */
+/**
+ * The service keys that our commands read. Keys that are only passed through to the engine are listed in
+ * container-request.ts.
+ */
 export interface Service {
 	profiles?: string[];
 	attach?: boolean;
@@ -146,12 +152,12 @@ export function imageOf(project: Project, name: string): string {
 	return project.services.get(name)?.image || `${project.name}-${name}`;
 }
 
-/** What a service depends on, as far as the project has it. */
+/** Returns a service's direct dependencies, skipping disabled services. */
 export function dependenciesOf(project: Project, name: string): [string, Dependency][] {
 	return Object.entries(project.services.get(name)?.depends_on ?? {}).filter(([other]) => project.services.has(other));
 }
 
-/** Who depends on a service. */
+/** Returns the services that depend directly on the named service. */
 export function dependentsOf(project: Project, name: string): [string, Dependency][] {
 	return [...project.services].flatMap(([other, { depends_on: all }]): [string, Dependency][] =>
 		all && Object.hasOwn(all, name) ? [[other, all[name]!]] : []
@@ -159,9 +165,9 @@ export function dependentsOf(project: Project, name: string): [string, Dependenc
 }
 
 /**
- * The project with only some of its services; with all of them if none is named.
- * @param along which other services come along with one
- * @throws CliError for a name that it doesn't have
+ * Returns a project with only the named services enabled. If `names` is empty, the project is unchanged.
+ * @param related returns additional services to enable for each selected service
+ * @throws CliError for an unknown service
  */
 export function withServices(
 	project: Project,
@@ -186,7 +192,7 @@ export function withEnabled(project: Project, isEnabled: (name: string, service:
 	};
 }
 
-/** Without the networks, volumes, secrets and configs that none of its services uses. */
+/** Returns the project without the networks, volumes, secrets and configs that no enabled service uses. */
 export function withoutUnused(project: Project): Project {
 	const services = [...project.services.values()];
 	const used = <T>(

@@ -12,16 +12,16 @@ import { inLongForm, merged, without } from './merge.ts';
 import { FILE, SERVICE } from './shapes.ts';
 import { withVariables, type Variables } from './variables.ts';
 
-/** What Compose files are read with. */
+/** The file access and variables needed to load Compose files. */
 export interface Reading extends Variables {
 	readonly disk: Disk;
-	/** What relative paths start from. */
+	/** The base directory for relative paths. */
 	readonly directory: string;
 }
 
 /**
- * Several Compose files as one, with what they include and extend. Source: compose-go loader.
- * @param including the files that have led here
+ * Loads and merges Compose files, resolving `include` and `extends`. Source: compose-go loader.
+ * @param including the chain of including files, used to detect cycles
  * @throws CliError
  */
 export function readFiles(paths: readonly string[], reading: Reading, including: readonly string[] = []): YamlMap {
@@ -49,9 +49,9 @@ export function readFiles(paths: readonly string[], reading: Reading, including:
 interface ComposeFile {
 	readonly path: string;
 	readonly content: YamlMap;
-	/** The keys of what has the tag `!reset` or `!override`. */
+	/** The key paths of the values tagged `!reset` or `!override`. */
 	readonly replaced: readonly (readonly string[])[];
-	/** Its services together with what they extend, as far as they've been asked for. */
+	/** Cache of the services whose `extends` has been resolved, by name. */
 	readonly whole: Map<string, Yaml>;
 }
 
@@ -70,7 +70,7 @@ function readFile(path: string, reading: Reading): ComposeFile {
 	};
 }
 
-/** A file as it's written. @throws CliError */
+/** Parses a Compose file, without interpolation or validation. @throws CliError */
 export function parseFile(path: string, disk: Disk, onTag?: Parameters<typeof readYaml>[1]): YamlMap {
 	try {
 		const value = readYaml(disk.read(path), onTag) ?? emptyMap();
@@ -87,7 +87,10 @@ function servicesOf({ content }: ComposeFile): YamlMap {
 	return (content['services'] as YamlMap | undefined) ?? emptyMap();
 }
 
-/** @param extending the services that have led here */
+/**
+ * Returns a service merged with the service that it extends.
+ * @param extending the chain of services being resolved, used to detect cycles
+ */
 function extended(file: ComposeFile, name: string, reading: Reading, extending: readonly string[]): Yaml {
 	const service = servicesOf(file)[name] as YamlMap;
 	const base = service['extends'] as { service: string; file?: string } | undefined;
@@ -115,7 +118,7 @@ function extended(file: ComposeFile, name: string, reading: Reading, extending: 
 
 type Include = { path?: string[]; env_file?: string[]; project_directory?: string };
 
-/** An included project has its own directory and its own `.env`. */
+/** Loads an `include` entry. The included project has its own base directory and `.env` file. */
 function included(entry: Include, outer: Reading, including: readonly string[]): Yaml {
 	const { path: paths = [] } = entry;
 	const [first] = paths;

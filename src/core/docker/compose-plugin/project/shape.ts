@@ -3,49 +3,49 @@ import type { JsonType } from '../../compose/schema.ts';
 import type { Yaml } from '../../compose/yaml/read.ts';
 import type { YamlOut } from '../../compose/yaml/write.ts';
 
-/** One place in a Compose file: what may stand there, and how it's read, merged and printed. */
+/** Describes how one value in a Compose file is validated, normalised, merged and printed. */
 export interface Shape {
-	/** Absent: anything. */
+	/** The allowed types. If omitted, any type is allowed. */
 	readonly types?: readonly JsonType[];
-	/** Its types are alternatives, of which an error only names the first. */
+	/** True if the schema lists the types as alternatives. Type errors then only mention the first type. */
 	readonly isChoice?: true;
 	readonly pattern?: RegExp;
 	readonly words?: readonly string[];
-	/** Of a mapping with fixed keys, in the order in which they're printed. */
+	/** The fields of a mapping with fixed keys, in output order. */
 	readonly fields?: Readonly<Record<string, Shape>>;
 	readonly required?: readonly string[];
-	/** Of a mapping with keys of the user's choice. */
+	/** The shape of each value in a mapping with user-defined keys. */
 	readonly entries?: Shape;
-	/** Those keys are names of services, volumes and the like. */
+	/** True if the mapping's keys must be valid resource names, such as service or volume names. */
 	readonly hasNames?: true;
 	readonly items?: Shape;
-	/** An item that's there twice is an error. */
+	/** True if duplicate list items are an error. */
 	readonly isSet?: true;
-	/** Gives it its long form and its type. What's inside is read after that. */
+	/** Converts the value to its long syntax and final type. This runs before the value's children are converted. */
 	readonly read?: (value: Yaml, place: Place) => Yaml;
-	/** Of two items with the same key, the later one replaces the earlier one. */
+	/** Returns a list item's merge key. A later item replaces an earlier item with the same key. */
 	readonly keyOf?: (item: Yaml) => string;
-	/** Whether a later file's value replaces it, instead of adding to it. */
+	/** Returns true if a later file's value should replace the earlier value instead of being merged with it. */
 	readonly isReplaced?: (before: Yaml, after: Yaml) => boolean;
-	/** It's printed even if it's zero, false or empty. */
+	/** True if the value is printed even when it's zero, false or empty. */
 	readonly keepsZero?: true;
-	/** What JSON has when it's missing. */
+	/** The value to print in JSON output if the key is missing. */
 	readonly inJson?: YamlOut;
 	readonly print?: (value: Yaml) => YamlOut | undefined;
-	/** It would change what Compose does, and we only check and print it. */
+	/** True if the key is validated and printed, but its effect isn't simulated. */
 	readonly leftOut?: true;
 }
 
 export interface Place {
-	/** Keys, and `[0]` for the first item of a list. */
+	/** The path to the current value. List indexes are written as `[0]`. */
 	readonly path: readonly string[];
-	/** What relative paths start from. */
+	/** The base directory for relative paths. */
 	readonly directory: string;
 	readonly home: string;
 	warn(text: string): void;
 }
 
-/** The shape of what a mapping has under a key. Extensions have none. */
+/** Returns the shape of a mapping's value at `key`, or undefined for unknown and `x-` keys. */
 export function shapeAt({ fields, entries }: Shape, key: string): Shape | undefined {
 	return fields ? entryOf(fields, key) : entries;
 }

@@ -9,7 +9,10 @@ import { shellWords } from '../../values/shell-words.ts';
 import * as long from './long-forms.ts';
 import type { Shape } from './shape.ts';
 
-/** What a Compose file may hold. Facts: the Compose Specification's schema, and compose-go types and override. */
+/**
+ * The structure of a Compose file. Source: the Compose Specification's schema, and compose-go's types and override
+ * packages.
+ */
 
 const struct = (fields: Record<string, Shape>, ...required: string[]): Shape => ({
 	types: ['object'],
@@ -28,7 +31,10 @@ const keyFrom =
 	(item: Yaml): string =>
 		keys.map((key) => goString((item as YamlMap)[key] ?? '')).join(' ');
 
-/** It may be a text, so that it can come from a variable. */
+/**
+ * Returns the shape of a number or boolean. Strings are accepted and cast, because interpolated variables are always
+ * strings.
+ */
 function typed(type: JsonType, cast: Cast): Shape {
 	return {
 		types: [type, 'string'],
@@ -235,7 +241,7 @@ export const SERVICE = struct({
 	annotations: labels,
 	attach: kept(flag),
 	build: choice(['string', 'object'], { ...BUILD, read: long.under('context') }),
-	// Only `watch` reads it, which says itself that it isn't simulated.
+	// `develop` needs no `leftOut` warning, because only `compose watch` uses it, and that command is rejected.
 	develop: any,
 	blkio_config: leftOut(),
 	cap_add: distinct,

@@ -6,8 +6,8 @@ import type { YamlMap } from '../../compose/yaml/read.ts';
 import { CliError } from '../../errors.ts';
 
 /**
- * Variables as Compose fills them in. Unlike `docker stack` (compose/template.ts), it knows `${NAME:+text}` and variables
- * inside of others, lets a lone `$` pass, and warns of what isn't set. Source: compose-go template.
+ * Variable interpolation for Compose. Unlike `docker stack` (compose/template.ts), Compose supports `${NAME:+text}` and
+ * nested variables, allows a lone `$`, and warns about unset variables. Source: compose-go template.
  */
 export interface Variables {
 	readonly lookup: Lookup;
@@ -16,7 +16,7 @@ export interface Variables {
 
 class InvalidTemplate extends TemplateFault {}
 
-/** @throws CliError that names the place */
+/** Expands the variables in every string value of a file. @throws CliError with the path of the invalid value */
 export function withVariables(file: YamlMap, variables: Variables): YamlMap {
 	return mapTexts(file, (text, path) => {
 		try {
@@ -33,7 +33,7 @@ export function withVariables(file: YamlMap, variables: Variables): YamlMap {
 	});
 }
 
-/** @throws TemplateFault */
+/** Expands the variables in one string. @throws InterpolationError */
 export function fillIn(template: string, variables: Variables): string {
 	const start = /\$(?:\$|\{|[_a-z]\w*)/gi;
 	let text = '';
@@ -52,7 +52,7 @@ export function fillIn(template: string, variables: Variables): string {
 	return text + template.slice(at);
 }
 
-/** @returns -1 if there is none */
+/** Returns the index of the matching `}`, or -1 if there is none. */
 function closingBrace(text: string, from: number): number {
 	for (let i = from, open = 1; i < text.length; i++) {
 		if (text[i] === '{') open++;

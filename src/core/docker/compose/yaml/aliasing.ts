@@ -1,14 +1,14 @@
 import { requireMemory } from '../../../sim/limits/limits.ts';
 
-/** How many nodes and characters a value has once its aliases are written out. */
+/** The size of a YAML value with all aliases expanded. */
 export interface Extent {
 	readonly nodes: number;
 	readonly characters: number;
 }
 
-/** Counts what aliases add to a document, without writing them out. Source of the figures: gopkg.in/yaml.v3, decode.go. */
+/** Tracks a document's expanded size to detect excessive aliasing. The limits come from gopkg.in/yaml.v3, decode.go. */
 export class Aliasing {
-	/** The document is the first. */
+	/** Starts at 1, because the document itself counts as a node. */
 	private nodes = 1;
 	private characters = 0;
 	private fromAliases = 0;
@@ -26,7 +26,7 @@ export class Aliasing {
 		this.characters += characters;
 	}
 
-	/** @returns false if Docker's parser would give up. @throws LimitError */
+	/** Adds an alias's expanded size. Returns false if Docker's parser would reject the document. @throws LimitError */
 	addAlias({ nodes, characters }: Extent): boolean {
 		this.nodes += nodes;
 		this.fromAliases += nodes;
@@ -38,7 +38,10 @@ export class Aliasing {
 	}
 }
 
-/** 99% of a document of up to 400,000 nodes, falling to 10% at 4,000,000. */
+/**
+ * Returns the fraction of nodes that may come from aliases. It falls linearly from 99% at 400,000 nodes to 10% at
+ * 4,000,000.
+ */
 function allowedShare(nodes: number): number {
 	const way = Math.min(1, Math.max(0, (nodes - 400_000) / 3_600_000));
 	return 0.99 - 0.89 * way;

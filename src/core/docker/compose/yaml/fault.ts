@@ -2,8 +2,8 @@ import { LimitError, nest } from '../../../sim/limits/limits.ts';
 import { Scanner, YamlFault, type Token, type TokenKind } from './scan.ts';
 
 /**
- * Where the first document of a text ends, or what libyaml finds wrong with it, in its words.
- * Source: gopkg.in/yaml.v3 parserc.go, decode.go (fail: lines of the grammar are counted from 0, so they are one less).
+ * Checks the syntax of the first YAML document. Returns its line count, or the error that libyaml would report.
+ * Like gopkg.in/yaml.v3 (parserc.go, decode.go), grammar errors count lines from 0.
  * @throws LimitError
  */
 export function firstDocument(text: string): { fault: YamlFault } | { lines: number } {
@@ -11,7 +11,8 @@ export function firstDocument(text: string): { fault: YamlFault } | { lines: num
 		return { lines: new Grammar(text).document() };
 	} catch (error) {
 		if (error instanceof YamlFault) return { fault: error };
-		// Docker's parser goes deeper than ours, and may have something to say further on.
+		// Docker allows deeper nesting than we do. If we hit our limit, scan the rest of the text for an error that Docker
+		// would report.
 		const fault = error instanceof LimitError ? scannerFault(text) : undefined;
 		if (fault === undefined) throw error;
 		return { fault };
@@ -37,7 +38,7 @@ class Grammar {
 		this.scanner = new Scanner(text);
 	}
 
-	/** @returns how many lines belong to the document */
+	/** Parses the first document. Returns its line count, or Infinity if it extends to the end of the text. */
 	document(): number {
 		while (this.is('document end')) this.scanner.next();
 		if (this.is('stream end')) return this.peek().line;

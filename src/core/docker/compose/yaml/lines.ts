@@ -3,34 +3,34 @@ import { LIMITS } from '../../../sim/limits/limits.ts';
 import { documentIn } from './read.ts';
 
 interface Entry {
-	/** Of its key, or where it begins in a list. */
+	/** The offset of the mapping key or list item in the source text. */
 	offset: number;
 	node: Node;
 }
 
 interface Node {
-	/** Of a scalar. */
+	/** The value, if this node is a scalar. */
 	text?: string;
-	/** By key, or by index in a list. */
+	/** The children, by mapping key or list index. */
 	entries: Map<string, Entry>;
 }
 
-/** Where the values of a YAML text stand. What comes from an anchor stands where the anchor is. */
+/** Maps key paths in a YAML document to line numbers. Aliased values map to their anchor's definition. */
 export class YamlLines {
 	private readonly events: Event[];
 	private next = 1;
 	private readonly anchors = new Map<string, Node>();
 	private readonly root: Node;
 
-	/** @param text one that `readYaml` can read */
+	/** @param text valid YAML that `readYaml` accepts */
 	constructor(private readonly text: string) {
 		this.events = parseEvents(documentIn(text), { maxDepth: 2 * LIMITS.nesting });
 		this.root = this.isAtEnd() ? { entries: new Map() } : this.node();
 	}
 
 	/**
-	 * The line of a value, from 1. If there's no such value, it's that of the nearest one above it.
-	 * @param word picks the entry of that value which has it as its key or in its text
+	 * Returns the 1-based line of the value at `path`, or of its nearest existing ancestor.
+	 * @param word if set, selects the child whose key or text matches this word
 	 */
 	lineOf(place: readonly string[], word?: string): number {
 		let entry: Entry = { offset: 0, node: this.root };
@@ -74,14 +74,17 @@ export class YamlLines {
 	}
 }
 
-/** @param source a mapping, or a list of them */
+/** Applies a YAML merge key (`<<`). `source` is a mapping or a list of mappings. */
 function merge(target: Node, source: Node): void {
 	const sources = source.entries.has('0') ? [...source.entries.values()].map(({ node }) => node) : [source];
 	for (const { entries } of sources)
 		for (const [key, entry] of entries) if (!target.entries.has(key)) target.entries.set(key, entry);
 }
 
-/** Whether a value has the word, by itself or before a colon or an equals sign: `data:/var/lib/mysql`, `source: data`. */
+/**
+ * Returns true if the node or a direct child refers to `word`. For example, both `data:/var/lib/mysql` and `source:
+ * data` match 'data'.
+ */
 function has(node: Node, word: string): boolean {
 	const texts = [node, ...[...node.entries.values()].map((entry) => entry.node)].map(({ text }) => text);
 	return texts.some((text) => text === word || text?.split(/[:=]/)[0] === word);

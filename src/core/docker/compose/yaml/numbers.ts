@@ -1,4 +1,7 @@
-/** Go's strconv.ParseInt with base 0: 0x, 0o, 0b and a leading 0 choose the base; undefined for anything else. */
+/**
+ * Parses an integer like Go's strconv.ParseInt with base 0, where a prefix selects the base. Returns undefined for
+ * invalid input.
+ */
 export function parseGoInt(text: string): number | undefined {
 	const match = /^([-+]?)(0[xX][\da-fA-F]+|0[oO]?[0-7]*|0[bB][01]+|[1-9]\d*)$/.exec(text);
 	if (!match) return undefined;
@@ -12,7 +15,9 @@ export function isDigits(text: string): boolean {
 	return /^\d+$/.test(text);
 }
 
-/** A floating-point number as Go's %v prints it: shortest digits, an exponent from a million on. */
+/**
+ * Formats a float like Go's %g, with the fewest digits needed. Magnitudes from 1e6 up or below 1e-4 use an exponent.
+ */
 export function formatG(value: number): string {
 	if (Number.isNaN(value)) return 'NaN';
 	if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf';

@@ -4,24 +4,24 @@ import { Aliasing, type Extent } from './aliasing.ts';
 import { firstDocument } from './fault.ts';
 import { Float, resolveScalar, Timestamp, type Scalar } from './scalar.ts';
 
-/** A value of a Compose file. Objects have no prototype's names in them: they are made without one. */
+/** A parsed YAML value. Mappings have a null prototype, so keys such as 'constructor' are safe. */
 export type Yaml = Scalar | Yaml[] | YamlMap | ForeignMap;
 export interface YamlMap {
 	[key: string]: Yaml;
 }
 
-/** A mapping with a key that is no string. */
+/** A placeholder for a mapping that has a non-string key. */
 export class ForeignMap {
-	/** @param key the first of them */
+	/** @param key the first non-string key */
 	constructor(readonly key: Scalar) {}
 }
 
 type TagListener = (tag: string, path: readonly string[]) => void;
 
-/** A text that cannot be read; the message has Go's words. */
+/** Thrown for invalid YAML. The message matches that of Go's YAML library. */
 export class YamlError extends Error {
 	override name = 'YamlError';
-	/** @param line where the mistake most likely is, from 1 */
+	/** @param line the 1-based line that most likely contains the mistake */
 	constructor(
 		message: string,
 		readonly line = Number(/line (\d+)/.exec(message)?.[1] ?? 1)
@@ -31,9 +31,9 @@ export class YamlError extends Error {
 }
 
 /**
- * The first document of a text, as gopkg.in/yaml.v3 reads it. js-yaml parses; values, duplicates, merge keys and the
- * words of errors are those of Docker's parser.
- * @param onTag hears of each value in a mapping that has a tag, such as `!reset`, with the keys that lead to it
+ * Parses the first YAML document. It uses js-yaml, but resolves values and words errors like gopkg.in/yaml.v3, which
+ * Docker uses.
+ * @param onTag called with the tag and key path of each tagged mapping value, such as `!reset`
  * @throws YamlError, LimitError
  */
 export function readYaml(text: string, onTag?: TagListener): Yaml {
@@ -54,7 +54,7 @@ export function readYaml(text: string, onTag?: TagListener): Yaml {
 	return value;
 }
 
-/** The lines of a text's first document. @throws YamlError, LimitError */
+/** Returns the text of the first YAML document. @throws YamlError, LimitError */
 export function documentIn(text: string): string {
 	const found = firstDocument(text);
 	if ('fault' in found) throw new YamlError(`yaml: ${found.fault.message}`, found.fault.line);
@@ -68,12 +68,12 @@ export function emptyMap(): YamlMap {
 class Composer {
 	readonly duplicates: string[] = [];
 	private at = 0;
-	/** undefined while its value is being read. */
+	/** The anchors by name. An entry is undefined while its value is being parsed, which lets us detect cycles. */
 	private readonly anchors = new Map<string, { value: Yaml; extent: Extent } | undefined>();
 	private readonly aliasing = new Aliasing();
-	/** The keys that lead to the value that is being read. */
+	/** The key path of the value being parsed. */
 	private readonly path: string[] = [];
-	/** The last place whose line was asked for. */
+	/** The last result of `lineOf`, cached to avoid counting lines from the start each time. */
 	private counted = { at: 0, line: 1 };
 
 	constructor(
@@ -167,7 +167,7 @@ class Composer {
 			} else foreign ??= new ForeignMap(key);
 		}
 		this.at++;
-		// What is inside a mapping with doubles is not looked at any more.
+		// If a mapping has duplicate keys, drop the errors from its children, because Go's decoder never visits them.
 		if (doubles.length > 0) this.duplicates.splice(before, Infinity, ...doubles);
 		for (const source of merged) {
 			for (const key of Object.keys(source)) if (!(key in result)) result[key] = source[key]!;
@@ -208,7 +208,7 @@ export function isMap(value: Yaml | undefined): value is YamlMap {
 	return typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === null;
 }
 
-/** As Go's %#v writes a value. */
+/** Formats a value like Go's %#v. */
 function goSyntax(value: Yaml): string {
 	if (Array.isArray(value)) return `[]interface {}{${value.map(goSyntax).join(', ')}}`;
 	if (isMap(value)) {

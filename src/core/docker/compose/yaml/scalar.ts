@@ -1,21 +1,21 @@
 import { isDigits, parseGoInt } from './numbers.ts';
 
-/** A moment as YAML writes it; Go's time.Time. */
+/** A YAML timestamp, which Go decodes as time.Time. */
 export class Timestamp {
 	constructor(readonly date: Date) {}
 
-	/** RFC 3339, as JSON and YAML show it. */
+	/** Formats the time as RFC 3339. */
 	toJSON(): string {
 		return this.date.toISOString().replace(/\.?0*Z$/, 'Z');
 	}
 
-	/** As %v prints it. */
+	/** Formats the time like Go's %v. */
 	toString(): string {
 		return `${this.toJSON().replace('T', ' ').replace('Z', '')} +0000 UTC`;
 	}
 }
 
-/** A floating-point number; integers are JavaScript numbers. Docker tells them apart in its errors. */
+/** Wraps a YAML float to distinguish it from an integer, because Docker's error messages name the type. */
 export class Float {
 	constructor(readonly value: number) {}
 	toJSON(): number {
@@ -37,8 +37,8 @@ const WORDS = new Map<string, Scalar>([
 const FLOAT = /^[-+]?(\.\d+|\d+(\.\d*)?)([eE][-+]?\d+)?$/;
 
 /**
- * What an unquoted scalar means: YAML 1.2, with the octal numbers and underscores of 1.1 ('0440' is 288).
- * Source: gopkg.in/yaml.v3 resolve.go.
+ * Resolves an unquoted scalar by the rules of YAML 1.2, plus the octal numbers and underscores of YAML 1.1 ('0440' is
+ * 288). Source: gopkg.in/yaml.v3 resolve.go.
  */
 export function resolveScalar(text: string): Scalar {
 	const word = WORDS.get(text);
@@ -53,12 +53,12 @@ export function resolveScalar(text: string): Scalar {
 	return FLOAT.test(plain) ? new Float(Number(plain)) : text;
 }
 
-/** Whether a text keeps its meaning without quotes. */
+/** Returns true if the text would still be read as a string without quotes. */
 export function isPlainString(text: string): boolean {
 	return typeof resolveScalar(text) === 'string' && !isOldBool(text) && !isBase60(text);
 }
 
-/** Booleans and times of day of YAML 1.1 are quoted for the sake of older readers. */
+/** Returns true for YAML 1.1 booleans such as `yes`, which must be quoted for older parsers. */
 function isOldBool(text: string): boolean {
 	return /^(y|Y|yes|Yes|YES|on|On|ON|n|N|no|No|NO|off|Off|OFF)$/.test(text);
 }

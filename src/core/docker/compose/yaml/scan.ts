@@ -1,6 +1,6 @@
 /**
- * The tokens of a YAML text as libyaml finds them, for the sake of its error messages: js-yaml reads the values, but
- * learners meet the words of the parser that Docker uses. Source: gopkg.in/yaml.v3 scannerc.go.
+ * A YAML scanner that reproduces the error messages of Docker's parser. The values themselves are parsed by js-yaml.
+ * Source: gopkg.in/yaml.v3 scannerc.go.
  */
 
 export type TokenKind =
@@ -26,16 +26,18 @@ export type TokenKind =
 
 export interface Token {
 	readonly kind: TokenKind;
-	/** Counted from 0. */
+	/** The line number, starting at 0. */
 	readonly line: number;
-	/** Of an alias or anchor. */
+	/** The name, if this token is an alias or anchor. */
 	readonly name?: string;
 }
 
-/** A fault with the line Docker names; 0: none. */
+/** A syntax error from the scanner or grammar check, with libyaml's message. */
 export class YamlFault extends Error {
 	override name = 'YamlFault';
-	/** @param line where the mistake most likely is, from 1; Docker often names an earlier one */
+	/**
+	 * @param line the 1-based line that most likely contains the mistake. Docker's message often names an earlier line.
+	 */
 	constructor(
 		message: string,
 		readonly line: number
@@ -90,7 +92,10 @@ export class Scanner {
 		return token;
 	}
 
-	/** A fault is told at its context's line, else where it was found; first lines are not counted. */
+	/**
+	 * Throws a syntax error that names the line of `context`. Like yaml.v3, it treats line 0 as unknown and falls back to
+	 * the current line.
+	 */
 	private fail(context: Mark, problem: string): never {
 		const line = context.line !== 0 ? context.line + 1 : this.line !== 0 ? this.line + 1 : 0;
 		throw new YamlFault(
@@ -130,7 +135,7 @@ export class Scanner {
 		this.line++;
 	}
 
-	/** Whether the first token may yet turn out to be a key, so that more has to be read. */
+	/** Returns true if we must scan further to decide whether the first queued token is a mapping key. */
 	private mayBecomeKey(): boolean {
 		return this.simpleKeys.some((key) => key.tokenNumber === this.parsed && this.isStillKey(key));
 	}
@@ -370,7 +375,10 @@ export class Scanner {
 		}
 	}
 
-	/** Eats indentation and empty lines. @returns the block's indentation, found out if it was 0 */
+	/**
+	 * Skips indentation and empty lines in a block scalar. Returns the block's indentation, which is auto-detected if
+	 * `indent` is 0.
+	 */
 	private blockBreaks(indent: number, start: Mark): number {
 		let most = 0;
 		for (;;) {

@@ -1,18 +1,24 @@
 import { formatG } from './numbers.ts';
 import { isPlainString, resolveScalar } from './scalar.ts';
 
-/** What can be written: ordered mappings, lists, scalars. Map rather than object: keys may look like numbers. */
+/** A value to write as YAML. Mappings use Map, because plain objects would reorder numeric keys. */
 export type YamlOut = null | boolean | number | string | YamlOut[] | Map<string, YamlOut>;
 
-/** Compose has v4, which folds long texts, and puts single quotes around what only YAML 1.1 would misread, such as `yes`. */
+/**
+ * The version of Go's YAML library to imitate. Compose uses v4, which wraps long strings and single-quotes words such
+ * as `yes`.
+ */
 type Library = 'v3' | 'v4';
 
-/** A document as gopkg.in/yaml.v3 writes it with an indent of two. Source: emitterc.go, encode.go. */
+/** Serialises a document like gopkg.in/yaml.v3, with a two-space indent. Source: emitterc.go, encode.go. */
 export function writeYaml(root: Map<string, YamlOut>, library: Library = 'v3'): string {
 	return root.size === 0 ? '{}\n' : mapping(root, 0, library).trimStart();
 }
 
-/** Everything after the colon or the dash, which ends at `column`, up to and with the line's end. */
+/**
+ * Formats the value after a colon or dash, including the final newline. `column` is the position after that colon or
+ * dash.
+ */
 function value(item: YamlOut, indent: number, column: number, library: Library): string {
 	const inList = column < indent;
 	if (item instanceof Map) {
@@ -29,7 +35,7 @@ function value(item: YamlOut, indent: number, column: number, library: Library):
 
 const LINE_WIDTH = 80;
 
-/** Goes on in the next line at the first single space beyond the width. In double quotes, any space will do. */
+/** Wraps a long scalar at the first space past `LINE_WIDTH`. Runs of spaces can only be split inside double quotes. */
 function folded(text: string, start: number, indent: number): string {
 	const chars = [...text];
 	const margin = /^["']/.test(text) ? 1 : 0;
@@ -49,7 +55,7 @@ function mapping(items: Map<string, YamlOut>, indent: number, library: Library):
 	let text = '';
 	for (const [key, item] of items) {
 		const name = keyText(key, library);
-		// What is too long for a simple key gets a mark of its own.
+		// Long and multi-line keys need YAML's explicit `? key` syntax.
 		if (key.length > 128 || key.includes('\n')) text += `${' '.repeat(indent)}? ${name}\n${' '.repeat(indent)}:`;
 		else text += `${' '.repeat(indent)}${name}:`;
 		text += value(item, indent + 2, indent + name.length + 1, library);
@@ -78,16 +84,18 @@ function scalar(item: null | boolean | number | string, indent: number, library:
 	return facts.singleQuotedAllowed ? `'${item.replaceAll("'", "''")}'` : doubleQuoted(item);
 }
 
-/** Go's %g with the shortest digits that tell the number apart. */
+/** Formats a number for YAML. Floats use Go's %g format. */
 function numberText(item: number): string {
 	if (Number.isNaN(item)) return '.nan';
 	if (!Number.isFinite(item)) return item > 0 ? '.inf' : '-.inf';
 	return Number.isInteger(item) && Math.abs(item) < 1e21 ? String(item) : formatG(item);
 }
 
-/** Which ways of writing a text are open: yaml_emitter_analyze_scalar for the block context. */
+/**
+ * Determines which scalar styles can represent a string, like libyaml's yaml_emitter_analyze_scalar in block context.
+ */
 function analyse(text: string): { plainAllowed: boolean; singleQuotedAllowed: boolean; blockAllowed: boolean } {
-	// Characters beyond the first plane count as not printable.
+	// Characters above U+FFFF count as non-printable.
 	const special = /[^\t\n\u0020-\u007e\u00a0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/.test(text);
 	const spaceBreak = / [\n\r\u0085\u2028\u2029]/.test(text);
 	const breakSpace = /[\n\r\u0085\u2028\u2029] /.test(text);
@@ -110,7 +118,7 @@ function analyse(text: string): { plainAllowed: boolean; singleQuotedAllowed: bo
 function literal(text: string, indent: number): string {
 	const hint = /^[ \n]/.test(text) ? '2' : '';
 	const chomp = !text.endsWith('\n') ? '-' : text === '\n' || text.endsWith('\n\n') ? '+' : '';
-	// The emitter takes a leading line break for the end of the header.
+	// Drop a leading newline, because Go's emitter uses it to end the `|` header line.
 	const rest = text.startsWith('\n') ? text.slice(1) : text;
 	if (rest === '') return `|${hint}${chomp}`;
 	const body = rest.endsWith('\n') ? rest.slice(0, -1) : rest;
@@ -156,7 +164,7 @@ function hex(code: number, digits: number): string {
 	return code.toString(16).toUpperCase().padStart(digits, '0');
 }
 
-/** Order of mapping keys: letters before digits before nothing, numbers by their value. Source: yaml.v3 sorter.go. */
+/** Compares mapping keys in natural order, treating runs of digits as numbers. Source: yaml.v3 sorter.go. */
 export function compareKeys(left: string, right: string): number {
 	const a = [...left];
 	const b = [...right];
