@@ -5,9 +5,9 @@ import type { Era } from '../era/era.ts';
 import { DurationError, parseGoDuration } from '../formats/go-duration.ts';
 
 /**
- * What `prune --filter` leaves alone: what is younger than until=, what has not the labels or has those of label!=.
+ * Returns a predicate that selects the objects to prune, using the `until`, `label` and `label!` filters. Source: moby
+ * daemon/prune.go, getUntilFromPruneFilters and matchLabels (v20.10.24 and v28.2.2).
  * @throws ApiError
- * Source: moby daemon/prune.go, getUntilFromPruneFilters and matchLabels, of v20.10.24 and v28.2.2.
  */
 export function pruneFilter(
 	era: Era,
@@ -28,7 +28,10 @@ export function pruneFilter(
 	};
 }
 
-/** A duration before now, a date, or seconds since 1970. Source: moby api/types/time/timestamp.go, GetTimestamp. */
+/**
+ * Parses a date, a Unix timestamp or a duration before now, and returns Unix time in ms. Source: moby
+ * api/types/time/timestamp.go, GetTimestamp.
+ */
 function momentMs(text: string, nowMs: number): number | undefined {
 	if (/^-?\d+(\.\d+)?$/.test(text)) return Number(text) * 1000;
 	try {

@@ -8,9 +8,8 @@ import type { ImageLayer, ImageSource } from './source.ts';
 import type { Registry } from '../registry/registry.ts';
 
 /**
- * Files that stand for what a real layer holds and this world does not: the programs, the commands of its userland, and
- * the bytes of all that nobody looks at. They are in archives alone (`save`, `export`), so that an archive is an image
- * wherever it is loaded, and small.
+ * Matches a one-line stub file that represents content we don't store, such as a binary, and records its real size.
+ * Stubs keep the archives of `docker save` and `docker export` small but loadable.
  */
 const STAND_IN = /^#!swarmlab (userland|command|program|content|missing) (\S*) (\d+)\n$/;
 
@@ -21,7 +20,7 @@ function standIn(name: string, { kind, what, bytes }: StandIn): TarEntry {
 	return { name, kind: 'file', mode: 0o755, mtimeMs: 0, content, target: '' };
 }
 
-/** Marks an image as unfinished (unfinished.ts). */
+/** Returns the stub file that marks an image as incomplete and lists its missing programs (see unfinished.ts). */
 export function missingEntry(programs: readonly string[]): TarEntry {
 	return standIn('.missing', { kind: 'missing', what: [...new Set(programs)].join(','), bytes: 0 });
 }
@@ -33,10 +32,10 @@ function readStandIn(entry: TarEntry): StandIn | undefined {
 
 const DIRECTORIES = ['bin', 'dev', 'etc', 'home', 'opt', 'proc', 'root', 'run', 'srv', 'sys', 'tmp', 'usr', 'var'];
 
-/** Where a userland's one program lies. */
+/** The binary whose presence identifies each userland. */
 const USERLANDS = { busybox: 'bin/busybox', debian: 'bin/bash' } as const;
 
-/** What a layer brings, in the order of a tar archive. */
+/** Returns a layer's tar entries. For simulated registry images, they're generated from the image definition. */
 export function layerEntries(source: ImageSource, index: number): readonly TarEntry[] {
 	const layer = source.layers[index]!;
 	if (layer.entries) return layer.entries;
@@ -45,7 +44,7 @@ export function layerEntries(source: ImageSource, index: number): readonly TarEn
 	if (index === 0) for (const directory of baseDirectories(source)) put(directoryEntry(`${directory}/`));
 	if (index === source.layers.length - 1) for (const entry of ownFiles(source)) put(entry);
 	const written = [...files.values()].reduce((sum, { content }) => sum + byteLength(content), 0);
-	// The first of the layer's programs stands for all its bytes.
+	// Assign the layer's remaining size to its first program stub.
 	let bytes = Math.max(0, layer.unpacked - written);
 	for (const [name, kind, what] of programsOf(source, index)) {
 		put(standIn(name, { kind, what, bytes }));
@@ -92,7 +91,7 @@ function* programsOf(
 	for (const command of source.also ?? []) yield [`usr/bin/${command}`, 'command', command];
 }
 
-/** By this an archive names the image whose program it holds. */
+/** Returns the key by which a program stub refers to the image that provides the program. */
 export function sourceKey({ registry = '', name, content }: ImageSource): string {
 	return `${registry}/${name}@${content}`;
 }
@@ -101,7 +100,7 @@ function directoryEntry(name: string): TarEntry {
 	return { name, kind: 'directory', mode: 0o755, mtimeMs: 0, content: '', target: '' };
 }
 
-/** Bytes on a disk. */
+/** Returns a layer's size on disk. A stub file counts as the size that it represents. */
 export function unpackedBytes(entries: readonly TarEntry[]): number {
 	return entries.reduce((sum, entry) => sum + (readStandIn(entry)?.bytes ?? byteLength(entry.content)), 0);
 }
@@ -111,7 +110,7 @@ export type Userland = Pick<
 	'programs' | 'anyProgram' | 'anyTool' | 'userland' | 'isRedHat' | 'also' | 'baseName' | 'releaseFiles' | 'missing'
 >;
 
-/** What can be run in an image of these layers. */
+/** Determines the userland and programs of an image from its layers. */
 export function userlandOf(layers: readonly (readonly TarEntry[])[], registry: Registry): Userland {
 	const programs: Record<string, ContainerProgram> = {};
 	const also = new Set<string>();
@@ -128,7 +127,7 @@ export function userlandOf(layers: readonly (readonly TarEntry[])[], registry: R
 			if (program) programs[name] = program;
 		}
 		if (found || userland !== 'none') continue;
-		// An archive of a real file system.
+		// Archives from real Docker have no stubs, so detect the userland from its shell binary.
 		const path = entry.name.replace(/^(\.?\/)+/, '');
 		if (/^(usr\/)?bin\/busybox$/.test(path)) userland = 'busybox';
 		else if (/^(usr\/)?bin\/(ba|da)?sh$/.test(path) && entry.kind === 'file') userland = 'debian';
@@ -136,7 +135,7 @@ export function userlandOf(layers: readonly (readonly TarEntry[])[], registry: R
 	return { programs, userland, ...(also.size > 0 && { also: [...also].sort() }), ...(missing && { missing }) };
 }
 
-/** The stand-ins of all layers: what an export needs beside the files of a container. */
+/** Returns the stub files of all layers. They aren't in a container's file system, so `docker export` adds them. */
 export function standIns(source: ImageSource): TarEntry[] {
 	const found = new Map<string, TarEntry>();
 	source.layers.forEach((_, i) => {
@@ -145,10 +144,10 @@ export function standIns(source: ImageSource): TarEntry[] {
 	return [...found.values()];
 }
 
-/** In front of a name: that the layer takes it away. Source: OCI image-spec, layer.md. */
+/** File name prefix that marks a file as deleted in a layer. Source: OCI image-spec, layer.md. */
 export const WHITEOUT = '.wh.';
 
-/** The file system of an image: what its layers bring, one above the other. */
+/** Extracts an image's layers into `files`, bottom layer first. */
 export function applyLayers(files: Files, source: ImageSource): void {
 	for (const [path, content] of Object.entries(releaseFiles(source)))
 		if (!files.exists(path)) files.write(path, content);
@@ -175,7 +174,7 @@ function applyLayer(files: Files, entries: NonNullable<ImageLayer['entries']>): 
 			files.touch(path, entry.mtimeMs);
 		}
 		files.chown(path, { uid: entry.uid ?? 0, gid: entry.gid ?? 0 }, { follow: false });
-		// The directories that `directoryEntry` makes up say nothing about their modes.
+		// Skip entries generated by `directoryEntry`, whose default mode would overwrite the real one.
 		if (entry.kind === 'directory' && (entry.mtimeMs !== 0 || entry.mode !== 0o755)) files.chmod(path, entry.mode);
 	}
 }

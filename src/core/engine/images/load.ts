@@ -11,7 +11,7 @@ import { bar } from './download.ts';
 import type { Images } from './images.ts';
 import { familiarReference, parseReference } from './reference.ts';
 
-/** Fields of an archive's configuration that loading asks for. */
+/** The fields of an image config that `docker load` validates. */
 interface Config {
 	os?: string;
 	architecture?: string;
@@ -19,10 +19,10 @@ interface Config {
 }
 
 /**
- * `docker load`. Source: moby image/tarexport/load.go; texts of 20.10. Archives older than Docker 1.10, without
- * manifest.json, are not modelled.
- * @param isWanted whether an image is for the platform that was asked for
- * @throws ApiError as the stream's last line tells it
+ * Implements `docker load` for archives from Docker 1.10 or later. Source: moby image/tarexport/load.go; messages from
+ * 20.10.
+ * @param isWanted selects the platforms to load
+ * @throws ApiError
  */
 export function loadArchive(
 	{ context, images }: { context: EngineContext; images: Images },
@@ -32,7 +32,7 @@ export function loadArchive(
 	isQuiet: boolean
 ): void {
 	const { era, registry, rng } = context;
-	// Where the engine unpacks it.
+	// The temporary directory only appears in error messages.
 	const folder = `/var/lib/docker/tmp/docker-import-${100_000_000 + rng.int(4_000_000_000)}`;
 	const files = new Map<string, TarEntry>();
 	for (const entry of untar(archive, era.id)) files.set(entry.name.replace(/^(\.?\/)+/, ''), entry);
@@ -90,7 +90,7 @@ export function loadArchive(
 
 function progress(diffId: string, total: number, tell: (message: JsonMessage) => void): void {
 	const id = diffId.slice(7, 19);
-	// A line for each part of 512 KiB that is read, and one at the end (moby pkg/progress/progressreader.go).
+	// Report progress every 512 KiB and once more at the end, like moby pkg/progress/progressreader.go.
 	for (let current = Math.min(total, 32_768); ; current = Math.min(total, current + 524_288)) {
 		tell({ status: 'Loading layer', progressDetail: { current, total }, progress: bar(current, total), id });
 		if (current >= total) break;

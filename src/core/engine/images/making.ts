@@ -11,17 +11,17 @@ import type { ImageHistory, ImageLayer, ImageMaking, ImageSource, Platform } fro
 import { withStandIns } from './unfinished.ts';
 import type { Registry } from '../registry/registry.ts';
 
-/** A new image: an older one, a layer above it, and what is said of it. */
+/** The inputs for a new image: an optional base, one layer, and metadata. */
 export interface Recipe {
 	base?: ImageSource;
 	platform: Platform;
-	/** Empty: nothing was written, and there is no layer. */
+	/** The new layer's files. If empty, no layer is added to the base. */
 	layer: readonly TarEntry[];
 	config: ContainerConfig;
 	createdMs: number;
 	/** The command that wrote the layer. */
 	createdBy: string;
-	/** It only has another configuration, which its history doesn't mention. */
+	/** If true, no history entry is added. */
 	isSilent?: true;
 	author: string;
 	comment: string;
@@ -34,7 +34,7 @@ export function makeImage(recipe: Recipe, registry: Registry): ImageSource {
 	const { base, platform, config, author, comment, container } = recipe;
 	const created = rfc3339Nano(recipe.createdMs);
 	const isEmpty = base !== undefined && recipe.layer.length === 0;
-	// What a layer holds depends on its own image, so it's written down before another one takes it over.
+	// Generate the base's layer entries now, because they can't be derived from the new image later.
 	const taken = base?.layers.map((layer, i) => ({ ...layer, entries: layerEntries(base, i) })) ?? [];
 	const layers = [...taken, ...(isEmpty ? [] : [madeLayer(recipe.layer, recipe.createdBy)])];
 	const step: ImageHistory = {
@@ -50,7 +50,7 @@ export function makeImage(recipe: Recipe, registry: Registry): ImageSource {
 	const json = configJson({
 		architecture: platform.architecture,
 		...(author !== '' && { author }),
-		// An import's own; a commit's is in its history.
+		// Only imports have a top-level comment. Commits store it in the history.
 		...(comment !== '' && !base && { comment }),
 		config,
 		...(container && { container: container.id }),
@@ -80,7 +80,7 @@ export function makeImage(recipe: Recipe, registry: Registry): ImageSource {
 	);
 }
 
-/** An image as an archive's configuration describes it. */
+/** Creates an image from the config and layers of an archive. */
 export function readImage(
 	json: string,
 	layers: readonly (readonly TarEntry[])[],
@@ -147,7 +147,7 @@ function sourceOf(
 	};
 }
 
-/** What was in the image below can still be run. */
+/** Combines the base image's userland and programs with those added by the top layer. */
 function userlandAbove(base: ImageSource | undefined, layers: readonly ImageLayer[], registry: Registry): Userland {
 	if (!base)
 		return userlandOf(
@@ -155,7 +155,7 @@ function userlandAbove(base: ImageSource | undefined, layers: readonly ImageLaye
 			registry
 		);
 	const { anyProgram, anyTool, isRedHat, name, baseName = name } = base;
-	// Packages that were installed, and programs that were copied from another image.
+	// The top layer may contain installed packages, or programs copied from another image.
 	const added = userlandOf([layers.at(-1)?.entries ?? []], registry);
 	const also = [...new Set([...(base.also ?? []), ...(added.also ?? [])])];
 	const missing = added.missing ?? base.missing;
@@ -172,7 +172,10 @@ function userlandAbove(base: ImageSource | undefined, layers: readonly ImageLaye
 	};
 }
 
-/** The files of an archive. @throws ApiError as the engine says it */
+/**
+ * Parses a tar archive.
+ * @throws ApiError with Docker's message if it's invalid
+ */
 export function untar(archive: string, era: EraId): TarEntry[] {
 	const entries = archive === '' ? [] : archive.length < 512 ? undefined : readTar(archive);
 	if (entries) return entries;

@@ -5,7 +5,7 @@ import { jsonSyntaxError } from '../../formats/json-syntax.ts';
 import type { ImageSource, Platform } from './source.ts';
 
 /**
- * 'linux/arm64/v8'. Source: containerd/platforms, Parse; the words are those of the engine.
+ * Parses a platform such as 'linux/arm64/v8'. Source: containerd/platforms, Parse.
  * @throws ApiError (400)
  */
 export function parsePlatform(text: string, mine: Platform): Platform {
@@ -27,7 +27,7 @@ export function parsePlatform(text: string, mine: Platform): Platform {
 }
 
 /**
- * A platform as JSON, as newer routes take it. Source: moby api/server/httputils/form.go, DecodePlatform.
+ * Parses the JSON platform parameter of newer API routes. Source: moby api/server/httputils/form.go, DecodePlatform.
  * @throws ApiError (400)
  */
 export function readPlatform(json: string): Platform | undefined {
@@ -49,12 +49,15 @@ export function readPlatform(json: string): Platform | undefined {
 	return { os, architecture, ...(variant === '' ? {} : { variant }) };
 }
 
-/** 'linux/arm64' */
+/** Formats a platform, such as 'linux/arm64'. */
 export function platformText({ os, architecture, variant }: Platform): string {
 	return [os, architecture, ...(variant ? [variant] : [])].join('/');
 }
 
-/** Whether an image of one platform does for another. Source: containerd/platforms, OnlyStrict, Only (variants of arm). */
+/**
+ * True if two platforms match. A missing variant defaults to v8 for arm64 and v7 for arm. Source: containerd/platforms,
+ * OnlyStrict.
+ */
 export function isForPlatform(image: Platform, wanted: Platform): boolean {
 	if (image.os !== wanted.os || image.architecture !== wanted.architecture) return false;
 	const variantOf = ({ architecture, variant }: Platform): string =>
@@ -62,19 +65,21 @@ export function isForPlatform(image: Platform, wanted: Platform): boolean {
 	return variantOf(image) === variantOf(wanted);
 }
 
-/** Of a machine. */
 export function platformOfMachine({ hardware }: Era): Platform {
 	return { os: 'linux', architecture: goArchitecture(hardware.architecture) };
 }
 
-/** Of the variants of an image, the one for this machine. */
+/** Returns the image's platform that matches this machine, falling back to its first platform. */
 export function platformOf(source: ImageSource, era: Era): Platform {
 	const mine = goArchitecture(era.hardware.architecture);
 	const platform = source.platforms.find(({ architecture }) => architecture === mine) ?? source.platforms[0];
 	return platform ?? { architecture: mine, os: 'linux' };
 }
 
-/** Why an image won't do for a platform. Source: moby v20.10.24 and v28.2.2, daemon/images/image.go. */
+/**
+ * Returns an error message if an image doesn't match the requested platform. Source: moby v20.10.24 and v28.2.2,
+ * daemon/images/image.go.
+ */
 export function platformMismatch(
 	{ source }: { source: ImageSource },
 	name: string,

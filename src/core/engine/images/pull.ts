@@ -31,10 +31,10 @@ import type { ImageSource, Platform } from './source.ts';
 import { draw, TIMING } from '../timings.ts';
 import type { ImageDisk, Images, StoredImage } from './images.ts';
 
-/** A download from another machine takes this part of the time. */
+/** Download time from a registry in the cluster, as a fraction of the time from the internet. */
 const NEARBY = 0.25;
 
-/** What one engine asks of registries: images for `docker pull` and for tasks, and what is known of an image there. */
+/** Pulls images and looks up their manifests for one engine. */
 export class ImagePulls {
 	private readonly pulling = new Map<string, { done: Deferred<void>; listeners: ((message: JsonMessage) => void)[] }>();
 
@@ -45,8 +45,8 @@ export class ImagePulls {
 	) {}
 
 	/**
-	 * What a task's prepare does: asks the registry, fetches what is missing. One download per image at a time.
-	 * @throws ApiError as `docker pull` shows it
+	 * Pulls an image unless it's up to date. Only one download per image runs at a time.
+	 * @throws ApiError with the message of `docker pull`
 	 */
 	*ensure(
 		name: string,
@@ -81,7 +81,7 @@ export class ImagePulls {
 		const known = this.images.find(familiarReference(reference));
 		const before = known?.id;
 		const id = this.images.idOf(manifest);
-		// What is there under another name needs no layers.
+		// Skip the download if the image is already stored, even under another name.
 		if (!this.images.holds(manifest)) yield* this.download(reference, manifest, tell);
 		tell({ status: `Digest: ${manifest.digest}` });
 		const isKnown = before === id && known!.digests.includes(`${canonicalName(reference)}@${manifest.digest}`);
@@ -96,7 +96,7 @@ export class ImagePulls {
 		const reference = parseTagged(name.replace(/:$/, ''), tag, this.context.era.id);
 		const full = tag === '' ? name : familiarReference(reference);
 		const credentials = credentialsOf(auth);
-		// Without a tag all of them are meant.
+		// A request without a tag or digest pulls all tags.
 		const isAll = tag === '' && !name.includes('@');
 		const tags = isAll ? yield* this.tagsOf(reference, credentials) : [];
 		const names = tags.length > 0 ? tags.map((each) => `${name}:${each}`) : [full];
@@ -138,7 +138,10 @@ export class ImagePulls {
 		return stream;
 	}
 
-	/** Errors: 403 `denied`, 404 `manifest unknown`. */
+	/**
+	 * Looks up an image's digest and platforms in its registry.
+	 * @throws ApiError `denied` (403) or `manifest unknown` (404)
+	 */
 	*distribution(name: string, auth = ''): Process<DistributionInspect> {
 		const reference = parseAnyReference(name, this.context.era.id);
 		if (typeof reference === 'string') throw new ApiError('system', 'no manifest found for full image ID');
@@ -173,7 +176,10 @@ export class ImagePulls {
 		return tags;
 	}
 
-	/** In a process of the daemon's own: whoever asked for it may go away meanwhile. */
+	/**
+	 * Downloads an image, or joins a download in progress. It runs in a daemon process, so it continues if the caller is
+	 * cancelled.
+	 */
 	private *download(
 		reference: ImageReference,
 		manifest: Manifest,
@@ -224,22 +230,29 @@ export class ImagePulls {
 		};
 		context.scope.spawn(fetch(), { name: `download ${name}` });
 		yield* done.wait();
-		// Whoever else has waited for the image has a story of its own.
+		// Make the finished pull the cause of this caller's next trace events. Callers that joined the download keep their
+		// own cause.
 		trace.cause = pulled;
 	}
 
-	/** Of the variants behind one name, the one for another platform. @throws ApiError (404) */
+	/**
+	 * Selects one platform of a multi-platform image.
+	 * @throws ApiError (404)
+	 */
 	private variant(manifest: Manifest, platform: Platform | undefined): Manifest {
 		if (!platform) return manifest;
 		const { source } = manifest;
 		const found = source.platforms.find((candidate) => isForPlatform(candidate, platform));
 		if (found) return { ...manifest, source: { ...source, platforms: [found] } };
-		// What has no variants is pulled all the same (moby daemon/images/image_pull.go).
+		// Docker pulls a single-platform image even if the platform doesn't match (moby daemon/images/image_pull.go).
 		if (source.platforms.length === 1) return manifest;
 		throw new ApiError('notFound', `no matching manifest for ${platformText(platform)} in the manifest list entries`);
 	}
 
-	/** What `docker pull` shows. Source: moby distribution/errors.go (TranslatePullError). */
+	/**
+	 * Converts a failed lookup to the error that `docker pull` shows. Source: moby distribution/errors.go
+	 * (TranslatePullError).
+	 */
 	private pullError(reference: ImageReference, miss: Miss, isAll = false): ApiError {
 		const { era } = this.context;
 		const { missing, scheme = 'https' } = miss;
@@ -292,7 +305,10 @@ function reportPull({ sim, where, era }: EngineContext, name: string, stored: St
 	sim.trace.emit({ type: 'image.transfer', where, how: 'pulled', image });
 }
 
-/** A build has said so already about what it has made. */
+/**
+ * Warns the learner that an unknown image was replaced with a generic stand-in. Built images are skipped, because their
+ * build has already warned.
+ */
 export function noteStandIn(
 	{ sim }: EngineContext,
 	reference: ImageReference,

@@ -19,7 +19,7 @@ import {
 import type { ImageSource, Platform } from './source.ts';
 import { draw, TIMING } from '../timings.ts';
 
-/** How fast a machine sends to the internet and to another machine, bytes per virtual millisecond. */
+/** Upload speeds to the internet and within the cluster, in bytes per virtual millisecond. */
 const UPLOAD = 6_000;
 const NEARBY_UPLOAD = 40_000;
 
@@ -29,17 +29,17 @@ export interface PushedTag {
 	platform: Platform;
 }
 
-/** The repository that a push goes to. Each function @throws RegistryError */
+/** The target repository of a push. All methods may throw RegistryError. */
 export interface Destination {
-	/** Which repository of the registry has a layer already. */
+	/** Returns a repository in the registry that already has the layer, if any. */
 	holder(diffId: string): Process<string | undefined>;
 	sendLayer(source: ImageSource, index: number, diffId: string): Process<void>;
 	sendManifest(source: ImageSource, tag: string): Process<Pick<Manifest, 'digest' | 'size'>>;
 }
 
 /**
- * Sends an image's layers to its registry, then the manifest of each tag.
- * @returns what went wrong, as `docker push` shows it. Source: moby distribution/push.go, push_v2.go.
+ * Uploads the layers and manifest of each tag. Source: moby distribution/push.go, push_v2.go.
+ * @returns an error message, or undefined on success
  */
 export function* pushImage(
 	context: EngineContext,
@@ -49,7 +49,7 @@ export function* pushImage(
 	tell: (message: JsonMessage) => void
 ): Process<string | undefined> {
 	tell({ status: `The push refers to repository [${canonicalName(reference)}]` });
-	// Other tags of the repository are here.
+	// The message depends on whether the repository has other local tags.
 	if (tags.length === 0 && hasOtherTags) return `tag does not exist: ${familiarReference(reference)}`;
 	if (tags.length === 0) return `An image does not exist locally with the tag: ${familiarName(reference)}`;
 	try {
@@ -76,14 +76,14 @@ export function* pushImage(
 	}
 }
 
-/** @returns its digest */
+/** Pushes one tag, and returns its manifest digest. */
 function* pushTag(
 	context: EngineContext,
 	reference: ImageReference,
 	{ tag, image, platform }: PushedTag,
 	{ destination, speed, tell }: { destination: Destination; speed: number; tell: (message: JsonMessage) => void }
 ): Process<string> {
-	// One variant is here, and goes there.
+	// Push only the platform that is stored locally.
 	const source = { ...image.source, platforms: [platform] };
 	const layers = diffIdsOf(image.source).map((diffId, index) => ({ diffId, index, id: diffId.slice(7, 19) }));
 	for (const { id } of layers) tell({ status: 'Preparing', progressDetail: {}, id });
@@ -106,7 +106,10 @@ function* pushTag(
 	return digest;
 }
 
-/** A registry that isn't on a machine. @throws RegistryError if it can't be reached */
+/**
+ * Returns the push target for a registry outside the cluster.
+ * @throws RegistryError if it's unreachable
+ */
 function* outside(
 	context: EngineContext,
 	reference: ImageReference,

@@ -3,15 +3,15 @@ import type { EraId } from '../../era/era.ts';
 import { ApiError } from '../../api/error.ts';
 import { createRng } from '../../sim/rng.ts';
 
-/** A name of an image, taken apart. */
+/** A parsed image reference. */
 export interface ImageReference {
-	/** 'docker.io' unless written. */
+	/** The registry host. Defaults to 'docker.io'. */
 	domain: string;
-	/** 'library/nginx', 'hypriot/rpi-whoami' */
+	/** The repository path, such as 'library/nginx'. */
 	path: string;
-	/** '' when neither written nor defaulted (a bare digest). */
+	/** The tag, or '' if the reference only has a digest. */
 	tag: string;
-	/** 'sha256:…', '' when not written. */
+	/** The digest with its 'sha256:' prefix, or '' if there is none. */
 	digest: string;
 }
 
@@ -22,9 +22,9 @@ const ID = /^[0-9a-f]{64}$/;
 const DIGEST = /^sha256:[0-9a-f]{64}$/;
 
 /**
- * Takes a reference apart and fills in what Docker fills in: docker.io, library/, latest.
- * @throws ApiError `invalid reference format` (400), also with `: repository name must be lowercase`
- * Source: distribution/reference, normalized names.
+ * Parses an image reference, and applies Docker's defaults: `docker.io`, `library/` and `latest`. Source:
+ * distribution/reference.
+ * @throws ApiError (400) if the reference is invalid
  */
 export function parseReference(text: string, era?: EraId): ImageReference {
 	if (ID.test(text)) {
@@ -52,9 +52,9 @@ export function parseReference(text: string, era?: EraId): ImageReference {
 }
 
 /**
- * A name whose tag, or digest, is given apart; what the name itself has makes way for it.
+ * Parses a name and a separate tag or digest, which overrides the one in the name. Source: moby v20.10.24
+ * daemon/images/image_pull.go, PullImage.
  * @throws ApiError (400)
- * Source: moby v20.10.24 daemon/images/image_pull.go, PullImage.
  */
 export function parseTagged(name: string, tag: string, era: EraId): ImageReference {
 	const reference = parseReference(name, era);
@@ -64,41 +64,44 @@ export function parseTagged(name: string, tag: string, era: EraId): ImageReferen
 	return { ...reference, tag };
 }
 
-/** What an image is asked for by: its whole ID ('sha256:…'), or a name. @throws ApiError (400) for neither. */
+/**
+ * Parses either a full image ID, which is returned as 'sha256:…', or an image reference.
+ * @throws ApiError (400)
+ */
 export function parseAnyReference(text: string, era: EraId): string | ImageReference {
 	if (ID.test(text)) return `sha256:${text}`;
 	return DIGEST.test(text) ? text : parseReference(text, era);
 }
 
-/** 'docker.io/library/nginx' */
+/** Returns the fully qualified name, such as 'docker.io/library/nginx'. */
 export function canonicalName(reference: Pick<ImageReference, 'domain' | 'path'>): string {
 	return `${reference.domain}/${reference.path}`;
 }
 
-/** 'nginx', 'hypriot/rpi-whoami': what people read. */
+/** Returns the short name that Docker displays, such as 'nginx' or 'hypriot/rpi-whoami'. */
 export function familiarName(reference: Pick<ImageReference, 'domain' | 'path'>): string {
 	if (reference.domain !== 'docker.io') return `${reference.domain}/${reference.path}`;
 	return reference.path.startsWith('library/') ? reference.path.slice('library/'.length) : reference.path;
 }
 
-/** 'nginx:latest', 'nginx:latest@sha256:…' */
+/** Returns the short name with its tag and digest, such as 'nginx:latest@sha256:…'. */
 export function familiarReference(reference: ImageReference): string {
 	const tag = reference.tag === '' ? '' : `:${reference.tag}`;
 	const digest = reference.digest === '' ? '' : `@${reference.digest}`;
 	return familiarName(reference) + tag + digest;
 }
 
-/** 64 hexadecimal digits that depend on the text alone: ids of images and layers are equal on all machines. */
+/** Derives 64 hex digits from `text`, for IDs that must be the same on all machines. */
 export function stableHex(text: string): string {
 	return createRng(`digest of ${text}`).hex(64);
 }
 
-/** 'docker.io/library/nginx:latest' → 'nginx:latest' */
+/** Shortens a canonical reference: 'docker.io/library/nginx:latest' becomes 'nginx:latest'. */
 export function familiarText(full: string): string {
 	return full.replace(/^docker\.io\/(library\/)?/, '');
 }
 
-/** The digest that an image has once a machine has pushed it. @param configId 'sha256:…' of its configuration */
+/** Derives the manifest digest of a pushed image from the digest of its config. */
 export function pushedDigest(configId: string): string {
 	return `sha256:${stableHex(`manifest of ${configId}`)}`;
 }

@@ -11,8 +11,8 @@ const DEBIAN_NAMES: Readonly<Record<string, string>> = {
 };
 
 /**
- * The files in which an image's distribution names itself. Its own images have the version of their tag, and all others that
- * of their first layer (programs/table.ts). They aren't in the layers' archives, so they don't count for an image's ID.
+ * Generates /etc/os-release and related files. The version comes from the tag for distribution images, and otherwise
+ * from the base layer. These files aren't part of any layer, so they don't affect the image ID.
  */
 export function releaseFiles({
 	name,

@@ -3,10 +3,10 @@ import { builder } from '../build/late.ts';
 import { lateProgram } from '../runtime/late-program.ts';
 import type { Userland } from './layer.ts';
 
-/** The name of the stand-in in an unfinished image. */
+/** The command that replaces programs that a simulated build couldn't produce. */
 export const STAND_IN_COMMAND = 'swarmlab-stand-in';
 
-/** Interpreters, compilers, their package managers, and the servers that people install with them. */
+/** Language tools that we don't simulate: interpreters, compilers, package managers and application servers. */
 export const LANGUAGE_TOOLS: readonly string[] = [
 	'node npm npx yarn pnpm corepack bun deno nodemon pm2 pm2-runtime tsc',
 	'python python3 pip pip3 pipenv poetry uv gunicorn uvicorn flask celery django-admin',
@@ -16,8 +16,8 @@ export const LANGUAGE_TOOLS: readonly string[] = [
 ].flatMap((line) => line.split(' '));
 
 /**
- * An image is unfinished if its build had to leave something out, such as `npm install`. Its other programs work as before.
- * A stand-in takes the place of those that are missing, and of interpreters, whose scripts may be missing.
+ * Adds a stand-in HTTP server to an image whose build skipped a command such as `npm install`. It replaces the missing
+ * programs, and also interpreters, since their scripts may be missing.
  */
 export function withStandIns(userland: Userland, { ExposedPorts }: ContainerConfig): Userland {
 	if (!userland.missing) return userland;

@@ -16,7 +16,7 @@ import { imageSize } from './source.ts';
 
 const FILTER_KEYS = ['dangling', 'label', 'before', 'since', 'reference', 'until'];
 
-/** `docker images`, newest first. */
+/** Lists images for `docker images`, newest first. */
 export function listImages(images: Images, options: ImageListOptions): ImageSummary[] {
 	const { era } = images;
 	validateFilters(era, options.filters, FILTER_KEYS);
@@ -31,7 +31,7 @@ export function listImages(images: Images, options: ImageListOptions): ImageSumm
 			.newestFirst()
 			.filter((image) => matchLabels(options.filters, 'label', imageConfig(image.source).Labels ?? {}))
 			.filter((image) => dangling === undefined || dangling === (namesOf(image).length === 0))
-			// What others were committed on is shown by its name, or not at all (moby daemon/images/images.go).
+			// Hide untagged intermediate images unless `--all` is set (moby daemon/images/images.go).
 			.filter(
 				({ id, tags, digests }) =>
 					options.all || tags.length > 0 || digests.length > 0 || images.children(id).length === 0
@@ -56,7 +56,7 @@ export function imageSummary(images: Images, image: StoredImage, withManifests =
 	return storedSummary(plainSummary(image), image, { era, users, withManifests });
 }
 
-/** -1 stands for what nobody has counted. */
+/** Builds an image summary. As in Docker's API, -1 means that a count wasn't calculated. */
 function plainSummary(image: StoredImage): ImageSummary {
 	const size = imageSize(image.source);
 	return {
@@ -110,7 +110,10 @@ function plainInspect(image: StoredImage, era: Era): ImageInspect {
 	};
 }
 
-/** @param find an image by its whole ID */
+/**
+ * Returns the rows of `docker history`.
+ * @param find looks up an image by its full ID
+ */
 export function imageHistory(image: StoredImage, find: (id: string) => StoredImage | undefined): ImageHistoryItem[] {
 	let layer = 0;
 	const rows = historyOf(image.source).map((step) => ({
@@ -119,7 +122,8 @@ export function imageHistory(image: StoredImage, find: (id: string) => StoredIma
 		CreatedBy: step.created_by ?? '',
 		Size: step.empty_layer ? 0 : (image.source.layers[layer++]?.unpacked ?? 0)
 	}));
-	// Images that were made here know the one they were made of. Source: moby daemon/images/image_history.go.
+	// Follow the parent chain to find each row's image ID. Only local images have parents. Source: moby
+	// daemon/images/image_history.go.
 	let each: StoredImage | undefined = image;
 	return rows.reverse().map(({ Comment, Created, CreatedBy, Size }) => {
 		const Id = each?.id ?? '<missing>';
@@ -129,7 +133,10 @@ export function imageHistory(image: StoredImage, find: (id: string) => StoredIma
 	});
 }
 
-/** A pattern as Go's path.Match has it. @throws ApiError (500) for one that ends too early */
+/**
+ * Compiles a glob in the syntax of Go's path.Match.
+ * @throws ApiError (500) if it's malformed
+ */
 function referencePattern(text: string): Regex {
 	const pattern = pathPattern(text);
 	if (!pattern) throw new ApiError('system', 'syntax error in pattern');

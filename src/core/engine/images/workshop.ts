@@ -24,7 +24,7 @@ import { noSuchHost } from '../registry/registry.ts';
 import type { Platform } from './source.ts';
 import { draw, TIMING } from '../timings.ts';
 
-/** Images and archives made on one machine: build, commit, export, import, save, load. */
+/** Implements the commands that create images and archives: build, commit, export, import, save and load. */
 export class ImageWorkshop implements ImageCreationBackend {
 	constructor(
 		private readonly context: EngineContext,
@@ -168,7 +168,7 @@ export class ImageWorkshop implements ImageCreationBackend {
 	}
 }
 
-/** No engine here reaches a server of archives. */
+/** Creates the error for `docker import` from a URL, which always fails in the simulation. */
 function unreachable(source: string): ApiError {
 	const url = source.includes('://') ? source : `http://${source}`;
 	const host = /^\w+:\/\/([^/:]*)/.exec(url)?.[1] ?? '';

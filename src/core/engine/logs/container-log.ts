@@ -6,44 +6,47 @@ import { rfc3339Nano } from '../../sim/sim.ts';
 import type { OpenLog } from './open.ts';
 
 export interface LogLine {
-	/** Milliseconds since 1970 */
+	/** Timestamp, in ms since the Unix epoch. */
 	ms: number;
 	stream: 'stdout' | 'stderr';
-	/** With its line end, if it had one. */
+	/** The line, including its trailing newline if it had one. */
 	text: string;
 }
 
-/** Older lines are forgotten: what a flood writes must not fill the page's memory. Real json-file has no such limit. */
+/** Number of lines kept per container, to bound memory use. The real json-file driver has no such limit. */
 const LINES_KEPT = 10_000;
 /** A line longer than this is split. Source: moby daemon/logger/copier.go. */
 const LINE_MAX = 16_384;
 const LAST_LINES = 15;
 
-/** What one line has in the files of json-file around its text: braces, names, stream and time. */
+/** Bytes of JSON overhead per line in a json-file log. */
 const JSON_AROUND = 70;
 
-/** The output of a container as a log driver keeps it: lines with times, on the disk of the machine. */
+/** The stored output of a container, as timestamped lines. */
 export class ContainerLog {
 	private lines: LogLine[] = [];
-	/** Number of the first kept line. */
+	/** The absolute index of `lines[0]`, which equals the number of dropped lines. */
 	private first = 0;
 	private readonly partial = { stdout: '', stderr: '' };
 	private readonly changed = new WaitQueue();
 	private driver: OpenLog = { deliver: undefined, rotation: undefined };
-	/** Lines are kept here; else they only go where the driver sends them. */
+	/** True if lines are stored. If false, they're only forwarded to the log driver. */
 	private keeps = true;
-	/** Of the files of json-file: bytes in the one that is written, and numbers of the first lines of all. */
+	/** The size of the current log file in bytes, for rotation. */
 	private fileSize = 0;
 	private json: string | undefined;
 	private fileStarts: number[] = [0];
 
-	/** The container starts. @param keeps whether its lines can be read later */
+	/**
+	 * Sets the log driver when the container starts.
+	 * @param keeps true to store lines for `docker logs`
+	 */
 	open(driver: OpenLog, keeps: boolean): void {
 		this.driver = driver;
 		this.keeps = keeps;
 	}
 
-	/** Takes raw output; lines are kept when they are complete. */
+	/** Appends raw output. An incomplete line is buffered until its newline arrives. */
 	append(stream: 'stdout' | 'stderr', text: string, ms: number): void {
 		const all = this.partial[stream] + text;
 		this.partial[stream] = '';
@@ -56,7 +59,7 @@ export class ContainerLog {
 		}
 	}
 
-	/** The container has ended: a line without its end is a line too. */
+	/** Stores any buffered incomplete lines. Called when the container exits. */
 	flush(ms: number): void {
 		for (const stream of ['stdout', 'stderr'] as const) {
 			if (this.partial[stream] !== '') this.keep({ ms, stream, text: this.partial[stream] });
@@ -65,7 +68,10 @@ export class ContainerLog {
 		this.changed.notifyAll();
 	}
 
-	/** The last line, unless an error shortly before it is followed by advice or a stack trace. */
+	/**
+	 * Returns the line most likely to explain a crash: the latest error near the end of the log, or else the last
+	 * non-empty line.
+	 */
 	lastWords(): string {
 		const last = this.lines.slice(-LAST_LINES).map(({ text }) => text.trim());
 		return last.findLast((text) => /\b(error|fatal|emerg)\b/i.test(text)) ?? last.findLast(Boolean) ?? '';
@@ -75,12 +81,12 @@ export class ContainerLog {
 		return this.first + this.lines.length;
 	}
 
-	/** Bytes on disk, about: what `docker system df` and the like count. */
+	/** The approximate size on disk, in bytes. */
 	get size(): number {
 		return this.lines.reduce((sum, line) => sum + line.text.length + 80, 0);
 	}
 
-	/** As the file of json-file has them. */
+	/** Returns the current log file in json-file format. */
 	asJsonLines(): string {
 		const first = Math.max(0, this.fileStarts.at(-1)! - this.first);
 		const lineOf = ({ text, stream, ms }: LogLine): string =>
@@ -89,15 +95,16 @@ export class ContainerLog {
 		return this.json;
 	}
 
-	/** Somebody has emptied that file. */
+	/** Discards all lines. Called when the user truncates the log file. */
 	clear(): void {
 		this.drop(this.lines.length);
 	}
 
 	/**
-	 * @param isTty chunks are 'raw'
-	 * @param details stands before each line if details are wanted
-	 * @param isRunning whether more may come: a follower ends when the container has
+	 * Streams the log for `docker logs`.
+	 * @param isTty send 'raw' chunks instead of stdout and stderr
+	 * @param details the line prefix for `--details`
+	 * @param isRunning `--follow` ends when this returns false
 	 */
 	read(
 		scope: Scope,
@@ -155,7 +162,10 @@ export class ContainerLog {
 		this.changed.notifyAll();
 	}
 
-	/** A full file is put aside before the next line; the oldest goes. Source: moby loggerutils/logfile.go. */
+	/**
+	 * Starts a new log file if the current one is full, and drops the oldest beyond `max-file`. Source: moby
+	 * loggerutils/logfile.go.
+	 */
 	private rotate(line: LogLine): void {
 		const { rotation } = this.driver;
 		if (!rotation) return;

@@ -1,16 +1,16 @@
-/** A log driver that every engine has built in. */
+/** A built-in log driver. */
 interface LogDriver {
-	/** What `--log-opt` may set, besides what all take. */
+	/** The driver-specific `--log-opt` keys. */
 	readonly options: readonly string[];
-	/** `docker logs` reads from the driver itself, not from a copy. */
+	/** True if `docker logs` can read directly from this driver. */
 	readonly isReadable?: true;
-	/** Without this option no container is made. */
+	/** A required option, and the error message if it's missing. */
 	readonly needs?: { option: string; says: string };
-	/** How it words that it does not know an option, where that is its own. */
+	/** Overrides the default error message for an unknown option. */
 	readonly unknown?: (option: string) => string;
-	/** What is wrong with values, when a container is made. */
+	/** Validates option values when a container is created. Returns an error message if they're invalid. */
 	readonly fault?: (options: Readonly<Record<string, string>>) => string | undefined;
-	/** What is wrong when a container starts: nothing of the kind is reachable from here. */
+	/** Returns an error message if the driver can't start, for example because its server is unreachable. */
 	readonly startFault?: (options: Readonly<Record<string, string>>) => string | undefined;
 }
 
@@ -19,7 +19,7 @@ const FACILITIES =
 	'kern user mail daemon auth syslog lpr news uucp cron authpriv ftp local0 local1 local2 local3 local4 local5 local6 local7';
 const SYSLOG_FORMATS = ['', 'rfc3164', 'rfc5424', 'rfc5424micro'];
 
-/** Options and wordings are those of 20.10. */
+/** The built-in log drivers, with the options and messages of Docker 20.10. */
 export const LOG_DRIVERS: ReadonlyMap<string, LogDriver> = new Map<string, LogDriver>([
 	[
 		'json-file',
@@ -125,7 +125,7 @@ function syslogFault(options: Readonly<Record<string, string>>): string | undefi
 	return SYSLOG_FORMATS.includes(format) ? undefined : 'Invalid syslog format';
 }
 
-/** Of the drivers that write files. A size is a number of bytes with a decimal unit: 10m are ten million. */
+/** Validates the rotation options of the json-file and local drivers. */
 function fileFault({
 	'max-size': size,
 	'max-file': count,
@@ -141,7 +141,10 @@ function fileFault({
 	return undefined;
 }
 
-/** '10m' → bytes; undefined when it is no size. Source: docker/go-units, FromHumanSize, where 1k is 1000. */
+/**
+ * Parses a size such as '10m' to bytes, where 1k is 1000. Returns undefined if it's invalid. Source: docker/go-units,
+ * FromHumanSize.
+ */
 export function sizeOf(text: string): number | undefined {
 	const match = /^(\d+(?:\.\d+)?) ?([kmgtp])?i?b?$/i.exec(text);
 	if (!match) return undefined;

@@ -1,18 +1,18 @@
-/** One line for the log of a machine: what syslog's socket and journald take. */
+/** An entry in the host's syslog or journal. */
 interface HostLogEntry {
-	/** 0 (emergency) to 7 (debug), as syslog counts. */
+	/** The syslog severity, from 0 (emergency) to 7 (debug). */
 	readonly severity: number;
-	/** Whose line it is: stands before the colon. */
+	/** The program name or tag shown before the message. */
 	readonly identifier: string;
 	readonly message: string;
-	/** Of the journal's fields those that `journalctl NAME=value` may ask for. */
+	/** Journal fields that `journalctl NAME=value` can filter by. */
 	readonly fields?: Readonly<Record<string, string>>;
 }
 
-/** Who takes lines for a machine's own log, given from outside: an engine does not know what is installed there. */
+/** The host's system log. It's injected so that the engine doesn't depend on the installed logging service. */
 export interface HostLog {
-	/** From the daemon's process: its own lines, and those of containers whose log driver hands them over. */
+	/** Logs a line from the daemon, or from a container that uses the syslog or journald driver. */
 	write(entry: HostLogEntry): void;
-	/** What the kernel says about a container. */
+	/** Logs a kernel message, such as an OOM report. */
 	kernel(message: string): void;
 }

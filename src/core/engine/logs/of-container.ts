@@ -10,9 +10,9 @@ import { LOG_DRIVERS } from './drivers.ts';
 type LogConfig = NonNullable<HostConfig['LogConfig']>;
 
 /**
- * A container's log driver and options: the request's, over those of the daemon if it is the same driver.
- * Source: moby daemon/logs.go, mergeAndVerifyLogConfig; a real Docker 20.10.24.
- * @throws ApiError when the driver does not know an option
+ * Returns a container's log config. The daemon's default options only apply if the container uses the default driver.
+ * Source: moby daemon/logs.go, mergeAndVerifyLogConfig; Docker 20.10.24.
+ * @throws ApiError if an option is invalid
  */
 export function logConfigOf({ HostConfig: asked }: ContainerCreateRequest, daemon: DaemonConfig): LogConfig {
 	const Type = asked?.LogConfig?.Type || daemon.logDriver;
@@ -28,9 +28,8 @@ export function logConfigOf({ HostConfig: asked }: ContainerCreateRequest, daemo
 }
 
 /**
- * Whether `docker logs` can read what the container has written. From 20.10 the daemon keeps a copy of what goes to a
- * remote driver ("dual logging"), unless it is told not to; `none` can never be read.
- * Source: Docker's documentation, "Use docker logs with remote logging drivers".
+ * True if `docker logs` works for a container. Since 20.10, it also works with remote drivers, unless their local cache
+ * is disabled. Source: Docker's documentation, "Use docker logs with remote logging drivers".
  */
 export function canReadLogs(record: ContainerRecord, era: Era): boolean {
 	const { Type: driver = 'json-file', Config } = record.hostConfig.LogConfig ?? {};
@@ -39,8 +38,8 @@ export function canReadLogs(record: ContainerRecord, era: Era): boolean {
 }
 
 /**
- * What --details shows of a container's lines: its labels and variables that --log-opt names.
- * Source: moby daemon/logger/loginfo.go, ExtraAttributes.
+ * Returns the labels and environment variables selected with `--log-opt`, for `docker logs --details`. Source: moby
+ * daemon/logger/loginfo.go, ExtraAttributes.
  */
 export function logAttributes(record: ContainerRecord): Record<string, string> {
 	const { labels = '', env = '' } = record.hostConfig.LogConfig?.Config ?? {};
@@ -62,7 +61,7 @@ export function logAttributes(record: ContainerRecord): Record<string, string> {
 	return attributes;
 }
 
-/** 'COLOR=blue,owner=me' with everything else than letters escaped, as before each line in the stream of lines. */
+/** Formats log attributes as sorted, URL-encoded pairs, such as 'COLOR=blue,owner=me'. */
 export function encodeAttributes(attributes: Readonly<Record<string, string>>): string {
 	return Object.entries(attributes)
 		.map(([key, value]) => `${encodeURIComponent(key)}=${encodeURIComponent(value)}`)

@@ -4,20 +4,20 @@ import type { ContainerRecord } from '../containers/record.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { sizeOf, LOG_DRIVERS } from './drivers.ts';
 
-/** Where the lines of a container go besides what is kept of them. */
+/** The log driver of a running container. */
 export interface OpenLog {
-	/** Each whole line, without its end. */
+	/** Forwards a line to the host's log. Only set for journald and local syslog. */
 	readonly deliver: ((line: LogLine) => void) | undefined;
-	/** Files of json-file and local: the oldest is dropped when all are full. */
+	/** The `max-size` and `max-file` limits, or undefined if the log isn't rotated. */
 	readonly rotation: { bytes: number; files: number } | undefined;
 }
 
-/** Severities that the syslog driver uses: its priorities are 30 and 27. */
+/** The severities that the syslog driver uses: info for stdout, and error for stderr. */
 const SEVERITY = { stdout: 6, stderr: 3 } as const;
 
 /**
- * What happens to a container's lines from its start.
- * @throws ApiError when its driver cannot begin; the container does not start then. Wordings of 20.10.
+ * Initialises a container's log driver.
+ * @throws ApiError with Docker 20.10's message if the driver can't start
  */
 export function openLog(context: EngineContext, record: ContainerRecord): OpenLog {
 	const { Type: name = 'json-file', Config } = record.hostConfig.LogConfig ?? {};
@@ -45,7 +45,7 @@ export function openLog(context: EngineContext, record: ContainerRecord): OpenLo
 	};
 }
 
-/** Somebody must be there who takes the lines, where a protocol can tell. */
+/** Returns an error message if `syslog-address` is unreachable. For UDP, only the DNS lookup can fail. */
 function addressFault({ net, host }: EngineContext, options: Readonly<Record<string, string>>): string | undefined {
 	const match = /^(\w+):\/\/([^/]*)/.exec(options['syslog-address'] ?? '');
 	if (!match || match[1]!.startsWith('unix')) return undefined;
@@ -59,7 +59,7 @@ function addressFault({ net, host }: EngineContext, options: Readonly<Record<str
 	return `dial tcp ${target?.address ?? name}:${port}: connect: ${target?.isUp || target === host ? 'connection refused' : 'no route to host'}`;
 }
 
-/** `--log-opt tag=…`: Go's template over what the driver knows of the container. */
+/** Expands the Go template in `--log-opt tag=…`. */
 function tagOf(record: ContainerRecord, machine: string, template: string): { text: string; fault?: string } {
 	const { id } = record;
 	const values: Readonly<Record<string, string>> = {

@@ -1,15 +1,18 @@
 import { LOG_DRIVERS } from './drivers.ts';
 
-/** Options that an engine does not take for a log driver; the message is the engine's. */
+/** An invalid log driver or option, with Docker's error message. */
 export class LogOptionError extends Error {
 	override name = 'LogOptionError';
 }
 
-/** Taken by every driver: how lines wait, and the copy that is kept of what goes away. */
+/** Buffering and cache options that every log driver accepts. */
 const BUILT_IN = ['mode', 'max-buffer-size'];
 const CACHE = ['cache-disabled', 'cache-max-size', 'cache-max-file', 'cache-compress'];
 
-/** @throws LogOptionError, in the order and with the words of 20.10 */
+/**
+ * Validates log options in the same order as Docker 20.10.
+ * @throws LogOptionError
+ */
 export function refuseLogOptions(name: string, options: Readonly<Record<string, string>>): void {
 	if (name === 'none') return;
 	const mode = options['mode'] ?? '';

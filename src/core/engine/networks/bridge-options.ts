@@ -15,7 +15,10 @@ const bool: Problem = (value) =>
 		: `strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`;
 const address: Problem = (value) => (value.includes(':') || isIpAddress(value) ? undefined : 'nil ip');
 
-/** Source: libnetwork drivers/bridge/bridge.go, fromLabels. Any other option is not looked at. */
+/**
+ * Validators for bridge options. Unlisted options aren't validated. Source: libnetwork drivers/bridge/bridge.go,
+ * fromLabels.
+ */
 const PROBLEMS: Readonly<Record<string, Problem>> = {
 	'com.docker.network.driver.mtu': number,
 	'com.docker.network.enable_ipv6': bool,

@@ -5,7 +5,7 @@ import type { Containers } from '../containers/containers.ts';
 import type { Gossip } from './gossip.ts';
 import type { EngineNetwork, Networks } from './networks.ts';
 
-/** What an engine's name server knows. */
+/** The data sources of the engine's embedded DNS server. */
 export interface NameSources {
 	rng: Rng;
 	net: Net;
@@ -15,13 +15,13 @@ export interface NameSources {
 }
 
 /**
- * What 127.0.0.11 answers a container: services and tasks of the networks it is on, containers on its own bridges, and
- * for all else what the machine knows. Empty means NXDOMAIN.
- *
- * `service` is its virtual address, or without one all its tasks; `tasks.service` always all its tasks. A name that several
- * services or containers have stands for all of them, shuffled. `name.network` only looks on that network, and case doesn't
- * matter. Only active tasks count. No names on ingress, none on the default bridge.
- * Source: moby daemon/libnetwork/service_common.go, resolver.go; a real Docker 20.10.24.
+ * Resolves a name for a container, like Docker's DNS server at 127.0.0.11. Searches the container's networks, except
+ * ingress and the default bridge, and then asks the host. Lookups ignore case and inactive tasks. Multiple addresses
+ * are shuffled, and none means NXDOMAIN.
+ * - `service` gives the virtual IP, or all task addresses if there is none.
+ * - `tasks.service` always gives all task addresses.
+ * - `name.network` only searches that network.
+ * Source: moby daemon/libnetwork/service_common.go, resolver.go; Docker 20.10.24.
  */
 export function resolveName(asked: string, record: ContainerRecord, sources: NameSources): string[] {
 	if (asked === record.config.Hostname) return addressesOf(record);
@@ -30,7 +30,7 @@ export function resolveName(asked: string, record: ContainerRecord, sources: Nam
 	}
 	const name = asked.toLowerCase().replace(/\.$/, '');
 	for (const { wish, network } of networksOf(record, sources)) {
-		// The default bridge knows no names but those of the old links.
+		// On the default bridge, only legacy `--link` names resolve.
 		const isOld = network.name === 'bridge';
 		const linked = linkedName(asked, isOld ? record.hostConfig.Links : wish.links)?.toLowerCase();
 		if (isOld && linked === undefined) continue;
@@ -46,7 +46,7 @@ export function resolveName(asked: string, record: ContainerRecord, sources: Nam
 	return sources.net.resolve(name);
 }
 
-/** The other direction: 'web.1.2tf7yhmx9haol7e2b7xib2emj.backend' */
+/** Performs a reverse lookup, which returns a name such as 'web.1.<task id>.<network>'. */
 export function nameOfAddress(address: string, record: ContainerRecord, sources: NameSources): string | undefined {
 	for (const { network } of networksOf(record, sources)) {
 		if (network.name === 'bridge') continue;
@@ -59,7 +59,7 @@ export function nameOfAddress(address: string, record: ContainerRecord, sources:
 	return undefined;
 }
 
-/** The container on this machine that has an address. */
+/** Finds the local container that has an address on the given network. */
 export function containerAt(address: string, networkId: string, containers: Containers): ContainerRecord | undefined {
 	return containers
 		.all()
@@ -78,7 +78,10 @@ function networksOf(
 	});
 }
 
-/** `--link container:alias` is a name for a name. Source: moby daemon/container_operations.go, buildCreateEndpointOptions. */
+/**
+ * Resolves the alias of a `--link container:alias` to the container's name. Source: moby
+ * daemon/container_operations.go, buildCreateEndpointOptions.
+ */
 function linkedName(name: string, links: readonly string[] | null | undefined): string | undefined {
 	for (const link of links ?? []) {
 		const [container = '', alias = container] = link.split(':');
@@ -87,7 +90,7 @@ function linkedName(name: string, links: readonly string[] | null | undefined): 
 	return undefined;
 }
 
-/** @param name in lower case */
+/** True if `names` contains `name`, ignoring case. `name` must already be in lower case. */
 const isAmong = (name: string, names: readonly string[]): boolean => names.some((one) => one.toLowerCase() === name);
 
 function onOverlay(name: string, networkId: string, gossip: Gossip): string[] {
@@ -108,7 +111,8 @@ function onThisMachine(name: string, { id, driver }: EngineNetwork, containers: 
 	return containers.all().flatMap((other) => {
 		const there = other.networks.find((candidate) => candidate.networkId === id && candidate.endpoint);
 		if (!there?.endpoint) return [];
-		// A task's aliases are those of its service, and only count while it's active. Source: moby issue 36737.
+		// Skip a task's aliases. They belong to its service, and must only resolve while the task is active. Source: moby
+		// issue 36737.
 		const isTask = driver === 'overlay' && taskOf(other) !== '';
 		const names = [other.name, other.id.slice(0, 12), other.config.Hostname, ...(isTask ? [] : (there.aliases ?? []))];
 		return isAmong(name, names) ? [there.endpoint.address] : [];

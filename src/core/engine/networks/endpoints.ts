@@ -1,20 +1,20 @@
 import { ipToNumber } from '../../sim/net/ip-address.ts';
 
-/** One attachment to a network: of a container, or of the machine's own load balancer. */
+/** A network attachment of a container or of the node's load balancer. */
 export interface NetworkEndpoint {
 	readonly id: string;
 	/** Name in `docker network inspect`. */
 	readonly name: string;
-	/** Without prefix; '' on host and none. */
+	/** The IP address without a prefix length, or '' on the `host` and `none` networks. */
 	readonly address: string;
 }
 
 /**
- * What's attached to a network, by container ID, or 'ingress-sbox', 'lb-<network>'. It keeps the addresses in use, because
- * each new container needs the lowest free one.
+ * A network's endpoints, keyed by container ID, 'ingress-sbox' or 'lb-<network>'. Also indexes the used addresses, to
+ * find a free one quickly.
  */
 export class Endpoints extends Map<string, NetworkEndpoint> {
-	/** How many endpoints have an address: a user may give the same one twice. */
+	/** The number of endpoints per address. It can exceed 1, because users can assign an address twice. */
 	private readonly users = new Map<number, number>();
 
 	isTaken(address: number): boolean {

@@ -3,79 +3,84 @@ import type { Host } from '../../sim/net/host.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sim } from '../../sim/sim.ts';
 
-/** One task's place on the swarm's networks, as its own engine tells the others. */
+/** A task's addresses and ports, which its engine gossips to the other engines. */
 export interface EndpointRecord {
 	taskId: string;
-	/** 'web.1.2tf7yhmx9haol7e2b7xib2emj' */
+	/** The full task name, such as 'web.1.<task id>'. */
 	taskName: string;
-	/** Its container's short ID and hostname, which lead to it like its name. */
+	/** Additional DNS names of the task: its container's short ID and hostname. */
 	containerNames?: readonly string[];
 	serviceId: string;
 	serviceName: string;
-	/** Names beside the service's, on each network. */
+	/** The task's address on each network, with its service's aliases and virtual IP. */
 	networks: readonly { id: string; address: string; aliases: readonly string[]; vip: string; ingress: boolean }[];
 	/** Ports published on every node. */
 	ingressPorts: readonly { port: number; target: number; protocol: 'tcp' | 'udp' | 'sctp' }[];
-	/** For diagrams: ports of this task on its own node. */
+	/** Ports published in host mode on the task's node. Only used for diagrams. */
 	hostPorts: readonly { port: number; target: number; protocol: 'tcp' | 'udp' | 'sctp' }[];
-	/** false: it is about to stop and gets no new connections. */
+	/** False if the task is about to stop and must not receive new connections. */
 	isActive: boolean;
 }
 
-/** Everything one engine has to tell. A higher version replaces a lower one; versions grow across restarts. */
+/**
+ * All endpoint records of one engine. A higher version replaces a lower one, and versions keep increasing across
+ * restarts.
+ */
 interface OwnerTable {
 	owner: string;
 	version: readonly [bootMs: number, change: number];
 	records: readonly KnownEndpoint[];
-	/** Those of `records` that have ports on every node: often none, and the routing mesh is asked after each message. */
+	/**
+	 * The subset of `records` that has ingress ports. Precomputed, because the routing mesh reads it after every message.
+	 */
 	published: readonly KnownEndpoint[];
 }
 
 type Message =
 	| { type: 'table'; table: OwnerTable }
-	/** Still there, at this version. */
+	/** A heartbeat with the sender's table version. */
 	| { type: 'alive'; owner: string; version: OwnerTable['version'] }
-	/** Somebody captures packets, and would miss memberlist's probes: one is sent, and answered. */
+	/** Imitates memberlist's probes during a packet capture: 'watched' triggers a 'probe', which triggers an 'ack'. */
 	| { type: 'watched' | 'probe' | 'ack' }
-	/** Please send your table. */
+	/** Requests the receiver's table. */
 	| { type: 'pull'; owner: string };
 
 const PROTOCOL = 'gossip';
-/** An engine with tasks says so this often, so that silence means something. */
+/** Heartbeat interval of an engine that has tasks. */
 const ALIVE_MS = 2_500;
 /**
- * Entries of an engine that was silent this long are not used. Real memberlist probes once a second, suspects and
- * gives up after four to six seconds on a cluster of this size.
+ * An engine's records are ignored after this long without a heartbeat. Real memberlist takes 4 to 6 seconds to declare
+ * a node dead in a small cluster.
  */
 const SILENCE_MS = 6_000;
 
-/** What an engine knows of a task on some machine. */
+/** An endpoint record of a local or remote task. */
 export interface KnownEndpoint extends EndpointRecord {
-	/** Name of the machine it runs on. */
+	/** The name of the machine that runs the task. */
 	machine: string;
 }
 
 /**
- * How engines tell one another which tasks are behind which service, without any manager: each owns the table of its
- * own tasks, sends it to all others when it changes, and a newcomer asks everybody.
+ * Shares service endpoints between engines without involving a manager. Each engine broadcasts its own table when it
+ * changes, and requests the tables of new peers.
  *
- * Source: libnetwork networkdb (what is told, and that it needs no manager). Not modelled: its way of spreading by
- * random peers; here everybody tells everybody, which for a few nodes gives the same delays.
+ * Source: libnetwork networkdb. The real protocol gossips to random peers, but broadcasting gives similar delays in a
+ * small cluster.
  */
 export class Gossip {
-	/** Told when anything known has changed. */
+	/** Called when any local or remote record changes. */
 	onChange: () => void = () => {};
 	private readonly own = new Map<string, KnownEndpoint>();
 	private ownTable: OwnerTable;
 	private readonly others = new Map<string, OwnerTable & { heardMs: number; isSilent: boolean }>();
 	private peers: string[] = [];
 	private watching = false;
-	/** What the daemon's log knows about its peers; '' outside a swarm. */
+	/** The peer state last reported to the daemon's log, or '' outside a swarm. */
 	private remarked = '';
 
 	constructor(
 		private readonly sim: Sim,
-		/** The daemon's. */
+		/** The daemon's scope. */
 		private readonly scope: Scope,
 		private readonly net: Net,
 		private readonly host: Host
@@ -86,14 +91,14 @@ export class Gossip {
 	}
 
 	/**
-	 * The machines of the same swarm, from the last session with a manager. Newcomers get the own table and are asked
-	 * for theirs; entries of those who are gone are forgotten.
+	 * Updates the peer list from the manager's session. Exchanges tables with new peers, and drops the records of removed
+	 * peers.
 	 */
 	setPeers(machines: readonly string[]): void {
 		const wanted = machines.filter((machine) => machine !== this.host.name);
 		const added = wanted.filter((machine) => !this.peers.includes(machine));
 		this.peers = wanted;
-		// A machine that has just started may have other firewall rules than before.
+		// On the first call, have every engine recheck its peers, because this machine's firewall may have changed at boot.
 		if (this.remarked === '') for (const tell of this.net.faults.onChange.add(this.remark)) tell();
 		else if (added.length > 0) this.remark();
 		let changed = false;
@@ -110,7 +115,7 @@ export class Gossip {
 		if (changed) this.onChange();
 	}
 
-	/** A task of this engine appears, or changes. */
+	/** Adds or updates a local task's record, and broadcasts the change. */
 	put(record: EndpointRecord): void {
 		this.own.set(record.taskId, { ...record, machine: this.host.name });
 		this.sim.trace.emit({ type: 'life', what: record.isActive ? 'routed' : 'unrouted', taskId: record.taskId });
@@ -127,13 +132,13 @@ export class Gossip {
 		return this.own.get(taskId);
 	}
 
-	/** Everything usable now: own tasks first, then by machine in the order they were first heard of. */
+	/** Returns the records of local tasks, followed by those of all live peers. */
 	known(): KnownEndpoint[] {
 		const theirs = [...this.others.values()].flatMap(({ isSilent, records }) => (isSilent ? [] : records));
 		return [...this.ownTable.records, ...theirs];
 	}
 
-	/** Those of them that have ports on every node. Asked after each message, so it makes no lists of everything. */
+	/** Returns the records that have ingress ports. Called after every message, so it avoids building the full list. */
 	published(): KnownEndpoint[] {
 		const found = [...this.ownTable.published];
 		for (const { isSilent, published } of this.others.values()) {
@@ -142,12 +147,12 @@ export class Gossip {
 		return found;
 	}
 
-	/** This machine and its peers. */
+	/** Returns the names of this machine and its peers. */
 	members(): string[] {
 		return [this.host.name, ...this.peers];
 	}
 
-	/** The swarm was left: nothing is known any more. */
+	/** Drops all records and peers. Called when the node leaves the swarm or shuts down. */
 	clear(): void {
 		const hadOwn = this.own.size > 0;
 		for (const taskId of this.own.keys()) this.sim.trace.emit({ type: 'life', what: 'unrouted', taskId });
@@ -161,7 +166,10 @@ export class Gossip {
 		this.onChange();
 	}
 
-	/** We rarely send memberlist's probes, but the daemon's log says how they'd fare. */
+	/**
+	 * Reports unreachable peers to the daemon's log. We derive them from the network's state instead of sending
+	 * memberlist's probes.
+	 */
 	private readonly remark = (): void => {
 		const { net, peers } = this;
 		const where = this.host.name;
@@ -178,13 +186,13 @@ export class Gossip {
 		this.remarked = state;
 	};
 
-	/** Timers run only while there is somebody to tell, or to listen for. */
+	/** Schedules the next heartbeat, unless there are no local or remote tables to maintain. */
 	private watch(): void {
 		if (this.watching || (this.own.size === 0 && this.others.size === 0)) return;
 		this.watching = true;
 		this.scope.after(ALIVE_MS, () => {
 			this.watching = false;
-			// A periodic timer has no cause.
+			// Reset the trace cause, because no earlier event causes a periodic heartbeat.
 			this.sim.trace.cause = 0;
 			this.beat();
 			this.watch();
@@ -230,7 +238,7 @@ export class Gossip {
 	}
 
 	private receive(message: Message, from: string): void {
-		// Not of this swarm, or not known to be yet: it will be asked when it is.
+		// Ignore unknown senders. If one becomes a peer later, `setPeers` requests its table.
 		if (!this.peers.includes(from)) return;
 		if (message.type === 'pull') {
 			if (this.own.size > 0) this.send(from, { type: 'table', table: this.ownTable }, 'services of this node');

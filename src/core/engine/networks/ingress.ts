@@ -11,17 +11,17 @@ import { NO_UDP } from './network-options.ts';
 import type { PublishedPorts } from './published-ports.ts';
 import { relay, RequestFlow } from './request-flow.ts';
 
-/** A task that may be chosen: where it is on an overlay. */
+/** A task that a load balancer can send connections to. */
 export interface Backend {
 	taskId: string;
 	taskName: string;
 	machine: string;
 	address: string;
-	/** Port inside the container; 0 where the caller's port is kept. */
+	/** The container port, or 0 to keep the port that the client connected to. */
 	target: number;
 }
 
-/** The story names a task as the swarm's events do: 'web.1', without the ID that Docker's own name ends in. */
+/** Describes a task for the trace. Strips the task ID from the name, leaving 'web.1' as in swarm events. */
 export function destinationOf({
 	taskId,
 	taskName,
@@ -32,9 +32,8 @@ export function destinationOf({
 }
 
 /**
- * IPVS round robin: tasks in an order of this machine's own, and whose turn it is. Which place a newcomer gets hangs on
- * when its word came through gossip, which is as good as chance; so dice decide.
- * Source: Linux ip_vs_rr.
+ * Round-robin scheduling, like Linux's ip_vs_rr. New backends are inserted at random positions, because the real order
+ * depends on gossip timing and differs between nodes.
  */
 export class RoundRobin {
 	private backends: Backend[] = [];
@@ -51,21 +50,21 @@ export class RoundRobin {
 		return this.backends.length;
 	}
 
-	/** @returns whether the list is another one now */
+	/** Replaces the backends, preserving the order of those that remain. Returns true if the list changed. */
 	update(wanted: readonly Backend[]): boolean {
 		const before = this.order.join();
 		const turn = this.backends[this.next]?.taskId;
 		const byId = new Map(wanted.map((backend) => [backend.taskId, backend]));
 		const kept = this.backends.flatMap(({ taskId }) => byId.get(taskId) ?? []);
 		const known = new Set(kept.map(({ taskId }) => taskId));
-		// The turn goes on with the first of those after it that are still there.
+		// If the next backend was removed, continue with the first remaining backend after it.
 		const after = [...this.backends.slice(this.next), ...this.backends.slice(0, this.next)].find(({ taskId }) =>
 			byId.has(taskId)
 		);
 		this.backends = kept;
 		for (const backend of wanted)
 			if (!known.has(backend.taskId)) kept.splice(this.rng.int(kept.length + 1), 0, backend);
-		// Before the first request it's nobody's turn: that one goes to the head of the list.
+		// The first request always goes to the head of the list, so there is no position to preserve yet.
 		if (!this.hasBegun) return this.order.join() !== before;
 		const id = turn !== undefined && byId.has(turn) ? turn : after?.taskId;
 		this.next = Math.max(
@@ -93,17 +92,17 @@ interface VirtualServer {
 	close: (() => void) | undefined;
 }
 
-/** As long as a client's TCP tries. */
+/** Matches a client's TCP connect timeout. */
 const CONNECT_TIMEOUT_MS = 130_000;
-/** Where the machine forwards the mesh's ports to. */
+/** The interface and address of the ingress sandbox, to which the host forwards published ports. */
 const SANDBOX = { card: 'docker_gwbridge', address: '172.18.0.2' };
 
 /**
- * The routing mesh of one machine: it listens on every published port of every service that gossip tells of, whether or
- * not a task of it runs here, and hands each connection to the next task, on this machine or through the overlay.
+ * The routing mesh on one machine. Listens on every service's published ports, and forwards each connection to a local
+ * or remote task.
  *
- * Ports and virtual servers are the kernel's: they work on, unchanged, while the daemon is dead.
- * Source: moby daemon/libnetwork/service_linux.go.
+ * The listeners represent kernel state, so they keep working after a daemon crash. Source: moby
+ * daemon/libnetwork/service_linux.go.
  */
 export class Ingress {
 	private readonly servers = new Map<string, VirtualServer>();
@@ -111,7 +110,7 @@ export class Ingress {
 
 	constructor(
 		private readonly context: EngineContext,
-		/** Ends when the daemon stops in good order, or with the power. */
+		/** Owns the listeners. It survives a daemon crash, but ends on graceful shutdown or power-off. */
 		private readonly kernelScope: Scope,
 		private readonly gossip: Gossip,
 		private readonly published: PublishedPorts,
@@ -119,12 +118,12 @@ export class Ingress {
 		private readonly ownAddress: () => string | undefined
 	) {}
 
-	/** Brings servers and ports to what is known now. */
+	/** Synchronises the virtual servers and listening ports with the gossip state. */
 	update(): void {
-		// Without the module the engine opens no port. Source: moby issue 33972, and 20.10 on a kernel without it.
+		// Without the ip_vs module, Docker opens no ingress ports. Source: moby issue 33972; confirmed with 20.10.
 		if (!this.context.hasIpvs) return;
 		const endpoints = this.gossip.published();
-		// Most changes are about services without such ports.
+		// Fast path for the common case that no ports are published.
 		const isUnused = endpoints.length === 0 && this.servers.size === 0 && this.published.list().length === 0;
 		if (isUnused && this.lastPorts === '[]') return;
 		const wanted = new Map<string, { port: number; serviceId: string; service: string; backends: Backend[] }>();
@@ -171,8 +170,8 @@ export class Ingress {
 	}
 
 	/**
-	 * A removed service keeps its virtual server until its last container has stopped, so two can have the same port. Each
-	 * appends a rule that marks the port's packets, and the last mark counts. Source: configureFWMark.
+	 * Gives each port to its newest virtual server, as the last firewall mark wins in libnetwork (configureFWMark). Two
+	 * servers can share a port while a removed service's containers are still stopping.
 	 */
 	private assignPorts(): void {
 		const newest = new Map([...this.servers.values()].map((server) => [server.port, server]));
@@ -207,7 +206,7 @@ export class Ingress {
 			const order = server.tasks.order;
 			const choice = server.tasks.choose();
 			if (!choice) {
-				// A virtual server without a real one answers with port unreachable.
+				// IPVS responds with "port unreachable" if a virtual server has no backends.
 				flow.fail('no task');
 				journeyOf(sim.trace)?.legs.push({
 					kind: 'no task',
@@ -227,7 +226,8 @@ export class Ingress {
 			let far: Connection;
 			try {
 				const key = `vxlan/${backend.address}:${backend.target}`;
-				// Answers have to come back through this virtual server, so the task doesn't see the client.
+				// Apply source NAT so that replies return through this node. The task therefore doesn't see the client's
+				// address.
 				const connecting = net.connect(where, backend.machine, key, CONNECT_TIMEOUT_MS, { seenAs: ownAddress() });
 				far = yield* trackConnection(
 					sim.trace,
@@ -238,7 +238,7 @@ export class Ingress {
 				const isRefused = error instanceof NetError && error.kind === 'refused';
 				if (isRefused) flow.refusedBy(name, backend.target);
 				else flow.fail('timeout');
-				// Otherwise, the client has given up first.
+				// Any other error means that the client gave up first.
 				if (!(error instanceof NetError)) throw error;
 				return isRefused ? 'refused' : 'silent';
 			}

@@ -4,9 +4,9 @@ import type { Era } from '../../era/era.ts';
 import { isInSubnet, isIpAddress, numberToIp, parseSubnet } from '../../sim/net/ip-address.ts';
 
 /**
- * Looked at before any driver is asked, for networks of one machine and of the swarm.
+ * Validates the IPAM config of a new local or swarm network. Sources: Docker 20.10.24; moby 28
+ * api/types/network/ipam.go, ValidateIPAM.
  * @throws ApiError
- * Source of the wordings: a real Docker 20.10.24; moby 28 api/types/network/ipam.go, ValidateIPAM.
  */
 export function checkIpam(era: Era, request: NetworkCreateRequest): void {
 	const configs = request.IPAM?.Config ?? [];
@@ -20,12 +20,12 @@ export function checkIpam(era: Era, request: NetworkCreateRequest): void {
 	if (problems.length > 0) throw new ApiError('invalid', `invalid network config:\n${joined(problems)}`);
 }
 
-/** Source: moby 28 internal/multierror. */
+/** Joins error messages like moby 28's internal/multierror. */
 export function joined(problems: readonly string[]): string {
 	return problems.length === 1 ? problems[0]! : problems.map((problem) => `* ${problem}`).join('\n');
 }
 
-/** Not modelled: what is wrong in a range or an address of IPv6. */
+/** Returns all errors in one IPAM config. IPv6 ranges and addresses aren't validated. */
 function problemsOf(config: IpamConfig): string[] {
 	const { Subnet: subnet = '', IPRange: range = '', Gateway: gateway = '', AuxiliaryAddresses: aux } = config;
 	const masked = maskedSubnet(subnet);
@@ -65,7 +65,7 @@ function rangeProblems(range: string, subnet: string): string[] {
 
 export const isIpv6 = (text: string): boolean => text.includes(':');
 
-/** The network address of an IPv4 subnet in CIDR form; undefined when it is none. IPv6 is passed as it is. */
+/** Clears the host bits of an IPv4 CIDR, or returns undefined if it's invalid. IPv6 subnets are returned unchanged. */
 function maskedSubnet(subnet: string): string | undefined {
 	if (isIpv6(subnet)) return /^[0-9a-fA-F:.]+\/\d{1,3}$/.test(subnet) ? subnet : undefined;
 	const [address = '', length = '', ...rest] = subnet.split('/');
@@ -74,9 +74,9 @@ function maskedSubnet(subnet: string): string | undefined {
 }
 
 /**
- * What the allocator of addresses does not take, before and after it has the pool.
- * @throws ApiError; errors of libnetwork that are no errdefs have no kind. Source: libnetwork network.go,
- * ipamAllocateVersion, ipam/allocator.go; a real Docker 20.10.24.
+ * Validates the gateway and IP range before a pool is allocated. Source: libnetwork network.go, ipamAllocateVersion,
+ * ipam/allocator.go; Docker 20.10.24.
+ * @throws ApiError (500), because libnetwork doesn't classify these errors
  */
 export function checkBeforePool({ Subnet: subnet = '', IPRange: range = '', Gateway: gateway = '' }: IpamConfig): void {
 	if (gateway !== '' && !isIpAddress(gateway))
@@ -107,8 +107,8 @@ export function checkAuxiliary({ Subnet: subnet = '', AuxiliaryAddresses: aux }:
 }
 
 /**
- * The first and the last address of a subnet that are given away, or of the part that is meant for it. Of a range only
- * the bits count that the subnet leaves to machines. Source: libnetwork ipam/utils.go, getAddressRange.
+ * Returns the first and last allocatable address of a subnet, optionally limited by `--ip-range`. Only the range's host
+ * bits are used. Source: libnetwork ipam/utils.go, getAddressRange.
  */
 export function givenAway(subnet: string, range = ''): { first: number; last: number } {
 	const { first, last } = parseSubnet(subnet);

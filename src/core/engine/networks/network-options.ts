@@ -7,13 +7,15 @@ type Settings = Pick<EngineNetwork, 'driver' | 'options' | 'ipv6'>;
 const MTU = 'com.docker.network.driver.mtu';
 const BRIDGE = 'com.docker.network.bridge';
 const FALSE = /^(0|f|false)$/i;
-/** Bytes that VXLAN adds to a packet, and IPsec on top of it. */
+/** Per-packet overhead in bytes of VXLAN, and the additional overhead of IPsec. */
 export const OVERHEAD = { vxlan: 50, encrypted: 26 } as const;
 
 export const NO_UDP =
 	'Swarmlab only publishes TCP. Ports for UDP and SCTP are listed, but nothing travels through them.';
 
-/** Of a container's interface on a network. Source: libnetwork drivers/overlay, maxMTU; a real Docker 20.10.24. */
+/**
+ * Returns the MTU of a container's interface on a network. Source: libnetwork drivers/overlay, maxMTU; Docker 20.10.24.
+ */
 export function mtuOf({ driver, options }: Settings): number {
 	const given = Number(options[MTU]) || DEFAULT_MTU;
 	if (driver !== 'overlay') return given;
@@ -22,12 +24,12 @@ export function mtuOf({ driver, options }: Settings): number {
 	return left - (left % 4);
 }
 
-/** Whether containers on a bridge are kept from reaching each other. */
+/** True if inter-container communication is disabled on a bridge. */
 export function separatesContainers({ options }: Settings): boolean {
 	return FALSE.test(options[`${BRIDGE}.enable_icc`] ?? '');
 }
 
-/** Options of bridges that change where packets go, by the values that don't. */
+/** Bridge options that we don't simulate, each with a pattern that matches its default value. */
 const LEFT_OUT: readonly (readonly [name: string, usual: RegExp])[] = [
 	[`${BRIDGE}.enable_ip_masquerade`, /^(1|t|true)$/i],
 	[`${BRIDGE}.host_binding_ipv4`, /^0\.0\.0\.0$/],
@@ -37,7 +39,7 @@ const LEFT_OUT: readonly (readonly [name: string, usual: RegExp])[] = [
 	['com.docker.network.host_ipv4', /^$/]
 ];
 
-/** Says which of a network's settings have no effect here. */
+/** Warns the learner about network settings that we don't simulate. */
 export function noteLeftOut({ driver, options, ipv6 }: Settings, { sim: { notes }, isHosted }: Net): void {
 	if (ipv6) notes.ignored('IPv6 on networks');
 	if (driver !== 'overlay') {
@@ -55,7 +57,10 @@ export function noteLeftOut({ driver, options, ipv6 }: Settings, { sim: { notes 
 		);
 }
 
-/** Warns if the engines on an encrypted overlay can't really talk to each other. Source: Docker's release notes for 29.2.1. */
+/**
+ * Warns if an encrypted overlay spans Docker versions that are incompatible in a real swarm. Source: Docker's release
+ * notes for 29.2.1.
+ */
 export function noteMixedEncryption({ options, gateway }: EngineNetwork, net: Net): void {
 	if (!('encrypted' in options)) return;
 	const versions = new Set(net.all().flatMap((host) => (host.isEncrypted?.(gateway) ? host.engineVersion : [])));

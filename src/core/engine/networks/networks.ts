@@ -28,26 +28,26 @@ import { draw, TIMING } from '../timings.ts';
 import type { BridgedEndpoint } from '../../sim/net/packet.ts';
 import type { ContainerRecord } from '../containers/record.ts';
 
-/** A network on the disk of one machine, or an overlay of the swarm while it is used here. */
+/** A local network, or a swarm overlay that is currently in use on this machine. */
 export interface EngineNetwork {
 	id: string;
 	name: string;
 	driver: 'bridge' | 'host' | 'null' | 'overlay';
 	scope: 'local' | 'swarm';
-	/** RFC 3339 */
+	/** Creation time in RFC 3339 format. */
 	created: string;
 	internal: boolean;
 	attachable: boolean;
 	ingress: boolean;
 	ipv6: boolean;
-	/** '' on host and none */
+	/** The subnet in CIDR notation, or '' for the `host` and `none` networks. */
 	subnet: string;
 	gateway: string;
-	/** As the user gave it: so it is shown. */
+	/** The user's IPAM config, which `docker network inspect` shows unchanged. */
 	ipam?: IpamConfig;
-	/** Only settings for others (`--config-only`). */
+	/** True if the network only holds settings for other networks (`--config-only`). */
 	configOnly?: boolean;
-	/** The one whose settings it has. */
+	/** The name of the network that provides the settings (`--config-from`). */
 	configFrom?: string;
 	options: Record<string, string>;
 	labels: Record<string, string>;
@@ -79,26 +79,25 @@ export const GATEWAY_BRIDGE = 'docker_gwbridge';
 const PREDEFINED = ['bridge', 'host', 'none'];
 
 /**
- * The networks of one engine: bridge, host, none, what the user makes, docker_gwbridge once there was a swarm, and the
- * swarm's overlays as long as something here is attached to them.
- * Source: moby daemon/network.go; libnetwork.
+ * Manages an engine's predefined and user-defined networks, docker_gwbridge, and the swarm overlays in use on this
+ * machine. Source: moby daemon/network.go; libnetwork.
  */
 export class Networks implements NetworkBackend {
-	/** Containers by name or ID; set by the composition. */
+	/** Connects and disconnects containers. Set by the engine at startup. */
 	containers:
 		| {
 				connect(network: string, container: string, settings: Partial<EndpointSettings> | undefined): Process<void>;
 				disconnect(network: string, container: string, force: boolean): Process<void>;
 		  }
 		| undefined;
-	/** Engines on an overlay, as gossip knows them; set by the composition. */
+	/** Returns the engines on an overlay, from gossip. Set by the engine at startup. */
 	peersOf: (networkId: string) => { Name: string; IP: string }[] = () => [];
-	/** Services on an overlay, as gossip knows them; set by the composition. */
+	/** Returns the services on an overlay, from gossip. Set by the engine at startup. */
 	servicesOf: (networkId: string) => Record<string, NetworkService> = () => ({});
 	private readonly overlays = new Map<string, EngineNetwork>();
-	/** Pools that nobody has and nobody gets until the daemon starts again. */
+	/** Subnets leaked by failed network creations. They stay unavailable until the daemon restarts. */
 	private readonly lostPools: string[] = [];
-	/** Where the search for a free pool begins. */
+	/** The index at which the search for a free pool starts. */
 	private nextPool = 0;
 
 	constructor(
@@ -109,7 +108,7 @@ export class Networks implements NetworkBackend {
 		context.host.isEncrypted = (address) =>
 			this.overlayList().some(({ options, subnet }) => 'encrypted' in options && isInSubnet(address, subnet));
 		context.host.roleOf = (address) => {
-			// The ingress network often has the same range as the machines.
+			// Skip the ingress network, because its subnet often overlaps the machines' addresses.
 			const network = this.everything().find(
 				({ subnet, ingress }) => subnet && !ingress && isInSubnet(address, subnet)
 			);
@@ -128,7 +127,7 @@ export class Networks implements NetworkBackend {
 		} else this.renumberBridge();
 	}
 
-	/** The default bridge is made anew at each start of the daemon, out of the pools that it then has. */
+	/** Reassigns the default bridge's subnet. Docker recreates this bridge from the configured pools on every start. */
 	private renumberBridge(): void {
 		const bridge = [...this.disk.networks.values()].find(({ name }) => name === 'bridge');
 		const [first = ''] = subnetsOf(this.context.config.addressPools, this.context.host.address);
@@ -138,17 +137,17 @@ export class Networks implements NetworkBackend {
 		Object.assign(bridge, this.givenSubnet(first));
 	}
 
-	/** Full ID, name, beginning of the ID. */
+	/** Finds a network by full ID, name or ID prefix. */
 	lookup(term: string): EngineNetwork | undefined {
 		return this.candidates(term)[0];
 	}
 
-	/** The network called so, which must be there. */
+	/** Finds a network by its exact name. */
 	named(name: string): EngineNetwork | undefined {
 		return this.everything().find((network) => network.name === name);
 	}
 
-	/** The bridge that gives containers of overlays their way out; made when the machine first joins a swarm. */
+	/** Creates docker_gwbridge if it doesn't exist. It carries the outbound traffic of containers on overlays. */
 	ensureGatewayBridge(): EngineNetwork {
 		return (
 			this.named(GATEWAY_BRIDGE) ??
@@ -156,7 +155,7 @@ export class Networks implements NetworkBackend {
 		);
 	}
 
-	/** An overlay of the swarm comes to this machine (or stays). */
+	/** Creates the local instance of a swarm overlay if it doesn't exist. */
 	ensureOverlay(network: SwarmNetwork): EngineNetwork {
 		const known = this.overlays.get(network.id);
 		if (known) return known;
@@ -187,7 +186,7 @@ export class Networks implements NetworkBackend {
 		return this.overlays.get(id);
 	}
 
-	/** Overlays on this machine, in the order they came. */
+	/** Returns the overlays on this machine, oldest first. */
 	overlayList(): EngineNetwork[] {
 		return [...this.overlays.values()];
 	}
@@ -202,7 +201,7 @@ export class Networks implements NetworkBackend {
 		this.overlays.delete(id);
 	}
 
-	/** Attaches; an address is drawn from a bridge's subnet unless given. */
+	/** Adds an endpoint to a network. Allocates an address if none is given. */
 	join(network: EngineNetwork, key: string, name: string, address?: string): NetworkEndpoint {
 		const endpoint: NetworkEndpoint = {
 			id: this.context.rng.hex(64),
@@ -213,14 +212,14 @@ export class Networks implements NetworkBackend {
 		return endpoint;
 	}
 
-	/** A container's `--add-host` entries, with the default bridge's address in place of `host-gateway`. */
+	/** Returns a container's `--add-host` entries, with `host-gateway` replaced by the default bridge's address. */
 	extraHosts({ hostConfig }: ContainerRecord): string[] {
 		return (hostConfig.ExtraHosts ?? []).map((entry) =>
 			entry.replace(/:host-gateway$/, `:${this.named('bridge')!.gateway}`)
 		);
 	}
 
-	/** The bridge between a container and its machine. */
+	/** Returns the bridge interface and address through which a container reaches its host. */
 	wayOut({ id, networks }: ContainerRecord): BridgedEndpoint | undefined {
 		const own = networks.map(({ networkId = '' }) => this.disk.networks.get(networkId));
 		const network = [...own, this.named(GATEWAY_BRIDGE)].find(
@@ -323,7 +322,7 @@ export class Networks implements NetworkBackend {
 		try {
 			if (ipam) checkAuxiliary(ipam, request.Name);
 		} catch (error) {
-			// The pool is not given back (an error that the caller's own does not see).
+			// Older Docker versions leak the pool on this error.
 			if (!strictNetworks) this.lostPools.push(pool.subnet);
 			throw error;
 		}
@@ -460,7 +459,7 @@ export class Networks implements NetworkBackend {
 		return [...subnets.filter((subnet) => subnet !== ''), ...this.lostPools];
 	}
 
-	/** The lowest free one: bridges do not hand out serially. */
+	/** Returns the lowest free address. Bridges reuse released addresses immediately. */
 	freeAddress(network: EngineNetwork): string {
 		if (network.subnet === '') return '';
 		const { first, last } = givenAway(network.subnet, network.ipam?.IPRange);
@@ -481,7 +480,7 @@ export class Networks implements NetworkBackend {
 			Created: network.created,
 			Scope: network.scope,
 			Driver: network.driver,
-			// Docker's own host and none have no addresses of their own.
+			// The `host` and `none` networks have no subnet, so they report false.
 			EnableIPv4: network.subnet !== '' || (network.configOnly ?? false),
 			EnableIPv6: network.ipv6,
 			IPAM: { Driver: 'default', Options: null, Config: ipamView(network) },
@@ -498,14 +497,17 @@ export class Networks implements NetworkBackend {
 	}
 }
 
-/** What the user gave is shown as given, without what was chosen. Source: moby daemon/network.go, buildIpamResources. */
+/**
+ * Returns the IPAM config to display. A user's config is shown unchanged, without the allocated gateway. Source: moby
+ * daemon/network.go, buildIpamResources.
+ */
 function ipamView({ subnet, gateway, ipam }: EngineNetwork): IpamConfig[] {
 	if (ipam) return [ipam];
 	if (subnet === '') return [];
 	return [{ Subnet: subnet, Gateway: gateway }];
 }
 
-/** Not modelled: IPv6. */
+/** Returns the request's first IPv4 config. IPv6 isn't simulated. */
 function ipamOf(request: NetworkCreateRequest): { ipam?: IpamConfig } {
 	const given = (request.IPAM?.Config ?? []).find(({ Subnet }) => Subnet && !Subnet.includes(':'));
 	if (!given) return {};
@@ -542,7 +544,7 @@ function checkConfigNetwork(request: NetworkCreateRequest): void {
 		refuse('network driver options are not supported if the network depends on a configuration network');
 }
 
-/** Source: moby plugin discovery; the real daemon looks for it for some fifteen seconds. */
+/** Fails after 15 seconds, which is about how long moby's plugin discovery retries. */
 export function* pluginNotFound(name: string): Process<never> {
 	yield* sleep(15_000);
 	throw new ApiError('notFound', `plugin "${name}" not found`);
@@ -573,7 +575,7 @@ function endpointViews(network: EngineNetwork): Record<string, NetworkContainer>
 	);
 }
 
-/** How an attachment reads in a container's NetworkSettings. */
+/** Builds a network's entry in a container's NetworkSettings. */
 export function endpointSettings(
 	network: EngineNetwork | undefined,
 	endpoint: NetworkEndpoint | undefined,
@@ -583,7 +585,7 @@ export function endpointSettings(
 		address?: string | undefined;
 		linkLocalIps?: readonly string[] | undefined;
 		gatewayPriority?: number | undefined;
-		/** Undefined: the engine doesn't list them. */
+		/** Undefined if this Docker version doesn't report DNS names. */
 		dnsNames?: string[] | null | undefined;
 	}
 ): EndpointSettings {
@@ -612,7 +614,7 @@ export function endpointSettings(
 		GlobalIPv6Address: '',
 		GlobalIPv6PrefixLen: 0
 	};
-	// Docker 25 moved the adapter up.
+	// Since Docker 25, MacAddress and DriverOpts come earlier in the JSON.
 	return dnsNames === undefined
 		? { ...asked, ...given, ...adapter }
 		: { ...asked, ...adapter, GwPriority: wanted.gatewayPriority ?? 0, ...given, DNSNames: dnsNames };

@@ -8,13 +8,13 @@ import { destinationOf } from './ingress.ts';
 import { relay, RequestFlow } from './request-flow.ts';
 import type { BridgedEndpoint } from '../../sim/net/packet.ts';
 
-/** A port of the machine that leads to one container on it. */
+/** A host port that is forwarded to a local container. */
 export interface PublishedPort {
-	/** As the machine's clients see it. */
+	/** The port number on the host. */
 	port: number;
-	/** Key of Host.listen that the container listens on: 'bridge/172.17.0.2:80'. */
+	/** The container's listener key for `Host.listen`, such as 'bridge/172.17.0.2:80'. */
 	target: string;
-	/** For the trace: the container, or its task and service in host mode. */
+	/** The container's name, for the trace. */
 	name: string;
 	service: string;
 	taskId: string;
@@ -22,13 +22,13 @@ export interface PublishedPort {
 	inside: BridgedEndpoint;
 }
 
-/** How long a NAT rule waits for a container that does not answer: as long as a client's TCP. */
+/** Timeout for connecting to the container. Matches a client's TCP connect timeout. */
 const CONNECT_TIMEOUT_MS = 130_000;
 
-/** `-p` of single containers and mode=host of services: address translation on this machine alone. */
+/** Forwards host ports to local containers, for `docker run -p` and for services with `mode=host`. */
 export class PublishedPorts {
 	private readonly open = new Map<number, PublishedPort>();
-	/** Told when the table has changed. */
+	/** Called when a port is published or unpublished. */
 	onChange: () => void = () => {};
 
 	constructor(private readonly context: EngineContext) {}
@@ -41,7 +41,7 @@ export class PublishedPorts {
 		return this.open.has(port);
 	}
 
-	/** @param scope ends with the container */
+	/** Forwards a port until the container's `scope` ends. */
 	publish(published: PublishedPort, scope: Scope): void {
 		const { host, sim, net, where } = this.context;
 		this.open.set(published.port, published);
@@ -65,7 +65,7 @@ export class PublishedPorts {
 				const isRefused = error instanceof NetError && error.kind === 'refused';
 				if (isRefused) flow.refusedBy(name, Number(/\d+$/.exec(target)));
 				else flow.fail('timeout');
-				// Otherwise, the client has given up first.
+				// Any other error means that the client gave up first.
 				if (!(error instanceof NetError)) throw error;
 				return isRefused ? 'refused' : 'silent';
 			}

@@ -6,21 +6,21 @@ import type { Sim } from '../../sim/sim.ts';
 import { JsonOmitted } from '../../sim/json-omitted.ts';
 import type { TraceEvent } from '../../trace-events.ts';
 
-/** Longest piece of an answer that the trace carries. */
+/** Maximum length of the response excerpt in a trace event. */
 const TEXT_MAX = 60;
 
 /**
- * A connection on which nobody has said anything for so long is told of all the same: its client may wait for ever. One that
- * is closed sooner was no request but a check whether somebody listens, as load balancers make them every few seconds.
+ * A connection without data is traced after this delay. Connections that close sooner are treated as load balancer
+ * health checks and aren't traced.
  */
 const SILENT_MS = 100;
 
 /**
- * Tells the trace the way of one request to a published port: who asked, which rule took it, which task was chosen,
- * where it went, what came back. It is told once the client has said something.
+ * Traces a request to a published port, from arrival through load balancing to the response. Events are buffered until
+ * the client sends data.
  */
 export class RequestFlow {
-	/** Given when it is told. */
+	/** The request's ID, assigned when its events are first emitted. */
 	private n: number | undefined;
 	private untold: ((n: number) => TraceEvent)[] = [];
 	private readonly startedMs: number;
@@ -33,7 +33,7 @@ export class RequestFlow {
 		private readonly at: { client: string; machine: string; address: string; port: number; isCheck: boolean }
 	) {
 		const by = journeyOf(sim.trace)?.by;
-		// A check asks for nothing, and visitors tell of their own requests.
+		// Don't trace health checks, or simulated visitors, which trace their own requests.
 		this.isOver = at.isCheck || by === 'visitor';
 		this.startedMs = sim.now;
 		const { client, machine: to, address, port } = at;
@@ -49,7 +49,7 @@ export class RequestFlow {
 		if (!this.isOver) scope.after(SILENT_MS, () => this.tell());
 	}
 
-	/** The client has said something. */
+	/** Assigns the request ID and emits the buffered events. */
 	tell(): void {
 		if (this.n !== undefined || this.isOver) return;
 		this.n = this.nextRequest();
@@ -86,7 +86,10 @@ export class RequestFlow {
 		this.emit((n) => ({ type: 'ingress.forward', n, from, to, overlay: to !== from, taskId }));
 	}
 
-	/** @param answer what came back first */
+	/**
+	 * Traces the response.
+	 * @param response the first chunk that the task sent
+	 */
 	reply(task: { id: string; name: string; machine: string }, answer: string): void {
 		this.tell();
 		if (this.isOver) return;
@@ -107,7 +110,7 @@ export class RequestFlow {
 		}));
 	}
 
-	/** The container was there, but no program in it listens on the port that the rule leads to. */
+	/** Traces that the request reached the container, but nothing was listening on the target port. */
 	refusedBy(task: string, port: number): void {
 		this.fail('refused', { task, port });
 	}
@@ -120,7 +123,7 @@ export class RequestFlow {
 		this.emit((n) => ({ type: 'ingress.fail', n, where, port, why, ...(by && { by }) }));
 	}
 
-	/** Both ends have closed and nothing came back. */
+	/** Traces that the connection closed without a response. */
 	unanswered(): void {
 		if (this.n !== undefined) this.fail('unreachable');
 		this.isOver = true;
@@ -133,7 +136,10 @@ interface Tell {
 	none: () => void;
 }
 
-/** Carries bytes both ways until both ends have closed. Tells when the client speaks, of the first answer, or that there was none. */
+/**
+ * Copies data in both directions until both connections close. Notifies the listener of client data, and of the first
+ * response or its absence.
+ */
 export function* relay(scope: Scope, near: Connection, far: Connection, tell: Tell): Process {
 	const returning = scope.spawn(relayBack(near, far, tell), { name: 'relay' });
 	try {

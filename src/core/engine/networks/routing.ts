@@ -13,16 +13,15 @@ import { ipToNumber, isInSubnet } from '../../sim/net/ip-address.ts';
 import type { EngineNetwork, Networks } from './networks.ts';
 import { stableHex } from '../images/reference.ts';
 
-/** libnetwork service_linux.go, fwMarkCtr. */
+/** The first firewall mark assigned to a load balancer. Source: libnetwork service_linux.go, fwMarkCtr. */
 const FIRST_BALANCER = 256;
 
 /**
- * Where packets of containers go: to their own loopback, over a bridge to a neighbour, over an overlay to a task on
- * whichever machine, through a virtual address to the task whose turn it is, or out to the machines.
- * A service's virtual address leads to its tasks in turn, for each connection; every node takes turns of its own.
+ * Routes containers' traffic over loopback, bridges, overlays or the host's network. Each node balances connections to
+ * a service's virtual IP with its own round robin.
  */
 export class Routing {
-	/** By network and virtual address. */
+	/** Load balancers, keyed by network ID and virtual IP. */
 	private readonly virtualServers = new Map<string, RoundRobin>();
 	private readonly balancers = new Map<string, number>();
 
@@ -48,7 +47,7 @@ export class Routing {
 		};
 	}
 
-	/** Whether a container reaches more than its own networks. */
+	/** True if a container can reach addresses outside its own networks. */
 	private hasWayOut(record: ContainerRecord): boolean {
 		return record.networks.some((wish) => {
 			const network = wish.networkId === undefined ? undefined : this.networks.lookup(wish.networkId);
@@ -57,8 +56,8 @@ export class Routing {
 	}
 
 	/**
-	 * On internal networks, Docker's name server asks no other. Before version 26 it tried to, and didn't reply.
-	 * Source: moby libnetwork/resolver.go, ServeDNS.
+	 * Returns true if DNS queries are forwarded upstream, or else how they fail. On internal networks, they time out
+	 * before Docker 26 and fail immediately since. Source: moby libnetwork/resolver.go, ServeDNS.
 	 */
 	private passesOn(record: ContainerRecord): true | 'failure' | 'no answer' {
 		if (this.hasWayOut(record)) return true;
@@ -66,7 +65,7 @@ export class Routing {
 		return hasNetwork ? this.context.era.capabilities.internalLookup : 'failure';
 	}
 
-	/** Engines with a task on a network, as `docker network inspect` tells them; all of the swarm for ingress. */
+	/** Returns the Peers for `docker network inspect`: the nodes with a task on the network, or all nodes for ingress. */
 	peersOf(networkId: string): { Name: string; IP: string }[] {
 		const machines = this.networks.overlay(networkId)?.ingress
 			? this.gossip.members()
@@ -83,17 +82,14 @@ export class Routing {
 		});
 	}
 
-	/**
-	 * Services of a network as its engines tell of them, by name.
-	 * Source: libnetwork agent.go, Services.
-	 */
+	/** Returns the services on a network from gossip, keyed by name. Source: libnetwork agent.go, Services. */
 	servicesOf(networkId: string): Record<string, NetworkService> {
 		const services: Record<string, NetworkService> = {};
 		const byName = (a: { serviceName: string }, b: { serviceName: string }): number =>
 			a.serviceName < b.serviceName ? -1 : 1;
 		for (const endpoint of this.gossip.known().sort(byName)) {
 			const attachment = endpoint.networks.find(({ id }) => id === networkId);
-			// Single containers have a place on the network and no service.
+			// Skip standalone containers, which have no service.
 			if (!attachment || endpoint.serviceName === '') continue;
 			const own = this.containers.byTask(endpoint.taskId)?.networks.find((wish) => wish.networkId === networkId);
 			const service = (services[endpoint.serviceName] ??= {
@@ -114,7 +110,7 @@ export class Routing {
 		return services;
 	}
 
-	/** The kernel's mark of a load balancer: counted from 256 in the order in which this engine met the services. */
+	/** Returns a load balancer's firewall mark. Marks are assigned sequentially on first use. */
 	private balancerOf(key: string): number {
 		const mark = this.balancers.get(key) ?? FIRST_BALANCER + this.balancers.size;
 		this.balancers.set(key, mark);
@@ -154,9 +150,8 @@ export class Routing {
 	}
 
 	/**
-	 * The virtual server takes TCP and UDP alone. Since 1.13 the sender's own kernel answers pings in its place; before,
-	 * only the cards of the service's own tasks had the address, and only those on the same machine were asked for it.
-	 * Sources: moby issue 25497 (none across hosts), 26480 (from the service's own container); libnetwork pull 1566.
+	 * Routes a ping to a virtual IP, which IPVS doesn't handle. Since Docker 1.13, the sender's kernel replies. Before
+	 * that, only a local task of the service could reply. Sources: moby issues 25497 and 26480; libnetwork pull 1566.
 	 */
 	private virtualAddressPinged(behind: readonly KnownEndpoint[]): Route {
 		const { where, era } = this.context;
@@ -165,15 +160,15 @@ export class Routing {
 		return answers ? { kind: 'host', machine: where, port: 'icmp' } : { kind: 'nobody' };
 	}
 
-	/** @param source the sender's address on that network */
+	/** @param source the sender's address on the overlay */
 	private overlayRoute(network: EngineNetwork, address: string, port: string, source: string | undefined): Route {
 		const { where, host } = this.context;
-		// The address of a single container on this machine is known to nobody else.
+		// Check local containers first, because their addresses may not be in the gossip table.
 		const key = `vxlan/${address}:${port}`;
 		if (host.isListening(`vxlan/${address}:icmp`))
 			return { kind: 'host', machine: where, port: key, source, container: this.localDestination(address, network) };
-		// The overlay's gateway and this machine's load balancer answer pings, and have no open ports. If a machine has
-		// the same address, a connection is reported as an overlap instead.
+		// The overlay's gateway and the local load balancer reply to pings, but have no open ports. If a machine has the
+		// same address, fall through so that a connection is reported as a subnet overlap.
 		const isLocal = address === network.gateway || network.endpoints.isTaken(ipToNumber(address));
 		if (isLocal && (port === 'icmp' || !this.context.net.find(address)))
 			return { kind: 'host', machine: where, port: key, source };
@@ -193,7 +188,7 @@ export class Routing {
 			};
 		const behind = here.filter(({ attachment }) => attachment.vip === address);
 		if (behind.length === 0) return { kind: 'nobody' };
-		// Without the module no virtual server stands between a container and its network.
+		// Without the ip_vs module, packets to a virtual IP are dropped.
 		if (!this.context.hasIpvs) return { kind: 'silence' };
 		if (port === 'icmp') return this.virtualAddressPinged(behind.map(({ endpoint }) => endpoint));
 		const name = `${network.id} ${address}`;
@@ -212,8 +207,8 @@ export class Routing {
 		);
 		const choice = server.choose();
 		if (!choice) return { kind: 'refused', service: behind[0]!.endpoint.serviceName };
-		// Since 18.09, the machine has one virtual server for all of its containers. Before, each container had its own.
-		// Source: moby libnetwork/service_linux.go, addLBBackend.
+		// Since 18.09, traffic passes through one load balancer per node, whose address becomes the source. Before that,
+		// each container did its own balancing. Source: moby libnetwork/service_linux.go, addLBBackend.
 		const balancer = network.endpoints.get(`lb-${network.name}`)?.address;
 		return {
 			kind: 'host',

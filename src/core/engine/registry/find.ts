@@ -9,7 +9,7 @@ import { registrySession } from './late.ts';
 import { noteUnknownAddress } from '../../sim/net/unknown-address.ts';
 import { addressInHosts } from '../../formats/name-server.ts';
 
-/** Asks the registry that a reference names, whether it's outside or on a machine. */
+/** Looks up an image in its registry, which may be external or run in the cluster. */
 export function* findImage(
 	context: EngineContext,
 	reference: ImageReference,
@@ -21,7 +21,7 @@ export function* findImage(
 		: context.registry.find(reference, context.registryClient, credentials);
 }
 
-/** For a registry that's reached through the network between the machines; undefined for those outside. */
+/** Opens a session with a registry in the cluster. Returns undefined for external registries. */
 export function* sessionWith(
 	context: EngineContext,
 	domain: string,
@@ -34,7 +34,7 @@ export function* sessionWith(
 	return new code.RegistrySession(context, domain, address, credentials);
 }
 
-/** Of an address, a machine, or a name in /etc/hosts. */
+/** Resolves a registry host that is an IP address, localhost, a machine name or an /etc/hosts entry. */
 function addressOf({ net, files }: EngineContext, host: string): string | undefined {
 	if (isIpAddress(host)) return host;
 	if (/(^|\.)localhost$/.test(host)) return '127.0.0.1';

@@ -3,7 +3,7 @@ import type { ImageReference } from '../images/reference.ts';
 import type { ImageSource } from '../images/source.ts';
 import type * as Session from './session.ts';
 
-/** The public images beyond those that every world has. images/catalog/catalog.ts has these functions. */
+/** The lazily loaded catalog of additional public images. Implemented in core/images/catalog. */
 interface Catalog {
 	findPublicImage(
 		reference: ImageReference,

@@ -10,7 +10,7 @@ interface Blob {
 	digest: string;
 }
 
-/** What an engine sends to a registry of your own when all blobs are there. */
+/** The manifest that an engine pushes to a self-hosted registry after uploading the blobs. */
 export interface PushedManifest {
 	schemaVersion: 2;
 	mediaType: string;
@@ -18,7 +18,7 @@ export interface PushedManifest {
 	layers: Blob[];
 }
 
-/** Nothing is really compressed, so a layer's digest is its diff ID. */
+/** Builds an image's manifest. We don't compress layers, so a layer's digest equals its diff ID. */
 export function manifestOf({ layers }: ImageSource, { id, json, diffIds }: ImageContent): PushedManifest {
 	const mediaType = 'application/vnd.docker.image.rootfs.diff.tar.gzip';
 	return {
