@@ -15,9 +15,9 @@ import { parseBytes, parseMs, type Settings } from './settings.ts';
 import { queryOf, serveFile, tryFiles, withCharset } from './static-files.ts';
 import { expand } from './variables.ts';
 
-/** How often a request can change its location. */
+/** Maximum number of rewrites and internal redirects per request. */
 const CHANGES_MAX = 10;
-/** `add_header` only applies to these, unless it has `always`. */
+/** The statuses that `add_header` applies to, unless it has the `always` flag. */
 const GOOD = [200, 201, 204, 206, 304, ...REDIRECTS];
 const REASONS: Readonly<Record<number, string>> = {
 	302: 'Moved Temporarily',
@@ -26,11 +26,11 @@ const REASONS: Readonly<Record<number, string>> = {
 	504: 'Gateway Time-out'
 };
 const TITLES: Readonly<Record<number, string>> = { ...REASONS, 302: 'Found', 401: 'Authorization Required' };
-/** Directives that would answer the request. */
+/** Content handler directives that aren't simulated. A location that uses one responds with 501. */
 const OTHER_HANDLERS = ['fastcgi_pass', 'uwsgi_pass', 'scgi_pass', 'grpc_pass', 'memcached_pass', 'stub_status'];
 const PLAIN_TO_TLS = 'The plain HTTP request was sent to HTTPS port';
 
-/** Takes a request through nginx's phases. Source: ngx_http_core_module.c. */
+/** Runs a request through nginx's processing phases. Source: ngx_http_core_module.c. */
 export function* respond(request: Request, needsTls: boolean): Process<HttpResponse> {
 	let outcome: Outcome = { error: 400 };
 	if (needsTls && !request.visit.client.tls) outcome = { error: 497 };
@@ -40,7 +40,10 @@ export function* respond(request: Request, needsTls: boolean): Process<HttpRespo
 	return request.response;
 }
 
-/** Follows rewrites and internal redirects. @param first where it goes at once */
+/**
+ * Processes a request, following rewrites and internal redirects until it has a result.
+ * @param first an internal redirect to start with, such as an error page
+ */
 function* follow(request: Request, first: string | undefined): Process<Exclude<Outcome, { goTo: string }>> {
 	let outcome: Outcome | 'last' | undefined = first === undefined ? undefined : { goTo: first };
 	for (let changes = outcome ? 1 : 0; !outcome || outcome === 'last' || 'goTo' in outcome; changes++) {
@@ -81,7 +84,7 @@ function inServer(request: Request): Outcome | undefined {
 	return typeof result === 'object' ? result : undefined;
 }
 
-/** /app is redirected if /app/ is passed on. */
+/** Redirects /app to /app/ if `location /app/` uses `proxy_pass` and /app has no location of its own. */
 function addSlash(request: Request): Outcome | undefined {
 	const { locations } = request.server;
 	const wanted = `${request.uri}/`;
@@ -91,7 +94,10 @@ function addSlash(request: Request): Outcome | undefined {
 	return isExact ? undefined : { error: 301, location: wanted + queryOf(request) };
 }
 
-/** An exact match wins. Otherwise it's the first pattern that matches, unless the longest prefix has ^~; otherwise that prefix. */
+/**
+ * Selects the location for a request. The order of precedence is: exact match, longest prefix if it has ^~, first
+ * matching regex, longest prefix.
+ */
 function findLocation(locations: readonly Location[], request: Request): Location | undefined {
 	let longest: Location | undefined;
 	for (const location of locations) {
@@ -106,7 +112,7 @@ function findLocation(locations: readonly Location[], request: Request): Locatio
 	return matched ? (findLocation(matched.locations, request) ?? matched) : (inner ?? longest);
 }
 
-/** What a block says to every request. */
+/** The settings of a block that every request needs, cached to avoid repeated lookups. */
 interface Plan {
 	isInternal: boolean;
 	bodyMax: number;
@@ -149,7 +155,7 @@ function* inLocation(request: Request, location: Location | undefined): Process<
 	const result = runScript(location?.script ?? [], request);
 	if (typeof result === 'object') return result;
 	if (request.isRewritten && result !== 'break') return 'last';
-	// An `if` may have put its own block in place.
+	// Read the settings again, because a matching `if` block replaces them.
 	const { isGuarded, files, pass = plan.pass } = planOf(request.settings);
 	const refusal = isGuarded && (yield* checkAccess(request));
 	if (refusal) return refusal;
@@ -200,14 +206,14 @@ function* checkAccess(request: Request): Process<Outcome | undefined> {
 	}
 }
 
-/** The page that `error_page` names, or nginx's own. */
+/** Returns the page configured with `error_page`, or nginx's built-in error page. */
 function* errorPage(request: Request, outcome: { error: number; location?: string }): Process<HttpResponse> {
 	const args = request.settings
 		.all('error_page')
 		.find((page) => page.args.slice(0, -1).includes(String(outcome.error)))?.args;
 	if (!args) return ownPage(request, outcome);
 	const target = expand(args.at(-1)!, request);
-	// With a bare =, the status is that of the page.
+	// `=CODE` overrides the status. A bare `=` uses the status of the error page's own response.
 	const given = args.at(-2)!.startsWith('=') ? args.at(-2)!.slice(1) : String(outcome.error);
 	if (!/^[/@]/.test(target))
 		return ownPage(request, { error: REDIRECTS.includes(Number(given)) ? Number(given) : 302, location: target });
@@ -245,7 +251,7 @@ function serverName({ settings, config }: Request): string {
 	return settings.isOn('server_tokens', true) ? `nginx/${config.version}` : 'nginx';
 }
 
-/** Adds the headers that every response gets, and those of the configuration. */
+/** Adds the Server and Date headers, and the headers from `expires` and `add_header`. */
 function finish(request: Request, response: HttpResponse): HttpResponse {
 	const { settings, http } = request;
 	const { wallMs, notes } = request.visit.world.machine.sim;

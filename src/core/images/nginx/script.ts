@@ -8,7 +8,8 @@ export const REDIRECTS = [301, 302, 303, 307, 308];
 
 /**
  * Runs the directives of the rewrite module.
- * @returns 'last' to search for a location again, 'break' to stay in this one, and undefined at the end of the script
+ * @returns an outcome, 'last' to restart location matching, 'break' to stay in this location, or undefined if the
+ * script ran to its end
  */
 export function runScript(script: readonly Step[], request: Request): Outcome | 'last' | 'break' | undefined {
 	for (const step of script) {
@@ -47,7 +48,7 @@ function returned(status: number, text: string | undefined, request: Request): O
 }
 
 function rewrite({ args: [, replacement = '', flag] }: Step, request: Request): ReturnType<typeof runScript> {
-	// A question mark at the end drops the old arguments.
+	// A trailing question mark discards the original query string.
 	const [uri, added] = splitTarget(expand(replacement.replace(/\?$/, ''), request));
 	const args = [added, replacement.endsWith('?') ? '' : request.args].filter((part) => part !== '').join('&');
 	if (flag === 'redirect' || flag === 'permanent' || /^(https?:\/\/|\$scheme)/.test(replacement))

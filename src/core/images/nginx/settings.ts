@@ -11,10 +11,13 @@ const UNIT_MS: Readonly<Record<string, number>> = {
 	y: 31_536_000_000
 };
 
-/** The directives of one block. What it doesn't have, it inherits as a whole: one `add_header` hides all of the blocks around it. */
+/**
+ * The directives of one block. A directive is only inherited if the block doesn't use it at all, so one `add_header`
+ * hides every `add_header` of the enclosing blocks.
+ */
 export class Settings {
 	private readonly byName = new Map<string, Directive[]>();
-	/** With what it inherits, as far as somebody has asked. */
+	/** Caches the results of `all`, which include inherited directives. */
 	private readonly inEffect = new Map<string, readonly Directive[]>();
 
 	constructor(
@@ -22,7 +25,8 @@ export class Settings {
 		private readonly outer?: Settings
 	) {
 		for (const directive of directives) {
-			// They take each other's place, and the order of allow and deny matters.
+			// Store `alias` under `root`, because they override each other. Store `deny` under `allow` to preserve their
+			// order.
 			const name = directive.name === 'alias' ? 'root' : directive.name === 'deny' ? 'allow' : directive.name;
 			if (!this.byName.has(name)) this.byName.set(name, []);
 			this.byName.get(name)!.push(directive);
@@ -39,7 +43,7 @@ export class Settings {
 		return all;
 	}
 
-	/** The first argument. */
+	/** Returns the first argument of the named directive, which may be inherited. */
 	value(name: string): string | undefined {
 		return this.all(name)[0]?.args[0];
 	}
@@ -54,20 +58,20 @@ export class Settings {
 	}
 }
 
-/** '1m30s'; seconds without a unit. */
+/** Parses an nginx duration, such as '1m30s', into milliseconds. A bare number means seconds. */
 export function parseMs(text: string): number | undefined {
 	const parts = [...text.matchAll(/(\d+)(ms|[smhdwMy]|$) */gy)];
 	if (text === '' || parts.map(([whole]) => whole).join('') !== text) return undefined;
 	return parts.reduce((sum, [, count, unit]) => sum + Number(count) * UNIT_MS[unit || 's']!, 0);
 }
 
-/** '10m' */
+/** Parses an nginx size, such as '10m', into bytes. */
 export function parseBytes(text: string): number | undefined {
 	const [, count, unit = ''] = /^(\d+)([kmg]?)$/.exec(text.toLowerCase()) ?? [];
 	return count === undefined ? undefined : Number(count) * 1024 ** ['', 'k', 'm', 'g'].indexOf(unit);
 }
 
-/** The value of `name=value` among arguments. */
+/** Returns the value of a `name=value` argument. */
 export function parameter(args: readonly string[], name: string): string | undefined {
 	return args.find((arg) => arg.startsWith(`${name}=`))?.slice(name.length + 1);
 }

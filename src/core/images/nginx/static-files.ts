@@ -13,7 +13,7 @@ const WITH_CHARSET = /^(text\/(html|xml|plain)|application\/(javascript|rss\+xml
 const extensionOf = memoized((uri: string): string => /\.([^./]+)$/.exec(uri)?.[1]?.toLowerCase() ?? '');
 const dateOf = memoized(httpDate);
 
-/** The type of a response follows from the URI's extension, also for `return`. */
+/** Returns the Content-Type for the URI's file extension. nginx also uses it for `return` responses. */
 export function typeOf({ uri, settings, config }: Request): string {
 	const extension = extensionOf(uri);
 	return withCharset(config.typeOf(settings, extension) ?? settings.value('default_type') ?? 'text/plain', settings);
@@ -23,7 +23,10 @@ export function withCharset(type: string, settings: Request['settings']): string
 	return settings.isOn('charset') && WITH_CHARSET.test(type) ? `${type}; charset=${settings.value('charset')}` : type;
 }
 
-/** @returns undefined if one of the files exists, which is the URI from then on */
+/**
+ * Applies `try_files`. If a file exists, points the request's URI at it and returns undefined. Otherwise, returns the
+ * fallback.
+ */
 export function tryFiles(names: readonly string[], request: Request): Outcome | undefined {
 	const files = request.config.workerFiles;
 	for (const name of names.slice(0, -1)) {

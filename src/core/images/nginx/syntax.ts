@@ -7,7 +7,7 @@ import { systemError } from './error-log.ts';
 import { formsOf, type Place } from './directives.ts';
 
 export interface Source {
-	/** '' for the command line. */
+	/** The configuration file's path, or '' for directives from the command line. */
 	file: string;
 	line: number;
 }
@@ -18,7 +18,7 @@ export interface Directive extends Source {
 	block?: Directive[];
 }
 
-/** Ends nginx with an [emerg] line. */
+/** A fatal configuration error, which nginx logs at the [emerg] level. */
 export class ConfigError extends Error {
 	override name = 'ConfigError';
 	constructor(text: string, at?: Source) {
@@ -31,7 +31,7 @@ function placeOf(at: Source | undefined): string {
 	return at.file === '' ? ' in command line' : ` in ${at.file}:${at.line}`;
 }
 
-/** In these blocks, the lines aren't directives that we know. */
+/** Blocks whose contents aren't validated as directives. */
 const OPAQUE = ['types', 'map', 'geo', 'split_clients', 'charset_map', 'stream', 'mail'];
 const PLACES: Readonly<Record<string, Place>> = {
 	events: 'e',
@@ -43,26 +43,35 @@ const PLACES: Readonly<Record<string, Place>> = {
 };
 const ESCAPES: Readonly<Record<string, string>> = { t: '\t', r: '\r', n: '\n' };
 
-/** Reads configuration files with their includes, and checks the name, place and arguments of each directive. Source: ngx_conf_file.c. */
+/**
+ * Reads configuration files and their includes, and validates each directive's name, context and arguments. Source:
+ * ngx_conf_file.c.
+ */
 export class ConfigReader {
-	/** For `nginx -T` */
+	/** The contents of every file read, by path. `nginx -T` prints them. */
 	readonly texts = new Map<string, string>();
-	/** A module that's loaded can have directives of any name. */
+	/** True after a `load_module` directive. Unknown directives are then accepted, because the module may define them. */
 	private hasModules = false;
 
-	/** @param directory where relative includes begin */
+	/** @param directory the base directory for relative `include` paths */
 	constructor(
 		private readonly files: Files,
 		private readonly directory: string,
 		private readonly version: string
 	) {}
 
-	/** @throws ConfigError */
+	/**
+	 * Parses the directives passed with -g.
+	 * @throws ConfigError
+	 */
 	commandLine(text: string): Directive[] {
 		return this.block(new Words(text, ''), 'm', false);
 	}
 
-	/** @throws ConfigError */
+	/**
+	 * Parses a configuration file.
+	 * @throws ConfigError
+	 */
 	file(path: string, place: Place | undefined, from?: Source): Directive[] {
 		let text: string;
 		try {
@@ -79,7 +88,10 @@ export class ConfigReader {
 		return nest(() => this.block(new Words(text, path), place, false));
 	}
 
-	/** @param place undefined: anything can be here */
+	/**
+	 * Parses directives up to the end of the block or file.
+	 * @param context the context to validate them against, or undefined to skip validation
+	 */
 	private block(words: Words, place: Place | undefined, isInner: boolean): Directive[] {
 		const directives: Directive[] = [];
 		for (;;) {
@@ -145,7 +157,10 @@ export class ConfigReader {
 	}
 }
 
-/** Splits a file into statements. A carriage return is a space to nginx, but a byte order mark is a part of the first word. */
+/**
+ * Splits a file into statements. Like nginx, it treats a carriage return as whitespace, and a byte order mark as part
+ * of the first word.
+ */
 class Words {
 	line = 1;
 	private at = 0;
@@ -159,7 +174,7 @@ class Words {
 		return new ConfigError(text, { file: this.file, line: this.line });
 	}
 
-	/** `end` is '' at the end of the file. */
+	/** Reads one statement's words. `end` is the terminator: ';', '{', '}', or '' at the end of the file. */
 	statement(): { list: string[]; end: string } {
 		const list: string[] = [];
 		for (;;) {

@@ -6,16 +6,16 @@ import { RoundRobin } from '../common/proxy/round-robin.ts';
 import { parameter, parseMs, Settings } from './settings.ts';
 import { ConfigError, type Directive } from './syntax.ts';
 
-/** The time to live of the answers of Docker's name server. Source: moby libnetwork/resolver.go, respTTL. */
+/** The TTL of records from Docker's embedded DNS server. Source: moby libnetwork/resolver.go, respTTL. */
 const DOCKER_TTL_MS = 600_000;
-/** How long nginx remembers that a server of an upstream had no address. */
+/** How long nginx caches a failed DNS lookup for an upstream server. */
 const RETRY_MS = 10_000;
 
-/** One address of an upstream. */
+/** One resolved address of an upstream server. */
 export interface Peer {
 	address: string;
 	port: number;
-	/** The line that it comes from. */
+	/** The arguments of the directive that defined this peer, such as `weight=2`. */
 	server: readonly string[];
 	open: number;
 	fails: number;
@@ -24,7 +24,7 @@ export interface Peer {
 
 export interface ProxyUrl {
 	isTls: boolean;
-	/** As it's written: 'web:8080' */
+	/** The host and optional port, as written in the URL, such as 'web:8080'. */
 	authority: string;
 	host: string;
 	port: number | undefined;
@@ -51,7 +51,7 @@ function peersOf(addresses: readonly string[], port: number, server: readonly st
 	return addresses.map((address) => ({ address, port, server, open: 0, fails: 0, failedAt: 0 }));
 }
 
-/** The servers that share the requests of a proxy_pass. Source: ngx_http_upstream_round_robin.c. */
+/** A group of upstream servers that requests are balanced across. Source: ngx_http_upstream_round_robin.c. */
 export class Group {
 	private readonly turns = new RoundRobin<Peer>();
 
@@ -61,7 +61,10 @@ export class Group {
 		readonly settings = new Settings([])
 	) {}
 
-	/** @param tried for this request */
+	/**
+	 * Picks the peer for a request.
+	 * @param tried the peers that this request has already tried
+	 */
 	choose(tried: readonly Peer[], clientAddress: string, nowMs: number): Peer | undefined {
 		const usable = this.peers.filter(
 			(peer) => !tried.includes(peer) && !peer.server.includes('down') && !this.isResting(peer, nowMs)
@@ -69,7 +72,7 @@ export class Group {
 		const regular = usable.filter(({ server }) => !server.includes('backup'));
 		let peers = regular.length > 0 ? regular : usable;
 		if (peers.length === 0) return undefined;
-		// It only looks at the first three bytes.
+		// Like nginx's ip_hash, use only the first three octets of the client's address.
 		if (this.settings.own('ip_hash').length > 0) return peers[(ipToNumber(clientAddress) >>> 8) % peers.length];
 		if (this.settings.own('least_conn').length > 0) {
 			const least = Math.min(...peers.map(({ open }) => open));
@@ -78,7 +81,10 @@ export class Group {
 		return this.turns.choose(peers, ({ server }) => Number(parameter(server, 'weight') ?? 1));
 	}
 
-	/** After max_fails, a server gets no requests for fail_timeout, unless it's the only one. */
+	/**
+	 * Returns true if a peer has reached `max_fails` and its `fail_timeout` hasn't expired. A group's only peer is never
+	 * suspended.
+	 */
 	isResting({ server, fails, failedAt }: Peer, nowMs: number): boolean {
 		const most = Number(parameter(server, 'max_fails') ?? 1);
 		const restMs = parseMs(parameter(server, 'fail_timeout') ?? '') ?? 10_000;
@@ -86,7 +92,7 @@ export class Group {
 	}
 }
 
-/** Where the proxy_pass directives of one configuration lead. */
+/** The upstream groups of one configuration, from both `upstream` blocks and `proxy_pass` URLs. */
 export class Upstreams {
 	private readonly named = new Map<string, Group>();
 	private readonly implicit = new Map<string, Group>();
@@ -94,7 +100,10 @@ export class Upstreams {
 
 	constructor(private readonly world: ContainerWorld) {}
 
-	/** @throws ConfigError */
+	/**
+	 * Registers an `upstream` block and resolves its servers.
+	 * @throws ConfigError
+	 */
 	*define(upstream: Directive): Process<void> {
 		const name = upstream.args[0]!;
 		if (this.named.has(name)) throw new ConfigError(`duplicate upstream "${name}"`, upstream);
@@ -119,7 +128,11 @@ export class Upstreams {
 		this.named.set(name, group);
 	}
 
-	/** @param canHaveUri it's in a location whose path can be replaced. @throws ConfigError */
+	/**
+	 * Validates a `proxy_pass` directive and resolves its host, unless the URL contains a variable.
+	 * @param canHaveUri true in prefix and exact locations, where the URL may include a path
+	 * @throws ConfigError
+	 */
 	*prepare(pass: Directive, canHaveUri: boolean): Process<void> {
 		if (pass.args[0]!.includes('$')) return;
 		const url = parseProxyUrl(pass.args[0]!);
@@ -137,7 +150,10 @@ export class Upstreams {
 		this.implicit.set(`${url.host}:${portOf(url)}`, new Group(url.host, peers));
 	}
 
-	/** @returns the group, or the line for the error log */
+	/**
+	 * Returns the upstream group for a URL, resolving its host if necessary. On failure, returns a message for the error
+	 * log.
+	 */
 	*groupOf(url: ProxyUrl, settings: Settings): Process<Group | string> {
 		const known = this.known(url);
 		if (known) {
@@ -147,7 +163,7 @@ export class Upstreams {
 		if (!isPort(portOf(url))) return `invalid port in upstream "${url.authority}"`;
 		const addresses = isIpAddress(url.host) ? [url.host] : yield* this.resolve(url.host, settings);
 		if (typeof addresses === 'string') return addresses;
-		// The resolver begins its list at a random place each time.
+		// Shuffle the addresses, because nginx's resolver starts at a random address each time.
 		return new Group(
 			url.host,
 			peersOf(addresses.length > 1 ? this.world.machine.rng.shuffle([...addresses]) : addresses, portOf(url))
@@ -170,7 +186,7 @@ export class Upstreams {
 		return peersOf(addresses, port, at.args);
 	}
 
-	/** Servers with `resolve` follow their names. */
+	/** Updates the addresses of servers that have the `resolve` parameter. */
 	private *refresh(group: Group, outer: Settings): Process<void> {
 		for (const { args } of group.settings.own('server').filter((server) => server.args.includes('resolve'))) {
 			const { host, port = 80 } = splitAuthority(args[0]!);
@@ -188,7 +204,10 @@ export class Upstreams {
 		}
 	}
 
-	/** @param failureMs for how long it remembers that there's no such name */
+	/**
+	 * Resolves a host with the configured `resolver`, and caches the result. Returns the addresses or an error message.
+	 * @param failureMs how long to cache a "not found" result
+	 */
 	private *resolve(host: string, settings: Settings, failureMs = 0): Process<readonly string[] | string> {
 		const args = settings.all('resolver')[0]?.args;
 		if (!args) return `no resolver defined to resolve ${host}`;

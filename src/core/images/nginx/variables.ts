@@ -59,17 +59,17 @@ const VARIABLES: Readonly<Record<string, (request: Request) => string | number |
 	uri: ({ uri }) => uri
 };
 
-/** They have a value once the request has been passed on. */
+/** Variables that `proxy_pass` sets when it forwards a request. */
 const OF_THE_PROXY = /^(proxy_(host|port)|upstream_(addr|status|response_time))$/;
 const PREFIXED = /^(http|sent_http|arg|cookie)_(.+)/;
-/** The other variables of the official image. */
+/** Variables that exist in the official image but aren't simulated. */
 const OTHERS = [
 	/^(ssl|upstream|tcpinfo|proxy_protocol|realip|connections?|fastcgi|geoip|limit|sent_trailer|date|secure_link|uid|slice)(_|$)/,
 	/^(binary_remote_addr|bytes_sent|gzip_ratio|http[23]|invalid_referer|is_request_port|pipe|realpath_root|remote_port)$/,
 	/^(request_(body_file|completion|length|port)|(ancient|modern)_browser|msie)$/
 ];
 
-/** @returns undefined if nginx has no such variable */
+/** Returns whether a built-in variable is simulated, or undefined if nginx has no such variable. */
 export function kindOfVariable(name: string): 'simulated' | 'not simulated' | undefined {
 	if (entryOf(VARIABLES, name) || OF_THE_PROXY.test(name) || PREFIXED.test(name)) return 'simulated';
 	return OTHERS.some((pattern) => pattern.test(name)) ? 'not simulated' : undefined;
@@ -79,7 +79,10 @@ export function variablesIn(text: string): string[] {
 	return [...text.matchAll(VARIABLE)].flatMap(([, , braced, bare]) => (braced ?? bare)?.toLowerCase() ?? []);
 }
 
-/** @param shown how a value is written; it's undefined if the variable has none */
+/**
+ * Substitutes nginx variables in `text`.
+ * @param format converts each value to text; it receives undefined for an unset variable
+ */
 export function expand(text: string, request: Request, shown = (value?: string): string => value ?? ''): string {
 	if (!text.includes('$')) return text;
 	let size = text.length;
@@ -95,7 +98,7 @@ export function expand(text: string, request: Request, shown = (value?: string):
 
 type Reader = (request: Request) => string | undefined;
 
-/** The variables of a text, each with what comes before it. */
+/** Splits a string into its variables and the literal text around them. */
 const templateOf = memoized((text: string) => {
 	let at = 0;
 	const parts = [...text.matchAll(VARIABLE)].map((match) => {
@@ -117,7 +120,7 @@ function readerOf(written: string): Reader {
 		if (own !== undefined) return own;
 		const map = request.config.maps.get(written);
 		if (!map) return builtIn(request);
-		// A map that needs its own value finds it empty.
+		// Set the variable to '' first, so that a map that refers to itself doesn't recurse forever.
 		request.variables.set(name, '');
 		request.variables.set(
 			name,

@@ -6,7 +6,10 @@ import { TYPE_NAMES } from './words.ts';
 
 type Catalog = NonNullable<Reply['catalog']>;
 
-/** What \l, \dt and others show; a text is an error. */
+/**
+ * Returns the output of a psql listing command such as \l or \dt: a table, or a message if nothing was found. Returns
+ * undefined for other commands.
+ */
 export function listing(
 	command: string,
 	name: string,
@@ -54,7 +57,7 @@ function plain(...names: readonly string[]): Sheet['columns'] {
 	return names.map((name) => ({ name, isRight: false }));
 }
 
-/** Columns came and went with the versions. */
+/** Builds the table for \l, whose columns depend on the PostgreSQL version. */
 function databases({ databases: names, owner, collation }: Catalog, major: number): Sheet {
 	const columns: readonly (readonly [name: string, value: string, since?: number, until?: number])[] = [
 		['Owner', owner],

@@ -17,9 +17,11 @@ const WHY: Readonly<Record<Failure, string>> = {
 	'unknown host': ''
 };
 
-/** Where a client wants to go, and as whom: from its options, an address such as postgres://user:password@db/app, and PG… variables. */
+/**
+ * A client's connection parameters. They come from its options, a postgres:// URL and the PG* environment variables.
+ */
 export interface Target {
-	/** Undefined for the socket in this container. */
+	/** The server's host, or undefined to use the local Unix socket. */
 	host: string | undefined;
 	port: number;
 	user: string;
@@ -27,7 +29,10 @@ export interface Target {
 	password: string | undefined;
 }
 
-/** @param names operands: database and user */
+/**
+ * Determines a client's connection parameters.
+ * @param names the positional arguments: database name, then user name
+ */
 export function targetOf({ env, machine }: ContainerWorld, options: Options, names: readonly string[]): Target {
 	const given = options.value('d') ?? names[0];
 	const [, name, password, host, port, database] =
@@ -45,12 +50,12 @@ export function targetOf({ env, machine }: ContainerWorld, options: Options, nam
 	};
 }
 
-/** 'localhost:5432', '/var/run/postgresql:5432' */
+/** Formats the server's address, such as 'localhost:5432' or '/var/run/postgresql:5432'. */
 export function placeOf({ host, port }: Target): string {
 	return `${host ?? SOCKETS}:${port}`;
 }
 
-/** A connection that the server has let in. */
+/** An authenticated connection to a PostgreSQL server. */
 export class PostgresLink {
 	private constructor(
 		private readonly link: Link,
@@ -59,8 +64,9 @@ export class PostgresLink {
 	) {}
 
 	/**
-	 * @param askPassword when the server wants one and none was given
-	 * @returns why not, as libpq says it
+	 * Connects to the server and logs in.
+	 * @param askPassword called if the server requires a password and none was given
+	 * @returns the connection, or libpq's error message
 	 */
 	static *open(
 		world: ContainerWorld,

@@ -12,7 +12,10 @@ const postgresCode = new LazyModule<typeof Code>('PostgreSQL');
 const OTHER_TOOLS =
 	'clusterdb createuser dropuser initdb pg_basebackup pg_controldata pg_ctl pg_dump pg_dumpall pg_restore pgbench reindexdb vacuumdb';
 
-/** It was built on an early 9.6; we don't know which. */
+/**
+ * The database of Docker's AtSea sample app. It's based on an early PostgreSQL 9.6, and the patch version used here is
+ * a guess.
+ */
 const ATSEA = 'dockersamples/atsea_db';
 
 function equip(image: ImageSource, given: Service): ImageSource {

@@ -1,8 +1,8 @@
-/** How psql lays out an answer. */
+/** psql's output format settings. */
 export interface Format {
 	isAligned: boolean;
 	hasHeader: boolean;
-	/** A block for each row. */
+	/** True for expanded display (\x), which prints each row as a separate block. */
 	isExpanded: boolean;
 	separator: string;
 }
@@ -10,13 +10,13 @@ export interface Format {
 export interface Sheet {
 	title?: string;
 	columns: readonly { name: string; isRight: boolean }[];
-	/** Cells may have several lines. */
+	/** The cell values, which may contain newlines. */
 	rows: readonly (readonly string[])[];
-	/** Below the table; '(2 rows)' unless given. */
+	/** The lines below the table. Defaults to a row count such as '(2 rows)'. */
 	footer?: readonly string[];
 }
 
-/** Source: PostgreSQL's fe_utils/print.c; compared with psql 15 and 18. */
+/** Formats a table like psql. Source: PostgreSQL's fe_utils/print.c; checked against psql 15 and 18. */
 export function layOut(sheet: Sheet, format: Format): string {
 	const { title, columns, rows } = sheet;
 	const footer = sheet.footer ?? [`(${rows.length} row${rows.length === 1 ? '' : 's'})`];
@@ -41,7 +41,7 @@ export function layOut(sheet: Sheet, format: Format): string {
 	return `${[...lines, ...(format.hasHeader ? footer : [])].join('\n')}\n\n`.replace(/^\n\n$/, '\n');
 }
 
-/** Cells of several lines have a + where they go on. */
+/** Formats one table row. In a multi-line cell, a trailing + marks each line that continues. */
 function rowLines(row: readonly string[], { columns }: Sheet, widths: readonly number[]): string[] {
 	const cells = row.map((cell) => cell.split('\n'));
 	const height = Math.max(...cells.map((cell) => cell.length));
@@ -78,7 +78,10 @@ function expanded({ columns, rows }: Sheet, { hasHeader, isAligned, separator }:
 	return `${blocks.flat().join('\n')}\n${isAligned ? '\n' : ''}`;
 }
 
-/** '-[ RECORD 1 ]-+----': the + stands above the line between names and values, where the words leave room for it. */
+/**
+ * Formats a record header for expanded display, such as '-[ RECORD 1 ]-+----'. The + lines up with the column
+ * separator, unless the label covers it.
+ */
 function recordLine(number: number, nameWidth: number, valueWidth: number): string {
 	const label = `-[ RECORD ${number} ]`;
 	const rule = `${'-'.repeat(nameWidth)}-+-${'-'.repeat(valueWidth)}`;
@@ -90,7 +93,7 @@ function centered(text: string, width: number): string {
 	return ' '.repeat(Math.trunc(space / 2)) + text + ' '.repeat(Math.ceil(space / 2));
 }
 
-/** Columns on a terminal; Chinese characters take two. */
+/** Returns the text's width in terminal columns. CJK characters are two columns wide. */
 function widthOf(text: string): number {
 	return [...text].reduce(
 		(sum, c) =>

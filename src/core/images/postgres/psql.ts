@@ -20,16 +20,19 @@ const OPTIONS: OptionTable = {
 	}
 }; // prettier-ignore
 const UNSIMULATED = /[aeEsSLoPRTHz0]/;
-/** Commands that psql has and we don't. */
+/** Real psql backslash commands that aren't simulated. */
 const OTHER_COMMANDS =
 	/^(\?|!|a|C|H|T|bind|cd|copy|copyright|crosstabview|d\w*|e|ef|ev|echo|elif|else|encoding|endif|errverbose|f|g|gdesc|gexec|gset|gx|h|help|i|if|ir|list|lo_\w+|o|p|password|print|prompt|pset|qecho|r|reset|s|set|setenv|sf|sv|sv|t|timing|unset|w|warn|watch|z)\+?$/;
 
-/** Codes as in its manual: 1 for its own errors, 2 without a connection, 3 for a script that stopped. */
+/** Exit codes, from the psql manual. */
 const FAILED = 1;
 const NO_CONNECTION = 2;
 const SCRIPT_STOPPED = 3;
 
-/** @param version of the image: '18.6' */
+/**
+ * Runs `psql`.
+ * @param version the image's PostgreSQL version, such as '18.6'
+ */
 export function* runPsql(world: ContainerWorld, version: string): Process<number> {
 	const options = getopt(world.argv.slice(1), OPTIONS);
 	const say = (text: string): Process<void> => world.stderr.write(`${text}\n`);
@@ -70,7 +73,7 @@ function* nothing(): Process<undefined> {
 	return undefined;
 }
 
-/** Without a terminal the prompt goes to standard error, and the first line is the password. */
+/** Prompts for a password on stderr, and reads it from the first line of stdin. */
 export function* askPassword(world: ContainerWorld, user: string): Process<string | undefined> {
 	yield* world.stderr.write(`Password for user ${user}: `);
 	const restore = world.terminal(0)?.setNoEcho();
@@ -84,7 +87,9 @@ class Session {
 	private readonly format: Format;
 	private readonly isQuiet: boolean;
 	private readonly stopsOnError: boolean;
-	/** Something wasn't simulated: a script goes on, but its end isn't a success. */
+	/**
+	 * True once a command has used a feature that isn't simulated. The script continues, but psql exits with an error.
+	 */
 	private hasGaps = false;
 
 	constructor(
@@ -145,7 +150,7 @@ class Session {
 		return yield* this.lines(text, () => nothing());
 	}
 
-	/** Reads statements from standard input; at a terminal with a prompt. */
+	/** Runs statements from stdin, showing a prompt if stdin is a terminal. */
 	private *converse(): Process<number> {
 		const { world } = this;
 		if (world.terminal(0) && !this.isQuiet)
@@ -245,7 +250,7 @@ class Session {
 		yield* this.world.stderr.write(lines.map((line) => `${line}\n`).join(''));
 	}
 
-	/** A command of psql itself, without its backslash. */
+	/** Runs a psql backslash command. `text` doesn't include the backslash. */
 	private *command(text: string): Process<Outcome> {
 		const { stdout, stderr } = this.world;
 		const [word = '', name = ''] = text.replace(/;$/, '').split(/\s+/);
@@ -281,7 +286,6 @@ class Session {
 			yield* stderr.write(`${found.text}\n`);
 			return found.isError ? 'failed' : 'done';
 		}
-		// Lists have no count below them when they describe one thing.
 		yield* stdout.write(layOut(found, this.format));
 		return 'done';
 	}
@@ -304,11 +308,17 @@ class Session {
 
 type Outcome = 'done' | 'failed' | 'quit';
 
-/** So much of a line is shown, and so much right of the mistake. */
+/**
+ * An error message shows at most LINE_MAX characters of the query, and keeps RIGHT_MIN characters after the error
+ * position.
+ */
 const LINE_MAX = 60;
 const RIGHT_MIN = 10;
 
-/** The line of a mistake, with a mark below it. Source: PostgreSQL's libpq, reportErrorPosition; compared with psql. */
+/**
+ * Returns the query line that contains the error, and a line with a caret under the error. Source: libpq's
+ * reportErrorPosition; checked against psql.
+ */
 function pointAt(query: string, at: number): string[] {
 	const before = query.slice(0, at).split('\n');
 	const line = query.split('\n')[before.length - 1]!;

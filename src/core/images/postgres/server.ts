@@ -14,27 +14,27 @@ import { tokensOf } from '../common/sql/tokens.ts';
 import { describeProblem, type Complaint } from './words.ts';
 
 interface Cluster {
-	/** Role → password. All of them are superusers. */
+	/** Passwords by role name. All roles are superusers. */
 	roles: Record<string, string>;
 	databases: Databases;
-	/** Nobody has to say a password (POSTGRES_HOST_AUTH_METHOD). */
+	/** True if clients can log in without a password (POSTGRES_HOST_AUTH_METHOD=trust). */
 	isTrusting: boolean;
 }
 
-/** What psql asks: who it is, and statements. */
+/** A request from a PostgreSQL client. Every request includes the credentials. */
 export interface Question {
 	user: string;
 	database: string;
-	/** From the server's own container, where a password isn't needed. */
+	/** True if the client runs in the server's container, where no password is needed. */
 	isLocal: boolean;
 	password?: string;
 	query?: string;
-	/** For commands such as \d. */
+	/** True to request schema information, for commands such as \d. */
 	isCatalog?: boolean;
 }
 
 export interface Reply {
-	/** Nobody gets in: FATAL. */
+	/** The reason why the login was rejected, if it was. */
 	refusal?: 'no password' | string;
 	answers: Answer[];
 	error?: Complaint;
@@ -48,24 +48,26 @@ export interface Reply {
 	};
 }
 
-/** What the server runs with. */
 export interface PostgresSettings {
-	/** As the server's account sees them. */
+	/** The file system, accessed as the server's user. */
 	files: Files;
-	/** PGDATA */
+	/** The data directory (PGDATA). */
 	directory: string;
 	version: string;
-	/** LANG */
+	/** The value of the LANG environment variable. */
 	locale: string;
 	isAlpine: boolean;
-	/** These only count for an empty volume. */
+	/** The superuser's name. This field and the ones below are only used to initialise an empty data directory. */
 	owner: string;
 	password: string;
 	database: string;
 	isTrusting: boolean;
 }
 
-/** Makes the first databases in an empty volume, then answers psql. @returns what its log says about scripts for new databases */
+/**
+ * Creates the initial databases if the data directory is empty.
+ * @returns the connection handler and the init scripts' log lines
+ */
 export function startPostgres(
 	world: ContainerWorld,
 	settings: PostgresSettings
@@ -146,7 +148,7 @@ function answerOne(
 		const limit = asLimitError(error);
 		if (limit) return { answers, error: { message: limit.message, isOurs: true } };
 		if (!(error instanceof SqlError)) throw error;
-		// Several statements are one transaction. Numbers that were given out stay so.
+		// The query is one transaction, so roll it back. As in PostgreSQL, sequences keep their new values.
 		const before = store.read();
 		for (const [name, table] of Object.entries(before.databases[database] ?? {}))
 			table.next = Math.max(table.next, cluster.databases[database]?.[name]?.next ?? 0);
@@ -159,7 +161,7 @@ function answerOne(
 	return { answers };
 }
 
-/** ALTER USER app WITH PASSWORD 'new' */
+/** Parses `ALTER USER app WITH PASSWORD 'new'`. Returns undefined for any other statement. */
 function newPassword(query: string): { role: string; password: string } | undefined {
 	if (!/^\s*alter\s+(user|role)\s/i.test(query)) return undefined;
 	const [role, ...rest] = tokensOf(query, 'postgres').slice(2, -1);
@@ -181,7 +183,7 @@ function refuse(
 	return Object.hasOwn(databases, database) ? undefined : `database "${database}" does not exist`;
 }
 
-/** What the log says if a statement of an initial script fails. */
+/** Returns the log line for a failed statement in an init script, or undefined if it succeeded. */
 function failure({ error }: Reply): string | undefined {
 	return error && (error.isOurs ? error.message : `ERROR:  ${error.message}`);
 }

@@ -17,13 +17,13 @@ import { startPostgres } from './server.ts';
 
 const PORT = 5432;
 const HOME = '/var/lib/postgresql';
-/** All processes of an idle PostgreSQL 15 together, with the shared memory that they've touched. */
+/** The total memory use of an idle PostgreSQL 15, including resident shared memory. */
 const MEMORY_MB = 15;
 const SETTINGS = ['POSTGRES_PASSWORD', 'POSTGRES_USER', 'POSTGRES_DB'];
 const BITNAMI = ['POSTGRESQL_PASSWORD', 'POSTGRESQL_USERNAME', 'POSTGRESQL_DATABASE'];
 const KNOWN_BITNAMI = /^POSTGRES(QL)?_(PASSWORD|USER|USERNAME|DB|DATABASE)(_FILE)?$/;
 
-/** Source: PostgreSQL 15, and docker-entrypoint.sh of docker-library/postgres. */
+/** The PostgreSQL server. Source: PostgreSQL 15, and docker-entrypoint.sh in docker-library/postgres. */
 export const postgresServer: DatabaseServer = {
 	versionLine: ({ version }) => `postgres (PostgreSQL) ${version}`,
 	open,
@@ -92,7 +92,10 @@ function* open(startup: Startup): Process<OpenDatabase> {
 	};
 }
 
-/** Older images start without a password, and trust everybody. Source: docker-library/official-images#7474. */
+/**
+ * For each major version, the first image that requires a password. Older images start without one and trust all
+ * clients. Source: docker-library/official-images#7474.
+ */
 const PASSWORD_SINCE = ['9.4.26', '9.5.21', '9.6.17', '10.12', '11.7', '12.2'];
 
 function needsPassword(version: string): boolean {
@@ -116,7 +119,7 @@ function logLine({ world }: Startup, level: string, text: string): string {
 	return `${time} [1] ${level}:  ${text}`;
 }
 
-/** '15' of 15.19, '9.6' of 9.6.24 */
+/** Returns the major version, such as '15' for 15.19 and '9.6' for 9.6.24. */
 function majorOf(version: string): string {
 	return version.split('.', Number.parseInt(version) < 10 ? 2 : 1).join('.');
 }
@@ -125,7 +128,7 @@ function directoryOf({ world, directory }: Startup): string {
 	return world.env.get('PGDATA') || directory;
 }
 
-/** @returns its port */
+/** Parses the server's options, warns about those that aren't simulated, and returns the port to listen on. */
 function readOptions({ world, isOfficial }: Startup): number {
 	// --name=value is another way to write -c name=value.
 	const words = world.argv.map((word) => word.replace(/^--(?=.)/, '-c'));
@@ -145,7 +148,10 @@ function readOptions({ world, isOfficial }: Startup): number {
 	return portOf(port ?? world.env.get('PGPORT'), PORT);
 }
 
-/** Since version 18, each major version has its own directory, and the image looks for data in the other places. */
+/**
+ * Fails startup if data exists in another version's directory. From PostgreSQL 18, the image uses one data directory
+ * per major version and makes this check.
+ */
 function refuseOldPlaces({ version }: Startup, files: Files, directory: string): void {
 	if (directory !== `${HOME}/${majorOf(version)}/docker`) return;
 	const places = [HOME, `${HOME}/data`, ...files.list(HOME).map((name) => `${HOME}/${name}/docker`)];

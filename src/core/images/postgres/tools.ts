@@ -8,7 +8,7 @@ import { askPassword } from './psql.ts';
 const CONNECT_MS = 3_000;
 const CONNECTION: OptionTable['long'] = { host: 'h', port: 'p', username: 'U', dbname: 'd', 'no-password': 'w' };
 
-/** Exit codes as in its manual: 0 accepts connections, 2 doesn't answer. */
+/** Runs `pg_isready`. Exits with 0 if the server accepts connections, and 2 if it doesn't respond. */
 export function* runIsReady(world: ContainerWorld): Process<number> {
 	const options = getopt(world.argv.slice(1), {
 		short: 'd:h:p:U:t:q',

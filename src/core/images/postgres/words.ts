@@ -1,16 +1,16 @@
 import type { Problem } from '../common/sql/error.ts';
 
-/** An error as psql prints it. */
+/** A query error reported to the PostgreSQL client. */
 export interface Complaint {
 	message: string;
 	detail?: string;
-	/** Where in the query. */
+	/** The offset of the error in the query. */
 	at?: number;
-	/** Swarmlab's own limit, not PostgreSQL's error. */
+	/** True if the error is a limitation of the simulation, not a real PostgreSQL error. */
 	isOurs?: boolean;
 }
 
-/** PostgreSQL's names of types. */
+/** The type names that PostgreSQL prints, where they differ from the internal names. */
 export const TYPE_NAMES: Readonly<Record<string, string>> = {
 	decimal: 'numeric',
 	varchar: 'character varying',
@@ -19,7 +19,10 @@ export const TYPE_NAMES: Readonly<Record<string, string>> = {
 	timestamptz: 'timestamp with time zone'
 };
 
-/** Compared with PostgreSQL 15 and 18 (test/testdata/databases). */
+/**
+ * Converts an SQL problem to a PostgreSQL error. The messages were checked against PostgreSQL 15 and 18
+ * (test/testdata/databases).
+ */
 export function describeProblem(problem: Problem): Complaint {
 	switch (problem.kind) {
 		case 'unsimulated':
@@ -66,7 +69,7 @@ export function describeProblem(problem: Problem): Complaint {
 			return { message: 'INSERT has more target columns than expressions' };
 		case 'no default':
 		case 'no database chosen':
-			// MySQL's.
+			// These problems only occur in MySQL.
 			return { message: problem.kind };
 		default:
 			return problem satisfies never;
