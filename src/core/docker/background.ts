@@ -1,14 +1,14 @@
 import { Deferred, self, Signal, type Proc, type Process } from '../sim/process.ts';
 
 /** Work that runs concurrently with a command, such as waiting for a container to exit or copying stdin. */
-export interface Background<T> {
+export interface BackgroundTask<T> {
 	/** Waits for the task to finish. Returns its result, or rethrows its error. */
 	result(): Process<T>;
 	stop(): void;
 }
 
 /** Runs `work` as a separate process in the caller's scope. */
-export function* inBackground<T>(name: string, work: Process<T>): Process<Background<T>> {
+export function* inBackground<T>(name: string, work: Process<T>): Process<BackgroundTask<T>> {
 	const parent = yield* self();
 	const outcome = new Deferred<T>();
 	const body = function* (): Process<number> {

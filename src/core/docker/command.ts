@@ -84,7 +84,7 @@ export function minArgs(count: number): Arity {
 }
 
 /** The kinds of objects whose names can be tab-completed. */
-export type Completes = 'node' | 'service' | 'container' | 'network' | 'image' | 'secret' | 'config' | 'volume';
+export type CompletionKind = 'node' | 'service' | 'container' | 'network' | 'image' | 'secret' | 'config' | 'volume';
 
 /** The definition of a command. For example, `docker service scale` has the path 'service scale'. */
 export interface Command extends Versioned<Command> {
@@ -108,7 +108,7 @@ export interface Command extends Versioned<Command> {
 	/** If true, the command prints its help when run without flags, like `docker swarm update`. */
 	readonly helpWithoutFlags?: true;
 	/** The kind of object to suggest when tab-completing arguments. */
-	readonly completes?: Completes;
+	readonly completes?: CompletionKind;
 	/** Runs the command and returns its exit code. Omitted for commands that aren't simulated. */
 	run?(context: CommandContext): Process<number>;
 }

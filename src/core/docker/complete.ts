@@ -4,13 +4,13 @@ import type { Network } from '../api/wire/network.ts';
 import type { Node } from '../api/wire/node.ts';
 import type { Service } from '../api/wire/service.ts';
 import type { Process } from '../sim/process.ts';
-import type { Command, Completes, Flag } from './command.ts';
+import type { Command, CompletionKind, Flag } from './command.ts';
 import type { EngineClient } from './engine-client.ts';
 import { CliError } from './errors.ts';
 import type { CommandTree } from './help.ts';
 
 /** The values to suggest for flags that have a fixed set of choices. */
-const FLAG_WORDS: Record<string, readonly string[]> = {
+const FLAG_CHOICES: Record<string, readonly string[]> = {
 	availability: ['active', 'drain', 'pause'],
 	'endpoint-mode': ['dnsrr', 'vip'],
 	mode: ['global', 'global-job', 'replicated', 'replicated-job'],
@@ -39,7 +39,7 @@ export function* completeWord(
 		candidates = word.startsWith('-') && given.length === 0 ? flagNames(tree.root.flags) : childNames(tree, given);
 	} else {
 		const flags = command.flags.filter((flag) => !flag.leftOut);
-		const flag = awaitedFlag(flags, words[words.length - 1] ?? '');
+		const flag = flagExpectingValue(flags, words[words.length - 1] ?? '');
 		if (flag) candidates = yield* valuesOf(engine, command, flag);
 		else if (word.startsWith('-')) candidates = flagNames(flags);
 		else candidates = yield* argumentsOf(engine, command, given.slice(depth));
@@ -50,7 +50,7 @@ export function* completeWord(
 function withoutGlobalFlags(tree: CommandTree, words: readonly string[]): string[] {
 	const rest = [...words];
 	while (rest[0]?.startsWith('-')) {
-		const flag = awaitedFlag(tree.root.flags, rest.shift()!);
+		const flag = flagExpectingValue(tree.root.flags, rest.shift()!);
 		if (flag) rest.shift();
 	}
 	return rest;
@@ -90,7 +90,7 @@ function flagNames(flags: readonly Flag[]): string[] {
 }
 
 /** Returns the flag named by `word`, if that flag expects a value in the next word. */
-function awaitedFlag(flags: readonly Flag[], word: string): Flag | undefined {
+function flagExpectingValue(flags: readonly Flag[], word: string): Flag | undefined {
 	if (!word.startsWith('-') || word.includes('=')) return undefined;
 	const flag = word.startsWith('--')
 		? flags.find((candidate) => candidate.name === word.slice(2))
@@ -104,7 +104,7 @@ function* valuesOf(engine: EngineClient, command: Command, flag: Flag): Process<
 	if (flag.type === 'config' || flag.name === 'config-rm') return yield* names(engine, 'config');
 	if (flag.name === 'image') return yield* names(engine, 'image');
 	if (flag.name === 'driver' && command.path === 'network create') return ['bridge', 'overlay'];
-	return [...(FLAG_WORDS[flag.name] ?? [])];
+	return [...(FLAG_CHOICES[flag.name] ?? [])];
 }
 
 function* argumentsOf(engine: EngineClient, command: Command, args: readonly string[]): Process<string[]> {
@@ -119,7 +119,7 @@ function* argumentsOf(engine: EngineClient, command: Command, args: readonly str
 }
 
 /** Lists the names of all objects of a kind. Returns an empty list if the request fails. */
-function* names(engine: EngineClient, kind: Completes): Process<string[]> {
+function* names(engine: EngineClient, kind: CompletionKind): Process<string[]> {
 	try {
 		switch (kind) {
 			case 'node':

@@ -51,7 +51,7 @@ export const HUB = 'https://index.docker.io/v1/';
 /** ~/.docker/config.json on the machine's disk: credentials, the current context, default formats. */
 export class ConfigFile {
 	/** The warning to print at startup if the file can't be parsed. */
-	readonly fault: string | undefined;
+	readonly warning: string | undefined;
 	readonly path: string;
 	private auths: Record<string, AuthConfig> = {};
 	private settings: Partial<Record<Setting, unknown>> = {};
@@ -70,9 +70,9 @@ export class ConfigFile {
 			if (!(error instanceof FileError)) throw error;
 		}
 		if (text === '') return;
-		const fault = jsonSyntaxError(text) ?? this.take(JSON.parse(text) as Record<string, unknown>);
-		if (fault === undefined) return;
-		this.fault = `WARNING: Error parsing config file (${this.path}): ${fault}`;
+		const problem = jsonSyntaxError(text) ?? this.load(JSON.parse(text) as Record<string, unknown>);
+		if (problem === undefined) return;
+		this.warning = `WARNING: Error parsing config file (${this.path}): ${problem}`;
 	}
 
 	string(name: Setting): string {
@@ -103,26 +103,26 @@ export class ConfigFile {
 	}
 
 	/** Saves a registry's credentials. Returns false if they're unchanged. */
-	keep(server: string, auth: AuthConfig): boolean {
-		const kept = this.auths[server];
+	storeAuth(server: string, auth: AuthConfig): boolean {
+		const stored = this.auths[server];
 		const same =
-			kept?.username === auth.username &&
-			(kept?.password ?? '') === (auth.password ?? '') &&
-			(kept?.identitytoken ?? '') === (auth.identitytoken ?? '');
+			stored?.username === auth.username &&
+			(stored?.password ?? '') === (auth.password ?? '') &&
+			(stored?.identitytoken ?? '') === (auth.identitytoken ?? '');
 		if (same) return false;
 		this.auths[server] = auth;
 		this.save();
 		return true;
 	}
 
-	forget(server: string): void {
+	eraseAuth(server: string): void {
 		if (!(server in this.auths)) return;
 		delete this.auths[server];
 		this.save();
 	}
 
 	/** Loads the parsed JSON. Returns an error message if it's invalid. */
-	private take(found: Record<string, unknown>): string | undefined {
+	private load(found: Record<string, unknown>): string | undefined {
 		const auths = (found['auths'] ?? {}) as Record<string, Record<string, string>>;
 		for (const [server, entry] of Object.entries(auths)) {
 			const auth: AuthConfig = { ...(entry['identitytoken'] && { identitytoken: entry['identitytoken'] }) };

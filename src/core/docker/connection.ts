@@ -35,7 +35,7 @@ export function* openContext(
 	const { era } = options;
 	const directory = configDirectory(sys, globals);
 	const config = new ConfigFile(sys.machine.files, sys.cwd, directory);
-	if (config.fault !== undefined) yield* sys.stderr.write(config.fault + '\n');
+	if (config.warning !== undefined) yield* sys.stderr.write(config.warning + '\n');
 	const contexts = new ContextStore(sys.machine.files, sys.cwd, directory);
 	const endpoint = chooseEndpoint(options, sys, globals, config, contexts);
 	return new CommandContext({
@@ -65,14 +65,14 @@ export function engineForHelp(options: DockerOptions, sys: Sys, globals: FlagVal
 
 function engineAt({ handler, host }: Endpoint, era: Era, sys: Sys, config: ConfigFile): EngineClient {
 	const version = (sys.env.get('DOCKER_API_VERSION') ?? '').replace(/^v/, '');
-	const fault = era.capabilities.checksValues ? versionFault(version) : undefined;
-	if (fault === undefined) return new EngineClient(handler, era, host, config.headers, version);
-	const error = new EndpointError(`Failed to initialize: invalid API version (${version}): ${fault}`);
+	const problem = era.capabilities.checksValues ? versionError(version) : undefined;
+	if (problem === undefined) return new EngineClient(handler, era, host, config.headers, version);
+	const error = new EndpointError(`Failed to initialize: invalid API version (${version}): ${problem}`);
 	return new EngineClient(failing(error), era, host);
 }
 
 /** Returns an error message if the API version is malformed. Source: moby client/utils.go, parseMajorMinor. */
-function versionFault(version: string): string | undefined {
+function versionError(version: string): string | undefined {
 	if (/^(\d+\.\d+)?$/.test(version)) return undefined;
 	const form = 'must be formatted <major>.<minor>';
 	if (!version.includes('.')) return form;
@@ -121,8 +121,8 @@ function chooseEndpoint(
 		return { context, host, handler: handlerFor(options, sys, host) };
 	} catch (error) {
 		if (!(error instanceof CliError)) throw error;
-		const fault = new EndpointError(`Failed to initialize: unable to resolve docker endpoint: ${error.message}`);
-		return { context, host: '', handler: failing(fault) };
+		const problem = new EndpointError(`Failed to initialize: unable to resolve docker endpoint: ${error.message}`);
+		return { context, host: '', handler: failing(problem) };
 	}
 }
 
@@ -145,8 +145,8 @@ function handlerFor(options: DockerOptions, sys: Sys, host: string): ApiHandler 
 	};
 }
 
-function failing(fault: EndpointError): ApiHandler {
+function failing(problem: EndpointError): ApiHandler {
 	return function* () {
-		throw fault;
+		throw problem;
 	};
 }

@@ -10,11 +10,11 @@ import type { EngineClient } from './engine-client.ts';
 import { CliError, EngineError } from './errors.ts';
 import type { FlagValues } from './flags.ts';
 import { MESSAGES } from './messages.ts';
-import { Patience } from './patience.ts';
+import { InterruptHandler } from './patience.ts';
 import { parseHost } from './values/host.ts';
 
 /** The arguments, configuration and engine connection of a running command. */
-export interface CommandParts {
+export interface CommandContextInit {
 	readonly sys: Sys;
 	readonly era: Era;
 	readonly engine: EngineClient;
@@ -33,7 +33,7 @@ export interface CommandParts {
 	readonly contextName: string;
 }
 
-export class CommandContext implements CommandParts {
+export class CommandContext implements CommandContextInit {
 	readonly sys: Sys;
 	readonly era: Era;
 	readonly engine: EngineClient;
@@ -46,22 +46,22 @@ export class CommandContext implements CommandParts {
 	readonly config: ConfigFile;
 	readonly contexts: ContextStore;
 	readonly contextName: string;
-	readonly patience: Patience;
+	readonly interrupts: InterruptHandler;
 
-	constructor(parts: CommandParts) {
-		this.sys = parts.sys;
-		this.era = parts.era;
-		this.engine = parts.engine;
-		this.command = parts.command;
-		this.path = parts.path;
-		this.flags = parts.flags;
-		this.args = parts.args;
-		this.isDebug = parts.isDebug;
-		this.globals = parts.globals;
-		this.config = parts.config;
-		this.contexts = parts.contexts;
-		this.patience = new Patience(parts.era.capabilities.cancels);
-		this.contextName = parts.contextName;
+	constructor(init: CommandContextInit) {
+		this.sys = init.sys;
+		this.era = init.era;
+		this.engine = init.engine;
+		this.command = init.command;
+		this.path = init.path;
+		this.flags = init.flags;
+		this.args = init.args;
+		this.isDebug = init.isDebug;
+		this.globals = init.globals;
+		this.config = init.config;
+		this.contexts = init.contexts;
+		this.interrupts = new InterruptHandler(init.era.capabilities.cancels);
+		this.contextName = init.contextName;
 	}
 
 	/** Virtual wall clock, milliseconds since 1970. */
@@ -100,11 +100,11 @@ export class CommandContext implements CommandParts {
 	 * Runs the callback for each name, continuing after errors, and prints the errors at the end.
 	 * @returns the exit code: 1 if any call failed, otherwise 0
 	 */
-	*forEach(names: readonly string[], act: (name: string) => Process<void>): Process<number> {
+	*forEach(names: readonly string[], action: (name: string) => Process<void>): Process<number> {
 		const errors: CliError[] = [];
 		for (const name of names) {
 			try {
-				yield* act(name);
+				yield* action(name);
 			} catch (error) {
 				if (!(error instanceof CliError)) throw error;
 				errors.push(error);

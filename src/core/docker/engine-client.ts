@@ -87,7 +87,7 @@ export class EngineClient {
 	/** Sends a request. @throws EngineError for status 400 and above, or ConnectionError if the connection fails */
 	*request(method: ApiRequest['method'], path: string, options: RequestOptions = {}): Process<ApiResponse> {
 		yield* this.negotiate();
-		const object = this.era.capabilities.trimsNames ? namedObject(path) : path;
+		const object = this.era.capabilities.trimsNames ? trimObjectName(path) : path;
 		const request: ApiRequest = {
 			method,
 			path: `/v${this.apiVersion}${encodePath(object)}${encodeQuery(options.query ?? {})}`,
@@ -103,7 +103,7 @@ export class EngineClient {
 			// Older clients replace a 404 message with their own. Docker 1.12 only does so for GET requests.
 			const names =
 				this.era.capabilities.namesMissing && (request.method === 'GET' || this.era.commandLine !== 'mflag');
-			const missing = names ? missingObject(request, response, this.era.commandLine === 'cobra') : undefined;
+			const missing = names ? notFoundMessage(request, response, this.era.commandLine === 'cobra') : undefined;
 			throw new EngineError(response.status, errorText(response), missing);
 		}
 		return response;
@@ -142,7 +142,7 @@ export class EngineClient {
 				`error during connect: ${failedRequest(request, this.host.slice('tcp://'.length), reason)}`
 			);
 		}
-		const unreached = reason === undefined ? undefined : this.socketFault(request, reason);
+		const unreached = reason === undefined ? undefined : this.socketError(request, reason);
 		if (unreached !== undefined) return new ConnectionError(unreached);
 		if (this.era.commandLine === 'mflag') {
 			return new ConnectionError('Cannot connect to the Docker daemon. Is the docker daemon running on this host?');
@@ -154,7 +154,7 @@ export class EngineClient {
 	 * Returns the message for a socket error, or undefined to use the generic "Is the docker daemon running?" message.
 	 * Source: moby client/request.go.
 	 */
-	private socketFault(request: ApiRequest, reason: string): string | undefined {
+	private socketError(request: ApiRequest, reason: string): string | undefined {
 		const { host, era } = this;
 		const { namesApi, saysPlease } = era.capabilities;
 		if (!reason.startsWith('dial unix ')) return reason;
@@ -177,15 +177,15 @@ function failedRequest({ method, path }: ApiRequest, address: string, reason: st
  * Trims whitespace from the object name in a request path. Source: docker/docker v28 client/utils.go, trimID. @throws
  * CliError if the name is empty
  */
-function namedObject(path: string): string {
+function trimObjectName(path: string): string {
 	const [start, kind = '', name = ''] = /^\/(\w+)\/([^/]*)/.exec(path) ?? [];
-	if (start === undefined || !(kind in MISSING) || kind === 'images') return path;
-	if (name.trim() === '') throw new CliError(`invalid ${MISSING[kind]!} name or ID: value is empty`);
+	if (start === undefined || !(kind in OBJECT_KINDS) || kind === 'images') return path;
+	if (name.trim() === '') throw new CliError(`invalid ${OBJECT_KINDS[kind]!} name or ID: value is empty`);
 	return `/${kind}/${name.trim()}${path.slice(start.length)}`;
 }
 
 /** Maps API path segments to the nouns used in errors, such as "No such container". Recorded from client 20.10.24. */
-const MISSING: Readonly<Record<string, string>> = {
+const OBJECT_KINDS: Readonly<Record<string, string>> = {
 	containers: 'container',
 	images: 'image',
 	networks: 'network',
@@ -197,14 +197,14 @@ const MISSING: Readonly<Record<string, string>> = {
 	tasks: 'task'
 };
 
-function missingObject({ method, path }: ApiRequest, { status }: ApiResponse, isCobra: boolean): string | undefined {
+function notFoundMessage({ method, path }: ApiRequest, { status }: ApiResponse, isCobra: boolean): string | undefined {
 	if (status !== 404 || (method !== 'GET' && method !== 'DELETE')) return undefined;
 	// Only requests for a single object or an archive get a client-side message. Image names may contain slashes.
 	const archive = /\/containers\/([^/]+)\/archive\?path=([^&]*)/.exec(path);
 	if (archive && isCobra) return `Error: No such container:path: ${archive[1]!}:${decodeURIComponent(archive[2]!)}`;
 	const [, kind = '', name = ''] =
 		/^\/v[\d.]+\/(images|\w+(?=\/[^/]+(?:\/json)?$))\/(.+?)(?:\/json)?$/.exec(path.replace(/\?.*/, '')) ?? [];
-	const word = MISSING[kind];
+	const word = OBJECT_KINDS[kind];
 	return word === undefined || name === 'json' || name.endsWith('/history')
 		? undefined
 		: `Error: No such ${word}: ${decodeURIComponent(name)}`;

@@ -18,8 +18,8 @@ export class EngineError extends CliError {
 	override name = 'EngineError';
 	constructor(
 		readonly status: number,
-		readonly plain: string,
-		message = `Error response from daemon: ${plain}`
+		readonly daemonMessage: string,
+		message = `Error response from daemon: ${daemonMessage}`
 	) {
 		super(message);
 	}

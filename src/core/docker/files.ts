@@ -38,11 +38,11 @@ export function* readFileOrStdin(context: CommandContext, path: string): Process
 function* readToEnd(context: CommandContext, from: ReadEnd): Process<string> {
 	let text = '';
 	for (;;) {
-		const chunk = yield* context.patience.through(() => from.read());
+		const chunk = yield* context.interrupts.retry(() => from.read());
 		if (chunk === undefined) break;
 		text = appendChecked(text, chunk);
 	}
 	// If Ctrl-C was pressed during the read, abort now instead of using the input.
-	if (context.patience.isTried) throw new Signal('SIGINT');
+	if (context.interrupts.wasInterrupted) throw new Signal('SIGINT');
 	return text;
 }

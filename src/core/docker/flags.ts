@@ -20,7 +20,7 @@ export class FlagValues {
 	/** The names of the flags that were set, in command-line order. */
 	readonly given: string[] = [];
 	/** Warnings for the deprecated flags that were used. */
-	readonly notes: string[] = [];
+	readonly deprecationNotices: string[] = [];
 	private readonly values = new Map<string, unknown[]>();
 	private readonly texts = new Map<string, string[]>();
 
@@ -40,7 +40,7 @@ export class FlagValues {
 		this.values.set(name, values);
 		this.texts.set(name, texts);
 		if (!this.given.includes(name)) this.given.push(name);
-		if (flag.deprecated) this.notes.push(`Flag --${flag.name} has been deprecated, ${flag.deprecated}\n`);
+		if (flag.deprecated) this.deprecationNotices.push(`Flag --${flag.name} has been deprecated, ${flag.deprecated}\n`);
 	}
 
 	changed(name: string): boolean {

@@ -15,10 +15,10 @@ export interface CommandTree {
 	/** The entries of the "Common Commands" help section, in display order. */
 	readonly common: readonly string[];
 	/** Extra entries in `docker --help` that have no command definition. */
-	readonly listed: readonly Listed[];
+	readonly listed: readonly ExtraHelpEntry[];
 }
 
-interface Listed extends VersionRange {
+interface ExtraHelpEntry extends VersionRange {
 	readonly path: string;
 	readonly short: string;
 	readonly section: 'management' | 'commands';
@@ -32,7 +32,7 @@ function isOld(era: Era): boolean {
 /** Returns a command's help screen, as in `docker service create --help`. */
 export function commandHelp(command: Command, path: string, columns: number, era: Era): string {
 	const use = command.use === '' ? '' : ` ${command.use}`;
-	let text = `${opening(era)}docker ${path}${use}\n\n${command.long ?? command.short}\n`;
+	let text = `${usagePrefix(era)}docker ${path}${use}\n\n${command.long ?? command.short}\n`;
 	const aliases = aliasesOf(command, path, era);
 	if (aliases.length > 0) text += `\nAliases:\n  ${aliases.join(', ')}\n`;
 	if (command.example !== undefined) text += `\nExamples:\n\n${command.example}\n`;
@@ -48,7 +48,7 @@ function aliasesOf({ aliases = [] }: Command, path: string, era: Era): string[] 
 }
 
 /** Returns the "Usage:" prefix, whose whitespace depends on the Docker version. */
-function opening(era: Era): string {
+function usagePrefix(era: Era): string {
 	if (!isOld(era)) return 'Usage:  ';
 	return era.capabilities.usageTab ? '\nUsage:\t' : '\nUsage:  ';
 }
@@ -61,7 +61,7 @@ export function groupHelp(tree: CommandTree, group: Group, columns: number, era:
 	}));
 	const flags = (group.flags ?? []).filter((flag) => withHidden || !flag.hidden);
 	return (
-		`${opening(era)}docker ${group.path}${flags.length > 0 ? ' [OPTIONS]' : ''} COMMAND\n\n${group.short}\n\n` +
+		`${usagePrefix(era)}docker ${group.path}${flags.length > 0 ? ' [OPTIONS]' : ''} COMMAND\n\n${group.short}\n\n` +
 		(flags.length > 0 ? `Options:\n${flagUsages(flags, columns)}\n` : '') +
 		`Commands:\n${listing(rows)}\n` +
 		`Run 'docker ${group.path} COMMAND --help' for more information on a command.\n`
@@ -83,7 +83,7 @@ export function topHelp(tree: CommandTree, columns: number, era: Era): string {
 			? '\nTo get more help with docker, check out our guides at https://docs.docker.com/go/guides/\n'
 			: '';
 		return (
-			`${opening(era)}docker [OPTIONS] COMMAND\n\n${tree.root.short}\n\n` +
+			`${usagePrefix(era)}docker [OPTIONS] COMMAND\n\n${tree.root.short}\n\n` +
 			`Options:\n${flagUsages(tree.root.flags, columns)}\n` +
 			`Management Commands:\n${listing([...rowsOf(), ...management].sort(byName))}\n` +
 			`Commands:\n${listing(top.sort(byName))}\n${more}${link}`
@@ -92,7 +92,7 @@ export function topHelp(tree: CommandTree, columns: number, era: Era): string {
 	const common = tree.common.map((name) => top.find((row) => row.name === name)!);
 	const others = top.filter((row) => !tree.common.includes(row.name));
 	return (
-		`${opening(era)}docker [OPTIONS] COMMAND\n\n${tree.root.short}\n\n` +
+		`${usagePrefix(era)}docker [OPTIONS] COMMAND\n\n${tree.root.short}\n\n` +
 		`Common Commands:\n${listing(common)}\n` +
 		`Management Commands:\n${listing([...rowsOf('management'), ...management].sort(byName))}\n` +
 		`Swarm Commands:\n${listing(rowsOf('swarm').sort(byName))}\n` +
@@ -162,19 +162,19 @@ function wrap(indent: number, columns: number, text: string): string {
 		first = '\n' + ' '.repeat(left);
 	}
 	if (columns - left < 24) return text.replaceAll('\n', '\n' + ' '.repeat(left));
-	const room = columns - left - slop;
+	const width = columns - left - slop;
 	const lines: string[] = [];
 	for (let rest = text; rest !== '';) {
-		const [line, after] = cutLine(rest, room, slop);
+		const [line, after] = cutLine(rest, width, slop);
 		lines.push(line);
 		rest = after;
 	}
 	return first + lines.join('\n').replaceAll('\n', '\n' + ' '.repeat(left));
 }
 
-function cutLine(text: string, room: number, slop: number): [string, string] {
-	if (room + slop > text.length) return [text, ''];
-	const head = text.slice(0, room);
+function cutLine(text: string, width: number, slop: number): [string, string] {
+	if (width + slop > text.length) return [text, ''];
+	const head = text.slice(0, width);
 	const space = Math.max(head.lastIndexOf(' '), head.lastIndexOf('\t'), head.lastIndexOf('\n'));
 	if (space <= 0) return [text, ''];
 	const newline = head.lastIndexOf('\n');

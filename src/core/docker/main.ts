@@ -14,7 +14,7 @@ import { CliError } from './errors.ts';
 import { FlagError, parseFlags, type FlagValues, type ParsedArguments } from './flags.ts';
 import { commandHelp, groupHelp, topHelp, type CommandTree } from './help.ts';
 import { allCommands, firstLists } from './late.ts';
-import { runAs } from './run.ts';
+import { runWithLatency } from './run.ts';
 import { isHiddenBySwarm } from './swarm-needs.ts';
 import { LOCAL_HOST } from './values/host.ts';
 
@@ -22,14 +22,14 @@ import { LOCAL_HOST } from './values/host.ts';
 const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'warning', 'error', 'fatal', 'panic'];
 
 /** The width of help screens if stdin isn't a terminal. */
-const COLUMNS = 80;
+const DEFAULT_COLUMNS = 80;
 
 /** Creates the `docker` program for Docker 1.13 and later. */
 export function clientProgram(options: DockerOptions): Required<Program> {
 	const { era, handler } = options;
 	return {
 		name: 'docker',
-		run: (sys) => runAs(runClient, options, sys),
+		run: (sys) => runWithLatency(runClient, options, sys),
 		*complete(_machine, words, word) {
 			const tree = yield* treeFor(era, words.slice(1));
 			return yield* completeWord(tree, new EngineClient(handler, era, LOCAL_HOST), words, word);
@@ -48,7 +48,7 @@ function* treeFor({ id }: Era, [group, verb]: readonly string[]): Process<Comman
 function* runClient(options: DockerOptions, sys: Sys): Process<number> {
 	const { era } = options;
 	const tree = yield* treeFor(era, sys.argv.slice(1));
-	const columns = sys.terminal(0)?.columns ?? COLUMNS;
+	const columns = sys.terminal(0)?.columns ?? DEFAULT_COLUMNS;
 	const globals = parseOrFail(tree.root.flags, sys.argv.slice(1), false, {
 		usage: 'docker [OPTIONS] COMMAND [ARG...]',
 		help: 'docker',
@@ -102,16 +102,16 @@ function* runClient(options: DockerOptions, sys: Sys): Process<number> {
 	const usage = { usage: `docker ${path}${command.use === '' ? '' : ` ${command.use}`}`, help: `docker ${path}`, era };
 	const parsed = parseOrFail(command.flags, rest, command.interspersed !== false, usage);
 	const asksHelp = globals.help ?? parsed.help ?? (parsed.values.changed('help') ? '--help' : undefined);
-	yield* sys.stdout.write(parsed.values.notes.join(''));
+	yield* sys.stdout.write(parsed.values.deprecationNotices.join(''));
 	const context = yield* openContext(options, sys, globals.values, { command, path, parsed });
 	if (asksHelp || (command.helpWithoutFlags && parsed.values.given.length === 0 && parsed.args.length === 0)) {
 		yield* context.engine.tryNegotiate();
-		const shown = knownFlags(command, context.engine);
+		const shown = withSupportedFlags(command, context.engine);
 		yield* sys.stdout.write((asksHelp === '-h' ? shorthandNote(era) : '') + commandHelp(shown, path, columns, era));
 		return 0;
 	}
 	// Check the API version before the argument count, like docker/cli (cmd/docker/docker.go, setValidateArgs).
-	yield* refuseNewer(context);
+	yield* checkApiVersion(context);
 	checkArity(command, path, parsed.args, usage);
 	if (!command.run) throw notSimulated(path);
 	refuseLeftOut(command.flags, parsed, path);
@@ -157,8 +157,8 @@ function parseOrFail(
 }
 
 /** Removes the commands that help should hide because of the engine's API version or swarm state. */
-function knownTo(tree: CommandTree, engine: EngineClient, era: Era): CommandTree {
-	const commands = tree.commands.filter((command) => isKnown(engine, command));
+function supportedCommands(tree: CommandTree, engine: EngineClient, era: Era): CommandTree {
+	const commands = tree.commands.filter((command) => isSupported(engine, command));
 	if (!era.capabilities.sortedHelp) return { ...tree, commands };
 	const isShown = ({ path }: { path: string }): boolean => !isHiddenBySwarm(path, engine);
 	return { ...tree, groups: tree.groups.filter(isShown), commands: commands.filter(isShown) };
@@ -176,19 +176,19 @@ function* topScreen(
 	if (!era.capabilities.sortedHelp) return topHelp(tree, columns, era);
 	const engine = engineForHelp(options, sys, globals);
 	yield* engine.tryNegotiate();
-	return topHelp({ ...knownTo(tree, engine, era), commands: tree.commands }, columns, era);
+	return topHelp({ ...supportedCommands(tree, engine, era), commands: tree.commands }, columns, era);
 }
 
-function knownFlags(command: Command, engine: EngineClient): Command {
-	return { ...command, flags: command.flags.filter((flag) => isKnown(engine, flag)) };
+function withSupportedFlags(command: Command, engine: EngineClient): Command {
+	return { ...command, flags: command.flags.filter((flag) => isSupported(engine, flag)) };
 }
 
-function isKnown({ apiVersion }: EngineClient, { api }: Pick<Flag, 'api'>): boolean {
+function isSupported({ apiVersion }: EngineClient, { api }: Pick<Flag, 'api'>): boolean {
 	return api === undefined || !isOlder(apiVersion, api);
 }
 
 /** Rejects a command or flags that need a newer API version. Source: docker/cli cmd/docker/docker.go, isSupported. */
-function* refuseNewer({ command, path, flags, engine }: CommandContext): Process<void> {
+function* checkApiVersion({ command, path, flags, engine }: CommandContext): Process<void> {
 	const given = command.flags
 		.filter(({ name }) => flags.given.includes(name))
 		.sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -196,8 +196,8 @@ function* refuseNewer({ command, path, flags, engine }: CommandContext): Process
 	yield* engine.tryNegotiate();
 	const refusal = (what: string, { api = '' }: Pick<Flag, 'api'>): string =>
 		`${what} requires API version ${api}, but the Docker daemon API version is ${engine.apiVersion}`;
-	if (!isKnown(engine, command)) throw new CliError(refusal(`docker ${path}`, command));
-	const refusals = given.filter((flag) => !isKnown(engine, flag)).map((flag) => refusal(`"--${flag.name}"`, flag));
+	if (!isSupported(engine, command)) throw new CliError(refusal(`docker ${path}`, command));
+	const refusals = given.filter((flag) => !isSupported(engine, flag)).map((flag) => refusal(`"--${flag.name}"`, flag));
 	if (refusals.length > 0) throw new CliError(refusals.join('\n'));
 }
 
@@ -293,7 +293,8 @@ function* runGroup(
 ): Process<number> {
 	if (group.leftOut && rest[0] !== undefined) throw notSimulated(`${group.path} ${rest[0]}`);
 	const usage = `docker ${group.path}${group.use ? ` ${group.use}` : ''}`;
-	const screen = (withHidden = false): string => groupHelp(knownTo(tree, engine, era), group, columns, era, withHidden);
+	const screen = (withHidden = false): string =>
+		groupHelp(supportedCommands(tree, engine, era), group, columns, era, withHidden);
 	const parsed = parseOrFail(group.flags ?? [], rest, !era.capabilities.problemFirst, {
 		usage,
 		help: `docker ${group.path}`,
@@ -329,7 +330,8 @@ function* printHelpTopic(
 	const found = findCommand(tree, words);
 	if (!found) throw new CliError(`unknown help topic: ${words.join(' ')}`);
 	yield* engine.tryNegotiate();
-	if ('group' in found) yield* sys.stdout.write(groupHelp(knownTo(tree, engine, era), found.group, columns, era));
-	else yield* sys.stdout.write(commandHelp(knownFlags(found.command, engine), found.path, columns, era));
+	if ('group' in found)
+		yield* sys.stdout.write(groupHelp(supportedCommands(tree, engine, era), found.group, columns, era));
+	else yield* sys.stdout.write(commandHelp(withSupportedFlags(found.command, engine), found.path, columns, era));
 	return 0;
 }

@@ -5,4 +5,4 @@
  * Source: 2,147 recorded commands with up to five requests. The median is 48 ms: 31 before the first request, 6 after
  * the last response, and the rest in between. Our engines respond immediately, so `start` includes the middle part.
  */
-export const OWN_TIME_MS = { start: 42, end: 6 } as const;
+export const COMMAND_LATENCY_MS = { start: 42, end: 6 } as const;

@@ -10,31 +10,31 @@ export class ForcedExit extends Error {
  * stdin, the client only exits on the third signal.
  * Source: docker/cli cmd/docker/docker.go, forceExitAfter3TerminationSignals; checked against client 28.2.2.
  */
-export class Patience {
+export class InterruptHandler {
 	private signals = 0;
 
 	/** @param catchesSignals false for older clients, which exit on the first signal */
-	constructor(private readonly isEndless: boolean) {}
+	constructor(private readonly catchesSignals: boolean) {}
 
 	/** True if at least one termination signal has been caught. */
-	get isTried(): boolean {
+	get wasInterrupted(): boolean {
 		return this.signals > 0;
 	}
 
 	/** Counts a termination signal, and throws ForcedExit on the third. Any other error is rethrown. */
-	take(error: unknown): void {
-		if (!this.isEndless || !isTermination(error)) throw error;
+	handle(error: unknown): void {
+		if (!this.catchesSignals || !isTermination(error)) throw error;
 		this.signals++;
 		if (this.signals === 3) throw new ForcedExit('\ngot 3 SIGTERM/SIGINTs, forcefully exiting\n');
 	}
 
 	/** Runs `step`, restarting it after each caught signal. */
-	*through<T>(step: () => Process<T>): Process<T> {
+	*retry<T>(step: () => Process<T>): Process<T> {
 		for (;;)
 			try {
 				return yield* step();
 			} catch (error) {
-				this.take(error);
+				this.handle(error);
 			}
 	}
 }

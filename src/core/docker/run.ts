@@ -4,23 +4,23 @@ import type { Sys } from '../sim/sys.ts';
 import type { DockerOptions } from './connection.ts';
 import { CliError } from './errors.ts';
 import { MESSAGES } from './messages.ts';
-import { OWN_TIME_MS } from './own-time.ts';
+import { COMMAND_LATENCY_MS } from './own-time.ts';
 import { ForcedExit } from './patience.ts';
 
 /** The budget cost of one docker command, including the engine's work (see sim/budget.ts). */
-const STEPS_OF_CLIENT = 400;
+const STEPS_PER_COMMAND = 400;
 
 /** Runs a client with simulated latency. Errors are printed in the wording of the client's Docker version. */
-export function* runAs(
+export function* runWithLatency(
 	client: (options: DockerOptions, sys: Sys) => Process<number>,
 	options: DockerOptions,
 	sys: Sys
 ): Process<number> {
-	spend(STEPS_OF_CLIENT);
+	spend(STEPS_PER_COMMAND);
 	const takesTime = sys.machine.sim.now >= (options.takesTimeFrom ?? Infinity);
-	if (takesTime) yield* sleep(OWN_TIME_MS.start);
+	if (takesTime) yield* sleep(COMMAND_LATENCY_MS.start);
 	const code = yield* printingErrors(client, options, sys);
-	if (takesTime) yield* sleep(OWN_TIME_MS.end);
+	if (takesTime) yield* sleep(COMMAND_LATENCY_MS.end);
 	return code;
 }
 

@@ -1,13 +1,13 @@
 import { headerOf, type EngineClient } from './engine-client.ts';
 
 /** The swarm state required for a command to appear in help. Hidden commands can still be run. */
-type Need = 'manager' | 'active';
+type SwarmRequirement = 'manager' | 'active';
 
 /**
  * The requirements by command or group path. Recorded from client 28.2.2 on standalone nodes, workers, managers and
  * locked managers.
  */
-const NEEDS: Readonly<Record<string, Need>> = {
+const REQUIREMENTS: Readonly<Record<string, SwarmRequirement>> = {
 	config: 'manager',
 	node: 'manager',
 	secret: 'manager',
@@ -27,9 +27,9 @@ const NEEDS: Readonly<Record<string, Need>> = {
  * that state, so nothing is hidden.
  */
 export function isHiddenBySwarm(path: string, engine: EngineClient): boolean {
-	const need = NEEDS[path];
-	const told = headerOf(engine.ping ?? {}, 'Swarm');
-	if (need === undefined || !told) return false;
-	const [state, role] = told.split('/');
+	const need = REQUIREMENTS[path];
+	const status = headerOf(engine.ping ?? {}, 'Swarm');
+	if (need === undefined || !status) return false;
+	const [state, role] = status.split('/');
 	return need === 'manager' ? role !== 'manager' : state === 'inactive';
 }

@@ -78,9 +78,9 @@ function* requestOf(context: CommandContext, isBuildKit: boolean): Process<Build
 	if (push && !isBuildKit) throw new CliError('unknown flag: --push', 125);
 	if (push && tags.length === 0) throw new CliError('tag is needed when pushing to registry');
 	for (const name of IGNORED_FLAGS) if (flags.given.includes(name)) notes.ignored(`--${name} of docker build`);
-	const mine = `linux/${goArchitecture(era.hardware.architecture)}`;
-	if (flags.list('platform').some((platform) => !platform.startsWith(mine)))
-		notes.show(`Swarmlab doesn't simulate building for other platforms, so the image is for ${mine}.`);
+	const nativePlatform = `linux/${goArchitecture(era.hardware.architecture)}`;
+	if (flags.list('platform').some((platform) => !platform.startsWith(nativePlatform)))
+		notes.show(`Swarmlab doesn't simulate building for other platforms, so the image is for ${nativePlatform}.`);
 	const file = flags.string('file');
 	if (file === '-' && args[0] === '-')
 		throw new CliError("invalid argument: can't use stdin for both build context and dockerfile");
@@ -88,8 +88,8 @@ function* requestOf(context: CommandContext, isBuildKit: boolean): Process<Build
 		context: args[0]!,
 		...(file === '-' ? { inline: yield* readFileOrStdin(context, '-') } : { dockerfile: file }),
 		tags,
-		args: pairsOf(flags.list('build-arg'), (name) => sys.env.get(name)),
-		labels: pairsOf(flags.list('label'), () => ''),
+		args: parseKeyValues(flags.list('build-arg'), (name) => sys.env.get(name)),
+		labels: parseKeyValues(flags.list('label'), () => ''),
 		target: flags.string('target'),
 		network: flags.string('network'),
 		extraHosts: flags.list('add-host').map((host) => host.replace('=', ':')),
@@ -117,7 +117,7 @@ function checkTag({ era, path }: CommandContext, tag: string, isBuildKit: boolea
  * Parses NAME=VALUE strings.
  * @param valueOf supplies the value for a NAME without `=`
  */
-function pairsOf(texts: readonly string[], valueOf: (name: string) => string | undefined): Map<string, string> {
+function parseKeyValues(texts: readonly string[], valueOf: (name: string) => string | undefined): Map<string, string> {
 	const pairs = new Map<string, string>();
 	for (const text of texts) {
 		const name = text.split('=', 1)[0]!;

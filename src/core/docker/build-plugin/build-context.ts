@@ -30,11 +30,12 @@ export function packDirectory(files: Files, directory: string, dockerfile: strin
 	const isFile = (path: string): boolean => files.exists(path) && !files.isDirectory(path);
 	try {
 		const ignoreFile = candidates.find(isFile);
-		const rules = ignoreFile === undefined ? [] : rulesOf(files.read(ignoreFile));
+		const rules = ignoreFile === undefined ? [] : parseIgnoreRules(files.read(ignoreFile));
 		const entries = withoutIgnored(packTree(files, files.realPath(directory), '').slice(1), rules);
 		const name = dockerfile.slice(directory.replace(/\/$/, '').length + 1);
-		const isAmong = absolutePath(directory, name) === dockerfile && entries.some((entry) => entry.name === name);
-		if (isAmong || !isFile(dockerfile)) return { entries, dockerfile: isAmong ? name : added(dockerfile) };
+		const isInContext = absolutePath(directory, name) === dockerfile && entries.some((entry) => entry.name === name);
+		if (isInContext || !isFile(dockerfile))
+			return { entries, dockerfile: isInContext ? name : addedDockerfileName(dockerfile) };
 		return withDockerfile(entries, files.read(dockerfile), dockerfile);
 	} catch (error) {
 		throw error instanceof FileError ? new CliError(`error checking context: ${error.message}`) : error;
@@ -43,19 +44,19 @@ export function packDirectory(files: Files, directory: string, dockerfile: strin
 
 /** Adds an external Dockerfile to a build context. */
 export function withDockerfile(entries: readonly TarEntry[], content: string, path = 'Dockerfile'): BuildContext {
-	const name = added(path);
+	const name = addedDockerfileName(path);
 	return {
 		entries: [...entries, { name, kind: 'file', mode: 0o600, mtimeMs: 0, content, target: '' }],
 		dockerfile: name
 	};
 }
 
-function added(path: string): string {
+function addedDockerfileName(path: string): string {
 	return ADDED_DOCKERFILE + path.slice(path.lastIndexOf('/') + 1);
 }
 
 /** Parses a .dockerignore file. Source: moby/patternmatcher, package ignorefile. */
-function rulesOf(text: string): Rule[] {
+function parseIgnoreRules(text: string): Rule[] {
 	const lines = text.replace(/^\ufeff/, '').split('\n');
 	return lines
 		.filter((line) => !line.startsWith('#') && line.trim() !== '')

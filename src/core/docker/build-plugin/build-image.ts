@@ -112,7 +112,7 @@ export function* sendBuild(
 	{ engine, config }: Client,
 	request: BuildRequest,
 	{ entries, dockerfile }: BuildContext,
-	more: Record<string, string>
+	extraQuery: Record<string, string>
 ): Process<ApiStream> {
 	const { stream } = yield* engine.request('POST', '/build', {
 		query: {
@@ -125,7 +125,7 @@ export function* sendBuild(
 			extrahosts: request.extraHosts,
 			nocache: request.noCache ? '1' : undefined,
 			pull: request.pull ? '1' : undefined,
-			...more
+			...extraQuery
 		},
 		body: writeTar(entries),
 		headers: { 'Content-Type': 'application/x-tar', 'X-Registry-Config': base64(JSON.stringify(config.logins)) }

@@ -18,7 +18,7 @@ interface Step {
 }
 
 /** The number of output lines to show for a failed step. */
-const KEPT_LINES = 10;
+const FAILURE_LINES = 10;
 const LIVE_LINES = 6;
 const REDRAW_MS = 100;
 const [BLUE, YELLOW, RED, FAINT] = [34, 33, 31, 2];
@@ -30,7 +30,7 @@ export class BuildProgress {
 	private readonly out: WriteEnd;
 	private readonly mode: Exclude<ProgressMode, 'auto'>;
 	private readonly size: { columns: number; rows: number };
-	private openLine = '';
+	private partialLine = '';
 	private drawnLines = 0;
 	private drawnMs = 0;
 
@@ -53,7 +53,7 @@ export class BuildProgress {
 	}
 
 	*show(event: BuildEvent): Process<void> {
-		const lines = this.take(event);
+		const lines = this.record(event);
 		const isDue = event.kind !== 'output' || this.now >= this.drawnMs + REDRAW_MS;
 		if (this.mode === 'tty' && isDue) yield* this.draw(false);
 		if (this.mode !== 'plain' || lines.length === 0) return;
@@ -79,7 +79,7 @@ export class BuildProgress {
 	}
 
 	/** Applies an event to the list of steps, and returns the lines to print for `--progress=plain`. */
-	private take(event: BuildEvent): string[] {
+	private record(event: BuildEvent): string[] {
 		if (event.kind === 'begin') {
 			const { service } = this;
 			const name = service
@@ -97,9 +97,9 @@ export class BuildProgress {
 				step.warnings.push(event.text);
 				return [`WARN: ${event.text}`];
 			case 'output':
-				return this.takeOutput(step, event.text);
+				return this.recordOutput(step, event.text);
 			case 'end': {
-				const last = this.openLine === '' ? [] : this.takeOutput(step, '\n');
+				const last = this.partialLine === '' ? [] : this.recordOutput(step, '\n');
 				step.end = { ...event, ms: this.now - step.startMs };
 				if (event.error !== undefined) return [...last, `ERROR: ${event.error}`];
 				return [...last, event.isCached ? 'CACHED' : `DONE ${seconds(step.end.ms)}`];
@@ -109,12 +109,12 @@ export class BuildProgress {
 		}
 	}
 
-	private takeOutput(step: Step, text: string): string[] {
-		const lines = (this.openLine + text).split('\n');
-		this.openLine = lines.pop()!;
+	private recordOutput(step: Step, text: string): string[] {
+		const lines = (this.partialLine + text).split('\n');
+		this.partialLine = lines.pop()!;
 		const time = (this.now - step.startMs) / 1000;
 		const timed = lines.map((line) => `${time.toFixed(time < 10 ? 3 : time < 100 ? 2 : 1)} ${line}`);
-		step.output = [...step.output, ...timed].slice(-KEPT_LINES);
+		step.output = [...step.output, ...timed].slice(-FAILURE_LINES);
 		return timed;
 	}
 
@@ -147,11 +147,11 @@ export class BuildProgress {
 
 	/** Returns a line as wide as the terminal, with `right` aligned to the right edge. */
 	private aligned(left: string, right: string): string {
-		const room = Math.max(0, this.size.columns - right.length - 3);
+		const width = Math.max(0, this.size.columns - right.length - 3);
 		return `${left
 			.replace(/\p{Cc}/gu, ' ')
-			.slice(0, room)
-			.padEnd(room)}  ${right}`;
+			.slice(0, width)
+			.padEnd(width)}  ${right}`;
 	}
 }
 

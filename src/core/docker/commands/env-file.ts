@@ -8,26 +8,26 @@ import type { Process } from '../../sim/process.ts';
  * Reads `--env-file` files, which have one KEY=value per line. A KEY without `=` takes its value from the environment.
  */
 export function* readEnvFiles(context: CommandContext, paths: readonly string[]): Process<string[]> {
-	return yield* readPairFiles(context, paths, (key) => context.sys.env.get(key));
+	return yield* readKeyValueFiles(context, paths, (key) => context.sys.env.get(key));
 }
 
 /**
  * Reads KEY=value files for `--env-file` and `--label-file`. Source: docker/cli pkg/kvfile.
  * @param valueOf supplies the value for a KEY without `=`, or returns undefined to skip the key
  */
-export function* readPairFiles(
+export function* readKeyValueFiles(
 	context: CommandContext,
 	paths: readonly string[],
 	valueOf: (key: string) => string | undefined
 ): Process<string[]> {
 	const variables: string[] = [];
 	for (const path of paths)
-		for (const pair of pairsIn(yield* readPairs(context, path), path, valueOf)) variables.push(pair);
+		for (const pair of parseKeyValueFile(yield* readPairs(context, path), path, valueOf)) variables.push(pair);
 	return variables;
 }
 
 /** Parses the text of one file into KEY=value strings. @throws CliError */
-export function pairsIn(text: string, path: string, valueOf: (key: string) => string | undefined): string[] {
+export function parseKeyValueFile(text: string, path: string, valueOf: (key: string) => string | undefined): string[] {
 	const variables: string[] = [];
 	for (const raw of text.split('\n')) {
 		const line = raw.replace(/\r$/, '').replace(/^[\s\ufeff]+/, '');

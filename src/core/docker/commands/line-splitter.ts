@@ -6,23 +6,23 @@ import type { StreamChunk } from '../../api/wire/http.ts';
  * unchanged.
  */
 export class LineSplitter {
-	private readonly open: Record<StreamChunk['kind'], string> = { stdout: '', stderr: '', error: '', raw: '' };
+	private readonly pending: Record<StreamChunk['kind'], string> = { stdout: '', stderr: '', error: '', raw: '' };
 
 	/** Adds a chunk, and returns the lines that are now complete, including their newlines. */
 	push(kind: StreamChunk['kind'], text: string): string[] {
 		if (kind === 'raw') return [text];
 		// Source: docker's stdcopy.StdCopy.
 		if (kind === 'error') throw new CliError(`error from daemon in stream: ${text}`);
-		const lines = (this.open[kind] + text).split(/(?<=\n)/);
+		const lines = (this.pending[kind] + text).split(/(?<=\n)/);
 		const last = lines[lines.length - 1] ?? '';
-		this.open[kind] = last.endsWith('\n') ? '' : (lines.pop() ?? '');
+		this.pending[kind] = last.endsWith('\n') ? '' : (lines.pop() ?? '');
 		return lines;
 	}
 
 	/** Returns any buffered text that didn't end with a newline. */
 	rest(): { kind: StreamChunk['kind']; line: string }[] {
 		return (['stdout', 'stderr'] as const)
-			.map((kind) => ({ kind, line: this.open[kind] }))
+			.map((kind) => ({ kind, line: this.pending[kind] }))
 			.filter(({ line }) => line !== '');
 	}
 }

@@ -5,7 +5,7 @@ import type { CommandContext } from '../context.ts';
 import { CliError, EngineError } from '../errors.ts';
 import { readFileOrStdin } from '../files.ts';
 import type { Process } from '../../sim/process.ts';
-import { note, type Note } from './note.ts';
+import { formatInfo, type InfoMessage } from './note.ts';
 import { prompt } from './prompt.ts';
 
 /** Source: docker/cli cli/command/registry/login.go; recorded by test/core/docker/real-client (login). */
@@ -47,31 +47,31 @@ export const login: Command = {
 				context,
 				"Swarmlab only simulates registries, so don't enter a real password or token. Everything you type is saved with your work, including in links and recordings that you share."
 			);
-		const given = yield* givenCredentials(context);
-		let answer: LoginAnswer | undefined;
+		const given = yield* credentialsFromFlags(context);
+		let response: LoginResponse | undefined;
 		let auth: AuthConfig = given;
-		const kept = config.authOf(server);
-		if (warnsOfPasswords && !flags.changed('username') && given.password === '' && kept.username && kept.password) {
+		const stored = config.authOf(server);
+		if (warnsOfPasswords && !flags.changed('username') && given.password === '' && stored.username && stored.password) {
 			if (explainsLogin) {
 				yield* context.warn(
-					`Authenticating with existing credentials... [Username: ${kept.username}]\n\n${note(context, [[HINT]])}\n`
+					`Authenticating with existing credentials... [Username: ${stored.username}]\n\n${formatInfo(context, [[HINT]])}\n`
 				);
 			} else yield* context.printLine('Authenticating with existing credentials...');
-			auth = kept;
-			answer = yield* loginWithKept(context, server, kept);
+			auth = stored;
+			response = yield* loginWithStoredCredentials(context, server, stored);
 		}
-		if (!answer) {
-			auth = yield* askedCredentials(context, given, server);
-			answer = yield* ask(context, server, auth);
+		if (!response) {
+			auth = yield* promptForCredentials(context, given, server);
+			response = yield* authenticate(context, server, auth);
 		}
-		const token = answer.IdentityToken;
+		const token = response.IdentityToken;
 		const entry: AuthConfig = token
 			? { username: auth.username ?? '', identitytoken: token }
 			: { username: auth.username ?? '', password: auth.password ?? '' };
-		const isNew = config.keep(server, entry);
+		const isNew = config.storeAuth(server, entry);
 		if (entry.password && warnsOfPasswords && (isNew || !explainsLogin))
-			yield* context.warn(unencrypted(explainsLogin, config.path));
-		yield* context.printLine(answer.Status);
+			yield* context.warn(unencryptedWarning(explainsLogin, config.path));
+		yield* context.printLine(response.Status);
 		return 0;
 	}
 };
@@ -90,8 +90,8 @@ function* printNote(context: CommandContext, text: string): Process<void> {
 	yield* context.warn(context.sys.terminal(2) ? inNoteColour(text) : text);
 }
 
-function unencrypted(isToday: boolean, path: string): string {
-	const [found, link] = isToday
+function unencryptedWarning(isNewWording: boolean, path: string): string {
+	const [found, link] = isNewWording
 		? [`\nWARNING! Your credentials are stored unencrypted in '${path}'.`, 'go/credential-store/']
 		: [
 				`WARNING! Your password will be stored unencrypted in ${path}.`,
@@ -100,14 +100,14 @@ function unencrypted(isToday: boolean, path: string): string {
 	return `${found}\nConfigure a credential helper to remove this warning. See\nhttps://docs.docker.com/${link}\n`;
 }
 
-interface LoginAnswer {
+interface LoginResponse {
 	Status: string;
 	IdentityToken?: string;
 }
 
 const HINT = "To login with a different account, run 'docker logout' followed by 'docker login'";
 
-function* givenCredentials(context: CommandContext): Process<{ username: string; password: string }> {
+function* credentialsFromFlags(context: CommandContext): Process<{ username: string; password: string }> {
 	const { flags } = context;
 	const username = flags.string('username');
 	let password = flags.string('password');
@@ -129,9 +129,13 @@ function* givenCredentials(context: CommandContext): Process<{ username: string;
 }
 
 /** Tries to log in with the stored credentials. Returns undefined if they're rejected. */
-function* loginWithKept(context: CommandContext, server: string, kept: AuthConfig): Process<LoginAnswer | undefined> {
+function* loginWithStoredCredentials(
+	context: CommandContext,
+	server: string,
+	stored: AuthConfig
+): Process<LoginResponse | undefined> {
 	try {
-		return yield* ask(context, server, kept);
+		return yield* authenticate(context, server, stored);
 	} catch (error) {
 		if (!(error instanceof EngineError)) throw error;
 		yield* context.warn('Stored credentials invalid or expired');
@@ -139,7 +143,7 @@ function* loginWithKept(context: CommandContext, server: string, kept: AuthConfi
 	}
 }
 
-function* askedCredentials(
+function* promptForCredentials(
 	context: CommandContext,
 	given: { username: string; password: string },
 	server: string
@@ -156,23 +160,23 @@ function* askedCredentials(
 	}
 	if (username === '') throw new CliError('Error: Non-null Username Required');
 	if (password === '') {
-		if (server === HUB) yield* context.print(`\n${note(context, PAT_HINT)}`);
+		if (server === HUB) yield* context.print(`\n${formatInfo(context, PAT_HINT)}`);
 		password = (yield* prompt(context, 'Password: ', false)).trim();
 	}
 	if (password === '') throw new CliError('Error: Password Required');
 	return { username, password };
 }
 
-const PAT_HINT: Note = [
+const PAT_HINT: InfoMessage = [
 	['A Personal Access Token (PAT) can be used instead.'],
 	['To create a PAT, visit ', 'https://app.docker.com/settings'],
 	[''],
 	['']
 ];
 
-function* ask(context: CommandContext, server: string, auth: AuthConfig): Process<LoginAnswer> {
+function* authenticate(context: CommandContext, server: string, auth: AuthConfig): Process<LoginResponse> {
 	const { username, password } = auth;
-	return yield* context.engine.post<LoginAnswer>('/auth', {}, { username, password, serveraddress: server });
+	return yield* context.engine.post<LoginResponse>('/auth', {}, { username, password, serveraddress: server });
 }
 
 /**

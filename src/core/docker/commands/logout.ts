@@ -24,7 +24,7 @@ export const logout: Command = {
 			}
 			yield* context.printLine(`Remove login credentials for ${server}`);
 		} else yield* context.printLine(`Removing login credentials for ${server}`);
-		context.config.forget(server);
+		context.config.eraseAuth(server);
 		return 0;
 	}
 };

@@ -6,7 +6,7 @@ import { ROOT } from './root.ts';
 import { KUBECONFIG, ORCHESTRATOR } from './stack/kubernetes-flags.ts';
 
 /** The root flags and command groups. The commands themselves are loaded separately. */
-export const OUTLINE: Omit<CommandTree, 'commands'> = {
+export const BASE_TREE: Omit<CommandTree, 'commands'> = {
 	root: ROOT,
 	groups: [
 		{ path: 'builder', short: 'Manage builds', section: 'management' },
@@ -69,20 +69,20 @@ export const OUTLINE: Omit<CommandTree, 'commands'> = {
 	]
 };
 
-const known = new WeakMap<readonly Command[], Map<EraId, CommandTree>>();
+const treeCache = new WeakMap<readonly Command[], Map<EraId, CommandTree>>();
 
 /** Returns the command tree of one Docker version, with that version's flags and help texts. The result is cached. */
 export function treeOf(commands: readonly Command[], era: EraId): CommandTree {
 	const withFlags = <Row extends { readonly flags?: readonly Flag[] }>(row: Row): Row =>
 		row.flags ? { ...row, flags: rowsForEra(era, row.flags) } : row;
-	const trees = known.get(commands) ?? new Map<EraId, CommandTree>();
+	const trees = treeCache.get(commands) ?? new Map<EraId, CommandTree>();
 	const tree = trees.get(era) ?? {
-		...OUTLINE,
-		root: withFlags(OUTLINE.root),
-		groups: rowsForEra(era, OUTLINE.groups).map(withFlags),
+		...BASE_TREE,
+		root: withFlags(BASE_TREE.root),
+		groups: rowsForEra(era, BASE_TREE.groups).map(withFlags),
 		commands: rowsForEra(era, commands).map(withFlags),
-		listed: rowsForEra(era, OUTLINE.listed)
+		listed: rowsForEra(era, BASE_TREE.listed)
 	};
-	known.set(commands, trees.set(era, tree));
+	treeCache.set(commands, trees.set(era, tree));
 	return tree;
 }

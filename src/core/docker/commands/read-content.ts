@@ -5,7 +5,7 @@ import type { Process } from '../../sim/process.ts';
 
 /** Reads the content of a secret or config from a file or stdin. @throws CliError */
 export function* readContent(context: CommandContext, path: string): Process<string> {
-	if (!context.era.capabilities.namesContent) return yield* readOld(context, path);
+	if (!context.era.capabilities.namesContent) return yield* readContentLegacy(context, path);
 	const source = path === '-' ? 'STDIN' : path;
 	try {
 		const text = yield* readFileOrStdin(context, path);
@@ -18,7 +18,7 @@ export function* readContent(context: CommandContext, path: string): Process<str
 }
 
 /** Reads the content like clients up to Docker 20.10, which don't check for empty data. */
-function* readOld(context: CommandContext, path: string): Process<string> {
+function* readContentLegacy(context: CommandContext, path: string): Process<string> {
 	try {
 		return yield* readFileOrStdin(context, path);
 	} catch (error) {

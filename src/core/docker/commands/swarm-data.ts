@@ -26,11 +26,11 @@ export interface DataRow<T extends Config | Secret> {
  * Returns the table columns for configs or secrets.
  * @param extra additional columns to insert after the name
  */
-export function dataColumns<T extends Config | Secret>(own: Column<DataRow<T>>[] = []): Column<DataRow<T>>[] {
+export function dataColumns<T extends Config | Secret>(extra: Column<DataRow<T>>[] = []): Column<DataRow<T>>[] {
 	return [
 		{ name: 'ID', header: 'ID', value: ({ object }) => object.ID },
 		{ name: 'Name', header: 'NAME', value: ({ object }) => object.Spec.Name },
-		...own,
+		...extra,
 		{ name: 'CreatedAt', header: 'CREATED', value: ({ object, nowMs }) => age(object.CreatedAt, nowMs) },
 		{ name: 'UpdatedAt', header: 'UPDATED', value: ({ object, nowMs }) => age(object.UpdatedAt, nowMs) },
 		{ name: 'Labels', header: 'LABELS', value: ({ object }) => labelsText(object.Spec.Labels) },
@@ -48,7 +48,7 @@ export function dataColumns<T extends Config | Secret>(own: Column<DataRow<T>>[]
  * Defines `config ls` or `secret ls`.
  * @param shown the names of the columns in the default table
  */
-export function listing<T extends Config | Secret>(
+export function listCommand<T extends Config | Secret>(
 	kind: 'config' | 'secret',
 	columns: Column<DataRow<T>>[],
 	shown: readonly string[]
@@ -88,7 +88,7 @@ export function listing<T extends Config | Secret>(
  * Defines `config inspect` or `secret inspect`.
  * @param describe formats an object for `--pretty`
  */
-export function inspecting<T extends Config | Secret>(
+export function inspectCommand<T extends Config | Secret>(
 	kind: 'config' | 'secret',
 	describe: (object: T) => string
 ): Command {

@@ -65,7 +65,7 @@ import { promote as nodePromote } from './node/promote.ts';
 import { ps as nodePs } from './node/ps.ts';
 import { rm as nodeRm } from './node/rm.ts';
 import { update as nodeUpdate } from './node/update.ts';
-import { OUTLINE } from './outline.ts';
+import { BASE_TREE } from './outline.ts';
 import { create as secretCreate } from './secret/create.ts';
 import { inspect as secretInspect } from './secret/inspect.ts';
 import { ls as secretLs } from './secret/ls.ts';
@@ -104,7 +104,7 @@ import { update as volumeUpdate } from './volume/update.ts';
 
 /** All commands of the cobra-based clients (Docker 1.13 and later). */
 export const COMMAND_TREE: CommandTree = {
-	...OUTLINE,
+	...BASE_TREE,
 	commands: [
 		...FIRST_COMMANDS,
 		...FIRST_LISTS,

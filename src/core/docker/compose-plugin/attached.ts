@@ -41,7 +41,7 @@ export class AttachedRun {
 		const containers = yield* containersOf(session.engine, project.name);
 		const attached = containers.filter(({ service }) => shown.includes(service));
 		const monitor = new Monitor(session, this.printer, jobs);
-		monitor.onExit = (service, code) => this.hearOfExit(service, code);
+		monitor.onExit = (service, code) => this.handleExit(service, code);
 		try {
 			const names = attached.map(({ name, summary }) => shortName(name, summary.Labels));
 			if (names.length > 0) yield* session.context.printLine(`Attaching to ${names.join(', ')}`);
@@ -77,7 +77,7 @@ export class AttachedRun {
 		throw new CliError('', code);
 	}
 
-	private *hearOfExit(service: string, code: number): Process<void> {
+	private *handleExit(service: string, code: number): Process<void> {
 		const { flags } = this.session;
 		const decisive = flags.string('exit-code-from');
 		const aborts = flags.bool('abort-on-container-failure')
@@ -91,7 +91,7 @@ export class AttachedRun {
 		if (this.isStopping) return;
 		this.isStopping = true;
 		this.cancelStart?.();
-		yield* this.session.progress.tell({ id: 'Compose', state: 'working', text: 'Stopping', details: reason });
+		yield* this.session.progress.report({ id: 'Compose', state: 'working', text: 'Stopping', details: reason });
 		yield* this.jobs.add(this.stop());
 	}
 

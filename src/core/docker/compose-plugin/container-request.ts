@@ -68,7 +68,7 @@ export function containerRequest(
 	const dependencies = Object.entries(service.depends_on ?? {});
 	const bindings = portBindings(service);
 	return {
-		...passedOn(service, CONFIG_FIELDS),
+		...passthroughFields(service, CONFIG_FIELDS),
 		Image: imageOf(project, name),
 		AttachStdout: true,
 		AttachStderr: true,
@@ -92,7 +92,7 @@ export function containerRequest(
 		...(healthcheck ? { Healthcheck: healthConfig(healthcheck) } : {}),
 		...(grace === undefined ? {} : { StopTimeout: Math.floor(grace / 1e9) }),
 		HostConfig: {
-			...passedOn(service, HOST_FIELDS),
+			...passthroughFields(service, HOST_FIELDS),
 			...resources(service),
 			PortBindings: bindings,
 			RestartPolicy: restartPolicy(service),
@@ -136,7 +136,7 @@ export function endpointsOf(project: Project, name: string, number: number): [st
 	]);
 }
 
-function passedOn(service: Service, fields: Readonly<Record<string, string>>): object {
+function passthroughFields(service: Service, fields: Readonly<Record<string, string>>): object {
 	const given = Object.entries(service).filter(([key, value]) => Object.hasOwn(fields, key) && value !== null);
 	return JSON.parse(JSON.stringify(Object.fromEntries(given.map(([key, value]) => [fields[key], value])))) as object;
 }

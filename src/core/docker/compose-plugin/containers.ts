@@ -35,7 +35,7 @@ export interface Container {
 	readonly summary: ContainerSummary;
 }
 
-export function ofProject(name: string, ...labels: string[]): string | undefined {
+export function projectFilter(name: string, ...labels: string[]): string | undefined {
 	return encodeFilters({ label: [`${LABEL.project}=${name}`, ...labels] });
 }
 
@@ -43,7 +43,7 @@ export function ofProject(name: string, ...labels: string[]): string | undefined
 export function* containersOf(engine: EngineClient, project: string): Process<Container[]> {
 	const all = yield* engine.get<ContainerSummary[]>('/containers/json', {
 		all: '1',
-		filters: ofProject(project, LABEL.hash)
+		filters: projectFilter(project, LABEL.hash)
 	});
 	const containers = all.map((summary) => ({
 		id: summary.Id,
@@ -78,14 +78,18 @@ export function shortName(name: string, labels: Labels): string {
 }
 
 /** A network or a volume as the engine lists it. */
-export interface Listed {
+export interface ResourceSummary {
 	readonly Name: string;
 	readonly Labels: Labels | null;
 }
 
-export function* listed(engine: EngineClient, kind: 'network' | 'volume', filters?: string): Process<Listed[]> {
-	if (kind === 'network') return yield* engine.get<Listed[]>('/networks', { filters });
-	return (yield* engine.get<{ Volumes: Listed[] | null }>('/volumes', { filters })).Volumes ?? [];
+export function* listResources(
+	engine: EngineClient,
+	kind: 'network' | 'volume',
+	filters?: string
+): Process<ResourceSummary[]> {
+	if (kind === 'network') return yield* engine.get<ResourceSummary[]>('/networks', { filters });
+	return (yield* engine.get<{ Volumes: ResourceSummary[] | null }>('/volumes', { filters })).Volumes ?? [];
 }
 
 /**
@@ -105,7 +109,7 @@ export function* projectFromLabels(engine: EngineClient, given: string): Process
 		services.set(service, { image: summary.Image, depends_on: Object.fromEntries(known) });
 	}
 	const resources = function* (kind: 'network' | 'volume'): Process<Map<string, Volume>> {
-		const all = yield* listed(engine, kind, ofProject(name));
+		const all = yield* listResources(engine, kind, projectFilter(name));
 		return new Map(all.map(({ Name, Labels }) => [Labels?.[LABEL[kind]] ?? Name, { name: Name }]));
 	};
 	return {

@@ -5,17 +5,17 @@ import { work, type Process } from '../../sim/process.ts';
 import { CliError } from '../errors.ts';
 import { containerRequest, endpointsOf, serviceHash } from './container-request.ts';
 import { containerName, containersOf, LABEL, ofService, orphansIn, type Container } from './containers.ts';
-import { provideImages, type LocalImage } from './images.ts';
+import { ensureImagesExist, type LocalImage } from './images.ts';
 import { mountsOf } from './mounts.ts';
-import { inOrder, inParallel } from './parallel.ts';
+import { inDependencyOrder, inParallel } from './parallel.ts';
 import { checkContainerNames } from './project/consistency.ts';
 import { dependenciesOf, imageOf, scaleOf, type Project } from './project/project.ts';
-import { makeResource, neededResources, usersOf } from './resources.ts';
+import { createResource, neededResources, usersOf } from './resources.ts';
 import type { Session } from './session.ts';
 import { removeContainer, stopContainer } from './stop.ts';
 
 /** The budget cost of creating one container, including the engine's work (see sim/budget.ts). */
-const STEPS_OF_CONTAINER = 400;
+const STEPS_PER_CONTAINER = 400;
 
 /**
  * Creates the project's missing resources and containers, and recreates outdated ones. This is the first phase of
@@ -25,7 +25,7 @@ const STEPS_OF_CONTAINER = 400;
 export function* createProject(session: Session, project: Project): Process<void> {
 	const { engine, flags, progress } = session;
 	checkContainerNames(project);
-	const images = yield* provideImages(session, project);
+	const images = yield* ensureImagesExist(session, project);
 	const needed = yield* neededResources(session, project);
 	const containers = yield* containersOf(engine, project.name);
 	const orphans = orphansIn(containers, project);
@@ -49,17 +49,17 @@ export function* createProject(session: Session, project: Project): Process<void
 	const stopped = new Set([...waiting, ...usersOfKind('network')]);
 	for (const container of [...plans.values()].flatMap(({ kept }) => kept)) {
 		if (container.summary.State !== 'running' || stopped.has(container)) continue;
-		yield* progress.tell({ id: `Container ${container.name}`, state: 'done', text: 'Running' });
+		yield* progress.report({ id: `Container ${container.name}`, state: 'done', text: 'Running' });
 	}
 	if (removesOrphans) yield* inParallel(orphans, (orphan) => removeContainer(session, orphan));
-	for (const one of needed) yield* makeResource(session, project, one, usersOf(project, one, containers));
+	for (const one of needed) yield* createResource(session, project, one, usersOf(project, one, containers));
 	yield* inParallel(waiting, (container) => stopContainer(session, container));
-	yield* inOrder(project, 'dependencies', function* (name) {
+	yield* inDependencyOrder(project, 'dependencies', function* (name) {
 		const { surplus, outdated, missing } = plans.get(name)!;
-		const maker = new ContainerMaker(session, project, name, images.get(imageOf(project, name)));
+		const creator = new ContainerCreator(session, project, name, images.get(imageOf(project, name)));
 		yield* inParallel(surplus, (container) => removeContainer(session, container));
-		yield* inParallel(outdated, (container) => maker.replace(container));
-		for (const number of missing) yield* maker.add(number);
+		yield* inParallel(outdated, (container) => creator.replace(container));
+		for (const number of missing) yield* creator.add(number);
 	});
 }
 
@@ -112,7 +112,7 @@ function planFor(
 }
 
 /** Creates the containers of one service. */
-class ContainerMaker {
+class ContainerCreator {
 	constructor(
 		private readonly session: Session,
 		private readonly project: Project,
@@ -122,13 +122,13 @@ class ContainerMaker {
 
 	*add(number: number): Process<void> {
 		const name = containerName(this.project, this.service, number);
-		const creation = this.failingAs(`service:${this.service}:${number}`, this.create(name, number));
+		const creation = this.reportErrors(`service:${this.service}:${number}`, this.create(name, number));
 		yield* this.session.progress.step(`Container ${name}`, ['Creating', 'Created'], creation);
 	}
 
 	*replace(old: Container): Process<void> {
 		const id = `Container ${old.name}`;
-		yield* this.session.progress.step(id, ['Recreate', 'Recreated'], this.failingAs(id, this.swap(old)));
+		yield* this.session.progress.step(id, ['Recreate', 'Recreated'], this.reportErrors(id, this.swap(old)));
 	}
 
 	/** Replaces a container. The new container is created first, so that the old one keeps running if creation fails. */
@@ -141,11 +141,11 @@ class ContainerMaker {
 		yield* engine.post(`/containers/${id}/rename`, { name });
 	}
 
-	private *failingAs(id: string, request: Process<unknown>): Process<void> {
+	private *reportErrors(id: string, request: Process<unknown>): Process<void> {
 		try {
 			yield* request;
 		} catch (error) {
-			if (error instanceof CliError) yield* this.session.progress.tell({ id, state: 'error', text: error.message });
+			if (error instanceof CliError) yield* this.session.progress.report({ id, state: 'error', text: error.message });
 			throw error;
 		}
 	}
@@ -154,7 +154,7 @@ class ContainerMaker {
 	private *create(name: string, number: number, old?: Container): Process<string> {
 		const { session, project } = this;
 		const { engine } = session;
-		yield* work(STEPS_OF_CONTAINER);
+		yield* work(STEPS_PER_CONTAINER);
 		const service = project.services.get(this.service)!;
 		const request = containerRequest(project, this.service, number, this.image?.Id ?? '');
 		if (old) request.Labels![LABEL.replaces] = service.container_name || `${this.service}-${number}`;
@@ -172,7 +172,7 @@ class ContainerMaker {
 			NetworkMode: endpoints[0]?.[0] ?? (yield* this.networkMode(service.network_mode ?? ''))
 		};
 		const { Id, Warnings } = yield* engine.post<ContainerCreateResponse>('/containers/create', { name }, request);
-		for (const text of Warnings) yield* session.progress.tell({ id: this.service, state: 'warning', text });
+		for (const text of Warnings) yield* session.progress.report({ id: this.service, state: 'warning', text });
 		for (const [network, EndpointConfig] of later) {
 			yield* engine.post(`/networks/${network}/connect`, {}, { Container: Id, EndpointConfig });
 		}

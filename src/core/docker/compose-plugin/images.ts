@@ -16,7 +16,7 @@ import { inParallel } from './parallel.ts';
 import { isRemote } from './project/long-forms.ts';
 import { imageOf, type Project } from './project/project.ts';
 import type { Session } from './session.ts';
-import { unlessMissing } from './stop.ts';
+import { ignoreNotFound } from './stop.ts';
 
 /** Pulling, building and pushing the images of a project. Source: docker/compose pkg/compose/pull.go, build.go, push.go. */
 
@@ -26,14 +26,14 @@ export interface LocalImage {
 }
 
 export function* localImage({ engine }: Session, name: string): Process<LocalImage | undefined> {
-	return yield* unlessMissing(engine.get<LocalImage>(`/images/${name}/json`));
+	return yield* ignoreNotFound(engine.get<LocalImage>(`/images/${name}/json`));
 }
 
 /**
  * Pulls or builds the images that `up` needs, and returns them by name. Existing images are reused unless the pull
  * policy says otherwise.
  */
-export function* provideImages(session: Session, project: Project): Process<Map<string, LocalImage>> {
+export function* ensureImagesExist(session: Session, project: Project): Process<Map<string, LocalImage>> {
 	const { flags } = session;
 	const services = [...project.services];
 	const built = new Set(services.filter(([, { build }]) => build).map(([name]) => imageOf(project, name)));
@@ -41,7 +41,8 @@ export function* provideImages(session: Session, project: Project): Process<Map<
 	for (const [, { image, pull_policy: policy = 'missing' }] of services) {
 		if (!image || policy === 'never' || policy === 'build') continue;
 		if (!['always', 'missing'].includes(policy)) session.ignored(`pull_policy ${policy}`);
-		if (policy !== 'always' && ((yield* localImage(session, image)) || (built.has(image) && isMadeUp(image)))) continue;
+		if (policy !== 'always' && ((yield* localImage(session, image)) || (built.has(image) && wouldPullStandIn(image))))
+			continue;
 		pulls.add(image);
 	}
 	yield* inParallel(pulls, function* (image) {
@@ -65,7 +66,7 @@ export function* provideImages(session: Session, project: Project): Process<Map<
  * Returns true for names like `someone/app`, for which our simulated public registries return a stand-in image. Compose
  * pulls before it builds, so the stand-in would replace the learner's own image.
  */
-function isMadeUp(image: string): boolean {
+function wouldPullStandIn(image: string): boolean {
 	return image.includes('/') && !/^(localhost|[^/]*:\d+)\//.test(image);
 }
 
@@ -87,7 +88,7 @@ export function* pull(
 			if (error !== undefined) throw new CliError(error);
 			if (isQuiet || !message.id || !message.progressDetail) return;
 			const { status: text = '', progressDetail } = message;
-			yield* progress.tell({ ...layerStep(id, message), text, details: humanSize(progressDetail.current ?? 0) });
+			yield* progress.report({ ...layerStep(id, message), text, details: humanSize(progressDetail.current ?? 0) });
 		});
 	};
 	try {
@@ -95,8 +96,8 @@ export function* pull(
 		return undefined;
 	} catch (error) {
 		if (!(error instanceof CliError)) throw error;
-		const reason = error instanceof EngineError ? error.plain : error.message;
-		yield* progress.tell(
+		const reason = error instanceof EngineError ? error.daemonMessage : error.message;
+		yield* progress.report(
 			canBuild ? { id, state: 'warning', text: reason } : { id, state: 'error', text: 'Error', details: reason }
 		);
 		return error;
@@ -126,13 +127,13 @@ export function* buildServices(
 	options: BuildOptions
 ): Process<void> {
 	const { context, progress } = session;
-	const tell = function* (state: 'working' | 'done', text: string): Process<void> {
-		for (const name of names) yield* progress.tell({ id: `Image ${imageOf(project, name)}`, state, text });
+	const report = function* (state: 'working' | 'done', text: string): Process<void> {
+		for (const name of names) yield* progress.report({ id: `Image ${imageOf(project, name)}`, state, text });
 	};
 	const given = (options.args ?? [])
 		.map(cutPair)
 		.map(({ key, value = project.environment.get(key) }) => [key, value] as const);
-	yield* tell('working', 'Building');
+	yield* report('working', 'Building');
 	for (const name of names) {
 		const build = project.services.get(name)!.build!;
 		if (isRemote(build.context)) {
@@ -156,9 +157,9 @@ export function* buildServices(
 			progress: options.isQuiet ? 'quiet' : progress.mode === 'tty' ? 'auto' : progress.mode,
 			to: 'stdout'
 		});
-		yield* progress.aside(request);
+		yield* progress.whilePaused(request);
 	}
-	yield* tell('done', 'Built');
+	yield* report('done', 'Built');
 }
 
 /** Pushes the images of the services that have both `build` and `image`. @throws CliError */
@@ -166,22 +167,22 @@ export function* pushServices({ context, flags, progress }: Session, project: Pr
 	const tags: string[] = [];
 	for (const [name, { build, image }] of project.services) {
 		if (build && image) tags.push(image, ...(build.tags ?? []));
-		else yield* progress.tell({ id: name, state: 'done', text: 'Skipped' });
+		else yield* progress.report({ id: name, state: 'done', text: 'Skipped' });
 	}
 	yield* inParallel(tags, function* (id) {
 		const request = pushImage(context, id, function* (message) {
 			if (!message.id || flags.bool('quiet')) return;
 			const { current = 0, total = 0 } = message.progressDetail ?? {};
 			const size = humanSize(current).padStart(8) + (current < total || total === 0 ? '' : `/${humanSize(total)}`);
-			yield* progress.tell({ ...layerStep(id, message), text: current + total > 0 ? size : '' });
+			yield* progress.report({ ...layerStep(id, message), text: current + total > 0 ? size : '' });
 		});
 		try {
 			yield* progress.step(id, ['Pushing', 'Pushed'], request);
 		} catch (error) {
 			if (!(error instanceof CliError)) throw error;
-			const goesOn = flags.bool('ignore-push-failures');
-			yield* progress.tell({ id, state: goesOn ? 'warning' : 'error', text: error.message });
-			if (!goesOn) throw error;
+			const ignoresFailures = flags.bool('ignore-push-failures');
+			yield* progress.report({ id, state: ignoresFailures ? 'warning' : 'error', text: error.message });
+			if (!ignoresFailures) throw error;
 		}
 	});
 }

@@ -41,8 +41,8 @@ export class LogPrinter {
 	}
 
 	/** Prints a status line for a container, such as 'web-1 exited with code 0'. */
-	*tell(name: string, news: string): Process<void> {
-		if (!this.isMuted) yield* this.session.context.print(this.inColourOf(name, `\r\x1b[K${name} ${news}\n`));
+	*printStatus(name: string, status: string): Process<void> {
+		if (!this.isMuted) yield* this.session.context.print(this.inColourOf(name, `\r\x1b[K${name} ${status}\n`));
 	}
 
 	private *print(name: string, kind: 'stdout' | 'stderr', lines: readonly string[]): Process<void> {

@@ -5,12 +5,12 @@ import { sleep, type Process } from '../../sim/process.ts';
 import { jsonLines } from '../commands/json-lines.ts';
 import { encodeFilters, type Query } from '../engine-client.ts';
 import { CliError, EngineError } from '../errors.ts';
-import { parseMoment } from '../format/moment.ts';
+import { parseTimestamp } from '../format/moment.ts';
 import { LABEL, shortName, type Container } from './containers.ts';
 import type { LogPrinter } from './log-printer.ts';
 import type { Jobs } from './parallel.ts';
 import type { Session } from './session.ts';
-import { unlessMissing } from './stop.ts';
+import { ignoreNotFound } from './stop.ts';
 
 /** How long to wait after a `die` event for the container's remaining output, in ms. */
 const LAST_LINES_MS = 1;
@@ -68,32 +68,33 @@ export class Monitor {
 	private *follow(events: ApiStream, services: readonly string[]): Process<void> {
 		const monitor = this;
 		yield* jsonLines<EventMessage>(events, function* (event) {
-			if (services.includes(event.Actor.Attributes?.[LABEL.service] ?? '')) yield* monitor.hear(event);
+			if (services.includes(event.Actor.Attributes?.[LABEL.service] ?? '')) yield* monitor.handleEvent(event);
 		});
 		if (this.watched.size > 0) throw new CliError('unexpected EOF');
 	}
 
-	private *hear({ Action, Actor: { ID: id, Attributes: labels = {} } }: EventMessage): Process<void> {
+	private *handleEvent({ Action, Actor: { ID: id, Attributes: labels = {} } }: EventMessage): Process<void> {
 		const { context, engine, flags } = this.session;
 		const name = shortName(labels['name'] ?? '', labels);
-		const inspection = (): Process<ContainerInspect | undefined> => unlessMissing(engine.get(`/containers/${id}/json`));
+		const inspection = (): Process<ContainerInspect | undefined> =>
+			ignoreNotFound(engine.get(`/containers/${id}/json`));
 		if (Action === 'create') {
 			this.watched.add(id);
-			if (labels[LABEL.replaces]) yield* this.printer.tell(labels[LABEL.replaces]!, 'has been recreated');
+			if (labels[LABEL.replaces]) yield* this.printer.printStatus(labels[LABEL.replaces]!, 'has been recreated');
 		} else if (Action === 'start' && !this.attached.has(id)) {
 			this.watched.add(id);
 			const started = (yield* inspection())?.State.StartedAt;
 			if (started === undefined) return;
 			const timestamps = context.path === 'logs' && flags.bool('timestamps') ? '1' : undefined;
 			yield* this.jobs.add(
-				this.printLogs(id, name, { follow: '1', since: parseMoment(started, context.nowMs), timestamps })
+				this.printLogs(id, name, { follow: '1', since: parseTimestamp(started, context.nowMs), timestamps })
 			);
 		} else if (Action === 'die') {
 			this.attached.delete(id);
 			yield* sleep(LAST_LINES_MS);
 			const { Running, Restarting } = (yield* inspection())?.State ?? {};
 			const code = Number(labels['exitCode']);
-			yield* this.printer.tell(name, `exited with code ${code}${Running || Restarting ? ' (restarting)' : ''}`);
+			yield* this.printer.printStatus(name, `exited with code ${code}${Running || Restarting ? ' (restarting)' : ''}`);
 			if (this.onExit) yield* this.onExit(labels[LABEL.service]!, code);
 			if (!Running && !Restarting) this.watched.delete(id);
 			if (this.watched.size === 0) this.events?.close();

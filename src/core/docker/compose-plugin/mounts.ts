@@ -63,14 +63,14 @@ function mountOf(
 	};
 }
 
-interface GivenFile {
+interface ServiceFile {
 	readonly kind: 'secret' | 'config';
 	readonly reference: FileReference;
 	readonly object: FileObject;
 	readonly target: string;
 }
 
-function filesOf(project: Project, service: Service): GivenFile[] {
+function filesOf(project: Project, service: Service): ServiceFile[] {
 	return (['secret', 'config'] as const).flatMap((kind) =>
 		(service[`${kind}s`] ?? []).map((reference) => {
 			const name = reference.target || reference.source;
@@ -83,7 +83,7 @@ function filesOf(project: Project, service: Service): GivenFile[] {
 /** Returns the host file to mount for a secret or config, or undefined if `copyFiles` supplies the content instead. */
 function* sourceOf(
 	{ context, progress }: Session,
-	{ kind, reference, object }: GivenFile
+	{ kind, reference, object }: ServiceFile
 ): Process<string | undefined> {
 	if (object.external) throw new CliError(`unsupported external ${kind} ${object.name}`);
 	for (const key of ['driver', 'template_driver'] as const) {

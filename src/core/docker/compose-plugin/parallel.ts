@@ -1,11 +1,11 @@
 import { LimitError, LIMITS } from '../../sim/limits/limits.ts';
 import { Deferred, park, WaitQueue, type Process } from '../../sim/process.ts';
-import { inBackground, type Background } from '../background.ts';
+import { inBackground, type BackgroundTask } from '../background.ts';
 import { dependenciesOf, dependentsOf, type Project } from './project/project.ts';
 
 /** A group of concurrent jobs. The owner must call `stop` when it's done with the group. */
 export class Jobs {
-	private readonly running = new Set<Background<void>>();
+	private readonly running = new Set<BackgroundTask<void>>();
 	private readonly changed = new WaitQueue();
 	private failure: { error: unknown } | undefined;
 	private isFinished = false;
@@ -52,10 +52,10 @@ export class Jobs {
 }
 
 /** Runs the callback for all items concurrently. The first error cancels the remaining calls. */
-export function* inParallel<T>(items: Iterable<T>, act: (item: T) => Process<void>): Process<void> {
+export function* inParallel<T>(items: Iterable<T>, action: (item: T) => Process<void>): Process<void> {
 	const jobs = new Jobs();
 	try {
-		for (const item of items) yield* jobs.add(act(item));
+		for (const item of items) yield* jobs.add(action(item));
 		yield* jobs.wait();
 	} finally {
 		jobs.stop();
@@ -66,16 +66,16 @@ export function* inParallel<T>(items: Iterable<T>, act: (item: T) => Process<voi
  * Runs the callback for every service, in parallel where possible. `first` selects whether each service waits for its
  * dependencies or its dependents.
  */
-export function* inOrder(
+export function* inDependencyOrder(
 	project: Project,
 	first: 'dependencies' | 'dependents',
-	act: (service: string) => Process<void>
+	action: (service: string) => Process<void>
 ): Process<void> {
 	const before = first === 'dependencies' ? dependenciesOf : dependentsOf;
 	const done = new Map([...project.services.keys()].map((name) => [name, new Deferred<void>()]));
 	yield* inParallel(done, function* ([name, own]) {
 		for (const [other] of before(project, name)) yield* done.get(other)!.wait();
-		yield* act(name);
+		yield* action(name);
 		own.resolve();
 	});
 }

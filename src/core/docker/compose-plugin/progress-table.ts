@@ -1,5 +1,5 @@
 /** A progress update for a container, network, volume or image. */
-export interface Step {
+export interface ProgressUpdate {
 	/** The label of the resource, such as 'Container shop-web-1'. */
 	readonly id: string;
 	readonly state: 'working' | 'done' | 'warning' | 'error';
@@ -15,12 +15,12 @@ const SPINNER = '⠋⠙⠹⠸⠼⠴⠦⠧⠇⠏';
 const BARS = '⠀⡀⣀⣄⣤⣦⣶⣷⣿';
 const ID_WIDTH_MIN = 10;
 
-export function coloured(state: Step['state'], text: string): string {
+export function coloured(state: ProgressUpdate['state'], text: string): string {
 	return state === 'working' ? text : `${COLOURS[state]}${text}\x1b[0m`;
 }
 
 interface Row {
-	step: Step;
+	step: ProgressUpdate;
 	readonly startMs: number;
 	endMs: number;
 }
@@ -36,7 +36,7 @@ export class ProgressTable {
 		private readonly clock: { readonly now: number }
 	) {}
 
-	add(step: Step): void {
+	add(step: ProgressUpdate): void {
 		const { now } = this.clock;
 		this.rows.set(step.id, { step, startMs: this.rows.get(step.id)?.startMs ?? now, endMs: now });
 	}
@@ -53,8 +53,8 @@ export class ProgressTable {
 		const all = [...this.rows.values()];
 		if (all.length === 0) return '';
 		const main = all.filter(({ step }) => !step.part);
-		const room = Math.max(screen.rows - 2, 1);
-		const shown = main.length > room ? main.slice(0, room - 1) : main;
+		const available = Math.max(screen.rows - 2, 1);
+		const shown = main.length > available ? main.slice(0, available - 1) : main;
 		const lines = [
 			`[+] ${this.title} ${all.filter(({ step }) => step.state !== 'working').length}/${all.length}`,
 			...this.lines(shown, screen.columns),
@@ -76,18 +76,18 @@ export class ProgressTable {
 		}));
 		const widest = (width: (cell: (typeof cells)[number]) => number): number => Math.max(0, ...cells.map(width));
 		const timerWidth = widest(({ timer }) => timer.length);
-		const room = columns - timerWidth - 5;
+		const available = columns - timerWidth - 5;
 		const textWidth = Math.min(
 			widest(({ step }) => step.text.length),
-			room >> 1
+			available >> 1
 		);
 		const idWidth = Math.min(
 			widest(({ step, bar }) => step.id.length + bar.length),
-			Math.max(room - textWidth, ID_WIDTH_MIN)
+			Math.max(available - textWidth, ID_WIDTH_MIN)
 		);
 		return cells.map(({ step: { id, state, text, details }, bar, timer, spinner }) => {
 			const mark = state === 'working' ? `\x1b[33m${spinner}\x1b[0m` : coloured(state, MARKS[state]);
-			const words = cut(details ? `${text} ${details}` : text, room - idWidth).padEnd(room - idWidth);
+			const words = cut(details ? `${text} ${details}` : text, available - idWidth).padEnd(available - idWidth);
 			const status = coloured(state, words.slice(0, text.length)) + words.slice(text.length);
 			return ` ${mark} ${cut(id + bar, idWidth).padEnd(idWidth)} ${status} \x1b[34m${timer.padStart(timerWidth)}\x1b[0m`;
 		});

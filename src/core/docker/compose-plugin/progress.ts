@@ -3,7 +3,7 @@ import { sleep, type Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { CliError } from '../errors.ts';
 import { Jobs } from './parallel.ts';
-import { coloured, ProgressTable, type Step } from './progress-table.ts';
+import { coloured, ProgressTable, type ProgressUpdate } from './progress-table.ts';
 
 const FRAME_MS = 100;
 
@@ -37,7 +37,7 @@ export class Progress {
 	}
 
 	/** Runs `work`. On a terminal, its progress appears in a live table with the given title. */
-	*during(title: string, work: Process<void>): Process<void> {
+	*withTable(title: string, work: Process<void>): Process<void> {
 		if (this.mode !== 'tty') return yield* work;
 		const jobs = new Jobs();
 		this.table = new ProgressTable(title, this.sys.machine.sim);
@@ -52,7 +52,7 @@ export class Progress {
 	}
 
 	/** Hides the progress table while `work` uses the terminal. The table is then redrawn below the new output. */
-	*aside<T>(work: Process<T>): Process<T> {
+	*whilePaused<T>(work: Process<T>): Process<T> {
 		const wasPaused = this.isPaused;
 		this.isPaused = true;
 		try {
@@ -63,7 +63,7 @@ export class Progress {
 		}
 	}
 
-	*tell(step: Step): Process<void> {
+	*report(step: ProgressUpdate): Process<void> {
 		const { id, text, details = '', state } = step;
 		if (this.mode === 'plain') yield* this.write(` ${id} ${text} ${details}\n`);
 		if (this.mode !== 'tty' || (!this.showsStarts && /^Start(ing|ed)$/.test(text))) return;
@@ -74,9 +74,9 @@ export class Progress {
 
 	/** Runs `work`, reporting a status before and after it, such as "Creating" and "Created". */
 	*step<T>(id: string, [before, after]: readonly [string, string], work: Process<T>): Process<T> {
-		yield* this.tell({ id, state: 'working', text: before });
+		yield* this.report({ id, state: 'working', text: before });
 		const result = yield* work;
-		yield* this.tell({ id, state: 'done', text: after });
+		yield* this.report({ id, state: 'done', text: after });
 		return result;
 	}
 
@@ -88,7 +88,7 @@ export class Progress {
 		const line = this.sys.terminal(2)
 			? `\x1b[33mWARN\x1b[0m[${seconds}] ${text.padEnd(44)} \n`
 			: `time="${time}" level=warning msg=${goQuote(text)}\n`;
-		yield* this.aside(this.sys.stderr.write(line));
+		yield* this.whilePaused(this.sys.stderr.write(line));
 	}
 
 	private *animate(): Process<void> {

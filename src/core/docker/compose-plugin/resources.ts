@@ -6,7 +6,7 @@ import { sha256Hex } from '../../formats/sha256.ts';
 import { readLine } from '../commands/prompt.ts';
 import { CliError } from '../errors.ts';
 import { endpointsOf } from './container-request.ts';
-import { LABEL, listed, VERSION, type Container } from './containers.ts';
+import { LABEL, listResources, VERSION, type Container } from './containers.ts';
 import { inParallel } from './parallel.ts';
 import { isOn } from './project/load.ts';
 import { canonicalText } from './project/print.ts';
@@ -19,7 +19,7 @@ import { removeContainer, stopContainer } from './stop.ts';
 type Kind = 'network' | 'volume';
 
 /** A network or volume that needs to be created or recreated. */
-interface Needed {
+interface PendingResource {
 	readonly kind: Kind;
 	readonly key: string;
 	/** True if the resource exists, but with different settings. */
@@ -29,10 +29,10 @@ interface Needed {
 /**
  * Returns the networks and volumes that are missing or outdated. @throws CliError if an external resource doesn't exist
  */
-export function* neededResources(session: Session, project: Project): Process<Needed[]> {
-	const needed: Needed[] = [];
+export function* neededResources(session: Session, project: Project): Process<PendingResource[]> {
+	const needed: PendingResource[] = [];
 	for (const kind of ['network', 'volume'] as const) {
-		const existing = yield* listed(session.engine, kind);
+		const existing = yield* listResources(session.engine, kind);
 		for (const [key, wanted] of project[`${kind}s`]) {
 			const found = existing.find(({ Name }) => Name === wanted.name);
 			if (!found && wanted.external) yield* refuseMissing(session, kind, wanted.name);
@@ -40,11 +40,11 @@ export function* neededResources(session: Session, project: Project): Process<Ne
 			const { [LABEL.project]: owner, [LABEL.hash]: hash } = found?.Labels ?? {};
 			if (!found) needed.push({ kind, key, isOutdated: false });
 			else if (owner !== project.name)
-				yield* session.progress.warn(foreignText(kind, wanted.name, owner, project.name));
+				yield* session.progress.warn(wrongOwnerWarning(kind, wanted.name, owner, project.name));
 			else if (
 				hash &&
 				hash !== hashOf(kind, wanted) &&
-				(kind === 'network' || (yield* mayLoseData(session, wanted.name)))
+				(kind === 'network' || (yield* confirmDataLoss(session, wanted.name)))
 			) {
 				needed.push({ kind, key, isOutdated: true });
 			}
@@ -60,7 +60,7 @@ function* refuseMissing({ engine }: Session, kind: Kind, name: string): Process<
 	throw new CliError(`network ${name} declared as external, but could not be found`);
 }
 
-function foreignText(kind: Kind, name: string, owner: string | undefined, project: string): string {
+function wrongOwnerWarning(kind: Kind, name: string, owner: string | undefined, project: string): string {
 	if (kind === 'network') {
 		const who = owner === undefined ? 'by compose' : `for project "${project}"`;
 		return `a network with name ${name} exists but was not created ${who}.\nSet \`external: true\` to use an existing network`;
@@ -70,12 +70,12 @@ function foreignText(kind: Kind, name: string, owner: string | undefined, projec
 	return `volume "${name}" already exists but was ${who}. Use \`external: true\` to use an existing volume`;
 }
 
-function* mayLoseData({ context, flags, progress }: Session, name: string): Process<boolean> {
+function* confirmDataLoss({ context, flags, progress }: Session, name: string): Process<boolean> {
 	if (flags.bool('yes')) return true;
 	const question = `Volume "${name}" exists but doesn't match configuration in compose file. Recreate (data will be lost)?`;
 	const isTerminal = context.sys.terminal(0) !== undefined;
-	yield* progress.aside(context.print(isTerminal ? `? ${question} (y/N) ` : question));
-	const answer = yield* progress.aside(readLine(context));
+	yield* progress.whilePaused(context.print(isTerminal ? `? ${question} (y/N) ` : question));
+	const answer = yield* progress.whilePaused(readLine(context));
 	return isOn(answer) || (isTerminal && answer.trim().toLowerCase() === 'yes');
 }
 
@@ -86,7 +86,7 @@ function hashOf(kind: Kind, wanted: Volume): string {
 /** Returns the containers that use an outdated resource, and so block its recreation. */
 export function usersOf(
 	project: Project,
-	{ kind, key, isOutdated }: Needed,
+	{ kind, key, isOutdated }: PendingResource,
 	containers: readonly Container[]
 ): Container[] {
 	return containers.filter(({ service }) => {
@@ -101,10 +101,10 @@ export function usersOf(
  * Creates or recreates a network or volume.
  * @param users the containers using the old resource. They're reconnected for a network, and removed for a volume.
  */
-export function* makeResource(
+export function* createResource(
 	session: Session,
 	project: Project,
-	needed: Needed,
+	needed: PendingResource,
 	users: readonly Container[]
 ): Process<void> {
 	const { engine, progress } = session;
@@ -133,7 +133,7 @@ export function* makeResource(
 		yield* progress.step(id, words, progress.step(id, words, engine.post(`/${kind}s/create`, {}, body)));
 	} catch (error) {
 		if (!(error instanceof CliError)) throw error;
-		yield* progress.tell({ id, state: 'error', text: 'Error', details: error.message });
+		yield* progress.report({ id, state: 'error', text: 'Error', details: error.message });
 		throw kind === 'network' ? new CliError(`failed to create network ${wanted.name}: ${error.message}`) : error;
 	}
 	for (const user of connected) {

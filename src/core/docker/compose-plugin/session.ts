@@ -8,7 +8,7 @@ import type { FlagValues } from '../flags.ts';
 import { projectFromLabels } from './containers.ts';
 import { Progress } from './progress.ts';
 import { Disk } from './project/disk.ts';
-import { environmentOf, isOn, keysLeftOut, loadProject, type ProjectOptions } from './project/load.ts';
+import { environmentOf, isOn, unsupportedKeys, loadProject, type ProjectOptions } from './project/load.ts';
 import { withoutUnused, type Project } from './project/project.ts';
 
 /** A Compose subcommand. `path` is the word after `docker compose`. */
@@ -79,7 +79,7 @@ export class Session {
 		const warnings: string[] = [];
 		try {
 			const project = loadProject(this.projectOptions(warnings), services, readsEnvFiles);
-			for (const key of keysLeftOut(project)) this.ignored(`key ${key}`);
+			for (const key of unsupportedKeys(project)) this.ignored(`key ${key}`);
 			return this.globals.bool('all-resources') ? project : withoutUnused(project);
 		} finally {
 			for (const text of warnings) yield* this.progress.warn(text);

@@ -4,8 +4,8 @@ import { sleep, type Process } from '../../sim/process.ts';
 import { CliError } from '../errors.ts';
 import { containersOf, ofService, type Container } from './containers.ts';
 import { copyFiles } from './mounts.ts';
-import { inOrder, inParallel } from './parallel.ts';
-import type { Step } from './progress-table.ts';
+import { inDependencyOrder, inParallel } from './parallel.ts';
+import type { ProgressUpdate } from './progress-table.ts';
 import { dependenciesOf, dependentsOf, scaleOf, type Dependency, type Project } from './project/project.ts';
 import type { Session } from './session.ts';
 
@@ -22,8 +22,8 @@ const READY = 'running_or_healthy';
 export function* startProject(session: Session, project: Project): Process<void> {
 	const { engine, flags, progress } = session;
 	const containers = yield* containersOf(engine, project.name);
-	const waiter = new Waiter(session, project, containers);
-	yield* inOrder(project, 'dependencies', function* (name) {
+	const waiter = new DependencyWaiter(session, project, containers);
+	yield* inDependencyOrder(project, 'dependencies', function* (name) {
 		if (scaleOf(project.services.get(name)!) === 0) return;
 		yield* waiter.waitFor(name, dependenciesOf(project, name), 'timeout waiting for dependencies');
 		if (containers.length === 0) throw new CliError(`service "${name}" has no container to start`);
@@ -47,10 +47,10 @@ export function* startProject(session: Session, project: Project): Process<void>
 }
 
 /** Thrown when a dependency can no longer meet its condition. */
-class NotReady extends CliError {}
+class DependencyError extends CliError {}
 
 /** Polls containers until they meet their `depends_on` conditions. */
-export class Waiter {
+export class DependencyWaiter {
 	constructor(
 		private readonly session: Session,
 		private readonly project: Project,
@@ -61,7 +61,7 @@ export class Waiter {
 	 * Waits until all dependencies meet their conditions. @throws CliError if a dependency fails or `--wait-timeout`
 	 * expires
 	 */
-	*waitFor(dependent: string, dependencies: readonly [string, Dependency][], late = ''): Process<void> {
+	*waitFor(dependent: string, dependencies: readonly [string, Dependency][], timeoutMessage = ''): Process<void> {
 		const { context, flags, progress } = this.session;
 		const deadline = context.nowMs + (flags.number('wait-timeout') * 1000 || Infinity);
 		const awaited = dependencies.filter(
@@ -74,9 +74,9 @@ export class Waiter {
 				if (dependency.required) throw new CliError(missing);
 				return yield* progress.warn(missing);
 			}
-			yield* waiter.tell(name, { state: 'working', text: 'Waiting' });
+			yield* waiter.report(name, { state: 'working', text: 'Waiting' });
 			do {
-				if (context.nowMs >= deadline) throw new CliError(late);
+				if (context.nowMs >= deadline) throw new CliError(timeoutMessage);
 				yield* sleep(POLL_MS);
 			} while (!(yield* waiter.isSettled(name, dependency)));
 		});
@@ -86,19 +86,19 @@ export class Waiter {
 		try {
 			const isMet =
 				condition === COMPLETED ? yield* this.hasEnded(name) : yield* this.isHealthy(name, condition === READY);
-			if (isMet) yield* this.tell(name, { state: 'done', text: condition === COMPLETED ? 'Exited' : 'Healthy' });
+			if (isMet) yield* this.report(name, { state: 'done', text: condition === COMPLETED ? 'Exited' : 'Healthy' });
 			return isMet;
 		} catch (error) {
-			if (!(error instanceof NotReady) || condition === READY) throw error;
+			if (!(error instanceof DependencyError) || condition === READY) throw error;
 			const { message } = error;
 			if (!required) {
 				const reason = `optional dependency ${condition === COMPLETED ? message : `"${name}" failed to start`}`;
-				yield* this.tell(name, { state: 'warning', text: `Skipped: ${reason}` });
+				yield* this.report(name, { state: 'warning', text: `Skipped: ${reason}` });
 				yield* this.session.progress.warn(condition === COMPLETED ? reason : `${reason}: ${message}`);
 				return true;
 			}
 			const details = condition === COMPLETED ? `service ${message}` : `dependency ${name} failed to start`;
-			yield* this.tell(name, { state: 'error', text: 'Error', details });
+			yield* this.report(name, { state: 'error', text: 'Error', details });
 			throw new CliError(condition === COMPLETED ? details : `dependency failed to start: ${message}`);
 		}
 	}
@@ -111,7 +111,7 @@ export class Waiter {
 		for (const container of ofService(this.containers, service)) {
 			const { Status, ExitCode } = yield* this.stateOf(container);
 			if (Status !== 'exited') continue;
-			if (ExitCode !== 0) throw new NotReady(`"${service}" didn't complete successfully: exit ${ExitCode}`);
+			if (ExitCode !== 0) throw new DependencyError(`"${service}" didn't complete successfully: exit ${ExitCode}`);
 			return true;
 		}
 		return false;
@@ -122,14 +122,14 @@ export class Waiter {
 	 * @param fallbackRunning true to accept a running container that has no health check
 	 * @throws DependencyError
 	 */
-	private *isHealthy(service: string, mayJustRun: boolean): Process<boolean> {
+	private *isHealthy(service: string, fallbackRunning: boolean): Process<boolean> {
 		for (const container of ofService(this.containers, service)) {
 			const { Status, ExitCode, Health } = yield* this.stateOf(container);
-			const fault = (text: string): NotReady => new NotReady(`container ${container.name} ${text}`);
-			if (Status === 'exited') throw fault(`exited (${ExitCode})`);
-			if (!Health && mayJustRun) return Status === 'running';
-			if (!Health) throw fault('has no healthcheck configured');
-			if (Health.Status === 'unhealthy') throw fault('is unhealthy');
+			const failure = (text: string): DependencyError => new DependencyError(`container ${container.name} ${text}`);
+			if (Status === 'exited') throw failure(`exited (${ExitCode})`);
+			if (!Health && fallbackRunning) return Status === 'running';
+			if (!Health) throw failure('has no healthcheck configured');
+			if (Health.Status === 'unhealthy') throw failure('is unhealthy');
 			if (Health.Status !== 'healthy') return false;
 		}
 		return true;
@@ -139,9 +139,9 @@ export class Waiter {
 		return (yield* this.session.engine.get<ContainerInspect>(`/containers/${id}/json`)).State;
 	}
 
-	private *tell(service: string, step: Omit<Step, 'id'>): Process<void> {
+	private *report(service: string, step: Omit<ProgressUpdate, 'id'>): Process<void> {
 		for (const { name } of ofService(this.containers, service)) {
-			yield* this.session.progress.tell({ id: `Container ${name}`, ...step });
+			yield* this.session.progress.report({ id: `Container ${name}`, ...step });
 		}
 	}
 }

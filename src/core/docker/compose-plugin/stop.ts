@@ -1,14 +1,14 @@
 import type { Process } from '../../sim/process.ts';
 import { isNotFound } from '../context.ts';
 import { containersOf, ofService, type Container } from './containers.ts';
-import { inOrder, inParallel } from './parallel.ts';
+import { inDependencyOrder, inParallel } from './parallel.ts';
 import type { Project } from './project/project.ts';
 import type { Session } from './session.ts';
 
 /** Stops the named services, or all services if `names` is empty. Services stop before their dependencies. */
 export function* stopServices(session: Session, project: Project, names: readonly string[]): Process<void> {
 	const containers = yield* containersOf(session.engine, project.name);
-	yield* inOrder(project, 'dependents', function* (service) {
+	yield* inDependencyOrder(project, 'dependents', function* (service) {
 		if (names.length > 0 && !names.includes(service)) return;
 		yield* inParallel(ofService(containers, service), (container) => stopContainer(session, container));
 	});
@@ -16,7 +16,7 @@ export function* stopServices(session: Session, project: Project, names: readonl
 
 export function* stopContainer({ engine, progress, timeout }: Session, { id, name }: Container): Process<void> {
 	const request = engine.post(`/containers/${id}/stop`, { t: timeout });
-	yield* progress.step(`Container ${name}`, ['Stopping', 'Stopped'], unlessMissing(request));
+	yield* progress.step(`Container ${name}`, ['Stopping', 'Stopped'], ignoreNotFound(request));
 }
 
 /**
@@ -29,11 +29,11 @@ export function* removeContainer(session: Session, container: Container, withVol
 		force: '1',
 		v: withVolumes ? '1' : undefined
 	});
-	yield* session.progress.step(`Container ${container.name}`, ['Removing', 'Removed'], unlessMissing(request));
+	yield* session.progress.step(`Container ${container.name}`, ['Removing', 'Removed'], ignoreNotFound(request));
 }
 
 /** Runs a request, and returns undefined if it fails with "not found". */
-export function* unlessMissing<T>(request: Process<T>): Process<T | undefined> {
+export function* ignoreNotFound<T>(request: Process<T>): Process<T | undefined> {
 	try {
 		return yield* request;
 	} catch (error) {

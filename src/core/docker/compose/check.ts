@@ -3,25 +3,25 @@ import type { Files } from '../../sim/fs/files.ts';
 import { parentPath } from '../../sim/fs/paths.ts';
 import { asLimitError } from '../../sim/limits/limits.ts';
 import type { Process } from '../../sim/process.ts';
-import { pairsIn } from '../commands/env-file.ts';
+import { parseKeyValueFile } from '../commands/env-file.ts';
 import { CliError } from '../errors.ts';
 import { textOnDisk } from '../files.ts';
 import { serviceSpec } from './convert.ts';
 import { ignoredKeys } from './ignored.ts';
-import { mapTexts } from './interpolate.ts';
+import { mapStrings } from './interpolate.ts';
 import {
 	checkImage,
 	forbiddenText,
-	ForbiddenOptions,
+	ForbiddenOptionsError,
 	loadCompose,
 	parseCompose,
 	SchemaError,
-	SyntaxFault,
+	ComposeSyntaxError,
 	type ComposeSources
 } from './load.ts';
 import { misreadValues, type Misread } from './misread.ts';
 import { checkReferences } from './objects.ts';
-import { at, placeOf, type Place } from './place.ts';
+import { atPath, errorPathOf, type KeyPath } from './place.ts';
 import { StackName } from './stack-name.ts';
 import type { ComposeFile } from './types.ts';
 import { YamlLines } from './yaml/lines.ts';
@@ -42,7 +42,7 @@ export type Finding = {
 );
 
 /** The environment in which `docker stack deploy` would run. */
-export interface StackSurroundings {
+export interface DeployContext {
 	/** The client's Docker version. */
 	era: Era;
 	files: Files;
@@ -52,20 +52,20 @@ export interface StackSurroundings {
 }
 
 /** The maximum number of schema errors to report. Docker itself only reports the first. */
-const MOST_SCHEMA_ERRORS = 10;
+const MAX_SCHEMA_ERRORS = 10;
 
 /**
  * Checks a stack file with the loader of `docker stack deploy`, without contacting the swarm. Returns the errors and
  * warnings, sorted by line.
  * @param path the file's location, used to resolve relative paths
  */
-export function checkStack(text: string, path: string, surroundings: StackSurroundings): Finding[] {
+export function checkStack(text: string, path: string, context: DeployContext): Finding[] {
 	try {
-		return new StackCheck(text, path, surroundings).findings().sort((a, b) => a.line - b.line);
+		return new StackCheck(text, path, context).findings().sort((a, b) => a.line - b.line);
 	} catch (error) {
 		const message = error instanceof CliError ? error.message : asLimitError(error)?.message;
 		if (message === undefined) throw error;
-		return [{ kind: 'error', line: error instanceof SyntaxFault ? error.line : 1, service: '', message }];
+		return [{ kind: 'error', line: error instanceof ComposeSyntaxError ? error.line : 1, service: '', message }];
 	}
 }
 
@@ -77,7 +77,7 @@ class StackCheck {
 	constructor(
 		private readonly text: string,
 		private readonly path: string,
-		private readonly surroundings: StackSurroundings
+		private readonly surroundings: DeployContext
 	) {
 		this.content = this.parse(text);
 		this.lines = new YamlLines(text);
@@ -109,7 +109,7 @@ class StackCheck {
 		return parseCompose(text, this.surroundings.era.capabilities.compose);
 	}
 
-	private where(place: Place, word?: string): Pick<Finding, 'line' | 'service'> {
+	private where(place: KeyPath, word?: string): Pick<Finding, 'line' | 'service'> {
 		return { line: this.lines.lineOf(place, word), service: place[0] === 'services' ? (place[1] ?? '') : '' };
 	}
 
@@ -133,20 +133,20 @@ class StackCheck {
 	private errors(before: readonly YamlMap[]): Finding[] {
 		const found: Finding[] = [];
 		const content = this.parse(this.text);
-		while (found.length < MOST_SCHEMA_ERRORS) {
+		while (found.length < MAX_SCHEMA_ERRORS) {
 			const loaded = tryLoading([...before, content], this.path, this.surroundings);
 			if (!(loaded instanceof CliError))
 				return found.length > 0 || this.surroundings.isPartial
 					? found
 					: deployErrors(loaded, this.surroundings).map((error) => this.error(error));
-			if (loaded instanceof ForbiddenOptions) {
+			if (loaded instanceof ForbiddenOptionsError) {
 				found.push(...this.takeForbidden(content, loaded.options));
 				if (found.length > 0 && before.length === 0) continue;
 			}
 			// Only report a non-schema error if it comes first, because removing values may have caused it.
 			if (!(loaded instanceof SchemaError)) return found.length > 0 ? found : [this.error(loaded)];
 			found.push(this.error(loaded));
-			if (!takeOut(content, placeOf(loaded))) break;
+			if (!removeKey(content, errorPathOf(loaded))) break;
 		}
 		return found;
 	}
@@ -154,7 +154,7 @@ class StackCheck {
 	private takeForbidden(content: YamlMap, options: readonly string[]): Finding[] {
 		return Object.keys(content['services'] ?? {}).flatMap((name) =>
 			options
-				.filter((option) => takeOut(content, ['services', name, option]))
+				.filter((option) => removeKey(content, ['services', name, option]))
 				.map((option): Finding => {
 					const message = `Compose file contains unsupported options: ${forbiddenText([option])}`;
 					return { kind: 'error', message, ...this.where(['services', name, option]) };
@@ -164,12 +164,12 @@ class StackCheck {
 
 	private error(error: CliError): Finding {
 		const { message } = error;
-		return { kind: 'error', message, ...this.where(placeOf(error), undefinedName(error)) };
+		return { kind: 'error', message, ...this.where(errorPathOf(error), undefinedName(error)) };
 	}
 
 	private unsetVariables(): Finding[] {
 		const found = new Map<string, Finding>();
-		mapTexts(this.content, (text, _, place) => {
+		mapStrings(this.content, (text, _, place) => {
 			for (const [, bare, braced] of text.matchAll(/\$(?:\$|([a-z_]\w*)\b(?!:?[-?])|\{([a-z_]\w*)\})/gi)) {
 				const variable = bare ?? braced;
 				if (variable === undefined || this.surroundings.environment.has(variable)) continue;
@@ -183,17 +183,17 @@ class StackCheck {
 }
 
 /** Returns the errors that `stack deploy` finds after loading the files, excluding those that need the swarm. */
-export function deployErrors(file: ComposeFile, { era, files }: StackSurroundings): CliError[] {
+export function deployErrors(file: ComposeFile, { era, files }: DeployContext): CliError[] {
 	const stack = new StackName('stack');
 	const errors: unknown[] = [];
 	for (const kind of ['secrets', 'configs'] as const)
 		for (const [name, { file: path }] of file[kind])
 			if (path !== undefined && !file[kind].get(name)?.external?.external)
-				errors.push(attempt(() => at([kind, name, 'file'], () => textOnDisk(files, '/', path))));
+				errors.push(attempt(() => atPath([kind, name, 'file'], () => textOnDisk(files, '/', path))));
 	for (const [name, service] of file.services) {
 		if (era.capabilities.compose.versionless) errors.push(attempt(() => checkImage(name, service)));
 		const error = attempt(() =>
-			at(['services', name], () => {
+			atPath(['services', name], () => {
 				checkReferences(service, file, stack);
 				// Skip the credential spec, because its config ID can only be looked up in the swarm.
 				const { credential_spec: _, ...rest } = service;
@@ -215,7 +215,7 @@ export const undefinedName = ({ message }: CliError): string | undefined => /und
 export function tryLoading(
 	contents: readonly YamlMap[],
 	path: string,
-	{ era, files, environment }: StackSurroundings
+	{ era, files, environment }: DeployContext
 ): ComposeFile | CliError {
 	const sources: ComposeSources = {
 		dialect: era.capabilities.compose,
@@ -223,11 +223,11 @@ export function tryLoading(
 		workingDirectory: parentPath(path),
 		environment,
 		*envFile(file) {
-			return pairsIn(textOnDisk(files, '/', file), file, (name) => environment.get(name));
+			return parseKeyValueFile(textOnDisk(files, '/', file), file, (name) => environment.get(name));
 		},
 		*warn() {}
 	};
-	return attempt(() => finished(loadCompose(sources)));
+	return attempt(() => runSync(loadCompose(sources)));
 }
 
 function attempt<T>(run: () => T): T | CliError {
@@ -240,7 +240,7 @@ function attempt<T>(run: () => T): T | CliError {
 }
 
 /** Runs a process to completion synchronously. This is safe here, because the loader's I/O callbacks never block. */
-function finished<T>(process: Process<T>): T {
+function runSync<T>(process: Process<T>): T {
 	for (;;) {
 		const step = process.next();
 		if (step.done) return step.value;
@@ -251,7 +251,7 @@ function finished<T>(process: Process<T>): T {
  * Removes the key at a path, and returns true if it existed. For a list item, it removes the whole list, so that no
  * indexes shift.
  */
-function takeOut(map: Yaml | undefined, [key, ...rest]: Place): boolean {
+function removeKey(map: Yaml | undefined, [key, ...rest]: KeyPath): boolean {
 	if (key === undefined || !isMap(map) || !(key in map)) return false;
-	return rest.length > 0 && isMap(map[key]) ? takeOut(map[key], rest) : delete map[key];
+	return rest.length > 0 && isMap(map[key]) ? removeKey(map[key], rest) : delete map[key];
 }

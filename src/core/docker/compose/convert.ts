@@ -17,7 +17,7 @@ import type {
 } from '../../api/wire/service.ts';
 import { effectiveCapabilities } from '../values/capabilities.ts';
 import { mountsOf } from './mounts.ts';
-import { at } from './place.ts';
+import { atPath } from './place.ts';
 import type { StackName } from './stack-name.ts';
 import type {
 	ComposeFile,
@@ -45,12 +45,12 @@ export function serviceSpec(
 ): ServiceSpec {
 	const deploy = service.deploy ?? {};
 	const endpoint = endpointSpec(deploy.endpoint_mode, service.ports ?? [], strictStacks);
-	const mode = at(['deploy', 'mode'], () => serviceMode(deploy));
+	const mode = atPath(['deploy', 'mode'], () => serviceMode(deploy));
 	const mounts = mountsOf(service.volumes ?? [], file.volumes, stack);
-	const resources = at(['deploy', 'resources'], () => resourcesOf(deploy.resources ?? {}));
-	const restart = at(['restart'], () => restartPolicy(service.restart ?? '', deploy.restart_policy, strictStacks));
-	const health = at(['healthcheck', 'disable'], () => healthConfig(service.healthcheck));
-	const networks = at(['networks'], () => networkAttachments(name, service, file, stack));
+	const resources = atPath(['deploy', 'resources'], () => resourcesOf(deploy.resources ?? {}));
+	const restart = atPath(['restart'], () => restartPolicy(service.restart ?? '', deploy.restart_policy, strictStacks));
+	const health = atPath(['healthcheck', 'disable'], () => healthConfig(service.healthcheck));
+	const networks = atPath(['networks'], () => networkAttachments(name, service, file, stack));
 	const privileges = {
 		CredentialSpec: credentialSpec(stack, service.credential_spec, configs),
 		SELinuxContext: null,

@@ -1,8 +1,8 @@
 import { CliError, ValueError } from '../errors.ts';
 import { parseBytes, parseDurationNs } from '../format/go-values.ts';
-import { placed } from './place.ts';
+import { withErrorPath } from './place.ts';
 import type { Field, ScalarKind, Shape } from './shapes.ts';
-import { SPECIALS } from './specials.ts';
+import { TRANSFORMERS } from './specials.ts';
 import { goString, goTypeName, type Decoded } from './values.ts';
 import { Float } from './yaml/scalar.ts';
 import { isMap, type Yaml, type YamlMap } from './yaml/read.ts';
@@ -16,17 +16,17 @@ export function decode(shape: Shape, value: Yaml, warn?: (text: string) => void)
 	const decoder = new Decoder();
 	const decoded = decoder.value(shape, value, '');
 	for (const text of decoder.warnings) warn?.(text);
-	if (decoder.faults.length > 0) {
-		const message = `decoding failed due to the following error(s):\n\n${decoder.faults.join('\n')}`;
-		throw placed(decoder.place, new CliError(message));
+	if (decoder.errors.length > 0) {
+		const message = `decoding failed due to the following error(s):\n\n${decoder.errors.join('\n')}`;
+		throw withErrorPath(decoder.errorPath, new CliError(message));
 	}
 	return decoded;
 }
 
 export class Decoder {
-	readonly faults: string[] = [];
+	readonly errors: string[] = [];
 	/** The key path of the first error. */
-	readonly place: string[] = [];
+	readonly errorPath: string[] = [];
 	/** Warnings that Docker logs during decoding. */
 	readonly warnings: string[] = [];
 
@@ -49,32 +49,32 @@ export class Decoder {
 			case 'bytes':
 				return this.scalar(shape.kind, value, name);
 			default:
-				return this.guarded(name, () => SPECIALS[shape.kind](this, shape.of, value, name));
+				return this.collectErrors(name, () => TRANSFORMERS[shape.kind](this, shape.of, value, name));
 		}
 	}
 
 	/** Decodes a child value, and adds its key to `errorPath` if it contains the first error. */
 	private entry(key: string, shape: Shape, value: Yaml, name: string): Decoded {
-		const isFirst = this.faults.length === 0;
+		const isFirst = this.errors.length === 0;
 		const decoded = this.value(shape, value, name);
-		if (isFirst && this.faults.length > 0) this.place.unshift(key);
+		if (isFirst && this.errors.length > 0) this.errorPath.unshift(key);
 		return decoded;
 	}
 
 	/** Runs a conversion. A ValueError is recorded with the field's name instead of being thrown. */
-	private guarded(name: string, convert: () => Decoded): Decoded {
+	private collectErrors(name: string, convert: () => Decoded): Decoded {
 		try {
 			return convert();
 		} catch (error) {
 			if (!(error instanceof ValueError)) throw error;
-			this.faults.push(`error decoding '${name}': ${error.message}`);
+			this.errors.push(`error decoding '${name}': ${error.message}`);
 			return undefined;
 		}
 	}
 
 	list(of: Shape, value: Yaml, name: string): Decoded {
 		if (!Array.isArray(value)) {
-			this.faults.push(`'${name}': source data must be an array or slice, got ${goKind(value)}`);
+			this.errors.push(`'${name}': source data must be an array or slice, got ${goKind(value)}`);
 			return undefined;
 		}
 		return value.map((item, i) => this.entry(`${i}`, of, item, `${name}[${i}]`) ?? zeroOf(of));
@@ -82,7 +82,7 @@ export class Decoder {
 
 	map(of: Shape, value: Yaml, name: string): Decoded {
 		if (!isMap(value)) {
-			this.faults.push(`'${name}' expected a map, got '${goKind(value)}'`);
+			this.errors.push(`'${name}' expected a map, got '${goKind(value)}'`);
 			return undefined;
 		}
 		const result = new Map<string, Decoded>();
@@ -94,7 +94,7 @@ export class Decoder {
 
 	struct(fields: readonly Field[], value: Yaml, name: string): Decoded {
 		if (!isMap(value)) {
-			this.faults.push(`'${name}' expected a map, got '${goKind(value)}'`);
+			this.errors.push(`'${name}' expected a map, got '${goKind(value)}'`);
 			return undefined;
 		}
 		const result: Record<string, Decoded> = {};
@@ -128,22 +128,22 @@ export class Decoder {
 				if (typeof value === 'number') return shortestFloat32(value);
 				return value instanceof Float ? shortestFloat32(value.value) : this.wrongType(value, name, 'float32');
 			case 'duration':
-				return this.guarded(name, () => {
+				return this.collectErrors(name, () => {
 					if (typeof value !== 'string') throw new ValueError(`invalid type ${goTypeName(value)} for duration`);
 					return parseDurationNs(value);
 				});
 			case 'bytes':
-				return this.guarded(name, () => (typeof value === 'number' ? value : parseBytes(goString(value))));
+				return this.collectErrors(name, () => (typeof value === 'number' ? value : parseBytes(goString(value))));
 		}
 	}
 
 	private overflow(name: string, value: string): undefined {
-		this.faults.push(`cannot parse '${name}', ${value} overflows uint`);
+		this.errors.push(`cannot parse '${name}', ${value} overflows uint`);
 		return undefined;
 	}
 
 	private wrongType(value: Yaml, name: string, expected: string): undefined {
-		this.faults.push(
+		this.errors.push(
 			`'${name}' expected type '${expected}', got unconvertible type '${goTypeName(value)}', value: '${goString(value)}'`
 		);
 		return undefined;

@@ -1,7 +1,7 @@
 import { isUserDefinedNetwork } from '../../api/wire/predefined-networks.ts';
 import { IMAGE_LABEL, serviceSpec } from './convert.ts';
 import { DEPRECATED, UNSUPPORTED } from './ignored.ts';
-import { checkImage, forbiddenText, ForbiddenOptions, loadCompose, optionsIn } from './load.ts';
+import { checkImage, forbiddenText, ForbiddenOptionsError, loadCompose, optionsIn } from './load.ts';
 import { configsOf, networksOf, secretsOf, serviceConfigs, serviceSecrets } from './objects.ts';
 import { composeSources } from './sources.ts';
 import { StackName } from './stack-name.ts';
@@ -38,8 +38,8 @@ export function* deploy(context: CommandContext): Process<number> {
 	yield* requireManager(context);
 	if (flags.bool('prune')) yield* prune(context, stack, file);
 	yield* createNetworks(context, file, stack);
-	yield* setObjects(context, 'secret', yield* secretsOf(context, file, stack));
-	yield* setObjects(context, 'config', yield* configsOf(context, file, stack));
+	yield* createOrUpdate(context, 'secret', yield* secretsOf(context, file, stack));
+	yield* createOrUpdate(context, 'config', yield* configsOf(context, file, stack));
 	const ids = yield* deployServices(context, yield* specsOf(context, file, stack), stack, resolve);
 	if (!flags.changed('detach') || flags.bool('detach')) return 0;
 	const errors = yield* waitForServices(context, ids, flags.bool('quiet'));
@@ -56,7 +56,7 @@ function* loadFile(context: CommandContext): Process<ComposeFile> {
 	try {
 		file = yield* loadCompose(sources);
 	} catch (error) {
-		if (!(error instanceof ForbiddenOptions)) throw error;
+		if (!(error instanceof ForbiddenOptionsError)) throw error;
 		throw new CliError(`Compose file contains unsupported options:\n\n${forbiddenText(error.options)}\n`);
 	}
 	const unsupported = optionsIn(contents, UNSUPPORTED);
@@ -99,7 +99,7 @@ function* createNetworks(context: CommandContext, file: ComposeFile, stack: Stac
 	for (const [name, request] of own) {
 		if (existing.some((network) => network.Name === name)) continue;
 		yield* context.printLine(`Creating network ${name}`);
-		yield* explained(`failed to create network ${name}`, context.engine.post('/networks/create', {}, request));
+		yield* withErrorPrefix(`failed to create network ${name}`, context.engine.post('/networks/create', {}, request));
 	}
 }
 
@@ -119,7 +119,7 @@ function* checkExternal(context: CommandContext, name: string): Process<void> {
 }
 
 /** Runs a request, and prefixes the message of any CliError with `what`. */
-function* explained<T>(what: string, request: Process<T>): Process<T> {
+function* withErrorPrefix<T>(what: string, request: Process<T>): Process<T> {
 	try {
 		return yield* request;
 	} catch (error) {
@@ -129,7 +129,11 @@ function* explained<T>(what: string, request: Process<T>): Process<T> {
 }
 
 /** Creates missing secrets or configs, and updates existing ones. The swarm only allows their labels to change. */
-function* setObjects(context: CommandContext, kind: 'secret' | 'config', specs: readonly SecretSpec[]): Process<void> {
+function* createOrUpdate(
+	context: CommandContext,
+	kind: 'secret' | 'config',
+	specs: readonly SecretSpec[]
+): Process<void> {
 	for (const spec of specs) {
 		let existing: (ObjectMeta & { ID: string }) | undefined;
 		try {
@@ -140,10 +144,13 @@ function* setObjects(context: CommandContext, kind: 'secret' | 'config', specs: 
 		if (existing) {
 			const version = String(existing.Version.Index ?? 0);
 			const update = context.engine.post(`/${kind}s/${existing.ID}/update`, { version }, spec);
-			yield* explained(`failed to update ${kind} ${spec.Name}`, update);
+			yield* withErrorPrefix(`failed to update ${kind} ${spec.Name}`, update);
 		} else {
 			yield* context.printLine(`Creating ${kind} ${spec.Name}`);
-			yield* explained(`failed to create ${kind} ${spec.Name}`, context.engine.post(`/${kind}s/create`, {}, spec));
+			yield* withErrorPrefix(
+				`failed to create ${kind} ${spec.Name}`,
+				context.engine.post(`/${kind}s/create`, {}, spec)
+			);
 		}
 	}
 }
@@ -156,7 +163,7 @@ function* specsOf(context: CommandContext, file: ComposeFile, stack: StackName):
 			const configs = yield* serviceConfigs(context, service, file, stack);
 			return serviceSpec(stack, name, service, file, secrets, configs, context.era.capabilities);
 		};
-		specs.push(yield* explained(`service ${name}`, spec()));
+		specs.push(yield* withErrorPrefix(`service ${name}`, spec()));
 	}
 	return specs;
 }
@@ -174,11 +181,11 @@ function* deployServices(
 		const service = existing.find((candidate) => candidate.Spec.Name === spec.Name);
 		if (service) {
 			yield* context.printLine(`Updating service ${spec.Name} (id: ${service.ID})`);
-			yield* explained(`failed to update service ${spec.Name}`, updateService(context, service, spec, resolve));
+			yield* withErrorPrefix(`failed to update service ${spec.Name}`, updateService(context, service, spec, resolve));
 			ids.push(service.ID);
 		} else {
 			yield* context.printLine(`Creating service ${spec.Name}`);
-			ids.push(yield* explained(`failed to create service ${spec.Name}`, createService(context, spec, resolve)));
+			ids.push(yield* withErrorPrefix(`failed to create service ${spec.Name}`, createService(context, spec, resolve)));
 		}
 	}
 	return ids;

@@ -1,4 +1,4 @@
-import type { Place } from './place.ts';
+import type { KeyPath } from './place.ts';
 import { isMap, type Yaml, type YamlMap } from './yaml/read.ts';
 
 /** Compose options that `stack deploy` ignores with a warning. Source: docker/cli cli/compose/types. */
@@ -31,7 +31,7 @@ const SILENT_IN_NETWORKS = ['ipv4_address', 'ipv6_address'];
 const IGNORED = [...UNSUPPORTED, ...Object.keys(DEPRECATED), ...SILENT];
 
 /** Returns true if Swarm ignores the key at this path. */
-export function isIgnored(place: Place): boolean {
+export function isIgnored(place: KeyPath): boolean {
 	const [top, , key = '', , option = ''] = place;
 	if (top !== 'services') return false;
 	if (place.length === 3) return IGNORED.includes(key);
@@ -39,7 +39,7 @@ export function isIgnored(place: Place): boolean {
 }
 
 export interface IgnoredKey {
-	place: Place;
+	place: KeyPath;
 	/** True if `docker stack deploy` prints no warning about the key. */
 	isSilent: boolean;
 	/**

@@ -1,41 +1,40 @@
 import { CliError } from '../errors.ts';
 import { goQuote } from '../../formats/go-quote.ts';
-import { at, type Place } from './place.ts';
-import { substitute, TemplateFault, type Lookup } from './template.ts';
+import { atPath, type KeyPath } from './place.ts';
+import { substitute, InterpolationError, type Lookup } from './template.ts';
 import { Float } from './yaml/scalar.ts';
 import { emptyMap, isMap, type Yaml, type YamlMap } from './yaml/read.ts';
 
 /** Expands the variables in every string value of a file. @throws CliError with the path of the invalid value */
 export function interpolate(file: YamlMap, lookup: Lookup): YamlMap {
-	return mapTexts(file, (value, path, place) => at(place, () => text(value, path, lookup)));
+	return mapStrings(file, (value, path, place) => atPath(place, () => interpolateString(value, path, lookup)));
 }
 
-type Change = (text: string, path: readonly string[], place: Place) => Yaml;
+type StringMapper = (text: string, path: readonly string[], place: KeyPath) => Yaml;
 
 /**
  * Returns a copy of the file with `change` applied to every string value. The callback gets two key paths: one with
  * `[]` for list items, and one with their indexes.
  */
-export function mapTexts(file: YamlMap, change: Change): YamlMap {
-	return inside(file, [], [], change) as YamlMap;
+export function mapStrings(file: YamlMap, change: StringMapper): YamlMap {
+	return walk(file, [], [], change) as YamlMap;
 }
 
-function inside(value: Yaml, path: readonly string[], place: Place, change: Change): Yaml {
+function walk(value: Yaml, path: readonly string[], place: KeyPath, change: StringMapper): Yaml {
 	if (typeof value === 'string') return change(value, path, place);
-	if (Array.isArray(value)) return value.map((item, i) => inside(item, [...path, '[]'], [...place, `${i}`], change));
+	if (Array.isArray(value)) return value.map((item, i) => walk(item, [...path, '[]'], [...place, `${i}`], change));
 	if (!isMap(value)) return value;
 	const result = emptyMap();
-	for (const key of Object.keys(value).sort())
-		result[key] = inside(value[key]!, [...path, key], [...place, key], change);
+	for (const key of Object.keys(value).sort()) result[key] = walk(value[key]!, [...path, key], [...place, key], change);
 	return result;
 }
 
-function text(value: string, path: readonly string[], lookup: Lookup): Yaml {
+function interpolateString(value: string, path: readonly string[], lookup: Lookup): Yaml {
 	let replaced: string;
 	try {
 		replaced = substitute(value, lookup);
 	} catch (error) {
-		if (!(error instanceof TemplateFault)) throw error;
+		if (!(error instanceof InterpolationError)) throw error;
 		throw new CliError(
 			`invalid interpolation format for ${path.join('.')}: ${goQuote(error.message)}; you may need to escape any $ with another $`
 		);

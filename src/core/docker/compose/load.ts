@@ -1,18 +1,18 @@
 import type { Era } from '../../era/era.ts';
 import { CliError } from '../errors.ts';
-import { imageFault } from '../format/image-name.ts';
+import { imageReferenceError } from '../format/image-name.ts';
 import type { Process } from '../../sim/process.ts';
 import { decode } from './decode.ts';
 import { interpolate } from './interpolate.ts';
 import { mergeFiles } from './merge.ts';
-import { at, placed, runAt } from './place.ts';
+import { atPath, withErrorPath, runAtPath } from './place.ts';
 import { composeSchema } from './schema.ts';
 import { FILE_OBJECT, NETWORK, SERVICE, VOLUME } from './shapes.ts';
 import type { ComposeFile, External, FileObjectConfig, NetworkConfig, ServiceConfig, VolumeConfig } from './types.ts';
-import { violation } from './validate.ts';
+import { findViolation } from './validate.ts';
 import { goString } from './values.ts';
 import { Float, Timestamp } from './yaml/scalar.ts';
-import { emptyMap, ForeignMap, isMap, readYaml, YamlError, type Yaml, type YamlMap } from './yaml/read.ts';
+import { emptyMap, NonStringKeyMap, isMap, readYaml, YamlError, type Yaml, type YamlMap } from './yaml/read.ts';
 
 type ComposeDialect = Era['capabilities']['compose'];
 
@@ -30,7 +30,7 @@ export interface ComposeSources {
 }
 
 /** Thrown if a file uses options from Compose format 2 that stacks don't support. */
-export class ForbiddenOptions extends CliError {
+export class ForbiddenOptionsError extends CliError {
 	override name = 'ForbiddenOptions';
 	constructor(readonly options: readonly string[]) {
 		super('Configuration contains forbidden properties');
@@ -38,7 +38,7 @@ export class ForbiddenOptions extends CliError {
 }
 
 /** Thrown if a file isn't valid YAML. */
-export class SyntaxFault extends CliError {
+export class ComposeSyntaxError extends CliError {
 	override name = 'SyntaxFault';
 	constructor(
 		message: string,
@@ -59,7 +59,7 @@ export function parseCompose(text: string, { versionless }: ComposeDialect): Yam
 	try {
 		value = readYaml(text);
 	} catch (error) {
-		if (error instanceof YamlError) throw new SyntaxFault(error.message, error.line);
+		if (error instanceof YamlError) throw new ComposeSyntaxError(error.message, error.line);
 		throw error;
 	}
 	if (!isMap(value)) throw new CliError(`${versionless ? 'top' : 'Top'}-level object must be a mapping`);
@@ -75,7 +75,7 @@ export function* loadCompose(sources: ComposeSources, skipInterpolation = false)
 		const own = versionOf(content, dialect);
 		if (own !== version) throw new CliError(`version mismatched between two composefiles : ${version} and ${own}`);
 		const forbidden = optionsIn([content], Object.keys(FORBIDDEN));
-		if (forbidden.length > 0) throw new ForbiddenOptions(forbidden);
+		if (forbidden.length > 0) throw new ForbiddenOptionsError(forbidden);
 		const filled = skipInterpolation ? content : interpolate(content, (name) => sources.environment.get(name));
 		checkSchema(filled, version, dialect, skipInterpolation);
 		files.push({ name, content: yield* loadFile(filled, version, sources) });
@@ -85,9 +85,12 @@ export function* loadCompose(sources: ComposeSources, skipInterpolation = false)
 
 /** Validates a service's image reference, as clients have done since Docker 25.0. @throws CliError */
 export function checkImage(name: string, { image }: ServiceConfig): void {
-	const fault = image === undefined ? 'no image specified' : imageFault(image);
-	if (fault === undefined) return;
-	throw placed(['services', name, 'image'], new CliError(`invalid image reference for service ${name}: ${fault}`));
+	const problem = image === undefined ? 'no image specified' : imageReferenceError(image);
+	if (problem === undefined) return;
+	throw withErrorPath(
+		['services', name, 'image'],
+		new CliError(`invalid image reference for service ${name}: ${problem}`)
+	);
 }
 
 /** Returns the subset of `options` that any service in the files uses, sorted. */
@@ -136,10 +139,10 @@ function versionOf(file: YamlMap, { newest, versionless }: ComposeDialect): stri
 function checkSchema(file: YamlMap, version: string, { newest }: ComposeDialect, isRaw: boolean): void {
 	const minor = /^3\.(\d|1\d)$/.exec(version)?.[1];
 	if (minor === undefined || Number(minor) > newest) {
-		throw placed(['version'], new CliError(`unsupported Compose file version: ${version}`));
+		throw withErrorPath(['version'], new CliError(`unsupported Compose file version: ${version}`));
 	}
-	const fault = violation(composeSchema(Number(minor)), asJson(file, isRaw));
-	if (fault !== undefined) throw placed(fault.place, new SchemaError(fault.text));
+	const problem = findViolation(composeSchema(Number(minor)), asJson(file, isRaw));
+	if (problem !== undefined) throw withErrorPath(problem.place, new SchemaError(problem.text));
 }
 
 /**
@@ -147,7 +150,7 @@ function checkSchema(file: YamlMap, version: string, { newest }: ComposeDialect,
  * like nil slices in Go.
  */
 function asJson(value: Yaml, isRaw: boolean): unknown {
-	if (value instanceof ForeignMap) {
+	if (value instanceof NonStringKeyMap) {
 		throw new CliError('json: unsupported type: map[interface {}]interface {}');
 	}
 	if (value instanceof Timestamp) return value.toJSON();
@@ -160,9 +163,11 @@ function asJson(value: Yaml, isRaw: boolean): unknown {
 		return value.value;
 	}
 	if (Array.isArray(value))
-		return value.length === 0 && isRaw ? null : value.map((item, i) => at([`${i}`], () => asJson(item, isRaw)));
+		return value.length === 0 && isRaw ? null : value.map((item, i) => atPath([`${i}`], () => asJson(item, isRaw)));
 	if (!isMap(value)) return value;
-	return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, at([key], () => asJson(item, isRaw))]));
+	return Object.fromEntries(
+		Object.entries(value).map(([key, item]) => [key, atPath([key], () => asJson(item, isRaw))])
+	);
 }
 
 function section(file: YamlMap, key: string): YamlMap {
@@ -173,15 +178,15 @@ function section(file: YamlMap, key: string): YamlMap {
 function* loadFile(file: YamlMap, version: string, sources: ComposeSources): Process<ComposeFile> {
 	const services = new Map<string, ServiceConfig>();
 	for (const [name, value] of sortedEntries(section(file, 'services'))) {
-		services.set(name, yield* runAt(['services', name], loadService(value as YamlMap, sources)));
+		services.set(name, yield* runAtPath(['services', name], loadService(value as YamlMap, sources)));
 	}
 	return {
 		version,
 		services,
-		networks: yield* runAt(['networks'], loadNetworks(section(file, 'networks'), version, sources)),
-		volumes: yield* runAt(['volumes'], loadVolumes(section(file, 'volumes'), version, sources)),
-		secrets: yield* runAt(['secrets'], loadFileObjects(section(file, 'secrets'), 'secret', version, sources)),
-		configs: yield* runAt(['configs'], loadFileObjects(section(file, 'configs'), 'config', version, sources)),
+		networks: yield* runAtPath(['networks'], loadNetworks(section(file, 'networks'), version, sources)),
+		volumes: yield* runAtPath(['volumes'], loadVolumes(section(file, 'volumes'), version, sources)),
+		secrets: yield* runAtPath(['secrets'], loadFileObjects(section(file, 'secrets'), 'secret', version, sources)),
+		configs: yield* runAtPath(['configs'], loadFileObjects(section(file, 'configs'), 'config', version, sources)),
 		extras: extrasOf(file) ?? new Map<string, unknown>()
 	};
 }
@@ -197,7 +202,10 @@ function* loadService(value: YamlMap, sources: ComposeSources): Process<ServiceC
 	const environment = new Map<string, string | null>();
 	for (const [i, path] of (service.env_file ?? []).entries()) {
 		const fromFile = new Map<string, string | null>();
-		for (const line of yield* runAt(['env_file', `${i}`], sources.envFile(absolute(sources.workingDirectory, path)))) {
+		for (const line of yield* runAtPath(
+			['env_file', `${i}`],
+			sources.envFile(absolute(sources.workingDirectory, path))
+		)) {
 			const sign = line.indexOf('=');
 			if (sign < 0) fromFile.set(line, null);
 			else fromFile.set(line.slice(0, sign), line.slice(sign + 1));
@@ -209,7 +217,7 @@ function* loadService(value: YamlMap, sources: ComposeSources): Process<ServiceC
 	for (const [i, volume] of (service.volumes ?? []).entries()) {
 		if (volume.type !== 'bind') continue;
 		if (!volume.source)
-			throw placed(
+			throw withErrorPath(
 				['volumes', `${i}`],
 				new CliError('invalid mount config for type "bind": field Source must not be empty')
 			);
@@ -257,7 +265,7 @@ function* loadVolumes(volumes: YamlMap, version: string, sources: ComposeSources
 		if (!volume.external?.external) continue;
 		for (const key of ['driver', 'driver_opts', 'labels'] as const) {
 			if (volume[key] === undefined) continue;
-			throw placed(
+			throw withErrorPath(
 				[name, key],
 				new CliError(`conflicting parameters "external" and "${key}" specified for volume "${name}"`)
 			);
@@ -279,7 +287,7 @@ function* loadFileObjects(
 		if (object.external?.external) yield* nameExternal(kind, name, object, minorOf(version) >= 5, sources);
 		else if (object.driver !== undefined) {
 			if (object.file !== undefined) {
-				throw placed(
+				throw withErrorPath(
 					[name, 'file'],
 					new CliError(`${kind} ${name}: ${kind}.driver and ${kind}.file conflict; only use ${kind}.driver`)
 				);
@@ -301,7 +309,7 @@ function* nameExternal(
 	const oldName = object.external?.name;
 	if (oldName) {
 		if (object.name !== undefined) {
-			throw placed(
+			throw withErrorPath(
 				[name, 'external'],
 				new CliError(`${kind} ${name}: ${kind}.external.name and ${kind}.name conflict; only use ${kind}.name`)
 			);

@@ -1,6 +1,6 @@
 // Detects values that Docker silently accepts but that are almost certainly mistakes.
-import { mapTexts } from './interpolate.ts';
-import type { Place } from './place.ts';
+import { mapStrings } from './interpolate.ts';
+import type { KeyPath } from './place.ts';
 import type { YamlMap } from './yaml/read.ts';
 
 /** Matches the valid constraint keys. Swarm accepts other keys too, but then no node matches (swarm/constraint.ts). */
@@ -15,9 +15,9 @@ export interface Misread {
 	word: string;
 }
 
-export function misreadValues(content: YamlMap): (Misread & { place: Place })[] {
-	const found: (Misread & { place: Place })[] = [];
-	mapTexts(content, (text, [section, , ...keys], place) => {
+export function misreadValues(content: YamlMap): (Misread & { place: KeyPath })[] {
+	const found: (Misread & { place: KeyPath })[] = [];
+	mapStrings(content, (text, [section, , ...keys], place) => {
 		const misread = section === 'services' && !text.includes('$') && misreadValue(keys.join('.'), text);
 		if (misread) found.push({ ...misread, place });
 		return text;

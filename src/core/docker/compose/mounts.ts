@@ -1,6 +1,6 @@
 import { CliError } from '../errors.ts';
 import type { Mount } from '../../api/wire/service.ts';
-import { at } from './place.ts';
+import { atPath } from './place.ts';
 import type { StackName } from './stack-name.ts';
 import type { ServiceVolumeConfig, VolumeConfig } from './types.ts';
 
@@ -10,7 +10,7 @@ export function mountsOf(
 	known: ReadonlyMap<string, VolumeConfig>,
 	stack: StackName
 ): Mount[] {
-	return volumes.map((volume, i) => at(['volumes', `${i}`], () => mountOf(volume, known, stack)));
+	return volumes.map((volume, i) => atPath(['volumes', `${i}`], () => mountOf(volume, known, stack)));
 }
 
 type Option = 'bind' | 'cluster' | 'image' | 'tmpfs' | 'volume';

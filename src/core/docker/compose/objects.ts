@@ -10,7 +10,7 @@ import type { SecretSpec } from '../../api/wire/secret.ts';
 import type { ConfigReference, SecretReference } from '../../api/wire/service.ts';
 import type { FileReference } from '../values/file-reference.ts';
 import type { Process } from '../../sim/process.ts';
-import { at } from './place.ts';
+import { atPath } from './place.ts';
 import type { StackName } from './stack-name.ts';
 import type { ComposeFile, FileObjectConfig, FileReferenceConfig, ServiceConfig } from './types.ts';
 
@@ -116,7 +116,7 @@ export function* serviceConfigs(
 export function checkReferences(service: ServiceConfig, file: ComposeFile, stack: StackName): void {
 	for (const kind of ['secret', 'config'] as const)
 		for (const [i, reference] of (service[`${kind}s`] ?? []).entries())
-			at([`${kind}s`, `${i}`], () => fileReference(kind, reference, file[`${kind}s`], stack));
+			atPath([`${kind}s`, `${i}`], () => fileReference(kind, reference, file[`${kind}s`], stack));
 }
 
 function fileReference(

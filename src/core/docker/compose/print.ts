@@ -24,10 +24,10 @@ export function printCompose(file: ComposeFile): string {
 
 function mapOut(shape: Shape | undefined, values: ReadonlyMap<string, unknown>): Map<string, YamlOut> {
 	const keys = [...values.keys()].sort(compareKeys);
-	return new Map(keys.map((key) => [key, out(shape, values.get(key))]));
+	return new Map(keys.map((key) => [key, toOutput(shape, values.get(key))]));
 }
 
-function out(shape: Shape | undefined, value: unknown): YamlOut {
+function toOutput(shape: Shape | undefined, value: unknown): YamlOut {
 	if (value === null || value === undefined) return null;
 	if (shape?.kind === 'duration') return formatDuration(value as number);
 	if (shape?.kind === 'bytes') return String(value);
@@ -35,16 +35,16 @@ function out(shape: Shape | undefined, value: unknown): YamlOut {
 	if (shape?.kind === 'external') return externalOut(value);
 	if (shape?.kind === 'ulimit') return ulimitOut(value);
 	const of = shape && 'of' in shape ? shape.of : undefined;
-	if (Array.isArray(value)) return value.map((item) => out(of, item));
+	if (Array.isArray(value)) return value.map((item) => toOutput(of, item));
 	if (value instanceof Map) return mapOut(of, value as Map<string, unknown>);
-	return of ? out(of, value) : plainOut(value);
+	return of ? toOutput(of, value) : plainOut(value);
 }
 
 function structOut(shape: Extract<Shape, { kind: 'struct' }>, value: Record<string, unknown>): Map<string, YamlOut> {
 	const result = new Map<string, YamlOut>();
 	for (const field of shape.fields) {
 		const item = value[field.key];
-		if (item !== undefined) result.set(field.key, out(field.shape, item));
+		if (item !== undefined) result.set(field.key, toOutput(field.shape, item));
 		else if (field.always) result.set(field.key, field.shape.kind === 'string' ? '' : 0);
 	}
 	addExtras(result, value['extras'] as Map<string, unknown> | undefined);

@@ -25,7 +25,7 @@ const schemas = new Map<number, Schema>();
 
 export function composeSchema(minor: number): Schema {
 	let schema = schemas.get(minor);
-	if (!schema) schemas.set(minor, (schema = new SchemaOf(minor).file()));
+	if (!schema) schemas.set(minor, (schema = new SchemaBuilder(minor).file()));
 	return schema;
 }
 
@@ -52,7 +52,7 @@ const EXTENSION = /^x-/;
 
 type Properties = Record<string, Schema | undefined>;
 
-class SchemaOf {
+class SchemaBuilder {
 	constructor(private readonly minor: number) {}
 
 	file(): Schema {

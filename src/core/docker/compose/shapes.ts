@@ -6,7 +6,7 @@
 export type ScalarKind = 'string' | 'int' | 'uint' | 'bool' | 'float' | 'duration' | 'bytes';
 
 /** Kinds of values that have several syntaxes. Each kind has a decoder in transformers.ts. */
-export type SpecialKind =
+export type TransformKind =
 	| 'build'
 	| 'command'
 	| 'environment'
@@ -25,7 +25,7 @@ export type SpecialKind =
 
 export type Shape =
 	| { readonly kind: ScalarKind; readonly pointer?: true }
-	| { readonly kind: SpecialKind; readonly of?: Shape }
+	| { readonly kind: TransformKind; readonly of?: Shape }
 	| { readonly kind: 'list'; readonly of: Shape }
 	| { readonly kind: 'map'; readonly of: Shape }
 	| { readonly kind: 'struct'; readonly fields: readonly Field[]; readonly pointer?: true };

@@ -3,18 +3,18 @@ import { cutPair } from '../values/csv.ts';
 import { parsePortMapping } from '../values/port.ts';
 import { shellWords } from '../values/shell-words.ts';
 import type { Decoder } from './decode.ts';
-import type { Shape, SpecialKind } from './shapes.ts';
+import type { Shape, TransformKind } from './shapes.ts';
 import { goString, goTypeName, type Decoded } from './values.ts';
 import { parseVolume } from './volume-spec.ts';
 import { emptyMap, isMap, type Yaml } from './yaml/read.ts';
 
-type Special = (decoder: Decoder, of: Shape | undefined, value: Yaml, name: string) => Decoded;
+type Transformer = (decoder: Decoder, of: Shape | undefined, value: Yaml, name: string) => Decoded;
 
 const TEXTS: Shape = { kind: 'list', of: { kind: 'string' } };
 const TEXT_MAP: Shape = { kind: 'map', of: { kind: 'string' } };
 
 /** Decoders for the values that have several syntaxes. Source: docker/cli cli/compose/loader (transformers). */
-export const SPECIALS: Record<SpecialKind, Special> = {
+export const TRANSFORMERS: Record<TransformKind, Transformer> = {
 	build: (decoder, of, value, name) =>
 		decoder.value(of!, typeof value === 'string' ? wrap('context', value) : value, name),
 	command: (decoder, _, value, name) => {

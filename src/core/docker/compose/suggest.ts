@@ -22,7 +22,7 @@ const ITEM = '[]';
  * Suggested values for fields that the schema declares as plain strings. Each pattern matches a space-separated key
  * path.
  */
-const WORDS: readonly (readonly [RegExp, readonly string[]])[] = [
+const KNOWN_VALUES: readonly (readonly [RegExp, readonly string[]])[] = [
 	[/ deploy mode$/, ['replicated', 'global', 'replicated-job', 'global-job']],
 	[/ deploy endpoint_mode$/, ['vip', 'dnsrr']],
 	[/ update_config failure_action$/, ['pause', 'continue', 'rollback']],
@@ -51,20 +51,19 @@ export function suggestions(text: string, offset: number, newest: number): Sugge
 	const minor = Math.min(newest, Number(/^version: *["']?3\.(\d+)/m.exec(text)?.[1] ?? newest));
 	const [, lead, key, flow, word] = /^( *(?:- +)*)(?:([\w.-]+): +(\[(?:[^\]]*,)? *)?)?([\w.-]*)$/.exec(typed) ?? [];
 	if (lead === undefined || word === undefined) return undefined;
-	const place = [...placeAt(lines, row, lead), ...(key === undefined ? [] : [key]), ...(flow ? [ITEM] : [])];
-	const schemas = schemasAt(composeSchema(minor), place);
+	const path = [...pathAt(lines, row, lead), ...(key === undefined ? [] : [key]), ...(flow ? [ITEM] : [])];
+	const schemas = schemasAt(composeSchema(minor), path);
 	const options: Suggestion[] = [];
-	if (key !== undefined || place.at(-1) === ITEM) {
+	if (key !== undefined || path.at(-1) === ITEM) {
 		const isList = key === undefined || flow !== undefined;
 		const takesValue = !isList || flow !== undefined || lead.includes('-');
-		for (const value of takesValue && schemas.length > 0 ? valuesAt(place, schemas, lines) : [])
+		for (const value of takesValue && schemas.length > 0 ? valuesAt(path, schemas, lines) : [])
 			options.push({ word: value, kind: 'value', isIgnored: false });
 	}
 	if (key === undefined) {
-		const present = keysBeside(lines, row, lead);
+		const present = siblingKeys(lines, row, lead);
 		for (const [name, schema] of schemas.flatMap(({ properties = {} }) => Object.entries(properties)))
-			if (!present.has(name))
-				options.push({ word: name, kind: kindOf(schema), isIgnored: isIgnored([...place, name]) });
+			if (!present.has(name)) options.push({ word: name, kind: kindOf(schema), isIgnored: isIgnored([...path, name]) });
 	}
 	return options.length > 0 ? { from: offset - word.length, options } : undefined;
 }
@@ -76,8 +75,8 @@ const leadOf = (line: string): string => /^ *(?:- +)*/.exec(line)![0];
  * Returns the key path of a line.
  * @param lead the line's leading spaces and dashes
  */
-function placeAt(lines: readonly string[], row: number, lead: string): string[] {
-	const place: string[] = [];
+function pathAt(lines: readonly string[], row: number, lead: string): string[] {
+	const path: string[] = [];
 	/** The next parent must start to the left of this column. */
 	let column = lead.length;
 	const takeDashes = (start: string): void => {
@@ -86,7 +85,7 @@ function placeAt(lines: readonly string[], row: number, lead: string): string[] 
 			column > 0 && dash >= 0;
 			dash = start.lastIndexOf('-', dash - 2)
 		) {
-			place.unshift(ITEM);
+			path.unshift(ITEM);
 			// Add 0.5, because YAML allows a list's dashes to start in the same column as the parent key.
 			column = dash + 0.5;
 			if (dash < 2) break;
@@ -98,16 +97,16 @@ function placeAt(lines: readonly string[], row: number, lead: string): string[] 
 		const start = leadOf(line);
 		const key = KEY.exec(line)?.[2];
 		if (key !== undefined && start.length < column) {
-			place.unshift(key);
+			path.unshift(key);
 			column = start.length;
 		}
 		takeDashes(start);
 	}
-	return place;
+	return path;
 }
 
 /** Returns the other keys in the mapping that contains this line. */
-function keysBeside(lines: readonly string[], row: number, lead: string): Set<string> {
+function siblingKeys(lines: readonly string[], row: number, lead: string): Set<string> {
 	const keys = new Set<string>();
 	const take = (line: string): void => {
 		const [, start, key] = KEY.exec(line) ?? [];
@@ -127,9 +126,9 @@ function keysBeside(lines: readonly string[], row: number, lead: string): Set<st
 
 const alternativesOf = (schema: Schema): Schema[] => schema.oneOf?.flatMap(alternativesOf) ?? [schema];
 
-function schemasAt(root: Schema, place: readonly string[]): Schema[] {
+function schemasAt(root: Schema, path: readonly string[]): Schema[] {
 	let schemas = [root];
-	for (const key of place) {
+	for (const key of path) {
 		schemas = schemas
 			.flatMap(({ items, properties = {}, patterns = [] }) => {
 				if (key === ITEM) return items ?? [];
@@ -146,12 +145,12 @@ function kindOf(schema: Schema): Suggestion['kind'] {
 	return type === 'object' ? 'mapping' : type === 'array' ? 'list' : 'text';
 }
 
-function valuesAt(place: readonly string[], schemas: readonly Schema[], lines: readonly string[]): string[] {
-	const joined = place.join(' ');
+function valuesAt(path: readonly string[], schemas: readonly Schema[], lines: readonly string[]): string[] {
+	const joined = path.join(' ');
 	const section = /^services \S+ (networks|volumes|secrets|configs) \[](?: source)?$/.exec(joined)?.[1];
 	return [
 		...schemas.flatMap((schema) => schema.enum ?? (schema.types?.includes('boolean') ? ['true', 'false'] : [])),
-		...(WORDS.find(([end]) => end.test(joined))?.[1] ?? []),
+		...(KNOWN_VALUES.find(([end]) => end.test(joined))?.[1] ?? []),
 		...(section === undefined ? [] : namesIn(lines, section))
 	];
 }
@@ -160,5 +159,5 @@ function valuesAt(place: readonly string[], schemas: readonly Schema[], lines: r
 function namesIn(lines: readonly string[], section: string): string[] {
 	const row = lines.findIndex((line) => line.startsWith(`${section}:`));
 	const first = row < 0 ? undefined : lines.slice(row + 1).find((line) => !isBlank(line));
-	return first?.startsWith(' ') ? [...keysBeside(lines.slice(row), 0, leadOf(first))] : [];
+	return first?.startsWith(' ') ? [...siblingKeys(lines.slice(row), 0, leadOf(first))] : [];
 }

@@ -3,7 +3,7 @@
 export type Lookup = (name: string) => string | undefined;
 
 /** Thrown for invalid `$` syntax, or if a required variable isn't set. */
-export class TemplateFault extends Error {
+export class InterpolationError extends Error {
 	override name = 'TemplateFault';
 }
 
@@ -11,25 +11,25 @@ const VARIABLE = /\$(?:(\$)|([_a-z][_a-z0-9]*(?::?[-?][^}]*)?)|\{([_a-z][_a-z0-9
 
 /** Expands the variables in one string. @throws InterpolationError */
 export function substitute(template: string, lookup: Lookup): string {
-	let fault: TemplateFault | undefined;
+	let failure: InterpolationError | undefined;
 	const text = template.replace(VARIABLE, (_, escaped?: string, named?: string, braced?: string) => {
 		if (escaped !== undefined) return escaped;
 		const expression = named ?? braced;
 		if (expression === undefined) {
-			fault = new TemplateFault(template);
+			failure = new InterpolationError(template);
 			return '';
 		}
 		try {
 			// As in Docker, a valid variable clears any error from earlier in the string.
-			fault = undefined;
+			failure = undefined;
 			return evaluate(expression, lookup);
 		} catch (error) {
-			if (!(error instanceof TemplateFault)) throw error;
-			fault = error;
+			if (!(error instanceof InterpolationError)) throw error;
+			failure = error;
 			return '';
 		}
 	});
-	if (fault) throw fault;
+	if (failure) throw failure;
 	return text;
 }
 
@@ -42,7 +42,7 @@ function evaluate(expression: string, lookup: Lookup): string {
 		const rest = expression.slice(at + operator.length);
 		const value = lookup(name);
 		if (!isMissing(value)) return value ?? '';
-		if (isRequired) throw new TemplateFault(`required variable ${name} is missing a value: ${rest}`);
+		if (isRequired) throw new InterpolationError(`required variable ${name} is missing a value: ${rest}`);
 		return rest;
 	}
 	return lookup(expression) ?? '';

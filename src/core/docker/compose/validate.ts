@@ -1,7 +1,7 @@
 import { ValueError } from '../errors.ts';
 import { parseDurationNs } from '../format/go-values.ts';
 import { parsePortMapping } from '../values/port.ts';
-import type { Place } from './place.ts';
+import type { KeyPath } from './place.ts';
 import type { JsonType, Schema } from './schema.ts';
 
 /**
@@ -9,7 +9,7 @@ import type { JsonType, Schema } from './schema.ts';
  * the value is valid. Keys are visited in alphabetical order instead of Go's random order.
  * Source: xeipuuv/gojsonschema and docker/cli cli/compose/schema.
  */
-export function violation(schema: Schema, value: unknown): { text: string; place: Place } | undefined {
+export function findViolation(schema: Schema, value: unknown): { text: string; place: KeyPath } | undefined {
 	const { errors } = check(schema, value, []);
 	if (errors.length === 0) return undefined;
 	let most = 0;
@@ -26,7 +26,7 @@ export function violation(schema: Schema, value: unknown): { text: string; place
 
 interface Violation {
 	readonly field: string;
-	readonly place: Place;
+	readonly place: KeyPath;
 	readonly depth: number;
 	readonly text: string;
 	/** The allowed types, if this is a type error. */

@@ -44,7 +44,7 @@ export function parseReference(text: string): ImageReference {
 	if (image) return image;
 	if (/^[0-9a-f]{64}$/.test(text))
 		throw new CliError(`invalid repository name (${text}), cannot specify 64-byte hexadecimal strings`);
-	throw new CliError(imageFault(text) ?? 'invalid reference format');
+	throw new CliError(imageReferenceError(text) ?? 'invalid reference format');
 }
 
 /** Shortens an image reference for tables. The digest is dropped if there's a tag. */
@@ -65,7 +65,7 @@ export function withDefaultTag(text: string): string {
 /**
  * Returns the error message for an invalid image reference, or undefined if it's valid. Source: distribution/reference.
  */
-export function imageFault(text: string): string | undefined {
+export function imageReferenceError(text: string): string | undefined {
 	if (/^[0-9a-f]{64}$/.test(text) || parseImage(text)) return undefined;
 	const slash = text.indexOf('/');
 	const first = slash < 0 ? '' : text.slice(0, slash);

@@ -1,7 +1,7 @@
 import type { CommandContext } from '../context.ts';
 import { CliError } from '../errors.ts';
 import { MESSAGES } from '../messages.ts';
-import { templateFault } from './list.ts';
+import { wrapTemplateError } from './list.ts';
 import { Template, TemplateError } from './template.ts';
 import type { EraId } from '../../era/era.ts';
 import { rewriteError } from '../../era/rows.ts';
@@ -62,7 +62,7 @@ function renderer(era: EraId, { format, type, falls, nested }: InspectOptions): 
 	try {
 		template = new Template(format);
 	} catch (error) {
-		throw templateFault(error, nested ? 1 : 64);
+		throw wrapTemplateError(error, nested ? 1 : 64);
 	}
 	const render = (found: unknown): string => {
 		try {
@@ -76,7 +76,7 @@ function renderer(era: EraId, { format, type, falls, nested }: InspectOptions): 
 		try {
 			return render(found);
 		} catch (error) {
-			throw templateFault(error);
+			throw wrapTemplateError(error);
 		}
 	};
 }

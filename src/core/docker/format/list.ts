@@ -28,12 +28,12 @@ export function renderList<T>(era: Era, options: ListOptions<T>, configured = ''
 			head: (titles) => template.executeHeader(new Row(options.typeName, titles))
 		});
 	} catch (error) {
-		throw templateFault(error);
+		throw wrapTemplateError(error);
 	}
 }
 
 /** Converts a template error to a CliError. Other errors are returned unchanged. */
-export function templateFault(error: unknown, exitCode = 1): unknown {
+export function wrapTemplateError(error: unknown, exitCode = 1): unknown {
 	if (error instanceof TemplateError || error instanceof TemplateSyntaxError) {
 		return new CliError(`template parsing error: ${error.message}`, exitCode);
 	}

@@ -8,7 +8,7 @@ import { parseTime } from '../../formats/go-time.ts';
  * is rounded down to a whole second. Source: moby api/types/time/timestamp.go.
  * @param flag the flag name to show in errors
  */
-export function parseMoment(text: string, nowMs: number, flag?: string): string {
+export function parseTimestamp(text: string, nowMs: number, flag?: string): string {
 	if (/^\d+(\.\d+)?$/.test(text)) return text;
 	try {
 		return String(Math.floor((nowMs - parseDurationNs(text) / 1e6) / 1000));

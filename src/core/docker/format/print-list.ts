@@ -45,20 +45,20 @@ export function* printList<T>(context: CommandContext, options: ListOptions<T>):
 }
 
 /** Renders a table's rows and its header. */
-interface Filler {
+interface RowRenderer {
 	row(cells: ReadonlyMap<string, unknown>): string;
 	head(titles: ReadonlyMap<string, unknown>): string;
 }
 
-export function layOut<T>(era: Era, options: ListOptions<T>, isTable: boolean, filler: Filler): string {
+export function layOut<T>(era: Era, options: ListOptions<T>, isTable: boolean, renderer: RowRenderer): string {
 	const columns = options.columns.filter((column) => isInEra(era.id, column));
 	const worded = era.capabilities.spacedUnits ? columns.map(inSpacedUnits) : columns;
 	const end = options.endsInTab ? '\t\n' : '\n';
-	const lines = options.rows.map((row) => filler.row(cellsOf(worded, row)) + end).join('');
+	const lines = options.rows.map((row) => renderer.row(cellsOf(worded, row)) + end).join('');
 	if (!isTable) return lines;
 	const titles = new Map(columns.map((column) => [column.name, headerCell(column)]));
 	return alignColumns(
-		filler.head(titles) + '\n' + lines,
+		renderer.head(titles) + '\n' + lines,
 		options.minWidth ?? era.capabilities.tableWidth,
 		options.padding
 	);

@@ -24,11 +24,11 @@ interface ClientTypes {
 const LINES = [SWARM_TYPES, CONTAINER_TYPES, OBJECT_TYPES, SYSTEM_TYPES].join('').split('\n');
 const LINE = /^(.*?)(?: was (\S+))?((?: (?:since|until) \S+)*)$/;
 
-const OF_ERA = new Map<EraId, ClientTypes>();
+const typesByEra = new Map<EraId, ClientTypes>();
 
 export function clientTypes(era: EraId = DEFAULT_ERA): ClientTypes {
-	let types = OF_ERA.get(era);
-	if (!types) OF_ERA.set(era, (types = typesIn(era)));
+	let types = typesByEra.get(era);
+	if (!types) typesByEra.set(era, (types = typesIn(era)));
 	return types;
 }
 

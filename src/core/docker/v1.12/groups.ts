@@ -72,35 +72,35 @@ const SWARM_GROUPS: readonly OldGroup[] = [
  * Builds the `network` and `volume` groups from the modern commands, with Docker 1.12's descriptions. Their output only
  * differs in column widths. Source: api/client/{network,volume} in both 1.12 tags.
  */
-function groupsAsToday(today: readonly Command[]): OldGroup[] {
-	const asToday = (path: string, rc1: string, final = rc1): Command[] => {
-		const row = today.find((command) => command.path === path)!;
+function reusedGroups(modern: readonly Command[]): OldGroup[] {
+	const reuse = (path: string, rc1: string, final = rc1): Command[] => {
+		const row = modern.find((command) => command.path === path)!;
 		return [
 			{ ...row, short: rc1, until: '1.12.0-rc1' },
 			{ ...row, short: final, since: '1.12.3' }
 		];
 	};
 	const network = [
-		asToday('network connect', 'Connects a container to a network', 'Connect a container to a network'),
-		asToday('network create', 'Create a network'),
-		asToday('network disconnect', 'Disconnects container from a network', 'Disconnect a container from a network'),
-		asToday(
+		reuse('network connect', 'Connects a container to a network', 'Connect a container to a network'),
+		reuse('network create', 'Create a network'),
+		reuse('network disconnect', 'Disconnects container from a network', 'Disconnect a container from a network'),
+		reuse(
 			'network inspect',
 			'Displays detailed information on one or more networks',
 			'Display detailed information on one or more networks'
 		),
-		asToday('network ls', 'List networks'),
-		asToday('network rm', 'Remove a network', 'Remove one or more networks')
+		reuse('network ls', 'List networks'),
+		reuse('network rm', 'Remove a network', 'Remove one or more networks')
 	];
 	const volume = [
-		asToday('volume create', 'Create a volume'),
-		asToday(
+		reuse('volume create', 'Create a volume'),
+		reuse(
 			'volume inspect',
 			'Return low-level information on a volume',
 			'Display detailed information on one or more volumes'
 		),
-		asToday('volume ls', 'List volumes'),
-		asToday('volume rm', 'Remove a volume', 'Remove one or more volumes')
+		reuse('volume ls', 'List volumes'),
+		reuse('volume rm', 'Remove a volume', 'Remove one or more volumes')
 	];
 	return [
 		{ path: 'network', short: 'Manage Docker networks', commands: network.flat() },
@@ -114,22 +114,25 @@ function groupsAsToday(today: readonly Command[]): OldGroup[] {
  */
 export function swarmGroupNamed(path: string, era: EraId): OldGroup | undefined {
 	const group = SWARM_GROUPS.find((row) => row.path === path);
-	return group && knownIn(era, group);
+	return group && groupForEra(era, group);
 }
 
 /** Returns all command groups of a Docker 1.12 client, sorted by name. */
-export function allGroups(era: EraId, today: readonly Command[]): OldGroup[] {
-	return [...groupsAsToday(today), ...SWARM_GROUPS]
-		.map((group) => knownIn(era, group))
+export function allGroups(era: EraId, modern: readonly Command[]): OldGroup[] {
+	return [...reusedGroups(modern), ...SWARM_GROUPS]
+		.map((group) => groupForEra(era, group))
 		.sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
-function knownIn(era: EraId, group: OldGroup): OldGroup {
-	return { ...group, commands: group.commands.filter((row) => isInEra(era, row)).map((row) => inItsWords(row, era)) };
+function groupForEra(era: EraId, group: OldGroup): OldGroup {
+	return {
+		...group,
+		commands: group.commands.filter((row) => isInEra(era, row)).map((row) => commandForEra(row, era))
+	};
 }
 
 /** Returns a command with Docker 1.12's flags and usage line. In 1.12, `volume create` takes no positional name. */
-export function inItsWords(row: Command, era: EraId): Command {
+export function commandForEra(row: Command, era: EraId): Command {
 	const { use = row.use } = helpTexts(row.path, era);
 	const flags = rowsForEra(era, row.flags);
 	return { ...row, use, flags, ...(row.path === 'volume create' ? { args: NO_ARGS } : {}) };

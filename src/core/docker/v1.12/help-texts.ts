@@ -11,7 +11,7 @@ interface HelpText {
 }
 
 /** Flag descriptions shared by `docker create` and `docker run`. */
-const OF_NEW_CONTAINERS: Readonly<Record<string, string>> = {
+const CREATE_FLAG_TEXTS: Readonly<Record<string, string>> = {
 	'blkio-weight': 'Block IO (relative weight), between 10 and 1000',
 	'blkio-weight-device': 'Block IO weight (relative device weight) (default [])',
 	device: 'Add a host device to the container (default [])',
@@ -31,7 +31,7 @@ const OF_NEW_CONTAINERS: Readonly<Record<string, string>> = {
 };
 
 const BOTH: Readonly<Record<string, HelpText>> = {
-	create: { flags: OF_NEW_CONTAINERS },
+	create: { flags: CREATE_FLAG_TEXTS },
 	inspect: {
 		use: '[OPTIONS] CONTAINER|IMAGE|TASK [CONTAINER|IMAGE|TASK...]',
 		flags: {
@@ -80,7 +80,7 @@ const BOTH: Readonly<Record<string, HelpText>> = {
 			volumes: 'Remove the volumes associated with the container'
 		}
 	},
-	run: { flags: OF_NEW_CONTAINERS },
+	run: { flags: CREATE_FLAG_TEXTS },
 	'service create': {
 		flags: {
 			'update-delay': 'Delay between updates (default 0s)'

@@ -16,7 +16,7 @@ import type { OldGroup } from './groups.ts';
 const HELP_FLAG: Flag = { name: 'help', type: 'bool', text: 'Print usage' };
 
 /** The default value that help shows for each list or map type. */
-const EMPTY: Readonly<Record<string, string>> = {
+const EMPTY_DEFAULTS: Readonly<Record<string, string>> = {
 	list: '[]',
 	filter: '[]',
 	strings: '[]',
@@ -43,11 +43,11 @@ export function commandHelp(command: Command, era: EraId): string {
 	const flags = command.flags
 		.filter((flag) => !flag.hidden && flag.name !== 'help')
 		.map((flag: OldFlag): Flag => {
-			const type = shownType(flag, AS_TEXT[command.path] ?? []);
+			const type = shownType(flag, STRING_TYPES[command.path] ?? []);
 			const text = texts[flag.name];
 			const { def: _def, shownType: _shown, ...rest } = flag;
 			if (text !== undefined) return { ...rest, type, text };
-			const { shownDefault: def = EMPTY[flag.type] ?? flag.def } = flag;
+			const { shownDefault: def = EMPTY_DEFAULTS[flag.type] ?? flag.def } = flag;
 			return { ...rest, type, ...(def === undefined || def === '0s' ? {} : { def }) };
 		});
 	const names = command.aliases?.length ? `\n\nAliases:\n  ${command.aliases.map(lastWord).join(', ')}` : '';
@@ -64,8 +64,11 @@ function shownType(flag: OldFlag, asText: readonly string[]): FlagType {
 }
 
 /** Flag types that were plain strings in Docker 1.12's `run` and `create`. */
-const OF_CONTAINERS: readonly string[] = ['bytes', 'swap-bytes', 'network'];
-const AS_TEXT: Readonly<Record<string, readonly string[]>> = { run: OF_CONTAINERS, create: OF_CONTAINERS };
+const CONTAINER_STRING_TYPES: readonly string[] = ['bytes', 'swap-bytes', 'network'];
+const STRING_TYPES: Readonly<Record<string, readonly string[]>> = {
+	run: CONTAINER_STRING_TYPES,
+	create: CONTAINER_STRING_TYPES
+};
 
 /** Formats flags in two columns, without their types. Source: docker/docker v1.12.3, pkg/mflag, PrintDefaults. */
 function mflagUsages(flags: readonly Flag[]): string {

@@ -9,7 +9,7 @@ import { EngineClient } from '../engine-client.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { allCommands } from '../late.ts';
-import { runAs } from '../run.ts';
+import { runWithLatency } from '../run.ts';
 import { LOCAL_HOST } from '../values/host.ts';
 import { allGroups, swarmGroupNamed, type OldGroup } from './groups.ts';
 import { commandHelp, groupHelp, topHelp, usageLine } from './help.ts';
@@ -21,16 +21,16 @@ import { oldTree, topCommand } from './tree.ts';
 export function clientProgram(options: DockerOptions): Required<Program> {
 	return {
 		name: 'docker',
-		run: (sys) => runAs(runMflagClient, options, sys),
+		run: (sys) => runWithLatency(runMflagClient, options, sys),
 		*complete(_machine, words, word) {
 			const { era, handler } = options;
-			const tree = oldTree(era.id, yield* todaysCommands());
+			const tree = oldTree(era.id, yield* loadModernCommands());
 			return yield* completeWord(tree, new EngineClient(handler, era, LOCAL_HOST), words, word);
 		}
 	};
 }
 
-function* todaysCommands(): Process<readonly Command[]> {
+function* loadModernCommands(): Process<readonly Command[]> {
 	return (yield* allCommands.load()).COMMAND_TREE.commands;
 }
 
@@ -59,7 +59,7 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 	}
 	const [name, ...rest] = isHelp ? [...words.slice(1), '--help'] : words;
 	const group =
-		swarmGroupNamed(name!, era.id) ?? allGroups(era.id, yield* todaysCommands()).find(({ path }) => path === name);
+		swarmGroupNamed(name!, era.id) ?? allGroups(era.id, yield* loadModernCommands()).find(({ path }) => path === name);
 	let command: Command | undefined;
 	let args = rest;
 	if (group) {
@@ -68,7 +68,7 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 		if (!command) return yield* printGroup(sys, group, rest, era.capabilities.joinTokens ? 125 : 1);
 		args = rest.slice(1);
 	} else {
-		command = topCommand(name!, era.id, yield* todaysCommands());
+		command = topCommand(name!, era.id, yield* loadModernCommands());
 	}
 	if (!command) {
 		if (top.some((row) => row.name === name)) throw new CliError(`swarmlab does not simulate docker ${name!}`);

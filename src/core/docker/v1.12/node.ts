@@ -3,7 +3,7 @@ import type { CommandContext } from '../context.ts';
 import { encodeFilters } from '../engine-client.ts';
 import { CliError } from '../errors.ts';
 import { inspectAll } from '../format/inspect.ts';
-import { decoded } from '../format/json.ts';
+import { normalizeTimes } from '../format/json.ts';
 import { filtersOf } from '../commands/list-filters.ts';
 import { inspect as inspectRow } from '../commands/node/inspect.ts';
 import { resolveSelf } from '../commands/node/lookup.ts';
@@ -22,7 +22,7 @@ const RC1 = { until: '1.12.0-rc1' } as const;
 const FINAL = { since: '1.12.3' } as const;
 
 /** Defines a command that updates each named node, even if nothing changes. It stops at the first error. */
-function changing(
+function nodeUpdateCommand(
 	verb: string,
 	short: string,
 	change: (node: Node) => void,
@@ -58,7 +58,7 @@ const manager = (node: Node): void => void (node.Spec.Role = 'manager');
 const worker = (node: Node): void => void (node.Spec.Role = 'worker');
 
 /** `node accept` admits a pending node that the swarm didn't accept automatically. */
-export const accept = changing(
+export const accept = nodeUpdateCommand(
 	'accept',
 	'Accept a node in the swarm',
 	accepted,
@@ -67,14 +67,14 @@ export const accept = changing(
 );
 
 export const promote: readonly Command[] = [
-	changing(
+	nodeUpdateCommand(
 		'promote',
 		'Promote a node to a manager in the swarm',
 		manager,
 		(name) => `${name} attempting to promote a node to a manager in the swarm.`,
 		RC1
 	),
-	changing(
+	nodeUpdateCommand(
 		'promote',
 		'Promote one or more nodes to manager in the swarm',
 		manager,
@@ -84,14 +84,14 @@ export const promote: readonly Command[] = [
 ];
 
 export const demote: readonly Command[] = [
-	changing(
+	nodeUpdateCommand(
 		'demote',
 		'Demote a node from manager in the swarm',
 		worker,
 		(name) => `${name} attempting to demote a manager in the swarm.`,
 		RC1
 	),
-	changing(
+	nodeUpdateCommand(
 		'demote',
 		'Demote one or more nodes from manager in the swarm',
 		worker,
@@ -103,12 +103,12 @@ export const demote: readonly Command[] = [
 const FORMAT_TEXT = 'Format the output using the given go template';
 const PRETTY_TEXT = 'Print the information in a human friendly format.';
 
-const inspectThen: Command = {
+const oldInspect: Command = {
 	...inspectRow,
 	*run(context) {
 		const format = context.flags.string('format');
 		const fetch = function* (name: string): Process<Node> {
-			return decoded(yield* context.engine.get<Node>(`/nodes/${yield* resolveSelf(context, name)}`));
+			return normalizeTimes(yield* context.engine.get<Node>(`/nodes/${yield* resolveSelf(context, name)}`));
 		};
 		if (!context.flags.bool('pretty'))
 			return yield* inspectAll(context, context.args, fetch, { format, type: 'swarm.Node' });
@@ -124,7 +124,7 @@ const inspectThen: Command = {
 
 export const inspect: readonly Command[] = [
 	{
-		...inspectThen,
+		...oldInspect,
 		short: 'Inspect a node in the swarm',
 		flags: [
 			{ name: 'format', short: 'f', type: 'string', text: FORMAT_TEXT },
@@ -133,7 +133,7 @@ export const inspect: readonly Command[] = [
 		...RC1
 	},
 	{
-		...inspectThen,
+		...oldInspect,
 		flags: [
 			{ name: 'format', short: 'f', type: 'string', text: FORMAT_TEXT },
 			{ name: 'pretty', type: 'bool', text: PRETTY_TEXT }

@@ -23,9 +23,9 @@ type Kind = keyof typeof KINDS;
 export type OldFlagRow = readonly [name: string, kind: Kind, text: string, more?: Partial<OldFlag>];
 
 /** Builds Docker 1.12 flags by combining the modern flags' parsing rules with the old help texts. */
-export function oldFlags(today: readonly Flag[], rows: readonly OldFlagRow[]): OldFlag[] {
+export function oldFlags(modern: readonly Flag[], rows: readonly OldFlagRow[]): OldFlag[] {
 	return rows.map(([name, kind, text, more]) => {
-		const row: Flag = today.find((flag) => flag.name === name) ?? { name, type: 'string', text };
+		const row: Flag = modern.find((flag) => flag.name === name) ?? { name, type: 'string', text };
 		const { def: _def, was: _was, since: _since, api: _api, ...known } = row;
 		return { ...known, ...KINDS[kind], text, ...more };
 	});

@@ -19,11 +19,11 @@ interface ServiceRow {
 const columns: Column<ServiceRow>[] = [
 	{ name: 'ID', header: 'ID', value: ({ service }) => shortId(service.ID) },
 	{ name: 'Name', header: 'NAME', value: ({ service }) => service.Spec.Name },
-	{ name: 'Count', header: 'SCALE', value: ({ service }) => wished(service), until: '1.12.0-rc1' },
+	{ name: 'Count', header: 'SCALE', value: ({ service }) => desiredReplicas(service), until: '1.12.0-rc1' },
 	{
 		name: 'Count',
 		header: 'REPLICAS',
-		value: ({ service, running }) => (service.Spec.Mode.Global ? 'global' : `${running}/${wished(service)}`),
+		value: ({ service, running }) => (service.Spec.Mode.Global ? 'global' : `${running}/${desiredReplicas(service)}`),
 		since: '1.12.3'
 	},
 	{ name: 'Image', header: 'IMAGE', value: ({ service }) => service.Spec.TaskTemplate.ContainerSpec?.Image ?? '' },
@@ -34,7 +34,7 @@ const columns: Column<ServiceRow>[] = [
 	}
 ];
 
-function wished({ Spec: { Mode: mode } }: Service): string {
+function desiredReplicas({ Spec: { Mode: mode } }: Service): string {
 	return mode.Global ? 'global' : String(mode.Replicated?.Replicas ?? 0);
 }
 

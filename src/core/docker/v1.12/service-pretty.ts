@@ -22,7 +22,7 @@ export function describeServiceRc1(service: Service): string {
 	text += `ContainerSpec:\n Image:\t\t${container.Image ?? ''}\n`;
 	if (container.Command?.length) text += ` Command:\t${container.Command.join(' ')}\n`;
 	if (container.Args?.length) text += ` Args:\t${container.Args.join(' ')}\n`;
-	return text + surroundings(container);
+	return text + describeEnvironment(container);
 }
 
 export function describeServiceFinal(service: Service, nowMs: number): string {
@@ -41,7 +41,7 @@ export function describeServiceFinal(service: Service, nowMs: number): string {
 	}
 	text += `ContainerSpec:\n Image:\t\t${container.Image ?? ''}\n`;
 	if (container.Args?.length) text += ` Args:\t\t${container.Args.join(' ')}\n`;
-	text += surroundings(container);
+	text += describeEnvironment(container);
 	if (container.Mounts?.length) {
 		text += ' Mounts:\n';
 		for (const mount of container.Mounts) {
@@ -77,7 +77,7 @@ function updateStatus({ UpdateStatus: status }: Service, nowMs: number): string 
 	return text + ` Message:\t${status.Message ?? ''}\n`;
 }
 
-function surroundings(container: ContainerSpec): string {
+function describeEnvironment(container: ContainerSpec): string {
 	let text = '';
 	if (container.Env?.length) text += ` Env:\t\t${container.Env.join(' ')}\n`;
 	if (container.Dir) text += ` Dir\t\t${container.Dir}\n`;

@@ -21,7 +21,7 @@ import { describeServiceFinal, describeServiceRc1 } from './service-pretty.ts';
 /** Source: docker/docker v1.12.0-rc1 and v1.12.3, api/client/service. */
 
 /** Derives a Docker 1.12 command from a modern one, dropping the modern aliases. */
-function then(row: Command, changes: Partial<Command>): Command {
+function oldCommand(row: Command, changes: Partial<Command>): Command {
 	const { aliases: _aliases, also: _also, ...rest } = row;
 	return { ...rest, ...changes };
 }
@@ -30,7 +30,7 @@ function then(row: Command, changes: Partial<Command>): Command {
  * Docker 1.12 always sends the restart policy and update config, even if no flags set them. Source:
  * api/client/service/opts.go.
  */
-export const create = then(createRow, {
+export const create = oldCommand(createRow, {
 	flags: CREATE_FLAGS,
 	*run(context) {
 		const spec = yield* serviceSpecOf(context);
@@ -50,31 +50,31 @@ export const create = then(createRow, {
 		return 0;
 	}
 });
-export const update = then(updateRow, { flags: UPDATE_FLAGS, short: 'Update a service' });
+export const update = oldCommand(updateRow, { flags: UPDATE_FLAGS, short: 'Update a service' });
 export const rm: readonly Command[] = [
-	then(rmRow, {
+	oldCommand(rmRow, {
 		use: '[OPTIONS] SERVICE',
 		short: 'Remove a service',
 		aliases: ['service rm', 'service remove'],
 		until: '1.12.0-rc1'
 	}),
-	then(rmRow, {
+	oldCommand(rmRow, {
 		use: '[OPTIONS] SERVICE [SERVICE...]',
 		short: 'Remove one or more services',
 		aliases: ['service rm', 'service remove'],
 		since: '1.12.3'
 	})
 ];
-const scaleThen = then(scaleRow, { short: 'Scale one or multiple services', flags: [] });
+const oldScale = oldCommand(scaleRow, { short: 'Scale one or multiple services', flags: [] });
 export const scale: readonly Command[] = [
-	{ ...scaleThen, use: 'SERVICE=SCALE [SERVICE=SCALE...]', until: '1.12.0-rc1' },
-	{ ...scaleThen, since: '1.12.3' }
+	{ ...oldScale, use: 'SERVICE=SCALE [SERVICE=SCALE...]', until: '1.12.0-rc1' },
+	{ ...oldScale, since: '1.12.3' }
 ];
 
 const FORMAT_TEXT = 'Format the output using the given go template';
 const PRETTY_TEXT = 'Print the information in a human friendly format.';
 
-const inspectThen = then(inspectRow, {
+const oldInspect = oldCommand(inspectRow, {
 	*run(context) {
 		const pretty = context.flags.bool('pretty');
 		const format = context.flags.string('format');
@@ -103,7 +103,7 @@ function* printPretty(context: CommandContext, fetch: (name: string) => Process<
 
 export const inspect: readonly Command[] = [
 	{
-		...inspectThen,
+		...oldInspect,
 		short: 'Inspect a service',
 		flags: [
 			{ name: 'format', short: 'f', type: 'string', text: FORMAT_TEXT },
@@ -112,7 +112,7 @@ export const inspect: readonly Command[] = [
 		until: '1.12.0-rc1'
 	},
 	{
-		...inspectThen,
+		...oldInspect,
 		flags: [
 			{ name: 'format', short: 'f', type: 'string', text: FORMAT_TEXT },
 			{ name: 'pretty', type: 'bool', text: PRETTY_TEXT }

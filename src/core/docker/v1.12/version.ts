@@ -1,6 +1,6 @@
 import { NO_ARGS, type Command } from '../command.ts';
 import { CliError } from '../errors.ts';
-import { templateFault } from '../format/list.ts';
+import { wrapTemplateError } from '../format/list.ts';
 import { Template } from '../format/template.ts';
 import type { VersionResponse } from '../../api/wire/system.ts';
 
@@ -23,12 +23,12 @@ export const version: Command = {
 			Arch: client.arch
 		};
 		let server: VersionResponse | undefined;
-		let fault: CliError | undefined;
+		let failure: CliError | undefined;
 		try {
 			server = yield* context.engine.get<VersionResponse>('/version');
 		} catch (error) {
 			if (!(error instanceof CliError)) throw error;
-			fault = error;
+			failure = error;
 		}
 		const theirs = server && { ...server, APIVersion: server.ApiVersion, BuildTime: server.BuildTime ?? '' };
 		const format = context.flags.string('format');
@@ -40,10 +40,10 @@ export const version: Command = {
 				const found = { Client: { ...ours, ApiVersion: ours.APIVersion }, Server: theirs ?? null };
 				yield* context.printLine(new Template(format).execute(found, 'types.VersionResponse', context.era.id));
 			} catch (error) {
-				throw templateFault(error, 64);
+				throw wrapTemplateError(error, 64);
 			}
 		}
-		if (fault) throw fault;
+		if (failure) throw failure;
 		return 0;
 	}
 };

@@ -8,9 +8,9 @@ import { parseBytes, parseUint10 } from '../format/go-values.ts';
 
 export function weightDevice(text: string): { Path: string; Weight: number } {
 	const { path, value } = split(text);
-	const fault = `invalid weight for device: ${text}`;
-	const weight = number(() => parseUint10(value, 16), fault);
-	if (weight > 0 && (weight < 10 || weight > 1000)) throw new ValueError(fault);
+	const message = `invalid weight for device: ${text}`;
+	const weight = number(() => parseUint10(value, 16), message);
+	if (weight > 0 && (weight < 10 || weight > 1000)) throw new ValueError(message);
 	return { Path: path, Weight: weight };
 }
 
@@ -40,11 +40,11 @@ function split(text: string): { path: string; value: string } {
 	return { path, value: text.slice(at + 1) };
 }
 
-function number(parse: () => number, fault: string): number {
+function number(parse: () => number, message: string): number {
 	try {
 		return parse();
 	} catch (error) {
-		if (error instanceof ValueError) throw new ValueError(fault);
+		if (error instanceof ValueError) throw new ValueError(message);
 		throw error;
 	}
 }

@@ -1,5 +1,5 @@
 /** Normalises a capability name, for example 'net_admin' to 'CAP_NET_ADMIN'. */
-export function capability(name: string): string {
+export function normalizeCapability(name: string): string {
 	const upper = name.trim().toUpperCase();
 	return upper === 'ALL' || upper === 'RESET' || upper.startsWith('CAP_') ? upper : `CAP_${upper}`;
 }
@@ -21,6 +21,6 @@ export function effectiveCapabilities(
 }
 
 function setOf(names: readonly string[]): Set<string> {
-	const set = new Set(names.map(capability));
+	const set = new Set(names.map(normalizeCapability));
 	return set.has('ALL') ? new Set(['ALL']) : set;
 }

@@ -8,7 +8,7 @@ export interface CredentialSpec {
 	Registry: string;
 }
 
-const PLACES = [
+const SCHEMES = [
 	['config://', 'Config'],
 	['file://', 'File'],
 	['registry://', 'Registry']
@@ -21,7 +21,7 @@ const PLACES = [
 export function parseCredentialSpec(text: string): CredentialSpec {
 	const spec: CredentialSpec = { Config: '', File: '', Registry: '' };
 	if (text === '') return spec;
-	const place = PLACES.find(([prefix]) => text.startsWith(prefix));
+	const place = SCHEMES.find(([prefix]) => text.startsWith(prefix));
 	if (!place) {
 		throw new ValueError(
 			'invalid credential spec: value must be prefixed with "config://", "file://", or "registry://"'

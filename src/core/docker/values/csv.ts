@@ -8,7 +8,7 @@ export function splitCsv(text: string): string[] {
 	let rest = text.replace(/^(?:\r?\n)+/, '');
 	if (rest === '') throw new ValueError('EOF');
 	const fields: string[] = [];
-	const fault = (at: number, why: string): ValueError => {
+	const parseError = (at: number, why: string): ValueError => {
 		const before = text.slice(0, at);
 		const line = before.split('\n').length;
 		const column = bytes(before.slice(before.lastIndexOf('\n') + 1)) + 1;
@@ -20,14 +20,15 @@ export function splitCsv(text: string): string[] {
 		if (!rest.startsWith('"')) {
 			const field = /^[^,\n]*/.exec(rest)![0];
 			const quote = field.indexOf('"');
-			if (quote >= 0) throw fault(position() + quote, 'bare " in non-quoted-field');
+			if (quote >= 0) throw parseError(position() + quote, 'bare " in non-quoted-field');
 			fields.push(field);
 			rest = rest.slice(field.length);
 		} else {
 			const field = /^"((?:[^"]|"")*)"/.exec(rest);
-			if (!field) throw fault(text.length, 'extraneous or missing " in quoted-field');
+			if (!field) throw parseError(text.length, 'extraneous or missing " in quoted-field');
 			rest = rest.slice(field[0].length);
-			if (rest !== '' && !/^[,\n]/.test(rest)) throw fault(position() - 1, 'extraneous or missing " in quoted-field');
+			if (rest !== '' && !/^[,\n]/.test(rest))
+				throw parseError(position() - 1, 'extraneous or missing " in quoted-field');
 			fields.push(field[1]!.replaceAll('""', '"'));
 		}
 		if (!rest.startsWith(',')) return fields;

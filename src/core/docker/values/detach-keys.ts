@@ -1,5 +1,5 @@
 /** Detects the detach key sequence in terminal input, buffering partial matches. Source: moby/term proxy.go. */
-export class DetachWatch {
+export class DetachDetector {
 	private held = '';
 
 	constructor(private readonly keys: string) {}

@@ -32,7 +32,7 @@ export function parseDevice(text: string): DeviceMapping {
 }
 
 /** Returns true for a Container Device Interface name, such as `vendor.com/class=name`. */
-export function isDeviceName(text: string): boolean {
+export function isCdiDevice(text: string): boolean {
 	return /^[A-Za-z][\w.-]*\/[A-Za-z][\w-]*=[\w.:-]+$/.test(text);
 }
 

@@ -5,13 +5,13 @@ import { cutPair, splitCsv } from './csv.ts';
 export type ExternalCa = NonNullable<NonNullable<SwarmSpec['CAConfig']>['ExternalCAs']>[number];
 
 /** A parsed `--external-ca` value. The caller still has to read the certificate from `certFile`. */
-export interface TypedExternalCa {
+export interface ExternalCaOption {
 	ca: ExternalCa;
 	certFile?: string;
 }
 
 /** Parses a value such as 'protocol=cfssl,url=https://…'. @throws ValueError */
-export function parseExternalCa(text: string): TypedExternalCa {
+export function parseExternalCa(text: string): ExternalCaOption {
 	const ca: ExternalCa & { CACert: string } = { Protocol: '', URL: '', CACert: '' };
 	let certFile: string | undefined;
 	const options: Record<string, string> = {};

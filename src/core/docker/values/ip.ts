@@ -22,13 +22,13 @@ export function parseIps(text: string): string[] {
  * Returns the error message of Go's netip.ParseAddr, or undefined for a valid address. All IPv6 errors get a generic
  * message.
  */
-export function addressFault(text: string): string | undefined {
+export function parseAddrError(text: string): string | undefined {
 	if (isIpAddress(text)) return undefined;
 	const isIpv4 = /[.:]/.exec(text)?.[0] === '.';
-	return `ParseAddr(${goQuote(text)}): ${isIpv4 ? ipv4Fault(text) : 'unable to parse IP'}`;
+	return `ParseAddr(${goQuote(text)}): ${isIpv4 ? ipv4Error(text) : 'unable to parse IP'}`;
 }
 
-function ipv4Fault(text: string): string {
+function ipv4Error(text: string): string {
 	let fields = 1;
 	let digits = '';
 	for (const [i, char] of [...text].entries()) {
@@ -48,13 +48,13 @@ function ipv4Fault(text: string): string {
 }
 
 /** Returns the error message of Go's netip.ParsePrefix, or undefined for a valid prefix such as '10.0.0.0/24'. */
-export function prefixFault(text: string): string | undefined {
-	const fault = (why: string): string => `netip.ParsePrefix(${goQuote(text)}): ${why}`;
+export function parsePrefixError(text: string): string | undefined {
+	const message = (why: string): string => `netip.ParsePrefix(${goQuote(text)}): ${why}`;
 	const slash = text.lastIndexOf('/');
-	if (slash < 0) return fault("no '/'");
+	if (slash < 0) return message("no '/'");
 	const [address, bits] = [text.slice(0, slash), text.slice(slash + 1)];
-	const ofAddress = addressFault(address);
-	if (ofAddress !== undefined) return fault(ofAddress);
-	if (!/^(0|[1-9]\d*)$/.test(bits)) return fault(`bad bits after slash: ${goQuote(bits)}`);
-	return Number(bits) > (address.includes(':') ? 128 : 32) ? fault('prefix length out of range') : undefined;
+	const ofAddress = parseAddrError(address);
+	if (ofAddress !== undefined) return message(ofAddress);
+	if (!/^(0|[1-9]\d*)$/.test(bits)) return message(`bad bits after slash: ${goQuote(bits)}`);
+	return Number(bits) > (address.includes(':') ? 128 : 32) ? message('prefix length out of range') : undefined;
 }

@@ -46,7 +46,7 @@ export function parseMount(text: string): Mount {
 	}
 	if (mount.Type === '') throw new ValueError('type is required');
 	if (mount.Target === undefined || mount.Target === '') throw new ValueError('target is required');
-	return checked(mount);
+	return validateMount(mount);
 }
 
 /** Boolean mount options. Naming one without a value sets it to true. */
@@ -75,7 +75,7 @@ export function parseStrictMount(text: string): Mount {
 	}
 	const options = mount.VolumeOptions;
 	if (options?.DriverConfig && Object.keys(options.DriverConfig).length === 0) delete options.DriverConfig;
-	return checked(mount);
+	return validateMount(mount);
 }
 
 function setSwitch(mount: Draft, key: string, value: string): void {
@@ -88,7 +88,7 @@ function setSwitch(mount: Draft, key: string, value: string): void {
 	else setField(mount, key, value, key);
 }
 
-function checked(mount: Draft): Mount {
+function validateMount(mount: Draft): Mount {
 	if (mount.VolumeOptions && mount.Type !== 'volume') {
 		throw new ValueError(`cannot mix 'volume-*' options with mount type '${mount.Type}'`);
 	}

@@ -1,6 +1,6 @@
 import { ValueError } from '../errors.ts';
 import { cutPair, splitCsv } from './csv.ts';
-import { addressFault } from './ip.ts';
+import { parseAddrError } from './ip.ts';
 
 export interface NetworkAttachment {
 	Target: string;
@@ -64,7 +64,7 @@ export function parseNetworkAttachment(text: string): NetworkAttachment {
 export function checkAttachmentAddresses(text: string): void {
 	const { IPv4Address, IPv6Address, LinkLocalIPs = [] } = parseNetworkAttachment(text);
 	for (const address of [IPv4Address, IPv6Address, ...LinkLocalIPs]) {
-		const fault = address === undefined ? undefined : addressFault(address);
-		if (fault !== undefined) throw new ValueError(fault);
+		const problem = address === undefined ? undefined : parseAddrError(address);
+		if (problem !== undefined) throw new ValueError(problem);
 	}
 }

@@ -110,11 +110,11 @@ export function parsePortMapping(text: string): PortMapping[] {
 	return mappings;
 }
 
-function portRange(text: string, fault: string): [number, number] {
+function portRange(text: string, message: string): [number, number] {
 	const match = /^(\d{1,6})(?:-(\d{1,6}))?$/.exec(text);
 	const start = Number(match?.[1]);
 	const end = match?.[2] === undefined ? start : Number(match[2]);
-	if (!match || start > 65535 || end > 65535 || end < start) throw new ValueError(fault);
+	if (!match || start > 65535 || end > 65535 || end < start) throw new ValueError(message);
 	return [start, end];
 }
 

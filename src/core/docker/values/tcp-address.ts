@@ -11,7 +11,7 @@ import { goQuote } from '../../formats/go-quote.ts';
 export function parseTcpAddress(rest: string, given: string, defaults: { host: string; port: string }): string {
 	const [, authority = '', path = ''] = /^([^/?#]*)([^?#]*)/.exec(rest) ?? [];
 	const address = authority.slice(authority.lastIndexOf('@') + 1);
-	const wrong = whatUrlsForbid(address);
+	const wrong = urlHostError(address);
 	if (wrong !== undefined) throw new ValueError(`parse ${goQuote(`tcp://${rest}`)}: ${wrong}`);
 	const found = splitHostPort(address) ?? splitHostPort(joinHostPort(address, defaults.port));
 	if (!found) throw new ValueError(`invalid bind address format: ${given}`);
@@ -26,7 +26,7 @@ export function parseNodeAddress(text: string): string {
 }
 
 /** Returns the error message of Go's url.Parse for an invalid 'host:port', or undefined if it's valid. */
-function whatUrlsForbid(address: string): string | undefined {
+function urlHostError(address: string): string | undefined {
 	const close = address.lastIndexOf(']');
 	if (address.startsWith('[') && close < 0) return "missing ']' in host";
 	const colon = address.startsWith('[') ? close + 1 : address.lastIndexOf(':');

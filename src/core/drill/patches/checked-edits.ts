@@ -1,11 +1,11 @@
-import type { Place } from '../../docker/compose/place.ts';
+import type { KeyPath } from '../../docker/compose/place.ts';
 import type { Source } from '../input.ts';
 import type { StackFile } from '../stack/stack-file.ts';
 import { differences } from './differences.ts';
 import { applyEdits, type Edit } from './edits.ts';
 
 /** Returns the YAML paths that an edit is allowed to change. Adding a label may only change that label's key. */
-function allowedPaths(service: string, edit: Edit): Place[] {
+function allowedPaths(service: string, edit: Edit): KeyPath[] {
 	const place = ['services', service, ...edit.keys.split('.')];
 	const isLabel = 'add' in edit && place.at(-1) === 'labels';
 	const own = isLabel ? edit.add.map((label) => [...place, label.split('=')[0]!]) : [place];

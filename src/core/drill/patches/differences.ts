@@ -1,4 +1,4 @@
-import type { Place } from '../../docker/compose/place.ts';
+import type { KeyPath } from '../../docker/compose/place.ts';
 
 function entriesIn(value: unknown): Map<string, unknown> | undefined {
 	if (value instanceof Map) return value as Map<string, unknown>;
@@ -7,7 +7,7 @@ function entriesIn(value: unknown): Map<string, unknown> | undefined {
 }
 
 /** Returns the paths of the keys whose values differ between two versions of a stack. Lists are compared as a whole. */
-export function differences(before: unknown, after: unknown, place: Place = []): Place[] {
+export function differences(before: unknown, after: unknown, place: KeyPath = []): KeyPath[] {
 	if (Array.isArray(before) && Array.isArray(after)) {
 		const isSame = before.length === after.length && before.every((item, i) => !differences(item, after[i])[0]);
 		return isSame ? [] : [place];

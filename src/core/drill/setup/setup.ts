@@ -1,5 +1,5 @@
 import { isUserDefinedNetwork } from '../../api/wire/predefined-networks.ts';
-import { mapTexts } from '../../docker/compose/interpolate.ts';
+import { mapStrings } from '../../docker/compose/interpolate.ts';
 import { isMap, type Yaml, type YamlMap } from '../../docker/compose/yaml/read.ts';
 import { writeYaml, type YamlOut } from '../../docker/compose/yaml/write.ts';
 import { absolutePath, parentPath } from '../../sim/fs/paths.ts';
@@ -80,7 +80,7 @@ export class Setup {
 		private readonly store: StoreView,
 		amendments: Amendments
 	) {
-		this.adapted = mapTexts(file.content, (text) => text);
+		this.adapted = mapStrings(file.content, (text) => text);
 		this.nodes = [...store.nodes.values()].filter(({ state }) => state === 'ready').map(({ hostname }) => hostname);
 		const managers = [...store.nodes.values()].filter(({ role }) => role === 'manager').length;
 		this.size = request.isOwnSwarm ? [] : [assumption('swarm', { count: managers, total: this.nodes.length })];
@@ -94,7 +94,7 @@ export class Setup {
 		for (const service of services) this.adapt(service, amendments, texts.join('\n'));
 
 		const own = /^\w[\w.-]*$/.test(request.name) && request.name !== ADAPTED ? request.name : 'compose.yaml';
-		const isChanged = JSON.stringify(this.adapted) !== JSON.stringify(mapTexts(file.content, (text) => text));
+		const isChanged = JSON.stringify(this.adapted) !== JSON.stringify(mapStrings(file.content, (text) => text));
 		const written = new Map([...file.files, [`${HOME}/${own}`, file.text]]);
 		if (isChanged) written.set(`${HOME}/${ADAPTED}`, writeYaml(forWriting(this.adapted) as Map<string, YamlOut>));
 		for (const [path, text] of written) this.files.push({ machine: '', path, text });

@@ -1,11 +1,5 @@
-import {
-	checkStack,
-	deployErrors,
-	tryLoading,
-	undefinedName,
-	type StackSurroundings
-} from '../../docker/compose/check.ts';
-import { placeOf } from '../../docker/compose/place.ts';
+import { checkStack, deployErrors, tryLoading, undefinedName, type DeployContext } from '../../docker/compose/check.ts';
+import { errorPathOf } from '../../docker/compose/place.ts';
 import type { ComposeFile } from '../../docker/compose/types.ts';
 import { CliError } from '../../docker/errors.ts';
 import { HOME } from '../../world/file-inputs.ts';
@@ -18,7 +12,7 @@ const PATH = `${HOME}/stack`;
 /** Validates each stack file, and then merges them. `loaded` is omitted if Docker would reject the files. */
 export function loadSources(
 	parts: readonly ParsedSource[],
-	context: StackSurroundings
+	context: DeployContext
 ): { loaded?: ComposeFile; findings: Finding[] } {
 	const findings = parts.flatMap((part) => findingsIn(part, context));
 	if (hasErrors(findings)) return { findings };
@@ -37,7 +31,7 @@ export function loadSources(
 		};
 	}
 	for (const error of deployErrors(loaded, context)) {
-		const place = placeOf(error);
+		const place = errorPathOf(error);
 		const service = place[0] === 'services' ? (place[1] ?? '') : '';
 		findings.push(
 			finding('invalid', 'error', lineFinder(parts)(place, undefinedName(error)), { service, detail: error.message })
@@ -46,7 +40,7 @@ export function loadSources(
 	return hasErrors(findings) ? { findings } : { loaded, findings };
 }
 
-function findingsIn({ text, offset }: ParsedSource, context: StackSurroundings): Finding[] {
+function findingsIn({ text, offset }: ParsedSource, context: DeployContext): Finding[] {
 	return checkStack(text, PATH, { ...context, isPartial: true }).flatMap(({ service, ...found }) => {
 		const line = offset + found.line;
 		if (found.kind === 'unset' || found.kind === 'misread') return [];

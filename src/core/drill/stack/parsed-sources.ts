@@ -1,6 +1,6 @@
-import { mapTexts } from '../../docker/compose/interpolate.ts';
+import { mapStrings } from '../../docker/compose/interpolate.ts';
 import { parseCompose, type ComposeSources } from '../../docker/compose/load.ts';
-import type { Place } from '../../docker/compose/place.ts';
+import type { KeyPath } from '../../docker/compose/place.ts';
 import { plainOut, printCompose } from '../../docker/compose/print.ts';
 import type { ComposeFile } from '../../docker/compose/types.ts';
 import { YamlLines } from '../../docker/compose/yaml/lines.ts';
@@ -19,14 +19,14 @@ export interface ParsedSource extends Source {
 	offset: number;
 }
 
-export const valueAt = (value: Yaml | undefined, place: Place): Yaml | undefined =>
+export const valueAt = (value: Yaml | undefined, place: KeyPath): Yaml | undefined =>
 	place.reduce(
 		(outer, key) => (isMap(outer) ? outer[key] : Array.isArray(outer) ? outer[Number(key)] : undefined),
 		value
 	);
 
 /** Returns the values that the stack files contribute to a path in the merged stack, before variable interpolation. */
-export function writtenAt(parts: readonly ParsedSource[], merged: YamlMap, place: Place): Yaml[] {
+export function writtenAt(parts: readonly ParsedSource[], merged: YamlMap, place: KeyPath): Yaml[] {
 	// Match mounts by target instead of index, because merging reorders them.
 	const isMount = parts.length > 1 && place.length === 4 && place[2] === 'volumes';
 	const targetOf = (mount: Yaml | undefined): Yaml | undefined =>
@@ -50,7 +50,7 @@ export function writtenAt(parts: readonly ParsedSource[], merged: YamlMap, place
  * Returns a function that finds a key's line in the last file that sets it. If no file does, it falls back to the
  * nearest parent key.
  */
-export function lineFinder(parts: readonly ParsedSource[]): (place: Place, word?: string) => number {
+export function lineFinder(parts: readonly ParsedSource[]): (place: KeyPath, word?: string) => number {
 	const all = parts.map((part) => ({ ...part, lines: new YamlLines(part.text) }));
 	return (place, word) => {
 		const candidates = all.map(({ content, lines, offset }) => {
@@ -74,12 +74,12 @@ export function mergeSources(
 	loaded: ComposeFile,
 	dialect: ComposeSources['dialect']
 ): Pick<ParsedSource, 'text' | 'content' | 'filled'> {
-	const isMount = (place: Place): boolean => place[0] === 'services' && place[2] === 'volumes';
+	const isMount = (place: KeyPath): boolean => place[0] === 'services' && place[2] === 'volumes';
 	// Docker's loader makes bind paths absolute. Remember the relative originals, because they show which paths are on
 	// the user's own computer.
 	const asWritten = new Map<string, string>();
 	for (const { filled } of parts)
-		mapTexts(filled, (text, _, place) => {
+		mapStrings(filled, (text, _, place) => {
 			const path = text.split(':')[0]!;
 			if (isMount(place) && /^[.~]/.test(path)) asWritten.set(absolutePath(HOME, path.replace(/^~/, HOME)), path);
 			return text;
@@ -87,9 +87,9 @@ export function mergeSources(
 	// Use the newest Compose version, because older versions don't support all the long syntax that `printCompose`
 	// writes.
 	const printed = parseCompose(printCompose({ ...loaded, version: `3.${dialect.newest}` }), dialect);
-	const filled = mapTexts(printed, (text, _, place) =>
+	const filled = mapStrings(printed, (text, _, place) =>
 		isMount(place) && place[4] === 'source' ? (asWritten.get(text) ?? text) : text
 	);
-	const content = mapTexts(filled, (text) => text.replaceAll('$', () => '$$'));
+	const content = mapStrings(filled, (text) => text.replaceAll('$', () => '$$'));
 	return { text: writeYaml(plainOut(content) as Map<string, YamlOut>), content, filled };
 }

@@ -1,4 +1,4 @@
-import type { Place } from '../../docker/compose/place.ts';
+import type { KeyPath } from '../../docker/compose/place.ts';
 import { isMap, type Yaml } from '../../docker/compose/yaml/read.ts';
 import { DurationError, parseGoDuration } from '../../formats/go-duration.ts';
 import { nearestWord } from '../../lesson/lesson-error.ts';
@@ -66,7 +66,7 @@ export function readHints(part: ParsedSource, services: readonly string[], hints
 class HintReader {
 	/** Warnings keyed by line and name, so that a mistake in a shared YAML anchor is reported only once. */
 	readonly findings = new Map<string, Finding>();
-	private readonly lineOf: (place: Place) => number;
+	private readonly lineOf: (place: KeyPath) => number;
 
 	constructor(
 		private readonly part: ParsedSource,
@@ -75,14 +75,14 @@ class HintReader {
 		this.lineOf = lineFinder([part]);
 	}
 
-	checkSpelling(service: string, place: Place): void {
+	checkSpelling(service: string, place: KeyPath): void {
 		for (const key of Object.keys(valueAt(this.part.content, place) ?? {}))
 			if (key !== HINTS_KEY && nearestWord(key.toLowerCase(), [HINTS_KEY], 2))
 				this.warn('unknownHint', service, [...place, key], [HINTS_KEY]);
 	}
 
 	/** Returns the allowed keys of the mapping at `place`, and warns about any other keys. */
-	keysAt(service: string, place: Place, allowed: readonly string[]): string[] {
+	keysAt(service: string, place: KeyPath, allowed: readonly string[]): string[] {
 		const value = valueAt(this.part.content, place) ?? null;
 		if (value !== null && !isMap(value)) this.warn('hintValue', service, place, allowed);
 		const keys = isMap(value) ? Object.keys(value) : [];
@@ -90,7 +90,7 @@ class HintReader {
 		return keys.filter((key) => allowed.includes(key));
 	}
 
-	readService(service: string, block: Place): void {
+	readService(service: string, block: KeyPath): void {
 		for (const key of this.keysAt(service, block, [...Object.keys(READERS), 'accept'])) {
 			const place = [...block, key];
 			const hint = READERS[key]?.(valueAt(this.part.filled, place));
@@ -104,7 +104,7 @@ class HintReader {
 	 * Reads the `accept` hint. Variables in its reasons aren't interpolated, because the reasons are printed in the
 	 * report.
 	 */
-	readAccept(service: string, place: Place): void {
+	readAccept(service: string, place: KeyPath): void {
 		// `invalid-file` can't be accepted, because no tests can run on a file that Docker rejects.
 		const allowed = KINDS.filter((kind) => kind !== 'invalid-file');
 		const accept = new Map(this.hints.get(service)?.accept);
@@ -132,7 +132,7 @@ class HintReader {
 	private warn(
 		cause: 'unknownHint' | 'hintValue',
 		service: string,
-		place: Place,
+		place: KeyPath,
 		allowed: readonly string[] = [],
 		name = place.at(-1)!
 	): void {

@@ -1,5 +1,5 @@
-import { mapTexts } from '../../docker/compose/interpolate.ts';
-import type { Place } from '../../docker/compose/place.ts';
+import { mapStrings } from '../../docker/compose/interpolate.ts';
+import type { KeyPath } from '../../docker/compose/place.ts';
 import type { YamlMap } from '../../docker/compose/yaml/read.ts';
 import { readDotenv } from '../../docker/compose-plugin/project/dotenv.ts';
 import { asLimitError } from '../../sim/limits/limits.ts';
@@ -57,7 +57,7 @@ export function variablesOf(contents: readonly YamlMap[], request: DrillInput): 
 	// needs.
 	for (const isSetting of [false, true])
 		for (const content of contents)
-			mapTexts(content, (text, _, place) => {
+			mapStrings(content, (text, _, place) => {
 				if (isSetting !== (!place[0]?.startsWith('x-') ? /^(environment|command|labels)$/.test(place[2] ?? '') : true))
 					return text;
 				for (const { 1: bare, 2: bareSign, 3: braced, 4: sign = bareSign, index, 0: whole } of text.matchAll(
@@ -93,7 +93,7 @@ function inheritedVariables(content: YamlMap): string[] {
 		.filter((name): name is string => typeof name === 'string' && /^[a-z_]\w*$/i.test(name));
 }
 
-function plausibleValue(name: string, place: Place, before: string, after: string, count: number): string {
+function plausibleValue(name: string, place: KeyPath, before: string, after: string, count: number): string {
 	const keys = place.join('.');
 	const key = place[0] === 'services' ? place[2] : undefined;
 	if (key === 'image') {

@@ -3,7 +3,7 @@ import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
 import type { Process } from '../../../sim/process.ts';
 import { base64 } from '../../../formats/base64.ts';
-import { pairs } from '../service/spec-from-flags.ts';
+import { keyValueMap } from '../service/spec-from-flags.ts';
 import type { IdResponse } from '../../../api/wire/meta.ts';
 import { readContent } from '../read-content.ts';
 import { checkLabel } from '../../values/checks.ts';
@@ -27,7 +27,7 @@ export const create: Command = {
 			{},
 			{
 				Name: name,
-				Labels: pairs(flags.list('label')) ?? {},
+				Labels: keyValueMap(flags.list('label')) ?? {},
 				Data: base64(yield* readConfig(context, path!)),
 				...(template === '' ? {} : { Templating: { Name: template } })
 			}

@@ -1,9 +1,9 @@
 import type { Config } from '../../../api/wire/config.ts';
 import { fromBase64 } from '../../../formats/base64.ts';
 import { goTimeString } from '../../../formats/go-time.ts';
-import { inspecting, prettyLabels } from '../swarm-data.ts';
+import { inspectCommand, prettyLabels } from '../swarm-data.ts';
 
-export const inspect = inspecting('config', describe);
+export const inspect = inspectCommand('config', describe);
 
 /** Formats a config for `inspect --pretty`. */
 function describe({ ID: id, Spec: spec, CreatedAt: created, UpdatedAt: updated }: Config): string {

@@ -3,12 +3,12 @@ import { inBackground } from '../../background.ts';
 import type { ApiStream } from '../../../api/wire/http.ts';
 import { Signal, type Process, type SignalName } from '../../../sim/process.ts';
 import { detachKeys } from '../../../api/wire/detach-keys.ts';
-import { DetachWatch } from '../../values/detach-keys.ts';
+import { DetachDetector } from '../../values/detach-keys.ts';
 import { CliError } from '../../errors.ts';
 import { isTermination } from '../../patience.ts';
 
 /** Thrown when the user types the detach key sequence. If uncaught, it makes the command fail. */
-export class Detached extends CliError {
+export class DetachedError extends CliError {
 	constructor() {
 		super('read escape sequence');
 	}
@@ -20,7 +20,7 @@ export class Detached extends CliError {
  * @param options.onSignal forwards signals to a container that has no TTY
  * @throws DetachedError
  */
-export function* exchange(
+export function* attachStreams(
 	context: CommandContext,
 	stream: ApiStream,
 	options: {
@@ -39,7 +39,7 @@ export function* exchange(
 		isDetached = true;
 		stream.close();
 	};
-	const watch = options.tty ? yield* watchOf(context) : undefined;
+	const watch = options.tty ? yield* createDetachDetector(context) : undefined;
 	const pump = options.input
 		? yield* inBackground('docker stdin', pumpInput(context, stream, watch, leave))
 		: undefined;
@@ -47,7 +47,7 @@ export function* exchange(
 		for (;;) {
 			try {
 				const chunk = yield* stream.read();
-				if (isDetached) throw new Detached();
+				if (isDetached) throw new DetachedError();
 				if (!chunk) return;
 				const out = chunk.kind === 'stderr' ? context.sys.stderr : context.sys.stdout;
 				yield* out.write(isCooked ? chunk.text.replace(/\r\n/g, '\r\r\n') : chunk.text);
@@ -56,7 +56,7 @@ export function* exchange(
 				if (options.onSignal) yield* options.onSignal(error.signal);
 				else if (options.interrupted === undefined) throw error;
 				if (!isTermination(error) || (options.onSignal && !context.era.capabilities.cancels)) continue;
-				context.patience.take(error);
+				context.interrupts.handle(error);
 				if (options.interrupted === 'stops') return;
 			}
 		}
@@ -67,18 +67,18 @@ export function* exchange(
 	}
 }
 
-function* watchOf(context: CommandContext): Process<DetachWatch> {
+function* createDetachDetector(context: CommandContext): Process<DetachDetector> {
 	const { flags, config } = context;
 	const keys = detachKeys(flags.string('detach-keys') || config.string('detachKeys'));
-	if (keys !== undefined) return new DetachWatch(keys);
+	if (keys !== undefined) return new DetachDetector(keys);
 	yield* context.warn('invalid detach escape keys, using default');
-	return new DetachWatch(detachKeys('')!);
+	return new DetachDetector(detachKeys('')!);
 }
 
 function* pumpInput(
 	context: CommandContext,
 	stream: ApiStream,
-	watch: DetachWatch | undefined,
+	watch: DetachDetector | undefined,
 	leave: () => void
 ): Process<void> {
 	for (;;) {
@@ -95,7 +95,7 @@ function* pumpInput(
 
 /** Copies a stream to stdout and stderr until it ends. */
 export function* copyOutput(context: CommandContext, stream: ApiStream): Process<void> {
-	yield* exchange(context, stream, { input: false, tty: false });
+	yield* attachStreams(context, stream, { input: false, tty: false });
 }
 
 /** Throws a CliError if the detach keys are invalid. Older clients skip this check and use the default keys. */

@@ -1,7 +1,7 @@
 import { exactArgs, type Command } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import type { Process } from '../../../sim/process.ts';
-import { checkDetachKeys, exchange } from './attach-io.ts';
+import { checkDetachKeys, attachStreams } from './attach-io.ts';
 import { resize } from './run.ts';
 import { waitForExit } from './wait-request.ts';
 import { inspectContainer } from '../../inspect-container.ts';
@@ -42,15 +42,15 @@ export const attach: Command = {
 			yield* resize(context, container.Id);
 		}
 		if (response.stream) {
-			yield* exchange(context, response.stream, {
+			yield* attachStreams(context, response.stream, {
 				input,
 				tty,
 				interrupted: 'goes on',
 				...(flags.bool('sig-proxy') && !tty ? { onSignal: kill } : {})
 			});
 		}
-		if (context.patience.isTried)
-			return (yield* context.patience.through(() => waitForExit(context, container.Id))).StatusCode;
+		if (context.interrupts.wasInterrupted)
+			return (yield* context.interrupts.retry(() => waitForExit(context, container.Id))).StatusCode;
 		const after = yield* inspectContainer(engine, container.Id);
 		if (after.State.Running) return (yield* waitForExit(context, container.Id)).StatusCode;
 		return after.State.ExitCode;

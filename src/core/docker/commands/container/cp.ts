@@ -113,16 +113,16 @@ function* copyOut(context: CommandContext, from: ContainerPath, target: string):
 	const root = entries[0]?.name.replace(/\/+$/, '') ?? '';
 	const renamed = entries.map((entry) => ({ ...entry, name: name + entry.name.slice(root.length) }));
 	unpackTree(files, into, renamed);
-	yield* tellSize(context, archive, local, !isDirectory);
+	yield* printCopiedSize(context, archive, local, !isDirectory);
 }
 
 function* copyIn(context: CommandContext, source: string, to: ContainerPath, target: string): Process<void> {
 	const { engine, flags, sys } = context;
 	let { path } = to;
-	let stat = yield* statIfThere(context, to, path);
+	let stat = yield* statIfExists(context, to, path);
 	if (stat && stat.linkTarget !== '') {
 		path = stat.linkTarget;
-		stat = yield* statIfThere(context, to, path);
+		stat = yield* statIfExists(context, to, path);
 	}
 	const isDirectory = stat !== undefined && stat.mode >= DIRECTORY;
 	let archive: string;
@@ -153,14 +153,14 @@ function* copyIn(context: CommandContext, source: string, to: ContainerPath, tar
 		...(archive === '' ? {} : { body: archive }),
 		headers: { 'Content-Type': 'application/x-tar' }
 	});
-	yield* tellSize(context, archive, target, source !== '-');
+	yield* printCopiedSize(context, archive, target, source !== '-');
 }
 
 function archivePath({ container }: ContainerPath): string {
 	return `/containers/${container}/archive`;
 }
 
-function* statIfThere({ engine }: CommandContext, to: ContainerPath, path: string): Process<PathStat | undefined> {
+function* statIfExists({ engine }: CommandContext, to: ContainerPath, path: string): Process<PathStat | undefined> {
 	try {
 		return statOf(yield* engine.request('HEAD', archivePath(to), { query: { path } }));
 	} catch (error) {
@@ -188,10 +188,15 @@ function localStat(context: CommandContext, path: string, follow: boolean): stri
  * Prints the "Successfully copied" message if stderr is a terminal.
  * @param hasFileSizes true if the real client would know the file sizes as well as the archive size
  */
-function* tellSize(context: CommandContext, archive: string, target: string, knowsFiles: boolean): Process<void> {
+function* printCopiedSize(
+	context: CommandContext,
+	archive: string,
+	target: string,
+	hasFileSizes: boolean
+): Process<void> {
 	if (context.flags.bool('quiet') || !context.sys.terminal(2)) return;
 	let size = humanSize(byteLength(archive), 3);
-	if (knowsFiles && context.era.capabilities.tellsContentSize) {
+	if (hasFileSizes && context.era.capabilities.tellsContentSize) {
 		const bytes = (readTar(archive) ?? []).reduce((sum, { content = '' }) => sum + byteLength(content), 0);
 		size = `${humanSize(bytes, 3)} (transferred ${size})`;
 	}

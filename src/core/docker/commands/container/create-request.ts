@@ -4,12 +4,12 @@ import { parseUint10 } from '../../format/go-values.ts';
 import type { FlagValues } from '../../flags.ts';
 import { volumeSections } from '../../values/volume-sections.ts';
 import { parsePortMapping } from '../../values/port.ts';
-import { pairs, healthConfig } from '../service/spec-from-flags.ts';
+import { keyValueMap, healthConfig } from '../service/spec-from-flags.ts';
 import type { ContainerCreateRequest, PortBinding } from '../../../api/wire/container.ts';
-import { capability } from '../../values/capabilities.ts';
+import { normalizeCapability } from '../../values/capabilities.ts';
 import { absolutePath } from '../../../sim/fs/paths.ts';
 import type { Process } from '../../../sim/process.ts';
-import { readEnvFiles, readPairFiles } from '../env-file.ts';
+import { readEnvFiles, readKeyValueFiles } from '../env-file.ts';
 import { mountsOf } from '../mounts.ts';
 import {
 	checkHealthFlags,
@@ -21,7 +21,7 @@ import {
 	storageOptions
 } from './host-flags.ts';
 import { checkMac, endpointsOf, networkMode } from './network-flags.ts';
-import { refusal } from './refusal.ts';
+import { errorWithHelp } from './refusal.ts';
 import { securityOptionsOf } from './security-options.ts';
 
 /**
@@ -32,7 +32,7 @@ export function* createRequestOf(context: CommandContext): Process<ContainerCrea
 	try {
 		return yield* requestOf(context);
 	} catch (error) {
-		if (error instanceof ValueError || error instanceof CliError) throw refusal(context, error.message);
+		if (error instanceof ValueError || error instanceof CliError) throw errorWithHelp(context, error.message);
 		throw error;
 	}
 }
@@ -59,7 +59,7 @@ function* requestOf(context: CommandContext): Process<ContainerCreateRequest> {
 		...flags.list('env').flatMap((text) => fromEnvironment(context, text))
 	];
 	const labels = [
-		...(yield* readPairFiles(context, flags.list('label-file'), () => undefined)),
+		...(yield* readKeyValueFiles(context, flags.list('label-file'), () => undefined)),
 		...flags.list('label')
 	];
 	checkModes(flags);
@@ -92,7 +92,7 @@ function* requestOf(context: CommandContext): Process<ContainerCreateRequest> {
 		WorkingDir: flags.string('workdir'),
 		Entrypoint: flags.changed('entrypoint') ? [flags.string('entrypoint')] : null,
 		OnBuild: null,
-		Labels: pairs(labels) ?? {},
+		Labels: keyValueMap(labels) ?? {},
 		...(flags.string('stop-signal') === '' ? {} : { StopSignal: flags.string('stop-signal') }),
 		...(flags.changed('stop-timeout') ? { StopTimeout: flags.number('stop-timeout') } : {}),
 		HostConfig: {
@@ -116,8 +116,8 @@ function* requestOf(context: CommandContext): Process<ContainerCreateRequest> {
 			IOMaximumBandwidth: 0,
 			...(storage ? { StorageOpt: storage } : {}),
 			...(flags.changed('tmpfs') ? { Tmpfs: pairsByColon(flags.list('tmpfs')) } : {}),
-			...(flags.changed('sysctl') ? { Sysctls: pairs(flags.list('sysctl')) } : {}),
-			...(flags.changed('annotation') ? { Annotations: pairs(flags.list('annotation')) } : {}),
+			...(flags.changed('sysctl') ? { Sysctls: keyValueMap(flags.list('sysctl')) } : {}),
+			...(flags.changed('annotation') ? { Annotations: keyValueMap(flags.list('annotation')) } : {}),
 			...(flags.string('runtime') === '' ? {} : { Runtime: flags.string('runtime') }),
 			...(flags.changed('mount') ? { Mounts: mountsOf(flags, 'mount', context.sys.cwd) } : {}),
 			...(flags.changed('init') ? { Init: flags.bool('init') } : {})
@@ -132,7 +132,7 @@ function streams(flags: FlagValues): string[] {
 
 /** Returns the capabilities in a flag, sorted and prefixed with CAP_, as Docker's API client sends them. */
 function capabilities(flags: FlagValues, name: string): string[] | null {
-	return flags.changed(name) ? [...new Set(flags.list(name).map(capability))].sort() : null;
+	return flags.changed(name) ? [...new Set(flags.list(name).map(normalizeCapability))].sort() : null;
 }
 
 /** Splits the `--volume` values into binds, which have a source, and anonymous volumes, which don't. */

@@ -2,7 +2,7 @@ import { minArgs, type Command } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import type { ExecCreateRequest, ExecInspect } from '../../../api/wire/container.ts';
 import { readEnvFiles } from '../env-file.ts';
-import { checkDetachKeys, exchange } from './attach-io.ts';
+import { checkDetachKeys, attachStreams } from './attach-io.ts';
 import { consoleSize } from './create-request.ts';
 import { resize } from './run.ts';
 import { inspectContainer } from '../../inspect-container.ts';
@@ -70,9 +70,9 @@ export const exec: Command = {
 		});
 		if (tty) yield* resize(context, id, `/exec/${id}/resize`);
 		if (response.stream) {
-			yield* exchange(context, response.stream, { input, tty, interrupted: 'stops' });
+			yield* attachStreams(context, response.stream, { input, tty, interrupted: 'stops' });
 			// Since Docker 28, an interrupted `exec` exits successfully.
-			if (context.patience.isTried) return 0;
+			if (context.interrupts.wasInterrupted) return 0;
 		}
 		const state = yield* engine.get<ExecInspect>(`/exec/${id}/json`);
 		return state.ExitCode ?? 0;

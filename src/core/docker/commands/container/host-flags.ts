@@ -1,8 +1,8 @@
 import type { HostConfig } from '../../../api/wire/container.ts';
 import { ValueError } from '../../errors.ts';
 import type { FlagValues } from '../../flags.ts';
-import { isDeviceName, parseDevice, type DeviceMapping, type DeviceRequest } from '../../values/device.ts';
-import { pairs } from '../service/spec-from-flags.ts';
+import { isCdiDevice, parseDevice, type DeviceMapping, type DeviceRequest } from '../../values/device.ts';
+import { keyValueMap } from '../service/spec-from-flags.ts';
 
 /** Maps flags to the HostConfig fields that take their values unchanged. */
 const PLAIN = {
@@ -85,23 +85,23 @@ function withColon(host: string): string {
 /** Converts `--device` and `--gpus` to device mappings and driver requests. @throws ValueError */
 export function devicesOf(flags: FlagValues): { Devices: DeviceMapping[]; DeviceRequests: DeviceRequest[] | null } {
 	const texts = flags.list('device');
-	const names = texts.filter(isDeviceName);
+	const names = texts.filter(isCdiDevice);
 	const byName = { Driver: 'cdi', Count: 0, DeviceIDs: names, Capabilities: null, Options: null };
 	const requests = [...flags.all<DeviceRequest>('gpus'), ...(names.length > 0 ? [byName] : [])];
 	return {
-		Devices: texts.filter((text) => !isDeviceName(text)).map(parseDevice),
+		Devices: texts.filter((text) => !isCdiDevice(text)).map(parseDevice),
 		DeviceRequests: requests.length > 0 ? requests : null
 	};
 }
 
-const isMember = (mode: string): boolean => /^container:/.test(mode);
+const isContainerMode = (mode: string): boolean => /^container:/.test(mode);
 
 /**
  * The namespace modes that the client validates, in docker/cli's order. Only the engine validates `--ipc` and
  * `--isolation`.
  */
 const MODES: readonly (readonly [flag: string, what: string, isValid: (mode: string) => boolean])[] = [
-	['pid', 'PID', (mode) => mode === '' || mode === 'host' || isMember(mode)],
+	['pid', 'PID', (mode) => mode === '' || mode === 'host' || isContainerMode(mode)],
 	['uts', 'UTS', (mode) => mode === '' || mode === 'host'],
 	['userns', 'USER', (mode) => mode === '' || mode === 'host'],
 	['cgroupns', 'CGROUP', (mode) => mode === '' || mode === 'host' || mode === 'private']
@@ -134,7 +134,7 @@ export function restartPolicyOf(flags: FlagValues): { Name: string; MaximumRetry
 export function logConfigOf(flags: FlagValues): { Type: string; Config: Record<string, string> } {
 	const driver = flags.string('log-driver');
 	if (driver === 'none' && flags.changed('log-opt')) throw new ValueError('invalid logging opts for driver none');
-	return { Type: driver, Config: pairs(flags.list('log-opt')) ?? {} };
+	return { Type: driver, Config: keyValueMap(flags.list('log-opt')) ?? {} };
 }
 
 /** Returns the `--storage-opt` values, or undefined if the flag isn't set. @throws ValueError */
@@ -143,7 +143,7 @@ export function storageOptions(flags: FlagValues): Record<string, string> | unde
 	for (const text of flags.list('storage-opt')) {
 		if (!text.includes('=')) throw new ValueError('invalid storage option');
 	}
-	return pairs(flags.list('storage-opt'));
+	return keyValueMap(flags.list('storage-opt'));
 }
 
 /** Rejects negative health check options, in the same order as docker/cli. @throws ValueError */

@@ -1,6 +1,6 @@
 import { exactArgs, type Command } from '../../command.ts';
 import { LOGS_SINCE, LOGS_TAIL } from '../logs-flags.ts';
-import { parseMoment } from '../../format/moment.ts';
+import { parseTimestamp } from '../../format/moment.ts';
 import { copyOutput } from './attach-io.ts';
 import { inspectContainer } from '../../inspect-container.ts';
 
@@ -37,7 +37,7 @@ export const logs: Command = {
 		const { flags } = context;
 		const name = context.args[0]!;
 		const moment = (flag: string): string | undefined =>
-			flags.string(flag) === '' ? undefined : parseMoment(flags.string(flag), context.nowMs, flag);
+			flags.string(flag) === '' ? undefined : parseTimestamp(flags.string(flag), context.nowMs, flag);
 		const container = yield* inspectContainer(context.engine, name);
 		const response = yield* context.engine.request('GET', `/containers/${container.Id}/logs`, {
 			query: {

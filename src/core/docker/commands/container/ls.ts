@@ -59,7 +59,7 @@ export const containerColumns: Column<ContainerRow>[] = [
 		value:
 			({ container }) =>
 			(name: string) =>
-				given(container).Labels?.[name] ?? ''
+				withOptionalFields(container).Labels?.[name] ?? ''
 	},
 	{
 		name: 'Mounts',
@@ -86,7 +86,7 @@ export const containerColumns: Column<ContainerRow>[] = [
 		name: 'Networks',
 		header: 'NETWORKS',
 		value: ({ container }) =>
-			Object.keys(given(container).NetworkSettings?.Networks ?? {})
+			Object.keys(withOptionalFields(container).NetworkSettings?.Networks ?? {})
 				.sort()
 				.join(',')
 	}
@@ -146,7 +146,7 @@ export const ls: Command = {
 		const { flags } = context;
 		const format = flags.string('format');
 		const quiet = flags.bool('quiet');
-		tryFormat(context, format);
+		validateFormat(context, format);
 		const last = flags.bool('latest') ? 1 : flags.number('last');
 		// Request sizes if the template may print them, except with `--format json` or an explicit `--size=false`.
 		const wantsSize = format !== 'json' && /\.Size|json/.test(format);
@@ -192,7 +192,7 @@ const IGNORED = 'WARNING: Ignoring custom format, because both --format and --qu
 /**
  * Runs the template on an empty container. Like docker/cli, this reports template errors before contacting the engine.
  */
-function tryFormat(context: CommandContext, format: string): void {
+function validateFormat(context: CommandContext, format: string): void {
 	const source = (format || context.config.string('psFormat')).trim().replace(/^table/, '');
 	if (source === 'json' || source === '') return;
 	const none = { Id: '', Names: [], Image: '', ImageID: '', Command: '', Created: 0, Ports: [], Labels: {} };
@@ -208,7 +208,9 @@ function tryFormat(context: CommandContext, format: string): void {
 }
 
 /** Widens the type so that every field may be missing, because other engines omit some fields. */
-function given(container: ContainerSummary): { [K in keyof ContainerSummary]: ContainerSummary[K] | null | undefined } {
+function withOptionalFields(container: ContainerSummary): {
+	[K in keyof ContainerSummary]: ContainerSummary[K] | null | undefined;
+} {
 	return container;
 }
 
@@ -222,7 +224,7 @@ function imageText({ container, truncate }: ContainerRow): string {
 
 /** Formats a container's names. Truncated output omits link aliases, which contain a slash. */
 function namesText({ container, truncate }: ContainerRow): string {
-	const names = (given(container).Names ?? []).map((name) => name.replace(/^\//, ''));
+	const names = (withOptionalFields(container).Names ?? []).map((name) => name.replace(/^\//, ''));
 	const own = names.find((name) => !name.includes('/'));
 	// If every name contains a slash, as in standalone Swarm ('node-1/db'), show them all.
 	return truncate && own !== undefined ? own : names.join(',');
@@ -236,7 +238,7 @@ function sizeText({ container }: ContainerRow): string {
 
 /** Formats the PORTS column, merging consecutive ports into ranges. Source: docker/cli formatter, DisplayablePorts. */
 function portsCell({ container, era }: ContainerRow): string {
-	const text = portsText(given(container).Ports ?? []);
+	const text = portsText(withOptionalFields(container).Ports ?? []);
 	return era.capabilities.ipv6Brackets ? text : text.replace(/\[([\da-f:]+)\]/g, '$1');
 }
 

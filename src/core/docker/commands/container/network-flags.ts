@@ -24,7 +24,7 @@ export const EMPTY_ENDPOINT: EndpointSettings = {
 };
 
 /** Flags that apply to the first network, as [flag, field, conflict message], in docker/cli's order. */
-const OF_THE_FIRST = [
+const FIRST_NETWORK_FLAGS = [
 	['network-alias', 'Aliases', '--network-alias and per-network alias'],
 	['link', 'Links', '--link and per-network links'],
 	['ip', 'IPv4Address', '--ip and per-network IPv4 address'],
@@ -67,7 +67,7 @@ export function endpointsOf(flags: FlagValues): Record<string, EndpointSettings>
 
 function withFlags(attachment: NetworkAttachment, flags: FlagValues): NetworkAttachment {
 	const whole: NetworkAttachment = { ...attachment };
-	for (const [flag, field, both] of OF_THE_FIRST) {
+	for (const [flag, field, both] of FIRST_NETWORK_FLAGS) {
 		if (!flags.changed(flag) || flags.string(flag) === '') continue;
 		const before = attachment[field];
 		if (before !== undefined && before.length > 0) {

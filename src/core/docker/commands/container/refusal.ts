@@ -6,7 +6,7 @@ import { CliError } from '../../errors.ts';
  * failures have no hint.
  * The wording was recorded from clients 28.2.2, 20.10.24, 19.03, 1.12.3 and 1.12.0-rc1.
  */
-export function refusal(
+export function errorWithHelp(
 	{ era, path }: Pick<CommandContext, 'era' | 'path'>,
 	text: string,
 	code = 125,

@@ -1,3 +1,3 @@
-import { stopping } from './stopping.ts';
+import { stopCommand } from './stopping.ts';
 
-export const restart = stopping('restart', 'Restart one or more containers');
+export const restart = stopCommand('restart', 'Restart one or more containers');

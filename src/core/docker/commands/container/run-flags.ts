@@ -258,7 +258,7 @@ export const CREATE_FLAGS: readonly Flag[] = [
 ];
 
 /** Overrides for the shared flags that differ between `docker run` and `docker create`. */
-const OF_RUN: Readonly<Record<string, Partial<Flag>>> = {
+const RUN_OVERRIDES: Readonly<Record<string, Partial<Flag>>> = {
 	pull: {
 		text: 'Pull image before running ("always", "missing", "never")',
 		was: { '20.10': { text: 'Pull image before running ("always"|"missing"|"never")' } }
@@ -267,7 +267,7 @@ const OF_RUN: Readonly<Record<string, Partial<Flag>>> = {
 };
 
 export const RUN_FLAGS: readonly Flag[] = [
-	...CREATE_FLAGS.map((flag): Flag => ({ ...flag, ...OF_RUN[flag.name] })),
+	...CREATE_FLAGS.map((flag): Flag => ({ ...flag, ...RUN_OVERRIDES[flag.name] })),
 	{ name: 'detach', short: 'd', type: 'bool', text: 'Run container in background and print container ID' },
 	{ name: 'detach-keys', type: 'string', text: 'Override the key sequence for detaching a container' },
 	{ name: 'sig-proxy', type: 'bool', def: 'true', text: 'Proxy received signals to the process' }

@@ -1,15 +1,15 @@
 import { minArgs, type Command } from '../../command.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
-import { imageFault, withDefaultTag } from '../../format/image-name.ts';
+import { imageReferenceError, withDefaultTag } from '../../format/image-name.ts';
 import type { ContainerCreateRequest, ContainerCreateResponse } from '../../../api/wire/container.ts';
 import { absolutePath } from '../../../sim/fs/paths.ts';
 import type { Process } from '../../../sim/process.ts';
 import { platformQuery, refuseContentTrust } from '../image/platform.ts';
 import { pullImage } from '../image/pull.ts';
-import { checkDetachKeys, Detached, exchange } from './attach-io.ts';
+import { checkDetachKeys, DetachedError, attachStreams } from './attach-io.ts';
 import { createRequestOf } from './create-request.ts';
-import { refusal } from './refusal.ts';
+import { errorWithHelp } from './refusal.ts';
 import { RUN_FLAGS } from './run-flags.ts';
 import { watchExit } from './wait-request.ts';
 
@@ -27,27 +27,27 @@ export const run: Command = {
 	*run(context) {
 		const { flags } = context;
 		const detached = flags.bool('detach');
-		const removes = flags.bool('rm') && context.era.commandLine === 'mflag';
-		if (removes && detached) throw new CliError('Conflicting options: --rm and -d');
+		const clientRemoves = flags.bool('rm') && context.era.commandLine === 'mflag';
+		if (clientRemoves && detached) throw new CliError('Conflicting options: --rm and -d');
 		const request = yield* createRequestOf(context);
 		if (detached && flags.list('attach').length > 0)
 			throw new CliError('conflicting options: cannot specify both --attach and --detach');
 		if (!detached && request.AttachStdin && request.Tty && !context.sys.terminal(0))
 			throw new CliError('the input device is not a TTY');
 		checkDetachKeys(context);
-		if (removes) delete request.HostConfig?.['AutoRemove'];
-		const created = yield* guarded(context, createContainer(context, request));
+		if (clientRemoves) delete request.HostConfig?.['AutoRemove'];
+		const created = yield* withRunErrors(context, createContainer(context, request));
 		for (const warning of created.Warnings ?? []) yield* context.warn(`WARNING: ${warning}`);
 		// Docker 1.12 only checks this conflict after creating the container. Source: docker/docker v1.12.3,
 		// api/client/container/run.go.
-		if (removes && /^(always|on-failure)/.test(flags.string('restart')))
+		if (clientRemoves && /^(always|on-failure)/.test(flags.string('restart')))
 			throw new CliError('Conflicting options: --restart and --rm');
 		if (detached) return yield* runDetached(context, created.Id);
 		try {
 			return yield* runAttached(context, created.Id, request);
 		} finally {
 			// In Docker 1.12, the client implements `--rm` instead of the engine.
-			if (removes) yield* context.engine.delete(`/containers/${created.Id}`, { v: '1', force: '1' });
+			if (clientRemoves) yield* context.engine.delete(`/containers/${created.Id}`, { v: '1', force: '1' });
 		}
 	}
 };
@@ -63,8 +63,8 @@ export function* createContainer(
 	const post = (): Process<ContainerCreateResponse> => context.engine.post('/containers/create', query, request);
 	const policy = context.flags.string('pull');
 	const idFile = newIdFile(context, request.HostConfig?.['ContainerIDFile']);
-	const fault = imageFault(request.Image!);
-	if (fault) throw new CliError(fault);
+	const problem = imageReferenceError(request.Image!);
+	if (problem) throw new CliError(problem);
 	const image = withDefaultTag(request.Image!);
 	const quiet = context.flags.bool('quiet');
 	if (policy === 'always') yield* pullImage(context, request.Image!, { to: 'stderr', quiet });
@@ -117,7 +117,7 @@ function newIdFile(
 function* runDetached(context: CommandContext, id: string): Process<number> {
 	const waiting = yield* watchExit(context, id, context.flags.bool('rm') ? 'removed' : 'next-exit');
 	try {
-		yield* guarded(context, context.engine.post(`/containers/${id}/start`), true);
+		yield* withRunErrors(context, context.engine.post(`/containers/${id}/start`), true);
 	} finally {
 		// Print the ID even if the start failed, for example because a port is in use.
 		waiting.stop();
@@ -128,7 +128,7 @@ function* runDetached(context: CommandContext, id: string): Process<number> {
 
 function* runAttached(context: CommandContext, id: string, request: ContainerCreateRequest): Process<number> {
 	const { flags } = context;
-	const response = yield* guarded(
+	const response = yield* withRunErrors(
 		context,
 		context.engine.request('POST', `/containers/${id}/attach`, {
 			query: {
@@ -143,22 +143,22 @@ function* runAttached(context: CommandContext, id: string, request: ContainerCre
 	const isRemoved = flags.bool('rm') && context.era.commandLine === 'cobra';
 	const waiting = yield* watchExit(context, id, isRemoved ? 'removed' : 'next-exit');
 	try {
-		yield* starting(context, id);
+		yield* startContainer(context, id);
 		if (request.Tty) yield* resize(context, id);
 		const kill = function* (signal: string): Process<void> {
 			yield* context.engine.post(`/containers/${id}/kill`, { signal: signal.replace('SIG', '') });
 		};
 		if (response.stream) {
-			yield* exchange(context, response.stream, {
+			yield* attachStreams(context, response.stream, {
 				input: request.AttachStdin ?? false,
 				tty: request.Tty ?? false,
 				interrupted: 'goes on',
 				...(flags.bool('sig-proxy') && !request.Tty ? { onSignal: kill } : {})
 			});
 		}
-		return (yield* context.patience.through(() => waiting.result())).StatusCode;
+		return (yield* context.interrupts.retry(() => waiting.result())).StatusCode;
 	} catch (error) {
-		if (error instanceof Detached) return 0;
+		if (error instanceof DetachedError) return 0;
 		throw error;
 	} finally {
 		waiting.stop();
@@ -166,9 +166,9 @@ function* runAttached(context: CommandContext, id: string, request: ContainerCre
 }
 
 /** Starts the container. If that fails, some older clients also log that their pending wait request was cancelled. */
-function* starting(context: CommandContext, id: string): Process<void> {
+function* startContainer(context: CommandContext, id: string): Process<void> {
 	try {
-		yield* guarded(context, context.engine.post(`/containers/${id}/start`), true);
+		yield* withRunErrors(context, context.engine.post(`/containers/${id}/start`), true);
 	} catch (error) {
 		if (error instanceof CliError && context.era.capabilities.brokenWait) {
 			const time = new Date(Math.trunc(context.nowMs / 1000) * 1000).toISOString().replace('.000', '');
@@ -182,11 +182,16 @@ function* starting(context: CommandContext, id: string): Process<void> {
  * Resizes the container's TTY to match the client's terminal.
  * @param extra the number of rows and columns to add
  */
-export function* resize(context: CommandContext, id: string, path = `/containers/${id}/resize`, by = 0): Process<void> {
+export function* resize(
+	context: CommandContext,
+	id: string,
+	path = `/containers/${id}/resize`,
+	extra = 0
+): Process<void> {
 	const terminal = context.sys.terminal(1);
 	if (!terminal) return;
 	try {
-		yield* context.engine.post(path, { h: String(terminal.rows + by), w: String(terminal.columns + by) });
+		yield* context.engine.post(path, { h: String(terminal.rows + extra), w: String(terminal.columns + extra) });
 	} catch (error) {
 		// Ignore API errors, as Docker does, because the container may already have exited.
 		if (!(error instanceof CliError)) throw error;
@@ -197,7 +202,7 @@ export function* resize(context: CommandContext, id: string, path = `/containers
  * Runs `work` and gives its errors the exit codes of `docker run`: 127 if the command wasn't found, 126 if it can't be
  * executed, and 125 otherwise.
  */
-function* guarded<T>(context: CommandContext, work: Process<T>, isStarting = false): Process<T> {
+function* withRunErrors<T>(context: CommandContext, work: Process<T>, isStarting = false): Process<T> {
 	try {
 		return yield* work;
 	} catch (error) {
@@ -206,6 +211,6 @@ function* guarded<T>(context: CommandContext, work: Process<T>, isStarting = fal
 		const isMissing = /executable file not found|no such file or directory|system cannot find the file/.test(text);
 		const isForbidden = /permission denied|is a directory/.test(text);
 		const code = isMissing ? 127 : isForbidden ? 126 : 125;
-		throw refusal(context, text, code, isStarting);
+		throw errorWithHelp(context, text, code, isStarting);
 	}
 }

@@ -20,7 +20,7 @@ export function* securityOptionsOf(context: CommandContext): Process<SecurityOpt
 	const { flags } = context;
 	if (!flags.changed('security-opt')) return { SecurityOpt: null, MaskedPaths: null, ReadonlyPaths: null };
 	const options: string[] = [];
-	for (const text of flags.list('security-opt')) options.push(yield* checked(context, text));
+	for (const text of flags.list('security-opt')) options.push(yield* parseSecurityOption(context, text));
 	const isOpen = options.includes(UNCONFINED);
 	return {
 		SecurityOpt: options.filter((text) => text !== UNCONFINED),
@@ -29,7 +29,7 @@ export function* securityOptionsOf(context: CommandContext): Process<SecurityOpt
 	};
 }
 
-function* checked(context: CommandContext, text: string): Process<string> {
+function* parseSecurityOption(context: CommandContext, text: string): Process<string> {
 	const at = text.includes('=') ? text.indexOf('=') : text.indexOf(':');
 	const key = at < 0 ? text : text.slice(0, at);
 	const value = at < 0 ? '' : text.slice(at + 1);

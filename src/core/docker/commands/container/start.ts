@@ -2,7 +2,7 @@ import { minArgs, type Command } from '../../command.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
 import type { Process } from '../../../sim/process.ts';
-import { checkDetachKeys, Detached, exchange } from './attach-io.ts';
+import { checkDetachKeys, DetachedError, attachStreams } from './attach-io.ts';
 import { resize } from './run.ts';
 import { watchExit } from './wait-request.ts';
 import { inspectContainer } from '../../inspect-container.ts';
@@ -61,12 +61,12 @@ function* startAttached(context: CommandContext): Process<number> {
 		yield* engine.post(`/containers/${container.Id}/start`);
 		if (container.Config.Tty) yield* resize(context, container.Id);
 		if (response.stream)
-			yield* exchange(context, response.stream, { input, tty: container.Config.Tty, interrupted: 'stops' });
+			yield* attachStreams(context, response.stream, { input, tty: container.Config.Tty, interrupted: 'stops' });
 		// Like client 28.2.2, exit successfully after Ctrl-C, without signalling the container.
-		if (context.patience.isTried) return 0;
+		if (context.interrupts.wasInterrupted) return 0;
 		return (yield* waiting.result()).StatusCode;
 	} catch (error) {
-		if (error instanceof Detached) return 0;
+		if (error instanceof DetachedError) return 0;
 		throw error;
 	} finally {
 		waiting.stop();

@@ -6,16 +6,16 @@ import { printList, type ListOptions } from '../../format/print-list.ts';
 import { bytesSize, humanSize, shortId } from '../../format/units.ts';
 import type { ContainerStats, ContainerSummary } from '../../../api/wire/container.ts';
 import { sleep, type Process } from '../../../sim/process.ts';
-import { REFRESH_MS, watchStats, type Watched } from './stats-watch.ts';
+import { REFRESH_MS, watchStats, type StatsEntry } from './stats-watch.ts';
 
-interface StatsRow extends Watched {
+interface StatsRow extends StatsEntry {
 	truncate: boolean;
 }
 
-const NOTHING = '--';
+const NO_VALUE = '--';
 
 /** Returns a column formatter that calls `show` for valid stats, and returns `otherwise` for missing or stale stats. */
-function known(show: (stats: ContainerStats) => string, otherwise = NOTHING): (row: StatsRow) => string {
+function ifValid(show: (stats: ContainerStats) => string, otherwise = NO_VALUE): (row: StatsRow) => string {
 	return ({ stats, isValid }) => (isValid && stats ? show(stats) : otherwise);
 }
 
@@ -26,28 +26,30 @@ const statsColumns: Column<StatsRow>[] = [
 		header: 'CONTAINER ID',
 		value: ({ stats, truncate }) => (truncate ? shortId(stats?.id ?? '') : (stats?.id ?? ''))
 	},
-	{ name: 'Name', header: 'NAME', value: ({ stats }) => stats?.name.replace(/^\//, '') ?? NOTHING },
-	{ name: 'CPUPerc', header: 'CPU %', value: known((stats) => `${cpuPercent(stats).toFixed(2)}%`) },
+	{ name: 'Name', header: 'NAME', value: ({ stats }) => stats?.name.replace(/^\//, '') ?? NO_VALUE },
+	{ name: 'CPUPerc', header: 'CPU %', value: ifValid((stats) => `${cpuPercent(stats).toFixed(2)}%`) },
 	{
 		name: 'MemUsage',
 		header: 'MEM USAGE / LIMIT',
-		value: known(
+		value: ifValid(
 			(stats) => `${bytesSize(memoryUsed(stats))} / ${bytesSize(stats.memory_stats.limit ?? 0)}`,
-			`${NOTHING} / ${NOTHING}`
+			`${NO_VALUE} / ${NO_VALUE}`
 		)
 	},
-	{ name: 'MemPerc', header: 'MEM %', value: known((stats) => `${memoryPercent(stats).toFixed(2)}%`) },
+	{ name: 'MemPerc', header: 'MEM %', value: ifValid((stats) => `${memoryPercent(stats).toFixed(2)}%`) },
 	{
 		name: 'NetIO',
 		header: 'NET I/O',
-		value: known((stats) => `${humanSize(network(stats, 'rx_bytes'), 3)} / ${humanSize(network(stats, 'tx_bytes'), 3)}`)
+		value: ifValid(
+			(stats) => `${humanSize(network(stats, 'rx_bytes'), 3)} / ${humanSize(network(stats, 'tx_bytes'), 3)}`
+		)
 	},
 	{
 		name: 'BlockIO',
 		header: 'BLOCK I/O',
-		value: known((stats) => `${humanSize(blockIo(stats, 'read'), 3)} / ${humanSize(blockIo(stats, 'write'), 3)}`)
+		value: ifValid((stats) => `${humanSize(blockIo(stats, 'read'), 3)} / ${humanSize(blockIo(stats, 'write'), 3)}`)
 	},
-	{ name: 'PIDs', header: 'PIDS', value: known((stats) => String(stats.pids_stats.current ?? 0)) }
+	{ name: 'PIDs', header: 'PIDS', value: ifValid((stats) => String(stats.pids_stats.current ?? 0)) }
 ];
 
 const TABLE = '{{.ID}}\t{{.Name}}\t{{.CPUPerc}}\t{{.MemUsage}}\t{{.MemPerc}}\t{{.NetIO}}\t{{.BlockIO}}\t{{.PIDs}}';
@@ -67,7 +69,7 @@ export const stats: Command = {
 	args: ANY_ARGS,
 	completes: 'container',
 	*run(context) {
-		const list = (watched: readonly Watched[]): ListOptions<StatsRow> => ({
+		const list = (watched: readonly StatsEntry[]): ListOptions<StatsRow> => ({
 			setting: 'statsFormat',
 			format: context.flags.string('format'),
 			table: TABLE,
@@ -91,13 +93,13 @@ export const stats: Command = {
 	}
 };
 
-function* collect(context: CommandContext): Process<Watched[]> {
+function* collect(context: CommandContext): Process<StatsEntry[]> {
 	let names = context.args;
 	if (names.length === 0) {
 		const all = context.flags.bool('all') ? '1' : undefined;
 		names = (yield* context.engine.get<ContainerSummary[]>('/containers/json', { all })).map((row) => shortId(row.Id));
 	}
-	const rows: Watched[] = [];
+	const rows: StatsEntry[] = [];
 	for (const container of names) {
 		const response = yield* context.engine.request('GET', `/containers/${container}/stats`, { query: { stream: '0' } });
 		let body = response.body;

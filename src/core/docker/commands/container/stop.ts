@@ -1,3 +1,3 @@
-import { stopping } from './stopping.ts';
+import { stopCommand } from './stopping.ts';
 
-export const stop = stopping('stop', 'Stop one or more running containers');
+export const stop = stopCommand('stop', 'Stop one or more running containers');

@@ -1,7 +1,7 @@
 import { minArgs, type Command } from '../../command.ts';
 
 /** Defines `docker stop` or `docker restart`, which have the same flags. */
-export function stopping(word: 'stop' | 'restart', short: string): Command {
+export function stopCommand(word: 'stop' | 'restart', short: string): Command {
 	return {
 		path: `container ${word}`,
 		also: [word],

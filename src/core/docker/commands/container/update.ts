@@ -54,13 +54,13 @@ export const update: Command = {
 		};
 		const warnings: string[] = [];
 		const code = yield* context.forEach(context.args, function* (container) {
-			const answer = yield* context.engine.post<{ Warnings: string[] | null }>(
+			const response = yield* context.engine.post<{ Warnings: string[] | null }>(
 				`/containers/${container}/update`,
 				{},
 				body
 			);
 			yield* context.printLine(container);
-			warnings.push(...(answer.Warnings ?? []));
+			warnings.push(...(response.Warnings ?? []));
 		});
 		if (warnings.length > 0) yield* context.printLine(warnings.join('\n'));
 		return code;

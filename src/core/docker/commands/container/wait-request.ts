@@ -1,5 +1,5 @@
 import type { CommandContext } from '../../context.ts';
-import { inBackground, type Background } from '../../background.ts';
+import { inBackground, type BackgroundTask } from '../../background.ts';
 import type { ContainerWaitResponse } from '../../../api/wire/container.ts';
 import { sleep, type Process } from '../../../sim/process.ts';
 
@@ -25,7 +25,7 @@ export function* watchExit(
 	context: CommandContext,
 	id: string,
 	condition: string
-): Process<Background<ContainerWaitResponse>> {
+): Process<BackgroundTask<ContainerWaitResponse>> {
 	const waiting = yield* inBackground('docker wait', waitForExit(context, id, condition));
 	yield* sleep(0);
 	return waiting;

@@ -14,7 +14,7 @@ export const inspect: Command = {
 		const names = context.args.length > 0 ? context.args : [context.contextName];
 
 		const find = function* (name: string): Generator<never, unknown, unknown> {
-			return described(context, name);
+			return inspectContext(context, name);
 		};
 		return yield* inspectAll(context, names, find, {
 			format: context.flags.string('format'),
@@ -24,7 +24,7 @@ export const inspect: Command = {
 	}
 };
 
-function described(context: CommandContext, name: string): unknown {
+function inspectContext(context: CommandContext, name: string): unknown {
 	const inMemory = '<IN MEMORY>';
 	const isDefault = name === DEFAULT_CONTEXT;
 	const meta: ContextMeta = isDefault

@@ -10,7 +10,7 @@ import type { Process } from '../../../sim/process.ts';
  * @param action describes the operation in error messages, such as 'save image'
  * @throws CliError
  */
-export function archiveOutput(context: CommandContext, doing: string): (archive: string) => Process<void> {
+export function archiveOutput(context: CommandContext, action: string): (archive: string) => Process<void> {
 	const { sys, flags } = context;
 	const path = flags.string('output');
 	if (path === '') {
@@ -28,9 +28,9 @@ export function archiveOutput(context: CommandContext, doing: string): (archive:
 		const why = checksOutput
 			? `stat ${shown}: no such file or directory`
 			: `directory ${JSON.stringify(shown)} does not exist`;
-		throw new CliError(`failed to ${doing}: invalid output path: ${why}`);
+		throw new CliError(`failed to ${action}: invalid output path: ${why}`);
 	}
-	if (files.isDirectory(local) && checksOutput) throw new CliError(`failed to ${doing}: cannot write to a directory`);
+	if (files.isDirectory(local) && checksOutput) throw new CliError(`failed to ${action}: cannot write to a directory`);
 	return function* (archive) {
 		if (files.isDirectory(local)) {
 			const temporary = `${parent === '/' ? '' : parent}/.docker_temp_${sys.machine.rng.int(2 ** 31)}`;

@@ -37,9 +37,9 @@ export const imageColumns: Column<ImageRow>[] = [
 	{ name: 'CreatedAt', header: 'CREATED AT', value: ({ image }) => unixTimeString(image.Created) },
 	{ name: 'Size', header: 'SIZE', value: ({ image }) => humanSize(image.Size, 3) },
 	// The engine reports -1 if it didn't count the containers.
-	{ name: 'Containers', header: 'CONTAINERS', value: ({ image }) => counted(image.Containers, String) },
+	{ name: 'Containers', header: 'CONTAINERS', value: ({ image }) => formatIfKnown(image.Containers, String) },
 	{ name: 'VirtualSize', header: 'SIZE', until: '28.2', value: ({ image }) => humanSize(image.Size) },
-	{ name: 'SharedSize', header: 'SHARED SIZE', value: ({ image }) => counted(image.SharedSize, humanSize) },
+	{ name: 'SharedSize', header: 'SHARED SIZE', value: ({ image }) => formatIfKnown(image.SharedSize, humanSize) },
 	{
 		name: 'UniqueSize',
 		header: 'UNIQUE SIZE',
@@ -47,7 +47,7 @@ export const imageColumns: Column<ImageRow>[] = [
 	}
 ];
 
-function counted(amount: number, show: (amount: number) => string): string {
+function formatIfKnown(amount: number, show: (amount: number) => string): string {
 	return amount === -1 ? 'N/A' : show(amount);
 }
 
@@ -87,8 +87,8 @@ export const ls: Command = {
 		if (args[0] !== undefined) (filters.reference ??= []).push(args[0]);
 		const { imagesByName } = context.era.capabilities;
 		const isTree = flags.bool('tree');
-		if (isTree) refuseBesideTree(flags);
-		const isByName = imagesByName && besideTree(flags) === undefined;
+		if (isTree) checkTreeFlags(flags);
+		const isByName = imagesByName && treeConflict(flags) === undefined;
 		const listed = yield* context.engine.get<ImageSummary[]>('/images/json', {
 			all: flags.bool('all') ? '1' : undefined,
 			filters: encodeFilters(filters),
@@ -99,7 +99,7 @@ export const ls: Command = {
 		const images = hidesUntagged ? listed.filter(hasName) : listed;
 		if (isTree || (isByName && context.config.string('imagesFormat') === '')) {
 			yield* printTree(context, images, isTree);
-			yield* hintAtVerb(context, images);
+			yield* printAmbiguousHint(context, images);
 			return 0;
 		}
 		const truncate = !flags.bool('no-trunc');
@@ -119,7 +119,7 @@ export const ls: Command = {
 			typeName: '*formatter.imageContext',
 			quiet: flags.bool('quiet') ? ({ image }) => (truncate ? shortId(image.Id) : image.Id) : undefined
 		});
-		yield* hintAtVerb(context, images);
+		yield* printAmbiguousHint(context, images);
 		return 0;
 	}
 };
@@ -132,22 +132,22 @@ function hasName({ RepoTags }: ImageSummary): boolean {
  * Returns the name of the first flag that conflicts with `--tree`, for the error message. Source: docker/cli
  * cli/command/image/list.go.
  */
-function besideTree(flags: FlagValues): string | undefined {
+function treeConflict(flags: FlagValues): string | undefined {
 	const others = { quiet: 'quiet', 'no-trunc': 'no-trunc', digests: 'show-digest' };
 	const given = Object.entries(others).find(([name]) => flags.bool(name));
 	return given?.[1] ?? (flags.string('format') === '' ? undefined : 'format');
 }
 
 /** @throws CliError */
-function refuseBesideTree(flags: FlagValues): void {
-	const other = besideTree(flags);
+function checkTreeFlags(flags: FlagValues): void {
+	const other = treeConflict(flags);
 	if (other !== undefined) throw new CliError(`--${other} is not yet supported with --tree`);
 }
 
 const VERBS = 'build history import inspect list load ls prune pull push rm save tag'.split(' ');
 
 /** Prints a hint if the user typed something like `docker images ls` instead of `docker image ls`. */
-function* hintAtVerb(context: CommandContext, images: readonly ImageSummary[]): Process<void> {
+function* printAmbiguousHint(context: CommandContext, images: readonly ImageSummary[]): Process<void> {
 	const [word = ''] = context.args;
 	const { verbHint } = context.era.capabilities;
 	if (verbHint === undefined || images.length > 0 || context.path !== 'images' || !VERBS.includes(word)) return;

@@ -63,12 +63,12 @@ function parsePlatform(text: string): Record<string, string> {
 		if (isKnownSystem(first)) return { architecture: 'amd64', os: first };
 		if (!isKnownArchitecture(architectureOf(first).architecture))
 			throw refuse('unknown operating system or architecture');
-		return ordered('linux', first);
+		return normalizePlatform('linux', first);
 	}
-	return ordered(first, second, third);
+	return normalizePlatform(first, second, third);
 }
 
-function ordered(os: string, word: string, given?: string): Record<string, string> {
+function normalizePlatform(os: string, word: string, given?: string): Record<string, string> {
 	const { architecture, variant: implied } = architectureOf(word);
 	const variant = given ?? implied;
 	return { architecture, os, ...(variant === undefined ? {} : { variant }) };

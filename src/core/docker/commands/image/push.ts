@@ -6,7 +6,7 @@ import type { CommandContext } from '../../context.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { JsonMessage } from '../../../api/wire/image.ts';
 import { jsonLines } from '../json-lines.ts';
-import { note } from '../note.ts';
+import { formatInfo } from '../note.ts';
 import { NO_CONTENT_TRUST } from '../removed-flags.ts';
 import { platformJson, refuseContentTrust } from './platform.ts';
 import { showProgress } from './progress-stream.ts';
@@ -69,7 +69,7 @@ Image index won't be pushed, meaning that other manifests, including attestation
 export function* pushImage(
 	{ engine, config }: Pick<CommandContext, 'engine' | 'config'>,
 	name: string,
-	hear: (message: JsonMessage) => Process<void>
+	onMessage: (message: JsonMessage) => Process<void>
 ): Process<void> {
 	const image = parseReference(name);
 	const { stream } = yield* engine.request('POST', `/images/${image.full}/push`, {
@@ -80,7 +80,7 @@ export function* pushImage(
 	yield* jsonLines<JsonMessage>(stream, function* (message) {
 		const error = message.errorDetail?.message ?? message.error;
 		if (error !== undefined) throw new CliError(error);
-		yield* hear(message);
+		yield* onMessage(message);
 	});
 }
 
@@ -99,7 +99,7 @@ function* pushedPlatform(context: CommandContext): Process<string> {
 		throw error;
 	}
 	yield* context.print(
-		`\n${note(
+		`\n${formatInfo(
 			context,
 			ONE_PLATFORM.split('\n').map((line): [string] => [line])
 		)}`

@@ -25,7 +25,7 @@ export const rm: Command = {
 	*run(context) {
 		const { flags } = context;
 		const platforms = flags.list('platform').map((text) => platformJson(text));
-		let refusals = 0;
+		let failures = 0;
 		const code = yield* context.forEach(context.args, function* (name) {
 			let items: ImageDeleteItem[];
 			try {
@@ -36,12 +36,12 @@ export const rm: Command = {
 				});
 			} catch (error) {
 				// With `--force`, a missing image is reported but doesn't affect the exit code.
-				if (!flags.bool('force') || !isNotFound(error)) refusals++;
+				if (!flags.bool('force') || !isNotFound(error)) failures++;
 				throw error;
 			}
 			for (const item of items)
 				yield* context.printLine(item.Deleted ? `Deleted: ${item.Deleted}` : `Untagged: ${item.Untagged ?? ''}`);
 		});
-		return refusals === 0 ? 0 : code;
+		return failures === 0 ? 0 : code;
 	}
 };

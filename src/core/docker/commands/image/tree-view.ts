@@ -3,7 +3,7 @@ import { humanSize, shortId } from '../../format/units.ts';
 import type { ImageSummary, ManifestSummary } from '../../../api/wire/image.ts';
 import { byteLength } from '../../../sim/utf8.ts';
 import type { Process } from '../../../sim/process.ts';
-import { infoHead } from '../note.ts';
+import { infoPrefix } from '../note.ts';
 
 /** ANSI colour codes. Source: clients 28.2.2 and 29.5.2; docker/cli cli/command/image/tree.go, internal/tui. */
 const COLORS = {
@@ -70,7 +70,7 @@ export function* printTree(
 			: text;
 	const entries = imagesByName ? byName(images, isExpanded) : byAge(images);
 	const width = terminal ? Math.max(20, terminal.columns) : imagesByName ? Infinity : 80;
-	const { names, columns } = fit(width, entries, imagesByName);
+	const { names, columns } = fitColumns(width, entries, imagesByName);
 	const cell = (color: Color, text: string, wide: number, isRight?: true): string => {
 		const shown = text.length > wide && !imagesByName ? `${text.slice(0, wide - 1)}…` : text;
 		const space = ' '.repeat(Math.max(0, wide - shown.length));
@@ -111,17 +111,21 @@ export function* printTree(
 
 /** Returns the right-aligned legend for the "in use" badge. */
 function legend(width: number, isColored: boolean, end: string): string {
-	const text = `${infoHead(isColored)} ${isColored ? IN_USE : 'U'} In Use${end}`;
+	const text = `${infoPrefix(isColored)} ${isColored ? IN_USE : 'U'} In Use${end}`;
 	return ' '.repeat(Math.max(0, width - text.replace(/\x1b\[[\d;]*m/g, '').length)) + text;
 }
 
 /** Returns the columns that fit into `width`, and the width of the name column. */
-function fit(width: number, entries: readonly Entry[], countsUntagged: boolean): { names: number; columns: Column[] } {
-	let room = width;
+function fitColumns(
+	width: number,
+	entries: readonly Entry[],
+	countsUntagged: boolean
+): { names: number; columns: Column[] } {
+	let remaining = width;
 	const columns: Column[] = [];
 	for (const column of DETAILS) {
-		if (room - column.width - GAP.length < MIN_NAMES) break;
-		room -= column.width + GAP.length;
+		if (remaining - column.width - GAP.length < MIN_NAMES) break;
+		remaining -= column.width + GAP.length;
 		columns.push(column);
 	}
 	const widths = entries.flatMap(({ names, platforms }) => [
@@ -129,7 +133,7 @@ function fit(width: number, entries: readonly Entry[], countsUntagged: boolean):
 		// The real client measures the tree prefix in bytes, not characters.
 		...platforms.map(({ name }) => byteLength(BRANCH + name))
 	]);
-	return { names: Math.min(room, Math.max('IMAGE'.length, ...widths)), columns };
+	return { names: Math.min(remaining, Math.max('IMAGE'.length, ...widths)), columns };
 }
 
 /** Sorts images newest first, and each image's names longest first. */

@@ -4,10 +4,10 @@ import { exactArgs, type Command } from '../../command.ts';
 import { isOlder } from '../../../era/api-version.ts';
 import { CliError } from '../../errors.ts';
 import type { FlagValues } from '../../flags.ts';
-import { pairs } from '../service/spec-from-flags.ts';
+import { keyValueMap } from '../service/spec-from-flags.ts';
 import type { IpamConfig, NetworkCreateRequest, NetworkCreateResponse } from '../../../api/wire/network.ts';
 import { checkLabel } from '../../values/checks.ts';
-import { addressFault, prefixFault } from '../../values/ip.ts';
+import { parseAddrError, parsePrefixError } from '../../values/ip.ts';
 import { parsedSince29 } from './address-flags.ts';
 
 export const create: Command = {
@@ -66,7 +66,7 @@ export const create: Command = {
 			ConfigOnly: flags.bool('config-only'),
 			ConfigFrom: flags.string('config-from') === '' ? null : { Network: flags.string('config-from') },
 			Options: toMap(flags, 'opt'),
-			Labels: pairs(flags.list('label')) ?? {}
+			Labels: keyValueMap(flags.list('label')) ?? {}
 		};
 		const response = yield* context.engine.post<NetworkCreateResponse>('/networks/create', {}, request);
 		yield* context.printLine(response.Id);
@@ -89,8 +89,8 @@ function ipamConfigs(flags: FlagValues, era: Era): IpamConfig[] {
 	if (subnets.length < ranges.length || subnets.length < gateways.length) {
 		throw new CliError('every ip-range or gateway must have a corresponding subnet');
 	}
-	const refuse = (fault: string | undefined): void => {
-		if (fault !== undefined && era.capabilities.checksValues) throw new CliError(fault);
+	const refuse = (problem: string | undefined): void => {
+		if (problem !== undefined && era.capabilities.checksValues) throw new CliError(problem);
 	};
 	const configs: IpamConfig[] = subnets.map((Subnet) => ({ Subnet }));
 	for (const [i, subnet] of subnets.entries()) {
@@ -98,7 +98,7 @@ function ipamConfigs(flags: FlagValues, era: Era): IpamConfig[] {
 			(candidate, k) => k < i && (isInside(candidate, subnet) || isInside(subnet, candidate))
 		);
 		if (other >= 0) throw new CliError('multiple overlapping subnet configuration is not supported');
-		refuse(prefixFault(subnet));
+		refuse(parsePrefixError(subnet));
 	}
 	const place = (address: string, key: 'IPRange' | 'Gateway', words: [string, string]): void => {
 		const config = configs.find((candidate) => isInside(candidate.Subnet!, address));
@@ -115,7 +115,7 @@ function ipamConfigs(flags: FlagValues, era: Era): IpamConfig[] {
 	}
 	for (const gateway of gateways) place(gateway, 'Gateway', ['gateway', 'gateways']);
 	for (const { key, value } of flags.all<{ key: string; value: string }>('aux-address')) {
-		refuse(addressFault(value));
+		refuse(parseAddrError(value));
 		const config = configs.find((candidate) => isInside(candidate.Subnet!, value));
 		if (!config) throw new CliError(`no matching subnet for aux-address ${value}`);
 		(config.AuxiliaryAddresses ??= {})[key] = value;

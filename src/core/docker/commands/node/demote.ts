@@ -1,6 +1,6 @@
-import { changingRole } from './role.ts';
+import { roleCommand } from './role.ts';
 
-export const demote = changingRole(
+export const demote = roleCommand(
 	'demote',
 	'Demote one or more nodes from manager in the swarm',
 	'worker',

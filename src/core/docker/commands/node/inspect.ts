@@ -2,7 +2,7 @@ import { INSPECT_FORMAT } from '../format-flag.ts';
 import { minArgs, type Command } from '../../command.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
-import { decoded } from '../../format/json.ts';
+import { normalizeTimes } from '../../format/json.ts';
 import { inspectAll } from '../../format/inspect.ts';
 import { capitalized, sortedEntries } from '../../format/text.ts';
 import { goTimeString } from '../../../formats/go-time.ts';
@@ -26,7 +26,7 @@ export const inspect: Command = {
 		const { rawInspect } = context.era.capabilities;
 		const fetch = function* (name: string): Process<Node> {
 			const node = yield* context.engine.get<Node>(`/nodes/${yield* resolveSelf(context, name)}`);
-			return rawInspect ? node : decoded(node);
+			return rawInspect ? node : normalizeTimes(node);
 		};
 		if (format === 'pretty') return yield* printPretty(context, fetch);
 		return yield* inspectAll(context, context.args, fetch, {

@@ -1,6 +1,6 @@
-import { changingRole } from './role.ts';
+import { roleCommand } from './role.ts';
 
-export const promote = changingRole(
+export const promote = roleCommand(
 	'promote',
 	'Promote one or more nodes to manager in the swarm',
 	'manager',

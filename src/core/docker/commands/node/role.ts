@@ -5,7 +5,7 @@ import { updateNodes } from './lookup.ts';
  * Defines `node promote` or `node demote`. Nodes that already have the role are skipped.
  * @param done returns the success message for a node
  */
-export function changingRole(
+export function roleCommand(
 	word: 'promote' | 'demote',
 	short: string,
 	role: 'manager' | 'worker',

@@ -1,7 +1,7 @@
 import type { Command } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import { base64 } from '../../../formats/base64.ts';
-import { pairs } from '../service/spec-from-flags.ts';
+import { keyValueMap } from '../service/spec-from-flags.ts';
 import type { IdResponse } from '../../../api/wire/meta.ts';
 import { readContent } from '../read-content.ts';
 import { checkLabel } from '../../values/checks.ts';
@@ -31,7 +31,7 @@ export const create: Command = {
 			{},
 			{
 				Name: name,
-				Labels: pairs(flags.list('label')) ?? {},
+				Labels: keyValueMap(flags.list('label')) ?? {},
 				...(data === undefined ? {} : { Data: data }),
 				...(driver === '' ? {} : { Driver: { Name: driver } }),
 				...(template === '' ? {} : { Templating: { Name: template } })

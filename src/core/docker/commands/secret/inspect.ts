@@ -1,8 +1,8 @@
 import type { Secret } from '../../../api/wire/secret.ts';
 import { goTimeString } from '../../../formats/go-time.ts';
-import { inspecting, prettyLabels } from '../swarm-data.ts';
+import { inspectCommand, prettyLabels } from '../swarm-data.ts';
 
-export const inspect = inspecting('secret', describe);
+export const inspect = inspectCommand('secret', describe);
 
 /** Formats a secret for `inspect --pretty`. */
 function describe({ ID: id, Spec: spec, CreatedAt: created, UpdatedAt: updated }: Secret): string {

@@ -34,10 +34,10 @@ export function* pinImage(
 	const image = container?.Image ?? '';
 	const parsed = parseImage(image);
 	if (!container || parsed?.digest !== undefined) return undefined;
-	const asked = parsed && parsed.tag === undefined ? withDefaultTag(image) : image;
+	const taggedImage = parsed && parsed.tag === undefined ? withDefaultTag(image) : image;
 	try {
-		const found = yield* context.engine.get<DistributionInspect>(`/distribution/${asked}/json`, {}, auth);
-		container.Image = `${asked}@${found.Descriptor.digest}`;
+		const found = yield* context.engine.get<DistributionInspect>(`/distribution/${taggedImage}/json`, {}, auth);
+		container.Image = `${taggedImage}@${found.Descriptor.digest}`;
 		const platforms = found.Platforms.map(({ architecture, os }) => ({
 			// Omit the architecture for ARM, because SwarmKit doesn't support ARM variants. Source: docker/client
 			// service_create.go.
@@ -48,11 +48,11 @@ export function* pinImage(
 		return undefined;
 	} catch (error) {
 		if (!(error instanceof CliError)) throw error;
-		container.Image = asked;
+		container.Image = taggedImage;
 		return (
-			`image ${asked} could not be accessed on a registry to record\n` +
+			`image ${taggedImage} could not be accessed on a registry to record\n` +
 			'its digest. Each node will access ' +
-			`${asked} independently,\npossibly leading to different nodes running different\nversions of the image.\n`
+			`${taggedImage} independently,\npossibly leading to different nodes running different\nversions of the image.\n`
 		);
 	}
 }

@@ -2,7 +2,7 @@ import { INSPECT_FORMAT } from '../format-flag.ts';
 import { minArgs, type Command } from '../../command.ts';
 import { isNotFound, type CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
-import { decoded } from '../../format/json.ts';
+import { normalizeTimes } from '../../format/json.ts';
 import { inspectAll } from '../../format/inspect.ts';
 import type { Network } from '../../../api/wire/network.ts';
 import type { Service } from '../../../api/wire/service.ts';
@@ -28,7 +28,7 @@ export const inspect: Command = {
 		const fetch = function* (name: string): Process<Service> {
 			try {
 				const service = yield* fetchService(context, name, true);
-				return rawInspect ? service : decoded(service);
+				return rawInspect ? service : normalizeTimes(service);
 			} catch (error) {
 				if (isNotFound(error)) throw new CliError(`Error: no such service: ${name}`);
 				throw error;

@@ -3,7 +3,7 @@ import { LOGS_SINCE, LOGS_TAIL } from '../logs-flags.ts';
 import type { CommandContext } from '../../context.ts';
 import { isNotFound } from '../../context.ts';
 import { CliError } from '../../errors.ts';
-import { parseMoment } from '../../format/moment.ts';
+import { parseTimestamp } from '../../format/moment.ts';
 import { shortId } from '../../format/units.ts';
 import type { Service } from '../../../api/wire/service.ts';
 import type { Task } from '../../../api/wire/task.ts';
@@ -40,7 +40,7 @@ export const logs: Command = {
 				stderr: '1',
 				details: flags.bool('raw') ? undefined : '1',
 				tail: flags.string('tail'),
-				since: flags.string('since') === '' ? undefined : parseMoment(flags.string('since'), context.nowMs, 'since'),
+				since: flags.string('since') === '' ? undefined : parseTimestamp(flags.string('since'), context.nowMs, 'since'),
 				timestamps: flags.bool('timestamps') ? '1' : undefined,
 				follow: flags.bool('follow') ? '1' : undefined
 			}
@@ -167,8 +167,8 @@ class LogWriter {
 		const { flags } = this.context;
 		const service = yield* this.names.service(serviceId);
 		const task = yield* this.context.engine.get<Task>(`/tasks/${taskId}`);
-		const place = task.Slot ?? 0;
-		if (flags.bool('no-task-ids')) return `${service}.${place}`;
-		return `${service}.${place}.${flags.bool('no-trunc') ? task.ID : shortId(task.ID)}`;
+		const slot = task.Slot ?? 0;
+		if (flags.bool('no-task-ids')) return `${service}.${slot}`;
+		return `${service}.${slot}.${flags.bool('no-trunc') ? task.ID : shortId(task.ID)}`;
 	}
 }

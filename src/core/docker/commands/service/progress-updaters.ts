@@ -23,7 +23,7 @@ type Show = ProgressDisplay['show'];
 /**
  * Numbers the task states in lifecycle order, for progress bars and comparisons. Source: docker/cli service/progress.
  */
-const STEP: Record<string, number> = {
+const NUMBERED_STATES: Record<string, number> = {
 	new: 1,
 	allocated: 2,
 	pending: 3,
@@ -41,7 +41,7 @@ const STEP: Record<string, number> = {
 const RUNNING = 9;
 const COMPLETE = 10;
 /** The maximum number of per-task progress bars. Larger services only show their overall progress. */
-const MOST_BARS = 20;
+const MAX_PROGRESS_BARS = 20;
 const LONGEST_STATE = 'preparing'.length;
 const ERROR_WIDTH = 75;
 
@@ -55,7 +55,7 @@ export function createUpdater(service: Service, show: Show): ProgressUpdater {
 }
 
 function stepOf(state: string | undefined): number {
-	return STEP[state ?? ''] ?? 0;
+	return NUMBERED_STATES[state ?? ''] ?? 0;
 }
 
 function isTerminal(state: string | undefined): boolean {
@@ -83,7 +83,7 @@ function* showTask(show: Show, id: string, task: Task, steps = RUNNING): Process
  * Returns true if `existing` should be shown instead of another task in the same slot or node. The lower desired state
  * wins, and then the lower observed state.
  */
-function isKept(existing: Task, other: Task): boolean {
+function takesPrecedence(existing: Task, other: Task): boolean {
 	const wanted = stepOf(existing.DesiredState) - stepOf(other.DesiredState);
 	return wanted < 0 || (wanted === 0 && stepOf(existing.Status.State) <= stepOf(other.Status.State));
 }
@@ -100,7 +100,7 @@ class ReplicatedUpdater implements ProgressUpdater {
 		const replicas = service.Spec.Mode.Replicated?.Replicas ?? 0;
 		if (!this.initialized) {
 			yield* showOverall(this.show, 0, replicas, rollback);
-			for (let i = 1; replicas <= MOST_BARS && i <= replicas; i++) {
+			for (let i = 1; replicas <= MAX_PROGRESS_BARS && i <= replicas; i++) {
 				yield* this.show({ id: `${i}/${replicas}`, status: ' ', bar: { current: 0, total: 0 } });
 			}
 			this.initialized = true;
@@ -113,7 +113,7 @@ class ReplicatedUpdater implements ProgressUpdater {
 			if (!this.lines.has(slot)) this.lines.set(slot, this.lines.size + 1);
 			if (!isTerminal(task.DesiredState) && task.Status.State === 'running') running++;
 			const line = this.lines.get(slot)!;
-			if (!this.done && replicas <= MOST_BARS && line <= replicas)
+			if (!this.done && replicas <= MAX_PROGRESS_BARS && line <= replicas)
 				yield* showTask(this.show, `${line}/${replicas}`, task);
 		}
 		if (!this.done) {
@@ -129,7 +129,7 @@ class ReplicatedUpdater implements ProgressUpdater {
 		for (const task of tasks) {
 			if (stepOf(task.DesiredState) === 0 || stepOf(task.Status.State) === 0) continue;
 			const existing = bySlot.get(task.Slot ?? 0);
-			if (existing && isKept(existing, task)) continue;
+			if (existing && takesPrecedence(existing, task)) continue;
 			if (task.NodeID && !active.has(task.NodeID)) continue;
 			bySlot.set(task.Slot ?? 0, task);
 		}
@@ -160,7 +160,7 @@ class GlobalUpdater implements ProgressUpdater {
 		for (const task of byNode) {
 			if (!active.has(task.NodeID ?? '')) continue;
 			if (!isTerminal(task.DesiredState) && task.Status.State === 'running') running++;
-			if (!this.done && total <= MOST_BARS) yield* showTask(this.show, shortId(task.NodeID ?? ''), task);
+			if (!this.done && total <= MAX_PROGRESS_BARS) yield* showTask(this.show, shortId(task.NodeID ?? ''), task);
 		}
 		if (!this.done) {
 			yield* showOverall(this.show, running, total, rollback);
@@ -175,7 +175,7 @@ function tasksByNode(tasks: readonly Task[]): Task[] {
 	for (const task of tasks) {
 		if (stepOf(task.DesiredState) === 0 || stepOf(task.Status.State) === 0) continue;
 		const existing = byNode.get(task.NodeID ?? '');
-		if (existing && isKept(existing, task)) continue;
+		if (existing && takesPrecedence(existing, task)) continue;
 		byNode.set(task.NodeID ?? '', task);
 	}
 	return [...byNode.values()].sort((a, b) => ((a.NodeID ?? '') < (b.NodeID ?? '') ? -1 : 1));
@@ -198,7 +198,7 @@ class ReplicatedJobUpdater implements ProgressUpdater {
 	*update(service: Service, tasks: readonly Task[]): Process<boolean> {
 		if (!this.initialized) {
 			yield* this.showProgress(0, 0);
-			for (let i = 1; this.total <= MOST_BARS && i <= this.total; i++) {
+			for (let i = 1; this.total <= MAX_PROGRESS_BARS && i <= this.total; i++) {
 				yield* this.show({ id: this.line(i), status: ' ', bar: { current: 0, total: 0 } });
 			}
 			this.initialized = true;
@@ -213,7 +213,7 @@ class ReplicatedJobUpdater implements ProgressUpdater {
 		let active = 0;
 		let complete = 0;
 		for (const task of [...bySlot.values()].sort((a, b) => (a.Slot ?? 0) - (b.Slot ?? 0))) {
-			if (this.total <= MOST_BARS) yield* showTask(this.show, this.line((task.Slot ?? 0) + 1), task, COMPLETE);
+			if (this.total <= MAX_PROGRESS_BARS) yield* showTask(this.show, this.line((task.Slot ?? 0) + 1), task, COMPLETE);
 			if (stepOf(task.Status.State) < COMPLETE) active++;
 			if (task.Status.State === 'complete') complete++;
 		}
@@ -252,24 +252,24 @@ class GlobalJobUpdater implements ProgressUpdater {
 
 	*update(_service: Service, tasks: readonly Task[], active: ReadonlySet<string>): Process<boolean> {
 		const iteration = this.service.JobStatus?.JobIteration.Index;
-		const mine = tasks.filter((task) => task.JobIteration?.Index === iteration);
+		const currentTasks = tasks.filter((task) => task.JobIteration?.Index === iteration);
 		if (!this.nodes) {
 			if (tasks.length === 0 && active.size > 0) {
 				yield* this.show({ id: 'job progress', status: 'waiting for tasks', bar: { current: 0, total: 0 } });
 				return false;
 			}
-			this.nodes = [...new Set(mine.map((task) => task.NodeID ?? ''))];
+			this.nodes = [...new Set(currentTasks.map((task) => task.NodeID ?? ''))];
 			yield* this.showProgress(0);
 		}
 		const byNode = new Map<string, Task>();
-		for (const task of mine) {
+		for (const task of currentTasks) {
 			if (stepOf(task.DesiredState) === 0 || stepOf(task.Status.State) === 0) continue;
 			const existing = byNode.get(task.NodeID ?? '');
 			if (!existing || stepOf(existing.Status.State) < stepOf(task.Status.State)) byNode.set(task.NodeID ?? '', task);
 		}
 		let complete = 0;
 		for (const task of byNode.values()) {
-			if (this.nodes.length <= MOST_BARS) yield* showTask(this.show, task.NodeID ?? '', task, COMPLETE);
+			if (this.nodes.length <= MAX_PROGRESS_BARS) yield* showTask(this.show, task.NodeID ?? '', task, COMPLETE);
 			if (task.Status.State === 'complete') complete++;
 		}
 		yield* this.showProgress(complete);

@@ -21,7 +21,7 @@ const MONITOR_MS = 5000;
  * @throws CliError if the update or rollback was paused
  */
 export function* waitForService(context: CommandContext, name: string, quiet: boolean): Process<boolean> {
-	const { show } = quietable(context, quiet);
+	const { show } = progressOutput(context, quiet);
 	let updater: ProgressUpdater | undefined;
 	let converged = false;
 	let convergedAt: number | undefined;
@@ -89,7 +89,7 @@ export function* waitForService(context: CommandContext, name: string, quiet: bo
 				yield* show({ id: 'verify', status: 'Detected task failure', bar: { current: 0, total: 0 } });
 			convergedAt = undefined;
 		}
-		if (yield* interrupted()) {
+		if (yield* sleepUnlessInterrupted()) {
 			if (!converged) {
 				// Since Docker 28, a race in the real client sometimes drops these lines. We always print them.
 				yield* show({ status: 'Operation continuing in background.' });
@@ -121,7 +121,7 @@ export function* waitForServices(context: CommandContext, names: readonly string
 }
 
 /** Returns a progress display, which discards all messages if `quiet` is true. */
-export function quietable(context: CommandContext, quiet: boolean): Pick<ProgressDisplay, 'show'> {
+export function progressOutput(context: CommandContext, quiet: boolean): Pick<ProgressDisplay, 'show'> {
 	const display = new ProgressDisplay(context);
 	return {
 		*show(message) {
@@ -131,7 +131,7 @@ export function quietable(context: CommandContext, quiet: boolean): Pick<Progres
 }
 
 /** Sleeps until the next poll. Returns true if Ctrl-C interrupted the sleep. */
-export function* interrupted(): Process<boolean> {
+export function* sleepUnlessInterrupted(): Process<boolean> {
 	try {
 		yield* sleep(POLL_MS);
 		return false;

@@ -35,7 +35,7 @@ export function* secretReferences(
 	wanted: readonly FileReference[]
 ): Process<SecretReference[]> {
 	if (wanted.length === 0) return [];
-	refuseDoubles('secret', wanted);
+	checkDuplicateTargets('secret', wanted);
 	const filters = encodeFilters({ name: wanted.map((reference) => reference.source) });
 	const found = yield* context.engine.get<Secret[]>('/secrets', { filters });
 	return wanted.map(({ source, file }) => {
@@ -55,7 +55,7 @@ export function* configReferences(
 	runtime: readonly string[] = []
 ): Process<ConfigReference[]> {
 	if (wanted.length + runtime.length === 0) return [];
-	refuseDoubles('config', wanted);
+	checkDuplicateTargets('config', wanted);
 	const filters = encodeFilters({ name: [...wanted.map((reference) => reference.source), ...runtime] });
 	const found = yield* context.engine.get<Config[]>('/configs', { filters });
 	const idOf = (name: string): string => {
@@ -69,7 +69,7 @@ export function* configReferences(
 	];
 }
 
-function refuseDoubles(kind: 'secret' | 'config', wanted: readonly FileReference[]): void {
+function checkDuplicateTargets(kind: 'secret' | 'config', wanted: readonly FileReference[]): void {
 	const targets = new Set<string>();
 	for (const { source, file } of wanted) {
 		if (targets.has(file.Name)) throw new CliError(`duplicate ${kind} target for ${source} not allowed`);

@@ -43,7 +43,7 @@ export function* serviceSpecOf(context: CommandContext): Process<ServiceRequest>
 	}
 	const container = containerSpec(context, [
 		...(yield* readEnvFiles(context, flags.list('env-file'))),
-		...withValues(flags.list('env'), context.sys.env)
+		...expandEnv(flags.list('env'), context.sys.env)
 	]);
 	const networks = yield* networkTargets(context, flags.all<NetworkAttachment>('network'));
 	const secrets = yield* secretReferences(context, flags.all<FileReference>('secret'));
@@ -64,12 +64,12 @@ export function* serviceSpecOf(context: CommandContext): Process<ServiceRequest>
 	if (restart) task.RestartPolicy = restart;
 	if (networks.length > 0) task.Networks = networks;
 	if (flags.changed('log-driver')) {
-		const options = pairs(flags.list('log-opt'));
+		const options = keyValueMap(flags.list('log-opt'));
 		task.LogDriver = { Name: flags.string('log-driver'), ...(options ? { Options: options } : {}) };
 	}
 	return {
 		...(flags.string('name') === '' ? {} : { Name: flags.string('name') }),
-		Labels: pairs(flags.list('label')) ?? {},
+		Labels: keyValueMap(flags.list('label')) ?? {},
 		TaskTemplate: task,
 		Mode: mode,
 		...(updateConfig ? { UpdateConfig: updateConfig } : {}),
@@ -130,13 +130,13 @@ export function withConfigId(credentials: CredentialSpec, configs: readonly Conf
 
 function containerSpec({ flags, args, sys }: CommandContext, variables: readonly string[]): ContainerSpec {
 	const spec: ContainerSpec = args[0] === '' ? {} : { Image: args[0]! };
-	const labels = pairs(flags.list('container-label'));
+	const labels = keyValueMap(flags.list('container-label'));
 	if (labels) spec.Labels = labels;
 	const entrypoint = flags.changed('entrypoint') ? (flags.single('entrypoint') as string[]) : [];
 	if (entrypoint.length > 0) spec.Command = entrypoint;
 	if (args.length > 1) spec.Args = args.slice(1);
 	if (flags.string('hostname') !== '') spec.Hostname = flags.string('hostname');
-	const env = lastOfEach(variables);
+	const env = makeEnv(variables);
 	if (env.length > 0) spec.Env = env;
 	if (flags.string('workdir') !== '') spec.Dir = flags.string('workdir');
 	if (flags.string('user') !== '') spec.User = flags.string('user');
@@ -156,7 +156,7 @@ function containerSpec({ flags, args, sys }: CommandContext, variables: readonly
 		...(flags.changed('dns-search') ? { Search: flags.list('dns-search') } : {}),
 		...(flags.changed('dns-option') ? { Options: flags.list('dns-option') } : {})
 	};
-	const sysctls = pairs(flags.list('sysctl'));
+	const sysctls = keyValueMap(flags.list('sysctl'));
 	if (sysctls) spec.Sysctls = sysctls;
 	const capabilities = effectiveCapabilities(flags.list('cap-add'), flags.list('cap-drop'));
 	if (capabilities.add.length > 0) spec.CapabilityAdd = capabilities.add;
@@ -167,7 +167,7 @@ function containerSpec({ flags, args, sys }: CommandContext, variables: readonly
 }
 
 /** Fills in variables that have no `=value` from the client's environment. */
-export function withValues(variables: readonly string[], environment: ReadonlyMap<string, string>): string[] {
+export function expandEnv(variables: readonly string[], environment: ReadonlyMap<string, string>): string[] {
 	return variables.map((variable) => {
 		const value = variable.includes('=') ? undefined : environment.get(variable);
 		return value === undefined ? variable : `${variable}=${value}`;
@@ -285,7 +285,7 @@ function endpointSpec(flags: FlagValues): EndpointSpec {
 }
 
 /** Converts 'key=value' strings to a map. Returns undefined for an empty list. */
-export function pairs(texts: readonly string[]): Record<string, string> | undefined {
+export function keyValueMap(texts: readonly string[]): Record<string, string> | undefined {
 	if (texts.length === 0) return undefined;
 	const map: Record<string, string> = {};
 	for (const text of texts) {
@@ -299,7 +299,7 @@ export function pairs(texts: readonly string[]): Record<string, string> | undefi
  * Removes variables that a later entry overrides. Exact duplicates and keys without `=` are kept. Source: docker/cli
  * service/opts.go, makeEnv.
  */
-function lastOfEach(variables: readonly string[]): string[] {
+function makeEnv(variables: readonly string[]): string[] {
 	let env: string[] = [];
 	for (const variable of variables) {
 		const start = `${cutPair(variable).key}=`;

@@ -22,7 +22,7 @@ import type { Process } from '../../../sim/process.ts';
 import { configReferences, networkTargets, secretReferences } from './references.ts';
 import { mountsOf } from '../mounts.ts';
 import { genericResources } from './generic-resources.ts';
-import { capability } from '../../values/capabilities.ts';
+import { normalizeCapability } from '../../values/capabilities.ts';
 import {
 	credentialSpecOf,
 	RESTART_FLAGS,
@@ -30,26 +30,26 @@ import {
 	uniqueByKey,
 	updateConfigOf,
 	withConfigId,
-	withValues
+	expandEnv
 } from './spec-from-flags.ts';
 
 /** Applies the flags of `service update` to a spec, in place. Source: docker/cli service/update.go. */
-export function* changeSpec(context: CommandContext, spec: ServiceSpec): Process<void> {
+export function* updateSpec(context: CommandContext, spec: ServiceSpec): Process<void> {
 	const { flags } = context;
 	const task = spec.TaskTemplate;
 	const container = (task.ContainerSpec ??= {});
-	changeContainer(flags, container);
-	changeLists(context, container);
-	changeResources(flags, task);
-	changeRestart(flags, task);
-	changePlacement(flags, task);
-	if (flags.anyChanged('network-add', 'network-rm')) yield* changeNetworks(context, task);
-	changeMode(flags, spec);
+	updateContainer(flags, container);
+	updateLists(context, container);
+	updateResources(flags, task);
+	updateRestartPolicy(flags, task);
+	updatePlacement(flags, task);
+	if (flags.anyChanged('network-add', 'network-rm')) yield* updateNetworks(context, task);
+	updateReplicas(flags, spec);
 	const updateConfig = updateConfigOf(flags, 'update', spec.UpdateConfig);
 	if (updateConfig) spec.UpdateConfig = updateConfig;
 	const rollbackConfig = updateConfigOf(flags, 'rollback', spec.RollbackConfig);
 	if (rollbackConfig) spec.RollbackConfig = rollbackConfig;
-	changeEndpoint(flags, spec);
+	updateEndpoint(flags, spec);
 	if (flags.anyChanged('secret-add', 'secret-rm')) {
 		const kept = without(container.Secrets ?? [], flags.list('secret-rm'), (secret) => secret.SecretName);
 		setOrDelete(container, 'Secrets', [
@@ -57,7 +57,7 @@ export function* changeSpec(context: CommandContext, spec: ServiceSpec): Process
 			...(yield* secretReferences(context, flags.all<FileReference>('secret-add')))
 		]);
 	}
-	yield* changeConfigs(context, container);
+	yield* updateConfigs(context, container);
 	// Like the real client, ignore `--log-opt` unless `--log-driver` is also set.
 	if (flags.string('log-driver') !== '') {
 		const options = Object.fromEntries(
@@ -65,7 +65,7 @@ export function* changeSpec(context: CommandContext, spec: ServiceSpec): Process
 		);
 		task.LogDriver = { Name: flags.string('log-driver'), ...(flags.changed('log-opt') ? { Options: options } : {}) };
 	}
-	spec.Labels = changeMap(spec.Labels ?? {}, flags.list('label-add'), flags.list('label-rm'));
+	spec.Labels = updateMap(spec.Labels ?? {}, flags.list('label-add'), flags.list('label-rm'));
 	if (flags.bool('force')) task.ForceUpdate++;
 }
 
@@ -73,7 +73,7 @@ export function* changeSpec(context: CommandContext, spec: ServiceSpec): Process
  * Updates the configs and the credential spec. A runtime config is only kept while the credential spec refers to it.
  * Source: docker/cli service/update.go, getUpdatedConfigs, removeConfigs, updateCredSpecConfig.
  */
-function* changeConfigs(context: CommandContext, container: ContainerSpec): Process<void> {
+function* updateConfigs(context: CommandContext, container: ContainerSpec): Process<void> {
 	const { flags } = context;
 	const isGiven = flags.changed('credential-spec');
 	const given = credentialSpecOf(flags);
@@ -98,7 +98,7 @@ function* changeConfigs(context: CommandContext, container: ContainerSpec): Proc
 	}
 }
 
-function changeContainer(flags: FlagValues, container: ContainerSpec): void {
+function updateContainer(flags: FlagValues, container: ContainerSpec): void {
 	const text = (flag: string, key: 'Image' | 'Dir' | 'User' | 'Hostname' | 'StopSignal'): void => {
 		if (flags.changed(flag)) container[key] = flags.string(flag);
 		if (container[key] === '') delete container[key];
@@ -125,14 +125,14 @@ function changeContainer(flags: FlagValues, container: ContainerSpec): void {
 		if (container.OomScoreAdj === 0) delete container.OomScoreAdj;
 	}
 	if (flags.changed('stop-grace-period')) container.StopGracePeriod = flags.number('stop-grace-period');
-	changeHealth(flags, container);
+	updateHealthcheck(flags, container);
 }
 
 /**
  * Applies the health check flags. Like docker/cli (service/update.go, updateHealthcheck), this ignores
  * `--health-start-interval`.
  */
-function changeHealth(flags: FlagValues, container: ContainerSpec): void {
+function updateHealthcheck(flags: FlagValues, container: ContainerSpec): void {
 	const options = ['cmd', 'interval', 'retries', 'timeout', 'start-period'].map((name) => `health-${name}`);
 	if (!flags.anyChanged('no-healthcheck', ...options)) return;
 	if (flags.bool('no-healthcheck')) {
@@ -158,19 +158,19 @@ function changeHealth(flags: FlagValues, container: ContainerSpec): void {
 	container.Healthcheck = health;
 }
 
-function changeLists({ flags, sys }: CommandContext, container: ContainerSpec): void {
+function updateLists({ flags, sys }: CommandContext, container: ContainerSpec): void {
 	if (flags.anyChanged('group-add', 'group-rm'))
 		setOrDelete(
 			container,
 			'Groups',
-			withoutOf(flags, 'group', [...(container.Groups ?? []), ...flags.list('group-add')]).sort()
+			applyRemoveFlag(flags, 'group', [...(container.Groups ?? []), ...flags.list('group-add')]).sort()
 		);
 	if (flags.anyChanged('env-add', 'env-rm')) {
 		const kept = without(container.Env ?? [], flags.list('env-rm'), (entry) => cutPair(entry).key);
-		setOrDelete(container, 'Env', uniqueByKey([...kept, ...withValues(flags.list('env-add'), sys.env)]));
+		setOrDelete(container, 'Env', uniqueByKey([...kept, ...expandEnv(flags.list('env-add'), sys.env)]));
 	}
 	if (flags.anyChanged('container-label-add', 'container-label-rm')) {
-		container.Labels = changeMap(
+		container.Labels = updateMap(
 			container.Labels ?? {},
 			flags.list('container-label-add'),
 			flags.list('container-label-rm')
@@ -188,10 +188,10 @@ function changeLists({ flags, sys }: CommandContext, container: ContainerSpec): 
 		setOrDelete(container, 'Mounts', mounts);
 	}
 	if (flags.anyChanged('host-add', 'host-rm')) {
-		const gone = flags.list('host-rm');
+		const toRemove = flags.list('host-rm');
 		const kept = (container.Hosts ?? []).filter((entry) => {
 			const [address = '', host = ''] = entry.split(' ');
-			return !gone.includes(host) && !gone.includes(`${host}:${address}`);
+			return !toRemove.includes(host) && !toRemove.includes(`${host}:${address}`);
 		});
 		setOrDelete(container, 'Hosts', [...new Set([...kept, ...flags.list('host-add').map(swarmHost)])]);
 	}
@@ -204,33 +204,33 @@ function changeLists({ flags, sys }: CommandContext, container: ContainerSpec): 
 		if (!flags.anyChanged(...dnsFlags)) continue;
 		const dns = (container.DNSConfig ??= {});
 		const all = new Set([...(dns[key] ?? []), ...flags.list(`${flag}-add`)]);
-		setOrDelete(dns, key, withoutOf(flags, flag, [...all]).sort());
+		setOrDelete(dns, key, applyRemoveFlag(flags, flag, [...all]).sort());
 	}
 	if (flags.anyChanged('sysctl-add', 'sysctl-rm')) {
-		container.Sysctls = changeMap(container.Sysctls ?? {}, flags.list('sysctl-add'), flags.list('sysctl-rm'), true);
+		container.Sysctls = updateMap(container.Sysctls ?? {}, flags.list('sysctl-add'), flags.list('sysctl-rm'), true);
 	}
 	if (flags.anyChanged('ulimit-add', 'ulimit-rm')) {
 		const added = flags.all<Ulimit>('ulimit-add');
-		const gone = [...flags.list('ulimit-rm').map((text) => cutPair(text).key), ...added.map((limit) => limit.Name)];
-		const kept = (container.Ulimits ?? []).filter((limit) => !gone.includes(limit.Name));
+		const toRemove = [...flags.list('ulimit-rm').map((text) => cutPair(text).key), ...added.map((limit) => limit.Name)];
+		const kept = (container.Ulimits ?? []).filter((limit) => !toRemove.includes(limit.Name));
 		setOrDelete(
 			container,
 			'Ulimits',
 			[...kept, ...added].sort((a, b) => compare(a.Name, b.Name))
 		);
 	}
-	if (flags.anyChanged('cap-add', 'cap-drop')) changeCapabilities(flags, container);
+	if (flags.anyChanged('cap-add', 'cap-drop')) updateCapabilities(flags, container);
 }
 
 /**
  * Applies `--cap-add` and `--cap-drop`. Dropping a previously added capability only undoes the addition, and vice
  * versa. Source: docker/cli, updateCapabilities.
  */
-function changeCapabilities(flags: FlagValues, container: ContainerSpec): void {
+function updateCapabilities(flags: FlagValues, container: ContainerSpec): void {
 	let add = new Set(container.CapabilityAdd ?? []);
 	let drop = new Set(container.CapabilityDrop ?? []);
-	const toAdd = new Set(flags.list('cap-add').map(capability));
-	const toDrop = new Set(flags.list('cap-drop').map(capability));
+	const toAdd = new Set(flags.list('cap-add').map(normalizeCapability));
+	const toDrop = new Set(flags.list('cap-drop').map(normalizeCapability));
 	if (toAdd.delete('RESET')) add = new Set();
 	if (toDrop.delete('RESET')) drop = new Set();
 	for (const name of toDrop) if (!toAdd.has(name) && !add.delete(name)) drop.add(name);
@@ -241,8 +241,8 @@ function changeCapabilities(flags: FlagValues, container: ContainerSpec): void {
 	setOrDelete(container, 'CapabilityDrop', listed(drop));
 }
 
-function changeResources(flags: FlagValues, task: TaskSpec): void {
-	changeGenericResources(flags, task);
+function updateResources(flags: FlagValues, task: TaskSpec): void {
+	updateGenericResources(flags, task);
 	const names = ['limit-cpu', 'limit-memory', 'limit-pids', 'reserve-cpu', 'reserve-memory'];
 	if (!flags.anyChanged(...names)) return;
 	const resources = (task.Resources ??= {});
@@ -257,7 +257,7 @@ function changeResources(flags: FlagValues, task: TaskSpec): void {
 	for (const key of ['NanoCPUs', 'MemoryBytes'] as const) if (reservations[key] === 0) delete reservations[key];
 }
 
-function changeGenericResources(flags: FlagValues, task: TaskSpec): void {
+function updateGenericResources(flags: FlagValues, task: TaskSpec): void {
 	if (!flags.anyChanged('generic-resource-add', 'generic-resource-rm')) return;
 	const reservations = ((task.Resources ??= {}).Reservations ??= {});
 	const kindOf = (resource: GenericResource): string => resource.DiscreteResourceSpec?.Kind ?? '';
@@ -272,7 +272,7 @@ function changeGenericResources(flags: FlagValues, task: TaskSpec): void {
 	setOrDelete(reservations, 'GenericResources', kept);
 }
 
-function changeRestart(flags: FlagValues, task: TaskSpec): void {
+function updateRestartPolicy(flags: FlagValues, task: TaskSpec): void {
 	if (!flags.anyChanged(...RESTART_FLAGS)) return;
 	const policy: RestartPolicy = (task.RestartPolicy ??= { Condition: 'any', Delay: 5e9, MaxAttempts: 0 });
 	if (flags.changed('restart-condition')) policy.Condition = flags.string('restart-condition');
@@ -281,16 +281,18 @@ function changeRestart(flags: FlagValues, task: TaskSpec): void {
 	if (flags.changed('restart-window')) policy.Window = flags.number('restart-window');
 }
 
-function changePlacement(flags: FlagValues, task: TaskSpec): void {
+function updatePlacement(flags: FlagValues, task: TaskSpec): void {
 	if (flags.anyChanged('constraint-add', 'constraint-rm')) {
 		const placement = (task.Placement ??= {});
 		const all = [...(placement.Constraints ?? []), ...flags.list('constraint-add')];
-		setOrDelete(placement, 'Constraints', withoutOf(flags, 'constraint', all).sort());
+		setOrDelete(placement, 'Constraints', applyRemoveFlag(flags, 'constraint', all).sort());
 	}
 	if (flags.anyChanged('placement-pref-add', 'placement-pref-rm')) {
 		const placement = (task.Placement ??= {});
-		const gone = flags.all<PlacementPreference>('placement-pref-rm').map((pref) => pref.Spread.SpreadDescriptor);
-		const kept = (placement.Preferences ?? []).filter((pref) => !gone.includes(pref.Spread?.SpreadDescriptor ?? ''));
+		const toRemove = flags.all<PlacementPreference>('placement-pref-rm').map((pref) => pref.Spread.SpreadDescriptor);
+		const kept = (placement.Preferences ?? []).filter(
+			(pref) => !toRemove.includes(pref.Spread?.SpreadDescriptor ?? '')
+		);
 		placement.Preferences = [...kept, ...flags.all<PlacementPreference>('placement-pref-add')];
 		if (placement.Preferences.length === 0) delete placement.Preferences;
 	}
@@ -301,7 +303,7 @@ function changePlacement(flags: FlagValues, task: TaskSpec): void {
 	}
 }
 
-function changeMode(flags: FlagValues, spec: ServiceSpec): void {
+function updateReplicas(flags: FlagValues, spec: ServiceSpec): void {
 	if (flags.changed('replicas')) {
 		if (spec.Mode.Replicated) spec.Mode.Replicated.Replicas = flags.number('replicas');
 		else throw new CliError('replicas can only be used with replicated mode');
@@ -310,14 +312,14 @@ function changeMode(flags: FlagValues, spec: ServiceSpec): void {
 }
 
 /** Applies `--network-add` and `--network-rm`. Adding a network that's already attached is an error. */
-function* changeNetworks(context: CommandContext, task: TaskSpec): Process<void> {
-	const gone = new Set<string>();
+function* updateNetworks(context: CommandContext, task: TaskSpec): Process<void> {
+	const toRemove = new Set<string>();
 	for (const name of context.flags.list('network-rm')) {
 		const network = yield* context.engine.get<Network>(`/networks/${name}`, { scope: 'swarm' });
-		gone.add(network.Id);
+		toRemove.add(network.Id);
 	}
 	const added = yield* networkTargets(context, context.flags.all<NetworkAttachment>('network-add'));
-	const kept = (task.Networks ?? []).filter((network) => !gone.has(network.Target ?? ''));
+	const kept = (task.Networks ?? []).filter((network) => !toRemove.has(network.Target ?? ''));
 	const given = context.flags.all<NetworkAttachment>('network-add');
 	for (const [i, network] of added.entries()) {
 		if ([...kept, ...added.slice(0, i)].some((other) => other.Target === network.Target)) {
@@ -329,15 +331,15 @@ function* changeNetworks(context: CommandContext, task: TaskSpec): Process<void>
 	else delete task.Networks;
 }
 
-function changeEndpoint(flags: FlagValues, spec: ServiceSpec): void {
+function updateEndpoint(flags: FlagValues, spec: ServiceSpec): void {
 	if (flags.changed('endpoint-mode')) (spec.EndpointSpec ??= {}).Mode = flags.string('endpoint-mode');
 	if (!flags.anyChanged('publish-add', 'publish-rm')) return;
 	const endpoint = (spec.EndpointSpec ??= {});
-	const gone = flags.all<PortConfig[]>('publish-rm').flat();
+	const toRemove = flags.all<PortConfig[]>('publish-rm').flat();
 	const added = flags.all<PortConfig[]>('publish-add').flat();
 	// A port is only removed if its target, protocol and publish mode all match.
 	const isGone = (port: PortConfig): boolean =>
-		gone.some(
+		toRemove.some(
 			(other) =>
 				other.TargetPort === port.TargetPort && protocolOf(other) === protocolOf(port) && modeOf(other) === modeOf(port)
 		);
@@ -362,7 +364,7 @@ function portText(port: PortConfig): string {
 	return `${port.PublishedPort ?? 0}:${port.TargetPort ?? 0}/${protocolOf(port)}/${modeOf(port)}`;
 }
 
-function changeMap(
+function updateMap(
 	map: Record<string, string>,
 	add: readonly string[],
 	remove: readonly string[],
@@ -378,12 +380,12 @@ function changeMap(
 }
 
 /** Returns `values` without the entries listed in `--<flag>-rm`. */
-function withoutOf(flags: FlagValues, flag: string, values: readonly string[]): string[] {
+function applyRemoveFlag(flags: FlagValues, flag: string, values: readonly string[]): string[] {
 	return without(values, flags.list(`${flag}-rm`), (value) => value);
 }
 
-function without<T>(items: readonly T[], gone: readonly string[], nameOf: (item: T) => string): T[] {
-	return items.filter((item) => !gone.includes(nameOf(item)));
+function without<T>(items: readonly T[], toRemove: readonly string[], nameOf: (item: T) => string): T[] {
+	return items.filter((item) => !toRemove.includes(nameOf(item)));
 }
 
 /** Sets a list field, or deletes it if the list is empty, like Go's `omitempty`. */

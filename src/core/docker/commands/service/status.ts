@@ -12,13 +12,13 @@ import { encodeFilters, type EngineClient } from '../../engine-client.ts';
  *
  * Source: docker/cli command/service/helpers.go, AppendServiceStatus; 19.03 command/service/list.go, GetServicesStatus.
  */
-export function* addStatus(engine: EngineClient, era: Era, services: readonly Service[]): Process<void> {
+export function* appendServiceStatus(engine: EngineClient, era: Era, services: readonly Service[]): Process<void> {
 	if (!isOlder(engine.apiVersion, '1.41') || !era.capabilities.addsStatus) return;
 	const { countsTasks } = era.capabilities;
 	const counts = new Map<string, NonNullable<Service['ServiceStatus']>>();
-	for (const { ID, Spec, ServiceStatus: told } of services) {
+	for (const { ID, Spec, ServiceStatus: reported } of services) {
 		const { Replicated, Global } = Spec.Mode;
-		if (!told && (Replicated || Global))
+		if (!reported && (Replicated || Global))
 			counts.set(ID, {
 				RunningTasks: 0,
 				DesiredTasks: countsTasks ? 0 : (Replicated?.Replicas ?? 0),

@@ -90,7 +90,7 @@ export function* printTasks(context: CommandContext, tasks: readonly Task[], opt
 
 /** Resolves node and service IDs to names, and caches the results. */
 export class NameResolver {
-	private readonly known = new Map<string, string>();
+	private readonly cache = new Map<string, string>();
 
 	constructor(
 		private readonly context: CommandContext,
@@ -118,7 +118,7 @@ export class NameResolver {
 		nameOf: (found: T) => string
 	): Process<string> {
 		if (!this.enabled || id === '') return id;
-		const known = this.known.get(path);
+		const known = this.cache.get(path);
 		if (known !== undefined) return known;
 		let name = id;
 		try {
@@ -126,7 +126,7 @@ export class NameResolver {
 		} catch (error) {
 			if (!(error instanceof CliError)) throw error;
 		}
-		this.known.set(path, name);
+		this.cache.set(path, name);
 		return name;
 	}
 }

@@ -5,7 +5,7 @@ import { fetchService } from './fetch.ts';
 import { pinImage, registryAuth, tagImage } from './image-pin.ts';
 import { waitForService } from './progress.ts';
 import { sharedFlags } from './shared-flags.ts';
-import { changeSpec } from './spec-update.ts';
+import { updateSpec } from './spec-update.ts';
 import { UPDATE_FLAGS } from './update-flags.ts';
 
 export const update: Command = {
@@ -26,7 +26,7 @@ export const update: Command = {
 				throw new CliError('other flags may not be combined with --rollback');
 			}
 		}
-		yield* changeSpec(context, service.Spec);
+		yield* updateSpec(context, service.Spec);
 		const auth = registryAuth(context, service.Spec);
 		const warning =
 			flags.changed('image') && !flags.bool('no-resolve-image') && context.era.capabilities.pinsUpdates

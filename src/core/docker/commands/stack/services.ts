@@ -7,7 +7,7 @@ import { naturalCompare } from '../../format/natural-sort.ts';
 import { shortId } from '../../format/units.ts';
 import type { Service } from '../../../api/wire/service.ts';
 import { filtersOf } from '../list-filters.ts';
-import { addStatus } from '../service/status.ts';
+import { appendServiceStatus } from '../service/status.ts';
 import { SERVICE_RAW, SERVICE_TABLE, serviceColumns } from '../service/ls.ts';
 import { ORCHESTRATOR } from './kubernetes-flags.ts';
 
@@ -35,7 +35,7 @@ export const services: Command = {
 			yield* context.warn(`Nothing found in stack: ${stack.name}`);
 			return 0;
 		}
-		if (!quiet) yield* addStatus(context.engine, context.era, found);
+		if (!quiet) yield* appendServiceStatus(context.engine, context.era, found);
 		yield* printList(context, {
 			format: context.flags.string('format'),
 			table: SERVICE_TABLE,

@@ -8,7 +8,7 @@ import { sha256Hex } from '../../../formats/sha256.ts';
 import type { Node } from '../../../api/wire/node.ts';
 import type { Swarm } from '../../../api/wire/swarm.ts';
 import type { Process } from '../../../sim/process.ts';
-import { interrupted, quietable } from '../service/progress.ts';
+import { sleepUnlessInterrupted, progressOutput } from '../service/progress.ts';
 import { applySwarmFlags, flagFile, isPem } from './spec-flags.ts';
 import { updateSwarm } from './update.ts';
 
@@ -61,7 +61,7 @@ export const ca: Command = {
 			yield* printRoot(context, swarm);
 			return 0;
 		}
-		refuseHalves(context, cert, key);
+		checkCaFlags(context, cert, key);
 		const spec = JSON.parse(JSON.stringify(swarm.Spec)) as Swarm['Spec'];
 		yield* applySwarmFlags(spec, context);
 		spec.CAConfig = withRoot(spec.CAConfig, cert, key);
@@ -78,7 +78,7 @@ export const ca: Command = {
  * Rejects incomplete combinations of `--ca-cert`, `--ca-key` and `--external-ca`. Source: docker/cli swarm/ca.go,
  * checked against client 28.2.2.
  */
-function refuseHalves({ flags }: CommandContext, cert: string, key: string): void {
+function checkCaFlags({ flags }: CommandContext, cert: string, key: string): void {
 	if (flags.changed('external-ca') && cert === '') {
 		throw new CliError(
 			"rotating to an external CA requires the `--ca-cert` flag to specify the external CA's cert - to add an external CA with the current root CA certificate, use the `update` command instead"
@@ -127,14 +127,14 @@ function* pemFile(context: CommandContext, flag: string): Process<string> {
  * docker/cli swarm/progress/root_rotation.go.
  */
 function* awaitRotation(context: CommandContext, quiet: boolean): Process<boolean> {
-	const { show } = quietable(context, quiet);
+	const { show } = progressOutput(context, quiet);
 	for (const [id, status] of ROWS) yield* show({ id, status, bar: { current: 0, total: 0 } });
 	for (let isDone = false; ;) {
 		const swarm = yield* context.engine.get<Swarm>('/swarm', {}, POLL);
 		if (isDone) return true;
 		const nodes = yield* context.engine.get<Node[]>('/nodes', {}, POLL);
 		isDone = yield* drawRotation(show, swarm, nodes);
-		if (!(yield* interrupted())) continue;
+		if (!(yield* sleepUnlessInterrupted())) continue;
 		if (!isDone) {
 			yield* show({ status: 'Operation continuing in background.' });
 			yield* show({ status: 'Use `swarmctl cluster inspect default` to check progress.' });

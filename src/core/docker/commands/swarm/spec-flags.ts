@@ -3,7 +3,7 @@ import { CliError } from '../../errors.ts';
 import { goQuote } from '../../../formats/go-quote.ts';
 import type { CommandContext } from '../../context.ts';
 import { readTextFile } from '../../files.ts';
-import type { ExternalCa, TypedExternalCa } from '../../values/external-ca.ts';
+import type { ExternalCa, ExternalCaOption } from '../../values/external-ca.ts';
 import type { Process } from '../../../sim/process.ts';
 
 /** Applies the explicitly set flags to a swarm spec, in place. */
@@ -28,7 +28,7 @@ export function* applySwarmFlags(spec: SwarmSpec, context: CommandContext): Proc
 function* externalCas(context: CommandContext): Process<ExternalCa[]> {
 	const texts = context.flags.list('external-ca');
 	const found: ExternalCa[] = [];
-	for (const [i, { ca, certFile }] of context.flags.all<TypedExternalCa>('external-ca').entries()) {
+	for (const [i, { ca, certFile }] of context.flags.all<ExternalCaOption>('external-ca').entries()) {
 		if (certFile === undefined) {
 			found.push(ca);
 			continue;

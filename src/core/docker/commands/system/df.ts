@@ -2,7 +2,7 @@ import { NO_ARGS, type Column, type Command } from '../../command.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
 import { goJson } from '../../../formats/go-json.ts';
-import { rowOf, templateFault } from '../../format/list.ts';
+import { rowOf, wrapTemplateError } from '../../format/list.ts';
 import { printList } from '../../format/print-list.ts';
 import { rowObject } from '../../../template/encode.ts';
 import { Row, Template, TemplateError } from '../../format/template.ts';
@@ -21,7 +21,7 @@ import { volumeColumns } from '../volume/ls.ts';
 interface UsageRow extends UsageOfKind<unknown> {
 	type: string;
 	/** True to also show the reclaimable size as a percentage. */
-	withShare: boolean;
+	showPercent: boolean;
 }
 
 const usageColumns: Column<UsageRow>[] = [
@@ -32,7 +32,7 @@ const usageColumns: Column<UsageRow>[] = [
 	{
 		name: 'Reclaimable',
 		header: 'RECLAIMABLE',
-		value: ({ Reclaimable: reclaimable, TotalSize: size, withShare }) =>
+		value: ({ Reclaimable: reclaimable, TotalSize: size, showPercent: withShare }) =>
 			humanSize(reclaimable) + (withShare && size > 0 ? ` (${Math.trunc((reclaimable * 100) / size)}%)` : '')
 	}
 ];
@@ -100,10 +100,10 @@ function* printSummary(context: CommandContext, usage: DiskUsage, format: string
 		.reduce((sum, size) => sum + size, 0);
 	const Reclaimable = context.era.capabilities.reclaimsOwnLayers ? ImageUsage.Reclaimable : usage.LayersSize - used;
 	const rows: UsageRow[] = [
-		{ type: 'Images', ...ImageUsage, Reclaimable, withShare: true },
-		{ type: 'Containers', ...ContainerUsage, withShare: true },
-		{ type: 'Local Volumes', ...VolumeUsage, withShare: true },
-		{ type: 'Build Cache', ...BuildCacheUsage, withShare: false }
+		{ type: 'Images', ...ImageUsage, Reclaimable, showPercent: true },
+		{ type: 'Containers', ...ContainerUsage, showPercent: true },
+		{ type: 'Local Volumes', ...VolumeUsage, showPercent: true },
+		{ type: 'Build Cache', ...BuildCacheUsage, showPercent: false }
 	];
 	yield* printList(context, {
 		format,
@@ -166,7 +166,7 @@ function* printByTemplate(context: CommandContext, usage: DiskUsage, format: str
 		yield* context.print(new Template(source).execute(row));
 	} catch (error) {
 		// Report execution errors without the prefix that `printList` would add.
-		throw error instanceof TemplateError ? new CliError(error.message) : templateFault(error);
+		throw error instanceof TemplateError ? new CliError(error.message) : wrapTemplateError(error);
 	}
 }
 

@@ -2,7 +2,7 @@ import { INSPECT_FORMAT } from '../format-flag.ts';
 import { NO_ARGS, type Command } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import { encodeFilters } from '../../engine-client.ts';
-import { parseMoment } from '../../format/moment.ts';
+import { parseTimestamp } from '../../format/moment.ts';
 import { sortedEntries } from '../../format/text.ts';
 import { Template, TemplateError, TemplateSyntaxError } from '../../format/template.ts';
 import type { EventMessage } from '../../../api/wire/system.ts';
@@ -30,7 +30,7 @@ export const events: Command = {
 	*run(context) {
 		const { flags } = context;
 		const moment = (flag: string): string | undefined =>
-			flags.string(flag) === '' ? undefined : parseMoment(flags.string(flag), context.nowMs);
+			flags.string(flag) === '' ? undefined : parseTimestamp(flags.string(flag), context.nowMs);
 		const format = flags.string('format');
 		const template = templateOf(format, context.era.id);
 		const response = yield* context.engine.request('GET', '/events', {

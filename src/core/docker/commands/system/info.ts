@@ -4,8 +4,8 @@ import type { CommandContext } from '../../context.ts';
 import { CliError, EndpointError } from '../../errors.ts';
 import type { Era, EraId } from '../../../era/era.ts';
 import { isInEra } from '../../../era/rows.ts';
-import { decoded } from '../../format/json.ts';
-import { templateFault } from '../../format/list.ts';
+import { normalizeTimes } from '../../format/json.ts';
+import { wrapTemplateError } from '../../format/list.ts';
 import { Template, TemplateError } from '../../format/template.ts';
 import { goJson } from '../../../formats/go-json.ts';
 import type { SystemInfo } from '../../../api/wire/system.ts';
@@ -68,13 +68,13 @@ export const info: Command = {
 	args: NO_ARGS,
 	*run(context) {
 		const format = context.flags.string('format');
-		const { found, fault } = yield* askServer(context);
+		const { found, fault } = yield* fetchServerInfo(context);
 		if (format !== '') {
 			yield* printTemplate(context, format, found, fault);
 			return 0;
 		}
 		const { isDebug, contextName, era } = context;
-		const client = { Debug: isDebug, Context: contextName, Version: era.client.version, ...builderOf(era) };
+		const client = { Debug: isDebug, Context: contextName, Version: era.client.version, ...clientPlatform(era) };
 		yield* context.print(`${describeClient(client, era)}\nServer:\n`);
 		if (fault && context.era.capabilities.terseInfo) throw fault;
 		if (fault) {
@@ -88,11 +88,11 @@ export const info: Command = {
 };
 
 /** Returns the client's platform name, such as "Docker Engine - Community", if this version shows it. */
-function builderOf({ client, capabilities }: Era): Pick<ClientInfo, 'Platform'> {
+function clientPlatform({ client, capabilities }: Era): Pick<ClientInfo, 'Platform'> {
 	return capabilities.terseInfo && client.platform !== '' ? { Platform: { Name: client.platform } } : {};
 }
 
-function* askServer(context: CommandContext): Process<{ found?: SystemInfo; fault?: CliError }> {
+function* fetchServerInfo(context: CommandContext): Process<{ found?: SystemInfo; fault?: CliError }> {
 	try {
 		return { found: yield* context.engine.get<SystemInfo>('/info') };
 	} catch (error) {
@@ -109,7 +109,7 @@ function* printTemplate(
 ): Process<void> {
 	const { client, capabilities, id } = context.era;
 	const withClient = (server: Record<string, unknown>): Record<string, unknown> => ({
-		...decoded(server),
+		...normalizeTimes(server),
 		// SystemTime is a plain string in Go, so keep it exactly as the engine sent it.
 		...(found && { SystemTime: found.SystemTime }),
 		CDISpecDirs: found?.['CDISpecDirs'] ?? null,
@@ -117,7 +117,7 @@ function* printTemplate(
 		...(fault ? { ServerErrors: [fault.message] } : {}),
 		ClientInfo: {
 			Debug: context.isDebug,
-			...builderOf(context.era),
+			...clientPlatform(context.era),
 			Version: client.version,
 			DefaultAPIVersion: client.apiVersion,
 			GitCommit: client.gitCommit,
@@ -132,14 +132,14 @@ function* printTemplate(
 	});
 	const isJson = format === 'json' && capabilities.jsonFormat;
 	if (isJson && !capabilities.namesFirewall) {
-		yield* context.printLine(goJson(withClient(known(found))));
+		yield* context.printLine(goJson(withClient(asClientStruct(found))));
 		return;
 	}
 	try {
 		const template = new Template(isJson ? '{{json .}}' : format);
 		yield* context.printLine(template.execute(withClient({ ...found }), 'system.dockerInfo', id));
 	} catch (error) {
-		if (!(error instanceof TemplateError)) throw templateFault(error, 64);
+		if (!(error instanceof TemplateError)) throw wrapTemplateError(error, 64);
 		yield* context.print('\n');
 		throw new CliError(error.message);
 	}
@@ -147,7 +147,7 @@ function* printTemplate(
 }
 
 /** Drops and reorders fields of the /info response, as decoding it into the client's Go structs would. */
-function known(found: SystemInfo | undefined): Record<string, unknown> {
+function asClientStruct(found: SystemInfo | undefined): Record<string, unknown> {
 	if (!found) return {};
 	const { BridgeNfIptables: _4, BridgeNfIp6tables: _6, CDISpecDirs: _cdi, Warnings: _warnings, ...rest } = found;
 	const registry = rest['RegistryConfig'] as Record<string, unknown> | null | undefined;

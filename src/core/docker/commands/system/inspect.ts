@@ -110,6 +110,6 @@ function isMissing(error: unknown): boolean {
 	return (
 		isNotFound(error) ||
 		(error instanceof EngineError &&
-			(error.status === 501 || error.status === 400 || error.plain.endsWith('is not a valid name')))
+			(error.status === 501 || error.status === 400 || error.daemonMessage.endsWith('is not a valid name')))
 	);
 }

@@ -2,7 +2,7 @@ import { INSPECT_FORMAT } from '../format-flag.ts';
 import { NO_ARGS, type Command } from '../../command.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError, EndpointError } from '../../errors.ts';
-import { templateFault } from '../../format/list.ts';
+import { wrapTemplateError } from '../../format/list.ts';
 import { Template, TemplateError } from '../../format/template.ts';
 import { ansic } from '../../../formats/go-time.ts';
 import type { Era } from '../../../era/era.ts';
@@ -25,7 +25,7 @@ interface ClientVersion {
 }
 
 /** The width of the label column in `docker version`. */
-const NAMES = 20;
+const LABEL_WIDTH = 20;
 
 export const version: Command = {
 	path: 'version',
@@ -35,7 +35,7 @@ export const version: Command = {
 	args: NO_ARGS,
 	*run(context) {
 		const format = context.flags.string('format');
-		const { server, fault } = yield* askServer(context);
+		const { server, fault } = yield* fetchServerVersion(context);
 		const client = clientVersion(context);
 		if (format === '') {
 			yield* context.print(describe(context.era, client, server));
@@ -67,11 +67,11 @@ function* printTemplate(
 			yield* context.printLine(error.written);
 			throw fault ?? new CliError(error.message);
 		}
-		throw templateFault(error, 64);
+		throw wrapTemplateError(error, 64);
 	}
 }
 
-function* askServer(context: CommandContext): Process<{ server?: VersionResponse; fault?: CliError }> {
+function* fetchServerVersion(context: CommandContext): Process<{ server?: VersionResponse; fault?: CliError }> {
 	try {
 		const server = yield* context.engine.get<VersionResponse>('/version');
 		for (const { Details: details } of server.Components ?? []) {
@@ -154,5 +154,5 @@ function engineComponent(server: VersionResponse): { Name: string; Version: stri
 }
 
 function line(name: string, value: string): string {
-	return `${name.padEnd(NAMES)}${value}\n`;
+	return `${name.padEnd(LABEL_WIDTH)}${value}\n`;
 }

@@ -1,6 +1,6 @@
 import { CliError } from '../../errors.ts';
 import { type Command, type Flag } from '../../command.ts';
-import { pairs } from '../service/spec-from-flags.ts';
+import { keyValueMap } from '../service/spec-from-flags.ts';
 import type { FlagValues } from '../../flags.ts';
 import type { ClusterVolumeSpec, Topology, Volume } from '../../../api/wire/volume.ts';
 import { checkLabel } from '../../values/checks.ts';
@@ -77,9 +77,9 @@ export const create: Command = {
 			{
 				Driver: flags.string('driver'),
 				...(sendsDefaults || Object.keys(options).length > 0 ? { DriverOpts: options } : {}),
-				...(sendsDefaults || flags.changed('label') ? { Labels: pairs(flags.list('label')) ?? {} } : {}),
+				...(sendsDefaults || flags.changed('label') ? { Labels: keyValueMap(flags.list('label')) ?? {} } : {}),
 				...(name === '' ? {} : { Name: name }),
-				...(ASKS_FOR_CLUSTER.some((flag) => flags.changed(flag)) ? { ClusterVolumeSpec: clusterSpec(flags) } : {})
+				...(CLUSTER_TRIGGER_FLAGS.some((flag) => flags.changed(flag)) ? { ClusterVolumeSpec: clusterSpec(flags) } : {})
 			}
 		);
 		yield* context.printLine(volume.Name);
@@ -91,7 +91,7 @@ export const create: Command = {
  * Setting any of these flags creates a cluster volume. `--secret` isn't included, because docker/cli (volume/create.go)
  * misspells it as `secrets`.
  */
-const ASKS_FOR_CLUSTER = [
+const CLUSTER_TRIGGER_FLAGS = [
 	'group',
 	'scope',
 	'sharing',

@@ -39,7 +39,7 @@ export const build: ComposeCommand = {
 		const { flags, args, progress } = session;
 		const whole = yield* session.project(args, { readsEnvFiles: false });
 		const project = flags.bool('with-dependencies') ? whole : withServices(whole, args);
-		yield* progress.during('build', buildAndPush(session, project));
+		yield* progress.withTable('build', buildAndPush(session, project));
 		return 0;
 	}
 };

@@ -4,9 +4,9 @@ import type { Process } from '../../../sim/process.ts';
 import { ANY_ARGS } from '../../command.ts';
 import { CliError, EngineError } from '../../errors.ts';
 import { withDefaultTag } from '../../format/image-name.ts';
-import { containersOf, LABEL, listed, ofProject, ofService, orphansIn } from '../containers.ts';
+import { containersOf, LABEL, listResources, projectFilter, ofService, orphansIn } from '../containers.ts';
 import { localImage } from '../images.ts';
-import { inOrder, inParallel } from '../parallel.ts';
+import { inDependencyOrder, inParallel } from '../parallel.ts';
 import { dependentsOf, imageOf, withServices, type Project } from '../project/project.ts';
 import type { ComposeCommand, Session } from '../session.ts';
 import { removeContainer } from '../stop.ts';
@@ -36,7 +36,7 @@ export const down: ComposeCommand = {
 		const images = session.flags.string('rmi');
 		if (!['', 'all', 'local'].includes(images)) throw new CliError(`invalid value for --rmi: ${goQuote(images)}`);
 		const project = yield* session.runningProject(session.args);
-		yield* session.progress.during('down', takeDown(session, project));
+		yield* session.progress.withTable('down', takeDown(session, project));
 		return 0;
 	}
 };
@@ -44,7 +44,7 @@ export const down: ComposeCommand = {
 function* takeDown(session: Session, project: Project): Process<void> {
 	const { engine, flags, args, progress } = session;
 	const containers = yield* containersOf(engine, project.name);
-	yield* inOrder(withServices(project, args, dependentsOf), 'dependents', (service) =>
+	yield* inDependencyOrder(withServices(project, args, dependentsOf), 'dependents', (service) =>
 		inParallel(ofService(containers, service), (container) =>
 			removeContainer(session, container, flags.bool('volumes'))
 		)
@@ -62,13 +62,13 @@ function* takeDown(session: Session, project: Project): Process<void> {
 	}
 	for (const image of images) yield* remove(session, `Image ${image}`, engine.delete(`/images/${image}`));
 	if (flags.string('rmi') !== '') {
-		yield* remove(session, 'Dangling images', engine.post('/images/prune', { filters: ofProject(project.name) }));
+		yield* remove(session, 'Dangling images', engine.post('/images/prune', { filters: projectFilter(project.name) }));
 	}
-	for (const { Name } of yield* listed(engine, 'volume')) {
+	for (const { Name } of yield* listResources(engine, 'volume')) {
 		if (volumes.includes(Name))
 			yield* remove(session, `Volume ${Name}`, engine.delete(`/volumes/${Name}`, { force: '1' }));
 	}
-	for (const { Name } of yield* listed(engine, 'network', ofProject(project.name))) {
+	for (const { Name } of yield* listResources(engine, 'network', projectFilter(project.name))) {
 		if (networks.includes(Name)) yield* remove(session, `Network ${Name}`, removeNetwork(session, Name));
 	}
 }
@@ -82,7 +82,9 @@ function* imagesToRemove(session: Session, project: Project): Process<string[]> 
 			names.add(withDefaultTag(imageOf(project, name)));
 	}
 	type Built = { RepoTags: string[] | null; Labels: Record<string, string> };
-	for (const { RepoTags, Labels } of yield* engine.get<Built[]>('/images/json', { filters: ofProject(project.name) })) {
+	for (const { RepoTags, Labels } of yield* engine.get<Built[]>('/images/json', {
+		filters: projectFilter(project.name)
+	})) {
 		const [tag = '<none>'] = RepoTags ?? [];
 		const isWanted = flags.bool('remove-orphans') || project.services.has(Labels[LABEL.service] ?? '');
 		if (isWanted && !tag.startsWith('<none>')) names.add(tag);
@@ -103,6 +105,6 @@ function* remove({ progress }: Session, id: string, request: Process<unknown>): 
 		yield* progress.step(id, ['Removing', 'Removed'], request);
 	} catch (error) {
 		if (!(error instanceof EngineError) || error.status !== CONFLICT) throw error;
-		yield* progress.tell({ id, state: 'warning', text: 'Resource is still in use' });
+		yield* progress.report({ id, state: 'warning', text: 'Resource is still in use' });
 	}
 }

@@ -1,6 +1,6 @@
 import { ANY_ARGS } from '../../command.ts';
 import { CliError } from '../../errors.ts';
-import { parseMoment } from '../../format/moment.ts';
+import { parseTimestamp } from '../../format/moment.ts';
 import { containersOf, shortName } from '../containers.ts';
 import { LogPrinter } from '../log-printer.ts';
 import { Monitor } from '../monitor.ts';
@@ -49,7 +49,7 @@ export const logs: ComposeCommand = {
 		if (index > 0 && containers.length === 0)
 			throw new CliError(`service "${args[0]}" is not running container #${index}`);
 		const moment = (flag: string): string | undefined =>
-			flags.string(flag) === '' ? undefined : parseMoment(flags.string(flag), context.nowMs, flag);
+			flags.string(flag) === '' ? undefined : parseTimestamp(flags.string(flag), context.nowMs, flag);
 		const query = {
 			tail: flags.string('tail'),
 			since: moment('since'),

@@ -22,7 +22,7 @@ export const pull: ComposeCommand = {
 	*run(session) {
 		const { flags, args, progress } = session;
 		const whole = yield* session.project(args, { readsEnvFiles: false });
-		yield* progress.during(
+		yield* progress.withTable(
 			'pull',
 			pullServices(session, flags.bool('include-deps') ? whole : withServices(whole, args))
 		);
@@ -39,7 +39,7 @@ function* pullServices(session: Session, project: Project): Process<void> {
 		const { image, build } = service;
 		const details = image ? yield* reasonToSkip(session, image, service) : 'No image to be pulled';
 		if (details !== undefined) {
-			return yield* progress.tell({ id: image ? `Image ${image}` : name, state: 'done', text: 'Skipped', details });
+			return yield* progress.report({ id: image ? `Image ${image}` : name, state: 'done', text: 'Skipped', details });
 		}
 		if (pulled.has(image!)) return;
 		pulled.add(image!);

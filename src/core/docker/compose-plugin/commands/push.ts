@@ -16,7 +16,7 @@ export const push: ComposeCommand = {
 	*run(session) {
 		const { flags, args, progress } = session;
 		const whole = yield* session.project(args);
-		yield* progress.during(
+		yield* progress.withTable(
 			'push',
 			pushServices(session, flags.bool('include-deps') ? whole : withServices(whole, args))
 		);

@@ -1,12 +1,12 @@
 import { ANY_ARGS } from '../../command.ts';
 import { containersOf, ofService } from '../containers.ts';
-import { inOrder, inParallel } from '../parallel.ts';
+import { inDependencyOrder, inParallel } from '../parallel.ts';
 import { dependenciesOf, dependentsOf, withEnabled, withServices, type Dependency } from '../project/project.ts';
 import type { ComposeCommand } from '../session.ts';
-import { Waiter } from '../start.ts';
+import { DependencyWaiter } from '../start.ts';
 
 /** Returns true if a `depends_on` entry has `restart: true`. */
-const isTied = ([, { restart }]: [string, Dependency]): boolean => restart === true;
+const restartsWithDependency = ([, { restart }]: [string, Dependency]): boolean => restart === true;
 
 /** `docker compose restart` restarts the existing containers. It doesn't apply changes to the Compose files. */
 export const restart: ComposeCommand = {
@@ -23,12 +23,12 @@ export const restart: ComposeCommand = {
 		const named = yield* session.runningProject(args);
 		const whole = withEnabled(named, (name, { profiles }) => named.services.has(name) || !profiles);
 		const project = withServices(whole, args, (_, name) =>
-			flags.bool('no-deps') ? [] : dependentsOf(whole, name).filter(isTied)
+			flags.bool('no-deps') ? [] : dependentsOf(whole, name).filter(restartsWithDependency)
 		);
 		const containers = yield* containersOf(engine, project.name);
-		const waiter = new Waiter(session, project, containers);
-		const restarts = inOrder(project, 'dependencies', function* (service) {
-			yield* waiter.waitFor(service, dependenciesOf(project, service).filter(isTied));
+		const waiter = new DependencyWaiter(session, project, containers);
+		const restarts = inDependencyOrder(project, 'dependencies', function* (service) {
+			yield* waiter.waitFor(service, dependenciesOf(project, service).filter(restartsWithDependency));
 			yield* inParallel(ofService(containers, service), ({ id, name }) =>
 				progress.step(
 					`Container ${name}`,
@@ -37,7 +37,7 @@ export const restart: ComposeCommand = {
 				)
 			);
 		});
-		yield* progress.during('restart', restarts);
+		yield* progress.withTable('restart', restarts);
 		return 0;
 	}
 };

@@ -18,7 +18,7 @@ export const start: ComposeCommand = {
 	args: ANY_ARGS,
 	*run(session) {
 		const project = withServices(yield* session.runningProject(session.args), session.args, dependenciesOf);
-		yield* session.progress.during('start', startProject(session, project));
+		yield* session.progress.withTable('start', startProject(session, project));
 		return 0;
 	}
 };

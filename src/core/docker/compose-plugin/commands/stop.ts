@@ -10,7 +10,7 @@ export const stop: ComposeCommand = {
 	args: ANY_ARGS,
 	*run(session) {
 		const project = yield* session.runningProject(session.args);
-		yield* session.progress.during('stop', stopServices(session, project, session.args));
+		yield* session.progress.withTable('stop', stopServices(session, project, session.args));
 		return 0;
 	}
 };

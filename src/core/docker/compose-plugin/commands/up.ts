@@ -117,17 +117,17 @@ export const up: ComposeCommand = {
 		applyFlags(flags, whole);
 		const project = flags.bool('no-deps') ? withServices(whole, args) : whole;
 		if (flags.bool('no-start')) {
-			yield* progress.during('create', createProject(session, project));
+			yield* progress.withTable('create', createProject(session, project));
 			return 0;
 		}
 		progress.showsStarts = flags.bool('detach');
 		if (flags.bool('detach') || flags.bool('wait')) {
-			yield* progress.during('up', createAndStart(session, project));
+			yield* progress.withTable('up', createAndStart(session, project));
 			return 0;
 		}
 		const shown = shownServices(session, project);
 		if (flags.bool('menu')) session.ignored('menu of keys');
-		yield* progress.during('up', createProject(session, project));
+		yield* progress.withTable('up', createProject(session, project));
 		return yield* new AttachedRun(session, project).run(shown);
 	}
 };

@@ -1,7 +1,7 @@
 import type { JsonType } from '../../compose/schema.ts';
 import { accepts, typeOf } from '../../compose/validate.ts';
 import { goString, goTypeName } from '../../compose/values.ts';
-import { ForeignMap, isMap, type Yaml, type YamlMap } from '../../compose/yaml/read.ts';
+import { NonStringKeyMap, isMap, type Yaml, type YamlMap } from '../../compose/yaml/read.ts';
 import { Float, Timestamp } from '../../compose/yaml/scalar.ts';
 import { CliError } from '../../errors.ts';
 import { shapeAt, type Shape } from './shape.ts';
@@ -14,17 +14,17 @@ import { FILE } from './shapes.ts';
  */
 export function checkFile(name: string, file: YamlMap): void {
 	checkServices(file['services']);
-	let worst: Mistake | undefined;
-	for (const mistake of mistakesIn(FILE, file, [])) if (!worst || mistake.depth > worst.depth) worst = mistake;
+	let worst: ValidationError | undefined;
+	for (const error of validate(FILE, file, [])) if (!worst || error.depth > worst.depth) worst = error;
 	if (worst) throw new CliError(`validating ${name}: ${worst.text}`);
 }
 
 /** Reports the errors that the real Compose finds before schema validation. */
 function checkServices(services: Yaml | undefined): void {
-	if (services === undefined || services instanceof ForeignMap) return;
+	if (services === undefined || services instanceof NonStringKeyMap) return;
 	if (!isMap(services)) throw new CliError('services must be a mapping');
 	for (const [name, service] of Object.entries(services)) {
-		if (service === null || service instanceof ForeignMap) continue;
+		if (service === null || service instanceof NonStringKeyMap) continue;
 		if (!isMap(service)) throw new CliError(`services.${name} must be a mapping`);
 		const items = (key: string): Yaml[] => (Array.isArray(service[key]) ? service[key] : []);
 		for (const key of ['environment', 'labels']) {
@@ -39,37 +39,37 @@ function checkServices(services: Yaml | undefined): void {
 	}
 }
 
-interface Mistake {
+interface ValidationError {
 	readonly text: string;
 	readonly depth: number;
 }
 
-function mistakesIn(shape: Shape, value: Yaml, path: readonly string[]): Mistake[] {
-	if (value instanceof ForeignMap) {
+function validate(shape: Shape, value: Yaml, path: readonly string[]): ValidationError[] {
+	if (value instanceof NonStringKeyMap) {
 		const where = path.length === 0 ? 'at top level' : `in ${path.join('.')}`;
 		throw new CliError(`non-string key ${where}: ${goString(value.key)}`);
 	}
-	const here = (text: string, extra = 0): Mistake => ({
+	const here = (text: string, extra = 0): ValidationError => ({
 		text: `${path.join('.')} ${text}`,
 		depth: path.length + extra
 	});
 	const { types = [], isChoice } = shape;
-	const wrongType = (): Mistake => here(`must be a ${typeNames(isChoice ? types.slice(0, 1) : types)}`);
+	const wrongType = (): ValidationError => here(`must be a ${typeNames(isChoice ? types.slice(0, 1) : types)}`);
 	const type = typeOf(value instanceof Float || value instanceof Timestamp ? value.toJSON() : value);
 	if (types.length > 0 && !accepts(types, type)) return [wrongType()];
-	let found: Mistake[] = [];
+	let found: ValidationError[] = [];
 	if (shape.words && !shape.words.includes(value as string))
 		found = [here(`value must be one of ${quoted(shape.words)}`)];
 	if (shape.pattern?.test(value as string) === false) {
 		found = [here(`${quoted([value as string])} does not match pattern '${shape.pattern.source}'`)];
 	}
 	if (Array.isArray(value)) {
-		found = value.flatMap((item, i) => mistakesIn(shape.items ?? {}, item, [...path, String(i)]));
-		const twice = shape.isSet && twoEqual(value);
+		found = value.flatMap((item, i) => validate(shape.items ?? {}, item, [...path, String(i)]));
+		const twice = shape.isSet && findDuplicate(value);
 		if (twice) found.unshift(here(`items at ${twice.join(' and ')} are equal`));
 	} else if (isMap(value)) {
 		const keys = Object.keys(value);
-		found = keys.flatMap((key) => mistakesIn(shapeAt(shape, key) ?? {}, value[key]!, [...path, key]));
+		found = keys.flatMap((key) => validate(shapeAt(shape, key) ?? {}, value[key]!, [...path, key]));
 		const unknown = keys.filter((key) => !isAllowed(shape, key));
 		if (unknown.length > 0) found.push(here(`additional properties ${quoted(unknown)} not allowed`, 1));
 		const missing = shape.required?.filter((key) => !(key in value)) ?? [];
@@ -84,7 +84,7 @@ function isAllowed(shape: Shape, key: string): boolean {
 	return !shape.fields || key.startsWith('x-') || shapeAt(shape, key) !== undefined;
 }
 
-function twoEqual(items: readonly Yaml[]): [number, number] | undefined {
+function findDuplicate(items: readonly Yaml[]): [number, number] | undefined {
 	const seen = new Map<Yaml, number>();
 	for (const [i, item] of items.entries()) {
 		if (seen.has(item)) return [seen.get(item)!, i];

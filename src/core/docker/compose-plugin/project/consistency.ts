@@ -31,8 +31,8 @@ export function checkResources(content: YamlMap): void {
 /** @throws CliError */
 export function checkConsistency(project: Project): void {
 	for (const [name, service] of project.services) {
-		const fault = contradictionIn(name, service) ?? missingFor(name, service, project);
-		if (fault !== undefined) throw new CliError(`${fault}: invalid compose project`);
+		const problem = findConflict(name, service) ?? findUndefinedReference(name, service, project);
+		if (problem !== undefined) throw new CliError(`${problem}: invalid compose project`);
 		const [test = 'NONE'] = service.healthcheck?.test ?? [];
 		if (!['CMD', 'CMD-SHELL', 'NONE'].includes(test)) {
 			throw new CliError('healthcheck.test must start either by "CMD", "CMD-SHELL" or "NONE"');
@@ -47,7 +47,7 @@ function scaleKey(service: Service): string {
 	return service.scale === undefined ? 'deploy.replicas' : 'scale';
 }
 
-function contradictionIn(name: string, service: Service): string | undefined {
+function findConflict(name: string, service: Service): string | undefined {
 	const { build, deploy } = service;
 	if (!build && !service.image && !('provider' in service)) {
 		return `service "${name}" has neither an image nor a build context specified`;
@@ -59,16 +59,16 @@ function contradictionIn(name: string, service: Service): string | undefined {
 		return `service ${name} declares mutually exclusive \`network_mode\` and \`networks\``;
 	}
 	const { limits, reservations } = deploy?.resources ?? {};
-	const twins = [
+	const equivalents = [
 		['scale', 'replicas', deploy?.replicas],
 		['cpus', 'resources.limits.cpus', limits && (limits.cpus ?? 0)],
 		['mem_limit', 'resources.limits.memory', limits && (limits.memory ?? 0)],
 		['mem_reservation', 'resources.reservations.memory', reservations && (reservations.memory ?? 0)],
 		['pids_limit', 'resources.limits.pids', limits && (limits.pids ?? 0)]
 	] as const;
-	for (const [key, twin, value] of twins) {
+	for (const [key, deployKey, value] of equivalents) {
 		if (value !== undefined && (service[key] ?? value) !== value) {
-			return `services.${name}: can't set distinct values on '${key}' and 'deploy.${twin}'`;
+			return `services.${name}: can't set distinct values on '${key}' and 'deploy.${deployKey}'`;
 		}
 	}
 	if (scaleOf(service) <= 1 || !service.container_name) return undefined;
@@ -76,7 +76,7 @@ function contradictionIn(name: string, service: Service): string | undefined {
 	return `services.${scaleKey(service)}: can't set container_name and ${name} as container name must be unique`;
 }
 
-function missingFor(name: string, service: Service, project: Project): string | undefined {
+function findUndefinedReference(name: string, service: Service, project: Project): string | undefined {
 	for (const [other, { required }] of Object.entries(service.depends_on ?? {})) {
 		const isThere = project.services.has(other) || (!required && project.disabled.has(other));
 		if (!isThere) return `service "${name}" depends on undefined service "${other}"`;

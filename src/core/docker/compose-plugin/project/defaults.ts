@@ -4,12 +4,12 @@ import { cutPair } from '../../values/csv.ts';
 import { readDotenv } from './dotenv.ts';
 import { mapOf } from './long-forms.ts';
 import type { Dependency, FileObject, Project, Service, Volume } from './project.ts';
-import type { Reading } from './read-files.ts';
+import type { LoadOptions } from './read-files.ts';
 
-type Whereabouts = Pick<Project, 'name' | 'directory' | 'files' | 'environment'>;
+type ProjectDetails = Pick<Project, 'name' | 'directory' | 'files' | 'environment'>;
 
 /** Builds a project from the merged files, filling in defaults. Source: compose-go loader, Normalize. */
-export function projectOf(content: YamlMap, where: Whereabouts): Project {
+export function projectOf(content: YamlMap, where: ProjectDetails): Project {
 	const section = (key: string): [string, Yaml][] => Object.entries((content[key] ?? {}) as YamlMap);
 	const services = section('services').map(
 		([name, service]) => [name, withDefaults(service as Service, where)] as const
@@ -40,7 +40,7 @@ export function projectOf(content: YamlMap, where: Whereabouts): Project {
  * Returns a copy of the service with defaults applied. Nested objects are copied before any change, because `extends`
  * shares them between services.
  */
-function withDefaults(written: Service, { environment }: Whereabouts): Service {
+function withDefaults(written: Service, { environment }: ProjectDetails): Service {
 	const service = copy(written);
 	const resolved = (variables: Record<string, string | null>): [string, string | null][] =>
 		Object.entries(variables).map(([name, value]) => [name, value ?? environment.get(name) ?? null]);
@@ -76,7 +76,7 @@ function copy<T extends object>(value: T): T {
  * Merges a service's `env_file` variables into its `environment`. Existing `environment` entries take precedence.
  * @throws CliError
  */
-export function readEnvFiles(service: Service, reading: Reading): void {
+export function readEnvFiles(service: Service, reading: LoadOptions): void {
 	const found = new Map<string, string>();
 	const own = service.environment ?? copy<Record<string, string | null>>({});
 	const lookup = (name: string): string | undefined => reading.lookup(name) ?? own[name] ?? undefined;
@@ -91,7 +91,7 @@ export function readEnvFiles(service: Service, reading: Reading): void {
 	delete service.env_file;
 }
 
-function readRaw(text: string, found: Map<string, string>, lookup: Reading['lookup']): void {
+function readRaw(text: string, found: Map<string, string>, lookup: LoadOptions['lookup']): void {
 	for (const line of text.split(/\r?\n/).map((line) => line.trimStart())) {
 		const { key, value = lookup(key) } = cutPair(line);
 		if (line !== '' && !line.startsWith('#') && value !== undefined) found.set(key, value);

@@ -5,7 +5,7 @@ import { spend } from '../../../sim/process.ts';
 import { CliError } from '../../errors.ts';
 
 /** Extra bytes charged for every file read, so that runaway includes hit the memory limit. */
-const FILE_SIZE = 1 << 16;
+const FILE_OVERHEAD = 1 << 16;
 
 /** Reads a project's files by absolute path. */
 export class Disk {
@@ -25,7 +25,7 @@ export class Disk {
 	read(path: string): string {
 		try {
 			const text = this.piped.get(path) ?? this.files.read(path);
-			requireMemory((this.size += text.length + FILE_SIZE));
+			requireMemory((this.size += text.length + FILE_OVERHEAD));
 			spend(text.length >> 6);
 			return text;
 		} catch (error) {

@@ -1,8 +1,8 @@
 import { goQuote } from '../../../formats/go-quote.ts';
 import { requireMemory } from '../../../sim/limits/limits.ts';
-import { TemplateFault } from '../../compose/template.ts';
+import { InterpolationError } from '../../compose/template.ts';
 import { CliError } from '../../errors.ts';
-import { fillIn, type Variables } from './variables.ts';
+import { substitute, type Variables } from './variables.ts';
 
 /**
  * Parses `.env` or an `env_file` into `found`. Unlike `docker run`, Compose strips quotes and comments from values and
@@ -21,7 +21,7 @@ export function readDotenv(
 	try {
 		new Dotenv(text.replace(/^\ufeff/, ''), variables).readInto(found, badLines);
 	} catch (error) {
-		if (error instanceof TemplateFault) throw new CliError(`failed to read ${path}: ${error.message}`);
+		if (error instanceof InterpolationError) throw new CliError(`failed to read ${path}: ${error.message}`);
 		throw error;
 	}
 }
@@ -43,7 +43,7 @@ class Dotenv {
 			try {
 				this.readSetting(found);
 			} catch (error) {
-				if (badLines === 'fail' || !(error instanceof TemplateFault)) throw error;
+				if (badLines === 'fail' || !(error instanceof InterpolationError)) throw error;
 				this.at = start;
 				this.take(/[^\n]*/y);
 			}
@@ -70,9 +70,9 @@ class Dotenv {
 		const next = this.text[this.at] ?? '\n';
 		if (!'=:\n'.includes(next)) {
 			const line = this.text.slice(start).split('\n', 1)[0]!;
-			throw this.fault(`unexpected character ${goQuote(next)} in variable name ${goQuote(line)}`);
+			throw this.syntaxError(`unexpected character ${goQuote(next)} in variable name ${goQuote(line)}`);
 		}
-		if (name.includes(' ')) throw this.fault('key cannot contain a space');
+		if (name.includes(' ')) throw this.syntaxError('key cannot contain a space');
 		return name;
 	}
 
@@ -81,19 +81,19 @@ class Dotenv {
 		const quote = this.text[this.at];
 		if (quote !== '"' && quote !== "'") {
 			const [bare = ''] = this.take(/[^\n]*/y).split(' #', 1);
-			return fillIn(bare.trimEnd(), this.variables);
+			return substitute(bare.trimEnd(), this.variables);
 		}
 		const start = this.at++;
 		while (this.at < this.text.length && this.text[this.at] !== quote) this.at += this.text[this.at] === '\\' ? 2 : 1;
 		if (this.at >= this.text.length) {
-			throw this.fault(`unterminated quoted value ${this.text.slice(start).split('\n', 1)[0]!}`);
+			throw this.syntaxError(`unterminated quoted value ${this.text.slice(start).split('\n', 1)[0]!}`);
 		}
 		const inside = this.text.slice(start + 1, this.at++);
 		if (quote === "'") return inside.replaceAll("\\'", "'");
 		const unescaped = inside.replace(/\\([abfnrtv$"\\]|0[0-3][0-7]{2})/g, (_, code: string) =>
 			code.length > 1 ? String.fromCharCode(parseInt(code, 8)) : (ESCAPES[code] ?? code)
 		);
-		return fillIn(unescaped, this.variables);
+		return substitute(unescaped, this.variables);
 	}
 
 	/** Consumes and returns the text that matches at the current position. `pattern` must have the sticky flag. */
@@ -104,7 +104,7 @@ class Dotenv {
 		return taken;
 	}
 
-	private fault(text: string): TemplateFault {
-		return new TemplateFault(`line ${this.text.slice(0, this.at).split('\n').length}: ${text}`);
+	private syntaxError(text: string): InterpolationError {
+		return new InterpolationError(`line ${this.text.slice(0, this.at).split('\n').length}: ${text}`);
 	}
 }

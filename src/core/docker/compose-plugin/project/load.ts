@@ -8,10 +8,10 @@ import { directoryOf, type Disk } from './disk.ts';
 import { readDotenv } from './dotenv.ts';
 import { isRemote, mapOf } from './long-forms.ts';
 import { dependenciesOf, withEnabled, withServices, type Project } from './project.ts';
-import { parseFile, readFiles, type Reading } from './read-files.ts';
+import { parseFile, readFiles, type LoadOptions } from './read-files.ts';
 import { shapeAt, type Shape } from './shape.ts';
 import { FILE } from './shapes.ts';
-import { withVariables } from './variables.ts';
+import { interpolate } from './variables.ts';
 
 /**
  * The command-line options and environment for loading a project. An empty string or list means that the option wasn't
@@ -42,7 +42,7 @@ export function loadProject(options: ProjectOptions, services: readonly string[]
 	const files = filesOf(options, environment);
 	const directory = directoryFor(options, files);
 	addDotenv(environment, directory, options);
-	const reading: Reading = { disk, directory, warn, lookup: (name) => environment.get(name) };
+	const reading: LoadOptions = { disk, directory, warn, lookup: (name) => environment.get(name) };
 	const name = nameOf(options.name || environment.get('COMPOSE_PROJECT_NAME'), files, reading);
 	environment.set('COMPOSE_PROJECT_NAME', name);
 	const content = readFiles(files, reading);
@@ -138,7 +138,7 @@ function existing(file: string, { cwd, disk }: ProjectOptions): string {
 }
 
 /** Chooses the project name: the explicit name if set, then the files' `name` key, then the directory name. */
-function nameOf(given: string | undefined, files: readonly string[], reading: Reading): string {
+function nameOf(given: string | undefined, files: readonly string[], reading: LoadOptions): string {
 	const tidy = (name: string): string =>
 		name
 			.toLowerCase()
@@ -151,7 +151,7 @@ function nameOf(given: string | undefined, files: readonly string[], reading: Re
 		);
 	}
 	const written = files.map((file) => parseFile(file, reading.disk)['name']).filter((name) => typeof name === 'string');
-	const { name } = withVariables(mapOf({ name: written.at(-1) ?? '' }), reading);
+	const { name } = interpolate(mapOf({ name: written.at(-1) ?? '' }), reading);
 	return tidy(name as string) || tidy(reading.directory.split('/').pop()!);
 }
 
@@ -164,7 +164,7 @@ function withProfiles(project: Project, active: readonly string[]): Project {
 }
 
 /** Returns the keys used in the project that we don't simulate, such as `post_start` or `build.ssh`. */
-export function keysLeftOut(project: Project): string[] {
+export function unsupportedKeys(project: Project): string[] {
 	const inside = (shape: Shape, value: Yaml, path: readonly string[]): string[] => {
 		if (shape.leftOut) return [path.join('.')];
 		if (Array.isArray(value)) return value.flatMap((item) => inside(shape.items ?? {}, item, path));

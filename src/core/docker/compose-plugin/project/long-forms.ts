@@ -7,7 +7,7 @@ import { emptyMap, isMap, type Yaml, type YamlMap } from '../../compose/yaml/rea
 import { CliError, ValueError } from '../../errors.ts';
 import { cutPair } from '../../values/csv.ts';
 import { parsePortMapping } from '../../values/port.ts';
-import type { Place } from './shape.ts';
+import type { ReadContext } from './shape.ts';
 
 /** Functions that expand Compose's short syntax to the long syntax. Source: compose-go transform. */
 
@@ -52,7 +52,7 @@ export function hosts(value: Yaml): Yaml {
 	return (value as string[]).map((pair) => (pair.includes('=') ? pair : pair.replace(':', '=')));
 }
 
-export function host(value: Yaml, place: Place): Yaml {
+export function host(value: Yaml, place: ReadContext): Yaml {
 	const check = (pair: string): string => {
 		if (!pair.includes('=')) throw new ValueError(`invalid additional host, missing IP: ${pair}`);
 		return pair;
@@ -66,14 +66,14 @@ export function fileMode(text: string): number {
 	return parseInt(text, 8);
 }
 
-export function localPath(value: Yaml, { directory, home }: Place): string {
+export function localPath(value: Yaml, { directory, home }: ReadContext): string {
 	return absolutePath(
 		directory,
 		(value as string).replace(/^~(?=\/|$)/, () => home)
 	);
 }
 
-export function buildContext(value: Yaml, place: Place): Yaml {
+export function buildContext(value: Yaml, place: ReadContext): Yaml {
 	return isRemote(value as string) ? value : localPath(value, place);
 }
 
@@ -92,7 +92,7 @@ export function ports(value: Yaml): Yaml {
 }
 
 function portsOf(text: string): Record<string, Yaml>[] {
-	return refusing(() => parsePortMapping(text)).map(({ hostIp, hostPort, containerPort, protocol }) => ({
+	return withCliErrors(() => parsePortMapping(text)).map(({ hostIp, hostPort, containerPort, protocol }) => ({
 		...(hostIp === '' ? {} : { host_ip: hostIp }),
 		...(hostPort === '' ? {} : { published: hostPort }),
 		target: containerPort,
@@ -100,7 +100,7 @@ function portsOf(text: string): Record<string, Yaml>[] {
 	}));
 }
 
-export function volume(value: Yaml, place: Place): Yaml {
+export function volume(value: Yaml, place: ReadContext): Yaml {
 	const long = typeof value === 'string' ? volumeOf(value) : mapOf(value as YamlMap);
 	if (long['type'] === 'bind') {
 		if (!long['source']) throw new CliError('invalid mount config for type "bind": field Source must not be empty');
@@ -112,7 +112,7 @@ export function volume(value: Yaml, place: Place): Yaml {
 }
 
 function volumeOf(text: string): YamlMap {
-	const long = refusing(() => parseVolume(text)) as YamlMap;
+	const long = withCliErrors(() => parseVolume(text)) as YamlMap;
 	const options = (long[long['type'] as string] ??= emptyMap()) as YamlMap;
 	const label = /:(?:[^:/]*,)?([zZ])(?:,[^:/]*)?$/.exec(text)?.[1];
 	if (label !== undefined && long['type'] === 'bind') options['selinux'] = label;
@@ -120,7 +120,7 @@ function volumeOf(text: string): YamlMap {
 }
 
 /** Converts the legacy form `external: {name: x}` to `name: x, external: true`. */
-export function resource(value: Yaml, place: Place): Yaml {
+export function resource(value: Yaml, place: ReadContext): Yaml {
 	if (!isMap(value) || !isMap(value['external'])) return value;
 	const { name } = value['external'];
 	if (name === undefined) return mapOf({ ...value, external: true });
@@ -131,7 +131,7 @@ export function resource(value: Yaml, place: Place): Yaml {
 }
 
 /** Normalises a named volume. If a local volume binds a host directory, the directory's path is made absolute. */
-export function namedVolume(value: Yaml, place: Place): Yaml {
+export function namedVolume(value: Yaml, place: ReadContext): Yaml {
 	const long = resource(value, place);
 	const options = isMap(long) && long['driver'] === 'local' ? long['driver_opts'] : undefined;
 	if (!isMap(options) || options['o'] !== 'bind' || typeof options['device'] !== 'string') return long;
@@ -142,15 +142,15 @@ export function namedVolume(value: Yaml, place: Place): Yaml {
 }
 
 /** Returns a transform that parses string values, and reports failures as Compose's "decoding failed" error. */
-export function decoded(parse: (text: string) => Yaml): (value: Yaml, place: Place) => Yaml {
+export function decoded(parse: (text: string) => Yaml): (value: Yaml, place: ReadContext) => Yaml {
 	return (value, { path: [section, name, ...rest] }) => {
 		if (typeof value !== 'string') return value;
 		const place = `${section}[${name}].${rest.join('.').replaceAll('.[', '[')}`;
-		return refusing(() => parse(value), `decoding failed due to the following error(s):\n\n'${place}' `);
+		return withCliErrors(() => parse(value), `decoding failed due to the following error(s):\n\n'${place}' `);
 	};
 }
 
-function refusing<T>(parse: () => T, before = ''): T {
+function withCliErrors<T>(parse: () => T, before = ''): T {
 	try {
 		return parse();
 	} catch (error) {

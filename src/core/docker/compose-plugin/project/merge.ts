@@ -1,14 +1,14 @@
 import { emptyMap, isMap, type Yaml } from '../../compose/yaml/read.ts';
 import { mapOf } from './long-forms.ts';
-import { shapeAt, type Place, type Shape } from './shape.ts';
+import { shapeAt, type ReadContext, type Shape } from './shape.ts';
 
 /** Recursively expands a validated value to the long syntax. @throws CliError */
-export function inLongForm(shape: Shape, value: Yaml, place: Place): Yaml {
+export function inLongForm(shape: Shape, value: Yaml, place: ReadContext): Yaml {
 	const long = shape.read ? shape.read(value, place) : value;
-	const below = (key: string): Place => ({ ...place, path: [...place.path, key] });
+	const below = (key: string): ReadContext => ({ ...place, path: [...place.path, key] });
 	if (Array.isArray(long)) {
 		const items = long.map((item, i) => inLongForm(shape.items ?? {}, item, below(`[${i}]`)));
-		return withoutDoubles(shape, items);
+		return deduplicate(shape, items);
 	}
 	if (!isMap(long)) return long;
 	const result = emptyMap();
@@ -23,14 +23,14 @@ export function inLongForm(shape: Shape, value: Yaml, place: Place): Yaml {
 export function merged(shape: Shape, before: Yaml | undefined, after: Yaml): Yaml {
 	if (before === undefined || shape.isReplaced?.(before, after)) return after;
 	if (after === null && isMap(before)) return before;
-	if (Array.isArray(before) && Array.isArray(after)) return withoutDoubles(shape, [...before, ...after]);
+	if (Array.isArray(before) && Array.isArray(after)) return deduplicate(shape, [...before, ...after]);
 	if (!isMap(before) || !isMap(after)) return after;
 	const result = mapOf(before);
 	for (const [key, item] of Object.entries(after)) result[key] = merged(shapeAt(shape, key) ?? {}, before[key], item);
 	return result;
 }
 
-function withoutDoubles({ keyOf }: Shape, items: Yaml[]): Yaml[] {
+function deduplicate({ keyOf }: Shape, items: Yaml[]): Yaml[] {
 	return keyOf ? [...new Map(items.map((item) => [keyOf(item), item])).values()] : items;
 }
 

@@ -15,7 +15,7 @@ export function printProject(project: Project, format: 'yaml' | 'json'): string 
 	for (const section of ['services', 'networks', 'volumes', 'secrets', 'configs'] as const) {
 		content[section] = mapOf(Object.fromEntries<object>(project[section]) as YamlMap);
 	}
-	const root = out(FILE, content, format === 'json') as Map<string, YamlOut>;
+	const root = toOutput(FILE, content, format === 'json') as Map<string, YamlOut>;
 	const sorted = new Map([...root].sort(([a], [b]) => (a < b ? -1 : 1)));
 	const text = format === 'json' ? goJson(asJson(sorted), true, '  ') : writeYaml(root, 'v4');
 	return text.replaceAll('$', () => '$$');
@@ -23,19 +23,20 @@ export function printProject(project: Project, format: 'yaml' | 'json'): string 
 
 /** Serialises settings in a canonical form, so that equivalent settings have the same hash. */
 export function canonicalText(section: 'services' | 'networks' | 'volumes', settings: object): string {
-	return goJson(asJson(out(FILE.fields![section]!.entries!, mapOf(settings as YamlMap), true) ?? null));
+	return goJson(asJson(toOutput(FILE.fields![section]!.entries!, mapOf(settings as YamlMap), true) ?? null));
 }
 
-function out(shape: Shape, value: Yaml, isJson: boolean): YamlOut | undefined {
+function toOutput(shape: Shape, value: Yaml, isJson: boolean): YamlOut | undefined {
 	if (shape.print) return shape.print(value);
-	if (Array.isArray(value)) return value.map((item) => out(shape.items ?? {}, item, isJson) ?? null);
+	if (Array.isArray(value)) return value.map((item) => toOutput(shape.items ?? {}, item, isJson) ?? null);
 	if (!isMap(value)) return plainOut(value);
 	const keys = Object.keys(value).sort(compareKeys);
-	if (!shape.fields) return new Map(keys.map((key) => [key, out(shape.entries ?? {}, value[key]!, isJson) ?? null]));
+	if (!shape.fields)
+		return new Map(keys.map((key) => [key, toOutput(shape.entries ?? {}, value[key]!, isJson) ?? null]));
 	const result = new Map<string, YamlOut>();
 	for (const [key, field] of Object.entries(shape.fields)) {
 		const item = value[key] ?? null;
-		const shown = item === null || (!item && !field.keepsZero) ? undefined : out(field, item, isJson);
+		const shown = item === null || (!item && !field.keepsZero) ? undefined : toOutput(field, item, isJson);
 		if (shown !== undefined && (field.keepsZero || !isEmpty(shown))) result.set(key, shown);
 		else if (isJson && field.inJson !== undefined) result.set(key, field.inJson);
 	}

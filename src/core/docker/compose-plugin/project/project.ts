@@ -23,7 +23,7 @@ export interface Project {
 	readonly extensions: YamlMap;
 }
 
-type Texts = Record<string, string>;
+type StringMap = Record<string, string>;
 
 /**
  * The service keys that our commands read. Keys that are only passed through to the engine are listed in
@@ -58,9 +58,9 @@ export interface Service {
 		disable?: boolean;
 	};
 	image?: string;
-	labels?: Texts;
+	labels?: StringMap;
 	links?: string[];
-	logging?: { driver?: string; options?: Texts };
+	logging?: { driver?: string; options?: StringMap };
 	mem_limit?: number;
 	mem_reservation?: number;
 	network_mode?: string;
@@ -83,7 +83,7 @@ interface Build {
 	dockerfile?: string;
 	dockerfile_inline?: string;
 	args?: Record<string, string | null>;
-	labels?: Texts;
+	labels?: StringMap;
 	no_cache?: boolean;
 	pull?: boolean;
 	network?: string;
@@ -125,12 +125,12 @@ export interface Volume {
 	name: string;
 	external?: boolean;
 	driver?: string;
-	driver_opts?: Texts;
-	labels?: Texts;
+	driver_opts?: StringMap;
+	labels?: StringMap;
 }
 
 export interface Network extends Volume {
-	ipam?: { driver?: string; config?: { subnet?: string; gateway?: string; ip_range?: string }[]; options?: Texts };
+	ipam?: { driver?: string; config?: { subnet?: string; gateway?: string; ip_range?: string }[]; options?: StringMap };
 	internal?: boolean;
 	attachable?: boolean;
 	enable_ipv6?: boolean;
@@ -172,13 +172,13 @@ export function dependentsOf(project: Project, name: string): [string, Dependenc
 export function withServices(
 	project: Project,
 	names: readonly string[],
-	along: (project: Project, name: string) => [string, Dependency][] = () => []
+	related: (project: Project, name: string) => [string, Dependency][] = () => []
 ): Project {
 	if (names.length === 0) return project;
 	const chosen = new Set(names);
 	for (const name of chosen) {
 		if (!project.services.has(name)) throw new CliError(`no such service: ${name}`);
-		for (const [other] of along(project, name)) chosen.add(other);
+		for (const [other] of related(project, name)) chosen.add(other);
 	}
 	return withEnabled(project, (name) => chosen.has(name));
 }

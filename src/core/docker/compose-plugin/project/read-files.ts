@@ -1,7 +1,15 @@
 import { absolutePath } from '../../../sim/fs/paths.ts';
 import { goQuote } from '../../../formats/go-quote.ts';
 import { nest } from '../../../sim/limits/limits.ts';
-import { emptyMap, ForeignMap, isMap, readYaml, YamlError, type Yaml, type YamlMap } from '../../compose/yaml/read.ts';
+import {
+	emptyMap,
+	NonStringKeyMap,
+	isMap,
+	readYaml,
+	YamlError,
+	type Yaml,
+	type YamlMap
+} from '../../compose/yaml/read.ts';
 import { goString } from '../../compose/values.ts';
 import { CliError } from '../../errors.ts';
 import { checkFile } from './check.ts';
@@ -10,10 +18,10 @@ import { readDotenv } from './dotenv.ts';
 import { mapOf } from './long-forms.ts';
 import { inLongForm, merged, without } from './merge.ts';
 import { FILE, SERVICE } from './shapes.ts';
-import { withVariables, type Variables } from './variables.ts';
+import { interpolate, type Variables } from './variables.ts';
 
 /** The file access and variables needed to load Compose files. */
-export interface Reading extends Variables {
+export interface LoadOptions extends Variables {
 	readonly disk: Disk;
 	/** The base directory for relative paths. */
 	readonly directory: string;
@@ -24,24 +32,27 @@ export interface Reading extends Variables {
  * @param including the chain of including files, used to detect cycles
  * @throws CliError
  */
-export function readFiles(paths: readonly string[], reading: Reading, including: readonly string[] = []): YamlMap {
+export function readFiles(paths: readonly string[], options: LoadOptions, including: readonly string[] = []): YamlMap {
 	let all: Yaml = emptyMap();
 	for (const path of paths) {
-		const file = readFile(path, reading);
+		const file = readFile(path, options);
 		const { include = [], version, ...own } = file.content;
 		if (version !== undefined) {
-			reading.warn(
+			options.warn(
 				`${path}: the attribute \`version\` is obsolete, it will be ignored, please remove it to avoid potential confusion`
 			);
 		}
-		for (const entry of include as Include[]) all = merged(FILE, all, included(entry, reading, [...including, path]));
+		for (const entry of include as Include[])
+			all = merged(FILE, all, loadInclude(entry, options, [...including, path]));
 		for (const keys of file.replaced) all = without(all, keys);
-		const services = Object.keys(servicesOf(file)).map((name) => [name, extended(file, name, reading, [])] as const);
+		const services = Object.keys(servicesOf(file)).map(
+			(name) => [name, resolveExtends(file, name, options, [])] as const
+		);
 		if (services.length > 0) own['services'] = mapOf(Object.fromEntries(services));
 		all = merged(FILE, all, mapOf(own));
 	}
 	for (const service of Object.values((all as YamlMap)['services'] ?? {}) as YamlMap[]) {
-		if (isMap(service['build'])) service['build'] = mapOf({ context: reading.directory, ...service['build'] });
+		if (isMap(service['build'])) service['build'] = mapOf({ context: options.directory, ...service['build'] });
 	}
 	return all as YamlMap;
 }
@@ -52,21 +63,21 @@ interface ComposeFile {
 	/** The key paths of the values tagged `!reset` or `!override`. */
 	readonly replaced: readonly (readonly string[])[];
 	/** Cache of the services whose `extends` has been resolved, by name. */
-	readonly whole: Map<string, Yaml>;
+	readonly resolvedServices: Map<string, Yaml>;
 }
 
-function readFile(path: string, reading: Reading): ComposeFile {
+function readFile(path: string, options: LoadOptions): ComposeFile {
 	const tagged: { tag: string; keys: readonly string[] }[] = [];
-	let written: Yaml = parseFile(path, reading.disk, (tag, keys) => tagged.push({ tag, keys }));
+	let written: Yaml = parseFile(path, options.disk, (tag, keys) => tagged.push({ tag, keys }));
 	for (const { tag, keys } of tagged) if (tag === '!reset') written = without(written, keys);
-	const filled = withVariables(written as YamlMap, reading);
+	const filled = interpolate(written as YamlMap, options);
 	checkFile(path, filled);
-	const place = { path: [], directory: reading.directory, home: reading.lookup('HOME') ?? '', warn: reading.warn };
+	const place = { path: [], directory: options.directory, home: options.lookup('HOME') ?? '', warn: options.warn };
 	return {
 		path,
 		content: inLongForm(FILE, filled, place) as YamlMap,
 		replaced: tagged.filter(({ tag }) => tag === '!reset' || tag === '!override').map(({ keys }) => keys),
-		whole: new Map()
+		resolvedServices: new Map()
 	};
 }
 
@@ -74,7 +85,7 @@ function readFile(path: string, reading: Reading): ComposeFile {
 export function parseFile(path: string, disk: Disk, onTag?: Parameters<typeof readYaml>[1]): YamlMap {
 	try {
 		const value = readYaml(disk.read(path), onTag) ?? emptyMap();
-		if (value instanceof ForeignMap) throw new CliError(`non-string key at top level: ${goString(value.key)}`);
+		if (value instanceof NonStringKeyMap) throw new CliError(`non-string key at top level: ${goString(value.key)}`);
 		if (!isMap(value)) throw new CliError('top-level object must be a mapping');
 		return value;
 	} catch (error) {
@@ -91,35 +102,35 @@ function servicesOf({ content }: ComposeFile): YamlMap {
  * Returns a service merged with the service that it extends.
  * @param extending the chain of services being resolved, used to detect cycles
  */
-function extended(file: ComposeFile, name: string, reading: Reading, extending: readonly string[]): Yaml {
+function resolveExtends(file: ComposeFile, name: string, options: LoadOptions, extending: readonly string[]): Yaml {
 	const service = servicesOf(file)[name] as YamlMap;
 	const base = service['extends'] as { service: string; file?: string } | undefined;
 	if (!base) return service;
-	const known = file.whole.get(name);
+	const known = file.resolvedServices.get(name);
 	if (known) return known;
 	const step = `${name} in ${file.path}`;
 	if (extending.includes(step))
 		throw new CliError(`Circular reference:\n  ${[...extending, step].join('\n  extends ')}`);
-	const other = base.file === undefined ? file : readFile(base.file, { ...reading, directory: directoryOf(base.file) });
+	const other = base.file === undefined ? file : readFile(base.file, { ...options, directory: directoryOf(base.file) });
 	if (!(base.service in servicesOf(other))) {
 		const where = base.file === undefined ? '' : ` in ${base.file}`;
 		throw new CliError(
 			`cannot extend service "${name}" in ${file.path}: service ${goQuote(base.service)} not found${where}`
 		);
 	}
-	let inherited = nest(() => extended(other, base.service, reading, [...extending, step]));
+	let inherited = nest(() => resolveExtends(other, base.service, options, [...extending, step]));
 	for (const [section, owner, ...keys] of file.replaced) {
 		if (section === 'services' && owner === name) inherited = without(inherited, keys);
 	}
 	const whole = merged(SERVICE, inherited, without(service, ['extends']));
-	file.whole.set(name, whole);
+	file.resolvedServices.set(name, whole);
 	return whole;
 }
 
 type Include = { path?: string[]; env_file?: string[]; project_directory?: string };
 
 /** Loads an `include` entry. The included project has its own base directory and `.env` file. */
-function included(entry: Include, outer: Reading, including: readonly string[]): Yaml {
+function loadInclude(entry: Include, outer: LoadOptions, including: readonly string[]): Yaml {
 	const { path: paths = [] } = entry;
 	const [first] = paths;
 	if (first === undefined) return emptyMap();
@@ -130,6 +141,6 @@ function included(entry: Include, outer: Reading, including: readonly string[]):
 	for (const path of entry.env_file ?? [absolutePath(directory, '.env')].filter((path) => outer.disk.has(path))) {
 		readDotenv(path, outer.disk.read(path), own, outer);
 	}
-	const reading: Reading = { ...outer, directory, lookup: (name) => outer.lookup(name) ?? own.get(name) };
-	return nest(() => readFiles(paths, reading, including));
+	const options: LoadOptions = { ...outer, directory, lookup: (name) => outer.lookup(name) ?? own.get(name) };
+	return nest(() => readFiles(paths, options, including));
 }

@@ -22,7 +22,7 @@ export interface Shape {
 	/** True if duplicate list items are an error. */
 	readonly isSet?: true;
 	/** Converts the value to its long syntax and final type. This runs before the value's children are converted. */
-	readonly read?: (value: Yaml, place: Place) => Yaml;
+	readonly read?: (value: Yaml, place: ReadContext) => Yaml;
 	/** Returns a list item's merge key. A later item replaces an earlier item with the same key. */
 	readonly keyOf?: (item: Yaml) => string;
 	/** Returns true if a later file's value should replace the earlier value instead of being merged with it. */
@@ -36,7 +36,7 @@ export interface Shape {
 	readonly leftOut?: true;
 }
 
-export interface Place {
+export interface ReadContext {
 	/** The path to the current value. List indexes are written as `[0]`. */
 	readonly path: readonly string[];
 	/** The base directory for relative paths. */

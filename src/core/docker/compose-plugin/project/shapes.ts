@@ -22,7 +22,7 @@ const struct = (fields: Record<string, Shape>, ...required: string[]): Shape => 
 const list = (items: Shape): Shape => ({ types: ['array'], items });
 const choice = (types: JsonType[], shape: Shape): Shape => ({ ...shape, types, isChoice: true });
 const word = (...words: string[]): Shape => ({ types: ['string'], words });
-const kept = (shape: Shape): Shape => ({ ...shape, keepsZero: true });
+const keepZero = (shape: Shape): Shape => ({ ...shape, keepsZero: true });
 const nullable = (shape: Shape): Shape => ({ ...shape, types: ['object', 'null'] });
 const leftOut = (shape: Shape = {}): Shape => ({ ...shape, leftOut: true });
 const byName = (entries: Shape): Shape => ({ types: ['object'], entries, hasNames: true });
@@ -98,7 +98,7 @@ function fileReferences(directory: string): Shape {
 		read: long.decoded(long.fileMode),
 		print: (value) => `0${(value as number).toString(8)}`
 	};
-	const reference = struct({ source: text, target: text, uid: text, gid: text, mode: kept(mode) });
+	const reference = struct({ source: text, target: text, uid: text, gid: text, mode: keepZero(mode) });
 	return {
 		...list(choice(['string', 'object'], { ...reference, read: long.under('source') })),
 		keyOf: (item) => keyFrom('target')(item) || `${directory}/${keyFrom('source')(item)}`
@@ -134,7 +134,7 @@ const BUILD = struct({
 });
 
 const UPDATE = struct({
-	parallelism: kept(integer),
+	parallelism: keepZero(integer),
 	delay: duration,
 	failure_action: text,
 	monitor: duration,
@@ -146,19 +146,19 @@ const AMOUNTS = { cpus: number, memory: { ...bytes, ...text } };
 
 const DEPLOY = struct({
 	mode: text,
-	replicas: kept(integer),
+	replicas: keepZero(integer),
 	labels,
-	update_config: kept(UPDATE),
-	rollback_config: kept(UPDATE),
+	update_config: keepZero(UPDATE),
+	rollback_config: keepZero(UPDATE),
 	resources: {
 		...struct({
-			limits: kept(struct({ ...AMOUNTS, pids: integer })),
-			reservations: kept(struct({ ...AMOUNTS, devices: leftOut(), generic_resources: any }))
+			limits: keepZero(struct({ ...AMOUNTS, pids: integer })),
+			reservations: keepZero(struct({ ...AMOUNTS, devices: leftOut(), generic_resources: any }))
 		}),
 		inJson: new Map()
 	},
-	restart_policy: kept(
-		struct({ condition: text, delay: kept(duration), max_attempts: kept(integer), window: kept(duration) })
+	restart_policy: keepZero(
+		struct({ condition: text, delay: keepZero(duration), max_attempts: keepZero(integer), window: keepZero(duration) })
 	),
 	placement: {
 		...struct({ constraints: texts, preferences: list(struct({ spread: text })), max_replicas_per_node: integer }),
@@ -173,11 +173,11 @@ const HEALTHCHECK = struct({
 		read: (test) => (typeof test === 'string' ? ['CMD-SHELL', test] : test),
 		isReplaced: () => true
 	}),
-	timeout: kept(duration),
-	interval: kept(duration),
-	retries: kept(number),
-	start_period: kept(duration),
-	start_interval: kept(duration),
+	timeout: keepZero(duration),
+	interval: keepZero(duration),
+	retries: keepZero(number),
+	start_period: keepZero(duration),
+	start_interval: keepZero(duration),
 	disable: flag
 });
 
@@ -185,7 +185,7 @@ const DEPENDENCY = struct(
 	{
 		condition: word('service_started', 'service_healthy', 'service_completed_successfully'),
 		restart: flag,
-		required: kept({ types: ['boolean'] })
+		required: keepZero({ types: ['boolean'] })
 	},
 	'condition'
 );
@@ -219,27 +219,27 @@ const MOUNT = struct(
 		target: text,
 		read_only: flag,
 		consistency: text,
-		bind: kept(
+		bind: keepZero(
 			struct({
 				selinux: word('z', 'Z'),
 				propagation: text,
-				create_host_path: kept({ ...flag, print: (creates) => (creates ? undefined : false) }),
+				create_host_path: keepZero({ ...flag, print: (creates) => (creates ? undefined : false) }),
 				recursive: leftOut(text)
 			})
 		),
-		volume: kept(struct({ labels: leftOut(labels), nocopy: flag, subpath: text })),
-		tmpfs: kept(struct({ size: bytes, mode: number })),
+		volume: keepZero(struct({ labels: leftOut(labels), nocopy: flag, subpath: text })),
+		tmpfs: keepZero(struct({ size: bytes, mode: number })),
 		image: leftOut()
 	},
 	'type'
 );
 
-const ENV_FILE = struct({ path, required: kept(flag), format: text }, 'path');
+const ENV_FILE = struct({ path, required: keepZero(flag), format: text }, 'path');
 
 export const SERVICE = struct({
 	profiles: distinct,
 	annotations: labels,
-	attach: kept(flag),
+	attach: keepZero(flag),
 	build: choice(['string', 'object'], { ...BUILD, read: long.under('context') }),
 	// `develop` needs no `leftOut` warning, because only `compose watch` uses it, and that command is rejected.
 	develop: any,
@@ -266,7 +266,7 @@ export const SERVICE = struct({
 		...byName(DEPENDENCY),
 		read: long.named(() => long.mapOf({ condition: 'service_started', required: true }))
 	}),
-	deploy: kept(nullable(DEPLOY)),
+	deploy: keepZero(nullable(DEPLOY)),
 	device_cgroup_rules: leftOut(texts),
 	devices: leftOut(),
 	dns: textOrList,
@@ -291,16 +291,16 @@ export const SERVICE = struct({
 	group_add: list(asText),
 	gpus: leftOut(),
 	hostname: text,
-	healthcheck: kept(HEALTHCHECK),
+	healthcheck: keepZero(HEALTHCHECK),
 	image: text,
-	init: kept(flag),
+	init: keepZero(flag),
 	ipc: leftOut(text),
 	isolation: text,
 	labels,
 	label_file: leftOut(),
 	links: distinct,
 	logging: {
-		...kept(struct({ driver: text, options })),
+		...keepZero(struct({ driver: text, options })),
 		isReplaced: (...both) => new Set(both.map(keyFrom('driver')).filter(Boolean)).size > 1
 	},
 	mem_limit: bytes,
@@ -335,12 +335,12 @@ export const SERVICE = struct({
 	read_only: flag,
 	restart: text,
 	runtime: text,
-	scale: kept(integer),
+	scale: keepZero(integer),
 	secrets: fileReferences('/run/secrets'),
 	security_opt: set,
 	shm_size: bytes,
 	stdin_open: flag,
-	stop_grace_period: kept(duration),
+	stop_grace_period: keepZero(duration),
 	stop_signal: text,
 	storage_opt: leftOut(options),
 	sysctls: labels,
@@ -350,7 +350,7 @@ export const SERVICE = struct({
 		types: ['object'],
 		entries: choice(['integer', 'string', 'object'], {
 			...integer,
-			...struct({ soft: kept(integer), hard: kept(integer) }, 'soft', 'hard'),
+			...struct({ soft: keepZero(integer), hard: keepZero(integer) }, 'soft', 'hard'),
 			isReplaced: () => true
 		})
 	},
@@ -390,8 +390,8 @@ const NETWORK = nullable(
 		internal: flag,
 		attachable: flag,
 		labels,
-		enable_ipv4: leftOut(kept(flag)),
-		enable_ipv6: kept(flag)
+		enable_ipv4: leftOut(keepZero(flag)),
+		enable_ipv6: keepZero(flag)
 	})
 );
 
@@ -410,7 +410,7 @@ export const FILE = struct({
 	version: text,
 	name: text,
 	include: list(choice(['string', 'object'], { ...INCLUDE, read: long.under('path') })),
-	services: kept(byName(SERVICE)),
+	services: keepZero(byName(SERVICE)),
 	networks: byName(NETWORK),
 	volumes: byName(VOLUME),
 	secrets: byName(

@@ -1,7 +1,7 @@
 import { goQuote } from '../../../formats/go-quote.ts';
 import { appendChecked, nest } from '../../../sim/limits/limits.ts';
-import { mapTexts } from '../../compose/interpolate.ts';
-import { TemplateFault, type Lookup } from '../../compose/template.ts';
+import { mapStrings } from '../../compose/interpolate.ts';
+import { InterpolationError, type Lookup } from '../../compose/template.ts';
 import type { YamlMap } from '../../compose/yaml/read.ts';
 import { CliError } from '../../errors.ts';
 
@@ -14,15 +14,15 @@ export interface Variables {
 	warn(text: string): void;
 }
 
-class InvalidTemplate extends TemplateFault {}
+class InvalidTemplate extends InterpolationError {}
 
 /** Expands the variables in every string value of a file. @throws CliError with the path of the invalid value */
-export function withVariables(file: YamlMap, variables: Variables): YamlMap {
-	return mapTexts(file, (text, path) => {
+export function interpolate(file: YamlMap, variables: Variables): YamlMap {
+	return mapStrings(file, (text, path) => {
 		try {
-			return fillIn(text, variables);
+			return substitute(text, variables);
 		} catch (error) {
-			if (!(error instanceof TemplateFault)) throw error;
+			if (!(error instanceof InterpolationError)) throw error;
 			const place = path.join('.');
 			throw new CliError(
 				error instanceof InvalidTemplate
@@ -34,7 +34,7 @@ export function withVariables(file: YamlMap, variables: Variables): YamlMap {
 }
 
 /** Expands the variables in one string. @throws InterpolationError */
-export function fillIn(template: string, variables: Variables): string {
+export function substitute(template: string, variables: Variables): string {
 	const start = /\$(?:\$|\{|[_a-z]\w*)/gi;
 	let text = '';
 	let at = 0;
@@ -65,11 +65,11 @@ function evaluate([, name = '', colon, operator, rest = '']: RegExpExecArray, va
 	if (operator === undefined) return valueOf(name, variables);
 	const value = variables.lookup(name);
 	const isThere = value !== undefined && (colon === '' || value !== '');
-	if (operator === '+') return isThere ? fillIn(rest, variables) : '';
+	if (operator === '+') return isThere ? substitute(rest, variables) : '';
 	if (isThere) return value;
-	const other = fillIn(rest, variables);
+	const other = substitute(rest, variables);
 	if (operator === '-') return other;
-	throw new TemplateFault(`required variable ${name} is missing a value${other === '' ? '' : `: ${other}`}`);
+	throw new InterpolationError(`required variable ${name} is missing a value${other === '' ? '' : `: ${other}`}`);
 }
 
 function valueOf(name: string, variables: Variables): string {

@@ -1,31 +1,31 @@
 import { LimitError, nest } from '../../../sim/limits/limits.ts';
-import { Scanner, YamlFault, type Token, type TokenKind } from './scan.ts';
+import { Scanner, YamlSyntaxError, type Token, type TokenKind } from './scan.ts';
 
 /**
  * Checks the syntax of the first YAML document. Returns its line count, or the error that libyaml would report.
  * Like gopkg.in/yaml.v3 (parserc.go, decode.go), grammar errors count lines from 0.
  * @throws LimitError
  */
-export function firstDocument(text: string): { fault: YamlFault } | { lines: number } {
+export function firstDocument(text: string): { fault: YamlSyntaxError } | { lines: number } {
 	try {
 		return { lines: new Grammar(text).document() };
 	} catch (error) {
-		if (error instanceof YamlFault) return { fault: error };
+		if (error instanceof YamlSyntaxError) return { fault: error };
 		// Docker allows deeper nesting than we do. If we hit our limit, scan the rest of the text for an error that Docker
 		// would report.
-		const fault = error instanceof LimitError ? scannerFault(text) : undefined;
+		const fault = error instanceof LimitError ? scannerError(text) : undefined;
 		if (fault === undefined) throw error;
 		return { fault };
 	}
 }
 
-function scannerFault(text: string): YamlFault | undefined {
+function scannerError(text: string): YamlSyntaxError | undefined {
 	const scanner = new Scanner(text);
 	try {
 		while (scanner.next().kind !== 'stream end');
 		return undefined;
 	} catch (error) {
-		if (error instanceof YamlFault) return error;
+		if (error instanceof YamlSyntaxError) return error;
 		throw error;
 	}
 }
@@ -65,7 +65,10 @@ class Grammar {
 	private fail(problemAt: Token, problem: string, context?: Token): never {
 		const isUnclosed = context?.kind === '[' || context?.kind === '{';
 		const line = context && context.line !== 0 ? context.line : problemAt.line;
-		throw new YamlFault(`${line === 0 ? '' : `line ${line}: `}${problem}`, (isUnclosed ? context : problemAt).line + 1);
+		throw new YamlSyntaxError(
+			`${line === 0 ? '' : `line ${line}: `}${problem}`,
+			(isUnclosed ? context : problemAt).line + 1
+		);
 	}
 
 	private node(block: boolean, indentless: boolean): void {
@@ -76,7 +79,7 @@ class Grammar {
 		const start = this.peek();
 		if (start.kind === 'alias') {
 			if (!this.anchors.has(start.name!))
-				throw new YamlFault(`unknown anchor '${start.name!}' referenced`, start.line + 1);
+				throw new YamlSyntaxError(`unknown anchor '${start.name!}' referenced`, start.line + 1);
 			this.scanner.next();
 			return;
 		}

@@ -32,9 +32,9 @@ export class YamlLines {
 	 * Returns the 1-based line of the value at `path`, or of its nearest existing ancestor.
 	 * @param word if set, selects the child whose key or text matches this word
 	 */
-	lineOf(place: readonly string[], word?: string): number {
+	lineOf(path: readonly string[], word?: string): number {
 		let entry: Entry = { offset: 0, node: this.root };
-		for (const key of place) {
+		for (const key of path) {
 			const inner = entry.node.entries.get(key);
 			if (!inner) break;
 			entry = inner;

@@ -1,17 +1,17 @@
 import { EVENT_ID, getScalarValue, parseEvents, SCALAR_STYLE, YAMLException, type Event } from 'js-yaml';
 import { LIMITS } from '../../../sim/limits/limits.ts';
-import { Aliasing, type Extent } from './aliasing.ts';
+import { AliasCounter, type ExpandedSize } from './aliasing.ts';
 import { firstDocument } from './fault.ts';
 import { Float, resolveScalar, Timestamp, type Scalar } from './scalar.ts';
 
 /** A parsed YAML value. Mappings have a null prototype, so keys such as 'constructor' are safe. */
-export type Yaml = Scalar | Yaml[] | YamlMap | ForeignMap;
+export type Yaml = Scalar | Yaml[] | YamlMap | NonStringKeyMap;
 export interface YamlMap {
 	[key: string]: Yaml;
 }
 
 /** A placeholder for a mapping that has a non-string key. */
-export class ForeignMap {
+export class NonStringKeyMap {
 	/** @param key the first non-string key */
 	constructor(readonly key: Scalar) {}
 }
@@ -69,8 +69,8 @@ class Composer {
 	readonly duplicates: string[] = [];
 	private at = 0;
 	/** The anchors by name. An entry is undefined while its value is being parsed, which lets us detect cycles. */
-	private readonly anchors = new Map<string, { value: Yaml; extent: Extent } | undefined>();
-	private readonly aliasing = new Aliasing();
+	private readonly anchors = new Map<string, { value: Yaml; extent: ExpandedSize } | undefined>();
+	private readonly aliasing = new AliasCounter();
 	/** The key path of the value being parsed. */
 	private readonly path: string[] = [];
 	/** The last result of `lineOf`, cached to avoid counting lines from the start each time. */
@@ -142,9 +142,9 @@ class Composer {
 		const result = emptyMap();
 		const lines = new Map<string, number>();
 		const merged: YamlMap[] = [];
-		const doubles: string[] = [];
+		const duplicateKeys: string[] = [];
 		const before = this.duplicates.length;
-		let foreign: ForeignMap | undefined;
+		let foreign: NonStringKeyMap | undefined;
 		while (this.events[this.at]!.type !== EVENT_ID.POP) {
 			const event = this.events[this.at]!;
 			const line = this.lineOf(event);
@@ -158,17 +158,17 @@ class Composer {
 			if (typeof key === 'string') {
 				const first = lines.get(key);
 				if (first !== undefined) {
-					doubles.push(`line ${line}: mapping key ${JSON.stringify(key)} already defined at line ${first}`);
+					duplicateKeys.push(`line ${line}: mapping key ${JSON.stringify(key)} already defined at line ${first}`);
 				}
 				lines.set(key, line);
 				result[key] = value;
 			} else if (typeof key === 'object' && key !== null && !(key instanceof Timestamp) && !(key instanceof Float)) {
 				throw new YamlError(`yaml: invalid map key: ${goSyntax(key)}`, line);
-			} else foreign ??= new ForeignMap(key);
+			} else foreign ??= new NonStringKeyMap(key);
 		}
 		this.at++;
 		// If a mapping has duplicate keys, drop the errors from its children, because Go's decoder never visits them.
-		if (doubles.length > 0) this.duplicates.splice(before, Infinity, ...doubles);
+		if (duplicateKeys.length > 0) this.duplicates.splice(before, Infinity, ...duplicateKeys);
 		for (const source of merged) {
 			for (const key of Object.keys(source)) if (!(key in result)) result[key] = source[key]!;
 		}

@@ -33,7 +33,7 @@ export interface Token {
 }
 
 /** A syntax error from the scanner or grammar check, with libyaml's message. */
-export class YamlFault extends Error {
+export class YamlSyntaxError extends Error {
 	override name = 'YamlFault';
 	/**
 	 * @param line the 1-based line that most likely contains the mistake. Docker's message often names an earlier line.
@@ -98,7 +98,7 @@ export class Scanner {
 	 */
 	private fail(context: Mark, problem: string): never {
 		const line = context.line !== 0 ? context.line + 1 : this.line !== 0 ? this.line + 1 : 0;
-		throw new YamlFault(
+		throw new YamlSyntaxError(
 			`${line === 0 ? '' : `line ${line}: `}${problem}`,
 			(/tab character|escape/.test(problem) ? this.line : context.line) + 1
 		);
