@@ -8,7 +8,7 @@ import { isInProject } from './project.ts';
 
 interface Command {
 	options: readonly OptionRow[];
-	/** What follows the command's name, and what it does, for a command that can do several things. */
+	/** Usage and description of each subcommand, for --help. */
 	forms?: readonly (readonly [use: string, text: string])[];
 	run(argv: readonly string[]): Promise<number> | number;
 }
@@ -16,13 +16,13 @@ interface Command {
 interface CommandRow {
 	use: string;
 	text: string;
-	/** It needs the page's texts. */
+	/** True if the command needs the translated UI texts to be loaded. */
 	speaks?: true;
-	/** Each command is only loaded when somebody uses it. That's quicker, and keeps the test harness away from users. */
+	/** Loads the command on demand. This speeds up startup, and keeps the test harness out of users' commands. */
 	load(): Promise<Command>;
 }
 
-/** What people use Swarmlab for. */
+/** The commands available to all users. */
 const COMMANDS: Record<string, CommandRow> = {
 	exec: {
 		use: '[FILE]',
@@ -87,7 +87,7 @@ const COMMANDS: Record<string, CommandRow> = {
 	}
 };
 
-/** These test Swarmlab itself. They need the project's own files, which the installed package doesn't have. */
+/** Commands that test Swarmlab itself. They need files from the repository, so the installed package can't run them. */
 const PROJECT_COMMANDS: Record<string, CommandRow> = {
 	conformance: {
 		use: 'FILE…',
@@ -133,7 +133,7 @@ const PROJECT_COMMANDS: Record<string, CommandRow> = {
 	}
 };
 
-/** The `swarmlab` command. @returns the exit code */
+/** Runs the `swarmlab` command, and returns the exit code. */
 export async function main(argv: readonly string[]): Promise<number> {
 	const [name = '', ...rest] = argv;
 	if (name === '--version') {

@@ -17,10 +17,10 @@ function fail(problem: string): never {
 }
 
 /**
- * Plays one step of a script file, and prints its warnings. The caller handles `# cluster`.
- * @param getWorld is only called if the step needs the world, because `# cluster` may still follow
- * @param name of the script, for messages
- * @returns what was played, and why the line can't be used, if it can't. A command that fails is no such problem
+ * Runs one step of a script, and prints any warnings. The caller handles `# cluster`.
+ * @param getWorld creates the simulation lazily, because a `# cluster` line may still follow
+ * @param name the script's name, for messages
+ * @returns the results, and `problem` if the line is invalid (a failing command is still valid)
  */
 export function playStep(
 	step: ScriptStep,
@@ -44,7 +44,10 @@ export function playStep(
 	return { played };
 }
 
-/** @throws UnusableLine */
+/**
+ * Converts a script step to actions.
+ * @throws UnusableLine
+ */
 function actionsOf(step: ScriptStep, getWorld: () => World, warn: (text: string) => void): Action[] {
 	const machines = (): string[] => getWorld().machines.map(({ hostname }) => hostname);
 	const known = (name: string): string =>

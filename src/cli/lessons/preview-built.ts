@@ -11,7 +11,7 @@ import { writeDrawnSite } from '../../site/write-site.ts';
 import { findLessons, lessonsWith, readEdited, SETTLING_MS } from '../../site/find-lessons.ts';
 import type { Preview } from './preview.ts';
 
-/** What the preview adds to the page: it takes edited lessons, and it shows the author's mistakes. */
+/** Script injected into the preview page. It applies edited lessons, and shows lesson errors. */
 const SCRIPT = `const problem = document.createElement('pre');
 problem.setAttribute('role', 'alert');
 problem.style.cssText =
@@ -27,13 +27,13 @@ new EventSource('preview-changes').onmessage = ({ data }) => {
 };
 `;
 
-/** The preview in the installed package: the built page, which is told what was saved. */
+/** Serves the preview from the prebuilt app, and pushes saved changes to open pages. Used by the installed package. */
 export async function servePreview(folder: string, port: number): Promise<Preview> {
 	const site = mkdtempSync(join(tmpdir(), 'swarmlab-preview-'));
 	const listening = new Set<ServerResponse>();
 	const pictures = new Map<string, string | Uint8Array>();
 	let written: Promise<void> | undefined;
-	/** A page as it's now. It's only written when somebody opens it. */
+	/** Returns a page's current HTML. The site is only regenerated when a page is requested. */
 	const pageText = async (path: string): Promise<string> => {
 		await (written ??= writeDrawnSite(site, readLessons([folder])));
 		return readFileSync(join(site, path), 'utf8').replace(
@@ -52,7 +52,7 @@ export async function servePreview(folder: string, port: number): Promise<Previe
 			return true;
 		}
 		if (path === 'files.json') {
-			// Without it, browsers don't keep the page for later, which would be an old version of the lesson.
+			// Withhold files.json to disable offline caching, which would serve outdated lessons.
 			response.writeHead(404).end();
 			return true;
 		}
@@ -68,12 +68,12 @@ export async function servePreview(folder: string, port: number): Promise<Previe
 		response.setHeader('content-type', typeOf(path)).end(content);
 		return true;
 	};
-	/** What the open pages should do about an edited file. */
+	/** Returns the message to send to open pages after a file has changed. */
 	const changed = (path: string): object => {
 		written = undefined;
 		try {
 			const { files, essays, course } = findLessons([folder]);
-			// An essay's page is reloaded, unless it has a mistake.
+			// Parse edited essays only to report errors. If they're valid, the page reloads.
 			for (const essay of lessonsWith(path, essays)) readEdited(essay, course, path);
 			return {
 				lessons: lessonsWith(path, files).map((one) => withPictures(one, readEdited(one, course, path), pictures))

@@ -3,7 +3,7 @@ import { staticPages } from '../../build/static-pages.ts';
 import { lessons } from '../../build/lessons.ts';
 import type { Preview } from './preview.ts';
 
-/** The preview in the project: Vite compiles the page's own sources. */
+/** Serves the preview with Vite's dev server. Used in a clone of the repository. */
 export async function servePreview(folder: string, port: number): Promise<Preview> {
 	const config = (await loadConfigFromFile({ command: 'serve', mode: 'development' }))!.config;
 	const server = await createServer({

@@ -21,7 +21,8 @@ export async function preview(given: string, port: number): Promise<number> {
 		const ids = [...new Set(files.map((file) => file.id))].join(', ');
 		throw new InputError(`there's no lesson called \`${given}\`. Available lessons: ${ids || 'none'}.`);
 	}
-	// The project's own page may have been edited, too. Vite only finds it from the project's folder.
+	// In a clone, preview from source, since the app may have been edited too. Vite needs the repository root as the
+	// working directory.
 	const hasSources = isInProject && existsSync('src/cli/swarmlab.mjs');
 	const { servePreview } = hasSources ? await import('./preview-sources.ts') : await import('./preview-built.ts');
 	const { address, close } = await servePreview(all, port);
@@ -36,7 +37,7 @@ export async function preview(given: string, port: number): Promise<number> {
 	return 0;
 }
 
-/** A page that shows the lessons of a folder as they are saved. */
+/** A running preview server. */
 export interface Preview {
 	address: string;
 	close(): Promise<void> | void;

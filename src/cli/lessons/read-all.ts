@@ -7,15 +7,17 @@ import { lintLesson } from './lint.ts';
 
 interface AllRead {
 	files: LessonFile[];
-	/** Those that could be read completely. */
+	/** The lessons that parsed without errors. */
 	lessons: Lesson[];
-	/** Everything that's wrong with the others, by file and line. */
+	/** Error messages for the invalid lessons, with file and line. */
 	mistakes: string[];
-	/** Reports name a file by its lesson. This gives it its path, so that editors and terminals can open it. */
+	/**
+	 * Replaces the `id/language.md` prefix of a problem with the real path, so that editors and terminals can open it.
+	 */
 	located(problem: string): string;
 }
 
-/** Reads lessons without stopping at a mistake. */
+/** Reads lessons, collecting errors instead of stopping at the first. */
 export function readAll(paths: readonly string[]): AllRead {
 	const ofCourse: LessonError[] = [];
 	const all = new Mistakes('', ofCourse).recover(() => findLessons(paths));
@@ -29,7 +31,8 @@ export function readAll(paths: readonly string[]): AllRead {
 		const found: LessonError[] = [];
 		const lesson = new Mistakes(file.shown, found).recover(() => readLesson(file, all.course, found));
 		if (lesson && found.length === 0) {
-			// A lesson's first language is the one that's played, so it has to be one with the lines of the commands.
+			// List originals before translations. Tests run the first version of each lesson, and only the original has the
+			// commands' line numbers.
 			(readOriginal(file) ? translations : lessons).push(lesson);
 			return [];
 		}
@@ -37,7 +40,7 @@ export function readAll(paths: readonly string[]): AllRead {
 		const others = lesson ? lintLesson(lesson, emptyTally(), lines).problems.map(located) : [];
 		return [...found.map(({ message }) => message), ...others].sort((a, b) => lineIn(a) - lineIn(b));
 	});
-	// Lessons share files, such as images.yaml.
+	// Deduplicate errors, because lessons share files such as images.yaml.
 	return { files, lessons: [...lessons, ...translations], mistakes: [...new Set(mistakes)], located };
 }
 

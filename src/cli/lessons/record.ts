@@ -19,7 +19,7 @@ import { readInput } from '../read-input.ts';
 import { formedShape, parseScript } from '../script.ts';
 
 /**
- * Turns a recording from the page, or a script for `swarmlab exec`, into the Markdown of a first draft.
+ * Generates the Markdown of a draft lesson from a saved recording or a `swarmlab exec` script.
  * @throws InputError, LessonError
  */
 export function recordLesson(file: string): string {
@@ -27,7 +27,10 @@ export function recordLesson(file: string): string {
 	return recordedLesson(recording, new World(recording), textsIn(SOURCE_LANGUAGE).authoring.recorded);
 }
 
-/** @throws InputError, LessonError */
+/**
+ * Loads a saved recording, or runs a script and records it.
+ * @throws InputError, LessonError
+ */
 export function recordingIn(file: string, text = readInput(file)): Recording {
 	return text.trimStart().startsWith('{') ? savedRecording(text, file) : scriptRecording(text, file);
 }

@@ -17,22 +17,25 @@ export interface LessonReport {
 	seeds: number;
 	words: number;
 	minutes: number;
-	/** How often a solution was run without one of its commands. */
+	/** Number of runs in which one of the solution's commands was omitted. */
 	mutations: number;
-	/** How many solutions with another mistake were tried, and those that reach the goals. They may be right, so the lesson passes. */
+	/**
+	 * Number of mutated solutions that were tried. `survivors` lists those that passed; they don't fail the lesson,
+	 * because they may be valid.
+	 */
 	mutants: number;
 	survivors: string[];
 	covers: string[];
-	/** Each with its file and line. */
+	/** Errors that fail the lesson, each with its file and line. */
 	problems: string[];
-	/** What may mislead learners, each with its file and line. The lesson passes anyway. */
+	/** Things that may mislead learners, each with its file and line. Warnings don't fail the lesson. */
 	warnings: string[];
-	/** Commands that only show something, and that the solution could do without. That's fine, but may be unintended. */
+	/** Notes about read-only or failed commands that the solution doesn't need. They don't fail the lesson. */
 	needless: string[];
 	figures: StepFigures[];
-	/** How each setting of each figure has ended. */
+	/** The outcome of each figure, for each of its settings. */
 	results: ({ figure: string; setting: string; seconds: number } & Outcome)[];
-	/** How often each check was made. */
+	/** The number of times that each check was run. */
 	tally: Tally;
 }
 
@@ -77,7 +80,7 @@ const COLUMNS = [
 	'minutes'
 ] as const;
 
-/** A table with one row per lesson and language. */
+/** Renders a table with one row per lesson and language. */
 export function renderReports(reports: readonly LessonReport[]): string {
 	return table([
 		['lesson', ...COLUMNS, 'covers'],
@@ -85,13 +88,13 @@ export function renderReports(reports: readonly LessonReport[]): string {
 	]);
 }
 
-/** A table of the checks and how often each of them was made. */
+/** Renders a table of the checks and how often each was run. */
 export function renderTally(reports: readonly LessonReport[]): string {
 	const sum = sumOf(reports.map(({ tally }) => tally));
 	return table([['check', 'times'], ...CHECK_IDS.map((id) => [`${id} ${CHECKS[id]}`, String(sum[id])])]);
 }
 
-/** A table with the words, commands and minutes of each step, and a total for each lesson. */
+/** Renders a table of each step's words, commands and minutes, with a total for each lesson. */
 export function renderSteps(reports: readonly LessonReport[]): string {
 	const languages = [...new Set(reports.map(({ language }) => language))];
 	const rows = reports
@@ -125,7 +128,7 @@ export function renderSteps(reports: readonly LessonReport[]): string {
 	]);
 }
 
-/** What readers will see below each figure. */
+/** Renders the result text that readers will see below each figure, for each setting. */
 export function renderResults({ lesson, results }: LessonReport): string {
 	const lines = results.map(({ figure, setting, seconds, result, isReached }, i) => {
 		const head = results[i - 1]?.figure === figure ? '' : `${lesson}, figure ${figure}\n`;

@@ -19,19 +19,19 @@ import { warningsOf } from './warnings.ts';
 export interface LessonTestOptions {
 	/** How many seeds to run the solutions with. */
 	seeds: number;
-	/** The same lesson in other languages, with the same commands and goals. It's played once for all of them. */
+	/** The lesson in other languages. They have the same commands and goals, so one run checks them all. */
 	twins?: readonly Lesson[];
-	/** Which commands to leave out once, to see whether the solution needs them. */
+	/** Selects the commands to omit, one at a time, to test whether the solution needs them. */
 	mutate?: Mutated;
-	/** Leaves out wrong attempts and other solutions, which take most of the time. */
+	/** True to skip wrong attempts and alternative solutions, which take most of the time. */
 	isQuick?: boolean;
-	/** Plays nothing but the figures with these IDs. */
+	/** If set, only the figures with these IDs are tested. */
 	figures?: readonly string[];
-	/** Begins the play with the lesson's own seed, for those who want to watch it. */
+	/** Creates the `LessonPlay` for the main run, so that the caller can observe it. */
 	begin?: (lesson: Lesson) => LessonPlay;
 }
 
-/** Plays one lesson and checks everything it promises (see docs/lessons/testing.md). */
+/** Runs all checks on one lesson. See docs/lessons/testing.md. */
 export function testLesson(lesson: Lesson, options: LessonTestOptions): LessonReport {
 	const report = newReport(lesson);
 	read(lesson, report);
@@ -43,10 +43,10 @@ export function testLesson(lesson: Lesson, options: LessonTestOptions): LessonRe
 	if (lesson.isEssay || hasOnlyFigures || options.figures) return report;
 	if (lesson.incident) return testIncident(lesson, report, options);
 	const isSolved = playThrough(lesson, report, options);
-	// Other seeds would only repeat the problem.
+	// Skip the other seeds if the solution already failed.
 	if (isSolved && !lesson.seedFixed) {
 		for (let seed = 1; seed <= options.seeds; seed++) {
-			// The lesson's own seed has just been played.
+			// The lesson's own seed was already tested above.
 			if (seed === lesson.seed) report.seeds++;
 			else playSeed(lesson, seed, report);
 		}
@@ -59,7 +59,7 @@ export function testLesson(lesson: Lesson, options: LessonTestOptions): LessonRe
 	return report;
 }
 
-/** Each seed gives another variant. There's at least one for each cause. */
+/** Tests one variant of the incident per seed, with enough seeds to cover every cause. */
 function testIncident(lesson: Lesson, report: LessonReport, options: LessonTestOptions): LessonReport {
 	const { causes } = lesson.incident!;
 	report.checks = checksOf(lesson.steps[0]!).length;
@@ -67,7 +67,7 @@ function testIncident(lesson: Lesson, report: LessonReport, options: LessonTestO
 	report.wrongs = causes.flatMap(({ step }) => step.wrongs).length;
 	const before = report.problems.length;
 	for (let seed = 1; seed <= Math.max(options.seeds, causes.length); seed++) {
-		// More variants would only repeat the problem.
+		// Once every cause is covered, stop at the first problem.
 		if (seed > causes.length && report.problems.length > before) break;
 		testVariant(lesson, seed, report, options);
 	}
@@ -75,8 +75,8 @@ function testIncident(lesson: Lesson, report: LessonReport, options: LessonTestO
 }
 
 /**
- * Tests all languages of one lesson. If they differ only in their text, the commands do the same in every language, so it
- * plays the first one and only reads the others. @returns a report for each language, in the given order
+ * Tests all languages of a lesson. If they differ only in prose, only the first is run and the others are linted.
+ * @returns one report per language, in the given order
  */
 export function testLanguages(lessons: readonly Lesson[], options: LessonTestOptions): LessonReport[] {
 	const [first, ...others] = lessons;
@@ -99,7 +99,7 @@ export function testLanguages(lessons: readonly Lesson[], options: LessonTestOpt
 	];
 }
 
-/** The checks that don't need to run anything, including the comparison of the languages. */
+/** Lints each language of a lesson and compares them, without running anything. */
 export function lintLanguages(lessons: readonly Lesson[]): LessonReport[] {
 	return lessons.map((lesson, i) => {
 		const report = newReport(lesson);
@@ -124,7 +124,7 @@ function countsOf({
 	return { commands, checks, alternatives, wrongs, expects, seeds, mutations };
 }
 
-/** Adds the problems and figures that show without running the lesson. */
+/** Adds the lint results and step statistics to the report. */
 function read(lesson: Lesson, report: LessonReport): void {
 	const { steps, problems } = lintLesson(lesson, report.tally);
 	report.figures = steps;
@@ -134,9 +134,9 @@ function read(lesson: Lesson, report: LessonReport): void {
 }
 
 /**
- * Plays the lesson with its own seed. Goals must be open when a step begins and reached after each solution, and wrong
- * attempts must print what the lesson says.
- * @returns whether the solutions have reached all goals
+ * Runs the lesson with its own seed. Goals must fail at the start of a step and pass after each solution, and wrong
+ * attempts must show the expected message.
+ * @returns true if the solutions reached all goals
  */
 function playThrough(
 	lesson: Lesson,
@@ -174,7 +174,7 @@ function playThrough(
 					told(lesson, alternative.line, `this alternative solution leaves a goal open: ${open(copy, step, played)}`)
 				);
 		}
-		// Also test the jump to the last step, if no attempt there has done so.
+		// Test jumping to the last step, unless a wrong or alternative attempt has already done so.
 		if (index === lesson.steps.length - 1 && step.wrongs.length + step.solutions.length <= 1) jump();
 		const missing = shownLines(play, step);
 		const played = step.solutions[0] && solve(play, index, report);
@@ -267,7 +267,7 @@ function saysNot(lesson: Lesson, wrong: Step['wrongs'][number], texts: readonly 
 	];
 }
 
-/** Checks the message of a wrong attempt in another language: the same reason for the same goal, in that language. */
+/** Checks that a wrong attempt shows the expected message in a translation, reusing the original's run. */
 function twinSays(
 	twin: Lesson,
 	{
@@ -335,12 +335,12 @@ export function playSeed(written: Lesson, seed: number, report: LessonReport): v
 		play.enter(index);
 		openAtEntry(play, index, report);
 		if (step.solutions.length > 0) solve(play, index, report);
-		// The following steps would only repeat the problem.
+		// Stop here, because later steps depend on this one.
 		if (report.problems.length > before) return;
 	}
 }
 
-/** The goals that aren't reached, and below them, why. */
+/** Lists the goals that weren't reached, followed by the reasons. */
 function open({ runner, goals: checks, failure }: LessonPlay, step: Step, played: readonly ActionResult[]): string {
 	const { now: seen, before } = failure ?? runner.snapshots();
 	const now = { ...seen, ...(failure?.test && { test: failure.test }) };

@@ -13,13 +13,13 @@ import {
 } from '../../site/find-lessons.ts';
 import { InputError } from '../../site/input-error.ts';
 
-/** Writes the translations that lessons lack, with the original's words in them. @returns what to do next */
+/** Creates each missing translation file, prefilled with the original text. Returns the message to print. */
 export function startTranslations(path: string, only: Language | undefined): string {
 	const { files, course } = findLessons([path]);
 	const originals = files.filter((file) => languageOfName(file.path) && !readOriginal(file));
 	if (originals.length === 0)
 		throw new InputError(`${path} has no lesson to translate. Name a folder with ${LESSON_FILES.join(' or ')}.`);
-	// Stops at a mistake, before anything is written.
+	// Parse all lessons first, so that nothing is written if any is invalid.
 	for (const file of originals) readLesson(file, course);
 	let created = '';
 	for (const file of originals) {

@@ -2,7 +2,7 @@ import { patternProblemsIn } from '../../core/lesson/expressions/compile.ts';
 import { checksOf, predictionsOf, type Block, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
 import { plain, told } from './lint.ts';
 
-/** Words with which a text points at something that the page only shows if the step asks for it. */
+/** Patterns for text that mentions the diagram or the timeline, which are only visible if a step enables them. */
 const MENTIONS = {
 	diagram: /\bdiagram\b|图中|图里|看图|(?:Raft |副本|网格|调度)图/,
 	timeline: /\btimeline\b|\bthe clock\b|时间轴|时钟/
@@ -11,7 +11,7 @@ const MENTIONS = {
 const ACTS: ReadonlySet<Block['type']> = new Set(['command', 'fault', 'experiment', 'checklist', 'download']);
 const EXPLANATIONS: ReadonlySet<Block['type']> = new Set(['html', 'note', 'figure', 'simulation', 'quiz']);
 
-/** What may mislead learners. These are guesses from the lesson's form, so they don't make it fail. */
+/** Returns warnings about things that may mislead learners. They're heuristics, so they don't fail the lesson. */
 export function warningsOf(lesson: Lesson): string[] {
 	const outdated = (lesson.misfits ?? []).filter(({ isWarning }) => isWarning);
 	const guesses = lesson.steps.flatMap((step) =>
@@ -25,12 +25,12 @@ export function warningsOf(lesson: Lesson): string[] {
 	return [...ofLines.map(({ line, problem }) => told(lesson, line, problem)), ...guesses];
 }
 
-/** Text below the commands that answer a question usually says what they do. */
+/** Warns if text after a step's last command may reveal the answer to a prediction too early. */
 function toldEarly({ blocks, gates = [], challenge }: Step): string[] {
 	const asked = blocks.findIndex(({ type }) => type === 'predict');
 	if (asked < 0 || gates.some(({ from }) => from > asked)) return [];
 	const lastAct = blocks.findLastIndex(({ type }) => ACTS.has(type));
-	// The page holds back the end of a challenge by itself.
+	// Ignore text after a challenge's last goal, because the page already hides it.
 	const end = challenge ? blocks.findLastIndex(({ type }) => type === 'check') : blocks.length;
 	if (lastAct < asked || !blocks.slice(lastAct, end).some(({ type }) => EXPLANATIONS.has(type))) return [];
 	return [

@@ -23,22 +23,22 @@ import { endsSwarmEarly, isMeantToFail, leavesEarly } from './intent.ts';
 import { lacksOf, repairOf } from './repairs.ts';
 import { missingImages, withStandIns } from './stand-ins.ts';
 
-/** A command or a file of the post, as the lesson has it. */
+/** The result of running one of the post's commands, or saving one of its files. */
 export interface Act {
 	type: 'act';
 	line: number;
 	parts: SkeletonPart[];
 	before: Snapshot;
 	after: Snapshot;
-	/** What it has run on the machine itself. */
+	/** The programs that the command ran on the machine, outside containers. */
 	programs: ProgramFacts[];
 	hasFailed: boolean;
-	/** The services whose tasks don't run afterwards, and whether it has added to them. */
+	/** Services whose tasks aren't running afterwards. `hasBroken` is true if this action broke any of them. */
 	broken: string[];
 	hasBroken: boolean;
 }
 
-/** A command has failed, and the post doesn't say that it should. */
+/** Thrown when a command fails although the post expects it to succeed. */
 class Failure extends LessonError {
 	constructor(
 		line: number,
@@ -58,17 +58,20 @@ const ENDLESS = /^(?:sudo +)?(?:watch |docker (?:service )?logs .*(?<= )(?:-f|--
 const PINGS = /^(?:sudo +)?(?:docker exec .* )?ping +[\w.-]+$/;
 const NO_DOWNLOADS = "Swarmlab can't download from the internet. Show the files' text in the post.";
 const SLOW = /service (?:update|rollback)|stack deploy|\b(?:build|pull|compose|health)\b|^(?:for|sleep) /;
-/** After this long, a command counts as endless. */
+/** Timeouts after which a command is assumed to run forever. */
 const PATIENCE_MS = { usual: 60_000, slow: 300_000 } as const;
-/** One repair can bring up the next error. */
+/** Maximum number of repairs in a row for one command, since each repair can reveal another error. */
 const MOST_REPAIRS = 6;
 const WITH_TERMINAL = /(\bdocker (?:container )?(?:exec|run)(?!.* -d )(?: .*?)?) -(?:it|ti|i -t|t -i)(?= )/s;
 const INTERACTIVE =
 	/[ /](?:sh|bash|ash|alpine|busybox|ubuntu|debian|redis-cli|psql|mysql)(?::\S+)?(?: -[^ce]\S*(?: [^-]\S*)?)*$/;
-/** How long services get to settle after a command, and how much longer they may need with other seeds. */
+/** Minimum and maximum wait for services to settle after a command, and a safety margin for other seeds. */
 const SETTLING = { firstMs: 500, mostMs: 120_000, marginMs: 10_000 } as const;
 
-/** Plays a post, to see what works and what changes. It begins again whenever an image needs a stand-in. */
+/**
+ * Runs a post's commands to find out which work and what they change. Starts over whenever an image has to be replaced
+ * with a stand-in image.
+ */
 export function rehearse(stage: Lesson, pieces: readonly Piece[], tell: Tell): Rehearsal {
 	const rehearsal = new Rehearsal(stage);
 	for (const at of pieces.keys()) {
@@ -85,14 +88,17 @@ export class Rehearsal {
 	private play: LessonPlay;
 	private readonly mistakes = new Mistakes('');
 	private readonly machines: string[];
-	/** Each machine's working directory, once it has changed. */
+	/** Working directories of the machines where a command has changed directory. */
 	private readonly folders = new Map<string, string>();
-	/** Services that haven't settled, with what they were like then. */
+	/** Services that failed to settle, each with a summary of its spec at that time. */
 	private readonly stuck = new Map<string, string>();
 	private readonly done: Piece<'command'>[] = [];
 	private readonly skipped: Piece<'command'>[] = [];
 	private readonly saved: Piece<'file'>[] = [];
-	/** Whether an attempt may have left something behind. Going back means playing everything again. */
+	/**
+	 * True if the current attempt may have changed state. We only rewind in that case, because rewinding replays the
+	 * whole run.
+	 */
 	private isDirty = false;
 
 	/** @param stage a lesson with the post's machines and one empty step */
@@ -102,7 +108,7 @@ export class Rehearsal {
 		this.play.enter(0);
 	}
 
-	/** Plays the next piece. @returns the images of its new services that no node has or can pull */
+	/** Runs the piece at index `at`. Returns any images that its new services failed to pull. */
 	add(all: readonly Piece[], at: number): string[] {
 		const piece = all[at]!;
 		const played = 'node' in piece ? this.rehearse(piece, all, at) : [piece];
@@ -192,7 +198,10 @@ export class Rehearsal {
 		}
 	}
 
-	/** @throws LessonError if a lesson can't have it */
+	/**
+	 * Runs a command or saves a file, and waits for the swarm to settle.
+	 * @throws LessonError if the piece can't be used in a lesson
+	 */
 	private act(piece: Piece<'command' | 'file'>, mayFail: boolean): Act {
 		const { line } = piece;
 		const before = this.now;
@@ -240,7 +249,10 @@ export class Rehearsal {
 		)[0]!.result;
 	}
 
-	/** @throws LessonError if a lesson can't have it */
+	/**
+	 * Runs a command, trying variants until one terminates.
+	 * @throws LessonError if the command can't be used in a lesson
+	 */
 	private command(
 		{ node, text, typed, output, line }: Piece<'command'>,
 		mayFail: boolean
@@ -254,7 +266,7 @@ export class Rehearsal {
 		if (/^(?:sudo +)?(?:reboot|shutdown|poweroff)\b/.test(text) && node === this.now.swarm.leader)
 			refuse("it would stop the swarm's leader.");
 		if (/^(?:sudo +)?nano\b/.test(text)) refuse("the post doesn't show the file's text below it.");
-		// Posts show their files with `cat`.
+		// If the post shows a missing file with `cat`, create the file from that output.
 		const name = /^(?:sudo +)?cat (?!\/proc|\/sys|\/run|\/var)([\w./~-]+)$/.exec(text)?.[1];
 		if (name && output.trim() && this.play.world.readFile(node, this.pathOf(node, name)) === undefined) {
 			this.findings.push([line, `the output is taken for the file ${name}.`]);
@@ -274,7 +286,7 @@ export class Rehearsal {
 			const isBuilt = result.code === 0 && /\bbuild\b/.test(text);
 			if (!isBuilt && NOT_SIMULATED.test(result.stderr + (result.code === 0 ? '' : result.stdout)))
 				throw new Failure(line, `Swarmlab doesn't simulate it.${printed}`, result.stderr + result.stdout);
-			// The page waits for a `cd` to work before it lets learners go on.
+			// Never keep a failing `cd`, because the page blocks learners until it succeeds.
 			if (result.code !== 0 && /^cd /.test(text)) refuse(`it fails.${printed}`);
 			const isStopped = form.typed?.includes('^C') && result.code !== 1;
 			if (result.code === 0 && /nothing found in stack|no such container/i.test(result.stderr) && !mayFail)
@@ -305,7 +317,10 @@ export class Rehearsal {
 		return parseFileReference(`${node}:${path}`, this.machines, (problem) => this.mistakes.fail(1, problem)).path;
 	}
 
-	/** @throws LessonError if a lesson can't have it */
+	/**
+	 * Writes one of the post's files to its machine.
+	 * @throws LessonError if the file can't be used in a lesson
+	 */
 	private save({ node, name, mode, text, line }: Piece<'file'>): SkeletonPart[] {
 		const { fail } = this.mistakes;
 		const place = { machine: node, path: this.pathOf(node, name) };
@@ -326,7 +341,10 @@ export class Rehearsal {
 		return [action];
 	}
 
-	/** Readers take a while between two commands, so the solution waits for what has begun. */
+	/**
+	 * Waits for the swarm to settle, as a reader would between commands. Returns the wait action to add to the solution,
+	 * if any.
+	 */
 	private settle(line: number, before: Snapshot): Action[] {
 		const { sim } = this.play.world;
 		const since = sim.now;
@@ -349,7 +367,7 @@ export class Rehearsal {
 					state === 'ready' && (machines[name]?.swarm === 'inactive' || machines[name]?.up === false)
 			);
 		sim.runUntil(since + SETTLING.firstMs);
-		// A removed stack's network stays until its containers have stopped.
+		// Wait for a removed stack's containers to stop, because its network exists until then.
 		const isStopping = ({ machines, services }: Snapshot): boolean =>
 			Object.entries(before.services).some(
 				([name, { stack }]) =>
@@ -369,7 +387,7 @@ export class Rehearsal {
 		for (const [name, spec] of this.stuck)
 			if (spec !== specOf(name) || isSteady(name, this.now)) this.stuck.delete(name);
 		for (const [name, { image, desired, failed }] of Object.entries(this.now.services)) {
-			// Tasks that keep crashing are also running now and then.
+			// Check for crash loops too, since a crashing task is briefly running.
 			const crashes = failed > 0 && !before.services[name] && !isSteady(name, this.now);
 			if (!crashes && !lacking.includes(name)) continue;
 			this.stuck.set(name, specOf(name));
@@ -381,7 +399,7 @@ export class Rehearsal {
 	}
 }
 
-/** Whether none of its tasks runs, and several have ended in one slot. */
+/** True if the service has no running tasks, and at least three tasks per replica were rejected or have exited. */
 function isHopeless(name: string, { services, tasks }: Snapshot): boolean {
 	const { running, desired, update } = services[name]!;
 	const ended = tasks.filter(({ service, state }) => service === name && /rejected|complete/.test(state));
@@ -390,7 +408,9 @@ function isHopeless(name: string, { services, tasks }: Snapshot): boolean {
 
 const isSteady = (service: string, now: Snapshot): boolean => holds(`runningFor('${service}', 7)`, now, now);
 
-/** Forms of a command to try, until one ends. In a lesson, a command only gets a terminal if there's something to type. */
+/**
+ * Returns variants of a command to try until one terminates. Lesson commands only get a TTY if they have typed input.
+ */
 function formsOf({ node, text, typed = [] }: LessonCommand): LessonCommand[] {
 	const typing = (...keys: string[]): LessonCommand => ({ node, text, typed: [...typed, ...keys] });
 	if (PINGS.test(typed.at(-1) ?? text)) return [typed.length > 0 ? typing('^C', 'exit') : typing('^C'), typing('^C')];
@@ -398,7 +418,7 @@ function formsOf({ node, text, typed = [] }: LessonCommand): LessonCommand[] {
 	if (typed.length > 0) return [typing(), typing('exit'), typing('^C')];
 	if (ENDLESS.test(text)) return [typing('^C')];
 	if (WITH_TERMINAL.test(text) && INTERACTIVE.test(text)) return [typing('exit'), typing('^C')];
-	// It waits for ever if the tasks don't start.
+	// Fall back to --detach, because these commands wait forever if the tasks don't start.
 	const detached = text.replace(/docker service (?:create|scale|update)(?![^]*--detach)/, '$& --detach');
 	return [
 		{ node, text: text.replace(WITH_TERMINAL, '$1') },
@@ -406,7 +426,7 @@ function formsOf({ node, text, typed = [] }: LessonCommand): LessonCommand[] {
 	];
 }
 
-/** Whether YAML lacks sections or services that the file has, or the image of a service. */
+/** True if `text` is only part of the YAML `file`: it lacks a section, a service or a service's image. */
 function isExcerpt(text: string, file: string): boolean {
 	const pathsIn = (value: unknown, path: readonly string[] = []): string[] =>
 		Object.entries(typeof value === 'object' && path.length < 3 ? (value ?? {}) : {})

@@ -1,4 +1,4 @@
-// What a reader would do when one of the post's commands fails.
+// Repairs a post's failing commands, the way a reader would.
 import { posix } from 'node:path';
 import { nearestWord } from '../../../core/lesson/lesson-error.ts';
 import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
@@ -9,10 +9,13 @@ import { isTrap, NEW_IMAGE, otherImage, withoutTag } from './new-image.ts';
 import { type Piece } from './pieces.ts';
 
 type Command = Piece<'command'>;
-/** @returns the commands to run instead, or none */
+/** Returns the commands to run instead of a failed command, or [] if the repair doesn't apply. */
 type Repair = (command: Command, error: string, scene: Scene) => Command[];
 
-/** A name with an extension is probably that of a file. */
+/**
+ * Matches the error for a missing bind mount folder. Names with an extension are skipped, because they're probably
+ * files.
+ */
 const MISSING_FOLDER = /bind source path does not exist: ((?:[\w./-]*\/)?[\w-]+(?:\.d)?\/?)$/gm;
 const MISSING_LABEL = /^no node has the label (\S+)$/gm;
 const CREATES = /(?:service|network|secret|config) create|stack deploy/;
@@ -30,8 +33,8 @@ export const repairOf: Repair = (...failure) =>
 		.find((commands) => commands.length > 0) ?? [];
 
 /**
- * What keeps tasks from starting and can be supplied, one error in each line.
- * @param later commands that may supply it themselves
+ * Lists the missing node labels and folders that stop tasks from starting, one per line.
+ * @param later the post's remaining commands; labels that they add are ignored
  */
 export function lacksOf({ services, nodes, tasks }: Snapshot, later: readonly Command[]): string {
 	const waiting = Object.entries(services).filter(([, { running, desired }]) => running < desired);
@@ -68,7 +71,7 @@ function replacing(command: Command, old: string | RegExp, value: string | undef
 	return text === command.text ? [] : [{ ...command, text }];
 }
 
-/** Slips, and the syntax of Docker 1.12's previews. */
+/** Fixes typos, and syntax from the Docker 1.12 release candidates. */
 const spelling: Repair = (command, error) => {
 	if (/unknown command/.test(error))
 		return [
@@ -88,7 +91,7 @@ const membership: Repair = (command, error, { now, earlier }) => {
 	const { text, role, node } = command;
 	const { active, leader } = now.swarm;
 	const init = earlier.findLast((one) => INIT.test(one.text));
-	// What comes before the post's own `init` gets a swarm for the time being.
+	// Create a temporary swarm for commands that come before the post's own `swarm init`.
 	if (/not a swarm manager/.test(error) && !active && !init && CREATES.test(text))
 		return after('docker swarm init', command);
 	if (INIT.test(text) && active && init?.node === node && !init.fence)
@@ -135,7 +138,7 @@ const image: Repair = (command, error, { now, lead, later }) => {
 		: [];
 };
 
-/** Images used to come with more of them. */
+/** Installs a missing tool in the container. Older images included more tools, so old posts assume them. */
 const tools: Repair = (command, error) => {
 	const tool = /(\w+)(?:": executable file|: command|:) not found/.exec(error)?.[1] ?? '';
 	const container = /docker (?:container )?exec(?: +-[it]+)* +(\{\{.*?\}\}|\$\(.*?\)|\w\S*)/.exec(command.text)?.[1];
@@ -181,7 +184,7 @@ const objects: Repair = (command, error, { now }) => {
 	);
 	const labels = [...error.matchAll(MISSING_LABEL)].map(([, label]) => label!);
 	const keyOf = (label: string): string => label.split('=')[0]!;
-	// A node has one value for each key.
+	// Pick one label per key, because a node can't have two values for a key.
 	const some = [...new Map(labels.map((label) => [keyOf(label), label])).values()];
 	const free = nodes.findLast(([, node]) => some.every((label) => !(keyOf(label) in node.labels)))?.[0];
 	if (free && some.length > 0)
@@ -199,7 +202,7 @@ const conflicts: Repair = (command, error, { now, later }) => {
 	const container = /container name "\/(\S+)" is already in use/.exec(error)?.[1];
 	if (container) return after(`docker rm -f ${container}`, command);
 	const name = /service (\S+) already exists|already in use by service '([^']+)'/.exec(error)?.slice(1).find(Boolean);
-	// One that isn't part of a stack is created again when it's needed.
+	// Don't remove a stack's service if later commands use it. A standalone service can be recreated when needed.
 	if (!name || (now.services[name]?.stack && later.some(({ text }) => mentions(text, name)))) return [];
 	return CREATES.test(command.text) || !mentions(command.text, name) ? after(`docker service rm ${name}`, command) : [];
 };
@@ -224,7 +227,7 @@ const names: Repair = (command, error, scene) => {
 					mentions(text, name.split('_')[0]!)));
 	const creation = earlier.findLast(creates);
 	if (creation) {
-		// Posts also look at a service to show that it's gone.
+		// Only recreate the service if it's really needed. Posts also inspect a removed service to show that it's gone.
 		const isUsed = [command, ...later].some(
 			({ text }) => /service (?:update|scale|logs)/.test(text) && mentions(text, name)
 		);
@@ -237,7 +240,7 @@ const names: Repair = (command, error, scene) => {
 	if (/^(?=.*\d)(?:[a-z\d]{12,}|[a-f\d]{3,})$/.test(name))
 		return instead(likeliest(kind.toLowerCase().replace('object', 'container'), command, scene));
 	if (kind === 'node') return instead(nearestWord(name, Object.keys(now.nodes), 2) ?? likeliest(kind, command, scene));
-	// The name may be that of something that the lesson couldn't create, or hasn't yet.
+	// Don't substitute another service if a skipped or later command creates this one.
 	if (kind !== 'service' || [...skipped, ...later].some(creates)) return [];
 	const services = Object.keys(now.services);
 	const similar = services.find((one) => one.endsWith(`_${name}`)) ?? nearestWord(name, services, name.length / 4);

@@ -1,11 +1,11 @@
-// Commands as posts print them, but as no shell would take them.
+// Fixes formatting in a post's commands that a shell wouldn't accept.
 import type { Piece, Tell } from './pieces.ts';
 
-/** Where a remark begins that has no `#`, or no blank before it. */
+/** Matches the start of a trailing comment that lacks a `#`, or the space before it. */
 const REMARK =
 	/(?<=^[^()]*\w)(?: +(?=\([^()]*\)$)| *(?=（)|#(?=\p{Script=Han})| {3,}(?=\p{Script=Han}))|(?<=^(?:sudo )?docker \w+ ls)[ ：]+(?=\p{Script=Han})/u;
 
-/** Blogs turn quotes and hyphens into their typographic forms, and authors make up their own marks for comments. */
+/** Replaces typographic quotes and dashes with ASCII, and improvised comment markers with `#`. */
 export const withPlainMarks = (command: string): string =>
 	command
 		.split(/(<<[^]*|"[^"]*"|'[^']*'|\s#.*)/)
@@ -23,9 +23,9 @@ export const withPlainMarks = (command: string): string =>
 		)
 		.join('');
 
-/** Mends commands that go on over several lines. Each line stays where it is. */
+/** Fixes the line continuations of multi-line commands, preserving line numbers. */
 export function withWholeLines({ text, line }: Piece<'code'>, tell: Tell): string {
-	// A narrow terminal has broken the token's line.
+	// Rejoin a join token that a narrow terminal has wrapped.
 	const lines = text.replace(/(SWMTKN-[\w-]+)\n *([a-z\d-]+)(?= +(?:\\|[\d.]+:2377))/g, '$1$2 \\\n').split('\n');
 	let isOpen = false;
 	return lines
@@ -35,7 +35,7 @@ export function withWholeLines({ text, line }: Piece<'code'>, tell: Tell): strin
 				!/\bdocker +(?:run|\w+ +(?:create|update|join|init|deploy))\b(?!.*(?:--help|OPTIONS))/.test(written)
 			)
 				return written;
-			// A comment after the backslash, or the marks of PowerShell and cmd.
+			// Drop comments after a backslash, and convert the continuation characters of PowerShell and cmd.
 			let mended = written.replace(/ *\\ +(?:#|\/\/).*$| [`^]$/, ' \\');
 			const next = lines[i + 1] ?? '';
 			const isOption = /^\s*--?[a-z][\w-]*(?:[ =][!-~]+)?(?: +\\)?$/.test(next);

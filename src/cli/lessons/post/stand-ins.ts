@@ -1,20 +1,23 @@
-// Images that only the author can pull: from a private registry, built from files that the post doesn't show, or made up.
+// Substitutes stand-in images for images that can't be pulled: private, locally built or made up.
 import { FACTS } from '../../../core/images/catalog/facts.ts';
 import { isTrap, withoutTag } from './new-image.ts';
 import type { Piece, Tell } from './pieces.ts';
 
 const UNKNOWN = /No such image: ([^\s@]+)/g;
-/** The words that can be an image, in a stack file, after `--image`, or in a command that starts one. */
+/** Matches possible image names in a stack file, after `--image`, or in `service create`, `run` and `pull`. */
 const IMAGE =
 	/(?<=image: *["']?|--image[ =]|(?:service create|docker (?:run|pull))(?:\s[^]*)?\s(?<!--(?:name|network|hostname|secret|config) +))\w[\w./:-]*/g;
-/** `{{ version }}`, `<tag>` and `${TAG}` without a default. */
+/** Matches placeholders such as `{{ version }}`, `<tag>` and `${TAG}`. */
 const TEMPLATE = /\$?\{\{[^{}]*\}\}|<[^<>]+>|\$\{(\w+)\}|\$(\w+)/g;
 
-/** The images that some errors complain about, unless the post wants them to be missing. */
+/** Extracts the images from "No such image" errors, except images whose name suggests a deliberate failure. */
 export const missingImages = (errors: string): string[] =>
 	[...errors.matchAll(UNKNOWN)].map(([, image]) => image!).filter((image) => !isTrap(image));
 
-/** Pieces that don't use any of these images stay the same objects. */
+/**
+ * Replaces the missing images with stand-in images. Unchanged pieces keep their identity, so callers can compare with
+ * `===`.
+ */
 export function withStandIns(pieces: readonly Piece[], missing: readonly string[], tell: Tell): Piece[] {
 	if (missing.length === 0) return [...pieces];
 	const official = FACTS.official.split(' ');
@@ -36,8 +39,8 @@ export function withStandIns(pieces: readonly Piece[], missing: readonly string[
 }
 
 /**
- * Fills in the parts of images' names that a template engine, a pipeline or the reader is meant to supply.
- * @param isSet whether the post gives a variable a value
+ * Replaces placeholders in image names with default values.
+ * @param isSet returns true if the post assigns the variable, in which case it's kept
  */
 export function withFilledImages({ text, line }: Piece, isSet: (name: string) => boolean, tell: Tell): string {
 	return text

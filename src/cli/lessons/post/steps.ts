@@ -10,14 +10,14 @@ import { fitsStep, plainLine } from './long-text.ts';
 import type { Act, Rehearsed } from './rehearsal.ts';
 
 export interface DraftStep extends Omit<SkeletonStep, 'checks'> {
-	/** In the post. */
+	/** The step's line number in the post. */
 	line: number;
-	/** What has changed in the swarm, and for steps where nothing has, what was run or saved. */
+	/** Goals based on changes in the swarm. If there are none, `runs` is used, which checks commands and files. */
 	goals: Suggestion[];
 	runs: Suggestion[];
 }
 
-/** A heading as a step's title, without the attributes that some blogs allow. */
+/** Converts a heading to a step title, dropping attributes such as `{#id}`. */
 export const titleOf = (heading: string): string => plainLine(heading).replace(/\s*\{[#:.][^}]*\}$/, '');
 
 export const slugOf = (text: string): string =>
@@ -33,12 +33,15 @@ export const slugOf = (text: string): string =>
 
 interface Section {
 	title: string;
-	/** It goes on with the one before it, or is the text above the first heading. */
+	/** True if the section has no heading of its own: it continues the previous section, or opens the post. */
 	isUnheaded: boolean;
 	pieces: Rehearsed[];
 }
 
-/** A heading with something to do below it begins a step, and long sections become several. The text before is the introduction. */
+/**
+ * Splits a post into an introduction and steps. Each heading with commands or files starts a step, and long sections
+ * are split further.
+ */
 export function inSteps(
 	pieces: readonly Rehearsed[],
 	title: string,
@@ -89,13 +92,13 @@ function sectionsOf(pieces: readonly Rehearsed[], title: string, texts: Authorin
 	return sections;
 }
 
-/** For a section that's no step of its own. */
+/** Returns a section's pieces with its title as a bold paragraph, for merging into another step. */
 const withHeading = ({ title, isUnheaded, pieces }: Section): Rehearsed[] =>
 	isUnheaded
 		? pieces
 		: [{ type: 'prose', text: `**${title.replace(/[*`[\]\\]/g, '')}**`, line: pieces[0]!.line }, ...pieces];
 
-/** Sections with nothing to do share a step with their neighbours, as far as there's room. The ending keeps to itself. */
+/** Merges text-only sections into neighbouring steps where they fit. The post's closing text stays a separate step. */
 function packed(sections: readonly Section[]): Section[] {
 	const isIdle = ({ pieces }: Section): boolean => actsIn(pieces).length === 0;
 	const ending = sections.findLastIndex((one) => !isIdle(one)) + 1;
@@ -112,7 +115,10 @@ function packed(sections: readonly Section[]): Section[] {
 	return steps;
 }
 
-/** @param seen the commands that earlier steps have introduced */
+/**
+ * Splits a section into steps.
+ * @param seen the commands that earlier steps have introduced
+ */
 function split(pieces: readonly Rehearsed[], seen: Set<string>, texts: Authoring): Rehearsed[][] {
 	const namesIn = (some: readonly Rehearsed[]): string[] =>
 		partsOf(some)
@@ -133,7 +139,7 @@ function split(pieces: readonly Rehearsed[], seen: Set<string>, texts: Authoring
 			const undoes = goalsOf(open, texts).some(
 				({ that }) => !that.startsWith('swarm.') && !holds(that, piece.after, piece.before)
 			);
-			// The paragraph or comment that leads up to a command goes with it.
+			// Keep a command in the same step as the paragraph or comment that introduces it.
 			const last = open.at(-1);
 			const leads = last?.type === 'prose' || (last?.type === 'code' && last.text.startsWith('#'));
 			const isNews =
@@ -148,7 +154,7 @@ function split(pieces: readonly Rehearsed[], seen: Set<string>, texts: Authoring
 	return steps;
 }
 
-/** The index of the last paragraph, or of the one that introduces a list at the end. */
+/** Returns the index of the last paragraph. If the pieces end with a list, returns the paragraph before the list. */
 function leadIn(pieces: readonly Rehearsed[]): number {
 	const at = pieces.findLastIndex((one) => one.type !== 'prose' || !/^(?: |- )/.test(one.text));
 	return pieces[at]?.type === 'act' ? at + 1 : at;
@@ -165,7 +171,7 @@ const proseOf = (pieces: readonly Rehearsed[]): string =>
 const goalsOf = (pieces: readonly Rehearsed[], { recorded }: Authoring): Suggestion[] =>
 	changesOf(actsIn(pieces), recorded.goals);
 
-/** Lines of sample text that follow each other in the post are one block again. */
+/** Merges code samples on adjacent lines of the post back into one block. */
 function withWholeSamples(pieces: readonly Rehearsed[]): Rehearsed[] {
 	const whole: Rehearsed[] = [];
 	for (const piece of pieces) {

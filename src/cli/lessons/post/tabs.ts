@@ -1,4 +1,4 @@
-// Hugo's tabs, which show the same thing for several systems.
+// Handles Hugo's tab shortcodes, which show variants for different operating systems.
 import type { Tell } from './pieces.ts';
 
 const GROUP = /^ *\{\{[<%] *(tabs|tabpane|codeblock)(?![\w-]).*\n([^]*?)^ *\{\{[<%] *\/ *\1(?![\w-]).*/gm;
@@ -6,7 +6,9 @@ const TAB = /^( *)\{\{[<%] *((?:codeblock-)?tab\b.*)\n([^]*?)^ *\{\{[<%] *\/ *(?
 const OTHER_SYSTEM = /\b(?:powershell|pwsh|windows|cmd|mac(?:os)?)\b/i;
 const OUR_SYSTEM = /\b(?:bash|sh|linux|ubuntu)\b/i;
 
-/** Tabs as plain Markdown, without those for other systems if there's one for Linux. Each line stays where it is. */
+/**
+ * Converts tabs to plain Markdown, preserving line numbers. If there's a Linux tab, tabs for other systems are dropped.
+ */
 export function withoutTabs(body: string, tell: Tell): string {
 	return body.replace(GROUP, (group, _name: string, inside: string, start: number) => {
 		const tags = [...inside.matchAll(TAB)].map(([, , tag]) => tag!);

@@ -1,12 +1,12 @@
 import { readTranscript as readEntries } from '../../../post/transcript.ts';
 import { sample, type Piece } from './pieces.ts';
 
-/** A lesson's commands can't wait for an answer. */
+/** Adds -y to `apt install`, because a lesson's scripted commands can't answer prompts. */
 const withoutQuestions = (typed: string): string => typed.replace(/\bapt(?:-get)? install(?!.* -y)/, '$& -y');
 
 /**
- * The commands of a fence, each with its output. Comments become sample text.
- * @param shell the command that opened a container's shell further up. It runs again if the fence begins inside that shell
+ * Parses a code block into commands and their output. Comments become plain text.
+ * @param shell an earlier command that opened a container shell; it's repeated if the block starts inside that shell
  */
 export const readTranscript = (code: Piece<'code'>, shell?: Piece<'command'>): Piece[] =>
 	readEntries(code.text, { shell }).map((entry, i): Piece => {

@@ -1,4 +1,4 @@
-// Commands that a post has in its paragraphs and lists.
+// Finds commands in a post's paragraphs and lists, outside code blocks.
 import { isKnownCommand } from '../../../post/line-kinds.ts';
 import { commandName } from '../lint.ts';
 import { sample, type Piece, type Tell } from './pieces.ts';
@@ -7,7 +7,9 @@ const DOCKER =
 	/^(?:sudo +)?docker(?:-compose|-machine| +(?:swarm|service|node|stack|network|secret|config|volume|container|image|compose)) +[a-z-]+\b(?<! (?:mode|and|or|has|can|lets|uses|cluster|commands?))|^(?:sudo +)?docker +(?:ps|info|run|exec|build|pull|push|images|inspect|logs|rm|stop|kill|version)\b/;
 const PROMPT = /^(?:\[?[\w.-]+@[^$#]*)?[$#] */;
 
-/** A paragraph as its text and those lines that are nothing but a command. `offset` counts lines. */
+/**
+ * Splits a paragraph into runs of prose and runs of command lines. `offset` is the line offset within the paragraph.
+ */
 export function splitParagraph(content: string): { isCode: boolean; text: string; offset: number }[] {
 	const parts: ReturnType<typeof splitParagraph> = [];
 	for (const [offset, written] of content.split('\n').entries()) {
@@ -29,11 +31,14 @@ export function splitParagraph(content: string): { isCode: boolean; text: string
 	return parts;
 }
 
-/** "Scale it: `docker service scale web=3`", "Now run `docker node ls`". */
+/** Matches text that tells the reader to run the code that follows, such as "Scale it:" or "Now run". */
 const ASKS =
 	/(?:[:：]|(?:^|[.,-] |now |then )(?:run|type|execute)(?: the command)?|by (?:running|typing|executing)|(?:执行|运行|输入)(?:命令)?)[* ]*$/i;
 
-/** In a post that keeps its commands in fences, a sentence has to ask for one. Otherwise it only mentions it. */
+/**
+ * Extracts docker commands from inline code. If the post mostly uses code blocks, only extracts commands that the text
+ * tells the reader to run.
+ */
 export function withInlineCommands(pieces: readonly Piece[], tell: Tell): Piece[] {
 	const fenced = pieces.flatMap(({ type, text }) => (type === 'code' ? text : [])).join('\n');
 	const all = pieces.map(({ type, text }, i) => {
