@@ -1,4 +1,4 @@
-<!-- @component The body of errors.html, which the build renders. page-script.ts brings its search box to life. -->
+<!-- @component The body of errors.html, rendered at build time. page-script.ts implements its search box. -->
 <script lang="ts">
 	import { ERROR_TOPICS } from '../../core/lesson/errors/entry.ts';
 	import type { Language } from '../../core/locale/languages.ts';
@@ -14,7 +14,7 @@
 		ERROR_TOPICS.map((topic) => ({ topic, own: entries.filter((entry) => entry.topic === topic) }))
 	);
 
-	/** Only a running cluster can fill in `{{worker-token}}`. */
+	/** Rewrites `{{worker-token}}` as `<worker-token>`, because this page has no cluster to supply the value. */
 	const withPlaceholders = (command: string): string => command.replace(/\{\{([a-z]+-[\w -]+)\}\}/g, '<$1>');
 </script>
 

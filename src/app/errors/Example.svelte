@@ -1,4 +1,7 @@
-<!-- @component Takes a lesson's place beside a cluster that shows an error: its explanation, with commands to click. -->
+<!--
+	@component Explains an error next to a cluster that reproduces it, with clickable commands. It replaces the lesson
+	pane.
+-->
 <script lang="ts">
 	import type { Block } from '../../core/lesson/lesson-types.ts';
 	import { runsOf } from '../course/catalog/step-run.ts';
@@ -14,7 +17,7 @@
 	const settings = useSettings();
 	let errors = $derived(ERRORS[settings.language].now);
 	let entry = $derived(errors?.entries.find(({ id }) => id === session.errorEntry));
-	/** The commands that had run when the reader arrived. */
+	/** The commands that were run in advance to reproduce the error. */
 	let history = $derived(
 		entry?.example ? [...entry.example.setup.filter((action) => action.type === 'command'), entry.example.probe] : []
 	);

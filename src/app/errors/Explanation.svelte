@@ -1,4 +1,7 @@
-<!-- @component An error's causes, first command and fix. The page of errors prints the commands, and an example lets you run them. -->
+<!--
+	@component Shows an error's causes, the first command to try, and the fix. The caller decides how commands are
+	rendered.
+-->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import type { ErrorEntry } from '../../core/lesson/errors/entry.ts';
@@ -10,7 +13,7 @@
 		entry: ErrorEntry;
 		words: ErrorTexts;
 		heading: 'h3' | 'h4';
-		/** The index counts from the first command through the lines of the fix to the retry. */
+		/** Renders a command. `index` is its position in `[entry.first, ...example.fix, example.retry]`. */
 		command: Snippet<[LessonCommand, index: number]>;
 	}
 

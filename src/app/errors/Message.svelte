@@ -1,4 +1,4 @@
-<!-- @component Docker's words, with the parts that vary in italics. -->
+<!-- @component Shows a Docker error message, with its variable parts in italics. -->
 <script lang="ts">
 	let { message }: { message: string } = $props();
 </script>

@@ -1,4 +1,4 @@
-/** The script of errors.html: the theme, and the search box. It reads the entries from the page. */
+/** The script for errors.html. It sets up the theme button and the search box, which reads its entries from the DOM. */
 import { ErrorMatcher } from '../../core/lesson/errors/matcher.ts';
 import { passLanguage } from '../essay/early/pass-language.ts';
 import { applyTheme, offerTheme } from '../essay/early/theme.ts';
@@ -36,11 +36,11 @@ function offerSearch(): void {
 		);
 	};
 	field.addEventListener('input', search);
-	// After "Back", the browser fills the box again.
+	// Search again after back navigation, because the browser restores the field without an input event.
 	addEventListener('pageshow', search);
 }
 
-/** The other language opens at the same entry. */
+/** Copies the URL's hash to the language links, so that a translation opens at the same entry. */
 function shareAnchor(): void {
 	for (const link of document.querySelectorAll<HTMLAnchorElement>('a[hreflang]')) link.hash = location.hash;
 }

@@ -1,4 +1,7 @@
-<!-- @component The bar above an essay: the way home, the contents, the projector, the theme and the other languages. -->
+<!--
+	@component An essay's top bar, with a home link, the table of contents, and controls for slide mode, theme and
+	language.
+-->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import type { EssayTexts } from '../../languages/en/essay.ts';

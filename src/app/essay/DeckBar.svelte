@@ -1,4 +1,7 @@
-<!-- @component The foot of the screen on a projector, and how the essay looks there: one figure, under the title of its part. -->
+<!--
+	@component The navigation bar and the styles for slide mode, which shows one figure at a time under its section's
+	title.
+-->
 <script lang="ts">
 	import type { EssayTexts } from '../../languages/en/essay.ts';
 	import Icon from '../ui/icons/Icon.svelte';

@@ -1,4 +1,7 @@
-<!-- @component An essay's page. Only the build renders it; early/ makes its buttons work, and start.ts its figures. -->
+<!--
+	@component An essay's page, rendered only at build time. The scripts in early/ handle its buttons, and start.ts
+	hydrates its figures.
+-->
 <script lang="ts">
 	import type { EssayTexts } from '../../languages/en/essay.ts';
 	import Bar from './Bar.svelte';

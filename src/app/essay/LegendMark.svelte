@@ -1,4 +1,4 @@
-<!-- @component A mark of the diagrams, as large as a letter, before the word that names it. -->
+<!-- @component A letter-sized diagram symbol, shown inline before the word that it illustrates. -->
 <script lang="ts">
 	import Cylinder from '../cluster/diagrams/glyphs/Cylinder.svelte';
 	import Machine from '../cluster/diagrams/glyphs/Machine.svelte';

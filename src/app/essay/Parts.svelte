@@ -1,4 +1,4 @@
-<!-- @component An essay's contents: in the margin if there's room, and otherwise behind a button. -->
+<!-- @component An essay's table of contents. It's in the margin on wide screens, and in a popover otherwise. -->
 <script lang="ts">
 	import Icon from '../ui/icons/Icon.svelte';
 	import type { ShownEssay } from './shown-essay.ts';

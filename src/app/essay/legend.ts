@@ -1,4 +1,4 @@
-/** The marks of the diagrams that an essay's prose can show: `[a manager](#legend-manager)`. */
+/** The diagram symbols that an essay can show inline, as in `[a manager](#legend-manager)`. */
 export const LEGEND = [
 	...(['manager', 'leader', 'candidate', 'worker', 'down'] as const),
 	...(['container', 'task', 'pending', 'failed', 'lost', 'volume'] as const),

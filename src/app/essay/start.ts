@@ -1,4 +1,7 @@
-/** Makes an essay's figures playable, each in a task of its own. They load what they need when the reader comes near. */
+/**
+ * Hydrates an essay's figures, yielding to the browser after each. A figure loads its simulation when it scrolls into
+ * view.
+ */
 import { wake } from './wake.ts';
 
 for (const figure of document.querySelectorAll('[data-figure]')) {

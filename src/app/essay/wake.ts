@@ -5,7 +5,7 @@ import Widget from '../course/figure/Figure.svelte';
 import { FIGURE_WORDS } from '../course/figure/parts.ts';
 import { stillIn } from '../course/figure/still.ts';
 
-/** What comes with a figure's HTML (site/stills/figure-html.ts). */
+/** The JSON props embedded next to a prerendered figure (see site/stills/figure-html.ts). */
 export interface FigureData {
 	figure: Figure;
 	language: Language;
@@ -13,7 +13,7 @@ export interface FigureData {
 	outcome: Outcome;
 }
 
-/** Makes a figure that came as HTML playable. Its elements stay, and so does the focus. */
+/** Hydrates a prerendered figure. The existing DOM elements are reused, so focus is preserved. */
 export async function wake(target: Element, more: { onresult?: (outcome: Outcome) => void } = {}): Promise<void> {
 	const data = document.getElementById(target.getAttribute('data-props')!)!;
 	const { outcome, ...props } = JSON.parse(data.textContent) as FigureData;

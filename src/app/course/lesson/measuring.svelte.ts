@@ -1,13 +1,16 @@
 import { runsOfExperiment, type ExperimentId, type Measurement } from '../../../core/lesson/experiment/experiment.ts';
 import { startWorker, type WorkerClient } from '../../simulation/worker-client/client.ts';
 
-/** An experiment that is being done: its worlds live one after another in a worker of their own. */
+/** Runs an experiment's simulations one after another in a dedicated worker. */
 export class Measuring {
 	readings = $state.raw<readonly Measurement[]>([]);
 	state = $state<'idle' | 'running' | 'stopped' | 'done' | 'failed'>('idle');
 	private client: WorkerClient | undefined;
 
-	/** @param readings what was measured before a reload */
+	/**
+	 * @param readings saved results to restore
+	 * @param all the number of runs in a complete experiment
+	 */
 	constructor(
 		private readonly id: ExperimentId,
 		readings: readonly Measurement[] = [],
@@ -27,7 +30,7 @@ export class Measuring {
 		this.state = 'running';
 		for (const run of runsOfExperiment(this.id, parameter)) {
 			const reading = await client.use('measure', this.id, parameter, run).catch(() => undefined);
-			// Stopped, or begun anew, while that world lived.
+			// Discard the reading if the experiment was stopped or restarted during this run.
 			if (this.client !== client) return;
 			if (!reading) return this.end('failed');
 			this.readings = [...this.readings, reading];
@@ -39,7 +42,7 @@ export class Measuring {
 		if (this.state === 'running') this.end('stopped');
 	}
 
-	/** Forgets what was measured. */
+	/** Stops the experiment and discards its readings. */
 	clear(): void {
 		this.end('idle');
 		this.readings = [];

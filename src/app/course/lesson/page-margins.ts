@@ -1,6 +1,6 @@
 /**
- * What stands in the margins of every printed page: mark, the lesson's title, the page. Chromium takes text for them from the
- * style sheet, but no string-set, so the step's title cannot stand there: it is repeated at the head of the step's pages.
+ * Returns CSS that prints the logo, the lesson's title and the page number in the page margins. The step's title can't
+ * be included, because Chromium doesn't support `string-set`.
  */
 export function pageMargins(title: string): string {
 	const text = JSON.stringify(title).replace(/</g, '\\3c ');

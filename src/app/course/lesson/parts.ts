@@ -1,13 +1,13 @@
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
-/** What only some steps have, and what opens when the learner asks for it. */
+/** Lazy module with less common blocks and on-demand UI, such as predictions, hints and the glossary. */
 export const LESSON_EXTRAS = new Lazy(() => import('./extras.ts'));
-/** Few lessons have one. */
+/** Experiments have their own chunk, because few lessons use them. */
 export const EXPERIMENT = new Lazy(() => import('./Experiment.svelte'));
 export const SIMULATION = new Lazy(() => import('./blocks/simulation.ts').then(({ load }) => load()));
 export const FILE_CARDS = new Lazy(() => import('./blocks/file-cards.ts'));
 export const QUIZ = new Lazy(() => import('./quiz/Quiz.svelte'));
-/** The lesson on paper, with everything that its diagrams may need. */
+/** Lazy module for printing a lesson. It also loads the diagrams. */
 export const PRINT = new Lazy(async () => {
 	const { PrintLesson, loadDiagrams } = await import('./print.ts');
 	await loadDiagrams();

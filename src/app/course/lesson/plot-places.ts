@@ -2,11 +2,11 @@ import { line, nice, scalePoint, ticks } from 'd3';
 import type { Summary } from '../../../core/lesson/experiment/summary.ts';
 
 export interface PlotMark {
-	/** Place on the axis, and which kind of mark. */
+	/** The data point's value on the x axis. */
 	x: number;
 	series: number;
 	at: { x: number; y: number };
-	/** From the least to the most that any world gave. */
+	/** The y coordinates of the minimum (`from`) and maximum (`to`) over all runs. */
 	from: number;
 	to: number;
 }
@@ -18,15 +18,15 @@ export interface PlotPlaces {
 	xs: { x: number; at: number }[];
 	ys: { value: number; at: number }[];
 	marks: PlotMark[];
-	/** One path for each kind of mark, through the middles. */
+	/** One SVG path per series, connecting its medians. */
 	lines: string[];
 }
 
 const MARGIN = { left: 46, right: 12, top: 26, bottom: 42 };
-/** Between two kinds of mark at one place. */
+/** Horizontal offset, in pixels, between two series at the same x value. */
 const BESIDE = 14;
 
-/** Where everything of a plot stands: places at equal distances, values from 0. */
+/** Computes a plot's layout. The x values are evenly spaced, and the y axis starts at 0. */
 export function plotPlaces({ places, most }: Summary, width: number, height: number): PlotPlaces {
 	const inner = { left: MARGIN.left, right: width - MARGIN.right, top: MARGIN.top, bottom: height - MARGIN.bottom };
 	const across = scalePoint<number>()

@@ -4,7 +4,10 @@ import type { Thing } from '../../panes/xterm/mention.ts';
 import { resolveMarkLink } from '../../simulation/session/highlights.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
-/** Pointing at the name of a service, task or node in a lesson rings it in the diagram. So does the focus on a "Show me". */
+/**
+ * Highlights a service, task or node in the diagram while the pointer is over its name in the lesson, or while a "Show
+ * me" link has focus.
+ */
 export function pointFromText({ facts, selection }: Session): Attachment<HTMLElement> {
 	let lit: HTMLElement | undefined;
 
@@ -26,7 +29,7 @@ export function pointFromText({ facts, selection }: Session): Attachment<HTMLEle
 
 	function leave(event: Event): void {
 		if (!lit) return;
-		// A finger leaves at once, and has to be out of the way before there's anything to see.
+		// On touch screens, keep the highlight for a few seconds, because `pointerout` fires as soon as the finger lifts.
 		if ((event as PointerEvent).pointerType === 'touch') selection.highlightBriefly(thingsOf(lit));
 		else selection.hoverInLesson(undefined);
 		lit.removeAttribute('data-lit');

@@ -1,4 +1,4 @@
-/** Numbers the links of a piece of HTML for paper, where nothing can be pressed; what they lead to is added to `targets`. */
+/** Replaces the links in `html` with footnote numbers for printing, and appends their URLs to `targets`. */
 export function numberLinks(html: string, targets: string[]): string {
 	return html.replace(/<a href="([^"]*)"[^>]*>(.*?)<\/a>/gs, (_all, target: string, text: string) => {
 		let at = targets.indexOf(target);

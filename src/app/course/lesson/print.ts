@@ -3,5 +3,5 @@ import { RAFT_DETAILS } from '../../cluster/diagrams/lazy.ts';
 
 export { default as PrintLesson } from './PrintLesson.svelte';
 
-/** Printing doesn't wait for files. */
+/** Preloads the diagrams, because printing doesn't wait for lazy modules. */
 export const loadDiagrams = (): Promise<unknown> => Promise.all([INGRESS.request(), RAFT_DETAILS.request()]);

@@ -2,10 +2,13 @@ import { checksOf, type Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { CheckResult } from '../../../core/lesson/expressions/evaluate.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
-/** A goal that's only waiting has nothing wrong with it. */
+/** Returns a goal's failure message, or '' if the goal is only waiting for time to pass. */
 const sayOf = (result: CheckResult | undefined): string => (result && !result.waitsUntil ? result.say : '');
 
-/** Why a goal isn't reached, in the language of `lesson`. The world speaks the language that it was started in. */
+/**
+ * Returns the reason why a goal isn't reached, translated into the language of `lesson`. The simulation reports reasons
+ * in the language that it was started with.
+ */
 export function reasonFor(
 	{ facts, begun }: Pick<Session, 'facts' | 'begun'>,
 	lesson: Lesson,

@@ -1,6 +1,6 @@
 import type { AppState } from '../../page/state/app-state.svelte.ts';
 
-/** Starts the machines anew at a step, and offers the way back. */
+/** Restarts the lesson at a step, and shows a notice that lets the learner undo the restart. */
 export async function restartAt(app: AppState, index: number): Promise<void> {
 	const { lessonNav, notices, settings } = app;
 	if (index === 0 && lessonNav.otherEra) return startOver(app);
@@ -17,8 +17,9 @@ export async function restartAt(app: AppState, index: number): Promise<void> {
 }
 
 /**
- * Goes back to the moment at which the learner last entered the step. Playing a project's earlier steps would replace their design.
- * @returns what takes them back to the present
+ * Rewinds to the time when the learner last entered the step. Projects restart this way, because autoplaying earlier
+ * steps would replace the learner's own design.
+ * @returns a function that undoes the rewind
  */
 async function rewindStep({ lessonNav: { session, step } }: AppState): Promise<(() => Promise<void>) | undefined> {
 	const state = session?.facts.presentLesson?.steps[step];
@@ -32,7 +33,7 @@ async function rewindStep({ lessonNav: { session, step } }: AppState): Promise<(
 	return left && (() => time.switchTo(left));
 }
 
-/** Goes to the challenge, or from there to the lesson's beginning. In an assignment, it first says what that costs. */
+/** Jumps to the challenge, or back to the first step. Asks for confirmation if this costs points in an assignment. */
 export async function jumpTo(app: AppState, index: number): Promise<void> {
 	const { lessons, saving, lessonNav } = app;
 	const { lesson } = lessonNav;
@@ -49,7 +50,10 @@ export async function jumpTo(app: AppState, index: number): Promise<void> {
 	document.querySelector<HTMLElement>('#lesson h1')?.focus({ preventScroll: true });
 }
 
-/** Begins on the lesson's own version of Docker. Machines of another one can't be a branch of that, so they stay stored. */
+/**
+ * Restarts the lesson with its default Docker version. The old session is saved separately, because branches can't
+ * differ in their Docker version.
+ */
 async function startOver({ lessons, notices, saving, settings, lessonNav }: AppState): Promise<void> {
 	const { lesson, session } = lessonNav;
 	if (!lesson || !session) return;

@@ -1,16 +1,16 @@
-/** Pixels that stay free around what's brought into view. */
+/** Margin, in pixels, around an element that is scrolled into view. */
 const MARGIN = 12;
 
-/** Pixels of the bar that says what's below. */
+/** Height of the "more below" indicator, in pixels. */
 const BAR = 26;
 
 let wanted: Element[] = [];
-/** What was brought into view last, until the learner does something in the text. */
+/** The elements most recently scrolled into view. Cleared when the learner interacts with the text. */
 let shown: Element[] = [];
 
 /**
- * Scrolls a step's text until something that has just appeared is in view. What appears in the same frame is shown together,
- * and if that doesn't fit, from its beginning.
+ * Scrolls the step's text to reveal an element. Calls in the same frame are combined, and the topmost element takes
+ * priority if they don't all fit.
  */
 export function bringIntoView(element: Element): void {
 	if (wanted.push(element) > 1) return;
@@ -27,7 +27,7 @@ export function bringIntoView(element: Element): void {
 	});
 }
 
-/** Shows a new part of the step, as far as that doesn't push a new verdict or the next thing to do out at the top. */
+/** Scrolls a newly revealed block into view, while keeping the next action and any new prediction result visible. */
 export function showNew(element: Element): void {
 	const scroller = element.closest('.scroll');
 	const next = scroller && nextAction(scroller);
@@ -37,7 +37,7 @@ export function showNew(element: Element): void {
 	bringIntoView(element);
 }
 
-/** The text has less room now, because a goal's reason or a terminal has appeared below it. */
+/** Scrolls the most recently revealed elements back into view. Call this when the scroll area shrinks. */
 export function keepInView(): void {
 	if (wanted.length === 0) shown.forEach(bringIntoView);
 }
@@ -46,11 +46,11 @@ export function letGo(): void {
 	shown = [];
 }
 
-/** The question, command, fault or change that comes next. */
+/** Returns the element for the learner's next action: a question, command, fault or file edit. */
 export const nextAction = (within: Element): HTMLElement | null =>
 	within.querySelector('.ask, [data-ahead] :is([data-question], [data-next]), .block[data-next]');
 
-/** Whether too little of it is above the lower edge to see what it is. */
+/** Returns true if the element is below the visible area, or only barely visible at its bottom edge. */
 export const isBelow = (element: Element, scroller: Element): boolean =>
 	element.getBoundingClientRect().top + 2 * BAR > scroller.getBoundingClientRect().bottom;
 
@@ -59,7 +59,7 @@ export function scrollBy(scroller: Element, top: number): void {
 	if (top !== 0) scroller.scrollBy({ top, behavior: isCalm ? 'instant' : 'smooth' });
 }
 
-/** The open question whose answers go on below the lower edge, if its beginning is in view. */
+/** Returns an unanswered question whose choices are cut off by the bottom of the scroll area. */
 export function cutQuestion(scroller: Element): Element | undefined {
 	const { bottom } = scroller.getBoundingClientRect();
 	return [...scroller.querySelectorAll('[data-question]')].find((question) => {

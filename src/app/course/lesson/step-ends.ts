@@ -3,7 +3,7 @@ import { ClusterView } from '../../../core/view/cluster.ts';
 import { diagramModule, type Printable } from '../../cluster/diagrams/diagram-table.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
-/** A diagram at one moment. */
+/** A snapshot of a diagram, for printing. */
 export interface Pictured {
 	paper: Printable;
 	now: number;
@@ -11,8 +11,8 @@ export interface Pictured {
 }
 
 /**
- * What paper shows at the end of each step: how the diagrams stood when it was left, and for the current step how they are now.
- * @returns by number of the step, from 1
+ * Returns a diagram snapshot for the end of each visited step, keyed by 1-based step number. The current step uses the
+ * present state.
  */
 export function stepEnds(
 	session: Pick<Session, 'facts' | 'shapeOf'>,
@@ -21,10 +21,10 @@ export function stepEnds(
 	const ends = new Map<number, Pictured>();
 	const cluster = new ClusterView();
 	let step = 0;
-	/** Requests before that step. */
+	/** The number of requests sent before `step` began. */
 	let requests = 0;
 	const picture = (shown: ClusterView): void => {
-		// Where requests were sent, their way is shown.
+		// Prefer the ingress diagram if the step sent any requests.
 		const isAsked = shown.requestCount > requests && diagrams.includes('ingress');
 		const name = steps[step - 1]?.view ?? (isAsked ? 'ingress' : diagrams[0]);
 		const paper = diagramModule(name ?? 'replicas')?.printable ?? diagramModule(diagrams[0] ?? 'replicas')?.printable;

@@ -3,10 +3,13 @@ import type { PageTexts } from '../../../languages/en/page.ts';
 import { programName } from '../../simulation/session/program-name.ts';
 import type { Todo } from '../../page/state/guide.svelte.ts';
 
-/** Longer commands are called by their program. */
+/** Maximum length of a quoted command. Longer commands are referred to by their program's name. */
 const LONGEST = 48;
 
-/** What's still to do, with commands between backticks. @param card the one that `todo` asks for */
+/**
+ * Describes the learner's remaining task, with commands in backticks.
+ * @param card the block that `todo` refers to
+ */
 export function todoText(todo: Todo, { todo: t }: PageTexts['goals'], card?: Block): string {
 	if (todo.kind === 'running') return t.running(programName(todo.command.line), todo.command.machine);
 	if (todo.kind !== 'run') return t[todo.kind];

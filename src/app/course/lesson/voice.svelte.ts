@@ -1,16 +1,19 @@
-/** Milliseconds for which a sentence stays in the live region. Screen readers have taken it long before. */
+/** How long an announcement stays in the live region. Screen readers pick it up much sooner. */
 const KEPT_MS = 10_000;
 
-/** What screen readers are told about a step without asking. */
+/** Collects a step's announcements for screen readers. */
 export class Voice {
 	lines = $state.raw<readonly { text: string }[]>([]);
-	/** The step has been drawn, so what appears from now on is news. */
+	/**
+	 * True once the step has rendered. Earlier announcements are dropped, so that the initial content isn't read out as
+	 * new.
+	 */
 	isListening = false;
 
 	say(text: string): void {
 		const line = { text: text.replace(/\s+/g, ' ').trim() };
 		if (!this.isListening || line.text === '') return;
-		// Not while an effect is running, which would then depend on the lines.
+		// Defer the update, so that a calling effect doesn't become dependent on `lines`.
 		queueMicrotask(() => (this.lines = [...this.lines, line]));
 		setTimeout(() => (this.lines = this.lines.filter((other) => other !== line)), KEPT_MS);
 	}
@@ -22,14 +25,14 @@ export class Voice {
 		);
 	}
 
-	/** What was said about one step isn't about the next. */
+	/** Clears and disables announcements. Called when the step changes. */
 	forget(): void {
 		this.isListening = false;
 		this.lines = [];
 	}
 }
 
-/** The words in a line of a lesson's HTML. */
+/** Returns the text content of an HTML fragment. */
 export function wordsOf(html: string): string {
 	const template = document.createElement('template');
 	template.innerHTML = html;

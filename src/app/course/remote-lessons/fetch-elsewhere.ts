@@ -1,19 +1,19 @@
-/** A page of this site that may contact others (public/fetch.html). The policy of all other pages forbids it. */
+/** The helper page that makes cross-origin requests. The Content Security Policy of all other pages forbids them. */
 const FRAME = './fetch.html';
 const PATIENCE_MS = 30_000;
 
 export interface Answer {
 	status: number;
-	/** Where it comes from in the end. */
+	/** The final URL, after redirects. */
 	address: string;
 	bytes: ArrayBuffer;
 }
 
 /**
- * Loads a file from another site.
- * @param allowed sites that may answer, in the words of a `connect-src` policy: redirects to them are followed
- * @returns 'elsewhere' for a redirect to any other site, which isn't contacted. Browsers don't tell which one it is.
- * @throws if that isn't possible, which browsers don't explain
+ * Fetches a file from another site through a hidden iframe.
+ * @param allowed the origins that may be contacted, in CSP `connect-src` syntax
+ * @returns the response, or 'elsewhere' if a redirect to another origin was blocked. Browsers don't reveal that origin.
+ * @throws if the request fails or times out
  */
 export async function fetchElsewhere(address: string, allowed: string): Promise<Answer | 'elsewhere'> {
 	const frame = document.createElement('iframe');

@@ -25,21 +25,22 @@ const TEXTS = import.meta.glob<RemoteLessonTexts>('../../../languages/*/elsewher
 });
 const wordsIn = (language: Language): RemoteLessonTexts => TEXTS[`../../../languages/${language}/elsewhere.ts`]!;
 
-/** Lessons are a hundred times smaller. */
+/** Size limit for a lesson file, about 100 times the size of a typical lesson. */
 const LARGEST_BYTES = 2_000_000;
 
-/** Scripts that tell a language from those with Latin letters. */
+/** The non-Latin writing systems used to guess a lesson's language. */
 const SCRIPTS = ['Hangul', 'Han', 'Cyrillic', 'Arabic'].map((name) => new RegExp(`\\p{Script=${name}}`, 'u'));
 
-/** Why a lesson can't be opened, in the learner's language. The message is '' if they didn't want to. */
+/** A localised error for a remote lesson that can't be opened. The message is '' if the learner cancelled. */
 class FromError extends Error {
 	override name = 'FromError';
 }
 
 /**
- * Loads a lesson from another site, after asking the learner.
- * @param lesson the address of its file in the source language; if the wanted language is missing, another one next to it is used
- * @param onRefused told why that isn't possible; undefined if the learner didn't want it
+ * Loads a lesson from another site, after asking for the learner's consent. Falls back to another language if the
+ * translation is missing.
+ * @param lesson URL of the lesson's file in the source language
+ * @param onRefused called with the error if loading fails, or with undefined if the learner cancels
  */
 export async function lessonFromElsewhere(
 	lesson: string,
@@ -95,7 +96,10 @@ async function load(lesson: string, language: Language): Promise<Lesson> {
 	throw new FromError(missing);
 }
 
-/** Another file on the lesson's site; undefined if it isn't there. Some servers don't let other sites see a 404. */
+/**
+ * Fetches a file relative to the lesson's URL, or returns undefined if it's missing. Network errors count as missing,
+ * because some servers omit CORS headers on a 404.
+ */
 async function beside(
 	name: string,
 	lesson: string,
@@ -107,14 +111,17 @@ async function beside(
 	if (answer.bytes.byteLength > LARGEST_BYTES) throw new FromError(t.tooLarge);
 	try {
 		const text = decodeTextFile(new Uint8Array(answer.bytes));
-		// Others answer with their start page.
+		// Treat HTML as a missing file, because some servers return their home page instead of a 404.
 		return text.trimStart().startsWith('<') ? undefined : { text, file: href };
 	} catch (error) {
 		throw error instanceof EncodingError ? new LessonError(href, error.line, error.message) : error;
 	}
 }
 
-/** Loads a file. If its site redirects to another one, the learner is asked before that's contacted, and told which one it is. */
+/**
+ * Fetches a lesson file. On a redirect to another site, asks for consent before following it, and again once the
+ * destination is known.
+ */
 async function request(address: string, lesson: string, t: RemoteLessonTexts): Promise<Answer> {
 	const { host, origin, protocol } = new URL(address);
 	const unreachable = (): never => {
@@ -125,7 +132,7 @@ async function request(address: string, lesson: string, t: RemoteLessonTexts): P
 	if (answer !== 'elsewhere') return answer;
 	if (!(await showConfirmDialog({ title: t.askOnward(host), text: t.aboutOnward(host), yes: t.follow, no: t.cancel })))
 		throw new FromError('');
-	// Nobody on the internet can lead to a server on the learner's own computer.
+	// HTTPS may only redirect to HTTPS, so that a public site can't reach an HTTP server on the learner's computer.
 	const moved = await fetchElsewhere(address, protocol === 'https:' ? 'https:' : '*').catch(unreachable);
 	if (moved === 'elsewhere') return unreachable();
 	const site = new URL(moved.address);
@@ -137,12 +144,12 @@ async function request(address: string, lesson: string, t: RemoteLessonTexts): P
 const isAddresses = (value: unknown): value is string[] =>
 	Array.isArray(value) && value.every((one) => typeof one === 'string');
 
-/** The addresses of lessons, and "address origin" for other sites that they were redirected to. */
+/** Returns the saved consents. Each is a lesson's URL, or "URL origin" for an approved redirect. */
 const agreed = (): string[] => loadValue('from', isAddresses) ?? [];
 
 let asked = Promise.resolve(false);
 
-/** Asks once for each of them. */
+/** Asks for the learner's consent, unless it has been saved before. Prompts are shown one at a time. */
 function isAgreed(what: string, title: string, text: string, t: RemoteLessonTexts): Promise<boolean> {
 	return (asked = asked.then(async () => {
 		if (agreed().includes(what)) return true;
@@ -152,7 +159,7 @@ function isAgreed(what: string, title: string, text: string, t: RemoteLessonText
 	}));
 }
 
-/** HTML, for the beginning of the lesson. */
+/** Returns an HTML link to `address`, labelled with its host name. */
 function linkTo(address: string): string {
 	const link = document.createElement('a');
 	link.href = address;
@@ -162,14 +169,16 @@ function linkTo(address: string): string {
 	return link.outerHTML;
 }
 
-/** Of a file that isn't named after its language: the first language whose own name has the script of the lesson's title. */
+/**
+ * Guesses a lesson's language from the writing system of its title. Used when the file name doesn't specify a language.
+ */
 function languageOf(text: string): Language {
 	const title = /^title:(.*)/m.exec(text)?.[1] ?? '';
 	const script = SCRIPTS.find((one) => one.test(title));
 	return LANGUAGES.find((one) => script?.test(LANGUAGE_INFO[one].name)) ?? SOURCE_LANGUAGE;
 }
 
-/** The words that this site's own lessons explain. */
+/** Loads this site's glossary in all languages, so that remote lessons can link to its terms. */
 async function glossary(): Promise<Glossary> {
 	const all = await Promise.all(LANGUAGES.map(loadGlossary));
 	const entryOf = (id: string) =>

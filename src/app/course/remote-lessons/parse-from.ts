@@ -10,8 +10,9 @@ import {
 } from '../../../core/lesson/translation/read.ts';
 
 /**
- * Parses a lesson from another site, with its original and its advice if it needs them.
- * @param load gets a path relative to the lesson's file
+ * Parses a lesson from another site. Also loads a translation's original, and any shared advice files that the lesson
+ * uses.
+ * @param load fetches a path relative to the lesson's file
  * @throws LessonError
  */
 export async function parseFrom(

@@ -1,16 +1,19 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { fetchElsewhere } from './fetch-elsewhere.ts';
 
-/** Of all pictures in a lesson. */
+/** Limit on the total size of a lesson's images. */
 const LARGEST_BYTES = 10_000_000;
 const PICTURE = /<img src="([^"]+)" alt="([^"]*)">/g;
-/** The fields of a lesson that are HTML (core/lesson/lesson-types.ts). Commands may contain something that looks like it. */
+/**
+ * The lesson fields that contain HTML. Other fields must not be rewritten, because commands can contain text that looks
+ * like HTML.
+ */
 const HTML = new Set(['intro', 'html', 'ask', 'goal', 'say', 'because']);
 
 /**
- * Loads a lesson's pictures from where its file is, and puts them into it: the page can't show pictures from other sites. As
- * images, they can't run scripts. If one can't be loaded, its description takes its place.
- * @param file address of the lesson's file
+ * Inlines a remote lesson's images as data URLs, because the page can't load cross-origin images. This is safe because
+ * `<img>` never runs scripts. Images that fail to load are replaced by their alt text.
+ * @param file URL of the lesson's file
  */
 export async function withPictures(lesson: Lesson, file: string): Promise<Lesson> {
 	const sources = new Set<string>();
@@ -38,7 +41,7 @@ export async function withPictures(lesson: Lesson, file: string): Promise<Lesson
 	);
 }
 
-/** The same lesson with other HTML. */
+/** Returns a copy of the lesson with `change` applied to each HTML field. */
 function inHtml(lesson: Lesson, change: (html: string) => string): Lesson {
 	return JSON.parse(JSON.stringify(lesson), (key, value: unknown) =>
 		typeof value === 'string' && HTML.has(key) ? change(value) : value

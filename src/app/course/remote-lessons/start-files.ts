@@ -6,9 +6,9 @@ import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { fetchElsewhere } from './fetch-elsewhere.ts';
 
 /**
- * Loads the files for a lesson's machines from the folder beside it. A web server doesn't tell what's in a folder, so
- * these are the files that the lesson lists, or else those that it names.
- * @param file address of the lesson's file
+ * Fetches the initial files for a remote lesson's machines. HTTP can't list a folder, so this uses the lesson's file
+ * list, or else the files that its steps refer to.
+ * @param file URL of the lesson's file
  * @throws LessonError
  */
 export async function withFilesFrom(lesson: Lesson, file: string): Promise<Lesson> {
@@ -19,14 +19,15 @@ export async function withFilesFrom(lesson: Lesson, file: string): Promise<Lesso
 		const status = typeof answer === 'object' ? answer.status : 0;
 		if (typeof answer === 'object' && status === 200)
 			return [{ name, shown: href, bytes: new Uint8Array(answer.bytes) }];
-		// Without a list, it may be a file that a command creates. Some servers don't let other sites see a 404.
+		// Without an explicit list, a missing file isn't an error, because a command may create it. Ignore all failures,
+		// since CORS can hide a 404.
 		if (!lesson.listedFiles) return [];
 		throw new LessonError(href, 1, `this file can't be loaded${status === 0 ? '' : ` (status ${status})`}.`);
 	};
 	return withFigureAssets(withStartFiles(lesson, (await Promise.all(names.map(load))).flat()));
 }
 
-/** The files that steps show or change, or that goals read, unless a step creates them. */
+/** Returns the files that the lesson's steps and goals refer to, excluding files that a step creates. */
 function namedFiles({ steps, goalFiles = [] }: Lesson): string[] {
 	const changes = steps.flatMap(({ solutions }) =>
 		solutions.flatMap(({ actions }) => actions.filter((action) => action.type === 'change'))

@@ -1,4 +1,4 @@
-<!-- @component A text in which the parts that match are marked. -->
+<!-- @component Renders text with its search matches highlighted. -->
 <script lang="ts">
 	import type { Marked } from './search.ts';
 

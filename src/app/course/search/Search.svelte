@@ -1,9 +1,12 @@
-<!-- @component A dialog that finds errors, steps, terms and the cheat sheet's entries while one types. Arrow keys walk the results, Enter opens one. -->
+<!--
+	@component The search dialog for error messages, steps, glossary terms and cheat sheet entries. Arrow keys select a
+	result, and Enter opens it.
+-->
 <script module lang="ts">
 	import type { Language } from '../../../core/locale/languages.ts';
 	import type { Search as Finder } from './search.ts';
 
-	/** What has been loaded once is there at once. */
+	/** Caches the search index for each language, so that the dialog reopens instantly. */
 	const loaded = new Map<Language, Finder>();
 </script>
 
@@ -24,7 +27,7 @@
 	import type { SearchTerm } from '../catalog/search-index.ts';
 
 	interface Props {
-		/** What was typed before the search had loaded. */
+		/** The initial query, typed while the dialog was loading. */
 		typed: string;
 	}
 
@@ -36,7 +39,7 @@
 	let failed = $state(false);
 	let finder = $state.raw<Finder | undefined>(loaded.get(settings.language));
 	let debriefs = $state.raw<Finder>();
-	/** Of a pasted log, the lessons are only searched for the beginning. */
+	/** The query for searching lessons. It's truncated because users may paste a whole log. */
 	let query = $derived(typed.trim().slice(0, 200));
 	let found = $derived.by(() => {
 		const all = finder?.find(query);
@@ -44,7 +47,7 @@
 	});
 	let errors = $derived(ERRORS[settings.language].loaded);
 	let matches = $derived(errors?.matcher.find(typed).slice(0, 5) ?? []);
-	/** The text quotes an error, so that comes first. */
+	/** True if the query contains a known error message. Errors are then listed first. */
 	let isError = $derived(matches[0]?.isQuoted ?? false);
 	let isUnknownError = $derived(
 		matches.length === 0 &&
@@ -121,7 +124,10 @@
 		else (dialog.querySelector<HTMLElement>(`[data-term="${before}"]`) ?? field)?.focus();
 	}
 
-	/** The link itself opens the step. A phone has to show the lesson, too, and the focus moves there once it has loaded. */
+	/**
+	 * Handles a click on a step result. The link does the navigation; this shows the lesson pane and focuses the step
+	 * once it has loaded.
+	 */
 	function opened(place: string): void {
 		workspace.showLesson();
 		dialog.close();
@@ -136,12 +142,12 @@
 				stop();
 			});
 		});
-		// Nobody wants to be taken there if it takes longer than this.
+		// Give up after ten seconds, because moving focus that late would surprise the user.
 		setTimeout(stop, 10_000);
 	}
 
 	function key(event: KeyboardEvent): void {
-		// An input method's Enter chooses a word. Safari only says so with this code.
+		// Ignore keys during IME composition. Safari only signals the confirming Enter with key code 229.
 		if (event.isComposing || event.keyCode === 229) return;
 		const stops = [...dialog.querySelectorAll<HTMLElement>('input, [data-stop]')];
 		const at = stops.indexOf(event.target as HTMLElement);

@@ -7,8 +7,8 @@ import type { SearchIndex } from '../catalog/search-index.ts';
 import { linesOf } from '../catalog/search-text.ts';
 
 /**
- * The debriefs that the learner has reached in their stored incidents. The site's index has none, because they give the cause away.
- * In place of a step's ID, each has its variant's number, which opens that variant.
+ * Builds a search index of the incident debriefs that the learner has seen. The site's index omits debriefs, because
+ * they are spoilers. Each entry uses the variant's seed as its step ID, so that its link opens that variant.
  */
 export async function seenDebriefs(
 	incidents: readonly string[],

@@ -4,7 +4,9 @@ import type { AppState } from '../../page/state/app-state.svelte.ts';
 
 const SEARCH = new Lazy(() => import('./Search.svelte'));
 
-/** Loads the search and opens it. What somebody types in the meantime is already part of the query, not a shortcut. */
+/**
+ * Loads and opens the search dialog. Keys typed while it loads are added to the query instead of triggering shortcuts.
+ */
 export async function openSearch(app: AppState): Promise<void> {
 	if (app.workspace.search) return;
 	let typed = '';

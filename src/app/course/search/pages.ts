@@ -4,12 +4,12 @@ import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { Route } from '../../page/routing/route.ts';
 import { stem, wordsOf, type Word } from './words.ts';
 
-/** A page that's no lesson. */
+/** A searchable page other than a lesson. */
 export interface OtherPage {
 	route: Route;
 	title: string;
 	text: string;
-	/** Any one of them finds it. */
+	/** The page's search keywords. A match on any keyword is enough. */
 	keywords: string;
 }
 

@@ -2,13 +2,13 @@ import type { SheetEntry } from '../cheat-sheet/entries.ts';
 import type { SearchIndex, SearchTerm } from '../catalog/search-index.ts';
 import { stem, wantedWords, wordsOf, type Word } from './words.ts';
 
-/** A piece of text, with the parts that match. */
+/** A text split into matching and non-matching segments. */
 export type Marked = { text: string; match: boolean }[];
 
 export interface FoundStep {
 	lesson: string;
 	step: string;
-	/** Only for a part of an essay. */
+	/** The essay's URL, or undefined if the result is a lesson step. */
 	page: string | undefined;
 	title: Marked;
 	lessonTitle: string;
@@ -37,7 +37,10 @@ export interface Found {
 const MOST_TERMS = 4;
 const MOST_ENTRIES = 5;
 const MOST_STEPS = 20;
-/** Today's Docker comes before its history, but never pushes it out of the list. */
+/**
+ * Maximum number of results from optional lessons. They are listed last, with a separate limit so that other results
+ * can't displace them.
+ */
 const MOST_OPTIONAL_STEPS = 10;
 
 interface Passage {
@@ -52,23 +55,23 @@ interface Place {
 	step: string;
 	page: string | undefined;
 	title: Passage;
-	/** The lesson's title, for its first step. */
+	/** The lesson's title if this is its first step, and empty otherwise. */
 	heading: Passage;
 	passages: Passage[];
 }
 
 /**
- * Finds steps, terms and entries of the cheat sheet by what somebody types:
- * words, other forms of them, their beginnings, and parts of Chinese text.
+ * Searches steps, glossary terms and cheat sheet entries. Matches whole words, stems, prefixes, and substrings of
+ * Chinese text.
  */
 export class Search {
 	private readonly places: Place[];
 	private readonly terms: { term: SearchTerm; name: Passage; text: Passage }[];
 	private readonly entries: { entry: SheetEntry; name: Passage; own: Passage }[];
-	/** All Chinese text, to find out where one word ends and the next one begins. */
+	/** All indexed Chinese text, used as a dictionary to split queries into words. */
 	private readonly chinese: string;
 
-	/** @param optional IDs of the lessons that are off the course's route */
+	/** @param optional IDs of the optional lessons, whose results are listed last */
 	constructor(
 		index: SearchIndex,
 		private readonly optional: readonly string[] = [],
@@ -82,7 +85,7 @@ export class Search {
 				step: step.id,
 				page: lesson.page,
 				title: passage(step.title),
-				// What the whole lesson is about belongs to its beginning.
+				// Index the lesson's title and summary as part of its first step.
 				heading: passage(i === 0 ? lesson.title : ''),
 				passages: [...(i === 0 ? [passage(lesson.summary)] : []), ...passagesOf(step.text)]
 			}))
@@ -103,7 +106,8 @@ export class Search {
 	find(typed: string): Found {
 		const wanted = this.matchesFor(typed);
 		if (wanted.length === 0) return { terms: [], entries: [], steps: [] };
-		// Commands and keys are English, so a term also finds them by its other name.
+		// If the query is a glossary term, also search the cheat sheet for its translation, because commands and keys are
+		// in English.
 		const others = this.terms.flatMap(({ term }) => (term.name === typed.trim() ? [this.matchesFor(term.other)] : []));
 		return {
 			terms: this.findTerms(typed, wanted),
@@ -118,7 +122,10 @@ export class Search {
 		);
 	}
 
-	/** Splits Chinese text into the longest parts that the lessons contain. Single characters tell too little, unless there's only one. */
+	/**
+	 * Splits a Chinese query into the longest substrings that occur in the index. Single characters are dropped as too
+	 * unspecific, unless the query has only one.
+	 */
 	private split(text: string): string[] {
 		if (text.length === 1) return [text];
 		const parts: string[] = [];
@@ -128,7 +135,7 @@ export class Search {
 			if (to > from + 1) parts.push(text.slice(from, to));
 			from = to;
 		}
-		// Nothing of it is in any lesson, so nothing must be found.
+		// If no substring is indexed, keep the whole text so that it counts as an unmatched word.
 		return parts.length > 0 ? parts : [text];
 	}
 
@@ -141,7 +148,7 @@ export class Search {
 			if (!isNamed && !fits) return [];
 			return [{ term, text, isNamed: isNamed || inName > 0, score: 4 * inName + (isNamed ? 2 : 0) }];
 		});
-		// Terms that only mention the words are worth showing if no term is called that.
+		// Prefer terms whose name matches. Fall back to terms whose definition matches.
 		const named = found.filter(({ isNamed }) => isNamed);
 		return best(named.length > 0 ? named : found, MOST_TERMS).map(({ term, text }) => ({
 			term,
@@ -150,7 +157,10 @@ export class Search {
 		}));
 	}
 
-	/** They come before the steps, so only their names count, and those must have all words of one of the queries. */
+	/**
+	 * Finds the cheat sheet entries whose name contains all words of a query. Matching is strict because entries are
+	 * listed above steps.
+	 */
 	private findEntries(queries: readonly (readonly WordMatch[])[]): FoundEntry[] {
 		const found = this.entries.flatMap(({ entry, name, own }) => {
 			const wanted = queries.find(
@@ -160,7 +170,7 @@ export class Search {
 			);
 			if (!wanted) return [];
 			const score = sum(wanted.map((match) => Math.max(scoreOf(own, match), 0.8 * scoreOf(name, match))));
-			// Whoever types a word wants its topic, and whoever types a command doesn't want its flags.
+			// Rank topics above commands, and commands above their flags.
 			const bonus = entry.isCode ? -name.words.length / 20 : 0.1;
 			return [{ entry, name, wanted, score: score + bonus }];
 		});
@@ -177,16 +187,16 @@ export class Search {
 					...passages.map((one) => one[i]!)
 				)
 			);
-			// Words that stand together tell more than the same words here and there.
+			// Score each passage as a whole, to rank words in the same sentence above scattered words.
 			const sums = passages.map((one, i) => sum(one) * (place.passages[i]!.isCommand ? 0.9 : 1));
 			const closest = Math.max(0, ...sums);
 			const often = Math.min(5, sums.filter((one) => one > 0).length);
 			return {
 				place,
 				matched: scores.filter((score) => score > 0).length,
-				// A part of an essay is longer than a step, and so matches more easily.
+				// Penalise essay sections, which match more easily because they are longer than steps.
 				score: (sum(scores) + closest + often / 10) * (place.page ? 0.8 : 1),
-				// If only a title matches, the first sentence says what the step is about.
+				// Show the best passage. If only a title matches, this selects the first sentence.
 				shown: place.passages[sums.indexOf(closest)] ?? place.title
 			};
 		});
@@ -218,7 +228,9 @@ function passagesOf(text: string): Passage[] {
 	});
 }
 
-/** How well a word of a text matches one that was typed, from 0 to 1, and which part of it. */
+/**
+ * Matches indexed words against one query word. `score` ranges from 0 to 1, and `places` returns the matching ranges.
+ */
 interface WordMatch {
 	chinese: boolean;
 	score(text: string): number;

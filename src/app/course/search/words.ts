@@ -1,4 +1,4 @@
-/** Words that people type in questions, and that say nothing about what they're looking for. */
+/** Common words that are removed from queries. */
 const FILLERS = new Set(
 	'a an and are can do does for how i if in into is it my of on or the to what when where which why with you your'.split(
 		' '
@@ -7,7 +7,7 @@ const FILLERS = new Set(
 const CHINESE_FILLERS =
 	/为什么|怎么样|怎么|怎样|如何|什么|能不能|可不可以|可以|请问|哪里|哪些|一下|[的了吗呢吧我你把让]/gu;
 
-/** Verbs of the lessons whose forms don't share their beginning. */
+/** Irregular word forms used in the lessons, mapped to their base forms. */
 const IRREGULAR: Readonly<Record<string, string>> = {
 	began: 'begin',
 	begun: 'begin',
@@ -29,7 +29,7 @@ const IRREGULAR: Readonly<Record<string, string>> = {
 	written: 'write'
 };
 
-/** What forms of an English word have in common: `scale`, `scales`, `scaled` and `scaling` all give `scal`. It needn't be a word. */
+/** Returns the stem of an English word. For example, `scale`, `scales`, `scaled` and `scaling` all give `scal`. */
 export function stem(word: string): string {
 	let root = IRREGULAR[word] ?? word;
 	if (root.length < 4 || !/^[a-z]+$/.test(root)) return root;
@@ -49,13 +49,13 @@ export function stem(word: string): string {
 
 export interface Word {
 	text: string;
-	/** Index in the text. */
+	/** The word's offset in the text. */
 	at: number;
-	/** Written without spaces between the words, so only a part of it may match. */
+	/** True for a run of Chinese characters. Chinese has no spaces between words, so substrings can match. */
 	chinese: boolean;
 }
 
-/** The words of a text, in lower case. Chinese characters next to each other are one word. */
+/** Splits text into lowercase words. A run of Chinese characters counts as one word. */
 export function wordsOf(text: string): Word[] {
 	return [...text.toLowerCase().matchAll(/(\p{Script=Han}+)|[\p{L}\p{N}]+/gu)].map((match) => ({
 		text: match[0],
@@ -64,7 +64,7 @@ export function wordsOf(text: string): Word[] {
 	}));
 }
 
-/** The words of what somebody typed, without those that only make a sentence of it. */
+/** Splits a query into words and removes stop words, unless the query consists only of stop words. */
 export function wantedWords(typed: string): Word[] {
 	const words = wordsOf(typed.normalize('NFKC'));
 	const telling = words.flatMap((word) => {

@@ -1,4 +1,4 @@
-/** The script in an essay's head. Everything but playing the figures works with it alone. */
+/** The script in an essay's `<head>`. It implements all interaction except playing the figures. */
 import { isDeck } from '../../page/settings/deck.ts';
 import { followParts } from './follow-parts.ts';
 import { loadFigures } from './load-figures.ts';

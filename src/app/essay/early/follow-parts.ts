@@ -1,6 +1,6 @@
 import { saveValue } from '../../work/storage/storage.ts';
 
-/** Marks the part that's being read in the contents, and lets the links to translations lead there. */
+/** Highlights the current section in the table of contents, and points the language links at that section. */
 export function followParts(): void {
 	const contents = document.getElementById('essay-parts')!;
 	const translations = document.querySelectorAll<HTMLAnchorElement>('a[hreflang]');

@@ -1,4 +1,6 @@
-/** Requests the page's scripts once the text and the stills have been drawn, so that these needn't share the network. */
+/**
+ * Loads the figures' scripts after the first paint, so that they don't compete with the page's content for bandwidth.
+ */
 export function loadFigures(): void {
 	const note = document.getElementById('missing')!;
 	note.querySelector('button')!.onclick = () => location.reload();

@@ -2,8 +2,8 @@ import { isLanguage, SOURCE_LANGUAGE } from '../../../core/locale/languages.ts';
 import { saveValue, loadValue } from '../../work/storage/storage.ts';
 
 /**
- * Whoever goes on from a translation to a lesson or the sandbox stays in its language, unless they've chosen one. The original
- * says nothing about its reader, because everybody gets links to it.
+ * Saves a translated page's language when the reader follows a link into the app, unless they already have a
+ * preference. Pages in the source language don't do this, because readers of any language land on them.
  */
 export function passLanguage(): void {
 	const { lang } = document.documentElement;

@@ -1,4 +1,4 @@
-/** The script of a page that only has text and a `StaticHeader`. */
+/** The script for static pages that contain only text and a `StaticHeader`. */
 import { passLanguage } from './pass-language.ts';
 import { applyTheme, offerTheme } from './theme.ts';
 

@@ -11,17 +11,23 @@ const TURNS: Readonly<Record<string, number>> = {
 	Home: -Infinity,
 	End: Infinity
 };
-/** What has its own use for the arrow keys. */
+/** Selector for the elements that handle arrow keys themselves. */
 const CONTROLS = 'input, select, textarea, [role=radio], svg';
 const element = (id: string): HTMLElement => document.getElementById(id)!;
 const isOn = (): boolean => root.hasAttribute('data-deck');
 
-/** For projectors: one figure per screen, as large as it fits. The address says which. */
+/**
+ * Sets up slide mode for projectors, which scales one figure at a time to fill the screen. The URL's hash identifies
+ * the slide.
+ */
 export function offerSlides(): void {
 	const slides = [...document.querySelectorAll<HTMLElement>('.essay-figure')];
 	const sizes = new ResizeObserver(() => requestAnimationFrame(fit));
 	let at = 0;
-	/** After a click on a switch, the next arrow is meant for the slides. */
+	/**
+	 * True if Tab was pressed since the last click. Only then do arrow keys operate the focused control instead of
+	 * changing slides.
+	 */
 	let hasTabbed = false;
 
 	function show(wanted: number): void {
@@ -55,7 +61,7 @@ export function offerSlides(): void {
 		const { offsetWidth, offsetHeight } = slides[at]!.parentElement!;
 		const height = innerHeight - element('deck-place').parentElement!.offsetHeight - 8;
 		const zoom = Math.max(0.75, Math.min((innerWidth - 32) / offsetWidth, height / offsetHeight));
-		// Zooming rounds the sizes a little, which mustn't lead to another zoom.
+		// Ignore changes below 1%, because zooming rounds element sizes and could trigger an endless resize loop.
 		if (Math.abs(zoom / Number(root.style.getPropertyValue('--deck-zoom')) - 1) > 0.01)
 			root.style.setProperty('--deck-zoom', String(zoom));
 	}

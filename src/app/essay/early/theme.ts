@@ -4,14 +4,14 @@ const system = matchMedia('(prefers-color-scheme: dark)');
 const { dataset } = document.documentElement;
 const isDark = (): boolean => (dataset['theme'] ? dataset['theme'] === 'dark' : system.matches);
 
-/** The choice is the same on all pages of the site. */
+/** Applies the saved theme, which is shared by all pages of the site. */
 export function applyTheme(): void {
 	const theme = loadValue('theme', (value) => value === 'light' || value === 'dark');
 	if (theme) dataset['theme'] = theme;
 	else delete dataset['theme'];
 }
 
-/** Whoever switches back to the system's theme follows the system again. */
+/** Sets up the theme toggle. Switching to the system's current theme makes the page follow the system setting again. */
 export function offerTheme(): void {
 	const button = document.getElementById('theme')!;
 	const show = (): void => button.setAttribute('aria-pressed', String(isDark()));

@@ -1,4 +1,4 @@
-// What the debrief tells of a session.
+// Extracts the data for an incident's debrief from a session.
 import { shortPath } from '../../../../core/lesson/files/file-names.ts';
 import { learnerStartIndex } from '../../../../core/lesson/incident/incident.ts';
 import { typable } from '../../../../core/lesson/incident/typable.ts';
@@ -10,7 +10,7 @@ import type { Input } from '../../../../core/world/recording.ts';
 
 /** A command, a fault, or an edit of a file. */
 export interface Deed {
-	/** '' for a fault or a wait. */
+	/** The machine's name, or '' for a fault or a wait. */
 	machine: string;
 	line?: string;
 	file?: string;
@@ -19,7 +19,7 @@ export interface Deed {
 	code?: number | undefined;
 }
 
-/** An author's lines, as the learner could type them. */
+/** Converts a lesson's scripted actions into the commands and edits that a learner would enter. */
 export function deedsOf(actions: readonly Action[], { cluster }: Lesson): Deed[] {
 	return typable(actions, cluster.machines[0]!.name).flatMap((action, i): Deed[] => {
 		if (action.type === 'command') return [{ machine: action.node, line: action.text }];
@@ -31,7 +31,10 @@ export function deedsOf(actions: readonly Action[], { cluster }: Lesson): Deed[]
 	});
 }
 
-/** What the learner did from their arrival until the debrief. Saves of one file in a row are one edit. */
+/**
+ * Returns the learner's commands, faults and edits between two virtual times. Consecutive saves of the same file count
+ * as one edit.
+ */
 export function ownDeeds({ commands }: ClusterView, inputs: readonly Input[], from: number, to: number): Deed[] {
 	const others = inputs.slice(learnerStartIndex(inputs)).flatMap((input): (Deed & { t: number })[] => {
 		if (isFileInput(input)) return [{ t: input.t, machine: input.machine, file: shortPath(input.path) }];
@@ -51,7 +54,7 @@ export interface Suffered {
 	lastFailure: number | undefined;
 }
 
-/** The visitors of each site, counted as everywhere else on the page. */
+/** Returns the total and failed requests of each site's simulated visitors. */
 export function visitorsOf({ visitors }: ClusterView): Suffered[] {
 	return [...visitors.values()].map((one) => ({
 		site: one.site,
@@ -62,12 +65,15 @@ export function visitorsOf({ visitors }: ClusterView): Suffered[] {
 
 const CHANGES: readonly SeenEvent['type'][] = ['service.change', 'object.change', 'node.spec', 'engine.swarm', 'fault'];
 
-/** The last moment before anything was changed after the learner's arrival. */
+/** Returns the time just before the first change to the cluster after `arrival`, or Infinity if nothing changed. */
 export function untouchedUntil(events: readonly SeenEvent[], arrival: number): number {
 	return (events.find(({ t, type }) => t > arrival && CHANGES.includes(type))?.t ?? Infinity) - 1;
 }
 
-/** When the problem is seen best: at the last failed visit before anything was changed, or else just before that change. */
+/**
+ * Returns the time that best shows the incident's problem: the last failed request before the learner's first change.
+ * If no request failed, returns the time just before that change.
+ */
 export function problemAt(events: readonly SeenEvent[], arrival: number, debrief: number): number {
 	const end = Math.min(untouchedUntil(events, arrival), debrief);
 	return (

@@ -7,7 +7,7 @@ import { RECORDINGS } from '../../../work/saving/lazy.ts';
 import { askCause } from './ask-cause.ts';
 import { wordsIn } from './words.ts';
 
-/** Opens the debrief. It has the short route, so that counts as a solution seen. */
+/** Opens the debrief without a fix. This counts as viewing the solution, because the debrief contains it. */
 export async function giveUp({ lessonNav, saving, lessons }: AppState, session: Session): Promise<void> {
 	const { step } = lessonNav.guide;
 	if (!(await lessons.maySee(lessonNav.lesson!.id, step.id))) return;
@@ -22,7 +22,7 @@ export async function tryAnother({ lessonNav, saving, lessons, notices, router, 
 	const left = saving.lessonAutosaver;
 	left?.saveNow();
 	const lesson = lessonNav.lesson!;
-	// It's loaded whenever an incident has variants from earlier visits.
+	// `RECORDINGS` is always loaded if the incident has saved sessions, so it can be read synchronously.
 	const stored = saving.worlds
 		.of(lesson.id)
 		.flatMap(({ id }) => RECORDINGS.loaded?.keptRecording(saving.worlds, id)?.seed ?? []);

@@ -2,11 +2,11 @@ import type { SeenEvent } from '../../../../core/view/cluster.ts';
 import { taskName, withoutId } from '../../../../core/view/text/names.ts';
 import { groupBy } from '../../../../core/view/group-by.ts';
 
-/** An error in Docker's or a program's own words. */
+/** An error message reported by Docker or by a program in a container. */
 export interface ReportedError {
 	t: number;
 	machine: string;
-	/** '' if it's the daemon's own. */
+	/** The task's name, or '' for an error from the Docker daemon. */
 	task: string;
 	text: string;
 }
@@ -21,8 +21,8 @@ function errorIn(event: SeenEvent): ReportedError | undefined {
 }
 
 /**
- * The first errors in a time, one for each service and one for Docker itself. Later ones mostly follow from them.
- * A service's error is from the machine where it failed last, because that's where the diagram has its failed tasks.
+ * Returns the first errors in a time range, at most one per service and one for the daemon. Later errors are usually
+ * consequences. A service's error is taken from the machine where it last failed, to match the diagram.
  */
 export function firstErrors(events: readonly SeenEvent[], from: number, to: number): ReportedError[] {
 	const errors = events.flatMap((event) => (event.t >= from && event.t <= to && errorIn(event)) || []);

@@ -2,16 +2,16 @@ import type { FixReport } from '../../../../core/lesson/incident/test-fix.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 import { askCause } from './ask-cause.ts';
 
-/** "I've fixed it": tests a copy of a session's cluster. */
+/** Checks the learner's fix for an incident by testing a copy of the cluster. */
 class FixTest {
 	isRunning = $state(false);
-	/** The last test was of an incident that had been fixed before. */
+	/** True if the incident had already been fixed when the last test started. */
 	isRepeat = $state(false);
 	private last = $state.raw<{ begun: Session['begun']; report: FixReport | 'crashed' }>();
 
 	constructor(private readonly session: Session) {}
 
-	/** Of the last test, until something is undone or restarted. */
+	/** The result of the last test, or undefined after an undo or a restart. */
 	get report(): FixReport | 'crashed' | undefined {
 		return this.last?.begun === this.session.begun ? this.last?.report : undefined;
 	}
@@ -34,7 +34,7 @@ class FixTest {
 			const report = await this.test(begun);
 			if (report) this.last = { begun, report };
 		} catch (error) {
-			// An Undo or a restart ends the test.
+			// An undo or a restart aborts the test, which doesn't count as a crash.
 			if (session.begun === begun && !session.time.isChanging) {
 				console.error(error);
 				this.last = { begun, report: 'crashed' };
@@ -44,7 +44,10 @@ class FixTest {
 		if (wasPlaying && session.begun === begun) session.playback.play();
 	}
 
-	/** A teacher's replay repeats the test at the moment that's marked, so the cluster has to be exactly as it was tested. */
+	/**
+	 * Tests the fix and records a pass. Repeats the test if the cluster changed meanwhile, because grading must reproduce
+	 * the result at the recorded time.
+	 */
 	private async test(begun: Session['begun']): Promise<FixReport | undefined> {
 		const { session } = this;
 		while (session.begun === begun) {
@@ -64,7 +67,10 @@ class FixTest {
 
 const tests = new WeakMap<Session, FixTest>();
 
-/** The same one for each component, so a test goes on while a phone shows something else. */
+/**
+ * Returns the session's shared `FixTest`. It outlives components, so that a test continues when the lesson pane is
+ * unmounted.
+ */
 export function fixTestOf(session: Session): FixTest {
 	if (!tests.has(session)) tests.set(session, new FixTest(session));
 	return tests.get(session)!;

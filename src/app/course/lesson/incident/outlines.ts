@@ -1,8 +1,8 @@
-// Finds a tag's object in whichever diagram is shown, and places an outline and a badge on it.
+// Locates the objects of a debrief's labels in the diagram, and positions an outline and a badge on each.
 import type { ClusterView } from '../../../../core/view/cluster.ts';
 import type { Tag } from './tags.ts';
 
-/** The marks that stand for a tag's object. */
+/** Returns the diagram elements that represent a label's network, node or service. */
 export function marksOf({ kind, name }: Tag, diagram: Element, cluster: ClusterView): Element[] {
 	const all = (selector: string): Element[] => [...diagram.querySelectorAll(selector)];
 	if (kind === 'network') return all(`[data-network="${CSS.escape(name)}"]`);
@@ -11,19 +11,19 @@ export function marksOf({ kind, name }: Tag, diagram: Element, cluster: ClusterV
 	const store = cluster.bestStore();
 	const id = [...(store?.services.values() ?? [])].find((service) => service.name === name)?.id;
 	const own = all(`[data-mark="service ${id}"]`);
-	// Ingress only draws a service's tasks.
+	// Fall back to the service's tasks, because the ingress diagram doesn't draw services.
 	return own.length > 0
 		? own
 		: all('[data-task]').filter((mark) => store?.tasks.get(mark.getAttribute('data-task')!)?.serviceId === id);
 }
 
-/** Whether one of the marks already shows this text, however it's wrapped. */
+/** Returns true if any of the elements contains `text`, ignoring whitespace. */
 export function isShown(text: string, marks: readonly Element[]): boolean {
 	const bare = (some: string): string => some.replace(/\s/g, '');
 	return marks.some((mark) => bare(mark.textContent).includes(bare(text)));
 }
 
-/** In the window's coordinates. */
+/** The geometry of an outline and its badge, in viewport coordinates. */
 export interface Outline {
 	box: { x: number; y: number; width: number; height: number };
 	/** The badge's centre. */
@@ -32,7 +32,7 @@ export interface Outline {
 
 export const BADGE_RADIUS = 8;
 
-/** The boxes of all lines of text in a diagram. */
+/** Returns the bounding boxes of all lines of text in a diagram. */
 export function textBoxesIn(diagram: Element): DOMRect[] {
 	const walker = document.createTreeWalker(diagram, NodeFilter.SHOW_TEXT);
 	const range = document.createRange();
@@ -45,13 +45,13 @@ export function textBoxesIn(diagram: Element): DOMRect[] {
 }
 
 /**
- * Outlines the visible part of a mark, with the badge where it covers the least text.
- * @returns undefined if the mark is scrolled out of view
+ * Computes an outline around the visible part of an element, placing the badge where it covers the least text. Returns
+ * undefined if the element is scrolled out of view.
  */
 export function outlineOf(mark: Element, frame: DOMRect, texts: readonly DOMRect[]): Outline | undefined {
-	// The ports of a card in App stick out of its body.
+	// Measure only a card's body, because its ports stick out in the App diagram.
 	const shape = (mark.matches('[data-box]') ? mark.querySelector('.body')! : mark).getBoundingClientRect();
-	// A box's own border stays visible, because it shows a state. Rows have no room above and below.
+	// Add a margin around boxes, so that their status border stays visible. Rows have no space for a vertical margin.
 	const isRow = mark instanceof HTMLElement || shape.height < 4 * BADGE_RADIUS;
 	const [marginX, marginY] = isRow ? [4, 0] : [2.5, 2.5];
 	const [left, right] = [Math.max(shape.left - marginX, frame.left), Math.min(shape.right + marginX, frame.right)];
@@ -63,7 +63,7 @@ export function outlineOf(mark: Element, frame: DOMRect, texts: readonly DOMRect
 		Math.round(overlap(x, box.left, box.right) * overlap(y, box.top, box.bottom));
 	const cost = (place: Outline['badge']): number =>
 		texts.reduce((sum, text) => sum + shared(place, text), 0) - shared(place, frame);
-	// A badge on a corner or between two rows could belong to the neighbour, too.
+	// Avoid placing badges at corners or between rows, where they could be mistaken for a neighbour's badge.
 	const ends = [right + BADGE_RADIUS, left - BADGE_RADIUS].map((x) => ({ x, y: (top + bottom) / 2 }));
 	const edges = [bottom - 3, top + 3, bottom + 3, top - 3].flatMap((y) =>
 		[right - 2 * BADGE_RADIUS, (left + right) / 2, left + 2 * BADGE_RADIUS].map((x) => ({ x, y }))

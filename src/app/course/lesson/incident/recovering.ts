@@ -1,6 +1,9 @@
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 
-/** The fix has passed on a copy, which was given more time. Here, the outage isn't over yet. */
+/**
+ * Returns true if the fix has passed but requests to the real cluster are still failing. This happens because the
+ * tested copy was simulated further ahead.
+ */
 export function isRecovering({ facts }: Session): boolean {
 	void facts.version;
 	const fixedAt = facts.presentLesson?.moments?.fixed ?? -1;

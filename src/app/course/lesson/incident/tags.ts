@@ -2,13 +2,16 @@ import type { ClueValue } from '../../../../core/lesson/incident/clues.ts';
 import type { Setting } from '../../../../core/view/diagnosis/settings.ts';
 import type { ReportedError } from './errors.ts';
 
-/** All that a debrief attaches to one object of its diagram. */
+/** A label in the debrief's diagram, with the settings and errors of one object. */
 export interface Tag extends Pick<ClueValue, 'kind' | 'name'> {
 	settings: Setting[];
 	errors: ReportedError[];
 }
 
-/** A task's error belongs to its service, and Docker's own to its machine, unless the cause is only about services. */
+/**
+ * Groups settings and errors by diagram object. Task errors are attached to their service. Daemon errors are attached
+ * to their node, unless the settings concern a service and no node.
+ */
 export function tagsOf(readings: readonly ClueValue[], errors: readonly ReportedError[]): Tag[] {
 	const tags = new Map<string, Tag>();
 	const tagOf = (kind: Tag['kind'], name: string): Tag => {

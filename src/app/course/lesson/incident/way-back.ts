@@ -2,9 +2,9 @@ import type { ProgressStore } from '../../../work/progress/progress-store.svelte
 import { lessons } from '../../catalog/site-index.ts';
 
 /**
- * The index of the lesson behind which the course goes on after an incident. A learner who hasn't reached the incident's chapter
- * yet goes back to their route, because the next incident may need what they haven't learned.
- * @param at the incident's index
+ * Returns the index of the lesson after which the course continues when an incident ends. Learners who jumped ahead to
+ * the incident return to their furthest lesson, because the next incident may need later material.
+ * @param at the incident's index in the course
  */
 export function placeOnRoute(at: number, progress: ProgressStore): number {
 	const start = lessons.findIndex(({ chapter }) => chapter === lessons[at]?.chapter);

@@ -2,5 +2,5 @@ import type { IncidentTexts } from '../../../../languages/en/incident.ts';
 import { INCIDENT_WORDS } from '../../catalog/incidents.ts';
 import type { Settings } from '../../../page/settings/settings.svelte.ts';
 
-/** They're loaded with an incident, before it's opened or changes its language. */
+/** Returns the UI texts for incidents. They are always loaded before an incident opens or changes language. */
 export const wordsIn = ({ language }: Settings): IncidentTexts => INCIDENT_WORDS[language].loaded!.incident;

@@ -1,4 +1,4 @@
-<!-- @component A checklist, with a box to tick with a pen before each item. -->
+<!-- @component The print version of a checklist, with an empty checkbox before each item. -->
 <script lang="ts">
 	import type { BlockOf } from '../../../../core/lesson/lesson-types.ts';
 

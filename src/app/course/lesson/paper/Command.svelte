@@ -1,4 +1,4 @@
-<!-- @component A command on paper with what it has printed, or a fault. -->
+<!-- @component The print version of a command and its output, or of a fault. -->
 <script lang="ts">
 	import { showCommand } from '../../../../core/lesson/script/placeholders.ts';
 	import type { BlockOf } from '../../../../core/lesson/lesson-types.ts';

@@ -1,4 +1,4 @@
-<!-- @component Where an experiment stands on paper: it can only be done on the page. -->
+<!-- @component A printed placeholder for an experiment, which can only run on screen. -->
 <script lang="ts">
 	import type { BlockOf } from '../../../../core/lesson/lesson-types.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';

@@ -1,4 +1,4 @@
-<!-- @component Lines of a file on paper, or a change to one. -->
+<!-- @component The print version of a file excerpt or a file edit. -->
 <script lang="ts">
 	import { applyChange } from '../../../../core/lesson/files/apply-change.ts';
 	import { shortPath } from '../../../../core/lesson/files/file-names.ts';
@@ -14,12 +14,12 @@
 	let place = $derived(block.type === 'file' ? block.file : block.change);
 	let lines = $derived.by(() => {
 		if (block.type === 'change') return linesOfChange(block.change);
-		// Paper has no editor, so a fence without lines gets the whole file.
+		// If the block selects no lines, print the whole file, because the reader can't open it in the editor.
 		const whole = place.lines.length === 0 && lessonNav.lesson ? textAtStep(lessonNav.lesson) : undefined;
 		return linesOfPart(whole ? { ...place, lines: whole.trimEnd().split('\n') } : place);
 	});
 
-	/** With the changes of the steps before this one. */
+	/** Returns the file's content with the edits of all earlier steps applied. */
 	function textAtStep({ cluster, steps }: Lesson): string | undefined {
 		let text = cluster.files?.find((file) => isSameLocation(file, place))?.text;
 		const before = steps.filter(({ line }) => line < block.line).slice(0, -1);

@@ -1,4 +1,4 @@
-<!-- @component A question on paper with its choices, and a line for the answer. -->
+<!-- @component The print version of a question, with its choices and a blank line for the answer. -->
 <script lang="ts">
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import { answerKey } from '../../../../classroom/progress/progress.ts';

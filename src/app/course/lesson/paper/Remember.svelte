@@ -1,4 +1,4 @@
-<!-- @component What to remember of a lesson, on paper. -->
+<!-- @component The print version of a lesson's key points. -->
 <script lang="ts">
 	import type { BlockOf } from '../../../../core/lesson/lesson-types.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';

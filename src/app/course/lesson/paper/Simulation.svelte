@@ -1,4 +1,7 @@
-<!-- @component A lesson's figure on paper. Without a still there's only its caption, because printing doesn't wait for a simulation. -->
+<!--
+	@component The print version of an interactive figure. Without a prerendered image it shows only the caption, because
+	printing can't wait for a simulation.
+-->
 <script lang="ts">
 	import Coded from '../../../ui/widgets/Coded.svelte';
 	import type { FigureBlock } from '../../figure/still.ts';

@@ -1,4 +1,4 @@
-<!-- @component Text, notes and sample output on paper. -->
+<!-- @component The print version of prose, notes and sample output. -->
 <script lang="ts">
 	import type { BlockOf } from '../../../../core/lesson/lesson-types.ts';
 

@@ -11,16 +11,16 @@ import Remember from './Remember.svelte';
 import Simulation from './Simulation.svelte';
 import Text from './Text.svelte';
 
-/** What a block on paper is given. */
+/** The props passed to every block's print component. */
 interface PaperProps<Type extends Block['type']> {
 	session: Session;
 	step: Step;
 	block: BlockOf<Type>;
-	/** What its command has printed. */
+	/** The output of the block's command, if it has run. */
 	printed: string | undefined;
 }
 
-/** How each type of block looks on paper. undefined: the step shows it below its text. */
+/** The print component for each block type, or undefined if the type isn't printed inline. */
 const PAPERS: { readonly [Type in Block['type']]: Component<PaperProps<Type>> | undefined } = {
 	html: Text,
 	command: Command,

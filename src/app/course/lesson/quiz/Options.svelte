@@ -1,4 +1,4 @@
-<!-- @component A question's choices, as buttons that answer with one click or digit. -->
+<!-- @component Shows a question's choices as buttons. A click or a digit key submits the answer. -->
 <script lang="ts">
 	import { answerOfKey } from '../answer-keys.ts';
 	import AnswerMark from '../AnswerMark.svelte';

@@ -1,4 +1,6 @@
-<!-- @component A question about what was just explained: each choice says at once whether it's right, and why. Never scored. -->
+<!--
+	@component An unscored multiple-choice question. Selecting a choice immediately shows whether it's correct, and why.
+-->
 <script lang="ts">
 	import { tick } from 'svelte';
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -20,7 +22,7 @@
 	let reply: HTMLElement;
 
 	function pick(index: number): void {
-		// Stored like an answer to a prediction, which also says how sure somebody was.
+		// Quiz answers use the storage format of predictions, so `sure` and `at` get dummy values.
 		session.notes.answers[key] = { choice: index, sure: 'fairly', at: 0 };
 		saving.saveProgress();
 		void tick().then(() => bringIntoView(reply));

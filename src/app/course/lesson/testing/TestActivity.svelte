@@ -1,4 +1,7 @@
-<!-- @component What a running test is trying. It changes too quickly to be read out. -->
+<!--
+	@component Shows the current activity of a running test. It isn't announced to screen readers, because it changes too
+	quickly.
+-->
 <script lang="ts">
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';

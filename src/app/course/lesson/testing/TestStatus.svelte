@@ -1,4 +1,6 @@
-<!-- @component Below a step's goals: how its tests on a copy of the cluster are going, and the way to that copy and back. -->
+<!--
+	@component Shows the status of a step's tests, with buttons to inspect the tested copy of the cluster and to return.
+-->
 <script lang="ts">
 	import { tick } from 'svelte';
 	import { checksOf, formatAction } from '../../../../core/lesson/lesson-types.ts';
@@ -21,7 +23,7 @@
 	let say = $derived(failure ? reasonFor(session, lessonNav.lesson!, lessonNav.step, failure.goal, failure.say) : '');
 	let element: HTMLElement;
 
-	/** Characters at the end of a command's output. */
+	/** Maximum number of characters to show from the end of each command's output. */
 	const OUTPUT = 400;
 	let transcript = $derived(
 		(failure?.played ?? [])
@@ -33,7 +35,7 @@
 			.join('\n')
 	);
 
-	// The goals above can fill all the room there is.
+	// Scroll to the failure, because a long list of goals can push it out of view.
 	$effect(() => {
 		if (failure && !isCopy) element.closest('#goals')?.scrollBy(0, element.offsetTop);
 	});
@@ -44,7 +46,8 @@
 		const look = guide.toPreview();
 		await (where === 'copy' ? test.watch(look) : test.leaveCopy(look));
 		await tick();
-		// The button has gone, and the goals may have been drawn anew.
+		// Restore focus, because the clicked button was removed. Look the element up by ID, since it may have been
+		// recreated.
 		document.getElementById('test-status')?.focus();
 	}
 </script>
@@ -93,7 +96,7 @@
 		outline: none;
 	}
 
-	/* It stays there for screen readers, without a gap of its own. */
+	/* Keep the empty live region in the DOM for screen readers, but take it out of the layout. */
 	div:not(:has(*)) {
 		position: absolute;
 	}

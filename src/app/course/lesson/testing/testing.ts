@@ -1,3 +1,3 @@
-// What the goals of a step with tests need. It's loaded with the first one.
+// Entry point of the lazy chunk for steps that have tests.
 export { stepTestOf } from '../../autoplay/step-test.svelte.ts';
 export { default as TestStatus } from './TestStatus.svelte';

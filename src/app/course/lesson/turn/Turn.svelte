@@ -1,4 +1,7 @@
-<!-- @component Asks for a command or a change in words. Its usual cards are one click away, which doesn't count as a hint. -->
+<!--
+	@component A "Your turn" exercise, which asks the learner to write a command or an edit themselves. Revealing the
+	answer doesn't count as a hint.
+-->
 <script lang="ts">
 	import { shortPath } from '../../../../core/lesson/files/file-names.ts';
 	import { isTurnTaken } from '../../../../core/lesson/turn/turn.ts';
@@ -26,7 +29,7 @@
 		() => change?.change
 	);
 
-	/** At the moment in view. */
+	/** The step's state at the displayed time. */
 	let stepState = $derived(session.facts.lessonState?.steps[lessonNav.step]);
 	let doneCommands = $derived(
 		commands.filter(
