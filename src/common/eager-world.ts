@@ -2,9 +2,9 @@
 // Exports World with all lazy modules loaded, for the CLI, the package and tests.
 // The imports are static, because require() can't load a package that uses top-level await.
 import { classicSoftware } from '../core/classic/lazy.ts';
-import { buildPlugin } from '../core/docker/build-plugin/late.ts';
-import { composePlugin } from '../core/docker/compose-plugin/late.ts';
-import { allCommands, dockerClient, firstLists, oldClient } from '../core/docker/late.ts';
+import { buildPlugin } from '../core/docker/build-plugin/lazy.ts';
+import { composePlugin } from '../core/docker/compose-plugin/lazy.ts';
+import { allCommands, dockerClient, firstLists, oldClient } from '../core/docker/lazy.ts';
 import { builder } from '../core/engine/build/late.ts';
 import { containerCode, daemonApi } from '../core/engine/daemon/late.ts';
 import { publicImages, registrySession } from '../core/engine/registry/late.ts';

@@ -1,7 +1,7 @@
 import { classicSoftware } from '../core/classic/lazy.ts';
-import { buildPlugin } from '../core/docker/build-plugin/late.ts';
-import { composePlugin } from '../core/docker/compose-plugin/late.ts';
-import { allCommands, dockerClient, firstLists, oldClient } from '../core/docker/late.ts';
+import { buildPlugin } from '../core/docker/build-plugin/lazy.ts';
+import { composePlugin } from '../core/docker/compose-plugin/lazy.ts';
+import { allCommands, dockerClient, firstLists, oldClient } from '../core/docker/lazy.ts';
 import { builder } from '../core/engine/build/late.ts';
 import { containerCode, daemonApi } from '../core/engine/daemon/late.ts';
 import { publicImages, registrySession } from '../core/engine/registry/late.ts';

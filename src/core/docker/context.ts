@@ -10,7 +10,7 @@ import type { EngineClient } from './engine-client.ts';
 import { CliError, EngineError } from './errors.ts';
 import type { FlagValues } from './flags.ts';
 import { MESSAGES } from './messages.ts';
-import { InterruptHandler } from './patience.ts';
+import { InterruptHandler } from './interrupts.ts';
 import { parseHost } from './values/host.ts';
 
 /** The arguments, configuration and engine connection of a running command. */

@@ -4,18 +4,18 @@ import type { Process } from '../sim/process.ts';
 import type { Program, Sys } from '../sim/sys.ts';
 import type { Command, Flag, Group } from './command.ts';
 import { FIRST_COMMANDS } from './commands/first-commands.ts';
-import { treeOf } from './commands/outline.ts';
+import { treeOf } from './commands/base-tree.ts';
 import { completeWord } from './complete.ts';
-import { composePlugin } from './compose-plugin/late.ts';
+import { composePlugin } from './compose-plugin/lazy.ts';
 import { engineForHelp, openContext, type DockerOptions } from './connection.ts';
 import type { CommandContext } from './context.ts';
 import { EngineClient } from './engine-client.ts';
 import { CliError } from './errors.ts';
 import { FlagError, parseFlags, type FlagValues, type ParsedArguments } from './flags.ts';
 import { commandHelp, groupHelp, topHelp, type CommandTree } from './help.ts';
-import { allCommands, firstLists } from './late.ts';
+import { allCommands, firstLists } from './lazy.ts';
 import { runWithLatency } from './run.ts';
-import { isHiddenBySwarm } from './swarm-needs.ts';
+import { isHiddenBySwarm } from './swarm-requirements.ts';
 import { LOCAL_HOST } from './values/host.ts';
 
 /** Source: logrus ParseLevel. */

@@ -4,8 +4,8 @@ import type { Sys } from '../sim/sys.ts';
 import type { DockerOptions } from './connection.ts';
 import { CliError } from './errors.ts';
 import { MESSAGES } from './messages.ts';
-import { COMMAND_LATENCY_MS } from './own-time.ts';
-import { ForcedExit } from './patience.ts';
+import { COMMAND_LATENCY_MS } from './latency.ts';
+import { ForcedExit } from './interrupts.ts';
 
 /** The budget cost of one docker command, including the engine's work (see sim/budget.ts). */
 const STEPS_PER_COMMAND = 400;

@@ -10,7 +10,7 @@ import type { Dialect } from '../classic/dialect.ts';
 import { classicSoftware } from '../classic/lazy.ts';
 import type { DiscoveryService } from '../classic/services/discovery-service.ts';
 import type { DockerOptions } from '../docker/connection.ts';
-import { composeProgram, dockerProgram } from '../docker/late.ts';
+import { composeProgram, dockerProgram } from '../docker/lazy.ts';
 import { MissingProgram } from '../programs/missing.ts';
 import { busyboxPrograms, inetutils, packageManagers, processFinders, shellPrograms } from '../programs/table.ts';
 import { startLoginShell, type ShellState } from '../shell/shell.ts';

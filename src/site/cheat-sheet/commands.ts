@@ -1,6 +1,6 @@
 import type { SheetCommand, SheetFlag, Topic } from '../../app/course/catalog/cheat-sheet.ts';
 import type { Command, Flag } from '../../core/docker/command.ts';
-import { treeOf } from '../../core/docker/commands/outline.ts';
+import { treeOf } from '../../core/docker/commands/base-tree.ts';
 import { COMMAND_TREE } from '../../core/docker/commands/tree.ts';
 import { COMMANDS as COMPOSE_COMMANDS, GLOBAL_FLAGS } from '../../core/docker/compose-plugin/commands/tree.ts';
 import { FlagError, parseFlags, type ParsedArguments } from '../../core/docker/flags.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import '../../../src/common/eager-world.ts';
 import type { ApiHandler, ApiRequest, StreamChunk } from '../../../src/core/api/wire/http.ts';
-import { dockerProgram } from '../../../src/core/docker/late.ts';
+import { dockerProgram } from '../../../src/core/docker/lazy.ts';
 import { LEFT_OUT } from '../../../src/core/docker/commands/left-out.ts';
-import { treeOf } from '../../../src/core/docker/commands/outline.ts';
+import { treeOf } from '../../../src/core/docker/commands/base-tree.ts';
 import { COMMAND_TREE } from '../../../src/core/docker/commands/tree.ts';
 import { v1_12_0_rc1 } from '../../../src/core/era/v1.12.0-rc1.ts';
 import { v28_2 } from '../../../src/core/era/v28.2.ts';

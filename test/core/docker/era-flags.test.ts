@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Command } from '../../../src/core/docker/command.ts';
-import { treeOf } from '../../../src/core/docker/commands/outline.ts';
+import { treeOf } from '../../../src/core/docker/commands/base-tree.ts';
 import { COMMAND_TREE } from '../../../src/core/docker/commands/tree.ts';
 import { oldTree } from '../../../src/core/docker/v1.12/tree.ts';
 import type { EraId } from '../../../src/core/era/era.ts';

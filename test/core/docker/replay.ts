@@ -1,6 +1,6 @@
 import '../../../src/common/eager-world.ts';
 import type { ApiHandler, ApiRequest, ApiResponse, StreamChunk } from '../../../src/core/api/wire/http.ts';
-import { dockerProgram } from '../../../src/core/docker/late.ts';
+import { dockerProgram } from '../../../src/core/docker/lazy.ts';
 import { v28_2 } from '../../../src/core/era/v28.2.ts';
 import type { Era } from '../../../src/core/era/era.ts';
 import { Files } from '../../../src/core/sim/fs/files.ts';

@@ -1,6 +1,6 @@
 import { LAZY_MODULES } from '../../../common/lazy-modules.ts';
 import { classicSoftware } from '../../../core/classic/lazy.ts';
-import { allCommands, dockerClient, firstLists, oldClient } from '../../../core/docker/late.ts';
+import { allCommands, dockerClient, firstLists, oldClient } from '../../../core/docker/lazy.ts';
 import { containerCode, daemonApi } from '../../../core/engine/daemon/late.ts';
 import { publicImages } from '../../../core/engine/registry/late.ts';
 import { eraOf } from '../../../core/era/eras.ts';

@@ -5,7 +5,7 @@ import type { CommandContext } from '../context.ts';
 import { CliError, EngineError } from '../errors.ts';
 import { readFileOrStdin } from '../files.ts';
 import type { Process } from '../../sim/process.ts';
-import { formatInfo, type InfoMessage } from './note.ts';
+import { formatInfo, type InfoMessage } from './info-message.ts';
 import { prompt } from './prompt.ts';
 
 /** Source: docker/cli cli/command/registry/login.go; recorded by test/core/docker/real-client (login). */

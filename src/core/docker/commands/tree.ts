@@ -65,7 +65,7 @@ import { promote as nodePromote } from './node/promote.ts';
 import { ps as nodePs } from './node/ps.ts';
 import { rm as nodeRm } from './node/rm.ts';
 import { update as nodeUpdate } from './node/update.ts';
-import { BASE_TREE } from './outline.ts';
+import { BASE_TREE } from './base-tree.ts';
 import { create as secretCreate } from './secret/create.ts';
 import { inspect as secretInspect } from './secret/inspect.ts';
 import { ls as secretLs } from './secret/ls.ts';

@@ -1,6 +1,6 @@
 import { sleep, type Process } from '../../sim/process.ts';
 import { CliError, EngineError } from '../errors.ts';
-import { isTermination } from '../patience.ts';
+import { isTermination } from '../interrupts.ts';
 import { containersOf, shortName } from './containers.ts';
 import { LogPrinter } from './log-printer.ts';
 import { Monitor } from './monitor.ts';

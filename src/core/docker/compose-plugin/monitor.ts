@@ -5,7 +5,7 @@ import { sleep, type Process } from '../../sim/process.ts';
 import { jsonLines } from '../commands/json-lines.ts';
 import { encodeFilters, type Query } from '../engine-client.ts';
 import { CliError, EngineError } from '../errors.ts';
-import { parseTimestamp } from '../format/moment.ts';
+import { parseTimestamp } from '../format/timestamp.ts';
 import { LABEL, shortName, type Container } from './containers.ts';
 import type { LogPrinter } from './log-printer.ts';
 import type { Jobs } from './parallel.ts';

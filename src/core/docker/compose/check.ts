@@ -21,7 +21,7 @@ import {
 } from './load.ts';
 import { misreadValues, type Misread } from './misread.ts';
 import { checkReferences } from './objects.ts';
-import { atPath, errorPathOf, type KeyPath } from './place.ts';
+import { atPath, errorPathOf, type KeyPath } from './key-path.ts';
 import { StackName } from './stack-name.ts';
 import type { ComposeFile } from './types.ts';
 import { YamlLines } from './yaml/lines.ts';

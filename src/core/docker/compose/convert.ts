@@ -17,7 +17,7 @@ import type {
 } from '../../api/wire/service.ts';
 import { effectiveCapabilities } from '../values/capabilities.ts';
 import { mountsOf } from './mounts.ts';
-import { atPath } from './place.ts';
+import { atPath } from './key-path.ts';
 import type { StackName } from './stack-name.ts';
 import type {
 	ComposeFile,

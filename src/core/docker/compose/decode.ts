@@ -1,8 +1,8 @@
 import { CliError, ValueError } from '../errors.ts';
 import { parseBytes, parseDurationNs } from '../format/go-values.ts';
-import { withErrorPath } from './place.ts';
+import { withErrorPath } from './key-path.ts';
 import type { Field, ScalarKind, Shape } from './shapes.ts';
-import { TRANSFORMERS } from './specials.ts';
+import { TRANSFORMERS } from './transformers.ts';
 import { goString, goTypeName, type Decoded } from './values.ts';
 import { Float } from './yaml/scalar.ts';
 import { isMap, type Yaml, type YamlMap } from './yaml/read.ts';

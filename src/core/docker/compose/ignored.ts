@@ -1,4 +1,4 @@
-import type { KeyPath } from './place.ts';
+import type { KeyPath } from './key-path.ts';
 import { isMap, type Yaml, type YamlMap } from './yaml/read.ts';
 
 /** Compose options that `stack deploy` ignores with a warning. Source: docker/cli cli/compose/types. */

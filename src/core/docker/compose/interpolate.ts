@@ -1,6 +1,6 @@
 import { CliError } from '../errors.ts';
 import { goQuote } from '../../formats/go-quote.ts';
-import { atPath, type KeyPath } from './place.ts';
+import { atPath, type KeyPath } from './key-path.ts';
 import { substitute, InterpolationError, type Lookup } from './template.ts';
 import { Float } from './yaml/scalar.ts';
 import { emptyMap, isMap, type Yaml, type YamlMap } from './yaml/read.ts';

@@ -5,7 +5,7 @@ import type { Process } from '../../sim/process.ts';
 import { decode } from './decode.ts';
 import { interpolate } from './interpolate.ts';
 import { mergeFiles } from './merge.ts';
-import { atPath, withErrorPath, runAtPath } from './place.ts';
+import { atPath, withErrorPath, runAtPath } from './key-path.ts';
 import { composeSchema } from './schema.ts';
 import { FILE_OBJECT, NETWORK, SERVICE, VOLUME } from './shapes.ts';
 import type { ComposeFile, External, FileObjectConfig, NetworkConfig, ServiceConfig, VolumeConfig } from './types.ts';

@@ -1,6 +1,6 @@
 // Detects values that Docker silently accepts but that are almost certainly mistakes.
 import { mapStrings } from './interpolate.ts';
-import type { KeyPath } from './place.ts';
+import type { KeyPath } from './key-path.ts';
 import type { YamlMap } from './yaml/read.ts';
 
 /** Matches the valid constraint keys. Swarm accepts other keys too, but then no node matches (swarm/constraint.ts). */

@@ -1,6 +1,6 @@
 import { CliError } from '../errors.ts';
 import type { Mount } from '../../api/wire/service.ts';
-import { atPath } from './place.ts';
+import { atPath } from './key-path.ts';
 import type { StackName } from './stack-name.ts';
 import type { ServiceVolumeConfig, VolumeConfig } from './types.ts';
 

@@ -10,7 +10,7 @@ import type { SecretSpec } from '../../api/wire/secret.ts';
 import type { ConfigReference, SecretReference } from '../../api/wire/service.ts';
 import type { FileReference } from '../values/file-reference.ts';
 import type { Process } from '../../sim/process.ts';
-import { atPath } from './place.ts';
+import { atPath } from './key-path.ts';
 import type { StackName } from './stack-name.ts';
 import type { ComposeFile, FileObjectConfig, FileReferenceConfig, ServiceConfig } from './types.ts';
 

@@ -1,7 +1,7 @@
 import { ValueError } from '../errors.ts';
 import { parseDurationNs } from '../format/go-values.ts';
 import { parsePortMapping } from '../values/port.ts';
-import type { KeyPath } from './place.ts';
+import type { KeyPath } from './key-path.ts';
 import type { JsonType, Schema } from './schema.ts';
 
 /**

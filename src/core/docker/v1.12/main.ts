@@ -8,7 +8,7 @@ import { openContext, type DockerOptions } from '../connection.ts';
 import { EngineClient } from '../engine-client.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
-import { allCommands } from '../late.ts';
+import { allCommands } from '../lazy.ts';
 import { runWithLatency } from '../run.ts';
 import { LOCAL_HOST } from '../values/host.ts';
 import { allGroups, swarmGroupNamed, type OldGroup } from './groups.ts';

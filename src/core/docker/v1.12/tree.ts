@@ -1,7 +1,7 @@
 import type { EraId } from '../../era/era.ts';
 import { isInEra } from '../../era/rows.ts';
 import type { Command } from '../command.ts';
-import { BASE_TREE } from '../commands/outline.ts';
+import { BASE_TREE } from '../commands/base-tree.ts';
 import type { CommandTree } from '../help.ts';
 import { allGroups, commandForEra } from './groups.ts';
 import { info } from './info.ts';

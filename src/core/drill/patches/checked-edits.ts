@@ -1,4 +1,4 @@
-import type { KeyPath } from '../../docker/compose/place.ts';
+import type { KeyPath } from '../../docker/compose/key-path.ts';
 import type { Source } from '../input.ts';
 import type { StackFile } from '../stack/stack-file.ts';
 import { differences } from './differences.ts';

@@ -1,4 +1,4 @@
-import type { KeyPath } from '../../docker/compose/place.ts';
+import type { KeyPath } from '../../docker/compose/key-path.ts';
 
 function entriesIn(value: unknown): Map<string, unknown> | undefined {
 	if (value instanceof Map) return value as Map<string, unknown>;

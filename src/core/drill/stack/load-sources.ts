@@ -1,5 +1,5 @@
 import { checkStack, deployErrors, tryLoading, undefinedName, type DeployContext } from '../../docker/compose/check.ts';
-import { errorPathOf } from '../../docker/compose/place.ts';
+import { errorPathOf } from '../../docker/compose/key-path.ts';
 import type { ComposeFile } from '../../docker/compose/types.ts';
 import { CliError } from '../../docker/errors.ts';
 import { HOME } from '../../world/file-inputs.ts';

@@ -1,6 +1,6 @@
 import { mapStrings } from '../../docker/compose/interpolate.ts';
 import { parseCompose, type ComposeSources } from '../../docker/compose/load.ts';
-import type { KeyPath } from '../../docker/compose/place.ts';
+import type { KeyPath } from '../../docker/compose/key-path.ts';
 import { plainOut, printCompose } from '../../docker/compose/print.ts';
 import type { ComposeFile } from '../../docker/compose/types.ts';
 import { YamlLines } from '../../docker/compose/yaml/lines.ts';

@@ -1,4 +1,4 @@
-import type { KeyPath } from '../../docker/compose/place.ts';
+import type { KeyPath } from '../../docker/compose/key-path.ts';
 import { isMap, type Yaml } from '../../docker/compose/yaml/read.ts';
 import { DurationError, parseGoDuration } from '../../formats/go-duration.ts';
 import { nearestWord } from '../../lesson/lesson-error.ts';

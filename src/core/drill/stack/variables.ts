@@ -1,5 +1,5 @@
 import { mapStrings } from '../../docker/compose/interpolate.ts';
-import type { KeyPath } from '../../docker/compose/place.ts';
+import type { KeyPath } from '../../docker/compose/key-path.ts';
 import type { YamlMap } from '../../docker/compose/yaml/read.ts';
 import { readDotenv } from '../../docker/compose-plugin/project/dotenv.ts';
 import { asLimitError } from '../../sim/limits/limits.ts';

@@ -1,7 +1,7 @@
 import type { Config } from '../../../api/wire/config.ts';
 import { fromBase64 } from '../../../formats/base64.ts';
 import { goTimeString } from '../../../formats/go-time.ts';
-import { inspectCommand, prettyLabels } from '../swarm-data.ts';
+import { inspectCommand, prettyLabels } from '../secrets-configs.ts';
 
 export const inspect = inspectCommand('config', describe);
 

@@ -1,5 +1,5 @@
 import type { Config } from '../../../api/wire/config.ts';
-import { dataColumns, listCommand } from '../swarm-data.ts';
+import { dataColumns, listCommand } from '../secrets-configs.ts';
 
 export const configColumns = dataColumns<Config>();
 

@@ -5,7 +5,7 @@ import { Signal, type Process, type SignalName } from '../../../sim/process.ts';
 import { detachKeys } from '../../../api/wire/detach-keys.ts';
 import { DetachDetector } from '../../values/detach-keys.ts';
 import { CliError } from '../../errors.ts';
-import { isTermination } from '../../patience.ts';
+import { isTermination } from '../../interrupts.ts';
 
 /** Thrown when the user types the detach key sequence. If uncaught, it makes the command fail. */
 export class DetachedError extends CliError {

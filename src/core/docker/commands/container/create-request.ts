@@ -21,7 +21,7 @@ import {
 	storageOptions
 } from './host-flags.ts';
 import { checkMac, endpointsOf, networkMode } from './network-flags.ts';
-import { errorWithHelp } from './refusal.ts';
+import { errorWithHelp } from './error-with-help.ts';
 import { securityOptionsOf } from './security-options.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { exactArgs, type Command } from '../../command.ts';
 import { LOGS_SINCE, LOGS_TAIL } from '../logs-flags.ts';
-import { parseTimestamp } from '../../format/moment.ts';
+import { parseTimestamp } from '../../format/timestamp.ts';
 import { copyOutput } from './attach-io.ts';
 import { inspectContainer } from '../../inspect-container.ts';
 

@@ -1,3 +1,3 @@
-import { stopCommand } from './stopping.ts';
+import { stopCommand } from './stop-command.ts';
 
 export const restart = stopCommand('restart', 'Restart one or more containers');

@@ -9,7 +9,7 @@ import { platformQuery, refuseContentTrust } from '../image/platform.ts';
 import { pullImage } from '../image/pull.ts';
 import { checkDetachKeys, DetachedError, attachStreams } from './attach-io.ts';
 import { createRequestOf } from './create-request.ts';
-import { errorWithHelp } from './refusal.ts';
+import { errorWithHelp } from './error-with-help.ts';
 import { RUN_FLAGS } from './run-flags.ts';
 import { watchExit } from './wait-request.ts';
 

@@ -6,7 +6,7 @@ import { inBackground, type BackgroundTask } from '../../background.ts';
 import type { CommandContext } from '../../context.ts';
 import { CliError } from '../../errors.ts';
 import { shortId } from '../../format/units.ts';
-import { isTermination } from '../../patience.ts';
+import { isTermination } from '../../interrupts.ts';
 import { jsonLines } from '../json-lines.ts';
 
 /** One container in the output of `docker stats`. */

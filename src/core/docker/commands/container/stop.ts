@@ -1,3 +1,3 @@
-import { stopCommand } from './stopping.ts';
+import { stopCommand } from './stop-command.ts';
 
 export const stop = stopCommand('stop', 'Stop one or more running containers');

@@ -1,4 +1,4 @@
-import { buildPlugin } from '../../build-plugin/late.ts';
+import { buildPlugin } from '../../build-plugin/lazy.ts';
 import { exactArgs, NO_ARGS, type Command, type Flag, type FlagType } from '../../command.ts';
 import { NO_CONTENT_TRUST } from '../removed-flags.ts';
 

@@ -6,7 +6,7 @@ import type { CommandContext } from '../../context.ts';
 import type { Process } from '../../../sim/process.ts';
 import type { JsonMessage } from '../../../api/wire/image.ts';
 import { jsonLines } from '../json-lines.ts';
-import { formatInfo } from '../note.ts';
+import { formatInfo } from '../info-message.ts';
 import { NO_CONTENT_TRUST } from '../removed-flags.ts';
 import { platformJson, refuseContentTrust } from './platform.ts';
 import { showProgress } from './progress-stream.ts';

@@ -3,7 +3,7 @@ import { humanSize, shortId } from '../../format/units.ts';
 import type { ImageSummary, ManifestSummary } from '../../../api/wire/image.ts';
 import { byteLength } from '../../../sim/utf8.ts';
 import type { Process } from '../../../sim/process.ts';
-import { infoPrefix } from '../note.ts';
+import { infoPrefix } from '../info-message.ts';
 
 /** ANSI colour codes. Source: clients 28.2.2 and 29.5.2; docker/cli cli/command/image/tree.go, internal/tui. */
 const COLORS = {

@@ -1,6 +1,6 @@
 import type { Secret } from '../../../api/wire/secret.ts';
 import { goTimeString } from '../../../formats/go-time.ts';
-import { inspectCommand, prettyLabels } from '../swarm-data.ts';
+import { inspectCommand, prettyLabels } from '../secrets-configs.ts';
 
 export const inspect = inspectCommand('secret', describe);
 

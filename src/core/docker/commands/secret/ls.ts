@@ -1,5 +1,5 @@
 import type { Secret } from '../../../api/wire/secret.ts';
-import { dataColumns, listCommand } from '../swarm-data.ts';
+import { dataColumns, listCommand } from '../secrets-configs.ts';
 
 export const secretColumns = dataColumns<Secret>([
 	{ name: 'Driver', header: 'DRIVER', value: ({ object }) => object.Spec.Driver?.Name ?? '' }

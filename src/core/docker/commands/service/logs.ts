@@ -3,7 +3,7 @@ import { LOGS_SINCE, LOGS_TAIL } from '../logs-flags.ts';
 import type { CommandContext } from '../../context.ts';
 import { isNotFound } from '../../context.ts';
 import { CliError } from '../../errors.ts';
-import { parseTimestamp } from '../../format/moment.ts';
+import { parseTimestamp } from '../../format/timestamp.ts';
 import { shortId } from '../../format/units.ts';
 import type { Service } from '../../../api/wire/service.ts';
 import type { Task } from '../../../api/wire/task.ts';

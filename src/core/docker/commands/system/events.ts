@@ -2,7 +2,7 @@ import { INSPECT_FORMAT } from '../format-flag.ts';
 import { NO_ARGS, type Command } from '../../command.ts';
 import { CliError } from '../../errors.ts';
 import { encodeFilters } from '../../engine-client.ts';
-import { parseTimestamp } from '../../format/moment.ts';
+import { parseTimestamp } from '../../format/timestamp.ts';
 import { sortedEntries } from '../../format/text.ts';
 import { Template, TemplateError, TemplateSyntaxError } from '../../format/template.ts';
 import type { EventMessage } from '../../../api/wire/system.ts';

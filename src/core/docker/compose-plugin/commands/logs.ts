@@ -1,6 +1,6 @@
 import { ANY_ARGS } from '../../command.ts';
 import { CliError } from '../../errors.ts';
-import { parseTimestamp } from '../../format/moment.ts';
+import { parseTimestamp } from '../../format/timestamp.ts';
 import { containersOf, shortName } from '../containers.ts';
 import { LogPrinter } from '../log-printer.ts';
 import { Monitor } from '../monitor.ts';

@@ -1,7 +1,7 @@
 import { EVENT_ID, getScalarValue, parseEvents, SCALAR_STYLE, YAMLException, type Event } from 'js-yaml';
 import { LIMITS } from '../../../sim/limits/limits.ts';
 import { AliasCounter, type ExpandedSize } from './aliasing.ts';
-import { firstDocument } from './fault.ts';
+import { firstDocument } from './grammar.ts';
 import { Float, resolveScalar, Timestamp, type Scalar } from './scalar.ts';
 
 /** A parsed YAML value. Mappings have a null prototype, so keys such as 'constructor' are safe. */
