@@ -12,7 +12,7 @@ const ENDS_WITH_NAME = new RegExp(`${NAME}(?: file| ?文件)?[:：]?$`);
 const SAVE_AS = /(?:\bsave\b[^.`]* (?:as|to|in)|\bfile (?:called|named)|保存[为到成]) *`([\w./~-]+)`/i;
 const ABOUT_SAVING =
 	/\b(?:sav(?:e|ed|ing)|creat(?:e|ing)|write|put|paste|copy|add|append|edit|update|change|replace|named?|call(?:ed)?|here(?:['’]s| is)|contents?|following|like this)\b|保存|存为|存成|创建|新建|编写|写入|编辑|修改|添加|追加|内容|如下/i;
-/** Matches false positives: URL fragments, and product names such as Node.js. */
+/** Matches false positives: the part of a URL after its scheme, and product names such as Node.js. */
 const NOT_A_FILE = /^\/\/|^[A-Z]\w+\.js$/;
 
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);

@@ -1,4 +1,4 @@
-// The machines that a post names, with their roles and addresses.
+// Infers a post's machines, with their roles and addresses.
 import { isIpAddress } from '../core/sim/net/ip-address.ts';
 import {
 	CREATED_MACHINE,
@@ -21,13 +21,13 @@ import { commandSteps, type CommandStep, type Step } from './steps.ts';
 import { INIT, JOIN, NEEDS_MANAGER } from './swarm-commands.ts';
 
 export interface NamedMachines {
-	/** The first one is a manager. */
+	/** The first machine is always a manager. */
 	machines: PostMachine[];
-	/** The machine that each prompt, login or address stands for. */
+	/** Maps the host names and addresses used in the post to machine names. */
 	aliases: Map<string, string>;
-	/** The post lists its machines, so a surplus `docker swarm join` doesn't add one. */
+	/** True if the post lists all its machines, so an extra `docker swarm join` doesn't add a machine. */
 	isComplete: boolean;
-	/** The post names more machines than a cluster can have. */
+	/** True if the post names more machines than the limit allows. */
 	hasTooMany: boolean;
 }
 
@@ -44,8 +44,8 @@ export function advertisedAddress(command: string): string | undefined {
 }
 
 /**
- * @param text the whole post, with its long lines cut off
- * @param hinted the `machines` hint, which replaces what the post says
+ * @param text the post's full text, with long lines truncated
+ * @param hinted the machines from the `machines` hint, which override the inferred machines
  */
 export function findMachines(
 	steps: readonly Step[],
@@ -115,11 +115,14 @@ export function findMachines(
 	return { machines, aliases, isComplete, hasTooMany };
 }
 
-/** Machines without an address take those that the post mentions in the first machine's network, so its requests arrive. */
+/**
+ * Assigns unused addresses from the post to machines that have none, so that commands using those addresses work. Only
+ * addresses in the first machine's subnet are considered.
+ */
 export function withRemainingAddresses(machines: readonly PostMachine[], text: string): PostMachine[] {
 	const known = machines[0]!.address ?? /\bcurl .*?\b(192\.168\.\d+\.\d+)/.exec(text)?.[1];
 	const network = known?.replace(/\d+$/, '');
-	// Docker's overlay networks use 10.0.x, and .1 is usually a router.
+	// Skip 10.0.x, which Docker's overlay networks use, and .1, which is usually a router.
 	const remaining = [...new Set(text.replace(/(?:gateway|via |网关).*/gi, '').match(new RegExp(IP_ADDRESS, 'g')))]
 		.filter((one) => network && one.startsWith(network) && isMachineAddress(one) && !/^10\.0\.|\.1$/.test(one))
 		.filter((one) => !machines.some(({ address }) => address === one));
@@ -129,7 +132,10 @@ export function withRemainingAddresses(machines: readonly PostMachine[], text: s
 	});
 }
 
-/** Maps each prompt's name to the machine's name in `docker node ls`, which may differ and is the one that commands need. */
+/**
+ * Maps host names in prompts to node names in `docker node ls`. The two may differ, and Docker commands need the node
+ * name.
+ */
 function promptAliases(
 	commands: readonly CommandStep[],
 	listed: readonly string[],
@@ -153,7 +159,10 @@ function promptAliases(
 	return aliases;
 }
 
-/** Without a `docker node ls`, the names come from the first source that agrees with the prompts. */
+/**
+ * Finds more machine names for a post without `docker node ls` output. Tries several sources, and uses the first that's
+ * consistent with the known names.
+ */
 function otherNames(certain: readonly string[], commands: readonly CommandStep[], text: string): string[] {
 	const script = commands.map(({ summary }) => summary).join('\n');
 	const operands = namesMatching(NODE_OPERAND, text).filter((name) => !isPlaceholder(name));
@@ -173,7 +182,9 @@ function otherNames(certain: readonly string[], commands: readonly CommandStep[]
 	return certain.length < 2 || agrees(used) ? used : [];
 }
 
-/** A line with one machine and one address gives that machine its address, as in a hosts file or a table. */
+/**
+ * Finds machines' addresses in lines that mention exactly one machine and one address, as in a hosts file or a table.
+ */
 function addressesOf(names: readonly string[], text: string): Map<string, string> {
 	const addresses = new Map<string, string>();
 	for (const line of text.split('\n')) {
@@ -182,7 +193,7 @@ function addressesOf(names: readonly string[], text: string): Map<string, string
 		const [name, other] = names.filter((one) => mentions(line, one));
 		if (name && !other && !addresses.has(name)) addresses.set(name, found[0]!);
 	}
-	// Amazon names its machines after their addresses.
+	// EC2 host names contain the address, as in ip-10-0-0-1.
 	for (const name of names) if (/^ip(?:-\d+){4}$/.test(name)) addresses.set(name, name.slice(3).replaceAll('-', '.'));
 	return addresses;
 }

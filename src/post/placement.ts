@@ -1,4 +1,4 @@
-// Gives each command its machines, following who is in the swarm from the top of the post to its end.
+// Assigns each command to machines, tracking swarm membership from the start of the post to the end.
 import { countedWorkers, IP_ADDRESS, roleIn } from './machine-facts.ts';
 import { advertisedAddress, type NamedMachines } from './machines.ts';
 import { mentions, sentencesOf } from './plain-text.ts';
@@ -14,7 +14,7 @@ interface Join {
 	role: Role;
 	/** The machines that the post names for this join. */
 	named: PostMachine[];
-	/** No join with the same role follows before the post uses the swarm. */
+	/** True if this is the last join for its role before the post starts using the swarm. */
 	isLast: boolean;
 }
 
@@ -23,7 +23,7 @@ const SEVERAL =
 	/\b(?:each|every|both|all|workers|nodes|others|managers|machines|servers)\b|每|两|各|所有|分别|其[他它余]/i;
 const AS_ROLE =
 	/worker|(?:as|add|other|additional|more|remaining|second) (?:an? |new )?manager|(?:添加|作为|其他) ?manager/gi;
-/** The words after "on" or "在", or a comment that's only a name. */
+/** Matches text that may name machines: the words after a preposition such as "on" or "在", or a one-word comment. */
 const PLACE =
 	/(?:\b(?:on|from|into) (?:the )?|[在到] ?|^#* ?(?=[\w-]+[:：]?$))[\w-]+(?:(?:,? and |, | ?[、和] ?)[\w-]+)*/gi;
 
@@ -31,7 +31,10 @@ const isForManager = (command: string): boolean =>
 	NEEDS_MANAGER.test(command) || /docker (?:swarm (?!leave|join )|network create)/.test(command);
 const lastSentences = ({ lead }: CommandStep): string => sentencesOf(lead).slice(-2).join('').replaceAll('`', '');
 
-/** The roles for which Docker's output in the post offers each token. A shortened token can have both. */
+/**
+ * Maps each join token in the post's Docker output to its role. An abbreviated token that appears with both roles maps
+ * to ''.
+ */
 function offeredTokens(text: string): Map<string, string> {
 	const roles = new Map<string, string>();
 	for (const [, role = '', token = ''] of text.matchAll(
@@ -50,7 +53,7 @@ export class Placement {
 	private readonly joins = new Map<CommandStep, Join>();
 	/** The current role of each machine that's in the swarm. */
 	private readonly members = new Map<PostMachine, Role>();
-	/** Machines that have joined once, or have a join of their own further down. */
+	/** Machines that have already joined, or have an explicit join command later in the post. */
 	private readonly accountedFor = new Set<PostMachine>();
 	private readonly left = new Set<PostMachine>();
 	private readonly managerBlocks: Set<SourceBlock>;
@@ -76,7 +79,9 @@ export class Placement {
 			this.members.set(machine, machine.role);
 	}
 
-	/** Call this once for each command, in the post's order. */
+	/**
+	 * Returns one action for each machine that runs the command. Must be called once per command, in the post's order.
+	 */
 	place(command: CommandStep): PostCommand[] {
 		const join = this.joins.get(command);
 		const { typed } = command;
@@ -94,7 +99,7 @@ export class Placement {
 		});
 	}
 
-	/** The machines in a step's hint, prompt, login or title. */
+	/** Returns the machines that are explicitly named by a step's hint, prompt, login or title. */
 	stated({ node, block }: Pick<CommandStep, 'node' | 'block'>): PostMachine[] {
 		// Play with Docker's tutorials mark blocks with `.term1`, `.term2` and so on.
 		const terminal = Number(/^\.?term([1-9])$/.exec(block.language)?.[1] ?? 0);
@@ -135,7 +140,7 @@ export class Placement {
 		}
 	}
 
-	/** @param request the latest `docker swarm join-token` */
+	/** @param request the most recent `docker swarm join-token` command */
 	private readJoin(command: CommandStep, request: string): Join {
 		const lead = lastSentences(command);
 		const stated = this.stated(command);
@@ -163,13 +168,13 @@ export class Placement {
 		if (canAdd && role === 'worker') this.addUpTo(this.workerCount ?? (isForSeveral ? 2 : 0), role);
 		const outside = this.machines.filter((one) => !this.members.has(one) && !named.includes(one));
 		const waiting = outside.filter((one) => !this.accountedFor.has(one) && (one.role === role || !this.hasManagerJoin));
-		// Posts show one join, and say "do the same on the others".
+		// The last join also runs on all remaining machines, because posts often just say "do the same on the others".
 		const joiners = isLast ? [...named, ...waiting] : named.length > 0 ? named : waiting.slice(0, 1);
 		if (joiners.length > 0) return joiners;
 		const returning = outside.find((one) => this.left.has(one));
 		if (returning) return [returning];
 		if (canAdd && (role === 'manager' || this.workerCount === undefined)) return [this.add(role)];
-		// Everybody has joined, or will: Docker says so itself.
+		// No machine is left to join. Run the command on a member, so that Docker prints its usual error.
 		return [[...this.members.keys()].at(-1) ?? this.manager];
 	}
 
@@ -180,7 +185,7 @@ export class Placement {
 		const renamed = this.mentionedIn(/^(?:sudo )?hostname(?:ctl .*hostname)? (\S+)/.exec(summary)?.[1] ?? '');
 		if (renamed.length > 0) return renamed;
 		const isLeave = LEAVE.test(summary);
-		// "See the tasks on worker1" doesn't say where a manager's command runs.
+		// Run manager commands on a manager, even if the text mentions a worker ("See the tasks on worker1").
 		if (isForManager(summary) || (!isLeave && lead === block.lead && this.managerBlocks.has(block)))
 			return [this.manager];
 		const sentences = lastSentences(command);
@@ -193,7 +198,7 @@ export class Placement {
 		return [workers.find((one) => removed.includes(one)) ?? workers.at(-1) ?? this.manager];
 	}
 
-	/** Notes what a command changes about the swarm's members. */
+	/** Updates the swarm's membership and roles after a command. */
 	private follow(command: CommandStep, machine: PostMachine): void {
 		const { summary } = command;
 		const role = INIT.test(summary) ? 'manager' : this.joins.get(command)?.role;
@@ -219,7 +224,7 @@ export class Placement {
 		for (let n = this.machines.filter((one) => one.role === role).length; n < count; n++) this.add(role);
 	}
 
-	/** Adds a machine that the post uses without naming it. At the limit, the last machine stands in. */
+	/** Adds a machine with a generated name. If the cluster is full, returns the last machine instead. */
 	private add(role: Role): PostMachine {
 		const { machines } = this;
 		let n = 1;

@@ -1,4 +1,4 @@
-// From a post's text to its cluster and buttons. docs/posts.md has the rules for authors.
+// Derives a cluster and runnable blocks from a post's text. docs/posts.md describes the rules for authors.
 import { baseName } from './file-names.ts';
 import { HintReader, splitHintComments } from './hints.ts';
 import { followLogins } from './logins.ts';
@@ -46,7 +46,10 @@ export function planPost(parts: readonly PostPart[]): PostPlan {
 	};
 }
 
-/** The block on a machine that the reader has chosen. What it did on each of several machines, it does once. */
+/**
+ * Returns a copy of the block that runs on the given machine. An action that was repeated on several machines runs only
+ * once.
+ */
 export function onMachine(block: PostBlock, machine: string): PostBlock {
 	const actions: PostAction[] = [];
 	for (const [i, action] of block.actions.entries()) {
@@ -62,7 +65,10 @@ export function onMachine(block: PostBlock, machine: string): PostBlock {
 	return { ...block, actions };
 }
 
-/** The code blocks with their hints, and the text in which to look for machines. A `setup:` hint becomes a block of its own. */
+/**
+ * Returns the code blocks with their hints, and the text to search for machine names. Each `setup:` hint becomes a
+ * separate block.
+ */
 function readParts(parts: readonly PostPart[], hints: HintReader): { sources: SourceBlock[]; text: string } {
 	const sources: SourceBlock[] = [];
 	const texts: string[] = [];
@@ -98,7 +104,7 @@ function readParts(parts: readonly PostPart[], hints: HintReader): { sources: So
 
 function actionsByBlock(steps: readonly Step[], placement: Placement): Map<SourceBlock, PostAction[]> {
 	const actions = steps.map((step): PostAction[] => (step.type === 'command' ? placement.place(step) : []));
-	// A file is saved where the next command that mentions it runs, or else where the very next command does.
+	// Save each file on the machine of the next command that mentions it, falling back to the next command.
 	const machinesByWord = new Map<string, string[]>();
 	let next = [placement.machines[0]!.name];
 	for (const [i, step] of [...steps.entries()].reverse()) {

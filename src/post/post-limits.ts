@@ -1,8 +1,13 @@
-/** The reader runs in other people's pages, so patterns only see text of bounded length. docs/posts.md lists these limits. */
+/**
+ * Limits on the text that regexes run on, so that parsing a post can't freeze the host page. docs/posts.md lists them.
+ */
 export const POST_LIMITS = {
-	/** Characters at the start of a line that decide whether it's a prompt, a command or output. */
+	/** How many leading characters are used to classify a line as prompt, command or output. */
 	lineStart: 300,
-	/** Characters at the start of a command in which we look for machines, tokens and files. All of the command runs. */
+	/**
+	 * How many leading characters of a command are searched for machines, tokens and files. The command still runs in
+	 * full.
+	 */
 	commandStart: 1000,
 	/** How many characters at the end of a paragraph are searched for the next block's file or machine. */
 	lead: 400,

@@ -1,6 +1,8 @@
-// A blog post, from its text to what its buttons do. All of it is plain data, because it's sent to the lab's frame.
+// Types for a parsed blog post and its plan. They're plain data, because they're sent to the lab's iframe.
 
-/** One text, code block or hint of a post, read from a page or from Markdown. `line` is only known for files. */
+/**
+ * A paragraph, code block or hint from an HTML or Markdown post. `line` is only set when the post is read from a file.
+ */
 export type PostPart = { line?: number } &
 	/** A paragraph, a heading, an item of a list or a row of a table, with inline code in backticks. */
 	(
@@ -13,32 +15,32 @@ export type PostPart = { line?: number } &
 
 export interface PostMachine {
 	name: string;
-	/** Missing if the post doesn't give one. */
+	/** The machine's IP address, if the post mentions it. */
 	address?: string;
-	/** Its role from the start, or once the post has formed its swarm. */
+	/** The machine's role once the swarm has been formed. */
 	role: 'manager' | 'worker';
 }
 
 export interface PostCluster {
 	/** The first machine is a manager. */
 	machines: PostMachine[];
-	/** False if the post forms the swarm itself. */
+	/** True if the machines start as a swarm. False if the post runs `docker swarm init` itself. */
 	isFormed: boolean;
 }
 
 export interface PostCommand {
 	type: 'command';
 	machine: string;
-	/** Can have the placeholders of lessons, such as `{{worker-token}}`. */
+	/** The command line, which may contain placeholders such as `{{worker-token}}`. */
 	text: string;
-	/** What's typed into the running command, such as a shell in a container. */
+	/** Lines of input for the running command, such as an interactive shell in a container. */
 	typed?: string[];
 }
 
 export interface PostFile {
 	type: 'file';
 	machine: string;
-	/** A relative name is saved in the terminal's current directory. */
+	/** The file's path. A relative path is resolved against the terminal's current directory. */
 	name: string;
 	text: string;
 }
@@ -47,16 +49,16 @@ export type PostAction = PostCommand | PostFile;
 
 /** A code block that gets a button. */
 export interface PostBlock {
-	/** The index of its `PostPart`. */
+	/** The index of the block in the post's parts. */
 	part: number;
 	actions: PostAction[];
-	/** The author's hidden commands, which run once, before the actions. */
+	/** Hidden setup commands, which run once before the actions. */
 	setup: PostAction[];
-	/** The author has marked it as a block that fails. */
+	/** True if the author expects the block to fail (the `fails` hint). */
 	mayFail: boolean;
 }
 
-/** A hint that can't be followed, or with `too-many`, one that the post needs. */
+/** An invalid or unused hint. `too-many` means that the post has too many machines and needs a `machines` hint. */
 export interface HintProblem {
 	part: number;
 	kind: 'unknown' | 'value' | 'no-block' | 'too-many';

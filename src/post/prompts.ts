@@ -8,7 +8,7 @@ export interface PromptedLine {
 	text: string;
 }
 
-/** The first group is the machine. */
+/** Patterns for shell prompts. The first capture group is the host name. */
 const PROMPTS: readonly RegExp[] = [
 	/^\[[\w.-]+@([\w-]+)(?![\w-])[^\]]*\] ?[$#]\s*/, // [root@host ~]#
 	/^[\w.-]+@([\w-]+)(?:\.[\w.-]*)?(?:[: ] ?[^\s$#]*)?(?: \([\w/-]+\))? ?[$#%>](?:\s+|$|(?=docker|sudo ))/, // me@host:~$
@@ -29,7 +29,7 @@ const INNER_PROMPT =
 	/^(?:\/\S* [#$]|\w+@[\da-f]{12}:\S*[#$]|\[\w+@[\da-f]{12} \S+\][#$]|(?:ba)?sh-[\d.]+[#$]|[\w.]+:\d+>|\w+=[#>]|mysql>|MariaDB \S+>)(?: +|$)/;
 const PLAY_WITH_DOCKER = /^\[([\w-]+)\] \(local\) \w+@([\d.]+) /;
 
-/** Splits a line at a prompt that can't be anything else. */
+/** Splits a line into its prompt and command. Returns undefined unless the line starts with an unambiguous prompt. */
 export function splitPrompt(written: string): PromptedLine | undefined {
 	const line = written.trimStart().replace(ENVIRONMENT, '');
 	const start = lineStart(line);
@@ -41,13 +41,19 @@ export function splitPrompt(written: string): PromptedLine | undefined {
 	return undefined;
 }
 
-/** `#`, `%` and `>` also begin comments and output, so they're only prompts before a well-known program. */
+/**
+ * Splits a line at a `#`, `%` or `>` prompt. These also start comments and output, so they only count before a known
+ * command.
+ */
 export function splitAmbiguousPrompt(line: string): PromptedLine | undefined {
 	const text = line.replace(AMBIGUOUS_PROMPT, '');
 	return text !== line && isKnownCommand(text) ? { prompt: line[0]!, node: '', text } : undefined;
 }
 
-/** The text after the prompt of a container's shell or a database client. A shell that runs `docker` is a machine's. */
+/**
+ * Returns the text after the prompt of a container's shell or a database client. Returns undefined for `docker`
+ * commands, which are assumed to run on the host.
+ */
 export function typedInside(line: string): string | undefined {
 	const prompt = INNER_PROMPT.exec(lineStart(line))?.[0];
 	return prompt && !line.startsWith('docker', prompt.length) ? line.slice(prompt.length) : undefined;
@@ -55,7 +61,7 @@ export function typedInside(line: string): string | undefined {
 
 export const beginsInside = (code: string): boolean => typedInside(code.trimStart()) !== undefined;
 
-/** Play with Docker's prompt has two lines. The first one is `[node1] (local) root@192.168.0.8 ~`. */
+/** Parses the first line of Play with Docker's two-line prompt, such as `[node1] (local) root@192.168.0.8 ~`. */
 export function promptHeading(line: string): { name: string; address: string } | undefined {
 	const [, name, address = ''] = PLAY_WITH_DOCKER.exec(line) ?? [];
 	return name ? { name, address } : undefined;

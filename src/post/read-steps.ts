@@ -1,4 +1,4 @@
-// Decides for each code block whether it has commands, is a file, or is only there to be read.
+// Classifies each code block as commands to run, a file to save, or neither.
 import { isDockerfile, isShell, isStackFile } from './block-kinds.ts';
 import {
 	asksToAppend,
@@ -21,7 +21,7 @@ import {
 	type Step
 } from './steps.ts';
 
-/** Files that a machine has anyway, or that a post only shows a few lines of. */
+/** Matches system files, which aren't saved: they already exist, and posts usually show only excerpts. */
 const SYSTEM_FILE = /^\/(?:etc\/(?!docker\/|nginx\/|haproxy\/)|proc\/|sys\/|run\/|var\/lib\/|(?:usr\/)?lib\/)/;
 const ELLIPSIS = /^[ \t]*(?:# ?)?[[(]?(?:\.{3,}|…+)[\])]?$/m;
 const DOCKER_OUTPUT = /^(?:(?:Creating|Updating) (?:network|service) |(?:ID|NAME|CONTAINER ID) {2})/m;
@@ -49,7 +49,7 @@ class StepReader {
 		if (!isSession && this.readFileAndSession(block)) return;
 		const file = hints.run && !hints.file ? undefined : this.fileIn(block, isSession, above);
 		if (file) {
-			// The Save button takes the place of the editor, or of a `cat` that would find no file yet.
+			// Drop the preceding editor or `cat` command, because the Save button replaces it.
 			if (above && this.shownBy(above) === file.name) file.node = this.steps.pop()!.node;
 			this.addFile(file);
 			return;
@@ -59,7 +59,7 @@ class StepReader {
 		for (const command of commands) this.addCommand(command);
 	}
 
-	/** Reads a block that begins with a stack file and goes on with prompts. @returns false for any other block */
+	/** Handles a block that contains a stack file followed by commands. Returns false for any other block. */
 	private readFileAndSession(block: SourceBlock): boolean {
 		const lines = block.code.split('\n');
 		const end = lines.findIndex((line) => /^\S/.test(line) && splitPrompt(line));
@@ -89,7 +89,10 @@ class StepReader {
 		this.steps.push(command);
 	}
 
-	/** The file whose contents follow a command such as `vim x` or `cat x`. */
+	/**
+	 * Returns the file named by a command such as `vim x` or `cat x`, if the following text should be saved as its
+	 * content.
+	 */
 	private shownBy({ summary }: CommandStep): string | undefined {
 		const printed = fileNameIn(/^(?:sudo )?(?:cat|more) (\S+)$/.exec(summary)?.[1] ?? '');
 		const name = printed && !this.written.has(baseName(printed)) ? printed : editedFile(summary);
@@ -119,14 +122,17 @@ class StepReader {
 
 const isYaml = (name: string): boolean => /\.ya?ml$/.test(name);
 
-/** Saving a few lines of a stack file or Dockerfile would destroy the rest of it. */
+/** Returns true if the code is only part of a stack file or Dockerfile. Saving it would overwrite the complete file. */
 function isExcerpt(name: string, code: string): boolean {
 	if (name.includes('Dockerfile')) return !isDockerfile(code);
 	if (!isYaml(name) || /^ *services:/m.test(code)) return false;
 	return /compose|stack/.test(baseName(name)) || /^ *(?:deploy|image|replicas):/m.test(code) || !code.includes(':');
 }
 
-/** A stack file gets its name from the next `docker stack deploy`, unless the post has saved that file under its name. */
+/**
+ * Renames each tentatively named stack file to match the next `docker stack deploy`, unless a file with that name was
+ * saved since the previous deploy.
+ */
 function nameStackFiles(steps: readonly Step[]): void {
 	const deployed = steps.map((step) => (step.type === 'command' ? deployedFile(step.summary) : undefined));
 	const used = new Set(steps.flatMap((step) => (step.type === 'command' ? step.summary.split(/[ =]/) : [])));

@@ -1,4 +1,4 @@
-// The commands of a block, before they have their machines.
+// Extracts a code block's commands, before they're assigned to machines.
 import { SCRIPT_NAMES } from '../core/lesson/parse/fence-names.ts';
 import type { BlockHints } from './hints.ts';
 import { isKnownCommand } from './line-kinds.ts';
@@ -10,25 +10,25 @@ import { withoutAddressPlaceholders } from './values.ts';
 export interface CommandStep {
 	type: 'command';
 	text: string;
-	/** See `summaryOf`. Patterns are matched against this rather than the whole text. */
+	/** A shortened, single-line form of the command, used for pattern matching (see `summaryOf`). */
 	summary: string;
 	prompt: string;
 	/** The machine in the prompt or the last login, or ''. */
 	node: string;
 	output: string;
 	typed?: string[];
-	/** The comments above and after the command, or else the paragraph above the block. */
+	/** Text that describes the command: its trailing comment, the comment above it, or the paragraph above the block. */
 	lead: string;
 	block: SourceBlock;
 }
 
 export interface FileStep {
 	type: 'file';
-	/** '' for a stack file that's still waiting for the name in a `docker stack deploy`. */
+	/** The file name, or '' for a stack file that will be named after a later `docker stack deploy`. */
 	name: string;
 	text: string;
 	node: string;
-	/** The name only comes from a sentence, so a `docker stack deploy` can overrule it. */
+	/** True if the name is only a guess from the prose, which a later `docker stack deploy` can override. */
 	isTentative?: boolean;
 	block: SourceBlock;
 }
@@ -49,7 +49,10 @@ export const OPENS_SHELL = /docker (?:container )?(?:exec|run) (?!.*-d\b)(?=.*-(
 const USAGE =
 	/\s\[(?:[A-Z]{3}|options|flags|--?[a-z]|\w+\||\p{Script=Han})|\s\(\w+\|\w+\)|^[a-z ]+：|\s(?:COMMAND|SERVICE|NODE)(?: |$)/u;
 const PLACEHOLDER = /<\p{L}[\p{L}\d _/:|.-]*(?<! )>/u;
-/** A lower-case program with arguments or an assignment, without the punctuation of other languages and logs. */
+/**
+ * Matches a plausible command: a lower-case program with arguments, or an assignment. Rejects punctuation that's
+ * typical of source code and logs.
+ */
 const PLAIN_COMMAND = /^(?:[a-z][a-z\d-]*(?: (?![=:|]|(?:the|is|to|not) )\S+)+|\w+=\S+)(?<![;{:,]|\w\.)$/;
 
 export const commandSteps = (steps: readonly Step[]): CommandStep[] => steps.filter((step) => step.type === 'command');
@@ -57,14 +60,14 @@ export const commandSteps = (steps: readonly Step[]): CommandStep[] => steps.fil
 export const isRunByHint = ({ run, setup, on, fails }: BlockHints): boolean => Boolean(run ?? setup ?? on ?? fails);
 
 /**
+ * Returns a block's commands, or [] if it only contains output or usage syntax.
  * @param shell the last command that opened a shell in a container
- * @returns nothing if the block only has output or a command's syntax
  */
 export function readCommands(block: SourceBlock, shell: CommandStep | undefined): CommandStep[] {
 	const isScript = isRunByHint(block.hints);
 	const commands = stepsIn(block.code, block, shell);
 	if (!isScript) return commands.some(isConvincing) && !commands.every(isUsage) ? commands : [];
-	// A hint on Docker's own output is for the join command in it.
+	// If the author marked Docker's output as runnable, run the join command that it contains.
 	const offer = block.code.indexOf('docker swarm join ');
 	return commands.length === 0 && offer >= 0 ? stepsIn(block.code.slice(offer), block, shell).slice(0, 1) : commands;
 }

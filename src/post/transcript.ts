@@ -14,28 +14,37 @@ import {
 export interface TranscriptCommand extends PromptedLine {
 	type: 'command';
 	output: string;
-	/** Lines after the prompt of a program that the command has started. */
+	/** Lines of input for an interactive program that the command started. */
 	typed?: string[];
-	/** Counted from 0 in the block. */
+	/** The 0-based line number within the block. */
 	line: number;
 }
 
-/** `text` is a comment, or output without a command above it. */
+/** An entry of type 'text' is a comment, or output with no preceding command. */
 export type TranscriptEntry = TranscriptCommand | { type: 'text'; text: string; line: number };
 
 interface TranscriptOptions {
-	/** The command that opened a container's shell earlier. It runs again if the block begins inside that shell. */
+	/**
+	 * An earlier command that opened a shell in a container. It's run again if this block starts with that shell's
+	 * prompt.
+	 */
 	shell?: { node: string; text: string } | undefined;
-	/** The author has said that the block is to be run, so a line without a prompt is a command unless it's certainly output. */
+	/**
+	 * True if the author marked the block as runnable. Lines without a prompt then count as commands, unless they're
+	 * clearly output.
+	 */
 	isScript?: boolean;
 }
 
 const JOIN_OFFER = /To add a \w+ to this swarm, run the following|run the following command:$/;
 const SHOWS_YAML = /^(?:sudo +)?(?:cat|vim?|nano) \S+\.ya?ml$/;
-/** A numbered step, a Chinese sentence or vim's last command, below a YAML file. */
+/** Matches lines that end a YAML listing: a numbered step, a Chinese sentence, or vim's `:wq`. */
 const AFTER_YAML = /^(?:\d+[).、）]|\p{Script=Han}|:wq)/u;
 const COMMENT = /^\s*(?:#|\/\/)/;
-/** Each command that never ends costs a search to the end of the block, so we stop searching after this many. */
+/**
+ * Stop looking for continuation lines after this many unterminated commands, because each one scans the rest of the
+ * block.
+ */
 const UNFINISHED_MAX = 10;
 
 export const readTranscript = (code: string, options: TranscriptOptions = {}): TranscriptEntry[] =>
@@ -45,10 +54,10 @@ class TranscriptReader {
 	private readonly lines: string[];
 	private readonly entries: TranscriptEntry[] = [];
 	private readonly hasClearPrompts: boolean;
-	/** True if lines without a prompt are output. */
+	/** True if the block's commands have prompts, so lines without a prompt are output. */
 	private readonly hasPrompts: boolean;
 	private readonly isScript: boolean;
-	/** The index of the last line of output since the last command. */
+	/** The index of the current command's latest output line, or undefined if it has no output yet. */
 	private lastOutput: number | undefined;
 	private unfinished = 0;
 
@@ -59,7 +68,7 @@ class TranscriptReader {
 		const prompted = this.lines.findIndex((line) => splitPrompt(line));
 		const bare = this.lines.findIndex((line, i) => isKnownCommand(line) && !isLikelyOutput(line) && !this.isOffered(i));
 		this.hasClearPrompts = prompted >= 0 && (bare < 0 || prompted < bare);
-		// Among commands without prompts, `# docker …` is a comment.
+		// If other commands have no prompt, treat `# docker …` as a comment rather than a root prompt.
 		this.hasPrompts = this.hasClearPrompts || beginsInside(code) || (bare < 0 && this.lines.some(splitAmbiguousPrompt));
 		if (shell && beginsInside(code))
 			this.entries.push({ type: 'command', prompt: '', node: shell.node, text: shell.text, output: '', line: 0 });
@@ -82,7 +91,7 @@ class TranscriptReader {
 		return last?.type === 'command' ? last : undefined;
 	}
 
-	/** Whether a line is the join command that `docker swarm init` or `join-token` prints. */
+	/** Returns true if the line is the join command in the output of `docker swarm init` or `join-token`. */
 	private isOffered(i: number): boolean {
 		const above = this.lines.slice(Math.max(0, i - 4), i).findLast((line) => line.trim()) ?? '';
 		return this.lines[i]!.includes('swarm join ') && JOIN_OFFER.test(above.trimEnd()) && !COMMENT.test(above);
@@ -108,12 +117,13 @@ class TranscriptReader {
 		if (text.includes('swarm join --token SWMTKN') && /^\s{2}/.test(line) && /swarm (?:init|join-token)/.test(above))
 			return false;
 		if (isKnownCommand(text)) return /^ ?\S/.test(line) || this.lastOutput === undefined;
-		// Docker answers many commands with the name that it was given.
+		// Treat the line as output if it follows output, or repeats an argument: many Docker commands print the name passed
+		// to them.
 		if (this.lastOutput === i - 1 || (above.includes('docker ') && above.split(' ').includes(text))) return false;
 		return this.isScript && this.lastOutput === undefined ? !isCertainOutput(text) : !isLikelyOutput(line);
 	}
 
-	/** @returns the number of lines that the command has */
+	/** Adds a command with its continuation lines, and returns the number of lines consumed. */
 	private addCommand(start: PromptedLine, i: number): number {
 		const lines =
 			this.unfinished < UNFINISHED_MAX ? commandLines(start.text, this.lines, i + 1, this.hasPrompts) : undefined;

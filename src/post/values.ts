@@ -1,17 +1,17 @@
-// Replaces the tokens and addresses that were only right in the author's swarm with placeholders for the real ones.
+// Replaces the author's tokens and addresses with placeholders, which are filled in from the simulated swarm.
 import { roleIn } from './machine-facts.ts';
 import { POST_LIMITS } from './post-limits.ts';
 import type { PostMachine } from './post-types.ts';
 
-/** One argument, in which brackets, quotes and substitutions can have spaces. */
+/** Matches one argument, allowing spaces inside brackets, quotes and substitutions. */
 const ARGUMENT =
 	/(?:<[^<>\n]*>|\[[^[\]\n]*\]|\$\([^()\n]*\)|\{\{[^{}\n]*\}\}|\{[^{}\n]*\}|`[^`\n]*`|"[^"\n]*"|[^\s\\;&|"'])+/.source;
 const TOKEN = new RegExp(String.raw`--token(?:=|[\s\\]+)(${ARGUMENT})`);
 const OWN_ADDRESS = new RegExp(`(--(?:advertise|listen|data-path)-addr(?:=| +))(${ARGUMENT})`, 'g');
 const JOIN_OPTION = new RegExp(`--(?:[a-z-]+-addr|availability)(?:=| +)${ARGUMENT}`, 'g');
-/** What follows `docker swarm join`, up to a comment or the next command. */
+/** Matches the arguments of `docker swarm join`, up to a comment or the next command. */
 const JOIN_ARGUMENTS = /(?<=swarm +join)(?![\w-])(?:\\\n|\$\([^()\n]*\)|<[^<>\n]*>|(?! (?:#|&|\||\d?>))[^\n;])*/;
-/** `<MANAGER-IP>` or `your_server_ip`, but no variable. */
+/** Matches address placeholders such as `<MANAGER-IP>` and `your_server_ip`, but not shell variables. */
 export const ADDRESS_PLACEHOLDER =
 	/<(?:[\w -]*[ _-])?(?:ip|addr|address)(?:[ _-][\w -]*)?>|<\p{Script=Han}+ ?(?:ip|地址)[^<>]*>|(?<=\/\/|addr[ =]|curl )(?:[a-z\d]+[_-])+ip(?:[_-]address)?\b/giu;
 
@@ -27,7 +27,7 @@ function changeStart(command: string, change: (start: string) => string): string
 	return change(start) + command.slice(start.length);
 }
 
-/** `--advertise-addr` and its like can only mean the machine that runs the command. */
+/** Sets `--advertise-addr` and similar flags to the address of the machine that runs the command. */
 export const withOwnAddress = (command: string, machine: string): string =>
 	changeStart(command, (start) =>
 		/^(?:sudo +)?docker +swarm /.test(start)
@@ -39,7 +39,7 @@ export const withOwnAddress = (command: string, machine: string): string =>
 			: start
 	);
 
-/** A `docker swarm join` with the real token and the manager's address, however the post has written or shortened them. */
+/** Rewrites a `docker swarm join` command to use the simulated swarm's token and manager address. */
 export const withRealJoin = (command: string, role: PostMachine['role'], manager: string): string =>
 	changeStart(command, (start) =>
 		start.replace(JOIN_ARGUMENTS, (written) =>
@@ -47,7 +47,10 @@ export const withRealJoin = (command: string, role: PostMachine['role'], manager
 		)
 	);
 
-/** Fills in keys, tokens and addresses in any other command, such as a loop over `ssh` or an assignment. */
+/**
+ * Replaces unlock keys, tokens and addresses in commands other than a plain join, such as an `ssh` loop or a variable
+ * assignment.
+ */
 export function withRealValues(
 	command: string,
 	machines: readonly PostMachine[],

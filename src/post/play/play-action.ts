@@ -7,56 +7,67 @@ import { fullPath } from '../../core/world/file-inputs.ts';
 import type { ActionResult, PostAction, PostCommand, PostFile } from '../post-types.ts';
 import { isSettled, SETTLING_MS } from './settled.ts';
 
-/** The terminals that a post is played in: those of the page, or those of a world in Node. All times are virtual. */
+/** The terminals in which a post is played, either in the browser or in Node. All times are virtual. */
 export interface PostTerminals {
 	readonly cluster: ClusterView;
-	/** Returns once the simulation has the keys. */
+	/** Sends keys, and returns once the simulation has received them. */
 	input(machine: string, keys: string): Play;
-	/** @param isIdle true if there's nothing to watch in the terminal, so that the page can hurry */
+	/**
+	 * Runs the simulation until the condition is true or `ms` have passed.
+	 * @param isIdle true if there's no output worth watching, so the page may fast-forward
+	 */
 	until(isTrue: () => boolean, ms: number, isIdle: boolean): Play<unknown>;
-	/** Whether a program other than the machine's own shell is waiting for input. */
+	/** Returns true if a program other than the machine's shell is waiting for input. */
 	isRead(machine: string): boolean;
 	/** The current directory of the terminal's shell. */
 	folderOf(machine: string): Play<string>;
-	/** @returns why the file can't be saved, if it can't */
+	/** Writes a file. Returns an error message on failure. */
 	writeFile(machine: string, path: string, text: string): Play<string | undefined>;
 }
 
 export interface PlayedAction extends ActionResult {
 	/**
-	 * Why there's no exit code of the command's own. `off`: the machine isn't running. `busy`: no key frees its terminal. `syntax`: the shell
-	 * didn't accept the text. `input`: it's waiting for an answer. `endless`: it runs until it's interrupted. `stuck`: it's waiting for a
-	 * service that can't start. `slow`: it has reached the time limit.
+	 * Why the command has no real exit code:
+	 * - `off`: the machine isn't running.
+	 * - `busy`: the previous program couldn't be stopped.
+	 * - `syntax`: the shell didn't accept the command.
+	 * - `input`: the command is waiting for input.
+	 * - `endless`: the command runs until interrupted.
+	 * - `stuck`: the command is waiting for a service that can't start.
+	 * - `slow`: the command timed out.
 	 */
 	reason?: 'off' | 'busy' | 'syntax' | 'input' | 'endless' | 'stuck' | 'slow';
-	/** Why a file can't be saved. */
+	/** The error message if a file couldn't be saved. */
 	problem?: string;
 }
 
-/** The time that a program gets to react to a key, and between two looks at a running command. */
+/** The polling interval for running commands, in virtual ms. Also the time that a program gets to react to a key. */
 const LOOK_MS = 1000;
 /**
- * How long a command has to stay in the same state before the post goes on without it. ssh and `docker run -it` also read
- * input while they're at work, and an attached container may yet end.
+ * How long a command may stay in each waiting state before playback moves on. `input` is long because ssh and `docker
+ * run -it` read input while still working, and `attached` because the container may still exit.
  */
 const PATIENCE_MS = { input: 30_000, attached: 30_000, endless: 3000, stuck: 30_000 };
 const LIMIT_MS = 300_000;
-/** After this much time, nobody is watching a command any more. */
+/** Commands that run longer than this are fast-forwarded. */
 const WATCHED_MS = 15_000;
-/** Ctrl+C, Ctrl+D, and then what ends less, nano (without saving), vi and telnet. The last keys detach from a container. */
+/**
+ * Keys to try, in order, to quit a program: Ctrl+C, Ctrl+D, the quit keys of less, nano, vi and telnet, and Docker's
+ * detach keys.
+ */
 const QUIT_KEYS = ['\x03', '\x04', 'q', '\x18', 'n', '\x1b', ':q!\r', '\x1d\r', '\x10\x11'];
-/** Sessions can be nested, such as a database's client in a container behind ssh. */
+/** How often to repeat the quit keys. Programs can be nested, such as a database client in a container over ssh. */
 const QUIT_ROUNDS = 4;
 const CLEAR_LINE = '\x05\x15';
 const LEAVES = /^(?:exit|logout)\s*(?:#.*)?$/;
-/** apt asks "Do you want to continue? [Y/n]", and posts take the answer for granted. */
+/** Matches apt commands that ask "Do you want to continue? [Y/n]". We press Enter, because posts omit the answer. */
 const INSTALLS = /^(?:[^\n]*(?:&&|;) *)?(?:sudo +)?apt(?:-get)? +(?:install|upgrade)\b/;
 const INTERRUPTED = 130;
 const DONE: PlayedAction = { status: 'done', code: 0 };
 
 /**
- * Plays one action of a block. Callers play the set-up and then the block's own actions, whether or not they fail.
- * A command that doesn't end is left to the reader, until the next action needs its terminal.
+ * Runs one command or saves one file. A command that doesn't finish is left running until another action needs its
+ * terminal. Callers continue with the next action even after a failure.
  */
 export function* playAction(action: PostAction, terminals: PostTerminals): Play<PlayedAction> {
 	const { machine } = action;
@@ -65,11 +76,11 @@ export function* playAction(action: PostAction, terminals: PostTerminals): Play<
 	if (!(yield* freeTerminal(machine, terminals))) return { status: 'failed', code: 1, reason: 'busy' };
 	if (action.type === 'file') return yield* saveFile(action, terminals);
 	const leaves = LEAVES.test(action.text);
-	// The session that `exit` was meant for has just been closed.
+	// Skip `exit`, because `freeTerminal` has already closed the program that it was meant for.
 	if (leaves && wasBusy) return DONE;
 	yield* waitFor(terminals, () => isSettled(terminals.cluster), SETTLING_MS);
 	const result = yield* runCommand(action, terminals);
-	// `exit` repeats the code of the command before it.
+	// Ignore the status of `exit`, which only repeats that of the previous command.
 	return leaves ? DONE : result;
 }
 
@@ -81,17 +92,17 @@ function* waitFor(terminals: PostTerminals, isTrue: () => boolean, ms: number, i
 const runningOn = (machine: string, { commands }: ClusterView): CommandView | undefined =>
 	commands.findLast((command) => command.machine === machine && command.code === undefined);
 
-/** Waits for a machine that's rebooting. @returns whether it's running */
+/** Waits for a machine to finish rebooting. Returns true if the machine is running. */
 function* waitForMachine(machine: string, terminals: PostTerminals): Play<boolean> {
 	const { machines } = terminals.cluster;
 	if (!machines.has(machine)) return false;
 	const isOn = (): boolean => machines.get(machine)?.power === 'on';
-	// Docker takes a few seconds more to return to its swarm.
+	// After a reboot, give Docker a few seconds to reconnect to the swarm.
 	if (!isOn() && (yield* waitFor(terminals, isOn, SETTLING_MS))) yield* waitFor(terminals, () => false, 5 * LOOK_MS);
 	return isOn() && !machines.get(machine)?.paused;
 }
 
-/** Ends what's running in a terminal. @returns whether the shell has it back */
+/** Quits the program running in a terminal. Returns true if the terminal is back at its shell prompt. */
 function* freeTerminal(machine: string, terminals: PostTerminals): Play<boolean> {
 	const isFree = (): boolean => !runningOn(machine, terminals.cluster);
 	for (let round = 0; round < QUIT_ROUNDS; round++)
@@ -123,7 +134,7 @@ function* runCommand({ machine, text, typed = [] }: PostCommand, terminals: Post
 	yield* terminals.input(machine, keysToRun(fillCommand(text, machine, cluster)));
 	if (text.split('\n').every((line) => /^\s*(?:#|$)/.test(line))) return DONE;
 	if (!(yield* waitFor(terminals, () => own().length > 0, LOOK_MS, false))) {
-		// After an open quote, the shell would take the next command as the rest of this one.
+		// Cancel the line. Otherwise, after an unclosed quote, the shell would treat the next command as its continuation.
 		yield* cancelLine(machine, terminals);
 		return { status: 'failed', code: 2, reason: 'syntax' };
 	}
@@ -136,20 +147,23 @@ function* runCommand({ machine, text, typed = [] }: PostCommand, terminals: Post
 	const reason = yield* waitForEnd(machine, hasEnded, terminals);
 	if (reason) return { status: reason === 'stuck' ? 'failed' : 'stopped', code: INTERRUPTED, reason };
 	const code = own().at(-1)?.code ?? 0;
-	// The swarm, or a machine that's shutting down, only reacts after the command has ended.
+	// Wait briefly for the command's effects, or longer if it shuts the machine down.
 	const shutsDown = code === 0 && /\b(?:reboot|shutdown|poweroff|halt)\s*(?:$|-|now|#)/.test(text);
 	yield* waitFor(terminals, () => cluster.machine(machine).power === 'off', shutsDown ? WATCHED_MS : LOOK_MS / 2);
 	return { status: code === 0 ? 'done' : code === INTERRUPTED ? 'stopped' : 'failed', code };
 }
 
-/** Line breaks and tabs come as a paste, so that the shell neither runs half of the command nor completes a word. */
+/**
+ * Returns the keystrokes that run a command. Text with newlines or tabs is sent as a paste, so that it doesn't trigger
+ * execution or completion.
+ */
 function keysToRun(text: string): string {
 	const line = text.replace(/[^\P{Cc}\n\t]/gu, '').replaceAll('\n', '\r');
-	// After a backslash, the shell asks for one more line.
+	// A trailing backslash needs a second Enter to end the command.
 	return `${CLEAR_LINE}${/[\r\t]/.test(line) ? `\x1b[200~${line}\x1b[201~` : line}${line.endsWith('\\') ? '\r\r' : '\r'}`;
 }
 
-/** @returns why the command hasn't ended, if it hasn't */
+/** Waits for the running command. Returns undefined if it finishes, or the reason for giving up. */
 function* waitForEnd(machine: string, hasEnded: () => boolean, terminals: PostTerminals): Play<PlayedAction['reason']> {
 	let last: keyof typeof PATIENCE_MS | undefined;
 	let since = 0;

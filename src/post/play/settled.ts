@@ -3,12 +3,15 @@ import type { ClusterView } from '../../core/view/cluster.ts';
 import { diagnoseService } from '../../core/view/diagnosis/hangs.ts';
 import { majorityIn, sidesOf } from '../../core/view/sides.ts';
 
-/** Virtual ms after which a task or a node that still isn't ready no longer holds up the post. */
+/** How long playback waits for a task or node to become ready, in virtual ms. */
 export const SETTLING_MS = 60_000;
 const STARTING = ['new', 'pending', 'assigned', 'accepted', 'preparing', 'ready', 'starting'];
 const BRINGS_NODE_BACK = /\b(?:restart|start|reboot|unlock|join|init)\b/;
 
-/** Whether the swarm has reacted to the commands so far, as it would have by the time somebody has typed the next one. */
+/**
+ * Returns true if the swarm has finished reacting to the previous commands. Waiting for this imitates the pause while a
+ * person types the next command.
+ */
 export function isSettled(view: ClusterView): boolean {
 	const majority = majorityIn(view);
 	const store = view.bestStore();
@@ -25,7 +28,7 @@ export function isSettled(view: ClusterView): boolean {
 			? STARTING.includes(state) && view.now - stateAt < SETTLING_MS
 			: desired === 'remove' && state === 'running' && up.includes(nodeId)
 	);
-	// Posts look at a rolling update while it's under way.
+	// Don't wait for failing services or rolling updates. Posts often inspect an update while it's in progress.
 	const isExcused = (service: ServiceSummary | undefined): boolean =>
 		service !== undefined && (isUpdating(service) || diagnoseService(view, service) !== undefined);
 	const services = [...new Set(changing.map(({ serviceId }) => store.services.get(serviceId)))];

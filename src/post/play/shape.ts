@@ -6,18 +6,18 @@ import type { Recording } from '../../core/world/recording.ts';
 import { RESERVED_NAMES } from '../post-limits.ts';
 import type { PostCluster, PostMachine } from '../post-types.ts';
 
-/** For posts that give no address. Docker's own networks don't overlap it. */
+/** The subnet for posts that mention no addresses. It doesn't overlap Docker's own networks. */
 const USUAL_NETWORK = '192.168.99.';
 const FIRST_HOST = 100;
 const LAST_HOST = 254;
 
-/** The start of a post's session. The page and `swarmlab post check` both begin with it. */
+/** Creates the initial, empty recording for a post's cluster. Used by both the page and `swarmlab post check`. */
 export function postRecording(cluster: PostCluster): Recording {
 	const start = { seed: 1, era: DEFAULT_ERA, cluster: shapeOf(cluster), missingImages: [] };
 	return { version: RECORDING_VERSION, ...start, lesson: '', inputs: [], end: 0 };
 }
 
-/** The machines that can't have the address that the post gives them, and the address that they get instead. */
+/** Returns the machines whose address from the post is unusable, with the address assigned instead. */
 export function movedMachines(cluster: PostCluster): { name: string; wanted: string; address: string }[] {
 	const shape = shapeOf(cluster);
 	return usableMachines(cluster).flatMap(({ name, address: wanted }, i) => {
@@ -37,7 +37,7 @@ function shapeOf(cluster: PostCluster): ClusterShape {
 		{ length: LAST_HOST },
 		(_, i) => `${network}${((firstHost + LAST_HOST - 1 + i) % LAST_HOST) + 1}`
 	).filter(
-		// The router has the first address or the last one.
+		// Skip .1 and .254, because the router uses one of them.
 		(address) => !given.includes(address) && !/\.(1|254)$/.test(address)
 	);
 	const machines = wanted.map(({ name, role }, i): MachineShape => {
