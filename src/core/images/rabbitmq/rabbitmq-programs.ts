@@ -10,7 +10,7 @@ const CONNECT_MS = 3_000;
 interface User {
 	password: string;
 	tags: string[];
-	/** Virtual host → configure, write, read. */
+	/** The user's configure, write and read permission patterns, by virtual host. */
 	permissions: Record<string, [string, string, string]>;
 }
 
@@ -19,15 +19,15 @@ interface Broker {
 	hosts: string[];
 }
 
-/** Exit codes: those of sysexits(3), and one for what isn't simulated. */
+/** Exit codes from sysexits(3). */
 const USAGE = 64;
 const DATA = 65;
 const UNAVAILABLE = 69;
 const SOFTWARE = 70;
 
-/** What a command gives: lines before and after, and how it ends. */
+/** A command's output and exit code. */
 interface Outcome {
-	/** 'Listing users ...', unless -q was given. */
+	/** An introductory line such as 'Listing users ...', which -q suppresses. */
 	intro?: string;
 	lines?: readonly string[];
 	error?: string;
@@ -35,8 +35,8 @@ interface Outcome {
 }
 
 /**
- * `rabbitmqctl` and `rabbitmq-diagnostics`: health checks, users and virtual hosts. There are never any queues, because no
- * client can create one. Compared with RabbitMQ 4.2 (test/testdata/databases).
+ * Runs `rabbitmqctl` or `rabbitmq-diagnostics`. Supports health checks, users and virtual hosts, but not queues. The
+ * output was checked against RabbitMQ 4.2 (test/testdata/databases).
  */
 export function* runControl(world: ContainerWorld): Process<number> {
 	const options = getopt(world.argv.slice(1), {
@@ -110,11 +110,11 @@ function run(command: string, args: readonly string[], host: string, node: strin
 	return outcome;
 }
 
-/** First words of the commands that there are. */
+/** Matches real command names by their first word, to distinguish unsimulated commands from typos. */
 const COMMANDS =
 	/^(activate|add|authenticate|await|cancel|change|check|clear|close|cluster|command|consume|deactivate|decode|decommission|decrypt|delete|disable|discover|enable|encode|encrypt|environment|erlang|eval|exec|export|force|forget|has|hash|help|import|is|join|list|log|maybe|memory|metadata|node|observer|os|purge|reconcile|remote|remove|rename|report|reset|restart|resolve|resume|rotate|runtime|schema|server|set|shutdown|start|status|stop|suspend|sync|tls|trace|update|version|wait)(_|$)/;
 
-/** What the image makes of its settings. */
+/** Returns the broker's initial state, based on the RABBITMQ_DEFAULT_* environment variables. */
 function firstBroker(world: ContainerWorld): Broker {
 	const user = world.env.get('RABBITMQ_DEFAULT_USER') || 'guest';
 	const host = world.env.get('RABBITMQ_DEFAULT_VHOST') || '/';
@@ -125,7 +125,7 @@ function firstBroker(world: ContainerWorld): Broker {
 	};
 }
 
-/** Users and virtual hosts. @returns undefined for other commands */
+/** Runs a command that manages users or virtual hosts. Returns undefined for any other command. */
 function change(
 	command: string,
 	name: string,

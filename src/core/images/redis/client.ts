@@ -8,7 +8,7 @@ import type { Reply } from './commands.ts';
 import { encodeCommand, parseReply, splitWords } from './protocol.ts';
 
 const PORT = 6379;
-/** Swarmlab's own limits aren't errors of Redis: the client fails. */
+/** Matches errors about unsimulated features. Unlike real Redis errors, they always make redis-cli exit with 1. */
 const OURS = /^ERR swarmlab /;
 const WITH_VALUE = /^(-h|-p|-a|--pass|--user|-n|-u|-r|-i|-t)$/;
 const WITHOUT_VALUE = /^(-x|-e|-c|--raw|--no-raw|--no-auth-warning|--json)$/;
@@ -21,18 +21,18 @@ interface Given {
 	user: string | undefined;
 	password: string | undefined;
 	database: number;
-	/** -r */
+	/** How many times to run the command (-r). */
 	times: number;
 	isRaw: boolean | undefined;
-	/** -x: the last argument comes from standard input. */
+	/** True if the last argument is read from stdin (-x). */
 	readsLast: boolean;
-	/** -e: errors end it. */
+	/** True if an error reply causes a non-zero exit code (-e). */
 	failsOnError: boolean;
 	isSilent: boolean;
 	words: string[];
 }
 
-/** redis-cli, on a machine as in a container. */
+/** Runs `redis-cli`, either on a machine or in a container. */
 export function* runRedisCli(sys: Sys): Process<number> {
 	const say = (text: string): Process<void> => sys.stderr.write(`${text}\n`);
 	const given = parseOptions(sys.argv.slice(1), sys.env);
@@ -124,7 +124,7 @@ class Client {
 		private readonly given: Given
 	) {}
 
-	/** The command of the arguments. */
+	/** Runs the command given on the command line. */
 	*once(): Process<number> {
 		const { given, sys } = this;
 		yield* this.prepare();
@@ -135,7 +135,7 @@ class Client {
 		return code;
 	}
 
-	/** A command a line, with a prompt at a terminal. */
+	/** Runs commands from stdin, one per line. Shows a prompt if stdin is a terminal. */
 	*converse(): Process<number> {
 		const { sys } = this;
 		yield* this.prepare();
@@ -165,7 +165,7 @@ class Client {
 		return `${this.given.host}:${this.given.port}${this.database === 0 ? '' : `[${this.database}]`}> `;
 	}
 
-	/** Says who it is, and which database it wants. */
+	/** Sends AUTH and SELECT if the options require them. */
 	private *prepare(): Process<void> {
 		const { user, password, database } = this.given;
 		if (password !== undefined) {
@@ -187,7 +187,7 @@ class Client {
 		}
 		if (words[0]?.toUpperCase() === 'SELECT' && reply.type === 'status') this.database = Number(words[1]);
 		const isRaw = given.isRaw ?? sys.terminal(1) === undefined;
-		// What is many lines already is shown as it is.
+		// Like redis-cli, print INFO's multi-line reply without quoting.
 		const isText = words[0]?.toUpperCase() === 'INFO' && reply.type === 'bulk';
 		yield* sys.stdout.write(isText ? (reply.text ?? '') : isRaw ? printReply(reply) : showReply(reply));
 		return 0;
@@ -206,7 +206,7 @@ class Client {
 	}
 }
 
-/** As redis-cli prints when its output is no terminal. */
+/** Formats a reply in redis-cli's raw mode, the default when stdout isn't a terminal. */
 function printReply(reply: Reply): string {
 	switch (reply.type) {
 		case 'integer':
@@ -222,7 +222,7 @@ function printReply(reply: Reply): string {
 	}
 }
 
-/** As redis-cli shows it to people: types are told, texts quoted, lists numbered. */
+/** Formats a reply for a terminal, with type labels, quoted strings and numbered list items. */
 function showReply(reply: Reply): string {
 	switch (reply.type) {
 		case 'integer':
@@ -242,7 +242,7 @@ function showReply(reply: Reply): string {
 	}
 }
 
-/** Bytes beyond ASCII are told by their numbers. */
+/** Quotes a string like redis-cli, escaping non-printable and non-ASCII bytes as \xNN. */
 function quote(text: string): string {
 	const escapes: Readonly<Record<string, string>> = { '\n': '\\n', '\t': '\\t', '\r': '\\r', '"': '\\"', '\\': '\\\\' };
 	const show = (c: string): string => {

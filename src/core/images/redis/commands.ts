@@ -12,31 +12,31 @@ type Value =
 	| { type: 'list' | 'set'; items: string[] }
 	| { type: 'hash'; fields: Record<string, string> };
 
-/** A key with its value, and when it expires. Plain data, as it's saved. */
+/** A key's value and expiry time. This must be plain data, because it's saved as JSON. */
 export interface Entry {
 	value: Value;
 	expiresMs?: number;
 }
-/** Number of the database → key → entry. */
+/** All entries, indexed by database number and then by key. */
 export type Keys = Record<string, Record<string, Entry>>;
 
 export interface Session {
-	/** SELECT */
+	/** The database number chosen with SELECT. */
 	database: number;
 	isKnown: boolean;
 }
 
-/** What commands about the server itself need. */
+/** The server state and callbacks used by commands such as INFO, CONFIG and SAVE. */
 export interface ServerFacts {
 	version: string;
 	nowMs: () => number;
 	startedMs: number;
-	/** As CONFIG GET tells them. */
+	/** The settings that CONFIG GET reports. */
 	config: Map<string, string>;
 	lastSaveMs: () => number;
-	/** @returns whether it could */
+	/** Writes a snapshot, and returns true on success. */
 	save: () => boolean;
-	/** After CONFIG SET. */
+	/** Called after CONFIG SET changes a setting. */
 	onSet: (name: string, value: string) => void;
 	shutDown: (isSaving: boolean) => void;
 }
@@ -44,7 +44,7 @@ export interface ServerFacts {
 export interface Database {
 	run(words: readonly string[], session: Session): Reply;
 	keys: Keys;
-	/** How often something has changed. */
+	/** The number of write commands since the last snapshot. */
 	changes: number;
 }
 
@@ -58,7 +58,7 @@ const bulk = (text: string | undefined): Reply => ({ type: 'bulk', text });
 const bulks = (texts: readonly (string | undefined)[]): Reply => ({ type: 'array', items: texts.map(bulk) });
 const DATABASES = 16;
 
-/** [fewest, most] arguments. */
+/** The minimum and maximum number of arguments for each command. */
 const ARITY: Readonly<Record<string, readonly [number, number]>> = {
 	PING: [0, 1], ECHO: [1, 1], AUTH: [1, 2], SELECT: [1, 1], HELLO: [0, Infinity], CLIENT: [1, Infinity], COMMAND: [0, Infinity],
 	SET: [2, 6], SETEX: [3, 3], SETNX: [2, 2], GET: [1, 1], GETSET: [2, 2], GETDEL: [1, 1], MGET: [1, Infinity], MSET: [2, Infinity],
@@ -71,19 +71,19 @@ const ARITY: Readonly<Record<string, readonly [number, number]>> = {
 	SADD: [2, Infinity], SREM: [2, Infinity], SMEMBERS: [1, 1], SCARD: [1, 1], SISMEMBER: [2, 2],
 	INFO: [0, Infinity], ROLE: [0, 0], PUBLISH: [2, 2], SCAN: [1, Infinity], TIME: [0, 0], CONFIG: [1, Infinity], SAVE: [0, 0], BGSAVE: [0, 1], LASTSAVE: [0, 0], SHUTDOWN: [0, 1]
 }; // prettier-ignore
-/** Commands that the real one has and this one doesn't. */
+/** Real Redis commands that aren't simulated. */
 const OTHERS =
 	/^(ACL|ASKING|BGREWRITEAOF|BIT\w+|BL?R?Z?M?(POP\w*|MOVE)|BRPOPLPUSH|CLUSTER|COPY|DEBUG|DISCARD|DUMP|EVAL\w*|EXEC|EXPIREAT|EXPIRETIME|FAILOVER|FCALL\w*|FUNCTION|GEO\w+|GETBIT|GETEX|GETRANGE|H\w+|INCRBYFLOAT|LATENCY|LCS|LINDEX|LINSERT|LMPOP|LOLWUT|LPOS|LPUSHX|LREM|LSET|LTRIM|MEMORY|MIGRATE|MODULE|MONITOR|MOVE|MSETNX|MULTI|OBJECT|PEXPIRE\w*|PF\w+|PSETEX|PSUBSCRIBE|PSYNC|PUBSUB|PUNSUBSCRIBE|RANDOMKEY|READONLY|READWRITE|RENAMENX|REPLICAOF|RESET|RESTORE|RPOPLPUSH|RPUSHX|S(CRIPT|DIFF\w*|ETBIT|ETRANGE|INTER\w*|LAVEOF|LOWLOG|MISMEMBER|MOVE|ORT\w*|POP|PUBLISH|RANDMEMBER|SCAN|SUBSCRIBE|UBSCRIBE|UBSTR|UNION\w*|UNSUBSCRIBE|WAPDB|YNC)|TOUCH|UNSUBSCRIBE|UNWATCH|WAIT\w*|WATCH|X[A-Z]+|Z[A-Z]+)$/;
-/** These never change anything. */
+/** Commands that don't modify any keys. */
 const READING =
 	/^(PING|ECHO|AUTH|SELECT|HELLO|CLIENT|COMMAND|GET|MGET|STRLEN|EXISTS|KEYS|TYPE|P?TTL|DBSIZE|LLEN|LRANGE|HGET|HGETALL|HLEN|HKEYS|HEXISTS|SMEMBERS|SCARD|SISMEMBER|INFO|ROLE|PUBLISH|SCAN|TIME|CONFIG|SAVE|BGSAVE|LASTSAVE|SHUTDOWN)$/;
 
-/** Says what's wrong with a command. */
+/** Thrown when a command fails. The message is sent to the client as an error reply. */
 class Refusal extends Error {
 	override name = 'Refusal';
 }
 
-/** Strings, lists, hashes and sets with expiry: what guides use to show that Redis keeps data. */
+/** Creates an in-memory Redis database that supports strings, lists, hashes, sets and key expiry. */
 export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 	const database: Database = { keys, changes: 0, run: runCommand };
 	let commands = 0;
@@ -115,7 +115,7 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 		}
 	}
 
-	/** Since version 8.8, an unknown command without arguments is told in fewer words. */
+	/** Returns true for Redis 8.8 and later, which shorten the error for an unknown command without arguments. */
 	function isNew(): boolean {
 		return Number.parseFloat(server.version) >= 8.8;
 	}
@@ -221,7 +221,7 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 				};
 			}
 			case 'PUBLISH':
-				// Nobody can subscribe.
+				// SUBSCRIBE isn't simulated, so a message never has any receivers.
 				return integer(0);
 			case 'TYPE':
 				return { type: 'status', text: find(first)?.value.type ?? 'none' };
@@ -272,14 +272,14 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 				if (item !== undefined) put('list', rest);
 				return bulk(item);
 			}
-			// The server repeats BLMOVE for as long as it waits.
+			// BLMOVE doesn't block here. Instead, server.ts retries it until it succeeds or times out.
 			case 'BLMOVE':
 			case 'LMOVE': {
 				const [from, to] = args.slice(2, 4).map((side) => side.toUpperCase());
 				if (![from, to].every((side) => side === 'LEFT' || side === 'RIGHT')) throw new Refusal(SYNTAX);
 				if (name === 'BLMOVE' && !/^\d{1,9}(\.\d+)?$/.test(args[4]!))
 					throw new Refusal('ERR timeout is not a float or out of range');
-				// Fails before anything has changed if the other key is no list.
+				// Check the destination's type first, so that a WRONGTYPE error leaves the source unchanged.
 				get('list', second);
 				const taken = execute(from === 'LEFT' ? 'LPOP' : 'RPOP', [first], session);
 				if (taken.type === 'bulk' && taken.text !== undefined)
@@ -441,7 +441,7 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 	}
 }
 
-/** Redis' glob: ? * [ab] and \x. */
+/** Compiles a Redis glob pattern, which supports ?, *, [ab] and backslash escapes. */
 function globPattern(glob: string): Regex {
 	let pattern = '';
 	for (let i = 0; i < glob.length; i++) {

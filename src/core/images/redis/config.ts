@@ -3,7 +3,7 @@ import { joinPath } from '../../sim/fs/paths.ts';
 import { noteIgnored, unknownVariables } from '../common/ignored.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 
-/** Settings that make a difference here, and what CONFIG GET is asked for most. */
+/** Default values of the simulated settings, and of a few others that are often queried with CONFIG GET. */
 const DEFAULTS: Readonly<Record<string, string>> = {
 	port: '6379',
 	requirepass: '',
@@ -15,14 +15,14 @@ const DEFAULTS: Readonly<Record<string, string>> = {
 	'maxmemory-policy': 'noeviction'
 };
 
-/** Settings that we follow, and those that only tune the server or its log. */
+/** Settings that need no warning, because they're simulated or only affect tuning or logging. */
 const HARMLESS =
 	/^(port|requirepass|dbfilename|save|appendonly|appenddirname|appendfilename|appendfsync|dir|pidfile|loglevel|supervised|hz|dynamic-hz|activerehashing|always-show-logo|set-proc-title|proc-title-template|locale-collate|disable-thp|oom-score-adj.*|jemalloc-.*|tcp-.*|rdb.*|aof-.*|auto-aof-.*|no-appendfsync-.*|lazyfree-.*|repl-.*|replica-.*|slowlog-.*|latency-.*|acllog-.*|client-output-.*|stop-writes-on-bgsave-error|maxmemory-policy|\w+-(max|node-max|sparse-max|compress)-.*)$/;
-/** Values with which a setting does what we do anyway. */
+/** Setting values that need no warning, because they match the simulated behaviour. */
 const HARMLESS_VALUES =
 	/^(bind .*(0\.0\.0\.0|\*).*|protected-mode no|daemonize no|cluster-enabled no|maxmemory 0|timeout 0|databases 16|logfile |notify-keyspace-events )$/;
 
-/** Says which settings Redis goes on without. */
+/** Warns the user about Redis settings that aren't simulated. */
 export function noteSettings(world: ContainerWorld, settings: Iterable<readonly [name: string, value: string]>): void {
 	const ignored = [...settings].filter(
 		([name, value]) => !HARMLESS.test(name) && !HARMLESS_VALUES.test(`${name} ${value}`)
@@ -34,17 +34,22 @@ export function noteSettings(world: ContainerWorld, settings: Iterable<readonly 
 	);
 }
 
-/** For other vendors' images, whose entrypoints turn variables into settings. The official image has none. */
+/**
+ * Warns that REDIS_* and VALKEY_* variables are ignored. Only third-party images use such variables for configuration.
+ */
 export function noteVariables(world: ContainerWorld): void {
 	noteIgnored(world, "this Redis image's variable", unknownVariables(world, /^(REDIS|VALKEY)_/, /_VERSION$/));
 }
 
-/** `redis-server /etc/redis.conf --requirepass secret`. @throws FileError without that file */
+/**
+ * Reads the configuration from a command line such as `redis-server /etc/redis.conf --requirepass secret`.
+ * @throws FileError if the configuration file can't be read
+ */
 export function readConfig({ argv, cwd }: ContainerWorld, files: Files): Map<string, string> {
 	const config = new Map(Object.entries({ ...DEFAULTS, dir: cwd }));
 	const given = new Map<string, string[]>();
 	const set = (name: string, words: readonly string[]): void => {
-		// Several `save` lines add up, unless the first one is empty.
+		// Repeated `save` lines accumulate. For any other setting, the last value wins.
 		const before = name === 'save' ? (given.get(name) ?? []) : [];
 		given.set(
 			name,

@@ -19,7 +19,7 @@ export const redisCli = lateProgram({ name: 'redis-cli', handles: [] }, redisCod
 );
 export const vendorServer = lateProgram(redisServer, redisCode, (code, world) => code.runVendorRedis(world));
 
-/** Every machine has the client, too. */
+/** The `redis-cli` command that is installed on every simulated machine. */
 export const redisCliProgram: Program = {
 	name: 'redis-cli',
 	*run(sys) {
@@ -46,7 +46,7 @@ export const REDIS: Application<typeof Code> = {
 			tags: ['latest', '8', '8.0', '8.0.2'],
 			content: '8.0.2',
 			createdMs: Date.UTC(2025, 4, 28, 1, 19, 4),
-			// Its log has the version next to the date.
+			// Redis logs its version next to the date, so `latest` has to match the simulated date.
 			formerLatest: [
 				{ untilMs: Date.UTC(2016, 6, 1), content: '3.2.0', config: redisConfig('3.2.0') },
 				{ untilMs: Date.UTC(2017, 0, 1), content: '3.2.5', config: redisConfig('3.2.5') },
@@ -76,7 +76,7 @@ export const REDIS: Application<typeof Code> = {
 			userland: 'busybox'
 		},
 		{
-			// A company's own build of 2016, on Debian and with its own entrypoint.
+			// Easemob's private Redis image from 2016, which has a custom entrypoint.
 			registry: 'docker-registry-cn.easemob.com',
 			name: 'redis',
 			tags: ['latest', '3.2'],

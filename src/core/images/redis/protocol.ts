@@ -1,12 +1,14 @@
 import { byteLength } from '../../sim/utf8.ts';
 import type { Reply } from './commands.ts';
 
-/** RESP, and inline commands as telnet and nc send them. */
+/** Encodes a command as a RESP array of bulk strings. */
 export function encodeCommand(words: readonly string[]): string {
 	return `*${words.length}\r\n${words.map((word) => `$${byteLength(word)}\r\n${word}\r\n`).join('')}`;
 }
 
-/** Splits a line for redis-cli, or an inline command. Returns undefined if its quotes are unbalanced. */
+/**
+ * Splits a redis-cli input line or an inline command into arguments. Returns undefined if the quotes are unbalanced.
+ */
 export function splitWords(line: string): string[] | undefined {
 	const words: string[] = [];
 	const pattern = /\s*(?:"((?:\\.|[^"\\])*)"|'((?:\\'|[^'])*)'|([^\s"']+))(?=\s|$)/y;
@@ -24,7 +26,10 @@ export function splitWords(line: string): string[] | undefined {
 	return words;
 }
 
-/** Returns undefined until the command is complete. An inline command with unbalanced quotes has no `words`. */
+/**
+ * Parses one RESP or inline command from `buffer`. Returns undefined if more data is needed. `words` is undefined if an
+ * inline command has unbalanced quotes.
+ */
 export function parseCommand(buffer: string): { words: string[] | undefined; length: number } | undefined {
 	const end = buffer.indexOf('\n');
 	if (end < 0) return undefined;
@@ -45,7 +50,9 @@ export function parseCommand(buffer: string): { words: string[] | undefined; len
 	return { words, length: at };
 }
 
-/** The text of so many bytes; undefined when it is not all there. */
+/**
+ * Returns the substring that starts at `from` and is `bytes` UTF-8 bytes long, or undefined if the text is too short.
+ */
 function takeBytes(text: string, from: number, bytes: number): string | undefined {
 	let to = from;
 	let taken = 0;

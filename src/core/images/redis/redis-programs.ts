@@ -6,7 +6,10 @@ import { runRedis, switchToAccount } from './server.ts';
 export { runRedisCli } from './client.ts';
 export { runRedis };
 
-/** docker-entrypoint.sh of the official image: options alone are for redis-server. */
+/**
+ * Runs the official image's docker-entrypoint.sh. If the first argument is an option or a .conf file, it prepends
+ * `redis-server`.
+ */
 export function* runEntrypoint(world: ContainerWorld): Process<number> {
 	const argv = world.argv.slice(1);
 	const isArgument = argv[0]?.startsWith('-') || argv[0]?.endsWith('.conf');
@@ -15,7 +18,7 @@ export function* runEntrypoint(world: ContainerWorld): Process<number> {
 	return yield* world.exec(command);
 }
 
-/** The server in other vendors' images. */
+/** Runs the Redis server in a third-party image. */
 export function runVendorRedis(world: ContainerWorld): Process<number> {
 	noteVariables(world);
 	return runRedis(world);

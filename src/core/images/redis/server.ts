@@ -15,12 +15,15 @@ import { noteSettings, readConfig } from './config.ts';
 import { encodeReply, parseCommand } from './protocol.ts';
 import { formatOf, Snapshot } from './snapshot.ts';
 
-/** An empty Redis 8.8. */
+/** The memory use of an empty Redis 8.8 server. */
 const MEMORY_BYTES = 3_200_000;
-/** Options with which it does something else and ends. */
+/** Matches options that make redis-server do something other than start a normal server. */
 const OTHER_JOBS = /^(-h|--help|--test-memory|--check-system|--sentinel|-)$/;
 
-/** '1:M 16 Jun 2025 09:00:00.000 * '; C while it reads its configuration, M afterwards. The year came with Redis 5. */
+/**
+ * Formats a log line, such as '1:M 16 Jun 2025 09:00:00.000 * text'. `role` is C while the configuration is read, and M
+ * afterwards. Versions before 5 omit the year.
+ */
 function logLine(version: string, ms: number, role: string, level: string, text: string): string {
 	const at = new Date(ms);
 	const time = [at.getUTCHours(), at.getUTCMinutes(), at.getUTCSeconds()].map(twoDigits).join(':');
@@ -29,7 +32,7 @@ function logLine(version: string, ms: number, role: string, level: string, text:
 	return `1:${role} ${twoDigits(at.getUTCDate())} ${SHORT_MONTHS[at.getUTCMonth()]}${year} ${time}.${millis} ${level} ${text}\n`;
 }
 
-/** Source of the log: redis-server 8.8, and published logs of 3.2 and 6.0. */
+/** Runs `redis-server`. Source of the log messages: Redis 8.8, and published logs of 3.2 and 6.0. */
 export function* runRedis(world: ContainerWorld): Process<number> {
 	const { sim } = world.machine;
 	const version = world.env.get('REDIS_VERSION') ?? '8.0.2';
@@ -90,7 +93,7 @@ export function* runRedis(world: ContainerWorld): Process<number> {
 		yield* log('#', `Can't open or create append-only dir ${config.get('appenddirname')}: ${noLog}`);
 		return 1;
 	}
-	/** Why the last snapshot couldn't be written. */
+	/** The error message of the last snapshot, or undefined if it succeeded. */
 	let saveFailure: string | undefined;
 	const logFailure = (): Process<void> =>
 		log(
@@ -178,16 +181,19 @@ export function* runRedis(world: ContainerWorld): Process<number> {
 	}
 }
 
-/** In a container's memory: the entrypoint has given up root. */
+/** Key that is set in the container's `memory` map once the entrypoint has switched to the redis user. */
 const AS_REDIS = 'redis account';
 
-/** What the entrypoint does before it starts the server. A directory that it can't hand over stays as it is. */
+/**
+ * Switches to the redis user and makes it the owner of the working directory, as the entrypoint does. Errors from chown
+ * are ignored.
+ */
 export function switchToAccount({ machine: { files }, cwd, memory }: ContainerWorld): void {
 	memory.set(AS_REDIS, true);
 	failureOf(() => handOver(files, cwd, filesOfAccount(files, 'redis').user));
 }
 
-/** @returns the system's words if a file can't be used */
+/** Runs a file operation. Returns the error message if it fails, or undefined on success. */
 function failureOf(act: () => void): string | undefined {
 	try {
 		act();
@@ -198,7 +204,7 @@ function failureOf(act: () => void): string | undefined {
 	}
 }
 
-/** One connection of a client: arrays of bulk strings, or words on a line (telnet, nc). */
+/** Serves one client connection. Accepts both RESP arrays and inline commands, as typed into telnet or nc. */
 function* serve(
 	connection: Connection,
 	database: Database,

@@ -3,7 +3,10 @@ import type { Files } from '../../sim/fs/files.ts';
 import { joinPath } from '../../sim/fs/paths.ts';
 import type { Keys } from './commands.ts';
 
-/** The first version that writes each format of the snapshot, newest first. Valkey 8 has that of Redis 7.2. */
+/**
+ * Each RDB format number with the first Redis version that writes it, newest first. Valkey 8 uses the same format as
+ * Redis 7.2.
+ */
 const FORMATS: readonly (readonly [version: string, format: number])[] = [
 	['8.8', 14],
 	['8.6', 13],
@@ -19,8 +22,8 @@ export function formatOf(version: string): number {
 }
 
 /**
- * What survives a container: the snapshot that is written now and then and at the end, and with `appendonly yes` a file
- * that is written with every change. Their content is our own.
+ * Redis persistence: the RDB snapshot, written periodically and at shutdown, and the append-only file, written on every
+ * change. Both contain JSON instead of the real formats.
  */
 export class Snapshot {
 	constructor(
@@ -38,8 +41,8 @@ export class Snapshot {
 	}
 
 	/**
-	 * As the real one, it ignores the snapshot where it keeps the other file.
-	 * @returns the number of the file's format if that's too new
+	 * Loads the saved keys. Like Redis, it ignores the snapshot if the append-only file is enabled.
+	 * @returns the keys, the file's format number if that is too new, or undefined if there's no usable file
 	 */
 	load(): Keys | number | undefined {
 		const path = this.hasLog ? this.logPath : this.path;
@@ -61,7 +64,10 @@ export class Snapshot {
 		this.write(this.logPath, keys);
 	}
 
-	/** When the next snapshot is due: `save 300 100` is 300 seconds after the last one, once there are 100 changes. */
+	/**
+	 * Returns when the next snapshot is due, or undefined if none is. For example, `save 300 100` means 300 seconds after
+	 * the last snapshot, given at least 100 changes.
+	 */
 	dueMs(changes: number, lastSaveMs: number): number | undefined {
 		const numbers = (this.config.get('save') ?? '').split(' ').map(Number);
 		const due: number[] = [];

@@ -12,10 +12,10 @@ export interface Server {
 	storage: Storage;
 	rng: Rng;
 	scheme: 'http' | 'https';
-	/** An upload can only go on at a registry with the same one. */
+	/** The secret that signs upload URLs. An upload can only be continued on a registry with the same secret. */
 	secret: string;
 	canDelete: boolean;
-	/** Version 3 can remove a tag by itself. */
+	/** True if a tag can be deleted without its manifest, which registry 3 allows. */
 	deletesTags: boolean;
 }
 
@@ -24,7 +24,7 @@ interface Call {
 	server: Server;
 	request: HttpRequest;
 	name: string;
-	/** The last part of the path. */
+	/** The last path segment: a tag, digest or upload ID. */
 	item: string;
 	query: ReadonlyMap<string, string>;
 }
@@ -48,14 +48,20 @@ const TEXT_TYPE: Header = ['Content-Type', 'text/plain; charset=utf-8'];
 const DIGEST = /^sha256:[0-9a-f]{64}$/;
 const NAME = /^[a-z0-9][\w.-]*$/;
 
-/** The repository that a path is about, what of it, and which one. */
+/**
+ * Splits an API path into the repository name, the resource kind and the resource ID. Returns undefined for any other
+ * path.
+ */
 export function routeOf(path: string): { name: string; kind: string; item: string } | undefined {
 	const [, name = '', kind = '', item = ''] =
 		/^\/v2\/(.+?)\/(tags|manifests|blobs\/uploads|blobs)\/(\w[\w.:-]*|)$/.exec(path) ?? [];
 	return name.split('/').every((part) => NAME.test(part)) ? { name, kind, item } : undefined;
 }
 
-/** The registry's HTTP API. Recorded in test/testdata/registry. @throws FileError */
+/**
+ * Handles a request to the registry's HTTP API. The real responses are recorded in test/testdata/registry.
+ * @throws FileError
+ */
 export function answer(server: Server, request: HttpRequest): HttpResponse {
 	const [path, parameters] = splitTarget(request.target);
 	const query = new Map(
@@ -137,7 +143,8 @@ function putManifest(call: Call): HttpResponse {
 			'MANIFEST_BLOB_UNKNOWN',
 			blobs.find((digest) => !isThere(digest))
 		);
-	// It isn't the checksum of the text, so that an image has the same digest in all registries of the world.
+	// Derive the digest from the image config instead of hashing the manifest, so that an image has the same digest in
+	// every simulated registry.
 	const digest = pushedDigest(given.config.digest);
 	server.storage.putManifest(name, digest, request.body, DIGEST.test(item) ? undefined : item);
 	return created(call, 'manifests', digest);
@@ -161,7 +168,7 @@ function blob({ server, name, item }: Call): HttpResponse {
 	return { status: 200, headers: [['Content-Type', 'application/octet-stream'], ...digestHeaders(item)], body };
 }
 
-/** A blob that another repository has is only linked. */
+/** Starts a blob upload, or mounts the blob from another repository if the client requests that and the blob exists. */
 function beginUpload(call: Call): HttpResponse {
 	const { server, request, name, query } = call;
 	if (request.method !== 'POST') return notAllowed('POST');

@@ -7,7 +7,7 @@ import type * as Code from './registry-programs.ts';
 
 const registryCode = new LazyModule<typeof Code>('the registry');
 
-/** What the image's own configuration sets. Version 3 also allows deleting. */
+/** Returns the image's default config.yml. Version 3 enables deletion. */
 const config = (isOld: boolean): string => `version: 0.1
 log:
   fields:

@@ -8,14 +8,14 @@ import type { Settings } from './settings.ts';
 
 const LEVELS = ['fatal', 'error', 'warning', 'info'] as const;
 
-/** The registry's messages go to stderr, and one more line for each request to stdout. */
+/** Writes the registry's application log to stderr, and its access log to stdout. */
 export class RegistryLog {
 	private readonly shownLevels: number;
 
 	constructor(
 		private readonly world: ContainerWorld,
 		private readonly settings: Settings,
-		/** What follows each message that isn't about a request. */
+		/** The fields appended to a message that doesn't specify its own. */
 		private readonly own: Readonly<Record<string, string>>
 	) {
 		const level = settings.get('log.level');
@@ -32,7 +32,7 @@ export class RegistryLog {
 	}
 
 	*request(remote: string, { method, target, version, headers }: HttpRequest, response: HttpResponse): Process<void> {
-		// Go's server refuses these before the registry sees them.
+		// Don't log malformed requests, because Go's HTTP server rejects them before they reach the registry.
 		if (!version.startsWith('HTTP/')) return;
 		const { status, body } = response;
 		const agent = headers.get('user-agent') ?? '';

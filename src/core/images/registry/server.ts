@@ -27,7 +27,10 @@ const NO_SECRET =
 	'No HTTP secret provided - generated random secret. This may cause problems with uploads if multiple registries are behind a load-balancer. To provide a shared secret, fill in http.secret in the configuration file or set the REGISTRY_HTTP_SECRET environment variable.';
 const NOT_TLS = 'HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n';
 
-/** The `registry` program. @param version '2.8.3' */
+/**
+ * Runs the `registry` command.
+ * @param version the image's version, such as '2.8.3'
+ */
 export function* runRegistry(world: ContainerWorld, version: string): Process<number> {
 	const [, command = '', path = world.env.get('REGISTRY_CONFIGURATION_PATH')] = world.argv;
 	if (command === '--version' || command === '-v') {
@@ -103,11 +106,11 @@ class RegistryServer {
 			return 1;
 		}
 		yield* world.signal();
-		// It has no handler, and Go ends like this when the kernel spares the first process.
+		// The real registry has no signal handler. A Go program running as PID 1 then exits with code 2.
 		return 2;
 	}
 
-	/** Tells the diagrams what it has. */
+	/** Emits a trace event that lists the stored images, for the diagrams. */
 	private report(): void {
 		const { storage } = this.server;
 		const { machine, containerId: container } = this.world;
@@ -121,7 +124,7 @@ class RegistryServer {
 			);
 			machine.sim.trace.emit({ type: 'image.registry', container, images });
 		} catch (error) {
-			// Files that it can't read only matter once a client asks for them.
+			// Ignore unreadable files here. The error is reported when a client requests them.
 			if (!(error instanceof FileError)) throw error;
 		}
 	}
@@ -135,7 +138,7 @@ class RegistryServer {
 		return path ? absolutePath(this.world.cwd, path) : undefined;
 	}
 
-	/** Without the file, it makes up one account. */
+	/** Creates the htpasswd file with a default user and a random password, if the file doesn't exist. */
 	private *providePasswords(): Process<void> {
 		const { files, rng } = this.world.machine;
 		const path = this.pathOf('auth.htpasswd.path')!;
@@ -149,7 +152,10 @@ class RegistryServer {
 		});
 	}
 
-	/** In the words of Go's crypto/tls. @throws SettingsError, FileError */
+	/**
+	 * Loads the TLS certificate, if one is configured. The error messages match Go's crypto/tls.
+	 * @throws SettingsError, FileError
+	 */
 	private certificate(): Certificate | undefined {
 		const { files } = this.world.machine;
 		const path = this.pathOf('http.tls.certificate');
@@ -200,7 +206,10 @@ class RegistryServer {
 		return { ...response, headers: [...headers, ['Date', httpDate(this.world.machine.sim.wallMs)]] };
 	}
 
-	/** It reads the file for each request, and only knows bcrypt. */
+	/**
+	 * Checks Basic auth, and returns a 401 response on failure. The htpasswd file is read on every request, and only
+	 * bcrypt hashes are accepted.
+	 */
 	private *refusal({ method, headers }: HttpRequest, path: string): Process<HttpResponse | undefined> {
 		const { files, sim } = this.world.machine;
 		const given = basicCredentials(headers.get('authorization'));

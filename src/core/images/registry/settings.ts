@@ -4,28 +4,29 @@ import { absolutePath } from '../../sim/fs/paths.ts';
 import { requireMemory, nest } from '../../sim/limits/limits.ts';
 import type { ContainerWorld } from '../../engine/runtime/program.ts';
 
-/** By their paths, in lower case: 'http.tls.key' */
+/** Registry settings, keyed by lower-case dotted path, such as 'http.tls.key'. */
 export type Settings = ReadonlyMap<string, string>;
 
-/** The registry can't start with this configuration. */
+/** Thrown for a configuration that prevents the registry from starting. */
 export class SettingsError extends Error {
 	override name = 'SettingsError';
 }
 
 const SECTIONS =
 	/^(version|log|loglevel|storage|auth|middleware|reporting|http|notifications|redis|health|catalog|proxy|compatibility|validation|policy)(\.|$)/;
-/** Those that we follow, and those that change nothing that can be seen here. */
+/** Settings that are simulated or have no visible effect. */
 const SIMULATED =
 	/^(version$|log\.(level$|fields|accesslog\.disabled$)|health\.storagedriver|storage\.(cache|delete|filesystem|maintenance\.uploadpurging)|auth\.htpasswd|http\.(addr|secret|headers\..*|http2\..*|tls\.(certificate|key))$)/;
 
 /**
- * The configuration file, and the variables that override it: REGISTRY_HTTP_ADDR is http.addr.
- * Source: distribution configuration/parser.go. @throws SettingsError
+ * Reads the configuration file and applies environment overrides, such as REGISTRY_HTTP_ADDR for http.addr. Source:
+ * distribution configuration/parser.go.
+ * @throws SettingsError
  */
 export function readSettings(world: ContainerWorld, path: string): Settings {
 	const settings = new Map<string, string>();
 	const put = (key: string, value: unknown): void => {
-		// Aliases can make a short file very large.
+		// Enforce the memory limit, because YAML aliases can expand a short file into a huge one.
 		requireMemory(1000 * settings.size);
 		if (typeof value !== 'object' || value === null || Array.isArray(value)) settings.set(key, textOf(value));
 		else
@@ -38,7 +39,7 @@ export function readSettings(world: ContainerWorld, path: string): Settings {
 	for (const [name, value] of world.env) {
 		const key = name.slice('REGISTRY_'.length).toLowerCase().replaceAll('_', '.');
 		if (!name.startsWith('REGISTRY_') || key === 'version') continue;
-		// These choose a kind: REGISTRY_AUTH=htpasswd
+		// For these keys, the value selects a driver, as in REGISTRY_AUTH=htpasswd.
 		if (key === 'auth' || key === 'storage') settings.set(`${key}.${value}`, '');
 		else settings.set(key, value);
 	}

@@ -1,6 +1,9 @@
 import type { Files } from '../../sim/fs/files.ts';
 
-/** What a registry holds, in the files and directories of the real one. Source: distribution registry/storage/paths.go. */
+/**
+ * Stores manifests and blobs in the same directory layout as the real registry. Source: distribution
+ * registry/storage/paths.go.
+ */
 export class Storage {
 	private readonly root: string;
 
@@ -11,7 +14,7 @@ export class Storage {
 		this.root = `${directory.replace(/\/$/, '')}/docker/registry/v2`;
 	}
 
-	/** Those with anything in them, sorted. */
+	/** Returns the sorted names of all repositories that have manifests or layers. */
 	repositories(below = ''): string[] {
 		const names = this.list(`repositories/${below}`);
 		const inner = names
@@ -21,7 +24,7 @@ export class Storage {
 		return [...(isOne ? [below.slice(0, -1)] : []), ...inner].sort();
 	}
 
-	/** Undefined if no manifest was ever pushed to it. */
+	/** Returns a repository's tags, or undefined if no tag was ever pushed to it. */
 	tags(name: string): string[] | undefined {
 		const path = `repositories/${name}/_manifests/tags`;
 		return this.files.exists(`${this.root}/${path}`) ? this.list(path) : undefined;
@@ -41,7 +44,7 @@ export class Storage {
 		if (tag !== undefined) this.write(`repositories/${name}/_manifests/tags/${tag}/current/link`, digest);
 	}
 
-	/** With its tags. The data stays until the garbage is collected. */
+	/** Removes a manifest and its tags. As in the real registry, the blob data stays on disk. */
 	removeManifest(name: string, digest: string): void {
 		this.files.unlink(`${this.root}/${revisionPath(name, digest)}`);
 		for (const tag of this.tags(name) ?? []) if (this.digestOf(name, tag) === digest) this.removeTag(name, tag);
@@ -51,7 +54,7 @@ export class Storage {
 		this.files.removeTree(`${this.root}/repositories/${name}/_manifests/tags/${tag}`);
 	}
 
-	/** All repositories share the data, but each only has the blobs that were pushed to it. */
+	/** Returns a blob's content if it's linked to the repository. The blob data itself is shared by all repositories. */
 	blob(name: string, digest: string): string | undefined {
 		return this.read(layerPath(name, digest)) && this.read(dataPath(digest));
 	}

@@ -7,7 +7,7 @@ import type { ContainerWorld } from '../../engine/runtime/program.ts';
 import { within } from '../common/within.ts';
 import type { ScriptedCall, ScriptedFile, ScriptedInput, ScriptedSetting } from './scripted-image.ts';
 
-/** What the placeholders of a text stand for. */
+/** Values for `{name}` placeholders, by name. */
 export type Values = Map<string, string>;
 
 type Outcome = { value: string } | { error: string };
@@ -31,8 +31,8 @@ export function fill(text: string, values: ReadonlyMap<string, string>): string 
 }
 
 /**
- * Gets settings, files and the answers of calls, one after the other, and adds them to `values`.
- * @returns the first one that's required and missing, after its line has been logged
+ * Reads each setting, file or network response in order, and stores it in `values`.
+ * @returns the first required input that is unavailable, after logging its error message
  */
 export function* gather<Input extends ScriptedSetting | ScriptedFile | ScriptedCall>(
 	world: ContainerWorld,
@@ -71,7 +71,10 @@ function* get(
 	}
 }
 
-/** As the official images do it: an empty variable is none, and a file's last newlines don't count. */
+/**
+ * Reads a setting from NAME or NAME_FILE. As in the official images, an empty variable counts as unset, and a file's
+ * trailing newlines are stripped.
+ */
 function readSetting(world: ContainerWorld, { name, hasFileForm }: ScriptedSetting): Outcome {
 	const value = world.env.get(name);
 	if (value) return { value };
@@ -90,7 +93,10 @@ function readFile({ machine, cwd }: ContainerWorld, path: string): Outcome {
 	}
 }
 
-/** The time limit is for the connection and the answer together. */
+/**
+ * Connects to an address, and sends a GET request if it's an HTTP URL. The timeout covers both the connection and the
+ * response.
+ */
 function* call(world: ContainerWorld, address: string, timeoutMs: number): Process<Outcome> {
 	const [, isHttp, host, port, target = '/'] = ADDRESS.exec(address) ?? [];
 	if (host === undefined) return { error: `${address}: invalid address` };
