@@ -10,7 +10,7 @@ import { SANDBOX_START, VIEWS } from './page/frame/lazy.ts';
 import { TERMINAL } from './panes/xterm/parts.ts';
 import { parseRoute } from './page/routing/route.ts';
 import { AppState } from './page/state/app-state.svelte.ts';
-import { terminalFont } from './panes/xterm/font.ts';
+import { loadTerminalFont } from './panes/xterm/font.ts';
 
 const isEmbedded = document.documentElement.hasAttribute('data-embed');
 // Set if the site is a SCORM package. The learning platform then identifies the learner and receives their progress.
@@ -18,7 +18,7 @@ const scormConfig = document.documentElement.dataset['scorm'];
 
 // Start loading the font and the terminal before the page is mounted. Each slow startup step runs in its own task, so
 // that keystrokes can be handled in between.
-setTimeout(() => void terminalFont());
+setTimeout(() => void loadTerminalFont());
 const first = isEmbedded ? undefined : parseRoute(location.hash);
 if (first?.page === 'lesson' || first?.page === 'sandbox') setTimeout(() => void TERMINAL.request().catch(() => {}));
 if (first?.page === 'start') SANDBOX_START.request().catch(() => {});

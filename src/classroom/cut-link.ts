@@ -6,7 +6,7 @@ import { TEXT_SIZES } from './class-plan.ts';
  * parameter.
  * @param course the IDs of all lessons
  */
-export function cutOf(text: string, course: readonly string[]): 'certain' | 'likely' | undefined {
+export function detectTruncation(text: string, course: readonly string[]): 'certain' | 'likely' | undefined {
 	// Allow text after `end`, because apps that auto-link URLs may include trailing characters.
 	if (text.startsWith('v=')) return /&end\b/.test(text) ? undefined : 'certain';
 	const last = text.slice(text.lastIndexOf('&') + 1);

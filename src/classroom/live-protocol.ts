@@ -30,7 +30,7 @@ export interface Offer extends Step {
 	madeAt: number;
 }
 
-export interface News {
+export interface ClassStatus {
 	/** The part of the class link after `#/class/`. */
 	plan: string;
 	offer?: Offer | undefined;

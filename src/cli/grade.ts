@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { classCsv, dateOf } from '../classroom/table/csv.ts';
 import { commonAssignment, markAll, replaysOf } from '../classroom/table/marking.ts';
 import { rowsOf } from '../classroom/table/rows.ts';
-import { cutOf } from '../classroom/cut-link.ts';
+import { detectTruncation } from '../classroom/cut-link.ts';
 import { assignmentOf, readPlan } from '../classroom/class-plan.ts';
 import { normalizeName, type Assignment } from '../core/grading/assignment.ts';
 import { classTexts } from '../languages/en/class.ts';
@@ -106,7 +106,8 @@ async function gradeWith(options: Options): Promise<number> {
 /** @throws UsageError */
 function assignmentIn(link: string): Assignment {
 	const text = link.trim().replace(/^.*#\/?class\//, '');
-	if (cutOf(text, []) === 'certain') throw new UsageError("the assignment's link isn't complete. Put it in quotes");
+	if (detectTruncation(text, []) === 'certain')
+		throw new UsageError("the assignment's link isn't complete. Put it in quotes");
 	const assignment = assignmentOf(readPlan(text));
 	if (!assignment) throw new UsageError('--assignment needs a link from the class page, with lessons and a due date');
 	return assignment;

@@ -62,7 +62,7 @@ class ShellScanner {
 }
 
 /** Matches continuation prompts, such as bash's `> `, PowerShell's `>> ` and zsh's `heredoc> `. */
-const SECOND_PROMPT = /^(?:>|heredoc|d?quote|for|pipe)?> ?/;
+const CONTINUATION_PROMPT = /^(?:>|heredoc|d?quote|for|pipe)?> ?/;
 
 /**
  * Returns all lines of the command that begins with `start` and may continue at `lines[next]`. Returns undefined if the
@@ -76,11 +76,11 @@ export function commandLines(
 ): string[] | undefined {
 	const scanner = new ShellScanner();
 	const command = [scanner.read(start)];
-	const hasSecondPrompts = (hasPrompts ? SECOND_PROMPT : /^> +-/).test(lines[next] ?? '');
+	const hasSecondPrompts = (hasPrompts ? CONTINUATION_PROMPT : /^> +-/).test(lines[next] ?? '');
 	for (let i = next; !scanner.isComplete; i++) {
 		const line = lines[i];
 		if (line === undefined || command.length >= POST_LIMITS.commandLines) return undefined;
-		command.push(scanner.read(hasSecondPrompts ? line.replace(SECOND_PROMPT, '') : line));
+		command.push(scanner.read(hasSecondPrompts ? line.replace(CONTINUATION_PROMPT, '') : line));
 	}
 	return command;
 }

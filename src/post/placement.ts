@@ -35,7 +35,7 @@ const lastSentences = ({ lead }: CommandStep): string => sentencesOf(lead).slice
  * Maps each join token in the post's Docker output to its role. An abbreviated token that appears with both roles maps
  * to ''.
  */
-function offeredTokens(text: string): Map<string, string> {
+function printedTokenRoles(text: string): Map<string, string> {
 	const roles = new Map<string, string>();
 	for (const [, role = '', token = ''] of text.matchAll(
 		/To add a (\w+) to this swarm, run the following[^]{0,100}?--token (\S+)/g
@@ -69,7 +69,7 @@ export class Placement {
 		this.machines = [...found.machines];
 		this.hasTooMany = found.hasTooMany;
 		this.isFormed = !commands.some(({ summary }) => INIT.test(summary));
-		this.tokenRoles = offeredTokens(text);
+		this.tokenRoles = printedTokenRoles(text);
 		this.workerCount = found.isComplete ? undefined : countedWorkers(text);
 		this.managerBlocks = new Set(commands.filter(({ summary }) => isForManager(summary)).map(({ block }) => block));
 		this.lookAhead(commands);

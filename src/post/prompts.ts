@@ -33,7 +33,7 @@ const PLAY_WITH_DOCKER = /^\[([\w-]+)\] \(local\) \w+@([\d.]+) /;
 export function splitPrompt(written: string): PromptedLine | undefined {
 	const line = written.trimStart().replace(ENVIRONMENT, '');
 	const start = lineStart(line);
-	if (typedInside(line) !== undefined) return undefined;
+	if (innerPromptInput(line) !== undefined) return undefined;
 	for (const pattern of [INNER_PROMPT, ...PROMPTS]) {
 		const [prompt, node = ''] = pattern.exec(start) ?? [];
 		if (prompt) return { prompt: prompt.trim(), node, text: line.slice(prompt.length) };
@@ -54,12 +54,12 @@ export function splitAmbiguousPrompt(line: string): PromptedLine | undefined {
  * Returns the text after the prompt of a container's shell or a database client. Returns undefined for `docker`
  * commands, which are assumed to run on the host.
  */
-export function typedInside(line: string): string | undefined {
+export function innerPromptInput(line: string): string | undefined {
 	const prompt = INNER_PROMPT.exec(lineStart(line))?.[0];
 	return prompt && !line.startsWith('docker', prompt.length) ? line.slice(prompt.length) : undefined;
 }
 
-export const beginsInside = (code: string): boolean => typedInside(code.trimStart()) !== undefined;
+export const startsWithInnerPrompt = (code: string): boolean => innerPromptInput(code.trimStart()) !== undefined;
 
 /** Parses the first line of Play with Docker's two-line prompt, such as `[node1] (local) root@192.168.0.8 ~`. */
 export function promptHeading(line: string): { name: string; address: string } | undefined {

@@ -10,7 +10,7 @@ import {
 	nameInComment,
 	namesInLead
 } from './file-names.ts';
-import { beginsInside, splitPrompt } from './prompts.ts';
+import { startsWithInnerPrompt, splitPrompt } from './prompts.ts';
 import {
 	isRunByHint,
 	OPENS_SHELL,
@@ -45,7 +45,7 @@ class StepReader {
 		const { code, language, hints } = block;
 		const above = this.unanswered;
 		this.unanswered = undefined;
-		const isSession = isShell(code, language) || beginsInside(code);
+		const isSession = isShell(code, language) || startsWithInnerPrompt(code);
 		if (!isSession && this.readFileAndSession(block)) return;
 		const file = hints.run && !hints.file ? undefined : this.fileIn(block, isSession, above);
 		if (file) {

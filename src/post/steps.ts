@@ -66,7 +66,7 @@ export const isRunByHint = ({ run, setup, on, fails }: BlockHints): boolean => B
 export function readCommands(block: SourceBlock, shell: CommandStep | undefined): CommandStep[] {
 	const isScript = isRunByHint(block.hints);
 	const commands = stepsIn(block.code, block, shell);
-	if (!isScript) return commands.some(isConvincing) && !commands.every(isUsage) ? commands : [];
+	if (!isScript) return commands.some(isLikelyCommand) && !commands.every(isUsage) ? commands : [];
 	// If the author marked Docker's output as runnable, run the join command that it contains.
 	const offer = block.code.indexOf('docker swarm join ');
 	return commands.length === 0 && offer >= 0 ? stepsIn(block.code.slice(offer), block, shell).slice(0, 1) : commands;
@@ -97,7 +97,7 @@ function stepsIn(code: string, block: SourceBlock, shell: CommandStep | undefine
 	return steps;
 }
 
-const isConvincing = ({ prompt, summary, block, text }: CommandStep): boolean =>
+const isLikelyCommand = ({ prompt, summary, block, text }: CommandStep): boolean =>
 	prompt !== '' ||
 	isKnownCommand(summary) ||
 	(SCRIPT_NAMES.includes(block.language) && PLAIN_COMMAND.test(summary) && block.code.trimEnd().endsWith(text));

@@ -3,11 +3,11 @@ import { commandLines } from './continuation.ts';
 import { isCertainOutput, isKnownCommand, isLikelyOutput } from './line-kinds.ts';
 import { lineStart } from './post-limits.ts';
 import {
-	beginsInside,
+	startsWithInnerPrompt,
 	promptHeading,
 	splitAmbiguousPrompt,
 	splitPrompt,
-	typedInside,
+	innerPromptInput,
 	type PromptedLine
 } from './prompts.ts';
 
@@ -69,8 +69,9 @@ class TranscriptReader {
 		const bare = this.lines.findIndex((line, i) => isKnownCommand(line) && !isLikelyOutput(line) && !this.isOffered(i));
 		this.hasClearPrompts = prompted >= 0 && (bare < 0 || prompted < bare);
 		// If other commands have no prompt, treat `# docker …` as a comment rather than a root prompt.
-		this.hasPrompts = this.hasClearPrompts || beginsInside(code) || (bare < 0 && this.lines.some(splitAmbiguousPrompt));
-		if (shell && beginsInside(code))
+		this.hasPrompts =
+			this.hasClearPrompts || startsWithInnerPrompt(code) || (bare < 0 && this.lines.some(splitAmbiguousPrompt));
+		if (shell && startsWithInnerPrompt(code))
 			this.entries.push({ type: 'command', prompt: '', node: shell.node, text: shell.text, output: '', line: 0 });
 	}
 
@@ -113,7 +114,7 @@ class TranscriptReader {
 		const line = this.lines[i]!;
 		const text = line.trim();
 		const above = lineStart(this.command?.text ?? '');
-		if (!text || COMMENT.test(line) || this.isOffered(i) || typedInside(line) !== undefined) return false;
+		if (!text || COMMENT.test(line) || this.isOffered(i) || innerPromptInput(line) !== undefined) return false;
 		if (text.includes('swarm join --token SWMTKN') && /^\s{2}/.test(line) && /swarm (?:init|join-token)/.test(above))
 			return false;
 		if (isKnownCommand(text)) return /^ ?\S/.test(line) || this.lastOutput === undefined;
@@ -135,7 +136,7 @@ class TranscriptReader {
 
 	private addTyped(line: string): boolean {
 		const { command } = this;
-		const typed = typedInside(line);
+		const typed = innerPromptInput(line);
 		if (line.startsWith('^C')) command?.typed?.push('^C');
 		if (command && typed) (command.typed ??= []).push(typed);
 		return command !== undefined && typed !== undefined;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { courseOf } from '../../src/app/work/progress/learner.ts';
-import { cutOf } from '../../src/classroom/cut-link.ts';
+import { detectTruncation } from '../../src/classroom/cut-link.ts';
 import { readPlan, writePlan, type ClassPlan } from '../../src/classroom/class-plan.ts';
 import { readSuspendData, writeSuspendData } from '../../src/app/class/suspend-data.ts';
 import { withDeck } from '../../src/app/page/settings/deck.ts';
@@ -27,15 +27,16 @@ it('a class link that is cut short anywhere is recognised, and an old one wherev
 	const link = writePlan({ name: 'Ops 运维', lessons: course, language: 'zh-CN', size: 125 });
 	const starts = (text: string): string[] => Array.from({ length: text.length }, (_, i) => text.slice(0, i));
 	const unnoticed = (text: string): string[] =>
-		starts(text).filter((start) => readPlan(start) && !cutOf(start, course));
+		starts(text).filter((start) => readPlan(start) && !detectTruncation(start, course));
 	expect(unnoticed(link)).toEqual([]);
 	for (const whole of [link, `${link}.`, `${link})`, `${link}=`]) {
-		expect(cutOf(whole, course)).toBeUndefined();
+		expect(detectTruncation(whole, course)).toBeUndefined();
 		expect(readPlan(whole)?.lessons).toEqual(course);
 	}
 
 	const old = 'name=A%E8%BF%90&lang=zh-CN&size=125&lessons=first-swarm.access-mesh';
-	for (const whole of [old, 'name=50%25', 'name=A&lessons=gone']) expect(cutOf(whole, course)).toBeUndefined();
+	for (const whole of [old, 'name=50%25', 'name=A&lessons=gone'])
+		expect(detectTruncation(whole, course)).toBeUndefined();
 	// Each of these is also a whole link.
 	expect(unnoticed(old)).toEqual([
 		'name=A',

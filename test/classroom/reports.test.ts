@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { talliesOf } from '../../src/classroom/table/answers.ts';
 import { readReportFile, type Report } from '../../src/classroom/uploads/report.ts';
 import { rowsOf } from '../../src/classroom/table/rows.ts';
-import { heldUpAt, standingOf } from '../../src/classroom/table/standing.ts';
+import { findBottleneck, standingOf } from '../../src/classroom/table/standing.ts';
 import { signedFile } from '../../src/classroom/progress/checksum.ts';
 import { writeCode } from '../../src/classroom/progress/code.ts';
 import { ProgressStore } from '../../src/app/work/progress/progress-store.svelte.ts';
@@ -33,7 +33,7 @@ it('files and codes say which step was open, whatever is left to do or was reach
 		standingOf(read(text), LESSONS)
 	);
 	for (const { at } of standings) expect(at).toEqual({ lesson: 0, step: 7 });
-	expect(heldUpAt(standings)).toBeUndefined();
+	expect(findBottleneck(standings)).toBeUndefined();
 });
 
 it('a time that is no date is ignored', () => {

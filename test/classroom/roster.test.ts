@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { attendanceOf } from '../../src/classroom/table/attendance.ts';
-import { listInFile, namesIn } from '../../src/classroom/table/name-list.ts';
+import { readNameList, namesIn } from '../../src/classroom/table/name-list.ts';
 
 const BOTH = ['José Lima', 'Ben Müller'];
 const CHINESE = ['李娜', '王小明'];
@@ -28,7 +28,7 @@ const FILES: [string, string | Buffer, string[] | string][] = [
 ];
 
 it.each(FILES)('reads a roster: %s', async (_, content, expected) => {
-	const list = await listInFile(new Blob([new Uint8Array(Buffer.from(content))]), ['windows-1252']);
+	const list = await readNameList(new Blob([new Uint8Array(Buffer.from(content))]), ['windows-1252']);
 	expect(typeof list === 'string' ? list : namesIn(list)).toEqual(expected);
 });
 

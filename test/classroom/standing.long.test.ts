@@ -5,7 +5,7 @@ import { classCsv } from '../../src/classroom/table/csv.ts';
 import { markAll } from '../../src/classroom/table/marking.ts';
 import { nameFrom, readReportFile, type Report } from '../../src/classroom/uploads/report.ts';
 import { rowsOf } from '../../src/classroom/table/rows.ts';
-import { heldUpAt, standingOf, type ClassLesson } from '../../src/classroom/table/standing.ts';
+import { findBottleneck, standingOf, type ClassLesson } from '../../src/classroom/table/standing.ts';
 import type { Progress } from '../../src/classroom/progress/progress.ts';
 import { classTexts } from '../../src/languages/en/class.ts';
 import { classTexts as chinese } from '../../src/languages/zh-CN/class.ts';
@@ -57,9 +57,9 @@ describe('where somebody is', () => {
 	it('is where most are, if they’re held up', () => {
 		const at = (step: string, done: string[], tries: number) =>
 			standing('Ana', { one: progress(step, done, { tries: { [step]: tries } }) });
-		expect(heldUpAt([at('a', [], 2)])).toBeUndefined();
-		expect(heldUpAt([standing('Ana', {}), standing('Ben', {})])).toBeUndefined();
-		expect(heldUpAt([at('a', [], 2), at('b', ['a'], 7), at('b', ['a'], 4), at('c', ['a', 'b'], 9)])).toEqual({
+		expect(findBottleneck([at('a', [], 2)])).toBeUndefined();
+		expect(findBottleneck([standing('Ana', {}), standing('Ben', {})])).toBeUndefined();
+		expect(findBottleneck([at('a', [], 2), at('b', ['a'], 7), at('b', ['a'], 4), at('c', ['a', 'b'], 9)])).toEqual({
 			lesson: 0,
 			step: 1,
 			learners: 2,

@@ -1,12 +1,12 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { Watchdog } from '../../src/classroom/table/watchdog.ts';
+import { ReplayWatchdog } from '../../src/classroom/table/watchdog.ts';
 
 afterEach(() => void vi.useRealTimers());
 
 it('lets a replay make progress for an hour, and ends one that hangs', () => {
 	vi.useFakeTimers();
 	const onHung = vi.fn();
-	const watchdog = new Watchdog(onHung);
+	const watchdog = new ReplayWatchdog(onHung);
 	for (let minute = 0; minute < 60; minute++) {
 		vi.advanceTimersByTime(60_000);
 		watchdog.noteProgress();

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { unpackSession } from '../../src/app/work/links/link-data.ts';
 import { readLink } from '../../src/app/work/links/link.ts';
-import { cutOf } from '../../src/classroom/cut-link.ts';
+import { detectTruncation } from '../../src/classroom/cut-link.ts';
 import { readPlan } from '../../src/classroom/class-plan.ts';
 import { readRecordingFile, type BranchedRecording } from '../../src/app/simulation/session/branched-recording.ts';
 import { PageStorage } from '../../src/app/work/storage/storage.ts';
-import { keptRecording } from '../../src/classroom/progress/unpack.ts';
+import { loadSavedRecording } from '../../src/classroom/progress/unpack.ts';
 import { WorldStore } from '../../src/app/work/storage/world-store.ts';
 import { replay } from '../../src/cli/create-world.ts';
 import { TestBox } from '../app/work/storage/box.ts';
@@ -64,7 +64,7 @@ it("a class link of version 2 has the class's name, lessons, language and text s
 	const link = LINKS.class.replace('#/class/', '');
 	const lessons = ['deep-dive-scale', 'first-swarm'];
 	expect(readPlan(link)).toEqual({ name: 'Ops 101 运维', lessons, language: 'zh-CN', size: 125 });
-	expect(cutOf(link, lessons)).toBeUndefined();
+	expect(detectTruncation(link, lessons)).toBeUndefined();
 });
 
 it("the browser's storage has the work of two tabs, and leads from one to the other", () => {
@@ -73,6 +73,6 @@ it("the browser's storage has the work of two tabs, and leads from one to the ot
 	const [last] = worlds.of('first-swarm');
 	const notes: string[] = [];
 	for (const { id } of [last!, ...worlds.concurrentWith(last!.id)])
-		notes.push(replay(keptRecording(worlds, id)!).run('cat notes').stdout);
+		notes.push(replay(loadSavedRecording(worlds, id)!).run('cat notes').stdout);
 	expect(notes.sort()).toEqual(['both\none\n', 'both\ntwo\n']);
 });

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { packSession, unpackSession } from '../../src/app/work/links/link-data.ts';
 import { readLink } from '../../src/app/work/links/link.ts';
-import { isOfLesson } from '../../src/classroom/progress/unpack.ts';
+import { matchesLesson } from '../../src/classroom/progress/unpack.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import type { EraId } from '../../src/core/era/era.ts';
 import { lessonRecording } from '../../src/core/lesson/run/lesson-recording.ts';
@@ -33,8 +33,8 @@ describe.each(MOVED)('%s, begun on Docker %s', (id, era) => {
 	const recording = readRecording(JSON.stringify({ ...lessonRecording(lesson), era }));
 
 	test('is continued from the storage, unless its machines are others', () => {
-		expect(isOfLesson(recording, lesson)).toBe(true);
-		expect(isOfLesson({ ...recording, seed: recording.seed + 1 }, lesson)).toBe(false);
+		expect(matchesLesson(recording, lesson)).toBe(true);
+		expect(matchesLesson({ ...recording, seed: recording.seed + 1 }, lesson)).toBe(false);
 	});
 
 	test('keeps that version in a link', async () => {

@@ -28,7 +28,7 @@
 	import PlanPage from './ready-plans/PlanPage.svelte';
 	import { READY_PLANS } from './ready-plans/plans.ts';
 	import { reportKey } from '../../classroom/uploads/report-keys.ts';
-	import { MOST_BYTES } from '../../classroom/uploads/report.ts';
+	import { MAX_REPORT_BYTES } from '../../classroom/uploads/report.ts';
 	import { isWorthRetrying } from './replays.svelte.ts';
 	import { roster } from './roster.svelte.ts';
 	import { commonAssignment, markAll, replaysOf } from '../../classroom/table/marking.ts';
@@ -166,7 +166,7 @@
 	 */
 	async function addSheet(dropped: DroppedFile): Promise<void> {
 		// Remove NUL bytes, so that the ASCII codes are also found in UTF-16 files.
-		const text = (await dropped.file.slice(0, MOST_BYTES).text()).replaceAll('\0', '');
+		const text = (await dropped.file.slice(0, MAX_REPORT_BYTES).text()).replaceAll('\0', '');
 		if (codesIn(text).length > 0) return roster.addFiles([dropped], steps);
 		sheet = dropped.file;
 		panel = 'names';

@@ -8,7 +8,7 @@
 	import { timeText } from './time-text.ts';
 	import MarkDialog from './MarkDialog.svelte';
 	import { labelOf } from '../../classroom/table/rows.ts';
-	import { heldUpAt, type ClassLesson, type Marked, type Standing } from '../../classroom/table/standing.ts';
+	import { findBottleneck, type ClassLesson, type Marked, type Standing } from '../../classroom/table/standing.ts';
 	import StepCells from './StepCells.svelte';
 	import Verdict from './Verdict.svelte';
 	import { useWords } from './words.ts';
@@ -49,7 +49,9 @@
 	/**
 	 * The step at which most learners are stuck. Live learners are excluded, because they normally work on the same step.
 	 */
-	let heldUp = $derived(heldUpAt(standings.filter(({ mark, report }) => !report.seat && !isRejected(mark.verdict))));
+	let heldUp = $derived(
+		findBottleneck(standings.filter(({ mark, report }) => !report.seat && !isRejected(mark.verdict)))
+	);
 	let started = $derived(lessons.map((_, i) => standings.filter((standing) => standing.lessons[i]).length));
 	let helped = $derived(rows.filter(({ assisted }) => assisted > 0).sort((a, b) => b.assisted - a.assisted));
 

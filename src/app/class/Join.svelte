@@ -6,7 +6,7 @@
 	import { COURSE_TITLES, headOf } from '../course/catalog/site-index.ts';
 	import { useApp } from '../page/state/app-state.svelte.ts';
 	import { classOf, courseOf } from '../work/progress/learner.ts';
-	import { cutOf } from '../../classroom/cut-link.ts';
+	import { detectTruncation } from '../../classroom/cut-link.ts';
 	import { assignmentOf, readPlan } from '../../classroom/class-plan.ts';
 	import { liveClass } from './live/parts.ts';
 	import { changeLearner, goOnAs, knownLearner, knownLearners, leaveClass, startAs } from './switch-learner.ts';
@@ -33,7 +33,7 @@
 	let own = $derived(isSwitch || course.learner ? 0 : Object.keys(saving.allProgress.all()).length);
 	let lessons = $derived(plan && plan.lessons.length > 0 ? courseOf(COURSE_TITLES.now?.course ?? [], plan) : []);
 	let ids = $derived(course.lessons.map(({ id }) => id));
-	let cut = $derived(isSwitch ? undefined : cutOf(link, ids));
+	let cut = $derived(isSwitch ? undefined : detectTruncation(link, ids));
 	let unknown = $derived(isSwitch ? [] : (plan?.lessons ?? []).filter((id) => !ids.includes(id)));
 	/** True if joining would replace an assignment that hasn't been handed in. */
 	let isReplacing = $derived.by(() => {

@@ -6,7 +6,13 @@
 	import { untrack } from 'svelte';
 	import Icon from '../ui/icons/Icon.svelte';
 	import { useSettings } from '../page/settings/settings.svelte.ts';
-	import { listIn, listInFile, namesIn, type ListProblem, type NameList } from '../../classroom/table/name-list.ts';
+	import {
+		parseNameList,
+		readNameList,
+		namesIn,
+		type ListProblem,
+		type NameList
+	} from '../../classroom/table/name-list.ts';
 	import { useWords } from './words.ts';
 
 	interface Props {
@@ -37,12 +43,12 @@
 
 	function type(typed: string): void {
 		text = typed;
-		take(typed.trim() === '' ? undefined : listIn(typed));
+		take(typed.trim() === '' ? undefined : parseNameList(typed));
 	}
 
 	async function open(chosen: File | undefined): Promise<void> {
 		if (!chosen) return;
-		take(await listInFile(chosen, settings.t.givenFiles.encodings));
+		take(await readNameList(chosen, settings.t.givenFiles.encodings));
 		if (!problem) text = linesOf(names);
 	}
 

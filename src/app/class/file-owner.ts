@@ -1,5 +1,5 @@
 import { normalizeName } from '../../core/grading/assignment.ts';
-import { stateOf } from '../../classroom/progress/checksum.ts';
+import { integrityOf } from '../../classroom/progress/checksum.ts';
 import { ProgressStore } from '../work/progress/progress-store.svelte.ts';
 import { classOf } from '../work/progress/learner.ts';
 import { readProgressFile, signatureIn } from '../../classroom/progress/progress-file.ts';
@@ -23,7 +23,7 @@ export async function goOnAsOwner(app: AppState, text: string): Promise<boolean>
 	if (!learner || !readProgressFile(text)) return false;
 	const file = JSON.parse(text) as Record<string, unknown>;
 	const { learner: owner, assignment = '' } = signatureIn(file);
-	if (!owner || stateOf(file) !== 'intact') return false;
+	if (!owner || integrityOf(file) !== 'intact') return false;
 	// Adopt the file's learner ID. Otherwise, the teacher would see two learners with identical recordings.
 	if (isSameLearner(learner, owner)) changeLearner(app, { ...owner, name: learner.name });
 	if (normalizeName(owner.name) === normalizeName(learner.name)) return false;

@@ -1,9 +1,9 @@
 import type { Steps } from '../../classroom/progress/code.ts';
-import { HEAD_BYTES, isOurs, sizeProblem } from '../../classroom/uploads/file-kinds.ts';
+import { HEAD_BYTES, isUserFile, sizeProblem } from '../../classroom/uploads/file-kinds.ts';
 import { filesOf, type DroppedFile } from '../ui/dom/folders.ts';
 import { UPLOADS } from './parts.ts';
 import { pauses } from './pauses.ts';
-import { ReportError, type Refused, type Report } from '../../classroom/uploads/report.ts';
+import { ReportError, type RefusedFile, type Report } from '../../classroom/uploads/report.ts';
 
 /**
  * Returns the dropped files, including those inside folders. Must be called synchronously from the drop handler, while
@@ -13,13 +13,15 @@ export async function filesIn({ items, files }: DataTransfer): Promise<DroppedFi
 	const entries = [...items].flatMap((item) => item.webkitGetAsEntry?.() ?? []);
 	if (entries.length === 0) return chosenFiles(files);
 	const found: DroppedFile[] = [];
-	for (const entry of entries) for await (const file of filesOf(entry, isOurs)) found.push(file);
+	for (const entry of entries) for await (const file of filesOf(entry, isUserFile)) found.push(file);
 	return found;
 }
 
 /** Returns the files selected in a file input, with their relative paths if a folder was selected. */
 export const chosenFiles = (files: FileList): DroppedFile[] =>
-	[...files].map((file) => ({ path: file.webkitRelativePath || file.name, file })).filter(({ path }) => isOurs(path));
+	[...files]
+		.map((file) => ({ path: file.webkitRelativePath || file.name, file }))
+		.filter(({ path }) => isUserFile(path));
 
 /**
  * Parses files into progress reports, and lists the files that were rejected.
@@ -29,7 +31,7 @@ export async function readDropped(
 	files: readonly DroppedFile[],
 	steps: Steps,
 	onNext?: (done: number) => void
-): Promise<{ reports: Report[]; refused: Refused[] }> {
+): Promise<{ reports: Report[]; refused: RefusedFile[] }> {
 	const uploads = new (await UPLOADS.request()).Uploads(steps);
 	const pause = pauses();
 	for (const [done, { path, file }] of files.entries()) {

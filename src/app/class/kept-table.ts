@@ -2,7 +2,7 @@
 // teacher's own work.
 import type { ReplayResult } from '../../core/grading/attempt.ts';
 import type { Decision } from '../../classroom/table/decisions.ts';
-import type { Refused, Report } from '../../classroom/uploads/report.ts';
+import type { RefusedFile, Report } from '../../classroom/uploads/report.ts';
 
 /**
  * Version of the database schema. Increase it when the report format changes, and add a migration in `onupgradeneeded`.
@@ -16,7 +16,7 @@ const STORE = 'table';
  */
 export type Entry = { key: string } & (
 	| { report: Report }
-	| { refused: Refused }
+	| { refused: RefusedFile }
 	| { decision: Decision; /** Key of the report that the decision applies to. */ of: string }
 	| {
 			replayed: ReplayResult;

@@ -4,7 +4,7 @@ import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { startWorker, type WorkerClient } from '../simulation/worker-client/client.ts';
 import { loadEditions } from './editions.ts';
 import type { Replay } from '../../classroom/table/marking.ts';
-import { Watchdog } from '../../classroom/table/watchdog.ts';
+import { ReplayWatchdog } from '../../classroom/table/watchdog.ts';
 import type { Report } from '../../classroom/uploads/report.ts';
 
 /** Maximum number of replay workers. Each worker loads and compiles its own copy of the simulation. */
@@ -96,7 +96,7 @@ export class Replays {
 			const replay = this.queue.shift()!;
 			this.running.add(replay);
 			const editions = loadEditions(replay.lesson);
-			const watchdog = new Watchdog((message) => end({ kind: 'failed', message }));
+			const watchdog = new ReplayWatchdog((message) => end({ kind: 'failed', message }));
 			const replayed = await new Promise<ReplayResult>((resolve) => {
 				end = (doubt) => {
 					isBroken = true;

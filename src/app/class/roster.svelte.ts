@@ -1,5 +1,5 @@
 import { sha256Hex } from '../../core/formats/sha256.ts';
-import { isTexts } from '../../classroom/progress/progress.ts';
+import { isStringArray } from '../../classroom/progress/progress.ts';
 import { saveValue, loadValue, storage } from '../work/storage/storage.ts';
 import { codesIn, type Steps } from '../../classroom/progress/code.ts';
 import type { Change, Decisions } from '../../classroom/table/decisions.ts';
@@ -10,7 +10,7 @@ import { forgetEntries, keepEntries, keptEntries } from './kept-table.ts';
 import { LIVE } from './live/parts.ts';
 import { Replays } from './replays.svelte.ts';
 import { reportKey } from '../../classroom/uploads/report-keys.ts';
-import { readReportCode, ReportError, type Refused, type Report } from '../../classroom/uploads/report.ts';
+import { readReportCode, ReportError, type RefusedFile, type Report } from '../../classroom/uploads/report.ts';
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 const NO_CLASS: ClassPlan = { name: '', lessons: [], size: 100 };
@@ -21,7 +21,7 @@ const SITE = sha256Hex(import.meta.url + document.getElementById('site-index')?.
 /** The data on the teacher's class page. It's saved in the browser until the teacher clears it. */
 class Roster {
 	reports = $state.raw<readonly Report[]>([]);
-	refused = $state.raw<readonly Refused[]>([]);
+	refused = $state.raw<readonly RefusedFile[]>([]);
 	decisions = $state.raw<Decisions>(new Map());
 	/** Progress of the current file import, or undefined if no files are being read. */
 	reading = $state.raw<{ done: number; of: number } | undefined>();
@@ -29,7 +29,7 @@ class Roster {
 	plan = $state.raw<ClassPlan>(readPlan(loadValue('class', isText) ?? '') ?? NO_CLASS);
 
 	/** The names of the learners expected in the class. */
-	names = $state.raw<readonly string[]>(loadValue('class-names', isTexts) ?? []);
+	names = $state.raw<readonly string[]>(loadValue('class-names', isStringArray) ?? []);
 	/** True once the saved table has been loaded. */
 	isRestored = $state(false);
 	/** True if a write to the browser's storage has failed. */
@@ -83,7 +83,7 @@ class Roster {
 	/** Imports all progress codes in `text`. Returns true if any were found. */
 	addText(text: string, steps: Steps): boolean {
 		const reports: Report[] = [];
-		const refused: Refused[] = [];
+		const refused: RefusedFile[] = [];
 		const codes = codesIn(text);
 		for (const code of codes) {
 			try {
@@ -127,13 +127,13 @@ class Roster {
 		this.isRestored = true;
 	}
 
-	private add(reports: readonly Report[], refused: readonly Refused[]): void {
+	private add(reports: readonly Report[], refused: readonly RefusedFile[]): void {
 		const fresh = this.show(reports, refused).map((report) => ({ key: reportKey(report), report }));
 		this.watch(keepEntries([...fresh, ...refused.map((one) => ({ key: `refused ${one.source}`, refused: one }))]));
 	}
 
 	/** Adds reports to the table, ignoring duplicates from files that were imported twice. Returns the new reports. */
-	private show(reports: readonly Report[], refused: readonly Refused[]): Report[] {
+	private show(reports: readonly Report[], refused: readonly RefusedFile[]): Report[] {
 		const known = new Set(this.reports.map(reportKey));
 		const fresh = reports.filter((report) => {
 			const key = reportKey(report);

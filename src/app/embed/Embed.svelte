@@ -20,10 +20,10 @@
 	import { provideApp } from '../page/state/app-state.svelte.ts';
 	import { SMALL_SCREEN } from '../panes/terminal/parts.ts';
 	import Announcements from './Announcements.svelte';
-	import { arrange } from './arrange.ts';
+	import { computeLayout } from './arrange.ts';
 	import Cluster from './Cluster.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';
-	import { followOptions, restUnseen } from './follow-host.svelte.ts';
+	import { enforceOptions, suspendWhileHidden } from './follow-host.svelte.ts';
 	import Header from './Header.svelte';
 	import Parts from './Parts.svelte';
 	import Panel from './post/Panel.svelte';
@@ -35,13 +35,13 @@
 	const { settings, notices, workspace } = app;
 	untrack(() => {
 		provideApp(app);
-		offerTerminals(() => app.typedInto);
+		offerTerminals(() => app.writableMachines);
 		followLearner(app);
-		followOptions(app);
-		restUnseen(app, isSeen);
+		enforceOptions(app);
+		suspendWhileHidden(app, isSeen);
 	});
 	// svelte-ignore state_referenced_locally
-	const onkey = shortcuts(app, () => app.typedInto.length > 0);
+	const onkey = shortcuts(app, () => app.writableMachines.length > 0);
 	let t = $derived(EMBED_TEXTS[settings.language]);
 	let { session, lesson, options } = $derived(app);
 	let views = $derived(viewsFor(session, settings.language));
@@ -49,7 +49,7 @@
 	let width = $state(innerWidth);
 	let height = $state(innerHeight);
 	let { isNarrow, parts, shown, hasTimeBar } = $derived(
-		arrange({ width, height, hasLesson: lesson !== undefined }, options, workspace)
+		computeLayout({ width, height, hasLesson: lesson !== undefined }, options, workspace)
 	);
 
 	let column = $state<{ giveWay: () => void }>();
@@ -91,7 +91,7 @@
 <svelte:window onkeydown={key} bind:innerWidth={width} bind:innerHeight={height} />
 
 {#snippet onward()}
-	<a class="button next" href={app.fullPage} target="_blank" title={t.fullPageWhat}
+	<a class="button next" href={app.fullPageUrl} target="_blank" title={t.fullPageWhat}
 		>{t.fullPage}<Icon name="expand" size={14} /></a
 	>
 {/snippet}

@@ -27,7 +27,7 @@
 			>{/if}
 	{:else if controls.has('reset') && !app.isGuest}<ResetButton />{/if}
 	{#if controls.has('share') && session}<ShareButton />{/if}
-	<a class="button ghost small" href={app.fullPage} target="_blank" title={t.fullPageWhat}
+	<a class="button ghost small" href={app.fullPageUrl} target="_blank" title={t.fullPageWhat}
 		><Icon name="expand" /><span>{t.fullPage}</span></a
 	>
 </header>

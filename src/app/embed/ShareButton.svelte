@@ -27,7 +27,7 @@
 			notices.note = { tone: 'bad', title: '', text };
 			return;
 		}
-		app.tell({ type: 'share', link });
+		app.emit({ type: 'share', link });
 		const size = `${number.format(Math.ceil(link.length / 100) / 10)} kB`;
 		notices.note = (await copyText(link))
 			? { tone: 'plain', title: words.copied(size, formatClock(moment.recording.end)), text: '' }

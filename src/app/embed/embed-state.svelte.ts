@@ -62,7 +62,7 @@ export class EmbedState extends AppState {
 	});
 
 	/** Names of the machines on which the diagram menus may run commands. */
-	readonly typedInto = $derived.by(() => {
+	readonly writableMachines = $derived.by(() => {
 		if (this.options.readonly || this.options.view === 'diagram') return [];
 		return this.offered.length > 0 ? this.offered : (this.session?.machines.map(({ name }) => name) ?? []);
 	});
@@ -71,7 +71,7 @@ export class EmbedState extends AppState {
 	problem: string | undefined;
 
 	/** Sends an event to the host page. */
-	tell: (news: News) => void = () => {};
+	emit: (news: News) => void = () => {};
 
 	readonly isPost: boolean = false;
 	/** The most recently created session. */
@@ -124,7 +124,7 @@ export class EmbedState extends AppState {
 	/**
 	 * Switches to a terminal allowed by the `nodes` option, and shows an error if the option names an unknown machine.
 	 */
-	showOffered(): void {
+	showAllowedTerminal(): void {
 		const { session, offered, options } = this;
 		const machines = session?.machines ?? [];
 		const [first] = offered;
@@ -165,7 +165,7 @@ export class EmbedState extends AppState {
 	}
 
 	/** The URL of the same lesson or drill on the full site, or of the start page for a sandbox. */
-	get fullPage(): string {
+	get fullPageUrl(): string {
 		const { lesson } = this.lessonNav;
 		if (!lesson) return `./${writeRoute({ page: this.options.drill ? 'drill' : 'start' })}`;
 		const step = lesson.incident ? String(lesson.seed) : (lesson.steps[this.lessonNav.step]?.id ?? '');

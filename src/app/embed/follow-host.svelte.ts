@@ -1,15 +1,15 @@
 import { untrack } from 'svelte';
 import type { Session } from '../simulation/session/session.svelte.ts';
-import { partsOf } from './arrange.ts';
+import { allowedAreas } from './arrange.ts';
 import type { EmbedState } from './embed-state.svelte.ts';
 
 /** Restricts the visible terminals and areas to those allowed by the embed options. */
-export function followOptions(app: EmbedState): void {
+export function enforceOptions(app: EmbedState): void {
 	const { workspace, options } = app;
-	const parts = partsOf(options.view);
+	const parts = allowedAreas(options.view);
 
 	$effect(() => {
-		if (app.session?.phase === 'live') untrack(() => app.showOffered());
+		if (app.session?.phase === 'live') untrack(() => app.showAllowedTerminal());
 	});
 
 	// In single-view and read-only embeds, show the cluster below the text as soon as a step starts.
@@ -25,8 +25,8 @@ export function followOptions(app: EmbedState): void {
 }
 
 /** Suspends the simulation while the frame isn't visible, to save CPU. */
-export function restUnseen(app: EmbedState, isSeen: () => boolean): void {
-	let resting: Session | undefined;
+export function suspendWhileHidden(app: EmbedState, isSeen: () => boolean): void {
+	let suspended: Session | undefined;
 	$effect(() => app.peers?.setSeen(isSeen()));
 	const isAwake = $derived(isSeen() || (app.peers?.isSeenElsewhere ?? false));
 	$effect(() => {
@@ -36,10 +36,10 @@ export function restUnseen(app: EmbedState, isSeen: () => boolean): void {
 			// While viewing history, only pause playback, so that the reader comes back to the same point.
 			if (!isAwake) session.time.pause();
 		} else if (!isAwake) {
-			resting = session;
+			suspended = session;
 			session.leave();
-		} else if (resting === session) {
-			resting = undefined;
+		} else if (suspended === session) {
+			suspended = undefined;
 			session.playback.comeBack();
 		}
 	});

@@ -4,19 +4,19 @@
  */
 import { preferredLanguage } from '../../core/locale/languages.ts';
 import { remoteLessonHash, isRemoteLesson } from '../page/routing/remote-lesson.ts';
-import { asked } from './asked.ts';
+import { frameUrl } from './asked.ts';
 import { prepareStill } from './figure/first-paint.ts';
 import { shareWorker } from './one-worker.ts';
-import { setPolicy } from './policy.ts';
+import { setContentSecurityPolicy } from './policy.ts';
 
-const { searchParams } = asked;
+const { searchParams } = frameUrl;
 const isDrill = searchParams.has('drill') && !searchParams.get('lesson');
 
 /**
  * Creates an in-memory `Storage`. Embeds store nothing on the reader's computer unless the `progress` option is set.
  * @param changed called after each change
  */
-function createMemory(texts: Map<string, string>, changed: () => void = () => {}): Storage {
+function createMemoryStorage(texts: Map<string, string>, changed: () => void = () => {}): Storage {
 	return {
 		get length() {
 			return texts.size;
@@ -42,12 +42,12 @@ function createMemory(texts: Map<string, string>, changed: () => void = () => {}
  * Creates the persistent storage for the `progress` option. Each site path and lesson gets its own localStorage key,
  * separate from the full site's data.
  */
-function createKept(): Storage {
-	const key = `swarm-lab ${new URL('.', asked).pathname} ${searchParams.get('lesson') ?? ''}`;
+function createPersistentStorage(): Storage {
+	const key = `swarm-lab ${new URL('.', frameUrl).pathname} ${searchParams.get('lesson') ?? ''}`;
 	try {
 		const box = window.localStorage;
 		const texts = new Map(JSON.parse(box.getItem(key) ?? '[]') as [string, string][]);
-		return createMemory(texts, () => {
+		return createMemoryStorage(texts, () => {
 			try {
 				box.setItem(key, JSON.stringify([...texts]));
 			} catch {
@@ -56,12 +56,12 @@ function createKept(): Storage {
 		});
 	} catch {
 		// localStorage is unavailable in this frame, so fall back to memory.
-		return createMemory(new Map());
+		return createMemoryStorage(new Map());
 	}
 }
 
 /** Writes the host page's language and theme into storage, where the app reads its settings. */
-function passOnChoices(storage: Storage): void {
+function storeHostSettings(storage: Storage): void {
 	const [lang, theme] = [searchParams.get('lang'), searchParams.get('theme')];
 	if (lang) storage.setItem('swarmlab.language', JSON.stringify(preferredLanguage([lang, ...navigator.languages])));
 	if (theme) storage.setItem('swarmlab.theme', JSON.stringify(theme));
@@ -99,16 +99,16 @@ function allowWorkers(): void {
 }
 
 /** Shows an error and a link to the full site if a script or stylesheet fails to load before the app has started. */
-function explainFailure(): void {
+function reportLoadErrors(): void {
 	addEventListener(
 		'error',
 		({ target }) => {
 			const place = document.getElementById('app');
 			if (!(target instanceof HTMLScriptElement || target instanceof HTMLLinkElement) || place?.childElementCount)
 				return;
-			if (window.origin !== asked.origin)
+			if (window.origin !== frameUrl.origin)
 				console.error(
-					`swarmlab: this frame doesn't have the origin ${asked.origin}, so the files there need the header "Access-Control-Allow-Origin: *".`
+					`swarmlab: this frame doesn't have the origin ${frameUrl.origin}, so the files there need the header "Access-Control-Allow-Origin: *".`
 				);
 			document.addEventListener('DOMContentLoaded', () => {
 				// build/start-texts.ts embeds these messages in the HTML.
@@ -117,7 +117,7 @@ function explainFailure(): void {
 					{ lab: string }
 				>;
 				const lesson = searchParams.get('lesson') ?? '';
-				const full = new URL('./', asked);
+				const full = new URL('./', frameUrl);
 				full.hash = isDrill ? '#/drill' : isRemoteLesson(lesson) ? remoteLessonHash(lesson, '') : `#/lesson/${lesson}`;
 				for (const [lang, { lab: text }] of Object.entries(texts)) {
 					const line = document.createElement('p');
@@ -135,7 +135,7 @@ function explainFailure(): void {
 }
 
 /** Adds the CSP nonce to dynamically created <style> elements, such as those of xterm.js. */
-function signStyles(): void {
+function addNonceToStyles(): void {
 	const { nonce } = document.currentScript as HTMLScriptElement;
 	if (!nonce) return;
 	const create = document.createElement.bind(document);
@@ -149,20 +149,22 @@ function signStyles(): void {
 /** Points links to other lessons at the full site, because a frame only shows one lesson. */
 function redirectLessonLink({ target }: Event): void {
 	const link = target instanceof Element && target.closest<HTMLAnchorElement>('a[target=_blank][href^="#/lesson/"]');
-	if (link) link.href = new URL(`./${link.hash}`, asked).href;
+	if (link) link.href = new URL(`./${link.hash}`, frameUrl).href;
 }
 
-setPolicy();
-signStyles();
+setContentSecurityPolicy();
+addNonceToStyles();
 for (const type of ['pointerdown', 'click', 'contextmenu']) addEventListener(type, redirectLessonLink, true);
 const storage =
-	searchParams.has('progress') && !isDrill && !searchParams.has('post') ? createKept() : createMemory(new Map());
-passOnChoices(storage);
+	searchParams.has('progress') && !isDrill && !searchParams.has('post')
+		? createPersistentStorage()
+		: createMemoryStorage(new Map());
+storeHostSettings(storage);
 Object.defineProperty(window, 'localStorage', { value: storage });
-Object.defineProperty(window, 'sessionStorage', { value: createMemory(new Map()) });
-if (window.origin !== asked.origin) allowWorkers();
+Object.defineProperty(window, 'sessionStorage', { value: createMemoryStorage(new Map()) });
+if (window.origin !== frameUrl.origin) allowWorkers();
 // Share one worker between the page's labs where possible. That needs a real origin, and a secure context for Web
 // Locks. Fire drills get their own worker, because they would block the other labs.
 if (!isDrill && window.origin !== 'null' && isSecureContext) shareWorker(searchParams.get('page') ?? '');
 if (document.documentElement.dataset['embed'] === 'figure') prepareStill();
-else explainFailure();
+else reportLoadErrors();

@@ -14,48 +14,48 @@ const BLOCKS = new Lazy(() => import('./blocks/calls.ts'));
 const DRILLING = new Lazy(() => import('../tools/drill/drill-state.svelte.ts'));
 
 /** Connects the frame to the host page: emits events and handles calls (see protocol.ts). */
-export function talkToHost(app: EmbedState, ready: Promise<void>): void {
+export function connectToHost(app: EmbedState, ready: Promise<void>): void {
 	if (parent === window) return;
-	const readyNews = (): News => ({
+	const readyEvent = (): News => ({
 		type: 'ready',
 		lesson: app.lessonNav.lesson?.id ?? '',
 		steps: app.lessonNav.lesson?.steps.slice(app.range.first, app.range.last + 1).map(({ id }) => id) ?? [],
 		machines: app.session?.machines.map(({ name }) => name) ?? []
 	});
-	const tell = openPorts(
-		(call) => keepAwake(() => act(app, call)),
+	const emit = openPorts(
+		(call) => keepAwake(() => handleCall(app, call)),
 		async () => {
 			await ready;
-			return app.problem ? [{ type: 'error', message: app.problem }, readyNews()] : [readyNews()];
+			return app.problem ? [{ type: 'error', message: app.problem }, readyEvent()] : [readyEvent()];
 		}
 	);
-	app.tell = tell;
+	app.emit = emit;
 
 	void ready.then(
 		() =>
 			$effect.root(() => {
 				// The reader's progress is private unless the `progress` option is set.
-				if (app.options.progress) reportProgress(app, tell);
-				reportEvents(app, tell);
+				if (app.options.progress) reportProgress(app, emit);
+				reportEvents(app, emit);
 			}),
-		(error: unknown) => tell({ type: 'error', message: String(error) })
+		(error: unknown) => emit({ type: 'error', message: String(error) })
 	);
 	// A post sizes its own panel, so don't report the height. Preload the block player, which is needed next.
 	if (app.isPost) return void BLOCKS.request().catch(() => {});
 	reportHeight((height) => {
 		parent.postMessage({ type: 'swarm-lab:resize', height } satisfies Resize, '*');
-		tell({ type: 'resize', height });
+		emit({ type: 'resize', height });
 	});
 }
 
-function reportProgress(app: EmbedState, tell: (news: News) => void): void {
+function reportProgress(app: EmbedState, emit: (news: News) => void): void {
 	$effect(() => {
 		const { lesson } = app.lessonNav;
 		const step = lesson?.steps[app.lessonNav.step];
-		if (lesson && step) tell({ type: 'step', lesson: lesson.id, step: step.id });
+		if (lesson && step) emit({ type: 'step', lesson: lesson.id, step: step.id });
 	});
 
-	const told = new Set<string>();
+	const reported = new Set<string>();
 	$effect(() => {
 		const { lesson, session } = app.lessonNav;
 		const state = session?.facts.lessonState;
@@ -67,30 +67,30 @@ function reportProgress(app: EmbedState, tell: (news: News) => void): void {
 			for (const [n, { goal }] of checksOf(step).entries()) {
 				if (!state.steps[i]?.checks[n]?.passed) continue;
 				const key = `${lesson.id}/${step.id}/${n}`;
-				if (told.has(key)) continue;
-				told.add(key);
+				if (reported.has(key)) continue;
+				reported.add(key);
 				const tries = triesOf(lesson, session!.facts, session!.notes)[step.id] ?? 0;
 				const assisted = session!.notes.isAssisted(step.id);
-				tell({ type: 'check', lesson: lesson.id, step: step.id, goal: textOf(goal), passed: true, tries, assisted });
+				emit({ type: 'check', lesson: lesson.id, step: step.id, goal: textOf(goal), passed: true, tries, assisted });
 			}
 		}
-		if (told.has(lesson.id) || !state.steps.slice(first, last + 1).every(({ done }) => done)) return;
-		told.add(lesson.id);
-		tell({ type: 'complete', lesson: lesson.id });
+		if (reported.has(lesson.id) || !state.steps.slice(first, last + 1).every(({ done }) => done)) return;
+		reported.add(lesson.id);
+		emit({ type: 'complete', lesson: lesson.id });
 	});
 }
 
-function reportEvents(app: EmbedState, tell: (news: News) => void): void {
+function reportEvents(app: EmbedState, emit: (news: News) => void): void {
 	$effect(() =>
 		app.session?.facts.watch((events) => {
-			for (const event of events) if (isSignificant(event)) tell({ type: 'event', event });
+			for (const event of events) if (isSignificant(event)) emit({ type: 'event', event });
 		})
 	);
 
 	$effect(() => {
 		const stopped = app.session?.stopped;
 		// Don't report a crash caused by another lab in the shared worker, because this lab recovers automatically.
-		if (stopped && stopped.cause !== 'neighbour') tell({ type: 'error', message: stopped.message });
+		if (stopped && stopped.cause !== 'neighbour') emit({ type: 'error', message: stopped.message });
 	});
 }
 
@@ -118,7 +118,7 @@ function reportHeight(report: (height: number) => void): void {
 	});
 }
 
-function act(app: EmbedState, call: Call): unknown {
+function handleCall(app: EmbedState, call: Call): unknown {
 	const { swarmlab } = window;
 	switch (call.type) {
 		case 'run':

@@ -2,7 +2,7 @@
  * Prevents the frame from trapping the host page's scrolling. A terminal only handles the wheel while it's focused, and
  * other panes only while the frame is focused (`data-used`).
  */
-export function passWheelOn(): void {
+export function allowHostScrolling(): void {
 	addEventListener(
 		'wheel',
 		(event) => {
@@ -18,7 +18,7 @@ export function passWheelOn(): void {
 }
 
 /** Enforces the `readonly` option by blocking terminal input and clicks on the lesson's commands and files. */
-export function refuseTyping(): void {
+export function blockInput(): void {
 	const refuse = (event: Event): void => {
 		const isTab = event instanceof KeyboardEvent && event.key === 'Tab';
 		if (!(event.target as Element).closest(event.type === 'click' ? '.command, .file-card' : '.xterm')) return;

@@ -2,10 +2,10 @@ import type { MaybeShared } from '../simulation/worker-client/source.ts';
 import type { FromShared, ToShared } from '../simulation/worker/shared-worker.ts';
 
 /** How long to wait for the shared worker's `ready` message, in real ms. */
-const GREETING_MS = 10_000;
+const HANDSHAKE_TIMEOUT_MS = 10_000;
 
 /** A message port to one simulation, extended so that the page can use it like a dedicated `Worker`. */
-interface Lab extends MessagePort, MaybeShared {
+interface WorkerProxy extends MessagePort, MaybeShared {
 	onerror: ((event: { message: string }) => void) | null;
 	terminate(): void;
 }
@@ -26,24 +26,24 @@ export function stopSharing(): void {
  * @param page an ID that distinguishes the host page from other open pages
  */
 export function shareWorker(page: string): void {
-	const Own = window.Worker;
+	const NativeWorker = window.Worker;
 	let isLost = false;
 	window.addEventListener(STOP_SHARING, () => (isLost = true));
 
-	function begin(url: string | URL, options: WorkerOptions = {}): Lab {
+	function begin(url: string | URL, options: WorkerOptions = {}): WorkerProxy {
 		// The channel buffers messages until it's connected to the shared or a dedicated worker.
 		const { port1, port2 } = new MessageChannel();
-		const lab: Lab = Object.assign(port1, { onerror: null, terminate: () => {} });
+		const lab: WorkerProxy = Object.assign(port1, { onerror: null, terminate: () => {} });
 
-		const goAlone = (): void => {
-			const own = new Own(url, options);
+		const useDedicatedWorker = (): void => {
+			const own = new NativeWorker(url, options);
 			own.onerror = (event) => lab.onerror?.(event);
 			own.onmessage = ({ data, ports }) => port2.postMessage(data, [...ports]);
 			port2.onmessage = ({ data, ports }) => own.postMessage(data, [...ports]);
 			lab.terminate = () => own.terminate();
 		};
 		if (isLost) {
-			goAlone();
+			useDedicatedWorker();
 			return lab;
 		}
 
@@ -52,42 +52,42 @@ export function shareWorker(page: string): void {
 			shared = new SharedWorker(url, { ...options, name: `${options.name} ${page}` });
 		} catch {
 			// SharedWorker is unsupported, or blocked in cross-site frames.
-			goAlone();
+			useDedicatedWorker();
 			return lab;
 		}
-		const line = shared.port;
-		const post = (message: ToShared, ports: Transferable[] = []): void => line.postMessage(message, ports);
+		const controlPort = shared.port;
+		const post = (message: ToShared, ports: Transferable[] = []): void => controlPort.postMessage(message, ports);
 		let isOver = false;
 		let release = (): void => {};
 		const leave = (): void => {
 			isOver = true;
 			clearTimeout(timer);
 			post({ type: 'end' });
-			line.close();
+			controlPort.close();
 			release();
 		};
-		const lose = (): void => {
+		const abandon = (): void => {
 			if (isOver) return;
 			leave();
 			isLost = true;
 			// Only fall back if the port hasn't been transferred yet. After that, the caller of `giveUp` starts a new worker.
-			if (!lab.giveUp) goAlone();
+			if (!lab.giveUp) useDedicatedWorker();
 		};
 		const enter = (): void => {
 			const lock = `swarmlab ${crypto.randomUUID()}`;
 			navigator.locks
 				.request(lock, () => {
 					if (isOver) return;
-					lab.giveUp = lose;
+					lab.giveUp = abandon;
 					post({ type: 'lab', lock }, [port2]);
 					return new Promise<void>((resolve) => (release = resolve));
 				})
-				.catch(lose);
+				.catch(abandon);
 		};
-		const timer = setTimeout(lose, GREETING_MS);
-		shared.onerror = lose;
+		const timer = setTimeout(abandon, HANDSHAKE_TIMEOUT_MS);
+		shared.onerror = abandon;
 		lab.terminate = leave;
-		line.onmessage = ({ data }: MessageEvent<FromShared>) => {
+		controlPort.onmessage = ({ data }: MessageEvent<FromShared>) => {
 			if (data.type === 'failed') lab.onerror?.(data);
 			else if (data.type === 'ready') {
 				clearTimeout(timer);

@@ -4,7 +4,7 @@ import { readCluster } from './cluster.ts';
 const VIEWS = ['both', 'diagram', 'terminal', 'lesson'] as const;
 const CONTROLS = ['timeline', 'faults', 'reset', 'share'] as const;
 /** The controls shown if the `controls` option isn't set. */
-const USUAL_CONTROLS = /* @__PURE__ */ CONTROLS.slice(0, 3);
+const DEFAULT_CONTROLS = /* @__PURE__ */ CONTROLS.slice(0, 3);
 
 /** The option names, used both as `<swarm-lab>` attributes and as query parameters of the frame. */
 export const OPTIONS = [
@@ -57,15 +57,15 @@ export interface EmbedOptions {
 
 /** @param search the URL's query string, including the `?` */
 export function readOptions(search: string): EmbedOptions {
-	const given = new URLSearchParams(search);
-	const text = (name: string): string => given.get(name)?.trim() ?? '';
+	const params = new URLSearchParams(search);
+	const text = (name: string): string => params.get(name)?.trim() ?? '';
 	const words = (name: string): string[] =>
 		text(name)
 			.split(/[\s,]+/)
 			.filter(Boolean);
 	const [first = '', last = first] = (text('steps') || text('step')).split('..').map((id) => id.trim());
 	const controls = words('controls');
-	const drill = given.has('drill') && !text('lesson') && !text('state');
+	const drill = params.has('drill') && !text('lesson') && !text('state');
 	return {
 		lesson: parseRemoteLessonHash(`#/from/${text('lesson')}`)?.lesson ?? text('lesson'),
 		variant: text('variant'),
@@ -77,9 +77,9 @@ export function readOptions(search: string): EmbedOptions {
 		at: text('at'),
 		view: VIEWS.find((view) => view === text('view')) ?? 'both',
 		panels: words('panels'),
-		controls: new Set(given.has('controls') ? CONTROLS.filter((name) => controls.includes(name)) : USUAL_CONTROLS),
-		readonly: given.has('readonly'),
-		sync: given.has('sync') && !drill ? `${text('sync')} ${text('page')}`.trim() : '',
-		progress: given.has('progress')
+		controls: new Set(params.has('controls') ? CONTROLS.filter((name) => controls.includes(name)) : DEFAULT_CONTROLS),
+		readonly: params.has('readonly'),
+		sync: params.has('sync') && !drill ? `${text('sync')} ${text('page')}`.trim() : '',
+		progress: params.has('progress')
 	};
 }

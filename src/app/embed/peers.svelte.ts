@@ -18,7 +18,7 @@ const PLAYING = 0;
  * A new frame sends `hello` several times to discover its peers. Each time, it waits for its own echo, which takes
  * about as long as a reply even on a busy computer.
  */
-const GREETINGS = { count: 3, pauseMs: 30, echoMs: 3000 };
+const DISCOVERY = { count: 3, pauseMs: 30, echoMs: 3000 };
 
 /**
  * Coordinates the frames that share a cluster. The oldest frame is the host and runs the simulation. Web Locks would be
@@ -35,7 +35,7 @@ export class Peers {
 		if (name === '') return undefined;
 		try {
 			const peers = new Peers(name);
-			await peers.greet();
+			await peers.discover();
 			return peers;
 		} catch {
 			return undefined;
@@ -79,9 +79,10 @@ export class Peers {
 	}
 
 	/** Calls `play` once `ready` has resolved and other frames have finished the blocks that were requested earlier. */
-	async inTurn<T>(askedAt: number, ready: Promise<unknown>, play: () => Promise<T>): Promise<T> {
-		const isAhead = ({ id, turn = Infinity }: Peer): boolean => turn < askedAt || (turn === askedAt && id < this.id);
-		this.update({ turn: askedAt });
+	async inTurn<T>(requestedAt: number, ready: Promise<unknown>, play: () => Promise<T>): Promise<T> {
+		const isAhead = ({ id, turn = Infinity }: Peer): boolean =>
+			turn < requestedAt || (turn === requestedAt && id < this.id);
+		this.update({ turn: requestedAt });
 		try {
 			await ready;
 			while ([...this.others.values()].some(isAhead)) await this.nextChange();
@@ -103,17 +104,17 @@ export class Peers {
 		});
 	}
 
-	private async greet(): Promise<void> {
+	private async discover(): Promise<void> {
 		// Register this first, because the frame can be removed during discovery.
 		globalThis.addEventListener?.('pagehide', (event) => {
 			if (!('persisted' in event && event.persisted)) this.leave();
 		});
 		const echo = new BroadcastChannel(this.channel.name);
-		for (let i = 0; i < GREETINGS.count; i++)
+		for (let i = 0; i < DISCOVERY.count; i++)
 			await new Promise((resolve) => {
-				setTimeout(resolve, GREETINGS.echoMs);
+				setTimeout(resolve, DISCOVERY.echoMs);
 				echo.onmessage = ({ data }: MessageEvent<Message>) => {
-					if (data.type === 'hello' && data.peer.id === this.id) setTimeout(resolve, GREETINGS.pauseMs);
+					if (data.type === 'hello' && data.peer.id === this.id) setTimeout(resolve, DISCOVERY.pauseMs);
 				};
 				this.post('hello');
 			});

@@ -6,11 +6,14 @@ import { VERSION, type Answer, type Call, type Connect, type Hello, type News } 
  * @param initialEvents returns the events to send to each new connection
  * @returns a function that broadcasts an event to all connections
  */
-export function openPorts(act: (call: Call) => unknown, welcome: () => Promise<News[]>): (news: News) => void {
+export function openPorts(
+	handleCall: (call: Call) => unknown,
+	initialEvents: () => Promise<News[]>
+): (news: News) => void {
 	const ports = new Set<MessagePort>();
-	const answer = async (call: Call): Promise<Answer> => {
+	const respond = async (call: Call): Promise<Answer> => {
 		try {
-			return { type: 'result', id: call.id, value: await act(call) };
+			return { type: 'result', id: call.id, value: await handleCall(call) };
 		} catch (error) {
 			return { type: 'error', id: call.id, message: error instanceof Error ? error.message : String(error) };
 		}
@@ -18,13 +21,13 @@ export function openPorts(act: (call: Call) => unknown, welcome: () => Promise<N
 	addEventListener('message', ({ source, data, ports: [port] }: MessageEvent<Partial<Connect> | undefined>) => {
 		if (source !== parent || data?.type !== 'swarm-lab:connect' || !port) return;
 		ports.add(port);
-		port.onmessage = ({ data }: MessageEvent<Call>) => void answer(data).then((message) => port.postMessage(message));
+		port.onmessage = ({ data }: MessageEvent<Call>) => void respond(data).then((message) => port.postMessage(message));
 		if (data.v !== VERSION)
 			port.postMessage({
 				type: 'error',
 				message: `This embed speaks swarm-lab/${VERSION}, not ${String(data.v)}.`
 			} satisfies News);
-		void welcome().then((all) => all.forEach((news) => port.postMessage(news)));
+		void initialEvents().then((all) => all.forEach((news) => port.postMessage(news)));
 	});
 	// The host's origin is unknown. '*' is safe, because the message contains nothing private.
 	parent.postMessage({ type: 'swarm-lab:hello', v: VERSION } satisfies Hello, '*');

@@ -11,8 +11,8 @@ import type { Peers } from './peers.svelte.ts';
 type Message =
 	| { type: 'join'; from: string }
 	/** The complete output so far, sent to a frame that has just joined. */
-	| { type: 'past'; to: string; machines: MachineInfo[]; told: Told[] }
-	| ({ type: 'told' } & Told)
+	| { type: 'past'; to: string; machines: MachineInfo[]; told: ListenerCall[] }
+	| ({ type: 'told' } & ListenerCall)
 	/**
 	 * The host is starting the simulation. `isResumed` is true if it continues the same cluster in a new worker or frame.
 	 */
@@ -22,15 +22,17 @@ type Message =
 	| { type: 'answer'; to: string; id: number; value?: unknown; error?: string };
 
 /** A serialised call to a `SourceListener` method. */
-type Told = { [Name in ToldName]: { name: Name; given: Parameters<SourceListener[Name]> } }[ToldName];
-type ToldName = Exclude<keyof SourceListener, 'pulse'>;
+type ListenerCall = {
+	[Name in ListenerMethod]: { name: Name; given: Parameters<SourceListener[Name]> };
+}[ListenerMethod];
+type ListenerMethod = Exclude<keyof SourceListener, 'pulse'>;
 
 /**
  * Fire-and-forget calls. They resolve instead of rejecting when the host goes away, because no caller would handle the
  * rejection.
  */
 const UNAWAITED: readonly CallName[] = ['play', 'pause', 'setSpeed', 'setAttended', 'stepEvent', 'enterStep'];
-const MOVED = 'The lab that was running this cluster has been closed or restarted.';
+const HOST_GONE_MESSAGE = 'The lab that was running this cluster has been closed or restarted.';
 
 /**
  * Returns a source for the cluster that this frame shares with its peers. If the host is removed, the next oldest frame
@@ -38,7 +40,7 @@ const MOVED = 'The lab that was running this cluster has been closed or restarte
  * @param createSource creates a local simulation if this frame becomes the host
  */
 export function sharedSource(peers: Peers, createSource: () => Source): Source {
-	return peers.isHost ? hostedSource(peers, createSource(), false) : joinedSource(peers, createSource);
+	return peers.isHost ? hostSource(peers, createSource(), false) : guestSource(peers, createSource);
 }
 
 function openChannel(name: string): { channel: BroadcastChannel; post: (message: Message) => void; close: () => void } {
@@ -60,9 +62,9 @@ function openChannel(name: string): { channel: BroadcastChannel; post: (message:
  * Wraps a local source, and serves it to the guest frames.
  * @param isResumed true if the next start continues the cluster that the guests already show
  */
-function hostedSource(peers: Peers, source: Source, isResumed: boolean): Source {
+function hostSource(peers: Peers, source: Source, isResumed: boolean): Source {
 	const { channel, post, close } = openChannel(peers.name);
-	let told: Told[] = [];
+	let told: ListenerCall[] = [];
 	/** The cluster's machines, or undefined while the simulation is starting. */
 	let machines: MachineInfo[] | undefined;
 	const joining = new Set<string>();
@@ -76,7 +78,7 @@ function hostedSource(peers: Peers, source: Source, isResumed: boolean): Source 
 		// Reset the speed if the frame that set it is gone, because it may have been fast-forwarding.
 		if (!peers.has(speedSetBy)) void answer('setSpeed', [1]);
 	});
-	const tell = (one: Told): void => {
+	const broadcast = (one: ListenerCall): void => {
 		const last = told.at(-1);
 		// Most frame updates only advance the clock. Replace the previous such update, to keep the log small.
 		const isSilent = last?.name === 'frame' && last.given[1].length === 0 && last.given[3].length === 0;
@@ -85,14 +87,14 @@ function hostedSource(peers: Peers, source: Source, isResumed: boolean): Source 
 		post({ type: 'told', ...one });
 	};
 	source.listen({
-		frame: (...given) => tell({ name: 'frame', given }),
-		output: (...given) => tell({ name: 'output', given }),
-		recorded: (...given) => tell({ name: 'recorded', given }),
+		frame: (...given) => broadcast({ name: 'frame', given }),
+		output: (...given) => broadcast({ name: 'output', given }),
+		recorded: (...given) => broadcast({ name: 'recorded', given }),
 		stopped(stopped) {
 			// Don't broadcast a crash caused by another lab in the shared worker, because this frame restarts the cluster
 			// automatically.
 			if (stopped.cause === 'neighbour') isResumed = true;
-			else tell({ name: 'stopped', given: [stopped] });
+			else broadcast({ name: 'stopped', given: [stopped] });
 		}
 	});
 	channel.onmessage = async ({ data }: MessageEvent<Message>) => {
@@ -117,7 +119,7 @@ function hostedSource(peers: Peers, source: Source, isResumed: boolean): Source 
 		joining.clear();
 	}
 	async function start(given: readonly unknown[]): Promise<MachineInfo[]> {
-		const own: Told[] = (told = []);
+		const own: ListenerCall[] = (told = []);
 		machines = undefined;
 		post({ type: 'starting', isResumed });
 		isResumed = false;
@@ -155,35 +157,35 @@ function hostedSource(peers: Peers, source: Source, isResumed: boolean): Source 
 /**
  * Returns a source that forwards to the host frame. It switches to a local simulation if this frame becomes the host.
  */
-function joinedSource(peers: Peers, createSource: () => Source): Source {
+function guestSource(peers: Peers, createSource: () => Source): Source {
 	const { channel, post, close } = openChannel(peers.name);
 	const me = peers.id;
 	const listeners = new Set<SourceListener>();
-	const calls = new Map<number, Settled<unknown> & { name: CallName }>();
-	let starting: (Settled<unknown> & { given: unknown[] }) | undefined;
+	const calls = new Map<number, Deferred<unknown> & { name: CallName }>();
+	let starting: (Deferred<unknown> & { given: unknown[] }) | undefined;
 	let hosted: Source | undefined;
 	let hasJoined = false;
 	let lastCall = 0;
-	const hear = ({ name, given }: Told): void => {
+	const dispatch = ({ name, given }: ListenerCall): void => {
 		for (const listener of listeners) (listener[name] as (...given: unknown[]) => void)(...given);
 	};
 	const dropCalls = (): void => {
 		for (const { name, resolve, reject } of calls.values())
 			if (UNAWAITED.includes(name)) resolve(undefined);
-			else reject(new Error(MOVED));
+			else reject(new Error(HOST_GONE_MESSAGE));
 		calls.clear();
 	};
 	/** Makes the session restart from its copy of the recording. */
 	const resume = (): void => {
 		hasJoined = false;
-		hear({ name: 'stopped', given: [{ at: 0, cause: 'neighbour', message: MOVED }] });
+		dispatch({ name: 'stopped', given: [{ at: 0, cause: 'neighbour', message: HOST_GONE_MESSAGE }] });
 	};
 	const stopWatching = peers.watch(() => {
 		if (!peers.isHost) return;
 		stopWatching();
 		close();
 		dropCalls();
-		hosted = hostedSource(peers, createSource(), hasJoined);
+		hosted = hostSource(peers, createSource(), hasJoined);
 		for (const listener of listeners) hosted.listen(listener);
 		if (hasJoined) resume();
 		else starting?.resolve(forwardCall(hosted, 'start', starting.given));
@@ -191,10 +193,10 @@ function joinedSource(peers: Peers, createSource: () => Source): Source {
 	channel.onmessage = ({ data }: MessageEvent<Message>) => {
 		if (data.type === 'past' && data.to === me && starting) {
 			hasJoined = true;
-			for (const one of joinFrames(data.told)) hear(one);
+			for (const one of mergeFrames(data.told)) dispatch(one);
 			starting.resolve(data.machines);
 			starting = undefined;
-		} else if (data.type === 'told' && hasJoined) hear(data);
+		} else if (data.type === 'told' && hasJoined) dispatch(data);
 		else if (data.type === 'starting') {
 			dropCalls();
 			// Repeat the join request, because the host may have missed the first one.
@@ -210,7 +212,7 @@ function joinedSource(peers: Peers, createSource: () => Source): Source {
 	return {
 		call: callOf((name, given) => {
 			if (hosted) return forwardCall(hosted, name, given);
-			const call = createPromise<unknown>();
+			const call = createDeferred<unknown>();
 			if (name === 'start') {
 				hasJoined = false;
 				starting?.resolve([]);
@@ -241,9 +243,9 @@ function joinedSource(peers: Peers, createSource: () => Source): Source {
 }
 
 /** Merges all frame updates into one, so that a joining guest renders once instead of once per update. */
-function joinFrames(told: readonly Told[]): Told[] {
+function mergeFrames(told: readonly ListenerCall[]): ListenerCall[] {
 	const events: SeenEvent[] = [];
-	let last: Extract<Told, { name: 'frame' }> | undefined;
+	let last: Extract<ListenerCall, { name: 'frame' }> | undefined;
 	for (const one of told) {
 		if (one.name !== 'frame') continue;
 		events.push(...one.given[1]);
@@ -254,14 +256,14 @@ function joinFrames(told: readonly Told[]): Told[] {
 }
 
 /** A promise together with its resolve and reject functions. */
-interface Settled<T> {
+interface Deferred<T> {
 	promise: Promise<T>;
 	resolve: (value: T) => void;
 	reject: (error: Error) => void;
 }
 
-function createPromise<T>(): Settled<T> {
-	const settled = {} as Settled<T>;
+function createDeferred<T>(): Deferred<T> {
+	const settled = {} as Deferred<T>;
 	settled.promise = new Promise((resolve, reject) => Object.assign(settled, { resolve, reject }));
 	return settled;
 }

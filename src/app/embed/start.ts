@@ -3,11 +3,11 @@ import { keepFocus } from '../ui/dom/keep-focus.ts';
 import { reportLoadFailures } from '../page/offline/load-failures.ts';
 import { exposePageApi } from '../api/page-api.ts';
 import { takeWorker } from '../simulation/worker-client/spare.ts';
-import { asked } from './asked.ts';
+import { frameUrl } from './asked.ts';
 import { EmbedState } from './embed-state.svelte.ts';
 import Embed from './Embed.svelte';
-import { talkToHost } from './host.svelte.ts';
-import { passWheelOn, refuseTyping } from './manners.ts';
+import { connectToHost } from './host.svelte.ts';
+import { allowHostScrolling, blockInput } from './manners.ts';
 import { readOptions } from './options.ts';
 import { applyOverrides } from './overrides.ts';
 import { isSeen, keepAwake } from './seen.svelte.ts';
@@ -15,12 +15,12 @@ import { Peers } from './peers.svelte.ts';
 import { leaveFocusInPost } from './post/leave-focus.ts';
 import { PostState } from './post/post-state.ts';
 
-applyOverrides(asked.search);
-const options = readOptions(asked.search);
-if (options.readonly) refuseTyping();
-const post = asked.searchParams.get('post');
+applyOverrides(frameUrl.search);
+const options = readOptions(frameUrl.search);
+if (options.readonly) blockInput();
+const post = frameUrl.searchParams.get('post');
 if (post === null) {
-	passWheelOn();
+	allowHostScrolling();
 	void Peers.join(options.sync).then((peers) => start(new EmbedState(options, peers)));
 } else {
 	leaveFocusInPost();
@@ -49,5 +49,5 @@ function start(app: EmbedState): void {
 	// Keep the simulation running during `run`, or the command would never finish in an off-screen lab.
 	const { run } = window.swarmlab;
 	window.swarmlab.run = (...call) => keepAwake(() => run(...call));
-	talkToHost(app, ready);
+	connectToHost(app, ready);
 }

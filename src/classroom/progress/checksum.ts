@@ -10,7 +10,7 @@ const DIGITS = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
  * casual edits, but not deliberate forgery.
  */
 export function checksumOf(file: object): string {
-	const bits = parseInt(sha256Hex(inOrder({ ...file, checksum: undefined })).slice(0, 8), 16) >>> 2;
+	const bits = parseInt(sha256Hex(canonicalJson({ ...file, checksum: undefined })).slice(0, 8), 16) >>> 2;
 	const digits = Array.from({ length: 6 }, (_, i) => DIGITS[(bits >>> (25 - 5 * i)) & 31]).join('');
 	return `${digits.slice(0, 4)}-${digits.slice(4)}`;
 }
@@ -26,7 +26,7 @@ export function signedFile(
 }
 
 /** Checks whether a progress file has been modified since it was saved. */
-export function stateOf(file: Readonly<Record<string, unknown>>): 'intact' | 'edited' | 'no checksum' {
+export function integrityOf(file: Readonly<Record<string, unknown>>): 'intact' | 'edited' | 'no checksum' {
 	const { checksum, ...signature } = signatureIn(file);
 	if (isTooDeep(file)) return 'edited';
 	if (checksum !== undefined) return checksumOf(file) === checksum ? 'intact' : 'edited';
@@ -44,7 +44,7 @@ export function isTooDeep(value: unknown, levels = 100): boolean {
 }
 
 /** Serialises a value as JSON with sorted keys. */
-function inOrder(value: unknown): string {
+function canonicalJson(value: unknown): string {
 	return JSON.stringify(value, (_, child: unknown) =>
 		typeof child === 'object' && child !== null && !Array.isArray(child)
 			? Object.fromEntries(Object.entries(child).sort(([a], [b]) => (a < b ? -1 : 1)))

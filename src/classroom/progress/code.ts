@@ -14,19 +14,19 @@ export class CodeError extends Error {
 }
 
 /** The prefix of a progress code. The rest is alphanumeric, because chat apps may alter other characters. */
-const START = 'swarmlab-2';
+const PREFIX = 'swarmlab-2';
 /**
  * Matches the supported code versions. Version 1 kept each lesson's trailing zeros, and didn't record whose progress
  * was imported.
  */
-const KNOWN = /^swarmlab-[12]/i;
+const SUPPORTED_PREFIX = /^swarmlab-[12]/i;
 const DIGITS = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 /** Timestamps in progress codes are minutes since this date. */
 const EPOCH_MS = Date.UTC(2026, 0);
 const MINUTE_MS = 60_000;
 const CHECK_BYTES = 3;
-const MOST_OTHERS = 3;
-const LONGEST_NAME = 60;
+const MAX_SOURCES = 3;
+const MAX_NAME_LENGTH = 60;
 
 /**
  * Encodes progress as a short code for chat messages (about 70 characters for three lessons). It includes each step's
@@ -36,19 +36,19 @@ const LONGEST_NAME = 60;
  * timestamp, the names from imported progress, each lesson (without trailing zeros), and a checksum.
  */
 export function writeCode(lessons: Readonly<Record<string, Progress>>, signature: Signature, steps: Steps): string {
-	const bytes = new Bytes();
+	const bytes = new ByteBuffer();
 	const saved = minutesAt(Date.parse(signature.saved ?? ''));
 	bytes.putHex((signature.learner?.id ?? '').padStart(6, '0'));
 	bytes.putText(signature.learner?.name ?? '');
 	bytes.putNumber(saved);
-	const others = loadedFrom({ name: signature.learner?.name ?? '', lessons }).slice(0, MOST_OTHERS);
+	const others = loadedFrom({ name: signature.learner?.name ?? '', lessons }).slice(0, MAX_SOURCES);
 	bytes.put(others.length);
-	for (const other of others) bytes.putText(other.slice(0, LONGEST_NAME));
+	for (const other of others) bytes.putText(other.slice(0, MAX_NAME_LENGTH));
 	for (const [id, progress] of Object.entries(lessons)) {
 		const ids = steps.get(id);
 		if (!ids) continue;
 		const { done, assisted, skipped = [], reached = {}, tries = {} } = progress;
-		const own = new Bytes();
+		const own = new ByteBuffer();
 		own.putNumber(ids.indexOf(progress.step) + 1);
 		const last = Math.max(...ids.map((step) => reached[step] ?? 0));
 		own.putNumber(last === 0 ? 0 : Math.max(0, saved - minutesAt(last)) + 1);
@@ -59,26 +59,26 @@ export function writeCode(lessons: Readonly<Record<string, Progress>>, signature
 		for (let at = 0; at < flags.length; at += 8)
 			own.put(flags.slice(at, at + 8).reduce((byte, flag, bit) => byte | (Number(flag) << bit), 0));
 		while (own.all.at(-1) === 0) own.all.pop();
-		bytes.putHex(signOf(id, ids));
+		bytes.putHex(lessonHash(id, ids));
 		bytes.putNumber(own.all.length);
 		bytes.all.push(...own.all);
 	}
-	bytes.putHex(checkOf(bytes.all));
-	const digits = digitsOf(bytes.all);
-	return `${START}${DIGITS[Math.floor(digits.length / 62)]!}${DIGITS[digits.length % 62]!}${digits}`;
+	bytes.putHex(checksumOf(bytes.all));
+	const digits = toBase62(bytes.all);
+	return `${PREFIX}${DIGITS[Math.floor(digits.length / 62)]!}${DIGITS[digits.length % 62]!}${digits}`;
 }
 
 /** Finds all progress codes in a text such as a chat log, including codes that wrap across lines. */
 export function codesIn(text: string): string[] {
 	const starts = [...text.matchAll(/\bswarmlab-\d/gi)];
 	return starts.map(({ 0: { length }, index }, i) => {
-		const end = Math.min(index + 2 * MOST_DIGITS, starts[i + 1]?.index ?? Infinity);
+		const end = Math.min(index + 2 * MAX_DIGITS, starts[i + 1]?.index ?? Infinity);
 		const [rest = ''] = /^[0-9A-Za-z]*/.exec(text.slice(index + length, end).replace(/\s/g, '')) ?? [];
 		return text.slice(index, index + length) + rest.slice(0, 2 + lengthIn(rest));
 	});
 }
 
-const MOST_DIGITS = 62 * 62;
+const MAX_DIGITS = 62 * 62;
 const lengthIn = (digits: string): number => DIGITS.indexOf(digits[0] ?? '') * 62 + DIGITS.indexOf(digits[1] ?? '');
 
 /**
@@ -90,21 +90,21 @@ export function readCode(
 	code: string,
 	steps: Steps
 ): { lessons: Record<string, Progress>; signature: Signature; unknown: number } {
-	if (!KNOWN.test(code)) throw new CodeError('newer');
-	const all = bytesIn(code.slice(START.length + 2));
+	if (!SUPPORTED_PREFIX.test(code)) throw new CodeError('newer');
+	const all = fromBase62(code.slice(PREFIX.length + 2));
 	const content = all.slice(0, -CHECK_BYTES);
-	if (content.length === 0 || checkOf(content) !== hexOf(all.slice(-CHECK_BYTES))) throw new CodeError('damaged');
-	const bytes = new Bytes(content);
+	if (content.length === 0 || checksumOf(content) !== hexOf(all.slice(-CHECK_BYTES))) throw new CodeError('damaged');
+	const bytes = new ByteBuffer(content);
 	const id = bytes.hex(3);
 	const name = bytes.text();
 	const saved = bytes.number();
-	const from = Array.from({ length: code[START.length - 1] === '1' ? 0 : bytes.byte() }, () => bytes.text());
-	const known = new Map([...steps].map(([lesson, ids]) => [signOf(lesson, ids), lesson]));
+	const from = Array.from({ length: code[PREFIX.length - 1] === '1' ? 0 : bytes.byte() }, () => bytes.text());
+	const known = new Map([...steps].map(([lesson, ids]) => [lessonHash(lesson, ids), lesson]));
 	const lessons: Record<string, Progress> = {};
 	let unknown = 0;
 	let open: string | undefined;
 	while (!bytes.isAtEnd) {
-		const lesson = known.get(bytes.hex(SIGN_BYTES));
+		const lesson = known.get(bytes.hex(LESSON_HASH_BYTES));
 		const own = bytes.part(bytes.number());
 		if (lesson === undefined) {
 			unknown++;
@@ -142,30 +142,30 @@ export function readCode(
 const minutesAt = (time: number): number => Math.max(0, Math.floor((time - EPOCH_MS) / MINUTE_MS)) || 0;
 const timeAt = (minutes: number): number => EPOCH_MS + minutes * MINUTE_MS;
 
-const SIGN_BYTES = 3;
+const LESSON_HASH_BYTES = 3;
 /**
  * Hashes a lesson's ID and step IDs. Codes store steps by position, so a lesson with different steps must not match.
  */
-const signOf = (lesson: string, steps: readonly string[]): string =>
-	sha256Hex([lesson, ...steps].join(' ')).slice(0, 2 * SIGN_BYTES);
+const lessonHash = (lesson: string, steps: readonly string[]): string =>
+	sha256Hex([lesson, ...steps].join(' ')).slice(0, 2 * LESSON_HASH_BYTES);
 
 const hexOf = (bytes: readonly number[]): string => bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('');
-const checkOf = (bytes: readonly number[]): string => sha256Hex(hexOf(bytes)).slice(0, 2 * CHECK_BYTES);
+const checksumOf = (bytes: readonly number[]): string => sha256Hex(hexOf(bytes)).slice(0, 2 * CHECK_BYTES);
 
 /** Encodes bytes in base 62. A leading 1 is added to preserve leading zero bytes. */
-function digitsOf(bytes: readonly number[]): string {
+function toBase62(bytes: readonly number[]): string {
 	let digits = '';
 	for (let rest = BigInt(`0x1${hexOf(bytes)}`); rest > 0n; rest /= 62n) digits = DIGITS[Number(rest % 62n)]! + digits;
 	return digits;
 }
 
-function bytesIn(digits: string): number[] {
+function fromBase62(digits: string): number[] {
 	const number = [...digits].reduce((sum, digit) => sum * 62n + BigInt(DIGITS.indexOf(digit)), 0n);
 	return (number.toString(16).slice(1).match(/../g) ?? []).map((hex) => parseInt(hex, 16));
 }
 
 /** A byte buffer for sequential writing and reading. */
-class Bytes {
+class ByteBuffer {
 	private at = 0;
 
 	constructor(readonly all: number[] = []) {}
@@ -199,8 +199,8 @@ class Bytes {
 	}
 
 	/** Reads the next `length` bytes into a separate buffer. Reading past a buffer's end returns zeros. */
-	part(length: number): Bytes {
-		return new Bytes(this.all.slice(this.at, (this.at += length)));
+	part(length: number): ByteBuffer {
+		return new ByteBuffer(this.all.slice(this.at, (this.at += length)));
 	}
 
 	hex(bytes: number): string {

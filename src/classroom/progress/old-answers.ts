@@ -2,7 +2,7 @@
  * Questions whose choices changed in format version 2. Older answers are dropped, because their indexes now mean
  * different choices.
  */
-const ASKED_ANEW = new Set([
+const CHANGED_QUESTIONS = new Set([
 	'access-mesh/cost',
 	'deep-dive-backup/end',
 	'deep-dive-lock/lock',
@@ -16,7 +16,7 @@ const ASKED_ANEW = new Set([
 export function answersOfVersion1(lesson: string, answers: object): Record<string, unknown> {
 	return Object.fromEntries(
 		Object.entries(answers)
-			.filter(([name]) => !ASKED_ANEW.has(`${lesson}/${name.replace(/\/.*/, '')}`))
+			.filter(([name]) => !CHANGED_QUESTIONS.has(`${lesson}/${name.replace(/\/.*/, '')}`))
 			.map(([name, answer]: [string, unknown]) => [name.replace(/\/\d+$/, '/predict'), answer])
 	);
 }

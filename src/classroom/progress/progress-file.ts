@@ -1,4 +1,4 @@
-import type { KeptAttempt } from './attempts.ts';
+import type { SavedAttempt } from './attempts.ts';
 import { answersOfVersion1 } from './old-answers.ts';
 import { isProgress, type Progress } from './progress.ts';
 
@@ -9,7 +9,7 @@ import { isProgress, type Progress } from './progress.ts';
 export const PROGRESS_VERSION = 3;
 
 /** Saved attempts by lesson ID. */
-export type Attempts = Readonly<Record<string, readonly KeptAttempt[]>>;
+export type Attempts = Readonly<Record<string, readonly SavedAttempt[]>>;
 
 /** The JSON file written by "Save progress to a file", for moving to another computer or submitting to a teacher. */
 interface ProgressFile extends Signature {

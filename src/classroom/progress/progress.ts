@@ -32,10 +32,10 @@ export interface Progress {
 	from?: string[];
 }
 
-export const isTexts = (value: unknown): value is string[] =>
+export const isStringArray = (value: unknown): value is string[] =>
 	Array.isArray(value) && value.every((item) => typeof item === 'string');
 
-const isNumbers = (value: unknown): value is Record<string, number> =>
+const isNumberRecord = (value: unknown): value is Record<string, number> =>
 	typeof value === 'object' && value !== null && Object.values(value).every(Number.isFinite);
 
 /** Returns the storage key for an answer. It's based on IDs, so it survives edits to the lesson's text. */
@@ -53,7 +53,10 @@ export function withAnswersByPrediction(progress: Progress): Progress {
 }
 
 /** Migrates progress to a lesson's current step IDs, using each step's former IDs in `was`. */
-export function withNewNames(progress: Progress, steps: readonly { id: string; was?: readonly string[] }[]): Progress {
+export function withCurrentStepIds(
+	progress: Progress,
+	steps: readonly { id: string; was?: readonly string[] }[]
+): Progress {
 	const names = new Map(steps.flatMap(({ id, was = [] }) => was.map((old) => [old, id])));
 	if (names.size === 0) return progress;
 	const name = (step: string): string => names.get(step) ?? step;
@@ -91,13 +94,13 @@ export function isProgress(value: unknown): value is Progress {
 	} = value as Partial<Record<keyof Progress, unknown>>;
 	return (
 		typeof step === 'string' &&
-		isTexts(done) &&
-		isTexts(assisted) &&
-		isTexts(skipped) &&
-		isTexts(from) &&
-		isNumbers(first) &&
-		isNumbers(reached) &&
-		isNumbers(tries) &&
+		isStringArray(done) &&
+		isStringArray(assisted) &&
+		isStringArray(skipped) &&
+		isStringArray(from) &&
+		isNumberRecord(first) &&
+		isNumberRecord(reached) &&
+		isNumberRecord(tries) &&
 		typeof answers === 'object' &&
 		answers !== null &&
 		Object.values(answers).every(isAnswer)

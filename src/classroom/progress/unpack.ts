@@ -4,7 +4,7 @@ import { readRecording, type Input, type Recording } from '../../core/world/reco
 import type { Packed } from './pack.ts';
 
 /** Loads a saved recording. Returns undefined if it's missing or unreadable. */
-export function keptRecording(
+export function loadSavedRecording(
 	worlds: { recording(id: string): string | undefined },
 	id: string
 ): Recording | undefined {
@@ -36,7 +36,7 @@ export function unpackRecording(text: string): Recording {
  * Returns true if a recording has the lesson's current seed and machines. Files, addresses and the Docker version may
  * differ.
  */
-export function isOfLesson(recording: Recording, lesson: Lesson): boolean {
+export function matchesLesson(recording: Recording, lesson: Lesson): boolean {
 	const start = ({ seed, cluster }: Recording): string =>
 		JSON.stringify([seed, { ...cluster, files: undefined, network: undefined }]);
 	return start(recording) === start(readRecording(JSON.stringify(lessonRecording(lesson))));

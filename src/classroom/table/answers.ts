@@ -1,6 +1,6 @@
 import type { Choice, Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ChoiceOrder } from '../../core/lesson/questions/shown-order.ts';
-import { answerKey, withAnswersByPrediction, withNewNames } from '../progress/progress.ts';
+import { answerKey, withAnswersByPrediction, withCurrentStepIds } from '../progress/progress.ts';
 import type { Report } from '../uploads/report.ts';
 
 /** The class's answers to one question. */
@@ -22,7 +22,7 @@ export interface Tally {
 export function talliesOf({ id, steps }: Pick<Lesson, 'id' | 'steps'>, reports: readonly Report[]): Tally[] {
 	const learners = reports.flatMap((report) => {
 		const own = report.lessons[id];
-		return own ? { ...withNewNames(withAnswersByPrediction(own), steps), name: report.name } : [];
+		return own ? { ...withCurrentStepIds(withAnswersByPrediction(own), steps), name: report.name } : [];
 	});
 	return steps.flatMap((step, index) =>
 		step.blocks.flatMap((block) => {

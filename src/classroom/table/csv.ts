@@ -17,9 +17,9 @@ export function classCsv(
 ): string {
 	// Optional columns go last, so that the other columns have fixed positions.
 	const extras = [
-		{ title: t.marks.csv.id, cells: standings.map(({ row }) => identifier(row.account?.id)) },
-		{ title: t.marks.csv.number, cells: standings.map(({ row }) => identifier(row.number)) },
-		{ title: t.marks.csv.changes, cells: standings.map((one) => typed(changeTexts(one, t.marks).join(' '))) }
+		{ title: t.marks.csv.id, cells: standings.map(({ row }) => escapeId(row.account?.id)) },
+		{ title: t.marks.csv.number, cells: standings.map(({ row }) => escapeId(row.number)) },
+		{ title: t.marks.csv.changes, cells: standings.map((one) => escapeUserText(changeTexts(one, t.marks).join(' '))) }
 	].filter(({ cells }) => cells.some(Boolean));
 	const head: Cell[] = [
 		t.table.learner,
@@ -50,8 +50,8 @@ export function classCsv(
 		const { report, at, mark } = standing;
 		const lesson = at && lessons[at.lesson];
 		return [
-			typed(standing.row.name),
-			typed(report.class || className),
+			escapeUserText(standing.row.name),
+			escapeUserText(report.class || className),
 			standing.lastAt === 0 ? '' : dateOf(standing.lastAt),
 			lesson?.title ?? '',
 			lesson?.steps[at!.step]?.title ?? '',
@@ -60,14 +60,14 @@ export function classCsv(
 			standing.skipped,
 			standing.tries,
 			report.state === 'intact' ? t.csv.no : report.state === 'edited' ? t.csv.yes : t.csv.unknown,
-			typed(sourceOf(report, t)),
+			escapeUserText(sourceOf(report, t)),
 			...standing.lessons.map((steps, n) =>
 				mark.lessons[n]?.isCutShort
 					? ''
 					: (steps ?? []).filter((state) => state === 'done' || state === 'assisted').length
 			),
 			t.marks.verdicts[mark.verdict],
-			typed(mark.findings.map((finding) => findingText(finding, lessons, t.marks)).join(' ')),
+			escapeUserText(mark.findings.map((finding) => findingText(finding, lessons, t.marks)).join(' ')),
 			...(hasPoints
 				? [
 						report.savedAt === 0 ? '' : dateOf(report.savedAt),
@@ -98,7 +98,7 @@ const oneLine = (text: string): string => text.replace(/[\p{Cc}\u2028-\u202e\u20
  * Escapes an ID only if a spreadsheet would alter it, because learning platforms don't recognise IDs with a leading
  * apostrophe.
  */
-const identifier = (id = ''): string => (/^(0|[1-9]\d{0,10})$/.test(id) ? id : typed(id));
+const escapeId = (id = ''): string => (/^(0|[1-9]\d{0,10})$/.test(id) ? id : escapeUserText(id));
 
 /** Formats a local time as `YYYY-MM-DD HH:MM`, which spreadsheets parse in any locale. */
 export function dateOf(time: number): string {
@@ -110,7 +110,7 @@ export function dateOf(time: number): string {
  * Prefixes user input with an apostrophe if a spreadsheet would treat it as a formula or number, such as `=1+1` or
  * `007`. Full-width signs can also start formulas. Source: OWASP, "CSV Injection".
  */
-function typed(text: string): string {
+function escapeUserText(text: string): string {
 	const line = oneLine(text);
 	return /^[=+\-@＝＋－＠']/.test(line) || /^[\d\s.,:/%e+-]+$/i.test(line) ? `'${line}` : line;
 }

@@ -2,7 +2,7 @@
 import { assignedSeed, assignmentKey, type Assignment } from '../../core/grading/assignment.ts';
 import type { ReplayResult } from '../../core/grading/attempt.ts';
 import { isForAssignment, marksOf, withVerdict, type Mark } from '../../core/grading/marks.ts';
-import { withNewNames, type Progress } from '../progress/progress.ts';
+import { withCurrentStepIds, type Progress } from '../progress/progress.ts';
 import { accountKey } from '../uploads/accounts.ts';
 import { hashesOf } from '../uploads/report-keys.ts';
 import type { Report } from '../uploads/report.ts';
@@ -74,33 +74,37 @@ export function markAll(
 		number,
 		account: account && { id: accountKey(account), name: account.isAnonymous ? '' : account.name },
 		hashes: hashesOf(report),
-		lessons: withTodaysSteps(report, lessons),
+		lessons: withCurrentSteps(report, lessons),
 		replayed: replayed(report)
 	}));
 	return marksOf(graded, lessons, submissions).map((calculated, i) => {
 		const row = rows[i]!;
 		const { report, correction } = row;
-		const mark = correction ? corrected(calculated, correction) : calculated;
-		const shown = isForAssignment(graded, report) ? confirmed(submissions[i]!.lessons, lessons, mark) : report.lessons;
+		const mark = correction ? applyCorrection(calculated, correction) : calculated;
+		const shown = isForAssignment(graded, report)
+			? confirmedProgress(submissions[i]!.lessons, lessons, mark)
+			: report.lessons;
 		return { ...standingOf({ ...report, lessons: shown }, lessons), report, row, mark, calculated };
 	});
 }
 
 /** Applies the teacher's correction to a mark. The verdict is 'ungraded' if and only if the result has no points. */
-function corrected(calculated: Mark, correction: Correction): Mark {
+function applyCorrection(calculated: Mark, correction: Correction): Mark {
 	const judged = correction.verdict === 'ungraded' ? calculated : withVerdict(calculated, correction.verdict);
 	const points = correction.points ?? judged.points;
 	if (points === undefined) return { ...judged, verdict: 'ungraded' };
 	return { ...judged, points, verdict: judged.verdict === 'ungraded' ? 'partly' : judged.verdict };
 }
 
-function withTodaysSteps({ lessons: all }: Report, lessons: readonly ClassLesson[]): Record<string, Progress> {
-	const renamed = lessons.flatMap(({ id, steps }) => (all[id] ? [[id, withNewNames(all[id], steps)] as const] : []));
+function withCurrentSteps({ lessons: all }: Report, lessons: readonly ClassLesson[]): Record<string, Progress> {
+	const renamed = lessons.flatMap(({ id, steps }) =>
+		all[id] ? [[id, withCurrentStepIds(all[id], steps)] as const] : []
+	);
 	return { ...all, ...Object.fromEntries(renamed) };
 }
 
 /** Replaces the completed steps that a file claims with those that the replays confirmed. */
-function confirmed(
+function confirmedProgress(
 	claimed: Readonly<Record<string, Progress>>,
 	lessons: readonly ClassLesson[],
 	mark: Mark

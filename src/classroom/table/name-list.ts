@@ -2,7 +2,7 @@
 import { dsvFormat } from 'd3';
 import { NotTextError, textIn } from '../../common/text-in.ts';
 
-const MOST = { bytes: 1_000_000, rows: 2000, columns: 30 };
+const LIMITS = { bytes: 1_000_000, rows: 2000, columns: 30 };
 
 export type ListProblem = 'workbook' | 'large' | 'empty';
 
@@ -16,18 +16,18 @@ export interface NameList {
 
 // Matches the heading of a full-name column in several languages. Headings are first lower-cased and stripped of
 // accents, spaces and punctuation.
-const WHOLE =
+const FULL_NAME =
 	/^((full|display|students?|learner|participant)?names?|(student|learner|participant)s?|(学生|学员)?姓名|学生|学员|名字|nom(complet|e?t?prenom)?|prenome?t?nom|(nombre|nome)(completo)?|vollstandigername|naam|氏名|фио)$/;
-const GIVEN =
+const GIVEN_NAME =
 	/^((student)?(first|given|fore)(names?)?|名|vorname|prenoms?|nombres|voornaam|imie|fornamn|fornavn|etunimi|имя)$/;
-const FAMILY =
+const FAMILY_NAME =
 	/^((student)?(last|family|sur)(name)?|姓氏?|nachname|familienname|nom(defamille|dusage|usuel|denaissance|patronymique)|apellidos?|sobrenome|apelido|cognome|achternaam|nazwisko|efternamn|e[ft]ternavn|sukunimi|фамилия)$/;
 /** Matches rows in a Canvas export that aren't real students. */
-const NOBODY = /^(points possible|student, test)$/i;
+const NOT_A_STUDENT = /^(points possible|student, test)$/i;
 
 /** @param encodings the encodings to try if the file isn't Unicode */
-export async function listInFile(file: Blob, encodings: readonly string[]): Promise<NameList | ListProblem> {
-	if (file.size > MOST.bytes) return 'large';
+export async function readNameList(file: Blob, encodings: readonly string[]): Promise<NameList | ListProblem> {
+	if (file.size > LIMITS.bytes) return 'large';
 	const bytes = new Uint8Array(await file.arrayBuffer());
 	try {
 		const text = textIn(bytes, encodings);
@@ -37,15 +37,15 @@ export async function listInFile(file: Blob, encodings: readonly string[]): Prom
 			!bytes.includes(10) &&
 			text.length === bytes.length &&
 			bytes.some((byte) => byte >> 5 === 4);
-		return listIn(isMac ? new TextDecoder('macintosh').decode(bytes) : text);
+		return parseNameList(isMac ? new TextDecoder('macintosh').decode(bytes) : text);
 	} catch (error) {
 		if (error instanceof NotTextError) return 'workbook';
 		throw error;
 	}
 }
 
-export function listIn(text: string): NameList | ListProblem {
-	if (text.length > MOST.bytes) return 'large';
+export function parseNameList(text: string): NameList | ListProblem {
+	if (text.length > LIMITS.bytes) return 'large';
 	let all = rowsIn(text);
 	// Treat a single line such as "Ana Lima, Ben Okafor, Cleo Park" as one name per cell.
 	if (all.length === 1 && all[0]!.length > 2 && !text.includes('\t') && namedColumns(all[0]!).length === 0)
@@ -56,8 +56,8 @@ export function listIn(text: string): NameList | ListProblem {
 		all.filter((other) => other[column] === row[column]).length === 1;
 	const at = all.slice(0, 10).findIndex((row) => namedColumns(row).some((column) => isHeading(row, column)));
 	const headings = all[at] ?? [];
-	const rows = all.slice(at + 1).map((row) => row.slice(0, MOST.columns));
-	if (rows.length > MOST.rows) return 'large';
+	const rows = all.slice(at + 1).map((row) => row.slice(0, LIMITS.columns));
+	if (rows.length > LIMITS.rows) return 'large';
 	const list = { headings, rows, columns: at < 0 ? likelyColumns(rows) : namedColumns(headings) };
 	return namesIn(list).length > 0 ? list : 'empty';
 }
@@ -71,7 +71,7 @@ export function namesIn({ rows, columns }: NameList): string[] {
 	);
 	// Remove spaces inside Chinese names, because two-character names are often padded to three.
 	return names
-		.filter((name) => name !== '' && !NOBODY.test(name))
+		.filter((name) => name !== '' && !NOT_A_STUDENT.test(name))
 		.map((name) => name.replace(/(?<=\p{sc=Han}) (?=\p{sc=Han})/gu, ''));
 }
 
@@ -101,7 +101,7 @@ function rowsIn(given: string): string[][] {
 
 function namedColumns(row: readonly string[]): number[] {
 	const words = row.map((cell) => cell.toLowerCase().normalize('NFD').replace(/\P{L}/gu, ''));
-	const [whole = -1, given = -1, family = -1] = [WHOLE, GIVEN, FAMILY].map((heading) =>
+	const [whole = -1, given = -1, family = -1] = [FULL_NAME, GIVEN_NAME, FAMILY_NAME].map((heading) =>
 		words.findIndex((word, i) => heading.test(word) && !/[\d#]/.test(row[i]!))
 	);
 	// If there's a column for only the given or family name, treat the "Name" column as the other part.
@@ -119,6 +119,6 @@ function likelyColumns(rows: readonly (readonly string[])[]): number[] {
 		2 * cellsOf(column).filter((cell) => pattern.test(cell)).length > rows.length;
 	const isNames = (column: number): boolean =>
 		mostly(column, /^\p{L}[^@\d]+$/u) && 2 * new Set(cellsOf(column)).size > rows.length;
-	const first = Array.from({ length: MOST.columns }, (_, column) => column).find(isNames) ?? 0;
+	const first = Array.from({ length: LIMITS.columns }, (_, column) => column).find(isNames) ?? 0;
 	return isNames(first + 1) && !mostly(first, / |\p{sc=Han}{2}/u) ? [first, first + 1] : [first];
 }

@@ -5,7 +5,7 @@ import { isSamePerson, wordsOf } from '../../core/grading/names.ts';
 import { accountKey, accountsOf, type Account } from '../uploads/accounts.ts';
 import type { Correction, Decision, Decisions } from './decisions.ts';
 import { hashesOf, reportKey } from '../uploads/report-keys.ts';
-import type { Refused, Report } from '../uploads/report.ts';
+import type { RefusedFile, Report } from '../uploads/report.ts';
 
 /** One learner in the teacher's table. */
 export interface Row {
@@ -35,7 +35,7 @@ interface Entry {
 	isForeign: boolean;
 }
 
-const MOST_LETTERS = 200;
+const MAX_NAME_LENGTH = 200;
 
 /**
  * Groups reports into one row per learner, including learners whose upload is unreadable. A matching name alone only
@@ -43,11 +43,11 @@ const MOST_LETTERS = 200;
  * @param assignment if given, an intact file for this assignment is preferred over other files, even newer ones
  */
 export function rowsOf(
-	{ reports, refused = [] }: { reports: readonly Report[]; refused?: readonly Refused[] },
+	{ reports, refused = [] }: { reports: readonly Report[]; refused?: readonly RefusedFile[] },
 	assignment?: Assignment,
 	decisions: Decisions = new Map()
 ): { rows: Row[]; removed: Row[] } {
-	const all = [...reports, ...refused.map(standInFor)];
+	const all = [...reports, ...refused.map(placeholderReport)];
 	const accounts = accountsOf(all);
 	const entries = all.flatMap((report): Entry | [] => {
 		const account = accounts.get(report);
@@ -56,7 +56,7 @@ export function rowsOf(
 		return account || report.state !== 'missing' ? { report, account, decision, isForeign } : [];
 	});
 	const [rows = [], removed = []] = [false, true].map((isRemoved) =>
-		grouped(entries.filter(({ decision }) => Boolean(decision.isRemoved) === isRemoved)).map((own) =>
+		groupByLearner(entries.filter(({ decision }) => Boolean(decision.isRemoved) === isRemoved)).map((own) =>
 			rowOf(own, assignment)
 		)
 	);
@@ -69,7 +69,7 @@ export function labelOf({ name, account, number }: Row): string {
 	return id ? `${name} (${id})` : name;
 }
 
-function grouped(entries: readonly Entry[]): Entry[][] {
+function groupByLearner(entries: readonly Entry[]): Entry[][] {
 	const groups: { identity: Identity; entries: Entry[] }[] = [];
 	const byLink = new Map<string, Set<(typeof groups)[number]>>();
 	const known = entries.map((entry) => ({ entry, identity: identityOf(entry) }));
@@ -81,7 +81,7 @@ function grouped(entries: readonly Entry[]): Entry[][] {
 		const sure = (['label', 'account', 'seat'] as const).flatMap((kind) =>
 			identity[kind] ? `${kind} ${identity[kind]}` : []
 		);
-		const likely = isForeign ? [] : linksOf(report);
+		const likely = isForeign ? [] : matchKeysOf(report);
 		// The oldest file format has no learner ID, so those files can only be matched by the name in their path.
 		const byName = report.name && !isForeign ? [`name ${normalizeName(report.name)}`] : [];
 		const linked = (links: readonly string[]): typeof groups => links.flatMap((link) => [...(byLink.get(link) ?? [])]);
@@ -102,9 +102,9 @@ function identityOf({ report: { seat, number }, account, decision: { label } }: 
 }
 
 /** Returns keys for a report. Two reports that share a key probably belong to the same learner. */
-function linksOf(report: Report): string[] {
+function matchKeysOf(report: Report): string[] {
 	const { id, number, assignment, seat, lessons } = report;
-	const name = normalizeName(report.name.slice(0, MOST_LETTERS));
+	const name = normalizeName(report.name.slice(0, MAX_NAME_LENGTH));
 	// Recordings and step timestamps stay the same when a learner moves their progress to another computer.
 	const times = Object.values(lessons).flatMap(({ reached = {} }) => Object.values(reached).slice(0, 1));
 	const own = [id, ...times, ...Object.values(hashesOf(report)).flat()].filter(Boolean);
@@ -118,17 +118,17 @@ function linksOf(report: Report): string[] {
 }
 
 function rowOf(entries: readonly Entry[], assignment: Assignment | undefined): Row {
-	const worth = ({ report, isForeign }: Entry): number => {
+	const priority = ({ report, isForeign }: Entry): number => {
 		if (!assignment || !isForAssignment(assignment, report)) return report.state === 'missing' ? 0 : 1;
 		return report.state !== 'intact' ? 2 : isForeign ? 3 : 4;
 	};
-	const sorted = entries.toSorted((a, b) => worth(b) - worth(a) || b.report.savedAt - a.report.savedAt);
+	const sorted = entries.toSorted((a, b) => priority(b) - priority(a) || b.report.savedAt - a.report.savedAt);
 	const [report, ...others] = sorted.map((entry) => entry.report) as [Report, ...Report[]];
 	const first = <T>(valueOf: (entry: Entry) => T | undefined): T | undefined => sorted.map(valueOf).find(Boolean);
 	const account = first((entry) => entry.account);
 	return {
 		key: reportKey(report),
-		name: nameOf(report, account).slice(0, MOST_LETTERS),
+		name: nameOf(report, account).slice(0, MAX_NAME_LENGTH),
 		account,
 		number: account?.isAnonymous ? undefined : first((entry) => entry.report.number),
 		report,
@@ -147,12 +147,12 @@ function nameOf({ id, name, assignment }: Report, account: Account | undefined):
 }
 
 /** Caches the placeholder reports, because the table re-renders a row whenever its report object changes. */
-const standIns = new WeakMap<Refused, Report>();
+const placeholders = new WeakMap<RefusedFile, Report>();
 
-function standInFor(refused: Refused): Report {
+function placeholderReport(refused: RefusedFile): Report {
 	const { source, account } = refused;
 	const empty = { id: undefined, name: '', class: '', savedAt: 0, lessons: {}, checksum: '', unknown: 0 };
-	if (!standIns.has(refused))
-		standIns.set(refused, { ...empty, source, state: 'missing', ...(account && { account }) });
-	return standIns.get(refused)!;
+	if (!placeholders.has(refused))
+		placeholders.set(refused, { ...empty, source, state: 'missing', ...(account && { account }) });
+	return placeholders.get(refused)!;
 }

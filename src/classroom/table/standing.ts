@@ -1,6 +1,6 @@
 import type { Mark } from '../../core/grading/marks.ts';
 import type { ClassTexts } from '../../languages/en/class.ts';
-import { withNewNames, type Progress } from '../progress/progress.ts';
+import { withCurrentStepIds, type Progress } from '../progress/progress.ts';
 import type { Report } from '../uploads/report.ts';
 import type { Row } from './rows.ts';
 
@@ -13,7 +13,7 @@ export interface ClassLesson {
 	steps: readonly { id: string; title: string; /** The step's former IDs. */ was?: readonly string[] }[];
 }
 
-interface Place {
+interface StepPosition {
 	/** Index into the class's lessons. */
 	lesson: number;
 	step: number;
@@ -25,7 +25,7 @@ export interface Standing {
 	/** The step states for each of the class's lessons, or undefined for a lesson that hasn't been started. */
 	lessons: (readonly StepState[] | undefined)[];
 	/** The learner's current step, or undefined if all lessons are finished. */
-	at: Place | undefined;
+	at: StepPosition | undefined;
 	/** True if the learner has completed or skipped the current step, but hasn't moved on. */
 	isThrough: boolean;
 	hasBegun: boolean;
@@ -51,14 +51,14 @@ export const sourceOf = ({ source, seat }: Report, t: ClassTexts): string =>
 	source || (seat ? t.live.source : t.pasted);
 
 export function standingOf(report: Report, lessons: readonly ClassLesson[]): Standing {
-	const progress = lessons.map(({ id, steps }) => report.lessons[id] && withNewNames(report.lessons[id], steps));
+	const progress = lessons.map(({ id, steps }) => report.lessons[id] && withCurrentStepIds(report.lessons[id], steps));
 	const count = (listOf: (own: Progress) => readonly string[] | undefined): number =>
 		lessons.reduce((sum, { steps }, i) => {
 			const list = (progress[i] && listOf(progress[i])) ?? [];
 			return sum + steps.filter(({ id }) => list.includes(id)).length;
 		}, 0);
-	const next = placeOf(lessons, progress);
-	const seen = seenAt(report, lessons, progress);
+	const next = guessPosition(lessons, progress);
+	const seen = reportedPosition(report, lessons, progress);
 	const at = next && (seen ?? next);
 	const here = at && progress[at.lesson];
 	const step = at && lessons[at.lesson]!.steps[at.step]!.id;
@@ -91,11 +91,11 @@ const lastReached = (progress: Progress | undefined): number =>
 	);
 
 /** Returns the step that the learner had open, or undefined if it's unknown or not in `lessons`. */
-function seenAt(
+function reportedPosition(
 	{ at }: Report,
 	lessons: readonly ClassLesson[],
 	progress: readonly (Progress | undefined)[]
-): Place | undefined {
+): StepPosition | undefined {
 	const lesson = lessons.findIndex(({ id }) => id === at?.lesson);
 	const open = at?.step ?? progress[lesson]?.step;
 	const step = lessons[lesson]?.steps.findIndex(({ id }) => open === undefined || id === open) ?? -1;
@@ -103,7 +103,10 @@ function seenAt(
 }
 
 /** Guesses the learner's position: the next unfinished step in the most recently used lesson. */
-function placeOf(lessons: readonly ClassLesson[], progress: readonly (Progress | undefined)[]): Place | undefined {
+function guessPosition(
+	lessons: readonly ClassLesson[],
+	progress: readonly (Progress | undefined)[]
+): StepPosition | undefined {
 	const isOpen = (lesson: number, step: number): boolean => {
 		const own = progress[lesson];
 		const id = lessons[lesson]!.steps[step]!.id;
@@ -127,14 +130,14 @@ function placeOf(lessons: readonly ClassLesson[], progress: readonly (Progress |
 }
 
 /** The step on which the most learners are currently working. */
-export interface HeldUp extends Place {
+export interface Bottleneck extends StepPosition {
 	learners: number;
 	/** The average number of commands that these learners have run in the step. */
 	tries: number;
 }
 
 /** Finds the unfinished step with the most learners. Returns undefined if no step has at least two. */
-export function heldUpAt(standings: readonly Standing[]): HeldUp | undefined {
+export function findBottleneck(standings: readonly Standing[]): Bottleneck | undefined {
 	const places = new Map<string, Standing[]>();
 	for (const standing of standings) {
 		// Skip learners who have finished their step, or haven't started the lesson.

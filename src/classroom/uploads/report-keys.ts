@@ -2,7 +2,7 @@ import { sha256Hex } from '../../core/formats/sha256.ts';
 import { accountKey, candidatesIn } from './accounts.ts';
 import type { Report } from './report.ts';
 
-function remembered<T>(make: (report: Report) => T): (report: Report) => T {
+function memoize<T>(make: (report: Report) => T): (report: Report) => T {
 	const known = new WeakMap<Report, T>();
 	return (report) => known.get(report) ?? known.set(report, make(report)).get(report)!;
 }
@@ -11,7 +11,7 @@ function remembered<T>(make: (report: Report) => T): (report: Report) => T {
  * Identifies a report by its content and uploader. The teacher's decisions are stored under this key, so the algorithm
  * must not change.
  */
-export const reportKey = remembered((report): string => {
+export const reportKey = memoize((report): string => {
 	const { seat, source, name, savedAt, lessons, state, assignment, checksum } = report;
 	if (seat && !assignment) return `seat ${seat}`;
 	const uploader = [seat, report.account?.id, ...candidatesIn(source).map(accountKey)];
@@ -21,7 +21,7 @@ export const reportKey = remembered((report): string => {
 });
 
 /** A hash of each recording's inputs, by lesson. */
-export const hashesOf = remembered(({ attempts = {} }): Record<string, string[]> => {
+export const hashesOf = memoize(({ attempts = {} }): Record<string, string[]> => {
 	const hashOf = (attempt: { recording?: { inputs?: unknown } } | null): string | [] => {
 		const inputs = attempt?.recording?.inputs;
 		return Array.isArray(inputs) && inputs.length > 0 ? sha256Hex(JSON.stringify(inputs)) : [];

@@ -4,7 +4,7 @@ import { EncodingError, decodeTextFile } from '../../core/formats/file-text.ts';
 import { assignmentOf, readPlan } from '../class-plan.ts';
 import { attemptsIn, PROGRESS_VERSION, progressIn, signatureIn } from '../progress/progress-file.ts';
 import type { Progress } from '../progress/progress.ts';
-import { isTooDeep, stateOf } from '../progress/checksum.ts';
+import { isTooDeep, integrityOf } from '../progress/checksum.ts';
 import { CodeError, codesIn, readCode, type Steps } from '../progress/code.ts';
 import { candidatesIn, type Account } from './accounts.ts';
 
@@ -44,7 +44,7 @@ export type Problem =
 	'json' | 'other' | 'newer' | 'encoding' | 'size' | 'empty' | 'zip' | 'largeZip' | 'badCode' | 'noCode';
 
 /** An uploaded file that was rejected, and the reason. */
-export interface Refused {
+export interface RefusedFile {
 	source: string;
 	why: Problem;
 	account?: Account;
@@ -58,10 +58,10 @@ export class ReportError extends Error {
 }
 
 /** Maximum size of a progress file. Recordings of the whole course are much smaller than this. */
-export const MOST_BYTES = 4_000_000;
+export const MAX_REPORT_BYTES = 4_000_000;
 
 /** A file provided by the teacher, or extracted from an archive. */
-export interface GivenFile {
+export interface UploadedFile {
 	path: string;
 	bytes: Uint8Array;
 	/** The modification time in Unix milliseconds, or 0 if unknown. */
@@ -75,11 +75,11 @@ export interface GivenFile {
  * @throws ReportError if the file can't be read
  */
 export function readReportFile(
-	{ path, bytes, changedAt }: GivenFile,
+	{ path, bytes, changedAt }: UploadedFile,
 	steps: Steps | (() => Steps),
 	onBadCode?: (error: unknown) => void
 ): Report[] {
-	if (bytes.length > MOST_BYTES) throw new ReportError('size');
+	if (bytes.length > MAX_REPORT_BYTES) throw new ReportError('size');
 	let text: string;
 	try {
 		text = decodeTextFile(bytes);
@@ -111,21 +111,21 @@ export function readReportFile(
 }
 
 function reportOf(file: unknown, source: string, changedAt: number): Report {
-	const given = (typeof file === 'object' && file !== null ? file : {}) as Record<string, unknown>;
-	if (given['swarmlab'] !== 'progress') throw new ReportError('other');
-	if (typeof given['version'] === 'number' && given['version'] > PROGRESS_VERSION) throw new ReportError('newer');
-	const lessons = progressIn(given);
+	const fields = (typeof file === 'object' && file !== null ? file : {}) as Record<string, unknown>;
+	if (fields['swarmlab'] !== 'progress') throw new ReportError('other');
+	if (typeof fields['version'] === 'number' && fields['version'] > PROGRESS_VERSION) throw new ReportError('newer');
+	const lessons = progressIn(fields);
 	if (!lessons) throw new ReportError('json');
-	const head = headOf(given, source, changedAt);
+	const head = metadataOf(fields, source, changedAt);
 	// Swarmlab never writes such deeply nested files. Drop the ID, so that the file isn't grouped with a real learner's
 	// files.
-	if (isTooDeep(given)) return { ...head, id: undefined, lessons: {}, state: 'damaged' };
+	if (isTooDeep(fields)) return { ...head, id: undefined, lessons: {}, state: 'damaged' };
 	if (Object.keys(lessons).length === 0 && !head.assignment) throw new ReportError('empty');
-	return { ...head, lessons, state: stateOf(given), ...(head.assignment && { attempts: attemptsIn(given) }) };
+	return { ...head, lessons, state: integrityOf(fields), ...(head.assignment && { attempts: attemptsIn(fields) }) };
 }
 
 /** Extracts a report's metadata, such as its owner and assignment. */
-function headOf(
+function metadataOf(
 	file: Readonly<Record<string, unknown>>,
 	source: string,
 	changedAt: number
@@ -153,7 +153,7 @@ function headOf(
 function damagedReport(text: string, source: string, changedAt: number): Report | undefined {
 	try {
 		const start = JSON.parse(`${text.slice(0, text.search(/,\s*"lessons":/))}}`) as Record<string, unknown>;
-		const head = headOf(start, source, changedAt);
+		const head = metadataOf(start, source, changedAt);
 		return head.assignment && { ...head, lessons: {}, state: 'damaged' };
 	} catch {
 		return undefined;

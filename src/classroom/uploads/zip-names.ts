@@ -4,14 +4,14 @@ import { textIn } from '../../common/text-in.ts';
  * The upper half of code page 850, which Western versions of Windows use for file names in zips. TextDecoder doesn't
  * support it.
  */
-const WESTERN =
+const CP850 =
 	'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\xad±‗¾¶§÷¸°¨·¹³²■\xa0';
 
 // The signature of a zip's central directory header. Source: PKWARE APPNOTE, 4.3.12.
 const SIGNATURE = 0x02014b50;
 const HEADER_BYTES = 46;
 const UTF8_FLAG = 0x800;
-const MOST_LIST_BYTES = 10_000_000;
+const MAX_DIRECTORY_BYTES = 10_000_000;
 
 /**
  * Returns a function that fixes the encoding of file names from fflate. fflate decodes a name as UTF-8 if the zip's
@@ -24,16 +24,14 @@ export function nameReader(zip: Uint8Array): (name: string) => string {
 		const bytes = Uint8Array.from(name, (character) => Math.max(0x20, character.charCodeAt(0)));
 		// Detect the encoding: macOS writes UTF-8 without setting the flag, and Chinese Windows writes GBK.
 		const text = textIn(bytes, []);
-		return text.length < bytes.length
-			? text
-			: name.replace(/[\x80-\xff]/g, (one) => WESTERN[one.charCodeAt(0) - 0x80]!);
+		return text.length < bytes.length ? text : name.replace(/[\x80-\xff]/g, (one) => CP850[one.charCodeAt(0) - 0x80]!);
 	};
 }
 
 function utf8Names(zip: Uint8Array): Set<string> {
 	const view = new DataView(zip.buffer, zip.byteOffset, zip.length);
 	const names = new Set<string>();
-	for (let at = Math.max(0, zip.length - MOST_LIST_BYTES); at + HEADER_BYTES < zip.length; at++) {
+	for (let at = Math.max(0, zip.length - MAX_DIRECTORY_BYTES); at + HEADER_BYTES < zip.length; at++) {
 		if (view.getUint32(at, true) !== SIGNATURE || !(view.getUint16(at + 8, true) & UTF8_FLAG)) continue;
 		const name = zip.subarray(at + HEADER_BYTES, at + HEADER_BYTES + view.getUint16(at + 28, true));
 		names.add(new TextDecoder().decode(name));

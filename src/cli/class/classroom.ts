@@ -1,5 +1,5 @@
 import { createHash, randomUUID } from 'node:crypto';
-import type { News, Results, Seat } from '../../classroom/live-protocol.ts';
+import type { ClassStatus, Results, Seat } from '../../classroom/live-protocol.ts';
 import { assignmentOf, readPlan, writePlan } from '../../classroom/class-plan.ts';
 import { progressIn, signatureIn } from '../../classroom/progress/progress-file.ts';
 import { assignmentKey, normalizeName } from '../../core/grading/assignment.ts';
@@ -41,7 +41,7 @@ export class Classroom {
 		private readonly steps: ReadonlyMap<string, readonly string[]>
 	) {}
 
-	news(key: string): News {
+	news(key: string): ClassStatus {
 		const { plan, offer } = this.file.head;
 		const now = Date.now();
 		const seat = this.file.seats.get(hashOf(key));

@@ -1,7 +1,7 @@
 import type { IncomingMessage, RequestListener } from 'node:http';
 import { isIPv4 } from 'node:net';
 import { json } from 'node:stream/consumers';
-import type { HandedIn, News, Results } from '../../classroom/live-protocol.ts';
+import type { HandedIn, ClassStatus, Results } from '../../classroom/live-protocol.ts';
 import { pathOf } from '../../site/file-server.ts';
 import { bugLine } from '../bug-line.ts';
 import { isSame } from '../connect/guard.ts';
@@ -19,7 +19,7 @@ export function classRequests(room: Classroom, site: Pick<RoomSite, 'send'>, nam
 	const byLearner = new Rate(MOST.requestsOfLearner);
 	const byAddress = new Rate(MOST.requestsOfAddress);
 
-	async function answer(request: IncomingMessage, id: string, path: string): Promise<HandedIn | News | Results> {
+	async function answer(request: IncomingMessage, id: string, path: string): Promise<HandedIn | ClassStatus | Results> {
 		const { host = '', origin = `http://${host}`, authorization = '' } = request.headers;
 		if (origin !== `http://${host}`) throw new Refusal(403, 'this server only answers its own page');
 		if (id !== room.file.head.id) throw new Refusal(410, 'this class has ended');

@@ -1,7 +1,7 @@
 // Gradescope's formats: https://gradescope-autograders.readthedocs.io/en/latest/specs/
 import { gradescopeAccount } from '../../classroom/uploads/accounts.ts';
 import { findingText } from '../../classroom/table/finding-text.ts';
-import type { Refused, Report } from '../../classroom/uploads/report.ts';
+import type { RefusedFile, Report } from '../../classroom/uploads/report.ts';
 import type { ClassLesson } from '../../classroom/table/standing.ts';
 import { LESSON_POINTS, type Mark } from '../../core/grading/marks.ts';
 import { markTexts as t } from '../../languages/en/class/marks.ts';
@@ -52,7 +52,7 @@ export function gradescopeUngraded(reasons: readonly string[]): string {
 export function gradescopeResults(
 	mark: Mark | undefined,
 	lessons: readonly ClassLesson[],
-	refused: readonly Refused[]
+	refused: readonly RefusedFile[]
 ): string {
 	const findings = mark?.findings.map((finding) => findingText(finding, lessons, t)) ?? [];
 	if (mark && mark.points === undefined) return gradescopeUngraded(findings);

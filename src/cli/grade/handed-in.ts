@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { isOurs, ZIP_MOST } from '../../classroom/uploads/file-kinds.ts';
+import { isUserFile, ZIP_LIMITS } from '../../classroom/uploads/file-kinds.ts';
 import { Uploads } from '../../classroom/uploads/read-uploads.ts';
-import { ReportError, type Refused, type Report } from '../../classroom/uploads/report.ts';
+import { ReportError, type RefusedFile, type Report } from '../../classroom/uploads/report.ts';
 import type { Steps } from '../../classroom/progress/code.ts';
 import { playNow } from '../../core/lesson/run/player.ts';
 import { fileError } from '../read-input.ts';
@@ -12,7 +12,10 @@ import { fileError } from '../read-input.ts';
  * @param steps returns the lessons' step IDs; only called to decode a progress code
  * @throws InputError if one of the paths can't be opened
  */
-export function readHandedIn(paths: readonly string[], steps: () => Steps): { reports: Report[]; refused: Refused[] } {
+export function readHandedIn(
+	paths: readonly string[],
+	steps: () => Steps
+): { reports: Report[]; refused: RefusedFile[] } {
 	const uploads = new Uploads(steps);
 	for (const path of paths) {
 		try {
@@ -34,7 +37,7 @@ function addAll(path: string, uploads: Uploads): void {
 	const stat = statSync(path);
 	if (stat.isDirectory()) {
 		const inside = readdirSync(path, { withFileTypes: true })
-			.filter((entry) => isOurs(entry.name) && (entry.isFile() || entry.isDirectory()))
+			.filter((entry) => isUserFile(entry.name) && (entry.isFile() || entry.isDirectory()))
 			.map(({ name }) => join(path, name));
 		for (const one of inside.sort()) {
 			try {
@@ -43,7 +46,7 @@ function addAll(path: string, uploads: Uploads): void {
 				uploads.refuse(sourceOf(one), error);
 			}
 		}
-	} else if (stat.size > ZIP_MOST.bytes)
+	} else if (stat.size > ZIP_LIMITS.bytes)
 		uploads.refuse(sourceOf(path), new ReportError(/\.zip$/i.test(path) ? 'largeZip' : 'size'));
 	else playNow(uploads.add({ path: sourceOf(path), bytes: readFileSync(path), changedAt: stat.mtimeMs }));
 }

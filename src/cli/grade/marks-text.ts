@@ -1,5 +1,5 @@
 import { findingText } from '../../classroom/table/finding-text.ts';
-import type { Problem, Refused } from '../../classroom/uploads/report.ts';
+import type { Problem, RefusedFile } from '../../classroom/uploads/report.ts';
 import { labelOf } from '../../classroom/table/rows.ts';
 import type { ClassLesson, Marked } from '../../classroom/table/standing.ts';
 import { VERDICTS } from '../../core/grading/marks.ts';
@@ -9,7 +9,7 @@ import { classTexts } from '../../languages/en/class.ts';
 interface Graded {
 	marked: readonly Marked[];
 	lessons: readonly ClassLesson[];
-	refused: readonly Refused[];
+	refused: readonly RefusedFile[];
 	hasPoints: boolean;
 }
 
@@ -23,7 +23,8 @@ const REFUSALS: Partial<Record<Problem, string>> = {
 	largeZip: "This zip file is beyond Swarmlab's limits. Unpack it, and name the folder instead."
 };
 
-export const refusalText = ({ source, why }: Refused): string => `${source}: ${REFUSALS[why] ?? classTexts.aside[why]}`;
+export const refusalText = ({ source, why }: RefusedFile): string =>
+	`${source}: ${REFUSALS[why] ?? classTexts.aside[why]}`;
 
 /** Replaces control characters, so that text from learners can't manipulate the teacher's terminal. */
 export const printable = (text: string): string => text.replace(/[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu, '?');

@@ -1,7 +1,7 @@
 import { availableParallelism, totalmem } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import type { Replay } from '../../classroom/table/marking.ts';
-import { Watchdog } from '../../classroom/table/watchdog.ts';
+import { ReplayWatchdog } from '../../classroom/table/watchdog.ts';
 import type { Report } from '../../classroom/uploads/report.ts';
 import { unconfirmed, type Doubt, type ReplayResult } from '../../core/grading/attempt.ts';
 import { otherEditions } from '../../site/editions.ts';
@@ -64,11 +64,11 @@ function threadCount(): number {
 /** A worker that starts when it's needed. If it crashes, hangs or runs out of memory, the next replay gets a new one. */
 class ReplayThread {
 	private worker: Worker | undefined;
-	private current: { resolve: (replayed: ReplayResult) => void; watchdog: Watchdog } | undefined;
+	private current: { resolve: (replayed: ReplayResult) => void; watchdog: ReplayWatchdog } | undefined;
 
 	replay(job: Job): Promise<ReplayResult> {
 		return new Promise((resolve) => {
-			this.current = { resolve, watchdog: new Watchdog((message) => this.end({ kind: 'failed', message })) };
+			this.current = { resolve, watchdog: new ReplayWatchdog((message) => this.end({ kind: 'failed', message })) };
 			try {
 				(this.worker ??= this.start()).postMessage(job);
 				this.worker.ref();

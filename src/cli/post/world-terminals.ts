@@ -45,7 +45,7 @@ export class WorldTerminals implements PostTerminals {
 		return this.machines.until(isTrue, ms);
 	}
 
-	isRead(machine: string): boolean {
+	isReadingInput(machine: string): boolean {
 		return this.world.terminal(machine).isRead();
 	}
 
@@ -62,7 +62,7 @@ export class WorldTerminals implements PostTerminals {
 		const raw = this.printed.get(machine) ?? '';
 		this.printed.delete(machine);
 		let output = raw.slice(Math.max(0, raw.indexOf(COMMAND)));
-		if (output.includes(BRACKETED_PASTE_ON) && !this.isRead(machine))
+		if (output.includes(BRACKETED_PASTE_ON) && !this.isReadingInput(machine))
 			output = output.slice(0, output.lastIndexOf(BRACKETED_PASTE_ON));
 		return screenText(output).replace(/(?:^|\n)(?:root@\S+ \$|>) \^C$/, '');
 	}

@@ -46,13 +46,13 @@ function contentOf(block: Element): Node[] {
 export function codeText(block: Element): string {
 	const written: string[] = [];
 	/** True after a line element has ended. A newline is then added, unless the markup has its own. */
-	let owesBreak = false;
+	let needsNewline = false;
 	const isInLine = (): boolean => written.at(-1)?.endsWith('\n') === false;
 
 	function write(text: string): void {
 		if (text === '') return;
-		written.push(owesBreak && !/^\r?\n/.test(text) ? `\n${text}` : text);
-		owesBreak = false;
+		written.push(needsNewline && !/^\r?\n/.test(text) ? `\n${text}` : text);
+		needsNewline = false;
 	}
 
 	function visit(node: Node): void {
@@ -60,13 +60,13 @@ export function codeText(block: Element): string {
 		if (!isElement(node) || isTool(node) || isGutter(node)) return;
 		if (node.localName === 'br') return write('\n');
 		const endsLine = isLine(node);
-		if (endsLine && (owesBreak || isInLine())) write('\n');
+		if (endsLine && (needsNewline || isInLine())) write('\n');
 		const start = written.length;
 		// Include prompts from `data-prefix`, which some themes use to keep them out of copied text.
 		const prompt = node.getAttribute('data-prefix') ?? '';
 		if (/[$#>]$/.test(prompt)) write(`${prompt} `);
 		for (const child of node.childNodes) visit(child);
-		if (endsLine && (written.length === start || isInLine())) owesBreak = true;
+		if (endsLine && (written.length === start || isInLine())) needsNewline = true;
 	}
 
 	for (const node of contentOf(block)) visit(node);

@@ -18,7 +18,7 @@ export interface PostTerminals {
 	 */
 	until(isTrue: () => boolean, ms: number, isIdle: boolean): Play<unknown>;
 	/** Returns true if a program other than the machine's shell is waiting for input. */
-	isRead(machine: string): boolean;
+	isReadingInput(machine: string): boolean;
 	/** The current directory of the terminal's shell. */
 	folderOf(machine: string): Play<string>;
 	/** Writes a file. Returns an error message on failure. */
@@ -42,13 +42,13 @@ export interface PlayedAction extends ActionResult {
 }
 
 /** The polling interval for running commands, in virtual ms. Also the time that a program gets to react to a key. */
-const LOOK_MS = 1000;
+const POLL_MS = 1000;
 /**
  * How long a command may stay in each waiting state before playback moves on. `input` is long because ssh and `docker
  * run -it` read input while still working, and `attached` because the container may still exit.
  */
-const PATIENCE_MS = { input: 30_000, attached: 30_000, endless: 3000, stuck: 30_000 };
-const LIMIT_MS = 300_000;
+const STATE_TIMEOUT_MS = { input: 30_000, attached: 30_000, endless: 3000, stuck: 30_000 };
+const COMMAND_TIMEOUT_MS = 300_000;
 /** Commands that run longer than this are fast-forwarded. */
 const WATCHED_MS = 15_000;
 /**
@@ -59,9 +59,9 @@ const QUIT_KEYS = ['\x03', '\x04', 'q', '\x18', 'n', '\x1b', ':q!\r', '\x1d\r', 
 /** How often to repeat the quit keys. Programs can be nested, such as a database client in a container over ssh. */
 const QUIT_ROUNDS = 4;
 const CLEAR_LINE = '\x05\x15';
-const LEAVES = /^(?:exit|logout)\s*(?:#.*)?$/;
+const EXIT_COMMAND = /^(?:exit|logout)\s*(?:#.*)?$/;
 /** Matches apt commands that ask "Do you want to continue? [Y/n]". We press Enter, because posts omit the answer. */
-const INSTALLS = /^(?:[^\n]*(?:&&|;) *)?(?:sudo +)?apt(?:-get)? +(?:install|upgrade)\b/;
+const APT_INSTALL = /^(?:[^\n]*(?:&&|;) *)?(?:sudo +)?apt(?:-get)? +(?:install|upgrade)\b/;
 const INTERRUPTED = 130;
 const DONE: PlayedAction = { status: 'done', code: 0 };
 
@@ -75,7 +75,7 @@ export function* playAction(action: PostAction, terminals: PostTerminals): Play<
 	const wasBusy = runningOn(machine, terminals.cluster) !== undefined;
 	if (!(yield* freeTerminal(machine, terminals))) return { status: 'failed', code: 1, reason: 'busy' };
 	if (action.type === 'file') return yield* saveFile(action, terminals);
-	const leaves = LEAVES.test(action.text);
+	const leaves = EXIT_COMMAND.test(action.text);
 	// Skip `exit`, because `freeTerminal` has already closed the program that it was meant for.
 	if (leaves && wasBusy) return DONE;
 	yield* waitFor(terminals, () => isSettled(terminals.cluster), SETTLING_MS);
@@ -98,7 +98,7 @@ function* waitForMachine(machine: string, terminals: PostTerminals): Play<boolea
 	if (!machines.has(machine)) return false;
 	const isOn = (): boolean => machines.get(machine)?.power === 'on';
 	// After a reboot, give Docker a few seconds to reconnect to the swarm.
-	if (!isOn() && (yield* waitFor(terminals, isOn, SETTLING_MS))) yield* waitFor(terminals, () => false, 5 * LOOK_MS);
+	if (!isOn() && (yield* waitFor(terminals, isOn, SETTLING_MS))) yield* waitFor(terminals, () => false, 5 * POLL_MS);
 	return isOn() && !machines.get(machine)?.paused;
 }
 
@@ -108,16 +108,16 @@ function* freeTerminal(machine: string, terminals: PostTerminals): Play<boolean>
 	for (let round = 0; round < QUIT_ROUNDS; round++)
 		for (const keys of QUIT_KEYS) {
 			if (isFree()) return true;
-			if (keys !== '\x03' && !terminals.isRead(machine)) break;
+			if (keys !== '\x03' && !terminals.isReadingInput(machine)) break;
 			yield* terminals.input(machine, keys);
-			yield* waitFor(terminals, isFree, 2 * LOOK_MS);
+			yield* waitFor(terminals, isFree, 2 * POLL_MS);
 		}
 	return yield* waitFor(terminals, isFree, WATCHED_MS);
 }
 
 function* cancelLine(machine: string, terminals: PostTerminals): Play {
 	yield* terminals.input(machine, '\x03');
-	yield* waitFor(terminals, () => false, LOOK_MS);
+	yield* waitFor(terminals, () => false, POLL_MS);
 }
 
 function* saveFile({ machine, name, text }: PostFile, terminals: PostTerminals): Play<PlayedAction> {
@@ -133,15 +133,15 @@ function* runCommand({ machine, text, typed = [] }: PostCommand, terminals: Post
 	const hasEnded = (): boolean => own().every(({ code }) => code !== undefined);
 	yield* terminals.input(machine, keysToRun(fillCommand(text, machine, cluster)));
 	if (text.split('\n').every((line) => /^\s*(?:#|$)/.test(line))) return DONE;
-	if (!(yield* waitFor(terminals, () => own().length > 0, LOOK_MS, false))) {
+	if (!(yield* waitFor(terminals, () => own().length > 0, POLL_MS, false))) {
 		// Cancel the line. Otherwise, after an unclosed quote, the shell would treat the next command as its continuation.
 		yield* cancelLine(machine, terminals);
 		return { status: 'failed', code: 2, reason: 'syntax' };
 	}
-	for (const line of typed.length === 0 && INSTALLS.test(text) ? [''] : typed) {
+	for (const line of typed.length === 0 && APT_INSTALL.test(text) ? [''] : typed) {
 		if (!line.startsWith('^'))
-			yield* waitFor(terminals, () => hasEnded() || terminals.isRead(machine), SETTLING_MS, false);
-		if (yield* waitFor(terminals, hasEnded, 2 * LOOK_MS, false)) break;
+			yield* waitFor(terminals, () => hasEnded() || terminals.isReadingInput(machine), SETTLING_MS, false);
+		if (yield* waitFor(terminals, hasEnded, 2 * POLL_MS, false)) break;
 		yield* terminals.input(machine, keysOf(fillCommand(line, machine, cluster)));
 	}
 	const reason = yield* waitForEnd(machine, hasEnded, terminals);
@@ -149,7 +149,7 @@ function* runCommand({ machine, text, typed = [] }: PostCommand, terminals: Post
 	const code = own().at(-1)?.code ?? 0;
 	// Wait briefly for the command's effects, or longer if it shuts the machine down.
 	const shutsDown = code === 0 && /\b(?:reboot|shutdown|poweroff|halt)\s*(?:$|-|now|#)/.test(text);
-	yield* waitFor(terminals, () => cluster.machine(machine).power === 'off', shutsDown ? WATCHED_MS : LOOK_MS / 2);
+	yield* waitFor(terminals, () => cluster.machine(machine).power === 'off', shutsDown ? WATCHED_MS : POLL_MS / 2);
 	return { status: code === 0 ? 'done' : code === INTERRUPTED ? 'stopped' : 'failed', code };
 }
 
@@ -165,26 +165,26 @@ function keysToRun(text: string): string {
 
 /** Waits for the running command. Returns undefined if it finishes, or the reason for giving up. */
 function* waitForEnd(machine: string, hasEnded: () => boolean, terminals: PostTerminals): Play<PlayedAction['reason']> {
-	let last: keyof typeof PATIENCE_MS | undefined;
+	let last: keyof typeof STATE_TIMEOUT_MS | undefined;
 	let since = 0;
-	for (let waited = LOOK_MS; waited <= LIMIT_MS; waited += LOOK_MS) {
+	for (let waited = POLL_MS; waited <= COMMAND_TIMEOUT_MS; waited += POLL_MS) {
 		if (
 			yield* waitFor(
 				terminals,
 				hasEnded,
-				LOOK_MS,
-				(last !== undefined && waited - since >= PATIENCE_MS.endless) || waited > WATCHED_MS
+				POLL_MS,
+				(last !== undefined && waited - since >= STATE_TIMEOUT_MS.endless) || waited > WATCHED_MS
 			)
 		)
 			return undefined;
 		const state = stateOf(machine, waited, terminals);
 		if (state !== last) [last, since] = [state, waited];
-		if (state && waited - since >= PATIENCE_MS[state]) return state === 'attached' ? 'endless' : state;
+		if (state && waited - since >= STATE_TIMEOUT_MS[state]) return state === 'attached' ? 'endless' : state;
 	}
 	return 'slow';
 }
 
-function stateOf(machine: string, waited: number, terminals: PostTerminals): keyof typeof PATIENCE_MS | undefined {
+function stateOf(machine: string, waited: number, terminals: PostTerminals): keyof typeof STATE_TIMEOUT_MS | undefined {
 	const { cluster } = terminals;
 	const command = runningOn(machine, cluster);
 	if (!command) return undefined;
@@ -192,6 +192,6 @@ function stateOf(machine: string, waited: number, terminals: PostTerminals): key
 	const hang = diagnoseHang(cluster, { ...command, line }, command.at + waited, false);
 	if (hang && 'service' in hang) return 'stuck';
 	if (hang?.kind === 'endless') return 'endless';
-	if (terminals.isRead(machine)) return 'input';
+	if (terminals.isReadingInput(machine)) return 'input';
 	return hang?.kind === 'attached' ? 'attached' : undefined;
 }

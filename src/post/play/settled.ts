@@ -21,7 +21,7 @@ export function isSettled(view: ClusterView): boolean {
 		.flat()
 		.map((name) => view.machine(name).nodeId);
 	const mayComeBack = view.commands.some(({ at, line }) => view.now - at < SETTLING_MS && BRINGS_NODE_BACK.test(line));
-	const isMisjudged = ({ id, state }: NodeSummary): boolean =>
+	const hasStaleStatus = ({ id, state }: NodeSummary): boolean =>
 		state === 'ready' ? !up.includes(id) : mayComeBack && up.includes(id);
 	const changing = [...store.tasks.values()].filter(({ state, desired, stateAt, nodeId }) =>
 		desired === 'running' || desired === 'ready'
@@ -29,10 +29,10 @@ export function isSettled(view: ClusterView): boolean {
 			: desired === 'remove' && state === 'running' && up.includes(nodeId)
 	);
 	// Don't wait for failing services or rolling updates. Posts often inspect an update while it's in progress.
-	const isExcused = (service: ServiceSummary | undefined): boolean =>
+	const isIgnored = (service: ServiceSummary | undefined): boolean =>
 		service !== undefined && (isUpdating(service) || diagnoseService(view, service) !== undefined);
 	const services = [...new Set(changing.map(({ serviceId }) => store.services.get(serviceId)))];
-	return ![...store.nodes.values()].some(isMisjudged) && services.every(isExcused);
+	return ![...store.nodes.values()].some(hasStaleStatus) && services.every(isIgnored);
 }
 
 export const isUpdating = ({ updateState }: ServiceSummary): boolean =>

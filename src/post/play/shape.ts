@@ -7,7 +7,7 @@ import { RESERVED_NAMES } from '../post-limits.ts';
 import type { PostCluster, PostMachine } from '../post-types.ts';
 
 /** The subnet for posts that mention no addresses. It doesn't overlap Docker's own networks. */
-const USUAL_NETWORK = '192.168.99.';
+const DEFAULT_NETWORK = '192.168.99.';
 const FIRST_HOST = 100;
 const LAST_HOST = 254;
 
@@ -31,7 +31,7 @@ function shapeOf(cluster: PostCluster): ClusterShape {
 	const given = wanted.map(({ address }, i) =>
 		address && isHostAddress(address) && wanted.findIndex((one) => one.address === address) === i ? address : undefined
 	);
-	const first = given.find((address) => address !== undefined) ?? `${USUAL_NETWORK}${FIRST_HOST}`;
+	const first = given.find((address) => address !== undefined) ?? `${DEFAULT_NETWORK}${FIRST_HOST}`;
 	const { network, host: firstHost } = splitAddress(first);
 	const free = Array.from(
 		{ length: LAST_HOST },

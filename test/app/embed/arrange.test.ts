@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { arrange } from '../../../src/app/embed/arrange.ts';
+import { computeLayout } from '../../../src/app/embed/arrange.ts';
 import { readOptions } from '../../../src/app/embed/options.ts';
 
 const AT_START = { area: 'lesson', companion: undefined } as const;
 const shownIn = (width: number, height: number, search: string, hasLesson = true): string =>
-	arrange({ width, height, hasLesson }, readOptions(search), AT_START).shown;
+	computeLayout({ width, height, hasLesson }, readOptions(search), AT_START).shown;
 
 it('opens a narrow lesson with its text, whichever part the author has chosen', () => {
 	for (const view of ['both', 'diagram', 'terminal', 'lesson'])
@@ -23,7 +23,7 @@ it('never shows a part that the author has left out', () => {
 	const size = { width: 720, height: 300, hasLesson: true };
 	const wanted = { area: 'diagram', companion: 'diagram' } as const;
 	for (const view of ['terminal', 'lesson'])
-		expect(arrange(size, readOptions(`?view=${view}`), wanted)).toMatchObject({
+		expect(computeLayout(size, readOptions(`?view=${view}`), wanted)).toMatchObject({
 			shown: 'terminal',
 			parts: ['terminal']
 		});

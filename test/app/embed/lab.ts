@@ -53,7 +53,7 @@ export function openSession(source: Source): { session: Session; printed: Record
 	const { screens } = session.terminals;
 	screens.write = (machine, text) => void (printed[machine] = (printed[machine] ?? '') + text);
 	screens.rewrite = (machine, text) => void (printed[machine] = text);
-	screens.announce = screens.dispose = screens.showCursor = screens.clear = () => {};
+	screens.sendSizes = screens.dispose = screens.showCursor = screens.clear = () => {};
 	screens.line = () => '';
 	onTestFinished(() => {
 		session.close();

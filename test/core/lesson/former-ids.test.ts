@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withNewNames } from '../../../src/classroom/progress/progress.ts';
+import { withCurrentStepIds } from '../../../src/classroom/progress/progress.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 
 const lesson = (...headings: string[]) =>
@@ -39,7 +39,7 @@ describe('the earlier ID of a step', () => {
 			skipped: ['two'],
 			answers: { 'first/predict': { choice: 1, sure: 'guess' as const } }
 		};
-		expect(withNewNames(progress, steps)).toEqual({
+		expect(withCurrentStepIds(progress, steps)).toEqual({
 			step: 'one',
 			done: ['one', 'two'],
 			assisted: ['one'],

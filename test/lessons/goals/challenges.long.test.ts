@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { packSession, unpackSession } from '../../../src/app/work/links/link-data.ts';
-import { isOfLesson } from '../../../src/classroom/progress/unpack.ts';
+import { matchesLesson } from '../../../src/classroom/progress/unpack.ts';
 import type { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { testLesson } from '../../../src/cli/lessons/test.ts';
 import type { Attempt } from '../../../src/core/grading/attempt.ts';
@@ -141,7 +141,7 @@ describe('grading', () => {
 it('continues saved machines and links of a lesson that has moved to other addresses', async () => {
 	const moved = { ...TESTED, cluster: { ...TESTED.cluster, network: '192.168.1.' } };
 	const recording = readRecording(JSON.stringify(lessonRecording(TESTED)));
-	expect(isOfLesson(recording, moved)).toBe(true);
+	expect(matchesLesson(recording, moved)).toBe(true);
 	const link = packSession({ recording, hash: '0', note: '', terminals: [] }, true);
 	const opened = await unpackSession(link, () => Promise.resolve(lessonRecording(moved)));
 	expect(opened.recording.cluster.network).toBe('10.0.0.');

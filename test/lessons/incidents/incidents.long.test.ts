@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { packSession, unpackSession } from '../../../src/app/work/links/link-data.ts';
-import { isOfLesson } from '../../../src/classroom/progress/unpack.ts';
+import { matchesLesson } from '../../../src/classroom/progress/unpack.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { testLanguages } from '../../../src/cli/lessons/test.ts';
 import { restoreLesson, type ArchivedEdition } from '../../../src/core/grading/edition.ts';
@@ -42,7 +42,7 @@ test.each(chosen(incidents()))(
 		begun.begin();
 		const recording = readRecording(JSON.stringify(begun.world.recording()));
 		const today = variantOf(written!, 2);
-		expect(isOfLesson(recording, today)).toBe(true);
+		expect(matchesLesson(recording, today)).toBe(true);
 		const link = packSession({ recording, hash: '0', note: '', terminals: [] }, true);
 		const linked = await unpackSession(link, () => Promise.resolve(lessonRecording(today)));
 		expect(linked.recording.cluster).toEqual(recording.cluster);

@@ -4,7 +4,7 @@ import { saveValue, loadValue, storage } from '../../work/storage/storage.ts';
 import { joinedClass } from './joined.ts';
 import { LearnerLine, type Trouble } from './line.ts';
 import { liveClass } from './parts.ts';
-import type { News, Offer, Step, Work } from '../../../classroom/live-protocol.ts';
+import type { ClassStatus, Offer, Step, Work } from '../../../classroom/live-protocol.ts';
 
 /**
  * Number of consecutive failures to tolerate before showing an error. A notice for every lost request would make the
@@ -16,7 +16,7 @@ const isStep = (value: unknown): value is Step => typeof (value as Partial<Step>
 
 /** The learner's side of a live class. */
 export class Attending {
-	news = $state.raw<News | undefined>();
+	news = $state.raw<ClassStatus | undefined>();
 	trouble = $state<Trouble | undefined>();
 	/** The learner's access key for this class, or '' before joining. No learner data is sent without a key. */
 	readonly key = $derived.by(() => joinedClass(this.app.course.learner)?.key ?? '');

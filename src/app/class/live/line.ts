@@ -1,4 +1,4 @@
-import type { News, Results, Seat, Work } from '../../../classroom/live-protocol.ts';
+import type { ClassStatus, Results, Seat, Work } from '../../../classroom/live-protocol.ts';
 
 /** Polling interval. A learner's change reaches the teacher within two intervals. */
 const TICK_MS = 400;
@@ -70,7 +70,7 @@ abstract class Line {
  * Uploads the learner's complete progress whenever the server's copy differs. This also recovers from lost requests.
  */
 export class LearnerLine extends Line {
-	news: News | undefined;
+	news: ClassStatus | undefined;
 	private sent: { text: string; receipt: string | undefined } | undefined;
 	private askedAt = -Infinity;
 
@@ -90,7 +90,7 @@ export class LearnerLine extends Line {
 		const isUrgent = this.trouble ? this.trouble === 'lost' : isDue;
 		if (!isUrgent && performance.now() - this.askedAt < NEWS_MS) return;
 		this.askedAt = performance.now();
-		const news = await (isDue ? this.request<News>('work', text) : this.request<News>('news'));
+		const news = await (isDue ? this.request<ClassStatus>('work', text) : this.request<ClassStatus>('news'));
 		if (!news) return;
 		this.news = news;
 		if (isDue) this.sent = { text, receipt: news.receipt };

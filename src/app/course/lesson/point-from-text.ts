@@ -1,6 +1,6 @@
 import type { Attachment } from 'svelte/attachments';
 import { on } from 'svelte/events';
-import type { Thing } from '../../panes/xterm/mention.ts';
+import type { ClusterObject } from '../../panes/xterm/mention.ts';
 import { resolveMarkLink } from '../../simulation/session/highlights.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
@@ -11,7 +11,7 @@ import type { Session } from '../../simulation/session/session.svelte.ts';
 export function pointFromText({ facts, selection }: Session): Attachment<HTMLElement> {
 	let lit: HTMLElement | undefined;
 
-	function thingsOf(name: HTMLElement | null): Thing[] {
+	function thingsOf(name: HTMLElement | null): ClusterObject[] {
 		const mark = name?.dataset['pointsAt'];
 		if (mark) return resolveMarkLink(mark, facts.cluster).things;
 		return name ? selection.names.inText(name.textContent) : [];

@@ -1,4 +1,4 @@
-import { keptRecording } from '../../../classroom/progress/unpack.ts';
+import { loadSavedRecording } from '../../../classroom/progress/unpack.ts';
 import { MILESTONES } from '../../../core/lesson/incident/incident.ts';
 import { variantOf } from '../../../core/lesson/incident/variant.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
@@ -18,7 +18,7 @@ export async function seenDebriefs(
 	const lessons = incidents.map(async (id) => {
 		const seeds = worlds
 			.of(id)
-			.flatMap((world) => (world.isShared ? [] : (keptRecording(worlds, world.id) ?? [])))
+			.flatMap((world) => (world.isShared ? [] : (loadSavedRecording(worlds, world.id) ?? [])))
 			.filter(({ inputs }) =>
 				inputs.some(
 					(input) => input.type === 'step' && (input.step === MILESTONES.fixed || input.step === MILESTONES.debrief)

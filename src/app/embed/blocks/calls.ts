@@ -7,19 +7,19 @@ import type { EmbedState, Lab } from '../embed-state.svelte.ts';
 import { actionsIn } from './actions-in.ts';
 import { BlockPlayer } from './block-player.ts';
 import { readBlock } from './read-block.ts';
-import { PANEL_WORDS } from './words.ts';
+import { PANEL_TEXTS } from './words.ts';
 
 const players = new WeakMap<Lab, BlockPlayer>();
 /**
  * The notice about the last failed action, which is dismissed when the next block starts. Setup failures aren't stored
  * here: they affect later blocks, so their notice stays.
  */
-let passingNote: Notice | undefined;
+let transientNotice: Notice | undefined;
 
 export function playBlock(app: EmbedState, lab: Lab, call: Record<string, unknown>): Promise<ActionResult[]> {
 	const names = lab.session.shape?.machines.map(({ name }) => name) ?? [];
 	const block = readBlock(call, names);
-	if (app.notices.note === passingNote) app.notices.note = undefined;
+	if (app.notices.note === transientNotice) app.notices.note = undefined;
 	return playerOf(app, lab).play(block);
 }
 
@@ -30,7 +30,7 @@ export async function playCode(app: EmbedState, lab: Lab, code: string): Promise
 		...action,
 		text: addresses.command(action.text)
 	}));
-	if (actions.length === 0) return app.notices.show(PANEL_WORDS[app.settings.language].noCommands);
+	if (actions.length === 0) return app.notices.show(PANEL_TEXTS[app.settings.language].noCommands);
 	try {
 		await playerOf(app, lab).play({ actions, setup: [], isHurried: true });
 	} catch (error) {
@@ -49,20 +49,25 @@ function playerOf(app: EmbedState, lab: Lab): BlockPlayer {
 				if (app.isPost) app.workspace.showTerminal();
 			},
 			onFailure(action, result, isSetup) {
-				const note = noteAbout(app, action, result, isSetup);
+				const note = failureNotice(app, action, result, isSetup);
 				if (!note) return;
 				app.notices.note = note;
-				if (!isSetup) passingNote = note;
+				if (!isSetup) transientNotice = note;
 			},
-			onError: (error) => app.reportError(PANEL_WORDS[app.settings.language].broken, error)
+			onError: (error) => app.reportError(PANEL_TEXTS[app.settings.language].broken, error)
 		});
 	players.set(lab, player);
 	return player;
 }
 
 /** Returns the notice for a failed action, or undefined if the terminal output already explains the failure. */
-function noteAbout(app: EmbedState, action: PostAction, result: PlayedAction, isSetup: boolean): Notice | undefined {
-	const t = PANEL_WORDS[app.settings.language];
+function failureNotice(
+	app: EmbedState,
+	action: PostAction,
+	result: PlayedAction,
+	isSetup: boolean
+): Notice | undefined {
+	const t = PANEL_TEXTS[app.settings.language];
 	const { machine } = action;
 	const { reason, problem } = result;
 	let text = '';

@@ -14,11 +14,11 @@ const SPEEDS = { watched: 3, hurried: 20, most: 50 };
  */
 const HURRIED_WAIT_MS = 50;
 /** How long to wait for keystrokes to reach a machine, in virtual ms. */
-const KEYS_MS = 120_000;
+const INPUT_TIMEOUT_MS = 120_000;
 /** The escape sequence that the shell prints just before its prompt (it enables bracketed paste). */
 const PROMPT_MARK = '\x1b[?2004h';
 /** Matches OSC escape sequences, which print nothing but pass settings such as the size to the terminal. */
-const SETTINGS = /\x1b\][^\x07]*\x07/g;
+const OSC_SEQUENCES = /\x1b\][^\x07]*\x07/g;
 
 /** Controls a session's terminals for the duration of one code block. */
 export class SessionTerminals implements PostTerminals {
@@ -61,7 +61,7 @@ export class SessionTerminals implements PostTerminals {
 		this.isHidden = false;
 		const output = this.tap.release(machine);
 		const promptAt = result.status === 'done' ? output.lastIndexOf(PROMPT_MARK) : -1;
-		const settings = output.match(SETTINGS)?.join('') ?? '';
+		const settings = output.match(OSC_SEQUENCES)?.join('') ?? '';
 		const shown = promptAt < 0 ? output : `${settings}\r\x1b[J${output.slice(promptAt)}`;
 		if (shown) this.session.terminals.write(machine, shown, true);
 		return result;
@@ -77,14 +77,14 @@ export class SessionTerminals implements PostTerminals {
 
 	*input(machine: string, keys: string): Play {
 		const { session, tap } = this;
-		yield* this.leavePast();
+		yield* this.returnToPresent();
 		// Don't hide the output yet if a program is still running, so that the reader sees it exit.
 		if (this.isHidden && !session.terminals.running(machine)) tap.hold(machine);
 		let hasArrived = false;
 		tap.onKeys = (to, arrived) => (hasArrived ||= to === machine && arrived === keys);
 		session.input(machine, keys);
 		session.terminals.screens.showCursor(machine);
-		yield session.playback.until(() => hasArrived, KEYS_MS, this.isOver);
+		yield session.playback.until(() => hasArrived, INPUT_TIMEOUT_MS, this.isOver);
 	}
 
 	*until(isTrue: () => boolean, ms: number, isIdle: boolean): Play {
@@ -96,7 +96,7 @@ export class SessionTerminals implements PostTerminals {
 		if (ms / HURRIED_WAIT_MS > SPEEDS.hurried) this.setSpeed(SPEEDS.watched);
 	}
 
-	isRead(machine: string): boolean {
+	isReadingInput(machine: string): boolean {
 		return this.session.terminals.reader(machine) !== undefined;
 	}
 
@@ -106,7 +106,7 @@ export class SessionTerminals implements PostTerminals {
 
 	*writeFile(machine: string, path: string, text: string): Play<string | undefined> {
 		const { files } = this.session;
-		yield* this.leavePast();
+		yield* this.returnToPresent();
 		const refusal = yield* awaited(files.write(machine, path, text));
 		if (!refusal && !this.isHidden && !this.block.isHurried()) files.open(machine, path);
 		return refusal?.text;
@@ -136,7 +136,7 @@ export class SessionTerminals implements PostTerminals {
 	}
 
 	/** Returns to the present. Typing while viewing history would start a branch that lacks the blocks run since then. */
-	private *leavePast(): Play {
+	private *returnToPresent(): Play {
 		if (this.session.time.isInPast) yield this.session.time.toNow();
 	}
 

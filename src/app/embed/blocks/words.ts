@@ -3,4 +3,4 @@ import { byLanguage } from '../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<PanelTexts>('../../../languages/*/panel.ts', { eager: true, import: 'panel' });
 
-export const PANEL_WORDS = byLanguage((language) => FILES[`../../../languages/${language}/panel.ts`]!);
+export const PANEL_TEXTS = byLanguage((language) => FILES[`../../../languages/${language}/panel.ts`]!);

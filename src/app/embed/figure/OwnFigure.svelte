@@ -7,14 +7,14 @@
 	import type { Outcome } from '../../../core/lesson/figure/figure.ts';
 	import Figure from '../../course/figure/Figure.svelte';
 	import Problems from './Problems.svelte';
-	import type { Refusal } from './read-own.ts';
+	import type { FigureErrors } from './read-own.ts';
 
 	interface Props extends Pick<ComponentProps<typeof Figure>, 'figure' | 'language' | 'words'> {
-		judge: (outcome: Outcome) => Refusal | undefined;
+		judge: (outcome: Outcome) => FigureErrors | undefined;
 	}
 
 	let { judge, ...shown }: Props = $props();
-	let refusal = $state.raw<Refusal>();
+	let refusal = $state.raw<FigureErrors>();
 </script>
 
 <Figure {...shown} onresult={(outcome) => (refusal = judge(outcome))} />

@@ -1,9 +1,9 @@
 <!-- @component Lists the errors in a custom figure. -->
 <script lang="ts">
 	import Coded from '../../ui/widgets/Coded.svelte';
-	import type { Refusal } from './read-own.ts';
+	import type { FigureErrors } from './read-own.ts';
 
-	let { title, problems }: Refusal = $props();
+	let { title, problems }: FigureErrors = $props();
 </script>
 
 <div role="alert">

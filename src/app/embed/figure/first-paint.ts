@@ -1,15 +1,15 @@
-import { asked } from '../asked.ts';
+import { frameUrl } from '../asked.ts';
 import type { Resize } from '../protocol.ts';
 
 /**
  * Applies the theme to a figure's static preview and reports its height, before the interactive scripts have loaded.
  */
 export function prepareStill(): void {
-	setTheme(asked.searchParams.get('theme'));
+	setTheme(frameUrl.searchParams.get('theme'));
 	// Hide the scrollbar, which would shift the layout until <swarm-lab> has resized the frame.
-	if (asked.searchParams.has('page')) document.documentElement.style.scrollbarWidth = 'none';
-	const sayMissing = (): void => document.documentElement.setAttribute('data-missing', '');
-	addEventListener('error', ({ target }) => target instanceof HTMLScriptElement && sayMissing(), true);
+	if (frameUrl.searchParams.has('page')) document.documentElement.style.scrollbarWidth = 'none';
+	const markMissing = (): void => document.documentElement.setAttribute('data-missing', '');
+	addEventListener('error', ({ target }) => target instanceof HTMLScriptElement && markMissing(), true);
 	document.addEventListener(
 		'readystatechange',
 		() => {
@@ -27,17 +27,17 @@ export function setTheme(theme: string | null): void {
 	else delete dataset['theme'];
 }
 
-export const heightNow = (): number => Math.ceil(document.getElementById('app')!.getBoundingClientRect().height);
+export const currentHeight = (): number => Math.ceil(document.getElementById('app')!.getBoundingClientRect().height);
 
 /** Calls `report` with the figure's height, initially and on every change. */
 export function watchHeight(report: (height: number) => void): void {
-	const place = document.getElementById('app')!;
+	const container = document.getElementById('app')!;
 	let last = 0;
 	const measure = (): void => {
-		const height = heightNow();
+		const height = currentHeight();
 		if (height > 0 && innerWidth > 0 && height !== last) report((last = height));
 	};
-	new ResizeObserver(measure).observe(place);
+	new ResizeObserver(measure).observe(container);
 	// Also measure on load, because browsers don't run a ResizeObserver while the frame is off-screen.
 	addEventListener('load', measure);
 }

@@ -4,13 +4,13 @@ import type { FigureFrameTexts } from '../../../languages/en/figure-frame.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { FIGURE_WORDS } from '../../course/figure/parts.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
-import { asked } from '../asked.ts';
+import { frameUrl } from '../asked.ts';
 import OwnFigure from './OwnFigure.svelte';
 import Problems from './Problems.svelte';
-import { readOwn, refusalOf, type Refusal } from './read-own.ts';
+import { parseCustomFigure, formatErrors, type FigureErrors } from './read-own.ts';
 
 const language = document.documentElement.lang as Language;
-const WORDS = new Lazy(
+const TEXTS = new Lazy(
 	() => import(`../../../languages/${language}/figure-frame.ts`) as Promise<{ figureFrame: FigureFrameTexts }>
 );
 
@@ -19,24 +19,25 @@ const WORDS = new Lazy(
  * @param onmistake called with errors that occur while the figure runs
  * @throws if the figure can't be parsed
  */
-export async function showOwn(
+export async function showCustomFigure(
 	target: HTMLElement,
 	onresult: (outcome: Outcome) => void,
 	onmistake: (message: string) => void
 ): Promise<void> {
-	const [words, { figureFrame }] = await Promise.all([FIGURE_WORDS[language].request(), WORDS.request()]);
-	const read = readOwn(asked, JSON.parse(target.dataset['known']!) as string[], figureFrame);
+	const [words, { figureFrame }] = await Promise.all([FIGURE_WORDS[language].request(), TEXTS.request()]);
+	const read = parseCustomFigure(frameUrl, JSON.parse(target.dataset['known']!) as string[], figureFrame);
 	if (!('figure' in read)) {
 		mount(Problems, { target, props: read });
 		throw new Error(messageOf(read));
 	}
-	const judge = (outcome: Outcome): Refusal | undefined => {
+	const judge = (outcome: Outcome): FigureErrors | undefined => {
 		onresult(outcome);
-		const refusal = outcome.mistakes?.length ? refusalOf(outcome.mistakes, read.text, figureFrame) : undefined;
+		const refusal = outcome.mistakes?.length ? formatErrors(outcome.mistakes, read.text, figureFrame) : undefined;
 		if (refusal) onmistake(messageOf(refusal));
 		return refusal;
 	};
 	mount(OwnFigure, { target, props: { figure: read.figure, language, words, judge } });
 }
 
-const messageOf = ({ title, problems }: Refusal): string => [title, ...problems.map(({ text }) => text)].join('\n');
+const messageOf = ({ title, problems }: FigureErrors): string =>
+	[title, ...problems.map(({ text }) => text)].join('\n');

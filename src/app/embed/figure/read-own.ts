@@ -3,13 +3,13 @@ import { parseFigure } from '../../../core/lesson/figure/standalone-figure.ts';
 import { LessonError, nearestWord } from '../../../core/lesson/lesson-error.ts';
 import type { FigureFrameTexts } from '../../../languages/en/figure-frame.ts';
 
-interface Own {
+interface CustomFigure {
 	figure: Figure;
 	text: string;
 }
 
 /** The errors in a custom figure, formatted for display. */
-export interface Refusal {
+export interface FigureErrors {
 	title: string;
 	problems: { text: string; /** The source line that has the error. */ written?: string | undefined }[];
 }
@@ -19,11 +19,15 @@ export interface Refusal {
  * text, returns an "unknown figure" error.
  * @param known the names of the site's built-in figures
  */
-export function readOwn(address: URL, known: readonly string[], t: FigureFrameTexts): Own | Refusal {
+export function parseCustomFigure(
+	address: URL,
+	known: readonly string[],
+	t: FigureFrameTexts
+): CustomFigure | FigureErrors {
 	const name = address.searchParams.get('figure')?.trim();
 	const text = new URLSearchParams(address.hash.slice(1)).get('text') ?? '';
 	// Strip leading blank lines, so that line numbers in errors start at the author's first line.
-	if (!name && text.trim()) return parsed(text.replace(/^\s*\n/, ''), t);
+	if (!name && text.trim()) return parseSource(text.replace(/^\s*\n/, ''), t);
 	const nearest = name && nearestWord(name, known, Math.max(2, name.length / 3));
 	return {
 		title: name ? t.missing(name) : t.empty,
@@ -31,7 +35,7 @@ export function readOwn(address: URL, known: readonly string[], t: FigureFrameTe
 	};
 }
 
-function parsed(text: string, t: FigureFrameTexts): Own | Refusal {
+function parseSource(text: string, t: FigureFrameTexts): CustomFigure | FigureErrors {
 	const found: LessonError[] = [];
 	try {
 		const figure = parseFigure(text, 'swarm-lab', found);
@@ -40,14 +44,14 @@ function parsed(text: string, t: FigureFrameTexts): Own | Refusal {
 		if (!(error instanceof LessonError)) throw error;
 		found.push(error);
 	}
-	return refusalOf(found, text, t);
+	return formatErrors(found, text, t);
 }
 
-export function refusalOf(
+export function formatErrors(
 	found: readonly { line: number; problem: string }[],
 	text: string,
 	t: FigureFrameTexts
-): Refusal {
+): FigureErrors {
 	const lines = text.split('\n');
 	const problems = found
 		.map(({ line, problem }) => ({ line: Math.max(1, line), problem }))

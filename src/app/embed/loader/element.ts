@@ -172,14 +172,14 @@ class SwarmLab extends HTMLElement {
 	seek = (by = 0): Promise<unknown> => this.#call('seek', { by });
 	undo = (): Promise<unknown> => this.#call('undo', {});
 
-	async #call<Type extends Call['type']>(type: Type, given: CallOf<Type>): Promise<unknown> {
-		if (this.#isPost) return (await loadPost()).posts?.send(type, given) ?? this.ready;
+	async #call<Type extends Call['type']>(type: Type, args: CallOf<Type>): Promise<unknown> {
+		if (this.#isPost) return (await loadPost()).posts?.send(type, args) ?? this.ready;
 		this.start();
 		const port = await this.#port;
 		const id = ++this.#lastCall;
 		return new Promise((resolve, reject) => {
 			this.#calls.set(id, { resolve, reject });
-			port.postMessage({ ...given, type, id });
+			port.postMessage({ ...args, type, id });
 		});
 	}
 
@@ -277,16 +277,16 @@ class SwarmLab extends HTMLElement {
 	async #draw(): Promise<void> {
 		const language = this.#language;
 		const lesson = this.#attribute('lesson') ?? '';
-		const isElsewhere = /^https?:/.test(lesson);
+		const isRemote = /^https?:/.test(lesson);
 		const other = this.hasAttribute('drill') ? 'drill' : 'sandbox';
-		const page = `${site.href}#/${lesson ? `${isElsewhere ? 'from' : 'lesson'}/${lesson}` : other}`;
+		const page = `${site.href}#/${lesson ? `${isRemote ? 'from' : 'lesson'}/${lesson}` : other}`;
 		const code = this.#hasCode && loadCode();
-		const [t, data] = await loadPreview(isElsewhere ? '_elsewhere' : lesson || `_${other}`, language);
+		const [t, data] = await loadPreview(isRemote ? '_elsewhere' : lesson || `_${other}`, language);
 		const block = code && (await code).block;
 		if (code && !block) return this.#fail(page);
 		if (!t || !data) {
-			const [said] = lesson ? await loadPreview('_missing', language) : [];
-			return this.#fail(page, said?.head.split('%s').join(lesson), said?.open);
+			const [texts] = lesson ? await loadPreview('_missing', language) : [];
+			return this.#fail(page, texts?.head.split('%s').join(lesson), texts?.open);
 		}
 		this.#name = t.frame;
 		if (this.#frame) this.#frame.title = t.frame;

@@ -3,22 +3,22 @@
  * navigates to the live lab when the reader starts it.
  */
 import { OPTIONS } from '../options.ts';
-import { setPolicy } from '../policy.ts';
+import { setContentSecurityPolicy } from '../policy.ts';
 import { VERSION, type Connect, type Hello, type News } from '../protocol.ts';
 import { frameOf } from './figure-list.ts';
 import { OVERRIDES } from './look.ts';
 
-setPolicy();
-const given = new URLSearchParams(location.search);
+setContentSecurityPolicy();
+const params = new URLSearchParams(location.search);
 const lab = document.createElement('swarm-lab');
 for (const name of [...OPTIONS, 'lang', 'theme', 'loading']) {
-	const value = given.get(name);
+	const value = params.get(name);
 	if (value !== null) lab.setAttribute(name, value);
 }
-for (const name of OVERRIDES) lab.style.setProperty(`--swarm-${name}`, given.get(name) ?? '');
-document.documentElement.lang = given.get('lang') ?? navigator.language;
+for (const name of OVERRIDES) lab.style.setProperty(`--swarm-${name}`, params.get(name) ?? '');
+document.documentElement.lang = params.get('lang') ?? navigator.language;
 lab.addEventListener('swarm:start', (event) => {
-	if (given.has('figure')) return;
+	if (params.has('figure')) return;
 	event.preventDefault();
 	// Don't add a history entry, so that the Back button still leaves the host page.
 	location.replace(`embed-live.html${location.search}`);
@@ -35,7 +35,7 @@ lab.addEventListener('swarm:error', (event) => {
 document.addEventListener('DOMContentLoaded', () => void show());
 
 async function show(): Promise<void> {
-	const figure = given.get('figure');
+	const figure = params.get('figure');
 	const found = figure !== null && (await frameOf(figure.trim(), document.documentElement.lang));
 	if (found) location.replace(found.url.href + location.search + location.hash);
 	else document.body.append(lab);

@@ -5,7 +5,7 @@
 	import { viewsFor } from '../../cluster/views/lazy.ts';
 	import TerminalPane from '../../panes/terminal/TerminalPane.svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { PANEL_WORDS } from '../blocks/words.ts';
+	import { PANEL_TEXTS } from '../blocks/words.ts';
 	import type { EmbedState } from '../embed-state.svelte.ts';
 	import Parts from '../Parts.svelte';
 	import ResetButton from '../ResetButton.svelte';
@@ -14,7 +14,7 @@
 
 	let { app, notes }: { app: EmbedState; notes: Snippet } = $props();
 	let { session, settings, workspace, options } = $derived(app);
-	let t = $derived(PANEL_WORDS[settings.language]);
+	let t = $derived(PANEL_TEXTS[settings.language]);
 	let views = $derived(viewsFor(session, settings.language));
 	let width = $state(innerWidth);
 	let height = $state(innerHeight);
@@ -24,7 +24,7 @@
 	const DIAGRAM_SHARE = 0.42;
 	let room = $derived(layout === 'stacked' ? Math.round(height * DIAGRAM_SHARE) : undefined);
 
-	const fold = (): void => app.tell({ type: 'fold' });
+	const fold = (): void => app.emit({ type: 'fold' });
 
 	/**
 	 * Collapses the panel on Escape, unless the key is needed by a terminal, field, menu, the network cutting tool or the

@@ -1,6 +1,6 @@
 import { movedMachines, postRecording } from '../../../post/play/shape.ts';
 import type { PostCluster } from '../../../post/post-types.ts';
-import { PANEL_WORDS } from '../blocks/words.ts';
+import { PANEL_TEXTS } from '../blocks/words.ts';
 import { EmbedState } from '../embed-state.svelte.ts';
 import type { EmbedOptions } from '../options.ts';
 import { readPostCluster } from './read-cluster.ts';
@@ -17,18 +17,18 @@ export class PostState extends EmbedState {
 	}
 
 	override get title(): string {
-		return PANEL_WORDS[this.settings.language].title;
+		return PANEL_TEXTS[this.settings.language].title;
 	}
 
 	override reset(): Promise<void> {
-		this.tell({ type: 'restart' });
+		this.emit({ type: 'restart' });
 		this.notices.note = undefined;
 		return super.reset();
 	}
 
 	protected override openSandbox(): Promise<void> {
 		const { cluster, notices } = this;
-		const t = PANEL_WORDS[this.settings.language];
+		const t = PANEL_TEXTS[this.settings.language];
 		if (typeof cluster === 'string') {
 			this.problem = `swarm-lab: ${cluster}`;
 			notices.note = { tone: 'bad', title: t.unreadable, text: cluster };

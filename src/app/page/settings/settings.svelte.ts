@@ -1,7 +1,7 @@
 import { createContext } from 'svelte';
 import { isLanguage, preferredLanguage, SOURCE_LANGUAGE, type Language } from '../../../core/locale/languages.ts';
 import { classOf, currentLearner } from '../../work/progress/learner.ts';
-import type { ScreenLook } from '../../panes/xterm/screens.ts';
+import type { ScreenAppearance } from '../../panes/xterm/screens.ts';
 import { saveValue, loadValue } from '../../work/storage/storage.ts';
 import { deckScale, isDeck, withDeck } from './deck.ts';
 import { defaultSizes, isSizes, layoutFor, type Layout, type Sizes } from './layout.ts';
@@ -69,7 +69,7 @@ export class Settings {
 		this.setLayout(layoutFor(innerWidth / this.scale, innerHeight / this.scale));
 	}
 
-	get screenOptions(): ScreenLook {
+	get screenOptions(): ScreenAppearance {
 		return { ground: this.colorScheme, reader: this.screenReader, scale: this.scale, language: this.language };
 	}
 

@@ -74,7 +74,7 @@ export class AppState implements AppContext {
 		this.settings = settings;
 		this.notices = new Notices(settings);
 		settings.onChange = () => {
-			for (const { terminals } of this.sessions) terminals.screens.setLook(settings.screenOptions);
+			for (const { terminals } of this.sessions) terminals.screens.setAppearance(settings.screenOptions);
 			this.notices.reportStorageError();
 		};
 		this.course = new Course((id, problem) => {

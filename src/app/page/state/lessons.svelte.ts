@@ -212,7 +212,7 @@ export class Lessons {
 	): Promise<void> {
 		const { course, saving, settings, lessonNav } = this.app;
 		const world = worldOfLesson(lesson, index, saving.worlds);
-		const saved = world && hasVariants(lesson) && RECORDINGS.loaded?.keptRecording(saving.worlds, world);
+		const saved = world && hasVariants(lesson) && RECORDINGS.loaded?.loadSavedRecording(saving.worlds, world);
 		if (saved && course.canVary(lesson.id))
 			lesson = (await course.load(lesson.id, settings.language, seed ?? saved.seed)) ?? lesson;
 		const session = this.open(lesson);
@@ -247,9 +247,9 @@ export class Lessons {
 	async continue(lesson: Lesson, world: string, isCurrent: () => boolean, index?: number): Promise<boolean> {
 		const { saving, lessonNav, workspace } = this.app;
 		const recordings = RECORDINGS.loaded;
-		const recording = recordings?.keptRecording(saving.worlds, world);
+		const recording = recordings?.loadSavedRecording(saving.worlds, world);
 		const { session } = lessonNav;
-		if (!recording || !session || !recordings?.isOfLesson(recording, lesson)) return false;
+		if (!recording || !session || !recordings?.matchesLesson(recording, lesson)) return false;
 		const desk = readUiState(saving.worlds.uiState(world));
 		saving.autosaveLesson(lesson, session, world);
 		session.notes.deserialize(desk.notes ?? {});

@@ -2,7 +2,7 @@
 // replaces the learner's own session and is never submitted for grading.
 import { seedOfOtherCause } from '../../../core/lesson/incident/variant.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { keptRecording } from '../../../classroom/progress/unpack.ts';
+import { loadSavedRecording } from '../../../classroom/progress/unpack.ts';
 import { anySeed } from '../../course/catalog/incidents.ts';
 import { afterRound, dayOf, readPractice, writePractice } from '../../work/progress/practice-log.ts';
 import { readUiState } from '../../work/saving/ui-state.ts';
@@ -49,9 +49,9 @@ export async function openPractice(
 		router.write({ ...route, step: '' }, 'replace');
 		return router.follow({ ...route, step: '' });
 	}
-	const seen = worlds.of(id).flatMap((world) => keptRecording(worlds, world.id)?.seed ?? []);
+	const seen = worlds.of(id).flatMap((world) => loadSavedRecording(worlds, world.id)?.seed ?? []);
 	const seed = stored
-		? keptRecording(worlds, stored.id)?.seed
+		? loadSavedRecording(worlds, stored.id)?.seed
 		: written.incident && seedOfOtherCause(written, anySeed(), seen.reverse());
 	const lesson = await course.load(id, settings.language, seed ?? null);
 	if (!lesson) return;

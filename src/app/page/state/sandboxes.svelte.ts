@@ -31,7 +31,7 @@ export class Sandboxes {
 			return true;
 		}
 		if (saving.worlds.recording(world) === undefined) return false;
-		const { keptRecording } = await RECORDINGS.request();
+		const { loadSavedRecording: keptRecording } = await RECORDINGS.request();
 		if (!isCurrent()) return true;
 		const recording = keptRecording(saving.worlds, world);
 		if (recording) await this.start(recording, world);

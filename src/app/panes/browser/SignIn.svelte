@@ -1,7 +1,7 @@
 <!-- @component The login prompt for HTTP Basic authentication in the Browser tab. -->
 <script lang="ts">
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { WEB_WORDS } from './words.ts';
+	import { WEB_TEXTS } from './words.ts';
 
 	interface Props {
 		host: string;
@@ -11,7 +11,7 @@
 
 	let { host, onsubmit, oncancel }: Props = $props();
 	const settings = useSettings();
-	let t = $derived(WEB_WORDS[settings.language].signIn);
+	let t = $derived(WEB_TEXTS[settings.language].signIn);
 	let user = $state('');
 	let password = $state('');
 

@@ -7,11 +7,11 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { WEB_WORDS } from './words.ts';
+	import { WEB_TEXTS } from './words.ts';
 
 	let { session, site }: { session: Session; site: string } = $props();
 	const settings = useSettings();
-	let t = $derived(WEB_WORDS[settings.language].visitors);
+	let t = $derived(WEB_TEXTS[settings.language].visitors);
 	/** Strips the scheme and path from a site's address, leaving its host or port. */
 	const hostOf = (address: string): string => address.replace(/^https?:\/\//, '').split('/')[0] || '80';
 	// Update the count on the same tick as the diagram's visitor strip, so that both show the same number.

@@ -3,16 +3,16 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { addressIn, addressText, suggestedAddresses, withLogin } from './address.ts';
-	import { frameRights } from './frame-rights.ts';
+	import { parseAddress, formatAddress, suggestedAddresses, withLogin } from './address.ts';
+	import { sandboxFlags } from './frame-rights.ts';
 	import { frameSource, requestOf } from './page-source.ts';
 	import SignIn from './SignIn.svelte';
 	import VisitorsSwitch from './VisitorsSwitch.svelte';
-	import { WEB_WORDS } from './words.ts';
+	import { WEB_TEXTS } from './words.ts';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
-	let t = $derived(WEB_WORDS[settings.language]);
+	let t = $derived(WEB_TEXTS[settings.language]);
 	let web = $derived(session.web);
 	let result = $derived(web.result);
 	const list = $props.id();
@@ -24,7 +24,7 @@
 		return suggestedAddresses(session.facts.cluster);
 	});
 	let machine = $derived(web.address.machine || (session.machines[0]?.name ?? ''));
-	let shown = $derived(web.chosen ? addressText({ ...web.address, machine }) : (suggestions[0] ?? machine));
+	let shown = $derived(web.chosen ? formatAddress({ ...web.address, machine }) : (suggestions[0] ?? machine));
 
 	/** The response whose login prompt the learner has cancelled. */
 	let cancelled = $state.raw<typeof result>();
@@ -56,7 +56,7 @@
 	function go(text: string): void {
 		// Resolve a bare path against the current site.
 		const url = text.startsWith('/') ? shown.replace(/\b\/.*/, '') + text : text;
-		const address = addressIn(url, session.machines, machine);
+		const address = parseAddress(url, session.machines, machine);
 		if (!address) return void web.load({ url, method: 'GET', body: '' });
 		web.address = address;
 		web.draft = undefined;
@@ -77,7 +77,7 @@
 	/** Updates the address bar to the final URL after redirects. */
 	function showAddress(): void {
 		if (web.loading || !web.result || web.result.failure) return;
-		web.address = addressIn(web.result.url, session.machines, machine) ?? web.address;
+		web.address = parseAddress(web.result.url, session.machines, machine) ?? web.address;
 	}
 
 	/** Intercepts link clicks and form submissions in the iframe, and sends them through the simulated network. */
@@ -94,7 +94,7 @@
 			}
 			if (!request) return;
 			web.draft = undefined;
-			web.address = addressIn(request.url, session.machines, machine) ?? web.address;
+			web.address = parseAddress(request.url, session.machines, machine) ?? web.address;
 			void web.load(request).then(showAddress);
 		};
 		page.addEventListener('click', (event) => {
@@ -175,7 +175,7 @@
 		{:else}
 			<iframe
 				title={t.pageOf(hostOf(result.url))}
-				sandbox={frameRights()}
+				sandbox={sandboxFlags()}
 				srcdoc={frameSource(result.contentType, result.body)}
 				onload={(event) => follow(event.currentTarget as HTMLIFrameElement)}
 			></iframe>

@@ -5,7 +5,7 @@ import type { Address } from '../../simulation/session/web-page.svelte.ts';
  * Parses the text in the address bar. Returns undefined if it isn't an HTTP or HTTPS URL.
  * @param machine the machine to use if the URL's host isn't one of `machines`
  */
-export function addressIn(
+export function parseAddress(
 	text: string,
 	machines: readonly { name: string; address: string }[],
 	machine: string
@@ -30,7 +30,7 @@ export function addressIn(
 }
 
 /** Formats an address as browsers do: without `http://`, the default port or a lone slash. */
-export function addressText({ machine, host = machine, isSecure, port, path }: Address): string {
+export function formatAddress({ machine, host = machine, isSecure, port, path }: Address): string {
 	return `${isSecure ? 'https://' : ''}${host}${port === (isSecure ? 443 : 80) ? '' : `:${port}`}${path === '/' ? '' : path}`;
 }
 
@@ -58,7 +58,7 @@ export function suggestedAddresses(view: ClusterView): string[] {
 		ports
 			.filter(({ port, protocol }) => protocol === 'tcp' && !others.includes(port))
 			.sort((a, b) => rank(b.port) - rank(a.port))
-			.map(({ port }) => addressText({ machine: name, port, isSecure: port === 443, path: '/' }))
+			.map(({ port }) => formatAddress({ machine: name, port, isSecure: port === 443, path: '/' }))
 	);
 	return [...new Set([...named, ...published])];
 }

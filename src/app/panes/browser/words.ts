@@ -3,4 +3,4 @@ import { byLanguage } from '../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<WebTexts>('../../../languages/*/web.ts', { eager: true, import: 'web' });
 
-export const WEB_WORDS = byLanguage((language) => FILES[`../../../languages/${language}/web.ts`]!);
+export const WEB_TEXTS = byLanguage((language) => FILES[`../../../languages/${language}/web.ts`]!);

@@ -2,15 +2,15 @@
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { download } from '../../ui/dom/download.ts';
-	import { GIVEN_FILES } from '../file-import/parts.ts';
-	import { dropped, type Given } from '../file-import/pick-files.ts';
+	import { FILE_IMPORT } from '../file-import/parts.ts';
+	import { droppedFiles, type PickedFiles } from '../file-import/pick-files.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import FileChooser from './FileChooser.svelte';
 	import FileTabs from './FileTabs.svelte';
 	import FileText from './FileText.svelte';
-	import { useWords } from './words.ts';
+	import { useEditorTexts } from './words.ts';
 
 	interface Props {
 		session: Session;
@@ -24,7 +24,7 @@
 
 	let { session, isAlone }: Props = $props();
 	const settings = useSettings();
-	const words = useWords();
+	const words = useEditorTexts();
 	let t = $derived(words());
 	let files = $derived(session.files);
 	let file = $derived(files.shown);
@@ -86,9 +86,9 @@
 		isReading = false;
 	}
 
-	async function give(given: Given): Promise<void> {
+	async function give(given: PickedFiles): Promise<void> {
 		if (given.length === 0) return;
-		const { giveFiles } = await GIVEN_FILES.request();
+		const { importFiles: giveFiles } = await FILE_IMPORT.request();
 		const problem = await giveFiles(session, file?.machine ?? machine, given, settings.t.givenFiles);
 		notAdded = problem?.text ?? '';
 		files.wantsFocus = !problem && !settings.touch;
@@ -100,7 +100,7 @@
 		event.preventDefault();
 		event.stopPropagation();
 		isDraggedOver = event.type === 'dragover';
-		if (event.type === 'drop') void give(dropped(event.dataTransfer));
+		if (event.type === 'drop') void give(droppedFiles(event.dataTransfer));
 	}
 
 	function paste(event: ClipboardEvent): void {

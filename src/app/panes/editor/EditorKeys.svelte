@@ -5,10 +5,10 @@
 	import type { Command } from '@codemirror/view';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { TextEditor } from './text-editor.ts';
-	import { useWords } from './words.ts';
+	import { useEditorTexts } from './words.ts';
 
 	let { editor, vimKey }: { editor: TextEditor; vimKey: ((key: string) => Command) | undefined } = $props();
-	const words = useWords();
+	const words = useEditorTexts();
 	let t = $derived(words().phoneKeys);
 
 	const COMMANDS = [

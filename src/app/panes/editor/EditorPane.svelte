@@ -4,7 +4,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Editor from './Editor.svelte';
-	import { EDITOR_WORDS, provideWords } from './words.ts';
+	import { EDITOR_TEXTS, provideEditorTexts } from './words.ts';
 
 	interface Props {
 		session: Session;
@@ -18,8 +18,8 @@
 	const settings = useSettings();
 	/** Keep showing the previous language's strings until the new ones have loaded. */
 	let last: EditorTexts | undefined;
-	let words = $derived.by(() => (last = EDITOR_WORDS[settings.language].now?.editor ?? last));
-	provideWords(() => words!);
+	let words = $derived.by(() => (last = EDITOR_TEXTS[settings.language].now?.editor ?? last));
+	provideEditorTexts(() => words!);
 </script>
 
 {#if words}<Editor {session} {isAlone} />{/if}

@@ -7,7 +7,7 @@
 	import { pickFiles } from '../file-import/pick-files.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { useWords } from './words.ts';
+	import { useEditorTexts } from './words.ts';
 
 	interface Props {
 		session: Session;
@@ -19,7 +19,7 @@
 
 	let { session, machine = $bindable(), ongive }: Props = $props();
 	const settings = useSettings();
-	const words = useWords();
+	const words = useEditorTexts();
 	let t = $derived(words().choose);
 	let listed = $state.raw<{ machine: string; folder: string; paths: string[] }>();
 	let typed = $state('');

@@ -6,12 +6,12 @@
 	import type { OpenFiles } from '../../simulation/session/files.svelte.ts';
 	import type { OpenFile } from '../../simulation/session/open-file.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { useWords } from './words.ts';
+	import { useEditorTexts } from './words.ts';
 	import { shortPath } from '../../../core/lesson/files/file-names.ts';
 
 	let { files }: { files: OpenFiles } = $props();
 	const settings = useSettings();
-	const words = useWords();
+	const words = useEditorTexts();
 	let t = $derived(words());
 
 	/**

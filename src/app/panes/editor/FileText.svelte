@@ -20,12 +20,12 @@
 	import { stackCompletion } from './completion.ts';
 	import EditorKeys from './EditorKeys.svelte';
 	import { isStackFile, kindOf } from './file-kind.ts';
-	import { oddCharacters } from './odd-characters.ts';
+	import { findLookalikes } from './odd-characters.ts';
 	import { VIM } from './parts.ts';
 	import ProblemList from './ProblemList.svelte';
 	import { problemsOf, type Problem } from './problems.ts';
 	import { TextEditor } from './text-editor.ts';
-	import { useWords } from './words.ts';
+	import { useEditorTexts } from './words.ts';
 
 	interface Props {
 		session: Session;
@@ -39,7 +39,7 @@
 	const file = untrack(() => given);
 	const settings = useSettings();
 	const hintId = $props.id();
-	const words = useWords();
+	const words = useEditorTexts();
 	let t = $derived(words());
 	let kind = $derived(kindOf(file.path, text));
 	let place: HTMLElement;
@@ -122,7 +122,7 @@
 					await session.call('checkStack', { machine, path }, seen, session.facts.pastView?.t).catch(() => undefined)
 				: undefined;
 		if (seen !== text) return;
-		const problems = problemsOf(seen, isChecked ? oddCharacters(seen, kind) : [], findings ?? [], machine, t);
+		const problems = problemsOf(seen, isChecked ? findLookalikes(seen, kind) : [], findings ?? [], machine, t);
 		const next = { text: seen, problems, isStack: findings !== undefined };
 		if (JSON.stringify(next) === JSON.stringify(checked)) return;
 		checked = next;
@@ -131,7 +131,7 @@
 
 	function replace({ odd = [] }: Problem): void {
 		// Search again, because the text may have changed since it was validated.
-		editor?.replace(oddCharacters(text, kind).filter(({ cause }) => cause === odd[0]?.cause));
+		editor?.replace(findLookalikes(text, kind).filter(({ cause }) => cause === odd[0]?.cause));
 		editor?.focus();
 	}
 </script>

@@ -1,7 +1,7 @@
 <!-- @component Lists a file's problems. The first problem is announced to screen readers whenever it changes. -->
 <script lang="ts">
 	import { sentenceOf, type Problem } from './problems.ts';
-	import { useWords } from './words.ts';
+	import { useEditorTexts } from './words.ts';
 
 	interface Props {
 		problems: readonly Problem[];
@@ -12,7 +12,7 @@
 	}
 
 	let { problems, isStack, onchoose, onreplace }: Props = $props();
-	const words = useWords();
+	const words = useEditorTexts();
 	let t = $derived(words());
 	let spoken = $derived.by(() => {
 		const [first] = problems;

@@ -75,4 +75,4 @@ const theme = EditorView.theme({
 	'.cm-button:active': { backgroundImage: 'none' }
 });
 
-export const LOOK: Extension = [theme, syntaxHighlighting(colours)];
+export const EDITOR_THEME: Extension = [theme, syntaxHighlighting(colours)];

@@ -5,7 +5,7 @@ import type { FileKind } from './file-kind.ts';
  * A character that's easily mistaken for ASCII syntax, such as a curly quote. These come from web pages, word
  * processors and input methods.
  */
-export interface OddCharacter {
+export interface Lookalike {
 	cause: 'space' | 'invisible' | 'tab' | 'quote' | 'punctuation';
 	from: number;
 	to: number;
@@ -14,9 +14,9 @@ export interface OddCharacter {
 }
 
 /** Matches quoted strings and comments, in which any character is allowed. */
-const MEANT = /"(?:[^"\\\n]|\\.)*"|(?<![\p{L}\d])'[^'\n]*'|(?<=^|\s)#.*/gmu;
+const STRINGS_AND_COMMENTS = /"(?:[^"\\\n]|\\.)*"|(?<![\p{L}\d])'[^'\n]*'|(?<=^|\s)#.*/gmu;
 
-const PATTERNS: readonly { cause: OddCharacter['cause']; pattern: RegExp; only?: FileKind }[] = [
+const PATTERNS: readonly { cause: Lookalike['cause']; pattern: RegExp; only?: FileKind }[] = [
 	// Unicode spaces are allowed after a non-ASCII character, where they're probably part of prose.
 	{ cause: 'space', pattern: /(?<![^\0-~\s])[\u00a0\u2000-\u200a\u202f\u205f\u3000]+/gu },
 	{ cause: 'invisible', pattern: /(?<![^\0-~\s])[\u200b-\u200d\u2060\ufeff]+/gu },
@@ -27,11 +27,11 @@ const PATTERNS: readonly { cause: OddCharacter['cause']; pattern: RegExp; only?:
 ];
 
 /** Longer lines are assumed to be generated, and are skipped. */
-const LONGEST_LINE = 1000;
+const MAX_LINE_LENGTH = 1000;
 
-export function oddCharacters(text: string, kind: FileKind): OddCharacter[] {
+export function findLookalikes(text: string, kind: FileKind): Lookalike[] {
 	if (kind === 'text') return [];
-	const found: OddCharacter[] = [];
+	const found: Lookalike[] = [];
 	let start = 0;
 	/** The indentation of the line that opened the current YAML block scalar, or Infinity outside a block scalar. */
 	let blockAt = Infinity;
@@ -39,29 +39,29 @@ export function oddCharacters(text: string, kind: FileKind): OddCharacter[] {
 		const indent = line.trim() === '' ? Infinity : line.search(/[^ ]/);
 		if (indent <= blockAt && indent < Infinity) {
 			blockAt = kind === 'yaml' && /[:-] +[|>][-+\d]*\s*$/.test(line.slice(-80)) ? indent : Infinity;
-			if (line.length <= LONGEST_LINE && /[^ -~]/.test(line)) found.push(...inLine(line, start, kind));
+			if (line.length <= MAX_LINE_LENGTH && /[^ -~]/.test(line)) found.push(...inLine(line, start, kind));
 		}
 		start += line.length + 1;
 	}
 	return found;
 }
 
-function inLine(line: string, start: number, kind: FileKind): OddCharacter[] {
-	const code = line.replace(MEANT, (meant) => '"'.repeat(meant.length));
-	const found: OddCharacter[] = [];
+function inLine(line: string, start: number, kind: FileKind): Lookalike[] {
+	const code = line.replace(STRINGS_AND_COMMENTS, (meant) => '"'.repeat(meant.length));
+	const found: Lookalike[] = [];
 	for (const { cause, pattern, only = kind } of PATTERNS) {
 		if (only !== kind) continue;
 		for (const { index, 0: odd } of code.matchAll(pattern)) {
 			const from = start + index;
 			const signs = cause === 'quote' ? [0, odd.length - 1].map((at) => [at, odd[at]!] as const) : [[0, odd] as const];
 			for (const [at, sign] of signs)
-				found.push({ cause, from: from + at, to: from + at + sign.length, insert: meant(sign, cause, kind) });
+				found.push({ cause, from: from + at, to: from + at + sign.length, insert: replacementFor(sign, cause, kind) });
 		}
 	}
 	return found.sort((a, b) => a.from - b.from);
 }
 
-function meant(sign: string, cause: OddCharacter['cause'], kind: FileKind): string {
+function replacementFor(sign: string, cause: Lookalike['cause'], kind: FileKind): string {
 	if (cause === 'tab') return sign.replaceAll('\t', '  ');
 	if (/^[–—]/u.test(sign)) return '-';
 	// A full-width colon is typed without a following space, but YAML requires the space.

@@ -1,6 +1,6 @@
 import type { Finding } from '../../../core/docker/compose/check.ts';
 import type { EditorTexts } from '../../../languages/en/editor.ts';
-import type { OddCharacter } from './odd-characters.ts';
+import type { Lookalike } from './odd-characters.ts';
 
 /** An error or note that the editor shows for a line. */
 export interface Problem {
@@ -12,7 +12,7 @@ export interface Problem {
 	/** Our own explanation of the problem. */
 	text: string;
 	/** The characters that the Replace button fixes. */
-	odd?: readonly OddCharacter[];
+	odd?: readonly Lookalike[];
 }
 
 export const sentenceOf = ({ docker, text }: Problem): string => [docker, text].filter(Boolean).join(' ');
@@ -23,7 +23,7 @@ export const sentenceOf = ({ docker, text }: Problem): string => [docker, text].
  */
 export function problemsOf(
 	text: string,
-	odd: readonly OddCharacter[],
+	odd: readonly Lookalike[],
 	findings: readonly Finding[],
 	machine: string,
 	t: EditorTexts

@@ -25,9 +25,9 @@ import {
 import { changeBetween } from '../../../core/world/file-inputs.ts';
 import type { FileKind } from './file-kind.ts';
 import { LANGUAGES } from './languages.ts';
-import { LOOK } from './look.ts';
+import { EDITOR_THEME } from './look.ts';
 import { markedLines, markLines } from './marked-lines.ts';
-import type { OddCharacter } from './odd-characters.ts';
+import type { Lookalike } from './odd-characters.ts';
 import { sentenceOf, type Problem } from './problems.ts';
 
 /** Editor settings that can change while a file is open. */
@@ -49,13 +49,13 @@ export interface EditorSettings {
 }
 
 /** Marks changes that come from the simulated machine rather than from typing. */
-const fromOutside = Annotation.define<true>();
+const externalChange = Annotation.define<true>();
 const settings = new Compartment();
 /**
  * Lets Tab move the focus out of the editor after Esc. CodeMirror's default only lasts two seconds, and doesn't apply
  * if Esc closed a popup.
  */
-const WAY_OUT = EditorView.domEventObservers({
+const TAB_FOCUS_AFTER_ESCAPE = EditorView.domEventObservers({
 	keyup(event, view) {
 		if (event.key === 'Escape') view.setTabFocusMode(60_000);
 	}
@@ -74,8 +74,8 @@ const BASICS: Extension = [
 	EditorState.lineSeparator.of('\n'),
 	EditorView.clipboardInputFilter.of((text) => text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')),
 	tooltips({ position: 'fixed' }),
-	WAY_OUT,
-	LOOK
+	TAB_FOCUS_AFTER_ESCAPE,
+	EDITOR_THEME
 ];
 
 /** A CodeMirror editor for one file. */
@@ -88,13 +88,13 @@ export class TextEditor {
 		this.view = new EditorView({ parent, state, scrollTo: EditorView.scrollIntoView(state.selection.main.head) });
 	}
 
-	configure(given: EditorSettings): void {
-		const save: Command = () => (given.onSave(), true);
-		const indent = given.kind === 'text' ? insertTab : indentMore;
+	configure(options: EditorSettings): void {
+		const save: Command = () => (options.onSave(), true);
+		const indent = options.kind === 'text' ? insertTab : indentMore;
 		const extensions = [
-			LANGUAGES[given.kind],
-			placeholder(given.placeholder),
-			given.vim ?? autocompletion({ override: [given.completion], icons: false }),
+			LANGUAGES[options.kind],
+			placeholder(options.placeholder),
+			options.vim ?? autocompletion({ override: [options.completion], icons: false }),
 			keymap.of([
 				{ key: 'Tab', run: (view) => acceptCompletion(view) || indent(view), shift: indentLess },
 				{ key: 'Mod-s', run: save },
@@ -102,16 +102,16 @@ export class TextEditor {
 				...historyKeymap,
 				...searchKeymap
 			]),
-			EditorState.phrases.of(given.phrases),
-			EditorState.changeFilter.of(({ docChanged, newDoc }) => !docChanged || given.allows(newDoc.length)),
+			EditorState.phrases.of(options.phrases),
+			EditorState.changeFilter.of(({ docChanged, newDoc }) => !docChanged || options.allows(newDoc.length)),
 			EditorView.contentAttributes.of({
-				'aria-label': given.label,
-				'aria-describedby': given.describedBy,
+				'aria-label': options.label,
+				'aria-describedby': options.describedBy,
 				tabindex: '0'
 			}),
 			EditorView.updateListener.of(({ state, transactions }) => {
-				if (transactions.some((one) => one.docChanged && !one.annotation(fromOutside)))
-					given.onType(state.doc.toString());
+				if (transactions.some((one) => one.docChanged && !one.annotation(externalChange)))
+					options.onType(state.doc.toString());
 			})
 		];
 		this.view.dispatch({ effects: settings.reconfigure(extensions) });
@@ -123,7 +123,7 @@ export class TextEditor {
 		if (remove === 0 && insert === '') return;
 		this.view.dispatch({
 			changes: { from: at, to: at + remove, insert },
-			annotations: [fromOutside.of(true), Transaction.addToHistory.of(false)],
+			annotations: [externalChange.of(true), Transaction.addToHistory.of(false)],
 			filter: false
 		});
 	}
@@ -169,7 +169,7 @@ export class TextEditor {
 		this.focus();
 	}
 
-	replace(odd: readonly OddCharacter[]): void {
+	replace(odd: readonly Lookalike[]): void {
 		this.view.dispatch({ changes: odd.map(({ from, to, insert }) => ({ from, to, insert })), userEvent: 'input' });
 	}
 

@@ -24,7 +24,7 @@ export const withLastNewline = (text: string): string => text && `${text}\n`;
 export const withoutLastNewline = (text: string): string => text.replace(/\n$/, '');
 
 /** Shows a message in the status line. Messages use Vim's own wording and aren't translated. */
-function say(editor: CodeMirror, text: string): void {
+function showMessage(editor: CodeMirror, text: string): void {
 	const message = Object.assign(document.createElement('div'), { textContent: text, role: 'status' });
 	editor.openNotification(message, { bottom: true, duration: MESSAGE_MS });
 }
@@ -40,7 +40,7 @@ function isModified(editor: CodeMirror): boolean {
  */
 async function write(editor: CodeMirror, name: string, isForced: boolean): Promise<boolean> {
 	const { files, file } = editor.cm6.state.facet(target);
-	const refuse = (text: string): false => (say(editor, text), false);
+	const refuse = (text: string): false => (showMessage(editor, text), false);
 	if (/^[!>]/.test(name)) return refuse('E319: Sorry, the command is not available in this version');
 	const path = name ? fullPath(name, file.vi?.folder) : file.path;
 	if (path !== file.path && !isForced && (await files.read(file.machine, path)) !== undefined)
@@ -48,7 +48,7 @@ async function write(editor: CodeMirror, name: string, isForced: boolean): Promi
 	const text = withLastNewline(editor.getValue());
 	const refusal = await files.write(file.machine, path, text);
 	if (refusal) return refuse(`E212: Can't open file for writing: ${refusal.text}`);
-	say(editor, `"${name || file.name}" ${text.split('\n').length - 1}L, ${new Blob([text]).size}B written`);
+	showMessage(editor, `"${name || file.name}" ${text.split('\n').length - 1}L, ${new Blob([text]).size}B written`);
 	return true;
 }
 
@@ -63,13 +63,13 @@ const EX_COMMANDS = [
 ] as const;
 
 for (const [name, short, writes, quits] of EX_COMMANDS) {
-	const run = async (editor: CodeMirror, words: string): Promise<void> => {
-		const isForced = words.startsWith('!');
+	const run = async (editor: CodeMirror, args: string): Promise<void> => {
+		const isForced = args.startsWith('!');
 		const { quit } = editor.cm6.state.facet(target);
 		if (writes === 'never' && isModified(editor) && !isForced)
-			return say(editor, 'E37: No write since last change (add ! to override)');
+			return showMessage(editor, 'E37: No write since last change (add ! to override)');
 		const isWriting = writes === 'always' || (writes === 'if modified' && isModified(editor));
-		if (isWriting && !(await write(editor, words.slice(isForced ? 1 : 0).trim(), isForced))) return;
+		if (isWriting && !(await write(editor, args.slice(isForced ? 1 : 0).trim(), isForced))) return;
 		if (quits) quit();
 	};
 	// Ignore errors: a stopped simulation is reported elsewhere.
@@ -78,7 +78,7 @@ for (const [name, short, writes, quits] of EX_COMMANDS) {
 Vim.map('ZZ', ':x<CR>', 'normal');
 Vim.map('ZQ', ':q!<CR>', 'normal');
 
-const LOOK = EditorView.theme({
+const VIM_THEME = EditorView.theme({
 	'.cm-scroller .cm-fat-cursor': { outlineColor: 'var(--ink) !important' },
 	'&.cm-focused .cm-scroller .cm-fat-cursor': { background: 'var(--ink)', color: 'var(--term-bg) !important' },
 	'.cm-cursor': { borderLeftColor: 'var(--ink)' },
@@ -96,7 +96,7 @@ export const vimKeys = (own: Target): Extension => [
 	keymap.of([{ key: 'Enter', run: insertNewline }]),
 	EditorState.allowMultipleSelections.of(true),
 	drawSelection(),
-	LOOK
+	VIM_THEME
 ];
 
 /**

@@ -1,3 +1,3 @@
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
-export const GIVEN_FILES = new Lazy(() => import('./give-files.ts'));
+export const FILE_IMPORT = new Lazy(() => import('./give-files.ts'));

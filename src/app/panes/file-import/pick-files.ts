@@ -1,11 +1,11 @@
 /** Files and folders from the learner's computer. */
-export type Given = readonly (File | FileSystemEntry)[];
+export type PickedFiles = readonly (File | FileSystemEntry)[];
 
 /**
  * Returns the dropped files and folders. Must be called during the drop event, because browsers clear the data
  * afterwards.
  */
-export const dropped = ({ items }: DataTransfer): Given =>
+export const droppedFiles = ({ items }: DataTransfer): PickedFiles =>
 	[...items].flatMap((item) => {
 		const entry = item.webkitGetAsEntry();
 		return entry?.isDirectory ? entry : (item.getAsFile() ?? []);

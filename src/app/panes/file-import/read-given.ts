@@ -1,18 +1,18 @@
 import { NotTextError, textIn } from '../../../common/text-in.ts';
 import type { FileImportTexts } from '../../../languages/en/page/file-import.ts';
 import { filesOf } from '../../ui/dom/folders.ts';
-import type { Given } from './pick-files.ts';
+import type { PickedFiles } from './pick-files.ts';
 
 /**
  * Size limit for a single file, and for the total of imported folders. Imported text is stored in the session's
  * recording.
  */
-const MOST_BYTES = 4_000_000;
-const MOST_FILES = 2_000;
+const MAX_BYTES = 4_000_000;
+const MAX_FILES = 2_000;
 /** Matches files and folders that tools generate, which are skipped on import. */
-const CLUTTER = /\/(\.git|node_modules|__pycache__|\.venv|__MACOSX|\.DS_Store|Thumbs\.db|desktop\.ini)(?=\/|$)/;
+const IGNORED_PATHS = /\/(\.git|node_modules|__pycache__|\.venv|__MACOSX|\.DS_Store|Thumbs\.db|desktop\.ini)(?=\/|$)/;
 
-export interface GivenFile {
+export interface ImportedFile {
 	/** The file's relative path. */
 	name: string;
 	text: string;
@@ -22,19 +22,19 @@ export interface GivenFile {
  * Reads imported files as text, detecting their encoding. An unusable file is an error if it was chosen directly, but
  * is skipped inside a folder, because most projects contain images.
  */
-export async function readGiven(
-	given: Given,
+export async function readPickedFiles(
+	picked: PickedFiles,
 	t: FileImportTexts
-): Promise<{ files: GivenFile[]; leftOut: string[] } | { problem: string }> {
-	const files: GivenFile[] = [];
+): Promise<{ files: ImportedFile[]; leftOut: string[] } | { problem: string }> {
+	const files: ImportedFile[] = [];
 	const leftOut = new Set<string>();
 	const isWanted = (path: string): boolean => {
-		const clutter = CLUTTER.exec(path)?.[1];
+		const clutter = IGNORED_PATHS.exec(path)?.[1];
 		if (clutter !== undefined) leftOut.add(clutter);
 		return clutter === undefined;
 	};
 	let bytes = 0;
-	for (const one of given) {
+	for (const one of picked) {
 		try {
 			for await (const { path, file } of filesOf(one, isWanted)) {
 				const isInFolder = path !== file.name;
@@ -46,7 +46,7 @@ export async function readGiven(
 					if (isInFolder) bytes += file.size;
 				} else if (isInFolder) leftOut.add(path);
 				else return read;
-				if (bytes > MOST_BYTES || files.length + leftOut.size > MOST_FILES) return { problem: t.tooMuch };
+				if (bytes > MAX_BYTES || files.length + leftOut.size > MAX_FILES) return { problem: t.tooMuch };
 			}
 		} catch {
 			return { problem: t.unreadable(one.name) };
@@ -56,7 +56,7 @@ export async function readGiven(
 }
 
 async function textOf(file: File, t: FileImportTexts): Promise<string | { problem: string }> {
-	if (file.size > MOST_BYTES) return { problem: t.large(file.name) };
+	if (file.size > MAX_BYTES) return { problem: t.large(file.name) };
 	try {
 		return textIn(new Uint8Array(await file.arrayBuffer()), t.encodings);
 	} catch (error) {

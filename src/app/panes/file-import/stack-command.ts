@@ -1,7 +1,7 @@
 import { shellQuote } from '../../../core/formats/shell-quote.ts';
 
 /** Matches generic file names such as docker-compose, which make poor stack names. */
-const USUAL = /^(?:docker[-_.]?)?(?:compose|stack|swarm)\b|^docker-?$/i;
+const GENERIC_NAME = /^(?:docker[-_.]?)?(?:compose|stack|swarm)\b|^docker-?$/i;
 
 /** Returns the names of the files that look like stack files. */
 export function stackFiles(files: readonly { name: string; text: string }[]): string[] {
@@ -34,5 +34,5 @@ function stackName(file: string): string {
 		.replace(/\.ya?ml$/i, '')
 		.replace(/[^a-zA-Z0-9_-]+/g, '-')
 		.replace(/^[_-]+|[_-]+$/g, '');
-	return name === '' || USUAL.test(name) ? 'app' : name;
+	return name === '' || GENERIC_NAME.test(name) ? 'app' : name;
 }

@@ -3,15 +3,15 @@
 -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
-	import type { Sight, Way } from '../xterm/sight.ts';
+	import type { ViewportState, ScrollDirection } from '../xterm/sight.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 
 	interface Props {
-		sight: Sight;
+		sight: ViewportState;
 		/** The width available for the buttons, in pixels. */
 		room: number;
 		hasFocus: boolean;
-		onscroll: (way: Way) => void;
+		onscroll: (way: ScrollDirection) => void;
 	}
 
 	let { sight, room, hasFocus, onscroll }: Props = $props();
@@ -46,14 +46,14 @@
 </script>
 
 <div class="rows" aria-hidden="true" style:--row="{sight.rowHeight}px">
-	{#if sight.kept.some(Boolean)}
+	{#if sight.pinned.some(Boolean)}
 		<div class="kept-column">
-			{#each sight.kept as text, row (row)}
+			{#each sight.pinned as text, row (row)}
 				{#if text}<span class="cell" style:top="{row * sight.rowHeight}px">{text}</span>{/if}
 			{/each}
 		</div>
 	{/if}
-	{#each sight.cut as row (row)}
+	{#each sight.clipped as row (row)}
 		<span class="cut" style:top="{row * sight.rowHeight}px"><Icon name="chevron-right" size={11} /></span>
 	{/each}
 </div>
@@ -71,13 +71,13 @@
 	{#if sight.isScrolled}
 		<button data-way="left" title={`${t.left} (Shift+←)`} onmousedown={keepFocus} onclick={() => onscroll('left')}
 			><span class="visually-hidden">{t.left}</span><span class="cue"
-				><Icon name="chevron-left" size={13} />{#if hasKeys && sight.cut.length === 0}<kbd aria-hidden="true"
+				><Icon name="chevron-left" size={13} />{#if hasKeys && sight.clipped.length === 0}<kbd aria-hidden="true"
 						>Shift+←</kbd
 					>{/if}</span
 			></button
 		>
 	{/if}
-	{#if sight.cut.length > 0}
+	{#if sight.clipped.length > 0}
 		<button
 			data-way="right"
 			title={`${t.right(sight.hidden)} (Shift+→)`}

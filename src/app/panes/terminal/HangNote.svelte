@@ -7,11 +7,11 @@
 	import type { Hang } from '../../../core/view/diagnosis/hangs.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
 	import { stopCommand } from '../../simulation/session/stop-command.ts';
-	import { HANG_WORDS } from './hang-words.ts';
+	import { HANG_TEXTS } from './hang-words.ts';
 
 	let { session, machine, hang }: { session: Session; machine: string; hang: Hang } = $props();
 	const settings = useSettings();
-	let t = $derived(HANG_WORDS[settings.language]);
+	let t = $derived(HANG_TEXTS[settings.language]);
 	let program = $derived.by(() => {
 		void session.facts.version;
 		return programName(session.terminals.running(machine)?.line ?? '');

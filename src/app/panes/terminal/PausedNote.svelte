@@ -4,7 +4,7 @@
 	import { programName } from '../../simulation/session/program-name.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
-	import { HANG_WORDS } from './hang-words.ts';
+	import { HANG_TEXTS } from './hang-words.ts';
 
 	let { session, machine, line }: { session: Session; machine: string; line: string } = $props();
 	const settings = useSettings();
@@ -25,7 +25,7 @@
 
 {#if isDue}
 	<div class="note">
-		<p><Coded text={HANG_WORDS[settings.language].paused(programName(line))} /></p>
+		<p><Coded text={HANG_TEXTS[settings.language].paused(programName(line))} /></p>
 		<button class="button small" onclick={play}>{settings.t.time.play}</button>
 	</div>
 {/if}

@@ -10,7 +10,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { plainQuotes } from '../xterm/punctuation.ts';
-	import { InputLine, inOneLine } from './input-line.svelte.ts';
+	import { InputLine, joinContinuedLines } from './input-line.svelte.ts';
 	import { markOf } from './marks.ts';
 	import { tokenOffer } from './token-offer.ts';
 
@@ -26,13 +26,13 @@
 	let atPrompt = $derived(session.preview ? undefined : terminals.lineOf(machine));
 	$effect(() => {
 		const text = atPrompt?.text;
-		untrack(() => line.follow(text));
+		untrack(() => line.sync(text));
 		// Scroll the field to the end of the line, where the text has changed.
 		requestAnimationFrame(() => field && (field.scrollLeft = field.scrollWidth));
 	});
 	// When the page replaces the shell's line (as "Fix it" does), also discard unsent text in the field.
 	$effect(() => {
-		terminals.onReplace = () => line.drop();
+		terminals.onReplace = () => line.discardEdits();
 		return () => (terminals.onReplace = undefined);
 	});
 
@@ -49,8 +49,8 @@
 			.filter(({ node, text }) => !firstUnfilledPlaceholder(text, node, cluster))
 			.map(({ node, text }) => ({
 				node,
-				command: inOneLine(fillCommand(text, node, cluster)),
-				shown: inOneLine(showCommand(text, node, cluster))
+				command: joinContinuedLines(fillCommand(text, node, cluster)),
+				shown: joinContinuedLines(showCommand(text, node, cluster))
 			}));
 	});
 

@@ -1,7 +1,7 @@
 <!-- @component Explains punctuation in a command that the shell doesn't understand, and offers to replace it. -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { explainTraps, findTraps, plainPunctuation } from '../xterm/punctuation.ts';
+	import { describeBadPunctuation, findBadPunctuation, plainPunctuation } from '../xterm/punctuation.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 
@@ -14,7 +14,7 @@
 	);
 	let sentence = $derived.by(() => {
 		if (command === undefined) return undefined;
-		const { chinese, found, needs } = explainTraps(command);
+		const { chinese, found, needs } = describeBadPunctuation(command);
 		return t.terminal.punctuation(chinese, found, needs);
 	});
 	/** Once dismissed, the note stays hidden until its message changes. */
@@ -28,7 +28,7 @@
 		return last?.code ? last.line : '';
 	});
 	$effect(() => {
-		if (findTraps(failed).length > 0) terminals.checkPunctuation(machine, failed);
+		if (findBadPunctuation(failed).length > 0) terminals.checkPunctuation(machine, failed);
 	});
 
 	function fix(): void {

@@ -7,10 +7,10 @@
 	import { TERMINAL } from '../xterm/parts.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { takeOver } from '../xterm/early/take-over.ts';
-	import { hasTerminalFont, terminalFont } from '../xterm/font.ts';
-	import type { Sight } from '../xterm/sight.ts';
+	import { hasTerminalFont, loadTerminalFont } from '../xterm/font.ts';
+	import type { ViewportState } from '../xterm/sight.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { BEYOND } from './parts.ts';
+	import { OVERFLOW_CONTROLS } from './parts.ts';
 
 	let { session, machine, children }: { session: Session; machine: string; children: Snippet } = $props();
 	const settings = useSettings();
@@ -19,7 +19,7 @@
 	let hasFont = $state(hasTerminalFont());
 	let ready = $derived(hasFont && TERMINAL.now !== undefined);
 
-	if (!hasTerminalFont()) void terminalFont().then(() => (hasFont = true));
+	if (!hasTerminalFont()) void loadTerminalFont().then(() => (hasFont = true));
 
 	let isShown = $state(false);
 	$effect(() => {
@@ -32,7 +32,7 @@
 		};
 		if (screens.isOpen(machine)) return show();
 		// Run each step in its own task, so that keystrokes can be handled in between.
-		const steps = [...screens.opening(machine, place), show];
+		const steps = [...screens.openSteps(machine, place), show];
 		let timer: ReturnType<typeof setTimeout> | undefined;
 		const next = (): void => {
 			const step = steps.shift();
@@ -48,7 +48,7 @@
 		if (isShown && session.phase === 'live') untrack(() => takeOver(machine, session.terminals.screens));
 	});
 
-	let sight = $state.raw<Sight | undefined>();
+	let sight = $state.raw<ViewportState | undefined>();
 	$effect(() => {
 		if (!isShown) return;
 		let before = '';
@@ -82,7 +82,7 @@
 <div class="place" style:visibility={session.phase === 'starting' ? 'hidden' : undefined} bind:contentRect={box}>
 	<div
 		class="terminal"
-		style:--beyond="{sight?.beyond ?? 0}px"
+		style:--beyond="{sight?.overflow ?? 0}px"
 		bind:this={place}
 		onfocusin={() => (hasFocus = true)}
 		onfocusout={() => queueMicrotask(() => (hasFocus = place?.contains(document.activeElement)))}
@@ -93,8 +93,8 @@
 					>{:else}{part}{/if}{/each}
 		</p>
 	{/if}
-	{#if sight && box && BEYOND.now}
-		<BEYOND.now.default
+	{#if sight && box && OVERFLOW_CONTROLS.now}
+		<OVERFLOW_CONTROLS.now.default
 			{sight}
 			room={box.width - (hasReminder ? (reminderBox?.width ?? 0) + 24 : 0)}
 			{hasFocus}

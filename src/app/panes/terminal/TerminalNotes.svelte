@@ -8,7 +8,7 @@
 	import { isEmbedded } from '../../page/routing/address.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Hanging from './Hanging.svelte';
-	import { markOf, troubleOf } from './marks.ts';
+	import { markOf, conditionLabel } from './marks.ts';
 	import { DRILL_REPORT, ERROR_OFFER } from './parts.ts';
 	import PastNote from './PastNote.svelte';
 	import PunctuationNote from './PunctuationNote.svelte';
@@ -20,7 +20,7 @@
 	let terminals = $derived(session.terminals);
 	let isActive = $derived(machine === terminals.shown);
 	let mark = $derived(markOf(session, machine));
-	let trouble = $derived(troubleOf(mark, t));
+	let trouble = $derived(conditionLabel(mark, t));
 	/** The token offer. On phones, `PhoneInput` shows it instead. */
 	let offer = $derived(isActive && !settings.touch ? tokenOffer(session, machine, t) : undefined);
 	let drill = $derived.by(() => {

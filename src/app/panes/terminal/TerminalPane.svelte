@@ -10,7 +10,7 @@
 	import { fitsEditor } from './editor-room.ts';
 	import EditorBeside from './EditorBeside.svelte';
 	import FirstPrompt from './FirstPrompt.svelte';
-	import { takeDroppedFiles } from './given/take-files.ts';
+	import { acceptDroppedFiles } from './given/take-files.ts';
 	import { PANES } from './panes.ts';
 	import { CATCHING_UP, SMALL_SCREEN } from './parts.ts';
 	import PastNote from './PastNote.svelte';
@@ -93,7 +93,7 @@
 	}
 
 	let pane: HTMLElement;
-	$effect(() => (isEmbedded || !hasFiles ? undefined : takeDroppedFiles(pane, session, app)));
+	$effect(() => (isEmbedded || !hasFiles ? undefined : acceptDroppedFiles(pane, session, app)));
 </script>
 
 <section class="pane" class:touch id="terminal" bind:this={pane} bind:contentRect={box} aria-label={t.pane.terminal}>

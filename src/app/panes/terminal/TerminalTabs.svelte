@@ -5,7 +5,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import MachineMenu from './MachineMenu.svelte';
-	import { markOf, troubleOf } from './marks.ts';
+	import { markOf, conditionLabel } from './marks.ts';
 
 	interface Props {
 		session: Session;
@@ -30,7 +30,7 @@
 			.filter(({ name }) => offered.length === 0 || offered.includes(name) || name === terminals.shown)
 			.map(({ name }) => {
 				const mark = markOf(session, name);
-				const news = troubleOf(mark, t) ?? (terminals.unread.has(name) ? t.newOutput : undefined);
+				const news = conditionLabel(mark, t) ?? (terminals.unread.has(name) ? t.newOutput : undefined);
 				return { name, mark, label: news ? `${name}, ${news}` : name };
 			});
 	});

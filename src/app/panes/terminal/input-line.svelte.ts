@@ -1,7 +1,7 @@
 import { CLEAR_LINE } from '../../simulation/session/terminals.svelte.ts';
 
 /** Joins backslash-continued lines. A single-line input would drop the newlines but keep the backslashes. */
-export const inOneLine = (command: string): string => command.replace(/\s*\\\n\s*/g, ' ');
+export const joinContinuedLines = (command: string): string => command.replace(/\s*\\\n\s*/g, ' ');
 
 /**
  * Keeps the phone's input field in sync with the shell's command line. Edits stay local until a key such as Tab or
@@ -19,15 +19,15 @@ export class InputLine {
 	 * Updates the field from the shell's line, unless the field has unsent edits.
 	 * @param line the shell's line, or undefined if there's no prompt
 	 */
-	follow(line: string | undefined): void {
-		const shown = inOneLine(line ?? '');
+	sync(line: string | undefined): void {
+		const shown = joinContinuedLines(line ?? '');
 		if (this.text === this.sent) this.text = shown;
 		this.sent = shown;
 		this.hasPrompt = line !== undefined;
 	}
 
 	/** Discards unsent edits. */
-	drop(): void {
+	discardEdits(): void {
 		this.text = this.sent;
 	}
 

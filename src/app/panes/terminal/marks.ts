@@ -8,7 +8,7 @@ export function markOf(session: Session, machine: string): MachineMark {
 }
 
 /** Returns a label for a machine that's down, off or paused, or undefined if it's running normally. */
-export function troubleOf({ condition }: MachineMark, t: PageTexts['terminal']): string | undefined {
+export function conditionLabel({ condition }: MachineMark, t: PageTexts['terminal']): string | undefined {
 	return condition === 'down'
 		? t.down
 		: condition === 'off'

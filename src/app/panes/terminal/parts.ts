@@ -3,7 +3,7 @@ import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 /** The terminal components that only phones need. */
 export const SMALL_SCREEN = new Lazy(() => import('./small-screen.ts'));
 /** The scroll buttons for terminal output that's out of view. */
-export const BEYOND = new Lazy(() => import('./Beyond.svelte'));
+export const OVERFLOW_CONTROLS = new Lazy(() => import('./Beyond.svelte'));
 export const WAITING_NOTES = new Lazy(() => import('./waiting-notes.ts'));
 export const DRILL_REPORT = new Lazy(() => import('../../tools/drill/ReportButton.svelte'));
 export const ERROR_OFFER = new Lazy(() => import('./ErrorOffer.svelte'));

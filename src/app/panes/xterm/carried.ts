@@ -21,11 +21,11 @@ export function findToken(lines: readonly string[]): Token | undefined {
 	const at = lines.findLastIndex((line) => TOKEN.test(line));
 	if (at < 0) return undefined;
 	const token = TOKEN.exec(lines[at]!)![0];
-	const goesOn = (line: string | undefined): boolean => /\\\s*$/.test(line ?? '');
+	const isContinued = (line: string | undefined): boolean => /\\\s*$/.test(line ?? '');
 	let first = at;
-	while (goesOn(lines[first - 1])) first--;
+	while (isContinued(lines[first - 1])) first--;
 	let last = at;
-	while (goesOn(lines[last]) && last < lines.length - 1) last++;
+	while (isContinued(lines[last]) && last < lines.length - 1) last++;
 	const whole = lines.slice(first, last + 1).map((line) => line.replace(/\\?\s*$/, '').trim());
 	const command = /^docker swarm join .*/.exec(whole.join(' '))?.[0];
 	const purpose = lines.slice(Math.max(0, first - 2), first).join(' ');
@@ -44,11 +44,15 @@ export type Tokens = Readonly<Record<string, Token & { at: number }>>;
  * Returns the most recently printed token, unless this machine's terminal already has it.
  * @param isReadingInput true if a program on the machine is waiting for input. Unlock keys are only offered then.
  */
-export function tokenFor(machine: string, tokens: Tokens, isRead: boolean): (Token & { from: string }) | undefined {
+export function tokenFor(
+	machine: string,
+	tokens: Tokens,
+	isReadingInput: boolean
+): (Token & { from: string }) | undefined {
 	const printed = Object.entries(tokens).filter(([, { isTyped }]) => !isTyped);
 	const last = printed.sort(([, a], [, b]) => b.at - a.at)[0];
 	if (!last || last[0] === machine || tokens[machine]?.token === last[1].token) return undefined;
-	if (last[1].token.startsWith('SWMKEY') && !isRead) return undefined;
+	if (last[1].token.startsWith('SWMKEY') && !isReadingInput) return undefined;
 	return { ...last[1], from: last[0] };
 }
 

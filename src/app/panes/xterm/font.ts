@@ -10,10 +10,10 @@ export function hasTerminalFont(): boolean {
 }
 
 /** How long a terminal waits for its font to load. */
-const FONT_MS = 3000;
+const FONT_TIMEOUT_MS = 3000;
 
 /** Resolves when the bundled font has loaded, failed or timed out. */
-export async function terminalFont(): Promise<void> {
-	const late = new Promise((resolve) => setTimeout(resolve, FONT_MS));
-	await Promise.race([Promise.allSettled(FACES.map((face) => document.fonts.load(face))), late]);
+export async function loadTerminalFont(): Promise<void> {
+	const timeout = new Promise((resolve) => setTimeout(resolve, FONT_TIMEOUT_MS));
+	await Promise.race([Promise.allSettled(FACES.map((face) => document.fonts.load(face))), timeout]);
 }

@@ -1,7 +1,7 @@
 import { Terminal } from '@xterm/xterm';
 import { CHARACTER_WIDTHS } from './parts.ts';
 import { Screen } from './screen.ts';
-import type { ScreenListener, ScreenLook } from './screens.ts';
+import type { ScreenListener, ScreenAppearance } from './screens.ts';
 import { loadNotesFor, withTranslatedNotes } from './translated-notes.ts';
 
 /**
@@ -20,7 +20,7 @@ export class LiveScreens {
 	/** Buffered output of machines whose terminal hasn't been created yet. */
 	private readonly unwritten = new Map<string, string[]>();
 	/** The machine whose terminal should get the focus once it's in the DOM. */
-	private awaited = '';
+	private pendingFocus = '';
 	/** Resolves when the Unicode 11 addon has loaded or failed. Undefined until the addon is first needed. */
 	private widths: Promise<void> | undefined;
 	private hasWidths = false;
@@ -29,7 +29,7 @@ export class LiveScreens {
 
 	constructor(
 		readonly listener: ScreenListener,
-		public look: ScreenLook
+		public look: ScreenAppearance
 	) {}
 
 	/** Returns a machine's terminal, creating it on first use. */
@@ -45,16 +45,16 @@ export class LiveScreens {
 		return screen;
 	}
 
-	setLook(look: ScreenLook): void {
+	setAppearance(look: ScreenAppearance): void {
 		const before = this.look;
 		this.look = look;
-		for (const screen of this.screens.values()) screen.takeLook(before);
+		for (const screen of this.screens.values()) screen.applyAppearance(before);
 	}
 
 	write(machine: string, text: string): void {
 		const screen = this.screens.get(machine);
 		if (!screen) return this.writeLater(machine, text);
-		if (MAY_DIFFER.test(text)) this.widths ??= this.learnWidths();
+		if (MAY_DIFFER.test(text)) this.widths ??= this.loadWidths();
 		screen.write(text);
 	}
 
@@ -90,7 +90,7 @@ export class LiveScreens {
 		this.lastWaiting = waiting;
 	}
 
-	private async learnWidths(): Promise<void> {
+	private async loadWidths(): Promise<void> {
 		await CHARACTER_WIDTHS.request().catch(() => {});
 		for (const { terminal } of this.screens.values()) useWidths(terminal);
 		this.hasWidths = true;
@@ -105,11 +105,11 @@ export class LiveScreens {
 	 * Returns the steps for opening a terminal, to be run in separate tasks. The page's first terminal is the slowest, so
 	 * it's split into more steps.
 	 */
-	opening(machine: string, place: HTMLElement): (() => void)[] {
+	openSteps(machine: string, container: HTMLElement): (() => void)[] {
 		const openLater = (): void => {
 			const screen = this.of(machine);
-			screen.open(place);
-			if (this.awaited !== machine) return screen.drawCursor();
+			screen.open(container);
+			if (this.pendingFocus !== machine) return screen.drawCursor();
 			// Fit before focusing, because pending keystrokes may start a command that needs the terminal's size.
 			screen.fit();
 			this.focus(machine);
@@ -119,19 +119,19 @@ export class LiveScreens {
 			// Warm up canvas text measurement, which xterm.js uses.
 			() => void document.createElement('canvas').getContext('2d')?.measureText('W'),
 			() => void this.of(machine),
-			() => void this.of(machine).open(place),
+			() => void this.of(machine).open(container),
 			() => this.of(machine).drawCursor()
 		];
 	}
 
 	/** Shows the machine's terminal in `place` and fits it. */
-	show(machine: string, place: HTMLElement, label: string): void {
+	show(machine: string, container: HTMLElement, label: string): void {
 		const screen = this.of(machine);
-		if (screen.open(place)) screen.drawCursor();
+		if (screen.open(container)) screen.drawCursor();
 		screen.terminal.textarea?.setAttribute('aria-label', label);
 		screen.terminal.textarea?.setAttribute('aria-describedby', 'leave-terminal');
 		screen.fit();
-		if (this.awaited === machine) this.focus(machine);
+		if (this.pendingFocus === machine) this.focus(machine);
 	}
 
 	fit(machine: string): void {
@@ -142,7 +142,7 @@ export class LiveScreens {
 	focus(machine: string): void {
 		const { terminal } = this.of(machine);
 		const isShown = terminal.element?.isConnected ?? false;
-		this.awaited = isShown ? '' : machine;
+		this.pendingFocus = isShown ? '' : machine;
 		if (isShown) terminal.focus();
 	}
 
@@ -159,9 +159,9 @@ export class LiveScreens {
 	}
 
 	/** Sends the terminals' sizes to a newly started simulation. */
-	announce(): void {
+	sendSizes(): void {
 		this.isStarting = false;
-		for (const screen of this.screens.values()) screen.announce();
+		for (const screen of this.screens.values()) screen.sendSize();
 	}
 
 	dispose(): void {

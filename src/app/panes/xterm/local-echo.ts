@@ -3,7 +3,7 @@ import type { Terminal } from '@xterm/xterm';
 /**
  * How long to wait for the shell's echo before erasing locally echoed characters. A powered-off machine never echoes.
  */
-const LIMIT_MS = 1000;
+const ECHO_TIMEOUT_MS = 1000;
 
 /** The part of xterm's `Terminal` that `LocalEcho` uses. */
 export type Screen = Pick<Terminal, 'cols' | 'write'> & {
@@ -21,12 +21,12 @@ export type Screen = Pick<Terminal, 'cols' | 'write'> & {
  */
 export class LocalEcho {
 	/** Characters that were drawn locally, but that the shell hasn't echoed yet. */
-	private ahead = '';
+	private unconfirmed = '';
 	/**
 	 * The last character typed while local echo is disabled. If the shell echoes it unchanged, local echo is enabled
 	 * again.
 	 */
-	private tested: string | undefined;
+	private probe: string | undefined;
 	private isTrusted = true;
 	private timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -34,40 +34,40 @@ export class LocalEcho {
 
 	/** Echoes typed text if possible. Call this before sending the text to the shell. */
 	type(text: string): void {
-		this.tested = undefined;
+		this.probe = undefined;
 		if (!/^[ -~]$/.test(text) || !this.isAtEndOfPrompt()) return;
 		if (!this.isTrusted) {
-			this.tested = text;
+			this.probe = text;
 			return;
 		}
-		this.ahead += text;
+		this.unconfirmed += text;
 		this.screen.write(text);
 		clearTimeout(this.timer);
 		this.timer = setTimeout(() => {
 			this.isTrusted = false;
-			this.screen.write(this.takeBack());
-		}, LIMIT_MS);
+			this.screen.write(this.rollBack());
+		}, ECHO_TIMEOUT_MS);
 	}
 
 	/** Returns the shell's output without the characters that were already drawn locally. */
-	rest(printed: string): string {
-		if (printed === this.tested) this.isTrusted = true;
-		const { ahead } = this;
+	stripEcho(printed: string): string {
+		if (printed === this.probe) this.isTrusted = true;
+		const { unconfirmed: ahead } = this;
 		if (ahead === '') return printed;
 		let same = 0;
 		while (same < ahead.length && ahead[same] === printed[same]) same++;
-		this.ahead = ahead.slice(same);
+		this.unconfirmed = ahead.slice(same);
 		// The output matches so far, so wait for the rest of the echo.
-		if (this.ahead !== '' && same === printed.length) return '';
-		if (this.ahead !== '') this.isTrusted = false;
-		return this.takeBack() + printed.slice(same);
+		if (this.unconfirmed !== '' && same === printed.length) return '';
+		if (this.unconfirmed !== '') this.isTrusted = false;
+		return this.rollBack() + printed.slice(same);
 	}
 
 	/** Returns the escape sequence that erases the characters that the shell hasn't echoed. */
-	takeBack(): string {
+	rollBack(): string {
 		clearTimeout(this.timer);
-		const { length } = this.ahead;
-		this.ahead = '';
+		const { length } = this.unconfirmed;
+		this.unconfirmed = '';
 		return length === 0 ? '' : `${'\b'.repeat(length)}\x1b[K`;
 	}
 

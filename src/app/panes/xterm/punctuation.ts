@@ -2,7 +2,7 @@
  * Maps typographic and Chinese punctuation to ASCII. These characters come from pasted articles and input methods, and
  * a shell treats them as ordinary letters.
  */
-const SIGNS: Readonly<Record<string, string>> = {
+const ASCII_EQUIVALENTS: Readonly<Record<string, string>> = {
 	'“': '"',
 	'”': '"',
 	'„': '"',
@@ -40,13 +40,13 @@ const SIGNS: Readonly<Record<string, string>> = {
 	'‑': '-'
 };
 /** Unicode spaces that a shell doesn't treat as whitespace. */
-const BLANKS = /^[\u00a0\u2000-\u200a\u202f\u205f\u3000]$/u;
+const UNICODE_SPACE = /^[\u00a0\u2000-\u200a\u202f\u205f\u3000]$/u;
 /** Full-width and small variants of ASCII characters, and the full-width space. */
 const FULL_WIDTH = /^[\u3000\ufe50-\ufe6b\uff01-\uff5e]$/u;
 const CHINESE = /[\u3000-\u303f\ufe50-\ufe6b\uff00-\uffef]|——/u;
-const NOTHING = /^[\u200b-\u200d\u2060\ufeff]$/u;
+const ZERO_WIDTH = /^[\u200b-\u200d\u2060\ufeff]$/u;
 
-interface Trap {
+interface BadPunctuation {
 	/** The character that was entered, or 'blank' for a Unicode space, or 'nothing' for a zero-width character. */
 	sign: string;
 	/** The ASCII replacement. */
@@ -54,11 +54,11 @@ interface Trap {
 }
 
 /** Returns the distinct lookalike characters in a text, in order of appearance. */
-export function findTraps(text: string): Trap[] {
-	const traps = new Map<string, Trap>();
+export function findBadPunctuation(text: string): BadPunctuation[] {
+	const traps = new Map<string, BadPunctuation>();
 	for (const { sign, wants } of scan(text)) {
 		if (wants === undefined) continue;
-		const shown = BLANKS.test(sign) ? 'blank' : NOTHING.test(sign) ? 'nothing' : sign;
+		const shown = UNICODE_SPACE.test(sign) ? 'blank' : ZERO_WIDTH.test(sign) ? 'nothing' : sign;
 		traps.set(`${shown} ${wants}`, { sign: shown, wants });
 	}
 	return [...traps.values()];
@@ -68,7 +68,7 @@ export function findTraps(text: string): Trap[] {
  * Returns the data for the punctuation warning: the lookalike characters, their replacements, and whether they're
  * Chinese. Spaces, letters and digits aren't listed.
  */
-export function explainTraps(text: string): { chinese: boolean; found: string[]; needs: string[] } {
+export function describeBadPunctuation(text: string): { chinese: boolean; found: string[]; needs: string[] } {
 	const traps = scan(text).flatMap(({ sign, wants }) => (wants === undefined ? [] : [{ sign, wants }]));
 	const signs = traps.filter(({ wants }) => /^[^\p{L}\d\s]+$/u.test(wants));
 	return {
@@ -123,10 +123,10 @@ function scan(text: string): { sign: string; wants?: string }[] {
 }
 
 function plainOf(sign: string): string | undefined {
-	const known = SIGNS[sign];
+	const known = ASCII_EQUIVALENTS[sign];
 	if (known !== undefined) return known;
-	if (BLANKS.test(sign)) return ' ';
-	if (NOTHING.test(sign)) return '';
+	if (UNICODE_SPACE.test(sign)) return ' ';
+	if (ZERO_WIDTH.test(sign)) return '';
 	const plain = FULL_WIDTH.test(sign) ? sign.normalize('NFKC') : sign;
 	return plain === sign ? undefined : (plainOf(plain) ?? plain);
 }

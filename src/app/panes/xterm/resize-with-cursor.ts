@@ -19,15 +19,15 @@ export function resizeWithCursor(terminal: Terminal, { columns, rows }: Terminal
 	while (first > 0 && buffer.getLine(first)?.isWrapped) first--;
 	let last = at;
 	while (last + 1 < buffer.length && buffer.getLine(last + 1)?.isWrapped) last++;
-	const place = (at - first) * terminal.cols + buffer.cursorX;
+	const offset = (at - first) * terminal.cols + buffer.cursorX;
 	const start = terminal.registerMarker(first - at);
 	// Move to the line's last row first, because xterm.js drops rows below the cursor when it needs space.
 	send(last > at ? `\x1b[${last - at}B` : '', () => {
 		terminal.options.reflowCursorLine = true;
 		terminal.resize(columns, rows);
-		const way = start.isDisposed ? '' : wayTo(terminal, start.line - buffer.baseY, place);
+		const sequence = start.isDisposed ? '' : cursorMoveTo(terminal, start.line - buffer.baseY, offset);
 		start.dispose();
-		send(way, done);
+		send(sequence, done);
 	});
 }
 
@@ -35,11 +35,11 @@ export function resizeWithCursor(terminal: Terminal, { columns, rows }: Terminal
  * Returns the escape sequence that moves the cursor to an offset in a wrapped line.
  * @param first the line's first row on the screen
  */
-function wayTo({ buffer: { active: buffer }, cols, rows }: Terminal, first: number, place: number): string {
-	const row = first + Math.floor(place / cols);
-	const column = place % cols;
+function cursorMoveTo({ buffer: { active: buffer }, cols, rows }: Terminal, first: number, offset: number): string {
+	const row = first + Math.floor(offset / cols);
+	const column = offset % cols;
 	if (row < 0 || (row === buffer.cursorY && column === buffer.cursorX)) return '';
-	if (row < rows && (place < cols || buffer.getLine(buffer.baseY + row)?.isWrapped)) return moveTo(row, column);
+	if (row < rows && (offset < cols || buffer.getLine(buffer.baseY + row)?.isWrapped)) return moveTo(row, column);
 	if (column > 0 || row === 0) return '';
 	// The line exactly fills its last row. Like the shell, write a space past the end to create the next row.
 	const full = buffer.getLine(buffer.baseY + row - 1)!;

@@ -1,14 +1,14 @@
 import type { Terminal } from '@xterm/xterm';
 import { LeaveKeys } from './leave-keys.ts';
 import { LineSelection } from './line-selection.ts';
-import type { Way } from './sight.ts';
+import type { ScrollDirection } from './sight.ts';
 
 /** Handlers for the page's shortcuts in a terminal. If a handler returns false, the key goes to the shell. */
 interface KeyActions {
 	copy(): void;
-	say(text: string): void;
-	carryToken(): boolean;
-	scroll(way: Way): boolean;
+	announce(text: string): void;
+	insertToken(): boolean;
+	scroll(way: ScrollDirection): boolean;
 	/** Called for history and completion keys, which change the command line. */
 	changesLine(): void;
 	input(text: string): void;
@@ -18,22 +18,22 @@ interface KeyActions {
  * Intercepts the page's shortcuts before they reach the shell. Full-screen programs such as nano still get the arrow
  * keys and F2.
  */
-export function handleKeys(terminal: Terminal, act: KeyActions): void {
+export function handleKeys(terminal: Terminal, actions: KeyActions): void {
 	const leave = new LeaveKeys();
 	const selection = new LineSelection(terminal);
 
 	function isTaken(event: KeyboardEvent): boolean {
 		const { key, shiftKey, ctrlKey, altKey, metaKey } = event;
 		if (isCtrl(event) && shiftKey && isLetter(event, 'c')) {
-			act.copy();
+			actions.copy();
 			return true;
 		}
 		if (terminal.buffer.active.type !== 'normal') return false;
-		if (key === 'F2') return act.carryToken();
+		if (key === 'F2') return actions.insertToken();
 		if (!shiftKey || ctrlKey || altKey || metaKey) return false;
-		if (key === 'ArrowLeft' || key === 'ArrowRight') return act.scroll(key === 'ArrowLeft' ? 'left' : 'right');
+		if (key === 'ArrowLeft' || key === 'ArrowRight') return actions.scroll(key === 'ArrowLeft' ? 'left' : 'right');
 		if (key !== 'ArrowUp' && key !== 'ArrowDown') return false;
-		act.say(selection.move(key === 'ArrowUp' ? -1 : 1));
+		actions.announce(selection.move(key === 'ArrowUp' ? -1 : 1));
 		return true;
 	}
 
@@ -46,9 +46,9 @@ export function handleKeys(terminal: Terminal, act: KeyActions): void {
 			event.preventDefault();
 			return false;
 		}
-		if (['Tab', 'ArrowUp', 'ArrowDown'].includes(event.key)) act.changesLine();
+		if (['Tab', 'ArrowUp', 'ArrowDown'].includes(event.key)) actions.changesLine();
 		const { pass, first } = leave.press(event.key);
-		if (first !== '') act.input(first);
+		if (first !== '') actions.input(first);
 		return pass;
 	});
 }

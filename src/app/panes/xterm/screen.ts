@@ -10,9 +10,9 @@ import { FONT, FONT_SIZE } from './font.ts';
 import { linksIn } from './links.ts';
 import { LocalEcho } from './local-echo.ts';
 import { handleKeys } from './screen-keys.ts';
-import type { ScreenListener, ScreenLook } from './screens.ts';
+import type { ScreenListener, ScreenAppearance } from './screens.ts';
 import { SizedWriter } from './sized-writer.ts';
-import { Spoken } from './spoken.ts';
+import { OutputAnnouncer } from './spoken.ts';
 import { widestTable } from './tables.ts';
 import { rowToShow } from './talked-about.ts';
 import { TERMINAL_THEMES } from './theme.ts';
@@ -21,16 +21,16 @@ import { LOOK_BACK, SCROLLBAR, Viewport } from './viewport.ts';
 
 const SCROLLBACK = 5000;
 /** The maximum width to which a terminal grows to fit a table. */
-const MOST_COLUMNS = 400;
+const MAX_COLUMNS = 400;
 /**
  * Maximum characters of screen text to save per terminal. Browser storage is limited, and also holds the recordings.
  */
-const MOST_STORED = 3000;
+const MAX_SAVED_CHARS = 3000;
 
 /** State shared by all terminals of a session. */
 interface Shared {
 	readonly listener: ScreenListener;
-	readonly look: ScreenLook;
+	readonly look: ScreenAppearance;
 	/** True while a new simulation is starting. */
 	readonly isStarting: boolean;
 	/** Calls `write` as soon as the Unicode addon and translations that the text needs have loaded. */
@@ -43,14 +43,14 @@ export class Screen {
 	readonly viewport: Viewport;
 	private readonly writer: SizedWriter;
 	private readonly fitter = new FitAddon();
-	private readonly spoken: Spoken;
+	private readonly announcer: OutputAnnouncer;
 	private readonly echo: LocalEcho;
 	private readonly edited: EditedLines;
 	/**
 	 * Set while waiting for a lesson command to finish. `quotes` is the output that the lesson mentions, and `line` is
 	 * the number of the command's prompt.
 	 */
-	private awaited: { line?: number; quotes: readonly string[] } | undefined;
+	private pendingCommand: { line?: number; quotes: readonly string[] } | undefined;
 	/** The command line's text at the last check. */
 	private typed = '';
 	/** The prompt count at the last check, used to detect a new prompt. */
@@ -58,7 +58,7 @@ export class Screen {
 	/** Chunks of output that xterm hasn't drawn yet. */
 	private undrawn = 0;
 	/** The number of columns that fit in the container. */
-	private room: number;
+	private visibleColumns: number;
 	private isDisposed = false;
 
 	constructor(
@@ -68,17 +68,17 @@ export class Screen {
 		const { listener } = shared;
 		const terminal = (this.terminal = newTerminal(shared.look));
 		terminal.loadAddon(this.fitter);
-		this.room = terminal.cols;
+		this.visibleColumns = terminal.cols;
 		this.viewport = new Viewport(terminal);
 		this.writer = new SizedWriter(terminal);
-		this.spoken = new Spoken(terminal, (text, more) => listener.say(machine, text, more));
+		this.announcer = new OutputAnnouncer(terminal, (text, more) => listener.announce(machine, text, more));
 		this.echo = new LocalEcho(terminal);
 		this.edited = new EditedLines(terminal);
 		terminal.registerLinkProvider({ provideLinks: (row, callback) => callback(linksIn(terminal, row, listener)) });
 		terminal.onData((text) => {
 			// Drop xterm's replies to queries in replayed output, because the recording already contains them.
 			if (shared.isStarting) return;
-			if (text !== '\r') this.awaited = undefined;
+			if (text !== '\r') this.pendingCommand = undefined;
 			// Only echo locally if no output is pending. Screen reader mode uses the shell's own echo.
 			const isDrawn = this.undrawn === 0 && !this.writer.isBusy;
 			if (isDrawn && !shared.look.reader) this.echo.type(text);
@@ -86,16 +86,16 @@ export class Screen {
 		});
 		handleKeys(terminal, {
 			copy: () => void this.copy(),
-			say: (text) => listener.say(machine, text, 0),
-			carryToken: () => listener.carry(machine),
+			announce: (text) => listener.announce(machine, text, 0),
+			insertToken: () => listener.insertToken(machine),
 			scroll: (way) => this.viewport.scroll(way),
-			changesLine: () => shared.look.reader && this.spoken.line(),
+			changesLine: () => shared.look.reader && this.announcer.line(),
 			input: (text) => listener.input(machine, text)
 		});
 	}
 
 	/** Applies the display options that differ from `before`. */
-	takeLook(before: ScreenLook): void {
+	applyAppearance(before: ScreenAppearance): void {
 		const { ground, scale, reader } = this.shared.look;
 		const { options } = this.terminal;
 		if (ground !== before.ground) options.theme = TERMINAL_THEMES[ground];
@@ -104,15 +104,15 @@ export class Screen {
 		if (reader === before.reader) return;
 		options.screenReaderMode = reader;
 		this.muteXterm();
-		this.spoken.skip();
+		this.announcer.skip();
 	}
 
 	write(text: string): void {
 		this.undrawn++;
-		const rest = this.echo.rest(text);
+		const rest = this.echo.stripEcho(text);
 		const drawn = (): void => {
 			this.shared.listener.drawn(this.machine, text.length);
-			if (--this.undrawn === 0) this.read();
+			if (--this.undrawn === 0) this.scanOutput();
 		};
 		// Skip an empty write, because xterm.js would still redraw the line.
 		if (rest === '') drawn();
@@ -125,28 +125,28 @@ export class Screen {
 	 */
 	rewrite(text: string, before?: string): void {
 		const isMore = before !== undefined && text.startsWith(before);
-		const change = this.echo.takeBack() + (isMore ? text.slice(before.length) : `\x1bc${text}`);
+		const change = this.echo.rollBack() + (isMore ? text.slice(before.length) : `\x1bc${text}`);
 		this.shared.inTurn(change, (shown) =>
 			this.writer.write(shown, () => {
-				this.spoken.skip();
-				this.shared.listener.edits(this.machine, this.edited.current);
+				this.announcer.skip();
+				this.shared.listener.lineChanged(this.machine, this.edited.current);
 			})
 		);
 	}
 
 	/** After the next command finishes, scrolls to the start of its output or to the first of the `quotes`. */
 	showFrom(quotes: readonly string[]): void {
-		this.awaited = { quotes };
+		this.pendingCommand = { quotes };
 	}
 
 	/** Clears the screen for a new simulation. */
 	clear(): void {
-		this.awaited = undefined;
-		this.echo.takeBack();
+		this.pendingCommand = undefined;
+		this.echo.rollBack();
 		this.terminal.reset();
 		// Also queue a reset, because output from the previous simulation may still be pending.
 		this.shared.inTurn('\x1bc', (reset) => this.writer.write(reset));
-		this.spoken.skip();
+		this.announcer.skip();
 	}
 
 	dispose(): void {
@@ -155,19 +155,19 @@ export class Screen {
 	}
 
 	/** Mounts the terminal in the given element. Returns true the first time. */
-	open(place: HTMLElement): boolean {
+	open(container: HTMLElement): boolean {
 		const { terminal } = this;
 		const { listener } = this.shared;
 		if (terminal.element) {
-			if (terminal.element.parentElement === place) return false;
-			place.replaceChildren(terminal.element);
+			if (terminal.element.parentElement === container) return false;
+			container.replaceChildren(terminal.element);
 			// Redraw, because rows rendered while the terminal was detached have the wrong character spacing.
 			terminal.refresh(0, terminal.rows - 1);
 			return false;
 		}
-		place.replaceChildren();
-		terminal.open(place);
-		const element = place.firstElementChild as HTMLElement;
+		container.replaceChildren();
+		terminal.open(container);
+		const element = container.firstElementChild as HTMLElement;
 		scrollByTouch(terminal, element);
 		this.viewport.open(element);
 		this.muteXterm();
@@ -205,25 +205,25 @@ export class Screen {
 	 */
 	fit(table?: number): void {
 		const { terminal, viewport } = this;
-		const place = terminal.element?.parentElement;
+		const container = terminal.element?.parentElement;
 		// A starting simulation replays its recorded sizes, so don't resize until it has started.
-		if (!place || place.clientWidth < 40 || place.clientHeight < 20 || this.shared.isStarting) return;
+		if (!container || container.clientWidth < 40 || container.clientHeight < 20 || this.shared.isStarting) return;
 		const size = this.fitter.proposeDimensions();
 		if (!size || !Number.isFinite(size.cols) || !Number.isFinite(size.rows)) return;
-		this.room = size.cols;
+		this.visibleColumns = size.cols;
 		table ??= widestTable(
 			linesFrom(terminal, cursorRow(terminal) - LOOK_BACK).map(({ text }) => text),
-			this.room
+			this.visibleColumns
 		);
-		const columns = Math.max(size.cols, Math.min(table, MOST_COLUMNS));
+		const columns = Math.max(size.cols, Math.min(table, MAX_COLUMNS));
 		viewport.setWidth(columns > size.cols ? columns : undefined);
 		if (this.writer.resize({ columns, rows: size.rows }))
 			this.shared.listener.resized(this.machine, columns, size.rows);
-		else viewport.tell();
+		else viewport.notify();
 	}
 
 	/** Sends the terminal's size to a newly started simulation. */
-	announce(): void {
+	sendSize(): void {
 		const { size } = this.writer;
 		this.fit();
 		// If the size changed, `fit` has already reported it.
@@ -268,19 +268,19 @@ export class Screen {
 	/** The screen's text, truncated for storage. The space after the last prompt is preserved. */
 	get lastRows(): string {
 		const rows = this.text.split('\n');
-		while (rows.join('').length > MOST_STORED) rows.shift();
+		while (rows.join('').length > MAX_SAVED_CHARS) rows.shift();
 		return rows.join('\n').replace(/[$#]$/, '$& ');
 	}
 
 	/** Scans new output for the command line, wide tables and tokens, and announces it to screen readers. */
-	private read(): void {
+	private scanOutput(): void {
 		// Callbacks of earlier writes can still fire after disposal.
 		if (this.isDisposed) return;
 		const { terminal, machine } = this;
 		const { listener, look } = this.shared;
-		if (look.reader && terminal.element?.isConnected) this.spoken.printed();
+		if (look.reader && terminal.element?.isConnected) this.announcer.printed();
 		const edited = this.edited.current;
-		listener.edits(machine, edited);
+		listener.lineChanged(machine, edited);
 		// Scroll to the cursor when the line changes, because the terminal may have been resized since the page typed into
 		// it.
 		if (edited?.text && edited.text !== this.typed) this.viewport.showCursor();
@@ -291,16 +291,17 @@ export class Screen {
 		if (token) listener.token(machine, token);
 		// Don't resize while a wrapped line is still being printed.
 		const isWrapped = !edited && terminal.buffer.active.getLine(cursorRow(terminal))?.isWrapped;
-		const table = widestTable(lines, this.room);
-		if (!isWrapped && Math.max(this.room, Math.min(table, MOST_COLUMNS)) !== this.writer.size.columns) this.fit(table);
-		const { awaited } = this;
+		const table = widestTable(lines, this.visibleColumns);
+		if (!isWrapped && Math.max(this.visibleColumns, Math.min(table, MAX_COLUMNS)) !== this.writer.size.columns)
+			this.fit(table);
+		const { pendingCommand: awaited } = this;
 		if (!edited) return;
 		if (edited.text === '' && this.prompts !== this.edited.count) this.viewport.showResult(awaited?.quotes ?? []);
 		this.prompts = this.edited.count;
 		if (!awaited) return;
 		if (edited.text !== '') awaited.line ??= this.edited.count;
 		if (awaited.line === undefined || awaited.line === this.edited.count) return;
-		this.awaited = undefined;
+		this.pendingCommand = undefined;
 		// Wait for any pending resize, because it moves lines to different rows.
 		this.writer.write('', () => this.showQuoted(awaited.quotes));
 	}
@@ -321,7 +322,7 @@ export class Screen {
 	}
 }
 
-function newTerminal({ ground, reader, scale }: ScreenLook): Terminal {
+function newTerminal({ ground, reader, scale }: ScreenAppearance): Terminal {
 	return new Terminal({
 		allowProposedApi: true,
 		cols: DEFAULT_TERMINAL_SIZE.columns,

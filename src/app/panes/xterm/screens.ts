@@ -2,11 +2,11 @@ import '@xterm/xterm/css/xterm.css';
 import type { Language } from '../../../core/locale/languages.ts';
 import { TERMINAL } from './parts.ts';
 import type { Token } from './carried.ts';
-import type { Typed } from './early/early-terminal.ts';
+import type { TypedInput } from './early/early-terminal.ts';
 import type { EditedLine } from './edited-line.ts';
 import type { LiveScreens } from './live-screens.ts';
-import type { Mention, Thing } from './mention.ts';
-import type { Sight, Way } from './sight.ts';
+import type { Mention, ClusterObject } from './mention.ts';
+import type { ViewportState, ScrollDirection } from './sight.ts';
 
 export interface ScreenListener {
 	input(machine: string, text: string): void;
@@ -16,24 +16,24 @@ export interface ScreenListener {
 	/** Called with pasted text before it's sent to the machine. */
 	pasted(machine: string, text: string): void;
 	/** Called with the current command line, or undefined if there's no prompt. */
-	edits(machine: string, line: EditedLine | undefined): void;
+	lineChanged(machine: string, line: EditedLine | undefined): void;
 	/** Finds the machines, services and tasks that are named in a line. */
 	mentions(text: string): Mention[];
 	/** Called when the pointer enters a linked name, and with undefined when it leaves. */
-	over(thing: Thing | undefined): void;
+	over(thing: ClusterObject | undefined): void;
 	/** Called when a linked name is clicked. */
-	picked(thing: Thing): void;
+	picked(thing: ClusterObject): void;
 	/** Called with the last token found in the terminal's recent output. */
 	token(machine: string, token: Token): void;
 	/** Announces text to screen readers. `more` is the number of omitted lines. */
-	say(machine: string, text: string, more: number): void;
+	announce(machine: string, text: string, more: number): void;
 	/** Called with the number of copied lines, or undefined if the browser denied clipboard access. */
 	copied(lines: number | undefined): void;
 	/** Handles F2 by typing a token from another terminal. Returns false if there's no token. */
-	carry(machine: string): boolean;
+	insertToken(machine: string): boolean;
 }
 
-export interface ScreenLook {
+export interface ScreenAppearance {
 	ground: 'light' | 'dark';
 	/** True in screen reader mode. */
 	reader: boolean;
@@ -50,25 +50,25 @@ export class Screens {
 
 	constructor(
 		private readonly listener: ScreenListener,
-		private look: ScreenLook
+		private look: ScreenAppearance
 	) {}
 
-	setLook(look: ScreenLook): void {
+	setAppearance(look: ScreenAppearance): void {
 		this.look = look;
-		this.live?.setLook(look);
+		this.live?.setAppearance(look);
 	}
 
 	write(machine: string, text: string): void {
-		this.do((live) => live.write(machine, text));
+		this.whenLoaded((live) => live.write(machine, text));
 	}
 
 	rewrite(machine: string, text: string, before?: string): void {
-		this.do((live) => live.of(machine).rewrite(text, before));
+		this.whenLoaded((live) => live.of(machine).rewrite(text, before));
 	}
 
 	/** After the next command finishes, scrolls to the start of its output or to the first of the `quotes`. */
 	showFrom(machine: string, quotes: readonly string[]): void {
-		this.do((live) => live.of(machine).showFrom(quotes));
+		this.whenLoaded((live) => live.of(machine).showFrom(quotes));
 	}
 
 	/** Whether the machine's terminal has been shown before. */
@@ -76,16 +76,16 @@ export class Screens {
 		return this.ready?.isOpen(machine) ?? false;
 	}
 
-	opening(machine: string, place: HTMLElement): (() => void)[] {
-		return this.ready?.opening(machine, place) ?? [];
+	openSteps(machine: string, container: HTMLElement): (() => void)[] {
+		return this.ready?.openSteps(machine, container) ?? [];
 	}
 
-	show(machine: string, place: HTMLElement, label: string): void {
-		this.do((live) => live.show(machine, place, label));
+	show(machine: string, container: HTMLElement, label: string): void {
+		this.whenLoaded((live) => live.show(machine, container, label));
 	}
 
 	fit(machine: string): void {
-		this.do((live) => live.fit(machine));
+		this.whenLoaded((live) => live.fit(machine));
 	}
 
 	async copy(machine: string): Promise<void> {
@@ -100,21 +100,21 @@ export class Screens {
 		// After a reload, the preview receives keyboard input until the replay has finished.
 		const preview = document.querySelector<HTMLElement>(`[data-preview="${CSS.escape(machine)}"] textarea`);
 		if (preview) preview.focus();
-		else this.do((live) => live.focus(machine));
+		else this.whenLoaded((live) => live.focus(machine));
 	}
 
 	type(machine: string, text: string): void {
-		this.do((live) => live.of(machine).type(text));
+		this.whenLoaded((live) => live.of(machine).type(text));
 	}
 
 	/** Sends input that was typed into the placeholder terminal. */
-	receive(machine: string, { text, pasted }: Typed): void {
+	receive(machine: string, { text, pasted }: TypedInput): void {
 		if (pasted !== undefined) this.listener.pasted(machine, pasted);
-		this.do((live) => live.of(machine).send(text));
+		this.whenLoaded((live) => live.of(machine).send(text));
 	}
 
-	scroll(machine: string, way: Way): void {
-		this.ready?.of(machine).viewport.scroll(way);
+	scroll(machine: string, direction: ScrollDirection): void {
+		this.ready?.of(machine).viewport.scroll(direction);
 	}
 
 	showCursor(machine: string): void {
@@ -122,8 +122,8 @@ export class Screens {
 	}
 
 	/** Subscribes to changes of a terminal's viewport. Returns an unsubscribe function. */
-	watch(machine: string, place: HTMLElement, watcher: (sight: Sight) => void): () => void {
-		return this.ready?.of(machine).viewport.watch(place, watcher) ?? (() => {});
+	watch(machine: string, container: HTMLElement, watcher: (sight: ViewportState) => void): () => void {
+		return this.ready?.of(machine).viewport.watch(container, watcher) ?? (() => {});
 	}
 
 	/** Calls the listener after each render. Returns an unsubscribe function. */
@@ -146,18 +146,18 @@ export class Screens {
 		else this.waiting.push((live) => live.clear());
 	}
 
-	announce(): void {
-		this.do((live) => live.announce());
+	sendSizes(): void {
+		this.whenLoaded((live) => live.sendSizes());
 	}
 
 	dispose(): void {
-		this.do((live) => live.dispose());
+		this.whenLoaded((live) => live.dispose());
 	}
 
-	private do(what: (live: LiveScreens) => void): void {
+	private whenLoaded(action: (live: LiveScreens) => void): void {
 		const { ready } = this;
-		if (ready) return what(ready);
-		this.waiting.push(what);
+		if (ready) return action(ready);
+		this.waiting.push(action);
 		// A load failure is reported elsewhere, and the next call retries.
 		TERMINAL.request().then(
 			() => void this.ready,
@@ -168,7 +168,7 @@ export class Screens {
 	private get ready(): LiveScreens | undefined {
 		if (!this.live && TERMINAL.loaded) {
 			this.live = new TERMINAL.loaded.LiveScreens(this.listener, this.look);
-			for (const what of this.waiting.splice(0)) what(this.live);
+			for (const action of this.waiting.splice(0)) action(this.live);
 		}
 		return this.live;
 	}

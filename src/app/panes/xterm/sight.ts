@@ -1,5 +1,5 @@
 /** Describes which parts of a terminal are visible and which are scrolled out of view. */
-export interface Sight {
+export interface ViewportState {
 	/** Row height in pixels. */
 	rowHeight: number;
 	rows: number;
@@ -10,15 +10,15 @@ export interface Sight {
 	/** Rows below the view. */
 	below: number;
 	/** Indexes of the visible rows that extend past the right edge. */
-	cut: readonly number[];
+	clipped: readonly number[];
 	/** Headings of the table columns that extend past the right edge. */
 	hidden: readonly string[];
 	/** Pixels of the terminal beyond the right edge. */
-	beyond: number;
+	overflow: number;
 	/** True if the terminal is scrolled horizontally. */
 	isScrolled: boolean;
 	/** For each row, the text pinned to the left edge during horizontal scrolling, or ''. */
-	kept: readonly string[];
+	pinned: readonly string[];
 }
 
-export type Way = 'left' | 'right' | 'up' | 'down';
+export type ScrollDirection = 'left' | 'right' | 'up' | 'down';

@@ -1,7 +1,7 @@
 import type { Terminal } from '@xterm/xterm';
 import { splitAtSizeMarks, type TerminalSize } from '../../../core/shell/terminal/size-mark.ts';
 import { resizeWithCursor } from './resize-with-cursor.ts';
-import { writeInParts } from './write-in-parts.ts';
+import { writeInChunks } from './write-in-parts.ts';
 
 /** Matches cursor movement and erase sequences, whose effect depends on the terminal's size. */
 const NEEDS_SIZE = /\r(?![\r\n])|\x08|\x1b\[[\d;]*[@A-PSTXdfr]/;
@@ -18,7 +18,7 @@ const withClearPrompts = (text: string): string => text.replaceAll('\x1b[?2004h'
  */
 export class SizedWriter {
 	/** The size that the terminal returns to after all output is written. */
-	private own: TerminalSize;
+	private targetSize: TerminalSize;
 	/** The size from the latest size marker in the output. Output from real machines has no markers. */
 	private printedFor: TerminalSize | undefined;
 	/** The terminal's size after all queued resizes. */
@@ -30,11 +30,11 @@ export class SizedWriter {
 	private undrawn = 0;
 
 	constructor(private readonly terminal: Terminal) {
-		this.own = this.planned = { columns: terminal.cols, rows: terminal.rows };
+		this.targetSize = this.planned = { columns: terminal.cols, rows: terminal.rows };
 	}
 
 	get size(): TerminalSize {
-		return this.own;
+		return this.targetSize;
 	}
 
 	/** True during a resize, when writing directly to the terminal would overtake queued output. */
@@ -44,9 +44,9 @@ export class SizedWriter {
 
 	/** Sets the terminal's size, and returns true if it changed. */
 	resize(size: TerminalSize): boolean {
-		if (isSame(size, this.own)) return false;
-		this.own = size;
-		this.plan(size, this.undrawn === 0);
+		if (isSame(size, this.targetSize)) return false;
+		this.targetSize = size;
+		this.queueResize(size, this.undrawn === 0);
 		return true;
 	}
 
@@ -60,40 +60,40 @@ export class SizedWriter {
 		const pieces = splitAtSizeMarks(output);
 		for (const [i, { size, text }] of pieces.entries()) {
 			this.printedFor = size ?? this.printedFor;
-			if (this.printedFor && NEEDS_SIZE.test(text)) this.plan(this.printedFor);
-			if (i === pieces.length - 1 && isSame(this.planned, this.own))
-				return this.inTurn(() => writeInParts(this.terminal, withClearPrompts(text), drawn));
-			if (text !== '') this.inTurn(() => writeInParts(this.terminal, withClearPrompts(text), () => {}));
+			if (this.printedFor && NEEDS_SIZE.test(text)) this.queueResize(this.printedFor);
+			if (i === pieces.length - 1 && isSame(this.planned, this.targetSize))
+				return this.enqueue(() => writeInChunks(this.terminal, withClearPrompts(text), drawn));
+			if (text !== '') this.enqueue(() => writeInChunks(this.terminal, withClearPrompts(text), () => {}));
 		}
-		this.plan(this.own);
-		this.inTurn(() => this.terminal.write('', drawn));
+		this.queueResize(this.targetSize);
+		this.enqueue(() => this.terminal.write('', drawn));
 	}
 
 	/**
 	 * Queues a resize after the pending writes.
 	 * @param isDrawn true if there are no pending writes
 	 */
-	private plan(size: TerminalSize, isDrawn = false): void {
+	private queueResize(size: TerminalSize, isDrawn = false): void {
 		if (isSame(size, this.planned)) return;
 		this.planned = size;
 		const resize = (): void =>
 			resizeWithCursor(this.terminal, size, () => {
 				this.isResizing = false;
-				this.goOn();
+				this.drain();
 			});
-		this.inTurn(() => {
+		this.enqueue(() => {
 			this.isResizing = true;
 			if (isDrawn) resize();
 			else this.terminal.write('', resize);
 		});
 	}
 
-	private inTurn(step: () => void): void {
+	private enqueue(step: () => void): void {
 		this.waiting.push(step);
-		this.goOn();
+		this.drain();
 	}
 
-	private goOn(): void {
+	private drain(): void {
 		while (!this.isResizing && this.waiting.length > 0) this.waiting.shift()!();
 	}
 }

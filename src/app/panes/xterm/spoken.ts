@@ -4,13 +4,13 @@ import { cursorRow, isPrompt, linesFrom } from './buffer-lines.ts';
 /** Debounce before new output is announced, in real ms, so that a command's output is read in one piece. */
 const QUIET_MS = 400;
 /** Maximum lines per announcement, because listeners can't skip ahead. The rest can be read in the terminal. */
-const MOST_LINES = 25;
+const MAX_LINES = 25;
 
 /**
  * Announces terminal output to screen readers. xterm's built-in support stops after 20 lines until a key is pressed in
  * the terminal, which doesn't happen when a lesson's button runs the command.
  */
-export class Spoken {
+export class OutputAnnouncer {
 	/** Marks the first row that hasn't been announced. */
 	private unread: IMarker | undefined;
 	private timer: ReturnType<typeof setTimeout> | undefined;
@@ -47,6 +47,6 @@ export class Spoken {
 		const lines = linesFrom(this.terminal, from < 0 ? this.terminal.buffer.active.baseY : from)
 			.filter((line) => !isPrompt(line) && line.text.trim() !== '')
 			.map(({ text }) => text.trim());
-		if (lines.length > 0) this.say(lines.slice(0, MOST_LINES).join('\n'), Math.max(0, lines.length - MOST_LINES));
+		if (lines.length > 0) this.say(lines.slice(0, MAX_LINES).join('\n'), Math.max(0, lines.length - MAX_LINES));
 	}
 }

@@ -43,7 +43,7 @@ const isRow = (line: string, firstWidth: number): boolean =>
 	(line.length < firstWidth || line[firstWidth - 1] === ' ');
 
 /** Returns the column that identifies a row: NAME or HOSTNAME if it follows ID, otherwise the first column. */
-export function namingColumn([first, second]: Table): Column {
+export function nameColumn([first, second]: Table): Column {
 	return first!.name === 'ID' && second && /^(HOST)?NAME$/.test(second.name) ? second : first!;
 }
 
@@ -53,7 +53,7 @@ export function namingColumn([first, second]: Table): Column {
  * @param lines logical lines, with wrapped rows joined
  * @param visibleColumns the number of columns that fit in the container
  */
-export function widestTable(lines: readonly string[], room: number): number {
+export function widestTable(lines: readonly string[], visibleColumns: number): number {
 	const tables = tablesOf(lines);
 	let widest = 0;
 	let hasLongError = false;
@@ -61,7 +61,7 @@ export function widestTable(lines: readonly string[], room: number): number {
 		const width = line.trimEnd().replace(WIDE, '  ').length;
 		if (PROMPT.test(line)) hasLongError = false;
 		if (tables[i]) widest = hasLongError ? 0 : Math.max(widest, width);
-		else if (width > room) {
+		else if (width > visibleColumns) {
 			widest = 0;
 			hasLongError ||= ERROR.test(line);
 		}

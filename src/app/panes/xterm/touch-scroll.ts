@@ -3,7 +3,7 @@ import type { Terminal } from '@xterm/xterm';
 /** The factor by which the scroll speed is multiplied each millisecond. */
 const FRICTION = 0.996;
 /** Momentum scrolling stops below this speed, in pixels per millisecond. */
-const SLOWEST = 0.05;
+const MIN_SPEED = 0.05;
 
 /**
  * Adds vertical touch scrolling, which xterm.js lacks. The browser handles horizontal scrolling (see `touch-action` in
@@ -30,7 +30,7 @@ export function scrollByTouch(terminal: Terminal, element: HTMLElement): void {
 		frame = requestAnimationFrame((now) => {
 			const ms = now - at;
 			speed *= FRICTION ** ms;
-			if (Math.abs(speed) < SLOWEST) return;
+			if (Math.abs(speed) < MIN_SPEED) return;
 			move(speed * ms);
 			glide(now);
 		});

@@ -15,8 +15,8 @@ const TRANSLATORS = byLanguage((language) => {
 
 /** Loads the translations if the text contains a note. Returns undefined if nothing has to be loaded. */
 export function loadNotesFor(text: string, language: Language): Promise<unknown> | undefined {
-	const late = TRANSLATORS[language];
-	return late && !late.loaded && text.search(NOTE) >= 0 ? late.request() : undefined;
+	const translator = TRANSLATORS[language];
+	return translator && !translator.loaded && text.search(NOTE) >= 0 ? translator.request() : undefined;
 }
 
 export function withTranslatedNotes(text: string, language: Language): string {

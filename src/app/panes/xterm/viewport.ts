@@ -1,6 +1,6 @@
 import type { Terminal } from '@xterm/xterm';
 import { cursorRow, PROMPT } from './buffer-lines.ts';
-import type { Sight, Way } from './sight.ts';
+import type { ViewportState, ScrollDirection } from './sight.ts';
 import { WIDE } from './tables.ts';
 import { WideRows } from './wide-rows.ts';
 
@@ -11,7 +11,7 @@ export const LOOK_BACK = 200;
 /** An impossible `scrollLeft` value, which turns off automatic horizontal scrolling. */
 const NOT_FOLLOWED = -1;
 /** Limits scroll retries, because each attempt triggers a render and therefore another attempt. */
-const MOST_TRIES = 5;
+const MAX_SCROLL_ATTEMPTS = 5;
 
 /** Manages a terminal's scroll position. xterm.js scrolls vertically, and its container scrolls horizontally. */
 export class Viewport {
@@ -25,13 +25,13 @@ export class Viewport {
 	/** The row to keep at the top until the learner scrolls. Infinity means scroll to the bottom. */
 	private wantedRow: number | undefined;
 	private tries = 0;
-	private readonly watchers = new Set<(sight: Sight) => void>();
+	private readonly watchers = new Set<(sight: ViewportState) => void>();
 
 	constructor(private readonly terminal: Terminal) {
 		terminal.onRender(() => {
 			this.holdRow();
 			this.followCursor();
-			this.tell();
+			this.notify();
 		});
 	}
 
@@ -44,7 +44,7 @@ export class Viewport {
 		// text.
 		element.addEventListener('pointerdown', ({ pointerType, clientY }) => {
 			if (pointerType !== 'mouse' || !this.isAtResult) return;
-			const { kept, keptAroundTable } = this.wideRows(this.widePlace!);
+			const { pinned: kept, pinnedAroundTable: keptAroundTable } = this.wideRows(this.scrollContainer!);
 			const row = Math.floor((clientY - element.getBoundingClientRect().top) / this.cell.height);
 			if (kept[row] === keptAroundTable[row]) return;
 			this.quotes = undefined;
@@ -55,7 +55,7 @@ export class Viewport {
 			(event) => {
 				const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
 				// Hide horizontal wheel events from xterm.js, so that the browser scrolls the container.
-				if (isSideways && this.widePlace) event.stopPropagation();
+				if (isSideways && this.scrollContainer) event.stopPropagation();
 			},
 			{ capture: true, passive: true }
 		);
@@ -109,7 +109,7 @@ export class Viewport {
 		const { viewportY, baseY } = terminal.buffer.active;
 		const row = Math.min(wantedRow ?? viewportY, baseY);
 		if (row === viewportY) this.tries = 0;
-		else if (this.tries++ < MOST_TRIES) {
+		else if (this.tries++ < MAX_SCROLL_ATTEMPTS) {
 			// Scroll by one line first, which resynchronises xterm's scrollbar.
 			terminal.scrollLines(-1);
 			terminal.scrollToLine(row);
@@ -124,51 +124,51 @@ export class Viewport {
 
 	/** True if the view was scrolled automatically to a table's columns, and the learner hasn't scrolled since. */
 	private get isAtResult(): boolean {
-		return this.quotes !== undefined && Boolean(this.followed) && this.followed === this.widePlace?.scrollLeft;
+		return this.quotes !== undefined && Boolean(this.followed) && this.followed === this.scrollContainer?.scrollLeft;
 	}
 
 	/**
 	 * Scrolls by a page, or to the next table column. Returns false for left and right if the terminal fits its
 	 * container.
 	 */
-	scroll(way: Way): boolean {
-		const { terminal, widePlace } = this;
+	scroll(direction: ScrollDirection): boolean {
+		const { terminal, scrollContainer: widePlace } = this;
 		this.wantedRow = undefined;
-		if (way === 'down') terminal.scrollPages(1);
-		else if (way === 'up') terminal.scrollLines(-Math.min(this.above, terminal.rows - 1));
+		if (direction === 'down') terminal.scrollPages(1);
+		else if (direction === 'up') terminal.scrollLines(-Math.min(this.above, terminal.rows - 1));
 		else if (widePlace) {
 			const { next, previous } = this.wideRows(widePlace);
-			widePlace.scrollLeft = Math.round((way === 'right' ? next : previous) * this.cell.width);
+			widePlace.scrollLeft = Math.round((direction === 'right' ? next : previous) * this.cell.width);
 			this.followed = NOT_FOLLOWED;
 		} else return false;
 		return true;
 	}
 
 	/** Calls `watcher` now and after every render or scroll. Returns an unsubscribe function. */
-	watch(place: HTMLElement, watcher: (sight: Sight) => void): () => void {
-		const tell = (): void => this.tell();
-		place.addEventListener('scroll', tell);
+	watch(container: HTMLElement, watcher: (sight: ViewportState) => void): () => void {
+		const notify = (): void => this.notify();
+		container.addEventListener('scroll', notify);
 		this.watchers.add(watcher);
 		// The container is new, so restart automatic scrolling.
 		this.followed = undefined;
 		this.followCursor();
-		tell();
+		notify();
 		return () => {
-			place.removeEventListener('scroll', tell);
+			container.removeEventListener('scroll', notify);
 			this.watchers.delete(watcher);
 		};
 	}
 
-	tell(): void {
+	notify(): void {
 		if (this.watchers.size === 0 || !this.terminal.element) return;
-		const { sight } = this;
+		const { state: sight } = this;
 		for (const watcher of this.watchers) watcher(sight);
 	}
 
-	private get sight(): Sight {
-		const { terminal, widePlace: place } = this;
+	private get state(): ViewportState {
+		const { terminal, scrollContainer: container } = this;
 		const { viewportY } = terminal.buffer.active;
-		const wide = place && this.wideRows(place);
+		const wide = container && this.wideRows(container);
 		const toCursor = cursorRow(terminal) - viewportY + 1;
 		let used = terminal.rows;
 		while (used > toCursor && this.row(viewportY + used - 1) === '') used--;
@@ -178,11 +178,11 @@ export class Viewport {
 			used,
 			above: this.above,
 			below: Math.max(0, toCursor - terminal.rows),
-			cut: wide?.cut ?? [],
+			clipped: wide?.clipped ?? [],
 			hidden: wide?.hidden.map(({ name }) => name) ?? [],
-			beyond: place ? place.scrollWidth - place.clientWidth - place.scrollLeft : 0,
-			isScrolled: (place?.scrollLeft ?? 0) > 4,
-			kept: (this.isAtResult ? wide?.keptAroundTable : wide?.kept) ?? []
+			overflow: container ? container.scrollWidth - container.clientWidth - container.scrollLeft : 0,
+			isScrolled: (container?.scrollLeft ?? 0) > 4,
+			pinned: (this.isAtResult ? wide?.pinnedAroundTable : wide?.pinned) ?? []
 		};
 	}
 
@@ -201,7 +201,7 @@ export class Viewport {
 		return undefined;
 	}
 
-	private wideRows(place: HTMLElement): WideRows {
+	private wideRows(container: HTMLElement): WideRows {
 		const { rows, buffer } = this.terminal;
 		const top = buffer.active.viewportY;
 		const lines: string[] = [];
@@ -211,8 +211,8 @@ export class Viewport {
 		}
 		const { width } = this.cell;
 		return new WideRows(lines, rows, {
-			left: place.scrollLeft / width,
-			width: (place.clientWidth - SCROLLBAR) / width
+			left: container.scrollLeft / width,
+			width: (container.clientWidth - SCROLLBAR) / width
 		});
 	}
 
@@ -231,19 +231,20 @@ export class Viewport {
 	 * The terminal's container if the terminal overflows it, otherwise undefined. Only an overflowing terminal has an
 	 * inline width.
 	 */
-	private get widePlace(): HTMLElement | undefined {
+	private get scrollContainer(): HTMLElement | undefined {
 		const { element } = this.terminal;
 		return (element?.style.width && element.parentElement) || undefined;
 	}
 
 	private followCursor(): void {
-		const { terminal, followed, widePlace: place } = this;
-		if (!place || (followed !== undefined && followed !== place.scrollLeft)) return;
+		const { terminal, followed, scrollContainer: container } = this;
+		if (!container || (followed !== undefined && followed !== container.scrollLeft)) return;
 		const at = (terminal.buffer.active.cursorX + 3) * this.cell.width;
-		if (this.quotes) place.scrollLeft = Math.round(this.wideRows(place).telling(this.quotes) * this.cell.width);
-		else if (at < place.clientWidth) place.scrollLeft = 0;
-		else if (at > place.scrollLeft + place.clientWidth || at < place.scrollLeft)
-			place.scrollLeft = at - place.clientWidth / 2;
-		this.followed = place.scrollLeft;
+		if (this.quotes)
+			container.scrollLeft = Math.round(this.wideRows(container).keyColumnsOffset(this.quotes) * this.cell.width);
+		else if (at < container.clientWidth) container.scrollLeft = 0;
+		else if (at > container.scrollLeft + container.clientWidth || at < container.scrollLeft)
+			container.scrollLeft = at - container.clientWidth / 2;
+		this.followed = container.scrollLeft;
 	}
 }

@@ -1,5 +1,5 @@
 import { PROMPT } from './buffer-lines.ts';
-import { namingColumn, tablesOf, type Column, type Table } from './tables.ts';
+import { nameColumn, tablesOf, type Column, type Table } from './tables.ts';
 
 /** The part of a wide terminal that's in view, in characters. */
 interface Span {
@@ -8,14 +8,14 @@ interface Span {
 }
 
 /** The largest fraction of the viewport that a pinned column may take. Wider columns aren't pinned. */
-const MOST_KEPT = 0.45;
+const MAX_PINNED_SHARE = 0.45;
 /** The overlap between pages when scrolling horizontally, in characters. */
 const OVERLAP = 4;
 /** Rounding tolerance in characters, because browsers scroll by whole pixels. */
 const SLACK = 0.3;
 
 /** Matches the headings of the most useful columns in `node ls`, `service ls` and `stack ps`. */
-const TELLING = /^(?:NODE|REPLICAS|AVAILABILITY|(?:MANAGER )?STATUS|\w+ STATE)$/;
+const KEY_COLUMNS = /^(?:NODE|REPLICAS|AVAILABILITY|(?:MANAGER )?STATUS|\w+ STATE)$/;
 
 /** Works out what's clipped in a terminal that's wider than its container, and where to scroll to show it. */
 export class WideRows {
@@ -32,7 +32,7 @@ export class WideRows {
 	}
 
 	/** Indexes of the rows that extend past the right edge. */
-	get cut(): number[] {
+	get clipped(): number[] {
 		return this.rows.flatMap(({ text }, i) => (text.length > this.edge ? [i] : []));
 	}
 
@@ -46,17 +46,17 @@ export class WideRows {
 	}
 
 	/** For each row, the name cell to pin to the left edge once it has scrolled out of view, or ''. */
-	get kept(): string[] {
+	get pinned(): string[] {
 		return this.rows.map(({ text, table }) => {
-			const column = this.keptColumn(table);
+			const column = this.pinnedColumn(table);
 			if (!column || this.span.left <= column.start + SLACK) return '';
 			return text.slice(column.start, column.end).padEnd(column.end - column.start);
 		});
 	}
 
 	/** Like `pinned`, but lines outside the last table are pinned in full, so that the prompt stays readable. */
-	get keptAroundTable(): string[] {
-		const { kept, lastTable } = this;
+	get pinnedAroundTable(): string[] {
+		const { pinned: kept, lastTable } = this;
 		return this.rows.map(({ text, table }, i) =>
 			table === lastTable || !text ? kept[i]! : text.padEnd(this.span.width + OVERLAP)
 		);
@@ -66,19 +66,19 @@ export class WideRows {
 	 * Returns the scroll offset, in characters, that shows the last table's status columns beside its pinned names.
 	 * @param quotes text quoted by the lesson; columns with these headings take priority
 	 */
-	telling(quotes: readonly string[]): number {
+	keyColumnsOffset(quotes: readonly string[]): number {
 		const table = this.lastTable;
 		if (!table) return 0;
 		const quoted = table.filter(({ name }) => quotes.includes(name));
-		const hasNames = this.keptWidth > 0 && namingColumn(table) !== table[0];
-		const wanted = quoted.length > 0 ? quoted : table.filter(({ name }) => hasNames && TELLING.test(name));
+		const hasNames = this.pinnedWidth > 0 && nameColumn(table) !== table[0];
+		const wanted = quoted.length > 0 ? quoted : table.filter(({ name }) => hasNames && KEY_COLUMNS.test(name));
 		if (wanted.length === 0) return 0;
 		const rows = this.rows.filter((row) => row.table === table);
 		const end = Math.max(...rows.map(({ text }) => text.slice(0, wanted.at(-1)!.end).trimEnd().length));
 		const first = table.find(
-			(column) => column === wanted[0] || end <= column.start - this.keptWidth + this.span.width
+			(column) => column === wanted[0] || end <= column.start - this.pinnedWidth + this.span.width
 		)!;
-		return end <= this.span.width + SLACK ? 0 : Math.max(0, first.start - this.keptWidth);
+		return end <= this.span.width + SLACK ? 0 : Math.max(0, first.start - this.pinnedWidth);
 	}
 
 	/** The table printed by the last command, if any. */
@@ -89,7 +89,7 @@ export class WideRows {
 	/** The scroll offset after one step to the right: the first hidden column, limited by the longest row. */
 	get next(): number {
 		const { left, width } = this.span;
-		const atColumn = (this.hidden[0]?.start ?? 0) - this.keptWidth;
+		const atColumn = (this.hidden[0]?.start ?? 0) - this.pinnedWidth;
 		const wanted = atColumn > left + 1 ? atColumn : left + this.page;
 		const longest = Math.max(...this.rows.map(({ text }) => text.length));
 		return Math.max(left, Math.min(wanted, longest - width + 1));
@@ -106,16 +106,16 @@ export class WideRows {
 	}
 
 	private get page(): number {
-		return Math.max(1, this.span.width - this.keptWidth - OVERLAP);
+		return Math.max(1, this.span.width - this.pinnedWidth - OVERLAP);
 	}
 
-	private get keptWidth(): number {
-		const column = this.keptColumn(this.rows.findLast(({ table }) => table)?.table);
+	private get pinnedWidth(): number {
+		const column = this.pinnedColumn(this.rows.findLast(({ table }) => table)?.table);
 		return column ? column.end - column.start : 0;
 	}
 
-	private keptColumn(table: Table | undefined): Column | undefined {
-		const column = table && namingColumn(table);
-		return column && column.end - column.start <= this.span.width * MOST_KEPT ? column : undefined;
+	private pinnedColumn(table: Table | undefined): Column | undefined {
+		const column = table && nameColumn(table);
+		return column && column.end - column.start <= this.span.width * MAX_PINNED_SHARE ? column : undefined;
 	}
 }

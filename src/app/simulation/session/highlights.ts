@@ -1,24 +1,24 @@
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import { diagramsOf, type DiagramName } from '../../../core/lesson/lesson-types.ts';
-import type { Mention, Thing } from '../../panes/xterm/mention.ts';
+import type { Mention, ClusterObject } from '../../panes/xterm/mention.ts';
 
 /**
  * An index of machines, services and tasks by every name or ID that commands print for them. Must be rebuilt when the
  * cluster changes.
  */
 export class NameIndex {
-	private readonly exact = new Map<string, Thing>();
+	private readonly exact = new Map<string, ClusterObject>();
 	/** Keyed by full ID. Commands may print only the first twelve characters. */
-	private readonly ids = new Map<string, Thing>();
+	private readonly ids = new Map<string, ClusterObject>();
 	private readonly taskNames = new Map<string, string>();
 
 	constructor(cluster: ClusterView) {
 		for (const machine of cluster.machines.values()) {
-			const thing: Thing = { kind: 'machine', machine: machine.name };
+			const thing: ClusterObject = { kind: 'machine', machine: machine.name };
 			this.exact.set(machine.name, thing);
 			if (machine.address) this.exact.set(machine.address, thing);
 			for (const container of machine.containers.values()) {
-				const owner: Thing = container.taskId ? { kind: 'task', task: container.taskId } : thing;
+				const owner: ClusterObject = container.taskId ? { kind: 'task', task: container.taskId } : thing;
 				this.addId(container.id, owner);
 				this.exact.set(container.name, owner);
 			}
@@ -29,13 +29,13 @@ export class NameIndex {
 			if (node.hostname) this.addId(node.id, { kind: 'machine', machine: node.hostname });
 		}
 		for (const service of store.services.values()) {
-			const thing: Thing = { kind: 'service', service: service.id };
+			const thing: ClusterObject = { kind: 'service', service: service.id };
 			this.addId(service.id, thing);
 			this.exact.set(service.name, thing);
 		}
 		// Tasks in the same slot share a name. Sort by creation time, so that the name resolves to the newest task.
 		for (const task of [...store.tasks.values()].sort((a, b) => a.createdAt - b.createdAt)) {
-			const thing: Thing = { kind: 'task', task: task.id };
+			const thing: ClusterObject = { kind: 'task', task: task.id };
 			this.addId(task.id, thing);
 			this.exact.set(task.name, thing);
 			this.taskNames.set(task.id, task.name);
@@ -43,7 +43,7 @@ export class NameIndex {
 		}
 	}
 
-	find(word: string): Thing | undefined {
+	find(word: string): ClusterObject | undefined {
 		const exact = this.exact.get(word) ?? this.ids.get(word);
 		if (exact) return exact;
 		if (!/^[0-9a-z]{12,64}$/.test(word)) return undefined;
@@ -52,7 +52,7 @@ export class NameIndex {
 	}
 
 	/** Looks up a name from a lesson's text, which may omit the stack prefix (`web` for `shop_web`). */
-	inText(name: string): Thing[] {
+	inText(name: string): ClusterObject[] {
 		const exact = this.find(name);
 		return exact
 			? [exact]
@@ -65,7 +65,7 @@ export class NameIndex {
 		return this.taskNames.get(task);
 	}
 
-	private addId(id: string, thing: Thing): void {
+	private addId(id: string, thing: ClusterObject): void {
 		if (id !== '') this.ids.set(id, thing);
 	}
 }
@@ -95,7 +95,7 @@ export function mentionsIn(text: string, names: NameIndex): Mention[] {
 }
 
 /** Returns the sequence number of the last event that changed a machine, service or task. */
-export function lastChangeSeq(thing: Thing, cluster: ClusterView): number | undefined {
+export function lastChangeSeq(thing: ClusterObject, cluster: ClusterView): number | undefined {
 	if (thing.kind === 'task') return cluster.seqOf(`task ${thing.task}`);
 	if (thing.kind === 'service') return cluster.seqOf(`service ${thing.service}`);
 	const node = [...(cluster.bestStore()?.nodes.values() ?? [])].find(({ hostname }) => hostname === thing.machine);
@@ -111,7 +111,7 @@ export interface Highlights {
 	tasks: ReadonlySet<string>;
 }
 
-export function highlightsFor(things: readonly Thing[], cluster: ClusterView): Highlights {
+export function highlightsFor(things: readonly ClusterObject[], cluster: ClusterView): Highlights {
 	const machines = new Set<string>();
 	const services = new Set<string>();
 	const tasks = new Set<string>();
@@ -135,7 +135,7 @@ export function highlightsFor(things: readonly Thing[], cluster: ClusterView): H
 export function resolveMarkLink(
 	mark: string,
 	cluster: ClusterView
-): { diagram: DiagramName | undefined; things: Thing[] } {
+): { diagram: DiagramName | undefined; things: ClusterObject[] } {
 	const slash = mark.indexOf('/');
 	const diagram = slash < 0 ? undefined : (mark.slice(0, slash) as DiagramName);
 	const name = mark.slice(slash + 1);

@@ -1,6 +1,6 @@
 import { isNoise } from '../../../core/sim/trace.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
-import type { Mention, Thing } from '../../panes/xterm/mention.ts';
+import type { Mention, ClusterObject } from '../../panes/xterm/mention.ts';
 import type { Facts } from './facts.svelte.ts';
 import { Headline, headlineAt } from './headline.ts';
 import { mentionsIn, highlightsFor, lastChangeSeq, NameIndex, type Highlights } from './highlights.ts';
@@ -71,14 +71,14 @@ export class Selection {
 	}
 
 	/** Highlights items in the diagrams for four seconds. */
-	highlightBriefly(things: readonly Thing[]): void {
+	highlightBriefly(things: readonly ClusterObject[]): void {
 		this.highlights = highlightsFor(things, this.facts.cluster);
 		clearTimeout(this.highlightTimer);
 		this.highlightTimer = setTimeout(() => (this.highlights = undefined), HIGHLIGHT_MS);
 	}
 
 	/** Highlights the item whose name is hovered in a terminal. Pass undefined when the pointer leaves. */
-	hoverInTerminal(thing: Thing | undefined): void {
+	hoverInTerminal(thing: ClusterObject | undefined): void {
 		const { cluster } = this.facts;
 		clearTimeout(this.highlightTimer);
 		this.highlights = thing && highlightsFor([thing], cluster);
@@ -91,7 +91,7 @@ export class Selection {
 	 * Highlights items while their name is hovered in the lesson. Passing undefined clears that highlight, but not one
 	 * started by a click.
 	 */
-	hoverInLesson(things: readonly Thing[] | undefined): void {
+	hoverInLesson(things: readonly ClusterObject[] | undefined): void {
 		if (things) {
 			clearTimeout(this.highlightTimer);
 			this.highlights = this.lessonHighlights = highlightsFor(things, this.facts.cluster);

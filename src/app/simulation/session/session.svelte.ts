@@ -6,7 +6,7 @@ import { isFileInput, type FileLocation } from '../../../core/world/file-inputs.
 import type { SaveFailure } from '../../../core/world/machine-files.ts';
 import { outcomeOf } from '../../../core/world/outcome.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import type { ScreenLook } from '../../panes/xterm/screens.ts';
+import type { ScreenAppearance } from '../../panes/xterm/screens.ts';
 import { reportActivity, watchActivity } from '../../ui/dom/user-activity.ts';
 import type { Source, SourceListener } from '../worker-client/source.ts';
 import type { WorkerHealth } from '../worker-client/watchdog.ts';
@@ -142,7 +142,7 @@ export class Session {
 
 	constructor(
 		private readonly source: Source,
-		look: ScreenLook
+		look: ScreenAppearance
 	) {
 		const { facts, selection } = this;
 		this.call = source.call;
@@ -245,7 +245,7 @@ export class Session {
 		this.phase = 'live';
 		this.facts.flush();
 		this.files.deserialize(desk?.files);
-		terminals.screens.announce();
+		terminals.screens.sendSizes();
 		playback.goLive(isPlaying, isReplay);
 		for (const { machine, text } of keys) this.input(machine, text);
 		if (keys.length > 0) terminals.show(terminals.shown);
@@ -310,7 +310,7 @@ export class Session {
 	showPresent(): void {
 		this.facts.lookAt(undefined);
 		this.selection.followLatest();
-		if (this.hasOtherSizes) this.terminals.screens.announce();
+		if (this.hasOtherSizes) this.terminals.screens.sendSizes();
 		this.hasOtherSizes = false;
 		this.files.invalidate();
 		this.playback.backInPresent();

@@ -2,8 +2,8 @@ import type { CommandView } from '../../../core/view/cluster.ts';
 import { textToInsert, tokenFor, type Token, type Tokens } from '../../panes/xterm/carried.ts';
 import type { EditedLine } from '../../panes/xterm/edited-line.ts';
 import { plainText } from '../../panes/xterm/plain.ts';
-import { findTraps } from '../../panes/xterm/punctuation.ts';
-import { Screens, type ScreenListener, type ScreenLook } from '../../panes/xterm/screens.ts';
+import { findBadPunctuation } from '../../panes/xterm/punctuation.ts';
+import { Screens, type ScreenListener, type ScreenAppearance } from '../../panes/xterm/screens.ts';
 import type { CommandOutput } from '../worker/protocol.ts';
 import { closeColumn, nextColumn, showIn, split, type Columns } from './columns.ts';
 import type { Facts } from './facts.svelte.ts';
@@ -64,17 +64,17 @@ export class Terminals {
 	constructor(
 		private readonly facts: Pick<Facts, 'cluster'>,
 		private readonly listener: TerminalsListener,
-		options: ScreenLook
+		options: ScreenAppearance
 	) {
 		this.screens = new Screens(
 			{
 				...listener,
 				pasted: (machine, text) => this.checkPunctuation(machine, text),
-				edits: (machine, line) => this.setLine(machine, line),
-				say: (machine, text, more) => (this.spoken = { machine, text, more }),
+				lineChanged: (machine, line) => this.setLine(machine, line),
+				announce: (machine, text, more) => (this.spoken = { machine, text, more }),
 				copied: (lines) => (this.copied = { lines }),
 				token: (machine, token) => this.setToken(machine, token),
-				carry: (machine) => this.insertToken(machine)
+				insertToken: (machine) => this.insertToken(machine)
 			},
 			options
 		);
@@ -163,7 +163,7 @@ export class Terminals {
 
 	/** Checks a command for punctuation that the shell doesn't understand, and updates the warning. */
 	checkPunctuation(machine: string, text: string): void {
-		if (findTraps(text).length > 0) this.punctuationWarning = { machine, text };
+		if (findBadPunctuation(text).length > 0) this.punctuationWarning = { machine, text };
 		else if (text !== '' && this.punctuationWarning?.machine === machine) this.punctuationWarning = undefined;
 	}
 

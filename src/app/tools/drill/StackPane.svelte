@@ -6,12 +6,12 @@
 	import { MAX_FILE_LENGTH } from '../../../core/world/file-inputs.ts';
 	import { firstClick } from '../../ui/dom/first-click.ts';
 	import { stackCompletion } from '../../panes/editor/completion.ts';
-	import { oddCharacters } from '../../panes/editor/odd-characters.ts';
+	import { findLookalikes } from '../../panes/editor/odd-characters.ts';
 	import ProblemList from '../../panes/editor/ProblemList.svelte';
 	import { problemsOf } from '../../panes/editor/problems.ts';
 	import { TextEditor } from '../../panes/editor/text-editor.ts';
-	import { provideWords } from '../../panes/editor/words.ts';
-	import { readGiven } from '../../panes/file-import/give-files.ts';
+	import { provideEditorTexts } from '../../panes/editor/words.ts';
+	import { readPickedFiles } from '../../panes/file-import/give-files.ts';
 	import { pickFiles } from '../../panes/file-import/pick-files.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
@@ -21,7 +21,7 @@
 	let { texts, onstart }: { texts: ReportTexts; onstart: () => void } = $props();
 	const { settings, notices } = useApp();
 	const hintId = $props.id();
-	provideWords(() => texts.editor);
+	provideEditorTexts(() => texts.editor);
 	let t = $derived(texts.drillPage);
 	let place: HTMLElement;
 	let editor = $state.raw<TextEditor>();
@@ -29,7 +29,9 @@
 	let isRunning = $derived(drillState.state === 'running');
 	let isEmpty = $derived(text.trim() === '');
 	// Check for invisible and lookalike characters, which are common in YAML copied from web pages.
-	let odd = $derived(problemsOf(text, text.length <= 200_000 ? oddCharacters(text, 'yaml') : [], [], '', texts.editor));
+	let odd = $derived(
+		problemsOf(text, text.length <= 200_000 ? findLookalikes(text, 'yaml') : [], [], '', texts.editor)
+	);
 
 	export function showLine(line: number): void {
 		editor?.mark([line]);
@@ -73,7 +75,7 @@
 	 * @param path if the user is supplying a missing file, the path by which the stack file refers to it
 	 */
 	async function importFiles(files: readonly File[], path?: string): Promise<void> {
-		const uploaded = await readGiven(files, settings.t.givenFiles);
+		const uploaded = await readPickedFiles(files, settings.t.givenFiles);
 		const problem =
 			'problem' in uploaded
 				? uploaded.problem

@@ -1,6 +1,6 @@
 import type { CannotDrill } from '../../../core/drill/input.ts';
 import type { Progress, Report } from '../../../core/drill/report.ts';
-import type { GivenFile } from '../../panes/file-import/read-given.ts';
+import type { ImportedFile } from '../../panes/file-import/read-given.ts';
 import { stackFiles } from '../../panes/file-import/stack-command.ts';
 import { startWorker, type WorkerClient } from '../../simulation/worker-client/client.ts';
 import { saveValue, loadValue } from '../../work/storage/storage.ts';
@@ -13,7 +13,7 @@ export const SWARM_SIZES = [
 	[1, 0]
 ] as const;
 
-const isFile = (value: unknown): value is GivenFile =>
+const isFile = (value: unknown): value is ImportedFile =>
 	typeof value === 'object' &&
 	value !== null &&
 	['name', 'text'].every((key) => typeof Reflect.get(value, key) === 'string');
@@ -23,11 +23,11 @@ const isFile = (value: unknown): value is GivenFile =>
  * continues while the user watches a replay.
  */
 class DrillState {
-	file = $state.raw<GivenFile>(loadValue('drill', isFile) ?? { name: 'compose.yaml', text: '' });
+	file = $state.raw<ImportedFile>(loadValue('drill', isFile) ?? { name: 'compose.yaml', text: '' });
 	/**
 	 * Additional files that the stack file refers to. They aren't saved in the browser, because they may contain secrets.
 	 */
-	extraFiles = $state.raw<readonly GivenFile[]>([]);
+	extraFiles = $state.raw<readonly ImportedFile[]>([]);
 	/** Index of the selected cluster size in `SWARM_SIZES`. */
 	swarm = $state(0);
 	state = $state<'idle' | 'running' | 'stopped' | 'done' | 'refused' | 'failed'>('idle');
@@ -56,7 +56,7 @@ class DrillState {
 	 * Imports uploaded files. A stack file replaces the current stack file, and all other files are added to
 	 * `extraFiles`.
 	 */
-	importFiles(files: readonly GivenFile[]): void {
+	importFiles(files: readonly ImportedFile[]): void {
 		const [name] = stackFiles(files);
 		const isOnlyFile =
 			this.file.text.trim() === '' && files.length === 1 && !/dockerfile|\.env\b/i.test(files[0]!.name);
@@ -66,7 +66,7 @@ class DrillState {
 		for (const file of files) if (file !== stack) this.addExtraFile(file);
 	}
 
-	addExtraFile(file: GivenFile): void {
+	addExtraFile(file: ImportedFile): void {
 		this.extraFiles = [...this.extraFiles.filter(({ name }) => name !== file.name), file];
 	}
 

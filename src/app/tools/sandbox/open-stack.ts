@@ -1,4 +1,4 @@
-import { GIVEN_FILES } from '../../panes/file-import/parts.ts';
+import { FILE_IMPORT } from '../../panes/file-import/parts.ts';
 import { pickFiles } from '../../panes/file-import/pick-files.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import type { AppState } from '../../page/state/app-state.svelte.ts';
@@ -21,7 +21,10 @@ export async function openStack(
 	const t = settings.t.givenFiles;
 	// Open the file picker before the first await, because browsers only allow it right after a click.
 	const own = stack === 'own' ? pickFiles() : undefined;
-	const [{ giveFiles, readGiven }, { EXAMPLES }] = await Promise.all([GIVEN_FILES.request(), EXAMPLE_FILES.request()]);
+	const [{ importFiles: giveFiles, readPickedFiles: readGiven }, { EXAMPLES }] = await Promise.all([
+		FILE_IMPORT.request(),
+		EXAMPLE_FILES.request()
+	]);
 	const files = (await own) ?? [];
 	if (own && files.length === 0) return;
 	const read = await readGiven(files, t);

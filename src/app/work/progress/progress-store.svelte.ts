@@ -4,7 +4,7 @@ import {
 	mergeProgress,
 	withAnswersByPrediction,
 	withFirstAnswers,
-	withNewNames,
+	withCurrentStepIds,
 	type Progress
 } from '../../../classroom/progress/progress.ts';
 
@@ -27,7 +27,7 @@ export class ProgressStore {
 
 	of(lesson: string): Progress | undefined {
 		const progress = parseStored(this.store.read(`progress.${lesson}`), isProgress);
-		return progress && withNewNames(withAnswersByPrediction(progress), this.stepsOf(lesson));
+		return progress && withCurrentStepIds(withAnswersByPrediction(progress), this.stepsOf(lesson));
 	}
 
 	/** Returns the progress of every lesson that has been started, by lesson ID. */

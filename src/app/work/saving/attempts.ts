@@ -7,9 +7,9 @@ import type { Recording } from '../../../core/world/recording.ts';
 import { SIMULATION_NAME } from '../../../core/grading/simulation-name.ts';
 import { commonPrefixLength } from '../../simulation/session/branches.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import { packAttempt, unpackAttempts, type KeptAttempt } from '../../../classroom/progress/attempts.ts';
+import { packAttempt, unpackAttempts, type SavedAttempt } from '../../../classroom/progress/attempts.ts';
 import { parseStored } from '../storage/storage.ts';
-import { keptRecording } from '../../../classroom/progress/unpack.ts';
+import { loadSavedRecording } from '../../../classroom/progress/unpack.ts';
 import type { WorldStore } from '../storage/world-store.ts';
 
 /**
@@ -18,11 +18,11 @@ import type { WorldStore } from '../storage/world-store.ts';
  */
 const AFTER_MS = 30_000;
 
-const isAttempts = (value: unknown): value is KeptAttempt[] =>
-	Array.isArray(value) && value.every((one: Partial<KeptAttempt> | null) => Array.isArray(one?.done) && one.recording);
+const isAttempts = (value: unknown): value is SavedAttempt[] =>
+	Array.isArray(value) && value.every((one: Partial<SavedAttempt> | null) => Array.isArray(one?.done) && one.recording);
 
 /** Returns the saved attempts for a lesson and the learner's assigned seed. */
-const savedAttempts = (worlds: WorldStore, lesson: string, seed: number): KeptAttempt[] =>
+const savedAttempts = (worlds: WorldStore, lesson: string, seed: number): SavedAttempt[] =>
 	parseStored(worlds.attempts(lesson, seed), isAttempts) ?? [];
 
 /** Returns the IDs of the steps that the saved attempts have completed. */
@@ -50,7 +50,7 @@ export function saveAttempt(worlds: WorldStore, lesson: string, seed: number, at
 	const saved = savedAttempts(worlds, lesson, seed);
 	// Only compare with attempts from the same version of Swarmlab and of the lesson, because older ones may no longer
 	// replay.
-	const startOf = ({ edition, simulation, recording: { madeBy, era, cluster } }: Attempt | KeptAttempt): string =>
+	const startOf = ({ edition, simulation, recording: { madeBy, era, cluster } }: Attempt | SavedAttempt): string =>
 		JSON.stringify([edition, simulation, madeBy, era, cluster]);
 	const alike = saved.filter((one) => startOf(one) === startOf(attempt));
 	if (attempt.done.every((step) => alike.some(({ done }) => done.includes(step)))) return;
@@ -62,11 +62,11 @@ export function saveAttempt(worlds: WorldStore, lesson: string, seed: number, at
 }
 
 /** Returns the saved attempts plus the learner's latest session, so that a teacher can see where they got stuck. */
-export function attemptsToHandIn(worlds: WorldStore, lesson: string, seed: number): KeptAttempt[] {
+export function attemptsToHandIn(worlds: WorldStore, lesson: string, seed: number): SavedAttempt[] {
 	const saved = savedAttempts(worlds, lesson, seed);
 	const latest = worlds
 		.of(lesson)
-		.flatMap(({ id, isShared }) => (isShared ? [] : (keptRecording(worlds, id) ?? [])))
+		.flatMap(({ id, isShared }) => (isShared ? [] : (loadSavedRecording(worlds, id) ?? [])))
 		.find((recording) => recording.seed === seed);
 	if (!latest) return saved;
 	const { outcome: _, ...recording } = latest;
@@ -90,5 +90,5 @@ export function attemptsToHandIn(worlds: WorldStore, lesson: string, seed: numbe
  * Returns true if the recording adds no input before the attempt's end. Otherwise, it's a different branch with the
  * same first inputs.
  */
-const extendsAttempt = ({ recording }: KeptAttempt, { inputs }: Recording, same: number): boolean =>
+const extendsAttempt = ({ recording }: SavedAttempt, { inputs }: Recording, same: number): boolean =>
 	(inputs[same]?.t ?? Infinity) >= recording.end;

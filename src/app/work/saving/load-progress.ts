@@ -1,7 +1,7 @@
 // The result of importing progress from a file or a code.
 import { assignedSeed, normalizeName } from '../../../core/grading/assignment.ts';
 import { loadedFrom } from '../../../core/grading/marks.ts';
-import { stateOf } from '../../../classroom/progress/checksum.ts';
+import { integrityOf } from '../../../classroom/progress/checksum.ts';
 import { assignmentOf, readPlan } from '../../../classroom/class-plan.ts';
 import type { ProgressStore } from '../progress/progress-store.svelte.ts';
 import type { Learner } from '../progress/learner.ts';
@@ -61,7 +61,7 @@ export function loadProgressFile(
 	const file = JSON.parse(text) as Record<string, unknown>;
 	const signature = signatureIn(file);
 	// Mark an edited file's progress as foreign. Otherwise, importing and exporting it would give it a valid checksum.
-	const owner = stateOf(file) === 'edited' ? '' : signature.learner?.name;
+	const owner = integrityOf(file) === 'edited' ? '' : signature.learner?.name;
 	const assignment = assignmentOf(readPlan(signature.assignment ?? ''));
 	if (assignment && owner && (!learner || isOwn(owner, learner))) {
 		for (const lesson of assignment.lessons) {

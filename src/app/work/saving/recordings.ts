@@ -3,4 +3,4 @@ export { readRecordingFile } from '../../simulation/session/branched-recording.t
 export { loadProgressFile } from './load-progress.ts';
 export { playedSteps, textOfFile, whyUnreadable } from './recording-file.ts';
 export { replayNote } from './replay-note.ts';
-export { isOfLesson, keptRecording } from '../../../classroom/progress/unpack.ts';
+export { matchesLesson, loadSavedRecording } from '../../../classroom/progress/unpack.ts';

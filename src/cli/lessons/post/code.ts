@@ -10,7 +10,7 @@ import {
 	nameInComment,
 	namesInLead
 } from '../../../post/file-names.ts';
-import { beginsInside } from '../../../post/prompts.ts';
+import { startsWithInnerPrompt } from '../../../post/prompts.ts';
 import { MANAGES_MACHINES } from '../../../post/swarm-commands.ts';
 import { plainText } from './long-text.ts';
 import { commandsIn, named, sample, type Piece, type Tell } from './pieces.ts';
@@ -32,7 +32,7 @@ export function readCode(blocks: readonly Piece[], beside: Beside, tell: Tell): 
 		const language = languageIn(code.info);
 		const isSession = isShell(code.text, language);
 		const shell = commandsIn(pieces).findLast(({ text }) => /docker (?:container )?exec -(?:it|ti) .*sh$/.test(text));
-		if (shell && beginsInside(code.text)) {
+		if (shell && startsWithInnerPrompt(code.text)) {
 			tell(code.line, `this seems to be typed in a container, so the lesson runs ${named(shell.text)} again.`);
 			pieces.push(...readTranscript(code, shell));
 			continue;

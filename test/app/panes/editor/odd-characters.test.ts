@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { kindOf } from '../../../../src/app/panes/editor/file-kind.ts';
-import { oddCharacters } from '../../../../src/app/panes/editor/odd-characters.ts';
+import { findLookalikes } from '../../../../src/app/panes/editor/odd-characters.ts';
 
 const CLEAN = "services:\n  web:\n    image: nginx\n    ports:\n      - \"80:80\"\n    command: ['a', 'b']\n";
 
@@ -12,7 +12,7 @@ it.each([
 	['quote', CLEAN.replace('"80:80"', '“80:80”').replace(/'(\w)'/g, '‘$1’')],
 	['punctuation', CLEAN.replace('image: ', 'image：').replace('- ', '– ')]
 ])('names the cause (%s), and fixing it gives the clean file', (cause, text) => {
-	const odd = oddCharacters(text, 'yaml');
+	const odd = findLookalikes(text, 'yaml');
 	expect([...new Set(odd.map((one) => one.cause))]).toEqual([cause]);
 	expect(odd.reduceRight((fixed, { from, to, insert }) => fixed.slice(0, from) + insert + fixed.slice(to), text)).toBe(
 		CLEAN
@@ -22,9 +22,9 @@ it.each([
 it('leaves alone what is meant: comments, quoted texts, sentences and blocks', () => {
 	const text =
 		'# “注意”：\u00a0\na: "x: “y”\u00a0"\nb: it’s “fine”\nc: 标题：你好\u3000世界\nd: |\n  \tcode\n  “quote”\n';
-	expect(oddCharacters(text, 'yaml')).toEqual([]);
-	expect(oddCharacters('\tRUN x\n', 'dockerfile')).toEqual([]);
-	expect(oddCharacters('A=“x”\n', 'settings')).toHaveLength(2);
+	expect(findLookalikes(text, 'yaml')).toEqual([]);
+	expect(findLookalikes('\tRUN x\n', 'dockerfile')).toEqual([]);
+	expect(findLookalikes('A=“x”\n', 'settings')).toHaveLength(2);
 });
 
 it('knows a file by its name, or else by its text', () => {

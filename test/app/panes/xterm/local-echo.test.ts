@@ -37,7 +37,7 @@ class Row {
 
 let row: Row;
 let echo: LocalEcho;
-const prints = (text: string): void => row.write(echo.rest(text));
+const prints = (text: string): void => row.write(echo.stripEcho(text));
 
 beforeEach(() => {
 	vi.useFakeTimers();

@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest';
 import { page as en } from '../../../../src/languages/en/page.ts';
 import { page as zhCN } from '../../../../src/languages/zh-CN/page.ts';
-import { explainTraps, findTraps, plainPunctuation, plainQuotes } from '../../../../src/app/panes/xterm/punctuation.ts';
+import {
+	describeBadPunctuation,
+	findBadPunctuation,
+	plainPunctuation,
+	plainQuotes
+} from '../../../../src/app/panes/xterm/punctuation.ts';
 
 /** What is pasted, and what the learner meant; the signs are those of the five articles and of Chinese keyboards. */
 const TRAPS: readonly (readonly [name: string, pasted: string, meant: string])[] = [
@@ -55,14 +60,14 @@ const TRAPS: readonly (readonly [name: string, pasted: string, meant: string])[]
 ];
 
 test.each(TRAPS)('%s is recognised when pasted, and put right', (_name, pasted, meant) => {
-	expect(findTraps(pasted).length).toBeGreaterThan(0);
+	expect(findBadPunctuation(pasted).length).toBeGreaterThan(0);
 	expect(plainPunctuation(pasted)).toBe(meant);
-	expect(findTraps(meant)).toEqual([]);
+	expect(findBadPunctuation(meant)).toEqual([]);
 });
 
 test('each trap is explained in both languages', () => {
 	const told = (pasted: string): string[] => {
-		const { chinese, found, needs } = explainTraps(pasted);
+		const { chinese, found, needs } = describeBadPunctuation(pasted);
 		return [en, zhCN].map((messages) => messages.terminal.punctuation(chinese, found, needs));
 	};
 	expect(told('docker service create ——name web “nginx”')).toEqual([
@@ -86,9 +91,9 @@ test('every full-width form of ASCII is recognised', () => {
 });
 
 test('what stands in plain quotes is meant', () => {
-	expect(findTraps('echo "你好，世界。" \'（—）\'')).toEqual([]);
-	expect(findTraps('echo "Swarm 很好，真的！"')).toEqual([]);
-	expect(findTraps('echo 你好')).toEqual([]);
+	expect(findBadPunctuation('echo "你好，世界。" \'（—）\'')).toEqual([]);
+	expect(findBadPunctuation('echo "Swarm 很好，真的！"')).toEqual([]);
+	expect(findBadPunctuation('echo 你好')).toEqual([]);
 });
 
 test('undoes what phones do to quotes and hyphens while one types, and nothing else', () => {

@@ -18,7 +18,7 @@ const LINES = SCREEN.split('\n');
 const seen = (left: number, width: number, rows = LINES.length): WideRows => new WideRows(LINES, rows, { left, width });
 
 it('keeps what tells the rows of each table apart, and nothing of other lines', () => {
-	const kept = (left: number): string[] => seen(left, 40).kept.map((part) => part.trimEnd());
+	const kept = (left: number): string[] => seen(left, 40).pinned.map((part) => part.trimEnd());
 	expect(kept(0).join('')).toBe('');
 	const containers = ['', 'CONTAINER ID', 'e83ad20f60c8', 'c56d7ddddcd2', ''];
 	// The names are still in view.
@@ -28,10 +28,10 @@ it('keeps what tells the rows of each table apart, and nothing of other lines', 
 
 it('marks the rows that go on, and names the hidden columns of the lowest table that has any', () => {
 	const names = (rows: WideRows): string[] => rows.hidden.map(({ name }) => name);
-	expect(seen(0, 40).cut).toEqual([1, 2, 3, 5, 6, 7, 8]);
+	expect(seen(0, 40).clipped).toEqual([1, 2, 3, 5, 6, 7, 8]);
 	expect(names(seen(0, 40))).toEqual(['MEMBERSHIP', 'STATUS']);
 	expect(names(seen(0, 60))).toEqual(['NAMES']);
-	expect(seen(0, 90).cut).toEqual([]);
+	expect(seen(0, 90).clipped).toEqual([]);
 	// Its head has scrolled away, so the heading is no reason to name a column.
 	expect(names(seen(0, 42, 4))).toEqual(['STATUS']);
 });
@@ -43,11 +43,11 @@ it('shows every character on the way to the right, and gets back to the start', 
 	for (let width = 20; width < longest; width++) {
 		let left = 0;
 		const view = (): WideRows => new WideRows(table, table.length, { left, width });
-		while (view().cut.length > 0) {
+		while (view().clipped.length > 0) {
 			const edge = left + width;
 			expect(view().next, `at ${width}`).toBeGreaterThan(left);
 			left = view().next;
-			const skipped = table.slice(1).map((line) => line.slice(edge, Math.ceil(left) + view().kept[1]!.length));
+			const skipped = table.slice(1).map((line) => line.slice(edge, Math.ceil(left) + view().pinned[1]!.length));
 			expect(skipped.join('').trim(), `at ${width}`).toBe('');
 			steps++;
 		}

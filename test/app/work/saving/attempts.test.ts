@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { signedFile } from '../../../../src/classroom/progress/checksum.ts';
-import { cutOf } from '../../../../src/classroom/cut-link.ts';
+import { detectTruncation } from '../../../../src/classroom/cut-link.ts';
 import { assignmentOf, readPlan, writePlan, type ClassPlan } from '../../../../src/classroom/class-plan.ts';
 import { readCode, writeCode } from '../../../../src/classroom/progress/code.ts';
 import type { Learner } from '../../../../src/app/work/progress/learner.ts';
@@ -50,7 +50,11 @@ function browser(box = new TestBox()) {
 it('only a link with a due date and lessons is an assignment, and has version 3', () => {
 	const link = writePlan(PLAN);
 	expect(link).toBe('v=3&name=Networks&title=%E7%AC%AC+3+%E5%91%A8&due=29989440&lessons=one&end');
-	expect([readPlan(link), cutOf(link, []), cutOf(link.slice(0, -6), [])]).toEqual([PLAN, undefined, 'certain']);
+	expect([readPlan(link), detectTruncation(link, []), detectTruncation(link.slice(0, -6), [])]).toEqual([
+		PLAN,
+		undefined,
+		'certain'
+	]);
 	const older = 'v=2&name=Networks&lessons=one&end';
 	expect(writePlan(readPlan(older)!)).toBe(older);
 	for (const text of [older, 'name=A&due=5', 'name=A&lessons=one&due=1e99', 'name=A&lessons=one&due=-1'])

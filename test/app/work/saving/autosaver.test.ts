@@ -3,7 +3,7 @@ import { sandboxRecording } from '../../../../src/app/tools/sandbox/start-shape.
 import type { UiState } from '../../../../src/app/work/saving/ui-state.ts';
 import { Autosaver } from '../../../../src/app/work/saving/autosaver.ts';
 import { PageStorage } from '../../../../src/app/work/storage/storage.ts';
-import { keptRecording } from '../../../../src/classroom/progress/unpack.ts';
+import { loadSavedRecording } from '../../../../src/classroom/progress/unpack.ts';
 import { WorldStore } from '../../../../src/app/work/storage/world-store.ts';
 import type { Input } from '../../../../src/core/world/recording.ts';
 import { TestBox } from '../storage/box.ts';
@@ -16,7 +16,7 @@ beforeEach(() => {
 });
 
 function openTab(id?: string, lesson = '') {
-	const inputs = id === undefined ? [] : keptRecording(worlds, id)!.inputs;
+	const inputs = id === undefined ? [] : loadSavedRecording(worlds, id)!.inputs;
 	const keeper = new Autosaver(worlds, () => ({ recording: { ...EMPTY, lesson, inputs }, desk: {} as UiState }), id);
 	const give = (input: Input): void => {
 		inputs.push(input);
@@ -33,7 +33,7 @@ function openTab(id?: string, lesson = '') {
 const stored = (lesson = ''): string[] =>
 	worlds
 		.of(lesson)
-		.map(({ id }) => keptRecording(worlds, id)!.inputs.map((input) => (input.type === 'key' ? input.data : '')))
+		.map(({ id }) => loadSavedRecording(worlds, id)!.inputs.map((input) => (input.type === 'key' ? input.data : '')))
 		.map((keys) => keys.join(''))
 		.sort();
 

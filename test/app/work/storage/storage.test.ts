@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { PageStorage } from '../../../../src/app/work/storage/storage.ts';
 import { packRecording } from '../../../../src/classroom/progress/pack.ts';
-import { keptRecording, unpackRecording } from '../../../../src/classroom/progress/unpack.ts';
+import { loadSavedRecording, unpackRecording } from '../../../../src/classroom/progress/unpack.ts';
 import { WorldStore, MAX_SANDBOXES } from '../../../../src/app/work/storage/world-store.ts';
 import { isProgress } from '../../../../src/classroom/progress/progress.ts';
 import { readRecording, type Recording } from '../../../../src/core/world/recording.ts';
@@ -60,7 +60,7 @@ describe('what an older version stored', () => {
 		expect(others).toEqual([]);
 		const whole = recorded('typed-by-hand');
 		expect(sandbox).toMatchObject({ lesson: '', machines: whole.cluster.machines.length, end: whole.end });
-		expect(keptRecording(worlds, sandbox!.id)).toEqual(whole);
+		expect(loadSavedRecording(worlds, sandbox!.id)).toEqual(whole);
 		expect(box.texts.has('swarmlab.sandbox')).toBe(false);
 		expect(box.texts.get('swarmlab.version')).toBe('2');
 		expect(box.texts.get('another page')).toBe('untouched');
@@ -87,7 +87,7 @@ describe('what an older version stored', () => {
 		const storage = new PageStorage(() => box);
 		const worlds = new WorldStore(storage);
 		expect(old.inputs).toHaveLength(306);
-		expect(keptRecording(worlds, worlds.of('')[0]!.id)).toEqual(old);
+		expect(loadSavedRecording(worlds, worlds.of('')[0]!.id)).toEqual(old);
 		expect(JSON.parse(storage.read('progress.deep-dive-build')!)).toMatchObject({ done: ['alone', 'init', 'list'] });
 		expect(storage.read('lesson')).toBe('"deep-dive-build"');
 	});
@@ -103,7 +103,7 @@ describe('what an older version stored', () => {
 		expect(box.texts.has('swarmlab.version')).toBe(false);
 		box.room = Infinity;
 		const later = new WorldStore(new PageStorage(() => box));
-		expect(keptRecording(later, later.of('')[0]!.id)).toEqual(recorded('typed-by-hand'));
+		expect(loadSavedRecording(later, later.of('')[0]!.id)).toEqual(recorded('typed-by-hand'));
 	});
 
 	it('may be damaged: the rest still counts', () => {

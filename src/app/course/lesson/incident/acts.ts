@@ -25,7 +25,7 @@ export async function tryAnother({ lessonNav, saving, lessons, notices, router, 
 	// `RECORDINGS` is always loaded if the incident has saved sessions, so it can be read synchronously.
 	const stored = saving.worlds
 		.of(lesson.id)
-		.flatMap(({ id }) => RECORDINGS.loaded?.keptRecording(saving.worlds, id)?.seed ?? []);
+		.flatMap(({ id }) => RECORDINGS.loaded?.loadSavedRecording(saving.worlds, id)?.seed ?? []);
 	const seed = seedOfOtherCause(lesson, anySeed(), [...stored.reverse(), ...openedSeeds(lesson.id), lesson.seed]);
 	await router.follow({ page: 'lesson', lesson: lesson.id, step: String(seed) });
 	if (!left || !saving.worlds.get(left.id)) return;

@@ -3,7 +3,7 @@ import { preferredLanguage, type Language } from '../../../../core/locale/langua
 import { OVERRIDES } from '../look.ts';
 import { languageAt, themeAt } from '../surroundings.ts';
 
-const WORDS = import.meta.glob<PostButtonTexts>('../../../../languages/*/post-buttons.ts', {
+const TEXTS = import.meta.glob<PostButtonTexts>('../../../../languages/*/post-buttons.ts', {
 	eager: true,
 	import: 'postButtons'
 });
@@ -11,7 +11,7 @@ const WORDS = import.meta.glob<PostButtonTexts>('../../../../languages/*/post-bu
 /** The language, theme and colours of everything that we add to a post. */
 export interface Appearance {
 	language: Language;
-	words: PostButtonTexts;
+	texts: PostButtonTexts;
 	theme: 'light' | 'dark';
 	/** The values of `--swarm-paper` and so on. */
 	properties: [name: string, value: string][];
@@ -31,7 +31,7 @@ export function appearanceOf(source: Element, text: Element): Appearance {
 	const style = getComputedStyle(source.shadowRoot ? source : text);
 	return {
 		language,
-		words: WORDS[`../../../../languages/${language}/post-buttons.ts`]!,
+		texts: TEXTS[`../../../../languages/${language}/post-buttons.ts`]!,
 		theme: theme === 'light' || theme === 'dark' ? theme : themeAt(text),
 		properties: OVERRIDES.map((name) => [`--swarm-${name}`, style.getPropertyValue(`--swarm-${name}`)])
 	};

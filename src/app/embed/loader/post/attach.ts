@@ -25,7 +25,7 @@ export function attach(bar: HTMLElement, block: Element): boolean {
 	if (awaitsHydration(block)) return false;
 	bar.remove();
 	const next = block.nextElementSibling;
-	const before = looksOf(block, next);
+	const before = styleFingerprint(block, next);
 	const places = [(): void => block.after(bar)];
 	if (!clips(block)) places.unshift(() => block.append(bar));
 	if (next?.matches('p,div,blockquote,pre,figure,ul,ol,h2,h3,h4') && !clips(next)) places.push(() => next.prepend(bar));
@@ -34,7 +34,7 @@ export function attach(bar: HTMLElement, block: Element): boolean {
 	// unchanged.
 	for (const place of places) {
 		place();
-		if (looksOf(block, next) === before) return true;
+		if (styleFingerprint(block, next) === before) return true;
 	}
 	places[0]!();
 	return true;
@@ -91,7 +91,7 @@ function awaitsHydration(block: Element): boolean {
  * Serialises the heights and main styles of a block and its next sibling, to detect whether inserting the bar changed
  * them.
  */
-function looksOf(block: Element, next: Element | null): string {
+function styleFingerprint(block: Element, next: Element | null): string {
 	return [block, block.querySelector('code'), next]
 		.map((element) => {
 			if (!element) return '';

@@ -4,7 +4,7 @@ import { applyAppearance, type Appearance } from './appearance.ts';
 import { attach, clips } from './attach.ts';
 import { measureGap } from './gap.ts';
 import { describeRun, fileOf, machinesOf, type Run } from './progress.ts';
-import { BAR_ROOM, overrideStyle } from './room.ts';
+import { BAR_SPACE, overrideStyle } from './room.ts';
 import { createWidget, icon, ICONS, setText } from './widget.ts';
 
 /** The part of `LivePost` that a button bar uses. */
@@ -12,8 +12,8 @@ export interface BarOwner {
 	readonly appearance: Appearance;
 	readonly machines: string[];
 	/** The bar of the block that was run last. */
-	readonly current: Bar | undefined;
-	press(bar: Bar): void;
+	readonly current: ButtonBar | undefined;
+	press(bar: ButtonBar): void;
 	enterPanel(): void;
 }
 
@@ -23,7 +23,7 @@ const LABEL = ['span', { class: 'label' }] as const;
  * The button bar of one code block. The bar survives when a framework or syntax highlighter replaces the block's
  * element.
  */
-export class Bar {
+export class ButtonBar {
 	block: PostBlock;
 	element: Element;
 	run: Run | undefined;
@@ -105,11 +105,11 @@ export class Bar {
 	}
 
 	/** Increases the block's bottom margin to fit a full-height bar. */
-	takeRoom(): void {
+	addGap(): void {
 		const { element } = this;
 		if (this.#spacing?.element === element) return;
 		this.#spacing?.override.cancel();
-		const marginBottom = `max(${BAR_ROOM}px, ${getComputedStyle(element).marginBottom})`;
+		const marginBottom = `max(${BAR_SPACE}px, ${getComputedStyle(element).marginBottom})`;
 		this.#spacing = { element, override: overrideStyle(element, { marginBottom }) };
 	}
 
@@ -125,7 +125,7 @@ export class Bar {
 	draw(): void {
 		const { host, box, find } = this.#widget;
 		const { appearance, current } = this.#owner;
-		const { words } = appearance;
+		const { texts: words } = appearance;
 		const { actions, isRepeat } = this;
 		const file = fileOf(actions);
 		const where = words.list(machinesOf(actions));
@@ -152,7 +152,7 @@ export class Bar {
 	#drawMachines(): void {
 		const { machines, appearance } = this.#owner;
 		const select = this.#widget.find<HTMLSelectElement>('select');
-		const own = appearance.words.list(machinesOf(this.block.actions));
+		const own = appearance.texts.list(machinesOf(this.block.actions));
 		const names = machines.includes(own) ? machines : [own, ...machines];
 		const options = names.map((name) => new Option(name, name === own ? '' : name));
 		// Only replace the options if they changed, because replacing them closes an open dropdown.
@@ -160,7 +160,7 @@ export class Bar {
 			select.replaceChildren(...options);
 			select.value = this.#choice;
 		}
-		select.title = select.ariaLabel = appearance.words.choose;
+		select.title = select.ariaLabel = appearance.texts.choose;
 		select.parentElement!.hidden = names.length < 2;
 	}
 
@@ -191,7 +191,7 @@ export class Bar {
 	/** Asks whether to run the earlier blocks first. `onAnswer` isn't called if the reader dismisses the popover. */
 	offer(count: number, onAnswer: (runsEarlier: boolean) => void): void {
 		const { find } = this.#widget;
-		const { words } = this.#owner.appearance;
+		const { texts: words } = this.#owner.appearance;
 		const offer = find('.offer');
 		setText(find('#question'), words.offer(count));
 		setText(find('.earlier'), words.runEarlier(count));

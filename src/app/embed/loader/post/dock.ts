@@ -1,8 +1,8 @@
 import { site } from '../load.ts';
 import { applyAppearance, type Appearance } from './appearance.ts';
-import type { Bar } from './bar.ts';
+import type { ButtonBar } from './bar.ts';
 import type { PanelLab } from './panel-lab.ts';
-import { isInView, keepInPlace, raiseAbove, Room, type Placement } from './room.ts';
+import { isInView, keepInPlace, raiseAbove, DockSpace, type DockPlacement } from './room.ts';
 import { createWidget, icon, setText } from './widget.ts';
 
 /** The part of `LivePost` that the dock uses. */
@@ -10,7 +10,7 @@ export interface DockOwner {
 	readonly appearance: Appearance;
 	/** The element that holds the post's text. */
 	readonly text: Element;
-	readonly current: Bar | undefined;
+	readonly current: ButtonBar | undefined;
 	readonly lab: PanelLab | undefined;
 	placeBars(): void;
 }
@@ -31,9 +31,9 @@ export class Dock {
 		['div', { class: 'announcement', role: 'status' }],
 		['div', { class: 'spacer' }]
 	);
-	readonly #room = new Room(this.#widget.find('.spacer'));
+	readonly #room = new DockSpace(this.#widget.find('.spacer'));
 	/** The dock's position and size, or undefined while it's collapsed. */
-	#placement: Placement | undefined;
+	#placement: DockPlacement | undefined;
 	/** The window size and the text's height at the last layout. */
 	#fitted = { width: 0, height: 0, text: 0 };
 	/**
@@ -55,7 +55,7 @@ export class Dock {
 	draw(): void {
 		const { host, box, find } = this.#widget;
 		const { appearance, lab, current } = this.#owner;
-		const { words } = appearance;
+		const { texts: words } = appearance;
 		const isOpen = !!this.#placement;
 		applyAppearance(box, appearance);
 		host.toggleAttribute('data-open', isOpen);

@@ -38,13 +38,13 @@ export function measureGap(element: Element): Gap | undefined {
 		const edge = Math.min(bottom, block.bottom);
 		top = Math.max(top, isOverlay ? Math.min(edge, floor - HEIGHT.comfortable) : edge);
 	}
-	const room = floor - top;
+	const space = floor - top;
 	const height = Math.floor(
-		Math.max(HEIGHT.least, Math.min(room, HEIGHT.comfortable), Math.min(room - 4, HEIGHT.most))
+		Math.max(HEIGHT.least, Math.min(space, HEIGHT.comfortable), Math.min(space - 4, HEIGHT.most))
 	);
-	const isTight = room < HEIGHT.least - ABOVE_LETTERS;
+	const isTight = space < HEIGHT.least - ABOVE_LETTERS;
 	// Place the bar just below the block if it fits, and otherwise centre it in the gap.
-	const y = Math.min(block.bottom + 4, isTight ? floor - height : top + Math.max(0, room - height) / 2);
+	const y = Math.min(block.bottom + 4, isTight ? floor - height : top + Math.max(0, space - height) / 2);
 	const left = Math.max(block.left, 0) + INDENT;
 	const right = Math.min(block.right, document.documentElement.clientWidth) - INDENT;
 	const radii = [element, code].map((box) => getComputedStyle(box).borderRadius);

@@ -2,7 +2,7 @@
 import type { Call, News } from '../../protocol.ts';
 import { load } from '../load.ts';
 
-export type Send = (type: Call['type'], given: object) => Promise<unknown>;
+export type Send = (type: Call['type'], args: object) => Promise<unknown>;
 
 /** The exports that embed-post.js sets on its <script> element. `posts` is undefined if the script failed to load. */
 export interface PostScript {

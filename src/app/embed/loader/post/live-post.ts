@@ -1,7 +1,7 @@
 import type { ActionResult } from '../../../../post/post-types.ts';
 import type { News } from '../../protocol.ts';
 import { appearanceOf, type Appearance } from './appearance.ts';
-import { Bar, type BarOwner } from './bar.ts';
+import { ButtonBar, type BarOwner } from './bar.ts';
 import { Dock, type DockOwner } from './dock.ts';
 import type { FoundPost } from './find-post.ts';
 import { isShown } from './gap.ts';
@@ -12,15 +12,15 @@ import type { Run } from './progress.ts';
 /** The state of an interactive blog post: its button bars, its dock, and the blocks that have run. */
 export class LivePost implements BarOwner, DockOwner {
 	appearance!: Appearance;
-	current: Bar | undefined;
+	current: ButtonBar | undefined;
 	lab: PanelLab | undefined;
 	#found!: FoundPost;
 	#dock: Dock | undefined;
 	/** The bars by their blocks' keys, in the post's order. */
-	#bars = new Map<string, Bar>();
+	#bars = new Map<string, ButtonBar>();
 	/** The unfinished runs. The first is currently playing. */
 	#queue: Run[] = [];
-	readonly #setUp = new Set<Bar>();
+	readonly #setUp = new Set<ButtonBar>();
 	#hasDeclinedOffer = false;
 	#layoutRequest = 0;
 	readonly #path = location.pathname;
@@ -56,7 +56,7 @@ export class LivePost implements BarOwner, DockOwner {
 		this.#sizes.disconnect();
 		this.#sizes.observe(found.text);
 		for (const { key, block, element } of found.blocks) {
-			this.#bars.set(key, Object.assign(old.get(key) ?? new Bar(this, block, element), { block, element }));
+			this.#bars.set(key, Object.assign(old.get(key) ?? new ButtonBar(this, block, element), { block, element }));
 			this.#sizes.observe(element);
 			old.delete(key);
 		}
@@ -91,7 +91,7 @@ export class LivePost implements BarOwner, DockOwner {
 		const bars = [...this.#bars.values()].filter((bar) => bar.element.isConnected);
 		const attached = bars.filter((bar) => bar.attach());
 		// Only add margins after the reader has started the lab, to avoid a layout shift on page load.
-		if (this.lab) for (const bar of attached) bar.takeRoom();
+		if (this.lab) for (const bar of attached) bar.addGap();
 		for (const move of attached.map((bar) => bar.measure())) move();
 		if (attached.length < bars.length) setTimeout(() => this.requestLayout(), 200);
 	}
@@ -112,11 +112,11 @@ export class LivePost implements BarOwner, DockOwner {
 		return this.lab;
 	}
 
-	press(bar: Bar): void {
+	press(bar: ButtonBar): void {
 		const bars = [...this.#bars.values()];
-		const hasRun = ({ run }: Bar): boolean => !!run && run.outcome !== 'lost';
+		const hasRun = ({ run }: ButtonBar): boolean => !!run && run.outcome !== 'lost';
 		// Skip blocks in inactive tabs, which are alternatives. Blocks in a closed <details> still count as steps.
-		const isStep = ({ element }: Bar): boolean => isShown(element.closest('details:not([open])') ?? element);
+		const isStep = ({ element }: ButtonBar): boolean => isShown(element.closest('details:not([open])') ?? element);
 		const earlier = bars.slice(0, bars.indexOf(bar)).filter((other) => !hasRun(other) && isStep(other));
 		if (earlier.length === 0 || hasRun(bar) || this.#hasDeclinedOffer) return this.#play([], bar);
 		bar.offer(earlier.length, (runsEarlier) => {
@@ -140,7 +140,7 @@ export class LivePost implements BarOwner, DockOwner {
 		this.#notices.remove();
 	}
 
-	#play(earlier: Bar[], bar: Bar): void {
+	#play(earlier: ButtonBar[], bar: ButtonBar): void {
 		this.current = bar;
 		const lab = this.start();
 		if (!lab) return void (this.current = undefined);
@@ -151,7 +151,7 @@ export class LivePost implements BarOwner, DockOwner {
 		this.#dock!.announce(bar.status);
 	}
 
-	async #run(lab: PanelLab, bar: Bar, isHurried: boolean): Promise<void> {
+	async #run(lab: PanelLab, bar: ButtonBar, isHurried: boolean): Promise<void> {
 		const run: Run = { actions: bar.actions, outcome: 'waiting' };
 		// The first block's setup applies to the whole post, so run it even if the reader skips that block.
 		const [first = bar] = this.#bars.values();

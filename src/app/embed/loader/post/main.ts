@@ -65,10 +65,10 @@ function emit(news: News): void {
 		});
 	},
 	start: () => void parsed.then(() => post?.start()),
-	async send(type, given) {
+	async send(type, args) {
 		await parsed;
 		const lab = post?.start();
 		if (!lab) throw new Error("This post's lab can't start.");
-		return lab.send(type, given);
+		return lab.send(type, args);
 	}
 };

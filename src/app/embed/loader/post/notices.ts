@@ -21,7 +21,7 @@ export class Notices {
 
 	draw({ source, blocks, problems, unmatchedSelector }: FoundPost, appearance: Appearance): void {
 		const { host, box, find } = this.#widget;
-		const { words, language } = appearance;
+		const { texts: words, language } = appearance;
 		const hints = HINTS[`../../../../languages/${language}/post-hints.ts`]!;
 		// Only warn about a post without commands if the source is a <swarm-lab> (which has a shadow root). A <script> may
 		// be included on every page of a site.

@@ -11,7 +11,7 @@ const OPTIONS = ['panels', 'isolation', 'controls', 'nodes'];
  * How long to wait for `ready` after the iframe's load event. A timeout is needed because browsers don't report iframe
  * load errors.
  */
-const SILENCE_MS = 30_000;
+const READY_TIMEOUT_MS = 30_000;
 const NO_BORDER = sheetOf('.box{border:0;border-radius:0}');
 
 /** Wraps the dock's `<swarm-lab>` element and tracks its loading state. */
@@ -49,7 +49,7 @@ export class PanelLab {
 		}
 		const root = this.element.shadowRoot!;
 		root.adoptedStyleSheets = [...root.adoptedStyleSheets, NO_BORDER];
-		root.addEventListener('load', () => setTimeout(() => this.#fail('cannotLoad'), SILENCE_MS), true);
+		root.addEventListener('load', () => setTimeout(() => this.#fail('cannotLoad'), READY_TIMEOUT_MS), true);
 		document.addEventListener(
 			'securitypolicyviolation',
 			({ effectiveDirective, blockedURI, disposition }) => {
@@ -68,10 +68,10 @@ export class PanelLab {
 		return this.state === 'cannotLoad' || this.state === 'blocked';
 	}
 
-	readonly send: Send = (type, given) =>
+	readonly send: Send = (type, args) =>
 		new Promise((resolve, reject) => {
 			const call = (): void =>
-				void this.#link.send!(type, given)
+				void this.#link.send!(type, args)
 					.then(resolve, reject)
 					.finally(() => this.#pending.delete(reject));
 			this.#pending.add(reject);
@@ -79,7 +79,7 @@ export class PanelLab {
 			else this.#queued.push(call);
 		});
 
-	follow({ language, theme, words }: Appearance): void {
+	follow({ language, theme, texts: words }: Appearance): void {
 		if (this.element.lang !== language) this.element.lang = language;
 		this.element.setAttribute('theme', theme);
 		if (this.frame) this.frame.title = words.panel;

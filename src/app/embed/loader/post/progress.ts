@@ -18,21 +18,21 @@ export const machinesOf = (actions: readonly PostAction[]): string[] => [
 export const fileOf = (actions: readonly PostAction[]): string | undefined =>
 	actions.every((action) => action.type === 'file') ? actions[0]?.name : undefined;
 
-export function describeRun(run: Run | undefined, mayFail: boolean, words: PostButtonTexts): [RunState, string] {
+export function describeRun(run: Run | undefined, mayFail: boolean, texts: PostButtonTexts): [RunState, string] {
 	if (!run) return ['idle', ''];
 	const { actions, outcome } = run;
-	const where = (some: PostAction[]): string => words.list(machinesOf(some));
-	if (outcome === 'waiting') return ['waiting', words.waiting];
-	if (outcome === 'running') return ['running', words.running(where(actions))];
-	if (outcome === 'lost') return ['failed', words.notRun];
+	const where = (some: PostAction[]): string => texts.list(machinesOf(some));
+	if (outcome === 'waiting') return ['waiting', texts.waiting];
+	if (outcome === 'running') return ['running', texts.running(where(actions))];
+	if (outcome === 'lost') return ['failed', texts.notRun];
 	const failed = actions.filter((_, i) => outcome[i]?.status === 'failed');
 	const stopped = actions.filter((_, i) => outcome[i]?.status === 'stopped');
 	if (failed.length > 0) {
-		if (mayFail) return ['failed', words.failedAsExpected(where(failed))];
-		if (failed.length === actions.length) return ['failed', words.failed(where(failed))];
-		return ['failed', words.partlyFailed(failed.length, actions.length, where(failed))];
+		if (mayFail) return ['failed', texts.failedAsExpected(where(failed))];
+		if (failed.length === actions.length) return ['failed', texts.failed(where(failed))];
+		return ['failed', texts.partlyFailed(failed.length, actions.length, where(failed))];
 	}
-	if (stopped.length > 0) return ['stopped', words.stopped(where(stopped))];
+	if (stopped.length > 0) return ['stopped', texts.stopped(where(stopped))];
 	const file = fileOf(actions);
-	return ['done', file ? words.saved(file) : words.ran(where(actions))];
+	return ['done', file ? texts.saved(file) : texts.ran(where(actions))];
 }

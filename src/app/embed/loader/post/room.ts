@@ -7,9 +7,9 @@ import { sheetOf } from './widget.ts';
 const SIDE = { window: 960, text: 460, least: 400, most: 600, share: 0.36 };
 const SHEET = { least: 200, most: 480, share: 0.52 };
 /** The height that a button bar needs below its code block, in pixels. */
-export const BAR_ROOM = 44;
+export const BAR_SPACE = 44;
 
-export interface Placement {
+export interface DockPlacement {
 	mode: 'side' | 'sheet';
 	/** The dock's width at the side, or its height as a sheet. */
 	size: number;
@@ -19,7 +19,7 @@ export interface Placement {
  * Reserves space for the dock in the host page. Avoids changing DOM attributes, because the page's framework manages
  * them.
  */
-export class Room {
+export class DockSpace {
 	readonly #rules = sheetOf('');
 	readonly #spacer: HTMLElement;
 	#overrides: Animation[] = [];
@@ -30,7 +30,7 @@ export class Room {
 	}
 
 	/** @param text the element that holds the post's text */
-	make(text: Element): Placement {
+	make(text: Element): DockPlacement {
 		this.release();
 		return this.#makeBeside(text) ?? this.#makeBelow(text);
 	}
@@ -45,7 +45,7 @@ export class Room {
 	 * Tries to fit the dock beside the text, or returns undefined. The page's media queries don't account for the dock,
 	 * so we have to apply the layout and measure it.
 	 */
-	#makeBeside(text: Element): Placement | undefined {
+	#makeBeside(text: Element): DockPlacement | undefined {
 		const width = document.documentElement.clientWidth;
 		if (width < SIDE.window) return undefined;
 		const needed = Math.min(SIDE.text, text.getBoundingClientRect().width);
@@ -75,15 +75,15 @@ export class Room {
 		return undefined;
 	}
 
-	#makeBelow(text: Element): Placement {
+	#makeBelow(text: Element): DockPlacement {
 		const size = shareOf(innerHeight, SHEET);
 		const scroller = scrollerOf(text);
-		this.#styleRoot(`scroll-padding-bottom:${size + BAR_ROOM}px!important`);
+		this.#styleRoot(`scroll-padding-bottom:${size + BAR_SPACE}px!important`);
 		if (scroller === document.scrollingElement) {
 			// Use a spacer, because padding doesn't extend pages whose <html> and <body> have `height: 100%`.
-			Object.assign(this.#spacer.style, { top: `${scroller.scrollHeight}px`, height: `${size + BAR_ROOM}px` });
+			Object.assign(this.#spacer.style, { top: `${scroller.scrollHeight}px`, height: `${size + BAR_SPACE}px` });
 			this.#spacer.hidden = false;
-		} else this.#override(text, { paddingBottom: `${size + BAR_ROOM}px` });
+		} else this.#override(text, { paddingBottom: `${size + BAR_SPACE}px` });
 		return { mode: 'sheet', size };
 	}
 
@@ -113,7 +113,7 @@ export function keepInPlace(element: Element, change: () => void): void {
 
 /** Scrolls until a block and its button bar are above a bottom sheet of the given height. */
 export function raiseAbove(block: Element, height: number): void {
-	const top = block.getBoundingClientRect().bottom + BAR_ROOM - (innerHeight - height);
+	const top = block.getBoundingClientRect().bottom + BAR_SPACE - (innerHeight - height);
 	if (top > 0) scrollerOf(block).scrollBy({ top, behavior: 'instant' });
 }
 

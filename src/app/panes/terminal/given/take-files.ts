@@ -1,5 +1,5 @@
-import { GIVEN_FILES } from '../../file-import/parts.ts';
-import { dropped, pickFiles, type Given } from '../../file-import/pick-files.ts';
+import { FILE_IMPORT } from '../../file-import/parts.ts';
+import { droppedFiles, pickFiles, type PickedFiles } from '../../file-import/pick-files.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 import type { AppState } from '../../../page/state/app-state.svelte.ts';
 
@@ -8,7 +8,7 @@ import type { AppState } from '../../../page/state/app-state.svelte.ts';
  * machine.
  * @returns a function that removes the listeners
  */
-export function takeDroppedFiles(pane: HTMLElement, session: Session, app: AppState): () => void {
+export function acceptDroppedFiles(pane: HTMLElement, session: Session, app: AppState): () => void {
 	const stop = new AbortController();
 	let under: HTMLElement | undefined;
 	const markUnder = (place?: HTMLElement): void => {
@@ -19,13 +19,13 @@ export function takeDroppedFiles(pane: HTMLElement, session: Session, app: AppSt
 		place.style.outline = '2px dashed var(--focus)';
 		place.style.outlineOffset = '-4px';
 	};
-	const on = (type: 'dragover' | 'dragleave' | 'drop', act: (event: DragEvent, place: HTMLElement) => void): void =>
+	const on = (type: 'dragover' | 'dragleave' | 'drop', handle: (event: DragEvent, place: HTMLElement) => void): void =>
 		pane.addEventListener(
 			type,
 			(event) => {
 				const place = (event.target as Element).closest<HTMLElement>('[data-terminal]');
 				if (!place || !event.dataTransfer?.types.includes('Files')) return markUnder();
-				act(event, place);
+				handle(event, place);
 			},
 			{ signal: stop.signal }
 		);
@@ -41,7 +41,7 @@ export function takeDroppedFiles(pane: HTMLElement, session: Session, app: AppSt
 	on('drop', (event, place) => {
 		event.preventDefault();
 		markUnder();
-		void give(session, app, place.dataset['terminal']!, dropped(event.dataTransfer!));
+		void importAndNotify(session, app, place.dataset['terminal']!, droppedFiles(event.dataTransfer!));
 	});
 	return () => stop.abort();
 }
@@ -49,12 +49,12 @@ export function takeDroppedFiles(pane: HTMLElement, session: Session, app: AppSt
 /** Opens the file picker, and imports the chosen files to the active machine. */
 export function chooseFiles(session: Session, app: AppState): void {
 	const machine = session.terminals.shown;
-	void pickFiles().then((files) => give(session, app, machine, files));
+	void pickFiles().then((files) => importAndNotify(session, app, machine, files));
 }
 
-async function give(session: Session, app: AppState, machine: string, files: Given): Promise<void> {
+async function importAndNotify(session: Session, app: AppState, machine: string, files: PickedFiles): Promise<void> {
 	if (files.length === 0) return;
-	const { giveFiles } = await GIVEN_FILES.request();
+	const { importFiles: giveFiles } = await FILE_IMPORT.request();
 	app.notices.note = await giveFiles(session, machine, files, app.settings.t.givenFiles);
 	if (!app.settings.touch) session.terminals.screens.focus(machine);
 }

@@ -9,7 +9,7 @@ const root: HTMLElement & {
 	decide?: () => void;
 } = document.documentElement;
 
-function takeKeys(): void {
+function attachEarlyTerminals(): void {
 	if (root.dataset['opens'] !== 'first' || 'kept' in root.dataset) return;
 	for (const screen of document.querySelectorAll<EarlyScreen>('.first-screen')) {
 		// Skip hidden screens: each language has its own, and some layouts hide them all.
@@ -35,10 +35,10 @@ async function showLesson(requested: Promise<Response>): Promise<void> {
 	if (root.dataset['opens'] !== 'first') return;
 	document.head.append(...page.head.querySelectorAll('style'));
 	app.replaceChildren(...page.getElementById('app')!.children);
-	takeKeys();
+	attachEarlyTerminals();
 }
 
-takeKeys();
+attachEarlyTerminals();
 // The first step has been laid out, so start loading the app's scripts.
 const scripts = document.querySelector<HTMLTemplateElement>('template#scripts');
 if (scripts) document.head.append(document.importNode(scripts.content, true));

@@ -3,15 +3,15 @@ import { keySequence } from './key-sequence.ts';
 import { TypedLine } from './typed-line.ts';
 
 /** A keystroke or paste, encoded as xterm.js would send it. */
-export interface Typed {
+export interface TypedInput {
 	text: string;
 	/** The original clipboard text, if this is a paste. */
 	pasted?: string;
 }
 
 /** The live terminal that takes over from an `EarlyTerminal`. */
-export interface Successor {
-	take(typed: Typed): void;
+export interface HandoverTarget {
+	take(typed: TypedInput): void;
 	focus(): void;
 }
 
@@ -23,10 +23,10 @@ export class EarlyTerminal {
 	private readonly input = document.createElement('textarea');
 	private readonly line = new TypedLine();
 	private readonly leave = new LeaveKeys();
-	private typed: Typed[] = [];
-	private successor: Successor | undefined;
+	private typed: TypedInput[] = [];
+	private successor: HandoverTarget | undefined;
 	/** True between a keydown and its input event, and during IME composition. */
-	private isHalfTyped = false;
+	private isInputPending = false;
 	private isOver = false;
 
 	/**
@@ -47,11 +47,11 @@ export class EarlyTerminal {
 		input.spellcheck = false;
 		input.style.resize = 'none';
 		input.addEventListener('keydown', (event) => this.press(event));
-		input.addEventListener('keyup', () => this.textCame());
+		input.addEventListener('keyup', () => this.finishInput());
 		input.addEventListener('input', (event) => {
 			if (!event.isComposing) this.takeText();
 		});
-		input.addEventListener('compositionstart', () => (this.isHalfTyped = true));
+		input.addEventListener('compositionstart', () => (this.isInputPending = true));
 		input.addEventListener('compositionend', () => this.takeText());
 		input.addEventListener('paste', (event) => this.paste(event));
 		input.addEventListener('focus', () => this.followCursor());
@@ -74,28 +74,28 @@ export class EarlyTerminal {
 	}
 
 	/** Sends buffered and future input to the live terminal, and moves the focus there if the placeholder has it. */
-	handOver(successor: Successor): void {
+	handOver(successor: HandoverTarget): void {
 		this.successor = successor;
 		for (const typed of this.typed.splice(0)) successor.take(typed);
-		this.leaveFocus();
+		this.transferFocus();
 	}
 
 	/** Removes the placeholder. Call this once the live terminal shows the same text. */
 	end(): void {
 		this.isOver = true;
-		this.leaveFocus();
+		this.transferFocus();
 	}
 
 	/** Moves the focus to the live terminal, except during a keystroke or IME composition, whose text would be lost. */
-	private leaveFocus(): void {
-		if (!this.successor || this.isHalfTyped) return;
+	private transferFocus(): void {
+		if (!this.successor || this.isInputPending) return;
 		if (document.activeElement === this.input) this.successor.focus();
 		if (this.isOver) this.remove();
 	}
 
 	private press(event: KeyboardEvent): void {
 		if (event.isComposing || event.keyCode === 229) {
-			this.isHalfTyped = true;
+			this.isInputPending = true;
 			return;
 		}
 		const { pass, first } = this.leave.press(event.key);
@@ -103,25 +103,25 @@ export class EarlyTerminal {
 		if (!pass) return;
 		const text = keySequence(event);
 		if (text === undefined) {
-			this.isHalfTyped = event.key.length === 1 || event.key === 'Dead';
+			this.isInputPending = event.key.length === 1 || event.key === 'Dead';
 			return;
 		}
 		event.preventDefault();
 		this.take({ text });
-		this.leaveFocus();
+		this.transferFocus();
 	}
 
 	private takeText(): void {
 		const text = this.input.value;
 		this.input.value = '';
 		if (text) this.take({ text });
-		this.textCame();
+		this.finishInput();
 	}
 
-	private textCame(): void {
+	private finishInput(): void {
 		if (this.input.value !== '') return;
-		this.isHalfTyped = false;
-		this.leaveFocus();
+		this.isInputPending = false;
+		this.transferFocus();
 	}
 
 	private paste(event: ClipboardEvent): void {
@@ -132,7 +132,7 @@ export class EarlyTerminal {
 		this.take({ text: this.line.isRunning ? text : `\x1b[200~${text}\x1b[201~`, pasted });
 	}
 
-	private take(typed: Typed): void {
+	private take(typed: TypedInput): void {
 		this.line.take(typed);
 		this.draw();
 		this.followCursor();

@@ -7,7 +7,7 @@ export interface EarlyScreen extends HTMLElement {
 }
 
 /** Maximum time to wait for the live terminal to echo the typed text before the placeholder is removed. */
-const LIMIT_MS = 500;
+const ECHO_TIMEOUT_MS = 500;
 
 function findEarly(): EarlyTerminal | undefined {
 	// A lesson page has one screen per language, but only the visible screen has an `EarlyTerminal`.
@@ -69,15 +69,15 @@ export function takeOver(machine: string, screens: Screens): void {
 	const end = (): void => {
 		clearTimeout(timer);
 		cancelAnimationFrame(frame);
-		stopLooking();
+		unsubscribe();
 		early.end();
 	};
-	const look = (): void => {
+	const check = (): void => {
 		// Ignore newlines, because the live terminal wraps long lines.
 		if (screens.text(machine).replaceAll('\n', '').startsWith(early.firstLine)) end();
 	};
-	const timer = setTimeout(end, LIMIT_MS);
-	const stopLooking = screens.onDrawn(machine, look);
+	const timer = setTimeout(end, ECHO_TIMEOUT_MS);
+	const unsubscribe = screens.onDrawn(machine, check);
 	// Also check once now, in case the text has already been rendered.
-	const frame = requestAnimationFrame(look);
+	const frame = requestAnimationFrame(check);
 }

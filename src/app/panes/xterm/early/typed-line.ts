@@ -1,4 +1,4 @@
-import type { Typed } from './early-terminal.ts';
+import type { TypedInput } from './early-terminal.ts';
 
 /**
  * A minimal line editor for the placeholder terminal. It stops updating after a key that it can't emulate, such as Tab.
@@ -26,7 +26,7 @@ export class TypedLine {
 		return this.isRunning ? this.above.slice(0, this.above.indexOf('\n')) : this.before + this.after;
 	}
 
-	take({ text, pasted }: Typed): void {
+	take({ text, pasted }: TypedInput): void {
 		if (!this.isKnown) return;
 		if (pasted !== undefined || !/[\0-\x1f\x7f]/.test(text)) {
 			this.before += pasted ?? text;
