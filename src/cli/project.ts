@@ -1,4 +1,4 @@
 import { existsSync } from 'node:fs';
 
-/** Whether this runs in a clone of the project, and not in the installed package. */
+/** True in a clone of the repository, and false in the installed package. */
 export const isInProject = existsSync(new URL('../../test/harness', import.meta.url));

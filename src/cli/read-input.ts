@@ -11,12 +11,15 @@ const REASONS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Reads a text file that the user named, or standard input (0), in any form that editors save it in.
+ * Reads a text file, or standard input if `file` is 0. Detects the encoding, and normalises line endings.
  * @throws InputError
  */
 export const readInput = (file: string | 0): string => readWithBytes(file).text;
 
-/** For a file that's written back later. @throws InputError */
+/**
+ * Like `readInput`, but also returns the raw bytes, so that the file can be written back in the same encoding.
+ * @throws InputError
+ */
 export function readWithBytes(file: string | 0): { text: string; bytes: Uint8Array } {
 	const name = file === 0 ? 'standard input' : file;
 	try {
@@ -29,13 +32,13 @@ export function readWithBytes(file: string | 0): { text: string; bytes: Uint8Arr
 	}
 }
 
-/** Says why the system has refused. */
+/** Converts a file system error to a readable InputError. */
 export function fileError(verb: 'read' | 'write', name: string, error: unknown): InputError {
 	const { code = '', message } = error as NodeJS.ErrnoException;
 	return new InputError(`can't ${verb} ${name}: ${REASONS[code] ?? message}`);
 }
 
-/** A pipe or a device has no size to ask for. */
+/** Reads a file up to the size limit. The size can't be checked first, because pipes and devices have none. */
 function bytesOf(file: string | 0, name: string): Uint8Array {
 	const bytes = Buffer.allocUnsafe(MOST_MEGABYTES * 1e6 + 1);
 	const descriptor = file === 0 ? 0 : openSync(file, 'r');

@@ -1,4 +1,4 @@
-// Plays a post from top to bottom, as a reader would who presses every button.
+// Runs every code block of a blog post in order, like a reader who presses every Run button.
 import { playNow } from '../../core/lesson/run/player.ts';
 import { takeSnapshot } from '../../core/lesson/snapshot/snapshot.ts';
 import type { ServiceSummary } from '../../core/trace-events.ts';
@@ -26,14 +26,14 @@ export interface CheckedBlock extends Pick<PostBlock, 'part' | 'mayFail'> {
 }
 
 export interface CheckedPost {
-	/** `wanted` is an address of the post that the machine can't have. */
+	/** The simulated machines. `wanted` is set if a machine couldn't get the address that the post uses. */
 	machines: { name: string; address: string; wanted?: string }[];
 	blocks: CheckedBlock[];
 	nodes: { name: string; role: string; state: string; availability: string }[];
 	services: { name: string; image: string; running: number; desired: number }[];
 }
 
-/** Virtual ms after the last block. A container that keeps crashing has done so twice by then. */
+/** Virtual ms to wait after the last block. That's long enough for a crash-looping container to crash twice. */
 const AFTERWARDS_MS = 25_000;
 
 export function checkPost(plan: PostPlan): CheckedPost {
@@ -91,20 +91,26 @@ export function checkPost(plan: PostPlan): CheckedPost {
 
 const servicesOf = (view: ClusterView): ServiceSummary[] => [...(view.bestStore()?.services.values() ?? [])];
 
-/** Why a service's tasks aren't running, in Docker's words if it has any. */
+/**
+ * Returns the reason why a service's tasks aren't running, or undefined if they're fine. Prefers Docker's own error
+ * message.
+ */
 function errorOf(view: ClusterView, service: ServiceSummary): string | undefined {
 	const trouble = diagnoseService(view, service);
 	if (trouble && 'error' in trouble) return trouble.error;
 	if (trouble) return 'image' in trouble ? `No such image: ${trouble.image}` : 'its containers keep exiting';
 	const tasks = [...view.bestStore()!.tasks.values()].filter(({ serviceId }) => serviceId === service.id);
 	if (service.mode === 'global' && tasks.length === 0) return 'no node is suitable for it';
-	// Tasks that aren't restarted, or never become healthy, aren't trouble that a command would wait for.
+	// Also catch tasks that aren't restarted or never become healthy, which the check above misses.
 	if (tasks.some(({ state }) => ['running', 'complete', 'shutdown'].includes(state))) return undefined;
 	const last = tasks.findLast(({ err }) => err !== '') ?? tasks.at(-1);
 	return last && (last.err || `its tasks are still in the state "${last.state}"`);
 }
 
-/** Remembers which block has deployed each service, because `docker stack deploy` succeeds even if nothing can start. */
+/**
+ * Tracks which block deployed each service, so that later failures can be attributed to it. `docker stack deploy`
+ * succeeds even if no task can start.
+ */
 class Deployments {
 	private readonly services = new Map<
 		string,
@@ -117,7 +123,8 @@ class Deployments {
 		for (const service of servicesOf(this.view)) {
 			const known = this.services.get(service.id);
 			const error = errorOf(this.view, service);
-			// Later commands, such as a drain, may stop a service on purpose. Only a new version has to start again.
+			// A service only has to start once per spec version, because later commands such as a drain may stop it on
+			// purpose.
 			const isSame = known && (!known.hasRun || known.service.specVersion === service.specVersion);
 			const isRunning = [...this.view.bestStore()!.tasks.values()].some(
 				(task) => task.serviceId === service.id && task.state === 'running'

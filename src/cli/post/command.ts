@@ -11,8 +11,8 @@ export const POST_OPTIONS: readonly OptionRow[] = [
 const MOST_CHARACTERS = 5_000_000;
 
 /**
- * `swarmlab post check`: plays each post on a cluster of its own.
- * @returns 1 if a post has a problem, and 2 if a file can't be read
+ * Runs `swarmlab post check`, which runs each post on a fresh simulated cluster.
+ * @returns 2 if a file can't be read, 1 if a post has a problem, otherwise 0
  */
 export function postCommand(argv: readonly string[]): number {
 	const options = parseOptions(argv, POST_OPTIONS);

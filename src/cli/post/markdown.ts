@@ -1,14 +1,15 @@
-// Renders a post's source roughly as its generator would, so that Markdown and built pages have the same reader.
+// Renders a post's Markdown roughly as a site generator would, so that one HTML reader handles both sources and built
+// pages.
 import MarkdownIt, { type StateBlock } from 'markdown-it';
 
-/** The attribute that says where in the file a code block's text or a hint begins. */
+/** HTML attribute that holds the source line number of a code block or hint. */
 export const SOURCE_LINE = 'data-source-line';
 
-/** Characters after a fence that are searched for a title. */
+/** Maximum length of a fence's info string that is parsed. */
 const LONGEST_INFO = 500;
 const FRONT_MATTER = /^(---|\+\+\+)[ \t]*\n[^]*?\n\1[ \t]*(?=\n|$)/;
 const FENCE = /^[ \t>]*(?:(?:[-*+]|\d+[.)]) +)?(`{3,}(?![^`]*`)|~{3,})(.*)$/;
-/** Longer than any fence that a template's block may show. */
+/** Fence for code blocks converted from template tags. It's long, so that fences inside the block don't close it. */
 const OWN_FENCE = '~~~~~~~~';
 
 export function markdownToHtml(source: string, isMdx: boolean): string {
@@ -42,7 +43,10 @@ export function withSourceLines(html: string, firstLine: number): string {
 		.join('\n');
 }
 
-/** Reads what follows a fence: `yaml title="a.yml"`, `yaml [a.yml]`, `yaml:a.yml`, `yaml a.yml`, `sh{1,3}` or `{.sh}`. */
+/**
+ * Parses a fence's info string, such as `yaml title="a.yml"`, `yaml [a.yml]`, `yaml:a.yml`, `yaml a.yml`, `sh{1,3}` or
+ * `{.sh}`.
+ */
 function readInfo(info: string): Record<'language' | 'title' | 'hint', string | undefined> {
 	const valueOf = (names: string): string | undefined =>
 		new RegExp(`\\b(?:${names})=(?:"([^"]*)"|'([^']*)'|([^\\s,}]+))`).exec(info)?.slice(1).join('');
@@ -54,7 +58,7 @@ function readInfo(info: string): Record<'language' | 'title' | 'hint', string | 
 	};
 }
 
-/** Replaces the tags of Liquid, Hexo, Hugo, MkDocs and MDX with plain Markdown. Each line stays where it is. */
+/** Converts Liquid, Hexo, Hugo, MkDocs and MDX tags to plain Markdown, preserving line numbers. */
 function withoutTemplates(source: string): string {
 	let fence: string | undefined;
 	let commentEnd: RegExp | undefined;
@@ -89,14 +93,17 @@ function asMarkdown(line: string): string {
 	const language = /\blang(?:uage)?[:=]"?([\w+-]+)"?/;
 	if (tag) return `${indent}${OWN_FENCE}${language.exec(rest)?.[1] ?? 'text'} ${rest.replace(language, '').trim()}`;
 	if (/^\s*(?:\{\{[<%][^{}]*\}\}|\{%[^%]*%\}|\{:.*\}|:::+ ?[\w-]*|import .* from ['"].*)\s*$/.test(line)) return '';
-	// The text in MkDocs's notes and tabs is indented like that of a list's item.
+	// Turn MkDocs notes and tabs into list items, because their content is indented the same way.
 	return line.replace(/^(\s*)(?:!!!|\?\?\?\+?|===) +(?=["\w])/, '$1-   ');
 }
 
 const lineOf = (state: StateBlock, line: number): string =>
 	state.src.slice(state.bMarks[line]! + state.tShift[line]!, state.eMarks[line]);
 
-/** CommonMark ends HTML at the next blank line. MDX, Jekyll and MkDocs also end it at a fence, and never inside a `pre`. */
+/**
+ * A markdown-it rule that parses HTML blocks like MDX, Jekyll and MkDocs. Unlike in CommonMark, a fence ends the block,
+ * and a blank line inside `<pre>` doesn't.
+ */
 function htmlBesideCode(state: StateBlock, start: number, limit: number): boolean {
 	if (!/^<\/?(?:div|details|summary|figure|section|swarm-lab|[A-Z]\w*)(?:[\s/>]|$)/.test(lineOf(state, start)))
 		return false;
@@ -113,7 +120,7 @@ function htmlBesideCode(state: StateBlock, start: number, limit: number): boolea
 	return true;
 }
 
-/** MDX and MkDocs accept a fence however far it's indented. */
+/** A markdown-it rule that accepts fences at any indentation, like MDX and MkDocs. */
 function indentedFence(state: StateBlock, start: number, limit: number): boolean {
 	const indent = state.sCount[start]!;
 	const [, marks, info = ''] = /^(`{3,}|~{3,})([^`]*)$/.exec(lineOf(state, start)) ?? [];
@@ -128,7 +135,7 @@ function indentedFence(state: StateBlock, start: number, limit: number): boolean
 	return true;
 }
 
-/** Writes JSX's strings, such as `<pre>{"a\nb"}</pre>`, and its self-closing tags as HTML. */
+/** Converts JSX string expressions, such as `<pre>{"a\nb"}</pre>`, and self-closing tags to HTML. */
 function withoutJsx(html: string, escapeHtml: (text: string) => string): string {
 	const unescape = (text: string): string =>
 		text.replace(/\\([^])/g, (_, next: string) => ({ n: '\n', t: '\t' })[next] ?? next);

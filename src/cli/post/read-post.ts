@@ -4,16 +4,19 @@ import type { PostPart } from '../../post/post-types.ts';
 import { InputError } from '../../site/input-error.ts';
 import { markdownToHtml, SOURCE_LINE, withSourceLines } from './markdown.ts';
 
-/** Browsers don't nest elements any deeper. */
+/** Maximum nesting depth of elements. Browsers have the same limit. */
 const DEEPEST = 512;
 
 export const isPage = (file: string, text: string): boolean =>
 	/\.x?html?$/i.test(file) || /^\s*<(?:!doctype html|html)\b/i.test(text);
 
-/** The parts of a built page or a Markdown file, with their lines. @throws InputError */
+/**
+ * Parses an HTML page or a Markdown file into the post's parts, with line numbers.
+ * @throws InputError
+ */
 export function readPost(file: string, text: string): { parts: PostPart[]; lacksTag: boolean } {
 	if (isPage(file, text)) return readBuiltPage(file, text);
-	// The tag may be in the theme.
+	// Don't require a `<swarm-lab>` tag in Markdown, because the blog's theme may add it.
 	return { parts: partsIn(documentOf(file, markdownToHtml(text, /\.mdx$/i.test(file))).body), lacksTag: false };
 }
 
@@ -38,7 +41,7 @@ function readBuiltPage(file: string, html: string): ReturnType<typeof readPost> 
 	return { parts: partsIn(root), lacksTag: !starter };
 }
 
-/** Unlike a browser, linkedom doesn't add the `html` and `body` that a page may leave out. */
+/** Parses HTML. Wraps it in `<html>` and `<body>` first, because linkedom doesn't add missing ones as browsers do. */
 function documentOf(file: string, html: string): Document {
 	const { document } = parseHTML(
 		`<html><head></head><body>${html.replace(/<!doctype[^<>]*>|<\/?(?:html|head)(?:\s[^<>]*)?>|<\/body>/gi, '')}</body></html>`

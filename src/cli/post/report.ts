@@ -1,4 +1,4 @@
-// What `swarmlab post check` says about a post: as data for --json, and as text.
+// Builds the report of `swarmlab post check`, as JSON data and as text.
 import { postHints } from '../../languages/en/post-hints.ts';
 import { planPost } from '../../post/plan.ts';
 import type { PostPart } from '../../post/post-types.ts';
@@ -15,16 +15,16 @@ interface Problem {
 interface ReportedBlock extends Pick<CheckedBlock, 'mayFail' | 'broken'> {
 	line: number | undefined;
 	firstLine: string;
-	/** Empty if the block gets no button. */
+	/** The block's commands and files. Empty if the block isn't runnable. */
 	actions: (CheckedAction & { line: number | undefined })[];
 }
 
 export interface PostReport extends Omit<CheckedPost, 'blocks'> {
 	file: string;
-	/** It's a built page that has neither the element nor the script's attribute. */
+	/** True for an HTML page that has neither `<swarm-lab post>` nor a `post` attribute on the embed script. */
 	lacksTag: boolean;
 	isFormed: boolean;
-	/** It forms a swarm and has several machines, but no command that joins one. */
+	/** True if the post creates a swarm and has several machines, but no `swarm join` command. */
 	lacksJoin: boolean;
 	blocks: ReportedBlock[];
 	problems: Problem[];
@@ -51,7 +51,10 @@ Where you can't use HTML, add a line to the block: # swarmlab: fails`;
 const JOIN_ADVICE = `No block joins the other machines to the swarm. Put this above the first block that needs them:
 <div data-swarmlab="setup: docker swarm join"></div>`;
 
-/** Reads a post and plays it. @throws InputError */
+/**
+ * Parses and runs a post, and returns its report.
+ * @throws InputError
+ */
 export function reportOn(file: string, text: string): PostReport {
 	const { parts, lacksTag } = readPost(file, text);
 	const plan = planPost(parts);
@@ -82,7 +85,7 @@ export function reportOn(file: string, text: string): PostReport {
 	return { file, lacksTag, isFormed, lacksJoin, ...checked, blocks, problems };
 }
 
-/** @param keepsLines whether each line of the block is a line of the file */
+/** @param keepsLines true if the block's lines map one to one to lines of the source file */
 function reportBlock({ text, line }: PostPart, block: CheckedBlock | undefined, keepsLines: boolean): ReportedBlock {
 	const lines = text.split('\n');
 	let at = -1;
@@ -90,7 +93,7 @@ function reportBlock({ text, line }: PostPart, block: CheckedBlock | undefined, 
 		if (line === undefined || !keepsLines || action.isSetup || action.type === 'file') return { ...action, line };
 		const start = action.text.split(/\\?\n|\{\{/)[0]!.trim();
 		const next = lines.findIndex((one, i) => i > at && one.includes(start));
-		// A block for several machines begins again for each of them.
+		// Wrap around, because a block that runs on several machines repeats its commands for each.
 		at = next >= 0 ? next : lines.findIndex((one) => one.includes(start));
 		return { ...action, line: line + Math.max(0, at) };
 	});
@@ -121,7 +124,7 @@ function problemsOf({ actions, broken, mayFail, line }: ReportedBlock): Problem[
 	];
 }
 
-/** The start of a text, on one line. */
+/** Truncates text to one short line. */
 function brief(text: string): string {
 	const [first = '', ...rest] = text
 		.slice(0, 10 * WIDTH)
@@ -201,6 +204,6 @@ export function reportText({
 		(all, { name, address }) => all.replaceAll(`{{node-address ${name}}}`, address),
 		text.join('\n')
 	);
-	// A post's control characters mustn't reach the author's terminal.
+	// Strip control characters, so that a post can't manipulate the author's terminal.
 	return withAddresses.replace(/[^\P{Cc}\n]/gu, ' ');
 }

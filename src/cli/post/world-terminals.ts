@@ -7,15 +7,17 @@ import { diskOf } from '../../core/world/machine-files.ts';
 import type { World } from '../../core/world/world.ts';
 import type { PostTerminals } from '../../post/play/play-action.ts';
 
-/** Wide enough that Docker doesn't shorten its errors. */
+/** Terminal width, large enough that Docker doesn't truncate its errors. */
 const COLUMNS = 400;
 const ROWS = 50;
-/** Characters that are kept of a command that prints without end. */
+/** Characters of output to retain per command, since some commands print forever. */
 const MOST_PRINTED = 100_000;
-/** Shells switch bracketed paste on before a prompt, and off when the command begins. */
+/**
+ * Marks the start of a command's output. Shells send this sequence to turn bracketed paste off when a command starts.
+ */
 const COMMAND = '\x1b[?2004l';
 
-/** The terminals of a world in Node. */
+/** Headless terminals for running a post's commands in a simulated cluster. */
 export class WorldTerminals implements PostTerminals {
 	readonly cluster: ClusterView;
 	private readonly machines: WorldMachines;
@@ -57,7 +59,7 @@ export class WorldTerminals implements PostTerminals {
 		return this.machines.writeFile(machine, path, text);
 	}
 
-	/** What a machine's last command has printed, without the command itself and the prompts after it. */
+	/** Returns and clears the output of a machine's last command, without the echoed command or the next prompt. */
 	takeOutput(machine: string): string {
 		const raw = this.printed.get(machine) ?? '';
 		this.printed.delete(machine);

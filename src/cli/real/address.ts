@@ -1,12 +1,12 @@
 import { UsageError } from '../usage-error.ts';
 
-/** The parts of an engine's address. Source of the rules: docker/cli, opts/hosts.go and cli/connhelper. */
+/** A parsed Docker engine address. Source: docker/cli opts/hosts.go and cli/connhelper. */
 export type Address =
-	/** A socket or one of Windows' named pipes, as Node opens it. */
+	/** A Unix socket or a Windows named pipe. `path` can be passed to Node as is. */
 	| { scheme: 'unix' | 'npipe'; path: string }
-	/** `path` comes before the path of each request. It's '' or begins with a slash. */
+	/** `path` is a prefix for all request paths. It's empty or starts with a slash. */
 	| { scheme: 'tcp'; hostname: string; port: string; path: string }
-	/** `path` is the engine's socket on that machine; '' for the one that its docker client uses. */
+	/** `path` is the engine's socket on the remote machine, or '' for the default. */
 	| { scheme: 'ssh'; user: string; hostname: string; port: string; path: string };
 
 export type SshAddress = Extract<Address, { scheme: 'ssh' }>;
@@ -20,7 +20,7 @@ export function parseAddress(host: string): Address {
 	if (/^npipe:\/\/./.test(host)) return { scheme: 'npipe', path: host.slice('npipe://'.length).replaceAll('/', '\\') };
 	const [, scheme, user = '', name = '', port = '', given = ''] = REMOTE.exec(host) ?? [];
 	const hostname = decoded(name.replace(/^\[|\]$/g, ''), host) || (scheme === 'tcp' && port !== '' ? 'localhost' : '');
-	// ssh would take a name with a hyphen for an option.
+	// Reject a hostname that starts with a hyphen, because ssh would parse it as an option.
 	if (!/^[^-]/.test(hostname)) throw notAnAddress(host);
 	if (scheme === 'ssh' && user.includes(':'))
 		throw notAnAddress(host, "It can't contain a password. Log in with a key instead");
@@ -38,7 +38,7 @@ function decoded(part: string, host: string): string {
 		const text = decodeURIComponent(part);
 		if (!/\p{Cc}/u.test(text)) return text;
 	} catch {
-		// A percent sign without its two digits.
+		// Invalid percent-encoding. Fall through to the error below.
 	}
 	throw notAnAddress(host);
 }
@@ -51,7 +51,9 @@ function notAnAddress(
 	return new UsageError(`\`${shown}\` isn't the address of an engine. ${advice}`);
 }
 
-/** Arguments for the ssh program, up to the command. With -T, the user's settings can't put a terminal in between. */
+/**
+ * Returns the ssh arguments that precede the remote command. -T prevents the user's ssh config from allocating a TTY.
+ */
 export function sshArguments({ user, hostname, port }: SshAddress): string[] {
 	return [
 		...(user ? ['-l', user] : []),

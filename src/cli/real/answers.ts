@@ -8,7 +8,7 @@ import type { Swarm, UnlockKeyResponse } from '../../core/api/wire/swarm.ts';
 import type { EventMessage, SystemInfo } from '../../core/api/wire/system.ts';
 import type { Task } from '../../core/api/wire/task.ts';
 
-/** What engines answer, by path. */
+/** Response types of the Docker API, by request path. */
 export interface Answers {
 	'/info': SystemInfo;
 	'/events': EventMessage;
@@ -24,12 +24,15 @@ export interface Answers {
 	'/configs': Config[];
 }
 
-/** Stands for all keys of an object. */
+/** A wildcard key, whose defaults apply to every key of an object. */
 const EACH = '*';
 const META = { Version: { Index: 0 }, Spec: { Name: '' } };
 const SERVICE_SPEC = { Name: '', Mode: {}, TaskTemplate: {} };
 
-/** The parts that we read without looking whether they're there. A list has the parts of its entries. */
+/**
+ * Default values for the response fields that we read without checking. In an array, the single element holds the
+ * defaults for every entry.
+ */
 const EMPTY: Readonly<Record<keyof Answers, unknown>> = {
 	'/info': {
 		Name: '',
@@ -50,9 +53,9 @@ const EMPTY: Readonly<Record<keyof Answers, unknown>> = {
 };
 
 /**
- * An answer as our types describe it. Engines send null for an empty list or object, or leave it out, and which ones they do that
- * for depends on their version and their maker.
- * @param text JSON; without it, the answer is empty
+ * Parses an API response, and fills in missing fields. Depending on the version and vendor, engines omit empty values
+ * or send null.
+ * @param text the JSON body; omit it to get an empty response
  * @throws SyntaxError
  */
 export function answerTo<Path extends keyof Answers>(path: Path, text = 'null'): Answers[Path] {

@@ -1,4 +1,4 @@
-/** What goals can read, but Docker's API doesn't reveal. The first row that fits counts. */
+/** Data that lesson goals can read, but Docker's API doesn't expose. The first matching row wins. */
 const BEYOND: readonly { pattern: RegExp; fact: string; from: string }[] = [
 	{ pattern: /\bswarm\.term\b/, fact: "the managers' term", from: 'nowhere' },
 	{ pattern: /\br\.(?:node|task|text)\b/, fact: 'which task has answered a request', from: 'nowhere' },
@@ -18,9 +18,11 @@ const BEYOND: readonly { pattern: RegExp; fact: string; from: string }[] = [
 	}
 ];
 
-/** The fact that a goal needs beyond Docker's API, and where we get it from on a real swarm. */
+/**
+ * If a goal needs data that Docker's API doesn't expose, returns a description of it and its source on a real swarm.
+ */
 export function beyondApi(expression: string): { fact: string; from: string } | undefined {
-	// The ports of a service are in its spec; those of a machine have to answer.
+	// Ignore a service's `ports`, which the API does expose. Only a machine's ports need probing.
 	const row = BEYOND.find(({ pattern }) =>
 		pattern.test(expression.replace(/\bservices(?:\.\w+|\[[^\]]*\])\.ports\b/g, ''))
 	);

@@ -12,17 +12,17 @@ import type { FaultMaker } from './faults.ts';
 import { addressOf, assign, prepare } from './prepare.ts';
 import { RealPlay, realWords } from './real-play.ts';
 
-/** The machines to play on, and what may be done to them. */
+/** The real machines to run lessons on, and what we may do to them. */
 export interface RealMachines {
-	/** Called before each lesson. */
+	/** Returns the engines to use. Called before each lesson. */
 	endpoints(lesson: Lesson): Promise<readonly Endpoint[]>;
 	connect?: ConnectOptions;
 	faults?: FaultMaker;
-	/** Whether the machines may be cleared before a lesson. */
+	/** True if the machines may be wiped before each lesson. */
 	reset: boolean;
 }
 
-/** Something that came out differently. `real` and `simulated` say how. */
+/** A goal or command whose result differs between the real swarm and the simulation. */
 export interface Difference {
 	step: string;
 	/** A goal in plain text, or a command with its prompt. */
@@ -38,25 +38,25 @@ export interface Comparison {
 	title: string;
 	steps: number;
 	goals: number;
-	/** Goals that the solutions have reached on the real machines, and in the simulation. */
+	/** Number of goals reached on the real machines. `simulated` is the same count for the simulation. */
 	reached: number;
 	simulated: number;
 	commands: number;
 	seconds: number;
 	differences: Difference[];
-	/** Goals with a `test`, which needs a copy of the cluster. They don't count among `goals`. */
+	/** Goals that were skipped because their `test` needs a copy of the cluster. They aren't counted in `goals`. */
 	untested?: { step: string; what: string }[];
-	/** How many goals need each fact that Docker's API doesn't reveal. */
+	/** For each kind of data that Docker's API doesn't expose, the number of goals that need it. */
 	beyond: Record<string, number>;
-	/** Why the lesson couldn't be played to its end; '' if it was. */
+	/** The error that stopped the lesson early, or '' if it ran to the end. */
 	problem: string;
 }
 
 const LONGEST_OUTPUT = 400;
-/** It says nothing about what happened. */
+/** Matches curl's progress meter, which is noise in a report. */
 const CURL_PROGRESS = /^ *(?:% Total|Dload|\d+ .*--:--).*$/gm;
 
-/** Plays the solutions of a lesson on real machines and in the simulation, and compares goals and exit codes. */
+/** Runs a lesson's solutions on real machines and in the simulation, and compares goals and exit codes. */
 export async function compareLesson(
 	lesson: Lesson,
 	{ endpoints, connect: options = {}, faults, reset }: RealMachines,
@@ -77,13 +77,13 @@ export async function compareLesson(
 	};
 	const began = Date.now();
 	const engines = assign(await endpoints(lesson), lesson.cluster);
-	// Otherwise, commands run on this computer, and the files would end up here.
+	// Lessons with files need a remote shell. Without one, the files would be written to this computer.
 	const here = options.shell ? undefined : engines.find(({ host }) => parseAddress(host).scheme !== 'ssh');
 	if (here && usesFiles(lesson))
 		throw new InputError(
 			`${lesson.id} has files, so it needs a shell on each machine. Use --host ${here.name}=ssh://…`
 		);
-	// While a command runs, there's nothing to decide.
+	// Poll slowly in the background, because nothing needs fresh state while a command is running.
 	const swarm = await connect(engines, { everyMs: 3000, ...options });
 	let real: RealPlay | undefined;
 	try {
@@ -101,7 +101,7 @@ export async function compareLesson(
 			await compareStep(index, real, simulated, comparison);
 		}
 	} catch (error) {
-		// Docker or the network has failed, which is worth a line in the report, but not the end of all other lessons.
+		// Report Docker and network errors for this lesson, so that the remaining lessons still run.
 		if (!(error instanceof Error) || error instanceof TypeError) throw error;
 		comparison.problem = error.message;
 	} finally {
@@ -165,7 +165,7 @@ function countBeyond({ steps }: Lesson): Record<string, number> {
 	return counts;
 }
 
-/** Programs may choose other codes for the same failure. */
+/** True if both commands succeeded or both failed. The exact exit codes may differ. */
 function isSameEnd(a: RunResult, b: RunResult): boolean {
 	return (a.code === 0) === (b.code === 0);
 }
@@ -175,7 +175,7 @@ function shown({ code, stdout, stderr }: RunResult): string {
 	return `exit code ${code}${text && `: ${text.length > LONGEST_OUTPUT ? `${text.slice(0, LONGEST_OUTPUT)}…` : text}`}`;
 }
 
-/** Why a lesson can't be played on real engines at all; '' if it can. */
+/** Returns the reason why a lesson can't run on real engines, or '' if it can. */
 export function whyNotReal({ id, cluster, era, incident }: Lesson): string {
 	if (incident) return `${id} is an incident, whose fixes are tested on a copy of the cluster`;
 	if (cluster.classic) return `${id} is about standalone Swarm, which needs programs that nobody offers any more`;

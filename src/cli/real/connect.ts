@@ -25,74 +25,82 @@ import {
 } from './shell.ts';
 import { Summaries, type SwarmObjects } from './summaries.ts';
 
-/** A machine whose engine we talk to. */
+/** A machine whose Docker engine we're connected to. */
 export interface RealMachine {
 	readonly name: string;
-	/** As `docker -H` takes it. */
+	/** The engine's address, in the format of `docker -H`. */
 	readonly host: string;
 }
 
-/** A swarm of real engines, seen as a simulated one is. */
+/** A real swarm, exposed through the same trace events and view as a simulated swarm. */
 export interface RealSwarm {
 	readonly machines: readonly RealMachine[];
-	/** Its clock follows the real one, and its trace has the facts. `LessonRunner` works with it. */
+	/** A `Sim` whose clock follows real time, and whose trace receives the swarm's events. Used by `LessonRunner`. */
 	readonly sim: Sim;
-	/** What's known so far: for diagrams, text versions, and the snapshot that goals read. */
+	/** The swarm's last known state, for diagrams and lesson goals. */
 	readonly view: ClusterView;
-	/** Requests that are being refused, so that facts are missing: 'mgr1: GET /secrets (403 Forbidden)'. */
+	/**
+	 * API requests that are currently refused, leaving the view incomplete. Example: 'mgr1: GET /secrets (403
+	 * Forbidden)'.
+	 */
 	readonly gaps: readonly string[];
-	/** @returns a function that ends it */
+	/** Subscribes to trace events. Returns a function that unsubscribes. */
 	listen(listener: (event: SeenEvent) => void): () => void;
-	/** Runs a command line in a shell on the machine, as if somebody had typed it. */
+	/** Runs a command line in a shell on the machine, and records it in the trace. */
 	run(machine: string, line: string, options?: RunOptions): Promise<Ended>;
-	/** The program and the arguments that run a bash script on the machine, for shells of your own. */
+	/** Returns the argv and environment that run a bash script on the machine, for callers that spawn their own shell. */
 	shell(machine: string, script: string): ReturnType<ShellFor>;
-	/** Somebody has begun a line in such a shell. The returned function is called with its exit code. */
+	/** Records the start of a command line in the caller's own shell. Call the returned function with its exit code. */
 	began(machine: string, line: string): (code: number) => void;
-	/** Such a shell has started a program. */
+	/** Records that the caller's own shell has started a program. */
 	started(machine: string, program: ShellProgram): void;
-	/** Asks all engines now, instead of within a second. */
+	/** Polls all engines now, without waiting for the next scheduled poll. */
 	look(): Promise<void>;
-	/** Tells something that only we know, such as a fault that we've caused. */
+	/** Emits an event that the API can't report, such as a fault that we caused. */
 	tell(event: TraceEvent): void;
-	/** A request to the machine's engine. @throws ApiError */
+	/**
+	 * Sends an API request to the machine's engine, and returns the response body.
+	 * @throws ApiError
+	 */
 	request(machine: string, method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown): Promise<string>;
-	/** What the machine calls itself. It may have another name here. */
+	/** Returns the machine's real hostname, which may differ from its name in Swarmlab. */
 	hostname(machine: string): string;
-	/** Ends all connections. */
+	/** Closes all connections. */
 	close(): void;
 }
 
 export interface RunOptions {
-	/** Lines for the program that the command starts; `^C` interrupts it. */
+	/** Lines of input for the command. The line `^C` interrupts it. */
 	typed?: readonly string[];
-	/** Give several lines the same one, and they keep their folder and their variables, as in one terminal. */
+	/** Pass the same object to several calls to preserve the working directory and variables between them. */
 	memory?: ShellMemory;
 	/** The command is stopped after this time (default: ten minutes). */
 	patienceMs?: number;
-	/** Lets somebody use the program while it runs, in place of `typed`. */
+	/** Receives a handle for sending input and signals to the running program. An alternative to `typed`. */
 	onStart?: (control: LineControl) => void;
-	/** Told about output as it comes. */
+	/** Called with each chunk of output. */
 	onOutput?: (text: string) => void;
 }
 
 export interface ConnectOptions {
-	/** How to get a shell on a machine, if it's not through ssh or with a docker client on this computer. */
+	/**
+	 * Overrides how shells are started. The default is ssh, or a local shell whose docker client points at the engine.
+	 */
 	shell?: ShellFor;
-	/** Pause between two looks at the engines (default: one second). */
+	/** Polling interval (default: one second). */
 	everyMs?: number;
 }
 
 const PING_MS = 3000;
-/** No daemon restarts as fast as this. */
+/** Timeout of the ping that detects a daemon restart. A restart always takes longer than this. */
 const RESTART_MS = 500;
-/** Without a leader, a manager takes up to 20 seconds to say so. */
+/** Request timeout. A manager can take 20 seconds to report that there's no leader. */
 const ANSWER_MS = 25_000;
 const COMMAND_MS = 600_000;
 
 /**
- * Connects to engines and follows what happens in their swarm. It never changes anything by itself.
- * @throws InputError if an engine doesn't answer, or two machines have the same name
+ * Connects to Docker engines, and starts watching their swarm. Watching is read-only.
+ * @throws InputError if an engine is unreachable, or two machines have the same name
  */
 export async function connect(endpoints: readonly Endpoint[], options: ConnectOptions = {}): Promise<RealSwarm> {
 	const found = await Promise.all(
@@ -134,7 +142,7 @@ export async function connect(endpoints: readonly Endpoint[], options: ConnectOp
 
 interface Engine {
 	readonly name: string;
-	/** What it said first. */
+	/** The engine's /info response from when we connected. */
 	readonly info: SystemInfo;
 	readonly endpoint: Endpoint;
 	readonly client: EngineClient;
@@ -142,7 +150,7 @@ interface Engine {
 	isManager: boolean;
 	readonly questions: Questions;
 	looking: Promise<void> | undefined;
-	/** Ends the stream of its events. */
+	/** Closes the engine's event stream. */
 	stop(): void;
 }
 
@@ -155,9 +163,9 @@ class Connection implements RealSwarm {
 	private readonly requests = new RequestTeller(this.sim, this.view);
 	private readonly nodeNames = new Map<string, string>();
 	private readonly serviceIds = new Map<string, string>();
-	/** Programs that run in containers, by the ID that the engine gave them. */
+	/** Exit callbacks of the running `docker exec` processes, by exec ID. */
 	private readonly execs = new Map<string, (code: number) => void>();
-	/** Ports of containers that this observer knows of. */
+	/** The container ports already reported to the current observer. */
 	private heard: { by: Observer | undefined; ports: Set<string> } = { by: undefined, ports: new Set() };
 	private commands = 0;
 	private timer: NodeJS.Timeout | undefined;
@@ -170,7 +178,7 @@ class Connection implements RealSwarm {
 	) {
 		this.machines = engines.map(({ name, endpoint }) => ({ name, host: endpoint.host }));
 		this.sim.trace.listen((event) => this.view.apply(event));
-		// In this order, which is their place in every diagram.
+		// Announce the machines in the given order, which determines their position in diagrams.
 		for (const engine of engines) this.tellEngine(engine, engine.info);
 		for (const engine of engines) this.follow(engine);
 		this.again();
@@ -231,7 +239,7 @@ class Connection implements RealSwarm {
 	}
 
 	async look(): Promise<void> {
-		// A look that has already begun may miss what has just happened.
+		// Wait for any poll in progress and then start a new one, because the old poll may miss recent changes.
 		await this.looking;
 		this.looking ??= this.lookAround().finally(() => (this.looking = undefined));
 		await this.looking;
@@ -253,7 +261,7 @@ class Connection implements RealSwarm {
 		throw new InputError(`there's no connection to a machine called ${machine}. Connected machines: ${names}`);
 	}
 
-	/** Does something at the present moment, and what follows from it. */
+	/** Advances the virtual clock to the real time, calls `run`, and processes any work that it triggers. */
 	private now(run: () => void): void {
 		const { sim, view } = this;
 		sim.runUntil(Math.max(sim.now, Date.now() - sim.epochMs));
@@ -275,7 +283,7 @@ class Connection implements RealSwarm {
 		this.now(() => this.listening());
 	}
 
-	/** An engine that takes long to answer doesn't hold up the others. */
+	/** Polls one engine, waiting at most `PING_MS` so that a slow engine doesn't delay the others. */
 	private async lookAt(engine: Engine): Promise<void> {
 		engine.looking ??= this.askEngine(engine).finally(() => (engine.looking = undefined));
 		await Promise.race([engine.looking, new Promise((resolve) => setTimeout(resolve, PING_MS))]);
@@ -311,7 +319,7 @@ class Connection implements RealSwarm {
 		this.facts.machine(name, { address, power, paused: false, daemon: 'down', logDriver, era });
 	}
 
-	/** What this machine knows of the published ports. An engine may have none of it yet. */
+	/** Returns the engine's view of the ingress network, or undefined if it isn't available. */
 	private async ingressOf({ client }: Engine): Promise<Network | undefined> {
 		try {
 			return await client.get('/networks/ingress?verbose=true', ANSWER_MS);
@@ -334,7 +342,7 @@ class Connection implements RealSwarm {
 			era: eraName(info.ServerVersion)
 		});
 		this.facts.membership(name, { state: LocalNodeState, nodeId: NodeID, manager: ControlAvailable });
-		// A worker isn't asked about the swarm any more.
+		// Forget a demoted manager's refused requests, because we no longer send it swarm requests.
 		if (engine.isManager && !ControlAvailable) engine.questions.gaps.clear();
 		engine.isManager = ControlAvailable;
 		if (NodeID) this.nodeNames.set(NodeID, name);
@@ -389,7 +397,10 @@ class Connection implements RealSwarm {
 		);
 	}
 
-	/** Asks one manager after another, the leader first. All of them pass questions on to the leader. */
+	/**
+	 * Reads the swarm's state from the first manager that responds. Tries the leader first, since the others forward
+	 * requests to it.
+	 */
 	private async lookAtSwarm(): Promise<void> {
 		const leader = this.view.leader()?.machine;
 		const managers = this.engines.filter(({ isUp, isManager }) => isUp && isManager);
@@ -402,14 +413,14 @@ class Connection implements RealSwarm {
 				this.now(() => this.tellSwarm(manager, objects));
 				return;
 			} catch {
-				// Without a leader, it says so, or it doesn't answer in time. The next one may have one.
+				// An error or timeout means that this manager has no leader. Try the next manager.
 				leaderless.push(manager);
 			}
 		}
 		if (!this.isClosed) this.now(() => leaderless.forEach(({ name }) => this.facts.leaderless(name)));
 	}
 
-	/** @returns undefined if we can't see the nodes */
+	/** Fetches all swarm objects, or returns undefined if listing nodes is refused. */
 	private async objectsOf({ questions }: Engine): Promise<SwarmObjects | undefined> {
 		const nodes = await questions.ask('/nodes');
 		if (!nodes) return undefined;
@@ -437,7 +448,7 @@ class Connection implements RealSwarm {
 		this.facts.store(leader ? nameOf(leader) : asked.name, this.summaries.of(objects), index);
 	}
 
-	/** A node whose engine we don't talk to: what the managers say of it. */
+	/** Emits the state of a node that we aren't connected to, based on the managers' data. */
 	private tellNode(
 		name: string,
 		{ ID, Status, ManagerStatus, Description }: Node,
@@ -473,12 +484,15 @@ class Connection implements RealSwarm {
 		return this.engines.some(({ name }) => name === machine);
 	}
 
-	/** By the node's ID; a machine that has left and come back also has older ones. */
+	/**
+	 * Returns the machine name for a node. Falls back to the hostname, because a machine that rejoined also has old node
+	 * IDs.
+	 */
 	private machineOf(nodeId: string, hostname: string): string {
 		return this.nodeNames.get(nodeId) ?? this.engines.find((one) => one.info.Name === hostname)?.name ?? hostname;
 	}
 
-	/** The API doesn't say whether a program listens on its port, so one that's running counts as listening. */
+	/** Reports every running task as listening on its ports, because the API doesn't expose whether it really is. */
 	private listening(): void {
 		const { observer } = this.sim;
 		const store = this.view.bestStore();
@@ -493,7 +507,7 @@ class Connection implements RealSwarm {
 			}
 	}
 
-	/** The stream of events says what happens between two looks. It ends with the engine, and begins again with it. */
+	/** Subscribes to an engine's events to catch changes between polls. Reconnects whenever the stream ends. */
 	private follow(engine: Engine): void {
 		if (this.isClosed) return;
 		const again = (refusal: string | undefined): void => {
@@ -507,7 +521,10 @@ class Connection implements RealSwarm {
 		engine.stop = engine.client.events((event) => this.heardOf(engine, event), again);
 	}
 
-	/** A restart can be over before the next look. But proxies also end the stream, when nothing has happened for a while. */
+	/**
+	 * Pings an engine after its event stream ends. The cause may be a restart that polling would miss, or just a proxy's
+	 * idle timeout.
+	 */
 	private async checkForRestart(engine: Engine): Promise<void> {
 		try {
 			await engine.client.text('GET', '/_ping', undefined, RESTART_MS);
@@ -532,13 +549,15 @@ class Connection implements RealSwarm {
 	}
 }
 
-/** The machine's address, as far as ours for its engine says it. */
+/** Returns the hostname in an engine address, or '' for a local socket. */
 function addressIn(host: string): string {
 	const address = parseAddress(host);
 	return 'hostname' in address ? address.hostname : '';
 }
 
-/** What lessons call a version: '28.2' for 28.2.2. One that we don't simulate keeps its number. */
+/**
+ * Maps an engine version to a simulated version, such as '28.2.2' to '28.2'. Unknown versions are returned unchanged.
+ */
 function eraName(version: string): string {
 	return ERAS.find(({ id }) => version.startsWith(`${id}.`))?.id ?? version;
 }

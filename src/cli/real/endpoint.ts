@@ -7,23 +7,25 @@ import { UsageError } from '../usage-error.ts';
 import { readInput } from '../read-input.ts';
 import { parseAddress } from './address.ts';
 
-/** Where a Docker engine takes requests. */
+/** Connection details of a Docker engine. */
 export interface Endpoint {
-	/** What people call the machine; '' to call it what its engine does. */
+	/** The machine's display name, or '' to use the engine's hostname. */
 	name: string;
-	/** As `docker -H` takes it: unix:///var/run/docker.sock, ssh://user@host, tcp://host:2376, npipe:////./pipe/docker_engine. */
+	/**
+	 * The address in the format of `docker -H`, such as unix:///var/run/docker.sock, ssh://user@host or tcp://host:2376.
+	 */
 	host: string;
 	tls?: Tls;
-	/** The variables with which the docker client reaches the same engine. */
+	/** Environment variables that point the docker client at this engine. */
 	env: Readonly<Record<string, string>>;
 }
 
-/** Certificates and key in PEM. Without `ca`, the system's authorities count. */
+/** TLS certificates and key in PEM format. Without `ca`, the default certificate authorities are used. */
 export interface Tls {
 	ca?: string;
 	cert?: string;
 	key?: string;
-	/** false: whoever answers is trusted. */
+	/** False to skip verifying the server's certificate. */
 	verify: boolean;
 }
 
@@ -33,8 +35,7 @@ const DEFAULT_SOCKET = 'unix:///var/run/docker.sock';
 const DEFAULT_PIPE = 'npipe:////./pipe/docker_engine';
 
 /**
- * `--host`: [NAME=]HOST. A tcp:// address uses TLS if DOCKER_TLS_VERIFY or DOCKER_TLS is set, as with
- * the docker client.
+ * Parses `--host [NAME=]HOST`. Like the docker client, uses TLS for tcp:// if DOCKER_TLS_VERIFY or DOCKER_TLS is set.
  * @throws UsageError, InputError
  */
 export function hostEndpoint(
@@ -43,14 +44,15 @@ export function hostEndpoint(
 	platform = process.platform
 ): Endpoint {
 	const { name, rest } = named(text);
-	// A word without a port is more likely a machine's name that has lost its address.
+	// Only assume tcp:// if there's a port. A bare word is probably a machine name whose `=HOST` was forgotten.
 	const scheme = rest.startsWith('/') ? 'unix://' : /^[^/@]*:\d+$/.test(rest) ? 'tcp://' : '';
 	return { name, ...engineAt(`${scheme}${rest}`, environment, platform) };
 }
 
 /**
- * `--context`: [NAME=]CONTEXT. Without another name, the machine is called as the context is; `default` leaves it to the engine.
- * @throws InputError if there's no such context, or it isn't for an engine
+ * Parses `--context [NAME=]CONTEXT`. NAME defaults to the context's name, or to the engine's hostname for the `default`
+ * context.
+ * @throws InputError if the context doesn't exist, or has no Docker endpoint
  */
 export function contextEndpoint(
 	text: string,
@@ -77,7 +79,10 @@ export function contextEndpoint(
 	};
 }
 
-/** The context that the docker client uses here. @throws InputError */
+/**
+ * Returns the name of the docker client's current context.
+ * @throws InputError
+ */
 export function currentContext(environment: Environment = process.env): string {
 	const file = join(configFolder(environment), 'config.json');
 	if (environment['DOCKER_HOST']) return 'default';
@@ -85,7 +90,7 @@ export function currentContext(environment: Environment = process.env): string {
 	return (existsSync(file) && readJson<{ currentContext: string }>(file).currentContext) || 'default';
 }
 
-/** Of the context `default`. Source: docker/cli opts/hosts.go, ParseHost. */
+/** Returns the engine address of the `default` context. Source: docker/cli opts/hosts.go, ParseHost. */
 function defaultHost(environment: Environment, platform: NodeJS.Platform): string {
 	const given = environment['DOCKER_HOST']?.trim() ?? '';
 	if (given === 'tcp://' || (given === '' && wantsTls(environment))) return 'tcp://localhost';
@@ -109,7 +114,7 @@ function engineAt(given: string, environment: Environment, platform: NodeJS.Plat
 	return { host, tls: readTls(folder, isVerified), env: { ...client, ...(isVerified && { DOCKER_TLS_VERIFY: '1' }) } };
 }
 
-/** A tcp:// address gets its port, so that we and the docker client in a terminal can't choose different ones. */
+/** Validates an address. Adds the default port to tcp://, so that we and the docker client always use the same port. */
 function checked(host: string, hasTls: boolean, platform: NodeJS.Platform): string {
 	const address = parseAddress(host);
 	if (address.scheme === 'npipe' && platform !== 'win32')
@@ -120,7 +125,10 @@ function checked(host: string, hasTls: boolean, platform: NodeJS.Platform): stri
 	return `tcp://${name}:${port || (hasTls ? 2376 : 2375)}${encodeURI(path)}`;
 }
 
-/** One of the docker client's files. The parser's own message would quote it, and it can contain passwords. */
+/**
+ * Reads a JSON config file of the docker client. Parse errors are replaced, because they could quote passwords from the
+ * file.
+ */
 function readJson<T>(file: string): Partial<T> {
 	const text = readInput(file);
 	try {

@@ -18,7 +18,7 @@ import type { Endpoint } from './endpoint.ts';
 const NOT_MODIFIED = 304;
 const NOT_IMPLEMENTED = 501;
 
-/** The engine has answered with an error. */
+/** An error response from the Docker engine. */
 export class ApiError extends Error {
 	override name = 'ApiError';
 
@@ -30,11 +30,11 @@ export class ApiError extends Error {
 	}
 }
 
-/** We aren't allowed to ask this, or the engine doesn't know the question. It says nothing about the swarm. */
+/** The request is forbidden or unsupported. This doesn't indicate a problem with the swarm. */
 export class Refusal extends ApiError {
 	override name = 'Refusal';
 
-	/** @param request with its status, and without anything else that the other side wrote: 'GET /secrets (403 Forbidden)' */
+	/** @param request the request and status, without any text from the server: 'GET /secrets (403 Forbidden)' */
 	constructor(
 		status: number,
 		readonly request: string,
@@ -44,11 +44,11 @@ export class Refusal extends ApiError {
 	}
 }
 
-/** A proxy has answered with an error of its own, so the engine may never have got the request. */
+/** An error response from a proxy. The request may not have reached the engine. */
 export class ProxyError extends Error {
 	override name = 'ProxyError';
 
-	/** @param request as that of a `Refusal` */
+	/** @param request the request and status, such as 'GET /nodes (502 Bad Gateway)' */
 	constructor(
 		status: number,
 		readonly request: string
@@ -57,7 +57,7 @@ export class ProxyError extends Error {
 	}
 }
 
-/** Talks to one engine in Docker's HTTP API, wherever the engine is. */
+/** A Docker API client for one engine, over a socket, named pipe, TCP or ssh. */
 export class EngineClient {
 	private readonly address: Address;
 	private readonly agent: Agent | undefined;
@@ -69,7 +69,10 @@ export class EngineClient {
 		if (this.address.scheme === 'ssh') this.agent = new SshAgent(this.address);
 	}
 
-	/** @throws ApiError if the engine refuses, Error if it doesn't answer in time */
+	/**
+	 * Sends a GET request, and parses the response.
+	 * @throws ApiError for an error response, or Error on timeout
+	 */
 	async get<Path extends keyof Answers>(path: Path, patienceMs: number): Promise<Answers[Path]> {
 		const text = await this.text('GET', path, undefined, patienceMs);
 		try {
@@ -79,7 +82,10 @@ export class EngineClient {
 		}
 	}
 
-	/** @throws ApiError if the engine refuses, Error if it doesn't answer in time */
+	/**
+	 * Sends a request, and returns the response body.
+	 * @throws ApiError for an error response, or Error on timeout
+	 */
 	text(method: 'GET' | 'POST' | 'DELETE', path: string, body: unknown, patienceMs: number): Promise<string> {
 		return new Promise((resolve, reject) => {
 			const timer = setTimeout(() => call.destroy(new Error(`no answer within ${patienceMs / 1000} s`)), patienceMs);
@@ -100,7 +106,7 @@ export class EngineClient {
 				});
 			});
 			call.on('error', (error: NodeJS.ErrnoException) => {
-				// The other side has closed an idle connection just as we used it again.
+				// Retry a GET if the server closed an idle connection just as we reused it.
 				const isStale = call.reusedSocket && (error.code === 'ECONNRESET' || error.code === 'EPIPE');
 				if (!isStale || method !== 'GET' || this.isClosed) return fail(error);
 				clearTimeout(timer);
@@ -110,8 +116,8 @@ export class EngineClient {
 	}
 
 	/**
-	 * Reads events until the engine or the returned function ends it.
-	 * @param onEnd is told if the request was refused. It isn't called after that function
+	 * Streams the engine's events. Returns a function that cancels the stream.
+	 * @param onEnd called when the stream ends without being cancelled; receives a description if the request was refused
 	 */
 	events(onEvent: (event: EventMessage) => void, onEnd: (refusal: string | undefined) => void): () => void {
 		let isOver = false;
@@ -186,14 +192,17 @@ const statusText = (status: number): string => `${status} ${STATUS_CODES[status]
 const requestText = (method: string, path: string, outcome: string): string =>
 	`${method} ${path.replace(/\?.*/, '')} (${outcome})`;
 
-/** @param said undefined if it isn't Docker that has answered */
+/**
+ * Creates the error for a failed request.
+ * @param message Docker's error message, or undefined if the response didn't come from Docker
+ */
 function failure(method: string, path: string, status: number, said: string | undefined): Error {
 	const request = requestText(method, path, statusText(status));
 	if (status < 500 || status === NOT_IMPLEMENTED) return new Refusal(status, request, said);
 	return said === undefined ? new ProxyError(status, request) : new ApiError(status, said);
 }
 
-/** Docker's errors are JSON, and those of proxies are usually web pages. */
+/** Extracts the message from Docker's JSON error. Returns undefined for other bodies, such as a proxy's HTML page. */
 function messageIn(text: string): string | undefined {
 	try {
 		const { message } = JSON.parse(text) as { message: unknown };
@@ -211,7 +220,7 @@ function eventIn(line: string): EventMessage | undefined {
 	}
 }
 
-/** Connects as the docker client does with ssh:// addresses: the client on the other machine passes the bytes on. */
+/** Tunnels HTTP through `ssh … docker system dial-stdio`, as the docker client does for ssh:// addresses. */
 class SshAgent extends Agent {
 	constructor(private readonly address: SshAddress) {
 		super({ keepAlive: true });
@@ -232,7 +241,7 @@ class SshAgent extends Agent {
 	}
 }
 
-/** A process as Node's HTTP client wants a socket to be. */
+/** Adapts a child process's stdin and stdout to the socket interface that Node's HTTP client expects. */
 class ProcessStream extends Duplex {
 	constructor(
 		private readonly into: NodeJS.WritableStream,

@@ -8,15 +8,15 @@ type EventOf<Type extends TraceEvent['type']> = Extract<TraceEvent, { type: Type
 type Facts<Type extends TraceEvent['type']> = Omit<EventOf<Type>, 'type' | 'where'>;
 
 /**
- * Tells the trace what has changed since the last look, in the same events as a simulated swarm. What an API doesn't reveal isn't
- * told: messages, terms and logs of the managers, and why something happened.
+ * Compares each poll of a real swarm with the previous one, and emits the changes as trace events. Raft messages,
+ * terms, logs and causes are missing, because the API doesn't expose them.
  */
 export class FactTeller {
-	/** The last event of each kind about each machine, as text. */
+	/** The last event emitted for each key, as JSON. Used to skip duplicates. */
 	private readonly told = new Map<string, string>();
 	private readonly containers = new Map<string, Map<string, string>>();
 	private known = emptySummary();
-	/** The machine whose store has been told; '' for none. */
+	/** The manager whose store was last emitted, or '' if none. */
 	private teller = '';
 
 	constructor(private readonly sim: Sim) {}
@@ -24,7 +24,7 @@ export class FactTeller {
 	machine(where: string, facts: Facts<'machine'>): void {
 		const isNew = this.tell(`machine ${where}`, { type: 'machine', where, ...facts });
 		if (!isNew || (facts.daemon === 'up' && facts.power === 'on')) return;
-		// Its Raft has ended, too. When it's back, that's news.
+		// The daemon is down, so forget its Raft state. It's then emitted again when the daemon returns.
 		this.forgetRaft(where);
 		if (facts.power === 'on') return;
 		this.containers.delete(where);
@@ -49,7 +49,7 @@ export class FactTeller {
 		this.tell(`health ${facts.id}`, { type: 'health', where, ...facts });
 	}
 
-	/** All containers of a machine. */
+	/** Takes the full list of a machine's containers, and emits the changes. */
 	containersOf(where: string, all: readonly Facts<'container'>[]): void {
 		const before = this.containers.get(where) ?? new Map<string, string>();
 		const now = new Map(all.map((one) => [one.id, JSON.stringify(one)]));
@@ -65,14 +65,14 @@ export class FactTeller {
 				});
 	}
 
-	/** Who leads, and whom the leader reaches. */
+	/** Emits the managers' Raft roles, and which of them the leader can reach. */
 	managers(nodes: readonly Node[], machineOf: (node: Node) => string, isDown: (machine: string) => boolean): void {
 		const managers = nodes
 			.filter(({ ManagerStatus }) => ManagerStatus)
 			.map((node) => ({ node, name: machineOf(node) }));
 		const leader = managers.find(({ node }) => node.ManagerStatus?.Leader)?.name ?? '';
 		const voters = managers.map(({ name }) => name);
-		// The old leader steps back first, so that there are never two.
+		// Emit the leader last, so that the view never has two leaders.
 		for (const name of [...voters.filter((one) => one !== leader), leader]) {
 			if (name === '' || isDown(name)) continue;
 			this.role(name, leader);
@@ -89,12 +89,12 @@ export class FactTeller {
 				});
 	}
 
-	/** This manager follows nobody. */
+	/** Reports that a manager has no leader. */
 	leaderless(where: string): void {
 		this.role(where, '');
 	}
 
-	/** What a manager's API says of the swarm. `where` is the manager that leads. */
+	/** Emits the changes in the swarm's objects. `where` is the leader's machine. */
 	store(where: string, now: Summary, index: number): void {
 		const before = this.teller === where ? this.known : emptySummary();
 		const changes = differences(before, now);
@@ -107,7 +107,7 @@ export class FactTeller {
 		this.tasks(where, old, now);
 	}
 
-	/** Nobody tells us what led to it. */
+	/** Emits an event without a cause, because Docker's API doesn't report causes. */
 	private emit(event: TraceEvent): void {
 		this.sim.trace.cause = 0;
 		this.sim.trace.emit(event);
@@ -124,7 +124,7 @@ export class FactTeller {
 		this.tell(`raft ${where}`, { type: 'raft.role', where, role, term: 0, leader, why: '' });
 	}
 
-	/** @returns whether it's news */
+	/** Emits `event` unless it equals the last event with the same key. Returns true if it was emitted. */
 	private tell(key: string, event: TraceEvent): boolean {
 		const text = JSON.stringify(event);
 		if (this.told.get(key) === text) return false;

@@ -4,13 +4,13 @@ import { InputError } from '../../site/input-error.ts';
 import type { RealSwarm } from './connect.ts';
 
 /**
- * Breaks or mends something on real machines.
- * @param text as in a lesson, with the leader's name instead of the word `leader`: `power off wrk1`
- * @throws InputError if it can't do that
+ * Injects or heals a fault on real machines.
+ * @param text the fault, such as `power off wrk1`, with the word `leader` already resolved to a name
+ * @throws InputError if the fault can't be applied
  */
 export type FaultMaker = (fault: Fault, text: string) => Promise<void>;
 
-/** Gives faults to a program, such as a script of yours that knows the machines: PROGRAM power off wrk1. */
+/** Returns an injector that passes each fault to the user's program as arguments: `PROGRAM power off wrk1`. */
 export function faultProgram(program: string): FaultMaker {
 	return async (_, text) => {
 		const { code, said } = await ran(program, text.split(/\s+/));
@@ -19,9 +19,8 @@ export function faultProgram(program: string): FaultMaker {
 }
 
 /**
- * Causes a fault and tells the trace about it. A task's container can be killed through its engine; everything else needs somebody
- * who knows the machines.
- * @throws InputError if nobody can
+ * Injects a fault, and records it in the trace. Tasks are killed through Docker's API; all other faults need `inject`.
+ * @throws InputError if the fault is invalid or can't be applied
  */
 export async function causeFault(swarm: RealSwarm, text: string, make: FaultMaker | undefined): Promise<void> {
 	const leader = swarm.view.leader()?.machine ?? '';
@@ -64,7 +63,7 @@ export function ran(
 		child.stdout.on('data', (bytes: Buffer) => (said += bytes.toString()));
 		child.stderr.on('data', (bytes: Buffer) => (said += bytes.toString()));
 		child.on('error', (error) => reject(new InputError(`can't run ${program}: ${error.message}`)));
-		// What it has started may keep the pipes open.
+		// Use 'exit' instead of 'close', because the program's children may keep the pipes open.
 		child.on('exit', (code) => setTimeout(() => resolve({ code: code ?? 137, said }), 50));
 	});
 }
