@@ -2,7 +2,7 @@ import { hexagon } from '../app/ui/icons/hexagon.ts';
 import { ICONS } from '../app/ui/icons/icons.ts';
 import { closingOf } from '../app/course/catalog/closing.ts';
 import type { FigureBlock } from '../app/course/figure/still.ts';
-import { holdOf, openBlocks, openGoals } from '../app/course/catalog/open-blocks.ts';
+import { blockerOf, visibleBlocks, visibleGoals } from '../app/course/catalog/open-blocks.ts';
 import { PANE_NAMES } from '../app/simulation/session/pane-names.ts';
 import { initialDiagramHeight } from '../app/page/settings/layout.ts';
 import type { Course } from '../core/lesson/course/course.ts';
@@ -89,7 +89,7 @@ function firstView(lesson: Lesson, language: Language, course: Course, screen: F
 	const t = textsIn(language).page;
 	const step = lesson.steps[0]!;
 	const chapter = course.chapters.find(({ id }) => id === lesson.chapter)?.title[language];
-	const open = openBlocks(step, {});
+	const open = visibleBlocks(step, {});
 	const closing: readonly Block[] = closingOf(step);
 	const isShown = (block: Block): boolean => open.includes(block) && !closing.includes(block);
 	const html = (blocks: readonly Block[]): string[] =>
@@ -127,8 +127,8 @@ ${goalsHtml(lesson, language)}
 function goalsHtml(lesson: Lesson, language: Language): string {
 	const step = lesson.steps[0]!;
 	const checks = checksOf(step);
-	const hold = holdOf(step, {}, false, () => false);
-	const rows = openGoals(step, hold, []).map((i) => `<li>${cell('')}<span>${still(checks[i]!.goal)}</span></li>`);
+	const hold = blockerOf(step, {}, false, () => false);
+	const rows = visibleGoals(step, hold, []).map((i) => `<li>${cell('')}<span>${still(checks[i]!.goal)}</span></li>`);
 	if (hold && !('awaited' in hold))
 		rows.push(
 			`<li class="first-todo">${icon('flag', 18)}<span>${textsIn(language).page.goals.todo.question}</span></li>`

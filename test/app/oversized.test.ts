@@ -1,7 +1,7 @@
 import { constants, deflateRawSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { readDropped } from '../../src/app/class/given-files.ts';
+import { importFiles } from '../../src/app/class/given-files.ts';
 import { unpackSession } from '../../src/app/work/links/link-data.ts';
 import { readLink, writeLink } from '../../src/app/work/links/link.ts';
 import { codesIn, readCode } from '../../src/classroom/progress/code.ts';
@@ -55,7 +55,7 @@ it('refuses a progress code whose name would have billions of letters, and finds
 it('refuses a zip file that unpacks to too much, also if its sizes are wrong', async () => {
 	const many = Object.fromEntries(Array.from({ length: 60 }, (_, i) => [`${i}.json`, new Uint8Array(900_000)]));
 	const refusal = { reports: [], refused: [{ why: 'largeZip' }] };
-	expect(await readDropped([zipOf(zipSync(many, { level: 0 }))], new Map())).toMatchObject(refusal);
+	expect(await importFiles([zipOf(zipSync(many, { level: 0 }))], new Map())).toMatchObject(refusal);
 
 	// It's stored as it is, and then both headers are made to say that it's 1,000 deflated bytes.
 	const zip = Buffer.from(zipSync({ 'a.json': gigabyte() }, { level: 0 }));
@@ -63,5 +63,5 @@ it('refuses a zip file that unpacks to too much, also if its sizes are wrong', a
 		zip.writeUInt16LE(8, method);
 		zip.writeUInt32LE(1000, method + 14);
 	}
-	expect(await readDropped([zipOf(zip)], new Map())).toMatchObject(refusal);
+	expect(await importFiles([zipOf(zip)], new Map())).toMatchObject(refusal);
 });

@@ -3,7 +3,7 @@ import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { classCsv } from '../../src/classroom/table/csv.ts';
 import { correct, merge, setRemoved, split, type Change, type Decision } from '../../src/classroom/table/decisions.ts';
-import { readDropped } from '../../src/app/class/given-files.ts';
+import { importFiles } from '../../src/app/class/given-files.ts';
 import { markAll } from '../../src/classroom/table/marking.ts';
 import { reportKey } from '../../src/classroom/uploads/report-keys.ts';
 import type { Report } from '../../src/classroom/uploads/report.ts';
@@ -115,7 +115,7 @@ it('no control character reaches the CSV, or hides a formula', () => {
 });
 
 const dropped = (content: Uint8Array | string) =>
-	readDropped([{ path: 'a', file: new File([Buffer.from(content)], 'a') }], STEPS);
+	importFiles([{ path: 'a', file: new File([Buffer.from(content)], 'a') }], STEPS);
 const SAVED = Buffer.from(signedFile(PROGRESS, { learner: { id: 'a', name: 'Ana' } }));
 
 it.each([

@@ -9,12 +9,12 @@
 	import { talliesOf } from '../../classroom/table/answers.ts';
 	import type { Report } from '../../classroom/uploads/report.ts';
 	import type { ClassLesson } from '../../classroom/table/standing.ts';
-	import { useWords } from './words.ts';
+	import { useTexts } from './words.ts';
 	import { shownOrder } from '../../core/lesson/questions/shown-order.ts';
 
 	let { reports, lessons }: { reports: readonly Report[]; lessons: readonly ClassLesson[] } = $props();
 	const settings = useSettings();
-	const texts = useWords();
+	const texts = useTexts();
 	let t = $derived(texts().answers);
 	let answered = $derived(
 		lessons.filter(({ id }) =>

@@ -19,7 +19,7 @@
 	import ClassLink from './ClassLink.svelte';
 	import ClassTable from './ClassTable.svelte';
 	import { classCsv } from '../../classroom/table/csv.ts';
-	import { chosenFiles, filesIn } from './given-files.ts';
+	import { chosenFiles, droppedFiles } from './given-files.ts';
 	import type { DroppedFile } from '../ui/dom/folders.ts';
 	import { LIVE, liveClass } from './live/parts.ts';
 	import { NAME_EDITOR } from './parts.ts';
@@ -38,13 +38,13 @@
 	import { stepIdsOf } from '../course/catalog/step-ids.ts';
 	import TeachStep from './TeachStep.svelte';
 	import { dueText } from './time-text.ts';
-	import { useWords } from './words.ts';
+	import { useTexts } from './words.ts';
 
 	let { planId }: { /** ID of the ready-made class plan to show. */ planId: string | undefined } = $props();
 	const { settings, notices, router } = useApp();
 	// Clear any step notice left over from watching a learner's attempt.
 	$effect(() => untrack(() => notices.leaveStep()));
-	const texts = useWords();
+	const texts = useTexts();
 	let t = $derived(texts());
 	let course = $derived(COURSE_TITLES.now?.course ?? []);
 	let readyPlan = $derived(READY_PLANS.now?.[settings.language].find(({ id }) => id === planId));
@@ -55,11 +55,15 @@
 			return { id, title, steps };
 		})
 	);
-	let own = $derived(assignmentOf(roster.plan));
-	let named = $derived(commonAssignment(roster.reports));
+	let linkAssignment = $derived(assignmentOf(roster.plan));
+	let filesAssignment = $derived(commonAssignment(roster.reports));
 	/** True if the imported files and the teacher's class link name different assignments. */
-	let isOther = $derived(own && named && assignmentKey(own) !== assignmentKey(named));
-	let assignment = $derived(!own || (isOther && roster.isByFiles) ? named : own);
+	let assignmentsDiffer = $derived(
+		linkAssignment && filesAssignment && assignmentKey(linkAssignment) !== assignmentKey(filesAssignment)
+	);
+	let assignment = $derived(
+		!linkAssignment || (assignmentsDiffer && roster.isByFiles) ? filesAssignment : linkAssignment
+	);
 	let live = $derived(LIVE.loaded);
 	let isTeaching = $derived(Boolean(live?.teaching.secret));
 	let { rows, removed } = $derived(
@@ -99,7 +103,7 @@
 			replays.filter(({ report, lesson }) => !results.get(report)?.[lesson]).map(({ report }) => report)
 		);
 		const ready = rows.filter(({ report }) => !waiting.has(report));
-		return markAll(assignment, shown, ready, (report) => results.get(report) ?? {}).map(asBefore);
+		return markAll(assignment, shown, ready, (report) => results.get(report) ?? {}).map(reuseIfUnchanged);
 	});
 	let isReplaying = $derived(roster.replays.progress !== undefined);
 	let ungraded = $derived(standings.filter(({ mark }) => mark.points === undefined).length);
@@ -128,21 +132,21 @@
 	let fileButton: HTMLInputElement;
 	let folderButton: HTMLInputElement;
 
-	const drawn = new WeakMap<Marked['report'], { marked: Marked; text: string }>();
+	const rowCache = new WeakMap<Marked['report'], { marked: Marked; text: string }>();
 
 	/**
 	 * Returns the previous object for a row whose content is unchanged, so that the row isn't rendered again as other
 	 * marks arrive.
 	 */
-	function asBefore(marked: Marked): Marked {
+	function reuseIfUnchanged(marked: Marked): Marked {
 		const { report, row } = marked;
 		const text = JSON.stringify({
 			...marked,
 			report: 0,
 			row: { ...row, report: 0, others: row.others.map(reportKey) }
 		});
-		if (drawn.get(report)?.text !== text) drawn.set(report, { marked, text });
-		return drawn.get(report)!.marked;
+		if (rowCache.get(report)?.text !== text) rowCache.set(report, { marked, text });
+		return rowCache.get(report)!.marked;
 	}
 
 	function commonClass(): string {
@@ -192,7 +196,7 @@
 		isOver = false;
 		if (!event.dataTransfer) return;
 		const text = event.dataTransfer.getData('text/plain');
-		const files = await filesIn(event.dataTransfer);
+		const files = await droppedFiles(event.dataTransfer);
 		if (files.length > 0) add(files);
 		else if (text) roster.addText(text, steps);
 	}
@@ -308,7 +312,7 @@
 		</p>
 	</section>
 
-	{#if roster.isUnkept && roster.reports.length + roster.names.length + roster.decisions.size > 0}<p
+	{#if roster.hasStorageError && roster.reports.length + roster.names.length + roster.decisions.size > 0}<p
 			class="note bad"
 			role="alert"
 		>
@@ -320,11 +324,11 @@
 			<h2 id="graded">{assignment.title || t.plan.assignment}</h2>
 			<p>
 				{(Date.now() > assignment.due ? t.handIn.wasDue : t.handIn.due)(dueText(assignment.due, settings.language))}
-				{assignment === own ? '' : t.marks.byFiles}
+				{assignment === linkAssignment ? '' : t.marks.byFiles}
 			</p>
 			{#if missing.length > 0}<p class="note bad">{t.marks.missing(missing)}</p>{/if}
-			{#if isOther}
-				{@const other = (roster.isByFiles ? own : named)!}
+			{#if assignmentsDiffer}
+				{@const other = (roster.isByFiles ? linkAssignment : filesAssignment)!}
 				<button class="button" onclick={() => roster.gradeByFiles(!roster.isByFiles)}
 					>{t.marks.gradeOther(other.title || other.class)}</button
 				>

@@ -7,12 +7,12 @@
 	import { liveClass } from './live/parts.ts';
 	import { PLAN_PREFIX } from './ready-plans/plans.ts';
 	import { roster } from './roster.svelte.ts';
-	import { classWords, provideWords } from './words.ts';
+	import { classTextsFor, provideTexts } from './words.ts';
 
 	let { link }: { /** The part of the URL after `#/class/`. */ link: string | undefined } = $props();
 	const settings = useSettings();
-	let words = $derived(classWords(settings.language));
-	provideWords(() => words!);
+	let words = $derived(classTextsFor(settings.language));
+	provideTexts(() => words!);
 	/** True while the URL contains the teacher's secret. `LiveNotes` removes the secret on load. */
 	let isSecret = $derived(liveClass && link?.startsWith('teacher='));
 	let planId = $derived(link?.startsWith(PLAN_PREFIX) ? link.slice(PLAN_PREFIX.length) : undefined);

@@ -11,7 +11,7 @@
 	import { findBottleneck, type ClassLesson, type Marked, type Standing } from '../../classroom/table/standing.ts';
 	import StepCells from './StepCells.svelte';
 	import Verdict from './Verdict.svelte';
-	import { useWords } from './words.ts';
+	import { useTexts } from './words.ts';
 
 	interface Props {
 		standings: readonly Marked[];
@@ -23,7 +23,7 @@
 	let { standings, lessons, name, assignment }: Props = $props();
 	let hasPoints = $derived(assignment !== undefined);
 	const settings = useSettings();
-	const texts = useWords();
+	const texts = useTexts();
 	let words = $derived(texts());
 	let t = $derived(words.table);
 	let order = $derived(new Intl.Collator(settings.language, { numeric: true }));
@@ -45,7 +45,7 @@
 		);
 	});
 	/** Maximum number of names in the summary above the table. */
-	const MOST_NAMES = 6;
+	const MAX_NAMES = 6;
 	/**
 	 * The step at which most learners are stuck. Live learners are excluded, because they normally work on the same step.
 	 */
@@ -69,18 +69,18 @@
 	 * Returns true if the teacher should review a row. A manual correction counts as a review until the learner submits
 	 * another file.
 	 */
-	const needsLook = ({ row, mark }: Marked): boolean =>
+	const needsReview = ({ row, mark }: Marked): boolean =>
 		row.correction
 			? row.correction.of !== row.key
 			: mark.findings.some((one) => isQuestion(one) && one.kind !== (row.made && ANSWERED_BY[row.made]));
-	let questions = $derived(standings.filter(needsLook).length);
+	let questions = $derived(standings.filter(needsReview).length);
 
 	/** Returns the remarks shown next to a verdict, such as "edited" or "late". */
 	function remarksOn(marked: Marked): string {
 		const { report, row, mark } = marked;
 		const has = (kind: string): boolean => mark.findings.some((finding) => finding.kind === kind);
 		const remarks = [
-			needsLook(marked) && words.marks.question,
+			needsReview(marked) && words.marks.question,
 			(row.correction || row.made) && words.marks.decided,
 			report.state === 'edited' && t.edited,
 			report.state === 'no checksum' && t.none,
@@ -96,7 +96,7 @@
 		sorted = { by, up: sorted.by === by ? !sorted.up : by === 'learner' };
 	}
 
-	function whereIs({ at, hasBegun, report, lessons: states }: Standing): string {
+	function positionText({ at, hasBegun, report, lessons: states }: Standing): string {
 		if (report.state === 'damaged' || report.state === 'missing') return '';
 		if (!hasBegun) return t.notStarted;
 		if (at) return t.where(lessons[at.lesson]!.title, at.step + 1);
@@ -141,8 +141,8 @@
 			<Icon name="eye" />
 			<span
 				>{words.solutions(
-					helped.slice(0, MOST_NAMES).map(({ row, assisted }) => `${row.name} (${assisted})`),
-					Math.max(0, helped.length - MOST_NAMES)
+					helped.slice(0, MAX_NAMES).map(({ row, assisted }) => `${row.name} (${assisted})`),
+					Math.max(0, helped.length - MAX_NAMES)
 				)}</span
 			>
 		</p>
@@ -169,7 +169,7 @@
 				<tr>
 					<th scope="row"
 						><span class="name">{row.name}</span><span class="id">{labelOf(row).slice(row.name.length)}</span>
-						<small>{whereIs(standing)}</small></th
+						<small>{positionText(standing)}</small></th
 					>
 					{#each lessons as { id }, i (id)}
 						{@const states = standing.lessons[i]}

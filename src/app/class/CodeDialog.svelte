@@ -8,26 +8,26 @@
 	import { loadProgress } from '../work/saving/load-progress.ts';
 	import { signatureOf } from './save-progress.ts';
 	import { stepIdsOf } from '../course/catalog/step-ids.ts';
-	import { classWords } from './words.ts';
+	import { classTextsFor } from './words.ts';
 
 	let { onclose }: { onclose: () => void } = $props();
 	const app = useApp();
 	const { settings, saving } = app;
-	let t = $derived({ ...settings.t.learner, ...classWords(settings.language)!.code });
+	let t = $derived({ ...settings.t.learner, ...classTextsFor(settings.language)!.code });
 	let dialog: HTMLDialogElement;
 	let steps = $derived(stepIdsOf(COURSE_TITLES.now?.course ?? []));
 	let progress = $derived(saving.allProgress.all());
 	let code = $derived(Object.keys(progress).length > 0 ? writeCode(progress, signatureOf(app), steps) : '');
 	let isCopied = $state(false);
 	let entered = $state('');
-	let told = $state('');
+	let status = $state('');
 
 	$effect(() => dialog.showModal());
 
 	function load(event: SubmitEvent): void {
 		event.preventDefault();
 		const [found] = codesIn(entered);
-		if (!found) return void (told = t.noCode);
+		if (!found) return void (status = t.noCode);
 		try {
 			const read = readCode(found, steps);
 			const { lessons, others } = loadProgress(
@@ -36,11 +36,11 @@
 				saving.allProgress,
 				app.course.learner
 			);
-			told = others.length > 0 ? t.fromOthers(others) : t.loaded(lessons);
+			status = others.length > 0 ? t.fromOthers(others) : t.loaded(lessons);
 			entered = '';
 		} catch (error) {
 			if (!(error instanceof CodeError)) throw error;
-			told = error.kind === 'newer' ? t.newCode : t.badCode;
+			status = error.kind === 'newer' ? t.newCode : t.badCode;
 		}
 	}
 </script>
@@ -60,11 +60,11 @@
 	<form onsubmit={load}>
 		<label>
 			<span>{t.enter}</span>
-			<textarea rows="2" bind:value={entered} oninput={() => (told = '')} required></textarea>
+			<textarea rows="2" bind:value={entered} oninput={() => (status = '')} required></textarea>
 		</label>
 		<button class="button">{t.load}</button>
 	</form>
-	<p role="status">{told}</p>
+	<p role="status">{status}</p>
 	<button class="button" onclick={() => dialog.close()}>{t.close}</button>
 </dialog>
 

@@ -4,21 +4,21 @@
 	import Icon from '../ui/icons/Icon.svelte';
 	import { useApp } from '../page/state/app-state.svelte.ts';
 	import { joinedClass } from './live/joined.ts';
-	import type { Trouble } from './live/line.ts';
-	import { lastHandIn, ownWork, unsentSteps } from './own-work.ts';
+	import type { RequestFailure } from './live/line.ts';
+	import { lastHandIn, assignmentProgress, unsentSteps } from './own-work.ts';
 	import { saveProgress, sendProgress } from './save-progress.ts';
 	import { dueText } from './time-text.ts';
-	import { classWords } from './words.ts';
+	import { classTextsFor } from './words.ts';
 
 	let { isBrief = false }: { /** True for the compact layout at the end of a lesson. */ isBrief?: boolean } = $props();
 	const app = useApp();
 	const { course, lessons, notices, saving, settings, lessonNav } = app;
-	let t = $derived(classWords(settings.language)?.handIn);
+	let t = $derived(classTextsFor(settings.language)?.handIn);
 	let assignment = $derived(course.assignment);
-	let rows = $derived(ownWork(app));
+	let rows = $derived(assignmentProgress(app));
 	let live = $derived(joinedClass(course.learner));
 	let isSending = $state(false);
-	let trouble = $state<Trouble | undefined>();
+	let trouble = $state<RequestFailure | undefined>();
 	let status = $derived.by(() => {
 		if (!t) return '';
 		if (isSending) return t.sending;

@@ -9,16 +9,16 @@
 	import { detectTruncation } from '../../classroom/cut-link.ts';
 	import { assignmentOf, readPlan } from '../../classroom/class-plan.ts';
 	import { liveClass } from './live/parts.ts';
-	import { changeLearner, goOnAs, knownLearner, knownLearners, leaveClass, startAs } from './switch-learner.ts';
+	import { updateLearner, continueAs, knownLearner, knownLearners, leaveClass, startAs } from './switch-learner.ts';
 	import { unsentSteps } from './own-work.ts';
 	import HandIn from './HandIn.svelte';
 	import { dueText } from './time-text.ts';
-	import { useWords } from './words.ts';
+	import { useTexts } from './words.ts';
 
 	let { link }: { /** The part of the URL after `#/class/`. */ link: string } = $props();
 	const app = useApp();
 	const { settings, course, saving } = app;
-	const texts = useWords();
+	const texts = useTexts();
 	let t = $derived(texts().join);
 	/** True if the page is for switching learners on this computer, rather than for joining a class. */
 	let isSwitch = $derived(link === 'new' || link === 'learners');
@@ -30,7 +30,7 @@
 	let offered = $derived(link === 'new' ? [] : named);
 	let nameless = $derived(link === 'learners' ? known.find(({ learner }) => !learner) : undefined);
 	/** Number of lessons with anonymous progress in this browser, which the joining learner can claim. */
-	let own = $derived(isSwitch || course.learner ? 0 : Object.keys(saving.allProgress.all()).length);
+	let anonymousLessons = $derived(isSwitch || course.learner ? 0 : Object.keys(saving.allProgress.all()).length);
 	let lessons = $derived(plan && plan.lessons.length > 0 ? courseOf(COURSE_TITLES.now?.course ?? [], plan) : []);
 	let ids = $derived(course.lessons.map(({ id }) => id));
 	let cut = $derived(isSwitch ? undefined : detectTruncation(link, ids));
@@ -49,14 +49,15 @@
 		const typed = { name: name.trim(), ...(number.trim() && { number: number.trim() }) };
 		const same = knownLearner(typed);
 		if (same?.learner)
-			return void goOnAs({ ...same, learner: { ...same.learner, ...typed, name: same.learner.name } }, plan, app);
+			return void continueAs({ ...same, learner: { ...same.learner, ...typed, name: same.learner.name } }, plan, app);
 		const isMine = (event.submitter as HTMLButtonElement | null)?.value === 'mine';
-		const isNew = isSwitch || course.learner !== undefined || storage.learner !== '' || (own > 0 && !isMine);
+		const isNew =
+			isSwitch || course.learner !== undefined || storage.learner !== '' || (anonymousLessons > 0 && !isMine);
 		void startAs(typed, isNew, plan, app);
 	}
 
 	function correct(number: string): void {
-		changeLearner(app, { number: number.trim() });
+		updateLearner(app, { number: number.trim() });
 		known = knownLearners();
 	}
 </script>
@@ -84,7 +85,7 @@
 			<ul>
 				{#each offered as one (one.key)}
 					<li>
-						<button class="button" onclick={() => void goOnAs(one, plan, app)}
+						<button class="button" onclick={() => void continueAs(one, plan, app)}
 							>{t.goOn(one.learner!.name)}{one.learner!.number && ` (${one.learner!.number})`}<Icon
 								name="chevron-right"
 							/></button
@@ -93,7 +94,7 @@
 				{/each}
 				{#if nameless}
 					<li>
-						<button class="button" onclick={() => void goOnAs(nameless, undefined, app)}
+						<button class="button" onclick={() => void continueAs(nameless, undefined, app)}
 							>{t.noName}<Icon name="chevron-right" /></button
 						>
 					</li>
@@ -123,8 +124,8 @@
 				<span>{t.number}</span>
 				<input bind:value={number} maxlength="60" autocomplete="off" spellcheck="false" />
 			</label>
-			{#if own > 0}
-				<p>{t.progress(own)}</p>
+			{#if anonymousLessons > 0}
+				<p>{t.progress(anonymousLessons)}</p>
 				<div class="buttons">
 					<button class="button" value="fresh">{t.fresh}</button>
 					<button class="button" value="mine">{t.mine}</button>

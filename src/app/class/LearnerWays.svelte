@@ -9,7 +9,7 @@
 	import { CODE_DIALOG, PROGRESS_FILE } from './parts.ts';
 	import { useApp } from '../page/state/app-state.svelte.ts';
 	import { classOf } from '../work/progress/learner.ts';
-	import { requestWords } from './words.ts';
+	import { requestTexts } from './words.ts';
 
 	const app = useApp();
 	const { settings, course, saving } = app;
@@ -28,7 +28,7 @@
 	}
 
 	async function openCode(): Promise<void> {
-		[{ default: Dialog }] = await Promise.all([CODE_DIALOG.request(), requestWords(settings.language)]);
+		[{ default: Dialog }] = await Promise.all([CODE_DIALOG.request(), requestTexts(settings.language)]);
 	}
 </script>
 

@@ -15,8 +15,8 @@
 	import { sourceOf, type ClassLesson, type Marked } from '../../classroom/table/standing.ts';
 	import { timeText } from './time-text.ts';
 	import Verdict from './Verdict.svelte';
-	import { watch } from './watch.ts';
-	import { useWords } from './words.ts';
+	import { watchAttempt } from './watch.ts';
+	import { useTexts } from './words.ts';
 
 	interface Props {
 		marked: Marked;
@@ -29,7 +29,7 @@
 
 	let { marked, lessons, rows, assignment, onclose }: Props = $props();
 	const app = useApp();
-	const texts = useWords();
+	const texts = useTexts();
 	let t = $derived(texts().marks);
 	let { report, row, mark } = $derived(marked);
 	let attempts = $derived(lessons.map(({ id }) => unpackAttempts(report.attempts?.[id]) ?? []));
@@ -39,7 +39,7 @@
 	$effect(() => dialog.showModal());
 
 	function open(lesson: string, attempt: Attempt): void {
-		watch(app, lesson, attempt, row.name, t.watch).catch(() => (hasFailed = true));
+		watchAttempt(app, lesson, attempt, row.name, t.watch).catch(() => (hasFailed = true));
 	}
 </script>
 

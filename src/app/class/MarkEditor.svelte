@@ -9,7 +9,7 @@
 	import { labelOf, type Row } from '../../classroom/table/rows.ts';
 	import { sourceOf, type Marked } from '../../classroom/table/standing.ts';
 	import { timeText } from './time-text.ts';
-	import { useWords } from './words.ts';
+	import { useTexts } from './words.ts';
 
 	interface Props {
 		marked: Marked;
@@ -21,7 +21,7 @@
 
 	let { marked, rows, assignment, ondone }: Props = $props();
 	const settings = useSettings();
-	const texts = useWords();
+	const texts = useTexts();
 	let words = $derived(texts().marks);
 	let t = $derived(words.edit);
 	let { row, calculated } = $derived(marked);

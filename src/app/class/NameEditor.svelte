@@ -13,7 +13,7 @@
 		type ListProblem,
 		type NameList
 	} from '../../classroom/table/name-list.ts';
-	import { useWords } from './words.ts';
+	import { useTexts } from './words.ts';
 
 	interface Props {
 		names: readonly string[];
@@ -24,7 +24,7 @@
 
 	let { names, file, onchange }: Props = $props();
 	const settings = useSettings();
-	const texts = useWords();
+	const texts = useTexts();
 	let t = $derived(texts().names);
 	/** Formats the names one per line, quoting those that contain a separator so that they parse back unchanged. */
 	const linesOf = (all: readonly string[]): string =>

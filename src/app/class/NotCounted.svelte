@@ -8,11 +8,11 @@
 	import { roster } from './roster.svelte.ts';
 	import { labelOf, type Row } from '../../classroom/table/rows.ts';
 	import { timeText } from './time-text.ts';
-	import { useWords } from './words.ts';
+	import { useTexts } from './words.ts';
 
 	let { rows, removed }: { rows: readonly Row[]; removed: readonly Row[] } = $props();
 	const settings = useSettings();
-	const texts = useWords();
+	const texts = useTexts();
 	let t = $derived(texts());
 	let files = $derived([
 		...roster.refused.map(({ source, why }) => ({ source, why: t.aside[why] })),

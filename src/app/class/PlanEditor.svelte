@@ -13,11 +13,11 @@
 	import { dateOf } from '../../classroom/table/csv.ts';
 	import { roster } from './roster.svelte.ts';
 	import { siteAddress } from '../page/routing/site-address.ts';
-	import { useWords } from './words.ts';
+	import { useTexts } from './words.ts';
 
 	let { course }: { course: readonly CourseEntry[] } = $props();
 	const settings = useSettings();
-	const texts = useWords();
+	const texts = useTexts();
 	let t = $derived(texts().plan);
 	let plan = $derived(roster.plan);
 	let chosen = $derived(plan.lessons.flatMap((id) => course.find((entry) => entry.id === id) ?? []));

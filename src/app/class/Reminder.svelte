@@ -5,14 +5,14 @@
 	import { askToPersist } from '../work/storage/persist.ts';
 	import { unsentSteps } from './own-work.ts';
 	import { dueText } from './time-text.ts';
-	import { classWords } from './words.ts';
+	import { classTextsFor } from './words.ts';
 
 	const app = useApp();
 	const { course, notices, router, settings } = app;
-	let isReady = $derived(course.entries.length > 0 && classWords(settings.language) !== undefined);
+	let isReady = $derived(course.entries.length > 0 && classTextsFor(settings.language) !== undefined);
 
 	function remind(): void {
-		const t = classWords(settings.language)!.handIn;
+		const t = classTextsFor(settings.language)!.handIn;
 		const unsent = unsentSteps(app);
 		if (unsent === 0) return;
 		askToPersist();

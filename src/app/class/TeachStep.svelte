@@ -7,25 +7,25 @@
 	import { roster } from './roster.svelte.ts';
 	import { stepAddress } from '../page/routing/site-address.ts';
 	import TeacherNotes from './TeacherNotes.svelte';
-	import { useWords } from './words.ts';
+	import { useTexts } from './words.ts';
 
 	let { course }: { course: readonly CourseEntry[] } = $props();
 	const app = useApp();
 	const { settings } = app;
-	const texts = useWords();
+	const texts = useTexts();
 	let t = $derived(texts().lead);
 	let words = $derived(settings.t.stepLink);
 	let lesson = $derived(course.find(({ id }) => id === roster.taught.lesson) ?? course[0]);
 	let steps = $derived((lesson && headOf(lesson, settings.language).steps) ?? []);
 	let step = $derived(steps.find(({ id }) => id === roster.taught.step) ?? steps[0]);
 	/** The step ("lesson/step") whose notes the user has chosen to reveal. Learners must confirm this for each step. */
-	let wanted = $state('');
+	let revealedStep = $state('');
 	const isLearner =
 		app.course.learner || Object.values(app.saving.allProgress.all()).some(({ done }) => done.length > 0);
 	let live = $derived(LIVE.loaded);
 
 	async function show(lesson: string, step: string): Promise<void> {
-		if (await app.lessons.maySee(lesson, step)) wanted = `${lesson}/${step}`;
+		if (await app.lessons.maySee(lesson, step)) revealedStep = `${lesson}/${step}`;
 	}
 </script>
 
@@ -60,7 +60,7 @@
 		<p>{t.hidden}</p>
 	{:else}
 		<p>{t.counts(app.course.learner?.name ?? '')}</p>
-		{#if isLearner && wanted !== `${lesson.id}/${step.id}`}
+		{#if isLearner && revealedStep !== `${lesson.id}/${step.id}`}
 			<div><button class="button" onclick={() => void show(lesson.id, step.id)}>{t.show}</button></div>
 		{:else}
 			<TeacherNotes lesson={lesson.id} step={step.id} />

@@ -4,11 +4,11 @@
 <script lang="ts">
 	import { checksOf, formatAction, predictionsOf, solutionOf, type Action } from '../../core/lesson/lesson-types.ts';
 	import { useApp } from '../page/state/app-state.svelte.ts';
-	import { useWords } from './words.ts';
+	import { useTexts } from './words.ts';
 
 	let { lesson: id, step: stepId }: { lesson: string; step: string } = $props();
 	const { settings, course, saving } = useApp();
-	const texts = useWords();
+	const texts = useTexts();
 	let t = $derived(texts().lead);
 	let loading = $derived.by(() => {
 		const entry = course.lessons.find((one) => one.id === id);

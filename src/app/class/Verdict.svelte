@@ -2,10 +2,10 @@
 <script lang="ts">
 	import { isRejected, type Verdict } from '../../core/grading/marks.ts';
 	import Icon from '../ui/icons/Icon.svelte';
-	import { useWords } from './words.ts';
+	import { useTexts } from './words.ts';
 
 	let { verdict }: { verdict: Verdict } = $props();
-	const texts = useWords();
+	const texts = useTexts();
 	let isBad = $derived(isRejected(verdict));
 </script>
 

@@ -9,8 +9,8 @@ import { storage } from '../work/storage/storage.ts';
 import { WorldStore } from '../work/storage/world-store.ts';
 import { showConfirmDialog } from '../ui/widgets/confirm-dialog.ts';
 import { joinedClass } from './live/joined.ts';
-import { changeLearner, enter, inClass, isSameLearner, knownLearner, randomHex } from './switch-learner.ts';
-import { requestWords } from './words.ts';
+import { updateLearner, activateLearner, inClass, isSameLearner, knownLearner, randomHex } from './switch-learner.ts';
+import { requestTexts } from './words.ts';
 
 /**
  * Offers to switch to the learner named in a progress file, if the current learner's name differs. Recordings only earn
@@ -25,10 +25,10 @@ export async function goOnAsOwner(app: AppState, text: string): Promise<boolean>
 	const { learner: owner, assignment = '' } = signatureIn(file);
 	if (!owner || integrityOf(file) !== 'intact') return false;
 	// Adopt the file's learner ID. Otherwise, the teacher would see two learners with identical recordings.
-	if (isSameLearner(learner, owner)) changeLearner(app, { ...owner, name: learner.name });
+	if (isSameLearner(learner, owner)) updateLearner(app, { ...owner, name: learner.name });
 	if (normalizeName(owner.name) === normalizeName(learner.name)) return false;
 
-	const t = (await requestWords(settings.language)).owner;
+	const t = (await requestTexts(settings.language)).owner;
 	const hasWork = Object.values(saving.allProgress.all()).some(
 		({ done, assisted }) => done.length + assisted.length > 0
 	);
@@ -53,6 +53,6 @@ export async function goOnAsOwner(app: AppState, text: string): Promise<boolean>
 	);
 	loadProgressFile(text, { allProgress, worlds: new WorldStore(store) }, next);
 	saving.allProgress.refresh();
-	await enter(key, plan, app);
+	await activateLearner(key, plan, app);
 	return true;
 }

@@ -2,14 +2,14 @@ import type { Steps } from '../../classroom/progress/code.ts';
 import { HEAD_BYTES, isUserFile, sizeProblem } from '../../classroom/uploads/file-kinds.ts';
 import { filesOf, type DroppedFile } from '../ui/dom/folders.ts';
 import { UPLOADS } from './parts.ts';
-import { pauses } from './pauses.ts';
+import { createYielder } from './pauses.ts';
 import { ReportError, type RefusedFile, type Report } from '../../classroom/uploads/report.ts';
 
 /**
  * Returns the dropped files, including those inside folders. Must be called synchronously from the drop handler, while
  * the DataTransfer is readable.
  */
-export async function filesIn({ items, files }: DataTransfer): Promise<DroppedFile[]> {
+export async function droppedFiles({ items, files }: DataTransfer): Promise<DroppedFile[]> {
 	const entries = [...items].flatMap((item) => item.webkitGetAsEntry?.() ?? []);
 	if (entries.length === 0) return chosenFiles(files);
 	const found: DroppedFile[] = [];
@@ -27,13 +27,13 @@ export const chosenFiles = (files: FileList): DroppedFile[] =>
  * Parses files into progress reports, and lists the files that were rejected.
  * @param onNext called before each file with the number of files read so far
  */
-export async function readDropped(
+export async function importFiles(
 	files: readonly DroppedFile[],
 	steps: Steps,
 	onNext?: (done: number) => void
 ): Promise<{ reports: Report[]; refused: RefusedFile[] }> {
 	const uploads = new (await UPLOADS.request()).Uploads(steps);
-	const pause = pauses();
+	const pause = createYielder();
 	for (const [done, { path, file }] of files.entries()) {
 		onNext?.(done);
 		try {

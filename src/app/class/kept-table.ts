@@ -14,7 +14,7 @@ const STORE = 'table';
  * One IndexedDB record of the class table. Entries are stored separately so that two tabs don't overwrite each other's
  * additions.
  */
-export type Entry = { key: string } & (
+export type TableEntry = { key: string } & (
 	| { report: Report }
 	| { refused: RefusedFile }
 	| { decision: Decision; /** Key of the report that the decision applies to. */ of: string }
@@ -28,7 +28,7 @@ export type Entry = { key: string } & (
 
 let database: Promise<IDBDatabase> | undefined;
 
-async function inStore<T>(mode: IDBTransactionMode, use: (store: IDBObjectStore) => T): Promise<T> {
+async function withStore<T>(mode: IDBTransactionMode, use: (store: IDBObjectStore) => T): Promise<T> {
 	database ??= new Promise((resolve, reject) => {
 		const request = indexedDB.open('swarmlab.class', VERSION);
 		request.onupgradeneeded = () => request.result.createObjectStore(STORE, { keyPath: 'key' });
@@ -45,10 +45,10 @@ async function inStore<T>(mode: IDBTransactionMode, use: (store: IDBObjectStore)
 	});
 }
 
-export const keptEntries = async (): Promise<Entry[]> =>
-	(await inStore('readonly', (store) => store.getAll())).result as Entry[];
+export const loadEntries = async (): Promise<TableEntry[]> =>
+	(await withStore('readonly', (store) => store.getAll())).result as TableEntry[];
 
-export const keepEntries = (entries: readonly Entry[]): Promise<void> =>
-	inStore('readwrite', (store) => entries.forEach((entry) => store.put(entry)));
+export const saveEntries = (entries: readonly TableEntry[]): Promise<void> =>
+	withStore('readwrite', (store) => entries.forEach((entry) => store.put(entry)));
 
-export const forgetEntries = (): Promise<void> => inStore('readwrite', (store) => void store.clear());
+export const clearEntries = (): Promise<void> => withStore('readwrite', (store) => void store.clear());

@@ -8,7 +8,7 @@ import { recordedSteps } from '../work/saving/attempts.ts';
 import type { AppContext } from '../page/state/app-context.ts';
 import { joinedClass } from './live/joined.ts';
 
-interface LessonWork {
+interface LessonScore {
 	id: string;
 	title: string;
 	/** Number of steps in the lesson. */
@@ -25,7 +25,7 @@ interface LessonWork {
  * Returns the learner's progress in each lesson of the assignment. The result is empty until the course's titles have
  * loaded.
  */
-export function ownWork({ course, saving, settings }: AppContext): LessonWork[] {
+export function assignmentProgress({ course, saving, settings }: AppContext): LessonScore[] {
 	// Track `saving.progress` as a dependency, because it changes whenever the open lesson is saved.
 	void saving.progress;
 	const progress = saving.allProgress.all();
@@ -46,7 +46,7 @@ export function ownWork({ course, saving, settings }: AppContext): LessonWork[] 
 	});
 }
 
-export const stepsIn = (work: readonly LessonWork[]): string[] =>
+export const stepsIn = (work: readonly LessonScore[]): string[] =>
 	work.flatMap(({ id, recorded }) => recorded.map((step) => `${id}/${step}`));
 
 export function lastHandIn({ course: { learner, assignment } }: AppContext): Learner['handedIn'] {
@@ -60,5 +60,5 @@ export function lastHandIn({ course: { learner, assignment } }: AppContext): Lea
 export function unsentSteps(app: AppContext): number {
 	const last = lastHandIn(app);
 	const sent = last?.to === joinedClass(app.course.learner)?.class ? last?.steps : [];
-	return stepsIn(ownWork(app)).filter((step) => !sent?.includes(step)).length;
+	return stepsIn(assignmentProgress(app)).filter((step) => !sent?.includes(step)).length;
 }

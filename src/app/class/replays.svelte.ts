@@ -8,9 +8,9 @@ import { ReplayWatchdog } from '../../classroom/table/watchdog.ts';
 import type { Report } from '../../classroom/uploads/report.ts';
 
 /** Maximum number of replay workers. Each worker loads and compiles its own copy of the simulation. */
-const MOST_WORKERS = 6;
+const MAX_WORKERS = 6;
 /** Minimum interval between result updates, because each update recomputes all marks. */
-const SHOW_EVERY_MS = 2000;
+const PUBLISH_INTERVAL_MS = 2000;
 
 type Results = ReadonlyMap<Report, Readonly<Record<string, ReplayResult>>>;
 
@@ -25,7 +25,7 @@ export const isWorthRetrying = ({ doubts }: ReplayResult): boolean =>
  * Replays the learners' submitted recordings in a pool of workers. Replaying continues while the teacher views other
  * pages.
  */
-export class Replays {
+export class ReplayPool {
 	/** Replay results by report and lesson ID, updated every few seconds. */
 	results = $state.raw<Results>(new Map());
 	/** The number of finished and total replays, or undefined when idle. */
@@ -35,16 +35,16 @@ export class Replays {
 	private readonly running = new Set<Replay>();
 	private readonly workers = new Set<WorkerClient>();
 	private done = 0;
-	private shownAt = 0;
+	private publishedAt = 0;
 	/** True if there are new results that haven't been published to `results` yet. */
-	private hasNews = false;
+	private isDirty = false;
 
 	constructor(private readonly onReplayed: (replay: Replay, replayed: ReplayResult) => void) {}
 
 	/** Stores a result. It appears in `results` after the next call to `schedule`, or when the next replay finishes. */
 	addResult(report: Report, lesson: string, replayed: ReplayResult): void {
 		this.found.set(report, { ...this.found.get(report), [lesson]: replayed });
-		this.hasNews = true;
+		this.isDirty = true;
 	}
 
 	/** Replaces the queue with the given replays, skipping any that are finished or running. */
@@ -80,11 +80,11 @@ export class Replays {
 	}
 
 	private startWorkers(load: (lesson: string) => Promise<Lesson>): void {
-		const most = Math.min(MOST_WORKERS, navigator.hardwareConcurrency || 2);
-		while (this.queue.length > 0 && this.workers.size < most) void this.work(load);
+		const most = Math.min(MAX_WORKERS, navigator.hardwareConcurrency || 2);
+		while (this.queue.length > 0 && this.workers.size < most) void this.runWorker(load);
 	}
 
-	private async work(load: (lesson: string) => Promise<Lesson>): Promise<void> {
+	private async runWorker(load: (lesson: string) => Promise<Lesson>): Promise<void> {
 		/** Aborts the current replay with the given reason. The worker is then replaced. */
 		let end: (doubt: Doubt) => void = () => {};
 		const worker = startWorker(
@@ -134,9 +134,9 @@ export class Replays {
 		const left = this.queue.length + this.running.size;
 		if (left === 0) this.done = 0;
 		this.progress = left > 0 ? { done: this.done, of: this.done + left } : undefined;
-		if (left > 0 && (!this.hasNews || performance.now() - this.shownAt < SHOW_EVERY_MS)) return;
-		this.hasNews = false;
-		this.shownAt = performance.now();
+		if (left > 0 && (!this.isDirty || performance.now() - this.publishedAt < PUBLISH_INTERVAL_MS)) return;
+		this.isDirty = false;
+		this.publishedAt = performance.now();
 		this.results = new Map(this.found);
 	}
 }

@@ -4,11 +4,11 @@ import { saveValue, loadValue, storage } from '../work/storage/storage.ts';
 import { codesIn, type Steps } from '../../classroom/progress/code.ts';
 import type { Change, Decisions } from '../../classroom/table/decisions.ts';
 import type { DroppedFile } from '../ui/dom/folders.ts';
-import { readDropped } from './given-files.ts';
+import { importFiles } from './given-files.ts';
 import { readPlan, writePlan, type ClassPlan } from '../../classroom/class-plan.ts';
-import { forgetEntries, keepEntries, keptEntries } from './kept-table.ts';
+import { clearEntries, saveEntries, loadEntries } from './kept-table.ts';
 import { LIVE } from './live/parts.ts';
-import { Replays } from './replays.svelte.ts';
+import { ReplayPool } from './replays.svelte.ts';
 import { reportKey } from '../../classroom/uploads/report-keys.ts';
 import { readReportCode, ReportError, type RefusedFile, type Report } from '../../classroom/uploads/report.ts';
 
@@ -16,7 +16,7 @@ const isText = (value: unknown): value is string => typeof value === 'string';
 const NO_CLASS: ClassPlan = { name: '', lessons: [], size: 100 };
 
 /** A hash that changes whenever the code or a lesson changes. It invalidates saved replay results. */
-const SITE = sha256Hex(import.meta.url + document.getElementById('site-index')?.textContent);
+const SITE_VERSION = sha256Hex(import.meta.url + document.getElementById('site-index')?.textContent);
 
 /** The data on the teacher's class page. It's saved in the browser until the teacher clears it. */
 class Roster {
@@ -33,11 +33,11 @@ class Roster {
 	/** True once the saved table has been loaded. */
 	isRestored = $state(false);
 	/** True if a write to the browser's storage has failed. */
-	isUnkept = $state(false);
+	hasStorageError = $state(false);
 
-	readonly replays = new Replays(({ report, lesson }, replayed) => {
+	readonly replays = new ReplayPool(({ report, lesson }, replayed) => {
 		const of = reportKey(report);
-		this.watch(keepEntries([{ key: `replayed ${lesson} ${of}`, of, lesson, replayed, site: SITE }]));
+		this.trackWrite(saveEntries([{ key: `replayed ${lesson} ${of}`, of, lesson, replayed, site: SITE_VERSION }]));
 	});
 	/** True to grade the assignment named in the imported files, instead of the assignment in the class link. */
 	isByFiles = $state(storage.read('class-by-files') === 'true');
@@ -49,12 +49,12 @@ class Roster {
 
 	/** Loads the table that was saved during the last visit. */
 	restore(): Promise<void> {
-		return (this.restoring ??= this.readKept());
+		return (this.restoring ??= this.loadSaved());
 	}
 
 	setNames(names: readonly string[]): void {
 		this.names = names;
-		if (!storage.write('class-names', JSON.stringify(names))) this.isUnkept = true;
+		if (!storage.write('class-names', JSON.stringify(names))) this.hasStorageError = true;
 	}
 
 	gradeByFiles(isByFiles: boolean): void {
@@ -71,11 +71,11 @@ class Roster {
 	decide(change: Change): void {
 		const fresh = change(this.decisions);
 		this.decisions = new Map([...this.decisions, ...fresh]);
-		this.watch(keepEntries(fresh.map(([of, decision]) => ({ key: `decision ${of}`, of, decision }))));
+		this.trackWrite(saveEntries(fresh.map(([of, decision]) => ({ key: `decision ${of}`, of, decision }))));
 	}
 
 	async addFiles(files: readonly DroppedFile[], steps: Steps): Promise<void> {
-		const { reports, refused } = await readDropped(files, steps, (done) => (this.reading = { done, of: files.length }));
+		const { reports, refused } = await importFiles(files, steps, (done) => (this.reading = { done, of: files.length }));
 		this.reading = undefined;
 		this.add(reports, refused);
 	}
@@ -103,37 +103,37 @@ class Roster {
 		this.decisions = new Map();
 		this.gradeByFiles(false);
 		this.replays.clear();
-		this.isUnkept = false;
-		this.watch(forgetEntries());
+		this.hasStorageError = false;
+		this.trackWrite(clearEntries());
 	}
 
-	private watch(storing: Promise<void>): void {
-		storing.catch(() => (this.isUnkept = true));
+	private trackWrite(storing: Promise<void>): void {
+		storing.catch(() => (this.hasStorageError = true));
 	}
 
-	private async readKept(): Promise<void> {
-		const entries = await keptEntries().catch(() => []);
+	private async loadSaved(): Promise<void> {
+		const entries = await loadEntries().catch(() => []);
 		this.decisions = new Map(
 			entries.flatMap((entry) => ('decision' in entry ? [[entry.of, entry.decision] as const] : []))
 		);
-		this.show(
+		this.mergeReports(
 			entries.flatMap((entry) => ('report' in entry ? entry.report : [])),
 			entries.flatMap((entry) => ('refused' in entry ? entry.refused : []))
 		);
 		const reports = new Map(this.reports.map((report) => [reportKey(report), report]));
 		for (const entry of entries)
-			if ('replayed' in entry && entry.site === SITE && reports.has(entry.of))
+			if ('replayed' in entry && entry.site === SITE_VERSION && reports.has(entry.of))
 				this.replays.addResult(reports.get(entry.of)!, entry.lesson, entry.replayed);
 		this.isRestored = true;
 	}
 
 	private add(reports: readonly Report[], refused: readonly RefusedFile[]): void {
-		const fresh = this.show(reports, refused).map((report) => ({ key: reportKey(report), report }));
-		this.watch(keepEntries([...fresh, ...refused.map((one) => ({ key: `refused ${one.source}`, refused: one }))]));
+		const fresh = this.mergeReports(reports, refused).map((report) => ({ key: reportKey(report), report }));
+		this.trackWrite(saveEntries([...fresh, ...refused.map((one) => ({ key: `refused ${one.source}`, refused: one }))]));
 	}
 
 	/** Adds reports to the table, ignoring duplicates from files that were imported twice. Returns the new reports. */
-	private show(reports: readonly Report[], refused: readonly RefusedFile[]): Report[] {
+	private mergeReports(reports: readonly Report[], refused: readonly RefusedFile[]): Report[] {
 		const known = new Set(this.reports.map(reportKey));
 		const fresh = reports.filter((report) => {
 			const key = reportKey(report);

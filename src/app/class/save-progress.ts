@@ -6,10 +6,10 @@ import { signedFile } from '../../classroom/progress/checksum.ts';
 import { attemptsToHandIn } from '../work/saving/attempts.ts';
 import { classOf, type Learner } from '../work/progress/learner.ts';
 import { joinedClass } from './live/joined.ts';
-import type { Trouble } from './live/line.ts';
+import type { RequestFailure } from './live/line.ts';
 import { LIVE } from './live/parts.ts';
-import { ownWork, stepsIn } from './own-work.ts';
-import { changeLearner } from './switch-learner.ts';
+import { assignmentProgress, stepsIn } from './own-work.ts';
+import { updateLearner } from './switch-learner.ts';
 
 /** Returns the metadata for exported progress: the learner, the class, the open lesson and the time. */
 export function signatureOf({ course, lessons }: Pick<AppState, 'course' | 'lessons'>): Signature {
@@ -41,24 +41,24 @@ export function saveProgress(app: AppState): void {
 	const name = (learner?.name ?? '').replace(/[\\/:*?"<>|\s.]+/g, '-');
 	const file = app.settings.t.contents.progressFile.replace(/(?=\.\w+$)/, name && `-${name}`);
 	download(progressFile(app), file);
-	if (assignment && !joinedClass(learner)) changeLearner(app, { handedIn: handInOf(app) });
+	if (assignment && !joinedClass(learner)) updateLearner(app, { handedIn: handInOf(app) });
 }
 
 /** Uploads the progress file to the learner's live class. Returns the reason for a failure, or undefined on success. */
-export async function sendProgress(app: AppState): Promise<Trouble | undefined> {
+export async function sendProgress(app: AppState): Promise<RequestFailure | undefined> {
 	const { class: to, key } = joinedClass(app.course.learner)!;
 	const file = progressFile(app);
 	const handedIn = { ...handInOf(app), to };
-	const trouble = await LIVE.request().then(
+	const error = await LIVE.request().then(
 		({ handIn }) => handIn(`live/${to}/`, key, file),
 		() => 'lost' as const
 	);
-	if (!trouble) changeLearner(app, { handedIn });
-	return trouble;
+	if (!error) updateLearner(app, { handedIn });
+	return error;
 }
 
 function handInOf(app: AppState): NonNullable<Learner['handedIn']> {
-	return { assignment: assignmentKey(app.course.assignment!), steps: stepsIn(ownWork(app)), at: Date.now() };
+	return { assignment: assignmentKey(app.course.assignment!), steps: stepsIn(assignmentProgress(app)), at: Date.now() };
 }
 
 function attemptsOf({ course, saving }: AppState): Attempts | undefined {

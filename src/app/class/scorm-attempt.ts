@@ -28,17 +28,17 @@ export function readAttempt(get: (element: string) => string, newId: () => strin
 	const entry = get('cmi.core.entry');
 	const mode = get('cmi.core.lesson_mode');
 	const suspended = get('cmi.suspend_data');
-	const isLooking = mode === 'review' || mode === 'browse';
-	const reports = isLooking ? 'nothing' : get('cmi.core.credit') === 'no-credit' ? 'position' : 'all';
+	const isReadOnly = mode === 'review' || mode === 'browse';
+	const reports = isReadOnly ? 'nothing' : get('cmi.core.credit') === 'no-credit' ? 'position' : 'all';
 	const result = FINISHED.includes(status) ? { status, score: Number(get('cmi.core.score.raw')) || 0 } : undefined;
 	// `entry` alone can't identify a new attempt: it's '' after a preview, and stays `ab-initio` if only our frame is
 	// reloaded.
 	const isNew = !result && (suspended === '' ? entry !== 'resume' : entry === 'ab-initio' && status !== 'incomplete');
-	const { id, data } = isNew ? { id: isLooking ? '' : newId(), data: '' } : splitAttempt(suspended);
+	const { id, data } = isNew ? { id: isReadOnly ? '' : newId(), data: '' } : splitAttempt(suspended);
 	// Give previews a separate ID, so that work done in a preview doesn't count towards the real attempt.
-	const isApart = mode === 'browse' || (isLooking && isNew);
+	const isPreview = mode === 'browse' || (isReadOnly && isNew);
 	return {
-		id: isApart ? `${id}-preview` : id,
+		id: isPreview ? `${id}-preview` : id,
 		data,
 		step: isNew ? '' : get('cmi.core.lesson_location'),
 		reports,

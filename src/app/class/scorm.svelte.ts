@@ -19,7 +19,7 @@ interface ScormApi {
 }
 
 /** Maximum length of `cmi.core.lesson_location`, whose SCORM type is CMIString255. */
-const MOST_LOCATION = 255;
+const MAX_LOCATION_LENGTH = 255;
 
 /**
  * Loads the learner and their progress from the learning platform before the app starts. Does nothing if there is no
@@ -47,7 +47,7 @@ export async function connectScorm(id: string): Promise<(app: AppState) => void>
 	if (stored) known.importAll({ [id]: stored });
 	const step = stored?.step || attempt.step || known.of(id)?.step || '';
 	if (location.hash === '') history.replaceState(null, '', `#/lesson/${id}${step && `/${encodeURIComponent(step)}`}`);
-	return (app) => new ScormReport(api, id, learner, attempt).follow(app);
+	return (app) => new ScormReporter(api, id, learner, attempt).start(app);
 }
 
 const keyOf = (text: string): string => sha256Hex(text).slice(0, 6);
@@ -82,9 +82,9 @@ function timeSpan(ms: number): string {
 	return parts.map((part, i) => String(part).padStart(i === 0 ? 4 : 2, '0')).join(':');
 }
 
-class ScormReport {
+class ScormReporter {
 	private readonly begunAt = Date.now();
-	private readonly told = new Map<string, string>();
+	private readonly sentValues = new Map<string, string>();
 	/** True if the last `LMSCommit` failed. */
 	private isUnsent = false;
 
@@ -95,7 +95,7 @@ class ScormReport {
 		private readonly attempt: Attempt
 	) {}
 
-	follow(app: AppState): void {
+	start(app: AppState): void {
 		if (this.attempt.reports !== 'all') app.notices.show(EMBED_TEXTS[app.settings.language].notCounted);
 		// Set the exit mode up front, so that the attempt can be resumed even if the browser crashes.
 		this.set('cmi.core.exit', 'suspend');
@@ -118,21 +118,21 @@ class ScormReport {
 		const { score, status } = resultToReport(this.attempt, share, done.length === ids.length);
 		const data = progress ? writeSuspendData(progress, lesson, this.learner) : '';
 		this.set('cmi.suspend_data', withAttempt(this.attempt.id, data));
-		const news = [this.set('cmi.core.lesson_location', (progress?.step ?? '').slice(0, MOST_LOCATION))];
+		const changes = [this.set('cmi.core.lesson_location', (progress?.step ?? '').slice(0, MAX_LOCATION_LENGTH))];
 		if (score !== undefined) {
 			this.set('cmi.core.score.min', '0');
 			this.set('cmi.core.score.max', '100');
-			news.push(this.set('cmi.core.score.raw', String(score)));
+			changes.push(this.set('cmi.core.score.raw', String(score)));
 		}
-		if (status !== undefined) news.push(this.set('cmi.core.lesson_status', status));
+		if (status !== undefined) changes.push(this.set('cmi.core.lesson_status', status));
 		// Only commit when the step, score or status changes, because each commit is a network request.
-		if (news.includes(true) || this.isUnsent) this.isUnsent = this.api.LMSCommit('') === 'false';
+		if (changes.includes(true) || this.isUnsent) this.isUnsent = this.api.LMSCommit('') === 'false';
 	}
 
 	/** Sets a SCORM data model element if its value has changed. Returns true if the value was written. */
 	private set(element: string, value: string): boolean {
-		if (this.attempt.reports === 'nothing' || this.told.get(element) === value) return false;
-		this.told.set(element, value);
+		if (this.attempt.reports === 'nothing' || this.sentValues.get(element) === value) return false;
+		this.sentValues.set(element, value);
 		this.api.LMSSetValue(element, value);
 		return true;
 	}

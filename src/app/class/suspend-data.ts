@@ -5,9 +5,9 @@ import { CodeError, readCode, writeCode, type Steps } from '../../classroom/prog
 import type { Learner } from '../work/progress/learner.ts';
 
 /** Maximum length of `cmi.suspend_data` in SCORM 1.2. */
-const MOST_CHARACTERS = 4096;
+const MAX_LENGTH = 4096;
 /** Space reserved for the prefix that `withAttempt` adds. */
-const ATTEMPT_CHARACTERS = 16;
+const PREFIX_LENGTH = 16;
 
 /** Encodes suspend data in format version 2, `2:ATTEMPT:PROGRESS`. Version 1 contained only the progress. */
 export const withAttempt = (id: string, data: string): string => `2:${id}:${data}`;
@@ -27,7 +27,7 @@ export function writeSuspendData(
 	learner: Learner
 ): string {
 	const whole = JSON.stringify(progress);
-	if (whole.length <= MOST_CHARACTERS - ATTEMPT_CHARACTERS) return whole;
+	if (whole.length <= MAX_LENGTH - PREFIX_LENGTH) return whole;
 	const signature = { learner, saved: new Date().toISOString() };
 	return writeCode({ [id]: progress }, signature, new Map([[id, steps.map((step) => step.id)]]));
 }

@@ -30,7 +30,7 @@ export const knownLearner = (person: Person): KnownLearner | undefined =>
 	knownLearners().find(({ learner }) => learner && isSameLearner(learner, person));
 
 /** Updates and saves the current learner's profile. */
-export function changeLearner({ course }: Pick<AppState, 'course'>, changes: Partial<Learner>): void {
+export function updateLearner({ course }: Pick<AppState, 'course'>, changes: Partial<Learner>): void {
 	course.learner = { ...course.learner!, ...changes };
 	// Merge with the stored profile, because another tab may have joined a different class.
 	saveValue('learner', { ...(currentLearner() ?? course.learner), ...changes });
@@ -57,26 +57,26 @@ export function startAs(person: Person, isNew: boolean, plan: ClassPlan | undefi
 	const key = isNew ? id : storage.learner;
 	const learner = { id, ...person, plan: '' };
 	storage.of(key).write('learner', JSON.stringify(plan ? inClass(learner, plan) : learner));
-	return enter(key, plan, app);
+	return activateLearner(key, plan, app);
 }
 
 /** Switches to a learner who has used this browser before. */
-export function goOnAs({ key, learner }: KnownLearner, plan: ClassPlan | undefined, app: AppState): Promise<void> {
+export function continueAs({ key, learner }: KnownLearner, plan: ClassPlan | undefined, app: AppState): Promise<void> {
 	if (learner && plan) storage.of(key).write('learner', JSON.stringify(inClass(learner, plan)));
-	return enter(key, plan, app);
+	return activateLearner(key, plan, app);
 }
 
 /** Removes the current learner from their class, so that they see the whole course again. */
 export function leaveClass(app: AppState): Promise<void> {
 	storage.write('learner', JSON.stringify({ ...app.course.learner, plan: '' }));
-	return enter(storage.learner, undefined, app);
+	return activateLearner(storage.learner, undefined, app);
 }
 
 /**
  * Activates a learner and opens the contents page. Switching learners reloads the page, so that no state of the
  * previous learner remains.
  */
-export async function enter(key: string, plan: ClassPlan | undefined, app: AppState): Promise<void> {
+export async function activateLearner(key: string, plan: ClassPlan | undefined, app: AppState): Promise<void> {
 	askToPersist();
 	const isOther = key !== storage.learner;
 	if (isOther || (plan?.size ?? 100) !== app.settings.textSize) {

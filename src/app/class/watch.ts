@@ -18,7 +18,7 @@ const withoutEmptyQuestions = (lesson: Lesson): Lesson => ({
 /**
  * Opens a learner's graded attempt, paused at its end. The teacher's own progress and saved sessions aren't affected.
  */
-export async function watch(
+export async function watchAttempt(
 	app: AppState,
 	id: string,
 	attempt: Attempt,

@@ -15,7 +15,7 @@
 	import { DRILL_PAGE, KEYS_PANEL, KEYS_TEXTS } from '../page/frame/lazy.ts';
 	import { shortcutName, shortcuts } from '../page/frame/shortcuts.ts';
 	import Stopped from '../page/frame/Stopped.svelte';
-	import { PLAYING } from '../course/autoplay/parts.ts';
+	import { AUTOPLAY } from '../course/autoplay/parts.ts';
 	import type { Area } from '../work/saving/ui-state.ts';
 	import { provideApp } from '../page/state/app-state.svelte.ts';
 	import { SMALL_SCREEN } from '../panes/terminal/parts.ts';
@@ -66,7 +66,7 @@
 	// Preload the lazy modules that the reader is likely to need next.
 	$effect(() => {
 		if (session?.phase !== 'live') return;
-		if (lesson) for (const part of [LESSON_EXTRAS, PLAYING]) part.request().catch(() => {});
+		if (lesson) for (const part of [LESSON_EXTRAS, AUTOPLAY]) part.request().catch(() => {});
 		if (settings.touch || (isNarrow && lesson)) SMALL_SCREEN.request().catch(() => {});
 	});
 

@@ -1,6 +1,6 @@
 import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { diagramsOf, type DiagramName } from '../../core/lesson/lesson-types.ts';
-import { stepNamed } from '../course/catalog/step-named.ts';
+import { findStep } from '../course/catalog/step-named.ts';
 import { VIEWS } from '../page/frame/lazy.ts';
 import { Settings } from '../page/settings/settings.svelte.ts';
 import type { Layout } from '../page/settings/layout.ts';
@@ -45,8 +45,8 @@ export class EmbedState extends AppState {
 		const { lesson } = this.lessonNav;
 		if (!lesson) return { first: 0, last: 0 };
 		const { first, last } = this.options.steps;
-		const from = stepNamed(lesson, first).index;
-		return { first: from, last: last === '' ? lesson.steps.length - 1 : Math.max(from, stepNamed(lesson, last).index) };
+		const from = findStep(lesson, first).index;
+		return { first: from, last: last === '' ? lesson.steps.length - 1 : Math.max(from, findStep(lesson, last).index) };
 	});
 	/** The diagrams that get a tab. The currently shown diagram is always included. */
 	readonly panels = $derived.by<readonly DiagramName[]>(() => {

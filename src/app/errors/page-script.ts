@@ -1,11 +1,11 @@
 /** The script for errors.html. It sets up the theme button and the search box, which reads its entries from the DOM. */
 import { ErrorMatcher } from '../../core/lesson/errors/matcher.ts';
 import { passLanguage } from '../essay/early/pass-language.ts';
-import { applyTheme, offerTheme } from '../essay/early/theme.ts';
+import { applyTheme, initThemeToggle } from '../essay/early/theme.ts';
 
-const MOST_MATCHES = 8;
+const MAX_MATCHES = 8;
 
-function offerSearch(): void {
+function initSearch(): void {
 	const entries = [...document.querySelectorAll('article')].map((article) => {
 		const link = article.querySelector('h3 a')!;
 		const samples = [...article.querySelectorAll('samp')];
@@ -23,7 +23,7 @@ function offerSearch(): void {
 	const field = document.querySelector('textarea')!;
 	const list = document.getElementById('matches')!;
 	const search = (): void => {
-		const matches = matcher.find(field.value).slice(0, MOST_MATCHES);
+		const matches = matcher.find(field.value).slice(0, MAX_MATCHES);
 		const result = matches[0] ? (matches[0].isQuoted ? 'quoted' : 'similar') : field.value.trim() && 'none';
 		for (const line of document.querySelectorAll<HTMLElement>('[data-result]'))
 			line.hidden = line.dataset['result'] !== result;
@@ -41,15 +41,15 @@ function offerSearch(): void {
 }
 
 /** Copies the URL's hash to the language links, so that a translation opens at the same entry. */
-function shareAnchor(): void {
+function syncLanguageLinks(): void {
 	for (const link of document.querySelectorAll<HTMLAnchorElement>('a[hreflang]')) link.hash = location.hash;
 }
 
 applyTheme();
 passLanguage();
-addEventListener('hashchange', shareAnchor);
+addEventListener('hashchange', syncLanguageLinks);
 addEventListener('DOMContentLoaded', () => {
-	offerTheme();
-	offerSearch();
-	shareAnchor();
+	initThemeToggle();
+	initSearch();
+	syncLanguageLinks();
 });

@@ -7,9 +7,9 @@
 	import Bar from './Bar.svelte';
 	import DeckBar from './DeckBar.svelte';
 	import Parts from './Parts.svelte';
-	import type { ShownEssay } from './shown-essay.ts';
+	import type { RenderedEssay } from './shown-essay.ts';
 
-	let { essay, words }: { essay: ShownEssay; words: EssayTexts } = $props();
+	let { essay, words }: { essay: RenderedEssay; words: EssayTexts } = $props();
 </script>
 
 <!-- eslint-disable svelte/no-at-html-tags -- made from Markdown that allows no HTML -->

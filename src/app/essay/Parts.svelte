@@ -1,9 +1,9 @@
 <!-- @component An essay's table of contents. It's in the margin on wide screens, and in a popover otherwise. -->
 <script lang="ts">
 	import Icon from '../ui/icons/Icon.svelte';
-	import type { ShownEssay } from './shown-essay.ts';
+	import type { RenderedEssay } from './shown-essay.ts';
 
-	let { parts, label }: { parts: ShownEssay['parts']; label: string } = $props();
+	let { parts, label }: { parts: RenderedEssay['parts']; label: string } = $props();
 </script>
 
 <button type="button" class="icon-button" popovertarget="essay-parts" aria-label={label} title={label}>

@@ -2,7 +2,7 @@ import type { Term } from '../../core/lesson/lesson-types.ts';
 import type { Language } from '../../core/locale/languages.ts';
 
 /** An essay in one language, with its prose and figures as HTML (site/essay). */
-export interface ShownEssay {
+export interface RenderedEssay {
 	language: Language;
 	title: string;
 	summary: string;

@@ -2,9 +2,9 @@
  * Hydrates an essay's figures, yielding to the browser after each. A figure loads its simulation when it scrolls into
  * view.
  */
-import { wake } from './wake.ts';
+import { hydrateFigure } from './wake.ts';
 
 for (const figure of document.querySelectorAll('[data-figure]')) {
-	await wake(figure);
+	await hydrateFigure(figure);
 	await new Promise((resolve) => setTimeout(resolve));
 }

@@ -1,6 +1,6 @@
 import Essay from '../../app/essay/Essay.svelte';
 import LegendMark from '../../app/essay/LegendMark.svelte';
-import type { ShownEssay } from '../../app/essay/shown-essay.ts';
+import type { RenderedEssay } from '../../app/essay/shown-essay.ts';
 import { escapeText } from '../../core/formats/html.ts';
 import { figuresOf } from '../../core/lesson/figure/figure.ts';
 import type { Block, Lesson } from '../../core/lesson/lesson-types.ts';
@@ -12,7 +12,7 @@ import { proseHtml, type ProseParts } from './prose.ts';
 /** @param lessons of the site */
 export async function essayBody(
 	essay: Lesson,
-	translations: ShownEssay['translations'],
+	translations: RenderedEssay['translations'],
 	lessons: readonly Lesson[]
 ): Promise<Rendered> {
 	const { language } = essay;
@@ -34,7 +34,7 @@ export async function essayBody(
 		const { figure } = block;
 		return `<div class="essay-figure" id="figure-${escapeText(figure.id)}">${use(await figureHtml(figure, language, figure.id))}</div>`;
 	};
-	const parts: ShownEssay['parts'] = [];
+	const parts: RenderedEssay['parts'] = [];
 	for (const { id, title, blocks } of essay.steps) {
 		let html = '';
 		for (const block of blocks) html += await blockHtml(block);

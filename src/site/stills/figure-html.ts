@@ -1,5 +1,5 @@
 import Widget from '../../app/course/figure/Figure.svelte';
-import { FIGURE_WORDS } from '../../app/course/figure/parts.ts';
+import { FIGURE_TEXTS } from '../../app/course/figure/parts.ts';
 import type { FigureData } from '../../app/essay/wake.ts';
 import { escapeText } from '../../core/formats/html.ts';
 import type { Figure } from '../../core/lesson/figure/figure.ts';
@@ -12,7 +12,7 @@ import { stillOf } from './still.ts';
  * @param name what other pages embed it by
  */
 export async function figureHtml(figure: Figure, language: Language, name: string): Promise<Rendered> {
-	const [{ still, styles }, words] = await Promise.all([stillOf(figure, language), FIGURE_WORDS[language].request()]);
+	const [{ still, styles }, words] = await Promise.all([stillOf(figure, language), FIGURE_TEXTS[language].request()]);
 	const widget = rendered(Widget, { figure, language, words, still, name }, figure.id);
 	const data: FigureData = { figure: { ...figure, claims: [] }, language, name, outcome: still.outcome };
 	const json = JSON.stringify(data).replaceAll('<', '\\u003c');

@@ -1,5 +1,5 @@
 import Widget from '../../app/course/figure/Figure.svelte';
-import { FIGURE_WORDS } from '../../app/course/figure/parts.ts';
+import { FIGURE_TEXTS } from '../../app/course/figure/parts.ts';
 import type { FigureBlock } from '../../app/course/figure/still.ts';
 import type { Figure } from '../../core/lesson/figure/figure.ts';
 import type { Block, Lesson } from '../../core/lesson/lesson-types.ts';
@@ -27,7 +27,7 @@ async function earlyHtml(figure: Figure, lesson: Lesson): Promise<FigureBlock['e
 		// All languages are in one page, and a hidden one's patterns aren't drawn.
 		const idPrefix = `${language}-${figure.id}`;
 		const { still, styles } = await stillOf(figure, lesson.language, idPrefix);
-		const words = await FIGURE_WORDS[language].request();
+		const words = await FIGURE_TEXTS[language].request();
 		const widget = rendered(Widget, { figure, language, words, still, name: `${lesson.id}/${figure.id}` }, idPrefix);
 		early[language] = styleElement([...widget.styles, ...styles]) + withoutComments(widget.html);
 	}

@@ -12,9 +12,9 @@ import { createServer, request, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { handIn, LearnerLine } from '../../../src/app/class/live/line.ts';
+import { handIn, LearnerClient } from '../../../src/app/class/live/line.ts';
 import type { Work } from '../../../src/classroom/live-protocol.ts';
-import { groupsOf } from '../../../src/app/class/live/whereabouts.ts';
+import { groupByStep } from '../../../src/app/class/live/whereabouts.ts';
 import { signedFile } from '../../../src/classroom/progress/checksum.ts';
 import { writePlan } from '../../../src/classroom/class-plan.ts';
 import { ClassFile } from '../../../src/cli/class/class-file.ts';
@@ -94,7 +94,7 @@ it('limits forms, sizes, rates and seats', async () => {
 
 it('a page sends its work again if the server could not save it, or has an older one', async () => {
 	const told = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-	const line = new LearnerLine(base, KEY, () => work('New'));
+	const line = new LearnerClient(base, KEY, () => work('New'));
 	const tick = (): Promise<void> => (vi.advanceTimersByTime(2000), line.tick());
 	rmSync(folder, { recursive: true });
 	await tick();
@@ -193,7 +193,7 @@ it('leaves alone a file that is damaged, newer, something else or in use', async
 it('learners are stuck after five minutes or ten commands, but not after a break', () => {
 	const states = (): string[] => {
 		const { changed, now } = room.results('');
-		const [group] = groupsOf(changed, [{ id: 'one', title: '', steps: [{ id: 'a', title: '' }] }], now);
+		const [group] = groupByStep(changed, [{ id: 'one', title: '', steps: [{ id: 'a', title: '' }] }], now);
 		return group!.people.map(({ name, state }) => `${name} ${state}`);
 	};
 	room.takeWork('a', '', work('Ana'));

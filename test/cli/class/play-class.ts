@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Page } from 'playwright';
-import { LearnerLine, TeacherLine } from '../../../src/app/class/live/line.ts';
+import { LearnerClient, TeacherClient } from '../../../src/app/class/live/line.ts';
 import type { Work } from '../../../src/classroom/live-protocol.ts';
 import { ClassFile } from '../../../src/cli/class/class-file.ts';
 import { startClass, type RunningClass } from './running.ts';
@@ -26,7 +26,7 @@ class Learner {
 	readonly work: Work;
 	readonly changedAt: number[] = [];
 	readonly shownAt: number[] = [];
-	readonly line: LearnerLine;
+	readonly line: LearnerClient;
 	readonly leave: () => void;
 
 	constructor(
@@ -35,7 +35,7 @@ class Learner {
 	) {
 		this.work = { id: String(index), name: '', at: null, lessons: {} };
 		this.act();
-		this.line = new LearnerLine(base, this.key, () => this.work);
+		this.line = new LearnerClient(base, this.key, () => this.work);
 		this.leave = this.line.start();
 	}
 
@@ -163,7 +163,7 @@ async function watchTable(page: Page, { teacher }: RunningClass, learners: reado
 
 /** Everybody tries to read the results, and a tenth to replace a neighbour's. @returns whether each attempt worked */
 async function meddle({ base, secret }: RunningClass, learners: readonly Learner[]): Promise<boolean[]> {
-	const teacher = new TeacherLine(base, secret);
+	const teacher = new TeacherClient(base, secret);
 	await teacher.tick();
 	const worked: boolean[] = [];
 	for (const { line, index } of learners) {
@@ -177,7 +177,7 @@ async function meddle({ base, secret }: RunningClass, learners: readonly Learner
 			lessons: { 'first-swarm': { step: '', done: [], assisted: [], answers: {} } }
 		};
 		for (const key of [other.seat, randomBytes(16).toString('hex')]) {
-			await new LearnerLine(base, key, () => forged).tick();
+			await new LearnerClient(base, key, () => forged).tick();
 			await teacher.tick();
 			worked.push(!teacher.seats.includes(other));
 		}

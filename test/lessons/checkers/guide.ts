@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { isDeedOf } from '../../../src/app/course/autoplay/deeds.ts';
+import { matchesAction } from '../../../src/app/course/autoplay/deeds.ts';
 import type { Action } from '../../../src/core/lesson/lesson-types.ts';
 import { isTurnTaken } from '../../../src/core/lesson/turn/turn.ts';
 import { Guided } from '../../app/page/state/guided.ts';
@@ -13,7 +13,7 @@ function isHidden(learner: Guided, action: Action): boolean {
 	const blocks = step.blocks.filter((block) =>
 		block.type === 'command'
 			? action.type === 'command' && block.command.text === action.text && block.command.node === action.node
-			: block.type === 'fault' && isDeedOf({ t: 0, step: 0, command: undefined, text: block.text }, action)
+			: block.type === 'fault' && matchesAction({ t: 0, step: 0, command: undefined, text: block.text }, action)
 	);
 	return blocks.length > 0 && !blocks.some((block) => open.includes(block));
 }

@@ -1,6 +1,6 @@
 // How the incidents are written. incidents.long.test.ts plays them.
 import { expect, test } from 'vitest';
-import { deedsOf } from '../../../src/app/course/lesson/incident/account.ts';
+import { actionRowsOf } from '../../../src/app/course/lesson/incident/account.ts';
 import { eventsOf } from '../../../src/core/lesson/incident/events.ts';
 import { mistakeOf } from '../../../src/core/lesson/incident/mistake.ts';
 import { seedOfOtherCause, variantOf } from '../../../src/core/lesson/incident/variant.ts';
@@ -50,7 +50,7 @@ test.each(all)('$id has no placeholders in its debriefs, and offers each cause i
 	const { causes } = written.incident!;
 	const seen: number[] = [];
 	for (const { step, history, turn } of causes) {
-		for (const { line = '' } of deedsOf([...history.slice(turn), ...solutionOf(step)], written))
+		for (const { line = '' } of actionRowsOf([...history.slice(turn), ...solutionOf(step)], written))
 			expect(line).not.toMatch(/\{\{(?!json)[a-z]|\|\| true/);
 		seen.push(seedOfOtherCause(variantOf(written, 1), 5829, seen));
 	}

@@ -3,7 +3,7 @@
 	import { untrack } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { classWords } from '../words.ts';
+	import { classTextsFor } from '../words.ts';
 	import type { Step } from '../../../classroom/live-protocol.ts';
 	import { teaching } from './teaching.svelte.ts';
 
@@ -13,7 +13,7 @@
 		isPressed = false
 	}: Step & { /** True to send the invitation on mount, without showing the button. */ isPressed?: boolean } = $props();
 	const settings = useSettings();
-	let t = $derived(classWords(settings.language)?.live);
+	let t = $derived(classTextsFor(settings.language)?.live);
 	let last = $state.raw<(Step & { isSent: boolean }) | undefined>();
 
 	async function offer(): Promise<void> {

@@ -8,22 +8,22 @@
 	import type { Route } from '../../page/routing/route.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { storage } from '../../work/storage/storage.ts';
-	import { classWords } from '../words.ts';
-	import { Attending } from './attending.svelte.ts';
+	import { classTextsFor } from '../words.ts';
+	import { LiveLearner } from './attending.svelte.ts';
 	import { preload } from './preload.ts';
 	import { teaching } from './teaching.svelte.ts';
 
 	const app = useApp();
 	const { settings, router, course } = app;
-	const attending = new Attending(app);
-	let t = $derived(classWords(settings.language)?.live);
+	const liveLearner = new LiveLearner(app);
+	let t = $derived(classTextsFor(settings.language)?.live);
 	let page = $derived(router.route.page);
-	let plan = $derived(attending.news?.plan);
+	let plan = $derived(liveLearner.news?.plan);
 	let name = $derived(readPlan(plan ?? '')?.name ?? '');
 	/** True if this page acts as a learner. A teacher can also join as a learner, to see the learners' view. */
-	let isLearner = $derived(attending.key !== '' || teaching.secret === '');
+	let isLearner = $derived(liveLearner.key !== '' || teaching.secret === '');
 	let offered = $derived.by(() => {
-		const { offer } = attending;
+		const { offer } = liveLearner;
 		const entry = COURSE_TITLES.now?.course.find(({ id }) => id === offer?.lesson);
 		if (!offer || !entry) return undefined;
 		const { title, steps } = headOf(entry, settings.language);
@@ -44,22 +44,22 @@
 	});
 
 	$effect(() => {
-		const { key } = attending;
-		return isLearner ? untrack(() => attending.follow(key)) : undefined;
+		const { key } = liveLearner;
+		return isLearner ? untrack(() => liveLearner.connect(key)) : undefined;
 	});
 
 	// Redirect new learners from the home page to the join page, but only once.
-	let isAsked = false;
+	let hasCheckedJoin = false;
 	$effect(() => {
 		const link = plan;
-		if (isAsked || !link) return;
-		isAsked = true;
-		if (page === 'home' && !attending.key) untrack(() => replace({ page: 'class', link }));
+		if (hasCheckedJoin || !link) return;
+		hasCheckedJoin = true;
+		if (page === 'home' && !liveLearner.key) untrack(() => replace({ page: 'class', link }));
 	});
 
 	$effect(() => {
-		const { offer, step } = attending;
-		if (offer && offer.lesson === step?.lesson && offer.step === step.step) attending.closeOffer();
+		const { offer, step } = liveLearner;
+		if (offer && offer.lesson === step?.lesson && offer.step === step.step) liveLearner.closeOffer();
 	});
 
 	if (!isSecureContext) void preload();
@@ -81,23 +81,23 @@
 				<Icon name="flag" size={18} />
 				<p>{t.offer(offered.title, offered.stepTitle)}</p>
 				<button class="button small" onclick={() => app.go({ page: 'lesson', lesson, step })}>{t.go}</button>
-				<button class="icon-button" aria-label={settings.t.recording.dismiss} onclick={() => attending.closeOffer()}
+				<button class="icon-button" aria-label={settings.t.recording.dismiss} onclick={() => liveLearner.closeOffer()}
 					><Icon name="cross" size={14} /></button
 				>
 			</div>
 		{/if}
-		{#if attending.trouble}
+		{#if liveLearner.trouble}
 			<div class="note">
 				<Icon name="cut" size={18} />
-				<p>{attending.trouble === 'changed' ? t.changed : t.trouble[attending.trouble]}</p>
+				<p>{liveLearner.trouble === 'changed' ? t.changed : t.trouble[liveLearner.trouble]}</p>
 			</div>
 		{:else if plan && page !== 'class'}
-			{#if !attending.key || plan !== course.learner?.plan}
+			{#if !liveLearner.key || plan !== course.learner?.plan}
 				<div class="note">
 					<Icon name="list" size={18} />
-					<p>{attending.key ? t.changed : t.outside(name)}</p>
+					<p>{liveLearner.key ? t.changed : t.outside(name)}</p>
 					<button class="button small" onclick={() => app.go({ page: 'class', link: plan })}
-						>{attending.key ? t.open : t.join}</button
+						>{liveLearner.key ? t.open : t.join}</button
 					>
 				</div>
 			{:else if page === 'home' || page === 'contents'}

@@ -4,11 +4,11 @@
 	import { headOf, type CourseEntry } from '../../course/catalog/site-index.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { useWords } from '../words.ts';
+	import { useTexts } from '../words.ts';
 	import Bring from './Bring.svelte';
 	import type { Seat } from '../../../classroom/live-protocol.ts';
 	import { teaching } from './teaching.svelte.ts';
-	import { groupsOf } from './whereabouts.ts';
+	import { groupByStep } from './whereabouts.ts';
 
 	interface Props {
 		course: readonly CourseEntry[];
@@ -19,7 +19,7 @@
 
 	let { course, onplan, children }: Props = $props();
 	const settings = useSettings();
-	const texts = useWords();
+	const texts = useTexts();
 	let t = $derived(texts().live);
 	let lessons = $derived(
 		course.map((entry) => {
@@ -29,11 +29,11 @@
 	);
 	let away = $derived(teaching.seats.filter(({ seat }) => teaching.away.includes(seat)));
 	let present = $derived(teaching.seats.filter((seat) => !away.includes(seat)));
-	let groups = $derived(groupsOf(present, lessons, teaching.now));
+	let groups = $derived(groupByStep(present, lessons, teaching.now));
 	let stuck = $derived(groups.flatMap(({ people }) => people).filter(({ state }) => state === 'stuck').length);
 	let elsewhere = $derived(present.filter(({ work }) => !work.at));
 
-	$effect(() => (teaching.secret ? untrack(() => teaching.follow(onplan)) : undefined));
+	$effect(() => (teaching.secret ? untrack(() => teaching.connect(onplan)) : undefined));
 </script>
 
 {#snippet others(title: string, seats: readonly Seat[])}

@@ -2,7 +2,7 @@ import { readPlan } from '../../../classroom/class-plan.ts';
 import type { AppState } from '../../page/state/app-state.svelte.ts';
 import { saveValue, loadValue, storage } from '../../work/storage/storage.ts';
 import { joinedClass } from './joined.ts';
-import { LearnerLine, type Trouble } from './line.ts';
+import { LearnerClient, type RequestFailure } from './line.ts';
 import { liveClass } from './parts.ts';
 import type { ClassStatus, Offer, Step, Work } from '../../../classroom/live-protocol.ts';
 
@@ -10,26 +10,26 @@ import type { ClassStatus, Offer, Step, Work } from '../../../classroom/live-pro
  * Number of consecutive failures to tolerate before showing an error. A notice for every lost request would make the
  * page jump.
  */
-const QUIET_FAILURES = 2;
+const TOLERATED_FAILURES = 2;
 
 const isStep = (value: unknown): value is Step => typeof (value as Partial<Step> | null)?.step === 'string';
 
 /** The learner's side of a live class. */
-export class Attending {
+export class LiveLearner {
 	news = $state.raw<ClassStatus | undefined>();
-	trouble = $state<Trouble | undefined>();
+	trouble = $state<RequestFailure | undefined>();
 	/** The learner's access key for this class, or '' before joining. No learner data is sent without a key. */
 	readonly key = $derived.by(() => joinedClass(this.app.course.learner)?.key ?? '');
 	/** Timestamp of the last step invitation that the learner accepted or dismissed. */
-	private answered = $state(storage.read('live-offer'));
+	private closedOfferAt = $state(storage.read('live-offer'));
 	/** The step that this tab showed at the previous poll, as JSON. */
-	private shown = '';
+	private lastStep = '';
 
 	constructor(private readonly app: AppState) {}
 
 	get offer(): Offer | undefined {
 		const offer = this.news?.offer;
-		return String(offer?.madeAt) === this.answered ? undefined : offer;
+		return String(offer?.madeAt) === this.closedOfferAt ? undefined : offer;
 	}
 
 	/**
@@ -43,22 +43,22 @@ export class Attending {
 	}
 
 	closeOffer(): void {
-		this.answered = String(this.news?.offer?.madeAt);
-		storage.write('live-offer', this.answered);
+		this.closedOfferAt = String(this.news?.offer?.madeAt);
+		storage.write('live-offer', this.closedOfferAt);
 	}
 
 	/** Starts polling the class server. Returns a function that stops polling. */
-	follow(key: string): () => void {
-		const line = new LearnerLine(`live/${liveClass}/`, key, () => (key ? this.work() : undefined));
+	connect(key: string): () => void {
+		const client = new LearnerClient(`live/${liveClass}/`, key, () => (key ? this.work() : undefined));
 		let failures = 0;
-		const stop = line.start(() => {
-			failures = line.trouble ? failures + 1 : 0;
-			this.trouble = failures > QUIET_FAILURES ? line.trouble : undefined;
-			this.news = line.news ?? this.news;
-			if (key && line.news) this.takePlan(line.news.plan);
+		const stop = client.start(() => {
+			failures = client.trouble ? failures + 1 : 0;
+			this.trouble = failures > TOLERATED_FAILURES ? client.trouble : undefined;
+			this.news = client.news ?? this.news;
+			if (key && client.news) this.applyPlan(client.news.plan);
 		});
 		// Send pending work when visibility changes, because the page may be closing.
-		const send = (): void => void line.tick();
+		const send = (): void => void client.tick();
 		document.addEventListener('visibilitychange', send);
 		return () => {
 			stop();
@@ -71,8 +71,8 @@ export class Attending {
 		const { id, name, number } = course.learner!;
 		// Share the step through storage, so that all tabs report the step of the most recently used tab.
 		const shown = JSON.stringify(this.step);
-		if (shown !== this.shown || document.hasFocus()) storage.write('live-step', shown);
-		this.shown = shown;
+		if (shown !== this.lastStep || document.hasFocus()) storage.write('live-step', shown);
+		this.lastStep = shown;
 		return {
 			id,
 			name,
@@ -86,7 +86,7 @@ export class Attending {
 	 * Applies the teacher's updated class plan, unless an assignment is involved. Assignments change the lessons'
 	 * machines, so the learner chooses when to switch.
 	 */
-	private takePlan(plan: string): void {
+	private applyPlan(plan: string): void {
 		const { course } = this.app;
 		const learner = course.learner!;
 		if (plan === learner.plan || readPlan(plan)?.due || course.assignment) return;

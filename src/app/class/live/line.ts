@@ -3,16 +3,16 @@ import type { ClassStatus, Results, Seat, Work } from '../../../classroom/live-p
 /** Polling interval. A learner's change reaches the teacher within two intervals. */
 const TICK_MS = 400;
 /** Polling interval of a learner's page while it has nothing to send. */
-const NEWS_MS = 2000;
+const IDLE_POLL_MS = 2000;
 /** Request timeout, for networks that silently drop packets. */
-const PATIENCE_MS = 8000;
+const TIMEOUT_MS = 8000;
 /**
  * Maximum body length for `keepalive` requests. Browsers limit these to 64 KiB, and a character can take three bytes.
  */
 const KEEPALIVE_CHARACTERS = 20_000;
 
-export type Trouble = 'lost' | 'refused' | 'ended' | 'full' | 'large' | 'unsaved' | 'changed';
-const TROUBLES: Readonly<Record<number, Trouble>> = {
+export type RequestFailure = 'lost' | 'refused' | 'ended' | 'full' | 'large' | 'unsaved' | 'changed';
+const FAILURE_BY_STATUS: Readonly<Record<number, RequestFailure>> = {
 	403: 'refused',
 	409: 'full',
 	410: 'ended',
@@ -22,9 +22,9 @@ const TROUBLES: Readonly<Record<number, Trouble>> = {
 };
 
 /** A page's connection to the `swarmlab class` server. It uses polling, so it needs no reconnection logic. */
-abstract class Line {
+abstract class ClassClient {
 	/** The reason why the last request failed, or undefined if it succeeded. */
-	trouble: Trouble | undefined;
+	trouble: RequestFailure | undefined;
 
 	/** @param base the class's base URL, ending in `live/CLASS/` */
 	constructor(
@@ -53,11 +53,11 @@ abstract class Line {
 			const response = await fetch(this.base + path, {
 				headers: { authorization: `Bearer ${this.key}` },
 				cache: 'no-store',
-				signal: AbortSignal.timeout(PATIENCE_MS),
+				signal: AbortSignal.timeout(TIMEOUT_MS),
 				...(body && { method: 'PUT', body, keepalive: body.length < KEEPALIVE_CHARACTERS })
 			});
 			const answer = (await response.json()) as T;
-			this.trouble = response.ok ? undefined : (TROUBLES[response.status] ?? 'lost');
+			this.trouble = response.ok ? undefined : (FAILURE_BY_STATUS[response.status] ?? 'lost');
 			return response.ok ? answer : undefined;
 		} catch {
 			this.trouble = 'lost';
@@ -69,10 +69,10 @@ abstract class Line {
 /**
  * Uploads the learner's complete progress whenever the server's copy differs. This also recovers from lost requests.
  */
-export class LearnerLine extends Line {
+export class LearnerClient extends ClassClient {
 	news: ClassStatus | undefined;
 	private sent: { text: string; receipt: string | undefined } | undefined;
-	private askedAt = -Infinity;
+	private requestedAt = -Infinity;
 
 	/** @param work returns the learner's progress, or undefined if they haven't joined the class */
 	constructor(
@@ -88,8 +88,8 @@ export class LearnerLine extends Line {
 		const text = work && JSON.stringify(work);
 		const isDue = text !== undefined && (text !== this.sent?.text || this.sent.receipt !== this.news?.receipt);
 		const isUrgent = this.trouble ? this.trouble === 'lost' : isDue;
-		if (!isUrgent && performance.now() - this.askedAt < NEWS_MS) return;
-		this.askedAt = performance.now();
+		if (!isUrgent && performance.now() - this.requestedAt < IDLE_POLL_MS) return;
+		this.requestedAt = performance.now();
 		const news = await (isDue ? this.request<ClassStatus>('work', text) : this.request<ClassStatus>('news'));
 		if (!news) return;
 		this.news = news;
@@ -101,14 +101,14 @@ export class LearnerLine extends Line {
  * Uploads a progress file to the class server. Returns undefined once the server has saved it, or the reason for the
  * failure.
  */
-export async function handIn(base: string, key: string, file: string): Promise<Trouble | undefined> {
-	const line = new LearnerLine(base, key, () => undefined);
-	await line.request('hand-in', file);
-	return line.trouble;
+export async function handIn(base: string, key: string, file: string): Promise<RequestFailure | undefined> {
+	const client = new LearnerClient(base, key, () => undefined);
+	await client.request('hand-in', file);
+	return client.trouble;
 }
 
 /** Polls the class server for the results of all learners. */
-export class TeacherLine extends Line {
+export class TeacherClient extends ClassClient {
 	results: Results | undefined;
 	/** The latest state of each learner. The array is only replaced when an element changes. */
 	seats: readonly Seat[] = [];

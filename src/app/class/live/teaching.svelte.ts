@@ -3,21 +3,21 @@ import { assignmentOf, readPlan } from '../../../classroom/class-plan.ts';
 import { stepIdsOf } from '../../course/catalog/step-ids.ts';
 import { storage } from '../../work/storage/storage.ts';
 import { readReportFile, ReportError, type Report } from '../../../classroom/uploads/report.ts';
-import { TeacherLine, type Trouble } from './line.ts';
+import { TeacherClient, type RequestFailure } from './line.ts';
 import { liveClass } from './parts.ts';
 import type { HandedIn, Seat, Step } from '../../../classroom/live-protocol.ts';
 
 const KEY = `teacher.${liveClass}`;
 
 /** The teacher's side of a live class. */
-class Teaching {
+class LiveTeacher {
 	/** The teacher's secret, from the URL that `swarmlab class` prints. Empty in learners' browsers. */
 	secret = $state(storage.read(KEY) ?? '');
 	seats = $state.raw<readonly Seat[]>([]);
 	away = $state.raw<readonly string[]>([]);
 	/** The current time on the server's clock. */
 	now = $state(0);
-	trouble = $state<Trouble | undefined>();
+	trouble = $state<RequestFailure | undefined>();
 	/** Key of the class's assignment, or undefined if there is none. */
 	private assignment = $state<string | undefined>();
 	/** The submissions for the current assignment. */
@@ -30,10 +30,10 @@ class Teaching {
 	/** The reports parsed from downloaded submissions, by submission ID. */
 	private files = $state.raw<Readonly<Record<string, readonly Report[]>>>({});
 	readonly reports = $derived([...this.seats.map(reportOf), ...this.handIns.flatMap(({ id }) => this.files[id] ?? [])]);
-	private readonly line = $derived(new TeacherLine(`live/${liveClass}/`, this.secret));
+	private readonly client = $derived(new TeacherClient(`live/${liveClass}/`, this.secret));
 	/** The class plan most recently received from the server. */
 	private plan: string | undefined;
-	private unsent: string | undefined;
+	private pendingPlan: string | undefined;
 	private isSending = false;
 	private isLoading = false;
 
@@ -41,8 +41,8 @@ class Teaching {
 	 * Starts polling the class server. Returns a function that stops polling.
 	 * @param onPlan called with the initial class plan, and whenever another page changes the plan
 	 */
-	follow(onPlan: (plan: string) => void): () => void {
-		const { line, secret } = this;
+	connect(onPlan: (plan: string) => void): () => void {
+		const { client: line, secret } = this;
 		return line.start(() => {
 			const { results, seats, trouble } = line;
 			this.trouble = trouble;
@@ -57,9 +57,9 @@ class Teaching {
 			const assignment = assignmentOf(readPlan(results.plan));
 			this.assignment = assignment && assignmentKey(assignment);
 			if (!this.isLoading) void this.loadFiles();
-			if (this.unsent === undefined && results.plan !== this.plan) onPlan(results.plan);
+			if (this.pendingPlan === undefined && results.plan !== this.plan) onPlan(results.plan);
 			this.plan = results.plan;
-			if (this.unsent === results.plan) this.unsent = undefined;
+			if (this.pendingPlan === results.plan) this.pendingPlan = undefined;
 			else void this.sendPlan();
 		});
 	}
@@ -67,13 +67,13 @@ class Teaching {
 	setPlan(text: string): void {
 		// Don't send an invalid plan. For example, the class name is briefly empty while the teacher retypes it.
 		if (this.plan === undefined || !readPlan(text)) return;
-		this.unsent = text;
+		this.pendingPlan = text;
 		void this.sendPlan();
 	}
 
 	/** Invites all learners to a step. Returns true if the server accepted the request. */
 	async offer(step: Step): Promise<boolean> {
-		return (await this.line.request('offer', JSON.stringify(step))) !== undefined;
+		return (await this.client.request('offer', JSON.stringify(step))) !== undefined;
 	}
 
 	/** Downloads new submissions. Failed downloads are retried after the next poll. */
@@ -82,7 +82,7 @@ class Teaching {
 		const loaded: Record<string, Report[]> = {};
 		try {
 			for (const { id, seat, savedAt } of this.handIns.filter(({ id }) => !this.files[id])) {
-				const file = await this.line.request<HandedIn>(`hand-in?id=${id}`);
+				const file = await this.client.request<HandedIn>(`hand-in?id=${id}`);
 				if (file) loaded[id] = reportsIn(file).map((report) => ({ ...report, seat, savedAt, source: '' }));
 			}
 		} finally {
@@ -93,14 +93,14 @@ class Teaching {
 
 	/** Uploads the pending class plan. Uploads run one at a time, so that an older plan can't overwrite a newer one. */
 	private async sendPlan(): Promise<void> {
-		const text = this.unsent;
+		const text = this.pendingPlan;
 		if (text === undefined || this.isSending) return;
 		this.isSending = true;
-		const news = await this.line.request<{ plan: string }>('plan', JSON.stringify(text));
+		const news = await this.client.request<{ plan: string }>('plan', JSON.stringify(text));
 		this.isSending = false;
-		if (this.unsent !== text) await this.sendPlan();
+		if (this.pendingPlan !== text) await this.sendPlan();
 		// Use the plan from the response, because the server trims it.
-		else if (news) this.unsent = news.plan;
+		else if (news) this.pendingPlan = news.plan;
 	}
 }
 
@@ -137,4 +137,4 @@ function reportOf(one: Seat): Report {
 	return reports.get(one)!;
 }
 
-export const teaching = new Teaching();
+export const teaching = new LiveTeacher();

@@ -30,7 +30,7 @@ interface Group extends Step {
 }
 
 /** Groups learners by their current step, in course order. Stuck learners come first in each group. */
-export function groupsOf(seats: readonly Seat[], lessons: readonly RoomLesson[], now: number): Group[] {
+export function groupByStep(seats: readonly Seat[], lessons: readonly RoomLesson[], now: number): Group[] {
 	return lessons.flatMap((lesson) => {
 		const inLesson = seats.filter(({ work }) => work.at?.lesson === lesson.id);
 		return lesson.steps.flatMap(({ id: step, title }, index) => {

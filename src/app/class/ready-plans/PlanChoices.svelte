@@ -3,11 +3,11 @@
 	import { writeRoute } from '../../page/routing/route.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
-	import { useWords } from '../words.ts';
+	import { useTexts } from '../words.ts';
 	import { PLAN_PREFIX, READY_PLANS } from './plans.ts';
 
 	const settings = useSettings();
-	const texts = useWords();
+	const texts = useTexts();
 	let plans = $derived(READY_PLANS.now?.[settings.language] ?? []);
 </script>
 

@@ -9,12 +9,12 @@
 	import ClassLink from '../ClassLink.svelte';
 	import { liveClass } from '../live/parts.ts';
 	import { roster } from '../roster.svelte.ts';
-	import { useWords } from '../words.ts';
+	import { useTexts } from '../words.ts';
 	import { PLAN_PREFIX } from './plans.ts';
 	import Timetable from './Timetable.svelte';
 
 	let { plan, onadopt }: { plan: ReadyPlan; onadopt: () => void } = $props();
-	const texts = useWords();
+	const texts = useTexts();
 	let t = $derived(texts().ready);
 	let lessons = $derived(lessonsOfPlan(plan));
 	let wouldReplace = $derived(roster.plan.lessons.length > 0 && roster.plan.lessons.join() !== lessons.join());

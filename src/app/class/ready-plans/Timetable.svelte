@@ -4,11 +4,11 @@
 	import { writeRoute } from '../../page/routing/route.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
-	import { useWords } from '../words.ts';
+	import { useTexts } from '../words.ts';
 
 	let { slots }: { slots: readonly PlanSlot[] } = $props();
 	const settings = useSettings();
-	const texts = useWords();
+	const texts = useTexts();
 	let t = $derived(texts().ready);
 
 	const clock = (minutes: number): string => `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}`;

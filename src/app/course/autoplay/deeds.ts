@@ -5,7 +5,7 @@ import type { CommandView } from '../../../core/view/cluster.ts';
 import type { TimelineEntry } from '../../simulation/session/timeline.ts';
 
 /** A command that the learner ran, or a fault that they injected. */
-export interface Deed {
+export interface LearnerAction {
 	t: number;
 	/** Index of the step that the learner was reading. */
 	step: number;
@@ -15,10 +15,10 @@ export interface Deed {
 }
 
 /** Returns all commands and faults in a lesson's timeline, in chronological order. */
-export function deedsIn(moments: readonly TimelineEntry[], commands: readonly CommandView[]): Deed[] {
+export function learnerActionsIn(moments: readonly TimelineEntry[], commands: readonly CommandView[]): LearnerAction[] {
 	let step = 0;
 	let count = 0;
-	return moments.flatMap(({ kind, t, text }): Deed[] => {
+	return moments.flatMap(({ kind, t, text }): LearnerAction[] => {
 		if (kind === 'step') step = Number(text) - 1;
 		if (kind === 'fault') return [{ t, step, command: undefined, text }];
 		const command = kind === 'command' ? commands[count++] : undefined;
@@ -35,7 +35,7 @@ export function faultOf(action: Action): string | undefined {
 
 const unquoted = (line: string): string => line.replace(/["']/g, '');
 
-export function isDeedOf({ command, text }: Deed, action: Action): boolean {
+export function matchesAction({ command, text }: LearnerAction, action: Action): boolean {
 	if (!command) return text === faultOf(action);
 	return (
 		action.type === 'command' && action.node === command.machine && isSameCommand(unquoted(text), unquoted(action.text))
@@ -46,7 +46,7 @@ export function isDeedOf({ command, text }: Deed, action: Action): boolean {
  * Returns true if the action may have changed the cluster. This includes commands interrupted by Ctrl-C (exit code
  * 130), which only stops the client from waiting.
  */
-export function isChange({ command }: Deed): boolean {
+export function isChange({ command }: LearnerAction): boolean {
 	return !command || ([undefined, 0, 130].includes(command.code) && !isReadOnlyCommand(command.line));
 }
 
@@ -55,17 +55,17 @@ export function isChange({ command }: Deed): boolean {
  * @returns `done`, the learner's action for each solution action, and `own`, the learner's changes that aren't in the
  * solution
  */
-export function compare(
+export function compareWithSolution(
 	actions: readonly Action[],
-	deeds: readonly Deed[]
-): { done: (Deed | undefined)[]; own: Deed[] } {
-	const done = actions.map((): Deed | undefined => undefined);
-	const own: Deed[] = [];
-	for (const deed of deeds) {
-		const same = actions.flatMap((action, i) => (isDeedOf(deed, action) ? [i] : []));
+	history: readonly LearnerAction[]
+): { done: (LearnerAction | undefined)[]; own: LearnerAction[] } {
+	const done = actions.map((): LearnerAction | undefined => undefined);
+	const own: LearnerAction[] = [];
+	for (const performed of history) {
+		const same = actions.flatMap((action, i) => (matchesAction(performed, action) ? [i] : []));
 		const at = same.find((i) => !done[i]) ?? same.find((i) => done[i]?.command?.code);
-		if (at !== undefined) done[at] = deed;
-		else if (isChange(deed)) own.push(deed);
+		if (at !== undefined) done[at] = performed;
+		else if (isChange(performed)) own.push(performed);
 	}
 	return { done, own };
 }

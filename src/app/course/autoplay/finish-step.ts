@@ -8,7 +8,7 @@ import { leftOver } from './left-over.ts';
 import { playInTerminals } from './terminal-machines.ts';
 
 /** The subset of `Session` that autoplay needs. Tests implement it without a page. */
-export type Walked = Pick<Session, 'stopped' | 'fastForward'> & {
+export type AutoplaySession = Pick<Session, 'stopped' | 'fastForward'> & {
 	readonly facts: Pick<Session['facts'], 'lessonState' | 'timeline' | 'cluster'>;
 	readonly notes: Pick<LessonNotes, 'played' | 'skipped'>;
 };
@@ -18,7 +18,7 @@ export type Walked = Pick<Session, 'stopped' | 'fastForward'> & {
  * step's faults.
  * @returns true if the step's end state was reached; if false, the lesson must be replayed from the start
  */
-export async function finishStep(session: Walked, lesson: Lesson, index: number): Promise<boolean> {
+export async function finishStep(session: AutoplaySession, lesson: Lesson, index: number): Promise<boolean> {
 	const step = lesson.steps[index];
 	const left = () => leftOver(lesson, index, session.facts);
 	const isDone = (): boolean => seemsDone(session.facts.lessonState?.steps[index]) && left().undone.length === 0;
@@ -53,12 +53,15 @@ export async function finishStep(session: Walked, lesson: Lesson, index: number)
  * Types earlier steps' environment commands, such as `export`, into the learner's terminals. This is needed after
  * jumping to a step, which runs commands outside those terminals.
  */
-export function bringEnvironment(session: Session, lesson: Lesson, index: number): Promise<void> {
+export function restoreEnvironment(session: Session, lesson: Lesson, index: number): Promise<void> {
 	return typeActions(session, environmentBefore(lesson, index));
 }
 
 /** Performs the actions in the learner's terminals at maximum speed. */
-export async function typeActions(session: Pick<Walked, 'fastForward'>, actions: readonly Action[]): Promise<void> {
+export async function typeActions(
+	session: Pick<AutoplaySession, 'fastForward'>,
+	actions: readonly Action[]
+): Promise<void> {
 	if (actions.length > 0)
 		await session.fastForward((stage) => playInTerminals(stage, (machines) => playActions(actions, machines)));
 }

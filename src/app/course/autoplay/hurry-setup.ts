@@ -2,7 +2,7 @@ import type { CommandView } from '../../../core/view/cluster.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
 /** Timeout for fast-forwarding a setup command, in virtual ms. */
-const MOST_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 const hurried = new WeakSet<CommandView>();
 
 /**
@@ -17,7 +17,7 @@ export async function hurrySetup(session: Session, command: CommandView, isLast:
 		session.begun === begun && facts.presentLesson?.current === step && playback.isPlaying && !time.isInPast;
 	const isWaiting = (): boolean =>
 		command.code === undefined || (command.code === 0 && isLast && !facts.presentLesson?.steps[step]?.done);
-	while (!session.stopped && isWanted() && isWaiting() && playback.status.now < command.at + MOST_MS) {
+	while (!session.stopped && isWanted() && isWaiting() && playback.status.now < command.at + TIMEOUT_MS) {
 		await playback.skipWait();
 		// Wait briefly, because the worker's state update can arrive after its response to `skipWait`.
 		await new Promise((resolve) => setTimeout(resolve, 50));

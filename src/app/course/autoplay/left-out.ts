@@ -4,7 +4,7 @@ import type { CommandView } from '../../../core/view/cluster.ts';
 import { isRepair } from '../../../core/view/text/faults.ts';
 
 /** The commands and faults that have run since the learner entered the step. */
-export interface Evidence {
+export interface StepActivity {
 	commands: readonly Pick<CommandView, 'machine' | 'line' | 'code'>[];
 	/** The arguments of each `fault` command, such as `power off mgr1`. */
 	faults: readonly string[];
@@ -17,7 +17,7 @@ export const ENVIRONMENT = /^\s*(?:export|cd|unset|alias|source)\b/;
  * Returns the rest of the step's solution, starting at the first action that the learner left out. File edits always
  * count as left out: repeating them is harmless, and later commands may have run before the edit.
  */
-export function missingActions(step: Step, { commands, faults }: Evidence): readonly Action[] {
+export function missingActions(step: Step, { commands, faults }: StepActivity): readonly Action[] {
 	const solution = solutionOf(step);
 	const ran = commands.filter(({ code }) => code === 0 || code === undefined);
 	const pressed = [...faults];

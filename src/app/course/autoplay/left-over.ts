@@ -7,7 +7,7 @@ import { activeFaults, type ActiveFault } from '../../../core/view/diagnosis/act
 import type { ClusterView, CommandView } from '../../../core/view/cluster.ts';
 import { isRepair } from '../../../core/view/text/faults.ts';
 import type { Timeline } from '../../simulation/session/timeline.ts';
-import { compare, deedsIn, faultOf, isDeedOf, type Deed } from './deeds.ts';
+import { compareWithSolution, learnerActionsIn, faultOf, matchesAction, type LearnerAction } from './deeds.ts';
 import { ENVIRONMENT, missingRepairs } from './left-out.ts';
 
 interface Facts {
@@ -17,7 +17,7 @@ interface Facts {
 }
 
 /** Unfinished work that would break later steps, even though this step's goals have been reached. */
-export interface LeftOver {
+export interface RemainingWork {
 	/** Indexes of the goals that the learner reached and then undid. */
 	undone: number[];
 	/** Commands and faults that still have to run. */
@@ -32,7 +32,7 @@ export interface LeftOver {
  */
 const REACTION_MS = 60_000;
 
-export function leftOver(lesson: Lesson, index: number, { cluster, timeline, lessonState }: Facts): LeftOver {
+export function leftOver(lesson: Lesson, index: number, { cluster, timeline, lessonState }: Facts): RemainingWork {
 	const step = lesson.steps[index];
 	const next = lesson.steps[index + 1];
 	const state = lessonState?.steps[index];
@@ -40,24 +40,26 @@ export function leftOver(lesson: Lesson, index: number, { cluster, timeline, les
 		return { undone: [], actions: [], running: undefined };
 	const lost = lostGoals(step, state);
 	if (!next) return { undone: lost, actions: [], running: undefined };
-	const all = deedsIn(timeline.moments, cluster.commands);
-	const deeds = all.filter((deed) => deed.step === index);
+	const all = learnerActionsIn(timeline.moments, cluster.commands);
+	const history = all.filter((performed) => performed.step === index);
 	const solution = solutionOf(step);
-	const { done, own } = compare(solution, deeds);
+	const { done, own } = compareWithSolution(solution, history);
 	// Only require the solution's changes if the learner hasn't solved the step in a different way.
 	const isFollowing = own.length === 0;
 	const isNeeded = (action: Action, i: number): boolean => {
 		const doneLater = solution.filter((_, later) => later > i && done[later]);
-		return setsShell(action) || (isFollowing && changes(action) && !isOvertaken(action, doneLater, step));
+		return setsShell(action) || (isFollowing && changes(action) && !isObsolete(action, doneLater, step));
 	};
 	const missing = solution.filter((action, i) => !done[i] && isNeeded(action, i) && !isWritten(action, step, state));
 	const repairs = repairsFor(lesson, index, cluster, all).map((text): Action => ({ type: 'fault', text }));
 	const isInTheWay = (command: CommandView): boolean =>
-		done.some((deed) => deed?.command === command) ||
-		own.some((deed) => deed.command === command && /\bdocker (?:service|stack|swarm|node)\b/.test(deed.text)) ||
+		done.some((performed) => performed?.command === command) ||
+		own.some(
+			(performed) => performed.command === command && /\bdocker (?:service|stack|swarm|node)\b/.test(performed.text)
+		) ||
 		solutionOf(next).some((action) => action.type === 'command' && action.node === command.machine);
 	return {
-		undone: [...new Set([...lost, ...undoneGoals(state, own, deeds)])],
+		undone: [...new Set([...lost, ...undoneGoals(state, own, history)])],
 		actions: [...missing, ...repairs],
 		running: cluster.commands.find((command) => command.code === undefined && isInTheWay(command))
 	};
@@ -83,7 +85,7 @@ function changes(action: Action): boolean {
  * Returns true if the later actions in `doneLater` make a skipped action obsolete. That is the case if the action is a
  * hidden preparation, or if it updates the same service or node.
  */
-function isOvertaken(action: Action, doneLater: readonly Action[], step: Step): boolean {
+function isObsolete(action: Action, doneLater: readonly Action[], step: Step): boolean {
 	if (action.type !== 'command' || !doneLater.some(changes)) return false;
 	const isShown = step.blocks.some((block) => block.type === 'command' && block.command.text === action.text);
 	const updated = updatedBy(action);
@@ -101,11 +103,15 @@ function updatedBy(action: Action): string | undefined {
  * Returns the indexes of the goals that the learner undid with actions outside the solution. Goals that become false
  * for other reasons still count as reached.
  */
-function undoneGoals({ checks }: StepState, own: readonly Deed[], deeds: readonly Deed[]): number[] {
+function undoneGoals(
+	{ checks }: StepState,
+	own: readonly LearnerAction[],
+	history: readonly LearnerAction[]
+): number[] {
 	const doneAt = Math.max(...checks.map(({ at }) => at ?? 0));
 	return checks.flatMap(({ lostAt }, index) => {
 		if (lostAt === undefined) return [];
-		const cause = deeds.findLast((deed) => deed.t <= lostAt && !isReadOnlyCommand(deed.text));
+		const cause = history.findLast((performed) => performed.t <= lostAt && !isReadOnlyCommand(performed.text));
 		return cause && own.includes(cause) && cause.t >= doneAt && lostAt - cause.t < REACTION_MS ? [index] : [];
 	});
 }
@@ -130,11 +136,11 @@ const CAUSES: Readonly<Record<ActiveFault['kind'], RegExp>> = {
  * Returns the repairs needed before the next step. Repairs from the step's solution take priority over repairs for the
  * learner's extra faults.
  */
-function repairsFor(lesson: Lesson, index: number, cluster: ClusterView, deeds: readonly Deed[]): string[] {
+function repairsFor(lesson: Lesson, index: number, cluster: ClusterView, history: readonly LearnerAction[]): string[] {
 	const broken = activeFaults(cluster);
 	if (broken.length === 0) return [];
-	const faults = deeds.filter(({ command }) => !command);
-	const inStep = (at: number): Deed[] => faults.filter(({ step }) => step === at);
+	const faults = history.filter(({ command }) => !command);
+	const inStep = (at: number): LearnerAction[] => faults.filter(({ step }) => step === at);
 	const shown = missingRepairs(
 		lesson.steps[index]!,
 		inStep(index).map(({ text }) => text)
@@ -153,12 +159,12 @@ function repairsFor(lesson: Lesson, index: number, cluster: ClusterView, deeds: 
  * Returns the learner's faults that aren't part of a solution. A fault with the same verb can substitute for a
  * solution's fault, such as `power off mgr1` for `power off leader`.
  */
-function unplannedFaults(step: Step, faults: readonly Deed[]): Deed[] {
+function unplannedFaults(step: Step, faults: readonly LearnerAction[]): LearnerAction[] {
 	const verbOf = (text: string): string | undefined => (isRepair(text) ? undefined : text.split(' ')[0]);
-	const unused = solutionOf(step).filter((action) => !faults.some((fault) => isDeedOf(fault, action)));
+	const unused = solutionOf(step).filter((action) => !faults.some((fault) => matchesAction(fault, action)));
 	const spare = unused.flatMap((action) => faultOf(action) ?? []).map(verbOf);
 	return faults.filter((fault) => {
-		if (isRepair(fault.text) || step.solutions.some(({ actions }) => actions.some((one) => isDeedOf(fault, one))))
+		if (isRepair(fault.text) || step.solutions.some(({ actions }) => actions.some((one) => matchesAction(fault, one))))
 			return false;
 		const at = spare.indexOf(verbOf(fault.text));
 		if (at >= 0) spare.splice(at, 1);
@@ -172,15 +178,16 @@ function unplannedFaults(step: Step, faults: readonly Deed[]): Deed[] {
  */
 export function waitsUntil(step: Step, index: number, { cluster, timeline }: Facts): number {
 	const solution = solutionOf(step);
-	const deeds = deedsIn(timeline.moments, cluster.commands).filter((deed) => deed.step === index);
-	const { done } = compare(solution, deeds);
-	const last = done.findLastIndex((deed) => deed !== undefined);
-	const deed = done[last];
-	if (!deed || (deed.command && deed.command.code !== 0)) return 0;
+	const history = learnerActionsIn(timeline.moments, cluster.commands).filter((performed) => performed.step === index);
+	const { done } = compareWithSolution(solution, history);
+	const last = done.findLastIndex((performed) => performed !== undefined);
+	const performed = done[last];
+	if (!performed || (performed.command && performed.command.code !== 0)) return 0;
 	// Give no estimate after a file edit or a skipped change, because the cluster may then differ from the solution's.
 	if (solution.slice(0, last).some((action, i) => action.type === 'change' || (!done[i] && changes(action)))) return 0;
 	const [following, ...rest] = solution.slice(last + 1);
-	const end = (deed.command?.endedAt ?? deed.t) + (following?.type === 'wait' && !following.until ? following.ms : 0);
+	const end =
+		(performed.command?.endedAt ?? performed.t) + (following?.type === 'wait' && !following.until ? following.ms : 0);
 	const isFinished = solution.every((action, i) => done[i] ?? action.type === 'wait');
 	return isFinished && rest.length === 0 ? end + Math.max(0, ...checksOf(step).map(({ withinMs }) => withinMs)) : end;
 }

@@ -1,6 +1,6 @@
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 /** Lazy module that runs a step's commands for the learner. */
-export const PLAYING = new Lazy(() => import('./finish-step.ts'));
+export const AUTOPLAY = new Lazy(() => import('./finish-step.ts'));
 /** Lazy module that finds the work remaining in a step. */
 export const LEFT_OVER = new Lazy(() => import('./left-over.ts'));

@@ -10,11 +10,11 @@ import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 const CONDITION = new Lazy(() => import('../../../core/lesson/script/condition.ts'));
 
 /** Timeout, in virtual ms, after which a running program is assumed to be waiting for input. */
-const PATIENCE_MS = 60_000;
+const BUSY_TIMEOUT_MS = 60_000;
 /** Delay, in virtual ms, before typing the next line into an interactive program. */
 const BEFORE_TYPING_MS = 2300;
 /** Minimum timeout for a condition, in virtual ms, because goal updates reach the page with a delay. */
-const LEAST_MS = 1000;
+const MIN_WAIT_MS = 1000;
 
 /** Runs a script in the learner's terminals. Resolves to undefined if the simulation ends first. */
 export function playInTerminals<Result>(
@@ -40,13 +40,13 @@ class TerminalMachines implements Machines {
 		const { stage, cluster } = this;
 		const isFree = (): boolean =>
 			!cluster.commands.some((command) => command.machine === machine && command.code === undefined);
-		let patience = PATIENCE_MS;
+		let timeout = BUSY_TIMEOUT_MS;
 		for (const key of ['\x03', '\x04']) {
-			if (yield* awaited(stage.until(isFree, patience))) return;
+			if (yield* awaited(stage.until(isFree, timeout))) return;
 			stage.input(machine, key);
-			patience = BEFORE_TYPING_MS;
+			timeout = BEFORE_TYPING_MS;
 		}
-		yield stage.until(isFree, patience);
+		yield stage.until(isFree, timeout);
 	}
 
 	*run({ node, text, typed = [] }: LessonCommand): Play<RunResult> {
@@ -90,6 +90,6 @@ class TerminalMachines implements Machines {
 	}
 
 	*until(isDone: () => boolean, ms: number): Play {
-		yield this.stage.until(isDone, Math.max(LEAST_MS, ms));
+		yield this.stage.until(isDone, Math.max(MIN_WAIT_MS, ms));
 	}
 }

@@ -4,13 +4,13 @@ import type { IncidentTexts } from '../../../languages/en/incident.ts';
 import { byLanguage, type Language } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
-export const INCIDENT_WORDS = byLanguage(
+export const INCIDENT_TEXTS = byLanguage(
 	(language) =>
 		new Lazy(() => import(`../../../languages/${language}/incident.ts`) as Promise<{ incident: IncidentTexts }>)
 );
 
 /** Returns a random seed of at most four digits, so that it's easy to share. */
-export const anySeed = (): number => 1 + Math.floor(Math.random() * 9999);
+export const randomSeed = (): number => 1 + Math.floor(Math.random() * 9999);
 
 /** The seeds of the opened variants by incident ID, oldest first. */
 const seeds = new Map<string, number[]>();
@@ -29,9 +29,9 @@ export function chooseSurprise(ids: readonly string[]): string {
 export async function openVariant(
 	written: Lesson,
 	language: Language,
-	seed = openedSeeds(written.id).at(-1) ?? anySeed()
+	seed = openedSeeds(written.id).at(-1) ?? randomSeed()
 ): Promise<Lesson> {
-	const { incident: words } = await INCIDENT_WORDS[language].request();
+	const { incident: words } = await INCIDENT_TEXTS[language].request();
 	seeds.set(written.id, [...openedSeeds(written.id), seed]);
 	const lesson = variantOf(written, seed);
 	const title = words.surprise;

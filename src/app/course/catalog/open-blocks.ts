@@ -17,7 +17,7 @@ export function isAfterGoals({ blocks, gates = [] }: Step, block: Block): boolea
  * @param isDone true if all goals are reached. Predictions then stop blocking, unless they appear after the goals.
  * Ignored for steps without goals.
  */
-export function holdOf(
+export function blockerOf(
 	step: Step,
 	answers: Answers,
 	isDone: boolean,
@@ -36,17 +36,17 @@ export function holdOf(
  * Returns the visible blocks of a step. Blocks after an open prediction or `after` condition are hidden, because they
  * could reveal the result. As an exception, a prediction doesn't hide the next fault button if that button is a repair.
  */
-export function openBlocks(
+export function visibleBlocks(
 	step: Step,
 	answers: Answers,
 	isDone = false,
 	hasHappened: HasHappened = () => false
 ): readonly Block[] {
 	const { blocks } = step;
-	const hold = holdOf(step, answers, isDone, hasHappened);
-	if (!hold) return blocks;
-	if ('awaited' in hold) return blocks.slice(0, hold.from);
-	const end = blocks.indexOf(hold) + 1;
+	const blocker = blockerOf(step, answers, isDone, hasHappened);
+	if (!blocker) return blocks;
+	if ('awaited' in blocker) return blocks.slice(0, blocker.from);
+	const end = blocks.indexOf(blocker) + 1;
 	const next = blocks.slice(end).find(({ type }) => type === 'fault');
 	return next?.type === 'fault' && isRepair(next.text) ? [...blocks.slice(0, end), next] : blocks.slice(0, end);
 }
@@ -56,14 +56,14 @@ export function openBlocks(
  * waits for and the first unreached goal.
  * @param passed for each goal, true if it has been reached
  */
-export function openGoals(step: Step, hold: Prediction | Gate | undefined, passed: readonly boolean[]): number[] {
+export function visibleGoals(step: Step, blocker: Prediction | Gate | undefined, passed: readonly boolean[]): number[] {
 	const all = checksOf(step).map((_, index) => index);
-	if (!hold) return all;
-	const end = 'awaited' in hold ? hold.from : step.blocks.indexOf(hold);
+	if (!blocker) return all;
+	const end = 'awaited' in blocker ? blocker.from : step.blocks.indexOf(blocker);
 	const above = step.blocks.slice(0, end).filter(({ type }) => type === 'check').length;
 	const reached = passed.lastIndexOf(true) + 1;
-	if (!('awaited' in hold)) return all.slice(0, Math.max(above, reached));
-	const { awaited } = hold;
+	if (!('awaited' in blocker)) return all.slice(0, Math.max(above, reached));
+	const { awaited } = blocker;
 	if (awaited.type === 'goals' || awaited.type === 'branch') return all;
 	const firstOpen = all.find((index) => !passed[index]) ?? all.length;
 	return all.slice(0, Math.max(above, reached, firstOpen + 1, awaited.type === 'goal' ? awaited.index + 1 : 0));

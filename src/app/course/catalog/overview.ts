@@ -88,10 +88,10 @@ export function overview(
 	return chapters;
 }
 
-function rowOf(id: string, head: Head, kept: Progress | undefined, last: boolean): LessonRow {
-	const done = head.steps.filter((step) => kept?.done.includes(step.id)).length;
+function rowOf(id: string, head: Head, saved: Progress | undefined, last: boolean): LessonRow {
+	const done = head.steps.filter((step) => saved?.done.includes(step.id)).length;
 	const state =
-		done === head.steps.length ? 'done' : kept && (done > 0 || kept.step !== head.steps[0]?.id) ? 'begun' : 'new';
+		done === head.steps.length ? 'done' : saved && (done > 0 || saved.step !== head.steps[0]?.id) ? 'begun' : 'new';
 	const here = last && state === 'begun';
 	return {
 		id,
@@ -100,17 +100,17 @@ function rowOf(id: string, head: Head, kept: Progress | undefined, last: boolean
 		minutes: head.minutes,
 		state,
 		here,
-		cells: head.steps.map((step) => ({ id: step.id, title: step.title, state: cellOf(step, kept, here) }))
+		cells: head.steps.map((step) => ({ id: step.id, title: step.title, state: cellOf(step, saved, here) }))
 	};
 }
 
 function cellOf(
 	step: { id: string; challenge: boolean },
-	kept: Progress | undefined,
+	saved: Progress | undefined,
 	here: boolean
 ): CellView['state'] {
-	if (here && kept?.step === step.id) return 'here';
-	if (kept?.done.includes(step.id)) return kept.assisted.includes(step.id) ? 'assisted' : 'done';
-	if (kept?.skipped?.includes(step.id)) return 'skipped';
+	if (here && saved?.step === step.id) return 'here';
+	if (saved?.done.includes(step.id)) return saved.assisted.includes(step.id) ? 'assisted' : 'done';
+	if (saved?.skipped?.includes(step.id)) return 'skipped';
 	return step.challenge ? 'challenge' : 'todo';
 }

@@ -22,23 +22,23 @@ export interface SiteIndex {
 		chapter?: number;
 		/** True if the lesson belongs to an optional stage of the course. */
 		optional?: boolean;
-		files: Partial<Texts>;
+		files: Partial<UrlByLanguage>;
 	}[];
 	/** URL of the course listing (`CourseEntry[]`). */
 	course: string;
 	/** URL of the class plans (`ReadyPlan[]` by language), if the site has any. */
 	plans?: string;
 	/** URLs of the glossary (`Term[]`). */
-	glossary: Texts;
+	glossary: UrlByLanguage;
 	/** URLs of the `SearchIndex`. */
-	search: Texts;
+	search: UrlByLanguage;
 	/** URLs of the `CheatSheet`. */
-	cheatSheet: Texts;
+	cheatSheet: UrlByLanguage;
 	essays?: Record<Language, { page: string; title: string; minutes: number }[]>;
 }
 
 /** A URL for each language. */
-type Texts = Record<Language, string>;
+type UrlByLanguage = Record<Language, string>;
 
 interface LessonEntry {
 	id: string;

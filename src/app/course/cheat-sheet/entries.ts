@@ -9,7 +9,7 @@ export interface SheetEntry {
 	name: string;
 	isCode: boolean;
 	/** The text that a search must match: the name without its parent command or key. */
-	own: string;
+	searchText: string;
 	/** A short description. */
 	text: string;
 }
@@ -27,18 +27,18 @@ export function entriesOf({ topics, keys }: CheatSheet, words: SheetTexts): Shee
 	const heading = (id: string, name: string, text: string): SheetEntry => ({
 		id,
 		name,
-		own: name,
+		searchText: name,
 		isCode: false,
 		text
 	});
 	const code = (id: string, name: string, own: string, ...texts: string[]): SheetEntry => {
-		return { id, name, own, isCode: true, text: texts.filter(Boolean).join(' · ') };
+		return { id, name, searchText: own, isCode: true, text: texts.filter(Boolean).join(' · ') };
 	};
 	const commands = topics.flatMap((topic) => topic.commands);
 	const names = (all: readonly SheetCommand[]): string => all.map(({ name }) => name.replace('docker ', '')).join(', ');
 	return [
 		// Add the keyword "cheatsheet", so that the English name finds the sheet in every language.
-		{ ...heading('', words.title, words.lead), own: `${words.title} cheatsheet` },
+		{ ...heading('', words.title, words.lead), searchText: `${words.title} cheatsheet` },
 		...topics.map(({ id, commands: own }) => heading(idOfTopic(id), words.topics[id], names(own))),
 		...(keys.length > 0 ? [heading(idOfTopic(STACK_FILE), words.stackFile, topKeys(keys))] : []),
 		...commands.map((one) => code(idOfCommand(one), one.name, one.name, one.help, one.at.title)),

@@ -11,10 +11,10 @@
 	import Cell from '../lesson/StepCell.svelte';
 	import { deferredFlag } from '../../ui/dom/next-task.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { INCIDENT_WORDS } from '../catalog/incidents.ts';
+	import { INCIDENT_TEXTS } from '../catalog/incidents.ts';
 	import { overview, type ChapterView } from '../catalog/overview.ts';
 	import { loadGlossary } from '../catalog/site-index.ts';
-	import { choicesOf } from './choices.ts';
+	import { suggestLessons } from './choices.ts';
 	import { storedWork } from './stored-work.ts';
 	import Credit from './Credit.svelte';
 	import StageMark from './StageMark.svelte';
@@ -25,9 +25,9 @@
 	let classwork = $derived(course.assignment && views.classwork.now);
 	let t = $derived(settings.t.contents);
 	let states = $derived(settings.t.step.state);
-	let kept = $derived(saving.allProgress.all());
+	let saved = $derived(saving.allProgress.all());
 	let last = $derived(lessons.last());
-	let chapters = $derived(overview(course.entries, settings.language, (id) => kept[id], last));
+	let chapters = $derived(overview(course.entries, settings.language, (id) => saved[id], last));
 	let rows = $derived(chapters.flatMap((chapter) => chapter.rows));
 	let left = $derived.by(() => {
 		const row = rows.find(({ here }) => here);
@@ -35,8 +35,8 @@
 		return row && at >= 0 ? { row, at, cell: row.cells[at]! } : undefined;
 	});
 	let stages = $derived(stagesOf(chapters, settings.language));
-	let { next } = $derived(choicesOf(stages, last, storedWork(course.entries, kept, saving.worlds)));
-	let words = $state(false);
+	let { next } = $derived(suggestLessons(stages, last, storedWork(course.entries, saved, saving.worlds)));
+	let isGlossaryOpen = $state(false);
 	// Render the lesson list in a later task, because its hundreds of cells would delay keyboard input.
 	const list = deferredFlag();
 
@@ -96,7 +96,7 @@
 						</li>
 					{/each}
 					{#if row.difficulty}
-						<li class="difficulty">{INCIDENT_WORDS[settings.language].now?.incident.difficulty(row.difficulty)}</li>
+						<li class="difficulty">{INCIDENT_TEXTS[settings.language].now?.incident.difficulty(row.difficulty)}</li>
 					{/if}
 				</ol>
 				<span class="minutes">{settings.t.top.minutes(row.minutes)}</span>
@@ -142,7 +142,7 @@
 				<a class="way" href="#/sandbox"><Icon name="sandbox" />{t.sandbox}</a>
 			</li>
 			<li>
-				<button class="way" aria-haspopup="dialog" onclick={() => (words = true)}
+				<button class="way" aria-haspopup="dialog" onclick={() => (isGlossaryOpen = true)}
 					><Icon name="question" />{t.glossary}</button
 				>
 			</li>
@@ -179,9 +179,9 @@
 	</div>
 </main>
 
-{#if words}
+{#if isGlossaryOpen}
 	{#await loadGlossary(settings.language) then terms}
-		<Glossary {terms} title={t.glossary} onclose={() => (words = false)} />
+		<Glossary {terms} title={t.glossary} onclose={() => (isGlossaryOpen = false)} />
 	{/await}
 {/if}
 

@@ -6,36 +6,36 @@
 	import { errorsPage } from '../errors/addresses.ts';
 	import { liveClass } from '../../class/live/parts.ts';
 	import { overview } from '../catalog/overview.ts';
-	import { PRACTICE_WORDS } from '../catalog/practice-words.ts';
+	import { PRACTICE_TEXTS } from '../catalog/practice-words.ts';
 	import { PRACTICE_STEP, writeRoute } from '../../page/routing/route.ts';
 	import { ESSAYS, headOf } from '../catalog/site-index.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Logo from '../../ui/icons/Logo.svelte';
 	import { openSearch } from '../search/open-search.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { choicesOf } from './choices.ts';
+	import { suggestLessons } from './choices.ts';
 	import Demo from './demo/Demo.svelte';
-	import { reviewOf } from './offers.ts';
+	import { chooseReview } from './offers.ts';
 	import Route from './Route.svelte';
 	import { stagesOf } from './stages.ts';
 	import { storedWork } from './stored-work.ts';
 
 	/** Maximum number of other unfinished lessons to list. */
-	const MOST_OTHERS = 3;
+	const MAX_OTHERS = 3;
 
 	const app = useApp();
 	const { settings, saving, lessons } = app;
 	let t = $derived(settings.t.home);
 	let last = $derived(lessons.last());
-	let kept = $derived(saving.allProgress.all());
-	let chapters = $derived(overview(app.course.entries, settings.language, (id) => kept[id], last));
+	let saved = $derived(saving.allProgress.all());
+	let chapters = $derived(overview(app.course.entries, settings.language, (id) => saved[id], last));
 	let stages = $derived(stagesOf(chapters, settings.language));
-	let works = $derived(storedWork(app.course.entries, kept, saving.worlds));
-	let { goOn, next, others = [], following } = $derived(choicesOf(stages, last, works));
-	let practice = $derived(PRACTICE_WORDS[settings.language]);
+	let works = $derived(storedWork(app.course.entries, saved, saving.worlds));
+	let { goOn, next, others = [], following } = $derived(suggestLessons(stages, last, works));
+	let practice = $derived(PRACTICE_TEXTS[settings.language]);
 	/** The current time. It's refreshed when the tab's visibility changes, because a tab can stay open overnight. */
 	let now = $state(Date.now());
-	let review = $derived(reviewOf(app.course.entries, works, now));
+	let review = $derived(chooseReview(app.course.entries, works, now));
 	let sandbox = $derived(saving.worlds.of('')[0]);
 	let classwork = $derived(app.course.assignment && app.views.classwork.now);
 </script>
@@ -77,7 +77,7 @@
 				{#if others.length > 0}
 					<p class="more">
 						{practice.alsoOpen}
-						{#each others.slice(0, MOST_OTHERS) as { id, title } (id)}<a class="jump" href="#/lesson/{id}">{title}</a
+						{#each others.slice(0, MAX_OTHERS) as { id, title } (id)}<a class="jump" href="#/lesson/{id}">{title}</a
 							>{/each}
 					</p>
 				{/if}

@@ -1,8 +1,8 @@
 import type { LessonRow } from '../catalog/overview.ts';
-import { unfinishedWork, type Work } from './offers.ts';
+import { unfinishedWork, type SavedWork } from './offers.ts';
 import type { StageView } from './stages.ts';
 
-export interface Choices {
+export interface Suggestions {
 	/** The lesson and step at which a returning learner should continue. */
 	goOn?: {
 		lesson: string;
@@ -24,7 +24,11 @@ export interface Choices {
  * Chooses the lessons to suggest on the start and contents pages. Unfinished work takes priority.
  * @param last ID of the most recently visited lesson, if any
  */
-export function choicesOf(stages: readonly StageView[], last: string | undefined, works: readonly Work[]): Choices {
+export function suggestLessons(
+	stages: readonly StageView[],
+	last: string | undefined,
+	works: readonly SavedWork[]
+): Suggestions {
 	const all = stages.flatMap((stage) => stage.rows);
 	const unfinished = unfinishedWork(works, last).flatMap((id) => all.find((row) => row.id === id) ?? []);
 	// Skip optional stages, unless the learner's last lesson was in that stage.
@@ -46,14 +50,14 @@ export function choicesOf(stages: readonly StageView[], last: string | undefined
 			0,
 			open.cells.findIndex(({ id }) => id === left)
 		);
-		return { goOn: { ...placeIn(open, step), resumed: true }, next: open, others, ...(following && { following }) };
+		return { goOn: { ...positionIn(open, step), resumed: true }, next: open, others, ...(following && { following }) };
 	}
 	return following
-		? { goOn: { ...placeIn(following, 0), resumed: false }, next: following }
+		? { goOn: { ...positionIn(following, 0), resumed: false }, next: following }
 		: { next: rows.find(isNew) };
 }
 
-function placeIn(row: LessonRow, step: number): Omit<NonNullable<Choices['goOn']>, 'resumed'> {
+function positionIn(row: LessonRow, step: number): Omit<NonNullable<Suggestions['goOn']>, 'resumed'> {
 	return {
 		lesson: row.id,
 		title: row.cells[step]?.title ?? row.title,

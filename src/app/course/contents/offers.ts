@@ -18,7 +18,7 @@ const WEIGHTS = { again: 3, solution: 4, skipped: 3, hint: 2, prediction: 1 };
 type Help = keyof typeof WEIGHTS;
 
 /** The saved data for a lesson that the learner has opened. */
-export interface Work {
+export interface SavedWork {
 	entry: CourseEntry;
 	progress: Progress;
 	log: PracticeLog;
@@ -44,12 +44,12 @@ function finalStepOf(entry: CourseEntry): { id: string; challenge: boolean } {
 }
 
 /** Returns true if the learner has completed the final step, or has read an incident's debrief. */
-function hasEnded({ entry, progress }: Work): boolean {
+function hasEnded({ entry, progress }: SavedWork): boolean {
 	const { id } = finalStepOf(entry);
 	return progress.done.includes(id) || (entry.difficulty !== undefined && progress.assisted.includes(id));
 }
 
-function isUnfinished(work: Work): boolean {
+function isUnfinished(work: SavedWork): boolean {
 	const { entry, progress, savedAt } = work;
 	const ids = stepsOf(entry).map(({ id }) => id);
 	if (ids.every((id) => progress.done.includes(id))) return false;
@@ -65,8 +65,8 @@ function isUnfinished(work: Work): boolean {
  * Returns the IDs of the unfinished lessons, projects and incidents, most recent first.
  * @param last ID of the most recently visited lesson
  */
-export function unfinishedWork(works: readonly Work[], last: string | undefined): string[] {
-	const timeOf = ({ entry, progress, savedAt = 0 }: Work): number =>
+export function unfinishedWork(works: readonly SavedWork[], last: string | undefined): string[] {
+	const timeOf = ({ entry, progress, savedAt = 0 }: SavedWork): number =>
 		entry.id === last ? Infinity : Math.max(savedAt, ...Object.values(progress.reached ?? {}));
 	return works
 		.filter(isUnfinished)
@@ -78,7 +78,7 @@ export function unfinishedWork(works: readonly Work[], last: string | undefined)
  * Returns the kinds of help that the learner needed, highest weight first. If they have practised since, only the last
  * round counts.
  */
-function helpIn({ entry, progress, log }: Work): Help[] {
+function helpIn({ entry, progress, log }: SavedWork): Help[] {
 	if (log.at !== undefined) return log.rounds ? [] : ['again'];
 	const hasMissed = Object.entries(entry.expected ?? {}).some(([key, right]) => {
 		const choice = progress.first?.[key] ?? progress.answers[key]?.choice ?? -1;
@@ -97,12 +97,12 @@ function helpIn({ entry, progress, log }: Work): Help[] {
  * Returns the day on which the lesson was finished. Progress saved by older versions has no date and is treated as very
  * old.
  */
-function endedOn({ entry, progress, savedAt }: Work): number {
+function endedOn({ entry, progress, savedAt }: SavedWork): number {
 	const { id } = finalStepOf(entry);
 	return dayOf((progress.done.includes(id) ? progress.reached?.[id] : savedAt) ?? 0);
 }
 
-function dueOn(work: Work): number {
+function dueOn(work: SavedWork): number {
 	const { at, rounds = 0 } = work.log;
 	return (at === undefined ? endedOn(work) : dayOf(at)) + (INTERVALS[rounds] ?? INTERVALS.at(-1)!);
 }
@@ -111,7 +111,11 @@ function dueOn(work: Work): number {
  * Chooses the exercise to review now, among those that are due. Prefers topics that needed the most help, then required
  * topics, then the most overdue.
  */
-export function reviewOf(course: readonly CourseEntry[], works: readonly Work[], now: number): Review | undefined {
+export function chooseReview(
+	course: readonly CourseEntry[],
+	works: readonly SavedWork[],
+	now: number
+): Review | undefined {
 	const ended = works.filter((work) => hasEnded(work) && !isUnfinished(work));
 	const repeats = ended
 		.filter(({ entry }) => !entry.isProject && finalStepOf(entry).challenge)
@@ -133,8 +137,8 @@ export function reviewOf(course: readonly CourseEntry[], works: readonly Work[],
 				return { kind: 'incident' as const, entry, work, due: Math.max(...days, dayOf(work.log.at ?? 0)) + 1 };
 			})
 	);
-	const needOf = (work: Work): number => helpIn(work).reduce((sum, kind) => sum + WEIGHTS[kind], 0);
-	const isOptional = ({ entry }: Work): number => Number(entry.chapter?.stage?.optional ?? false);
+	const needOf = (work: SavedWork): number => helpIn(work).reduce((sum, kind) => sum + WEIGHTS[kind], 0);
+	const isOptional = ({ entry }: SavedWork): number => Number(entry.chapter?.stage?.optional ?? false);
 	const [best] = [...repeats, ...incidents]
 		.filter(({ due }) => due <= dayOf(now))
 		.sort((a, b) => needOf(b.work) - needOf(a.work) || isOptional(a.work) - isOptional(b.work) || a.due - b.due);

@@ -3,17 +3,17 @@ import { readPractice } from '../../work/progress/practice-log.ts';
 import { readUiState } from '../../work/saving/ui-state.ts';
 import type { WorldStore } from '../../work/storage/world-store.ts';
 import type { CourseEntry } from '../catalog/site-index.ts';
-import type { Work } from './offers.ts';
+import type { SavedWork } from './offers.ts';
 
 /** Loads the saved data of every lesson that has progress. */
 export function storedWork(
 	course: readonly CourseEntry[],
-	kept: Readonly<Record<string, Progress>>,
+	saved: Readonly<Record<string, Progress>>,
 	worlds: WorldStore
-): Work[] {
+): SavedWork[] {
 	const own = worlds.all().filter(({ isShared }) => !isShared);
 	return course.flatMap((entry) => {
-		const progress = kept[entry.id];
+		const progress = saved[entry.id];
 		if (!progress) return [];
 		const world = own.find(({ lesson }) => lesson === entry.id);
 		const log = readPractice(entry.id);

@@ -34,7 +34,7 @@
 	const player = new Player(figure, language, still?.outcome, (outcome) => onresult?.(outcome));
 	let drawing = $state<HTMLElement>();
 
-	async function look(): Promise<void> {
+	async function autoplay(): Promise<void> {
 		// Compute the final frame before playing, because it determines the diagram's height.
 		if (!still) await player.shownRun();
 		player.playOnce();
@@ -50,8 +50,8 @@
 	caption={figure.caption}
 	data-state={player.isStarting ? 'starting' : player.state}
 	{@attach inView(
-		(isInView) => player.see(isInView),
-		() => void look()
+		(isInView) => player.setInView(isInView),
+		() => void autoplay()
 	)}
 >
 	{#snippet controls()}<Controls {player} {words} />{/snippet}

@@ -12,7 +12,7 @@
 	let { player, words }: { player: Player; words: FigureTexts } = $props();
 	let { figure, result, previous, run } = $derived(player);
 	let isShown = $derived(player.isAtEnd && result !== undefined);
-	let isReached = $derived((isShown || !player.isTouched) && result?.isReached === true);
+	let isReached = $derived((isShown || !player.hasInteracted) && result?.isReached === true);
 	let clock = $derived.by(() => {
 		if (!run || player.isStarting) return words.starting;
 		return player.state === 'paused'
@@ -25,7 +25,7 @@
 	});
 </script>
 
-<div class="results" class:untouched={!player.isTouched}>
+<div class="results" class:untouched={!player.hasInteracted}>
 	<div class="present">
 		{#if player.state === 'failed'}
 			<p class="failure">{words.failed} <small lang="en">{player.failure}</small></p>
@@ -48,7 +48,7 @@
 			<span><b>{isReached ? words.reached : words.goal}</b> <Coded text={figure.goal.say} /></span>
 		</p>
 	{/if}
-	<p class="visually-hidden" role="status">{player.isTouched ? spoken : ''}</p>
+	<p class="visually-hidden" role="status">{player.hasInteracted ? spoken : ''}</p>
 </div>
 
 <style>

@@ -4,14 +4,14 @@
 	import type { ValueControl } from '../../../core/lesson/figure/figure.ts';
 
 	let { dial, value, onchange }: { dial: ValueControl; value: number; onchange: (position: number) => void } = $props();
-	const REST_MS = 120;
+	const DEBOUNCE_MS = 120;
 	let shown = $derived(value);
 	let timer: ReturnType<typeof setTimeout> | undefined;
 
 	function move(position: number): void {
 		shown = position;
 		clearTimeout(timer);
-		timer = setTimeout(() => onchange(position), REST_MS);
+		timer = setTimeout(() => onchange(position), DEBOUNCE_MS);
 	}
 
 	onDestroy(() => clearTimeout(timer));

@@ -29,7 +29,7 @@
 		const before = untrack(() => tallest);
 		tallest = { width: drawn.width, height: Math.max(drawn.height, before.width === drawn.width ? before.height : 0) };
 	});
-	let mayGrow = $derived(player.isTouched || !still);
+	let mayGrow = $derived(player.hasInteracted || !still);
 	let zoom = $derived(stage.width / width);
 	let needed = $derived(player.isAtEnd ? drawn.height : tallest.height);
 	let scale = $derived(mayGrow || needed <= 0 ? zoom : Math.min(zoom, stage.height / needed));

@@ -11,7 +11,7 @@
 	let { player, words, still }: { player: Player; words: FigureTexts; still: string | undefined } = $props();
 	let open = $state(false);
 	// Keep the static text during autoplay, so that it doesn't change while it's being read.
-	let run = $derived(still === undefined || player.isTouched || player.isAtEnd ? player.run : undefined);
+	let run = $derived(still === undefined || player.hasInteracted || player.isAtEnd ? player.run : undefined);
 </script>
 
 <details bind:open>

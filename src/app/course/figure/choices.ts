@@ -15,11 +15,11 @@ export const isSame = (one: Choices, other: Choices): boolean =>
 	Object.entries(one.setting).every(([name, at]) => other.setting[name] === at);
 
 /** Describes the reader's choices, for example "Health check: off, Cut the power". */
-export function describe({ controls }: Figure, { setting, presses }: Choices, words: FigureTexts): string {
-	return words.list(
+export function describe({ controls }: Figure, { setting, presses }: Choices, texts: FigureTexts): string {
+	return texts.list(
 		controls.flatMap((control) => {
 			if (control.kind !== 'button')
-				return words.choice(control.label, control.positions[setting[control.name]!]!.label);
+				return texts.choice(control.label, control.positions[setting[control.name]!]!.label);
 			const times = presses.filter((name) => name === control.name).length;
 			return times === 0 ? [] : control.label + (times > 1 ? ` ×${times}` : '');
 		})

@@ -2,7 +2,7 @@ import type { Figure } from '../../../core/lesson/figure/figure.ts';
 import { valueControls, shownLines, type Piece } from '../../../core/lesson/figure/settings.ts';
 import type { FigureTexts } from '../../../languages/en/figure.ts';
 import type { Choices } from './choices.ts';
-import { eventInWords } from './event-words.ts';
+import { describeEvent } from './event-words.ts';
 
 interface CommandLine {
 	/** The shell prompt, or '' for an event or a continuation line. */
@@ -34,7 +34,7 @@ export function commandLines(figure: Figure, { setting, presses }: Choices, word
 
 function lineOf(pieces: Piece[], words: FigureTexts): CommandLine {
 	const whole = pieces.map(({ text }) => text).join('');
-	const event = eventInWords(whole, words);
+	const event = describeEvent(whole, words);
 	if (event)
 		return {
 			lead: '',

@@ -2,11 +2,11 @@ import { machinesOf } from '../../../core/view/text/faults.ts';
 import type { FigureTexts } from '../../../languages/en/figure.ts';
 
 /** Describes a line of a script that isn't a command: `# fault power off wrk2` becomes "wrk2 loses power." */
-export function eventInWords(line: string, words: FigureTexts): string | undefined {
+export function describeEvent(line: string, texts: FigureTexts): string | undefined {
 	const [, text] = /^# (?:fault +)?(.*)/.exec(line.trim()) ?? [];
 	const [verb = '', ...rest] = text?.match(/\{\{.*?\}\}|\||[^\s|]+/g) ?? [];
 	const named = rest.map((word) =>
-		word === 'leader' ? words.leader : word.replace(/\{\{node (.*)\}\}/, (_, service: string) => words.nodeOf(service))
+		word === 'leader' ? texts.leader : word.replace(/\{\{node (.*)\}\}/, (_, service: string) => texts.nodeOf(service))
 	);
 	if (verb === 'partition') {
 		const sides: string[][] = [[]];
@@ -14,13 +14,13 @@ export function eventInWords(line: string, words: FigureTexts): string | undefin
 			if (word === '|') sides.push([]);
 			else sides.at(-1)!.push(word);
 		}
-		return words.partition(sides.map(words.machines));
+		return texts.partition(sides.map(texts.machines));
 	}
-	if (verb === 'reboot' && named.length > 0) return words.reboot(words.machines(named));
-	const events: Partial<Record<string, string>> = words.events;
+	if (verb === 'reboot' && named.length > 0) return texts.reboot(texts.machines(named));
+	const events: Partial<Record<string, string>> = texts.events;
 	const [first = '', second = ''] = named;
 	const forms = [second && `${verb} ${first} _`, `${verb} ${first}`, `${verb} _ ${second}`, first && `${verb} _`, verb];
-	const values = { first, second, pair: words.machines(machinesOf(first)) };
+	const values = { first, second, pair: texts.machines(machinesOf(first)) };
 	return forms
 		.map((form) => events[form])
 		.find(Boolean)

@@ -3,7 +3,7 @@ import type { Attachment } from 'svelte/attachments';
 /** How long a figure must stay visible before it autoplays, so that scrolling past doesn't start it. */
 const DWELL_MS = 350;
 /** A figure counts as viewed once this fraction of it, or this height in pixels, is visible. */
-const ENOUGH = { part: 0.7, pixels: 320 };
+const MIN_VISIBLE = { part: 0.7, pixels: 320 };
 
 /**
  * Creates an attachment that tracks an element's visibility.
@@ -21,7 +21,8 @@ export const inView =
 			const isInView = entry.isIntersecting && !document.hidden;
 			if (isInView !== wasInView) onchange((wasInView = isInView));
 			clearTimeout(timer);
-			const isEnough = entry.intersectionRatio >= ENOUGH.part || entry.intersectionRect.height >= ENOUGH.pixels;
+			const isEnough =
+				entry.intersectionRatio >= MIN_VISIBLE.part || entry.intersectionRect.height >= MIN_VISIBLE.pixels;
 			if (isInView && isEnough) timer = setTimeout(onlook, DWELL_MS);
 		};
 		const observer = new IntersectionObserver(

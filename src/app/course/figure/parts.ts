@@ -2,7 +2,7 @@ import type { FigureTexts } from '../../../languages/en/figure.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
-export const FIGURE_WORDS = byLanguage(
+export const FIGURE_TEXTS = byLanguage(
 	(language) =>
 		new Lazy(async () => ((await import(`../../../languages/${language}/figure.ts`)) as { figure: FigureTexts }).figure)
 );

@@ -26,14 +26,14 @@ export class Player implements Choices {
 	 * True once the reader has used a control. Until then, the figure must not make screen reader announcements or shift
 	 * the layout.
 	 */
-	isTouched = $state(false);
+	hasInteracted = $state(false);
 	isInView = $state(false);
 	private earlier = $state.raw<Result>();
 	private latest: Run | undefined;
 	/** Resolves when the latest run produces a frame to display, fails, or is replaced. */
-	private begun: Promise<void> | undefined;
+	private ready: Promise<void> | undefined;
 	private settle = (): void => {};
-	private starts = 0;
+	private generation = 0;
 
 	constructor(
 		readonly figure: Figure,
@@ -57,18 +57,18 @@ export class Player implements Choices {
 
 	choose(dial: string, position: number): void {
 		if (this.setting[dial] === position) return;
-		this.isTouched = true;
+		this.hasInteracted = true;
 		this.setting = { ...this.setting, [dial]: position };
 		this.play(isMotionReduced());
 	}
 
 	press(button: string): void {
-		this.isTouched = true;
+		this.hasInteracted = true;
 		if (this.state === 'still' || this.state === 'failed') this.play(isMotionReduced());
 		this.presses = [...this.presses, button];
 		this.latest?.playback.press(button);
 		this.state = 'playing';
-		this.pace();
+		this.syncPlayback();
 	}
 
 	/**
@@ -76,17 +76,17 @@ export class Player implements Choices {
 	 * it.
 	 */
 	toggle(): void {
-		this.isTouched = true;
+		this.hasInteracted = true;
 		if (this.state === 'playing') this.state = 'paused';
 		else if (this.state === 'paused') this.state = 'playing';
 		else this.play(false);
-		this.pace();
+		this.syncPlayback();
 	}
 
 	/** Updates the figure's visibility. Playback pauses while the figure is off screen. */
-	see(isInView: boolean): void {
+	setInView(isInView: boolean): void {
 		this.isInView = isInView;
-		this.pace();
+		this.syncPlayback();
 		// Preload the simulation. Errors are ignored here, because the first run will report them.
 		if (isInView)
 			this.load().then(
@@ -104,13 +104,13 @@ export class Player implements Choices {
 	 * fails.
 	 */
 	async shownRun(): Promise<Run | undefined> {
-		if (!this.begun) this.start(true);
-		while (this.isStarting) await this.begun;
+		if (!this.ready) this.start(true);
+		while (this.isStarting) await this.ready;
 		return this.latest;
 	}
 
 	close(): void {
-		this.starts++;
+		this.generation++;
 		this.latest?.playback.close();
 		this.latest = undefined;
 		this.isStarting = false;
@@ -131,21 +131,21 @@ export class Player implements Choices {
 
 	private start(isInstant: boolean): void {
 		this.close();
-		const start = this.starts;
+		const start = this.generation;
 		this.isStarting = true;
-		this.begun = new Promise((resolve) => (this.settle = resolve));
+		this.ready = new Promise((resolve) => (this.settle = resolve));
 		this.load()
 			.then((live) => {
-				if (start !== this.starts) return;
+				if (start !== this.generation) return;
 				this.latest = new live.Run(this.figure, this.setting, isInstant, {
 					begin: () => !isInstant && this.show(),
 					end: (outcome) => this.end(outcome),
 					fail: (message) => this.fail(message)
 				});
 				for (const button of this.presses) this.latest.playback.press(button);
-				if (!isInstant) this.pace();
+				if (!isInstant) this.syncPlayback();
 			})
-			.catch((error: unknown) => start === this.starts && this.fail(String(error)));
+			.catch((error: unknown) => start === this.generation && this.fail(String(error)));
 	}
 
 	private async load(): ReturnType<typeof LIVE.request> {
@@ -168,7 +168,7 @@ export class Player implements Choices {
 		this.onresult(outcome);
 	}
 
-	private pace(): void {
+	private syncPlayback(): void {
 		if (this.isAtEnd) return;
 		if (this.state === 'playing' && this.isInView) this.latest?.playback.resume();
 		else this.latest?.playback.pause();

@@ -71,7 +71,7 @@
 	let isOwnRun = $derived(run !== undefined && run.code === undefined);
 	let isQueued = $derived(session.notes.queued[node] === id);
 	/** True if the command was clicked while the terminal was busy. */
-	let isEarly = $state(false);
+	let wasClickedWhileBusy = $state(false);
 	/** True if the terminal can accept a command. This is briefly false after a restart or an undo. */
 	let isFree = $derived(running === undefined && session.phase === 'live' && !session.time.isChanging);
 	let ready = $derived(settings.touch ? t.tap : t.click);
@@ -82,7 +82,7 @@
 		return down ? 'down' : blank ? 'blank' : 'ready';
 	});
 	/** The card's size, reported by a ResizeObserver to avoid forcing a layout. */
-	let ruler = $state.raw<DOMRectReadOnly | undefined>();
+	let bounds = $state.raw<DOMRectReadOnly | undefined>();
 	/**
 	 * True if the machine name, command and hint don't fit in one row. The estimate assumes 7.8 px per character of the
 	 * command.
@@ -90,10 +90,10 @@
 	let tall = $derived.by(() => {
 		if (shown.length > 30 || shown.includes('\n') || phase === 'held') return true;
 		const needed = 46 + node.length * 7.2 + 24 + shown.length * 7.8 + settings.t.command.hintWidth;
-		return ruler !== undefined && needed * settings.scale > ruler.width;
+		return bounds !== undefined && needed * settings.scale > bounds.width;
 	});
 	/** The hint as plain text. The button's accessible name must include all its visible text. */
-	let said = $derived(
+	let hintText = $derived(
 		phase === 'typed'
 			? t.again.replace('↵', 'Enter')
 			: phase === 'running'
@@ -151,7 +151,7 @@
 	// Type a queued command as soon as the terminal is free.
 	$effect(() => {
 		if (!isFree) return;
-		isEarly = false;
+		wasClickedWhileBusy = false;
 		if (!isQueued) return;
 		delete session.notes.queued[node];
 		if (!untrack(() => session.facts.pastView)) untrack(send);
@@ -169,7 +169,7 @@
 		const byKeyboard = event.detail === 0;
 		session.terminals.show(node);
 		if (blank && !typed) return;
-		isEarly = !isFree;
+		wasClickedWhileBusy = !isFree;
 		if (isFree) send();
 		else if (!isOwnRun) session.notes.queued[node] ??= id;
 		if (!byKeyboard && !settings.touch) session.terminals.screens.focus(node);
@@ -177,10 +177,10 @@
 </script>
 
 <div class="command {phase}" class:tall>
-	<div bind:contentRect={ruler}></div>
+	<div bind:contentRect={bounds}></div>
 	<button
 		class="body"
-		aria-label={`${t.label(node, shown)}. ${said}`}
+		aria-label={`${t.label(node, shown)}. ${hintText}`}
 		aria-disabled={down || blank !== undefined}
 		onclick={press}
 	>
@@ -196,17 +196,17 @@
 					>
 				{/if}
 			{:else if phase === 'ran' && run}
-				{#if run.code}<span class:exit={!isMeantToFail}>{said}</span>{:else}<span class="check"
+				{#if run.code}<span class:exit={!isMeantToFail}>{hintText}</span>{:else}<span class="check"
 						><Icon name="check" size={13} /></span
 					>{/if}
 			{:else}
-				<span class="words">{said}</span>
+				<span class="words">{hintText}</span>
 				{#if phase === 'ready'}<span class="key enter">↵</span>{/if}
 			{/if}
 		</span>
 	</button>
 	<div role="status">
-		{#if isEarly && running !== undefined}
+		{#if wasClickedWhileBusy && running !== undefined}
 			{@const extras = LESSON_EXTRAS.now}
 			{#if extras}<extras.Busy {session} machine={node} line={running} isSame={isOwnRun} {isQueued} />{/if}
 		{/if}

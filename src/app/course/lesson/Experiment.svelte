@@ -12,9 +12,9 @@
 	import Frame from '../figure/Frame.svelte';
 	import type { BlockProps } from './blocks.ts';
 	import ExperimentPlot from './ExperimentPlot.svelte';
-	import { Measuring } from './measuring.svelte.ts';
+	import { ExperimentRunner } from './measuring.svelte.ts';
 	import SaveFigure from './SaveFigure.svelte';
-	import { EXPERIMENT_WORDS } from './experiment-words.ts';
+	import { EXPERIMENT_TEXTS } from './experiment-words.ts';
 
 	let { session, step, block }: BlockProps<'experiment'> = $props();
 	let { measure, caption } = $derived(block);
@@ -29,50 +29,50 @@
 	// svelte-ignore state_referenced_locally
 	let parameter = $state(before?.parameter ?? EXPERIMENTS[measure].parameter.initial);
 	// svelte-ignore state_referenced_locally
-	const measuring = new Measuring(measure, before?.readings, runsOfExperiment(measure, parameter).length);
+	const runner = new ExperimentRunner(measure, before?.readings, runsOfExperiment(measure, parameter).length);
 	// Save the readings, so that the plot survives a reload or leaving the step.
 	$effect(() => {
-		const { readings } = measuring;
+		const { readings } = runner;
 		if (notes && readings.length > 0) untrack(() => notes.saveExperiment(key, { parameter, readings }));
 	});
 
-	let t = $derived(EXPERIMENT_WORDS[settings.language]);
+	let t = $derived(EXPERIMENT_TEXTS[settings.language]);
 	let kind = $derived(t.kinds[measure]);
-	let summary = $derived(summarise(measure, parameter, measuring.readings));
+	let summary = $derived(summarise(measure, parameter, runner.readings));
 	let all = $derived(runsOfExperiment(measure, parameter).length);
-	let done = $derived(measuring.readings.length);
-	let running = $derived(measuring.state === 'running');
+	let done = $derived(runner.readings.length);
+	let running = $derived(runner.state === 'running');
 	let words = $derived({ ...kind, place: (x: number) => kind.place(x, parameter) });
-	let told = $derived.by(() => {
-		if (measuring.state === 'running') return t.progress(done, all);
-		if (measuring.state === 'stopped') return t.stopped(done, all);
-		if (measuring.state === 'done') return t.done(all);
-		return measuring.state === 'failed' ? t.failed : t.idle;
+	let statusText = $derived.by(() => {
+		if (runner.state === 'running') return t.progress(done, all);
+		if (runner.state === 'stopped') return t.stopped(done, all);
+		if (runner.state === 'done') return t.done(all);
+		return runner.state === 'failed' ? t.failed : t.idle;
 	});
 	/** The status for screen readers. It's empty while running, to avoid announcing every progress update. */
-	let spoken = $derived(measuring.state === 'running' ? '' : told);
+	let announcement = $derived(runner.state === 'running' ? '' : statusText);
 
 	const number = (value: number): string => String(Math.round(value * 10) / 10);
 	const cell = ({ median, least, most }: Spread): string =>
 		least === most ? number(median) : `${number(median)} (${t.range(number(least), number(most))})`;
 
 	async function start(): Promise<void> {
-		await measuring.start(parameter);
+		await runner.start(parameter);
 		// Mark the step as measured once all runs finish, unless the parameter is set to the value that shows no effect.
-		if (measuring.state === 'done' && parameter !== EXPERIMENTS[measure].blank) session.notes.measured[step.id] = true;
+		if (runner.state === 'done' && parameter !== EXPERIMENTS[measure].blank) session.notes.measured[step.id] = true;
 	}
 
 	function startOrStop(): void {
-		if (running) measuring.stop();
+		if (running) runner.stop();
 		else void start();
 	}
 
 	function choose(value: number): void {
 		parameter = value;
-		measuring.clear();
+		runner.clear();
 	}
 
-	onDestroy(() => measuring.clear());
+	onDestroy(() => runner.clear());
 </script>
 
 <Frame {caption} aria-label="{t.title}: {caption}">
@@ -86,16 +86,16 @@
 				onchange={choose}
 			/>
 		</div>
-		<div class="run" data-state={measuring.state}>
+		<div class="run" data-state={runner.state}>
 			<!-- Start and Stop share one button, so that keyboard focus is preserved. -->
 			<button class="button" class:primary={!running} onclick={firstClick(startOrStop)}
-				>{running ? t.stop : measuring.state === 'idle' ? t.start : t.again}</button
+				>{running ? t.stop : runner.state === 'idle' ? t.start : t.again}</button
 			>
-			<span class="told" class:bad={measuring.state === 'failed'}>{told}</span>
+			<span class="told" class:bad={runner.state === 'failed'}>{statusText}</span>
 		</div>
 	{/snippet}
 	<div class="readings">
-		<div bind:this={picture}><ExperimentPlot {summary} {words} label="{caption} {told}" /></div>
+		<div bind:this={picture}><ExperimentPlot {summary} {words} label="{caption} {statusText}" /></div>
 		{#if done > 0}<SaveFigure
 				{picture}
 				{caption}
@@ -124,7 +124,7 @@
 			</table>
 		</details>
 	</div>
-	<p class="visually-hidden" aria-live="polite">{spoken}</p>
+	<p class="visually-hidden" aria-live="polite">{announcement}</p>
 </Frame>
 
 <style>

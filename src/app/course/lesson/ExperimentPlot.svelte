@@ -4,43 +4,43 @@
 -->
 <script lang="ts">
 	import type { Summary } from '../../../core/lesson/experiment/summary.ts';
-	import { plotPlaces } from './plot-places.ts';
+	import { plotLayout } from './plot-places.ts';
 
-	interface Words {
+	interface PlotTexts {
 		x: string;
 		y: string;
 		series: readonly string[];
 		place: (x: number) => string;
 	}
 
-	let { summary, words, label }: { summary: Summary; words: Words; label: string } = $props();
+	let { summary, words, label }: { summary: Summary; words: PlotTexts; label: string } = $props();
 
 	const HEIGHT = 236;
 	let width = $state(360);
-	let places = $derived(plotPlaces(summary, Math.max(240, width), HEIGHT));
+	let layout = $derived(plotLayout(summary, Math.max(240, width), HEIGHT));
 	let isPaired = $derived(words.series.length > 1);
 </script>
 
 <div class="plot" bind:clientWidth={width}>
-	<svg viewBox="0 0 {places.width} {HEIGHT}" role="img" aria-label={label}>
+	<svg viewBox="0 0 {layout.width} {HEIGHT}" role="img" aria-label={label}>
 		<text class="title" x="0" y="12">{words.y}</text>
-		{#each places.ys as { value, at } (value)}
-			<line class="grid" x1={places.inner.left} x2={places.inner.right} y1={at} y2={at} />
-			<text class="tick y" x={places.inner.left - 8} y={at}>{value}</text>
+		{#each layout.ys as { value, at } (value)}
+			<line class="grid" x1={layout.inner.left} x2={layout.inner.right} y1={at} y2={at} />
+			<text class="tick y" x={layout.inner.left - 8} y={at}>{value}</text>
 		{/each}
-		{#each places.xs as { x, at } (x)}
-			<text class="tick x" x={at} y={places.inner.bottom + 16}>{words.place(x)}</text>
+		{#each layout.xs as { x, at } (x)}
+			<text class="tick x" x={at} y={layout.inner.bottom + 16}>{words.place(x)}</text>
 		{/each}
 		<line
 			class="axis"
-			x1={places.inner.left}
-			x2={places.inner.right}
-			y1={places.inner.bottom}
-			y2={places.inner.bottom}
+			x1={layout.inner.left}
+			x2={layout.inner.right}
+			y1={layout.inner.bottom}
+			y2={layout.inner.bottom}
 		/>
-		<text class="title end" x={places.inner.right} y={HEIGHT - 6}>{words.x}</text>
-		{#if !isPaired}<path class="through" d={places.lines[0] ?? ''} />{/if}
-		{#each places.marks as mark (`${mark.x}/${mark.series}`)}
+		<text class="title end" x={layout.inner.right} y={HEIGHT - 6}>{words.x}</text>
+		{#if !isPaired}<path class="through" d={layout.lines[0] ?? ''} />{/if}
+		{#each layout.marks as mark (`${mark.x}/${mark.series}`)}
 			<line class="range s{mark.series}" x1={mark.at.x} x2={mark.at.x} y1={mark.from} y2={mark.to} />
 			{#if mark.series === 0}
 				<circle class="mark s0" cx={mark.at.x} cy={mark.at.y} r="5" />

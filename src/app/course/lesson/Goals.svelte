@@ -43,19 +43,19 @@
 	let reached = $derived(guide.goals.filter(isReached).length);
 
 	/** ID of the step whose goal list the learner has expanded. */
-	let unfolded = $state<string>();
-	let isFolded = $derived(unfolded !== guide.step.id);
+	let expandedStep = $state<string>();
+	let isFolded = $derived(expandedStep !== guide.step.id);
 	/** True if there is a status line, which says either that the step is complete or what to do next. */
 	let hasLine = $derived(isFinished || guide.todo !== undefined);
 	/** The goals that remain visible while the list is collapsed. */
-	let kept = $derived(guide.goals.filter((index) => !isReached(index)).slice(0, compact || isCopy ? 1 : undefined));
-	let shown = $derived(isFolded ? kept : guide.goals);
-	let canFold = $derived(kept.length < guide.goals.length);
+	let pinned = $derived(guide.goals.filter((index) => !isReached(index)).slice(0, compact || isCopy ? 1 : undefined));
+	let shown = $derived(isFolded ? pinned : guide.goals);
+	let canFold = $derived(pinned.length < guide.goals.length);
 	/**
 	 * True if the expand button has its own summary row. The row is omitted to save space, or when "Step complete" is
 	 * shown.
 	 */
-	let hasSummary = $derived(compact ? kept.length === 0 && !hasLine : !isFinished);
+	let hasSummary = $derived(compact ? pinned.length === 0 && !hasLine : !isFinished);
 
 	/**
 	 * Time after which a command that is still running counts as an attempt at the goals. Most commands finish sooner.
@@ -86,7 +86,7 @@
 				class="fold"
 				class:corner={!hasSummary}
 				aria-expanded={!isFolded}
-				onclick={() => (unfolded = isFolded ? guide.step.id : undefined)}
+				onclick={() => (expandedStep = isFolded ? guide.step.id : undefined)}
 			>
 				{#if hasSummary}
 					{t.reached(reached, guide.goals.length)}

@@ -44,7 +44,7 @@
 		});
 	});
 	/** Returns true if a hint contains a link that highlights part of a diagram. */
-	const shows = (html: string): boolean => html.includes('data-points-at');
+	const pointsAtDiagram = (html: string): boolean => html.includes('data-points-at');
 	let faults = $derived.by(() => {
 		void session.facts.version;
 		return session.facts.timeline.moments.filter((moment) => moment.kind === 'fault' && moment.t >= since);
@@ -54,9 +54,9 @@
 <div class="ladder">
 	{#each hints.slice(0, shown) as html, i (i)}
 		<div class="note hint">
-			<Icon name={shows(html) ? 'eye' : 'hint'} size={18} />
+			<Icon name={pointsAtDiagram(html) ? 'eye' : 'hint'} size={18} />
 			<div>
-				<strong>{shows(html) ? t.where(i + 1) : t.title(i + 1)}</strong>
+				<strong>{pointsAtDiagram(html) ? t.where(i + 1) : t.title(i + 1)}</strong>
 				<div class="text">{@html html}</div>
 			</div>
 		</div>

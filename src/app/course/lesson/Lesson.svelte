@@ -10,25 +10,25 @@
 	import { resolveMarkLink } from '../../simulation/session/highlights.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { partsFor } from './blocks.ts';
-	import type { Frame } from './frame.ts';
+	import { lazyModulesFor } from './blocks.ts';
+	import type { EmbedFrame } from './frame.ts';
 	import Goals from './Goals.svelte';
 	import LessonFoot from './LessonFoot.svelte';
 	import { ENDING, INCIDENT, LESSON_EXTRAS } from './parts.ts';
-	import { pointFromText } from './point-from-text.ts';
+	import { highlightFromText } from './point-from-text.ts';
 	import Prose from './Prose.svelte';
-	import { bringIntoView, cutQuestion, isBelow, nextAction } from './scrolling.ts';
+	import { bringIntoView, clippedQuestion, isBelow, nextAction } from './scrolling.ts';
 	import Spoken from './Spoken.svelte';
 	import StepBlocks from './StepBlocks.svelte';
 	import StepProgress from './StepProgress.svelte';
 	import StepScroller from './StepScroller.svelte';
 	import Terms from './Terms.svelte';
-	import { Voice } from './voice.svelte.ts';
+	import { Announcer } from './voice.svelte.ts';
 
-	let { session, frame }: { session: Session; frame?: Frame } = $props();
+	let { session, frame }: { session: Session; frame?: EmbedFrame } = $props();
 	const { settings, workspace, lessonNav, saving, lessons, course, views } = useApp();
 	const { guide } = lessonNav;
-	const voice = new Voice();
+	const voice = new Announcer();
 	let t = $derived(settings.t.step);
 	let lesson = $derived(lessonNav.lesson!);
 	let step = $derived(guide.step);
@@ -41,7 +41,7 @@
 			views.classwork.now
 	);
 	let ending = $derived((lessonNav.isPractice || (!lesson.incident && step === lesson.steps.at(-1))) && ENDING.now);
-	let lastWords = $derived(ending ? ending.lastWordsOf(step) : []);
+	let closingBlocks = $derived(ending ? ending.closingBlocksOf(step) : []);
 	let isAtEnd = $derived(
 		incident ? session.phase === 'live' && !session.isCauseHidden : step === lesson.steps.at(-1) && guide.isDone
 	);
@@ -51,12 +51,12 @@
 	let terms: Terms;
 
 	/** Below this pane height in pixels, the goal list is collapsed to leave space for the text. */
-	const ROOMY = 560;
+	const COMPACT_BELOW = 560;
 	let size = $state.raw<DOMRectReadOnly | undefined>();
-	let isLow = $derived(size !== undefined && size.height < ROOMY * settings.scale);
+	let isLow = $derived(size !== undefined && size.height < COMPACT_BELOW * settings.scale);
 	let isCompact = $derived(settings.layout === 'phone' || isLow);
 
-	async function turn(index: number, isForward = false): Promise<void> {
+	async function goToStep(index: number, isForward = false): Promise<void> {
 		lessons.resumeAt = undefined;
 		await lessonNav.goToStep(index);
 		await tick();
@@ -65,7 +65,7 @@
 
 	// Preload the components of all blocks in the step, so that hidden blocks appear without delay.
 	$effect(() => {
-		for (const part of partsFor([step])) void part.now;
+		for (const part of lazyModulesFor([step])) void part.now;
 	});
 
 	let hints = $derived(step.blocks.flatMap((block) => (block.type === 'hint' ? [block.html] : [])));
@@ -74,7 +74,7 @@
 	let hasSolution = $derived(!settings.isPresenting && solutionOf(step).length > 0);
 
 	/** Reveals the next hint or solution line, if there is one, and scrolls it into view. */
-	async function climb(what: 'hints' | 'lines', most: number): Promise<void> {
+	async function revealNext(what: 'hints' | 'lines', most: number): Promise<void> {
 		const { id } = step;
 		if (what === 'lines' && linesShown === 0 && !(await lessons.maySee(lesson.id, id))) return;
 		const extras = await LESSON_EXTRAS.request().catch(() => undefined);
@@ -86,11 +86,11 @@
 		if (!last) return;
 		bringIntoView(last);
 		bringIntoView(last.parentElement!.lastElementChild!);
-		voice.read(last);
+		voice.announceElement(last);
 	}
 	// Reveals the next hint. It never reveals the solution, which is only offered next to a warning about its cost.
-	const nextHint = (): void => void (guide.isAsked || hints.length === 0 || climb('hints', hints.length));
-	const nextLine = (): void => void climb('lines', solutionOf(step).filter(({ type }) => type !== 'wait').length);
+	const nextHint = (): void => void (guide.isAsked || hints.length === 0 || revealNext('hints', hints.length));
+	const nextLine = (): void => void revealNext('lines', solutionOf(step).filter(({ type }) => type !== 'wait').length);
 
 	$effect(() => {
 		workspace.onHint = nextHint;
@@ -110,13 +110,13 @@
 	let ended = $derived([...guide.runs.values()].filter(({ code }) => code !== undefined).length);
 	$effect(() => {
 		void size?.height;
-		const question = pane && ended > 0 && voice.isListening ? cutQuestion(pane.querySelector('.scroll')!) : undefined;
+		const question = pane && ended > 0 && voice.isEnabled ? clippedQuestion(pane.querySelector('.scroll')!) : undefined;
 		if (question && !untrack(() => guide.nextAct && !guide.isAsked)) bringIntoView(question);
 	});
 
 	// In the compact layout, scroll to the next action after each command.
 	$effect(() => {
-		if (!pane || guide.lastAct < 0 || !voice.isListening || !untrack(() => isCompact)) return;
+		if (!pane || guide.lastAct < 0 || !voice.isEnabled || !untrack(() => isCompact)) return;
 		const next = nextAction(pane);
 		if (!next || !isBelow(next, pane.querySelector('.scroll')!)) return;
 		bringIntoView(pane.querySelector('[data-ahead]:not(:empty)') ?? next);
@@ -127,7 +127,7 @@
 	 * Handles clicks on glossary terms, "Show me" links and browser links. Uses event delegation, because they are part
 	 * of the lesson's generated HTML.
 	 */
-	function pressed(event: MouseEvent): void {
+	function handleClick(event: MouseEvent): void {
 		const button = (event.target as Element).closest<HTMLElement>('[data-term], [data-points-at], [data-browse]');
 		const mark = button?.dataset['pointsAt'];
 		const address = button?.dataset['browse'];
@@ -150,7 +150,7 @@
 		workspace.showDiagram(diagram);
 		session.selection.highlightBriefly(things);
 		nothingThere = things.length === 0;
-		if (nothingThere) voice.say(settings.t.hint.nothingThere);
+		if (nothingThere) voice.announce(settings.t.hint.nothingThere);
 	}
 
 	let nothingThere = $state(false);
@@ -172,16 +172,16 @@
 	tabindex="-1"
 	bind:this={pane}
 	bind:contentRect={size}
-	{@attach pointFromText(session)}
+	{@attach highlightFromText(session)}
 >
 	<Spoken {session} {voice} />
-	<StepScroller {session} here={`${lesson.id}/${step.id}`} onclick={pressed}>
+	<StepScroller {session} here={`${lesson.id}/${step.id}`} onclick={handleClick}>
 		{#if ending && lessonNav.isPractice}<ending.PracticeNote />{/if}
 		{#if incident}<incident.Head />
 		{:else if !frame && !lessonNav.isPractice}<StepProgress
 				{session}
 				{lesson}
-				onturn={(index) => void turn(index)}
+				onturn={(index) => void goToStep(index)}
 			/>{/if}
 		{#if lesson.language !== settings.language}<p class="note">
 				<Icon name="question" size={18} />{t.notTranslated}
@@ -201,7 +201,7 @@
 			<StepBlocks
 				{session}
 				{voice}
-				open={(frame?.isWatched ? step.blocks : guide.open).filter((block) => !lastWords.includes(block))}
+				open={(frame?.isWatched ? step.blocks : guide.open).filter((block) => !closingBlocks.includes(block))}
 			/>
 		</article>
 		{#if guide.canUnfold && !frame?.isWatched}<button class="unfold jump" onclick={unfold}>{t.unfold}</button>{/if}
@@ -232,7 +232,7 @@
 	<LessonFoot
 		{session}
 		{frame}
-		onturn={(index, isForward) => void turn(index, isForward)}
+		onturn={(index, isForward) => void goToStep(index, isForward)}
 		onhint={nextHint}
 		onsolution={hasSolution ? nextLine : undefined}
 	/>

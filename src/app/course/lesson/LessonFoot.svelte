@@ -10,12 +10,12 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
-	import type { Frame } from './frame.ts';
+	import type { EmbedFrame } from './frame.ts';
 	import { INCIDENT, LESSON_EXTRAS } from './parts.ts';
 
 	interface Props {
 		session: Session;
-		frame: Frame | undefined;
+		frame: EmbedFrame | undefined;
 		onturn: (index: number, isForward: boolean) => void;
 		onhint: () => void;
 		/** Reveals the solution. Undefined if the step has no solution to show. */
@@ -38,7 +38,7 @@
 		const at = course.findIndex(({ id }) => id === lessonNav.lesson?.id);
 		// Skip optional lessons, unless the current lesson is optional or a class plan defines the order.
 		const staysOnRoute = course === titles && !course[at]?.optional;
-		const from = incident && staysOnRoute ? incident.placeOnRoute(at, app.saving.allProgress) : at;
+		const from = incident && staysOnRoute ? incident.resumeIndex(at, app.saving.allProgress) : at;
 		return course.slice(from + 1).find(({ optional }) => !(staysOnRoute && optional));
 	});
 	let hasHints = $derived(guide.step.blocks.some(({ type }) => type === 'hint') && (!incident || session.isUnsolved));
@@ -65,9 +65,9 @@
 	 * How long Next is disabled after a click. This guards against double taps, which some browsers report as two single
 	 * clicks.
 	 */
-	const RESTS_MS = 700;
-	let isResting = $state(false);
-	let isBusy = $derived(isResting || lessonNav.isSkipping || session.time.isChanging);
+	const COOLDOWN_MS = 700;
+	let isCoolingDown = $state(false);
+	let isBusy = $derived(isCoolingDown || lessonNav.isSkipping || session.time.isChanging);
 	let isReady = $derived((guide.isOver || frame?.isWatched === true) && !isBusy);
 	/** ID of the step in which Next was clicked before the step was complete. */
 	let refusedIn = $state<string>();
@@ -75,7 +75,7 @@
 	const REFUSAL_MS = 6000;
 	let refusal: ReturnType<typeof setTimeout> | undefined;
 
-	function goOn(): void {
+	function goNext(): void {
 		if (isBusy) return;
 		if (!isReady) {
 			refusedIn = guide.step.id;
@@ -83,8 +83,8 @@
 			refusal = setTimeout(() => (refusedIn = undefined), REFUSAL_MS);
 			return;
 		}
-		isResting = true;
-		setTimeout(() => (isResting = false), RESTS_MS);
+		isCoolingDown = true;
+		setTimeout(() => (isCoolingDown = false), COOLDOWN_MS);
 		if (next) onturn(lessonNav.step + 1, true);
 		else if (nextLesson) app.go({ page: 'lesson', lesson: nextLesson.id, step: '' });
 	}
@@ -146,7 +146,7 @@
 			aria-disabled={!isReady}
 			aria-describedby={guide.isOver ? undefined : 'next-why'}
 			title={guide.isOver ? name : why}
-			onclick={firstClick(goOn)}>{next ? t.onward : t.onwardLesson}<Icon name="chevron-right" /></button
+			onclick={firstClick(goNext)}>{next ? t.onward : t.onwardLesson}<Icon name="chevron-right" /></button
 		>
 		<span id="next-why" hidden>{why}</span>
 	{:else}

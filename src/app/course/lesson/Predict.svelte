@@ -22,7 +22,7 @@
 	let key = $derived(answerKey(step, block));
 	let order = $derived(shownOrder(block, session.begun?.lesson, key));
 	let answer = $derived(session.notes.answers[key]);
-	let isTold = $derived(answer === undefined && isResultRevealed(session, step, block));
+	let isRevealed = $derived(answer === undefined && isResultRevealed(session, step, block));
 	/** The actual outcome, or undefined until it's known. */
 	let verdict = $derived.by(() => {
 		void session.facts.version;
@@ -44,7 +44,7 @@
 	let box: HTMLElement;
 
 	/** Saves the answer. Moves focus to the answer's summary, because the focused button is removed. */
-	async function keep(choice: number): Promise<void> {
+	async function saveAnswer(choice: number): Promise<void> {
 		session.notes.answers[key] = { choice, sure, at: session.facts.past.events.at(-1)?.seq ?? 0 };
 		await tick();
 		box.querySelector<HTMLElement>('.kept')?.focus({ preventScroll: true });
@@ -85,7 +85,7 @@
 </script>
 
 <div bind:this={box}>
-	{#if !answer && !isTold}
+	{#if !answer && !isRevealed}
 		<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 		<section class="ask" aria-label={t.before} data-question onkeydown={digit}>
 			<p class="head"><Icon name="flag" />{t.before}</p>
@@ -115,9 +115,9 @@
 				<button
 					class="button primary"
 					aria-disabled={chosen < 0}
-					onclick={() => chosen >= 0 && void keep(order[chosen]!)}>{t.keep}</button
+					onclick={() => chosen >= 0 && void saveAnswer(order[chosen]!)}>{t.keep}</button
 				>
-				<button class="button ghost" onclick={() => void keep(-1)}>{t.skip}</button>
+				<button class="button ghost" onclick={() => void saveAnswer(-1)}>{t.skip}</button>
 			</div>
 			<p class="small">{t.notScored}</p>
 		</section>

@@ -1,9 +1,9 @@
 <!-- @component Prints a diagram as it was at the end of a step, with a caption. -->
 <script lang="ts">
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import type { Pictured } from './step-ends.ts';
+	import type { DiagramSnapshot } from './step-ends.ts';
 
-	let { of }: { of: Pictured } = $props();
+	let { of }: { of: DiagramSnapshot } = $props();
 	const settings = useSettings();
 	let { Drawing: Drawn, textAlternative: twin } = $derived(of.paper);
 </script>

@@ -11,7 +11,7 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import PrintFigure from './PrintFigure.svelte';
 	import { pageMargins } from './page-margins.ts';
-	import { paperOf } from './paper/papers.ts';
+	import { printComponentOf } from './paper/papers.ts';
 	import { numberLinks } from './print-links.ts';
 	import { stepEnds } from './step-ends.ts';
 	import { runsOf } from '../catalog/step-run.ts';
@@ -76,7 +76,7 @@
 			<h2><span>{i + 1}. {step.title}</span></h2>
 			<div class="body">
 				{#each step.blocks as block, n (n)}
-					{@const Printed = paperOf(block)}
+					{@const Printed = printComponentOf(block)}
 					{#if Printed}<Printed {session} {step} {block} printed={printed.get(n)} />{/if}
 				{/each}
 				{#each checksOf(step) as check, n (n)}

@@ -7,41 +7,45 @@
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { reasonFor } from './reason.ts';
 	import { todoText } from './todo-text.ts';
-	import { wordsOf, type Voice } from './voice.svelte.ts';
+	import { textContentOf, type Announcer } from './voice.svelte.ts';
 
-	let { session, voice }: { session: Session; voice: Voice } = $props();
+	let { session, voice }: { session: Session; voice: Announcer } = $props();
 	const { settings, lessonNav } = useApp();
 	const { guide } = lessonNav;
 	let t = $derived(settings.t);
 	let checks = $derived(checksOf(guide.step));
 
 	/** Debounce delay before announcing why a goal hasn't been reached. */
-	const STEADY_MS = 1500;
+	const DEBOUNCE_MS = 1500;
 
 	let here = $derived(`${lessonNav.lesson?.id}/${lessonNav.lesson?.language}/${guide.step.id}`);
 	let isReady = $derived(session.phase === 'live' && guide.state?.visited === true && !lessonNav.isSkipping);
 	$effect.pre(() => {
 		void here;
-		voice.forget();
+		voice.reset();
 		if (!isReady) return;
-		const timer = setTimeout(() => (voice.isListening = true), 100);
+		const timer = setTimeout(() => (voice.isEnabled = true), 100);
 		return () => clearTimeout(timer);
 	});
 
 	/** Announces each entry of `lines` when its key first appears. */
-	function sayNew(lines: () => Record<string, string>): void {
+	function announceNew(lines: () => Record<string, string>): void {
 		let before: Record<string, string> = {};
 		$effect(() => {
 			const now = lines();
-			for (const [key, line] of Object.entries(now)) if (!(key in before)) voice.say(line);
+			for (const [key, line] of Object.entries(now)) if (!(key in before)) voice.announce(line);
 			before = now;
 		});
 	}
 
-	sayNew(() => Object.fromEntries(guide.faults.map(({ seq, text }) => [seq, t.command.caused(isRepair(text), text)])));
-	sayNew(() => {
+	announceNew(() =>
+		Object.fromEntries(guide.faults.map(({ seq, text }) => [seq, t.command.caused(isRepair(text), text)]))
+	);
+	announceNew(() => {
 		const reached = checks.flatMap(({ goal }, i) =>
-			guide.state?.checks[i]?.passed && !guide.undone.includes(i) ? [[i, t.live.goal(wordsOf(goal))] as const] : []
+			guide.state?.checks[i]?.passed && !guide.undone.includes(i)
+				? [[i, t.live.goal(textContentOf(goal))] as const]
+				: []
 		);
 		const isLast = lessonNav.step === (lessonNav.lesson?.steps.length ?? 0) - 1;
 		const isOver = guide.isOver && (checks.length > 0 || isLast);
@@ -55,7 +59,7 @@
 			return guide.todo?.kind === 'run' ? todoText(guide.todo, t.goals, guide.askedFor).replaceAll('`', '') : '';
 		const reason =
 			guide.isTried && !session.facts.pastView ? reasonFor(session, lessonNav.lesson!, lessonNav.step, open) : '';
-		return reason && `${t.goals.notYet} ${wordsOf(reason)}`;
+		return reason && `${t.goals.notYet} ${textContentOf(reason)}`;
 	});
 	let lastMissing = '';
 	$effect(() => {
@@ -64,20 +68,20 @@
 		if (text === '' || key === lastMissing) return;
 		const timer = setTimeout(() => {
 			lastMissing = key;
-			voice.say(text);
-		}, STEADY_MS);
+			voice.announce(text);
+		}, DEBOUNCE_MS);
 		return () => clearTimeout(timer);
 	});
 
 	/** Moves the live region to `body`, so that it still works when a small screen hides the lesson pane. */
-	function staysAudible(region: HTMLElement): () => void {
+	function moveToBody(region: HTMLElement): () => void {
 		document.body.append(region);
 		return () => region.remove();
 	}
 </script>
 
 <div hidden>
-	<div id="lesson-news" class="visually-hidden" aria-live="polite" {@attach staysAudible}>
+	<div id="lesson-news" class="visually-hidden" aria-live="polite" {@attach moveToBody}>
 		{#each voice.lines as line (line)}<p>{line.text}</p>{/each}
 	</div>
 </div>

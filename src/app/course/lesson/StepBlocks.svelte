@@ -4,16 +4,16 @@
 	import { runsOf } from '../catalog/step-run.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { lookOf } from './blocks.ts';
+	import { componentOf } from './blocks.ts';
 	import FaultCommand from './FaultCommand.svelte';
 	import { showNew } from './scrolling.ts';
-	import type { Voice } from './voice.svelte.ts';
+	import type { Announcer } from './voice.svelte.ts';
 
 	interface Props {
 		session: Session;
 		/** The blocks to show. The remaining blocks are hidden because they would reveal a result. */
 		open: readonly Block[];
-		voice: Voice;
+		voice: Announcer;
 	}
 
 	let { session, open, voice }: Props = $props();
@@ -43,14 +43,14 @@
 		block.type === 'command' ? block.command.text.replace(/\{\{.*/s, '…') : block.type === 'fault' ? block.text : '';
 
 	function appear(element: HTMLElement): void {
-		if (!voice.isListening) return;
+		if (!voice.isEnabled) return;
 		showNew(element);
-		voice.read(element);
+		voice.announceElement(element);
 	}
 </script>
 
 {#snippet placedBlock(block: Block, i: number, place: number = i)}
-	{@const Look = lookOf(block)}
+	{@const Look = componentOf(block)}
 	<!-- Render the wrapper even while its component is loading, so that the block isn't later announced as new. -->
 	{#if open.includes(block)}
 		<div

@@ -7,7 +7,15 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { bringIntoView, cutQuestion, isBelow, keepInView, letGo, nextAction, scrollBy } from './scrolling.ts';
+	import {
+		bringIntoView,
+		clippedQuestion,
+		isBelow,
+		keepInView,
+		stopKeepingInView,
+		nextAction,
+		scrollBy
+	} from './scrolling.ts';
 
 	interface Props {
 		session: Session;
@@ -54,7 +62,7 @@
 	function scrolled(): void {
 		// A final scroll event can fire after the component is unmounted.
 		if (!scroller) return;
-		lookBelow();
+		updateIndicator();
 		if (shown === '' || !isComplete) return;
 		if (restoring !== undefined && Math.abs(scroller.scrollTop - restoring) < 1) return;
 		// The learner scrolled manually, so stop restoring the saved position.
@@ -65,16 +73,16 @@
 	/** Height of the empty space below the text, in pixels. */
 	const PADDING = 40;
 	/** Maximum height of the explanation under a goal, in pixels. */
-	const REASON = 100;
+	const MAX_REASON_HEIGHT = 100;
 	let below = $state<'text' | 'answers' | 'question' | 'next' | undefined>();
 	let nextName = $state('');
-	function lookBelow(): void {
+	function updateIndicator(): void {
 		if (!scroller) return;
 		const next = nextAction(scroller);
 		nextName = next?.dataset['next'] ?? '';
 		if (scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight <= PADDING) below = undefined;
 		else if (next && isBelow(next, scroller)) below = nextName ? 'next' : 'question';
-		else below = cutQuestion(scroller) ? 'answers' : 'text';
+		else below = clippedQuestion(scroller) ? 'answers' : 'text';
 	}
 	let hasPressed = false;
 	function pressed(event: MouseEvent): void {
@@ -87,24 +95,25 @@
 			if (!scroller) return;
 			// If a goal's explanation shrinks the scroll area, scroll by the same amount to keep the clicked command visible.
 			const lost = height - scroller.clientHeight;
-			if (hasPressed && lost > 0 && lost < REASON && scroller.scrollTop > 0 && !below) scroller.scrollTop += lost;
+			if (hasPressed && lost > 0 && lost < MAX_REASON_HEIGHT && scroller.scrollTop > 0 && !below)
+				scroller.scrollTop += lost;
 			if (lost > 0) keepInView();
 			height = scroller.clientHeight;
-			lookBelow();
+			updateIndicator();
 		});
 		observer.observe(content);
 		observer.observe(content.parentElement!);
-		const marks = new MutationObserver(() => requestAnimationFrame(lookBelow));
+		const marks = new MutationObserver(() => requestAnimationFrame(updateIndicator));
 		marks.observe(content, { subtree: true, attributeFilter: ['data-next'] });
 		for (const type of ['pointerdown', 'wheel', 'focusin'])
-			content.closest('.scroller')!.addEventListener(type, letGo, { passive: true });
+			content.closest('.scroller')!.addEventListener(type, stopKeepingInView, { passive: true });
 		return () => {
 			observer.disconnect();
 			marks.disconnect();
 		};
 	}
 	function showMore(): void {
-		const question = cutQuestion(scroller);
+		const question = clippedQuestion(scroller);
 		const fits = question && question.clientHeight < scroller.clientHeight;
 		if (fits) bringIntoView(question);
 		else scrollBy(scroller, scroller.clientHeight * 0.7);

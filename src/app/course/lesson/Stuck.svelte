@@ -10,7 +10,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { giveUp, tryAnother } from './incident/acts.ts';
-	import { wordsIn } from './incident/words.ts';
+	import { incidentTexts } from './incident/words.ts';
 	import { restartAt } from './restart.ts';
 
 	interface Props {
@@ -28,7 +28,7 @@
 	const app = useApp();
 	const { settings, lessonNav } = app;
 	let t = $derived(settings.t.step);
-	let incident = $derived(lessonNav.lesson?.incident && wordsIn(settings));
+	let incident = $derived(lessonNav.lesson?.incident && incidentTexts(settings));
 	/**
 	 * Returns the warning for viewing a solution. Class members are always warned about points, because the lesson may be
 	 * assigned later.

@@ -23,49 +23,49 @@ export interface BlockProps<Type extends Block['type']> {
 	placedBlock?: Snippet<[block: Block, index: number]>;
 }
 
-type Look<Type extends Block['type']> = Component<BlockProps<Type>>;
+type BlockComponent<Type extends Block['type']> = Component<BlockProps<Type>>;
 
-interface LateLook<Type extends Block['type']> {
-	part: Lazy<object>;
-	late: () => Look<Type> | undefined;
+interface LazyBlockComponent<Type extends Block['type']> {
+	module: Lazy<object>;
+	late: () => BlockComponent<Type> | undefined;
 }
 
 /**
  * The component for each block type, either imported directly or loaded lazily. Types without a component, such as
  * goals and hints, are rendered separately below the step's text.
  */
-const LOOKS: { readonly [Type in Block['type']]: Look<Type> | LateLook<Type> | undefined } = {
+const COMPONENTS: { readonly [Type in Block['type']]: BlockComponent<Type> | LazyBlockComponent<Type> | undefined } = {
 	html: Text,
 	command: Command,
-	output: { part: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Output },
+	output: { module: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Output },
 	check: undefined,
-	predict: { part: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Predict },
+	predict: { module: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Predict },
 	fault: Fault,
 	hint: undefined,
 	note: Text,
 	remember: undefined,
-	figure: { part: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Figure },
-	experiment: { part: EXPERIMENT, late: () => EXPERIMENT.now?.default },
-	simulation: { part: SIMULATION, late: () => SIMULATION.now?.Simulation },
-	quiz: { part: QUIZ, late: () => QUIZ.now?.default },
-	checklist: { part: FILE_CARDS, late: () => FILE_CARDS.now?.Checklist },
-	turn: { part: FILE_CARDS, late: () => FILE_CARDS.now?.Turn },
-	download: { part: FILE_CARDS, late: () => FILE_CARDS.now?.Download },
-	file: { part: FILE_CARDS, late: () => FILE_CARDS.now?.File },
-	change: { part: FILE_CARDS, late: () => FILE_CARDS.now?.File }
+	figure: { module: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Figure },
+	experiment: { module: EXPERIMENT, late: () => EXPERIMENT.now?.default },
+	simulation: { module: SIMULATION, late: () => SIMULATION.now?.Simulation },
+	quiz: { module: QUIZ, late: () => QUIZ.now?.default },
+	checklist: { module: FILE_CARDS, late: () => FILE_CARDS.now?.Checklist },
+	turn: { module: FILE_CARDS, late: () => FILE_CARDS.now?.Turn },
+	download: { module: FILE_CARDS, late: () => FILE_CARDS.now?.Download },
+	file: { module: FILE_CARDS, late: () => FILE_CARDS.now?.File },
+	change: { module: FILE_CARDS, late: () => FILE_CARDS.now?.File }
 };
 
 /** Returns the component for a block, or undefined if there is none or it's still loading. */
-export function lookOf({ type }: Block): Look<Block['type']> | undefined {
-	const look = LOOKS[type];
-	return (look && 'late' in look ? look.late() : look) as Look<Block['type']> | undefined;
+export function componentOf({ type }: Block): BlockComponent<Block['type']> | undefined {
+	const entry = COMPONENTS[type];
+	return (entry && 'late' in entry ? entry.late() : entry) as BlockComponent<Block['type']> | undefined;
 }
 
 /** Returns the lazy modules needed to render the given steps. */
-export const partsFor = (steps: readonly Step[]): Lazy<object>[] =>
+export const lazyModulesFor = (steps: readonly Step[]): Lazy<object>[] =>
 	steps.flatMap(({ blocks }) =>
 		blocks.flatMap(({ type }) => {
-			const look = LOOKS[type];
-			return look && 'late' in look ? [look.part] : [];
+			const entry = COMPONENTS[type];
+			return entry && 'late' in entry ? [entry.module] : [];
 		})
 	);

@@ -6,4 +6,4 @@ const FILES = import.meta.glob<ExperimentTexts>('../../../languages/*/experiment
 	import: 'experiment'
 });
 
-export const EXPERIMENT_WORDS = byLanguage((language) => FILES[`../../../languages/${language}/experiment.ts`]!);
+export const EXPERIMENT_TEXTS = byLanguage((language) => FILES[`../../../languages/${language}/experiment.ts`]!);

@@ -6,4 +6,4 @@ const FILES = import.meta.glob<StepFileTexts>('../../../languages/*/step-files.t
 	import: 'stepFiles'
 });
 
-export const FILE_WORDS = byLanguage((language) => FILES[`../../../languages/${language}/step-files.ts`]!);
+export const FILE_TEXTS = byLanguage((language) => FILES[`../../../languages/${language}/step-files.ts`]!);

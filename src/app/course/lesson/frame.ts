@@ -1,7 +1,7 @@
 import type { Snippet } from 'svelte';
 
 /** Options for a lesson that is embedded in another page. */
-export interface Frame {
+export interface EmbedFrame {
 	/** Indexes of the first and last embedded steps. */
 	first: number;
 	last: number;

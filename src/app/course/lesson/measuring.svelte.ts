@@ -2,7 +2,7 @@ import { runsOfExperiment, type ExperimentId, type Measurement } from '../../../
 import { startWorker, type WorkerClient } from '../../simulation/worker-client/client.ts';
 
 /** Runs an experiment's simulations one after another in a dedicated worker. */
-export class Measuring {
+export class ExperimentRunner {
 	readings = $state.raw<readonly Measurement[]>([]);
 	state = $state<'idle' | 'running' | 'stopped' | 'done' | 'failed'>('idle');
 	private client: WorkerClient | undefined;

@@ -11,7 +11,7 @@ export interface PlotMark {
 	to: number;
 }
 
-export interface PlotPlaces {
+export interface PlotLayout {
 	width: number;
 	height: number;
 	inner: { left: number; right: number; top: number; bottom: number };
@@ -24,10 +24,10 @@ export interface PlotPlaces {
 
 const MARGIN = { left: 46, right: 12, top: 26, bottom: 42 };
 /** Horizontal offset, in pixels, between two series at the same x value. */
-const BESIDE = 14;
+const SERIES_OFFSET = 14;
 
 /** Computes a plot's layout. The x values are evenly spaced, and the y axis starts at 0. */
-export function plotPlaces({ places, most }: Summary, width: number, height: number): PlotPlaces {
+export function plotLayout({ places, most }: Summary, width: number, height: number): PlotLayout {
 	const inner = { left: MARGIN.left, right: width - MARGIN.right, top: MARGIN.top, bottom: height - MARGIN.bottom };
 	const across = scalePoint<number>()
 		.domain(places.map(({ x }) => x))
@@ -41,7 +41,7 @@ export function plotPlaces({ places, most }: Summary, width: number, height: num
 		spreads.map((spread, series): PlotMark => ({
 			x,
 			series,
-			at: { x: across(x)! + (series - (kinds - 1) / 2) * BESIDE, y: up(spread.median) },
+			at: { x: across(x)! + (series - (kinds - 1) / 2) * SERIES_OFFSET, y: up(spread.median) },
 			from: up(spread.least),
 			to: up(spread.most)
 		}))

@@ -8,7 +8,7 @@ import type { Session } from '../../simulation/session/session.svelte.ts';
  * Highlights a service, task or node in the diagram while the pointer is over its name in the lesson, or while a "Show
  * me" link has focus.
  */
-export function pointFromText({ facts, selection }: Session): Attachment<HTMLElement> {
+export function highlightFromText({ facts, selection }: Session): Attachment<HTMLElement> {
 	let lit: HTMLElement | undefined;
 
 	function thingsOf(name: HTMLElement | null): ClusterObject[] {

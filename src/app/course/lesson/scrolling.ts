@@ -2,9 +2,9 @@
 const MARGIN = 12;
 
 /** Height of the "more below" indicator, in pixels. */
-const BAR = 26;
+const INDICATOR_HEIGHT = 26;
 
-let wanted: Element[] = [];
+let pending: Element[] = [];
 /** The elements most recently scrolled into view. Cleared when the learner interacts with the text. */
 let shown: Element[] = [];
 
@@ -13,16 +13,16 @@ let shown: Element[] = [];
  * priority if they don't all fit.
  */
 export function bringIntoView(element: Element): void {
-	if (wanted.push(element) > 1) return;
+	if (pending.push(element) > 1) return;
 	requestAnimationFrame(() => {
-		shown = wanted.filter((one) => one.getClientRects().length > 0);
-		wanted = [];
+		shown = pending.filter((one) => one.getClientRects().length > 0);
+		pending = [];
 		const scroller = shown[0]?.closest('.scroll');
 		if (!scroller) return;
 		const view = scroller.getBoundingClientRect();
 		const boxes = shown.map((one) => one.getBoundingClientRect());
 		const above = Math.min(...boxes.map(({ top }) => top)) - MARGIN - view.top;
-		const below = Math.max(...boxes.map(({ bottom }) => bottom)) + MARGIN + BAR - view.bottom;
+		const below = Math.max(...boxes.map(({ bottom }) => bottom)) + MARGIN + INDICATOR_HEIGHT - view.bottom;
 		scrollBy(scroller, Math.min(above, Math.max(0, below)));
 	});
 }
@@ -39,10 +39,10 @@ export function showNew(element: Element): void {
 
 /** Scrolls the most recently revealed elements back into view. Call this when the scroll area shrinks. */
 export function keepInView(): void {
-	if (wanted.length === 0) shown.forEach(bringIntoView);
+	if (pending.length === 0) shown.forEach(bringIntoView);
 }
 
-export function letGo(): void {
+export function stopKeepingInView(): void {
 	shown = [];
 }
 
@@ -52,15 +52,15 @@ export const nextAction = (within: Element): HTMLElement | null =>
 
 /** Returns true if the element is below the visible area, or only barely visible at its bottom edge. */
 export const isBelow = (element: Element, scroller: Element): boolean =>
-	element.getBoundingClientRect().top + 2 * BAR > scroller.getBoundingClientRect().bottom;
+	element.getBoundingClientRect().top + 2 * INDICATOR_HEIGHT > scroller.getBoundingClientRect().bottom;
 
 export function scrollBy(scroller: Element, top: number): void {
-	const isCalm = matchMedia('(prefers-reduced-motion: reduce)').matches;
-	if (top !== 0) scroller.scrollBy({ top, behavior: isCalm ? 'instant' : 'smooth' });
+	const isMotionReduced = matchMedia('(prefers-reduced-motion: reduce)').matches;
+	if (top !== 0) scroller.scrollBy({ top, behavior: isMotionReduced ? 'instant' : 'smooth' });
 }
 
 /** Returns an unanswered question whose choices are cut off by the bottom of the scroll area. */
-export function cutQuestion(scroller: Element): Element | undefined {
+export function clippedQuestion(scroller: Element): Element | undefined {
 	const { bottom } = scroller.getBoundingClientRect();
 	return [...scroller.querySelectorAll('[data-question]')].find((question) => {
 		const answers = question.querySelector('[data-answers]')?.getBoundingClientRect();

@@ -4,7 +4,7 @@ import { diagramModule, type Printable } from '../../cluster/diagrams/diagram-ta
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
 /** A snapshot of a diagram, for printing. */
-export interface Pictured {
+export interface DiagramSnapshot {
 	paper: Printable;
 	now: number;
 	view: unknown;
@@ -17,16 +17,16 @@ export interface Pictured {
 export function stepEnds(
 	session: Pick<Session, 'facts' | 'shapeOf'>,
 	{ view: diagrams, steps }: Pick<Lesson, 'view' | 'steps'>
-): Map<number, Pictured> {
-	const ends = new Map<number, Pictured>();
+): Map<number, DiagramSnapshot> {
+	const ends = new Map<number, DiagramSnapshot>();
 	const cluster = new ClusterView();
 	let step = 0;
 	/** The number of requests sent before `step` began. */
 	let requests = 0;
 	const picture = (shown: ClusterView): void => {
 		// Prefer the ingress diagram if the step sent any requests.
-		const isAsked = shown.requestCount > requests && diagrams.includes('ingress');
-		const name = steps[step - 1]?.view ?? (isAsked ? 'ingress' : diagrams[0]);
+		const hasRequests = shown.requestCount > requests && diagrams.includes('ingress');
+		const name = steps[step - 1]?.view ?? (hasRequests ? 'ingress' : diagrams[0]);
 		const paper = diagramModule(name ?? 'replicas')?.printable ?? diagramModule(diagrams[0] ?? 'replicas')?.printable;
 		const view = paper?.view(shown, (machine) => session.shapeOf(machine));
 		if (step > 0 && paper?.hasContent(view)) ends.set(step, { paper, now: shown.now, view });

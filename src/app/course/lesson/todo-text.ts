@@ -4,7 +4,7 @@ import { programName } from '../../simulation/session/program-name.ts';
 import type { Todo } from '../../page/state/guide.svelte.ts';
 
 /** Maximum length of a quoted command. Longer commands are referred to by their program's name. */
-const LONGEST = 48;
+const MAX_COMMAND_LENGTH = 48;
 
 /**
  * Describes the learner's remaining task, with commands in backticks.
@@ -17,6 +17,6 @@ export function todoText(todo: Todo, { todo: t }: PageTexts['goals'], card?: Blo
 	const { action } = todo;
 	if (action.type === 'fault') return t.fault(action.text);
 	if (action.type !== 'command') return '';
-	const isShort = action.text.length <= LONGEST && !/[`\n]|\{\{/.test(action.text);
+	const isShort = action.text.length <= MAX_COMMAND_LENGTH && !/[`\n]|\{\{/.test(action.text);
 	return t.command(isShort ? action.text : programName(action.text), action.node);
 }

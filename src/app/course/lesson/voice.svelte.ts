@@ -1,39 +1,39 @@
 /** How long an announcement stays in the live region. Screen readers pick it up much sooner. */
-const KEPT_MS = 10_000;
+const RETAIN_MS = 10_000;
 
 /** Collects a step's announcements for screen readers. */
-export class Voice {
+export class Announcer {
 	lines = $state.raw<readonly { text: string }[]>([]);
 	/**
 	 * True once the step has rendered. Earlier announcements are dropped, so that the initial content isn't read out as
 	 * new.
 	 */
-	isListening = false;
+	isEnabled = false;
 
-	say(text: string): void {
+	announce(text: string): void {
 		const line = { text: text.replace(/\s+/g, ' ').trim() };
-		if (!this.isListening || line.text === '') return;
+		if (!this.isEnabled || line.text === '') return;
 		// Defer the update, so that a calling effect doesn't become dependent on `lines`.
 		queueMicrotask(() => (this.lines = [...this.lines, line]));
-		setTimeout(() => (this.lines = this.lines.filter((other) => other !== line)), KEPT_MS);
+		setTimeout(() => (this.lines = this.lines.filter((other) => other !== line)), RETAIN_MS);
 	}
 
-	read(element: Element): void {
-		this.say(
+	announceElement(element: Element): void {
+		this.announce(
 			element.querySelector(':scope > * > button[aria-label], :scope > button[aria-label]')?.ariaLabel ??
 				element.textContent
 		);
 	}
 
 	/** Clears and disables announcements. Called when the step changes. */
-	forget(): void {
-		this.isListening = false;
+	reset(): void {
+		this.isEnabled = false;
 		this.lines = [];
 	}
 }
 
 /** Returns the text content of an HTML fragment. */
-export function wordsOf(html: string): string {
+export function textContentOf(html: string): string {
 	const template = document.createElement('template');
 	template.innerHTML = html;
 	return template.content.textContent;

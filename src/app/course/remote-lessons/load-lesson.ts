@@ -14,8 +14,8 @@ import { translationUrl } from '../../page/routing/remote-lesson.ts';
 import { showConfirmDialog } from '../../ui/widgets/confirm-dialog.ts';
 import { saveValue, loadValue } from '../../work/storage/storage.ts';
 import { loadGlossary } from '../catalog/site-index.ts';
-import { fetchElsewhere, type Answer } from './fetch-elsewhere.ts';
-import { parseFrom } from './parse-from.ts';
+import { fetchRemote, type RemoteResponse } from './fetch-elsewhere.ts';
+import { parseRemoteLesson } from './parse-from.ts';
 import { withPictures } from './pictures.ts';
 import { withFilesFrom } from './start-files.ts';
 
@@ -23,10 +23,10 @@ const TEXTS = import.meta.glob<RemoteLessonTexts>('../../../languages/*/elsewher
 	eager: true,
 	import: 'elsewhere'
 });
-const wordsIn = (language: Language): RemoteLessonTexts => TEXTS[`../../../languages/${language}/elsewhere.ts`]!;
+const textsIn = (language: Language): RemoteLessonTexts => TEXTS[`../../../languages/${language}/elsewhere.ts`]!;
 
 /** Size limit for a lesson file, about 100 times the size of a typical lesson. */
-const LARGEST_BYTES = 2_000_000;
+const MAX_BYTES = 2_000_000;
 
 /** The non-Latin writing systems used to guess a lesson's language. */
 const SCRIPTS = ['Hangul', 'Han', 'Cyrillic', 'Arabic'].map((name) => new RegExp(`\\p{Script=${name}}`, 'u'));
@@ -42,7 +42,7 @@ class FromError extends Error {
  * @param lesson URL of the lesson's file in the source language
  * @param onRefused called with the error if loading fails, or with undefined if the learner cancels
  */
-export async function lessonFromElsewhere(
+export async function loadRemoteLesson(
 	lesson: string,
 	language: Language,
 	onRefused: (problem: { title: string; text: string } | undefined) => void
@@ -51,7 +51,7 @@ export async function lessonFromElsewhere(
 		return await loadOnce(lesson, language);
 	} catch (error) {
 		if (!(error instanceof FromError)) throw error;
-		onRefused(error.message ? { title: wordsIn(language).failed, text: error.message } : undefined);
+		onRefused(error.message ? { title: textsIn(language).failed, text: error.message } : undefined);
 		return undefined;
 	}
 }
@@ -67,26 +67,26 @@ function loadOnce(lesson: string, language: Language): Promise<Lesson> {
 }
 
 async function load(lesson: string, language: Language): Promise<Lesson> {
-	const t = wordsIn(language);
+	const t = textsIn(language);
 	const { host } = new URL(lesson);
-	if (!(await isAgreed(lesson, t.ask(host), t.about(lesson), t))) throw new FromError('');
+	if (!(await requestConsent(lesson, t.ask(host), t.about(lesson), t))) throw new FromError('');
 	let missing = '';
 	for (const one of translationUrl(lesson, language) ? new Set([language, ...LANGUAGES]) : [undefined]) {
 		const address = one ? translationUrl(lesson, one)! : lesson;
-		const answer = await request(address, lesson, t);
-		missing = t.missing(new URL(answer.address).host, answer.status);
-		if (answer.status !== 200) continue;
-		if (answer.bytes.byteLength > LARGEST_BYTES) throw new FromError(t.tooLarge);
+		const response = await request(address, lesson, t);
+		missing = t.missing(new URL(response.address).host, response.status);
+		if (response.status !== 200) continue;
+		if (response.bytes.byteLength > MAX_BYTES) throw new FromError(t.tooLarge);
 		try {
-			const text = decodeTextFile(new Uint8Array(answer.bytes));
-			const read = await parseFrom(
+			const text = decodeTextFile(new Uint8Array(response.bytes));
+			const read = await parseRemoteLesson(
 				{ text, language: one ?? languageOf(text), file: address },
 				lesson,
 				await glossary(),
-				(name) => beside(name, answer.address, t)
+				(name) => fetchSibling(name, response.address, t)
 			);
-			const shown = await withFilesFrom(await withPictures(read, answer.address), answer.address);
-			return { ...shown, intro: t.source(linkTo(answer.address)) + shown.intro };
+			const shown = await withFilesFrom(await withPictures(read, response.address), response.address);
+			return { ...shown, intro: t.source(linkTo(response.address)) + shown.intro };
 		} catch (error) {
 			if (error instanceof EncodingError) throw new FromError(t.broken(`${error.line}: ${error.message}`));
 			if (error instanceof LessonError) throw new FromError(t.broken(error.message));
@@ -100,17 +100,17 @@ async function load(lesson: string, language: Language): Promise<Lesson> {
  * Fetches a file relative to the lesson's URL, or returns undefined if it's missing. Network errors count as missing,
  * because some servers omit CORS headers on a 404.
  */
-async function beside(
+async function fetchSibling(
 	name: string,
 	lesson: string,
 	t: RemoteLessonTexts
 ): Promise<{ text: string; file: string } | undefined> {
 	const { href, origin } = new URL(name, lesson);
-	const answer = await fetchElsewhere(href, origin).catch(() => undefined);
-	if (typeof answer !== 'object' || answer.status !== 200) return undefined;
-	if (answer.bytes.byteLength > LARGEST_BYTES) throw new FromError(t.tooLarge);
+	const response = await fetchRemote(href, origin).catch(() => undefined);
+	if (typeof response !== 'object' || response.status !== 200) return undefined;
+	if (response.bytes.byteLength > MAX_BYTES) throw new FromError(t.tooLarge);
 	try {
-		const text = decodeTextFile(new Uint8Array(answer.bytes));
+		const text = decodeTextFile(new Uint8Array(response.bytes));
 		// Treat HTML as a missing file, because some servers return their home page instead of a 404.
 		return text.trimStart().startsWith('<') ? undefined : { text, file: href };
 	} catch (error) {
@@ -122,21 +122,21 @@ async function beside(
  * Fetches a lesson file. On a redirect to another site, asks for consent before following it, and again once the
  * destination is known.
  */
-async function request(address: string, lesson: string, t: RemoteLessonTexts): Promise<Answer> {
+async function request(address: string, lesson: string, t: RemoteLessonTexts): Promise<RemoteResponse> {
 	const { host, origin, protocol } = new URL(address);
 	const unreachable = (): never => {
 		throw new FromError(t.unreachable(host));
 	};
-	const known = agreed().flatMap((one) => (one.startsWith(`${lesson} `) ? one.slice(lesson.length + 1) : []));
-	const answer = await fetchElsewhere(address, [origin, ...known].join(' ')).catch(unreachable);
-	if (answer !== 'elsewhere') return answer;
+	const known = savedConsents().flatMap((one) => (one.startsWith(`${lesson} `) ? one.slice(lesson.length + 1) : []));
+	const response = await fetchRemote(address, [origin, ...known].join(' ')).catch(unreachable);
+	if (response !== 'elsewhere') return response;
 	if (!(await showConfirmDialog({ title: t.askOnward(host), text: t.aboutOnward(host), yes: t.follow, no: t.cancel })))
 		throw new FromError('');
 	// HTTPS may only redirect to HTTPS, so that a public site can't reach an HTTP server on the learner's computer.
-	const moved = await fetchElsewhere(address, protocol === 'https:' ? 'https:' : '*').catch(unreachable);
+	const moved = await fetchRemote(address, protocol === 'https:' ? 'https:' : '*').catch(unreachable);
 	if (moved === 'elsewhere') return unreachable();
 	const site = new URL(moved.address);
-	if (!(await isAgreed(`${lesson} ${site.origin}`, t.ask(site.host), t.answered(host, moved.address), t)))
+	if (!(await requestConsent(`${lesson} ${site.origin}`, t.ask(site.host), t.answered(host, moved.address), t)))
 		throw new FromError('');
 	return moved;
 }
@@ -145,16 +145,16 @@ const isAddresses = (value: unknown): value is string[] =>
 	Array.isArray(value) && value.every((one) => typeof one === 'string');
 
 /** Returns the saved consents. Each is a lesson's URL, or "URL origin" for an approved redirect. */
-const agreed = (): string[] => loadValue('from', isAddresses) ?? [];
+const savedConsents = (): string[] => loadValue('from', isAddresses) ?? [];
 
-let asked = Promise.resolve(false);
+let promptQueue = Promise.resolve(false);
 
 /** Asks for the learner's consent, unless it has been saved before. Prompts are shown one at a time. */
-function isAgreed(what: string, title: string, text: string, t: RemoteLessonTexts): Promise<boolean> {
-	return (asked = asked.then(async () => {
-		if (agreed().includes(what)) return true;
+function requestConsent(what: string, title: string, text: string, t: RemoteLessonTexts): Promise<boolean> {
+	return (promptQueue = promptQueue.then(async () => {
+		if (savedConsents().includes(what)) return true;
 		const isWanted = await showConfirmDialog({ title, text, yes: t.open, no: t.cancel });
-		if (isWanted) saveValue('from', [...agreed(), what]);
+		if (isWanted) saveValue('from', [...savedConsents(), what]);
 		return isWanted;
 	}));
 }

@@ -15,7 +15,7 @@ import {
  * @param load fetches a path relative to the lesson's file
  * @throws LessonError
  */
-export async function parseFrom(
+export async function parseRemoteLesson(
 	own: LessonText,
 	id: string,
 	glossary: Glossary,

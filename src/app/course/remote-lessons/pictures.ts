@@ -1,8 +1,8 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { fetchElsewhere } from './fetch-elsewhere.ts';
+import { fetchRemote } from './fetch-elsewhere.ts';
 
 /** Limit on the total size of a lesson's images. */
-const LARGEST_BYTES = 10_000_000;
+const MAX_TOTAL_BYTES = 10_000_000;
 const PICTURE = /<img src="([^"]+)" alt="([^"]*)">/g;
 /**
  * The lesson fields that contain HTML. Other fields must not be rewritten, because commands can contain text that looks
@@ -17,23 +17,23 @@ const HTML = new Set(['intro', 'html', 'ask', 'goal', 'say', 'because']);
  */
 export async function withPictures(lesson: Lesson, file: string): Promise<Lesson> {
 	const sources = new Set<string>();
-	inHtml(lesson, (html) => {
+	mapHtml(lesson, (html) => {
 		for (const [, source = ''] of html.matchAll(PICTURE)) sources.add(source);
 		return html;
 	});
 	if (sources.size === 0) return lesson;
-	let room = LARGEST_BYTES;
+	let remainingBytes = MAX_TOTAL_BYTES;
 	const loaded = new Map<string, string>();
 	await Promise.all(
 		[...sources].map(async (source) => {
 			const { href, origin, pathname } = new URL(source, file);
-			const answer = await fetchElsewhere(href, origin).catch(() => undefined);
-			if (!answer || answer === 'elsewhere' || answer.status !== 200) return;
-			room -= answer.bytes.byteLength;
-			if (room >= 0) loaded.set(source, await dataAddress(answer.bytes, typeOf(pathname)));
+			const response = await fetchRemote(href, origin).catch(() => undefined);
+			if (!response || response === 'elsewhere' || response.status !== 200) return;
+			remainingBytes -= response.bytes.byteLength;
+			if (remainingBytes >= 0) loaded.set(source, await dataUrl(response.bytes, typeOf(pathname)));
 		})
 	);
-	return inHtml(lesson, (html) =>
+	return mapHtml(lesson, (html) =>
 		html.replace(PICTURE, (_, source: string, description: string) => {
 			const data = loaded.get(source);
 			return data === undefined ? description : `<img src="${data}" alt="${description}">`;
@@ -42,7 +42,7 @@ export async function withPictures(lesson: Lesson, file: string): Promise<Lesson
 }
 
 /** Returns a copy of the lesson with `change` applied to each HTML field. */
-function inHtml(lesson: Lesson, change: (html: string) => string): Lesson {
+function mapHtml(lesson: Lesson, change: (html: string) => string): Lesson {
 	return JSON.parse(JSON.stringify(lesson), (key, value: unknown) =>
 		typeof value === 'string' && HTML.has(key) ? change(value) : value
 	) as Lesson;
@@ -53,7 +53,7 @@ function typeOf(path: string): string {
 	return `image/${{ jpg: 'jpeg', svg: 'svg+xml' }[extension] ?? extension}`;
 }
 
-function dataAddress(bytes: ArrayBuffer, type: string): Promise<string> {
+function dataUrl(bytes: ArrayBuffer, type: string): Promise<string> {
 	return new Promise((resolve, reject) => {
 		const reader = new FileReader();
 		reader.onload = () => resolve(reader.result as string);

@@ -3,7 +3,7 @@ import { FILES_FOLDER, savedName, withStartFiles, type SavedFile } from '../../.
 import { LessonError } from '../../../core/lesson/lesson-error.ts';
 import { LESSON_LIMITS } from '../../../core/lesson/lesson-limits.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { fetchElsewhere } from './fetch-elsewhere.ts';
+import { fetchRemote } from './fetch-elsewhere.ts';
 
 /**
  * Fetches the initial files for a remote lesson's machines. HTTP can't list a folder, so this uses the lesson's file
@@ -15,10 +15,10 @@ export async function withFilesFrom(lesson: Lesson, file: string): Promise<Lesso
 	const names = lesson.listedFiles ?? namedFiles(lesson);
 	const load = async (name: string): Promise<SavedFile[]> => {
 		const { href, origin } = new URL(`${FILES_FOLDER}/${encodeURI(name).replace(/[#?]/g, encodeURIComponent)}`, file);
-		const answer = await fetchElsewhere(href, origin).catch(() => undefined);
-		const status = typeof answer === 'object' ? answer.status : 0;
-		if (typeof answer === 'object' && status === 200)
-			return [{ name, shown: href, bytes: new Uint8Array(answer.bytes) }];
+		const response = await fetchRemote(href, origin).catch(() => undefined);
+		const status = typeof response === 'object' ? response.status : 0;
+		if (typeof response === 'object' && status === 200)
+			return [{ name, shown: href, bytes: new Uint8Array(response.bytes) }];
 		// Without an explicit list, a missing file isn't an error, because a command may create it. Ignore all failures,
 		// since CORS can hide a 404.
 		if (!lesson.listedFiles) return [];

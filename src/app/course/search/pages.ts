@@ -13,13 +13,13 @@ export interface OtherPage {
 	keywords: string;
 }
 
-const DRILL_WORDS = byLanguage(
+const DRILL_TEXTS = byLanguage(
 	(language) =>
 		new Lazy(() => import(`../../../languages/${language}/drill-page.ts`) as Promise<{ drillPage: DrillPageTexts }>)
 );
 
 export async function otherPages(language: Language): Promise<OtherPage[]> {
-	const { title, summary, keywords } = (await DRILL_WORDS[language].request()).drillPage;
+	const { title, summary, keywords } = (await DRILL_TEXTS[language].request()).drillPage;
 	return [{ route: { page: 'drill' }, title, text: summary, keywords }];
 }
 

@@ -1,6 +1,6 @@
 import type { SheetEntry } from '../cheat-sheet/entries.ts';
 import type { SearchIndex, SearchTerm } from '../catalog/search-index.ts';
-import { stem, wantedWords, wordsOf, type Word } from './words.ts';
+import { stem, queryWords, wordsOf, type Word } from './words.ts';
 
 /** A text split into matching and non-matching segments. */
 export type Marked = { text: string; match: boolean }[];
@@ -34,14 +34,14 @@ export interface Found {
 	steps: FoundStep[];
 }
 
-const MOST_TERMS = 4;
-const MOST_ENTRIES = 5;
-const MOST_STEPS = 20;
+const MAX_TERMS = 4;
+const MAX_ENTRIES = 5;
+const MAX_STEPS = 20;
 /**
  * Maximum number of results from optional lessons. They are listed last, with a separate limit so that other results
  * can't displace them.
  */
-const MOST_OPTIONAL_STEPS = 10;
+const MAX_OPTIONAL_STEPS = 10;
 
 interface Passage {
 	text: string;
@@ -49,7 +49,7 @@ interface Passage {
 	isCommand: boolean;
 }
 
-interface Place {
+interface IndexedStep {
 	lesson: string;
 	lessonTitle: string;
 	step: string;
@@ -65,7 +65,7 @@ interface Place {
  * Chinese text.
  */
 export class Search {
-	private readonly places: Place[];
+	private readonly steps: IndexedStep[];
 	private readonly terms: { term: SearchTerm; name: Passage; text: Passage }[];
 	private readonly entries: { entry: SheetEntry; name: Passage; own: Passage }[];
 	/** All indexed Chinese text, used as a dictionary to split queries into words. */
@@ -77,8 +77,8 @@ export class Search {
 		private readonly optional: readonly string[] = [],
 		entries: readonly SheetEntry[] = []
 	) {
-		this.entries = entries.map((entry) => ({ entry, name: passage(entry.name), own: passage(entry.own) }));
-		this.places = index.lessons.flatMap((lesson) =>
+		this.entries = entries.map((entry) => ({ entry, name: passage(entry.name), own: passage(entry.searchText) }));
+		this.steps = index.lessons.flatMap((lesson) =>
 			lesson.steps.map((step, i) => ({
 				lesson: lesson.id,
 				lessonTitle: lesson.title,
@@ -96,7 +96,7 @@ export class Search {
 			text: passage(term.text)
 		}));
 		const all = [
-			...this.places.flatMap(({ title, heading, passages }) => [title, heading, ...passages]),
+			...this.steps.flatMap(({ title, heading, passages }) => [title, heading, ...passages]),
 			...this.terms.flatMap(({ name, text }) => [name, text]),
 			...this.entries.map(({ name }) => name)
 		];
@@ -117,7 +117,7 @@ export class Search {
 	}
 
 	private matchesFor(typed: string): WordMatch[] {
-		return wantedWords(typed).flatMap((word) =>
+		return queryWords(typed).flatMap((word) =>
 			word.chinese ? this.split(word.text).map(chineseMatch) : [wordMatch(word.text)]
 		);
 	}
@@ -150,7 +150,7 @@ export class Search {
 		});
 		// Prefer terms whose name matches. Fall back to terms whose definition matches.
 		const named = found.filter(({ isNamed }) => isNamed);
-		return best(named.length > 0 ? named : found, MOST_TERMS).map(({ term, text }) => ({
+		return best(named.length > 0 ? named : found, MAX_TERMS).map(({ term, text }) => ({
 			term,
 			name: marked(passage(term.name), wanted),
 			text: marked(text, wanted)
@@ -174,11 +174,11 @@ export class Search {
 			const bonus = entry.isCode ? -name.words.length / 20 : 0.1;
 			return [{ entry, name, wanted, score: score + bonus }];
 		});
-		return best(found, MOST_ENTRIES).map(({ entry, name, wanted }) => ({ entry, name: marked(name, wanted) }));
+		return best(found, MAX_ENTRIES).map(({ entry, name, wanted }) => ({ entry, name: marked(name, wanted) }));
 	}
 
 	private findSteps(wanted: readonly WordMatch[]): FoundStep[] {
-		const found = this.places.map((place) => {
+		const found = this.steps.map((place) => {
 			const passages = place.passages.map((one) => wanted.map((match) => scoreOf(one, match)));
 			const scores = wanted.map((match, i) =>
 				Math.max(
@@ -205,7 +205,7 @@ export class Search {
 		const fitting = found.filter(({ matched }) => matched === most);
 		const optional = fitting.filter(({ place }) => this.optional.includes(place.lesson));
 		const current = fitting.filter(({ place }) => !this.optional.includes(place.lesson));
-		return [...best(current, MOST_STEPS), ...best(optional, MOST_OPTIONAL_STEPS)].map(({ place, shown }) => ({
+		return [...best(current, MAX_STEPS), ...best(optional, MAX_OPTIONAL_STEPS)].map(({ place, shown }) => ({
 			lesson: place.lesson,
 			step: place.step,
 			page: place.page,

@@ -1,10 +1,10 @@
 /** Common words that are removed from queries. */
-const FILLERS = new Set(
+const STOP_WORDS = new Set(
 	'a an and are can do does for how i if in into is it my of on or the to what when where which why with you your'.split(
 		' '
 	)
 );
-const CHINESE_FILLERS =
+const CHINESE_STOP_WORDS =
 	/为什么|怎么样|怎么|怎样|如何|什么|能不能|可不可以|可以|请问|哪里|哪些|一下|[的了吗呢吧我你把让]/gu;
 
 /** Irregular word forms used in the lessons, mapped to their base forms. */
@@ -65,11 +65,11 @@ export function wordsOf(text: string): Word[] {
 }
 
 /** Splits a query into words and removes stop words, unless the query consists only of stop words. */
-export function wantedWords(typed: string): Word[] {
+export function queryWords(typed: string): Word[] {
 	const words = wordsOf(typed.normalize('NFKC'));
-	const telling = words.flatMap((word) => {
-		if (!word.chinese) return FILLERS.has(word.text) ? [] : [word];
-		return wordsOf(word.text.replace(CHINESE_FILLERS, ' '));
+	const significant = words.flatMap((word) => {
+		if (!word.chinese) return STOP_WORDS.has(word.text) ? [] : [word];
+		return wordsOf(word.text.replace(CHINESE_STOP_WORDS, ' '));
 	});
-	return telling.length > 0 ? telling : words;
+	return significant.length > 0 ? significant : words;
 }

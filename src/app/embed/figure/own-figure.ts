@@ -2,7 +2,7 @@ import { mount } from 'svelte';
 import type { Outcome } from '../../../core/lesson/figure/figure.ts';
 import type { FigureFrameTexts } from '../../../languages/en/figure-frame.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import { FIGURE_WORDS } from '../../course/figure/parts.ts';
+import { FIGURE_TEXTS } from '../../course/figure/parts.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { frameUrl } from '../asked.ts';
 import OwnFigure from './OwnFigure.svelte';
@@ -24,7 +24,7 @@ export async function showCustomFigure(
 	onresult: (outcome: Outcome) => void,
 	onmistake: (message: string) => void
 ): Promise<void> {
-	const [words, { figureFrame }] = await Promise.all([FIGURE_WORDS[language].request(), TEXTS.request()]);
+	const [words, { figureFrame }] = await Promise.all([FIGURE_TEXTS[language].request(), TEXTS.request()]);
 	const read = parseCustomFigure(frameUrl, JSON.parse(target.dataset['known']!) as string[], figureFrame);
 	if (!('figure' in read)) {
 		mount(Problems, { target, props: read });

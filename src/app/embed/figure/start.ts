@@ -1,6 +1,6 @@
 /** Entry point of a figure's frame. site/figure-frames.ts generates the HTML. */
 import type { Outcome } from '../../../core/lesson/figure/figure.ts';
-import { wake } from '../../essay/wake.ts';
+import { hydrateFigure } from '../../essay/wake.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { frameUrl } from '../asked.ts';
 import { applyOverrides } from '../overrides.ts';
@@ -22,7 +22,7 @@ watchHeight((height) => emit({ type: 'resize', height }));
 async function show(): Promise<void> {
 	const still = document.querySelector<HTMLElement>('[data-figure]');
 	const onresult = ({ result, isReached = false }: Outcome): void => emit({ type: 'result', result, isReached });
-	if (still) await wake(still, { onresult });
+	if (still) await hydrateFigure(still, { onresult });
 	else
 		await (
 			await CUSTOM_FIGURE.request()

@@ -1,7 +1,7 @@
 import { saveValue } from '../../work/storage/storage.ts';
 
 /** Highlights the current section in the table of contents, and points the language links at that section. */
-export function followParts(): void {
+export function trackSection(): void {
 	const contents = document.getElementById('essay-parts')!;
 	const translations = document.querySelectorAll<HTMLAnchorElement>('a[hreflang]');
 	const observer = new IntersectionObserver(

@@ -4,9 +4,9 @@
 export function loadFigures(): void {
 	const note = document.getElementById('missing')!;
 	note.querySelector('button')!.onclick = () => location.reload();
-	const tell = (): void => void (note.hidden = false);
-	addEventListener('vite:preloadError', tell);
+	const showError = (): void => void (note.hidden = false);
+	addEventListener('vite:preloadError', showError);
 	const scripts = document.importNode(document.querySelector<HTMLTemplateElement>('#scripts')!.content, true);
-	for (const script of scripts.querySelectorAll('script')) script.onerror = tell;
+	for (const script of scripts.querySelectorAll('script')) script.onerror = showError;
 	requestAnimationFrame(() => setTimeout(() => document.head.append(scripts)));
 }

@@ -1,7 +1,7 @@
 /** The script for static pages that contain only text and a `StaticHeader`. */
 import { passLanguage } from './pass-language.ts';
-import { applyTheme, offerTheme } from './theme.ts';
+import { applyTheme, initThemeToggle } from './theme.ts';
 
 applyTheme();
 passLanguage();
-addEventListener('DOMContentLoaded', offerTheme);
+addEventListener('DOMContentLoaded', initThemeToggle);

@@ -1,7 +1,7 @@
 import { withDeck } from '../../page/settings/deck.ts';
 
 const root = document.documentElement;
-const TURNS: Readonly<Record<string, number>> = {
+const KEY_OFFSETS: Readonly<Record<string, number>> = {
 	ArrowRight: 1,
 	ArrowDown: 1,
 	PageDown: 1,
@@ -20,7 +20,7 @@ const isOn = (): boolean => root.hasAttribute('data-deck');
  * Sets up slide mode for projectors, which scales one figure at a time to fill the screen. The URL's hash identifies
  * the slide.
  */
-export function offerSlides(): void {
+export function initSlides(): void {
 	const slides = [...document.querySelectorAll<HTMLElement>('.essay-figure')];
 	const sizes = new ResizeObserver(() => requestAnimationFrame(fit));
 	let at = 0;
@@ -77,7 +77,7 @@ export function offerSlides(): void {
 		if (!isOn() || altKey || ctrlKey || metaKey || shiftKey) return;
 		if (document.querySelector('dialog[open], [data-slide] .popover, :popover-open')) return;
 		if (key === 'Escape') return leave();
-		const turn = TURNS[key];
+		const turn = KEY_OFFSETS[key];
 		if (!turn || (hasTabbed && !key.startsWith('Page') && document.activeElement?.closest(CONTROLS))) return;
 		event.preventDefault();
 		event.stopPropagation();

@@ -12,7 +12,7 @@ export function applyTheme(): void {
 }
 
 /** Sets up the theme toggle. Switching to the system's current theme makes the page follow the system setting again. */
-export function offerTheme(): void {
+export function initThemeToggle(): void {
 	const button = document.getElementById('theme')!;
 	const show = (): void => button.setAttribute('aria-pressed', String(isDark()));
 	button.onclick = () => {

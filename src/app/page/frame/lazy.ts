@@ -2,7 +2,7 @@ import type { KeysTexts } from '../../../languages/en/keys.ts';
 import { byLanguage } from '../../../core/locale/languages.ts';
 import { CLUSTER_VIEWS } from '../../cluster/views/lazy.ts';
 import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
-import { partsFor } from '../../course/lesson/blocks.ts';
+import { lazyModulesFor } from '../../course/lesson/blocks.ts';
 import { INCIDENT } from '../../course/lesson/parts.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { LazyViews } from '../state/app-context.ts';
@@ -31,5 +31,6 @@ export const VIEWS: LazyViews = {
 		if (page === 'shared') return [];
 		return [page === 'start' ? SANDBOX_START : CLUSTER_VIEWS];
 	},
-	ofLesson: ({ steps, incident }, index) => (incident ? [INCIDENT, ...partsFor(steps)] : partsFor([steps[index]!]))
+	ofLesson: ({ steps, incident }, index) =>
+		incident ? [INCIDENT, ...lazyModulesFor(steps)] : lazyModulesFor([steps[index]!])
 };

@@ -1,8 +1,8 @@
-import { partsFor } from '../../course/lesson/blocks.ts';
+import { lazyModulesFor } from '../../course/lesson/blocks.ts';
 import { LESSON_EXTRAS, PRINT } from '../../course/lesson/parts.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
-import { PLAYING } from '../../course/autoplay/parts.ts';
+import { AUTOPLAY } from '../../course/autoplay/parts.ts';
 
 const CACHE_SITE = new Lazy(() => import('./cache-site.ts'));
 
@@ -27,6 +27,6 @@ export function scheduleCaching(app: AppState): void {
  */
 function preloadLessonModules({ router, lessonNav }: AppState): void {
 	if (router.route.page !== 'lesson') return;
-	for (const module of [LESSON_EXTRAS, PLAYING, PRINT, ...partsFor(lessonNav.lesson?.steps ?? [])])
+	for (const module of [LESSON_EXTRAS, AUTOPLAY, PRINT, ...lazyModulesFor(lessonNav.lesson?.steps ?? [])])
 		module.request().catch(() => {});
 }

@@ -73,7 +73,7 @@ export class Course {
 
 	async loadAsWritten(id: string, language: Language): Promise<Lesson | undefined> {
 		if (!isRemoteLesson(id)) return lessons.find((entry) => entry.id === id)?.load(language);
-		const { lessonFromElsewhere } = await REMOTE_LESSONS.request();
+		const { loadRemoteLesson: lessonFromElsewhere } = await REMOTE_LESSONS.request();
 		return lessonFromElsewhere(id, language, (problem) => this.onRefused(id, problem));
 	}
 }

@@ -10,7 +10,7 @@ import {
 import type { CommandView } from '../../../core/view/cluster.ts';
 import { answerDueAt } from '../../course/catalog/answer-due.ts';
 import { closingOf } from '../../course/catalog/closing.ts';
-import { holdOf, isAfterGoals, openBlocks, openGoals } from '../../course/catalog/open-blocks.ts';
+import { blockerOf, isAfterGoals, visibleBlocks, visibleGoals } from '../../course/catalog/open-blocks.ts';
 import { runsOf } from '../../course/catalog/step-run.ts';
 import { LEFT_OVER } from '../../course/autoplay/parts.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';
@@ -86,7 +86,7 @@ export class Guide {
 		return { ...Object.fromEntries(revealed.map((one) => [answerKey(this.step, one), true])), ...answers };
 	});
 	private readonly hold = $derived.by(() =>
-		holdOf(this.step, this.answers, this.isDone, (awaited) => this.hasHappened(awaited))
+		blockerOf(this.step, this.answers, this.isDone, (awaited) => this.hasHappened(awaited))
 	);
 	/** True if the rest of the step is hidden until the learner answers a prediction. */
 	readonly isAsked = $derived(this.hold !== undefined && !('awaited' in this.hold));
@@ -94,7 +94,7 @@ export class Guide {
 	readonly open = $derived.by<readonly Block[]>(() => {
 		const { step, preview } = this;
 		if (preview) return step.blocks.filter((_, index) => preview.blocks.includes(index));
-		const open = openBlocks(step, this.answers, this.isDone, (awaited) => this.hasHappened(awaited));
+		const open = visibleBlocks(step, this.answers, this.isDone, (awaited) => this.hasHappened(awaited));
 		const closing: readonly Block[] = this.isSettled ? [] : closingOf(step);
 		return open.filter((block) => !closing.includes(block));
 	});
@@ -102,7 +102,7 @@ export class Guide {
 	readonly goals = $derived.by(
 		() =>
 			this.preview?.goals.filter((index) => checksOf(this.step)[index]) ??
-			openGoals(this.step, this.hold, this.state?.checks.map(({ passed }) => passed) ?? []).filter(
+			visibleGoals(this.step, this.hold, this.state?.checks.map(({ passed }) => passed) ?? []).filter(
 				(index) => this.position.isSimulated || !checksOf(this.step)[index]!.test
 			)
 	);

@@ -1,7 +1,7 @@
 import type { EraId } from '../../../core/era/era.ts';
 import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
 import type { Lesson, Step } from '../../../core/lesson/lesson-types.ts';
-import { PLAYING } from '../../course/autoplay/parts.ts';
+import { AUTOPLAY } from '../../course/autoplay/parts.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { PRACTICE_STEP } from '../routing/route.ts';
 import { Guide } from './guide.svelte.ts';
@@ -91,7 +91,7 @@ export class LessonNavigator {
 					this.showStep(this.targetStep, 'push');
 					continue;
 				}
-				const playing = await PLAYING.request().catch(() => undefined);
+				const playing = await AUTOPLAY.request().catch(() => undefined);
 				if (!playing || !isOpen()) return;
 				if (await playing.finishStep(session, lesson, this.step)) this.showStep(this.step + 1, 'push');
 				else if (isOpen()) {
@@ -162,7 +162,7 @@ export class LessonNavigator {
 		await session.start({ ...lessonRecording(lesson), era }, { lesson, step: index });
 		if (this.lesson?.id !== lesson.id || session.begun?.recording.lesson !== lesson.id) return;
 		this.showStep(index, 'replace');
-		if (index > 0) await (await PLAYING.request()).bringEnvironment(session, lesson, index);
+		if (index > 0) await (await AUTOPLAY.request()).restoreEnvironment(session, lesson, index);
 		if (this.targetStep !== this.step) await this.goToStep(this.targetStep);
 	}
 

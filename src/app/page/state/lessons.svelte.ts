@@ -2,7 +2,7 @@ import { nearestWord } from '../../../core/lesson/lesson-error.ts';
 import { diagramsOf, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
 import { entersStep } from '../../../core/lesson/run/test-marks.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import { stepNamed } from '../../course/catalog/step-named.ts';
+import { findStep } from '../../course/catalog/step-named.ts';
 import { isEmbedded } from '../routing/address.ts';
 import { isRemoteLesson } from '../routing/remote-lesson.ts';
 import { PRACTICE_STEP } from '../routing/route.ts';
@@ -54,7 +54,7 @@ export class Lessons {
 		const lesson = known ?? (await course.load(id, settings.language, seed));
 		if (recordings) await recordings;
 		if (!lesson) return;
-		const { index, isNamed } = stepNamed(lesson, stepName);
+		const { index, isNamed } = findStep(lesson, stepName);
 		// Load the step's components first, because a block that appears late would shift the text below it.
 		const modules = known ? [] : views.ofLesson(lesson, index);
 		if (modules.length > 0) await Promise.allSettled(modules.map((module) => module.request()));
@@ -150,7 +150,7 @@ export class Lessons {
 		const session = this.open(lesson, opening.isShared);
 		for (const step of opening.played ?? []) session.notes.played[step] = true;
 		const last = recording.inputs.findLast(entersStep);
-		lessonNav.step = last ? stepNamed(lesson, last.step).index : 0;
+		lessonNav.step = last ? findStep(lesson, last.step).index : 0;
 		const step = lesson.steps[lessonNav.step]!;
 		if (step.view) workspace.focus = step.view;
 		router.go({ page: 'lesson', lesson: lesson.id, step: step.id });
@@ -218,7 +218,7 @@ export class Lessons {
 		const session = this.open(lesson);
 		if (world && (await this.continue(lesson, world, isCurrent, index))) return;
 		if (lessonNav.lesson !== lesson) return;
-		const left = stepNamed(lesson, saving.progress?.step ?? '').index;
+		const left = findStep(lesson, saving.progress?.step ?? '').index;
 		this.resumeAt = index === undefined && left > 0 ? left : undefined;
 		session.notes.restoreAnswers(saving.progress?.answers ?? {});
 		await lessonNav.startAt(lesson, session, index ?? 0);
@@ -253,7 +253,7 @@ export class Lessons {
 		const desk = readUiState(saving.worlds.uiState(world));
 		saving.autosaveLesson(lesson, session, world);
 		session.notes.deserialize(desk.notes ?? {});
-		lessonNav.step = stepNamed(lesson, desk.step ?? '').index;
+		lessonNav.step = findStep(lesson, desk.step ?? '').index;
 		lessonNav.targetStep = index ?? lessonNav.step;
 		if (desk.focus) workspace.focus = desk.focus;
 		await session.start(recording, { lesson, desk, crashedAfter: saving.worlds.risk(world) });

@@ -3,7 +3,7 @@
 import { seedOfOtherCause } from '../../../core/lesson/incident/variant.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import { loadSavedRecording } from '../../../classroom/progress/unpack.ts';
-import { anySeed } from '../../course/catalog/incidents.ts';
+import { randomSeed } from '../../course/catalog/incidents.ts';
 import { afterRound, dayOf, readPractice, writePractice } from '../../work/progress/practice-log.ts';
 import { readUiState } from '../../work/saving/ui-state.ts';
 import { RECORDINGS } from '../../work/saving/lazy.ts';
@@ -52,7 +52,7 @@ export async function openPractice(
 	const seen = worlds.of(id).flatMap((world) => loadSavedRecording(worlds, world.id)?.seed ?? []);
 	const seed = stored
 		? loadSavedRecording(worlds, stored.id)?.seed
-		: written.incident && seedOfOtherCause(written, anySeed(), seen.reverse());
+		: written.incident && seedOfOtherCause(written, randomSeed(), seen.reverse());
 	const lesson = await course.load(id, settings.language, seed ?? null);
 	if (!lesson) return;
 	await Promise.allSettled([RECORDINGS, ...views.ofLesson(lesson, index)].map((module) => module.request()));

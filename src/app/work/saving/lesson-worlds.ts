@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { stepNamed } from '../../course/catalog/step-named.ts';
+import { findStep } from '../../course/catalog/step-named.ts';
 import { readUiState } from './ui-state.ts';
 import type { WorldStore } from '../storage/world-store.ts';
 
@@ -13,7 +13,7 @@ export function worldOfLesson(lesson: Lesson, wanted: number | undefined, worlds
 	const own = worldOfTab(lesson.id);
 	const ids = worlds.of(lesson.id).flatMap(({ id, isShared }) => (isShared && id !== own ? [] : id));
 	const isLeftThere = (id: string): boolean => {
-		const { index, isNamed } = stepNamed(lesson, readUiState(worlds.uiState(id)).step ?? '');
+		const { index, isNamed } = findStep(lesson, readUiState(worlds.uiState(id)).step ?? '');
 		// Allow this tab's session to be one step off, in case the browser crashed before saving the last step change.
 		return isNamed && (wanted === undefined || hasVariants(lesson) || Math.abs(index - wanted) <= (id === own ? 1 : 0));
 	};

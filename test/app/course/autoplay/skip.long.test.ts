@@ -3,7 +3,7 @@ import type { AutoplayTarget } from '../../../../src/app/simulation/session/sess
 import { solutionOf, type Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { waitForGoals } from '../../../../src/core/lesson/run/player.ts';
 import { playInTerminals } from '../../../../src/app/course/autoplay/terminal-machines.ts';
-import { finishStep, typeActions, type Walked } from '../../../../src/app/course/autoplay/finish-step.ts';
+import { finishStep, typeActions, type AutoplaySession } from '../../../../src/app/course/autoplay/finish-step.ts';
 import { Timeline } from '../../../../src/app/simulation/session/timeline.ts';
 import { findLessons, readLesson } from '../../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
@@ -25,7 +25,7 @@ const lessons = [
 class Learner {
 	readonly play: LessonPlay;
 	readonly stage: AutoplayTarget;
-	readonly session: Walked;
+	readonly session: AutoplaySession;
 
 	constructor(readonly lesson: Lesson) {
 		const play = new LessonPlay(lesson);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { checksOf, predictionsOf, type Block, type Step } from '../../../../src/core/lesson/lesson-types.ts';
-import { openBlocks } from '../../../../src/app/course/catalog/open-blocks.ts';
+import { visibleBlocks } from '../../../../src/app/course/catalog/open-blocks.ts';
 import { answerKey } from '../../../../src/classroom/progress/progress.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
 import { courseLesson } from '../../../lessons/course.ts';
@@ -17,14 +17,14 @@ it('what follows a prediction is shown once every prediction before it was answe
 	for (const step of steps) {
 		const answers: Record<string, unknown> = {};
 		for (const prediction of predictionsOf(step)) {
-			const open = openBlocks(step, answers, false, happened);
+			const open = visibleBlocks(step, answers, false, happened);
 			const behind = open.slice(open.indexOf(prediction) + 1);
 			expect(open).toContain(prediction);
 			expect(behind.filter((block) => !isRepair(block))).toEqual([]);
 			held += step.blocks.length - open.length;
 			answers[answerKey(step, prediction)] = { choice: -1 };
 		}
-		expect(openBlocks(step, answers, false, happened)).toBe(step.blocks);
+		expect(visibleBlocks(step, answers, false, happened)).toBe(step.blocks);
 	}
 	console.log(`${steps.length} steps hold ${held} blocks back`);
 	expect(held).toBeGreaterThan(0);
@@ -36,7 +36,7 @@ it('a step that is done shows everything, but one without goals is never done', 
 	console.log(`${asking.length} steps ask something, ${without.length} of them have no goals`);
 	expect(without.length).toBeGreaterThan(0);
 	for (const step of asking) {
-		const open = openBlocks(step, {}, true, happened);
+		const open = visibleBlocks(step, {}, true, happened);
 		if (without.includes(step)) expect(open, step.id).not.toBe(step.blocks);
 		else expect(open, step.id).toBe(step.blocks);
 	}
@@ -50,7 +50,7 @@ it('a repair never waits for an answer: what is broken when the question comes u
 			return next && isRepair(next) ? [{ step, next }] : [];
 		})
 	);
-	for (const { step, next } of waiting) expect(openBlocks(step, {}, false, happened), step.id).toContain(next);
+	for (const { step, next } of waiting) expect(visibleBlocks(step, {}, false, happened), step.id).toContain(next);
 	console.log(`${waiting.length} repairs are shown beside an open question`);
 	expect(waiting.length).toBeGreaterThan(0);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { overview } from '../../../../src/app/course/catalog/overview.ts';
 import type { CourseEntry } from '../../../../src/app/course/catalog/site-index.ts';
-import { choicesOf } from '../../../../src/app/course/contents/choices.ts';
+import { suggestLessons } from '../../../../src/app/course/contents/choices.ts';
 import { stagesOf, type StageView } from '../../../../src/app/course/contents/stages.ts';
 import type { Stage } from '../../../../src/core/lesson/course/course.ts';
 import type { Progress } from '../../../../src/classroom/progress/progress.ts';
@@ -37,7 +37,7 @@ const stages = (kept: Record<string, Progress>, last?: string, course = COURSE):
 		'en'
 	);
 const choices = (kept: Record<string, Progress>, last?: string, course = COURSE) =>
-	choicesOf(
+	suggestLessons(
 		stages(kept, last, course),
 		last,
 		course.flatMap((entry) => (kept[entry.id] ? { entry, progress: kept[entry.id]!, log: {}, savedAt: undefined } : []))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { reviewOf, unfinishedWork, type Work } from '../../../../src/app/course/contents/offers.ts';
+import { chooseReview, unfinishedWork, type SavedWork } from '../../../../src/app/course/contents/offers.ts';
 import { afterRound, type PracticeLog } from '../../../../src/app/work/progress/practice-log.ts';
 import type { Progress } from '../../../../src/classroom/progress/progress.ts';
 import { courseEntries } from '../../../../src/site/lesson-files.ts';
@@ -11,7 +11,7 @@ const entries = courseEntries(IDS, COURSE.files.filter(({ id }) => IDS.includes(
 const day = (number: number, hour = 12): number => new Date(2027, 2, number, hour).getTime();
 
 /** By default, all steps were done late on day 1. */
-function work(id: string, changes: Partial<Progress> = {}, log: PracticeLog = {}, savedAt?: number): Work {
+function work(id: string, changes: Partial<Progress> = {}, log: PracticeLog = {}, savedAt?: number): SavedWork {
 	const entry = entries.find((one) => one.id === id)!;
 	const done = entry.languages.en!.steps.map((step) => step.id);
 	const reached = Object.fromEntries(done.map((step) => [step, day(1, 23)]));
@@ -23,8 +23,8 @@ function work(id: string, changes: Partial<Progress> = {}, log: PracticeLog = {}
 	};
 }
 
-function offer(now: number, ...works: Work[]): string | undefined {
-	const review = reviewOf(entries, works, now);
+function offer(now: number, ...works: SavedWork[]): string | undefined {
+	const review = chooseReview(entries, works, now);
 	return review && [review.kind, review.entry.id, review.why].join(' ').trim();
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { eventInWords } from '../../../../src/app/course/figure/event-words.ts';
+import { describeEvent } from '../../../../src/app/course/figure/event-words.ts';
 import { FAULT_USAGE } from '../../../../src/core/world/fault.ts';
 import { figure as en } from '../../../../src/languages/en/figure.ts';
 import { figure as zhCN } from '../../../../src/languages/zh-CN/figure.ts';
@@ -8,7 +8,7 @@ test('each fault has a sentence of its own in each language', () => {
 	const lines = FAULT_USAGE.map((usage) => `# ${usage.slice(0, 29).replace('raft|call|', '')}`);
 	expect(lines.length).toBeGreaterThan(20);
 	for (const words of [en, zhCN]) {
-		const sentences = lines.map((line) => eventInWords(line, words));
+		const sentences = lines.map((line) => describeEvent(line, words));
 		for (const sentence of sentences) expect(sentence).toMatch(/^[^#{|]+[.。]$/);
 		expect(new Set(sentences).size).toBe(lines.length);
 	}
@@ -19,4 +19,4 @@ test.each([
 	['# fault partition mgr1 mgr2 | mgr3', 'The network splits, which cuts off mgr1 and mgr2 from mgr3.'],
 	['# reboot', 'All machines reboot.'],
 	['mgr1$ docker ps', undefined]
-])('%s', (line, sentence) => expect(eventInWords(line, en)).toBe(sentence));
+])('%s', (line, sentence) => expect(describeEvent(line, en)).toBe(sentence));

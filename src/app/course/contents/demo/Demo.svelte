@@ -9,14 +9,14 @@
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import { LAZY_CLUSTER_TEXTS } from '../../../page/settings/texts.ts';
 	import type { DemoSwarm } from './demo-swarm.svelte.ts';
-	import { DEMO_WORDS } from './words.ts';
+	import { DEMO_TEXTS } from './words.ts';
 
 	const DIAGRAM = new Lazy(() => import('./DemoDiagram.svelte'));
 	/** Delay before loading the demo, so that users who navigate away immediately don't download it. */
 	const WAIT_MS = 800;
 
 	const settings = useSettings();
-	let t = $derived(DEMO_WORDS[settings.language]);
+	let t = $derived(DEMO_TEXTS[settings.language]);
 	const { connection } = navigator as { connection?: { saveData?: boolean } };
 	const mayLoad = navigator.onLine && !connection?.saveData;
 	let isWanted = $state(mayLoad && !matchMedia('(prefers-reduced-motion: reduce)').matches);

@@ -4,7 +4,7 @@ import { Facts } from '../../../simulation/session/facts.svelte.ts';
 import { createLiveSource } from '../../../simulation/worker-client/live.ts';
 import { renewSpare } from '../../../simulation/worker-client/spare.ts';
 import type { MachineInfo } from '../../../../common/machine-info.ts';
-import { BEGINNING, FAULT, FAULT_AT, sceneOf, type Scene } from './story.ts';
+import { INITIAL_RECORDING, FAULT, FAULT_AT, sceneOf, type Scene } from './story.ts';
 
 /** Playback speed, in virtual seconds per real second. */
 export const SPEED = 1;
@@ -49,7 +49,7 @@ export class DemoSwarm {
 		this.isStarting = true;
 		this.hasCut = false;
 		this.latest = new Facts();
-		this.machines = await this.source.call('start', { recording: BEGINNING, playing: false, speed: SPEED });
+		this.machines = await this.source.call('start', { recording: INITIAL_RECORDING, playing: false, speed: SPEED });
 		this.facts = this.latest;
 		this.isStarting = false;
 	}

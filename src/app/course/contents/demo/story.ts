@@ -10,7 +10,7 @@ export const FAULT = `power off ${VICTIM}`;
  * The demo's initial state: three machines running six nginx replicas. The service is created after the swarm has had
  * time to form.
  */
-export const BEGINNING: Recording = {
+export const INITIAL_RECORDING: Recording = {
 	...sandboxRecording({ managers: 1, workers: 2, formed: true, era: '29', seed: 7 }),
 	inputs: [
 		{ t: 20_000, type: 'run', machine: 'mgr1', command: 'docker service create --name web --replicas 6 nginx', n: 1 }
@@ -19,7 +19,7 @@ export const BEGINNING: Recording = {
 };
 
 /** Virtual time of the fault. */
-export const FAULT_AT = BEGINNING.end + 4000;
+export const FAULT_AT = INITIAL_RECORDING.end + 4000;
 
 export type Scene = 'healthy' | 'unnoticed' | 'replacing' | 'healed';
 

@@ -3,4 +3,4 @@ import { byLanguage } from '../../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<DemoTexts>('../../../../languages/*/demo.ts', { eager: true, import: 'demo' });
 
-export const DEMO_WORDS = byLanguage((language) => FILES[`../../../../languages/${language}/demo.ts`]!);
+export const DEMO_TEXTS = byLanguage((language) => FILES[`../../../../languages/${language}/demo.ts`]!);

@@ -9,11 +9,11 @@
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { BlockProps } from '../blocks.ts';
 	import Sheet from '../paper/Checklist.svelte';
-	import { FILE_WORDS } from '../file-words.ts';
+	import { FILE_TEXTS } from '../file-words.ts';
 
 	let { session, block }: BlockProps<'checklist'> = $props();
 	const { settings, course, saving } = useApp();
-	let t = $derived(FILE_WORDS[settings.language].checklist);
+	let t = $derived(FILE_TEXTS[settings.language].checklist);
 	let sheet: HTMLElement;
 	let status = $state<'packing' | 'failed'>();
 

@@ -7,11 +7,11 @@
 	import { download } from '../../../ui/dom/download.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { BlockProps } from '../blocks.ts';
-	import { FILE_WORDS } from '../file-words.ts';
+	import { FILE_TEXTS } from '../file-words.ts';
 
 	let { session, block }: BlockProps<'download'> = $props();
 	const { settings } = useApp();
-	let t = $derived(FILE_WORDS[settings.language].checklist);
+	let t = $derived(FILE_TEXTS[settings.language].checklist);
 	let status = $state<'packing' | 'failed'>();
 
 	async function save(): Promise<void> {

@@ -8,11 +8,11 @@
 	import FileCard from './FileCard.svelte';
 	import FileChangeCard from './FileChangeCard.svelte';
 	import { linesOfPart } from './shown-lines.ts';
-	import { FILE_WORDS } from '../file-words.ts';
+	import { FILE_TEXTS } from '../file-words.ts';
 
 	let { session, block }: BlockProps<'file'> | BlockProps<'change'> = $props();
 	const settings = useSettings();
-	let t = $derived(FILE_WORDS[settings.language]);
+	let t = $derived(FILE_TEXTS[settings.language]);
 	let problem = $state('');
 
 	async function open({ machine, path, lines }: FileExcerpt): Promise<void> {

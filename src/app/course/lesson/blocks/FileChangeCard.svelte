@@ -8,11 +8,11 @@
 	import FileCard from './FileCard.svelte';
 	import { linesOfChange } from './shown-lines.ts';
 	import { watchChange } from './watch-change.svelte.ts';
-	import { FILE_WORDS } from '../file-words.ts';
+	import { FILE_TEXTS } from '../file-words.ts';
 
 	let { session, change }: { session: Session; change: FileChange } = $props();
 	const settings = useSettings();
-	let t = $derived(FILE_WORDS[settings.language]);
+	let t = $derived(FILE_TEXTS[settings.language]);
 	const file = watchChange(
 		() => session,
 		() => change

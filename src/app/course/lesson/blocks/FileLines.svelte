@@ -4,7 +4,7 @@
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import CodeWords from '../../../ui/widgets/CodeWords.svelte';
-	import { FILE_WORDS } from '../file-words.ts';
+	import { FILE_TEXTS } from '../file-words.ts';
 
 	let { lines }: { lines: readonly ShownLine[] } = $props();
 	const settings = useSettings();
@@ -20,7 +20,7 @@
 		{@const change = CHANGES[mark]}
 		<svelte:element this={change?.tag ?? 'span'} class="line">
 			{#if mark}
-				<span class="mark" role={change && 'img'} aria-label={change && FILE_WORDS[settings.language][change.word]}
+				<span class="mark" role={change && 'img'} aria-label={change && FILE_TEXTS[settings.language][change.word]}
 					>{#if change}<Icon name={change.icon} size={11} />{:else}{mark}{/if}</span
 				>
 			{/if}

@@ -5,14 +5,14 @@
 	import { isRemoteLesson } from '../../../page/routing/remote-lesson.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import Figure from '../../figure/Figure.svelte';
-	import { FIGURE_WORDS } from '../../figure/parts.ts';
+	import { FIGURE_TEXTS } from '../../figure/parts.ts';
 	import type { FigureBlock } from '../../figure/still.ts';
 
 	let { block }: { block: FigureBlock } = $props();
 	const { settings, lessonNav, course } = useApp();
 	let { figure, still } = $derived(block);
 	let { language } = $derived(settings);
-	let words = $derived(FIGURE_WORDS[language].now);
+	let words = $derived(FIGURE_TEXTS[language].now);
 	/**
 	 * The lesson's catalog entry, or undefined for a remote lesson. Only figures in this site's lessons can be embedded.
 	 */

@@ -8,10 +8,10 @@ export interface ShownLine {
 }
 
 /** Prepares the lines of a file excerpt for display. */
-export const linesOfPart = ({ lines }: FileExcerpt): ShownLine[] => movedLeft(lines.map((line) => shown('', line)));
+export const linesOfPart = ({ lines }: FileExcerpt): ShownLine[] => dedent(lines.map((line) => shown('', line)));
 
 export function linesOfChange({ lines, isNew }: FileChange): ShownLine[] {
-	return movedLeft(
+	return dedent(
 		lines.map((line) => (line === HUNK_SEPARATOR ? shown('⋮', '') : shown(isNew ? '' : line.charAt(0), line.slice(1))))
 	);
 }
@@ -22,7 +22,7 @@ function shown(mark: string, line: string): ShownLine {
 }
 
 /** Removes the indentation common to all lines, to save space in the narrow lesson column. */
-function movedLeft(lines: readonly ShownLine[]): ShownLine[] {
+function dedent(lines: readonly ShownLine[]): ShownLine[] {
 	const least = Math.min(...lines.filter(({ text }) => text !== '').map(({ indent }) => indent));
 	return lines.map((line) => ({ ...line, indent: Math.max(0, line.indent - least) }));
 }

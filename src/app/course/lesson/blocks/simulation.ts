@@ -1,10 +1,10 @@
 import { isLanguage } from '../../../../core/locale/languages.ts';
-import { FIGURE_WORDS } from '../../figure/parts.ts';
+import { FIGURE_TEXTS } from '../../figure/parts.ts';
 import Simulation from './Simulation.svelte';
 
 /** Returns the figure component after preloading its UI texts, because printing doesn't wait for lazy modules. */
 export async function load(): Promise<{ Simulation: typeof Simulation }> {
 	const { lang } = document.documentElement;
-	if (isLanguage(lang)) await FIGURE_WORDS[lang].request();
+	if (isLanguage(lang)) await FIGURE_TEXTS[lang].request();
 	return { Simulation };
 }

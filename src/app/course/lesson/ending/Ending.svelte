@@ -10,18 +10,18 @@
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import { verdictOf } from '../../../page/state/step-activity.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { PRACTICE_WORDS } from '../../catalog/practice-words.ts';
+	import { PRACTICE_TEXTS } from '../../catalog/practice-words.ts';
 	import { COURSE_TITLES, lessons } from '../../catalog/site-index.ts';
-	import { lookOf } from '../blocks.ts';
+	import { componentOf } from '../blocks.ts';
 	import Prose from '../Prose.svelte';
 	import { bringIntoView } from '../scrolling.ts';
-	import type { Voice } from '../voice.svelte.ts';
-	import { lastWordsOf, shownAfterGoals } from './last-words.ts';
+	import type { Announcer } from '../voice.svelte.ts';
+	import { closingBlocksOf, shownAfterGoals } from './last-words.ts';
 	import { missedPredictions } from './missed.ts';
 
-	let { session, lesson, voice }: { session: Session; lesson: Lesson; voice: Voice } = $props();
+	let { session, lesson, voice }: { session: Session; lesson: Lesson; voice: Announcer } = $props();
 	const { settings, saving, lessonNav, workspace } = useApp();
-	let t = $derived(PRACTICE_WORDS[settings.language]);
+	let t = $derived(PRACTICE_TEXTS[settings.language]);
 	let remember = $derived(
 		lesson.steps
 			.at(-1)!
@@ -42,7 +42,7 @@
 	});
 
 	let { step } = $derived(lessonNav.guide);
-	let lastWords = $derived(lastWordsOf(step));
+	let closingBlocks = $derived(closingBlocksOf(step));
 	/**
 	 * True if scrolling to the summary would skip no unread content. Steps without goals are excluded, because they are
 	 * complete as soon as they open.
@@ -50,13 +50,13 @@
 	let isNext = $derived(
 		step.challenge &&
 			checksOf(step).length > 0 &&
-			shownAfterGoals(step).length === lastWords.length &&
+			shownAfterGoals(step).length === closingBlocks.length &&
 			!step.blocks.some(({ type }) => type === 'download')
 	);
 
 	function appear(section: HTMLElement): void {
 		untrack(() => {
-			if (checksOf(step).length > 0 && voice.isListening) voice.read(section);
+			if (checksOf(step).length > 0 && voice.isEnabled) voice.announceElement(section);
 			// Close the diagram on phones, where it would leave space for only two lines of text.
 			if (step.challenge && settings.layout === 'phone') workspace.companion = undefined;
 		});
@@ -111,8 +111,8 @@
 				</dl>
 			</div>
 		{/each}
-		{#each lastWords as block, i (i)}
-			{@const Look = lookOf(block)}
+		{#each closingBlocks as block, i (i)}
+			{@const Look = componentOf(block)}
 			<div lang={lesson.language}>
 				{#if Look}<Look {session} {step} {block} id="ending/{i}" since={0} run={undefined} />{/if}
 			</div>

@@ -3,12 +3,12 @@
 -->
 <script lang="ts">
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
-	import { PRACTICE_WORDS } from '../../catalog/practice-words.ts';
+	import { PRACTICE_TEXTS } from '../../catalog/practice-words.ts';
 
 	const settings = useSettings();
 </script>
 
-<p>{PRACTICE_WORDS[settings.language].note}</p>
+<p>{PRACTICE_TEXTS[settings.language].note}</p>
 
 <style>
 	p {

@@ -15,7 +15,7 @@ export function shownAfterGoals(step: Step): Block[] {
  * Returns the closing text to move below the lesson's summary, so that scrolling to the summary doesn't skip it.
  * Returns no blocks if any are interactive, such as a download.
  */
-export function lastWordsOf(step: Step): Block[] {
+export function closingBlocksOf(step: Step): Block[] {
 	const blocks = shownAfterGoals(step);
 	const isText = blocks.every(({ type }) => type === 'html' || type === 'note' || type === 'output');
 	return isText && step.challenge && step.blocks.some(({ type }) => type === 'remember') ? blocks : [];

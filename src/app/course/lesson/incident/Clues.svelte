@@ -9,17 +9,17 @@
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useTool } from '../../../simulation/worker-client/client.ts';
-	import { deedsOf, untouchedUntil } from './account.ts';
+	import { actionRowsOf, untouchedUntil } from './account.ts';
 	import { firstErrors } from './errors.ts';
 	import { BADGE_RADIUS, isShown, marksOf, outlineOf, textBoxesIn, type Outline } from './outlines.ts';
 	import { tagsOf, type Tag } from './tags.ts';
-	import { wordsIn } from './words.ts';
+	import { incidentTexts } from './words.ts';
 
 	let { session, diagram }: { session: Session; diagram: HTMLElement } = $props();
 	const settings = useSettings();
 	/** Time to wait for the diagram's animations to finish before measuring. */
 	const SETTLES_MS = 200;
-	let t = $derived(wordsIn(settings));
+	let t = $derived(incidentTexts(settings));
 
 	let readings = $state.raw<ClueValue[] | 'failed'>();
 	untrack(async () => useTool('readClueValues', session.begun!.lesson!, await session.recording())).then(
@@ -28,7 +28,7 @@
 	);
 	let earlier = $derived.by(() => {
 		const lesson = session.begun?.lesson;
-		return lesson?.incident ? deedsOf(eventsOf(lesson), lesson) : [];
+		return lesson?.incident ? actionRowsOf(eventsOf(lesson), lesson) : [];
 	});
 	let moments = $derived(session.facts.presentLesson?.moments);
 	let errors = $derived(firstErrors(session.facts.past.events, moments?.cause ?? 0, session.arrival));

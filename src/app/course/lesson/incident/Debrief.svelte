@@ -14,18 +14,18 @@
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import { formatClock } from '../../../ui/widgets/clock.ts';
 	import Prose from '../Prose.svelte';
-	import { deedsOf, ownDeeds, problemAt, visitorsOf } from './account.ts';
+	import { actionRowsOf, learnerActionRows, problemAt, visitorsOf } from './account.ts';
 	import { tryAnother } from './acts.ts';
 	import Deeds from './Deeds.svelte';
 	import Diagnosis from './Diagnosis.svelte';
 	import { fixTestOf } from './fix-test.svelte.ts';
 	import Remarks from './Remarks.svelte';
-	import { wordsIn } from './words.ts';
+	import { incidentTexts } from './words.ts';
 
 	let { session }: { session: Session } = $props();
 	const app = useApp();
 	const { settings, lessonNav, workspace } = app;
-	let t = $derived(wordsIn(settings));
+	let t = $derived(incidentTexts(settings));
 	let lesson = $derived(lessonNav.lesson!);
 	let cause = $derived(lesson.incident!.causes[0]!);
 	let named = $derived(lesson.incident!.diagnoses?.[Number(session.notes.diagnosis[lesson.steps[0]!.id])]);
@@ -43,12 +43,12 @@
 		if (openedAt < Infinity) void untrack(() => session.recording()).then((recording) => (inputs = recording.inputs));
 	});
 	// The learner's commands and edits up to the time when the debrief opened.
-	let own = $derived(ownDeeds(session.facts.present.cluster, inputs, session.arrival, openedAt));
+	let own = $derived(learnerActionRows(session.facts.present.cluster, inputs, session.arrival, openedAt));
 	let visitors = $derived.by(() => {
 		void [session.facts.version, session.facts.traffic];
 		return visitorsOf(session.facts.present.cluster);
 	});
-	let route = $derived(deedsOf(solutionOf(lesson.steps[0]!), lesson));
+	let route = $derived(actionRowsOf(solutionOf(lesson.steps[0]!), lesson));
 	let taught = $derived(lessons.find(({ id }) => id === cause.lesson.split('/')[0]));
 
 	function rewind(to: number): void {
@@ -68,10 +68,10 @@
 	 * True if the debrief was hidden earlier. It only takes focus when it's revealed, not when a finished incident is
 	 * reopened.
 	 */
-	let wasVeiled = false;
-	$effect(() => void (wasVeiled ||= session.phase === 'live' && session.isCauseHidden));
+	let wasHidden = false;
+	$effect(() => void (wasHidden ||= session.phase === 'live' && session.isCauseHidden));
 	function appear(heading: HTMLElement): void {
-		if (wasVeiled) heading.focus({ preventScroll: true });
+		if (wasHidden) heading.focus({ preventScroll: true });
 		requestAnimationFrame(() => {
 			const scroller = heading.closest('.scroll');
 			scroller?.scrollBy(0, heading.getBoundingClientRect().top - scroller.getBoundingClientRect().top - 16);
@@ -104,10 +104,10 @@
 			<Deeds deeds={[{ machine: '', line: mistake.text }]} />
 		{:else if mistake}
 			<p>{t.mistake}</p>
-			<Deeds deeds={deedsOf([mistake], lesson)} />
+			<Deeds deeds={actionRowsOf([mistake], lesson)} />
 		{/if}
 		<p>{(mistake ? t.trigger : t.cause)(formatClock(causeAt))}</p>
-		<Deeds deeds={deedsOf(cause.history.slice(cause.turn), lesson)} />
+		<Deeds deeds={actionRowsOf(cause.history.slice(cause.turn), lesson)} />
 		<p class="rewinds">
 			<button class="button small" onclick={() => rewind(causeAt)}><Icon name="step-back" size={14} />{t.rewind}</button
 			>

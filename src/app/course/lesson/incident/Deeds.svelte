@@ -1,12 +1,12 @@
 <!-- @component A list of commands, faults and file edits. -->
 <script lang="ts">
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
-	import type { Deed } from './account.ts';
-	import { wordsIn } from './words.ts';
+	import type { ActionRow } from './account.ts';
+	import { incidentTexts } from './words.ts';
 
-	let { deeds }: { deeds: readonly Deed[] } = $props();
+	let { deeds }: { deeds: readonly ActionRow[] } = $props();
 	const settings = useSettings();
-	let t = $derived(wordsIn(settings));
+	let t = $derived(incidentTexts(settings));
 </script>
 
 <ol>

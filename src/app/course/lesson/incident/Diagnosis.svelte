@@ -9,11 +9,11 @@
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import Options from '../quiz/Options.svelte';
 	import { bringIntoView } from '../scrolling.ts';
-	import { wordsIn } from './words.ts';
+	import { incidentTexts } from './words.ts';
 
 	let { session, lesson }: { session: Session; lesson: Lesson } = $props();
 	const settings = useSettings();
-	let t = $derived(wordsIn(settings).diagnosis);
+	let t = $derived(incidentTexts(settings).diagnosis);
 	let choices = $derived(lesson.incident!.diagnoses ?? []);
 
 	function pick(index: number): void {

@@ -5,7 +5,7 @@
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import { fixTestOf } from './fix-test.svelte.ts';
-	import { wordsIn } from './words.ts';
+	import { incidentTexts } from './words.ts';
 
 	let { session, isRepeat = false }: { session: Session; isRepeat?: boolean } = $props();
 	const settings = useSettings();
@@ -17,7 +17,7 @@
 	class="button {isRepeat ? 'ghost' : 'fixed'}"
 	class:primary={!isBusy && !isRepeat}
 	aria-disabled={isBusy}
-	onclick={() => void test.run()}>{wordsIn(settings)[isRepeat ? 'testAgain' : 'fixed']}</button
+	onclick={() => void test.run()}>{incidentTexts(settings)[isRepeat ? 'testAgain' : 'fixed']}</button
 >
 
 <style>

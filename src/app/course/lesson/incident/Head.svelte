@@ -1,10 +1,10 @@
 <!-- @component Shows an incident's difficulty and variant number above its title. -->
 <script lang="ts">
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
-	import { wordsIn } from './words.ts';
+	import { incidentTexts } from './words.ts';
 
 	const { settings, lessonNav } = useApp();
-	let t = $derived(wordsIn(settings));
+	let t = $derived(incidentTexts(settings));
 </script>
 
 {#if lessonNav.lesson?.incident}

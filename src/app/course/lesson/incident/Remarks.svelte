@@ -12,7 +12,7 @@
 	import { useTool } from '../../../simulation/worker-client/client.ts';
 	import Prose from '../Prose.svelte';
 	import { bringIntoView } from '../scrolling.ts';
-	import { wordsIn } from './words.ts';
+	import { incidentTexts } from './words.ts';
 
 	interface Props {
 		session: Session;
@@ -23,7 +23,7 @@
 
 	let { session, lesson, isNews }: Props = $props();
 	const settings = useSettings();
-	let t = $derived(wordsIn(settings));
+	let t = $derived(incidentTexts(settings));
 	const found = untrack(async () => useTool('findRisks', session.begun!.lesson!, await session.recording()));
 
 	function appear(box: HTMLElement): void {

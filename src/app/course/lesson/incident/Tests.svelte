@@ -9,12 +9,12 @@
 	import TestActivity from '../testing/TestActivity.svelte';
 	import { fixTestOf } from './fix-test.svelte.ts';
 	import { isRecovering } from './recovering.ts';
-	import { wordsIn } from './words.ts';
+	import { incidentTexts } from './words.ts';
 
 	let { session }: { session: Session } = $props();
 	const { settings, lessonNav } = useApp();
 	const { guide } = lessonNav;
-	let t = $derived(wordsIn(settings));
+	let t = $derived(incidentTexts(settings));
 	let checks = $derived(checksOf(guide.step));
 	let test = $derived(fixTestOf(session));
 	let failure = $derived(test.failure);

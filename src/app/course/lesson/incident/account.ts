@@ -9,7 +9,7 @@ import { isFileInput } from '../../../../core/world/file-inputs.ts';
 import type { Input } from '../../../../core/world/recording.ts';
 
 /** A command, a fault, or an edit of a file. */
-export interface Deed {
+export interface ActionRow {
 	/** The machine's name, or '' for a fault or a wait. */
 	machine: string;
 	line?: string;
@@ -20,8 +20,8 @@ export interface Deed {
 }
 
 /** Converts a lesson's scripted actions into the commands and edits that a learner would enter. */
-export function deedsOf(actions: readonly Action[], { cluster }: Lesson): Deed[] {
-	return typable(actions, cluster.machines[0]!.name).flatMap((action, i): Deed[] => {
+export function actionRowsOf(actions: readonly Action[], { cluster }: Lesson): ActionRow[] {
+	return typable(actions, cluster.machines[0]!.name).flatMap((action, i): ActionRow[] => {
 		if (action.type === 'command') return [{ machine: action.node, line: action.text }];
 		if (action.type === 'fault') return [{ machine: '', line: `fault ${action.text}` }];
 		if (action.type === 'wait')
@@ -35,19 +35,24 @@ export function deedsOf(actions: readonly Action[], { cluster }: Lesson): Deed[]
  * Returns the learner's commands, faults and edits between two virtual times. Consecutive saves of the same file count
  * as one edit.
  */
-export function ownDeeds({ commands }: ClusterView, inputs: readonly Input[], from: number, to: number): Deed[] {
-	const others = inputs.slice(learnerStartIndex(inputs)).flatMap((input): (Deed & { t: number })[] => {
+export function learnerActionRows(
+	{ commands }: ClusterView,
+	inputs: readonly Input[],
+	from: number,
+	to: number
+): ActionRow[] {
+	const others = inputs.slice(learnerStartIndex(inputs)).flatMap((input): (ActionRow & { t: number })[] => {
 		if (isFileInput(input)) return [{ t: input.t, machine: input.machine, file: shortPath(input.path) }];
 		return input.type === 'fault' ? [{ t: input.t, machine: '', line: `fault ${input.text}` }] : [];
 	});
 	const typed = commands
 		.filter(({ at }) => at > from)
 		.map(({ at, machine, line, code }) => ({ t: at, machine, line, code }));
-	const all: Deed[] = [...others, ...typed].filter(({ t }) => t <= to).sort((a, b) => a.t - b.t);
+	const all: ActionRow[] = [...others, ...typed].filter(({ t }) => t <= to).sort((a, b) => a.t - b.t);
 	return all.filter(({ file, machine }, i) => !file || file !== all[i - 1]?.file || machine !== all[i - 1]?.machine);
 }
 
-export interface Suffered {
+export interface SiteImpact {
 	site: string;
 	failed: number;
 	total: number;
@@ -55,7 +60,7 @@ export interface Suffered {
 }
 
 /** Returns the total and failed requests of each site's simulated visitors. */
-export function visitorsOf({ visitors }: ClusterView): Suffered[] {
+export function visitorsOf({ visitors }: ClusterView): SiteImpact[] {
 	return [...visitors.values()].map((one) => ({
 		site: one.site,
 		...visitCounts([one]),

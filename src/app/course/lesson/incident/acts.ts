@@ -1,11 +1,11 @@
 import { seedOfOtherCause } from '../../../../core/lesson/incident/variant.ts';
 import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
-import { anySeed, openedSeeds } from '../../catalog/incidents.ts';
+import { randomSeed, openedSeeds } from '../../catalog/incidents.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 import type { AppState } from '../../../page/state/app-state.svelte.ts';
 import { RECORDINGS } from '../../../work/saving/lazy.ts';
 import { askCause } from './ask-cause.ts';
-import { wordsIn } from './words.ts';
+import { incidentTexts } from './words.ts';
 
 /** Opens the debrief without a fix. This counts as viewing the solution, because the debrief contains it. */
 export async function giveUp({ lessonNav, saving, lessons }: AppState, session: Session): Promise<void> {
@@ -26,9 +26,9 @@ export async function tryAnother({ lessonNav, saving, lessons, notices, router, 
 	const stored = saving.worlds
 		.of(lesson.id)
 		.flatMap(({ id }) => RECORDINGS.loaded?.loadSavedRecording(saving.worlds, id)?.seed ?? []);
-	const seed = seedOfOtherCause(lesson, anySeed(), [...stored.reverse(), ...openedSeeds(lesson.id), lesson.seed]);
+	const seed = seedOfOtherCause(lesson, randomSeed(), [...stored.reverse(), ...openedSeeds(lesson.id), lesson.seed]);
 	await router.follow({ page: 'lesson', lesson: lesson.id, step: String(seed) });
 	if (!left || !saving.worlds.get(left.id)) return;
-	const { back, ...words } = wordsIn(settings).left;
+	const { back, ...words } = incidentTexts(settings).left;
 	notices.note = { tone: 'plain', ...words, action: { text: back, run: () => lessons.switchTo(left.id) } };
 }

@@ -11,7 +11,7 @@ export interface ReportedError {
 	text: string;
 }
 
-const MOST = 2;
+const MAX_ERRORS = 2;
 
 function errorIn(event: SeenEvent): ReportedError | undefined {
 	const { t } = event;
@@ -31,6 +31,6 @@ export function firstErrors(events: readonly SeenEvent[], from: number, to: numb
 		({ task }) => task.replace(/\.\d+$/, '')
 	);
 	return [...byService.values()]
-		.slice(0, MOST)
+		.slice(0, MAX_ERRORS)
 		.map((all) => all.find(({ task, machine }) => !task || machine === all.at(-1)!.machine)!);
 }

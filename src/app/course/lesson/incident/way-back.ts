@@ -6,7 +6,7 @@ import { lessons } from '../../catalog/site-index.ts';
  * the incident return to their furthest lesson, because the next incident may need later material.
  * @param at the incident's index in the course
  */
-export function placeOnRoute(at: number, progress: ProgressStore): number {
+export function resumeIndex(at: number, progress: ProgressStore): number {
 	const start = lessons.findIndex(({ chapter }) => chapter === lessons[at]?.chapter);
 	const furthest = lessons.findLastIndex(({ id }, i) => i < start && progress.of(id)?.done.length);
 	return furthest >= 0 && furthest + 1 < start ? furthest : at;

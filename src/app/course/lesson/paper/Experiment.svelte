@@ -2,10 +2,10 @@
 <script lang="ts">
 	import type { BlockOf } from '../../../../core/lesson/lesson-types.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
-	import { EXPERIMENT_WORDS } from '../experiment-words.ts';
+	import { EXPERIMENT_TEXTS } from '../experiment-words.ts';
 
 	let { block }: { block: BlockOf<'experiment'> } = $props();
 	const settings = useSettings();
 </script>
 
-<p>{EXPERIMENT_WORDS[settings.language].onPaper(block.caption)}</p>
+<p>{EXPERIMENT_TEXTS[settings.language].onPaper(block.caption)}</p>

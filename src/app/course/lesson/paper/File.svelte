@@ -7,7 +7,7 @@
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import FileLines from '../blocks/FileLines.svelte';
 	import { linesOfChange, linesOfPart } from '../blocks/shown-lines.ts';
-	import { FILE_WORDS } from '../file-words.ts';
+	import { FILE_TEXTS } from '../file-words.ts';
 
 	let { block }: { block: BlockOf<'file' | 'change'> } = $props();
 	const { settings, lessonNav } = useApp();
@@ -34,7 +34,7 @@
 <div class="file">
 	<p>
 		<strong>{shortPath(place.path)}</strong>
-		{place.machine}{#if block.type === 'change' && block.change.isNew}, {FILE_WORDS[settings.language].newFile}{/if}
+		{place.machine}{#if block.type === 'change' && block.change.isNew}, {FILE_TEXTS[settings.language].newFile}{/if}
 	</p>
 	<FileLines {lines} />
 </div>

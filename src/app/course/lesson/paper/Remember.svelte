@@ -2,13 +2,13 @@
 <script lang="ts">
 	import type { BlockOf } from '../../../../core/lesson/lesson-types.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
-	import { PRACTICE_WORDS } from '../../catalog/practice-words.ts';
+	import { PRACTICE_TEXTS } from '../../catalog/practice-words.ts';
 
 	let { block }: { block: BlockOf<'remember'> } = $props();
 	const settings = useSettings();
 </script>
 
 <div class="prose">
-	<p><strong>{PRACTICE_WORDS[settings.language].remember}</strong></p>
+	<p><strong>{PRACTICE_TEXTS[settings.language].remember}</strong></p>
 	{@html block.html}
 </div>

@@ -12,7 +12,7 @@ import Simulation from './Simulation.svelte';
 import Text from './Text.svelte';
 
 /** The props passed to every block's print component. */
-interface PaperProps<Type extends Block['type']> {
+interface PrintProps<Type extends Block['type']> {
 	session: Session;
 	step: Step;
 	block: BlockOf<Type>;
@@ -21,7 +21,7 @@ interface PaperProps<Type extends Block['type']> {
 }
 
 /** The print component for each block type, or undefined if the type isn't printed inline. */
-const PAPERS: { readonly [Type in Block['type']]: Component<PaperProps<Type>> | undefined } = {
+const PRINT_COMPONENTS: { readonly [Type in Block['type']]: Component<PrintProps<Type>> | undefined } = {
 	html: Text,
 	command: Command,
 	output: Text,
@@ -42,6 +42,6 @@ const PAPERS: { readonly [Type in Block['type']]: Component<PaperProps<Type>> | 
 	change: File
 };
 
-export function paperOf({ type }: Block): Component<PaperProps<Block['type']>> | undefined {
-	return PAPERS[type] as Component<PaperProps<Block['type']>> | undefined;
+export function printComponentOf({ type }: Block): Component<PrintProps<Block['type']>> | undefined {
+	return PRINT_COMPONENTS[type] as Component<PrintProps<Block['type']>> | undefined;
 }

@@ -5,12 +5,12 @@
 <script lang="ts">
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { TESTING_WORDS } from './words.ts';
+	import { TESTING_TEXTS } from './words.ts';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
 	let text = $derived.by(() => {
-		const words = TESTING_WORDS[settings.language].now?.testing.activities;
+		const words = TESTING_TEXTS[settings.language].now?.testing.activities;
 		const activity = session.playback.status.testing;
 		return activity && words?.[activity.kind](new Intl.ListFormat(settings.language).format(activity.machines));
 	});

@@ -9,12 +9,12 @@
 	import { reasonFor } from '../reason.ts';
 	import { stepTestOf } from '../../autoplay/step-test.svelte.ts';
 	import TestActivity from './TestActivity.svelte';
-	import { TESTING_WORDS } from './words.ts';
+	import { TESTING_TEXTS } from './words.ts';
 
 	let { session, isFolded }: { session: Session; isFolded: boolean } = $props();
 	const { settings, lessonNav, workspace } = useApp();
 	const { guide } = lessonNav;
-	let t = $derived(TESTING_WORDS[settings.language].now?.testing);
+	let t = $derived(TESTING_TEXTS[settings.language].now?.testing);
 	let test = $derived(stepTestOf(session));
 	let checks = $derived(checksOf(guide.step));
 	let tested = $derived(checks.filter((check) => check.test));
@@ -24,12 +24,12 @@
 	let element: HTMLElement;
 
 	/** Maximum number of characters to show from the end of each command's output. */
-	const OUTPUT = 400;
+	const MAX_OUTPUT_LENGTH = 400;
 	let transcript = $derived(
 		(failure?.played ?? [])
 			.flatMap(({ action, result }) => [
 				formatAction(action),
-				(result.stdout + result.stderr).trim().slice(-OUTPUT) || []
+				(result.stdout + result.stderr).trim().slice(-MAX_OUTPUT_LENGTH) || []
 			])
 			.flat()
 			.join('\n')

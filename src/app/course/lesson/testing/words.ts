@@ -2,7 +2,7 @@ import type { TestingTexts } from '../../../../languages/en/testing.ts';
 import { byLanguage } from '../../../../core/locale/languages.ts';
 import { Lazy } from '../../../ui/loading/lazy.svelte.ts';
 
-export const TESTING_WORDS = byLanguage(
+export const TESTING_TEXTS = byLanguage(
 	(language) =>
 		new Lazy(() => import(`../../../../languages/${language}/testing.ts`) as Promise<{ testing: TestingTexts }>)
 );

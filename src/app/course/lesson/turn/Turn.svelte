@@ -10,14 +10,14 @@
 	import type { BlockProps } from '../blocks.ts';
 	import { watchChange } from '../blocks/watch-change.svelte.ts';
 	import Prose from '../Prose.svelte';
-	import { wordsOf } from '../voice.svelte.ts';
-	import { TURN_WORDS } from './words.ts';
+	import { textContentOf } from '../voice.svelte.ts';
+	import { TURN_TEXTS } from './words.ts';
 
 	let { session, step, block, id, placedBlock }: BlockProps<'turn'> = $props();
 	const app = useApp();
 	const { settings, lessonNav } = app;
 	const { guide } = lessonNav;
-	let t = $derived(TURN_WORDS[settings.language]);
+	let t = $derived(TURN_TEXTS[settings.language]);
 	let isRevealed = $derived(session.notes.revealed[id] === true);
 	let first = $derived(step.blocks.indexOf(block) + 1);
 	let cards = $derived(step.blocks.slice(first, first + block.cards));
@@ -69,7 +69,7 @@
 		<span class="state" role="status">
 			{#if isDone}
 				<Icon name="check" size={13} /><span aria-hidden="true">{t.done}</span>
-				<span class="visually-hidden">{t.finished(wordsOf(block.html))}</span>
+				<span class="visually-hidden">{t.finished(textContentOf(block.html))}</span>
 			{:else if doneCommands > 0}{t.progress(doneCommands, commands.length)}{/if}
 		</span>
 	</div>

@@ -3,4 +3,4 @@ import { byLanguage } from '../../../../core/locale/languages.ts';
 
 const FILES = import.meta.glob<TurnTexts>('../../../../languages/*/turn.ts', { eager: true, import: 'turn' });
 
-export const TURN_WORDS = byLanguage((language) => FILES[`../../../../languages/${language}/turn.ts`]!);
+export const TURN_TEXTS = byLanguage((language) => FILES[`../../../../languages/${language}/turn.ts`]!);
