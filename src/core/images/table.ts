@@ -19,7 +19,7 @@ import { VOTING } from './voting/image.ts';
 import { WHOAMI } from './whoami/image.ts';
 import { WORDPRESS } from './wordpress/image.ts';
 
-/** The applications that we simulate, by their folders. README.md says how to add one. */
+/** The simulated applications, keyed by folder name. README.md explains how to add one. */
 export const APPLICATIONS = {
 	haproxy: HAPROXY,
 	httpd: HTTPD,
@@ -39,13 +39,13 @@ export const APPLICATIONS = {
 	wordpress: WORDPRESS
 } satisfies Record<string, Application>;
 
-/** The images that every world's registry has from the start. */
+/** The built-in images, which are available without loading the catalog. */
 export const IMAGES: readonly ImageSource[] = [
 	...BASE_IMAGES,
 	...Object.values(APPLICATIONS).flatMap(({ images = [] }) => images)
 ];
 
-/** What an application says about an image of the catalog, if it's one of its own. */
+/** Returns the catalog entry of the application that simulates this image, or undefined if there is none. */
 export function applicationOf({ name, like = name }: ImageFacts): Application['catalog'] {
 	return Object.values(APPLICATIONS).find(({ catalog }) => catalog?.names.includes(like))?.catalog;
 }

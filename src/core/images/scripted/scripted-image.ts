@@ -10,30 +10,33 @@ import type * as Code from './scripted-programs.ts';
 const scriptedCode = new LazyModule<typeof Code>("the lesson's images");
 
 /**
- * An image as a lesson's table describes it (docs/lessons/images.md): what it answers, says and does, without code. Plain
- * data, so that it travels in recordings. Texts may hold `{container}`, `{version}`, `{path}` and the names of its settings,
- * files and calls. The image's ID is made from this data, so a new field must be missing where the author hasn't used it.
+ * An image defined by a lesson's images.yaml (see docs/lessons/images.md). It's plain data, so that it can be stored in
+ * recordings. Its texts can use the placeholders `{container}`, `{version}` and `{path}`, and the names of its
+ * settings, files and calls.
+ * The image ID is a hash of this object, so any new field must be omitted unless the lesson sets it.
  */
 export interface ScriptedImage {
-	/** As it is pulled: 'example/web', 'registry.example.com/team/web' */
+	/** The repository name, such as 'example/web' or 'registry.example.com/team/web'. */
 	name: string;
-	/** All mean the same content; two versions of an image are two entries. */
+	/** The tags that point to this image. A different version of the image needs its own entry. */
 	tags: string[];
-	/** Megabytes, unpacked. */
+	/** The unpacked size in MB. */
 	sizeMb: number;
-	/** 0: it listens nowhere. */
+	/** The port to listen on, or 0 if the program doesn't listen. */
 	port: number;
-	/** From the start of the program until it listens. */
+	/** How long the program takes to start listening, in ms. */
 	startsMs: number;
-	/** Lines on standard output at the start; the last one of a server that takes its time, once it listens. */
+	/**
+	 * Lines printed to stdout at startup. If a server has a startup delay, the last line is printed once it's listening.
+	 */
 	log: string[];
-	/** Path → what is answered; '*' for any other path. */
+	/** HTTP responses by path. The key '*' matches any other path. */
 	replies: Record<string, ScriptedReply>;
-	/** A line on standard output after each request, '' for none. */
+	/** The access log line printed after each request, or '' to disable access logging. */
 	access: string;
-	/** Names that must resolve when the program starts; else it says `says` on standard error and ends with `code`. */
+	/** Host names that must resolve at startup. Otherwise, the program prints `says` to stderr and exits with `code`. */
 	needs?: { names: string[]; says: string; code: number };
-	/** Ends by itself after this long. */
+	/** If set, the program prints `says` and exits with `code` after `afterMs`. */
 	ends?: { afterMs: number; says: string; code: number };
 	/** Exit code on SIGTERM. */
 	stops: number;
@@ -42,7 +45,7 @@ export interface ScriptedImage {
 	files?: ScriptedFile[];
 	calls?: ScriptedCall[];
 	memory?: { startMb: number; minuteMb: number; requestMb: number };
-	/** Without it, SIGTERM and SIGINT end it at once. */
+	/** Graceful shutdown settings. If omitted, the program exits immediately on SIGTERM or SIGINT. */
 	stopping?: { signals: SignalName[]; takesMs: number; finishesRequests: boolean; says: string };
 }
 
@@ -53,29 +56,32 @@ export interface ScriptedReply {
 	takesMs?: number;
 }
 
-/** Something that the program reads or asks for, and whose value its texts can use as `{name}`. */
+/**
+ * A value that the program reads from the environment, a file or the network. Its texts can refer to the value as
+ * `{name}`.
+ */
 export interface ScriptedInput {
 	name: string;
-	/** The value if there's none. Without a default, it's required. */
+	/** The value to use if the input is unavailable. An input without a default is required. */
 	default?: string;
-	/** On standard error if it's required and missing. Can hold `{name}` and `{error}`. */
+	/** The message printed to stderr if a required input is unavailable. It can contain `{name}` and `{error}`. */
 	says: string;
-	/** The exit code if that happens at the start. */
+	/** The exit code if a required input is unavailable at startup. */
 	code: number;
 }
 
-/** An environment variable. */
+/** An input read from an environment variable. */
 export interface ScriptedSetting extends ScriptedInput {
-	/** NAME_FILE can name a file with the value. */
+	/** True if the value can also be read from the file named by NAME_FILE. */
 	hasFileForm: boolean;
 }
 
-/** An input that's either got once at the start, or again for each request. */
+/** An input that is read either once at startup or on every request. */
 export interface RepeatableInput extends ScriptedInput {
 	when: 'start' | 'request';
-	/** Only for requests with these keys of `replies`. */
+	/** If set, the input is only read for these request paths, which are keys of `replies`. */
 	paths?: string[];
-	/** The reply if it's required and missing. */
+	/** The response to send if a required input is unavailable. */
 	fails: ScriptedReply;
 }
 
@@ -84,17 +90,19 @@ export interface ScriptedFile extends RepeatableInput {
 }
 
 export interface ScriptedCall extends RepeatableInput {
-	/** 'http://api:8080/prices', or 'db:5432' for a connection without a request. */
+	/**
+	 * The URL to request, such as 'http://api:8080/prices'. A bare address such as 'db:5432' only tests the connection.
+	 */
 	to: string;
 	timeoutMs: number;
-	/** 0: it never gives up. */
+	/** The maximum number of attempts, or 0 to retry forever. */
 	tries: number;
 	everyMs: number;
 }
 
 const PROGRAM = 'app';
 
-/** The image for the registry. */
+/** Builds a pullable image from a lesson's image definition. */
 export function scriptedImage(image: ScriptedImage, createdMs: number): ImageSource {
 	const unpacked = Math.round(image.sizeMb * 1_000_000);
 	const program = lateProgram(
@@ -117,12 +125,12 @@ export function scriptedImage(image: ScriptedImage, createdMs: number): ImageSou
 		},
 		programs: { [PROGRAM]: program },
 		userland: 'busybox',
-		// What a health check is written with.
+		// Include curl, so that health checks can use it.
 		also: ['curl']
 	};
 }
 
-/** All such images, and so all versions of one, are built on the same base. */
+/** The base layer shared by all lesson-defined images. */
 const BASE: ImageLayer = { compressed: 3_600_000, unpacked: 8_300_000, createdBy: 'ADD rootfs.tar / # buildkit' };
 
 function layersOf(unpacked: number): ImageLayer[] {

@@ -10,10 +10,10 @@ import { fill, gather, type Values } from './inputs.ts';
 
 const MB = 1024 * 1024;
 const MINUTE_MS = 60_000;
-/** Memory grows by a megabyte at a time, but not more often than this. */
+/** The minimum interval between increases in a program's simulated memory use. */
 const GROWTH_MS = 1000;
 
-/** The program of an image from images.yaml. */
+/** Runs the program of an image defined in images.yaml. */
 export function runScripted(image: ScriptedImage, world: ContainerWorld): Process<number> {
 	return new ScriptedProgram(image, world).run();
 }
@@ -54,7 +54,7 @@ class ScriptedProgram {
 		return image.stops;
 	}
 
-	/** @returns the exit code if it can't start */
+	/** Reads the startup inputs and starts listening. Returns an exit code on failure, or undefined on success. */
 	private *start(): Process<number | undefined> {
 		const { image, world, values } = this;
 		yield* this.takeMemory();
@@ -79,7 +79,7 @@ class ScriptedProgram {
 		return undefined;
 	}
 
-	/** More signals don't hurry it. */
+	/** Shuts down gracefully. Further signals don't shorten the shutdown. */
 	private *stop({ says, takesMs, finishesRequests }: NonNullable<ScriptedImage['stopping']>): Process<void> {
 		const { sim } = this.world.machine;
 		if (says !== '') yield* this.say([says]);
@@ -116,7 +116,7 @@ class ScriptedProgram {
 
 	private serve(connection: Connection): Process<number> {
 		const { access } = this.image;
-		/** Of the request that's being answered. */
+		/** The placeholder values for the current request. */
 		let values = new Map(this.values);
 		return this.requests.serve(
 			connection,
@@ -143,7 +143,10 @@ class ScriptedProgram {
 		return this.response(reply.status, reply.type, this.bodyOf(reply, values));
 	}
 
-	/** In a page, settings stay text. Files and the answers of calls can be parts of the page. */
+	/**
+	 * Fills in a response body. In HTML, settings and errors are escaped, while file contents and call responses are
+	 * inserted as markup.
+	 */
 	private bodyOf({ type, body }: ScriptedReply, values: Values): string {
 		if (!type.includes('html')) return fill(body, values);
 		const shown = new Map(values);

@@ -12,7 +12,10 @@ import type { Item, Routing } from './routing.ts';
 const KINDS = ['routers', 'services', 'middlewares'] as const;
 type Kind = (typeof KINDS)[number];
 
-/** Traefik's own services. @throws TraefikError */
+/**
+ * Returns the handler of a built-in service, such as api@internal.
+ * @throws TraefikError if the service is unknown or disabled
+ */
 export function internalHandler(name: string, routing: Routing): Handler {
 	const { traefik } = routing;
 	const short = name.replace('@internal', '');

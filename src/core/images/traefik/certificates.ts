@@ -7,7 +7,7 @@ import { read } from './static-configuration.ts';
 
 const YEAR_MS = 365 * 86_400_000;
 
-/** The certificates that Traefik can show. */
+/** Traefik's TLS certificate store. */
 export class Certificates {
 	private readonly own: Certificate[];
 	private readonly usual: Certificate;
@@ -22,7 +22,10 @@ export class Certificates {
 		this.usual = (chosen && this.load(chosen)) ?? this.generate();
 	}
 
-	/** Traefik also looks at the common name, which Go's clients don't. */
+	/**
+	 * Selects the certificate for an SNI name, falling back to the default. Unlike Go's TLS clients, Traefik also matches
+	 * the common name.
+	 */
 	choose(serverName: string): Certificate {
 		const namesOf = (certificate: Certificate): Certificate => ({
 			...certificate,
@@ -37,7 +40,7 @@ export class Certificates {
 	}
 
 	private load({ certFile = '', keyFile = '' }: KeyPair): Certificate | undefined {
-		// What isn't the name of a file is taken for its content.
+		// Like Traefik, treat a value that isn't a readable file as inline PEM content.
 		const textOf = (name: string): string => {
 			const text = attempt(() => read(this.traefik.world, name));
 			return text instanceof TraefikError ? name : text;

@@ -1,6 +1,6 @@
 import { LimitError } from '../../sim/limits/limits.ts';
 
-/** The settings that we follow, as decode.ts returns them. Durations are in milliseconds. */
+/** Types for the simulated Traefik settings, as decoded by decode.ts. Durations are in milliseconds. */
 
 type ByName<T> = Record<string, T>;
 
@@ -34,7 +34,7 @@ export interface AcmeSettings {
 	dnsChallenge?: object;
 }
 
-/** The names of one certificate. */
+/** The domain names covered by one certificate. */
 export interface Domain {
 	main?: string;
 	sans?: string[];
@@ -106,7 +106,9 @@ export interface Service {
 
 export interface LoadBalancer {
 	sticky?: { cookie?: Cookie };
-	/** Labels give the scheme and the port, and the provider makes the URL. */
+	/**
+	 * The backend servers. With labels, the provider builds each `url` from `scheme`, `port` and the container's address.
+	 */
 	servers?: { url?: string; weight?: number; scheme?: string; port?: string }[];
 	strategy?: string;
 	healthCheck?: HealthCheck;
@@ -172,29 +174,29 @@ export interface Headers {
 	permissionsPolicy?: string;
 }
 
-/** A mistake in what Traefik was given, in its words. */
+/** A configuration or provider error. The message matches Traefik's. */
 export class TraefikError extends Error {
 	override name = 'TraefikError';
 }
 
-/** A table whose keys people choose. */
+/** Creates an object without a prototype, so that user-chosen keys such as `constructor` are safe. */
 export function byName<T>(): ByName<T> {
 	return Object.create(null) as ByName<T>;
 }
 
-/** @returns what `run` returns, or the TraefikError that it throws */
+/** Calls `run` and returns its result. A TraefikError is returned instead of thrown. */
 export function attempt<T>(run: () => T): T | TraefikError {
 	try {
 		return run();
 	} catch (error) {
 		if (error instanceof TraefikError) return error;
-		// One oversized rule or file mustn't end a provider.
+		// Also return limit errors, so that one oversized rule or file doesn't stop the whole provider.
 		if (error instanceof LimitError) return new TraefikError(error.message);
 		throw error;
 	}
 }
 
-/** 'web@swarm' → 'swarm' */
+/** Returns the provider part of a qualified name, such as 'swarm' for 'web@swarm'. */
 export function providerOf(name: string): string {
 	return name.slice(name.lastIndexOf('@') + 1);
 }

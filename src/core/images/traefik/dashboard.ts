@@ -5,7 +5,7 @@ import type { Item, Routing } from './routing.ts';
 const STYLE = `body{font-family:system-ui,sans-serif;margin:1.5em}table{border-collapse:collapse}
 th,td{padding:.3em .8em;border-bottom:1px solid #ccc;text-align:left;vertical-align:top}`;
 
-/** Shows what the real dashboard shows, on one page of our own. */
+/** Renders a simplified, single-page version of Traefik's dashboard. */
 export function dashboardPage({ routers, services, middlewares, balancers, traefik }: Routing): HttpResponse {
 	const state = ({ errors }: Item<unknown>): string => errors.join('; ') || 'enabled';
 	const serversOf = (name: string): string[] =>

@@ -14,11 +14,11 @@ const isTree = (value: unknown): value is Tree => typeof value === 'object' && v
 
 const textOf = (value: unknown): string => (typeof value === 'object' ? '' : String(value ?? ''));
 
-/** Flags, variables and labels as the tree that a file would have. Upper and lower case are the same. */
+/** Converts dotted keys from flags, environment variables or labels into a nested object. Keys are case-insensitive. */
 export function treeOf(pairs: Iterable<readonly [path: string, value: string]>): Tree {
 	const root = byName<unknown>();
 	for (const [path, value] of pairs) {
-		// The schema isn't as deep as this.
+		// Limit the depth to 16, which is more than any valid setting needs.
 		const names = path.replace(/\[(\d+)\]/g, '.$1').split('.', 16);
 		let tree = root;
 		names.forEach((written, i) => {
@@ -30,7 +30,10 @@ export function treeOf(pairs: Iterable<readonly [path: string, value: string]>):
 	return root;
 }
 
-/** A YAML or TOML file, without what's unknown at its top. @throws TraefikError */
+/**
+ * Parses a YAML or TOML file, and drops unknown top-level keys.
+ * @throws TraefikError
+ */
 export function treeOfFile(path: string, text: string, schema: readonly Field[]): Tree {
 	if (!/\.(ya?ml|toml|json)$/i.test(path)) throw new TraefikError(`unsupported file extension: ${path}`);
 	spend(text.length / 8);
@@ -52,22 +55,31 @@ export function fieldNamed(fields: readonly Field[], name: string): Field | unde
 	return fields.find((field) => field.name.toLowerCase() === name.toLowerCase());
 }
 
-/** Checks a tree against a schema, and gives it the schema's names, order and types. Source: traefik/paerser. */
+/**
+ * Validates raw configuration against a schema, and normalises its field names, order and types. Source:
+ * traefik/paerser.
+ */
 export class Decoder {
-	/** Aliases in YAML can stand for far more than the file holds. */
+	/**
+	 * The estimated size of the decoded data, in bytes. It's limited, because YAML aliases can expand a small file
+	 * enormously.
+	 */
 	private size = 0;
 
-	/** @param goPackage of the types in error messages */
+	/** @param goPackage the Go package name to show in error messages */
 	constructor(
 		private readonly notes: Notes,
 		private readonly goPackage: 'static' | 'dynamic'
 	) {}
 
-	/** @throws TraefikError */
+	/**
+	 * Decodes `tree` according to the schema `fields`.
+	 * @throws TraefikError
+	 */
 	decode<T>(tree: Tree, fields: readonly Field[], path = ''): T {
 		const given = new Map<Field, unknown>();
 		for (const [name, value] of Object.entries(tree)) {
-			// Labels describe one server, and files have a list.
+			// Accept `server` as well as `servers`, because labels use the singular and files use a list.
 			const field =
 				fieldNamed(fields, name) ?? (name.toLowerCase() === 'server' ? fieldNamed(fields, 'servers') : undefined);
 			if (!field) throw new TraefikError(`field not found, node: ${name}`);
@@ -123,7 +135,7 @@ export class Decoder {
 			case 'text map':
 				return mapped(textOf);
 			case 'anything':
-				// Only its names are kept, and nothing of it is checked.
+				// Keep only the key names of unsimulated settings, and skip validation.
 				return text === 'false'
 					? undefined
 					: Object.fromEntries(Object.keys(isTree(raw) ? raw : {}).map((name) => [name.toLowerCase(), {}]));
@@ -135,7 +147,7 @@ function goTypeOf({ name }: Field): string {
 	return name === 'loadBalancer' ? 'ServersLoadBalancer' : name[0]!.toUpperCase() + name.slice(1);
 }
 
-/** A bare number counts seconds. */
+/** Parses a Go duration into milliseconds. A bare number means seconds. */
 function durationMs(text: string): number {
 	try {
 		return /^\d+$/.test(text) ? Number(text) * 1000 : parseGoDuration(text) / 1e6;

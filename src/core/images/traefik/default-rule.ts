@@ -16,7 +16,10 @@ function ofTexts(run: (...args: string[]) => string): Func {
 	);
 }
 
-/** Traefik has all of Sprig's functions. These are the ones that rules use. */
+/**
+ * The template functions for `defaultRule`. Traefik supports all of Sprig, but only those commonly used in rules are
+ * simulated.
+ */
 const RULE_FUNCTIONS = new Map([
 	...FUNCTIONS,
 	['normalize', ofTexts((name) => normalize(name))],
@@ -29,7 +32,10 @@ const RULE_FUNCTIONS = new Map([
 	['replace', ofTexts((old, replacement, name) => name.split(old).join(replacement))]
 ]);
 
-/** The rule of a router that has none. @throws TraefikError */
+/**
+ * Renders the provider's `defaultRule` template, for a router that has no rule.
+ * @throws TraefikError
+ */
 export function defaultRule(source: string | undefined, { serviceName, name, labels }: Target): string {
 	if (source === undefined) return `Host(\`${normalize(serviceName)}\`)`;
 	const model = { Name: normalize(serviceName), ContainerName: name.replace(/^\//, ''), Labels: labels };

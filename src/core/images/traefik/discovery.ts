@@ -5,21 +5,21 @@ import type { Task } from '../../api/wire/task.ts';
 import type { Process } from '../../sim/process.ts';
 import type { DockerClient } from './docker-client.ts';
 
-/** A task, a container or a service's virtual address: something that Traefik could send requests to. */
+/** A backend that Traefik can send requests to: a task, a container or a service's virtual IP. */
 export interface Target {
 	id: string;
 	name: string;
 	serviceName: string;
 	labels: Readonly<Record<string, string>>;
-	/** Addresses by the name of their network. */
+	/** IP addresses by network name. */
 	networks: ReadonlyMap<string, string>;
-	/** Only containers tell which ports they expose. */
+	/** The lowest exposed port. Only known for containers, not for swarm tasks. */
 	lowestPort?: number;
 	isUnhealthy?: boolean;
 	isInHostNetwork?: boolean;
 }
 
-/** A service with the targets that it has with and without lbswarm. */
+/** A discovered service or container. Traefik uses `virtual` if the `lbswarm` label is set, and `targets` otherwise. */
 export interface Found {
 	labels: Target['labels'];
 	virtual?: Target;
@@ -28,7 +28,11 @@ export interface Found {
 
 const withoutPrefix = (cidr: string): string => cidr.replace(/\/.*/, '');
 
-/** Only the service's labels count, and only tasks that are running. Source: pkg/provider/docker/pswarm.go. @throws TraefikError */
+/**
+ * Lists swarm services with their running tasks. Only service labels are read, not container labels. Source:
+ * pkg/provider/docker/pswarm.go.
+ * @throws TraefikError
+ */
 export function* listServices(client: DockerClient): Process<Found[]> {
 	const services = yield* client.get<Service[]>('/services');
 	const networks = yield* client.get<Network[]>('/networks');
@@ -64,7 +68,10 @@ export function* listServices(client: DockerClient): Process<Found[]> {
 	});
 }
 
-/** The running containers of one machine. Source: pkg/provider/docker/pdocker.go. @throws TraefikError */
+/**
+ * Lists the engine's running containers. Source: pkg/provider/docker/pdocker.go.
+ * @throws TraefikError
+ */
 export function* listContainers(client: DockerClient): Process<Found[]> {
 	const containers = yield* client.get<ContainerSummary[]>('/containers/json');
 	return containers.map(({ Id, Names: [name = ''], Labels, Ports, Status, HostConfig, NetworkSettings }) => {

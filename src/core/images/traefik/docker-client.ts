@@ -6,15 +6,15 @@ import { DOCKER_DNS } from '../common/proxy/names.ts';
 import { TraefikError } from './configuration.ts';
 import type { Instance } from './instance.ts';
 
-/** Traefik asked for this version of the API until it learned to negotiate. Docker 29 refuses it. */
+/** The fixed Docker API version of Traefik releases that lack version negotiation. Docker 29 rejects it. */
 const OLD_API = '1.24';
 
-/** Talks to an engine, and words its errors as Docker's Go client does. */
+/** A Docker Engine API client, with the same error messages as Docker's Go client. */
 export class DockerClient {
 	private readonly api: ApiHandler;
 	private prefix = '';
 
-	/** @throws TraefikError */
+	/** @throws TraefikError if the endpoint is invalid or unsupported */
 	constructor(
 		private readonly endpoint: string,
 		private readonly traefik: Instance
@@ -27,21 +27,30 @@ export class DockerClient {
 		else throw new TraefikError(`unable to parse docker host \`${endpoint}\``);
 	}
 
-	/** @throws TraefikError */
+	/**
+	 * Checks the connection and selects the API version.
+	 * @throws TraefikError
+	 */
 	*connect(): Process<void> {
 		if (!this.traefik.version.since('3.6.1', '2.11.31')) this.prefix = `/v${OLD_API}`;
 		const { ApiVersion } = yield* this.get<{ ApiVersion: string }>('/version');
 		this.prefix ||= `/v${ApiVersion}`;
 	}
 
-	/** @throws TraefikError */
+	/**
+	 * Sends a GET request and returns the JSON body.
+	 * @throws TraefikError
+	 */
 	*get<T>(path: string, filters?: Record<string, string[]>): Process<T> {
 		const { body } = yield* this.request(path, filters);
 		if (typeof body === 'object' && body !== null) return body as T;
 		throw new TraefikError(`swarmlab does not simulate Docker's API at ${this.endpoint}`);
 	}
 
-	/** @throws TraefikError */
+	/**
+	 * Sends a GET request.
+	 * @throws TraefikError if the engine is unreachable or returns an error status
+	 */
 	*request(path: string, filters?: Record<string, string[]>): Process<ApiResponse> {
 		const query = filters ? `?filters=${encodeURIComponent(JSON.stringify(filters))}` : '';
 		const response = yield* this.api({ method: 'GET', path: this.prefix + path + query });

@@ -7,14 +7,20 @@ import type { Instance } from './instance.ts';
 import { LabelReader } from './labels.ts';
 
 const REFRESH_MS = 15_000;
-/** The pauses after errors grow by half each time. Source: cenkalti/backoff, and pkg/job for the reset. */
+/**
+ * Retry backoff after errors. The delay grows by 50% each time. Source: cenkalti/backoff, and Traefik's pkg/job for the
+ * reset.
+ */
 const BACKOFF = { firstMs: 500, mostMs: 60_000, resetAfterMs: 30_000 };
 
-/** The Swarm provider asks a manager every 15 seconds. The Docker provider asks whenever a container has started or ended. */
+/**
+ * Traefik's Docker and Swarm providers. The Swarm provider polls a manager, every 15 seconds by default. The Docker
+ * provider refreshes on container events.
+ */
 export class DockerProvider {
 	private readonly reader: LabelReader;
 	private readonly isSwarm: boolean;
-	/** For the log, if it fails. */
+	/** The message to log if the current operation fails. */
 	private step = '';
 
 	constructor(
@@ -27,7 +33,7 @@ export class DockerProvider {
 		this.isSwarm = name === 'swarm' || settings.swarmMode === true;
 	}
 
-	/** While the engine doesn't answer, the routes stay as they were. */
+	/** Watches the engine, and retries with backoff after errors. Existing routes stay active in the meantime. */
 	*run(): Process {
 		const { log, version, world } = this.traefik;
 		const { sim, rng } = world.machine;

@@ -1,7 +1,9 @@
 import { nest } from '../../sim/limits/limits.ts';
 import { TraefikError } from './configuration.ts';
 
-/** Rules and constraints are expressions of Go: calls with strings, joined by &&, || and !. */
+/**
+ * A parsed rule or constraint. Both use Go syntax: function calls with string arguments, combined with &&, || and !.
+ */
 export type Expression =
 	{ call: string; args: string[] } | { not: Expression } | { all: Expression[] } | { any: Expression[] };
 
@@ -9,7 +11,10 @@ export type Test<T> = (subject: T) => boolean;
 
 const TOKEN = /&&|\|\||`[^`]*`?|"(?:[^"\\]|\\.)*"?|'[^']*'?|[\w.]+|\S/g;
 
-/** @throws TraefikError in the words of Go's parser */
+/**
+ * Parses a rule or constraint.
+ * @throws TraefikError with the same message as Go's parser
+ */
 export function parseExpression(text: string): Expression {
 	const tokens = [...text.matchAll(TOKEN)];
 	let at = 0;

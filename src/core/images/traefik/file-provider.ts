@@ -6,12 +6,15 @@ import type { Instance } from './instance.ts';
 import { dynamicSchema } from './schema.ts';
 import { read } from './static-configuration.ts';
 
-/** The real one is told of a change at once, and applies at most one in this time. */
+/**
+ * How often to poll the files for changes. The real Traefik uses a file watcher, but throttles updates to this
+ * interval.
+ */
 const LOOK_MS = 2000;
 
 type Settings = NonNullable<NonNullable<StaticConfiguration['providers']>['file']>;
 
-/** Reads a file or a directory, and again when something in it has changed. */
+/** Runs the file provider, which loads a configuration file or directory and reloads it when it changes. */
 export function* provideFiles(
 	settings: Settings,
 	traefik: Instance,
@@ -64,7 +67,10 @@ function pathsUnder(
 	return paths.filter((path) => /\.(ya?ml|toml)$/i.test(path) && !files.isDirectory(path));
 }
 
-/** If two files have the same name for something, the first one counts. @throws TraefikError */
+/**
+ * Decodes and merges configuration files. If several files define the same name, the first definition wins.
+ * @throws TraefikError
+ */
 function decodeAll(
 	texts: readonly (readonly [path: string, text: string])[],
 	{ world, version }: Instance,

@@ -10,7 +10,7 @@ const traefikCode = new LazyModule<typeof Code>('Traefik');
 function equip(image: ImageSource): ImageSource {
 	const plain = image.programs.traefik;
 	if (!plain) return image;
-	// Tags such as "mimolette" don't tell the version.
+	// Assume version 3 for codename tags such as "mimolette".
 	const version = /^v?(\d+(\.\d+)*)/.exec(image.content)?.[1] ?? '3';
 	const traefik: ContainerProgram = version.startsWith('1')
 		? {

@@ -4,7 +4,7 @@ import type { EntryPoint, StaticConfiguration } from './configuration.ts';
 import type { Log } from './log.ts';
 import type { Version } from './version.ts';
 
-/** What all parts of a running Traefik share. */
+/** State shared by all components of a running Traefik. */
 export interface Instance {
 	readonly world: ContainerWorld;
 	readonly version: Version;

@@ -3,7 +3,7 @@ import { byName, type DynamicConfiguration, type Middleware, type Router, type S
 import type { Instance } from './instance.ts';
 import { OWN_ENTRY_POINT, portOf } from './static-configuration.ts';
 
-/** Stands for Go's largest integer, which JavaScript can't hold. */
+/** The highest router priority. It stands in for Go's maximum int64, which a JavaScript number can't represent. */
 export const HIGHEST = Number.MAX_SAFE_INTEGER;
 
 export const normalize = (name: string): string =>
@@ -12,7 +12,10 @@ export const normalize = (name: string): string =>
 		.filter(Boolean)
 		.join('-');
 
-/** The routers for the API, for ping, for ACME and for the redirections of entry points. Source: pkg/provider/traefik/internal.go. */
+/**
+ * Builds the internal routers for the API, ping, ACME challenges and entry point redirects. Source:
+ * pkg/provider/traefik/internal.go.
+ */
 export function internalConfiguration({
 	configuration: { api, ping, metrics, certificatesResolvers = {} },
 	entryPoints,

@@ -19,7 +19,7 @@ import type { Fields } from './log.ts';
 import { regexFor } from './rules.ts';
 import { dynamicSchema, providerLabelSchema, type Field } from './schema.ts';
 
-/** Go goes through a small map from a random one of this many places. */
+/** The number of slots in a small Go map. Iteration starts at a random slot. */
 const GO_MAP_SLOTS = 8;
 
 interface Placement {
@@ -77,7 +77,7 @@ export class LabelReader {
 		this.traefik.log.add(level, message, { ...fields, providerName: this.providerName });
 	}
 
-	/** Labels that begin with anything else, such as those of Traefik 1, mean nothing to it. */
+	/** Decodes the labels whose prefix is in `schema`. All other labels, such as those for Traefik 1, are ignored. */
 	private decode<T>(labels: Target['labels'], schema: readonly Field[]): T {
 		const pairs = Object.keys(labels)
 			.sort()
@@ -116,7 +116,10 @@ export class LabelReader {
 		return !isUnhealthy || allowEmptyServices === true || refuse('Filtering unhealthy or starting container');
 	}
 
-	/** @throws TraefikError */
+	/**
+	 * Builds the routers, services and middlewares for one target.
+	 * @throws TraefikError
+	 */
 	private partOf(target: Target, { network = '' }: Placement, container: string): HttpConfiguration {
 		const { http, tcp, udp } = this.decode<DynamicConfiguration>(target.labels, this.schema);
 		if (!http && (tcp ?? udp)) return {};
@@ -142,7 +145,7 @@ export class LabelReader {
 		return { routers, services, middlewares };
 	}
 
-	/** @returns what's wrong */
+	/** Sets the target as the load balancer's server. Returns an error message, or undefined on success. */
 	private addServer({ loadBalancer }: Service, target: Target, network: string, fields: Fields): string | undefined {
 		if (!loadBalancer) return 'load-balancer is not defined';
 		const { scheme = 'http', port = target.lowestPort, ...server } = loadBalancer.servers?.[0] ?? {};
@@ -159,7 +162,10 @@ export class LabelReader {
 		return undefined;
 	}
 
-	/** If nothing says which network to use, it's chosen anew each time, so a service with several of them works now and then. */
+	/**
+	 * Returns the target's address on the requested network. Without a match, Traefik picks a network at random on each
+	 * refresh, so a service on several networks fails intermittently.
+	 */
 	private addressOf({ name, networks, isInHostNetwork }: Target, wanted: string, fields: Fields): string | undefined {
 		if (networks.has(wanted)) return networks.get(wanted);
 		if (isInHostNetwork) return '127.0.0.1';
@@ -178,7 +184,10 @@ export class LabelReader {
 		return address;
 	}
 
-	/** The tasks of a service add up its servers. Anything else that's defined twice has to be the same, or it's dropped. */
+	/**
+	 * Merges the configurations of all targets. A service's servers are combined. If definitions with the same name
+	 * differ in any other way, all of them are dropped.
+	 */
 	private merge<Kind extends keyof HttpConfiguration>(
 		parts: ReadonlyMap<string, HttpConfiguration>,
 		kind: Kind
@@ -218,7 +227,10 @@ export class LabelReader {
 	}
 }
 
-/** @throws TraefikError */
+/**
+ * Returns true if the labels satisfy the provider's `constraints` expression.
+ * @throws TraefikError
+ */
 function meetsConstraints(labels: Target['labels'], constraints: string): boolean {
 	const test = testOf<undefined>(parseExpression(constraints), (call, [name = '', value = '']) => {
 		if (call === 'Label') return () => (entryOf(labels, name) ?? '') === value;

@@ -21,7 +21,11 @@ const NAMES_MAX = 100;
 
 const authorities = new WeakMap<Net, Authority[]>();
 
-/** A world has one of each, which outlives all containers. @param net between the machines */
+/**
+ * Returns the certificate authority for an ACME directory URL. Authorities are shared by the whole simulation, so their
+ * rate limits outlive containers.
+ * @param net the network that connects the machines
+ */
 export function authorityAt(net: Net, directory: string): Authority | undefined {
 	if (!authorities.has(net)) {
 		net.attach(VALIDATOR.name, VALIDATOR.address, { isOutside: true });
@@ -30,7 +34,10 @@ export function authorityAt(net: Net, directory: string): Authority | undefined 
 	return authorities.get(net)!.find((authority) => authority.directory === directory);
 }
 
-/** Stands in for Let's Encrypt, or for its staging server, whose limits are higher and whose certificates nobody trusts. */
+/**
+ * Simulates Let's Encrypt's production or staging server. Staging has higher rate limits, but issues untrusted
+ * certificates.
+ */
 export class Authority {
 	readonly host: string;
 	private readonly rng: Rng;
@@ -48,7 +55,10 @@ export class Authority {
 		this.failures = new RateLimit(isStaging ? 200 : 5, 1, 'authorization-failures-per-identifier-per-account');
 	}
 
-	/** @returns the account's address. @throws Problem */
+	/**
+	 * Registers an account and returns its URL.
+	 * @throws Problem if the email address is invalid
+	 */
 	register(email: string): string {
 		if (email !== '' && !/^[^@\s]+@[^@\s]+$/.test(email))
 			throw new Problem(400, 'invalidContact', 'Error validating contact(s) :: unable to parse email address');
@@ -62,7 +72,10 @@ export class Authority {
 		return `https://${this.host}/acme/acct/${1e9 + this.rng.int(1e9)}`;
 	}
 
-	/** @throws Problem */
+	/**
+	 * Creates a certificate order, and returns one challenge per name.
+	 * @throws Problem if a name is invalid or a rate limit is exceeded
+	 */
 	order(account: string, names: readonly string[], type: Challenge['type']): Challenge[] {
 		const { duplicates, failures } = this;
 		const { wallMs } = this.net.sim;
@@ -101,7 +114,7 @@ export class Authority {
 		}
 	}
 
-	/** @returns PEM. It's dated back by an hour, for clients whose clocks are slow. */
+	/** Issues a certificate in PEM format. It's backdated by one hour to allow for clock skew. */
 	issue(names: readonly string[], publicKey: PublicKey): string {
 		const { wallMs } = this.net.sim;
 		this.duplicates.spend(setOf(names), wallMs);
@@ -119,7 +132,7 @@ export class Authority {
 			publicKey,
 			extensions: [{ oid: OID.subjectAltName, isCritical: false, value: altNames }]
 		} as const;
-		// formats/tls/tls.ts knows this key by its ID.
+		// The signing key must not change, because formats/tls.ts recognises the issuer by this key's ID.
 		const signer = { algorithm: OID.ec, bits: bytesOf(issuer) };
 		return pemOf('CERTIFICATE', encodeCertificate(this.rng, fields, signer, 'sha384'));
 	}

@@ -6,7 +6,7 @@ import type { Log } from '../log.ts';
 import { hostnameOf, type Request } from '../request.ts';
 import { CHALLENGE_PATH, type Challenge } from './validation.ts';
 
-/** The challenges that this Traefik is waiting for. They're only in its memory, so another replica can't answer them. */
+/** The pending ACME challenges of one Traefik instance. They're kept in memory, so other replicas can't answer them. */
 export class Challenges {
 	readonly open = new Set<Challenge>();
 

@@ -12,10 +12,10 @@ import type { Authority } from './authority.ts';
 import { Problem, type Challenge } from './validation.ts';
 
 const CONNECT_MS = 30_000;
-/** For the account and the order, and again for the key and the certificate. */
+/** The simulated delay of an ACME order, applied once before validation and once before the certificate is issued. */
 const ORDER_MS = 2500;
 
-/** Traefik's side of the talk with the authority, in the words of its library, lego. Its methods throw TraefikError. */
+/** Traefik's ACME client. Its methods throw TraefikError, with the messages of the lego library that Traefik uses. */
 export class AcmeClient {
 	constructor(
 		private readonly traefik: Instance,
@@ -23,7 +23,7 @@ export class AcmeClient {
 		readonly authority: Authority
 	) {}
 
-	/** The container needs a way to the internet. */
+	/** Checks that the container can reach the certificate authority over the internet. */
 	*reach(): Process<void> {
 		const { world } = this.traefik;
 		const { directory, host } = this.authority;
@@ -41,7 +41,10 @@ export class AcmeClient {
 		return this.post('new-acct', () => this.authority.register(this.settings.email ?? ''));
 	}
 
-	/** @returns both as acme.json has them */
+	/**
+	 * Orders a certificate and solves its challenges. Returns the certificate and key as base64-encoded PEM, the format
+	 * of acme.json.
+	 */
 	*obtain(
 		account: string,
 		names: readonly string[],
@@ -60,7 +63,7 @@ export class AcmeClient {
 		return { certificate: base64(this.authority.issue(names, publicKey)), key: base64(key) };
 	}
 
-	/** @returns what went wrong */
+	/** Completes one challenge. Returns an error message, or undefined on success. */
 	private *solve(account: string, challenge: Challenge): Process<string | undefined> {
 		if (challenge.name.startsWith('*')) return `[${challenge.name}] acme: could not determine solvers`;
 		const { open } = this.traefik.challenges;
@@ -83,7 +86,7 @@ export class AcmeClient {
 	}
 }
 
-/** As acme.json has it: 'P256' or '4096' */
+/** Returns the key type as written in acme.json, such as 'P256' or '4096'. */
 export function keyTypeOf({ keyType = '' }: AcmeSettings): string {
 	return /^(EC(256|384)|RSA(2048|8192))$/.test(keyType) ? keyType.replace('EC', 'P').replace('RSA', '') : '4096';
 }

@@ -1,7 +1,10 @@
 import { attempt, TraefikError, type Domain, type Router } from '../configuration.ts';
 import { parseExpression, type Expression } from '../expression.ts';
 
-/** The names of each certificate that a router needs: those in tls.domains, or else all hosts of its rule in one. */
+/**
+ * Returns the domain names of each certificate that a router needs. Without tls.domains, a single certificate covers
+ * all hosts in the router's rule.
+ */
 export function wantedBy({ tls, rule = '' }: Router): string[][] {
 	if (tls?.domains?.length) return tls.domains.map(namesOf);
 	const expression = attempt(() => parseExpression(rule));

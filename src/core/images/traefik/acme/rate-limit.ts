@@ -2,18 +2,24 @@ import { Problem } from './validation.ts';
 
 const HOUR_MS = 3_600_000;
 
-/** A bucket of tokens for each key, which fills up evenly: with 5 in 168 hours, there's a new one every 34 hours. */
+/**
+ * A token bucket rate limiter, with one bucket per key. For example, a limit of 5 per 168 hours refills one token about
+ * every 34 hours.
+ */
 export class RateLimit {
 	private readonly fullAt = new Map<string, number>();
 
-	/** @param anchor its section in Let's Encrypt's documentation */
+	/** @param anchor the URL fragment of this limit in Let's Encrypt's documentation */
 	constructor(
 		readonly count: number,
 		private readonly hours: number,
 		private readonly anchor: string
 	) {}
 
-	/** @throws Problem */
+	/**
+	 * Checks that `key` has a token left, without using it.
+	 * @throws Problem if the limit is exceeded
+	 */
 	check(key: string, nowMs: number, what: string): void {
 		const nextMs = (this.fullAt.get(key) ?? 0) - (this.count - 1) * this.refillMs;
 		if (nextMs <= nowMs) return;

@@ -16,7 +16,7 @@ const RENEW_MS = 30 * DAY_MS;
 
 type Deliver = (providerName: string, configuration: DynamicConfiguration) => Process<void>;
 
-/** A resolver that can't use its file is left out, and Traefik goes on without it. */
+/** Creates the configured certificate resolvers. A resolver whose storage file is unusable is logged and skipped. */
 export function resolversOf(traefik: Instance, deliver: Deliver): Resolver[] {
 	const { configuration, world, log, version } = traefik;
 	const stores = new Map<string, Store>();
@@ -37,12 +37,15 @@ export function resolversOf(traefik: Instance, deliver: Deliver): Resolver[] {
 	});
 }
 
-/** Gets certificates for the routers that name it. Source: pkg/provider/acme; recorded in test/testdata/acme. */
+/**
+ * Obtains certificates for the routers that select it with `certResolver`. Source: Traefik pkg/provider/acme; recorded
+ * in test/testdata/acme.
+ */
 export class Resolver {
 	private readonly stored: Stored;
 	private readonly client: AcmeClient | undefined;
 	private readonly fields: { providerName: string; acmeCA: string };
-	/** Names that are being ordered. */
+	/** Domain names with a certificate order in progress. */
 	private readonly pending = new Set<string>();
 
 	constructor(
@@ -55,7 +58,8 @@ export class Resolver {
 		this.fields = { providerName: `${name}.acme`, acmeCA: settings.caServer || PRODUCTION };
 		this.stored = store.load(name);
 		this.client = this.newClient();
-		// The certificates stay, even if they're from the staging server.
+		// Reset the account if the CA server has changed. Like Traefik, keep existing certificates, even those from the
+		// staging server.
 		if (this.client && this.stored.Account && this.account.split('/')[2] !== this.client.authority.host) {
 			traefik.log.add('info', 'Account URI does not match the current CAServer. The account will be reset.', {
 				providerName: this.fields.providerName
@@ -64,7 +68,7 @@ export class Resolver {
 		}
 	}
 
-	/** Hands over the stored certificates, and renews them. */
+	/** Publishes the stored certificates, and then checks daily whether any need renewal. */
 	*run(): Process {
 		const { log, world } = this.traefik;
 		if (this.stored.Certificates) yield* this.publish();
@@ -81,7 +85,10 @@ export class Resolver {
 		}
 	}
 
-	/** What's to do after a change of the configuration. That's also the only time when Traefik tries again after a failure. */
+	/**
+	 * Returns an order for each certificate that the routers lack. Called on configuration changes, which are the only
+	 * time that Traefik retries a failed order.
+	 */
 	ordersFor({ routers, certificates }: Routing): Process[] {
 		const kept = (this.stored.Certificates ?? []).flatMap(({ domain }) => namesOf(domain));
 		const isCovered = (name: string): boolean =>
@@ -109,7 +116,7 @@ export class Resolver {
 		return typeof uri === 'string' ? uri : '';
 	}
 
-	/** Undefined, with a note, if it can't get certificates here. */
+	/** Creates the ACME client, or returns undefined if this setup isn't simulated. */
 	private newClient(): AcmeClient | undefined {
 		const { net: own, sim } = this.traefik.world.machine;
 		const net = own instanceof ContainerNet ? own.outside : own;

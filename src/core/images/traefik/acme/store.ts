@@ -7,17 +7,20 @@ import { read } from '../static-configuration.ts';
 
 const MODE = 0o600;
 
-/** What a resolver keeps. Keys and certificates are in base64. */
+/** One resolver's section of acme.json. Keys and certificates are base64-encoded. */
 export interface Stored {
 	Account: { Email: string; Registration?: { body: object; uri: unknown }; PrivateKey: string; KeyType: string } | null;
 	Certificates: { domain: Domain; certificate: string; key: string; Store: string }[] | null;
 }
 
-/** acme.json. Traefik reads it once, when it starts, and overwrites it after each change, whatever others have written since. */
+/**
+ * The acme.json file. Traefik reads it only at startup and rewrites it on every change, which overwrites changes made
+ * by other replicas.
+ */
 export class Store {
 	private readonly resolvers: Map<string, Partial<Stored> | null>;
 
-	/** @throws TraefikError */
+	/** @throws TraefikError if the file is unreadable or invalid, or its permissions are too open */
 	constructor(
 		private readonly world: ContainerWorld,
 		private readonly path: string
@@ -35,7 +38,10 @@ export class Store {
 		this.resolvers = new Map(Object.entries((JSON.parse(text) ?? {}) as Record<string, Stored>));
 	}
 
-	/** @throws TraefikError */
+	/**
+	 * Returns a resolver's stored account and certificates.
+	 * @throws TraefikError if the certificates are malformed
+	 */
 	load(resolver: string): Stored {
 		const { Account = null, Certificates = null } = this.resolvers.get(resolver) ?? {};
 		if (Certificates !== null && !(Array.isArray(Certificates) && Certificates.every(isWhole)))
@@ -43,7 +49,10 @@ export class Store {
 		return { Account, Certificates };
 	}
 
-	/** @throws TraefikError */
+	/**
+	 * Updates a resolver's section and rewrites the file.
+	 * @throws TraefikError
+	 */
 	save(resolver: string, stored: Stored): void {
 		const text = JSON.stringify(Object.fromEntries(this.resolvers.set(resolver, stored)), undefined, 2);
 		this.withFile((whole) => this.world.machine.files.save(whole, text, MODE));

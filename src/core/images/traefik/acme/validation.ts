@@ -15,7 +15,7 @@ const AGENT = "Mozilla/5.0 (compatible; Let's Encrypt validation server; +https:
 const TIMEOUT_MS = 10_000;
 const REDIRECTS_MAX = 10;
 
-/** Whoever wants a certificate for the name has to show the proof under that name. */
+/** An ACME challenge. The client shows that it controls the domain `name` by serving `proof` on that domain. */
 export interface Challenge {
 	type: 'http-01' | 'tls-alpn-01';
 	name: string;
@@ -23,7 +23,7 @@ export interface Challenge {
 	proof: string;
 }
 
-/** Why the authority says no (RFC 8555, 6.7). */
+/** An ACME error returned by the certificate authority (RFC 8555, 6.7). */
 export class Problem extends Error {
 	override name = 'Problem';
 
@@ -36,23 +36,26 @@ export class Problem extends Error {
 	}
 }
 
-/** The authority's computer on the internet. It reaches a machine as any stranger does. */
+/** The certificate authority's validation server. It connects from the internet, so public DNS and firewalls apply. */
 export class Validator {
 	constructor(
 		private readonly net: Net,
 		private readonly host: string
 	) {}
 
-	/** @throws Problem */
+	/**
+	 * Validates a challenge.
+	 * @throws Problem if validation fails
+	 */
 	*check(challenge: Challenge): Process<void> {
 		const { type, name, token } = challenge;
-		// The diagrams would take a handshake without a request for a failure.
+		// Don't trace TLS-ALPN validation as a request. It sends no HTTP request, so the diagrams would show it as failed.
 		if (type === 'tls-alpn-01') return yield* this.greet(challenge);
 		const url = `http://${name}${CHALLENGE_PATH}${token}`;
 		yield* asJourney(this.net, 'command', url, this.fetch(url, challenge.proof, 0));
 	}
 
-	/** Follows redirects, and accepts any certificate on the way. */
+	/** Validates an http-01 challenge. Follows redirects, and doesn't verify TLS certificates. */
 	private *fetch(url: string, proof: string, redirects: number): Process<void> {
 		const [, scheme, name = '', port = scheme === 'https' ? '443' : '80', path = ''] =
 			/^(https?):\/\/([^/:]*)(?::(\d+))?(.*)$/.exec(url) ?? [];
@@ -106,7 +109,7 @@ export class Validator {
 			);
 	}
 
-	/** It only tries the first one. */
+	/** Resolves a domain to its first public address. Other addresses are never tried. */
 	private *addressOf(name: string): Process<string> {
 		const found = yield* this.net.lookup(name, this.host);
 		const address = typeof found === 'string' ? undefined : found.find(isPublicAddress);
