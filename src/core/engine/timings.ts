@@ -4,27 +4,29 @@ import type { Rng } from '../sim/rng.ts';
 export type TimeRange = readonly [low: number, high: number];
 
 /**
- * How long the work of an engine takes on a quiet machine. Measured with 20.10.24: a service's task is running 546 ms
- * after `create` if the image is there; docker stop takes 0.24 s, start 0.35 s, exec 0.12 s; from kill to the event die
- * it's 30–120 ms, and from there to stop about 100 ms.
+ * Durations of engine operations, based on measurements of Docker 20.10.24 on an idle machine:
+ * - service create to running task, without a pull: 546 ms
+ * - stop: 240 ms, start: 350 ms, exec: 120 ms
+ * - kill to the `die` event: 30 to 120 ms
+ * - `die` to the `stop` event: about 100 ms
  */
 export const TIMING = {
-	/** Asking the registry for a manifest. */
+	/** Time to fetch a manifest from a registry. */
 	manifest: [20, 45],
 	create: [20, 45],
 	start: [170, 260],
-	/** From the death of the first process to the `die` event. */
+	/** Time from the main process's exit to the `die` event. */
 	exitNotice: [20, 50],
-	/** From `die` to the networks' disconnect and `stop`. */
+	/** Time from the `die` event to the `disconnect` and `stop` events. */
 	cleanup: [60, 120],
 	remove: [60, 120],
 	exec: [40, 90],
 	pause: [10, 30],
-	/** Anything that only changes records. */
+	/** Time for an operation that only updates metadata. */
 	record: [1, 4]
 } as const satisfies Record<string, TimeRange>;
 
-/** One draw, in whole milliseconds. */
+/** Returns a random duration from the range, in whole milliseconds. */
 export function draw(rng: Rng, range: TimeRange): number {
 	return Math.round(rng.between(range[0], range[1]));
 }

@@ -17,15 +17,18 @@ import {
 import { programOf, type ImageSource, type Platform } from '../images/source.ts';
 import { publicImages } from './late.ts';
 
-/** What a registry answers for one manifest. */
+/** An image manifest returned by a registry. */
 export interface Manifest {
 	source: ImageSource;
-	/** 'sha256:…' of the manifest (list): what a pinned image carries. */
+	/** The digest of the manifest or manifest list, as used in `image@sha256:…`. */
 	digest: string;
 	platforms: readonly Platform[];
-	/** Bytes of the manifest itself. */
+	/** The size of the manifest itself, in bytes. */
 	size: number;
-	/** Of a registry on a machine: asks it for the layers that aren't there yet. @throws RegistryError */
+	/**
+	 * Requests the missing layers. Only set for registries in the cluster.
+	 * @throws RegistryError
+	 */
 	fetch?(isThere: (diffId: string) => boolean): Process<void>;
 }
 
@@ -33,12 +36,12 @@ export type Lookup = { manifest: Manifest } | Miss;
 
 export interface Miss {
 	missing: Obstacle | 'repository' | 'tag';
-	/** Of a registry on a machine: why it can't be spoken to, and how it was tried. */
+	/** The error message of a failed request to a registry in the cluster. */
 	fault?: string;
 	scheme?: 'http' | 'https';
 }
 
-/** A registry can't be reached, or has refused something. */
+/** Thrown when a registry is unreachable or rejects a request. */
 export class RegistryError extends ApiError {
 	constructor(message: string, kind: ApiErrorKind = 'system') {
 		super(kind, message);
@@ -46,36 +49,43 @@ export class RegistryError extends ApiError {
 }
 
 /**
- * What stands between a machine and a registry: no connection to the internet, a firewall that swallows everything, no such
- * name, nobody at the port, no TLS, a certificate of unknown origin, no login, or a wrong login.
+ * Reasons why a machine can't use a registry:
+ * - 'internet': no internet connection
+ * - 'firewall': packets are dropped
+ * - 'registry': unknown host
+ * - 'port': connection refused
+ * - 'plain': the registry has no TLS
+ * - 'certificate': untrusted certificate
+ * - 'credentials': not logged in
+ * - 'account': wrong user name or password
  */
 type Obstacle = 'internet' | 'firewall' | 'registry' | 'port' | 'plain' | 'certificate' | 'credentials' | 'account';
 
-/** Who asks a registry. */
+/** A machine's address and trust settings for contacting registries. */
 export interface Client {
 	machine: string;
 	address: string;
 	/** The DNS server that resolves the names of registries. */
 	nameServer: () => string;
-	/** Registries that are spoken to without TLS, or with any certificate (daemon.json). */
+	/** The `insecure-registries` from daemon.json, which may use plain HTTP or any certificate. */
 	insecure: readonly string[];
-	/** Whether a certificate of its CA is in /etc/docker/certs.d. */
+	/** True if /etc/docker/certs.d has a CA certificate for the registry. */
 	trusts: (domain: string) => boolean;
 }
 
-/** A registry besides Docker Hub. */
+/** A simulated private registry outside the cluster. */
 export interface PrivateRegistry {
-	/** 'registry:5000' */
+	/** The host and port, such as 'registry:5000'. */
 	domain: string;
-	/** Names and passwords; without them it is open to everybody. */
+	/** Passwords by user name. If undefined, no login is required. */
 	accounts?: Readonly<Record<string, string>>;
-	/** It speaks no TLS, or has a certificate that no machine trusts from the beginning. */
+	/** 'none' for plain HTTP, or 'unknown' for an untrusted certificate. The default is valid TLS. */
 	tls?: 'none' | 'unknown';
 }
 
 /** The login for the private registries. */
 const ACCOUNTS = { learner: 'swarmlab' };
-/** Every world has these. The last one is a company's. */
+/** The private registries available in every simulation. The last one imitates a company's registry for a lesson. */
 const PRIVATE_REGISTRIES: readonly PrivateRegistry[] = [
 	{ domain: 'registry:5000', accounts: ACCOUNTS },
 	{ domain: 'registry:5001', tls: 'none' },
@@ -89,19 +99,19 @@ export const UNKNOWN_ACCOUNT = 'unauthorized: authentication required';
 export const TIMED_OUT =
 	'net/http: request canceled while waiting for connection (Client.Timeout exceeded while awaiting headers)';
 /**
- * How long an engine waits for an answer that never comes: from its name server, or from a registry
- * behind a firewall that drops what is sent to port 443. Measured with Docker 20.10.24.
+ * How long the engine waits when DNS doesn't respond, and when a firewall drops the connection. Measured with Docker
+ * 20.10.24.
  */
 const TIMEOUT_MS: Readonly<Partial<Record<string, number>>> = { internet: 5000, firewall: 15_000 };
-/** Where the host `registry` is. */
+/** The IP address of the host named `registry`. */
 const ADDRESS = '10.0.0.254';
-/** Names that no public registry can have: RFC 2606, RFC 6762 and what people call the machines at home. */
+/** Matches host names that can't be public: those reserved by RFC 2606 and RFC 6762, and common LAN suffixes. */
 const RESERVED = /(^|\.)(example(\.\w+)?|test|invalid|localhost|local|internal|lan|home|corp)$/;
 
-/** How old an image is that hadn't been made yet when the world begins. */
+/** Images newer than the simulation's start date are backdated to this long before it. */
 const AGE_MS = 14 * 86_400_000;
 
-/** Images of today in a world of 2016, by their date there. Their digests take a while to compute, so they're shared. */
+/** Caches backdated images by creation time, because their digests are slow to compute. */
 const AGED = new WeakMap<ImageSource, Map<number, ImageSource>>();
 
 function madeBefore(source: ImageSource, nowMs: number): ImageSource {
@@ -115,40 +125,43 @@ function madeBefore(source: ImageSource, nowMs: number): ImageSource {
 }
 
 /**
- * Docker Hub and the other public registries, as far as this world needs them: which images there are. They are no
- * machines: every machine reaches them unless `isReachable` says otherwise, with a bandwidth of its own.
+ * Simulates all registries outside the cluster, including Docker Hub. Engines call this class directly instead of using
+ * the simulated network, and don't compete for bandwidth.
  */
 export class Registry {
 	private readonly manifests = new Map<string, Manifest>();
 	private readonly sources = new Map<string, ImageSource>();
 	private readonly repositories = new Set<string>();
-	/** Repositories that hold what was pushed in this world, and nothing else. */
+	/** Repositories that were explicitly added or removed, and must not fall back to the public catalog. */
 	private readonly closed = new Set<string>();
-	/** What was taken from the table of public images when somebody first named it. */
+	/** Images that were loaded on demand from the public catalog. */
 	private readonly taken = new Set<ImageSource>();
-	/** Names that images were given on machines, with their tags: 'docker.io/someone/thing' → '1.0' */
+	/** Tags that were created locally on any machine, keyed by canonical repository name. */
 	private readonly madeNames = new Map<string, Set<string>>();
-	/** What was pushed to registries on machines, by the checksum of its configuration. Their files can't hold programs. */
+	/**
+	 * Images pushed to registries in the cluster, by config digest. They're kept here because simulated programs can't be
+	 * stored in files.
+	 */
 	readonly pushed = new Map<string, ImageSource>();
-	/** Of pushed images: 'registry:5000/web sha256:9b39…' */
+	/** Pushed layers, as '<repository> <diff ID>'. */
 	private readonly layers = new Set<string>();
-	/** Asked with the name of the machine. */
+	/** True if the named machine can reach external registries. */
 	isReachable: (machine: string) => boolean = () => true;
-	/** Whether there's a connection to the internet, where nearly all registries are. */
+	/** True if the cluster has an internet connection. */
 	isOnline: () => boolean = () => true;
-	/** Repositories that the catalog isn't asked for: 'acme/shop', or 'acme/*' for all that begin like that. */
+	/** Repositories to hide from the public catalog, such as 'acme/shop'. A trailing `*` matches any suffix. */
 	missing: readonly string[] = [];
-	/** How all registries answer: as they should, slowly, or not at all. */
+	/** The availability of all external registries. */
 	state: 'up' | 'slow' | 'down' = 'up';
-	/** How many times longer a download takes while they're slow. */
+	/** The factor by which downloads take longer while `state` is 'slow'. */
 	slowedBy = 1;
-	/** For the trace: the event that last changed it. */
+	/** The ID of the trace event that last changed `state`. */
 	stateBecause = 0;
 
 	constructor(
 		sources: readonly ImageSource[],
 		private readonly others: readonly PrivateRegistry[] = PRIVATE_REGISTRIES,
-		/** Whether there are other public images besides the sources. */
+		/** True to look up images that aren't in `sources` in the public catalog. */
 		private readonly hasPublicImages = false,
 		private readonly nowMs = 0
 	) {
@@ -161,18 +174,21 @@ export class Registry {
 		}
 	}
 
-	/** How many times longer than usual a download takes. */
+	/** The current download slowdown factor, or 1 at normal speed. */
 	get slowness(): number {
 		return this.state === 'slow' ? this.slowedBy : 1;
 	}
 
-	/** A program that an archive names. @param key sourceKey of its image */
+	/**
+	 * Finds the program that a stub file in an archive refers to.
+	 * @param key the `sourceKey` of the program's image
+	 */
 	program(key: string, name: string): ContainerProgram | undefined {
 		const source = this.sources.get(key);
 		return source && programOf(source, name);
 	}
 
-	/** The programs of all versions of an image. What's pushed under its name from a machine doesn't count. */
+	/** Returns the programs of all versions of an image, excluding versions pushed from a machine. */
 	programsOf(image: string): ContainerProgram[] {
 		const name = canonicalName(parseReference(image));
 		return [...this.sources.values()].flatMap((source) =>
@@ -180,12 +196,12 @@ export class Registry {
 		);
 	}
 
-	/** Pushes an image; tags that exist move to it. Its repository is the pusher's own. */
+	/** Publishes an image, overwriting existing tags. Its repository no longer falls back to the public catalog. */
 	add(source: ImageSource): void {
 		this.closed.add(this.put(source));
 	}
 
-	/** @returns its canonical name */
+	/** Indexes an image by tag and digest, and returns its canonical name. */
 	private put(source: ImageSource): string {
 		const name = nameOf(source);
 		const manifest: Manifest = {
@@ -201,7 +217,7 @@ export class Registry {
 		return name;
 	}
 
-	/** Its author takes a repository away; machines that have the image keep it. */
+	/** Deletes a Docker Hub repository. Machines keep their local copies. */
 	remove(name: string): void {
 		const repository = `docker.io/${name.includes('/') ? name : `library/${name}`}`;
 		this.repositories.delete(repository);
@@ -209,8 +225,8 @@ export class Registry {
 	}
 
 	/**
-	 * Somebody has given an image this name on a machine. So it's their own, and no stand-in is made up for it.
-	 * @param isSame whether that image is the one that a registry has
+	 * Records that a tag was created on a machine, so that pulling it fails instead of returning a stand-in image.
+	 * @param isSame tests whether the tagged image is identical to a registry image
 	 */
 	noteMade(reference: ImageReference, isSame: (source: ImageSource) => boolean): void {
 		const name = canonicalName(reference);
@@ -218,11 +234,11 @@ export class Registry {
 		const source = this.manifests.get(key)?.source;
 		if (source && (!source.anyProgram || !this.taken.has(source) || isSame(source))) return;
 		this.madeNames.set(name, (this.madeNames.get(name) ?? new Set<string>()).add(reference.tag));
-		// A stand-in was a guess, and a wrong one. Services that are pinned to its digest still find it.
+		// Drop the stand-in image generated earlier for this tag. It remains available by digest, for pinned services.
 		this.manifests.delete(key);
 	}
 
-	/** Pushes an image of a machine's disk. @returns its manifest there */
+	/** Stores an image pushed by a machine, and returns its manifest. */
 	push(reference: ImageReference, source: ImageSource, imageId: string): Manifest {
 		const name = canonicalName(reference);
 		const manifest: Manifest = {
@@ -237,12 +253,12 @@ export class Registry {
 		return manifest;
 	}
 
-	/** These layers have been pushed to a repository. */
+	/** Records that layers have been pushed to a repository. */
 	noteLayers(repository: Pick<ImageReference, 'domain' | 'path'>, diffIds: readonly string[]): void {
 		for (const diffId of diffIds) this.layers.add(`${canonicalName(repository)} ${diffId}`);
 	}
 
-	/** Which repository of its registry has a layer: the reference's own, if it has. */
+	/** Returns a repository in the same registry that has the layer, preferring the reference's own. */
 	repositoryOf(reference: Pick<ImageReference, 'domain' | 'path'>, layer: string): string | undefined {
 		const own = canonicalName(reference);
 		if (this.layers.has(`${own} ${layer}`)) return reference.path;
@@ -250,7 +266,7 @@ export class Registry {
 		return found?.slice(reference.domain.length + 1, -layer.length - 1);
 	}
 
-	/** What stands between a client and a registry before anything is asked for; undefined: nothing. */
+	/** Returns the reason why a client can't connect or log in to a registry, or undefined if it can. */
 	obstacle(domain: string, client: Client, credentials: Credentials | undefined): Obstacle | undefined {
 		const host = domain.replace(/:\d+$/, '');
 		if (!this.isOnline() && mayBePublic(host)) return 'internet';
@@ -267,14 +283,17 @@ export class Registry {
 		return registry.accounts[credentials.username] === credentials.password ? undefined : 'account';
 	}
 
-	/** Whether a registry is open to all for pulling; nobody here has an account there. */
+	/** True for public registries, which allow anonymous pulls but have no simulated accounts. */
 	isPublic(domain: string): boolean {
 		if (domain === 'docker.io') return true;
 		const isName = /\.[a-z]{2,}$/.test(domain) && !RESERVED.test(domain);
 		return this.hasPublicImages && isName && !this.others.some((other) => other.domain === domain);
 	}
 
-	/** Whether a lesson defines this repository, or another one of the same author. Then the catalog isn't asked. */
+	/**
+	 * True if a lesson defines this repository or another in the same namespace. Such names aren't looked up in the
+	 * catalog.
+	 */
 	private isOwn(name: string): boolean {
 		const author = name.slice(0, name.lastIndexOf('/') + 1);
 		const isShared = author === 'docker.io/library/';
@@ -285,13 +304,13 @@ export class Registry {
 		return this.missing.some((one) => (one.endsWith('*') ? name.startsWith(one.slice(0, -1)) : name === one));
 	}
 
-	/** The tags of a repository, in the order they came. */
+	/** Returns a repository's tags in the order they were added. */
 	tagsOf(reference: ImageReference): string[] {
 		const start = `${canonicalName(reference)}:`;
 		return [...this.manifests.keys()].filter((key) => key.startsWith(start)).map((key) => key.slice(start.length));
 	}
 
-	/** Asks for an image. The first time that somebody names one that not every world has, the catalog is loaded. */
+	/** Looks up an image, falling back to the lazily loaded catalog of public images. */
 	*find(reference: ImageReference, client: Client, credentials?: Credentials): Process<Lookup> {
 		const found = this.lookup(reference, client, credentials);
 		const timeout = 'missing' in found ? timeoutOf(found.missing) : 0;
@@ -310,19 +329,19 @@ export class Registry {
 		const known = [...this.sources.values()].filter((source) => nameOf(source) === name && !this.taken.has(source));
 		const image = catalog.findPublicImage(reference, known, this.nowMs);
 		if (typeof image === 'string') return { missing: image };
-		// Its other tags, such as latest, stay where they are if they mean something already.
+		// Add the image's other tags, such as `latest`, only if they don't exist yet.
 		const source = { ...image, tags: image.tags.filter((tag, i) => i === 0 || !this.manifests.has(`${name}:${tag}`)) };
 		this.taken.add(source);
 		this.put(source);
 		const manifest = this.manifests.get(`${name}:${reference.tag || source.tags[0]}`)!;
 		if (reference.digest === '') return { manifest };
-		// A digest that was copied from the real registry.
+		// Accept the requested digest, since it was probably copied from the real registry.
 		const pinned = { ...manifest, digest: reference.digest };
 		this.manifests.set(`${name}@${reference.digest}`, pinned);
 		return { manifest: pinned };
 	}
 
-	/** What was pushed in this world, and what every world has. */
+	/** Looks up an image among those already known, without loading the catalog. */
 	lookup(reference: ImageReference, client: Client, credentials?: Credentials): Lookup {
 		const missing = this.obstacle(reference.domain, client, credentials);
 		if (missing) return { missing };
@@ -334,12 +353,12 @@ export class Registry {
 	}
 }
 
-/** 'docker.io/library/nginx' */
+/** Returns an image's canonical name, such as 'docker.io/library/nginx'. */
 function nameOf({ registry, name }: ImageSource): string {
 	return canonicalName(parseReference(registry ? `${registry}/${name}` : name));
 }
 
-/** How long an engine waits before it gives up; 0 if it gets an answer. */
+/** Returns the time in ms until a failed request times out, or 0 if it fails immediately. */
 export function timeoutOf(missing: string | undefined): number {
 	return TIMEOUT_MS[missing ?? ''] ?? 0;
 }
@@ -353,10 +372,10 @@ function hostOf(domain: string): string {
 	return domain === 'docker.io' ? 'registry-1.docker.io' : domain;
 }
 
-/** The name server says nothing. Source: a real swarm without internet. */
+/** Returns the error message for a DNS timeout. Source: a real swarm without internet access. */
 function noNameServer(domain: string, { address, nameServer }: Client): string {
 	const host = hostOf(domain);
-	// A port that is free at that moment.
+	// Pick a deterministic source port in Linux's ephemeral range (32768 to 60999).
 	const port = 32_768 + (Number.parseInt(stableHex(`${address} asks for ${host}`).slice(0, 4), 16) % 28_232);
 	const server = `${nameServer()}:53`;
 	const why = `read udp ${address}:${port}->${server}: i/o timeout`;
@@ -364,8 +383,8 @@ function noNameServer(domain: string, { address, nameServer }: Client): string {
 }
 
 /**
- * Why a registry cannot be spoken to; undefined when it can. Source: docker/distribution's registry and the engine
- * 20.10.24 (test/testdata/engine/registry-recorded.txt); Go words a wrong certificate longer since 1.20.
+ * Returns the message for a failed registry connection, or undefined for login errors. Go 1.20 added a prefix to
+ * certificate errors. Source: Docker 20.10.24 with docker/distribution (test/testdata/engine/registry-recorded.txt).
  */
 export function connectionFault(domain: string, obstacle: Obstacle, era: EraId, client: Client): string | undefined {
 	const failed = (why: string): string => `Get "https://${domain}/v2/": ${why}`;

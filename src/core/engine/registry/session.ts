@@ -18,12 +18,12 @@ import type { Credentials } from './credentials.ts';
 import { MANIFEST_TYPE, manifestOf, type PushedManifest } from './manifest.ts';
 import { NO_CREDENTIALS, RegistryError, TIMED_OUT, type Lookup, type Manifest } from './registry.ts';
 
-/** How long an engine waits for a connection. */
+/** Timeout for connecting to a registry. */
 const CONNECT_MS = 15_000;
 
 /**
- * An engine's requests to a registry that runs on one of the machines. Like the real one, it opens a connection for each, so the
- * routing mesh may hand them to different replicas. Source: moby registry and distribution; recorded in test/testdata/registry.
+ * HTTP client for a registry that runs in the cluster. Like Docker, it opens a connection per request, so requests may
+ * reach different replicas. Source: moby registry and distribution; recorded in test/testdata/registry.
  */
 export class RegistrySession {
 	scheme: 'https' | 'http' = 'https';
@@ -39,7 +39,10 @@ export class RegistrySession {
 		this.host = domain.replace(/:\d+$/, '');
 	}
 
-	/** Finds out whether it speaks TLS, and whether it wants a password. @throws RegistryError */
+	/**
+	 * Detects whether the registry uses TLS and whether it requires a login.
+	 * @throws RegistryError
+	 */
 	*ping(): Process<void> {
 		let answer: ClientResponse;
 		try {
@@ -61,7 +64,10 @@ export class RegistrySession {
 		throw new RegistryError(problem, status === 401 ? 'unauthorized' : 'system');
 	}
 
-	/** Undefined if there's no such repository. @throws RegistryError */
+	/**
+	 * Lists a repository's tags, or returns undefined if it doesn't exist.
+	 * @throws RegistryError
+	 */
 	*tags({ path }: ImageReference): Process<string[] | undefined> {
 		yield* this.ping();
 		const answer = yield* this.request('GET', `/v2/${path}/tags/list`, [200, 404]);
@@ -102,7 +108,7 @@ export class RegistrySession {
 		}
 	}
 
-	/** For a push, after `ping`. */
+	/** Returns the push target for a repository. Call `ping` first. */
 	destination({ path }: ImageReference): Destination {
 		return {
 			holder: (diffId) => this.holder(path, diffId),
@@ -111,7 +117,7 @@ export class RegistrySession {
 		};
 	}
 
-	/** If another repository has the layer, the registry takes it from there. */
+	/** Returns the repository that already has a layer. If that isn't `path`, mounts the layer into `path` first. */
 	private *holder(path: string, diffId: string): Process<string | undefined> {
 		if (this.asksPassword && !this.credentials) throw new RegistryError(NO_CREDENTIALS);
 		if (yield* this.has(path, diffId)) return path;
@@ -145,7 +151,10 @@ export class RegistrySession {
 		return { digest: headerOf(headers, 'docker-content-digest') ?? '', size: byteLength(text) };
 	}
 
-	/** @throws RegistryError also for another status than those expected */
+	/**
+	 * Sends a request.
+	 * @throws RegistryError if it fails or its status isn't in `expected`
+	 */
 	private *request(method: string, target: string, expected: readonly number[], body = ''): Process<ClientResponse> {
 		const answer = yield* this.send(method, target, body);
 		const { status } = answer;
@@ -194,7 +203,7 @@ export class RegistrySession {
 		}
 	}
 
-	/** @returns what is wrong with the server */
+	/** Performs the TLS handshake. Returns an error message if it fails. */
 	private *secure(connection: Connection): Process<string | undefined> {
 		const { era, sim } = this.context;
 		const session = yield* startTls(connection, this.host, ['http/1.1']);
@@ -205,7 +214,7 @@ export class RegistrySession {
 		return problem && era.capabilities.tlsErrors ? `tls: failed to verify certificate: ${problem}` : problem;
 	}
 
-	/** The registry's own, and those of the machine. */
+	/** Returns the trusted CA certificates, from /etc/docker/certs.d and the system bundle. */
 	private authorities(): Certificate[] {
 		const { files } = this.context;
 		const directory = `/etc/docker/certs.d/${this.domain}`;
@@ -215,7 +224,7 @@ export class RegistrySession {
 			.flatMap((path) => readCertificates(files.read(path)));
 	}
 
-	/** Loopback always is. daemon.json can name others, or their networks. */
+	/** True if the registry is on loopback or matches `insecure-registries` in daemon.json. */
 	private get isInsecure(): boolean {
 		return ['127.0.0.0/8', ...this.context.config.insecureRegistries].some((entry) => {
 			if (!/\/\d+$/.test(entry) || !isIpAddress(entry.split('/')[0]!)) return entry === this.domain;

@@ -10,7 +10,7 @@ import { programOf } from '../images/source.ts';
 import { ListenError } from './program.ts';
 import type { Life } from './life.ts';
 
-/** A container as the machine that its programs believe to be on. */
+/** Presents a container as a machine, so that ordinary programs can run inside it. */
 export class ContainerFace implements MachineApi {
 	readonly hostname: string;
 	readonly sim: Sim;
@@ -69,7 +69,7 @@ export class ContainerFace implements MachineApi {
 					return life.spec.hostNetwork ? yield* outer.interfaces() : life.interfaces();
 				},
 				*sockets() {
-					// It can't see whose the machine's ports are.
+					// Hide the owners of the host's sockets, because a container can't see the host's processes.
 					if (life.spec.hostNetwork) return (yield* outer.sockets()).map(({ owner: _owner, ...socket }) => socket);
 					const sharing = [...life.runtime.lives.values()].filter((one) => one.network === life.network && !one.isOver);
 					const udp = [...life.runtime.host.messageHandlers.keys()].flatMap((key): Socket[] =>
@@ -114,7 +114,7 @@ export class ContainerFace implements MachineApi {
 	}
 
 	signalFirst(signal: SignalName): void {
-		// From inside, the first process can't even be killed.
+		// The kernel ignores SIGKILL for PID 1 if it's sent from inside the container.
 		if (signal !== 'SIGKILL' || this.life.spec.init) this.life.kill(signal);
 	}
 

@@ -14,60 +14,60 @@ import { sleep, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import { mayBePublic, type LookupResult } from '../../sim/net/uplink.ts';
 
-/** What a container can reach, and how (networks/routing.ts). */
+/** A container's DNS and routing. Implemented in networks/routing.ts. */
 export interface ContainerRoutes {
-	/** The container itself, for journeys. */
+	/** Identifies the container and its networks, for tracing the path of its requests. */
 	origin?(): Pick<LegSource, 'sender' | 'networks'>;
-	/** Addresses of a name, as the embedded DNS server or a hosts file answers; empty for NXDOMAIN. */
+	/** Resolves a name through the hosts file and the embedded DNS server. Returns no addresses for NXDOMAIN. */
 	resolve(name: string): string[];
-	/** The name that the embedded DNS server has for an address. */
+	/** Performs a reverse lookup in the embedded DNS server. */
 	nameOf?(address: string): string | undefined;
-	/** Whether names that no network knows are passed on to the machine's name server, or what happens instead. */
+	/** Returns true if unknown names are forwarded to the host's DNS server, or else how the lookup fails. */
 	passesOn(): true | 'failure' | 'no answer';
-	/** Where a packet to that address goes from here. */
+	/** Returns the route from this container to an address and port. */
 	route(address: string, port: string): Route;
 }
 
 export type Route =
-	/** A listener of the machine's or another's card: a key of Host.listen. */
+	/** Deliver to a listener on `machine`. `port` is the key passed to `Host.listen`. */
 	| {
 			kind: 'host';
 			machine: string;
 			port: string;
-			/** The sender's address on the way, unless it's the machine's. */
+			/** The source address that the receiver sees. Defaults to the machine's address. */
 			source?: string | undefined;
-			/** If it leaves through a bridge. */
+			/** The bridge interface through which the packet leaves, if any. */
 			inside?: RouteOptions['inside'];
-			/** If it's another container. */
+			/** The destination container, if any. */
 			container?: ContainerEndpoint | undefined;
 	  }
-	/** Nothing answers there. */
+	/** The packet is dropped, so the sender times out. */
 	| { kind: 'silence' }
-	/** No card on that network has the address: the sender's own kernel says so. */
+	/** No interface on the subnet has this address ("No route to host"). */
 	| { kind: 'nobody' }
-	/** None of the container's networks leads there. */
+	/** The container has no route to this address ("Network is unreachable"). */
 	| { kind: 'no network' }
-	/** The local virtual server has no task behind it. */
+	/** The address is a virtual IP without any active tasks. */
 	| { kind: 'refused'; service: string };
 
 /**
- * The wires as a container sees them: its own name and loopback, the names that its networks know, addresses behind
- * bridges and overlays. Programs use it as they use the machine's net.
+ * The network as seen from inside a container. Applies the container's DNS and routes, then delegates to the host's
+ * network.
  */
 export class ContainerNet extends Net {
 	private readonly open = new Set<Connection>();
-	/** The name by which each address was last found. */
+	/** Maps each address to the name that most recently resolved to it. */
 	private readonly names = new Map<string, string>();
 
-	/** @param scope when it ends, the kernel closes what the container's programs have left open */
+	/** @param scope the container's scope. Open connections are closed when it ends. */
 	constructor(
 		scope: Scope,
 		readonly outside: Net,
-		/** The machine it runs on. */
+		/** The name of the container's host. */
 		private readonly machine: string,
 		private readonly hostname: string,
 		private readonly routes: ContainerRoutes,
-		/** The ID of the container whose network namespace it's in. */
+		/** The ID of the container that owns the network namespace. */
 		private readonly namespace: string
 	) {
 		super(scope.sim);
@@ -82,7 +82,7 @@ export class ContainerNet extends Net {
 		if (name === this.hostname || isLoopback(name)) return new Host(this.hostname, '127.0.0.1');
 		if (isDottedQuad(name)) {
 			const distant = this.outside.isExternal(name) ? this.outside.find(name)?.distant : undefined;
-			// The machine is one more router on the way.
+			// The container's host adds one hop.
 			return new Host(name, name, false, distant && { ...distant, hops: distant.hops + 1 });
 		}
 		const address = this.resolve(name)[0];
@@ -101,7 +101,7 @@ export class ContainerNet extends Net {
 		return { from: this.machine, ...this.routes.origin?.(), asked, key };
 	}
 
-	/** A connection that's no part of somebody's request is a journey of its own. */
+	/** Starts tracing a new request path, unless this connection is part of handling another request. */
 	private setOut({ sender }: LegSource): void {
 		const journey = journeyOf(this.sim.trace);
 		const isEarlier = journey?.by === 'program' && journey.legs[0]?.sender?.name === sender?.name;

@@ -6,30 +6,30 @@ import type { ContainerProgram } from './program.ts';
 
 export type Runnable = Pick<ContainerProgram, 'handles' | 'main' | 'script' | 'children'>;
 
-/** What the kernel runs in the end: for a script, that's its interpreter. */
+/** A resolved command. For a script, `program` is its interpreter. */
 export interface Executable {
 	program: Runnable;
 	argv: readonly string[];
 }
 
-/** Where a command is looked for. */
+/** The environment in which a command is resolved. */
 export interface Search {
-	/** With the rights of whoever wants to run it. */
+	/** The file system, with the calling user's permissions. */
 	files: Files;
 	cwd: string;
 	path: string;
-	/** The image's programs and the usual commands, which aren't files here. */
+	/** Looks up a simulated program. These programs don't exist as files. */
 	program(name: string): Runnable | undefined;
-	/** For an image whose content nobody knows: it runs in the place of what isn't found. */
+	/** The fallback for missing commands, in images whose contents we don't know. */
 	standIn: Runnable | undefined;
-	/** What runc ends with when the kernel refuses a file. */
+	/** runc's exit code when execve fails. */
 	refusedCode: number;
 }
 
-/** What runc says before it has started anything. Source of the words: Go, os/exec/lp_unix.go. */
+/** Thrown when runc can't find or execute a command. Messages are from Go's os/exec/lp_unix.go. */
 export class NoExecutableError extends Error {
 	override name = 'NoExecutableError';
-	/** Of a container that cannot be started. */
+	/** The exit code to record for the container. */
 	readonly exitCode: number;
 	constructor(message: string) {
 		super(message);
@@ -37,10 +37,13 @@ export class NoExecutableError extends Error {
 	}
 }
 
-/** Scripts can be interpreters of other scripts, up to this depth. Source: execve(2). */
+/** Maximum nesting depth of `#!` interpreters that are themselves scripts. Source: execve(2). */
 const INTERPRETERS_MAX = 4;
 
-/** As runc and the kernel find it. @throws NoExecutableError */
+/**
+ * Resolves a command as runc and the kernel do, following PATH and `#!` lines.
+ * @throws NoExecutableError
+ */
 export function findExecutable(search: Search, argv: readonly string[]): Executable {
 	const [name = ''] = argv;
 	const found = lookUp(search, name);
@@ -63,7 +66,10 @@ export function findExecutable(search: Search, argv: readonly string[]): Executa
 	return { program: refused, argv };
 }
 
-/** A file comes before a program of the same name, which it may have replaced. @returns a program, or the path of a file */
+/**
+ * Returns the path of a matching file, or else a simulated program. Files take precedence, so that users can replace
+ * programs.
+ */
 function lookUp(search: Search, name: string): Runnable | string | undefined {
 	if (name === '') return undefined;
 	const file = name.includes('/')
@@ -79,18 +85,18 @@ function isExecutable({ files, cwd }: Search, path: string): boolean {
 	return !files.isDirectory(joinPath(cwd, path)) && files.canAccess(joinPath(cwd, path), 'execute');
 }
 
-/** As execve(2). @returns in the place of a program, why it has failed */
+/** Loads an executable file like execve(2). Returns an error message on failure. */
 function load(search: Search, path: string, argv: readonly string[], depth: number): Executable | string {
 	if (depth > INTERPRETERS_MAX) return 'too many levels of symbolic links';
 	if (!isExecutable(search, path)) return 'permission denied';
-	// The kernel can read what the user can't.
+	// Read as root, because executing a file doesn't require read permission.
 	const content = search.files.as({ uid: 0, gid: 0 }).read(joinPath(search.cwd, path));
 	const installed = search.program(programInFile(content) ?? '');
 	if (installed) return { program: installed, argv };
 	const shebang = shebangOf(content);
 	if (!shebang) return search.standIn ? { program: search.standIn, argv } : 'exec format error';
 	const { interpreter, argument } = shebang;
-	// env becomes the program that it's given.
+	// For `#!/usr/bin/env NAME`, run NAME directly.
 	const isEnv = baseName(interpreter) === 'env' && argument !== undefined && lookUp(search, argument) !== undefined;
 	const words = isEnv ? [argument] : [interpreter, ...(argument === undefined ? [] : [argument])];
 	const next = [...words, path, ...argv.slice(1)];

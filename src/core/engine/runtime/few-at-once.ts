@@ -4,10 +4,13 @@ import { sleep, type Process } from '../../sim/process.ts';
 
 type Handler = (connection: Connection) => Process<number>;
 
-/** About as many as nginx passes on with its usual 1,024 worker connections. */
+/** Maximum concurrent connections per port. nginx can proxy about this many with its usual 1,024 worker connections. */
 const CONNECTIONS_MAX = 500;
 
-/** Closes connections beyond the limit. A proxy that passes requests to itself would otherwise never let time pass. */
+/**
+ * Wraps a handler to close connections beyond the limit. Otherwise, a proxy that forwards to itself would loop without
+ * advancing virtual time.
+ */
 export function fewAtOnce(notes: Notes, handler: Handler): Handler {
 	let open = 0;
 	return function* (connection) {

@@ -2,7 +2,7 @@ import type { LazyModule } from '../../sim/lazy.ts';
 import type { Process } from '../../sim/process.ts';
 import type { ContainerProgram, ContainerWorld } from './program.ts';
 
-/** A program whose code is only loaded when a container runs it. */
+/** Creates a program whose code is loaded when a container first runs it. */
 export function lateProgram<Part extends object>(
 	head: Omit<ContainerProgram, 'main'>,
 	part: LazyModule<Part>,

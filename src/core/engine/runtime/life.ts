@@ -34,7 +34,7 @@ import { ContainerFace } from './container-face.ts';
 import type { Runtime } from './runtime.ts';
 import { hasCommand } from './userland.ts';
 
-/** Everything a container's processes need; the daemon decides it, the runtime carries it out. */
+/** The settings that the daemon passes to the runtime to start a container. */
 export interface LifeSpec {
 	id: string;
 	hostname: string;
@@ -45,22 +45,22 @@ export interface LifeSpec {
 	image: ImageSource;
 	tty: boolean;
 	openStdin: boolean;
-	/** An init process passes every signal on. */
+	/** True to run docker-init as PID 1, which forwards all signals (`--init`). */
 	init: boolean;
-	/** In the machine's own network namespace. */
+	/** True if the container uses the host's network namespace. */
 	hostNetwork: boolean;
-	/** Whose network namespace it has joined. */
+	/** The container whose network namespace is shared (`--network container:NAME`). */
 	networkOf?: Life | undefined;
-	/** TCP ports of the container that can be reached from outside. */
+	/** The container's published TCP ports. */
 	published: readonly number[];
 	isPrivileged: boolean;
 	lacks: (capability: string) => boolean;
-	/** From here on, users other than root can open ports. */
+	/** The lowest port that non-root users can bind. */
 	firstOpenPort: number;
 	user: User;
-	/** Bytes; 0 for none. */
+	/** The memory limit in bytes, or 0 for no limit. */
 	memoryLimit: number;
-	/** What runc ends with when the kernel refuses to run a file. */
+	/** runc's exit code when execve fails. */
 	refusedCode: number;
 	size?: { columns: number; rows: number };
 }
@@ -78,19 +78,19 @@ export interface ExecSpec {
 	output: Output;
 }
 
-/** A process beside the first one. */
+/** A process started by `docker exec` or a health check. */
 export interface ExecProcess {
 	proc: Proc;
-	/** Told when it has ended and all it printed is handed on. */
+	/** Calls the listener once the process has exited and its output has been flushed. */
 	onEnd(listener: (code: number) => void): void;
 	pid: number;
-	/** Keys or text of the client. */
+	/** Writes client input to the process's terminal or stdin. */
 	type(text: string): Process<void>;
 	closeStdin(): void;
 	resize(columns: number, rows: number): void;
 }
 
-/** Of an address: the wires behind it and the network around it. */
+/** The network settings of one container interface. */
 export interface Attachment {
 	wire: 'vxlan' | 'bridge';
 	subnet: string;
@@ -98,40 +98,40 @@ export interface Attachment {
 	mtu: number;
 }
 
-/** runc's own threads take the numbers before it. */
+/** The PID of the main process under `--init`. runc's threads use up PIDs 2 to 6. */
 const AFTER_INIT = 7;
 const ROOT = '0:0';
-/** Beyond these, a container's program takes its steps from the budget that all containers share. */
+/** The number of steps that a program can run before it draws on the CPU budget shared by all containers. */
 const OWN_STEPS = 20_000;
 
-/** One run of a container: from its first process's start to its end. */
+/** One run of a container, from the start of its main process until that process exits. */
 export class Life {
 	readonly pid: number;
 	readonly startedMs: number;
 	exitCode: number | undefined;
-	/** Told once, unless the power goes first. */
+	/** Called when the container exits, except on a power cut. */
 	onExit: ((code: number) => void) | undefined;
 	readonly memory = new Map<string, unknown>();
 	readonly memoryGroup: MemoryGroup;
-	/** Processes of the container for `top`: the first one first. */
+	/** The process table for `docker top` and `ps`, starting with PID 1. */
 	readonly processes: {
 		pid: number;
 		parent: number;
 		argv: readonly string[];
-		/** Number in the container's own namespace. */
+		/** The PID inside the container's namespace. */
 		inside: number;
 		user: User;
 		script?: string;
-		/** Of `docker exec`. */
+		/** Only set for processes started by `exec`. */
 		proc?: Proc;
 		startedMs: number;
 		tty: boolean;
 	}[] = [];
-	/** The names of the programs that listen. */
+	/** The name of the program that listens on each port. */
 	readonly portOwners = new Map<number, string>();
-	/** Something outside the container has connected to it. */
+	/** True once the container has accepted a connection from outside. */
 	isVisited = false;
-	/** What each process is running, after any `exec`. */
+	/** The program that each process is currently running. */
 	private readonly running = new Map<Proc, Runnable>();
 	private lastInside = 1;
 	readonly terminal: ContainerTerminal | undefined;
@@ -143,7 +143,7 @@ export class Life {
 		{ scope: Scope; handler: (connection: Connection) => Process<number> }
 	>();
 	private readonly registrations = new Map<string, () => void>();
-	/** By the numbers of user and group. */
+	/** Caches each user's view of the container, keyed by UID and group IDs. */
 	private readonly faces = new Map<string, MachineApi>();
 	private handles: readonly SignalName[] = [];
 	/** @internal */
@@ -154,7 +154,7 @@ export class Life {
 		readonly spec: LifeSpec,
 		readonly scope: Scope,
 		routes: ContainerRoutes,
-		/** Where output goes; the daemon changes it when it comes back. */
+		/** Receives the container's stdout and stderr. */
 		public output: Output
 	) {
 		this.pid = runtime.pid();
@@ -180,7 +180,7 @@ export class Life {
 		return this.exitCode !== undefined;
 	}
 
-	/** The one that has its addresses and ports: itself, unless it has joined another container's network. */
+	/** The container that owns the network namespace. This is `this`, except with `--network container:NAME`. */
 	get network(): Life {
 		return this.spec.networkOf ?? this;
 	}
@@ -232,28 +232,31 @@ export class Life {
 		}
 	}
 
-	/** Signals the first process. One without a handler is spared by the kernel, unless it has an init before it. */
+	/**
+	 * Sends a signal to the main process. As on Linux, PID 1 ignores signals that it has no handler for, except SIGKILL.
+	 * With `--init`, default actions apply.
+	 */
 	kill(signal: SignalName, fromTerminal = false): void {
 		if (this.isOver || !this.main) return;
 		if (signal === 'SIGKILL') {
 			this.main.kill('SIGKILL');
 			return;
 		}
-		// A shell at a terminal has a handler for ^C of its own.
+		// An interactive shell always handles signals from its terminal, such as Ctrl+C.
 		const isShell = ['sh', 'ash', 'bash'].includes(baseName(this.spec.argv[0] ?? ''));
 		if (signal === 'SIGSTOP') this.runtime.sim.notes.ignored('stopping a process with SIGSTOP');
 		else if (this.handles.includes(signal) || (fromTerminal && isShell)) this.main.kill(signal);
 		else if (this.spec.init && isFatal(signal)) this.main.terminate(signal);
 	}
 
-	/** A shell has run `exec`. */
+	/** Updates the main process's command line and clears its signal handlers after a shell's `exec`. */
 	replaced(proc: Proc, argv: readonly string[]): void {
 		if (proc !== this.main) return;
 		this.handles = [];
 		this.processes[this.spec.init ? 1 : 0]!.argv = argv;
 	}
 
-	/** What a shell's `trap` sets. */
+	/** Records that the main process has set or cleared a signal handler with `trap`. */
 	handle(proc: Proc, signal: SignalName, isHandled: boolean): void {
 		if (proc !== this.main) return;
 		const others = this.handles.filter((name) => name !== signal);
@@ -325,7 +328,7 @@ export class Life {
 		this.stdin?.writer.close();
 	}
 
-	/** An address comes to the container: what it listens on is reachable there. */
+	/** Assigns an address to the container, and makes its listening ports reachable on it. */
 	addAddress(address: string, attachment: Attachment): void {
 		const { wire } = attachment;
 		this.addresses.set(address, attachment);
@@ -354,7 +357,7 @@ export class Life {
 		return this.spec.hostNetwork ? [this.runtime.host.address] : [...this.network.addresses.keys()];
 	}
 
-	/** As `ip addr` lists them, without loopback. The way out is the gateway bridge where there is one. */
+	/** Returns the container's interfaces, excluding loopback. The last bridge interface has the default gateway. */
 	interfaces(): NetworkInterface[] {
 		const all = [...this.network.addresses];
 		const wayOut = all.findLast(([, { wire }]) => wire === 'bridge')?.[0];
@@ -374,7 +377,7 @@ export class Life {
 		});
 	}
 
-	/** As `ps` in the container lists them. */
+	/** Lists the processes for `ps` inside the container. */
 	processList(): ListedProcess[] {
 		return this.processes.map(({ argv, script, inside, user }) => ({
 			pid: inside,
@@ -383,7 +386,10 @@ export class Life {
 		}));
 	}
 
-	/** Its processes, numbered as they are in the container or on the machine. The first one has what the programs hold. */
+	/**
+	 * Lists the processes with their container PIDs if `isInside`, or else their host PIDs. All tracked memory is
+	 * attributed to the first process.
+	 */
 	kernelProcesses(isInside: boolean): KernelProcess[] {
 		return this.processes.map((row, i) => {
 			const rss = (i === 0 && Math.round(this.memoryGroup.used / 1024)) || 3072;
@@ -407,7 +413,7 @@ export class Life {
 		});
 	}
 
-	/** How the container reaches one of its own ports. */
+	/** Returns the listener key of a port on the container's loopback interface. */
 	loopback(port: string): string {
 		return `lo/${this.network.spec.id}:${port.replace('tcp/', '')}`;
 	}
@@ -415,7 +421,8 @@ export class Life {
 	private outgrows(proc: Proc): boolean {
 		const { memoryGroup } = this;
 		if (memoryGroup.limit === 0) return false;
-		// Otherwise, the kernel has just killed it.
+		// The simulator's memory cap was reached before the container's limit, so force an OOM kill. A lower limit would
+		// already have triggered one.
 		if (memoryGroup.limit > LIMITS.memory) {
 			this.runtime.sim.notes.show(
 				`Swarmlab can only give a process ${LIMITS.memory >> 20} MB, so it assumes that this one would have outgrown its container's memory limit.`
@@ -425,7 +432,7 @@ export class Life {
 		return true;
 	}
 
-	/** @returns whether it was one */
+	/** Prints an uncaught file error to the container's stderr. Returns false for other errors. */
 	private tellFileError(error: unknown): boolean {
 		const line = fileErrorMessage(error);
 		if (line === undefined) return false;
@@ -447,7 +454,7 @@ export class Life {
 		this.exitCode = code;
 		const hasPower = !this.runtime.machineScope.isEnded;
 		this.scope.end();
-		// Containers that have joined its network only keep the loopback.
+		// Remove the addresses, so that containers sharing this namespace are left with only loopback.
 		for (const address of [...this.addresses.keys()]) this.removeAddress(address);
 		if (hasPower) this.onExit?.(code);
 	}
@@ -459,7 +466,11 @@ export class Life {
 		this.registrations.set(key, this.runtime.host.listen(key, listener.scope, listener.handler));
 	}
 
-	/** @internal @throws ListenError */
+	/**
+	 * Listens on a TCP port, and returns a function that closes it.
+	 * @throws ListenError
+	 * @internal
+	 */
 	listen(
 		port: number,
 		handler: (connection: Connection) => Process<number>,
@@ -499,7 +510,7 @@ export class Life {
 			return serve(connection);
 		};
 		if (this.spec.hostNetwork) {
-			// As with published ports, a container may take the place of sshd, which can't be moved here.
+			// Let a container take port 22 from sshd, because the simulated sshd can't be moved to another port.
 			if (port === 22 ? host.isListening('tcp/22') : host.isBound(`tcp/${port}`))
 				throw new ListenError('Address already in use');
 			return host.listen(`tcp/${port}`, this.scope, welcome);
@@ -566,7 +577,7 @@ export class Life {
 		return sys;
 	}
 
-	/** The container as one of its users sees it. */
+	/** Returns a view of the container with the given user's file permissions. */
 	private faceOf(user: User): MachineApi {
 		const key = [user.uid, user.gid, ...(user.groups ?? [])].join(':');
 		const known = this.faces.get(key);
@@ -595,7 +606,10 @@ export class Life {
 		});
 	}
 
-	/** @internal Runs a program in the calling process, with what a container's program has beyond an ordinary one. */
+	/**
+	 * Runs a program in the calling process, and gives it the container-specific API.
+	 * @internal
+	 */
 	*run(program: Runnable, sys: Sys): Process<number> {
 		const proc = yield* self();
 		if (proc === this.main) this.handles = program.handles;
@@ -669,7 +683,7 @@ function* waitForSignal(): Process<SignalName> {
 	}
 }
 
-/** The same with other fields; what is not given stays the original's, live. */
+/** Returns an object that overrides `fields` and inherits everything else from `original` through its prototype. */
 function derive<T extends object, E extends object>(original: T, fields: E): T & E {
 	return Object.assign(Object.create(original) as T, fields);
 }
@@ -679,7 +693,7 @@ function* refuseAll(connection: Connection): Process {
 	return 0;
 }
 
-/** Programs see an address where the wires know the name of a machine. */
+/** Replaces the machine name in `connection.remote` with its IP address, as programs expect. */
 function withAddress(connection: Connection, net: Net): Connection {
 	const remote = net.find(connection.remote)?.address ?? connection.remote;
 	return { ...connection, remote };

@@ -2,7 +2,7 @@ import type { Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import { ListenError, type ContainerWorld } from './program.ts';
 
-/** Opens ports. @returns whether it could */
+/** Listens on all given ports. If a bind fails, prints the error and returns false. */
 export function* listen(
 	world: ContainerWorld,
 	ports: readonly number[],

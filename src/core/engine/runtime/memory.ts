@@ -1,36 +1,36 @@
 import type { Filesystem } from '../../sim/fs/filesystem.ts';
 import type { Proc } from '../../sim/process.ts';
 
-/** About what the kernel, systemd and Docker take. */
+/** Approximate memory used by the kernel, systemd and Docker. */
 const SYSTEM_BYTES = 300_000_000;
 
-/** A process that the kernel kills, and what it held. */
+/** A process killed by the OOM killer, and its memory usage. */
 export interface OomKill {
 	readonly proc: Proc;
 	readonly bytes: number;
-	/** The machine ran out of memory. Otherwise, the container reached its limit. */
+	/** True if the whole machine ran out of memory, false if the container reached its limit. */
 	readonly isGlobal: boolean;
 }
 
 /** The memory of one machine, which its containers share. There's no swap. */
 export class MachineMemory {
 	readonly groups = new Set<MemoryGroup>();
-	/** What all groups hold. */
+	/** Bytes used by all containers. */
 	used = 0;
 
-	/** What's left for containers. */
+	/** Bytes available to containers, after system overhead. */
 	readonly size: number;
 
 	constructor(private readonly bytes: number) {
 		this.size = bytes - Math.min(SYSTEM_BYTES, bytes / 4);
 	}
 
-	/** As `free` shows it. */
+	/** Returns total and used bytes including system overhead, for `free`. */
 	usage(): { size: number; used: number } {
 		return { size: this.bytes, used: this.bytes - this.size + this.used };
 	}
 
-	/** Kills the largest processes until the rest fits. */
+	/** Kills the largest processes until usage is within the machine's memory. */
 	makeRoom(): void {
 		while (this.used > this.size) {
 			const fullest = [...this.groups].reduce((a, b) => (b.largest().bytes > a.largest().bytes ? b : a));
@@ -39,17 +39,17 @@ export class MachineMemory {
 	}
 }
 
-/** The memory of one container: its cgroup. Source: Linux, mm/oom_kill.c and admin-guide/cgroup-v2.rst. */
+/** A container's memory cgroup. Source: Linux, mm/oom_kill.c and admin-guide/cgroup-v2.rst. */
 export class MemoryGroup {
-	/** Told before the kernel kills one of its processes. */
+	/** Called just before the OOM killer kills a process in this group. */
 	onOutOfMemory: ((kill: OomKill) => void) | undefined;
 	private readonly held = new Map<Proc, number>();
 	private readonly filesystems: Filesystem[] = [];
 	private counted = 0;
 
 	/**
-	 * @param limit bytes; 0 for none
-	 * @param first the process that goes when no other one holds anything
+	 * @param limit the limit in bytes, or 0 for no limit
+	 * @param first returns the main process, which is killed if no process has reported any usage
 	 */
 	constructor(
 		private readonly machine: MachineMemory,
@@ -59,18 +59,18 @@ export class MemoryGroup {
 		machine.groups.add(this);
 	}
 
-	/** Bytes that its processes have said they hold, and those in its tmpfs mounts. */
+	/** Bytes used by the group's processes and tmpfs mounts. */
 	get used(): number {
 		const inFiles = this.filesystems.reduce((sum, filesystem) => sum + filesystem.used, 0);
 		return [...this.held.values()].reduce((sum, bytes) => sum + bytes, inFiles);
 	}
 
-	/** How many of its processes have said what they hold. */
+	/** The number of processes that have reported their memory usage. */
 	get holders(): number {
 		return this.held.size;
 	}
 
-	/** What a process holds from now on. It may get SIGKILL for it, or another process may. */
+	/** Sets a process's memory usage. This may trigger an OOM kill of any process. */
 	hold(proc: Proc, bytes: number): void {
 		if (proc.isOver) return;
 		if (!this.held.has(proc)) proc.onExit(() => this.release(proc));
@@ -78,12 +78,12 @@ export class MemoryGroup {
 		this.enforce();
 	}
 
-	/** The same for a process that only tells when it grows. */
+	/** Raises a process's memory usage to `bytes` if it's currently lower. */
 	holdAtLeast(proc: Proc, bytes: number): void {
 		if (bytes > (this.held.get(proc) ?? 0)) this.hold(proc, bytes);
 	}
 
-	/** The files of a tmpfs count as the container's memory. */
+	/** Counts the files in a tmpfs towards this group's usage. */
 	addTmpfs(filesystem: Filesystem): void {
 		this.filesystems.push(filesystem);
 		filesystem.onGrown = () => this.enforce();
@@ -94,7 +94,7 @@ export class MemoryGroup {
 		this.enforce();
 	}
 
-	/** Kills processes until the container is within its limit, and the machine within its memory. */
+	/** Kills processes until both the container and the machine are within their memory limits. */
 	private enforce(): void {
 		this.count();
 		while (this.limit > 0 && this.counted > this.limit) if (!this.killLargest({ isGlobal: false })) break;
@@ -107,11 +107,11 @@ export class MemoryGroup {
 		return largest;
 	}
 
-	/** @returns whether that has freed anything */
+	/** Kills the process that uses the most memory. Returns true if this freed any. */
 	killLargest({ isGlobal }: Pick<OomKill, 'isGlobal'>): boolean {
 		const { proc, bytes } = this.largest();
 		if (!proc) return false;
-		// It never got the part that didn't fit.
+		// Report the usage without the excess, because that part was never allocated.
 		const excess = isGlobal ? this.machine.used - this.machine.size : this.counted - this.limit;
 		this.onOutOfMemory?.({ proc, bytes: Math.max(0, bytes - excess), isGlobal });
 		this.release(proc);
@@ -119,7 +119,7 @@ export class MemoryGroup {
 		return bytes > 0;
 	}
 
-	/** The container has ended. */
+	/** Releases all memory when the container exits. */
 	end(): void {
 		this.held.clear();
 		for (const filesystem of this.filesystems.splice(0)) filesystem.onGrown = undefined;

@@ -4,9 +4,8 @@ import type { Scope } from '../../sim/scope.ts';
 import type { ContainerTerminal } from './terminal.ts';
 
 /**
- * A plain pseudo-terminal, for worlds that bring none of their own: lines are edited and echoed unless the program wants
- * them raw; output gets carriage returns.
- * Source: termios(3), the defaults that runc gives (ICANON ECHO ISIG ICRNL OPOST ONLCR).
+ * A minimal pseudo-terminal, used if `CommandTable` doesn't provide one. Supports line editing, echo, raw mode and
+ * newline translation. Source: termios(3) with runc's defaults (ICANON ECHO ISIG ICRNL OPOST ONLCR).
  */
 export class Pty implements ContainerTerminal {
 	columns: number;

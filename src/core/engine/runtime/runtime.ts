@@ -11,8 +11,8 @@ import { containerCode } from '../daemon/late.ts';
 import type { Life, LifeSpec, Output } from './life.ts';
 
 /**
- * containerd and runc of one machine: the containers that are alive. It outlives the daemon, but not the power. A
- * container that has ended while no daemon was there keeps its exit code here.
+ * Simulates containerd and runc on one machine. Containers keep running if the daemon crashes, and their exit codes are
+ * kept for the next daemon.
  */
 export class Runtime {
 	readonly lives = new Map<string, Life>();
@@ -46,7 +46,7 @@ export class Runtime {
 		return life;
 	}
 
-	/** Above those of daemons and shells, with room for a shim in between. */
+	/** Allocates a host PID above those of daemons and shells, leaving a gap for the shim's PID. */
 	pid(): number {
 		return 20 * this.nextPid++;
 	}

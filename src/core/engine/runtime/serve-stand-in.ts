@@ -3,7 +3,7 @@ import type { Process } from '../../sim/process.ts';
 import type { ContainerWorld } from './program.ts';
 import { listen } from './listen.ts';
 
-/** In place of a program that can't be simulated. */
+/** Serves a one-line HTTP response in place of a program that we can't simulate. */
 export function* serveStandIn(world: ContainerWorld, what: string, ports: readonly number[]): Process<number> {
 	const { sim } = world.machine;
 	const isOpen = yield* listen(world, ports, (connection) =>

@@ -1,20 +1,23 @@
 import { ApiError } from '../../api/error.ts';
 import { SIGNAL_NUMBER, type SignalName } from '../../sim/process.ts';
 
-/** Signal by name or number as a client gives it ('SIGTERM', 'term', '15'); undefined when there is none. */
+/** Parses a signal name or number ('SIGTERM', 'term', '15'). Returns undefined if it's unknown. */
 export function parseSignal(text: string): SignalName | undefined {
 	const upper = text.toUpperCase();
 	const names = Object.keys(SIGNAL_NUMBER) as SignalName[];
 	return names.find((name) => name === upper || name === `SIG${upper}` || String(SIGNAL_NUMBER[name]) === text);
 }
 
-/** '' is the usual one. @throws ApiError (400) for what is no signal, before anything else is looked at */
+/**
+ * Validates a signal name or number. An empty string means the default signal.
+ * @throws ApiError (400)
+ */
 export function checkSignal(text: string): void {
 	if (text !== '' && !isLinuxSignal(text) && !/^[1-9]\d+$/.test(text))
 		throw new ApiError('invalid', `Invalid signal: ${text}`);
 }
 
-/** Known to Linux; nothing here has a handler for most of them. */
+/** True if the text names a Linux signal, including signals that we don't simulate. */
 export function isLinuxSignal(text: string): boolean {
 	return (
 		parseSignal(text) !== undefined ||

@@ -2,13 +2,13 @@ import { pause, ProcGroup, spend, type Process, type SignalName } from '../../si
 import type { ReadEnd, WriteEnd } from '../../sim/stream.ts';
 import type { ContainerTerminal } from './terminal.ts';
 
-/** What a program printed last, such as the end of the line "exit", is still shown after the program has ended. */
+/** Calls `run` once the terminal's output has been flushed, so that an exiting program's last output isn't lost. */
 export function whenShown(terminal: ContainerTerminal | undefined, printing: Printing, run: () => void): void {
 	if (terminal) terminal.whenShown(() => printing.whenDone(run));
 	else run();
 }
 
-/** What a terminal has still to hand on: it goes on when its program has ended. */
+/** Counts a terminal's pending writes, and runs callbacks when they have all finished. */
 export class Printing {
 	private count = 0;
 	private waiting: (() => void)[] = [];
@@ -30,7 +30,10 @@ export class Printing {
 	}
 }
 
-/** ^C at a container's terminal: the kernel may spare the first process. */
+/**
+ * The foreground group of a container's terminal. Passes signals such as Ctrl+C to a callback, because PID 1 may ignore
+ * them.
+ */
 export class FirstProcess extends ProcGroup {
 	constructor(private readonly signal: (signal: SignalName) => void) {
 		super();
@@ -44,7 +47,7 @@ export class FirstProcess extends ProcGroup {
 export function writeEnd(write: (text: string) => Process<void>): WriteEnd {
 	return {
 		*write(text) {
-			// A flood must let others have their turn.
+			// Charge for the output and yield, so that a noisy process can't starve the others.
 			spend(text.length / 8);
 			yield* pause();
 			yield* write(text);

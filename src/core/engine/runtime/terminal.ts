@@ -3,21 +3,21 @@ import type { Scope } from '../../sim/scope.ts';
 import type { ReadEnd, WriteEnd } from '../../sim/stream.ts';
 import type { TerminalControl } from '../../sim/sys.ts';
 
-/** The terminal of a container or of an exec: keys come in, a screen's text goes out, a line discipline between. */
+/** The pseudo-terminal of a container or an exec. */
 export interface ContainerTerminal extends TerminalControl {
-	/** What programs read and write. */
+	/** The program's side of the terminal: its stdin and stdout. */
 	readonly reader: ReadEnd;
 	readonly writer: WriteEnd;
-	/** Whom ^C goes to. */
+	/** The process group that receives Ctrl+C. */
 	foreground: ProcGroup | undefined;
-	/** Keys of the client. */
+	/** Handles keystrokes from the client. */
 	input(text: string): void;
 	resize(columns: number, rows: number): void;
-	/** Calls back once everything that was printed has gone out. */
+	/** Calls the listener once all pending output has been delivered. */
 	whenShown(listener: () => void): void;
 }
 
-/** Makes a terminal that lives as long as the scope. */
+/** Creates a terminal that is closed when `scope` ends. */
 export type CreateTerminal = (
 	scope: Scope,
 	size: { columns: number; rows: number },

@@ -7,7 +7,7 @@ const names = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
 
 const NEVER_THERE = `column curl dig docker envsubst host htpasswd jq nano openssl redis-cli scp ss ssh sudo tcpdump update-ca-certificates vim`;
 
-/** Of the commands that we simulate, those that aren't in busybox, and those that aren't in a slim Debian. */
+/** Commands that we simulate, but that real BusyBox and slim Debian images don't include. */
 const ABSENT = {
 	busybox: names(`${NEVER_THERE} bash tput`),
 	debian: names(
@@ -15,7 +15,7 @@ const ABSENT = {
 	)
 };
 
-/** What both really have, and we don't simulate. */
+/** Commands that real BusyBox and Debian images both include, but that we don't simulate. */
 const MISSING_IN_BOTH = `chpasswd chroot cksum comm dmesg expand factor fallocate flock getopt groups gunzip gzip install logger mkfifo
 	mknod more mountpoint nice nohup nsenter passwd pidof renice setsid shred split su sync truncate tty umount unlink unshare who zcat`;
 const MISSING = {
@@ -27,7 +27,7 @@ const MISSING = {
 		numfmt perl runuser script userdel usermod`)
 };
 
-/** What comes with a program in the official images, by the name of that program. */
+/** Extra commands that official images ship alongside a program, keyed by that program. */
 const COMPANIONS: Readonly<Record<string, { both?: string[]; debian?: string[] }>> = {
 	curl: { debian: ['openssl', 'update-ca-certificates'] },
 	docker: { both: ['scp', 'ssh', 'update-ca-certificates'] },
@@ -39,7 +39,7 @@ const COMPANIONS: Readonly<Record<string, { both?: string[]; debian?: string[] }
 	postgres: { debian: ['openssl'] }
 };
 
-/** What installs packages, and in which systems. */
+/** Maps each package manager to its distribution. */
 const MANAGERS: Readonly<Record<string, Distribution>> = {
 	apk: 'alpine',
 	apt: 'debian',
@@ -51,7 +51,7 @@ const MANAGERS: Readonly<Record<string, Distribution>> = {
 
 type Distribution = 'alpine' | 'debian' | 'redhat';
 
-/** Undefined: there are no packages, as in busybox itself. */
+/** Returns an image's distribution, or undefined if it has no package manager, like plain BusyBox. */
 function distributionOf({ userland, layers, isRedHat = false }: ImageSource): Distribution | undefined {
 	if (userland === 'none') return undefined;
 	if (userland === 'debian') return isRedHat ? 'redhat' : 'debian';
@@ -59,8 +59,8 @@ function distributionOf({ userland, layers, isRedHat = false }: ImageSource): Di
 }
 
 /**
- * Whether a container has one of the usual commands: from its image, or because somebody has installed it there. It's missing
- * if the real image has it, and we don't.
+ * Returns where a container's standard command comes from, or false if it doesn't have it. 'missing' means that the
+ * real image has the command, but we don't simulate it.
  */
 export function hasCommand(
 	image: ImageSource,
@@ -76,9 +76,9 @@ export function hasCommand(
 	const { userland, also = [], programs, anyTool } = image;
 	if (also.includes(name)) return 'from the image';
 	if (userland === 'none') return false;
-	// A stand-in has its own words for what it can't run.
+	// Stand-in images report unsupported commands themselves, through `anyTool`.
 	if (MISSING[userland].has(name)) return !anyTool && 'missing';
-	// Alpine has moved it to busybox-extras.
+	// Alpine ships httpd in the separate busybox-extras package.
 	if (name === 'httpd' && distributionOf(image) === 'alpine') return false;
 	if (!ABSENT[userland].has(name)) return 'from the image';
 	const comesAlong = [...also, ...Object.keys(programs)].some((program) => {

@@ -8,21 +8,21 @@ import type { ContainerRecord, SwarmAttachment } from '../containers/record.ts';
 import type { EngineExecutor } from './executor.ts';
 import { stableHex } from '../images/reference.ts';
 
-/** moby daemon/cluster/networks.go: how long a container waits for its attachment. */
+/** How long a container waits for its network attachment. Source: moby daemon/cluster/networks.go. */
 const ATTACH_TIMEOUT_MS = 20_000;
 
 /**
- * Single containers on overlays of the swarm: the leader makes a task for each, the agent brings it here, and the
- * container that waits for it learns its address.
- * Source: moby daemon/cluster/networks.go, AttachNetwork; executor/container/attachment.go.
+ * Attaches standalone containers to swarm overlays. The leader creates an attachment task, and the container gets its
+ * address when that task reaches this node. Source: moby daemon/cluster/networks.go, AttachNetwork;
+ * executor/container/attachment.go.
  */
 export class Attachments implements NetworkAttacher {
-	/** Containers that wait, by ID and network. */
+	/** Pending attachments, keyed by container ID. */
 	private readonly waiting = new Map<string, Deferred<SwarmAttachment>>();
 
 	constructor(
 		private readonly executor: EngineExecutor,
-		/** undefined while the engine is in no swarm. */
+		/** Returns the swarm's attachment API, or undefined outside a swarm. */
 		private readonly api: () => AttachmentApi | undefined
 	) {}
 
@@ -61,7 +61,7 @@ export class Attachments implements NetworkAttacher {
 			try {
 				yield* api.detach(attachment.id);
 			} catch (error) {
-				// Nobody is left who could be told: the daemon only logs it.
+				// Ignore swarm errors, because no client is waiting for the result. The real daemon only logs them.
 				if (!(error instanceof SwarmError)) throw error;
 			}
 			return 0;
@@ -69,13 +69,16 @@ export class Attachments implements NetworkAttacher {
 		scope.spawn(detach(), { name: 'detach from network' });
 	}
 
-	/** The task of an attachment has come to this node. */
+	/** Resolves a container's pending attachment when its task starts on this node. */
 	arrive(containerId: string, attachment: SwarmAttachment): void {
 		this.waiting.get(containerId)?.resolve(attachment);
 	}
 }
 
-/** The steps of such a task: it stands for a container that somebody else runs. */
+/**
+ * The controller of a network attachment task. It manages a standalone container's endpoint, but not the container
+ * itself.
+ */
 export class AttachmentController implements Controller {
 	private readonly never = new WaitQueue();
 
@@ -121,7 +124,7 @@ export class AttachmentController implements Controller {
 		executor.attachments?.arrive(containerId, { id: task.id, networkId: attachment.networkId, address });
 	}
 
-	/** Until the task is taken away. */
+	/** Blocks until cancelled, because an attachment task never exits by itself. */
 	*wait(): Process<void> {
 		for (;;) yield* park(this.never);
 	}
@@ -144,7 +147,7 @@ export class AttachmentController implements Controller {
 	}
 }
 
-/** ID of an endpoint that another engine has: nobody here ever saw it, so it is made of what is known. */
+/** Derives a stable ID for an endpoint on another node, since our gossip doesn't carry endpoint IDs. */
 export function remoteEndpointId(taskId: string, networkId: string): string {
 	return stableHex(`endpoint of ${taskId} on ${networkId}`);
 }

@@ -9,14 +9,17 @@ import type { NetworkWish } from '../containers/record.ts';
 import type { EndpointRecord } from '../networks/gossip.ts';
 import { familiarReference, parseReference } from '../images/reference.ts';
 
-/** 'web.1.2tf7yhmx9haol7e2b7xib2emj'; of a global service with the node's ID in the middle. Source: swarmkit api/naming. */
+/**
+ * Returns a task's name: `web.1.<task id>`, or `web.<node id>.<task id>` for a global service. Source: swarmkit
+ * api/naming.
+ */
 export function taskName(task: Task): string {
 	const name = task.annotations?.name;
 	if (name !== undefined && name !== '') return name;
 	return `${task.serviceAnnotations.name}.${task.slot > 0 ? task.slot : (task.nodeId ?? '')}.${task.id}`;
 }
 
-/** Ports of the task's service that are open on its own node. */
+/** Returns the ports that the task publishes in host mode. */
 export function hostPorts(task: Task): EndpointRecord['hostPorts'] {
 	return portsOf(task, 'HOST');
 }
@@ -31,7 +34,7 @@ function portsOf(task: Task, mode: 'HOST' | 'INGRESS'): EndpointRecord['hostPort
 		}));
 }
 
-/** Whether the task is behind a virtual address: it must leave load balancing before it stops. */
+/** True if the task is load balanced by virtual IP or DNS, so it must be deregistered before it stops. */
 export function hasServiceBinding(task: Task): boolean {
 	return (
 		(task.endpoint?.virtualIps?.length ?? 0) > 0 ||
@@ -39,7 +42,7 @@ export function hasServiceBinding(task: Task): boolean {
 	);
 }
 
-/** What the other engines are told of it. */
+/** Builds the record that is gossiped to other engines for a task. */
 export function endpointOf(task: Task, node: NodeAssignment, isActive: boolean): EndpointRecord {
 	return {
 		taskId: task.id,
@@ -61,7 +64,7 @@ export function endpointOf(task: Task, node: NodeAssignment, isActive: boolean):
 	};
 }
 
-/** A task's container as the engine's API would be asked for it. Source: moby daemon/cluster/executor/container/container.go. */
+/** Converts a task to a container create request. Source: moby daemon/cluster/executor/container/container.go. */
 export function containerRequest(task: Task, spec: ContainerSpec, nodeId: string): ContainerCreateRequest {
 	const bindings: Record<string, PortBinding[]> = {};
 	for (const { port, target, protocol } of hostPorts(task)) {
@@ -116,7 +119,9 @@ export function containerRequest(task: Task, spec: ContainerSpec, nodeId: string
 	};
 }
 
-/** With the tag that Docker fills in. What is no reference stays as it is: creating will say so. */
+/**
+ * Adds the default tag to an image name. An invalid name is returned unchanged, and fails later in container creation.
+ */
 function fullImageName(image: string): string {
 	try {
 		return familiarReference(parseReference(image));
@@ -131,7 +136,7 @@ export function taskExtras(task: Task, node: NodeAssignment): TaskExtras {
 		const network = node.networks.find(({ id }) => id === attachment.networkId);
 		const driver = network?.driverState?.name ?? network?.spec.driverConfig?.name;
 		const name = network?.spec.annotations.name ?? attachment.networkId;
-		// Predefined networks of the swarm stand for the machine's own.
+		// Look up host and bridge networks by name, because their swarm IDs differ from the local ones.
 		if (driver === 'host' || driver === 'bridge') return { network: name, aliases: null };
 		return {
 			network: name,
@@ -173,7 +178,7 @@ function wireMount(mount: Mount): WireMount {
 	};
 }
 
-/** SwarmKit keeps hosts as in /etc/hosts ('10.0.0.1 name'), Docker as 'name:10.0.0.1'. */
+/** Converts a hosts entry from SwarmKit's format ('10.0.0.1 name') to Docker's ('name:10.0.0.1'). */
 function hostsEntry(text: string): string {
 	const [address = '', ...names] = text.split(/\s+/);
 	return names.length > 0 ? `${names[0]}:${address}` : text;

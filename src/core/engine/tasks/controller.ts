@@ -25,15 +25,18 @@ import {
 } from './container.ts';
 import { NO_ASSIGNMENT, type EngineExecutor } from './executor.ts';
 
-/** A task that has left load balancing gets no new connections once every node has heard of it. moby executor/container/controller.go. */
+/**
+ * Delay between removing a task from load balancing and stopping it, so that gossip reaches every node. Source: moby
+ * executor/container/controller.go.
+ */
 const GOSSIP_CONVERGE_MS = 2_000;
 /**
- * The agent finds its interrupted wait failed and looks at the task again a second later; only then does it stop it.
- * Measured: SIGTERM comes 1.1 s after the scale-down, with a virtual address 3.1 s.
+ * Delay before a running task is shut down. The real agent treats its cancelled wait as an error, and retries after a
+ * second. Measured: SIGTERM arrives 1.1 s after a scale-down, or 3.1 s with a virtual IP.
  */
 const RETRY_MS = 1_000;
 
-/** How often a log subscription looks for the container of a task that is being prepared. */
+/** Polling interval while a log subscription waits for a task's container to be created. */
 const LOG_POLL_MS = 100;
 
 export function controllerOf(executor: EngineExecutor, task: Task): Controller {
@@ -50,7 +53,10 @@ export function controllerOf(executor: EngineExecutor, task: Task): Controller {
 	}
 }
 
-/** Does the steps of one task. Source: moby daemon/cluster/executor/container/controller.go. */
+/**
+ * Prepares, starts, stops and removes the container of one task. Source: moby
+ * daemon/cluster/executor/container/controller.go.
+ */
 class TaskController implements Controller {
 	private isUnhealthy = false;
 
@@ -77,7 +83,7 @@ class TaskController implements Controller {
 			const credentials = credentialsOf(spec.pullOptions?.registryAuth ?? '');
 			yield* containers.images.ensure(spec.image, credentials);
 		} catch (error) {
-			// Without the registry the image on the disk will do; if there is none, creating says so.
+			// A failed pull isn't fatal, because the image may exist locally. If it doesn't, container creation fails below.
 			if (!(error instanceof ApiError)) throw error;
 			trace.error(executor.context.where, error.message, taskName(task));
 			trace.logDaemonEvent({ what: 'pull failed', task, why: error.message });
@@ -96,7 +102,8 @@ class TaskController implements Controller {
 			if (fault > 0) trace.cause = fault;
 			throw asTaskError(error);
 		}
-		// A port published on the routing mesh brings the network ingress. The container stays behind.
+		// The host network can't be combined with others, including ingress for published ports. As in Docker, the created
+		// container is left behind.
 		if (extras.networks.length > 1 && extras.networks.some(({ network }) => network === 'host'))
 			throw new TaskError('container cannot be disconnected from host network or connected to host network');
 	}
@@ -160,9 +167,10 @@ class TaskController implements Controller {
 
 	*remove(): Process<void> {
 		const record = this.record();
-		// The engine is asked for the container by its name: one that was renamed stays (recorded: docker rename).
+		// Docker removes a task's container by name, so a renamed container is left behind (confirmed on a real swarm).
 		if (record?.name === taskName(this.task)) {
-			// A removed task is shut down once more, with the same wait: its container is listed two seconds longer.
+			// Docker shuts the task down again before removal, so the gossip delay keeps its container listed for two more
+			// seconds.
 			yield* this.stop(record);
 			try {
 				yield* this.executor.containers.remove(record, { force: true, volumes: true });
@@ -173,7 +181,10 @@ class TaskController implements Controller {
 		this.executor.dropUnusedOverlays();
 	}
 
-	/** Waits for the container to have started; a task that ends before that has nothing to tell. */
+	/**
+	 * Waits for the container to start, then returns a log reader. Returns undefined if the task ends first or its logs
+	 * are unreadable.
+	 */
 	*logs(options: LogSubscribeOptions): Process<LogReader | undefined> {
 		const { context } = this.executor;
 		let record = this.record();
@@ -193,7 +204,7 @@ class TaskController implements Controller {
 		return { containerId: record.id, pid: record.pid, exitCode: record.exitCode, ports: this.openPorts(record) };
 	}
 
-	/** Leaves load balancing, waits until everybody knows, stops. */
+	/** Removes the task from load balancing, waits for gossip to converge, and stops the container. */
 	private *stop(record: ContainerRecord): Process<void> {
 		const { gossip, containers } = this.executor;
 		if (hasServiceBinding(this.task)) {
@@ -205,7 +216,7 @@ class TaskController implements Controller {
 		gossip.remove(this.task.id);
 	}
 
-	/** Puts the task behind its service's virtual address, name and ports. */
+	/** Adds the task to its service's load balancing and DNS records. */
 	private activate(): void {
 		const { gossip, assignment } = this.executor;
 		if ((this.task.networks?.length ?? 0) === 0 && hostPorts(this.task).length === 0) return;
@@ -219,8 +230,8 @@ class TaskController implements Controller {
 
 	private required(): ContainerRecord {
 		const record = this.record();
-		// Until a dispatcher has spoken nothing is sure: an old task whose end is wished by now becomes Shutdown, one that
-		// should still run Failed. Seen when dockerd was stopped for 30 s and for 4 s.
+		// The error is temporary until the first assignment arrives. The task then becomes Shutdown if it's no longer
+		// wanted, or Failed otherwise. Observed after stopping dockerd for 30 s and for 4 s.
 		if (!record) {
 			this.blameContainer();
 			throw new TaskError(`No such container: ${taskName(this.task)}`, this.executor.assignment === NO_ASSIGNMENT);
@@ -228,7 +239,9 @@ class TaskController implements Controller {
 		return record;
 	}
 
-	/** For the trace: what the task says next has to do with the end of its container, which may be noticed much later. */
+	/**
+	 * Makes the container's last trace event the cause of the next task status, even if the exit happened much earlier.
+	 */
 	private blameContainer(): void {
 		const { trace } = this.executor.context.sim;
 		trace.cause = trace.latest.get(`${this.task.id} container`) ?? trace.cause;
@@ -239,7 +252,7 @@ class TaskController implements Controller {
 		return new TaskError(`task: non-zero exit (${record.exitCode})${cause}`);
 	}
 
-	/** Host-mode ports twice, once for each family of addresses, as the engine reports them. */
+	/** Returns the task's bound host-mode ports. Like Docker, lists a port once for IPv4 and once for IPv6. */
 	private openPorts(record: ContainerRecord): PortConfig[] {
 		if (!isRunning(record)) return [];
 		return hostPorts(this.task).flatMap(({ target, protocol }) =>

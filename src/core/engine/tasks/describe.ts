@@ -2,14 +2,14 @@ import type { NodeDescription } from '../../swarm/objects.ts';
 import { builtInPlugins } from '../daemon/info.ts';
 import type { EngineContext } from '../engine-context.ts';
 
-/** 'disk=ssd' → disk: 'ssd', for constraints on engine.labels. */
+/** Converts 'key=value' engine labels to an object, for `engine.labels` constraints. */
 function labelsOf(labels: readonly string[]): Record<string, string> {
 	return Object.fromEntries(
 		labels.map((label) => [label.slice(0, label.indexOf('=')), label.slice(label.indexOf('=') + 1)])
 	);
 }
 
-/** What a node tells the swarm of itself. */
+/** Builds the node description that the agent sends to the managers. */
 export function describeMachine({ era, where, host, config }: EngineContext): NodeDescription {
 	const { hardware, engine } = era;
 	const ofType = (type: string, names: readonly string[]): { type: string; name: string }[] =>

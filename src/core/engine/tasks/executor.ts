@@ -10,20 +10,19 @@ import type { Attachments } from './attachment.ts';
 import { containerCode } from '../daemon/late.ts';
 import { describeMachine } from './describe.ts';
 
-/** How often a task looks for its node's addresses, and for how long. */
+/** Polling interval and timeout while a task waits for its node's overlay addresses. */
 const ADDRESS_POLL_MS = 100;
 const ADDRESS_TIMEOUT_MS = 30_000;
 
 export const NO_ASSIGNMENT: NodeAssignment = { nodeId: '', peers: [], networks: [], secrets: [], configs: [] };
 const PREDEFINED_DRIVERS = ['host', 'bridge', 'null', 'none'];
 
-/** What this machine's engine does for the swarm agent on it. */
+/** Runs tasks on this engine for the swarm agent. */
 export class EngineExecutor implements Executor {
-	/** From the last session; before the first one empty. */
+	/** The latest assignment from the dispatcher, or `NO_ASSIGNMENT` before the first session. */
 	assignment: NodeAssignment = NO_ASSIGNMENT;
-	/** Of the user's own containers; set by the composition. */
+	/** Overlay attachments of standalone containers. Set by the engine at startup. */
 	attachments: Attachments | undefined;
-	/** It stays the same as long as the daemon runs, and each task asks for it. */
 
 	constructor(
 		readonly context: EngineContext,
@@ -45,8 +44,8 @@ export class EngineExecutor implements Executor {
 	}
 
 	/**
-	 * The ingress network is on this machine while the machine has an address on it. It may be replaced by another one.
-	 * Source: moby daemon/cluster/executor/container/executor.go, Configure.
+	 * Creates, replaces or removes the local ingress network to match the node's assignment. Source: moby
+	 * daemon/cluster/executor/container/executor.go, Configure.
 	 */
 	private configureIngress({ networks, attachments = [] }: NodeAssignment): void {
 		const addressOn = (id: string): string | undefined =>
@@ -89,7 +88,10 @@ export class EngineExecutor implements Executor {
 		this.dropUnusedOverlays();
 	}
 
-	/** The swarm was left: what belonged to it goes. Source: moby daemon/cluster/swarm.go, Leave. */
+	/**
+	 * Removes all task containers and overlays after the node leaves the swarm. Source: moby daemon/cluster/swarm.go,
+	 * Leave.
+	 */
 	leaveSwarm(): void {
 		this.removeStale(new Set());
 		this.gossip.clear();
@@ -97,7 +99,7 @@ export class EngineExecutor implements Executor {
 		this.assignment = NO_ASSIGNMENT;
 	}
 
-	/** Overlays are on a machine only while something here is attached to them. */
+	/** Removes the overlays that no local container uses, except ingress. */
 	dropUnusedOverlays(): void {
 		for (const overlay of this.networks.overlayList()) {
 			if (overlay.ingress) continue;
@@ -109,8 +111,8 @@ export class EngineExecutor implements Executor {
 	}
 
 	/**
-	 * On each overlay of its tasks a node needs an address of its own, which the leader gives it once it has a task there.
-	 * Source: moby daemon/cluster/executor/container/controller.go, Prepare.
+	 * Waits until the leader has allocated this node an address on each of the task's overlays. Source: moby
+	 * daemon/cluster/executor/container/controller.go, Prepare.
 	 */
 	*waitForAddresses(task: Task): Process<void> {
 		if (!this.context.era.capabilities.nodeAddresses) return;
@@ -129,7 +131,7 @@ export class EngineExecutor implements Executor {
 		});
 	}
 
-	/** Makes the overlays of a task known here, each with the machine's own load-balancer endpoint. */
+	/** Creates a task's overlays on this node, each with a load balancer endpoint. */
 	ensureNetworks(task: Task): void {
 		for (const { networkId } of task.networks ?? []) {
 			const network = this.assignment.networks.find(({ id }) => id === networkId);

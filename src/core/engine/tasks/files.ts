@@ -6,7 +6,7 @@ import { fromBase64 } from '../../formats/base64.ts';
 import { expandPayload, PlaceholderError, type Payloads } from '../../swarm/placeholders.ts';
 
 export interface TaskFile {
-	/** Of the secret or config. */
+	/** The ID of the secret or config. */
 	id: string;
 	path: string;
 	content: string;
@@ -17,17 +17,19 @@ export interface TaskFile {
 interface Part {
 	kind: 'secret' | 'config';
 	reference: FileReference;
-	/** undefined when it was removed from the swarm before this task came: `service rollback` can name such a secret. */
+	/**
+	 * The secret or config, or undefined if it has been deleted. `service rollback` can restore such a stale reference.
+	 */
 	object: Secret | Config | undefined;
 	folder: string;
 }
 
 /**
- * Secrets and configs as a task's container sees them: under /run/secrets/ and /, unless their target is a path of its
- * own. Those made with `--template-driver golang` are filled in for this task.
+ * Returns the files for a task's secrets and configs, with templates expanded. Relative targets go under /run/secrets
+ * for secrets, and under / for configs.
  *
  * Source: moby daemon/container_operations_unix.go, setupSecretDir; swarmkit template/getter.go.
- * @throws ApiError `unable to get secret from secret store: secret … not found`
+ * @throws ApiError if a secret or config is missing, or its template is invalid
  */
 export function taskFiles(task: Task, spec: ContainerSpec, assignment: NodeAssignment): TaskFile[] {
 	const secrets = partsOf('secret', spec.secrets, assignment.secrets, '/run/secrets/');
@@ -55,7 +57,7 @@ export function taskFiles(task: Task, spec: ContainerSpec, assignment: NodeAssig
 	});
 }
 
-/** Names aren't looked up. */
+/** Parses a numeric UID or GID. Docker doesn't accept names here. */
 function idOf(text: string): number {
 	if (!/^\d*$/.test(text))
 		throw new ApiError('system', `strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
@@ -69,7 +71,7 @@ function partsOf(
 	folder: string
 ): Part[] {
 	return references
-		.filter(({ file }) => file.name !== '') // Without a target it's for the runtime (credential specs), not a file.
+		.filter(({ file }) => file.name !== '') // Skip runtime targets, such as credential specs.
 		.map((reference) => ({ kind, reference, object: objects.find(({ id }) => id === reference.id), folder }));
 }
 

@@ -5,12 +5,12 @@ import type { LogSubscribeOptions } from '../../swarm/swarm.ts';
 import { isRunning, type ContainerRecord } from '../containers/record.ts';
 import { logAttributes } from '../logs/of-container.ts';
 
-/** Lines that are published in one message. */
+/** Maximum number of log lines per message. */
 const LINES_MAX = 100;
 
 /**
- * A task's output for the swarm's log broker, line by line. What a terminal wrote is all stdout.
- * Source: moby daemon/cluster/executor/container/controller.go, Logs.
+ * Reads a task's log for the swarm's log broker. Output from a TTY is reported as stdout. Source: moby
+ * daemon/cluster/executor/container/controller.go, Logs.
  */
 export function readTaskLog(record: ContainerRecord, scope: Scope, options: LogSubscribeOptions): LogReader {
 	const { follow, stdout, stderr, tail, since } = options;

@@ -2,8 +2,8 @@ import type { Mount } from '../../swarm/objects.ts';
 import { TaskError } from '../../swarm/agent/controller.ts';
 
 /**
- * The mounts of a service are checked on the node, so mistakes in them are only seen in its tasks. This happens before
- * placeholders are filled in.
+ * Validates a task's mounts before templates are expanded. This runs on the node, so an invalid mount fails the task
+ * rather than `service create`.
  *
  * Source: moby daemon/cluster/executor/container/validate.go.
  * @throws TaskError

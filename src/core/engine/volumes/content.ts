@@ -2,7 +2,7 @@ import type { Files } from '../../sim/fs/files.ts';
 import type { FileInode, Inode } from '../../sim/fs/filesystem.ts';
 import type { VolumeContent } from '../../trace-events.ts';
 
-/** Databases write these before they have any data. */
+/** Marker files that identify a database directory before it contains any data. */
 const FIRST_FILES = new Map<string, VolumeContent['unit']>([
 	['PG_VERSION', 'tables'],
 	['ibdata1', 'tables'],
@@ -11,9 +11,9 @@ const FIRST_FILES = new Map<string, VolumeContent['unit']>([
 
 const REDIS_HEADER = /^REDIS\d*\n/;
 
-/** What each file had in it when it was copied from an image. */
+/** The original content of files copied from an image, to detect later changes. */
 const copied = new WeakMap<FileInode, string>();
-/** Of the files of databases, so that they're only parsed again when they've changed. */
+/** Caches parsed database files until their content changes. */
 const parsed = new WeakMap<FileInode, { text: string; content: VolumeContent | undefined }>();
 
 /** Notes that the files in a directory have just been copied from an image. */
@@ -21,10 +21,10 @@ export function markAsCopied(directory: Inode): void {
 	for (const [, file] of filesIn(directory)) copied.set(file, file.content);
 }
 
-/** What somebody would miss if the directory were gone. Looking at it takes no virtual time. */
+/** Summarises a directory's data as a count of tables, documents, keys, posts or files. Takes no virtual time. */
 export function contentOf(directory: Inode | undefined): VolumeContent {
 	const files = directory ? filesIn(directory) : [];
-	// Redis ignores its snapshot where it has a log.
+	// Check .aof before .rdb, because Redis prefers its append-only file to its snapshot.
 	const database = ['swarmlab.json', '.aof', '.rdb']
 		.flatMap((ending) => files.filter(([name]) => name.endsWith(ending)))
 		.map(([, file]) => databaseIn(file))
@@ -36,7 +36,9 @@ export function contentOf(directory: Inode | undefined): VolumeContent {
 	return { unit: 'files', count: files.length, ...(isOfImage && { isOfImage }) };
 }
 
-/** The same piece by piece, to compare it with a copy: a database's rows, documents or keys, or else the files. */
+/**
+ * Lists a directory's database rows, documents or keys, or else its files, so that it can be compared with a backup.
+ */
 export function recordsOf(directory: Inode | undefined): string[] {
 	const { unit } = contentOf(directory);
 	return (directory ? filesIn(directory) : []).flatMap(([name, file]) => {
@@ -45,7 +47,7 @@ export function recordsOf(directory: Inode | undefined): string[] {
 		const data: unknown = JSON.parse(file.content.replace(REDIS_HEADER, ''));
 		const tables = entriesOf(unit === 'keys' ? data : fieldOf(data, 'databases')).flatMap(([, one]) => entriesOf(one));
 		return tables.flatMap(([key, table]) => {
-			// WordPress's other tables have its settings.
+			// For WordPress, skip tables without posts, since they only hold settings.
 			if (unit === 'posts' && postsIn(table) === 0) return [];
 			const rows = unit === 'keys' ? [table] : listOf(fieldOf(table, 'rows') ?? table);
 			return rows.map((row) => JSON.stringify([key, row]));
@@ -53,7 +55,7 @@ export function recordsOf(directory: Inode | undefined): string[] {
 	});
 }
 
-/** On the machine's own disk, without following links or mounts. */
+/** Finds an inode on the host's root file system, without following links or mounts. */
 export function inodeAt(files: Files, path: string): Inode | undefined {
 	let inode: Inode | undefined = files.filesystem.root;
 	for (const name of path.split('/').filter((part) => part !== ''))
@@ -63,7 +65,7 @@ export function inodeAt(files: Files, path: string): Inode | undefined {
 
 function filesIn(directory: Inode): [name: string, file: FileInode][] {
 	const files: [string, FileInode][] = [];
-	// A set also visits what's added to it meanwhile.
+	// The set acts as a work queue, because iteration also visits items added during the loop.
 	const inodes = new Set([directory]);
 	for (const inode of inodes) {
 		if (inode.kind !== 'directory') continue;
@@ -81,7 +83,10 @@ function databaseIn(file: FileInode): VolumeContent | undefined {
 	return parsed.get(file)!.content;
 }
 
-/** The formats are those of images/common/databases/store.ts and images/redis/snapshot.ts. Learners can damage the files. */
+/**
+ * Summarises a file written by a simulated database or by Redis (see core/images). Returns undefined if the file is
+ * corrupt.
+ */
 function readDatabase(text: string): VolumeContent | undefined {
 	const [header = ''] = REDIS_HEADER.exec(text) ?? [];
 	let data: unknown;
@@ -94,7 +99,7 @@ function readDatabase(text: string): VolumeContent | undefined {
 	const databases = fieldOf(data, 'databases');
 	if (databases === undefined) return undefined;
 	const tables = entriesOf(databases).flatMap(([, database]) => entriesOf(database));
-	// Only MongoDB notes its version there. Its collections are plain lists.
+	// Only MongoDB's files have a `version` field. Its collections are plain arrays.
 	if (fieldOf(data, 'version') !== undefined)
 		return { unit: 'documents', count: tables.flatMap(([, documents]) => listOf(documents)).length };
 	const rows = tables.reduce((sum, [, table]) => sum + listOf(fieldOf(table, 'rows')).length, 0);
@@ -102,7 +107,10 @@ function readDatabase(text: string): VolumeContent | undefined {
 	return posts > 0 ? { unit: 'posts', count: posts } : { unit: 'tables', count: tables.length, rows };
 }
 
-/** WordPress keeps posts and pages in one table, whatever its prefix. */
+/**
+ * Counts the WordPress posts in a table, excluding pages. The table is recognised by its `post_type` column, because
+ * its name prefix varies.
+ */
 function postsIn(table: unknown): number {
 	const type = listOf(fieldOf(table, 'columns')).findIndex((column) => fieldOf(column, 'name') === 'post_type');
 	return type < 0 ? 0 : listOf(fieldOf(table, 'rows')).filter((row) => listOf(row)[type] === 'post').length;

@@ -6,7 +6,7 @@ import { createTmpfs, MOUNT_FLAGS } from '../../sim/fs/tmpfs.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { MountError, mountNfs, reachPort } from './nfs-client.ts';
 
-/** `docker volume create --opt`. Source: moby volume/local/local_unix.go. */
+/** The options of `docker volume create --opt`. Source: moby volume/local/local_unix.go. */
 export type DriverOptions = Readonly<Record<string, string>>;
 
 const NEEDS: Readonly<Record<string, readonly string[]>> = {
@@ -28,7 +28,10 @@ export function checkDriverOptions(name: string, options: DriverOptions): void {
 	if (missing !== undefined) throw refusal(`missing required option: "${missing}"`);
 }
 
-/** Mounts what the options describe on the machine. @throws ApiError */
+/**
+ * Mounts a volume's device at `path` on the host.
+ * @throws ApiError
+ */
 export function* mountDevice(context: EngineContext, path: string, options: DriverOptions): Process<void> {
 	const { type = '', device = '', o = '' } = options;
 	if (device === '') throw new ApiError('system', 'missing device in volume options');
@@ -50,7 +53,10 @@ export function* mountDevice(context: EngineContext, path: string, options: Driv
 	}
 }
 
-/** As mount(2). @throws MountError, FileError */
+/**
+ * Simulates mount(2).
+ * @throws MountError, FileError
+ */
 function* mount(
 	{ files, sim, net, host }: EngineContext,
 	{ type, device, path, data, flags }: { type: string; device: string; path: string; data: string[]; flags: number }
@@ -65,7 +71,7 @@ function* mount(
 		return files.mount(path, tmpfs, '/', options);
 	}
 	if (type === 'nfs' || type === 'nfs4') {
-		// Only mount.nfs takes the address from the device; the kernel doesn't.
+		// The kernel requires the `addr` option. Only the mount.nfs helper derives it from the device name.
 		if (address === undefined || !/^[\d.]+$/.test(address) || !device.includes(':'))
 			throw new MountError('Invalid argument');
 		const request = { address, device, type, options: [...data, ...(has('ro') ? ['ro'] : [])] };

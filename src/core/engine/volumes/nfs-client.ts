@@ -5,16 +5,16 @@ import { NetError } from '../../sim/net/connection.ts';
 import type { Host } from '../../sim/net/host.ts';
 import { runningProc, sleep, type Process } from '../../sim/process.ts';
 
-/** Why mount(2) has failed. */
+/** An error from mount(2). */
 export class MountError extends Error {
 	override name = 'MountError';
-	/** @param text as strerror(3) says it */
+	/** @param text the strerror(3) message */
 	constructor(readonly text: string) {
 		super(text);
 	}
 }
 
-/** A directory, as one client may use it. */
+/** An exported NFS directory, with one client's access rights. */
 export interface Share {
 	files: Files;
 	path: string;
@@ -22,9 +22,9 @@ export interface Share {
 	userFor(user: Credentials): Credentials;
 }
 
-/** What a machine exports (linux/nfs). */
+/** The NFS server of a machine. */
 export interface NfsServer {
-	/** Undefined if this client can't have that path. */
+	/** Returns the export at `path`, or undefined if this client has no access to it. */
 	share(path: string, client: Host, version: number): Share | undefined;
 }
 
@@ -38,19 +38,22 @@ interface Client {
 
 export interface NfsRequest {
 	address: string;
-	/** 'server:/path', or ':/path' */
+	/** The export to mount, as 'server:/path' or ':/path'. */
 	device: string;
 	type: string;
-	/** As in nfs(5). */
+	/** Mount options, as described in nfs(5). */
 	options: readonly string[];
 }
 
-/** The kernel refuses all others, such as those that only mount(8) and /etc/fstab know. Source: Linux, fs/nfs/fs_context.c. */
+/**
+ * The NFS options that the kernel accepts. Options specific to mount(8) or /etc/fstab are rejected. Source: Linux,
+ * fs/nfs/fs_context.c.
+ */
 const OPTIONS =
 	/^(ro|hard|soft|softerr|bg|fg|tcp|udp|sloppy|v[234](\.[012])?|(no)?(ac|acl|cto|fsc|intr|lock|posix|rdirplus|resvport|sharecache|softreval|migration)|(addr|clientaddr|mountaddr|mounthost|vers|nfsvers|minorversion|mountvers|proto|mountproto|port|mountport|rsize|wsize|bsize|timeo|retrans|retry|actimeo|ac(reg|dir)(min|max)|namlen|nconnect|sec|lookupcache|local_lock)=.+)$/;
-/** A card that doesn't answer ARP requests is given up after this time. */
+/** Timeout for a host on the local subnet that doesn't reply to ARP requests. */
 const ARP_MS = 3_000;
-/** How long the kernel repeats the first packet of a connection. */
+/** How long Linux retransmits a SYN before the connection times out. */
 const SYN_MS = 127_000;
 
 /** @throws MountError, FileError */
@@ -64,9 +67,9 @@ export function* mountNfs(client: Client & { files: Files }, request: NfsRequest
 	const find = (): Share | undefined =>
 		nfsServers.get(server)?.share(device.slice(device.indexOf(':') + 1), client.host, parseInt(version));
 	const share = find();
-	// Version 4 only shows a client what it may use.
+	// NFSv4 hides exports that a client can't access, so they appear not to exist.
 	if (!share) throw new MountError(version === '3' ? 'Permission denied' : 'No such file or directory');
-	// In tenths of a second. Source: nfs(5).
+	// `timeo` is in tenths of a second. Source: nfs(5).
 	const patienceMs = 100 * Number(valueOf(/^timeo=(\d+)$/) ?? 600) * (Number(valueOf(/^retrans=(\d+)$/) ?? 2) + 1);
 	const isThere = (): boolean => client.net.canConnect(client.host.name, server.name, `tcp/${NFS_PORT}`);
 	let current = share;
@@ -89,14 +92,20 @@ export function* mountNfs(client: Client & { files: Files }, request: NfsRequest
 	});
 }
 
-/** With a hard mount, a program hangs until the server is back. With a soft one, it gets an error in the end. */
+/**
+ * Blocks the calling process while the NFS server is unreachable. A hard mount waits forever, and a soft mount fails
+ * with EIO.
+ */
 function awaitServer({ net }: Client, isThere: () => boolean, patienceMs: number | undefined, path: string): void {
 	const until = net.sim.now + (patienceMs ?? Infinity);
 	runningProc()?.stall(() => isThere() || net.sim.now >= until);
 	if (patienceMs !== undefined) throw new FileError('EIO', path);
 }
 
-/** @returns the server, if something listens there. @throws MountError */
+/**
+ * Checks that a TCP port accepts connections, and returns its host.
+ * @throws MountError
+ */
 export function* reachPort({ net, host }: Client, address: string, port: number): Process<Host> {
 	const server = net.find(address, host.name);
 	const networkOf = (text: string): string => text.replace(/\d+$/, '');

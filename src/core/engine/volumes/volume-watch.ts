@@ -6,26 +6,29 @@ import type { Sim } from '../../sim/sim.ts';
 import type { VolumeKind, VolumeMount } from '../../trace-events.ts';
 import { contentOf, inodeAt, markAsCopied } from './content.ts';
 
-/** Changes within this time are told together. */
+/** Changes within this interval are batched into one trace event. */
 const TOGETHER_MS = 200;
-/** Containers mount these to look at the machine, not to keep their data. */
+/** Matches system paths, which containers mount to inspect the host rather than to store data. */
 const SYSTEM = /^\/(?:$|(?:bin|boot|dev|etc|lib|proc|run|sbin|sys|usr|var\/(?:lib\/docker|log|run))(?:\/|$))/;
 
 interface Watched {
 	kind: VolumeKind;
 	directory: () => Inode | undefined;
-	/** Images declare volumes for all sorts of files. Those are only worth telling once a database is in them. */
+	/**
+	 * True if the volume appears in the trace. Volumes that only the image declares are skipped until they contain a
+	 * database.
+	 */
 	isWorthTelling: boolean;
-	/** What was told last, as JSON. */
+	/** The last reported content, as JSON. */
 	told: string;
 }
 
 /**
- * Tells the trace what's in the volumes of a machine, and in the directories that its containers mount. Like the disk, it
- * outlives the daemon. It reads inodes and not paths, because finding a path takes a process's time and can wait for NFS.
+ * Traces the contents of a machine's volumes and bind mounts, across daemon restarts. It reads inodes directly, because
+ * path lookups cost process time and can block on NFS.
  */
 export class VolumeWatch {
-	/** By the volume's name or the directory's path. */
+	/** The watched directories, keyed by volume name or host path. */
 	private readonly watched = new Map<string, Watched>();
 	private readonly filesystems = new Set<Filesystem>();
 	private isPlanned = false;
@@ -36,7 +39,7 @@ export class VolumeWatch {
 		private readonly files: Files
 	) {}
 
-	/** A volume that's just a directory of the machine has been created. */
+	/** Starts watching a new volume that has no driver options. */
 	created(name: string, path: string, isAnonymous: boolean): void {
 		this.add(name, isAnonymous ? 'anonymous' : 'named', () => this.at(path));
 		this.plan();
@@ -48,16 +51,16 @@ export class VolumeWatch {
 		if (watched?.told) this.sim.trace.emit({ type: 'volume', where: this.where, name, kind: watched.kind });
 	}
 
-	/** An image's files have been copied into a new volume. */
+	/** Records that an image's files have been copied into a new volume. */
 	populated(path: string): void {
 		const directory = this.at(path);
 		if (directory) markAsCopied(directory);
 	}
 
 	/**
-	 * A container is about to run. What it finds in its volumes is told at once.
-	 * @param view its files, with everything mounted
-	 * @param isAskedFor whether the mount at this place wasn't only declared by the image
+	 * Watches the mounts of a starting container, and reports their contents immediately.
+	 * @param view the container's file system, including mounts
+	 * @param isExplicitMount true if the user requested the mount, rather than the image
 	 */
 	mounted(points: readonly MountPoint[], view: Files, isAskedFor: (target: string) => boolean): VolumeMount[] {
 		if (points.length === 0) return [];
@@ -71,7 +74,8 @@ export class VolumeWatch {
 			const known = this.watched.get(name);
 			const isPlain = known !== undefined && Name !== undefined && known.kind !== 'shared';
 			const kind = mount.remote ? 'shared' : Name === undefined ? 'bind' : 'named';
-			// Somebody may replace a directory by a new one. With links or mounts on its way, it can't be looked up again.
+			// Look up the path each time, in case the directory is replaced. If the path crosses links or mounts, that isn't
+			// possible, so keep the inode.
 			const directory = this.at(name) === mount.root ? () => this.at(name) : () => mount.root;
 			const watched = isPlain ? known : this.add(name, kind, directory);
 			watched.isWorthTelling ||= isAskedFor(Destination);

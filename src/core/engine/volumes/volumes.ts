@@ -17,17 +17,17 @@ import { VolumeWatch } from './volume-watch.ts';
 
 export interface StoredVolume {
 	name: string;
-	/** RFC 3339, whole seconds */
+	/** Creation time in RFC 3339 format, in whole seconds. */
 	created: string;
 	labels: Record<string, string> | null;
 	options: Record<string, string> | null;
-	/** Made for a container that named none: goes with `docker rm -v`. */
+	/** True if the volume's name was generated. `docker rm -v` removes such volumes. */
 	anonymous: boolean;
-	/** Of one with options: how many use its device, which is mounted meanwhile. */
+	/** The reference count of the volume's device mount. Always 0 for volumes without driver options. */
 	users: number;
 }
 
-/** Where a volume's files are on its machine. */
+/** Returns the host directory that holds a volume's files. */
 export function dataPath(name: string): string {
 	return `/var/lib/docker/volumes/${name}/_data`;
 }
@@ -43,7 +43,7 @@ export function createVolumeDisk(): VolumeDisk {
 
 /** Local volumes of one engine. */
 export class Volumes implements VolumeBackend {
-	/** IDs of the containers, running or not, that mount a volume; set by the composition. */
+	/** Returns the IDs of the running or stopped containers that use a volume. Set by the engine at startup. */
 	usedBy: (name: string) => string[] = () => [];
 
 	constructor(
@@ -56,7 +56,7 @@ export class Volumes implements VolumeBackend {
 		return (this.disk.volumeWatch ??= new VolumeWatch(sim, where, files));
 	}
 
-	/** The volume of that name, made if it is not there. One that's there keeps its options, whatever is given. */
+	/** Returns the named volume, creating it if necessary. An existing volume keeps its labels and options. */
 	ensure(
 		name: string,
 		given: { labels?: Record<string, string> | null; options?: Record<string, string> | null; anonymous?: boolean } = {}
@@ -83,19 +83,19 @@ export class Volumes implements VolumeBackend {
 		};
 		this.disk.volumes.set(name, volume);
 		this.tell(volume, 'create');
-		// What's on a device is only known once it's mounted.
+		// Volumes with a device are watched later, once they're mounted.
 		if (this.isPlain(name)) this.watch.created(name, dataPath(name), volume.anonymous);
 		return volume;
 	}
 
-	/** Whether it's just a directory of the machine. */
+	/** True if the volume is an ordinary host directory, without driver options. */
 	isPlain(name: string): boolean {
 		return Object.keys(this.disk.volumes.get(name)?.options ?? {}).length === 0;
 	}
 
 	/**
-	 * Makes sure that a volume's files are at its `dataPath`.
-	 * @returns to be called when they aren't needed any more
+	 * Mounts the volume's device at its `dataPath`, if it has one.
+	 * @returns a function that releases the mount
 	 * @throws ApiError
 	 */
 	*mount(name: string): Process<() => void> {
@@ -159,7 +159,7 @@ export class Volumes implements VolumeBackend {
 		const { era, sim } = this.context;
 		validateFilters(era, filters, ['all', 'label', 'label!']);
 		const isMeant = pruneFilter(era, filters, sim.wallMs);
-		// From 23.0 named volumes stay unless `all` is asked for; the API said so from 1.42.
+		// Since Docker 23 (API 1.42), named volumes are only pruned with the `all` filter.
 		const all = ['1', 'true'].includes(filters['all']?.[0] ?? 'false');
 		const gone: string[] = [];
 		for (const volume of [...this.disk.volumes.values()]) {
@@ -174,7 +174,7 @@ export class Volumes implements VolumeBackend {
 		return [...this.disk.volumes.values()];
 	}
 
-	/** A container that goes takes its anonymous volumes along. */
+	/** Removes a volume if it's anonymous and no container uses it. */
 	removeAnonymous(name: string): void {
 		if (this.disk.volumes.get(name)?.anonymous && this.usedBy(name).length === 0) this.delete(name);
 	}
@@ -183,7 +183,7 @@ export class Volumes implements VolumeBackend {
 		const volume = this.disk.volumes.get(name);
 		this.disk.volumes.delete(name);
 		try {
-			// What's on its device stays there.
+			// Only delete the directory if no device is mounted on it, so that the device's data survives.
 			if (volume?.users === 0) this.context.files.removeTree(parentPath(dataPath(name)));
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
@@ -195,7 +195,7 @@ export class Volumes implements VolumeBackend {
 	private tell({ name, anonymous }: StoredVolume, action: 'create' | 'destroy'): void {
 		const { events, sim, where } = this.context;
 		events.emit('volume', action, name, { driver: 'local' });
-		// Nobody knows the names of the others.
+		// Don't trace anonymous volumes, because their names mean nothing to the user.
 		if (anonymous) return;
 		const what = action === 'create' ? 'created' : 'removed';
 		sim.trace.emit({ type: 'object.change', where, kind: 'volume', name, what, isLocal: true });
@@ -220,12 +220,15 @@ export function view(volume: StoredVolume): Volume {
 	};
 }
 
-/** An error of `Volumes.mount`, as a container's start has it. */
+/** Wraps an error from `Volumes.mount` in the message for a failed container start. */
 export function mountFailure(name: string, error: ApiError): ApiError {
 	return new ApiError('system', `error while mounting volume '${dataPath(name)}': ${error.message}`);
 }
 
-/** There are no plugins. @throws ApiError (404) */
+/**
+ * Rejects every driver except `local`, because we don't simulate volume plugins.
+ * @throws ApiError (404)
+ */
 export function checkVolumeDriver(name: string, driver = ''): void {
 	if (driver === '' || driver === 'local') return;
 	throw new ApiError(
@@ -234,7 +237,7 @@ export function checkVolumeDriver(name: string, driver = ''): void {
 	);
 }
 
-/** @throws ApiError with the words of the local driver in 20.10 */
+/** @throws ApiError with Docker 20.10's message if the name is invalid */
 export function checkVolumeName(name: string): void {
 	if (name.length === 1) {
 		const why = 'volume name is too short, names should be at least two alphanumeric characters';
