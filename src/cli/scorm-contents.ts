@@ -9,18 +9,19 @@ import { inOrder, type ReadLesson } from '../site/lesson-files.ts';
 import { readLessons } from '../site/read-lessons.ts';
 
 export interface ScormContents {
-	/** In the order in which the platform lists them. */
+	/** Lesson IDs, in the order that the learning platform should list them. */
 	ids: string[];
 	lessons: ReadLesson[];
 	course: Course;
-	/** undefined for a single lesson, which has its own. */
+	/** The package's title, or undefined for a single lesson, whose own title is used. */
 	title: string | undefined;
 }
 
 /**
- * Reads what `swarmlab site WORDS… --scorm NAME…` asks for.
- * @param names folders, or IDs of lessons and chapters
- * @param words folders of lessons to look for IDs in. Any others are names, too: `--scorm lessons/ship-*`
+ * Loads the lessons selected by `swarmlab site ARG… --scorm NAME…`.
+ * @param names folders, lesson IDs or chapter IDs
+ * @param words the positional arguments. Course folders are searched for IDs; the rest count as names, so that `--scorm
+ * lessons/ship-*` works
  * @throws InputError, LessonError
  */
 export function scormContents(names: readonly string[], words: readonly string[]): ScormContents {
@@ -41,7 +42,7 @@ export function scormContents(names: readonly string[], words: readonly string[]
 
 const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 
-/** The folders of the lessons that a name stands for. A chapter with the same ID as a lesson is `chapter:ID`. */
+/** Resolves a name to lesson folders. If a lesson and a chapter share an ID, `chapter:ID` selects the chapter. */
 function foldersOf(name: string, places: readonly string[]): string[] {
 	const { files, course } = findLessons(isFolder(name) ? [name] : []);
 	const found = new Map(files.map(({ id, path }) => [id, dirname(path)]));

@@ -10,7 +10,7 @@ import { writeSite } from '../site/write-site.ts';
 import { escapeText } from '../core/formats/html.ts';
 import type { ScormContents } from './scorm-contents.ts';
 
-/** A lesson as a platform lists it. Each has its own status, score and position there. */
+/** A lesson's entry in the SCORM manifest. The platform tracks status, score and position per entry. */
 interface Item {
 	id: string;
 	title: string;
@@ -18,8 +18,8 @@ interface Item {
 }
 
 /**
- * Writes lessons as a SCORM 1.2 package, which learning platforms such as Moodle can run. In there, the page reports
- * completion, score and position (app/class/scorm.svelte.ts).
+ * Writes lessons as a SCORM 1.2 package for learning platforms such as Moodle. The page reports completion, score and
+ * position to the platform.
  * @param out path of the zip file
  * @throws InputError, LessonError
  */
@@ -29,7 +29,8 @@ export function writeScormPackage(contents: ScormContents, out: string): void {
 	const html = new TextDecoder().decode(files.get('index.html'));
 	const items = ids.map((id): Item => {
 		const own = lessons.filter(({ lesson }) => lesson.id === id);
-		// Its page only knows this lesson. If it led on to the next one, the platform would never hear of the work there.
+		// Give each page only its own lesson. If learners could continue to the next lesson, the platform wouldn't record
+		// that work.
 		const alone = lessonFiles(own, course);
 		for (const [name, content] of alone.files)
 			files.set(name, typeof content === 'string' ? encoded(content) : content);
@@ -38,7 +39,7 @@ export function writeScormPackage(contents: ScormContents, out: string): void {
 		return { id, page, title: alone.index.lessons[0]!.title[SOURCE_LANGUAGE] };
 	});
 	files.set('imsmanifest.xml', encoded(manifest(contents.title ?? items[0]!.title, items, [...files.keys()])));
-	// The same lessons give the same file, so it has no time of its own.
+	// Use a fixed timestamp, so that the zip file is reproducible.
 	const zip = zipSync(Object.fromEntries(files), { mtime: new Date(1980, 0, 1) });
 	try {
 		mkdirSync(dirname(out), { recursive: true });
@@ -63,7 +64,8 @@ const encoded = (text: string) => new TextEncoder().encode(text);
 /** Source: SCORM 1.2 Content Aggregation Model, 2.3 */
 function manifest(title: string, items: readonly Item[], files: readonly string[]): string {
 	const isSingle = items.length === 1;
-	// Platforms keep results by identifier when a package is replaced, so these mustn't change, or depend on the order.
+	// Identifiers must be stable and independent of order, because platforms use them to keep results when a package is
+	// replaced.
 	const named = (kind: string, { id }: Item): string => (isSingle ? kind : `${kind}-${escaped(id)}`);
 	const listed = items.map(
 		(item) => `			<item identifier="${named('lesson', item)}" identifierref="${named('page', item)}">

@@ -21,20 +21,23 @@ import { UsageError } from './usage-error.ts';
 type Parsed =
 	| Statement
 	| { type: 'cluster'; shape: ClusterShape }
-	/** These three apply to the next command: run it on a terminal, interrupt it, type keys. */
+	/** `tty`, `interrupt` and `keys` modify the next command: they give it a TTY, interrupt it, or send it keystrokes. */
 	| { type: 'tty' }
 	| { type: 'interrupt'; ms: number }
 	| { type: 'keys'; ms: number; text: string }
 	/** Applies to the rest of the file: skip it for docker clients older than this version. */
 	| { type: 'since'; version: string }
 	| { type: 'warning'; text: string }
-	/** `isCluster`: the line should have chosen the machines, so nothing after it makes sense. */
+	/** An invalid line. `isCluster` is set if it was meant to define the cluster, so the script can't run at all. */
 	| { type: 'problem'; text: string; isCluster?: true };
 
-/** One step of a script file. With `mayBeComment`, whatever is wrong with the line is only a warning. */
+/**
+ * One step of a script file. If `mayBeComment` is true, the line might be an ordinary comment, so its errors are only
+ * warnings.
+ */
 export type ScriptStep = Parsed & { line: number; source: string; mayBeComment: boolean };
 
-/** Reads a script file (docs/scripts.md). Blanks at the end of its lines don't count. */
+/** Parses a script file (see docs/scripts.md), ignoring trailing whitespace. */
 export function parseScript(text: string): ScriptStep[] {
 	const lines = text.split('\n').map((line) => line.trimEnd());
 	const steps = readScript(lines, (i) => i + 1).flatMap((one): ScriptStep[] => {
@@ -44,14 +47,15 @@ export function parseScript(text: string): ScriptStep[] {
 		const step = stepOf(one);
 		return step ? [{ ...step, line, source, mayBeComment }] : [];
 	});
-	// A title such as `# reboot test` mustn't start the default cluster before the script has chosen its own.
+	// Don't run possible comments such as `# reboot test` before the `# cluster` line, because that would start the
+	// default cluster.
 	const cluster = steps.findIndex(({ type }) => type === 'cluster');
 	return steps.map((step, i) =>
 		i < cluster && step.mayBeComment ? { ...step, type: 'problem', text: "there's no cluster yet." } : step
 	);
 }
 
-/** @returns undefined for a comment, such as `# create the service` */
+/** Converts a line to a step. Returns undefined for a comment such as `# create the service`. */
 function stepOf(line: ScriptLine): Parsed | undefined {
 	if (line.type === 'setting') return parseSetting(line.name, line.words);
 	if (line.type === 'near miss') return { type: 'warning', text: ignoredComment(line.meant) };
@@ -107,7 +111,7 @@ function clusterStep(shape: () => ClusterShape): Parsed {
 	}
 }
 
-/** Special keys are written as in a JSON string: `\r`, `\u0003`. */
+/** Parses `# keys`. Special keys use JSON string escapes, such as `\r` and `\u0003`. */
 function keys(ms: number, text: string): Parsed {
 	try {
 		return { type: 'keys', ms, text: JSON.parse(`"${text}"`) as string };
@@ -119,7 +123,10 @@ function keys(ms: number, text: string): Parsed {
 	}
 }
 
-/** '3m2w' → a swarm that is already formed. @throws UsageError */
+/**
+ * Parses a size such as '3m2w' (three managers, two workers) into a cluster that is already a swarm.
+ * @throws UsageError
+ */
 export function formedShape(text: string): ClusterShape {
 	const match = /^(\d+)m(?:(\d+)w)?$/.exec(text);
 	const managers = Number(match?.[1]);
@@ -131,12 +138,15 @@ export function formedShape(text: string): ClusterShape {
 	return { machines: numberedMachines(managers, workers), formed: true, network: DEFAULT_NETWORK };
 }
 
-/** What to say when a script names a machine that isn't there. */
+/** Returns the error message for an unknown machine name. */
 export function unknownMachine(name: string, machines: readonly { hostname: string }[]): string {
 	return `there's no machine called \`${name}\`. Available machines: ${machines.map(({ hostname }) => hostname).join(', ')}.`;
 }
 
-/** Machines that run Docker but aren't in a swarm yet. @throws UsageError */
+/**
+ * Returns a cluster whose machines run Docker, but aren't in a swarm yet.
+ * @throws UsageError
+ */
 export function looseShape(names: readonly string[]): ClusterShape {
 	const wrong = names.find((name, i) => !/^[a-z][a-z0-9-]{0,30}$/.test(name) || names.indexOf(name) !== i);
 	if (wrong !== undefined || names.length === 0)

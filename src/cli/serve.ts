@@ -38,7 +38,7 @@ export const SERVE_OPTIONS: readonly OptionRow[] = [
 	{ name: 'json', text: 'print the addresses as one JSON object: {name: [address…]}' }
 ];
 
-/** A world whose engines accept connections from outside. */
+/** A running simulation whose engines accept connections from real clients. */
 export interface Serving {
 	readonly seed: number;
 	readonly era: EraId;
@@ -53,7 +53,7 @@ export interface Serving {
  */
 export async function serve(argv: readonly string[]): Promise<number> {
 	const { seed, era, nodes, close } = await startServing(argv);
-	// Register first: whoever reads our output may send a signal right away.
+	// Register signal handlers before printing, because a parent process may signal us as soon as it sees output.
 	const ended = new Promise((end) => {
 		process.once('SIGINT', end);
 		process.once('SIGTERM', end);
@@ -73,7 +73,7 @@ export async function serve(argv: readonly string[]): Promise<number> {
 	return 0;
 }
 
-/** @returns once every node is listening */
+/** Starts the simulation and its servers. Resolves once every node is listening. */
 export async function startServing(argv: readonly string[]): Promise<Serving> {
 	const options = parseOptions(argv, SERVE_OPTIONS);
 	const era = eraNamed(options.text('era', DEFAULT_ERA));
@@ -105,7 +105,10 @@ export async function startServing(argv: readonly string[]): Promise<Serving> {
 	return { seed, era, nodes, close };
 }
 
-/** @throws InputError if it can't be created */
+/**
+ * Creates the folder for the sockets, by default a temporary one.
+ * @throws InputError
+ */
 function folderForSockets(chosen: string | undefined): string {
 	try {
 		if (chosen === undefined) return mkdtempSync(join(tmpdir(), 'swarmlab-'));

@@ -17,9 +17,11 @@ function writtenBy({ cluster, steps }: Lesson): FileLocation[] {
 	return [...(cluster.files ?? []), ...actions.filter((action) => action.type === 'change')];
 }
 
-/** A lesson's files on real machines. What it has in /root is in the folder where the machine's shell starts. */
+/**
+ * Reads and writes a lesson's files on real machines. Paths under /root are mapped to the shell's starting directory.
+ */
 export class RealFiles implements Disks {
-	/** The files that goals read, as they were at the last look. */
+	/** Cached contents of the files that goals read, as of the last refresh. */
 	private readonly texts = new Map<string, string | undefined>();
 	private readonly homes = new Map<string, string>();
 	private readonly listeners: (() => void)[] = [];
@@ -43,9 +45,9 @@ export class RealFiles implements Disks {
 	}
 
 	/**
-	 * Puts the files of the lesson's start on the machines. It never destroys a file that's in the way.
-	 * @param reset whether such a file may be given another name
-	 * @param real gives a text the real names and addresses of the machines
+	 * Copies the lesson's initial files to the machines. Never destroys an existing file.
+	 * @param reset true to rename conflicting files instead of failing
+	 * @param real substitutes the machines' real names and addresses in a text
 	 * @throws InputError
 	 */
 	async prepare(reset: boolean, real: (text: string) => string): Promise<void> {
@@ -76,17 +78,17 @@ export class RealFiles implements Disks {
 		return code === 0 ? stdout : undefined;
 	}
 
-	/** @returns why it can't be saved, if it can't */
+	/** Writes a file. Returns an error message, or undefined on success. */
 	async write(place: FileLocation, text: string): Promise<string | undefined> {
 		const { code, stderr } = await this.script(place.machine, this.writing(place), text);
 		return code === 0 ? undefined : stderr.trim() || `exit code ${code}`;
 	}
 
-	/** Reads the files that goals read again. */
+	/** Reloads the files that goals read. */
 	async look(): Promise<void> {
 		const places = new Map((this.lesson.goalFiles ?? []).map(([, place]) => [locationKey(place), place]));
 		for (const [key, place] of places) {
-			// The disk of a machine without power keeps its files.
+			// Keep the cached contents while a machine is powered off.
 			if (this.swarm.view.machines.get(place.machine)?.power !== 'off') this.texts.set(key, await this.read(place));
 		}
 		for (const listener of this.listeners) listener();
@@ -102,7 +104,7 @@ export class RealFiles implements Disks {
 		if (code !== 0) throw new InputError(`can't save ${this.pathOn(place)} on ${place.machine}: ${stderr.trim()}`);
 	}
 
-	/** Unlike a command of the lesson, it's no evidence for a goal. */
+	/** Runs a script without recording it in the trace, so that it can't satisfy a goal. */
 	private script(machine: string, script: string, input = ''): Promise<Ended> {
 		const { argv, env } = this.swarm.shell(machine, script);
 		const child = spawn(argv[0]!, argv.slice(1), { env: environmentFor(env), timeout: PATIENCE_MS });

@@ -2,10 +2,7 @@ import type { ScriptedImage } from '../../core/world/cluster-shape.ts';
 import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import type { RealSwarm } from './connect.ts';
 
-/**
- * Gives all machines the images that a lesson describes. Those that nobody can pull are made from busybox: they print, answer and end
- * as described.
- */
+/** Provides a lesson's custom images on all machines. If an image can't be pulled, builds an imitation from busybox. */
 export async function provideImages(swarm: RealSwarm, images: readonly ScriptedImage[]): Promise<void> {
 	const lines = images.flatMap((image) =>
 		image.tags.map((tag) => {

@@ -14,10 +14,10 @@ import type { ShellFor } from './shell.ts';
 /** The laboratory's machines. Their addresses are 10.0.0.1 to 10.0.0.6. */
 const NODES = ['mgr1', 'mgr2', 'mgr3', 'wrk1', 'wrk2', 'wrk3'];
 const REGISTRY = '10.0.0.254';
-/** It compresses all images first. */
+/** Timeout for starting the registry, which is slow because it compresses all images first. */
 const REGISTRY_START_MS = 300_000;
 
-/** In place of systemd, which the laboratory's machines don't have. */
+/** A script that emulates `service` and `systemctl` for Docker, because the lab's machines have no systemd. */
 const SERVICE = `#!/bin/bash
 [ "\${0##*/}" = systemctl ] && set -- "$2" "$1"
 [ "$1" = docker ] || { echo "$1: unrecognized service" >&2; exit 1; }
@@ -43,18 +43,15 @@ case $2 in
 esac
 `;
 
-/**
- * The laboratory in test/lab: six real engines on this computer, each on a machine of its own, with a network that can be cut.
- * Its machines take the names and addresses that a lesson expects.
- */
+/** Controls the lab in test/lab: six real Docker engines on this computer, with a network that can be partitioned. */
 export class Lab {
 	private readonly script: string;
 	private readonly folder: string;
-	/** The laboratory's machine behind each machine of the lesson. */
+	/** Maps the lesson's machine names to the lab's. */
 	private nodes = new Map<string, string>();
 	private shape: ClusterShape = { machines: [], formed: false, network: '10.0.0.' };
 
-	/** @throws InputError if there's no such laboratory */
+	/** @throws InputError if no lab with this name is running */
 	constructor(private readonly name: string) {
 		this.script = resolve(process.env['SWARMLAB_LAB'] ?? inProject('test/lab/lab.sh'));
 		this.folder = join(process.env['LABDIR'] ?? join(process.env['TMPDIR'] ?? tmpdir(), 'swarm-lab'), name);
@@ -70,7 +67,7 @@ export class Lab {
 		argv: [this.script, this.name, 'sh', this.node(machine), `PATH=/run/lab:$PATH exec bash -c ${singleQuoted(script)}`]
 	});
 
-	/** Repairs all machines, lets them leave their swarm, and gives them the lesson's names and addresses. */
+	/** Resets all machines, and gives them the lesson's names and addresses. */
 	async prepare(shape: ClusterShape): Promise<Endpoint[]> {
 		this.shape = shape;
 		this.nodes = new Map(
@@ -146,7 +143,7 @@ export class Lab {
 		);
 	}
 
-	/** Its own, and the one that the lesson expects. */
+	/** Returns a machine's lab address, and its lesson address if that differs. */
 	private addresses(machine: string): string[] {
 		const { host } = this.shape.machines.find(({ name }) => name === machine)!;
 		return [...new Set([`10.0.0.${NODES.indexOf(this.node(machine)) + 1}`, `${this.shape.network}${host}`])];
@@ -156,7 +153,10 @@ export class Lab {
 		return existsSync(`/proc/${readFileSync(join(this.folder, node, 'init.pid'), 'utf8').trim()}`);
 	}
 
-	/** Docker's network agent may still hold its port after a machine has left its swarm, so the daemon restarts. */
+	/**
+	 * Resets a machine. Restarts the daemon, because Docker's network agent may still hold its port after leaving the
+	 * swarm.
+	 */
 	private async refresh(node: string): Promise<void> {
 		if (this.isOn(node)) await this.sh(node, 'kill -CONT -1; rm -rf /root/* /etc/docker/daemon.json');
 		await this.start(node);
@@ -174,7 +174,7 @@ export class Lab {
 		for (const name of ['service', 'systemctl']) writeFileSync(join(programs, name), SERVICE, { mode: 0o755 });
 		const machine = [...this.nodes].find(([, own]) => own === node)?.[0];
 		const own = machine === undefined ? [] : this.addresses(machine);
-		// A lesson's machine has one address. With the lab's own beside it, a plain `docker swarm init` couldn't choose.
+		// Set a default advertise address, because a plain `docker swarm init` fails on a machine with two addresses.
 		writeFileSync(join(programs, 'options'), own[1] ? `--swarm-default-advertise-addr ${own[1]}` : '');
 		const hosts = this.shape.machines.map(({ name, host }) => `${this.shape.network}${host} ${name}`);
 		writeFileSync(
@@ -190,7 +190,7 @@ export class Lab {
 			[
 				`hostname ${machine ?? node}`,
 				...own.map((address) => `ip addr replace ${address}/24 dev eth0`),
-				// Those of the lesson before.
+				// Remove the previous lesson's addresses.
 				`for old in $(ip -4 -o addr show eth0 | awk '{ print $4 }'); do case ' ${own.map((address) => `${address}/24`).join(' ')} ' in '  ' | *" $old "*) ;; *) ip addr del "$old" dev eth0 ;; esac; done`,
 				...chains,
 				'/run/lab/service docker start'
@@ -198,7 +198,7 @@ export class Lab {
 		);
 	}
 
-	/** Docker Hub's place. It has the lab's images, and two more names for one of them. */
+	/** Starts a local registry that replaces Docker Hub. It serves the lab's images and two extra httpd tags. */
 	private async openRegistry(): Promise<void> {
 		const log = join(this.folder, 'registry.log');
 		if (existsSync(log) && readFileSync(log, 'utf8').includes('httpd 2.4.16')) return;
@@ -207,7 +207,7 @@ export class Lab {
 		const file = join(this.folder, 'mgr1/run/bundle.tar');
 		const lines = [
 			'docker tag httpd:2.2.32 httpd:latest',
-			// An image of its own, or else machines that have the other one don't pull it.
+			// Commit a distinct image, so that machines that have httpd:2.2.32 still need to pull this tag.
 			'id=$(docker create httpd:2.2.32)',
 			'docker commit --change "ENV HTTPD_VERSION=2.4.16" $id httpd:2.4.16',
 			'docker rm $id',
@@ -216,7 +216,7 @@ export class Lab {
 		];
 		await this.sh('mgr1', lines.join('; '));
 		if (existsSync(join(this.folder, 'registry.pid'))) await ran(this.script, [this.name, 'regdown']);
-		// The next lab that starts needs the original again.
+		// Back up the original bundle, because other labs need it to start.
 		renameSync(bundle, `${bundle}.original`);
 		try {
 			symlinkSync(file, bundle);

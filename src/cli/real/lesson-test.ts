@@ -24,7 +24,10 @@ export const REAL_OPTIONS: readonly OptionRow[] = [
 	...(isInProject ? [{ name: 'lab', value: 'NAME', text: 'test --real: use the lab with this name (test/lab)' }] : [])
 ];
 
-/** `swarmlab lesson test --real`. @returns 0 if everything came out as in the simulation */
+/**
+ * Runs `swarmlab lesson test --real`.
+ * @returns 0 if all results match the simulation
+ */
 export async function testForReal(lessons: readonly Lesson[], options: Options): Promise<number> {
 	const machines = machinesFor(options);
 	for (const problem of lessons.map(whyNotReal)) if (problem !== '') throw new InputError(problem);

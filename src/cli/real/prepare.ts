@@ -9,8 +9,8 @@ import { provideImages } from './images.ts';
 const REST_MS = 5000;
 
 /**
- * Gives each machine of a lesson an engine: the one with its name, or else the next one.
- * @throws InputError if there aren't enough
+ * Assigns an engine to each of a lesson's machines, by name if possible and otherwise in order.
+ * @throws InputError if there are too few engines
  */
 export function assign(endpoints: readonly Endpoint[], { machines }: ClusterShape): Endpoint[] {
 	const left = endpoints.filter(({ name }) => !machines.some((machine) => machine.name === name));
@@ -25,9 +25,9 @@ export function assign(endpoints: readonly Endpoint[], { machines }: ClusterShap
 }
 
 /**
- * Brings the machines into the state in which the lesson begins: in a new swarm, or in none.
- * @param reset whether the machines may be cleared. Without it, they have to be empty
- * @throws InputError if they aren't
+ * Puts the machines into the lesson's initial state, forming a new swarm if needed.
+ * @param reset true if the machines may be wiped
+ * @throws InputError if a machine isn't empty and `reset` is false
  */
 export async function prepare(swarm: RealSwarm, shape: ClusterShape, reset: boolean): Promise<void> {
 	const names = swarm.machines.map(({ name }) => name);
@@ -43,10 +43,10 @@ export async function prepare(swarm: RealSwarm, shape: ClusterShape, reset: bool
 		if (state !== 'inactive') await swarm.request(name, 'POST', '/swarm/leave?force=1');
 		hasLeft ||= state !== 'inactive';
 		for (const id of containers?.keys() ?? [])
-			// The swarm's own containers end with it.
+			// Ignore errors, because leaving the swarm also removes its task containers.
 			await swarm.request(name, 'DELETE', `/containers/${id}?force=1&v=1`).catch(() => {});
 	}
-	// Docker's network agent gives back its port a little later. If it's too late for the next one, that one has no overlay networks.
+	// Wait for Docker's network agent to release its port. Otherwise, overlay networks wouldn't work in the new swarm.
 	if (hasLeft) await sleep(REST_MS);
 	await swarm.look();
 	await provideImages(swarm, shape.images ?? []);
@@ -69,7 +69,9 @@ async function form(swarm: RealSwarm, { machines }: ClusterShape): Promise<void>
 		});
 }
 
-/** Outside a swarm, only the machine itself knows its address. */
+/**
+ * Returns a machine's IP address. Falls back to `hostname -I`, because the API only reports addresses inside a swarm.
+ */
 export async function addressOf(swarm: RealSwarm, machine: string): Promise<string> {
 	const known = swarm.view.machines.get(machine)?.address ?? '';
 	if (/^[\d.]+$|:/.test(known)) return known;

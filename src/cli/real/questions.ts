@@ -1,9 +1,9 @@
 import { answerTo, type Answers } from './answers.ts';
 import { ProxyError, Refusal, type EngineClient } from './engine-client.ts';
 
-/** Asks an engine the same things again and again, and goes on without those that it or its proxy doesn't answer. */
+/** Polls an engine's API, tolerating requests that the engine or a proxy refuses. */
 export class Questions {
-	/** The requests that weren't answered the last time, by path: 'GET /secrets (403 Forbidden)'. */
+	/** Descriptions of the requests whose last attempt was refused, by path. Example: 'GET /secrets (403 Forbidden)'. */
 	readonly gaps = new Map<string, string>();
 	private readonly last: Partial<Answers> = {};
 
@@ -12,7 +12,10 @@ export class Questions {
 		private readonly patienceMs: number
 	) {}
 
-	/** For requests that show whether the engine is up, so a proxy's error is thrown. @returns undefined for a gap */
+	/**
+	 * Awaits a response, and returns undefined if the request was refused. Proxy errors are thrown, because they may mean
+	 * that the engine is down.
+	 */
 	async unlessRefused<T>(path: string, answer: Promise<T>): Promise<T | undefined> {
 		try {
 			const value = await answer;
@@ -25,7 +28,7 @@ export class Questions {
 		}
 	}
 
-	/** @returns undefined for a gap */
+	/** Sends a GET request. Returns undefined if it's refused, or if a proxy reports an error. */
 	async ask<Path extends keyof Answers>(path: Path): Promise<Answers[Path] | undefined> {
 		try {
 			return await this.unlessRefused(path, this.client.get(path, this.patienceMs));
@@ -35,7 +38,10 @@ export class Questions {
 		}
 	}
 
-	/** A gap doesn't mean that objects are gone, so the last answer still counts. Without one, the answer is empty. */
+	/**
+	 * Like `get`, but falls back to the last response, or an empty one. A refused request doesn't mean that the objects
+	 * were deleted.
+	 */
 	async orLast<Path extends keyof Answers>(path: Path): Promise<Answers[Path]> {
 		const answer: Answers[Path] = (await this.ask(path)) ?? this.last[path] ?? answerTo(path);
 		this.last[path] = answer;

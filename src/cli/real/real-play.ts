@@ -20,11 +20,11 @@ import { RealFiles } from './files.ts';
 import type { ShellMemory } from './shell.ts';
 import { RealVisitors } from './visitors.ts';
 
-/** If nothing has changed for so long, nothing will, unless an update is pausing between two tasks. */
+/** We stop waiting for a goal if nothing changes for this long, unless a rolling update is in progress. */
 const QUIET_MS = 25_000;
 const LOOK_MS = 1000;
 
-/** A lesson on real machines. */
+/** Runs a lesson on real machines. */
 export class RealPlay implements Machines {
 	readonly runner: LessonRunner;
 	readonly files: RealFiles;
@@ -35,7 +35,7 @@ export class RealPlay implements Machines {
 	constructor(
 		readonly lesson: Lesson,
 		readonly swarm: RealSwarm,
-		/** The lesson's names and addresses of machines, and those that they really have. */
+		/** Maps the lesson's machine names and addresses to the real ones. */
 		private readonly words: ReadonlyMap<string, string>,
 		private readonly faults: FaultMaker | undefined
 	) {
@@ -89,7 +89,7 @@ export class RealPlay implements Machines {
 	}
 
 	*run({ node, text, typed }: LessonCommand): Play<RunResult> {
-		// Real machines don't have this program.
+		// Handle `fault` here, because that program only exists in the simulation.
 		if (text.startsWith('fault ')) return resultOf(yield* this.fault(text.slice('fault '.length)));
 		const memory = this.memories.get(node) ?? { script: '' };
 		this.memories.set(node, memory);
@@ -123,7 +123,6 @@ export class RealPlay implements Machines {
 		yield sleep(ms);
 	}
 
-	/** Gives up early if nothing changes any more. */
 	*condition(expression: string): Play<() => boolean> {
 		yield this.look();
 		return conditionOn(this.cluster, expression);
@@ -149,7 +148,10 @@ export class RealPlay implements Machines {
 	}
 }
 
-/** The command with the real names and addresses of the machines. Words such as `manager` only count where a node is meant. */
+/**
+ * Replaces the lesson's machine names and addresses with the real ones. Names without digits, such as `manager`, are
+ * only replaced where a node is expected.
+ */
 export function realWords(text: string, words: ReadonlyMap<string, string>): string {
 	let line = text;
 	for (const [word, real] of words) {

@@ -2,16 +2,16 @@ import type { Sim } from '../../core/sim/sim.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
 import type { ShellProgram } from './shell.ts';
 
-/** Options of curl and wget that have a value. */
+/** Matches the curl and wget options that take a value. */
 const WITH_VALUE =
 	/^(?:-[mHdXoAeuTbFDKOUtwPi]|--(?:max-time|header|data|request|output|user-agent|connect-timeout|timeout|tries))$/;
 const HTTP_PORT = 80;
-/** curl's exit codes for a port that's closed, and for no answer in time. */
+/** curl's exit code when it fails to connect. */
 const REFUSED = 7;
 
 /**
- * Engines don't count the requests that services get. So these are the requests that somebody has sent from a machine with curl or
- * wget, as far as they went to a published port. Which task has answered isn't known.
+ * Emits ingress events for the curl and wget requests made in our shells, since Docker doesn't report requests. We
+ * can't tell which task served a request.
  */
 export class RequestTeller {
 	private count = 0;
@@ -21,7 +21,10 @@ export class RequestTeller {
 		private readonly view: ClusterView
 	) {}
 
-	/** @param tell runs a function at the present moment */
+	/**
+	 * Records the requests of a program, if it's curl or wget.
+	 * @param atRealTime runs a callback after advancing the virtual clock to the real time
+	 */
 	sent(client: string, { argv, ended }: ShellProgram, tell: (run: () => void) => void): void {
 		const program = argv[0]?.replace(/.*\//, '') ?? '';
 		if (program !== 'curl' && program !== 'wget') return;

@@ -13,28 +13,29 @@ export interface Ended {
 export interface ShellProgram {
 	argv: string[];
 	cwd: string;
-	/** Its exit code, and with curl the HTTP status of each answer. */
+	/** Resolves with the exit code and, for curl, the HTTP status of each response. */
 	ended: Promise<{ code: number; statuses: number[] }>;
 }
 
-/** Somebody uses a program while it runs. */
+/** A handle for sending input and signals to a running command. */
 export interface LineControl {
 	write(text: string): void;
-	/** There's nothing more to read. */
+	/** Closes the command's standard input. */
 	end(): void;
 	signal(name: 'INT' | 'HUP'): void;
 }
 
-/** What earlier lines have left behind in their shell: its folder and the variables that they've added. */
+/** Holds a script that restores the working directory and variables left by earlier commands. */
 export interface ShellMemory {
 	script: string;
 }
 
-/** The program and the arguments that run a bash script on a machine. */
+/** Returns the argv and environment that run a bash script on a machine. */
 export type ShellFor = (machine: string, script: string) => { argv: string[]; env?: Readonly<Record<string, string>> };
 
 /**
- * On the machine itself if ssh leads there. Otherwise a shell on this computer, whose docker client talks to the machine's engine.
+ * Returns the command that runs `script` for an endpoint: remotely for ssh://, and otherwise in a local shell whose
+ * docker client points at the engine.
  */
 export function shellAt({ host, env }: Endpoint, script: string): ReturnType<ShellFor> {
 	const address = parseAddress(host);
@@ -43,10 +44,16 @@ export function shellAt({ host, env }: Endpoint, script: string): ReturnType<She
 	return { argv: ['ssh', ...sshArguments(address), `bash -c ${singleQuoted(`${engine}${script}`)}`] };
 }
 
-/** Points the docker client to the machine's engine again, after a file such as ~/.bashrc may have chosen another one. */
+/**
+ * Shell snippet that points the docker client at the machine's engine, overriding settings from files such as
+ * ~/.bashrc.
+ */
 export const CHOOSE_ENGINE = 'eval "$SWARMLAB_ENGINE"';
 
-/** It's part of the script, because neither ssh nor the bash of Windows' WSL passes variables on. */
+/**
+ * Returns shell code that sets the DOCKER_* variables. We can't use the environment, because ssh and WSL's bash don't
+ * forward it.
+ */
 function engineScript(env: Endpoint['env']): string {
 	const lines = [
 		'unset DOCKER_HOST DOCKER_CONTEXT DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_CERT_PATH',
@@ -58,8 +65,8 @@ function engineScript(env: Endpoint['env']): string {
 const RECORD = '\x1e';
 
 /**
- * The script that runs a program and writes its arguments and its exit code to the file `log` in `$d`. It comes first on the PATH under
- * the program's name.
+ * Creates a wrapper script that runs a program, and logs its arguments and exit code to `$d/log`. Shims at the front of
+ * PATH call this wrapper.
  */
 export const PROGRAM_SCRIPT = `cat > "$d/.program" <<'SWARMLAB'
 #!/bin/sh
@@ -86,7 +93,7 @@ exit $code
 SWARMLAB
 chmod +x "$d/.program"`;
 
-/** When the shell ends, it tells what a `ShellMemory` keeps. */
+/** An exit trap that reports the shell's working directory and new variables, for `ShellMemory`. */
 const REMEMBER = `__known=" $(compgen -v | PATH=\${PATH#"$__swarmlab:"} tr '\\n' ' ')"
 __remember() {
 	for __name in $(compgen -v); do
@@ -97,8 +104,8 @@ __remember() {
 trap 'PATH=\${PATH#"$__swarmlab:"}; printf "\\036M 0 %s\\n" "$(__remember | base64 | tr -d "\\n")" > "$__swarmlab/log"' EXIT`;
 
 /**
- * Runs a line in bash and says which programs it runs: each word in the line may be the name of one. Shell scripts are called by their
- * path, so a function takes their place. Of the programs in them, it's docker and curl that goals read.
+ * Wraps a command line in a script that logs the programs it runs. Each word that names a program gets a shim on PATH.
+ * Shell scripts are called by path, so they're wrapped in functions instead, and docker and curl get shims for them.
  */
 function recorded(line: string, memory: ShellMemory | undefined): string {
 	const scripts = [...new Set(line.match(/(?<![^\s;&|(])[\w.][\w.-]*(?:\/[\w.-]+)+\.sh\b/g) ?? [])];
@@ -134,10 +141,10 @@ exit $code`;
 }
 
 /**
- * Runs a command line as if somebody had typed it.
- * @param options.typed lines for the program that it starts; ^C interrupts it
- * @param options.onProgram is called as soon as a program starts
- * @param options.onOutput gets the output, which is then missing in the result
+ * Runs a command line in bash on a machine.
+ * @param options.typed lines of input; `^C` interrupts the command
+ * @param options.onProgram called when a program starts
+ * @param options.onOutput receives the output, which is then omitted from the result
  */
 export function runLine(
 	machine: string,
@@ -198,7 +205,7 @@ export function runLine(
 		});
 		child.on('exit', (code) => {
 			clearTimeout(timer);
-			// A daemon that it has started may keep the pipes open.
+			// Close the pipes after a grace period, because a daemon started by the command may keep them open.
 			const end = setTimeout(() => {
 				child.stdout.destroy();
 				child.stderr.destroy();
@@ -213,26 +220,29 @@ export function runLine(
 	});
 }
 
-/** Of a shell on this computer. A variable for another engine would win over the machine's own. */
+/**
+ * Returns the environment for a local shell. If `env` is given, inherited DOCKER_* variables are dropped so that they
+ * can't select another engine.
+ */
 export function environmentFor(env: ReturnType<ShellFor>['env']): NodeJS.ProcessEnv {
 	const own = Object.entries(process.env).filter(([name]) => !name.startsWith('DOCKER_'));
 	return env ? { ...Object.fromEntries(own), ...env } : process.env;
 }
 
-/** Takes the records out of what a shell prints. */
+/** Parses and removes the log records that our wrapper scripts mix into a shell's output. */
 export class Records {
-	/** The line's process group; '' until it has started. */
+	/** The command's process group ID, or '' until it has started. */
 	group = '';
 	private rest = '';
 	private readonly running = new Map<string, (end: { code: number; statuses: number[] }) => void>();
 
-	/** @param onOther told about records that only some shells write */
+	/** @param onOther called for record types that this class doesn't handle */
 	constructor(
 		private readonly onProgram: (program: ShellProgram) => void,
 		private readonly onOther: (kind: string, value: string) => void = () => {}
 	) {}
 
-	/** @returns the text without records */
+	/** Processes a chunk of output, and returns it with the records removed. */
 	take(text: string): string {
 		const all = this.rest + text;
 		const open = all.lastIndexOf(RECORD);
@@ -250,7 +260,7 @@ export class Records {
 		);
 	}
 
-	/** What hasn't told its end was killed. */
+	/** Marks all programs that haven't reported an exit code as killed. */
 	end(): void {
 		for (const id of this.running.keys()) this.stop(id, 137, []);
 	}
@@ -267,7 +277,7 @@ export class Records {
 	}
 }
 
-/** `sudo docker ps` is `docker ps`. */
+/** Strips a leading `sudo` and its flags. */
 function withoutSudo(argv: readonly string[]): string[] {
 	if (!/(^|\/)sudo$/.test(argv[0] ?? '')) return [...argv];
 	const program = argv.findIndex((word, i) => i > 0 && !word.startsWith('-'));

@@ -19,10 +19,10 @@ import type {
 } from '../../core/trace-events.ts';
 import { wiringOf, withoutValues } from '../../core/view/app/wiring.ts';
 
-/** What a manager's API says of the swarm. */
+/** A swarm's objects, as returned by a manager's API. */
 export interface SwarmObjects {
 	swarm: Swarm;
-	/** '' if the swarm isn't locked. */
+	/** The unlock key, or '' if autolock is off. */
 	unlockKey: string;
 	nodes: Node[];
 	services: Service[];
@@ -34,20 +34,26 @@ export interface SwarmObjects {
 
 const MILLISECOND = 1e6;
 
-/** Turns the API's objects into what the trace says of them. It remembers what only shows over time. */
+/**
+ * Converts API objects to the summaries used in trace events. Keeps state between polls to number services and their
+ * spec versions.
+ */
 export class Summaries {
-	/** The specs of each service's tasks that have been seen, oldest first: the API doesn't number them. */
+	/**
+	 * The task specs seen for each service, oldest first. The index serves as the spec version, which the API doesn't
+	 * expose.
+	 */
 	private readonly specs = new Map<string, string[]>();
 	private readonly orders = new Map<string, number>();
 
 	constructor(
-		/** Milliseconds since 1970 at time 0. */
+		/** The Unix time in milliseconds that corresponds to virtual time 0. */
 		private readonly epochMs: number,
-		/** The name of a node's machine. */
+		/** Returns the machine name for a node. */
 		private readonly machineOf: (nodeId: string, hostname: string) => string
 	) {}
 
-	/** All objects by kind and ID. Older services and tasks come first. */
+	/** Summarises all objects. Nodes, services and tasks are ordered oldest first. */
 	of({ swarm, unlockKey, nodes, services, tasks, networks, secrets, configs }: SwarmObjects): Summary {
 		const byAge = <T extends { CreatedAt: string }>(all: readonly T[]): T[] =>
 			[...all].sort((a, b) => this.time(a.CreatedAt) - this.time(b.CreatedAt));
@@ -65,7 +71,7 @@ export class Summaries {
 					return summary;
 				})
 			),
-			// After the tasks, whose specs may be older than its own.
+			// Process services after tasks, so that the tasks' older specs get lower version numbers.
 			service: byId(wired(byAge(services).map((service) => this.service(service)))),
 			network: byId(networks.filter(({ Scope }) => Scope === 'swarm').map(summariseNetwork)),
 			secret: named(secrets),
@@ -78,7 +84,7 @@ export class Summaries {
 		return {
 			id: ID,
 			hostname: this.machineOf(ID, Description.Hostname ?? ''),
-			// The spec only says which role it should have.
+			// Use ManagerStatus for the actual role. The spec only has the desired role.
 			role: ManagerStatus ? 'manager' : 'worker',
 			availability: Spec.Availability ?? 'active',
 			state: Status.State ?? 'unknown',
@@ -149,7 +155,10 @@ export class Summaries {
 		};
 	}
 
-	/** Only services have a runtime in their spec. */
+	/**
+	 * Returns a version number for a task spec. Ignores `Runtime`, which is set in a service's template but not in its
+	 * tasks.
+	 */
 	private versionOf(serviceId: string, { Runtime, ...spec }: TaskSpec): number {
 		const seen = this.specs.get(serviceId) ?? [];
 		this.specs.set(serviceId, seen);
@@ -157,19 +166,19 @@ export class Summaries {
 		return (seen.indexOf(text) + 1 || seen.push(text)) - 1;
 	}
 
-	/** Whole milliseconds from time 0. The clocks of the machines count, so they should agree. */
+	/** Converts an API timestamp to virtual milliseconds. Assumes that the machines' clocks are in sync. */
 	private time(timestamp: string | undefined): number {
 		return timestamp ? Date.parse(timestamp) - this.epochMs : 0;
 	}
 }
 
-/** What there is in the swarm, by kind and ID. */
+/** The swarm's objects, by kind and ID. */
 export interface Summary {
 	node: Map<string, NodeSummary>;
 	service: Map<string, ServiceSummary>;
 	task: Map<string, TaskSummary>;
 	network: Map<string, NetworkSummary>;
-	/** Names. */
+	/** Secret names by ID. */
 	secret: Map<string, string>;
 	config: Map<string, string>;
 	cluster: Map<string, ClusterSummary>;
@@ -221,7 +230,7 @@ function summariseSettings({ Spec }: Service): Pick<ServiceSummary, 'settings'> 
 	try {
 		return { settings: new JsonOmitted(serviceSettings(serviceSpecFromApi(Spec))) };
 	} catch {
-		// A newer engine accepts specs that ours refuses. Goals about such a service's settings stay open.
+		// A newer engine may accept a spec that we can't parse. Omit the settings; goals that need them won't pass.
 		return {};
 	}
 }

@@ -10,10 +10,10 @@ import { environmentFor } from './shell.ts';
 /** curl's exit codes. */
 const REFUSED = 7;
 const TIMED_OUT = 28;
-/** A proxy's status when it doesn't get through. */
+/** The HTTP status that a proxy returns when its backend doesn't respond. */
 const GATEWAY_TIMEOUT = 504;
 
-/** A lesson's visitors on real machines. curl sends their requests, from the first machine on which Docker is running. */
+/** Generates a lesson's visitor traffic on real machines, by running curl on the first machine where Docker is up. */
 export class RealVisitors {
 	private readonly stops = new Map<string, () => void>();
 
@@ -56,7 +56,7 @@ export class RealVisitors {
 	private open(machine: string, script: string, onLine: (line: string) => void): ChildProcessWithoutNullStreams {
 		const { argv, env } = this.swarm.shell(machine, script);
 		const shell = spawn(argv[0]!, argv.slice(1), { env: environmentFor(env) });
-		// A machine may lose power. The next visitor opens another shell.
+		// Ignore errors, because the machine may lose power. The next request opens a new shell.
 		shell.on('error', () => {}).stdin.on('error', () => {});
 		shell.stderr.resume();
 		createInterface(shell.stdout).on('line', onLine);
@@ -64,7 +64,7 @@ export class RealVisitors {
 	}
 }
 
-/** Opens the page once for each machine that it reads, and prints a line about each visit. */
+/** Returns a script that reads machines from stdin, requests the page through each, and prints one line per result. */
 function scriptFor({ url, timeoutMs, expect }: VisitorStream): string {
 	const [before = '', after] = url.text.split(`//${ANY_MACHINE}`);
 	const target =
@@ -84,7 +84,7 @@ function visitOf(
 ): { via: string; status: number; ms: number; failure?: VisitFailure } {
 	const [via = '', ...numbers] = line.split(' ');
 	const [code = 0, lacksText = 0, status = 0, seconds = 0] = numbers.map(Number);
-	// Which task has answered isn't known.
+	// We can't tell which task responded, so name the machine instead.
 	const who = via;
 	const failureOf = (): VisitFailure | undefined => {
 		if (code === REFUSED) return { why: 'closed', port: url.port };

@@ -6,7 +6,10 @@ import { playStep } from '../play-script.ts';
 import type { ScriptStep } from '../script.ts';
 import type { Published } from './served-world.ts';
 
-/** 'swarm:4000=3375' @throws UsageError */
+/**
+ * Parses a --publish value such as 'swarm:4000=3375'.
+ * @throws UsageError
+ */
 function publishedPort(text: string): Published {
 	const match = /^([a-z][a-z0-9-]*):(\d{1,5})(?:=(\d{1,5}))?$/.exec(text);
 	if (!match)
@@ -19,7 +22,9 @@ function publishedPort(text: string): Published {
 	return { machine: match[1]!, port, outside };
 }
 
-/** The ports of each `--publish`. If a later one names the same port, on either side, it replaces the earlier one. */
+/**
+ * Parses all --publish options. A later option replaces an earlier mapping with the same machine port or local port.
+ */
 export function publishedPorts(values: readonly string[]): Published[] {
 	const clash = (a: Published, b: Published): boolean =>
 		(a.machine === b.machine && a.port === b.port) || (a.outside !== 0 && a.outside === b.outside);
@@ -28,14 +33,14 @@ export function publishedPorts(values: readonly string[]): Published[] {
 		.reduce((before, next) => [...before.filter((a) => !next.some((b) => clash(a, b))), ...next], []);
 }
 
-/** The machines that a script chooses, if it does. */
+/** Returns the cluster that a script defines, if any. */
 export function shapeIn(steps: readonly ScriptStep[]): ClusterShape | undefined {
 	return steps.flatMap((step) => (step.type === 'cluster' ? [step.shape] : []))[0];
 }
 
 /**
- * Runs a script before anyone can connect. Programs that it leaves in the background keep running.
- * @param name of the script, for messages
+ * Runs the setup script, before clients can connect. Its background programs keep running.
+ * @param name the script's name, for messages
  * @throws UsageError
  */
 export function playFirst(world: World, steps: readonly ScriptStep[], name: string): void {

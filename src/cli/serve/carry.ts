@@ -14,7 +14,7 @@ export interface Outside {
 	onDrain(listener: () => void): void;
 	onInput(listener: (bytes: Buffer) => void): void;
 	onInputEnd(listener: () => void): void;
-	/** The client disconnected before the end. */
+	/** Registers a callback for when the client disconnects before the response has ended. */
 	onGone(listener: () => void): void;
 }
 

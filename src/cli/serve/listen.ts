@@ -2,14 +2,12 @@ import { lstatSync, rmSync } from 'node:fs';
 import { connect, type Server } from 'node:net';
 import { InputError } from '../../site/input-error.ts';
 
-/** The longest path of a socket, in bytes. If it's longer, some versions of Node create the socket under a shorter name. */
+/** Maximum length of a socket path, in bytes. Some Node versions silently truncate longer paths. */
 const LONGEST_PATH = process.platform === 'linux' ? 107 : 103;
 
 /**
- * Starts listening on a socket's path, or on a port of 127.0.0.1. Replaces a socket that a dead server has left behind, but never
- * one that's in use.
- *
- * @throws InputError that says what's in the way, and what to do
+ * Listens on a Unix socket, or on a port of 127.0.0.1. Replaces a stale socket file, but never one that's in use.
+ * @throws InputError
  */
 export async function listen(server: Server, where: string | number): Promise<void> {
 	if (typeof where === 'string' && Buffer.byteLength(where) > LONGEST_PATH)
@@ -40,7 +38,7 @@ function attempt(server: Server, where: string | number): Promise<void> {
 	});
 }
 
-/** Whether it's a socket on which nobody listens. */
+/** True if `path` is a socket with no server listening on it. */
 async function isLeftBehind(path: string): Promise<boolean> {
 	if (!lstatSync(path, { throwIfNoEntry: false })?.isSocket()) return false;
 	return new Promise((resolve) => {

@@ -8,17 +8,17 @@ import { listen } from './listen.ts';
 import { toText } from './text-bytes.ts';
 import { bodyBytes } from './wire-format.ts';
 
-/** Controls the world's time. */
+/** Drives the simulation's clock in response to real I/O. */
 export interface Pace {
-	/** Passes something to the world at the current moment, and lets the world react to it. */
+	/** Runs the callback inside the simulation at the current time, and processes any work that it triggers. */
 	enter(come: () => void): void;
-	/** Something was sent to a client. */
+	/** Called after data was sent to a client. */
 	wrote?(): void;
-	/** Part of a request's body has arrived; the client may have been waiting to send it. */
+	/** Called when part of a request body arrives. */
 	heard?(): void;
 }
 
-/** Offers one machine's Docker API on a socket. Like dockerd, it only listens while the daemon is up. */
+/** Serves one machine's Docker API on a socket. Like dockerd, it only listens while the daemon is up. */
 export class NodeServer {
 	private server: Server | undefined;
 	private readonly connections = new Set<Duplex>();
@@ -63,7 +63,7 @@ export class NodeServer {
 		if (this.server !== server) server.close();
 	}
 
-	/** The daemon has started or stopped. While it's down, nobody can connect. */
+	/** Opens or closes the socket when the simulated daemon starts or stops. */
 	listen(isUp: boolean): void {
 		if (isUp === (this.server !== undefined)) return;
 		if (!isUp) return this.close();
@@ -72,7 +72,7 @@ export class NodeServer {
 		});
 	}
 
-	/** Whether some data hasn't reached its client yet. */
+	/** True if any connection still has buffered output. */
 	get isSending(): boolean {
 		return [...this.connections].some((connection) => connection.writableLength > 0);
 	}
@@ -178,7 +178,7 @@ export class NodeServer {
 	}
 }
 
-/** The only request whose body is a program's input instead of JSON. */
+/** True for an attach request with a chunked body, which carries the container's stdin instead of JSON. */
 function isAttach(request: IncomingMessage): boolean {
 	return /\/containers\/[^/]+\/attach\?/.test(request.url!) && request.headers['transfer-encoding'] === 'chunked';
 }

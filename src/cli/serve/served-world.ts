@@ -10,7 +10,7 @@ export interface ServedNode {
 	address: string;
 }
 
-/** A machine's port to offer on 127.0.0.1. If `outside` is 0, it gets a free port. */
+/** A machine's port to publish on 127.0.0.1. `outside` is the local port, or 0 for any free port. */
 export interface Published {
 	machine: string;
 	port: number;
@@ -20,13 +20,13 @@ export interface Published {
 export interface ServingOptions {
 	tcp?: boolean;
 	publish?: readonly Published[];
-	/** Wraps every engine. */
+	/** Middleware that wraps each engine's API handler. */
 	before?: (handler: ApiHandler) => ApiHandler;
 }
 
 /**
- * Offers the engines of all machines on unix sockets (DIR/<name>.sock) and, if requested, on TCP. It can also offer other ports
- * that speak Docker's API, such as a manager of standalone Swarm.
+ * Serves each machine's engine on a Unix socket (DIR/<name>.sock), and optionally on TCP. Can also publish other ports
+ * that speak Docker's API, such as a standalone Swarm manager.
  */
 export class ServedWorld {
 	private readonly servers = new Map<string, NodeServer[]>();
@@ -54,8 +54,8 @@ export class ServedWorld {
 	}
 
 	/**
-	 * @returns the address of each machine, once all of them are listening
-	 * @throws InputError if one of them can't; then none is
+	 * Starts all servers, and returns their addresses.
+	 * @throws InputError if any server can't listen, after closing the others
 	 */
 	async open(): Promise<ServedNode[]> {
 		try {
@@ -81,7 +81,7 @@ export class ServedWorld {
 		return nodes;
 	}
 
-	/** Whether some data hasn't reached its client yet. */
+	/** True if any connection still has buffered output. */
 	get isSending(): boolean {
 		return this.all().some((server) => server.isSending);
 	}

@@ -30,7 +30,7 @@ export class TextReader {
 		return toText(all.subarray(0, whole));
 	}
 
-	/** Decodes the remaining bytes, which can't be completed any more. */
+	/** Flushes any incomplete character at the end of the stream. */
 	end(): string {
 		const text = toText(this.rest);
 		this.rest = Buffer.alloc(0);
@@ -60,7 +60,7 @@ function isReplacement(bytes: Buffer, at: number): boolean {
 	return bytes[at] === 0xef && bytes[at + 1] === 0xbf && bytes[at + 2] === 0xbd;
 }
 
-/** Length of a character by its first byte; 0 if no character starts with it. */
+/** Returns the length of the UTF-8 sequence that starts with this byte, or 0 if it's not a valid first byte. */
 function sequenceLength(first: number): number {
 	if (first < 0x80) return 1;
 	if (first >= 0xc2 && first <= 0xdf) return 2;

@@ -1,7 +1,7 @@
 import type { World } from '../../core/world/world.ts';
 import type { Pace } from './node-server.ts';
 
-/** The longest sleep. It makes sure that we notice if the computer was suspended or its clock was changed. */
+/** Maximum time between clock updates, so that we soon notice a suspend or a clock change. */
 const LONGEST_MS = 1000;
 
 /** Keeps virtual time in step with real time, or makes it run faster. */
@@ -27,7 +27,7 @@ export class WallClock implements Pace {
 		this.catchUp();
 	}
 
-	/** Advances the world to the present, and again whenever something is due. */
+	/** Advances the simulation to the current real time, and sets a timer for its next event. */
 	catchUp(): void {
 		const { sim } = this.world;
 		this.isLiving = true;
@@ -41,7 +41,7 @@ export class WallClock implements Pace {
 		this.timer = setTimeout(() => this.catchUp(), Math.min(Math.max(wait, 1), LONGEST_MS));
 	}
 
-	/** In virtual milliseconds. */
+	/** Returns the elapsed real time, scaled to virtual milliseconds. */
 	private sinceStart(): number {
 		return (performance.now() - this.startedAt) * this.speed;
 	}
