@@ -25,12 +25,12 @@
 	/** Heights in pixels. The terminal usually gets eight rows, or four if the step is about the diagram. */
 	const TABS = 34;
 	const TERMINAL = { usual: 214, low: 142 };
-	const MOST_SHARE = 0.66;
+	const MAX_DIAGRAM_SHARE = 0.66;
 	let room = $derived.by(() => {
 		if (shown !== 'both') return undefined;
 		const shared = (box?.height ?? 0) - TABS;
 		const isAsked = app.workspace.step()?.show.includes('diagram') || app.workspace.companion === 'diagram';
-		return Math.max(0, Math.round(Math.min(shared * MOST_SHARE, shared - TERMINAL[isAsked ? 'low' : 'usual'])));
+		return Math.max(0, Math.round(Math.min(shared * MAX_DIAGRAM_SHARE, shared - TERMINAL[isAsked ? 'low' : 'usual'])));
 	});
 </script>
 

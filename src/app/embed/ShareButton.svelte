@@ -18,20 +18,20 @@
 	async function copy(): Promise<void> {
 		const session = app.session!;
 		const { linkTo, MAX_LINK_LENGTH } = await LINK_MAKER.request();
-		const words = SHARE_TEXTS[settings.language];
+		const texts = SHARE_TEXTS[settings.language];
 		const number = new Intl.NumberFormat(settings.language);
 		const moment = await session.call('moment');
 		const link = await linkTo(session, moment, '');
 		if (link.length > MAX_LINK_LENGTH) {
-			const text = words.tooLong(number.format(link.length), number.format(MAX_LINK_LENGTH));
+			const text = texts.tooLong(number.format(link.length), number.format(MAX_LINK_LENGTH));
 			notices.note = { tone: 'bad', title: '', text };
 			return;
 		}
 		app.emit({ type: 'share', link });
 		const size = `${number.format(Math.ceil(link.length / 100) / 10)} kB`;
 		notices.note = (await copyText(link))
-			? { tone: 'plain', title: words.copied(size, formatClock(moment.recording.end)), text: '' }
-			: { tone: 'bad', title: words.notCopied, text: link };
+			? { tone: 'plain', title: texts.copied(size, formatClock(moment.recording.end)), text: '' }
+			: { tone: 'bad', title: texts.notCopied, text: link };
 	}
 </script>
 

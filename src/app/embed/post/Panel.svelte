@@ -24,20 +24,20 @@
 	const DIAGRAM_SHARE = 0.42;
 	let room = $derived(layout === 'stacked' ? Math.round(height * DIAGRAM_SHARE) : undefined);
 
-	const fold = (): void => app.emit({ type: 'fold' });
+	const collapse = (): void => app.emit({ type: 'fold' });
 
 	/**
 	 * Collapses the panel on Escape, unless the key is needed by a terminal, field, menu, the network cutting tool or the
 	 * history view.
 	 */
-	function foldOnEscape({ key, target, isComposing }: KeyboardEvent): void {
+	function collapseOnEscape({ key, target, isComposing }: KeyboardEvent): void {
 		if (key !== 'Escape' || isComposing || session?.facts.pastView) return;
 		if ((target as Element).closest('.xterm, .cm-editor, input, select')) return;
-		if (!document.querySelector('dialog[open], [role=menu], [role=dialog], .picture > .over')) fold();
+		if (!document.querySelector('dialog[open], [role=menu], [role=dialog], .picture > .over')) collapse();
 	}
 </script>
 
-<svelte:window onkeydowncapture={foldOnEscape} bind:innerWidth={width} bind:innerHeight={height} />
+<svelte:window onkeydowncapture={collapseOnEscape} bind:innerWidth={width} bind:innerHeight={height} />
 
 <main data-layout={layout}>
 	<h1 class="visually-hidden">{app.title}</h1>
@@ -52,7 +52,7 @@
 		<div class="buttons">
 			{#if options.controls.has('share')}<ShareButton />{/if}
 			{#if options.controls.has('reset')}<ResetButton label={t.restart} question={t.restartTitle} />{/if}
-			<button class="button ghost small hide" title={t.hideWhat} onclick={fold}
+			<button class="button ghost small hide" title={t.hideWhat} onclick={collapse}
 				>{t.hide}<Icon name={layout === 'stacked' ? 'chevron-right' : 'chevron-down'} size={14} /></button
 			>
 		</div>

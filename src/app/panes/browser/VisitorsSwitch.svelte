@@ -24,13 +24,15 @@
 		void facts.version;
 		return visitorsSecond({ cluster: facts.cluster, now, speed: pace, playing: status.playing && !status.resting });
 	});
-	let coming = $derived.by(() => {
+	let activeVisitors = $derived.by(() => {
 		void [session.facts.version, second];
 		return [...session.facts.cluster.visitors.values()].filter(({ everyMs }) => everyMs > 0);
 	});
 	/** Request counts for the displayed site only. */
 	let counts = $derived.by(() => {
-		const own = coming.find((one) => one.site === site) ?? coming.find((one) => hostOf(one.site) === hostOf(site));
+		const own =
+			activeVisitors.find((one) => one.site === site) ??
+			activeVisitors.find((one) => hostOf(one.site) === hostOf(site));
 		return own && visitCounts([own]);
 	});
 
@@ -38,7 +40,7 @@
 		const machine = [...session.facts.cluster.machines.values()].find(({ power, paused }) => power === 'on' && !paused);
 		// Ignore errors: a stopped simulation is reported elsewhere.
 		if (machine)
-			session.run(machine.name, quoteArguments(['visitors', coming.length > 0 ? 'off' : site])).catch(() => {});
+			session.run(machine.name, quoteArguments(['visitors', activeVisitors.length > 0 ? 'off' : site])).catch(() => {});
 	}
 </script>
 
@@ -46,7 +48,7 @@
 	{#if counts && LAZY_CLUSTER_TEXTS[settings.language].now}<span
 			>{CLUSTER_TEXTS[settings.language].visitors.count(counts)}</span
 		>{/if}
-	<button class="button small" onclick={toggle}>{coming.length > 0 ? t.stop : t.send}</button>
+	<button class="button small" onclick={toggle}>{activeVisitors.length > 0 ? t.stop : t.send}</button>
 </span>
 
 <style>

@@ -17,7 +17,7 @@
 	let result = $derived(web.result);
 	const list = $props.id();
 	/** Maximum number of suggested addresses on the blank page. */
-	const MOST_LINKS = 6;
+	const MAX_LINKS = 6;
 
 	let suggestions = $derived.by(() => {
 		void session.facts.version;
@@ -81,7 +81,7 @@
 	}
 
 	/** Intercepts link clicks and form submissions in the iframe, and sends them through the simulated network. */
-	function follow(frame: HTMLIFrameElement): void {
+	function interceptNavigation(frame: HTMLIFrameElement): void {
 		const page = frame.contentDocument;
 		if (!page || !result) return;
 		const base = result.url;
@@ -160,7 +160,7 @@
 			<div class="say">
 				<p>{t.empty}</p>
 				<p class="suggested">
-					{#each suggestions.slice(0, MOST_LINKS) as address (address)}
+					{#each suggestions.slice(0, MAX_LINKS) as address (address)}
 						<button class="button small" onclick={() => go(address)}><code>{address}</code></button>
 					{/each}
 				</p>
@@ -177,7 +177,7 @@
 				title={t.pageOf(hostOf(result.url))}
 				sandbox={sandboxFlags()}
 				srcdoc={frameSource(result.contentType, result.body)}
-				onload={(event) => follow(event.currentTarget as HTMLIFrameElement)}
+				onload={(event) => interceptNavigation(event.currentTarget as HTMLIFrameElement)}
 			></iframe>
 		{/if}
 	</div>

@@ -20,12 +20,12 @@
 	/** Minimum interval between reads of the displayed file, in real ms. */
 	const READ_MS = 200;
 	/** Minimum editor width, in pixels, for including the machine name in the status text. */
-	const LEAST_FOR_MACHINE = 360;
+	const MIN_WIDTH_FOR_MACHINE = 360;
 
 	let { session, isAlone }: Props = $props();
 	const settings = useSettings();
-	const words = useEditorTexts();
-	let t = $derived(words());
+	const texts = useEditorTexts();
+	let t = $derived(texts());
 	let files = $derived(session.files);
 	let file = $derived(files.shown);
 	let draft = $derived(file && files.draftOf(file));
@@ -44,10 +44,10 @@
 		return files.some((one) => one.machine === shown) ? shown : (files[0]?.machine ?? shown);
 	});
 	let box = $state.raw<DOMRectReadOnly>();
-	let isNarrow = $derived(box !== undefined && box.width < LEAST_FOR_MACHINE * settings.scale);
+	let isNarrow = $derived(box !== undefined && box.width < MIN_WIDTH_FOR_MACHINE * settings.scale);
 	let isDraggedOver = $state(false);
 	/** The error message for a failed drop or paste. */
-	let notAdded = $state('');
+	let importError = $state('');
 
 	let status = $derived.by(() => {
 		if (!file || text === undefined || (file.refusal && draft !== undefined)) return '';
@@ -86,11 +86,11 @@
 		isReading = false;
 	}
 
-	async function give(given: PickedFiles): Promise<void> {
-		if (given.length === 0) return;
+	async function addFiles(picked: PickedFiles): Promise<void> {
+		if (picked.length === 0) return;
 		const { importFiles: giveFiles } = await FILE_IMPORT.request();
-		const problem = await giveFiles(session, file?.machine ?? machine, given, settings.t.givenFiles);
-		notAdded = problem?.text ?? '';
+		const problem = await giveFiles(session, file?.machine ?? machine, picked, settings.t.givenFiles);
+		importError = problem?.text ?? '';
 		files.wantsFocus = !problem && !settings.touch;
 	}
 
@@ -100,16 +100,16 @@
 		event.preventDefault();
 		event.stopPropagation();
 		isDraggedOver = event.type === 'dragover';
-		if (event.type === 'drop') void give(droppedFiles(event.dataTransfer));
+		if (event.type === 'drop') void addFiles(droppedFiles(event.dataTransfer));
 	}
 
 	function paste(event: ClipboardEvent): void {
-		const given = [...(event.clipboardData?.files ?? [])];
+		const picked = [...(event.clipboardData?.files ?? [])];
 		// Treat rich text as text, even though word processors also put an image of it on the clipboard.
-		if (given.length === 0 || event.clipboardData?.types.includes('text/html')) return;
+		if (picked.length === 0 || event.clipboardData?.types.includes('text/html')) return;
 		event.preventDefault();
 		event.stopPropagation();
-		void give(given);
+		void addFiles(picked);
 	}
 
 	/** Stops typing from triggering the page's shortcuts. Alt combinations and function keys still propagate. */
@@ -158,10 +158,10 @@
 		{/if}
 	</div>
 	<div role="alert">
-		{#if notAdded}
+		{#if importError}
 			<p class="warning">
-				<span>{notAdded}</span>
-				<button type="button" class="button small" onclick={() => (notAdded = '')}>{t.dismiss}</button>
+				<span>{importError}</span>
+				<button type="button" class="button small" onclick={() => (importError = '')}>{t.dismiss}</button>
 			</p>
 		{/if}
 		{#if file && refusal}
@@ -175,9 +175,9 @@
 		{/if}
 	</div>
 	{#if !file}
-		{#if session.phase === 'live'}<FileChooser {session} bind:machine ongive={give} />{/if}
+		{#if session.phase === 'live'}<FileChooser {session} bind:machine ongive={addFiles} />{/if}
 	{:else if text !== undefined}
-		{#key file}<FileText {session} {file} {text} ontoolong={() => (notAdded = t.tooLong)} />{/key}
+		{#key file}<FileText {session} {file} {text} ontoolong={() => (importError = t.tooLong)} />{/key}
 	{:else if file.seen}
 		{@const { seen } = file}
 		<p class="instead" role="status">

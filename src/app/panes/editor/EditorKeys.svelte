@@ -8,8 +8,8 @@
 	import { useEditorTexts } from './words.ts';
 
 	let { editor, vimKey }: { editor: TextEditor; vimKey: ((key: string) => Command) | undefined } = $props();
-	const words = useEditorTexts();
-	let t = $derived(words().phoneKeys);
+	const texts = useEditorTexts();
+	let t = $derived(texts().phoneKeys);
 
 	const COMMANDS = [
 		['outdent', indentLess, 'outdent'],

@@ -18,8 +18,8 @@
 	const settings = useSettings();
 	/** Keep showing the previous language's strings until the new ones have loaded. */
 	let last: EditorTexts | undefined;
-	let words = $derived.by(() => (last = EDITOR_TEXTS[settings.language].now?.editor ?? last));
-	provideEditorTexts(() => words!);
+	let texts = $derived.by(() => (last = EDITOR_TEXTS[settings.language].now?.editor ?? last));
+	provideEditorTexts(() => texts!);
 </script>
 
-{#if words}<Editor {session} {isAlone} />{/if}
+{#if texts}<Editor {session} {isAlone} />{/if}

@@ -15,12 +15,12 @@
 		ongive: (files: File[]) => void;
 	}
 
-	const USUAL_NAME = 'compose.yaml';
+	const DEFAULT_NAME = 'compose.yaml';
 
 	let { session, machine = $bindable(), ongive }: Props = $props();
 	const settings = useSettings();
-	const words = useEditorTexts();
-	let t = $derived(words().choose);
+	const texts = useEditorTexts();
+	let t = $derived(texts().choose);
 	let listed = $state.raw<{ machine: string; folder: string; paths: string[] }>();
 	let typed = $state('');
 	let root: HTMLElement;
@@ -56,7 +56,7 @@
 
 	function submit(event: Event): void {
 		event.preventDefault();
-		open(typed.trim() || USUAL_NAME);
+		open(typed.trim() || DEFAULT_NAME);
 	}
 </script>
 
@@ -80,7 +80,7 @@
 		<input
 			bind:value={typed}
 			aria-label={t.path}
-			placeholder={USUAL_NAME}
+			placeholder={DEFAULT_NAME}
 			autocapitalize="off"
 			autocomplete="off"
 			autocorrect="off"

@@ -11,8 +11,8 @@
 
 	let { files }: { files: OpenFiles } = $props();
 	const settings = useSettings();
-	const words = useEditorTexts();
-	let t = $derived(words());
+	const texts = useEditorTexts();
+	let t = $derived(texts());
 
 	/**
 	 * Returns a tab's label: the short path, prefixed with the machine if the same path is also open on another machine.

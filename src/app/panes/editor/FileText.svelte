@@ -4,11 +4,11 @@
 	import type { OpenFile } from '../../simulation/session/open-file.svelte.ts';
 
 	/** Saved editor states (cursor and undo history) of the files in background tabs. */
-	const left = new WeakMap<OpenFile, EditorState>();
+	const savedStates = new WeakMap<OpenFile, EditorState>();
 	/** Debounce between the last keystroke and validation, in real ms. */
 	const CHECK_MS = 600;
 	/** Files with more characters than this aren't validated. */
-	const LONGEST_CHECKED = 200_000;
+	const MAX_CHECKED_LENGTH = 200_000;
 </script>
 
 <script lang="ts">
@@ -39,8 +39,8 @@
 	const file = untrack(() => given);
 	const settings = useSettings();
 	const hintId = $props.id();
-	const words = useEditorTexts();
-	let t = $derived(words());
+	const texts = useEditorTexts();
+	let t = $derived(texts());
 	let kind = $derived(kindOf(file.path, text));
 	let place: HTMLElement;
 	let editor = $state.raw<TextEditor>();
@@ -62,9 +62,9 @@
 	}
 
 	onMount(() => {
-		const made = (editor = new TextEditor(place, text, left.get(file)));
+		const made = (editor = new TextEditor(place, text, savedStates.get(file)));
 		return () => {
-			left.set(file, made.close());
+			savedStates.set(file, made.close());
 			session.files.saveNow();
 		};
 	});
@@ -115,7 +115,7 @@
 		if (editor?.isCompleting) return checkSoon(CHECK_MS);
 		const seen = text;
 		const { machine, path } = file;
-		const isChecked = seen.length <= LONGEST_CHECKED && /^\s*[^\s#]/m.test(seen.slice(0, 10_000));
+		const isChecked = seen.length <= MAX_CHECKED_LENGTH && /^\s*[^\s#]/m.test(seen.slice(0, 10_000));
 		const findings =
 			isChecked && isStackFile(path, seen)
 				? // Ignore errors: a stopped simulation or a failed module load is reported elsewhere.

@@ -12,8 +12,8 @@
 	}
 
 	let { problems, isStack, onchoose, onreplace }: Props = $props();
-	const words = useEditorTexts();
-	let t = $derived(words());
+	const texts = useEditorTexts();
+	let t = $derived(texts());
 	let spoken = $derived.by(() => {
 		const [first] = problems;
 		if (!first) return isStack ? t.noProblems : '';

@@ -16,12 +16,12 @@
 
 	let { session, preview, machines, hasTerminals, onend }: Props = $props();
 
-	const LOOK_MS = 20;
+	const POLL_MS = 20;
 	let isOver = $state(false);
 	$effect(() => {
 		if (session.phase !== 'live') return;
 		const { screens } = session.terminals;
-		const timer = setInterval(() => (isOver = !hasTerminals || machines.every((one) => screens.isOpen(one))), LOOK_MS);
+		const timer = setInterval(() => (isOver = !hasTerminals || machines.every((one) => screens.isOpen(one))), POLL_MS);
 		return () => clearInterval(timer);
 	});
 

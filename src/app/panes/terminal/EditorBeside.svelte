@@ -11,14 +11,14 @@
 
 	let { session, room }: { session: Session; room: number } = $props();
 	const settings = useSettings();
-	const USUAL_SHARE = 0.44;
+	const DEFAULT_SHARE = 0.44;
 	/** Minimum width of the editor and of the terminals, in pixels. */
-	const LEAST = 280;
+	const MIN_WIDTH = 280;
 	const isShare = (value: unknown): value is number => typeof value === 'number' && value > 0 && value < 1;
 
-	let share = $state(loadValue('editor-share', isShare) ?? USUAL_SHARE);
-	let least = $derived(LEAST * settings.scale);
-	let width = $derived(Math.round(Math.min(room - least, Math.max(least, room * share))));
+	let share = $state(loadValue('editor-share', isShare) ?? DEFAULT_SHARE);
+	let minWidth = $derived(MIN_WIDTH * settings.scale);
+	let width = $derived(Math.round(Math.min(room - minWidth, Math.max(minWidth, room * share))));
 	let Editor = $derived(EDITOR_PANE.now?.default);
 
 	function setShare(wanted: number): void {
@@ -33,11 +33,11 @@
 <Separator
 	orientation="vertical"
 	value={width}
-	min={least}
-	max={room - least}
+	min={minWidth}
+	max={room - minWidth}
 	label={settings.t.terminal.editorWidth}
 	onchange={(pixels) => setShare(pixels / room)}
-	onreset={() => setShare(USUAL_SHARE)}
+	onreset={() => setShare(DEFAULT_SHARE)}
 />
 
 <style>

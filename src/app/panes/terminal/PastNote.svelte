@@ -7,14 +7,14 @@
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
-	let words = $derived(settings.t.timeMachine);
+	let texts = $derived(settings.t.timeMachine);
 </script>
 
 <div class="past">
 	<div class="note current">
 		<Icon name="branch" size={18} />
-		<p><strong>{words.looking(formatClock(session.now))}</strong> {words.branches}</p>
-		<button class="button small" onclick={() => void session.time.branchIfInPast()}>{words.goOn}</button>
+		<p><strong>{texts.looking(formatClock(session.now))}</strong> {texts.branches}</p>
+		<button class="button small" onclick={() => void session.time.branchIfInPast()}>{texts.goOn}</button>
 	</div>
 </div>
 

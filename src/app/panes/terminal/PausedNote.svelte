@@ -10,10 +10,10 @@
 	const settings = useSettings();
 
 	/** Delay the note, so that it doesn't flash during the brief pause that Undo causes. */
-	const MOMENT_MS = 400;
+	const DELAY_MS = 400;
 	let isDue = $state(false);
 	$effect(() => {
-		const timer = setTimeout(() => (isDue = true), MOMENT_MS);
+		const timer = setTimeout(() => (isDue = true), DELAY_MS);
 		return () => clearTimeout(timer);
 	});
 

@@ -20,7 +20,7 @@
 	let terminals = $derived(session.terminals);
 	let isActive = $derived(machine === terminals.shown);
 	let mark = $derived(markOf(session, machine));
-	let trouble = $derived(conditionLabel(mark, t));
+	let condition = $derived(conditionLabel(mark, t));
 	/** The token offer. On phones, `PhoneInput` shows it instead. */
 	let offer = $derived(isActive && !settings.touch ? tokenOffer(session, machine, t) : undefined);
 	let drill = $derived.by(() => {
@@ -45,8 +45,8 @@
 {:else if isActive && session.facts.pastView}<PastNote {session} />{/if}
 <PunctuationNote {session} {machine} />
 <Hanging {session} {machine} />
-{#if trouble}
-	<p class="condition"><MachineGlyph {mark} size={15} />{machine}, {trouble}</p>
+{#if condition}
+	<p class="condition"><MachineGlyph {mark} size={15} />{machine}, {condition}</p>
 {:else if drill && DRILL_REPORT.now}
 	<DRILL_REPORT.now.default {session} command={drill} />
 {:else if offer}
