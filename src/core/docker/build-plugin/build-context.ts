@@ -17,7 +17,7 @@ export interface BuildContext {
 interface Rule {
 	pattern: Regex;
 	/** True if the rule starts with `!`, which re-includes the matching paths. */
-	keeps: boolean;
+	isNegated: boolean;
 }
 
 /**
@@ -61,12 +61,12 @@ function parseIgnoreRules(text: string): Rule[] {
 	return lines
 		.filter((line) => !line.startsWith('#') && line.trim() !== '')
 		.map((line) => {
-			const keeps = line.trim().startsWith('!');
-			const written = line.trim().slice(Number(keeps)).trim();
+			const isNegated = line.trim().startsWith('!');
+			const written = line.trim().slice(Number(isNegated)).trim();
 			if (written === '') throw new CliError('illegal exclusion pattern: "!"');
 			const pattern = pathPattern(absolutePath('/', written).slice(1), true);
 			if (!pattern) throw new CliError('error checking context: syntax error in pattern');
-			return { pattern, keeps };
+			return { pattern, isNegated };
 		});
 }
 
@@ -78,7 +78,7 @@ function withoutIgnored(entries: readonly TarEntry[], rules: readonly Rule[]): T
 		const paths = parts.map((_, i) => parts.slice(0, i + 1).join('/'));
 		spend(paths.length * rules.length);
 		const rule = rules.findLast(({ pattern }) => paths.some((path) => pattern.test(path)));
-		if (!rule || rule.keeps) for (const path of paths) kept.add(path);
+		if (!rule || rule.isNegated) for (const path of paths) kept.add(path);
 	}
 	return entries
 		.map((entry) => ({ ...entry, name: entry.name.slice(1) }))

@@ -110,8 +110,8 @@ export function inspectCommand<T extends Config | Secret>(
 				return yield* inspectAll(context, context.args, fetch, {
 					format,
 					type: kind === 'config' ? 'swarm.Config' : 'swarm.Secret',
-					falls: true,
-					nested: true
+					rawFallback: true,
+					wrapsErrors: true
 				});
 			// Like the real client, print nothing unless all objects were found.
 			let text = '';

@@ -77,7 +77,7 @@ class StackCheck {
 	constructor(
 		private readonly text: string,
 		private readonly path: string,
-		private readonly surroundings: DeployContext
+		private readonly context: DeployContext
 	) {
 		this.content = this.parse(text);
 		this.lines = new YamlLines(text);
@@ -106,7 +106,7 @@ class StackCheck {
 	}
 
 	private parse(text: string): YamlMap {
-		return parseCompose(text, this.surroundings.era.capabilities.compose);
+		return parseCompose(text, this.context.era.capabilities.compose);
 	}
 
 	private where(place: KeyPath, word?: string): Pick<Finding, 'line' | 'service'> {
@@ -116,7 +116,7 @@ class StackCheck {
 	/** Returns the file that this file probably overrides, such as compose.yaml for compose.prod.yaml, if it exists. */
 	private base(): YamlMap | undefined {
 		const stem = /^(.*\/[^./]+)\.[^/]+\.ya?ml$/.exec(this.path)?.[1];
-		const { files } = this.surroundings;
+		const { files } = this.context;
 		const path = stem && [`${stem}.yaml`, `${stem}.yml`].find((one) => files.exists(one));
 		try {
 			return path ? this.parse(textOnDisk(files, '/', path)) : undefined;
@@ -134,11 +134,11 @@ class StackCheck {
 		const found: Finding[] = [];
 		const content = this.parse(this.text);
 		while (found.length < MAX_SCHEMA_ERRORS) {
-			const loaded = tryLoading([...before, content], this.path, this.surroundings);
+			const loaded = tryLoading([...before, content], this.path, this.context);
 			if (!(loaded instanceof CliError))
-				return found.length > 0 || this.surroundings.isPartial
+				return found.length > 0 || this.context.isPartial
 					? found
-					: deployErrors(loaded, this.surroundings).map((error) => this.error(error));
+					: deployErrors(loaded, this.context).map((error) => this.error(error));
 			if (loaded instanceof ForbiddenOptionsError) {
 				found.push(...this.takeForbidden(content, loaded.options));
 				if (found.length > 0 && before.length === 0) continue;
@@ -172,7 +172,7 @@ class StackCheck {
 		mapStrings(this.content, (text, _, place) => {
 			for (const [, bare, braced] of text.matchAll(/\$(?:\$|([a-z_]\w*)\b(?!:?[-?])|\{([a-z_]\w*)\})/gi)) {
 				const variable = bare ?? braced;
-				if (variable === undefined || this.surroundings.environment.has(variable)) continue;
+				if (variable === undefined || this.context.environment.has(variable)) continue;
 				const where = this.where(place);
 				found.set(`${where.line} ${variable}`, { kind: 'unset', variable, ...where });
 			}

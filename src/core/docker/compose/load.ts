@@ -31,7 +31,7 @@ export interface ComposeSources {
 
 /** Thrown if a file uses options from Compose format 2 that stacks don't support. */
 export class ForbiddenOptionsError extends CliError {
-	override name = 'ForbiddenOptions';
+	override name = 'ForbiddenOptionsError';
 	constructor(readonly options: readonly string[]) {
 		super('Configuration contains forbidden properties');
 	}
@@ -39,7 +39,7 @@ export class ForbiddenOptionsError extends CliError {
 
 /** Thrown if a file isn't valid YAML. */
 export class ComposeSyntaxError extends CliError {
-	override name = 'SyntaxFault';
+	override name = 'ComposeSyntaxError';
 	constructor(
 		message: string,
 		readonly line: number

@@ -4,7 +4,7 @@ export type Lookup = (name: string) => string | undefined;
 
 /** Thrown for invalid `$` syntax, or if a required variable isn't set. */
 export class InterpolationError extends Error {
-	override name = 'TemplateFault';
+	override name = 'InterpolationError';
 }
 
 const VARIABLE = /\$(?:(\$)|([_a-z][_a-z0-9]*(?::?[-?][^}]*)?)|\{([_a-z][_a-z0-9]*(?::?[-?][^}]*)?)\}|())/gi;

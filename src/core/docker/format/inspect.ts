@@ -13,11 +13,11 @@ interface InspectOptions {
 	/** The Go type of the inspected object, by its current name in format/structs. */
 	type?: string | ((found: unknown) => string | undefined);
 	/** If true, a template that fails on the Go type is retried on the raw JSON. */
-	falls?: boolean;
+	rawFallback?: boolean;
 	/** True to escape <, > and & in JSON output. */
 	escapesHtml?: boolean;
 	/** True if the real command wraps its errors, which older clients print as "Status: …, Code: 1". */
-	nested?: true;
+	wrapsErrors?: true;
 }
 
 /**
@@ -51,24 +51,24 @@ export function* inspectAll(
 	if (errors.length === 0) return 0;
 	const failures = errors.join('\n');
 	yield* context.warn(
-		options.nested && context.era.capabilities.namesMissing ? `Status: ${failures}, Code: 1` : failures
+		options.wrapsErrors && context.era.capabilities.namesMissing ? `Status: ${failures}, Code: 1` : failures
 	);
 	return 1;
 }
 
 /** Compiles the template into a render function. Both compiling and rendering can throw CliError. */
-function renderer(era: EraId, { format, type, falls, nested }: InspectOptions): (found: unknown) => string {
+function renderer(era: EraId, { format, type, rawFallback, wrapsErrors }: InspectOptions): (found: unknown) => string {
 	let template: Template;
 	try {
 		template = new Template(format);
 	} catch (error) {
-		throw wrapTemplateError(error, nested ? 1 : 64);
+		throw wrapTemplateError(error, wrapsErrors ? 1 : 64);
 	}
 	const render = (found: unknown): string => {
 		try {
 			return template.execute(found, typeof type === 'function' ? type(found) : type, era);
 		} catch (error) {
-			if (!falls || !(error instanceof TemplateError)) throw error;
+			if (!rawFallback || !(error instanceof TemplateError)) throw error;
 			return template.executeRaw(found);
 		}
 	};

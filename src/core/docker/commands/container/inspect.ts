@@ -17,7 +17,7 @@ export const inspect: Command = {
 			{
 				format: context.flags.string('format'),
 				type: 'container.InspectResponse',
-				falls: true
+				rawFallback: true
 			}
 		);
 	}

@@ -24,7 +24,7 @@ const STALE_MS = 2000;
 
 interface StatsCollector extends StatsEntry {
 	readonly first: Deferred<void>;
-	fault?: CliError;
+	failure?: CliError;
 	reading?: BackgroundTask<void>;
 }
 
@@ -55,7 +55,7 @@ export function* watchStats(
 				yield* add(shortId(Id));
 		} else for (const name of names) yield* add(name);
 		for (const entry of watched) yield* entry.first.wait();
-		const errors = names.length === 0 ? [] : watched.flatMap((entry) => entry.fault?.message ?? []);
+		const errors = names.length === 0 ? [] : watched.flatMap((entry) => entry.failure?.message ?? []);
 		if (errors.length > 0) throw new CliError(errors.join('\n'));
 		for (let next = context.nowMs + REFRESH_MS; ; next += REFRESH_MS) {
 			const pause = (): Process<void> => sleep(Math.max(0, next - context.nowMs));
@@ -96,7 +96,7 @@ function* follow(context: CommandContext, entry: StatsCollector): Process<void> 
 		yield* sleep(STALE_MS);
 	} catch (error) {
 		if (!(error instanceof CliError)) throw error;
-		entry.fault = error;
+		entry.failure = error;
 	}
 	entry.isValid = false;
 	if (!entry.first.isSettled) entry.first.resolve();

@@ -27,7 +27,7 @@ If the image or the server is not multi-platform capable, the command will error
 		return yield* inspectAll(context, context.args, fetch, {
 			format: context.flags.string('format'),
 			type: 'image.InspectResponse',
-			falls: true
+			rawFallback: true
 		});
 	}
 };

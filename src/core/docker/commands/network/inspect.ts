@@ -17,7 +17,7 @@ export const inspect: Command = {
 		return yield* inspectAll(context, context.args, (name) => context.engine.get(`/networks/${name}`, { verbose }), {
 			format: context.flags.string('format'),
 			type: 'network.Inspect',
-			falls: true
+			rawFallback: true
 		});
 	}
 };

@@ -32,8 +32,8 @@ export const inspect: Command = {
 		return yield* inspectAll(context, context.args, fetch, {
 			format,
 			type: 'swarm.Node',
-			falls: rawInspect,
-			nested: true
+			rawFallback: rawInspect,
+			wrapsErrors: true
 		});
 	}
 };

@@ -38,8 +38,8 @@ export const inspect: Command = {
 		return yield* inspectAll(context, context.args, fetch, {
 			format,
 			type: 'swarm.Service',
-			falls: rawInspect,
-			nested: true
+			rawFallback: rawInspect,
+			wrapsErrors: true
 		});
 	}
 };

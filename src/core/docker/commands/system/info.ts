@@ -68,17 +68,17 @@ export const info: Command = {
 	args: NO_ARGS,
 	*run(context) {
 		const format = context.flags.string('format');
-		const { found, fault } = yield* fetchServerInfo(context);
+		const { found, failure } = yield* fetchServerInfo(context);
 		if (format !== '') {
-			yield* printTemplate(context, format, found, fault);
+			yield* printTemplate(context, format, found, failure);
 			return 0;
 		}
 		const { isDebug, contextName, era } = context;
 		const client = { Debug: isDebug, Context: contextName, Version: era.client.version, ...clientPlatform(era) };
 		yield* context.print(`${describeClient(client, era)}\nServer:\n`);
-		if (fault && context.era.capabilities.terseInfo) throw fault;
-		if (fault) {
-			yield* context.printLine(`ERROR: ${fault.message}`);
+		if (failure && context.era.capabilities.terseInfo) throw failure;
+		if (failure) {
+			yield* context.printLine(`ERROR: ${failure.message}`);
 			throw new CliError('errors pretty printing info');
 		}
 		yield* context.print(describeInfo(found!, context.era) + '\n');
@@ -92,11 +92,11 @@ function clientPlatform({ client, capabilities }: Era): Pick<ClientInfo, 'Platfo
 	return capabilities.terseInfo && client.platform !== '' ? { Platform: { Name: client.platform } } : {};
 }
 
-function* fetchServerInfo(context: CommandContext): Process<{ found?: SystemInfo; fault?: CliError }> {
+function* fetchServerInfo(context: CommandContext): Process<{ found?: SystemInfo; failure?: CliError }> {
 	try {
 		return { found: yield* context.engine.get<SystemInfo>('/info') };
 	} catch (error) {
-		if (error instanceof CliError && !(error instanceof EndpointError)) return { fault: error };
+		if (error instanceof CliError && !(error instanceof EndpointError)) return { failure: error };
 		throw error;
 	}
 }
@@ -105,7 +105,7 @@ function* printTemplate(
 	context: CommandContext,
 	format: string,
 	found: SystemInfo | undefined,
-	fault: CliError | undefined
+	failure: CliError | undefined
 ): Process<void> {
 	const { client, capabilities, id } = context.era;
 	const withClient = (server: Record<string, unknown>): Record<string, unknown> => ({
@@ -114,7 +114,7 @@ function* printTemplate(
 		...(found && { SystemTime: found.SystemTime }),
 		CDISpecDirs: found?.['CDISpecDirs'] ?? null,
 		Warnings: found?.Warnings ?? null,
-		...(fault ? { ServerErrors: [fault.message] } : {}),
+		...(failure ? { ServerErrors: [failure.message] } : {}),
 		ClientInfo: {
 			Debug: context.isDebug,
 			...clientPlatform(context.era),
@@ -143,7 +143,7 @@ function* printTemplate(
 		yield* context.print('\n');
 		throw new CliError(error.message);
 	}
-	if (fault) throw fault;
+	if (failure) throw failure;
 }
 
 /** Drops and reorders fields of the /info response, as decoding it into the client's Go structs would. */

@@ -68,7 +68,7 @@ export const inspect: Command = {
 		return yield* inspectAll(context, context.args, fetch, {
 			format: context.flags.string('format'),
 			type: (found) => types.get(found),
-			falls: true
+			rawFallback: true
 		});
 	}
 };

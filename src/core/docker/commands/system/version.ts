@@ -35,15 +35,15 @@ export const version: Command = {
 	args: NO_ARGS,
 	*run(context) {
 		const format = context.flags.string('format');
-		const { server, fault } = yield* fetchServerVersion(context);
+		const { server, failure } = yield* fetchServerVersion(context);
 		const client = clientVersion(context);
 		if (format === '') {
 			yield* context.print(describe(context.era, client, server));
 		} else {
 			const isJson = format === 'json' && context.era.capabilities.jsonFormat;
-			yield* printTemplate(context, isJson ? '{{json .}}' : format, client, { server, fault });
+			yield* printTemplate(context, isJson ? '{{json .}}' : format, client, { server, failure });
 		}
-		if (fault) throw fault;
+		if (failure) throw failure;
 		return 0;
 	}
 };
@@ -52,7 +52,7 @@ function* printTemplate(
 	context: CommandContext,
 	format: string,
 	client: ClientVersion,
-	{ server, fault }: { server: VersionResponse | undefined; fault: CliError | undefined }
+	{ server, failure }: { server: VersionResponse | undefined; failure: CliError | undefined }
 ): Process<void> {
 	try {
 		const template = new Template(format, 'version');
@@ -65,13 +65,13 @@ function* printTemplate(
 	} catch (error) {
 		if (error instanceof TemplateError) {
 			yield* context.printLine(error.written);
-			throw fault ?? new CliError(error.message);
+			throw failure ?? new CliError(error.message);
 		}
 		throw wrapTemplateError(error, 64);
 	}
 }
 
-function* fetchServerVersion(context: CommandContext): Process<{ server?: VersionResponse; fault?: CliError }> {
+function* fetchServerVersion(context: CommandContext): Process<{ server?: VersionResponse; failure?: CliError }> {
 	try {
 		const server = yield* context.engine.get<VersionResponse>('/version');
 		for (const { Details: details } of server.Components ?? []) {
@@ -79,7 +79,7 @@ function* fetchServerVersion(context: CommandContext): Process<{ server?: Versio
 		}
 		return { server };
 	} catch (error) {
-		if (error instanceof CliError && !(error instanceof EndpointError)) return { fault: error };
+		if (error instanceof CliError && !(error instanceof EndpointError)) return { failure: error };
 		throw error;
 	}
 }

@@ -13,7 +13,7 @@ export const inspect: Command = {
 		return yield* inspectAll(context, context.args, (name) => context.engine.get(`/volumes/${name}`), {
 			format: context.flags.string('format'),
 			type: 'volume.Volume',
-			falls: context.era.capabilities.rawInspect
+			rawFallback: context.era.capabilities.rawInspect
 		});
 	}
 };

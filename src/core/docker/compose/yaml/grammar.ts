@@ -6,16 +6,16 @@ import { Scanner, YamlSyntaxError, type Token, type TokenKind } from './scan.ts'
  * Like gopkg.in/yaml.v3 (parserc.go, decode.go), grammar errors count lines from 0.
  * @throws LimitError
  */
-export function firstDocument(text: string): { fault: YamlSyntaxError } | { lines: number } {
+export function firstDocument(text: string): { failure: YamlSyntaxError } | { lines: number } {
 	try {
 		return { lines: new Grammar(text).document() };
 	} catch (error) {
-		if (error instanceof YamlSyntaxError) return { fault: error };
+		if (error instanceof YamlSyntaxError) return { failure: error };
 		// Docker allows deeper nesting than we do. If we hit our limit, scan the rest of the text for an error that Docker
 		// would report.
-		const fault = error instanceof LimitError ? scannerError(text) : undefined;
-		if (fault === undefined) throw error;
-		return { fault };
+		const failure = error instanceof LimitError ? scannerError(text) : undefined;
+		if (failure === undefined) throw error;
+		return { failure };
 	}
 }
 

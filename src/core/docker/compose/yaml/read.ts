@@ -57,7 +57,7 @@ export function readYaml(text: string, onTag?: TagListener): Yaml {
 /** Returns the text of the first YAML document. @throws YamlError, LimitError */
 export function documentIn(text: string): string {
 	const found = firstDocument(text);
-	if ('fault' in found) throw new YamlError(`yaml: ${found.fault.message}`, found.fault.line);
+	if ('failure' in found) throw new YamlError(`yaml: ${found.failure.message}`, found.failure.line);
 	return text.split('\n').slice(0, found.lines).join('\n');
 }
 

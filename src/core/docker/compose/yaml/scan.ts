@@ -34,7 +34,7 @@ export interface Token {
 
 /** A syntax error from the scanner or grammar check, with libyaml's message. */
 export class YamlSyntaxError extends Error {
-	override name = 'YamlFault';
+	override name = 'YamlSyntaxError';
 	/**
 	 * @param line the 1-based line that most likely contains the mistake. Docker's message often names an earlier line.
 	 */
