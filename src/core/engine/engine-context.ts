@@ -9,7 +9,7 @@ import type { Kernel, Program } from '../sim/sys.ts';
 import type { DaemonConfig } from './daemon/config.ts';
 import type { Events } from './daemon/events.ts';
 import type { HostLog } from './logs/host-log.ts';
-import type { Client, Registry } from './registry/registry.ts';
+import type { RegistryClient, Registry } from './registry/registry.ts';
 import type { CreateTerminal } from './runtime/terminal.ts';
 
 /**
@@ -48,7 +48,7 @@ export interface EngineContext {
 	readonly events: Events;
 	readonly registry: Registry;
 	/** The address and trust settings that this machine uses to contact registries. */
-	readonly registryClient: Client;
+	readonly registryClient: RegistryClient;
 	/** True if the kernel has the ip_vs module, which service load balancing needs. */
 	readonly hasIpvs: boolean;
 	readonly config: DaemonConfig;

@@ -15,7 +15,7 @@ import type { Executor } from '../swarm/agent/controller.ts';
 import type { StoreListener } from '../swarm/store/store.ts';
 import type { Swarm } from '../swarm/swarm.ts';
 import { Attachments } from './tasks/attachment.ts';
-import { tellClusterEvents } from './cluster/events.ts';
+import { emitClusterEvents } from './cluster/events.ts';
 import { isRunning, taskOf } from './containers/record.ts';
 import { ContainerTable, type ContainerDisk } from './containers/table.ts';
 import { Containers } from './containers/containers.ts';
@@ -100,7 +100,7 @@ export interface EngineOptions {
 /** Range of the daemon's shutdown time, excluding stopping containers. A real daemon took about 2 s in total. */
 const SHUTDOWN_MS: readonly [number, number] = [1_400, 1_800];
 
-const USUAL_SOCKET = /^(fd:|unix:\/\/((\/var)?\/run\/docker\.sock)?$)/;
+const DEFAULT_SOCKET = /^(fd:|unix:\/\/((\/var)?\/run\/docker\.sock)?$)/;
 
 const NO_LOG: HostLog = { write: () => {}, kernel: () => {} };
 
@@ -121,7 +121,7 @@ interface Daemon {
 	/** Resolved once the previous daemon's containers have been restored. */
 	readonly ready: Deferred<true>;
 	/** True during shutdown, when new requests are refused. */
-	isEnding: boolean;
+	isShuttingDown: boolean;
 }
 
 /**
@@ -143,7 +143,7 @@ export class Engine {
 		const memory = new MachineMemory(options.era.hardware.memoryBytes);
 		this.runtime = new Runtime(sim, scope, net, host, commands, rng.fork(`containers at ${sim.now}`), memory);
 		this.kernelScope = scope.child('kernel');
-		this.handler = (request) => this.answer(request);
+		this.handler = (request) => this.handleRequest(request);
 	}
 
 	get isUp(): boolean {
@@ -187,21 +187,21 @@ export class Engine {
 		let config: DaemonConfig;
 		try {
 			config = this.readConfig(era);
-			if (config.swarmFault !== undefined && this.options.isInSwarm?.())
+			if (config.swarmError !== undefined && this.options.isInSwarm?.())
 				// Match the fatal log line of Docker 20.10.
 				throw new DaemonConfigError(
-					`time="${this.options.sim.timestamp()}" level=fatal msg="Error starting cluster component: ${config.swarmFault}"`
+					`time="${this.options.sim.timestamp()}" level=fatal msg="Error starting cluster component: ${config.swarmError}"`
 				);
 		} catch (error) {
 			if (error instanceof DaemonConfigError) return error.message;
 			throw error;
 		}
-		for (const key of config.unread) this.options.sim.notes.ignored(`the setting ${key} in daemon.json`);
+		for (const key of config.ignoredKeys) this.options.sim.notes.ignored(`the setting ${key} in daemon.json`);
 		this.kernelScope.end();
 		this.kernelScope = this.options.scope.child('kernel');
-		const daemon = this.compose(config, era);
+		const daemon = this.createDaemon(config, era);
 		this.daemon = daemon;
-		this.takeUp(daemon);
+		this.restore(daemon);
 		return undefined;
 	}
 
@@ -212,7 +212,14 @@ export class Engine {
 	reload(): string | undefined {
 		const { config, era, host, registryClient, sim } = this.daemon!.context;
 		try {
-			const { debug, labels, liveRestore, insecureRegistries, registryMirrors, unread } = this.readConfig(era);
+			const {
+				debug,
+				labels,
+				liveRestore,
+				insecureRegistries,
+				registryMirrors,
+				ignoredKeys: unread
+			} = this.readConfig(era);
 			Object.assign(config, { debug, labels, liveRestore, insecureRegistries, registryMirrors });
 			Object.assign(registryClient, { insecure: insecureRegistries });
 			host.onDescriptionChange?.();
@@ -224,7 +231,7 @@ export class Engine {
 		}
 	}
 
-	private takeUp(daemon: Daemon): void {
+	private restore(daemon: Daemon): void {
 		// Containers marked 'lost' only count as running until the next daemon start, which is now.
 		for (const record of daemon.containers.all()) if (record.leftBehind) record.leftBehind = 'stopped';
 		const hasLeftovers = daemon.containers
@@ -268,7 +275,7 @@ export class Engine {
 		if (!daemon) return;
 		// Like dockerd, close the API first. Source: moby cmd/dockerd/daemon.go.
 		daemon.tcp.end();
-		daemon.isEnding = true;
+		daemon.isShuttingDown = true;
 		const { sim, where } = daemon.context;
 		sim.trace.logDaemonEvent({ what: 'stopping', where });
 		daemon.swarm.stop();
@@ -312,19 +319,19 @@ export class Engine {
 			);
 		});
 		if (!record) return false;
-		this.runtime.lives.get(record.id)?.kill('SIGKILL');
+		this.runtime.instances.get(record.id)?.kill('SIGKILL');
 		return true;
 	}
 
-	private *answer(request: ApiRequest): Process<ApiResponse> {
+	private *handleRequest(request: ApiRequest): Process<ApiResponse> {
 		const { daemon } = this;
-		if (!daemon || daemon.isEnding || !daemon.context.config.hosts.some((host) => USUAL_SOCKET.test(host)))
+		if (!daemon || daemon.isShuttingDown || !daemon.context.config.hosts.some((host) => DEFAULT_SOCKET.test(host)))
 			return { status: 0, headers: {} };
 		yield* daemon.ready.wait();
 		return yield* daemon.handler(request);
 	}
 
-	private compose(config: DaemonConfig, era: Era): Daemon {
+	private createDaemon(config: DaemonConfig, era: Era): Daemon {
 		const { sim, scope: machineScope, net, host, files, registry, disk, commands, nextRequest } = this.options;
 		const { hasIpvs = true, hostLog = NO_LOG } = this.options;
 		const rng = this.options.rng.fork(`run ${++this.runs} at ${sim.now}`);
@@ -375,12 +382,12 @@ export class Engine {
 		const executor = new EngineExecutor(context, containers, networks, gossip);
 		const onStoreChange: StoreListener = (changes) => {
 			// Don't emit events while a starting manager replays its Raft log.
-			if (swarm.local().controlAvailable) tellClusterEvents(events, changes);
+			if (swarm.local().controlAvailable) emitClusterEvents(events, changes);
 		};
-		const swarm = leavingCleanly(this.options.createSwarm({ executor, scope, onStoreChange }), executor, config);
+		const swarm = withEngineHooks(this.options.createSwarm({ executor, scope, onStoreChange }), executor, config);
 		executor.attachments = new Attachments(executor, () => swarm.attachments());
 		containers.attacher = executor.attachments;
-		host.onRefused = (port, client) => this.tellRefusal(context, executor, port, client);
+		host.onRefused = (port, client) => this.traceRefusal(context, executor, port, client);
 		let made: DaemonApi | undefined;
 		const parts = { containers, images, networks, volumes, swarm };
 		const api = (): DaemonApi => (made ??= daemonApi.loaded.createDaemonApi(context, id, parts));
@@ -390,7 +397,7 @@ export class Engine {
 		};
 		const tcp = scope.child('tcp');
 		for (const address of new Set(config.hosts)) {
-			if (USUAL_SOCKET.test(address)) this.openSocket(tcp);
+			if (DEFAULT_SOCKET.test(address)) this.openSocket(tcp);
 			else if (!this.openPort(address, tcp, handler)) sim.notes.ignored(`dockerd's address ${address}`);
 		}
 		return {
@@ -405,7 +412,7 @@ export class Engine {
 			api,
 			tcp,
 			ready: new Deferred<true>(),
-			isEnding: false
+			isShuttingDown: false
 		};
 	}
 
@@ -434,7 +441,7 @@ export class Engine {
 	}
 
 	/** Traces a connection that a swarm node refused because nothing listens on the port. */
-	private tellRefusal(context: EngineContext, executor: EngineExecutor, key: string, client: string): void {
+	private traceRefusal(context: EngineContext, executor: EngineExecutor, key: string, client: string): void {
 		const port = /^tcp\/(\d+)$/.exec(key)?.[1];
 		if (port === undefined || executor.assignment.nodeId === '' || context.scope.isEnded) return;
 		const { sim, scope, host, nextRequest } = context;
@@ -447,9 +454,9 @@ export class Engine {
  * Wraps a swarm node so that init and join check the daemon's settings, and leave removes the swarm's containers and
  * networks.
  */
-function leavingCleanly(swarm: Swarm, executor: EngineExecutor, config: DaemonConfig): Swarm {
+function withEngineHooks(swarm: Swarm, executor: EngineExecutor, config: DaemonConfig): Swarm {
 	const refuseSettings = (): void => {
-		if (config.swarmFault !== undefined) throw new ApiError('system', config.swarmFault);
+		if (config.swarmError !== undefined) throw new ApiError('system', config.swarmError);
 	};
 	return {
 		local: () => swarm.local(),

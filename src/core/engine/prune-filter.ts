@@ -18,7 +18,7 @@ export function pruneFilter(
 	const kind = era.capabilities.badValue;
 	if (until && until.length > 1) throw new ApiError(kind, 'more than one until filter specified');
 	const text = until?.[0];
-	const untilMs = text === undefined ? Infinity : momentMs(text, nowMs);
+	const untilMs = text === undefined ? Infinity : parseTimestampMs(text, nowMs);
 	if (untilMs === undefined) throw new ApiError(kind, `failed to parse value as time or duration: "${text ?? ''}"`);
 	const unwanted = filters['label!'] ?? [];
 	return (given, createdMs) => {
@@ -32,7 +32,7 @@ export function pruneFilter(
  * Parses a date, a Unix timestamp or a duration before now, and returns Unix time in ms. Source: moby
  * api/types/time/timestamp.go, GetTimestamp.
  */
-function momentMs(text: string, nowMs: number): number | undefined {
+function parseTimestampMs(text: string, nowMs: number): number | undefined {
 	if (/^-?\d+(\.\d+)?$/.test(text)) return Number(text) * 1000;
 	try {
 		return Math.floor((nowMs - parseGoDuration(text) / 1e6) / 1000) * 1000;

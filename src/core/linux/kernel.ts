@@ -87,7 +87,7 @@ export class MachineKernel implements Kernel {
 			const port = Number(key.slice(4));
 			const handler = host.listeners.get(key)?.handler;
 			const inside = typeof handler === 'object' ? handler.inside?.() : undefined;
-			const run = [...engine.runtime.lives.values()].find(
+			const run = [...engine.runtime.instances.values()].find(
 				(one) => handler && one.spec.hostNetwork && !one.isOver && one.portOwners.has(port)
 			);
 			const program = this.owners.get(key);

@@ -414,7 +414,7 @@ export class World {
 		if (registry.state === state && (state !== 'slow' || registry.slowedBy === slowness)) return;
 		registry.state = state;
 		registry.slowedBy = slowness;
-		registry.stateBecause = this.sim.trace.emit({
+		registry.stateCause = this.sim.trace.emit({
 			type: 'net.registry',
 			state,
 			...(slowness !== DEFAULT_SLOWNESS && { slowness })

@@ -17,7 +17,7 @@ export const claims: Claims = (world, compare) => () => {
 		compare('lists of tags', hostname, short(tags), short(stored.flatMap((image) => image.tags)));
 		compare('lists of digests', hostname, short(digests), short(stored.flatMap((image) => image.digests)));
 		for (const { key, name, images } of registries.filter(({ machine }) => machine === hostname)) {
-			const life = engine.runtime.lives.get(key);
+			const life = engine.runtime.instances.get(key);
 			if (!life) continue;
 			const storage = new Storage(life.spec.files, '/var/lib/registry');
 			const actual = storage.repositories().flatMap((repository) =>

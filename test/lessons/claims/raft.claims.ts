@@ -7,7 +7,7 @@ export const claims: Claims = (world, compare) => () => {
 	if (managers.length === 0) return;
 	for (const { hostname, isOn, engine } of world.machines) {
 		// A daemon that's shutting down has stopped its node, but hasn't left.
-		const local = isOn && !engine['daemon']?.isEnding ? engine.swarm?.local() : undefined;
+		const local = isOn && !engine['daemon']?.isShuttingDown ? engine.swarm?.local() : undefined;
 		if (!local || local.localNodeState === 'locked' || managers.some(({ machine }) => machine === hostname)) continue;
 		const node = world.view.bestStore()?.nodes.get(local.nodeId);
 		// After a restart, a member is pending until it has reconnected. Who has never got in has no name in the list.

@@ -102,7 +102,7 @@ function checkBar(world: World, compare: Compare, { to, isLive }: Rollout, bar: 
 	if (!record) return;
 	if (bar.end?.why === 'exited') compare('exit codes', what, bar.end.code, record.exitCode);
 	if (bar.end?.why === 'memory') compare('memory kills', what, true, record.isOomKilled);
-	const life = daemon.containers.life(record);
+	const life = daemon.containers.instanceOf(record);
 	if (!isShownRunning || !life || life.isOver) return;
 	if (phase === 'stopping') compare('stops', what, true, record.stoppedByHand);
 	else compare('listeners', `${what} listening`, phase === 'listening', life.portOwners.size > 0);

@@ -1,7 +1,7 @@
 import { ApiError } from '../../api/error.ts';
 import type { JsonMessage } from '../../api/wire/image.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import { inResolverWords } from '../images/containerd-store.ts';
+import { toResolverError } from '../images/containerd-store.ts';
 import { diffIdsOf } from '../images/content.ts';
 import { pullLayers, pullSpeed } from '../images/download.ts';
 import { noteStandIn } from '../images/pull.ts';
@@ -9,11 +9,11 @@ import { canonicalName, parseReference, stableHex, type ImageReference } from '.
 import type { ImageSource } from '../images/source.ts';
 import { loginFor } from '../registry/credentials.ts';
 import { findImage } from '../registry/find.ts';
-import { connectionFault, NO_CREDENTIALS, type Miss } from '../registry/registry.ts';
+import { connectionErrorMessage, NO_CREDENTIALS, type LookupFailure } from '../registry/registry.ts';
 import { draw, TIMING } from '../timings.ts';
 import type { Build } from './build.ts';
 import { BuildError, type Instruction } from './dockerfile.ts';
-import { amountOf, inStep, tellEvent } from './steps.ts';
+import { formatTransferSize, inStep, sendEvent } from './steps.ts';
 
 /** An image that a BuildKit stage starts from or copies files from. */
 export interface BaseImage {
@@ -49,7 +49,7 @@ export function* resolveBase(build: Build, name: string, at: Instruction): Proce
 		const lookup = yield* findImage(context, reference, loginFor(options.logins, reference.domain));
 		if (!('manifest' in lookup)) {
 			const prefix = `${name}: failed to resolve source metadata for ${full}: `;
-			throw new BuildError(refusal(build, reference, full, lookup), { at, prefix });
+			throw new BuildError(lookupErrorMessage(build, reference, full, lookup), { at, prefix });
 		}
 		base = { source: lookup.manifest.source, title: `${tagged}@${lookup.manifest.digest}` };
 		noteStandIn(context, reference, base.source);
@@ -59,35 +59,35 @@ export function* resolveBase(build: Build, name: string, at: Instruction): Proce
 }
 
 /** Returns the error message that containerd's resolver gives for a failed image lookup. */
-function refusal({ context }: Build, reference: ImageReference, full: string, miss: Miss): string {
+function lookupErrorMessage({ context }: Build, reference: ImageReference, full: string, miss: LookupFailure): string {
 	const { domain, path, tag, digest } = reference;
 	const { missing } = miss;
 	if (missing === 'repository' && domain === 'docker.io')
 		return 'pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed';
 	if (missing === 'repository' || missing === 'tag') return `${full}: not found`;
-	const fault = miss.fault ?? connectionFault(domain, missing, context.era.id, context.registryClient);
-	return inResolverWords(fault ?? NO_CREDENTIALS, `${path}/manifests/${digest || tag}`);
+	const fault = miss.fault ?? connectionErrorMessage(domain, missing, context.era.id, context.registryClient);
+	return toResolverError(fault ?? NO_CREDENTIALS, `${path}/manifests/${digest || tag}`);
 }
 
 /** Pulls the missing layers of a base image into the build cache. The base image isn't added to `docker images`. */
 export function* pullBase(build: Build, { source, title }: BaseImage): Process<void> {
 	const { context, images } = build;
 	const diffIds = diffIdsOf(source);
-	const present = new Set(diffIds.filter((diffId) => images.has(diffId) || images.buildCache.has(diffId)));
-	if (title.includes('@')) tellEvent(build, { kind: 'part', name: `resolve ${title}`, ms: 0 });
+	const present = new Set(diffIds.filter((diffId) => images.hasLayer(diffId) || images.buildCache.has(diffId)));
+	if (title.includes('@')) sendEvent(build, { kind: 'part', name: `resolve ${title}`, ms: 0 });
 	const digests = diffIds.map((diffId) => `sha256:${stableHex(`compressed ${diffId}`)}`);
 	let since = context.sim.now;
-	const hear = ({ status, id = '' }: JsonMessage): void => {
+	const onProgress = ({ status, id = '' }: JsonMessage): void => {
 		const i = digests.findIndex((digest) => digest.startsWith(id, 'sha256:'.length));
 		if (status !== 'Download complete' && status !== 'Pull complete') return;
 		const { compressed, unpacked } = source.layers[i]!;
 		const ms = context.sim.now - since;
 		since = context.sim.now;
 		if (status === 'Download complete') {
-			const amount = amountOf(compressed);
-			return tellEvent(build, { kind: 'part', name: digests[i]!, amount: `${amount} / ${amount}`, ms });
+			const amount = formatTransferSize(compressed);
+			return sendEvent(build, { kind: 'part', name: digests[i]!, amount: `${amount} / ${amount}`, ms });
 		}
-		tellEvent(build, { kind: 'part', name: `extracting ${digests[i]!}`, ms });
+		sendEvent(build, { kind: 'part', name: `extracting ${digests[i]!}`, ms });
 		images.cacheStep(diffIds[i]!, {
 			description: `pulled from ${title}`,
 			layer: [],
@@ -100,7 +100,7 @@ export function* pullBase(build: Build, { source, title }: BaseImage): Process<v
 		source,
 		pullSpeed(context.era.hardware.architecture),
 		present,
-		hear,
+		onProgress,
 		() => context.registry.slowness
 	);
 }

@@ -11,7 +11,7 @@ import type { EngineContext } from '../engine-context.ts';
 import { completeConfig, imageConfig } from '../images/content.ts';
 import { expand, variablesOf, wordsOf, type Variables } from '../images/dockerfile-words.ts';
 import type { Images } from '../images/images.ts';
-import { makeImage, type Recipe } from '../images/making.ts';
+import { makeImage, type NewImageOptions } from '../images/making.ts';
 import { platformOf, platformOfMachine, platformText } from '../images/platform.ts';
 import { type ImageSource, PATH } from '../images/source.ts';
 import { BuildError, flagOf, parseTriggers, type Dialect, type Instruction, type Stage } from './dockerfile.ts';
@@ -28,9 +28,9 @@ export interface Build {
 	/** Owns the build's processes, and ends when the build ends. */
 	readonly scope: Scope;
 	/** Total length of the image configs written so far, in characters. Used to limit the build's memory. */
-	written: number;
+	configChars: number;
 	/** Sends one JSON line to the client. */
-	tell(message: object): void;
+	send(message: object): void;
 }
 
 const CONFIG_COPIES = 8;
@@ -71,14 +71,16 @@ export class StageState {
 	 * Applies a finished step to the image: updates the config, adds a history entry, and adds the layer if it isn't
 	 * empty.
 	 */
-	commit(step: Pick<Recipe, 'layer' | 'createdBy' | 'createdMs' | 'comment' | 'dockerVersion' | 'isSilent'>): void {
+	commit(
+		step: Pick<NewImageOptions, 'layer' | 'createdBy' | 'createdMs' | 'comment' | 'dockerVersion' | 'isSilent'>
+	): void {
 		const { era, registry } = this.build.context;
 		const { image: base, config, author } = this;
 		this.image = makeImage({ ...step, base, config, author, platform: platformOf(base, era) }, registry);
 		// Count the config against the build's memory and CPU limits. It contains the whole history, and every step copies
 		// and hashes it.
 		const { length } = this.image.content;
-		requireMemory(CONFIG_COPIES * (this.build.written += length));
+		requireMemory(CONFIG_COPIES * (this.build.configChars += length));
 		spend(step.layer.reduce((sum, { content }) => sum + content.length, length) / CHARACTERS_PER_STEP);
 	}
 }

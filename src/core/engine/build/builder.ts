@@ -9,14 +9,14 @@ import { byteLength } from '../../sim/utf8.ts';
 import type { Process } from '../../sim/process.ts';
 import { unpackTree } from '../../formats/tar.ts';
 import { withinLimits } from '../../sim/limits/within-limits.ts';
-import { refuseFullDisk } from '../daemon/disk-space.ts';
+import { checkDiskSpace } from '../daemon/disk-space.ts';
 import { untar } from '../images/making.ts';
 import { parseReference } from '../images/reference.ts';
 import type { Build } from './build.ts';
 import { BuildKit } from './buildkit.ts';
 import { ClassicBuilder } from './classic.ts';
 import { BuildError, parseDockerfile } from './dockerfile.ts';
-import { tellEvent, transfer } from './steps.ts';
+import { sendEvent, transfer } from './steps.ts';
 import { warningsOf } from './warnings.ts';
 
 export { runStandIn } from './stand-in.ts';
@@ -33,7 +33,7 @@ export function startBuild(
 ): ApiStream {
 	const { context } = parts;
 	for (const tag of options.tags) parseReference(tag, context.era.id);
-	refuseFullDisk(context, 'mkdir', 'tmp/docker-builder#');
+	checkDiskSpace(context, 'mkdir', 'tmp/docker-builder#');
 	const files = new Files(context.sim, {});
 	try {
 		unpackTree(files, '/', untar(archive, context.era.id));
@@ -53,13 +53,13 @@ export function startBuild(
 		dialect,
 		files,
 		scope,
-		written: 0,
-		tell: (message) => void stream.pushJson(message)
+		configChars: 0,
+		send: (message) => void stream.pushJson(message)
 	};
 	try {
 		const work = options.isBuildKit ? withBuildKit(build, text) : classicBuilder(build, text).run();
-		const limited = withinLimits(tellingErrors(build, work), function* (line) {
-			tellError(build, new BuildError(line.trimEnd()));
+		const limited = withinLimits(reportingErrors(build, work), function* (line) {
+			sendError(build, new BuildError(line.trimEnd()));
 		});
 		scope.spawn(limited, { name: 'build', budget: new Budget(context.sim), onExit: () => scope.end() });
 	} catch (error) {
@@ -93,19 +93,19 @@ function* withBuildKit(build: Build, text: string | undefined): Process<void> {
 	yield* new BuildKit(build, dockerfile).run();
 }
 
-function* tellingErrors(build: Build, work: Process<void>): Process {
+function* reportingErrors(build: Build, work: Process<void>): Process {
 	try {
 		yield* work;
 	} catch (error) {
 		if (!(error instanceof ApiError) && !(error instanceof FileError)) throw error;
-		tellError(build, error instanceof BuildError ? error : new BuildError(error.message));
+		sendError(build, error instanceof BuildError ? error : new BuildError(error.message));
 	}
 	return 0;
 }
 
-function tellError(build: Build, { message, details: { at, code, prefix = '' } }: BuildError): void {
-	if (at?.lines && build.dialect.isBuildKit) tellEvent(build, { kind: 'lines', first: at.lines[0], last: at.lines[1] });
-	build.tell({
+function sendError(build: Build, { message, details: { at, code, prefix = '' } }: BuildError): void {
+	if (at?.lines && build.dialect.isBuildKit) sendEvent(build, { kind: 'lines', first: at.lines[0], last: at.lines[1] });
+	build.send({
 		errorDetail: { ...(code !== undefined && { code }), message: prefix + message },
 		error: prefix + message
 	});

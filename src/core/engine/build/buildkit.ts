@@ -18,14 +18,14 @@ import { copyFiles } from './copy.ts';
 import { BuildError, flagOf, suggestion, type Dockerfile, type Instruction, type Stage } from './dockerfile.ts';
 import { commandOf, mountsOf, runCommand, withArgs, workingDirectoryLayer, type Command } from './run.ts';
 import { applySetting } from './settings.ts';
-import { inStep, tellEvent, transfer } from './steps.ts';
+import { inStep, sendEvent, transfer } from './steps.ts';
 
 /** The instructions that BuildKit shows as numbered steps. */
-const STEPS = ['ADD', 'COPY', 'RUN', 'WORKDIR'];
+const STEP_INSTRUCTIONS = ['ADD', 'COPY', 'RUN', 'WORKDIR'];
 const AUTHORSHIP = { comment: 'buildkit.dockerfile.v0', dockerVersion: '' };
 
 /** A running or finished build stage. */
-interface Progress {
+interface StageProgress {
 	state: StageState;
 	/** Cache key that covers the base image and all steps so far. */
 	key: string;
@@ -39,7 +39,7 @@ export class BuildKit {
 	private readonly globals: Variables;
 	private readonly bases = new Map<string, BaseImage>();
 	private readonly pulled = new Set<BaseImage>();
-	private readonly built = new Map<Stage, Progress>();
+	private readonly built = new Map<Stage, StageProgress>();
 	private hasContext = false;
 
 	constructor(
@@ -97,10 +97,10 @@ export class BuildKit {
 		const state = new StageState(build, before?.state.image ?? base?.source ?? emptyImage(build));
 		for (const [key, value] of before?.state.args ?? []) state.args.set(key, value);
 		const instructions = [...state.triggers, ...stage.instructions];
-		const total = String(instructions.filter((each) => STEPS.includes(each.name)).length + (base ? 1 : 0));
+		const total = String(instructions.filter((each) => STEP_INSTRUCTIONS.includes(each.name)).length + (base ? 1 : 0));
 		const title = this.stages.length > 1 ? `${nameOf(stage)} ` : '';
 		let count = 0;
-		const progress: Progress = {
+		const progress: StageProgress = {
 			state,
 			key: before?.key ?? diffIdsOf(state.image).join(),
 			label: () => `[${title}${String(++count).padStart(total.length)}/${total}]`
@@ -110,7 +110,7 @@ export class BuildKit {
 		for (const instruction of instructions) {
 			yield* pause();
 			try {
-				yield* this.carryOut(progress, instruction);
+				yield* this.dispatch(progress, instruction);
 			} catch (error) {
 				if (!(error instanceof ApiError)) throw error;
 				throw new BuildError(error.message, { ...(error instanceof BuildError && error.details), at: instruction });
@@ -145,11 +145,12 @@ export class BuildKit {
 		return stage ? this.built.get(stage)?.state.image : this.bases.get(name)?.source;
 	}
 
-	private *carryOut(progress: Progress, instruction: Instruction): Process<void> {
+	private *dispatch(progress: StageProgress, instruction: Instruction): Process<void> {
 		const { build } = this;
 		const { state } = progress;
 		const { name } = instruction;
-		if (!STEPS.includes(name)) return this.commit(state, applySetting(build, state, instruction, this.globals));
+		if (!STEP_INSTRUCTIONS.includes(name))
+			return this.commit(state, applySetting(build, state, instruction, this.globals));
 		for (const source of sourcesOf(instruction)) {
 			const base = this.bases.get(source);
 			if (base) yield* this.pull(base, '');
@@ -161,7 +162,7 @@ export class BuildKit {
 	}
 
 	/** Runs a step that creates a layer. Returns true on a cache hit. */
-	private *layerStep(progress: Progress, instruction: Instruction): Process<boolean> {
+	private *layerStep(progress: StageProgress, instruction: Instruction): Process<boolean> {
 		const { build } = this;
 		const { context, images } = build;
 		const { state } = progress;
@@ -221,14 +222,14 @@ export class BuildKit {
 			outcome = yield* runCommand(build, state, command, {
 				created: () => {},
 				*output(_, text) {
-					tellEvent(build, { kind: 'output', text });
+					sendEvent(build, { kind: 'output', text });
 				}
 			});
 		} catch (error) {
 			if (!(error instanceof ApiError)) throw error;
 			const runc = /unable to start container process: .*(?=: unknown)/.exec(error.message)?.[0];
 			if (runc === undefined) throw failed(error.message);
-			tellEvent(build, { kind: 'output', text: `runc run failed: ${runc}\n` });
+			sendEvent(build, { kind: 'output', text: `runc run failed: ${runc}\n` });
 			throw failed('exit code: 1');
 		}
 		build.containers.discard(outcome.container);
@@ -254,7 +255,7 @@ export class BuildKit {
 			};
 			state.commit({ ...AUTHORSHIP, layer: [], createdBy: '', createdMs: state.image.createdMs, isSilent: true });
 		}
-		const part = (name: string, ms = 0): void => tellEvent(build, { kind: 'part', name, ms });
+		const part = (name: string, ms = 0): void => sendEvent(build, { kind: 'part', name, ms });
 		yield* inStep(build, 'exporting to image', function* () {
 			const ms = draw(context.rng, TIMING.create);
 			yield* sleep(ms);
@@ -268,13 +269,13 @@ export class BuildKit {
 			} else part(`writing image ${image.id}`);
 			for (const tag of options.tags) {
 				const reference = parseReference(tag, context.era.id);
-				images.name(image, reference);
+				images.tagImage(image, reference);
 				const hasTag = containerdStore || tag.endsWith(`:${reference.tag}`);
 				const shown = canonicalName(reference) + (hasTag ? `:${reference.tag}` : '');
 				part(`naming to ${shown}`);
 				if (containerdStore && tag === options.tags[0]) part(`unpacking to ${shown}`);
 			}
-			build.tell({ id: 'moby.image.id', aux: { ID: image.id } });
+			build.send({ id: 'moby.image.id', aux: { ID: image.id } });
 			return false;
 		});
 	}

@@ -49,7 +49,7 @@ export class ClassicBuilder {
 	/** @throws ApiError */
 	*run(): Process<void> {
 		const { build, dockerfile, stages } = this;
-		for (const instruction of dockerfile.args) this.announce(instruction);
+		for (const instruction of dockerfile.args) this.printStep(instruction);
 		this.globals = globalArgs(build, dockerfile.args);
 		for (const stage of stages) yield* this.buildStage(stage);
 		const declared = [...dockerfile.args, ...stages.flatMap(({ instructions }) => instructions)]
@@ -63,30 +63,30 @@ export class ClassicBuilder {
 		this.print(`Successfully built ${shortId(image.id)}\n`);
 		for (const tag of build.options.tags) {
 			const reference = parseReference(tag, build.context.era.id);
-			build.images.name(image, reference);
+			build.images.tagImage(image, reference);
 			this.print(`Successfully tagged ${familiarReference(reference)}\n`);
 		}
-		if (build.options.isQuiet) build.tell({ stream: `${image.id}\n` });
+		if (build.options.isQuiet) build.send({ stream: `${image.id}\n` });
 	}
 
 	private *buildStage(stage: Stage): Process<void> {
 		const { build } = this;
-		this.announce(stage.from);
+		this.printStep(stage.from);
 		const name = baseNameOf(build, stage, this.globals);
 		this.current = name === 'scratch' ? undefined : yield* this.imageNamed(name, stage);
 		this.usesCache = !build.options.noCache;
 		const state = new StageState(build, this.current?.source ?? emptyImage(build));
 		const count = state.triggers.length;
 		if (count > 0) this.print(`# Executing ${count} build trigger${count > 1 ? 's' : ''}\n`);
-		for (const trigger of state.triggers) yield* this.carryOut(stage, state, trigger);
+		for (const trigger of state.triggers) yield* this.dispatch(stage, state, trigger);
 		this.print(` ---> ${shortId(this.current?.id ?? '')}\n`);
 		for (const instruction of stage.instructions) {
-			this.announce(instruction);
-			yield* this.carryOut(stage, state, instruction);
+			this.printStep(instruction);
+			yield* this.dispatch(stage, state, instruction);
 			this.print(` ---> ${shortId(this.current?.id ?? '')}\n`);
 		}
 		this.results.set(stage, this.current);
-		if (this.current) build.tell({ aux: { ID: this.current.id } });
+		if (this.current) build.send({ aux: { ID: this.current.id } });
 	}
 
 	/** Resolves a name to the result of an earlier stage or to an image, which is pulled if necessary. */
@@ -97,14 +97,14 @@ export class ClassicBuilder {
 		const local = images.find(name);
 		if (local && !options.pull) return local;
 		const reference = parseReference(name, context.era.id);
-		const tell = (message: JsonMessage): void => void (options.isQuiet || this.build.tell(message));
-		const outcome = yield* images.ensure(name, loginFor(options.logins, reference.domain), tell);
+		const onProgress = (message: JsonMessage): void => void (options.isQuiet || this.build.send(message));
+		const outcome = yield* images.ensure(name, loginFor(options.logins, reference.domain), onProgress);
 		const status = outcome === 'new' ? 'Downloaded newer image for' : 'Image is up to date for';
-		tell({ status: `Status: ${status} ${familiarReference(reference)}` });
+		onProgress({ status: `Status: ${status} ${familiarReference(reference)}` });
 		return images.get(name);
 	}
 
-	private *carryOut(stage: Stage, state: StageState, instruction: Instruction): Process<void> {
+	private *dispatch(stage: Stage, state: StageState, instruction: Instruction): Process<void> {
 		const { build } = this;
 		const { name } = instruction;
 		if (name === 'RUN') return yield* this.runStep(state, instruction);
@@ -116,17 +116,17 @@ export class ClassicBuilder {
 			const { layer, kind, checksum, destination } = copyFiles(build, state, instruction, image);
 			const owner = expand(flagOf(instruction, 'chown') ?? '', state.variables);
 			const createdBy = `${nop()} ${name} ${owner && `--chown=${owner}`}${kind}:${checksum} in ${destination} `;
-			if (!this.isCached(state, createdBy)) yield* this.commit(state, createdBy, layer);
+			if (!this.probeCache(state, createdBy)) yield* this.commit(state, createdBy, layer);
 			return;
 		}
 		const summary = applySetting(build, state, instruction, this.globals);
 		const createdBy = `${nop()} ${name === 'WORKDIR' ? '' : ' '}${summary}`;
-		if (this.isCached(state, createdBy)) return;
+		if (this.probeCache(state, createdBy)) return;
 		// Print a made-up container ID. The real builder creates a container for this step, but never starts it.
 		const id = build.context.rng.hex(12);
 		this.print(` ---> Running in ${id}\n`);
 		yield* this.commit(state, createdBy, name === 'WORKDIR' ? workingDirectoryLayer(build, state) : []);
-		if (build.options.removes !== 'none') this.sayRemoved(id);
+		if (build.options.removes !== 'none') this.printRemoved(id);
 	}
 
 	private *runStep(state: StageState, instruction: Instruction): Process<void> {
@@ -135,7 +135,7 @@ export class ClassicBuilder {
 		const env = variablesOf(state.config.Env);
 		const args = [...state.args].filter(([name]) => !env.has(name)).sort(([a], [b]) => (a < b ? -1 : 1));
 		const createdBy = withArgs(command.argv, args);
-		if (this.isCached(state, createdBy)) return;
+		if (this.probeCache(state, createdBy)) return;
 		const print = (text: string): void => this.print(text);
 		const { code, layer, container } = yield* runCommand(build, state, command, {
 			created: ({ id }) => print(` ---> Running in ${shortId(id)}\n`),
@@ -146,7 +146,7 @@ export class ClassicBuilder {
 		const { removes } = build.options;
 		if (removes === 'all' || (removes === 'successful' && code === 0)) {
 			yield* build.containers.remove(container, { force: true, volumes: true });
-			this.sayRemoved(shortId(container.id));
+			this.printRemoved(shortId(container.id));
 		} else if (this.current) Object.assign(container, { imageId: this.current.id, image: this.current.id });
 		if (code !== 0)
 			throw new BuildError(`The command '${command.argv.join(' ')}' returned a non-zero code: ${code}`, { code });
@@ -154,7 +154,7 @@ export class ClassicBuilder {
 	}
 
 	/** Looks for a cached image for this step. On a hit, makes it the current image and returns true. */
-	private isCached(state: StageState, createdBy: string): boolean {
+	private probeCache(state: StageState, createdBy: string): boolean {
 		const isSame = ({ parent, source }: StoredImage): boolean =>
 			parent === this.current?.id &&
 			(parent !== undefined || historyOf(source).length === 1) &&
@@ -176,18 +176,18 @@ export class ClassicBuilder {
 		this.current = images.put(state.image, this.current?.id);
 	}
 
-	private announce({ text }: Instruction): void {
+	private printStep({ text }: Instruction): void {
 		const total = this.stages.reduce((sum, stage) => sum + 1 + stage.instructions.length, this.dockerfile.args.length);
 		this.print(`Step ${++this.step}/${total} : ${text}`);
 		this.print('\n');
 	}
 
-	private sayRemoved(id: string): void {
+	private printRemoved(id: string): void {
 		this.print(`${this.build.dialect.isNew ? ' ---> Removed' : 'Removing'} intermediate container ${id}\n`);
 	}
 
 	private print(stream: string): void {
-		if (!this.build.options.isQuiet) this.build.tell({ stream });
+		if (!this.build.options.isQuiet) this.build.send({ stream });
 	}
 }
 

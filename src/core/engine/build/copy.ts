@@ -14,7 +14,7 @@ import { BuildError, flagOf, type Instruction } from './dockerfile.ts';
 import { placeholder } from './stand-in.ts';
 
 /** The result of a COPY or ADD instruction. */
-export interface Copying {
+export interface CopyResult {
 	layer: TarEntry[];
 	/** Checksum of the copied files and their destination paths, ignoring modification times. */
 	checksum: string;
@@ -45,7 +45,7 @@ const NOT_SIMULATED = ['checksum', 'keep-git-dir', 'exclude', 'parents', 'unpack
  * @param image the stage or image named by `--from`
  * @throws ApiError
  */
-export function copyFiles(build: Build, state: StageState, instruction: Instruction, image?: ImageSource): Copying {
+export function copyFiles(build: Build, state: StageState, instruction: Instruction, image?: ImageSource): CopyResult {
 	const { name, rest } = instruction;
 	const unknown = NOT_SIMULATED.find((flag) => flagOf(instruction, flag) !== undefined);
 	if (unknown) throw new BuildError(`swarmlab does not simulate ${name} --${unknown}`);
@@ -134,7 +134,7 @@ function findSources(build: Build, { files, image }: Origin, name: string, word:
 	if (!isBuildKit && !image && /^(\.\/)*\.\.(\/|$)/.test(word))
 		throw new BuildError(`${name} failed: forbidden path outside the build context: ${word} ()`);
 	const path = absolutePath('/', word);
-	if (/[*?[]/.test(path)) return matches(files, path).map((each) => sourceAt(files, each, name));
+	if (/[*?[]/.test(path)) return expandGlob(files, path).map((each) => sourceAt(files, each, name));
 	if (files.exists(path)) return [sourceAt(files, path, name)];
 	if (image?.missing) {
 		build.context.sim.notes.show(`Swarmlab couldn't make ${path} in this build, so it's missing from the image.`);
@@ -150,7 +150,7 @@ function findSources(build: Build, { files, image }: Origin, name: string, word:
 	throw new BuildError(`${name} failed: ${where}stat ${path.slice(1)}: file does not exist`);
 }
 
-function matches(files: Files, pattern: string): string[] {
+function expandGlob(files: Files, pattern: string): string[] {
 	let found = ['/'];
 	for (const part of pattern.slice(1).split('/')) {
 		const regex = pathPattern(part);

@@ -142,7 +142,7 @@ function parseInstructions(source: string, dialect: Dialect): Instruction[] {
 	const lines = clean.split('\n');
 	return parsed.getInstructions().map((each) => {
 		const instruction = instructionOf(each, lines, parsed.getEscapeCharacter());
-		const problem = problemOf(instruction, dialect);
+		const problem = validateInstruction(instruction, dialect);
 		if (problem === undefined) return instruction;
 		throw new BuildError(problem, { at: instruction });
 	});
@@ -153,11 +153,11 @@ function instructionOf(parsed: Parsed, lines: readonly string[], escape: string)
 	const { start, end } = parsed.getRange();
 	let text = '';
 	let next = start.line;
-	for (let goesOn = true; goesOn && next <= end.line; next++) {
+	for (let continues = true; continues && next <= end.line; next++) {
 		const line = lines[next]!;
 		if (/^\s*(#|$)/.test(line)) continue;
-		goesOn = line.trimEnd().endsWith(escape);
-		text += goesOn ? line.trimEnd().slice(0, -1) : line;
+		continues = line.trimEnd().endsWith(escape);
+		text += continues ? line.trimEnd().slice(0, -1) : line;
 	}
 	text = text.trim();
 	const word = /^\S*/.exec(text)![0];
@@ -184,18 +184,18 @@ function instructionOf(parsed: Parsed, lines: readonly string[], escape: string)
 	return { ...instruction, documents };
 }
 
-function problemOf(instruction: Instruction, dialect: Dialect): string | undefined {
+function validateInstruction(instruction: Instruction, dialect: Dialect): string | undefined {
 	const { name, rest, documents, lines } = instruction;
 	const { isBuildKit, isNew } = dialect;
 	if ((name === 'ENV' || name === 'LABEL') && /^[^\s=]+$/.test(rest))
 		return `${isBuildKit ? '' : 'failed to parse Dockerfile: '}${name} must have two arguments`;
 	if (documents.length > 0 && !isBuildKit)
 		return 'swarmlab does not simulate here-documents in the classic builder. They need BuildKit.';
-	const mistake = mistakeIn(instruction, dialect);
-	return mistake && `dockerfile parse error ${isNew ? 'on ' : ''}line ${lines?.[0] ?? 0}: ${mistake}`;
+	const syntaxError = findSyntaxError(instruction, dialect);
+	return syntaxError && `dockerfile parse error ${isNew ? 'on ' : ''}line ${lines?.[0] ?? 0}: ${syntaxError}`;
 }
 
-function mistakeIn({ name, text, flags, rest }: Instruction, { isNew }: Dialect): string | undefined {
+function findSyntaxError({ name, text, flags, rest }: Instruction, { isNew }: Dialect): string | undefined {
 	const known = entryOf(FLAGS, name);
 	if (!known && !isNew) return `unknown instruction: ${name}`;
 	if (!known) return `unknown instruction: ${/^\S*/.exec(text)![0]}${suggestion(name, Object.keys(FLAGS))}`;
@@ -232,12 +232,12 @@ function mistakeIn({ name, text, flags, rest }: Instruction, { isNew }: Dialect)
 export function suggestion(word: string, candidates: readonly string[]): string {
 	const [best] = candidates
 		.filter((candidate) => Math.abs(candidate.length - word.length) < 3 && candidate.length < 100)
-		.map((candidate) => ({ candidate, distance: distanceOf(word, candidate) }))
+		.map((candidate) => ({ candidate, distance: levenshteinDistance(word, candidate) }))
 		.sort((a, b) => a.distance - b.distance);
 	return best && best.distance < 3 ? ` (did you mean ${best.candidate}?)` : '';
 }
 
-function distanceOf(a: string, b: string): number {
+function levenshteinDistance(a: string, b: string): number {
 	let above = Array.from({ length: b.length + 1 }, (_, j) => j);
 	for (let i = 0; i < a.length; i++) {
 		const row = [i + 1];

@@ -12,7 +12,7 @@ import type { Output } from '../runtime/life.ts';
 import { filesOf, newDirectories, type Build, type StageState } from './build.ts';
 import { needsBuildKit } from './copy.ts';
 import { BuildError, flagOf, type Instruction } from './dockerfile.ts';
-import { Omissions } from './stand-in.ts';
+import { SkippedCommands } from './stand-in.ts';
 
 /** The command of a RUN instruction. All fields are part of the cache key. */
 export interface Command {
@@ -25,7 +25,7 @@ export interface Command {
 	mounts: readonly { target: string; entries: readonly TarEntry[] }[];
 }
 
-export interface Outcome {
+export interface RunResult {
 	code: number;
 	layer: TarEntry[];
 	/** The exited container. The caller is responsible for removing it. */
@@ -33,9 +33,9 @@ export interface Outcome {
 }
 
 /** Matches the proxy build arguments, which work without an ARG declaration. */
-const PROXIES = /^(https?|ftp|no|all)_proxy$/i;
+const PROXY_ARGS = /^(https?|ftp|no|all)_proxy$/i;
 /** The directory in which a here-document with a `#!` line is mounted to be executed. */
-const SCRIPTS = '/.pipes';
+const SCRIPT_DIRECTORY = '/.pipes';
 
 /**
  * Converts a RUN instruction to a command.
@@ -53,20 +53,20 @@ export function commandOf(
 	const [flag] = flags[0] ?? [];
 	if (flag !== undefined && !build.dialect.isBuildKit) throw needsBuildKit(flag);
 	if (flagOf(instruction, 'security') !== undefined) build.context.sim.notes.ignored('RUN --security');
-	const mounts = mountsOf(state, instruction).flatMap((fields) => mounted(build, state, fields, imageOf));
+	const mounts = mountsOf(state, instruction).flatMap((fields) => resolveMount(build, state, fields, imageOf));
 	const shell = config.Shell ?? ['/bin/sh', '-c'];
 	const [document] = documents;
 	let line = [rest, ...documents.map(({ content, name }) => content + name)].join('\n');
 	if (document && /^<<\S+$/.test(rest)) line = document.content;
 	if (document && line.startsWith('#!')) {
-		const name = `${SCRIPTS}/${document.name}`;
+		const name = `${SCRIPT_DIRECTORY}/${document.name}`;
 		mounts.push({
-			target: SCRIPTS,
+			target: SCRIPT_DIRECTORY,
 			entries: [{ name, kind: 'file', mode: 0o755, mtimeMs: 0, content: line, target: '' }]
 		});
 		line = name;
 	}
-	const proxies = [...build.options.args].filter(([name]) => PROXIES.test(name));
+	const proxies = [...build.options.args].filter(([name]) => PROXY_ARGS.test(name));
 	return {
 		argv: jsonList(rest) ?? [...shell, line],
 		env: [...new Map([...proxies, ...state.variables])].map((pair) => pair.join('=')),
@@ -85,7 +85,7 @@ export function mountsOf({ variables }: Pick<StageState, 'variables'>, { flags }
 		.map((fields) => new Map(fields.map((field) => [field.split('=', 1)[0]!, field.replace(/^[^=]*=?/, '')])));
 }
 
-function mounted(
+function resolveMount(
 	build: Build,
 	{ config }: StageState,
 	fields: ReadonlyMap<string, string>,
@@ -126,15 +126,15 @@ export function* runCommand(
 	build: Build,
 	state: StageState,
 	command: Command,
-	hear: { created(container: ContainerRecord): void; output: Output }
-): Process<Outcome> {
+	listener: { created(container: ContainerRecord): void; output: Output }
+): Process<RunResult> {
 	const { context, containers, images, options } = build;
-	const omissions = new Omissions(state.image, context.commands);
-	const image = omissions.imageFor(state.files());
-	const lent = images.lend(build.dialect.isBuildKit ? withoutVolumes(image) : image);
-	build.scope.onEnd(lent.takeBack);
+	const skipped = new SkippedCommands(state.image, context.commands);
+	const image = skipped.imageFor(state.files());
+	const temporary = images.addTemporary(build.dialect.isBuildKit ? withoutVolumes(image) : image);
+	build.scope.onEnd(temporary.takeBack);
 	const container = yield* containers.create('', {
-		Image: lent.id,
+		Image: temporary.id,
 		Entrypoint: command.argv.slice(0, 1),
 		Cmd: command.argv.slice(1),
 		Env: [...command.env],
@@ -148,24 +148,24 @@ export function* runCommand(
 	build.scope.onEnd(() => {
 		if (!isOver && !context.scope.isEnded) containers.discard(container);
 	});
-	hear.created(container);
+	listener.created(container);
 	for (const { entries } of command.mounts) unpackTree(container.files, '/', entries);
 	const unwatch = containers.watch(container, function* (stream, text) {
-		omissions.hear(text);
-		yield* hear.output(stream, text);
+		skipped.recordOutput(text);
+		yield* listener.output(stream, text);
 	});
 	yield* containers.start(container);
 	let code = yield* containers.wait(container, 'not-running');
 	isOver = true;
 	unwatch();
 	if (container.isRemoved) throw new ApiError('notFound', `No such container: ${container.id}`);
-	if (omissions.excuses(command.argv.at(-1)!.slice(0, 60), code)) code = 0;
+	if (skipped.hitUnsupported(command.argv.at(-1)!.slice(0, 60), code)) code = 0;
 	const isMounted = ({ name }: TarEntry): boolean =>
 		command.mounts.some(({ target }) => `/${name}/`.startsWith(`${target}/`));
 	const layer = changedLayer(container).filter((entry) => !isMounted(entry));
-	if (omissions.commands.length > 0) {
-		layer.push(missingEntry([...(state.image.missing ?? []), ...omissions.programs]));
-		const what = [...new Set(omissions.commands)].join(', ');
+	if (skipped.commands.length > 0) {
+		layer.push(missingEntry([...(state.image.missing ?? []), ...skipped.programs]));
+		const what = [...new Set(skipped.commands)].join(', ');
 		context.sim.notes.show(
 			`Swarmlab goes on with this build without ${what}, which it can't simulate. The image will be a stand-in: it has your files and settings, but in the place of a missing program, it only answers HTTP requests with one line.`
 		);

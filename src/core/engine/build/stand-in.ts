@@ -6,7 +6,7 @@ import { unpackTree, type TarEntry } from '../../formats/tar.ts';
 import type { CommandTable } from '../engine-context.ts';
 import { programOf, type ImageSource } from '../images/source.ts';
 import { LANGUAGE_TOOLS, STAND_IN_COMMAND } from '../images/unfinished.ts';
-import type { ContainerProgram, ContainerWorld } from '../runtime/program.ts';
+import type { ContainerProgram, ContainerSys } from '../runtime/program.ts';
 import { hasCommand } from '../runtime/userland.ts';
 import { serveStandIn } from '../runtime/serve-stand-in.ts';
 import { newDirectories } from './build.ts';
@@ -20,10 +20,10 @@ const PACKAGE_MANAGERS = ['apk', 'apt', 'apt-get', 'dnf', 'microdnf', 'yum'];
 const UNKNOWN_PACKAGE = /^swarmlab does not simulate the package (\S+)$/gm;
 const VERSION = /^(--?version|-[vV])$/;
 /** Number of characters kept from the end of a step's output, to diagnose a failure. */
-const TAIL = 2000;
+const TAIL_LENGTH = 2000;
 
 /** Tracks the commands of one RUN step that were skipped because we can't simulate them. */
-export class Omissions {
+export class SkippedCommands {
 	/** The skipped commands as shown to the learner, such as 'npm install'. */
 	readonly commands: string[] = [];
 	/** Programs that the skipped commands would probably have installed. */
@@ -60,28 +60,28 @@ export class Omissions {
 	}
 
 	/** Records a chunk of the step's output. */
-	hear(text: string): void {
-		this.tail = (this.tail + text).slice(-TAIL);
+	recordOutput(text: string): void {
+		this.tail = (this.tail + text).slice(-TAIL_LENGTH);
 		this.wasRefused ||= /swarmlab does not simulate/.test(text);
 	}
 
 	/** True if the step needed something that we don't simulate. The build then ignores the step's exit code. */
-	excuses(command: string, code: number): boolean {
+	hitUnsupported(command: string, code: number): boolean {
 		const lacksProgram = this.hasLanguage && / not found$/m.test(this.tail);
 		const lacksFile = this.image.anyProgram !== undefined && /no such file/i.test(this.tail);
-		const isOurs = this.commands.length > 0 || this.wasRefused || (code !== 0 && (lacksProgram || lacksFile));
-		if (isOurs && this.commands.length === 0) this.commands.push(`a part of "${command}"`);
-		return isOurs;
+		const isUnsupported = this.commands.length > 0 || this.wasRefused || (code !== 0 && (lacksProgram || lacksFile));
+		if (isUnsupported && this.commands.length === 0) this.commands.push(`a part of "${command}"`);
+		return isUnsupported;
 	}
 
-	private *skip(name: string, world: ContainerWorld): Process<number> {
+	private *skip(name: string, world: ContainerSys): Process<number> {
 		const words = world.argv.slice(1);
 		const own = this.image.missing ? undefined : programOf(this.image, name);
 		if (own && words.length === 1 && VERSION.test(words[0]!)) return yield* own.main(world);
 		const operands = words.filter((word) => !word.startsWith('-'));
 		const command = [...(name === STAND_IN_COMMAND ? [] : [name]), ...operands.slice(0, 1)].join(' ');
 		this.commands.push(command);
-		if (['install', 'add', 'i'].includes(operands[0] ?? '')) this.expect(operands.slice(1));
+		if (['install', 'add', 'i'].includes(operands[0] ?? '')) this.addMissingPrograms(operands.slice(1));
 		const output = words.includes('-o') ? words[words.indexOf('-o') + 1] : undefined;
 		if (output !== undefined && ['go', 'gcc', 'g++', 'cc', 'rustc'].includes(name)) {
 			const { files, sim } = world.machine;
@@ -92,25 +92,25 @@ export class Omissions {
 	}
 
 	/** Runs a package manager. If it fails on packages that we don't simulate, retries without them. */
-	private *install(manager: Program, world: ContainerWorld): Process<number> {
-		let complaints = '';
+	private *install(manager: Program, world: ContainerSys): Process<number> {
+		let errorOutput = '';
 		const stderr = {
 			close: () => {},
 			*write(text: string): Process<void> {
-				complaints += text;
+				errorOutput += text;
 				yield* world.stderr.write(text);
 			}
 		};
-		const code = yield* manager.run(Object.assign(Object.create(world) as ContainerWorld, { stderr }));
-		const unknown = [...complaints.matchAll(UNKNOWN_PACKAGE)].map((match) => match[1]!);
+		const code = yield* manager.run(Object.assign(Object.create(world) as ContainerSys, { stderr }));
+		const unknown = [...errorOutput.matchAll(UNKNOWN_PACKAGE)].map((match) => match[1]!);
 		if (code === 0 || unknown.length === 0) return code;
 		this.commands.push(...unknown.map((name) => `the package ${name}`));
-		this.expect(unknown);
+		this.addMissingPrograms(unknown);
 		const argv = world.argv.filter((word) => !unknown.includes(word) && !unknown.includes(word.split('=', 1)[0]!));
-		return yield* manager.run(Object.assign(Object.create(world) as ContainerWorld, { argv }));
+		return yield* manager.run(Object.assign(Object.create(world) as ContainerSys, { argv }));
 	}
 
-	private expect(packages: readonly string[]): void {
+	private addMissingPrograms(packages: readonly string[]): void {
 		const names = packages.map((word) => word.split(/[=@<>]/, 1)[0]!).filter((name) => /^[a-z][\w-]*$/.test(name));
 		this.programs.push(
 			...names.filter((name) => !this.usual.program(name, 'installed') && !programOf(this.image, name))
@@ -139,7 +139,7 @@ export function placeholder(files: Files, path: string, mtimeMs: number): TarEnt
  * Runs a stub HTTP server in place of a program that the simulated build couldn't produce.
  * @param exposed the image's exposed TCP ports
  */
-export function* runStandIn(world: ContainerWorld, exposed: readonly number[]): Process<number> {
+export function* runStandIn(world: ContainerSys, exposed: readonly number[]): Process<number> {
 	// Strip the launcher from argv. It may be /bin/sh, because images without a shell run placeholder scripts through
 	// this function.
 	const words = [STAND_IN_COMMAND, '/bin/sh'].includes(world.argv[0]!) ? world.argv.slice(1) : world.argv;

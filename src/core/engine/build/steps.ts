@@ -4,8 +4,8 @@ import { sleep, type Process } from '../../sim/process.ts';
 import { draw, TIMING } from '../timings.ts';
 import type { Build } from './build.ts';
 
-export function tellEvent(build: Build, event: BuildEvent): void {
-	build.tell({ id: 'swarmlab.build', aux: event });
+export function sendEvent(build: Build, event: BuildEvent): void {
+	build.send({ id: 'swarmlab.build', aux: event });
 }
 
 /**
@@ -14,12 +14,12 @@ export function tellEvent(build: Build, event: BuildEvent): void {
  * @throws ApiError
  */
 export function* inStep(build: Build, name: string, work: () => Process<boolean>): Process<void> {
-	tellEvent(build, { kind: 'begin', name });
+	sendEvent(build, { kind: 'begin', name });
 	try {
 		const isCached = yield* work();
-		tellEvent(build, { kind: 'end', ...(isCached && { isCached }) });
+		sendEvent(build, { kind: 'end', ...(isCached && { isCached }) });
 	} catch (error) {
-		if (error instanceof ApiError) tellEvent(build, { kind: 'end', error: error.message });
+		if (error instanceof ApiError) sendEvent(build, { kind: 'end', error: error.message });
 		throw error;
 	}
 }
@@ -34,14 +34,14 @@ export function transfer(
 ): Process<void> {
 	return inStep(build, `[internal] ${name}`, function* () {
 		yield* sleep(draw(build.context.rng, TIMING.pause));
-		tellEvent(build, { kind: 'part', name: `transferring ${what}:`, amount: amountOf(bytes), ms: 0 });
-		for (const text of warnings) tellEvent(build, { kind: 'warning', text });
+		sendEvent(build, { kind: 'part', name: `transferring ${what}:`, amount: formatTransferSize(bytes), ms: 0 });
+		for (const text of warnings) sendEvent(build, { kind: 'warning', text });
 		return false;
 	});
 }
 
 /** Formats a size as BuildKit does, such as '257B' or '3.60MB'. */
-export function amountOf(bytes: number): string {
+export function formatTransferSize(bytes: number): string {
 	const power = Math.min(3, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
 	return power === 0 ? `${bytes}B` : `${(bytes / 1000 ** power).toFixed(2)}${' kMG'[power]!}B`;
 }

@@ -32,7 +32,7 @@ export interface ClusterOptions {
  * translates errors. Source: moby daemon/cluster.
  */
 export function createCluster(options: ClusterOptions): SwarmBackend {
-	return speakingApi({
+	return withApiErrors({
 		info: () => swarms.swarmInfo(options),
 		status: () => swarms.swarmStatus(options),
 		init: (request) => swarms.initSwarm(options, request),
@@ -86,10 +86,10 @@ export function createCluster(options: ClusterOptions): SwarmBackend {
 type Method = (...args: unknown[]) => Process<unknown>;
 
 /** Wraps every method of the backend to convert SwarmError to ApiError. */
-function speakingApi(backend: SwarmBackend): SwarmBackend {
-	const spoken: Record<string, Method> = {};
+function withApiErrors(backend: SwarmBackend): SwarmBackend {
+	const wrapped: Record<string, Method> = {};
 	for (const [name, method] of Object.entries(backend) as [string, Method][]) {
-		spoken[name] = function* (...args) {
+		wrapped[name] = function* (...args) {
 			try {
 				return yield* method(...args);
 			} catch (error) {
@@ -98,5 +98,5 @@ function speakingApi(backend: SwarmBackend): SwarmBackend {
 			}
 		};
 	}
-	return spoken as unknown as SwarmBackend;
+	return wrapped as unknown as SwarmBackend;
 }

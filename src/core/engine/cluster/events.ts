@@ -8,7 +8,7 @@ const ACTIONS = { create: 'create', update: 'update', delete: 'remove' } as cons
  * Emits `docker events` for changes to the swarm store. Each manager does so when it applies a change. Source: moby
  * daemon/events.go, generateClusterEvent.
  */
-export function tellClusterEvents(events: Events, changes: readonly Change[]): void {
+export function emitClusterEvents(events: Events, changes: readonly Change[]): void {
 	for (const change of changes) {
 		const attributes = attributesOf(change);
 		if (!attributes) continue;
@@ -41,9 +41,9 @@ function attributesOf(change: Change): Record<string, string> | undefined {
 
 function nodeChanges(node: SwarmNode, old: SwarmNode): Record<string, string> {
 	return {
-		...pair('availability', old.spec.availability, node.spec.availability),
-		...pair('role', old.role, node.role),
-		...pair('state', old.status.state, node.status.state)
+		...changedAttribute('availability', old.spec.availability, node.spec.availability),
+		...changedAttribute('role', old.role, node.role),
+		...changedAttribute('state', old.status.state, node.status.state)
 	};
 }
 
@@ -51,22 +51,24 @@ function serviceChanges(service: Service, old: Service): Record<string, string> 
 	const image = (of: Service): string => of.spec.task.container?.image ?? '';
 	const replicas = (of: Service): string => String(of.spec.replicated?.replicas ?? '');
 	const changes = {
-		...pair('image', image(old), image(service)),
-		...(service.spec.replicated && old.spec.replicated ? pair('replicas', replicas(old), replicas(service)) : {})
+		...changedAttribute('image', image(old), image(service)),
+		...(service.spec.replicated && old.spec.replicated
+			? changedAttribute('replicas', replicas(old), replicas(service))
+			: {})
 	};
 	const state = service.updateStatus?.state;
 	const before = old.updateStatus?.state;
 	if (state === undefined || state === before) return changes;
 	if (before === undefined) return { ...changes, 'updatestate.new': state.toLowerCase() };
-	return { ...changes, ...pair('updatestate', before, state) };
+	return { ...changes, ...changedAttribute('updatestate', before, state) };
 }
 
-function pair(name: string, before: string, after: string): Record<string, string> {
+function changedAttribute(name: string, before: string, after: string): Record<string, string> {
 	if (before === after) return {};
-	return { [`${name}.old`]: spelled(name, before), [`${name}.new`]: spelled(name, after) };
+	return { [`${name}.old`]: formatAttribute(name, before), [`${name}.new`]: formatAttribute(name, after) };
 }
 
 /** Formats an event attribute. Enum values are converted to lower case. */
-function spelled(name: string, value: string): string {
+function formatAttribute(name: string, value: string): string {
 	return name === 'image' || name === 'replicas' ? value : value.toLowerCase();
 }

@@ -5,12 +5,12 @@ import type { Secret, SecretSpec } from '../../api/wire/secret.ts';
 import type { Process } from '../../sim/process.ts';
 import { configSpecFromApi, configToApi, secretSpecFromApi, secretToApi } from './convert/secret.ts';
 import type { ClusterOptions } from './cluster.ts';
-import { ACCEPTED, fileFilter } from './filters.ts';
+import { ACCEPTED_FILTERS, fileFilter } from './filters.ts';
 import { inIndexOrder, lookUp } from './lookup.ts';
 
 /** Source: moby daemon/cluster/secrets.go. */
 export function* listSecrets(options: ClusterOptions, filters: Filters): Process<Secret[]> {
-	validateFilters(options.era, filters, ACCEPTED.secrets);
+	validateFilters(options.era, filters, ACCEPTED_FILTERS.secrets);
 	const found = (yield* options.swarm.control().list('secret')).filter(fileFilter(filters, 'secret'));
 	return inIndexOrder(found, filters, (secret) => secret.spec.annotations.name).map(secretToApi);
 }
@@ -36,7 +36,7 @@ export function* removeSecret(options: ClusterOptions, id: string): Process<void
 }
 
 export function* listConfigs(options: ClusterOptions, filters: Filters): Process<Config[]> {
-	validateFilters(options.era, filters, ACCEPTED.configs);
+	validateFilters(options.era, filters, ACCEPTED_FILTERS.configs);
 	const found = (yield* options.swarm.control().list('config')).filter(fileFilter(filters, 'config'));
 	return inIndexOrder(found, filters, (config) => config.spec.annotations.name).map(configToApi);
 }

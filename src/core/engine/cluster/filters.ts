@@ -7,7 +7,7 @@ import { TASK_STATES } from '../../swarm/task-state.ts';
 import { nameOrHostname, taskName } from './lookup.ts';
 
 /** The filter keys that each list endpoint accepts. Source: moby daemon/cluster/filters.go. */
-export const ACCEPTED = {
+export const ACCEPTED_FILTERS = {
 	nodes: ['name', 'id', 'label', 'role', 'membership', 'node.label'],
 	services: ['name', 'id', 'label', 'mode', 'runtime'],
 	tasks: ['name', 'id', 'label', 'service', 'node', 'desired-state', '_up-to-date', 'runtime'],

@@ -34,15 +34,20 @@ export function inIndexOrder<T extends { id: string }>(
  * @throws ApiError if there is no match or more than one
  */
 export function* lookUp<K extends Kind>(control: ControlApi, kind: K, term: string): Process<Tables[K]> {
-	return choose(kind, yield* listById(control, kind), term, (object) => nameOrHostname(kind, object));
+	return findByNameOrId(kind, yield* listById(control, kind), term, (object) => nameOrHostname(kind, object));
 }
 
 /** Finds a task by full ID, name or ID prefix. */
 export function* lookUpTask(control: ControlApi, term: string): Process<Task> {
-	return choose('task', yield* listById(control, 'task'), term, taskName);
+	return findByNameOrId('task', yield* listById(control, 'task'), term, taskName);
 }
 
-function choose<T extends { id: string }>(kind: Kind, objects: readonly T[], term: string, name: (o: T) => string): T {
+function findByNameOrId<T extends { id: string }>(
+	kind: Kind,
+	objects: readonly T[],
+	term: string,
+	name: (o: T) => string
+): T {
 	const whole = objects.find((object) => object.id === term);
 	if (whole) return whole;
 	let found = objects.filter((object) => name(object) === term);

@@ -10,7 +10,7 @@ import { checkIpam } from '../networks/ipam-config.ts';
 import { pluginNotFound } from '../networks/networks.ts';
 import { listById, lookUp } from './lookup.ts';
 
-const DRIVERS: readonly string[] = ['', 'bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'];
+const BUILT_IN_DRIVERS: readonly string[] = ['', 'bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'];
 
 /**
  * Lists the swarm's networks. Returns an empty list if this node can't query the swarm, so that `docker network ls`
@@ -68,7 +68,7 @@ export function* createNetwork(options: ClusterOptions, request: NetworkCreateRe
 	if (name.trim() === '' && !options.era.capabilities.strictNetworks)
 		throw new ApiError('system', `invalid name: ${name}`);
 	// libnetwork makes these checks before the request reaches SwarmKit (controller.go, NewNetwork).
-	if (!DRIVERS.includes(driver)) yield* pluginNotFound(driver);
+	if (!BUILT_IN_DRIVERS.includes(driver)) yield* pluginNotFound(driver);
 	if (driver === 'overlay' && scope === 'local')
 		throw new ApiError('forbidden', 'cannot downgrade network scope for overlay networks');
 	if (scope === 'swarm' && info.localNodeState === 'inactive')

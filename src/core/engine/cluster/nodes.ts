@@ -4,12 +4,12 @@ import type { Node, NodeSpec } from '../../api/wire/node.ts';
 import type { Process } from '../../sim/process.ts';
 import { nodeSpecFromApi, nodeToApi } from './convert/node.ts';
 import type { ClusterOptions } from './cluster.ts';
-import { ACCEPTED, nodeFilter } from './filters.ts';
+import { ACCEPTED_FILTERS, nodeFilter } from './filters.ts';
 import { inIndexOrder, lookUp, nameOrHostname } from './lookup.ts';
 
 /** Source: moby daemon/cluster/nodes.go. */
 export function* listNodes(options: ClusterOptions, filters: Filters): Process<Node[]> {
-	validateFilters(options.era, filters, ACCEPTED.nodes);
+	validateFilters(options.era, filters, ACCEPTED_FILTERS.nodes);
 	const control = options.swarm.control();
 	const matches = nodeFilter(filters);
 	const found = (yield* control.list('node')).filter(matches);

@@ -8,7 +8,7 @@ import type { NetworkTarget, Service, ServiceSpec, Task } from '../../swarm/obje
 import type { ControlApi } from '../../swarm/swarm.ts';
 import { serviceSpecFromApi, serviceToApi, withDefaults } from './convert/service.ts';
 import type { ClusterOptions } from './cluster.ts';
-import { ACCEPTED, serviceFilter } from './filters.ts';
+import { ACCEPTED_FILTERS, serviceFilter } from './filters.ts';
 import { inIndexOrder, lookUp } from './lookup.ts';
 import { isPredefinedNetwork } from '../../api/wire/predefined-networks.ts';
 import { pinImage } from './pin-image.ts';
@@ -18,7 +18,7 @@ export function* listServices(
 	options: ClusterOptions,
 	{ filters, status }: { filters: Filters; status: boolean }
 ): Process<api.Service[]> {
-	validateFilters(options.era, filters, ACCEPTED.services);
+	validateFilters(options.era, filters, ACCEPTED_FILTERS.services);
 	const control = options.swarm.control();
 	const tables = yield* control.listMany(status ? ['service', 'task'] : ['service']);
 	const found = tables.service.filter(serviceFilter(filters));

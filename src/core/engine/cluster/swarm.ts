@@ -64,7 +64,7 @@ export function* initSwarm(options: ClusterOptions, request: api.SwarmInitReques
 			dataPathAddr: request.DataPathAddr || undefined,
 			dataPathPort: request.DataPathPort || undefined,
 			forceNewCluster: request.ForceNewCluster ?? false,
-			availability: ownAvailability(request.Availability),
+			availability: parseAvailability(request.Availability),
 			autoLockManagers: (request.AutoLockManagers || spec.EncryptionConfig?.AutoLockManagers) ?? false,
 			defaultAddressPool: request.DefaultAddrPool ? [...request.DefaultAddrPool] : undefined,
 			subnetSize: request.SubnetSize || 24,
@@ -96,7 +96,7 @@ function initialSpec(spec: api.SwarmSpec): { fields: Partial<ClusterSpec>; refus
  * Parses the availability of an init or join request. As in Docker, an invalid value is an internal error (500).
  * Source: moby daemon/cluster/noderunner.go.
  */
-function ownAvailability(word: string | undefined): NodeSpec['availability'] {
+function parseAvailability(word: string | undefined): NodeSpec['availability'] {
 	if (!word) return 'ACTIVE';
 	try {
 		return availabilityFromApi(word);
@@ -119,13 +119,13 @@ export function* joinSwarm(options: ClusterOptions, request: api.SwarmJoinReques
 			remoteAddrs: [...remoteAddrs],
 			token: request.JoinToken ?? '',
 			manager: request.Manager,
-			availability: ownAvailability(request.Availability)
+			availability: parseAvailability(request.Availability)
 		})
 	);
 }
 
 export function* inspectSwarm(options: ClusterOptions): Process<api.Swarm> {
-	return swarmToApi(yield* theCluster(options));
+	return swarmToApi(yield* getCluster(options));
 }
 
 export function* updateSwarm(
@@ -135,11 +135,11 @@ export function* updateSwarm(
 	rotate: { workerToken: boolean; managerToken: boolean; unlockKey: boolean }
 ): Process<void> {
 	const control = options.swarm.control();
-	const cluster = yield* theCluster(options);
+	const cluster = yield* getCluster(options);
 	yield* control.updateCluster(version, mergeClusterSpec(cluster.spec, spec), rotate);
 }
 
-function* theCluster(options: ClusterOptions): Process<Parameters<typeof swarmToApi>[0]> {
+function* getCluster(options: ClusterOptions): Process<Parameters<typeof swarmToApi>[0]> {
 	const [cluster] = yield* listById(options.swarm.control(), 'cluster');
 	if (!cluster) throw new ApiError('system', 'swarm not found');
 	return cluster;

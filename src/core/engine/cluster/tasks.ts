@@ -6,16 +6,16 @@ import type { Network, Task } from '../../swarm/objects.ts';
 import { isTaskDirty } from '../../swarm/orchestrator/dirty.ts';
 import { taskToApi } from './convert/task.ts';
 import type { ClusterOptions } from './cluster.ts';
-import { ACCEPTED, taskFilter } from './filters.ts';
+import { ACCEPTED_FILTERS, taskFilter } from './filters.ts';
 import { inIndexOrder, lookUp, lookUpTask, taskName } from './lookup.ts';
 
 /** Source: moby daemon/cluster/tasks.go, GetTasks. */
 export function* listTasks(options: ClusterOptions, given: Filters): Process<ApiTask[]> {
 	const { desired_state: asSpelledThen, ...rest } = given;
 	// The Docker 1.12 release candidate spelled this filter `desired_state`.
-	const isFirst = !options.era.capabilities.joinTokens && asSpelledThen !== undefined;
-	const filters = isFirst ? { ...rest, 'desired-state': asSpelledThen } : given;
-	validateFilters(options.era, filters, ACCEPTED.tasks);
+	const usesLegacyKey = !options.era.capabilities.joinTokens && asSpelledThen !== undefined;
+	const filters = usesLegacyKey ? { ...rest, 'desired-state': asSpelledThen } : given;
+	validateFilters(options.era, filters, ACCEPTED_FILTERS.tasks);
 	const control = options.swarm.control();
 	const resolved: Record<string, readonly string[]> = { ...filters };
 	for (const kind of ['service', 'node'] as const) {
@@ -33,7 +33,7 @@ export function* listTasks(options: ClusterOptions, given: Filters): Process<Api
 	const nodes = new Map(tables.node.map((node) => [node.id, node]));
 	const network = networkLookup(tables.network);
 	const tasks: ApiTask[] = [];
-	for (const task of byAskedService(inIndexOrder(tables.task, resolved, taskName), resolved)) {
+	for (const task of groupByService(inIndexOrder(tables.task, resolved, taskName), resolved)) {
 		// Network attachments of standalone containers are tasks too, but they aren't listed (moby
 		// daemon/cluster/tasks.go).
 		if (!matches(task) || task.spec.attachment) continue;
@@ -50,7 +50,7 @@ export function* listTasks(options: ClusterOptions, given: Filters): Process<Api
  * Groups tasks by service when filtering for several services, as SwarmKit's store does. We use the filter's order,
  * while SwarmKit's is random.
  */
-function byAskedService(tasks: Task[], filters: Filters): Task[] {
+function groupByService(tasks: Task[], filters: Filters): Task[] {
 	const services = filters['service'];
 	if (!services || services.length < 2 || filters['name'] || filters['id']) return tasks;
 	return services.flatMap((id) => tasks.filter((task) => task.serviceId === id));

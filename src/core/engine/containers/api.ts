@@ -7,7 +7,7 @@ import type { Filters } from '../../api/wire/filters.ts';
 import type { ApiStream, StreamChunk } from '../../api/wire/http.ts';
 import { Deferred, sleep, type Process } from '../../sim/process.ts';
 import { archiveStat, readArchive, writeArchive } from './archive.ts';
-import { containerFilter, limitOf } from './filter.ts';
+import { containerFilter, boundaryContainer } from './filter.ts';
 import { containerTop } from './top.ts';
 import { checkContainer } from './checks.ts';
 import { containerStats } from './stats.ts';
@@ -46,8 +46,8 @@ export class ContainerApi implements ContainerBackend {
 			options.all ||
 			limit !== undefined ||
 			['status', 'exited', 'before', 'since'].some((key) => filters[key] !== undefined);
-		const before = limitOf(containers, filters, 'before');
-		const since = limitOf(containers, filters, 'since');
+		const before = boundaryContainer(containers, filters, 'before');
+		const since = boundaryContainer(containers, filters, 'since');
 		const everything = containers.all();
 		const indexOf = (record: ContainerRecord): number => everything.indexOf(record);
 		return everything
@@ -125,8 +125,8 @@ export class ContainerApi implements ContainerBackend {
 		const record = this.containers.get(id);
 		yield* sleep(draw(rng, TIMING.record));
 		record.hostConfig = updatedResources(record.id, record.hostConfig, request);
-		this.containers.event(record, 'update');
-		this.containers.life(record)?.memoryGroup.setLimit(record.hostConfig.Memory ?? 0);
+		this.containers.emitEvent(record, 'update');
+		this.containers.instanceOf(record)?.memoryGroup.setLimit(record.hostConfig.Memory ?? 0);
 		return { Warnings: null };
 	}
 
@@ -173,19 +173,19 @@ export class ContainerApi implements ContainerBackend {
 			isTerminal: isTty,
 			*onWrite(text) {
 				// A client may send input before starting the container, so wait for the start.
-				if (options.stdin) yield* (yield* containers.coming(record))?.type(text) ?? nothing();
+				if (options.stdin) yield* (yield* containers.waitForStart(record))?.type(text) ?? nothing();
 			},
 			onCloseWrite() {
 				if (!options.stdin || !record.config.StdinOnce) return;
 				const close = function* (): Process {
-					(yield* containers.coming(record))?.closeStdin();
+					(yield* containers.waitForStart(record))?.closeStdin();
 					return 0;
 				};
 				containers.context.scope.spawn(close(), { name: `end of input of ${record.name}` });
 			},
-			onClose: () => leave()
+			onClose: () => unsubscribe()
 		});
-		const leave = containers.watch(record, function* (from, text) {
+		const unsubscribe = containers.watch(record, function* (from, text) {
 			if (options[from]) stream.push(kindOf(from), text);
 			yield* stream.drain(BACKLOG);
 		});
@@ -200,12 +200,12 @@ export class ContainerApi implements ContainerBackend {
 		}
 		const end = function* (): Process {
 			if (options.stream) yield* containers.wait(record, isRunning(record) ? 'not-running' : 'next-exit');
-			leave();
+			unsubscribe();
 			stream.end();
 			return 0;
 		};
 		containers.context.scope.spawn(end(), { name: `attach ${record.name}`, onExit: () => stream.end() });
-		containers.event(record, 'attach');
+		containers.emitEvent(record, 'attach');
 		return stream;
 	}
 
@@ -229,9 +229,9 @@ export class ContainerApi implements ContainerBackend {
 
 	*top(id: string, psArgs: string): Process<wire.ContainerTopResponse> {
 		const record = this.containers.get(id);
-		const life = this.containers.life(record);
-		if (!isRunning(record) || !life) throw new ApiError('conflict', `Container ${record.id} is not running`);
-		return containerTop(life, psArgs, this.containers.context.sim.wallMs);
+		const instance = this.containers.instanceOf(record);
+		if (!isRunning(record) || !instance) throw new ApiError('conflict', `Container ${record.id} is not running`);
+		return containerTop(instance, psArgs, this.containers.context.sim.wallMs);
 	}
 
 	*stats(id: string, options: { stream: boolean; oneShot: boolean }): Process<ApiStream> {
@@ -252,14 +252,14 @@ export class ContainerApi implements ContainerBackend {
 			archive: readArchive(files, id, path),
 			stat: archiveStat(files, id, path)
 		}));
-		this.containers.event(record, 'archive-path');
+		this.containers.emitEvent(record, 'archive-path');
 		return read;
 	}
 
 	*writeArchive(id: string, path: string, archive: string, options: { noOverwriteDirNonDir: boolean }): Process<void> {
 		const record = this.containers.get(id);
 		yield* this.withFiles(record, (files) => writeArchive(files, id, path, archive, options));
-		this.containers.event(record, 'extract-to-dir');
+		this.containers.emitEvent(record, 'extract-to-dir');
 	}
 
 	private *withFiles<T>(record: ContainerRecord, use: (files: Files) => T): Process<T> {
@@ -277,23 +277,23 @@ export class ContainerApi implements ContainerBackend {
 
 	*resize(id: string, size: { height: number; width: number }): Process<void> {
 		const record = this.containers.get(id);
-		const life = this.containers.life(record);
-		if (!life) throw new ApiError('conflict', `Container ${record.id} is not running`);
-		life.terminal?.resize(size.width, size.height);
-		this.containers.event(record, 'resize', { height: String(size.height), width: String(size.width) });
+		const instance = this.containers.instanceOf(record);
+		if (!instance) throw new ApiError('conflict', `Container ${record.id} is not running`);
+		instance.terminal?.resize(size.width, size.height);
+		this.containers.emitEvent(record, 'resize', { height: String(size.height), width: String(size.width) });
 	}
 
 	*prune(filters: Filters): Process<wire.ContainerPruneResponse> {
 		const { era, sim } = this.containers.context;
 		validateFilters(era, filters, ['label', 'label!', 'until']);
-		const isMeant = pruneFilter(era, filters, sim.wallMs);
-		const gone: string[] = [];
+		const matches = pruneFilter(era, filters, sim.wallMs);
+		const deleted: string[] = [];
 		for (const record of this.containers.all()) {
-			if (isRunning(record) || !isMeant(record.config.Labels, record.createdMs)) continue;
+			if (isRunning(record) || !matches(record.config.Labels, record.createdMs)) continue;
 			yield* this.containers.remove(record, { force: false, volumes: false });
-			gone.push(record.id);
+			deleted.push(record.id);
 		}
-		return { ContainersDeleted: gone.length > 0 ? gone : null, SpaceReclaimed: 0 };
+		return { ContainersDeleted: deleted.length > 0 ? deleted : null, SpaceReclaimed: 0 };
 	}
 
 	execCreate(id: string, request: wire.ExecCreateRequest): Process<string> {

@@ -9,10 +9,10 @@ import type { StoredImage } from '../images/images.ts';
 
 /** The API's numeric codes for file system changes. */
 const [CHANGED, ADDED, DELETED] = [0, 1, 2] as const;
-const COMPARED = ['kind', 'content', 'target', 'mode', 'uid', 'gid'] as const;
+const COMPARED_FIELDS = ['kind', 'content', 'target', 'mode', 'uid', 'gid'] as const;
 
 /** Files that the engine manages. They aren't part of the container's writable layer. */
-export const ENGINES_OWN: readonly string[] = ['/etc/hosts', '/etc/hostname', '/etc/resolv.conf'];
+export const ENGINE_MANAGED_FILES: readonly string[] = ['/etc/hosts', '/etc/hostname', '/etc/resolv.conf'];
 
 /** Returns the changes to a container's file system, for `docker diff`. Mount points that runc created are included. */
 export function changesOf(record: ContainerRecord): FilesystemChange[] {
@@ -21,10 +21,10 @@ export function changesOf(record: ContainerRecord): FilesystemChange[] {
 	for (const [path, entry] of now) {
 		const old = before.get(path);
 		if (!old) changed.set(path, ADDED);
-		else if (COMPARED.some((field) => old[field] !== entry[field])) changed.set(path, CHANGED);
+		else if (COMPARED_FIELDS.some((field) => old[field] !== entry[field])) changed.set(path, CHANGED);
 	}
 	for (const path of before.keys()) if (!now.has(path)) changed.set(path, DELETED);
-	for (const path of ENGINES_OWN) changed.delete(path);
+	for (const path of ENGINE_MANAGED_FILES) changed.delete(path);
 	for (const path of [...changed.keys()]) {
 		for (let parent = path.replace(/\/[^/]*$/, ''); parent !== ''; parent = parent.replace(/\/[^/]*$/, '')) {
 			if (!changed.has(parent)) changed.set(parent, CHANGED);
@@ -63,7 +63,7 @@ export function exportedFiles(record: ContainerRecord, image: StoredImage | unde
 	if (image) for (const entry of standIns(image.source)) put(entry);
 	put({ name: '.dockerenv', kind: 'file', mode: 0o755, mtimeMs: record.createdMs, content: '', target: '' });
 	for (const [path, entry] of entriesOf(record.files)) {
-		if (ENGINES_OWN.includes(path)) put({ ...entry, mode: 0o755, content: '' });
+		if (ENGINE_MANAGED_FILES.includes(path)) put({ ...entry, mode: 0o755, content: '' });
 		else put(entry);
 	}
 	return [...entries.values()].sort((a, b) => compareBytes(a.name, b.name));

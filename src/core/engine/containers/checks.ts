@@ -10,7 +10,7 @@ import { isLinuxSignal } from '../runtime/signals.ts';
 import { capabilityName } from './capabilities.ts';
 
 /** The engine state needed to validate a container's configuration. */
-export interface Surroundings {
+export interface ValidationContext {
 	readonly era: Era;
 	/** True if the path exists on the host. */
 	readonly exists: (path: string) => boolean;
@@ -25,7 +25,7 @@ const CAPABILITIES =
 const MS = 1_000_000;
 const CONFIG = SHAPES.get('ContainerConfigWrapper')!;
 /** Fields of a create request that aren't part of ContainerConfig. */
-const BESIDES = ['HostConfig', 'NetworkingConfig'];
+const NON_CONFIG_FIELDS = ['HostConfig', 'NetworkingConfig'];
 
 /**
  * Validates a create request. The messages are from Docker 20.10.24, and their order from moby daemon/container.go,
@@ -33,35 +33,37 @@ const BESIDES = ['HostConfig', 'NetworkingConfig'];
  * @returns warnings for the client
  * @throws ApiError
  */
-export function checkContainer(request: ContainerCreateRequest, around: Surroundings): string[] {
-	if (!around.era.capabilities.checksContainers) return [];
-	const isAsked = ([key, value]: [string, unknown]): boolean =>
-		!BESIDES.includes(key) && CONFIG.has(key) && value !== '';
-	if (!Object.entries(request).some(isAsked)) throw refusal('Config cannot be empty in order to create a container');
+export function checkContainer(request: ContainerCreateRequest, context: ValidationContext): string[] {
+	if (!context.era.capabilities.checksContainers) return [];
+	const isSet = ([key, value]: [string, unknown]): boolean =>
+		!NON_CONFIG_FIELDS.includes(key) && CONFIG.has(key) && value !== '';
+	if (!Object.entries(request).some(isSet))
+		throw invalidParameter('Config cannot be empty in order to create a container');
 	checkConfig(request);
-	const warnings = checkHostConfig(request, around);
-	checkEndpoints(request, around.era);
-	checkMounts(request, around.exists, around.era);
+	const warnings = checkHostConfig(request, context);
+	checkEndpoints(request, context.era);
+	checkMounts(request, context.exists, context.era);
 	return warnings;
 }
 
 function checkConfig({ WorkingDir, StopSignal, Env, Healthcheck: health }: ContainerCreateRequest): void {
 	if (WorkingDir && !WorkingDir.startsWith('/'))
-		throw refusal(`the working directory '${WorkingDir}' is invalid, it needs to be an absolute path`);
+		throw invalidParameter(`the working directory '${WorkingDir}' is invalid, it needs to be an absolute path`);
 	if (StopSignal && !isLinuxSignal(StopSignal) && !/^[1-9]\d*$/.test(StopSignal))
-		throw refusal(`Invalid signal: ${StopSignal}`);
+		throw invalidParameter(`Invalid signal: ${StopSignal}`);
 	for (const variable of Env ?? [])
-		if (/^(=|$)/.test(variable)) throw refusal(`invalid environment variable: ${variable}`);
+		if (/^(=|$)/.test(variable)) throw invalidParameter(`invalid environment variable: ${variable}`);
 	if (!health) return;
 	const times = health as unknown as Record<string, number | undefined>;
 	for (const name of ['Interval', 'Timeout', 'StartPeriod']) {
 		const time = times[name] ?? 0;
-		if (time !== 0 && time < MS) throw refusal(`${name} in Healthcheck cannot be less than 1ms`);
-		if (name === 'Timeout' && (times['Retries'] ?? 0) < 0) throw refusal('Retries in Healthcheck cannot be negative');
+		if (time !== 0 && time < MS) throw invalidParameter(`${name} in Healthcheck cannot be less than 1ms`);
+		if (name === 'Timeout' && (times['Retries'] ?? 0) < 0)
+			throw invalidParameter('Retries in Healthcheck cannot be negative');
 	}
 }
 
-function checkHostConfig(request: ContainerCreateRequest, { era, hasContainer }: Surroundings): string[] {
+function checkHostConfig(request: ContainerCreateRequest, { era, hasContainer }: ValidationContext): string[] {
 	const host = request.HostConfig ?? {};
 	const field = <T>(name: string): T | undefined => (host[name] as T | null | undefined) ?? undefined;
 	const refuse = (isRefused: boolean, message: string, kind: ApiErrorKind = 'invalid'): void => {
@@ -130,7 +132,7 @@ function checkHostConfig(request: ContainerCreateRequest, { era, hasContainer }:
 	if (network === 'host' && publishes) warnings.push('Published ports are discarded when using host network mode');
 	for (const text of host.Links ?? []) refuse(text.split(':').length > 2, `bad format for links: ${text}`, 'system');
 	for (const text of field<string[]>('SecurityOpt') ?? [])
-		refuse(!isSecurityOption(text), securityFault(text), 'system');
+		refuse(!isSecurityOption(text), securityOptionError(text), 'system');
 	for (const name of ['IpcMode', 'PidMode']) {
 		const target = /^container:(.+)$/.exec(field<string>(name) ?? '')?.[1];
 		refuse(target !== undefined && !hasContainer(target), `No such container: ${target!}`);
@@ -155,17 +157,17 @@ function checkHostConfig(request: ContainerCreateRequest, { era, hasContainer }:
 const isSecurityOption = (text: string): boolean =>
 	/^(no-new-privileges|disable|systempaths=unconfined)$|^(label|apparmor|seccomp|no-new-privileges)[=:]/.test(text);
 
-const securityFault = (text: string): string =>
+const securityOptionError = (text: string): string =>
 	`invalid --security-opt ${/[=:]/.test(text) ? 2 : 1}: ${JSON.stringify(text)}`;
 
 function checkPorts(bindings: Record<string, readonly { HostPort?: string }[] | null> | null | undefined): void {
 	for (const [port, hosts] of Object.entries(bindings ?? {})) {
 		const number = port.split('/')[0]!;
-		if (!isPort(number)) throw refusal(`invalid port specification: "${number}"`);
+		if (!isPort(number)) throw invalidParameter(`invalid port specification: "${number}"`);
 		for (const { HostPort: text = '' } of hosts ?? []) {
 			const [first = '', last = first] = text.split('-');
 			if (text !== '' && !(isPort(first) && isPort(last) && Number(first) <= Number(last)))
-				throw refusal(`invalid port specification: "${text}"`);
+				throw invalidParameter(`invalid port specification: "${text}"`);
 		}
 	}
 }
@@ -177,13 +179,14 @@ function checkEndpoints({ NetworkingConfig: networking }: ContainerCreateRequest
 	const endpoints = Object.entries(networking?.EndpointsConfig ?? {});
 	if (endpoints.length > 1 && !era.capabilities.manyNetworks) {
 		const names = endpoints.map(([name]) => name).sort();
-		throw refusal(`Container cannot be connected to network endpoints: ${names.join(', ')}`);
+		throw invalidParameter(`Container cannot be connected to network endpoints: ${names.join(', ')}`);
 	}
 	for (const [name, settings] of endpoints) {
-		if (settings === null) throw refusal(`no EndpointSettings for ${name}`);
+		if (settings === null) throw invalidParameter(`no EndpointSettings for ${name}`);
 		const address = settings.IPAMConfig?.IPv4Address ?? '';
-		if (address !== '' && !/^\d+\.\d+\.\d+\.\d+$/.test(address)) throw refusal(`invalid IPv4 address: ${address}`);
+		if (address !== '' && !/^\d+\.\d+\.\d+\.\d+$/.test(address))
+			throw invalidParameter(`invalid IPv4 address: ${address}`);
 	}
 }
 
-const refusal = (message: string): ApiError => new ApiError('invalid', message);
+const invalidParameter = (message: string): ApiError => new ApiError('invalid', message);

@@ -3,7 +3,7 @@ import type { EndpointSettings } from '../../api/wire/network.ts';
 import type { Era } from '../../era/era.ts';
 import type { User } from '../../sim/sys.ts';
 import { PATH } from '../images/source.ts';
-import type { ContainerRecord, NetworkWish } from './record.ts';
+import type { ContainerRecord, EndpointConfig } from './record.ts';
 import { imageConfig } from '../images/content.ts';
 import type { StoredImage } from '../images/images.ts';
 
@@ -70,16 +70,21 @@ function mergeHealth(
 }
 
 /** Returns the networks that a create request names in NetworkingConfig and NetworkMode. */
-export function wishesOf(request: ContainerCreateRequest): NetworkWish[] {
+export function endpointConfigsOf(request: ContainerCreateRequest): EndpointConfig[] {
 	const mode = request.HostConfig?.NetworkMode;
 	const main = mode === undefined || mode === '' || mode === 'default' ? 'bridge' : mode;
 	const configs = Object.entries(request.NetworkingConfig?.EndpointsConfig ?? {});
-	const wishes = configs.map(([name, settings]) => wishOf(name === 'default' ? 'bridge' : name, settings));
-	if (!wishes.some(({ network }) => network === main)) wishes.unshift(wishOf(main, null));
-	return wishes.filter(({ network }) => !network.startsWith('container:'));
+	const endpointConfigs = configs.map(([name, settings]) =>
+		endpointConfigOf(name === 'default' ? 'bridge' : name, settings)
+	);
+	if (!endpointConfigs.some(({ network }) => network === main)) endpointConfigs.unshift(endpointConfigOf(main, null));
+	return endpointConfigs.filter(({ network }) => !network.startsWith('container:'));
 }
 
-export function wishOf(network: string, settings: Partial<EndpointSettings> | null | undefined): NetworkWish {
+export function endpointConfigOf(
+	network: string,
+	settings: Partial<EndpointSettings> | null | undefined
+): EndpointConfig {
 	const address = settings?.IPAMConfig?.IPv4Address;
 	const links = settings?.Links ?? [];
 	const linkLocalIps = settings?.IPAMConfig?.LinkLocalIPs ?? [];
@@ -95,9 +100,11 @@ export function wishOf(network: string, settings: Partial<EndpointSettings> | nu
 }
 
 /** Adds the container's short ID as a DNS alias on user-defined networks. */
-export function withOwnAlias(id: string, wishes: NetworkWish[]): NetworkWish[] {
-	return wishes.map((wish) =>
-		PREDEFINED_MODES.includes(wish.network) ? wish : { ...wish, aliases: [...(wish.aliases ?? []), id.slice(0, 12)] }
+export function withShortIdAlias(id: string, endpointConfigs: EndpointConfig[]): EndpointConfig[] {
+	return endpointConfigs.map((endpointConfig) =>
+		PREDEFINED_MODES.includes(endpointConfig.network)
+			? endpointConfig
+			: { ...endpointConfig, aliases: [...(endpointConfig.aliases ?? []), id.slice(0, 12)] }
 	);
 }
 
@@ -105,7 +112,7 @@ export function withOwnAlias(id: string, wishes: NetworkWish[]): NetworkWish[] {
  * Returns the lowest port that a non-root user can bind. Docker only lowers it for containers with their own network
  * namespace. Source: moby daemon/oci_linux.go, WithSysctls.
  */
-export function firstOpenPort({ Sysctls }: HostConfig, hostNetwork: boolean, era: Era): number {
+export function unprivilegedPortStart({ Sysctls }: HostConfig, hostNetwork: boolean, era: Era): number {
 	const given = Sysctls?.['net.ipv4.ip_unprivileged_port_start'];
 	if (given !== undefined && !hostNetwork) return Number(given);
 	return era.capabilities.lowPorts && !hostNetwork ? 0 : 1024;

@@ -4,15 +4,15 @@ import { Deferred, park, sleep, SIGNAL_NUMBER, WaitQueue, type Process, type Sig
 import type { Files } from '../../sim/fs/files.ts';
 import type { User } from '../../sim/sys.ts';
 import type { VolumeMount } from '../../trace-events.ts';
-import { environment, firstOpenPort } from './config.ts';
+import { environment, unprivilegedPortStart } from './config.ts';
 import { writeHosts } from './files.ts';
 import { mountRequestAt } from './mount-points.ts';
 import { isValidName } from './name.ts';
 import type { Containers } from './containers.ts';
 import type { ContainerNetworking } from './networking.ts';
 import { isRunning, publishedPorts, taskOf, type ContainerRecord } from './record.ts';
-import { refuseFullDisk } from '../daemon/disk-space.ts';
-import { refuseMissingDevices } from './devices.ts';
+import { checkDiskSpace } from '../daemon/disk-space.ts';
+import { checkDevices } from './devices.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { eventAttributes, HealthMonitor } from './health.ts';
 import { canReadLogs } from '../logs/of-container.ts';
@@ -20,7 +20,7 @@ import { openLog } from '../logs/open.ts';
 import { restartDelay } from './restart-policy.ts';
 import { checkSignal, isLinuxSignal, parseSignal } from '../runtime/signals.ts';
 import { NoExecutableError } from '../runtime/executable.ts';
-import type { Life, Output } from '../runtime/life.ts';
+import type { ContainerInstance, Output } from '../runtime/life.ts';
 import { draw, TIMING } from '../timings.ts';
 import { newContainer, type TaskExtras } from './create.ts';
 import { removeContainerDirectory, writeContainerDirectory } from './directory.ts';
@@ -40,7 +40,7 @@ const WRONG_KIND =
 
 /** The daemon's state for one run of a container. */
 interface Run {
-	life: Life;
+	instance: ContainerInstance;
 	/** Resolved once the container has exited and its networks have been released. */
 	released: Deferred<void>;
 	/** True if the container is being stopped on purpose, so its restart policy doesn't apply. */
@@ -52,7 +52,7 @@ interface Run {
  * Creates, starts, stops and removes an engine's containers, and handles their exits. Source: moby
  * daemon/{create,start,stop,kill,monitor,delete}.go.
  */
-export class ContainerLives {
+export class ContainerLifecycle {
 	/** Listeners for live output, by container ID. */
 	private readonly watchers = new Map<string, Set<Output>>();
 	private readonly context: EngineContext;
@@ -70,9 +70,9 @@ export class ContainerLives {
 	}
 
 	/** Returns the running container, first waiting for it to start if it has only been created. */
-	*coming(record: ContainerRecord): Process<Life | undefined> {
-		while (record.status === 'created' && !this.containers.life(record)) yield* park(this.launched);
-		return this.containers.life(record);
+	*waitForStart(record: ContainerRecord): Process<ContainerInstance | undefined> {
+		while (record.status === 'created' && !this.containers.instanceOf(record)) yield* park(this.launched);
+		return this.containers.instanceOf(record);
 	}
 
 	/** Returns the service that a container belongs to, or undefined for a standalone container. */
@@ -87,9 +87,9 @@ export class ContainerLives {
 			throw new ApiError('invalid', `Invalid container name (${name}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed`);
 		}
 		yield* sleep(draw(context.rng, TIMING.create));
-		refuseFullDisk(context, 'mkdir', 'overlay2/@-init');
+		checkDiskSpace(context, 'mkdir', 'overlay2/@-init');
 		const record = newContainer(
-			{ containers: this.containers, refuseTakenName: (taken) => this.refuseTakenName(taken), image },
+			{ containers: this.containers, refuseTakenName: (taken) => this.checkNameAvailable(taken), image },
 			name,
 			request,
 			extras
@@ -104,7 +104,7 @@ export class ContainerLives {
 			throw error;
 		}
 		noteIgnoredOptions(context.sim.notes, record.hostConfig);
-		this.event(record, 'create');
+		this.emitEvent(record, 'create');
 		this.trace(record, 'created');
 		return record;
 	}
@@ -124,17 +124,17 @@ export class ContainerLives {
 		if (record.isRemoved) throw new ApiError('notFound', `No such container: ${record.id}`);
 		if (isRunning(record) && record.status !== 'restarting') return false;
 		// Only the first start needs free disk space. Later starts reuse the space that stopping freed.
-		if (record.startedMs === 0) refuseFullDisk(this.context, 'mkdir', 'overlay2/@/merged');
+		if (record.startedMs === 0) checkDiskSpace(this.context, 'mkdir', 'overlay2/@/merged');
 		record.stoppedByHand = false;
 		record.restartCount = 0;
 		try {
-			yield* this.networking.askSwarmForAll(record);
+			yield* this.networking.attachSwarmNetworks(record);
 			yield* this.launch(record, 0);
 		} catch (error) {
 			this.networking.detachAll(record);
 			if (error instanceof ApiError && record.status === 'created') record.exitCode ||= 128;
 			// With --rm, the container is removed even if it fails to start (moby daemon/start.go).
-			if (error instanceof ApiError && record.hostConfig.AutoRemove) this.forget(record, true);
+			if (error instanceof ApiError && record.hostConfig.AutoRemove) this.deleteRecord(record, true);
 			throw error;
 		}
 		return true;
@@ -144,8 +144,8 @@ export class ContainerLives {
 	*stop(record: ContainerRecord, options: { signal?: string; timeout?: number } = {}): Process<boolean> {
 		if (record.status === 'restarting') {
 			record.stoppedByHand = true;
-			this.settle(record, 'exited');
-			this.event(record, 'stop');
+			this.setStopped(record, 'exited');
+			this.emitEvent(record, 'stop');
 			return true;
 		}
 		const run = this.runs.get(record.id);
@@ -157,20 +157,21 @@ export class ContainerLives {
 		const { trace } = this.context.sim;
 		trace.emit({ type: 'life', what: 'grace', container: record.id, ms: seconds * 1000 });
 		this.signal(record, run, signal);
-		const isGone = seconds < 0 ? (yield* run.released.wait(), true) : yield* settled(run.released, seconds * 1000);
+		const isGone =
+			seconds < 0 ? (yield* run.released.wait(), true) : yield* waitWithTimeout(run.released, seconds * 1000);
 		if (!isGone) {
 			trace.emit({ type: 'life', what: 'grace over', container: record.id });
 			this.signal(record, run, 'SIGKILL');
 			yield* run.released.wait();
 		}
-		this.event(record, 'stop');
+		this.emitEvent(record, 'stop');
 		return true;
 	}
 
 	*restart(record: ContainerRecord, options: { signal?: string; timeout?: number }): Process<void> {
 		yield* this.stop(record, options);
 		yield* this.start(record);
-		this.event(record, 'restart');
+		this.emitEvent(record, 'restart');
 	}
 
 	/** @param text the signal's name or number, or '' for SIGKILL */
@@ -185,11 +186,11 @@ export class ContainerLives {
 			);
 		}
 		const own = record.config.StopSignal ? parseSignal(record.config.StopSignal) : signal;
-		const isLast = signal === own || signal === 'SIGKILL';
+		const isStopSignal = signal === own || signal === 'SIGKILL';
 		if (record.status === 'restarting') {
 			// There is no process to signal, but a stop signal cancels the pending restart. Source: testdata/engine/lives.
 			record.stoppedByHand = true;
-			if (isLast) this.settle(record, 'exited');
+			if (isStopSignal) this.setStopped(record, 'exited');
 			return;
 		}
 		const run = this.runs.get(record.id);
@@ -197,34 +198,35 @@ export class ContainerLives {
 			throw new ApiError('conflict', `Cannot kill container: ${record.name}: Container ${record.id} is not running`);
 		}
 		// Only the stop signal and SIGKILL disable the restart policy. Source: moby daemon/kill.go.
-		if (isLast) run.isStopping = true;
+		if (isStopSignal) run.isStopping = true;
 		record.stoppedByHand = true;
 		this.signal(record, run, signal);
 		if (signal === 'SIGKILL') yield* run.released.wait();
 	}
 
 	*pause(record: ContainerRecord): Process<void> {
-		const life = this.containers.life(record);
+		const instance = this.containers.instanceOf(record);
 		if (record.status === 'paused') throw new ApiError('conflict', `Container ${record.id} is already paused`);
 		if (record.status === 'restarting')
 			throw new ApiError('conflict', `Container ${record.id} is restarting, wait until the container is running`);
-		if (record.status !== 'running' || !life) throw new ApiError('conflict', `Container ${record.id} is not running`);
+		if (record.status !== 'running' || !instance)
+			throw new ApiError('conflict', `Container ${record.id} is not running`);
 		yield* sleep(draw(this.context.rng, TIMING.pause));
-		life.scope.freeze();
-		this.health.end(record);
+		instance.scope.freeze();
+		this.health.stop(record);
 		this.setStatus(record, 'paused');
-		this.event(record, 'pause');
+		this.emitEvent(record, 'pause');
 		this.trace(record, 'paused');
 	}
 
 	*unpause(record: ContainerRecord): Process<void> {
-		const life = this.containers.life(record);
-		if (record.status !== 'paused' || !life) throw new ApiError('system', `Container ${record.id} is not paused`);
+		const instance = this.containers.instanceOf(record);
+		if (record.status !== 'paused' || !instance) throw new ApiError('system', `Container ${record.id} is not paused`);
 		yield* sleep(draw(this.context.rng, TIMING.pause));
-		life.scope.thaw();
-		this.health.goOn(record, life);
+		instance.scope.thaw();
+		this.health.resume(record, instance);
 		this.setStatus(record, 'running');
-		this.event(record, 'unpause');
+		this.emitEvent(record, 'unpause');
 		this.trace(record, 'running');
 	}
 
@@ -239,10 +241,10 @@ export class ContainerLives {
 				`Error when allocating new name: Invalid container name (/${wanted}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed`
 			);
 		}
-		this.refuseTakenName(wanted, 'Error when allocating new name: ');
+		this.checkNameAvailable(wanted, 'Error when allocating new name: ');
 		const old = record.name;
 		this.containers.disk.containers.rename(record, wanted);
-		this.event(record, 'rename', { oldName: `/${old}` });
+		this.emitEvent(record, 'rename', { oldName: `/${old}` });
 	}
 
 	/** Removes a container. With `options.volumes`, its anonymous volumes are removed too. */
@@ -266,13 +268,13 @@ export class ContainerLives {
 			}
 			if (record.status === 'restarting') {
 				record.stoppedByHand = true;
-				this.settle(record, 'exited');
+				this.setStopped(record, 'exited');
 			} else yield* this.kill(record, '');
 			if (record.isRemoved) return;
 		}
 		this.setStatus(record, 'removing');
 		yield* sleep(draw(this.context.rng, TIMING.remove));
-		this.forget(record, options.volumes);
+		this.deleteRecord(record, options.volumes);
 	}
 
 	/** Waits until the container meets `condition`, and returns its last exit code. */
@@ -290,14 +292,14 @@ export class ContainerLives {
 	discard(record: ContainerRecord): void {
 		const run = this.runs.get(record.id);
 		this.runs.delete(record.id);
-		if (run) run.life.onExit = undefined;
-		run?.life.kill('SIGKILL');
+		if (run) run.instance.onExit = undefined;
+		run?.instance.kill('SIGKILL');
 		this.networking.detachAll(record);
-		this.forget(record, true);
+		this.deleteRecord(record, true);
 	}
 
 	/** Emits a container event for `docker events`. */
-	event(record: ContainerRecord, action: string, more: Record<string, string> = {}): void {
+	emitEvent(record: ContainerRecord, action: string, more: Record<string, string> = {}): void {
 		this.context.events.emit('container', action, record.id, { ...eventAttributes(record), ...more });
 	}
 
@@ -309,7 +311,7 @@ export class ContainerLives {
 			mounted = yield* mountForRun(this.containers, record);
 			// Check the state again, because it may have changed while we waited for an NFS mount.
 			if (record.isRemoved) throw new ApiError('notFound', `No such container: ${record.id}`);
-			if (this.containers.runtime.lives.get(record.id)?.isOver === false) return mounted.release();
+			if (this.containers.runtime.instances.get(record.id)?.isOver === false) return mounted.release();
 			this.run(record, mounted, lastDelayMs);
 		} catch (error) {
 			mounted?.release();
@@ -321,18 +323,21 @@ export class ContainerLives {
 		const { context } = this;
 		const image = this.containers.images.find(record.imageId);
 		if (!image) throw new ApiError('notFound', `No such image: ${record.imageId}`);
-		const planned = record.networks.map((wish) => ({ wish, network: this.networking.requiredNetwork(wish) }));
+		const planned = record.networks.map((endpointConfig) => ({
+			wish: endpointConfig,
+			network: this.networking.requiredNetwork(endpointConfig)
+		}));
 		const joined = joinNetwork(this.containers, record);
-		this.networking.refuseTakenPorts(record);
+		this.networking.checkPortsAvailable(record);
 		record.log.open(openLog(context, record), canReadLogs(record, context.era));
-		refuseMissingDevices(record.hostConfig, context.files);
+		checkDevices(record.hostConfig, context.files);
 		const user = this.userOf(record, mounted.files);
 		const hostNetwork = joined?.life.spec.hostNetwork ?? planned.some(({ network }) => network.driver === 'host');
 		const watchers = this.watchersOf(record.id);
 		const { sim, scope } = context;
-		const isAskedFor = (target: string): boolean => mountRequestAt(record.hostConfig, target) !== undefined;
-		const mounts = this.containers.volumes.watch.mounted(record.mounts, mounted.files, isAskedFor);
-		const life = this.containers.runtime.start(
+		const isExplicitMount = (target: string): boolean => mountRequestAt(record.hostConfig, target) !== undefined;
+		const mounts = this.containers.volumes.watch.mounted(record.mounts, mounted.files, isExplicitMount);
+		const instance = this.containers.runtime.start(
 			{
 				id: record.id,
 				hostname: record.config.Hostname,
@@ -349,7 +354,7 @@ export class ContainerLives {
 				published: publishedPorts(record),
 				isPrivileged: record.hostConfig.Privileged === true,
 				lacks: (capability) => lacksCapability(capability, record.hostConfig),
-				firstOpenPort: firstOpenPort(record.hostConfig, hostNetwork, context.era),
+				unprivilegedPortStart: unprivilegedPortStart(record.hostConfig, hostNetwork, context.era),
 				user,
 				refusedCode: context.era.capabilities.refusedExecCode,
 				memoryLimit: record.hostConfig.Memory ?? 0,
@@ -365,26 +370,27 @@ export class ContainerLives {
 				for (const watch of [...watchers]) yield* watch(stream, text);
 			}
 		);
-		life.scope.onEnd(mounted.release);
-		for (const filesystem of mounted.tmpfs) life.memoryGroup.addTmpfs(filesystem);
-		const run: Run = { life, released: new Deferred<void>(), isStopping: false, lastDelayMs };
+		instance.scope.onEnd(mounted.release);
+		for (const filesystem of mounted.tmpfs) instance.memoryGroup.addTmpfs(filesystem);
+		const run: Run = { instance, released: new Deferred<void>(), isStopping: false, lastDelayMs };
 		this.runs.set(record.id, run);
 		this.launched.notifyAll();
-		for (const { wish, network } of planned) this.networking.attach(record, life, wish, network);
-		if (planned.some(({ network }) => network.driver === 'overlay')) this.networking.attachGateway(record, life);
-		this.networking.publishPorts(record, life);
+		for (const { wish: endpointConfig, network } of planned)
+			this.networking.attach(record, instance, endpointConfig, network);
+		if (planned.some(({ network }) => network.driver === 'overlay')) this.networking.attachGateway(record, instance);
+		this.networking.publishPorts(record, instance);
 		record.error = '';
 		record.exitCode = 0;
 		record.isOomKilled = false;
-		record.pid = life.pid;
+		record.pid = instance.pid;
 		record.startedMs = sim.wallMs;
 		if (!joined)
-			writeHosts(record, hostAddresses(record, life), context.era, this.containers.networks.extraHosts(record));
+			writeHosts(record, hostAddresses(record, instance), context.era, this.containers.networks.extraHosts(record));
 		this.trace(record, 'running', mounts);
 		this.setStatus(record, 'running');
-		this.event(record, 'start');
-		this.health.begin(record, life);
-		this.follow(record, run);
+		this.emitEvent(record, 'start');
+		this.health.start(record, instance);
+		this.monitor(record, run);
 	}
 
 	/**
@@ -393,8 +399,8 @@ export class ContainerLives {
 	 */
 	private userOf(record: ContainerRecord, files: Files): User {
 		try {
-			const isAnyone = this.containers.images.find(record.imageId)?.source.anyProgram !== undefined;
-			return findUser(record.config.User, files, isAnyone, addedGroups(record.hostConfig));
+			const allowsAnyUser = this.containers.images.find(record.imageId)?.source.anyProgram !== undefined;
+			return findUser(record.config.User, files, allowsAnyUser, addedGroups(record.hostConfig));
 		} catch (error) {
 			if (!(error instanceof ApiError)) throw error;
 			record.exitCode = 128;
@@ -404,21 +410,21 @@ export class ContainerLives {
 	}
 
 	/** Registers the daemon's handlers for the container's exit and for OOM kills. */
-	private follow(record: ContainerRecord, run: Run): void {
-		const ended = this.ended.bind(this);
-		run.life.memoryGroup.onOutOfMemory = (kill) => {
+	private monitor(record: ContainerRecord, run: Run): void {
+		const ended = this.handleExit.bind(this);
+		run.instance.memoryGroup.onOutOfMemory = (kill) => {
 			const { hostLog, era } = this.context;
-			for (const line of oomReport(kill, run.life, record.id, era.capabilities.cgroups)) hostLog.kernel(line);
+			for (const line of oomReport(kill, run.instance, record.id, era.capabilities.cgroups)) hostLog.kernel(line);
 			record.isOomKilled = true;
 			this.context.sim.trace.emit({ type: 'life', what: 'out of memory', container: record.id });
-			if (!this.context.scope.isEnded) this.event(record, 'oom');
+			if (!this.context.scope.isEnded) this.emitEvent(record, 'oom');
 		};
-		run.life.onExit = (code) => {
+		run.instance.onExit = (code) => {
 			this.context.scope.spawn(ended(record, run, code), { name: `end of ${record.name}` });
 		};
 	}
 
-	private *ended(record: ContainerRecord, run: Run, code: number): Process {
+	private *handleExit(record: ContainerRecord, run: Run, code: number): Process {
 		const { context } = this;
 		yield* sleep(draw(context.rng, TIMING.exitNotice));
 		record.exitCode = code;
@@ -426,18 +432,18 @@ export class ContainerLives {
 		record.log.flush(context.sim.wallMs);
 		// Trace unexpected failures. Skip exit codes of 128 and above, which indicate a signal.
 		if (code > 0 && code < 128 && !run.isStopping)
-			context.sim.trace.error(context.where, record.log.lastWords(), record.name);
+			context.sim.trace.error(context.where, record.log.lastErrorLine(), record.name);
 		const ranMs = context.sim.wallMs - record.startedMs;
 		const delay = run.isStopping ? undefined : restartDelay(record, ranMs, run.lastDelayMs);
 		if (delay !== undefined) record.restartCount++;
-		this.health.end(record);
+		this.health.stop(record);
 		record.finishedMs = context.sim.wallMs;
 		record.exits++;
-		this.event(record, 'die', {
+		this.emitEvent(record, 'die', {
 			...(context.era.capabilities.execDuration ? { execDuration: String(Math.trunc(ranMs / 1000)) } : {}),
 			exitCode: String(code)
 		});
-		this.settle(record, delay === undefined ? 'exited' : 'restarting');
+		this.setStopped(record, delay === undefined ? 'exited' : 'restarting');
 		yield* sleep(draw(context.rng, TIMING.cleanup));
 		this.networking.detachAll(record);
 		this.runs.delete(record.id);
@@ -446,15 +452,16 @@ export class ContainerLives {
 			yield* sleep(delay);
 			if (record.status !== 'restarting') return 0;
 			try {
-				yield* this.networking.askSwarmForAll(record);
+				yield* this.networking.attachSwarmNetworks(record);
 				yield* this.launch(record, delay);
 			} catch (error) {
 				if (!(error instanceof ApiError)) throw error;
-				this.settle(record, 'exited');
+				this.setStopped(record, 'exited');
 			}
 			return 0;
 		}
-		if (record.hostConfig.AutoRemove && !record.isRemoved && record.status === 'exited') this.forget(record, true);
+		if (record.hostConfig.AutoRemove && !record.isRemoved && record.status === 'exited')
+			this.deleteRecord(record, true);
 		return 0;
 	}
 
@@ -463,20 +470,20 @@ export class ContainerLives {
 	 * @returns a Deferred that resolves after the container exits
 	 * @internal
 	 */
-	adopt(record: ContainerRecord, life: Life): Deferred<void> {
-		const run: Run = { life, released: new Deferred<void>(), isStopping: true, lastDelayMs: 0 };
+	adopt(record: ContainerRecord, instance: ContainerInstance): Deferred<void> {
+		const run: Run = { instance, released: new Deferred<void>(), isStopping: true, lastDelayMs: 0 };
 		this.runs.set(record.id, run);
-		this.follow(record, run);
+		this.monitor(record, run);
 		return run.released;
 	}
 
 	private signal(record: ContainerRecord, run: Run, signal: SignalName): void {
-		this.event(record, 'kill', { signal: String(SIGNAL_NUMBER[signal]) });
-		run.life.kill(signal);
+		this.emitEvent(record, 'kill', { signal: String(SIGNAL_NUMBER[signal]) });
+		run.instance.kill(signal);
 	}
 
 	/** @internal */
-	settle(record: ContainerRecord, status: 'exited' | 'restarting'): void {
+	setStopped(record: ContainerRecord, status: 'exited' | 'restarting'): void {
 		record.pid = 0;
 		if (record.finishedMs < record.startedMs || record.finishedMs === 0) record.finishedMs = this.context.sim.wallMs;
 		if (isRunning(record)) {
@@ -492,9 +499,9 @@ export class ContainerLives {
 		record.changed.notifyAll();
 	}
 
-	private forget(record: ContainerRecord, withVolumes: boolean): void {
+	private deleteRecord(record: ContainerRecord, withVolumes: boolean): void {
 		this.containers.disk.containers.delete(record);
-		this.containers.runtime.lives.delete(record.id);
+		this.containers.runtime.instances.delete(record.id);
 		removeContainerDirectory(this.context.files, record.id);
 		this.extras.delete(record.id);
 		this.watchers.delete(record.id);
@@ -502,7 +509,7 @@ export class ContainerLives {
 		if (withVolumes)
 			for (const mount of record.mounts)
 				if (mount.Name !== undefined) this.containers.volumes.removeAnonymous(mount.Name);
-		this.event(record, 'destroy');
+		this.emitEvent(record, 'destroy');
 		this.trace(record, 'removed');
 		record.changed.notifyAll();
 	}
@@ -523,7 +530,7 @@ export class ContainerLives {
 	}
 
 	/** @throws ApiError (409) if another container has this name */
-	private refuseTakenName(name: string, prefix = ''): void {
+	private checkNameAvailable(name: string, prefix = ''): void {
 		const holder = this.containers.disk.containers.named(name);
 		if (!holder) return;
 		throw new ApiError(
@@ -567,15 +574,15 @@ function runcFailure(record: ContainerRecord, error: unknown): unknown {
 }
 
 /** Returns the container's own addresses for /etc/hosts, excluding its address on docker_gwbridge. */
-function hostAddresses(record: ContainerRecord, life: Life): string[] {
+function hostAddresses(record: ContainerRecord, instance: ContainerInstance): string[] {
 	const own = record.networks.flatMap(({ endpoint }) =>
 		endpoint && endpoint.address !== '' ? [endpoint.address] : []
 	);
-	return own.length > 0 ? own : life.addressList();
+	return own.length > 0 ? own : instance.addressList();
 }
 
 /** Waits up to `ms` for `done`. Returns false on timeout. */
-function* settled(done: Deferred<void>, ms: number): Process<boolean> {
+function* waitWithTimeout(done: Deferred<void>, ms: number): Process<boolean> {
 	if (done.isSettled) return true;
 	yield* done.wait(ms);
 	return done.isSettled;

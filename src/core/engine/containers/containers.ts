@@ -2,7 +2,7 @@ import { ApiError } from '../../api/error.ts';
 import type { ContainerCreateRequest } from '../../api/wire/container.ts';
 import type { Deferred, Process } from '../../sim/process.ts';
 import type { ContainerRoutes } from '../runtime/container-net.ts';
-import type { Life, Output } from '../runtime/life.ts';
+import type { ContainerInstance, Output } from '../runtime/life.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { Images } from '../images/images.ts';
@@ -10,7 +10,7 @@ import type { Networks } from '../networks/networks.ts';
 import type { PublishedPorts } from '../networks/published-ports.ts';
 import type { Volumes } from '../volumes/volumes.ts';
 import { containerCode } from '../daemon/late.ts';
-import type { ContainerLives } from './container-lives.ts';
+import type { ContainerLifecycle } from './container-lives.ts';
 import type { TaskExtras } from './create.ts';
 import type { ContainerNetworking, NetworkAttacher } from './networking.ts';
 import { isRunning, type ContainerRecord } from './record.ts';
@@ -24,12 +24,12 @@ export class Containers {
 	 */
 	routesOf: (record: ContainerRecord) => ContainerRoutes = () => ({
 		resolve: () => [],
-		passesOn: () => 'failure',
+		forwardsDns: () => 'failure',
 		route: () => ({ kind: 'silence' })
 	});
 	/** Attaches standalone containers to swarm networks. Set by the engine at startup. */
 	attacher: NetworkAttacher | undefined;
-	private made: { lives: ContainerLives; networking: ContainerNetworking } | undefined;
+	private cachedDelegates: { lives: ContainerLifecycle; networking: ContainerNetworking } | undefined;
 
 	constructor(
 		readonly context: EngineContext,
@@ -41,21 +41,21 @@ export class Containers {
 		private readonly ports: PublishedPorts
 	) {}
 
-	private get parts(): { lives: ContainerLives; networking: ContainerNetworking } {
-		if (!this.made) {
-			const { ContainerLives, ContainerNetworking } = containerCode.loaded;
+	private get delegates(): { lives: ContainerLifecycle; networking: ContainerNetworking } {
+		if (!this.cachedDelegates) {
+			const { ContainerLifecycle: ContainerLives, ContainerNetworking } = containerCode.loaded;
 			const networking = new ContainerNetworking(this.context, this.networks, this.ports, this);
-			this.made = { lives: new ContainerLives(this, networking), networking };
+			this.cachedDelegates = { lives: new ContainerLives(this, networking), networking };
 		}
-		return this.made;
+		return this.cachedDelegates;
 	}
 
-	private get lives(): ContainerLives {
-		return this.parts.lives;
+	private get lifecycle(): ContainerLifecycle {
+		return this.delegates.lives;
 	}
 
 	get networking(): ContainerNetworking {
-		return this.parts.networking;
+		return this.delegates.networking;
 	}
 
 	/** Adds a running or stopped container to a network. */
@@ -98,9 +98,9 @@ export class Containers {
 		return this.disk.containers.ofTask(taskId);
 	}
 
-	life(record: ContainerRecord): Life | undefined {
-		const life = this.runtime.lives.get(record.id);
-		return life && !life.isOver ? life : undefined;
+	instanceOf(record: ContainerRecord): ContainerInstance | undefined {
+		const instance = this.runtime.instances.get(record.id);
+		return instance && !instance.isOver ? instance : undefined;
 	}
 
 	volumeUsers(name: string): string[] {
@@ -116,17 +116,17 @@ export class Containers {
 	}
 
 	create(name: string, request: ContainerCreateRequest, extras?: TaskExtras): Process<ContainerRecord> {
-		return this.lives.create(name, request, extras);
+		return this.lifecycle.create(name, request, extras);
 	}
 
 	/** Returns the running container, first waiting for it to start if it has only been created. */
-	coming(record: ContainerRecord): Process<Life | undefined> {
-		return this.lives.coming(record);
+	waitForStart(record: ContainerRecord): Process<ContainerInstance | undefined> {
+		return this.lifecycle.waitForStart(record);
 	}
 
 	/** Returns the service that a container belongs to, or undefined for a standalone container. */
 	serviceOf(record: ContainerRecord): string | undefined {
-		return this.lives.serviceOf(record);
+		return this.lifecycle.serviceOf(record);
 	}
 
 	/**
@@ -134,63 +134,63 @@ export class Containers {
 	 * @throws ApiError
 	 */
 	start(record: ContainerRecord): Process<boolean> {
-		return this.lives.start(record);
+		return this.lifecycle.start(record);
 	}
 
 	/** Stops a container. Returns false if it wasn't running. */
 	stop(record: ContainerRecord, options?: { signal?: string; timeout?: number }): Process<boolean> {
-		return this.lives.stop(record, options);
+		return this.lifecycle.stop(record, options);
 	}
 
 	restart(record: ContainerRecord, options: { signal?: string; timeout?: number }): Process<void> {
-		return this.lives.restart(record, options);
+		return this.lifecycle.restart(record, options);
 	}
 
 	/** @param signal the signal's name or number, or '' for SIGKILL */
 	kill(record: ContainerRecord, signal: string): Process<void> {
-		return this.lives.kill(record, signal);
+		return this.lifecycle.kill(record, signal);
 	}
 
 	pause(record: ContainerRecord): Process<void> {
-		return this.lives.pause(record);
+		return this.lifecycle.pause(record);
 	}
 
 	unpause(record: ContainerRecord): Process<void> {
-		return this.lives.unpause(record);
+		return this.lifecycle.unpause(record);
 	}
 
 	rename(record: ContainerRecord, name: string): void {
-		this.lives.rename(record, name);
+		this.lifecycle.rename(record, name);
 	}
 
 	/** Removes a container. With `options.volumes`, its anonymous volumes are removed too. */
 	remove(record: ContainerRecord, options: { force: boolean; volumes: boolean }): Process<void> {
-		return this.lives.remove(record, options);
+		return this.lifecycle.remove(record, options);
 	}
 
 	/** Waits until the container meets `condition`, and returns its last exit code. */
 	wait(record: ContainerRecord, condition: 'not-running' | 'next-exit' | 'removed'): Process<number> {
-		return this.lives.wait(record, condition);
+		return this.lifecycle.wait(record, condition);
 	}
 
 	/** Kills and removes a container immediately. Used for orphaned tasks and build steps. */
 	discard(record: ContainerRecord): void {
-		this.lives.discard(record);
+		this.lifecycle.discard(record);
 	}
 
 	/** Emits a container event for `docker events`. */
-	event(record: ContainerRecord, action: string, more?: Record<string, string>): void {
-		this.lives.event(record, action, more);
+	emitEvent(record: ContainerRecord, action: string, more?: Record<string, string>): void {
+		this.lifecycle.emitEvent(record, action, more);
 	}
 
 	/** Subscribes to a container's live output. Returns a function that unsubscribes. */
 	watch(record: ContainerRecord, output: Output): () => void {
-		return this.lives.watch(record, output);
+		return this.lifecycle.watch(record, output);
 	}
 
 	/** @internal */
 	launch(record: ContainerRecord, lastDelayMs: number): Process<void> {
-		return this.lives.launch(record, lastDelayMs);
+		return this.lifecycle.launch(record, lastDelayMs);
 	}
 
 	/**
@@ -198,12 +198,12 @@ export class Containers {
 	 * @returns a Deferred that resolves after the container exits
 	 * @internal
 	 */
-	adopt(record: ContainerRecord, life: Life): Deferred<void> {
-		return this.lives.adopt(record, life);
+	adopt(record: ContainerRecord, instance: ContainerInstance): Deferred<void> {
+		return this.lifecycle.adopt(record, instance);
 	}
 
 	/** @internal */
-	settle(record: ContainerRecord, status: 'exited' | 'restarting'): void {
-		this.lives.settle(record, status);
+	setStopped(record: ContainerRecord, status: 'exited' | 'restarting'): void {
+		this.lifecycle.setStopped(record, status);
 	}
 }

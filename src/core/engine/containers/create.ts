@@ -2,12 +2,12 @@ import { ApiError } from '../../api/error.ts';
 import type { ContainerCreateRequest } from '../../api/wire/container.ts';
 import { FileError, type Files } from '../../sim/fs/files.ts';
 import { WaitQueue } from '../../sim/process.ts';
-import { mergeConfig, wishesOf, withOwnAlias } from './config.ts';
+import { mergeConfig, endpointConfigsOf, withShortIdAlias } from './config.ts';
 import { rootFiles } from './files.ts';
 import { mountPoints } from './mount-points.ts';
 import { newContainerName } from './name.ts';
 import { ContainerLog } from '../logs/container-log.ts';
-import type { ContainerRecord, NetworkWish } from './record.ts';
+import type { ContainerRecord, EndpointConfig } from './record.ts';
 import type { HostConfig } from '../../api/wire/container.ts';
 import { completeHostConfig } from './host-config.ts';
 import type { StoredImage } from '../images/images.ts';
@@ -15,13 +15,13 @@ import { logConfigOf } from '../logs/of-container.ts';
 import type { Containers } from './containers.ts';
 
 /** Network modes in which `--link` targets must exist at creation. Other networks resolve links on each DNS lookup. */
-const OLD_NETWORKS = ['default', 'bridge', 'none', ''];
+const LEGACY_LINK_MODES = ['default', 'bridge', 'none', ''];
 const HOST_AND_LINKS =
 	"conflicting options: host type networking can't be used with links. This would result in undefined behavior";
 
 /** Settings of a swarm task's container that a create request can't express. */
 export interface TaskExtras {
-	networks: NetworkWish[];
+	networks: EndpointConfig[];
 	service: string;
 	/** The TCP ports that the service publishes, in ingress or host mode. */
 	published: readonly number[];
@@ -81,7 +81,7 @@ export function newContainer(
 		health: undefined,
 		restartCount: 0,
 		stoppedByHand: false,
-		networks: withOwnAlias(id, extras?.networks ?? wishesOf(request)),
+		networks: withShortIdAlias(id, extras?.networks ?? endpointConfigsOf(request)),
 		bindings: {},
 		mounts: mountPoints(containers, request, image),
 		files,
@@ -99,7 +99,7 @@ export function newContainer(
 function checkLinks(containers: Containers, { NetworkMode: mode, Links: links }: HostConfig): void {
 	if (!links || links.length === 0) return;
 	if (mode === 'host') throw new ApiError('invalid', HOST_AND_LINKS);
-	if (!OLD_NETWORKS.includes(mode ?? '')) return;
+	if (!LEGACY_LINK_MODES.includes(mode ?? '')) return;
 	for (const link of links) {
 		const name = link.split(':')[0]!;
 		let target: ContainerRecord | undefined;

@@ -7,7 +7,7 @@ import type { Files } from '../../sim/fs/files.ts';
  * GPU. Source: moby v28.2.2 daemon/errors.go (incompatibleDeviceRequest), oci/devices_linux.go.
  * @throws ApiError
  */
-export function refuseMissingDevices(hostConfig: HostConfig, machine: Files): void {
+export function checkDevices(hostConfig: HostConfig, machine: Files): void {
 	const requests = (hostConfig['DeviceRequests'] ?? []) as { Driver?: string; Capabilities?: string[][] | null }[];
 	for (const { Driver = '', Capabilities } of requests) {
 		const wanted = (Capabilities ?? []).map((all) => `[${all.join(' ')}]`).join(' ');

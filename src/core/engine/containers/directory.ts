@@ -9,7 +9,7 @@ export function containerDirectory(id: string): string {
 export function writeContainerDirectory(machine: Files, { id, files, hostConfig, log }: ContainerRecord): void {
 	const directory = containerDirectory(id);
 	if (machine.exists(`${directory}/hosts`)) return;
-	unlessInTheWay(() => {
+	ignoreFileErrors(() => {
 		machine.mkdir(directory, { parents: true, mode: 0o710 });
 		for (const name of ['hostname', 'hosts', 'resolv.conf'])
 			machine.writeLive(
@@ -24,13 +24,13 @@ export function writeContainerDirectory(machine: Files, { id, files, hostConfig,
 }
 
 export function removeContainerDirectory(machine: Files, id: string): void {
-	unlessInTheWay(() => machine.removeTree(containerDirectory(id)));
+	ignoreFileErrors(() => machine.removeTree(containerDirectory(id)));
 }
 
 /** Ignores file errors, so that containers keep working if the user has tampered with /var/lib/docker. */
-function unlessInTheWay(act: () => void): void {
+function ignoreFileErrors(action: () => void): void {
 	try {
-		act();
+		action();
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
 	}

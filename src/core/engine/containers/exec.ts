@@ -10,7 +10,7 @@ import { environment } from './config.ts';
 import type { Containers } from './containers.ts';
 import { addedGroups, findUser } from './user.ts';
 import { NoExecutableError } from '../runtime/executable.ts';
-import type { ExecProcess, Life } from '../runtime/life.ts';
+import type { ExecProcess, ContainerInstance } from '../runtime/life.ts';
 import { draw, TIMING } from '../timings.ts';
 
 interface Exec {
@@ -43,17 +43,17 @@ export class Execs {
 		if (detachKeys(keys) === undefined) throw new ApiError('system', `Invalid escape keys (${keys}) provided`);
 		const id = this.containers.context.rng.hex(64);
 		this.execs.set(id, { id, record, request, process: undefined, isStarted: false, exitCode: undefined });
-		this.event(id, 'exec_create');
+		this.emitEvent(id, 'exec_create');
 		return id;
 	}
 
 	*start(id: string, request: ExecStartRequest): Process<ApiStream | undefined> {
 		const exec = this.get(id);
 		const { record } = exec;
-		const life = this.containers.life(record);
+		const instance = this.containers.instanceOf(record);
 		if (exec.exitCode !== undefined) throw new ApiError('conflict', `exec ${id} has already exited`);
 		if (exec.isStarted) throw new ApiError('conflict', `exec ${id} is already running`);
-		if (!life) throw new ApiError('conflict', `Container ${record.id} is not running`);
+		if (!instance) throw new ApiError('conflict', `Container ${record.id} is not running`);
 		exec.isStarted = true;
 		yield* sleep(draw(this.containers.context.rng, TIMING.exec));
 		const isTty = exec.request.Tty ?? false;
@@ -65,8 +65,8 @@ export class Execs {
 			onCloseWrite: () => exec.process?.closeStdin(),
 			onClose: () => exec.process?.closeStdin()
 		});
-		this.event(id, 'exec_start');
-		const user = this.userOf(exec, life);
+		this.emitEvent(id, 'exec_start');
+		const user = this.userOf(exec, instance);
 		if (user instanceof ApiError) {
 			exec.exitCode = NOT_STARTED;
 			if (request.Detach) throw user;
@@ -82,7 +82,7 @@ export class Execs {
 		if (isTty) env.set('TERM', 'xterm');
 		const size = request.ConsoleSize ?? exec.request.ConsoleSize;
 		try {
-			exec.process = life.exec({
+			exec.process = instance.exec({
 				argv: exec.request.Cmd ?? [],
 				env,
 				cwd: exec.request.WorkingDir || record.config.WorkingDir || '/',
@@ -110,7 +110,7 @@ export class Execs {
 		exec.process.onEnd((code) => {
 			exec.exitCode = code;
 			record.execIds = record.execIds.filter((other) => other !== id);
-			if (!record.isRemoved) this.event(id, 'exec_die', { exitCode: String(code) });
+			if (!record.isRemoved) this.emitEvent(id, 'exec_die', { exitCode: String(code) });
 			stream.end();
 		});
 		return request.Detach ? undefined : stream;
@@ -145,7 +145,7 @@ export class Execs {
 	}
 
 	/** Resolves the user of an exec. The default is the container's user. */
-	private userOf({ record, request }: Exec, { spec }: Life): User | ApiError {
+	private userOf({ record, request }: Exec, { spec }: ContainerInstance): User | ApiError {
 		if (!request.User) return spec.user;
 		try {
 			return findUser(request.User, spec.files, spec.image.anyProgram !== undefined, addedGroups(record.hostConfig));
@@ -162,14 +162,14 @@ export class Execs {
 		return exec;
 	}
 
-	private event(
+	private emitEvent(
 		id: string,
 		action: 'exec_create' | 'exec_start' | 'exec_die',
 		more: Record<string, string> = {}
 	): void {
 		const { record, request } = this.get(id);
 		const command = action === 'exec_die' ? '' : `: ${(request.Cmd ?? []).join(' ')}`;
-		this.containers.event(record, action + command, { execID: id, ...more });
+		this.containers.emitEvent(record, action + command, { execID: id, ...more });
 	}
 }
 

@@ -37,12 +37,19 @@ export function containerFilter(containers: Containers, filters: Filters): (reco
 	const codes = filters['exited']?.map((text) => exitCode(text, era));
 	for (const value of filters['status'] ?? [])
 		if (!STATUSES.includes(value))
-			throw refusal(era, 'status', value, 'state', STATUSES, `Invalid filter 'status=${value}'`);
+			throw invalidFilterError(era, 'status', value, 'state', STATUSES, `Invalid filter 'status=${value}'`);
 	const isTask = booleanFilter(era, filters, 'is-task', !era.capabilities.numericFilters);
 	for (const value of filters['health'] ?? [])
 		if (!HEALTHS.includes(value))
-			throw refusal(era, 'health', value, 'health', HEALTHS, `Unrecognised filter value for health: ${value}`);
-	for (const key of ['before', 'since']) limitOf(containers, filters, key);
+			throw invalidFilterError(
+				era,
+				'health',
+				value,
+				'health',
+				HEALTHS,
+				`Unrecognised filter value for health: ${value}`
+			);
+	for (const key of ['before', 'since']) boundaryContainer(containers, filters, key);
 	const published = filters['publish']?.map((text) => portRange('publish', text));
 	const exposed = filters['expose']?.map((text) => portRange('expose', text));
 	const some = (key: string, test: (value: string) => boolean): boolean => filters[key]?.some(test) ?? true;
@@ -79,7 +86,7 @@ export function containerFilter(containers: Containers, filters: Filters): (reco
  * Returns the container that a `before` or `since` filter names.
  * @throws ApiError if it doesn't exist
  */
-export function limitOf(containers: Containers, filters: Filters, key: string): ContainerRecord | undefined {
+export function boundaryContainer(containers: Containers, filters: Filters, key: string): ContainerRecord | undefined {
 	const term = filters[key]?.[0];
 	if (term === undefined) return undefined;
 	const { badValue } = containers.context.era.capabilities;
@@ -87,7 +94,14 @@ export function limitOf(containers: Containers, filters: Filters, key: string): 
 	return containers.get(term);
 }
 
-function refusal(era: Era, key: string, value: string, what: string, all: readonly string[], old: string): ApiError {
+function invalidFilterError(
+	era: Era,
+	key: string,
+	value: string,
+	what: string,
+	all: readonly string[],
+	old: string
+): ApiError {
 	if (!era.capabilities.fullErrors) return new ApiError('invalid', old);
 	const why = `invalid value for ${what} (${value}): must be one of ${all.join(', ')}`;
 	return new ApiError('invalid', `invalid filter '${key}=${value}': ${why}`);

@@ -6,13 +6,13 @@ import type { Health } from '../../trace-events.ts';
 import { taskOf, timestampOf, type ContainerRecord } from './record.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { NoExecutableError } from '../runtime/executable.ts';
-import type { Life } from '../runtime/life.ts';
+import type { ContainerInstance } from '../runtime/life.ts';
 import { draw, TIMING } from '../timings.ts';
 
 const NS_PER_MS = 1_000_000;
 /** Source: moby daemon/health.go. */
 const DEFAULTS = { intervalMs: 30_000, timeoutMs: 30_000, retries: 3, startPeriodMs: 0, startIntervalMs: 5_000 };
-const RESULTS_KEPT = 5;
+const MAX_LOG_ENTRIES = 5;
 const OUTPUT_MAX = 4096;
 
 /** Returns the command of a health check, or undefined if none is configured. */
@@ -30,21 +30,21 @@ export class HealthMonitor {
 	constructor(private readonly context: EngineContext) {}
 
 	/** Starts health checks for a newly started container. The log of earlier checks is preserved. */
-	begin(record: ContainerRecord, life: Life): void {
-		this.end(record);
+	start(record: ContainerRecord, instance: ContainerInstance): void {
+		this.stop(record);
 		if (!probeOf(record.config.Healthcheck)) return;
 		record.health = { Status: 'starting', FailingStreak: 0, Log: record.health?.Log ?? [] };
 		traceHealth(this.context, record, 'starting');
-		this.goOn(record, life);
+		this.resume(record, instance);
 	}
 
 	/** Starts the probe loop without resetting the health status, for example after an unpause. */
-	goOn(record: ContainerRecord, life: Life): void {
+	resume(record: ContainerRecord, instance: ContainerInstance): void {
 		if (!probeOf(record.config.Healthcheck)) return;
 		const { scope } = this.context;
 		this.probing.set(
 			record.id,
-			scope.spawn(watchHealth(this.context, record, life), { name: `health of ${record.name}` })
+			scope.spawn(watchHealth(this.context, record, instance), { name: `health of ${record.name}` })
 		);
 	}
 
@@ -52,7 +52,7 @@ export class HealthMonitor {
 	 * Stops health checks when a container pauses or exits. Like Docker, marks it unhealthy without emitting an event.
 	 * Source: moby container/health.go, CloseMonitorChannel; testdata/engine/lives.
 	 */
-	end(record: ContainerRecord): void {
+	stop(record: ContainerRecord): void {
 		const watcher = this.probing.get(record.id);
 		this.probing.delete(record.id);
 		if (!watcher) return;
@@ -66,7 +66,7 @@ export class HealthMonitor {
  * Probes a container at each interval until it exits. It becomes healthy after one success, and unhealthy after
  * `Retries` consecutive failures. Failures in the start period don't count. Source: moby daemon/health.go.
  */
-function* watchHealth(context: EngineContext, record: ContainerRecord, life: Life): Process {
+function* watchHealth(context: EngineContext, record: ContainerRecord, instance: ContainerInstance): Process {
 	const config = record.config.Healthcheck ?? {};
 	const probe = probeOf(config);
 	if (!probe) return 0;
@@ -78,22 +78,22 @@ function* watchHealth(context: EngineContext, record: ContainerRecord, life: Lif
 	const startIntervalMs = ms(config.StartInterval, DEFAULTS.startIntervalMs);
 	const retries = config.Retries === undefined || config.Retries === 0 ? DEFAULTS.retries : config.Retries;
 	let health: HealthState = record.health!;
-	while (!life.isOver) {
+	while (!instance.isOver) {
 		const inStartPeriod = context.sim.wallMs - record.startedMs < startPeriodMs;
 		const isStarting = inStartPeriod && health.Status === 'starting' && config.StartInterval !== undefined;
 		const waitMs = isStarting ? startIntervalMs : intervalMs;
 		context.sim.trace.emit({ type: 'life', what: 'next check', container: record.id, ms: waitMs });
 		yield* sleep(waitMs);
-		if (life.isOver) break;
+		if (instance.isOver) break;
 		const startMs = context.sim.wallMs;
-		const { code, output } = yield* runProbe(context, record, life, probe, timeoutMs);
-		if (life.isOver) break;
+		const { code, output } = yield* runProbe(context, record, instance, probe, timeoutMs);
+		if (instance.isOver) break;
 		const log = [
 			...(health.Log ?? []),
 			{ Start: timestampOf(startMs), End: context.sim.timestamp(), ExitCode: code, Output: output }
 		];
 		const before = health.Status;
-		health = { ...health, Log: log.slice(-RESULTS_KEPT) };
+		health = { ...health, Log: log.slice(-MAX_LOG_ENTRIES) };
 		if (code === 0) {
 			health.FailingStreak = 0;
 			health.Status = 'healthy';
@@ -131,7 +131,7 @@ export function eventAttributes(record: ContainerRecord): Record<string, string>
 function* runProbe(
 	context: EngineContext,
 	record: ContainerRecord,
-	life: Life,
+	instance: ContainerInstance,
 	probe: readonly string[],
 	timeoutMs: number
 ): Process<{ code: number; output: string }> {
@@ -143,13 +143,13 @@ function* runProbe(
 	context.events.emit('container', `exec_start: ${text}`, record.id, attributes);
 	yield* sleep(draw(context.rng, TIMING.exec));
 	try {
-		const exec = life.exec({
+		const exec = instance.exec({
 			argv: probe,
-			env: life.spec.env,
-			cwd: life.spec.cwd,
+			env: instance.spec.env,
+			cwd: instance.spec.cwd,
 			tty: false,
 			stdin: false,
-			user: life.spec.user,
+			user: instance.spec.user,
 			*output(_, chunk) {
 				if (output.length < OUTPUT_MAX) output += chunk;
 			}

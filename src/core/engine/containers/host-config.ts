@@ -89,9 +89,17 @@ function defaults(era: Era): HostConfig {
 }
 
 /** Fields for which an empty value selects the daemon's default. */
-const DAEMONS_OWN = ['NetworkMode', 'CgroupnsMode', 'IpcMode', 'ShmSize', 'Runtime', 'MaskedPaths', 'ReadonlyPaths'];
+const DEFAULT_IF_EMPTY = [
+	'NetworkMode',
+	'CgroupnsMode',
+	'IpcMode',
+	'ShmSize',
+	'Runtime',
+	'MaskedPaths',
+	'ReadonlyPaths'
+];
 /** Fields for which null, 0 and -1 are treated as unset. */
-const NOT_KEPT = ['MemorySwappiness', 'OomKillDisable', 'PidsLimit'];
+const UNSET_IF_ZERO = ['MemorySwappiness', 'OomKillDisable', 'PidsLimit'];
 
 /** Fills in the defaults of a HostConfig. Source: `docker inspect` on Docker 20.10.24. */
 export function completeHostConfig(
@@ -100,7 +108,7 @@ export function completeHostConfig(
 	logConfig: NonNullable<HostConfig['LogConfig']>
 ): HostConfig {
 	const complete: HostConfig = defaults(era);
-	for (const [key, value] of Object.entries(given)) if (isAsked(key, value)) complete[key] = value;
+	for (const [key, value] of Object.entries(given)) if (isSet(key, value)) complete[key] = value;
 	// MemorySwap includes memory, so this default allows as much swap as memory (moby daemon/daemon_unix.go,
 	// adaptContainerSettings).
 	if (complete.Memory && !complete['MemorySwap']) complete['MemorySwap'] = 2 * complete.Memory;
@@ -109,8 +117,8 @@ export function completeHostConfig(
 	return complete;
 }
 
-function isAsked(key: string, value: unknown): boolean {
+function isSet(key: string, value: unknown): boolean {
 	if (value === undefined) return false;
-	if (DAEMONS_OWN.includes(key)) return value !== '' && value !== 0 && value !== null;
-	return !NOT_KEPT.includes(key) || (value !== null && value !== 0 && value !== -1);
+	if (DEFAULT_IF_EMPTY.includes(key)) return value !== '' && value !== 0 && value !== null;
+	return !UNSET_IF_ZERO.includes(key) || (value !== null && value !== 0 && value !== -1);
 }

@@ -3,7 +3,7 @@ import type { Notes } from '../../sim/notes.ts';
 
 type Check = (value: unknown, host: HostConfig) => boolean;
 
-const isGiven: Check = (value) => (Array.isArray(value) ? value.length > 0 : Boolean(value));
+const isSet: Check = (value) => (Array.isArray(value) ? value.length > 0 : Boolean(value));
 const isPositive: Check = (value) => typeof value === 'number' && value > 0;
 const except =
 	(...usual: string[]): Check =>
@@ -18,20 +18,20 @@ const IGNORED: readonly (readonly [field: string, what: string, applies: Check])
 	['NanoCpus', 'a CPU limit', isPositive],
 	['CpuQuota', 'a CPU limit', isPositive],
 	['PidsLimit', 'a limit on the number of processes', isPositive],
-	['CapDrop', 'dropping capabilities for shell commands and unknown programs', isGiven],
-	['Ulimits', '--ulimit', isGiven],
-	['Devices', '--device', isGiven],
-	['OomKillDisable', '--oom-kill-disable', isGiven],
+	['CapDrop', 'dropping capabilities for shell commands and unknown programs', isSet],
+	['Ulimits', '--ulimit', isSet],
+	['Devices', '--device', isSet],
+	['OomKillDisable', '--oom-kill-disable', isSet],
 	['PidMode', 'sharing processes with --pid', except()],
 	['IpcMode', 'sharing memory with --ipc', except('private', 'shareable', 'none')],
 	['UTSMode', 'sharing the host name with --uts', except()],
-	['Dns', '--dns', isGiven],
-	['DnsSearch', '--dns-search', isGiven],
-	['BlkioDeviceReadBps', 'a limit on disk speed', isGiven],
-	['BlkioDeviceWriteBps', 'a limit on disk speed', isGiven],
-	['BlkioDeviceReadIOps', 'a limit on disk speed', isGiven],
-	['BlkioDeviceWriteIOps', 'a limit on disk speed', isGiven],
-	['SecurityOpt', 'a seccomp or AppArmor profile', (value) => ((value ?? []) as string[]).some(isOwnProfile)],
+	['Dns', '--dns', isSet],
+	['DnsSearch', '--dns-search', isSet],
+	['BlkioDeviceReadBps', 'a limit on disk speed', isSet],
+	['BlkioDeviceWriteBps', 'a limit on disk speed', isSet],
+	['BlkioDeviceReadIOps', 'a limit on disk speed', isSet],
+	['BlkioDeviceWriteIOps', 'a limit on disk speed', isSet],
+	['SecurityOpt', 'a seccomp or AppArmor profile', (value) => ((value ?? []) as string[]).some(isCustomProfile)],
 	[
 		'MemorySwap',
 		'swap (--memory-swap)',
@@ -45,6 +45,6 @@ export function noteIgnoredOptions(notes: Notes, host: HostConfig): void {
 		if (name !== 'net.ipv4.ip_unprivileged_port_start') notes.ignored(`the sysctl ${name}`);
 }
 
-function isOwnProfile(option: string): boolean {
+function isCustomProfile(option: string): boolean {
 	return /^(seccomp|apparmor)[=:](?!unconfined|builtin|docker-default)/.test(option);
 }

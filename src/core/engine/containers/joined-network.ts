@@ -1,6 +1,6 @@
 import { ApiError } from '../../api/error.ts';
 import type { ContainerRoutes } from '../runtime/container-net.ts';
-import type { Life } from '../runtime/life.ts';
+import type { ContainerInstance } from '../runtime/life.ts';
 import type { Containers } from './containers.ts';
 import type { ContainerRecord } from './record.ts';
 
@@ -12,27 +12,27 @@ import type { ContainerRecord } from './record.ts';
 export function joinNetwork(
 	containers: Containers,
 	record: ContainerRecord
-): { life: Life; routes: ContainerRoutes } | undefined {
+): { life: ContainerInstance; routes: ContainerRoutes } | undefined {
 	const term = /^container:(.+)/.exec(record.hostConfig.NetworkMode ?? '')?.[1];
 	if (term === undefined) return undefined;
 	const other = containers.get(term);
 	if (other === record) throw new ApiError('system', 'cannot join own network');
-	const life = containers.life(other)?.network;
-	if (!life) throw new ApiError('conflict', `cannot join network of a non running container: ${other.id}`);
+	const instance = containers.instanceOf(other)?.network;
+	if (!instance) throw new ApiError('conflict', `cannot join network of a non running container: ${other.id}`);
 	record.hostConfig.NetworkMode = `container:${other.id}`;
 	record.config.Hostname = other.config.Hostname;
 	for (const path of ['/etc/hostname', '/etc/hosts', '/etc/resolv.conf'])
 		if (other.files.exists(path) && !other.files.isDirectory(path)) record.files.write(path, other.files.read(path));
-	const routes = containers.routesOf(containers.find(life.spec.id) ?? other);
+	const routes = containers.routesOf(containers.find(instance.spec.id) ?? other);
 	// The network stops working once the other container exits. Restarting that container doesn't help, because it gets a
 	// new namespace.
 	return {
-		life,
+		life: instance,
 		routes: {
 			...routes,
-			resolve: (name) => (life.isOver ? [] : routes.resolve(name)),
+			resolve: (name) => (instance.isOver ? [] : routes.resolve(name)),
 			route: (address, port) =>
-				life.isOver && !address.startsWith('127.') ? { kind: 'no network' } : routes.route(address, port)
+				instance.isOver && !address.startsWith('127.') ? { kind: 'no network' } : routes.route(address, port)
 		}
 	};
 }

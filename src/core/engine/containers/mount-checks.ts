@@ -58,13 +58,13 @@ export function isMode(text: string): boolean {
 export function checkMounts(request: ContainerCreateRequest, exists: (path: string) => boolean, era: Era): void {
 	const { Mounts, Binds, Tmpfs } = request.HostConfig ?? {};
 	for (const mount of Mounts ?? []) {
-		const fault = mountFault(mount, exists, era);
-		if (fault !== undefined)
-			throw new ApiError('invalid', `invalid mount config for type "${mount.Type ?? ''}": ${fault}`);
+		const error = validateMount(mount, exists, era);
+		if (error !== undefined)
+			throw new ApiError('invalid', `invalid mount config for type "${mount.Type ?? ''}": ${error}`);
 	}
 	for (const target of Object.keys((Tmpfs as Record<string, string> | null | undefined) ?? {})) {
-		const fault = targetFault(target);
-		if (fault !== undefined) throw new ApiError('invalid', fault);
+		const error = validateTarget(target);
+		if (error !== undefined) throw new ApiError('invalid', error);
 	}
 	const taken = new Set<string>();
 	const take = (target: string): void => {
@@ -73,12 +73,12 @@ export function checkMounts(request: ContainerCreateRequest, exists: (path: stri
 	};
 	for (const text of Binds ?? []) {
 		const bind = parseBind(text);
-		const fault = bindFault(bind);
-		if (fault !== undefined) {
+		const error = validateBind(bind);
+		if (error !== undefined) {
 			const type = bind.source.startsWith('/') ? 'bind' : 'volume';
 			throw new ApiError(
 				'system',
-				`invalid volume specification: '${text}': invalid mount config for type "${type}": ${fault}`
+				`invalid volume specification: '${text}': invalid mount config for type "${type}": ${error}`
 			);
 		}
 		take(bind.target);
@@ -87,13 +87,13 @@ export function checkMounts(request: ContainerCreateRequest, exists: (path: stri
 	for (const target of Object.keys((Tmpfs as Record<string, string> | null | undefined) ?? {})) take(target);
 }
 
-function mountFault(mount: Mount, exists: (path: string) => boolean, era: Era): string | undefined {
+function validateMount(mount: Mount, exists: (path: string) => boolean, era: Era): string | undefined {
 	const { Type: type, Source: source = '', Target: target = '' } = mount;
 	const given = mount as unknown as Record<string, unknown>;
 	const has = (field: string): boolean => given[field] !== undefined && given[field] !== null;
 	if (target === '') return 'field Target must not be empty';
-	const fault = targetFault(target);
-	if (fault !== undefined) return fault;
+	const error = validateTarget(target);
+	if (error !== undefined) return error;
 	const unwanted = (...fields: string[]): string | undefined => {
 		const field = fields.find(has);
 		return field && `field ${field} must not be specified`;
@@ -104,7 +104,7 @@ function mountFault(mount: Mount, exists: (path: string) => boolean, era: Era): 
 			const propagation = (given['BindOptions'] as { Propagation?: string } | undefined)?.Propagation ?? '';
 			if (propagation !== '' && !PROPAGATIONS.includes(propagation)) return `invalid propagation mode: ${propagation}`;
 			if (has('VolumeOptions')) return unwanted('VolumeOptions');
-			if (!source.startsWith('/')) return absolute(source);
+			if (!source.startsWith('/')) return notAbsoluteError(source);
 			return exists(source) ? undefined : `bind source path does not exist: ${source}`;
 		}
 		case 'volume':
@@ -119,9 +119,9 @@ function mountFault(mount: Mount, exists: (path: string) => boolean, era: Era): 
 	}
 }
 
-function bindFault({ source, target, mode }: Bind): string | undefined {
-	const fault = targetFault(target);
-	if (fault !== undefined) return fault;
+function validateBind({ source, target, mode }: Bind): string | undefined {
+	const error = validateTarget(target);
+	if (error !== undefined) return error;
 	const options = mode.split(',');
 	if (source.startsWith('/'))
 		return options.includes('nocopy') ? 'field VolumeOptions must not be specified' : undefined;
@@ -130,9 +130,9 @@ function bindFault({ source, target, mode }: Bind): string | undefined {
 		: undefined;
 }
 
-function targetFault(target: string): string | undefined {
+function validateTarget(target: string): string | undefined {
 	if (/^\/+$/.test(target)) return "invalid specification: destination can't be '/'";
-	return target.startsWith('/') ? undefined : absolute(target);
+	return target.startsWith('/') ? undefined : notAbsoluteError(target);
 }
 
-const absolute = (path: string): string => `invalid mount path: '${path}' mount path must be absolute`;
+const notAbsoluteError = (path: string): string => `invalid mount path: '${path}' mount path must be absolute`;

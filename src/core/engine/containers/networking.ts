@@ -3,22 +3,22 @@ import { ApiError } from '../../api/error.ts';
 import type { EndpointSettings } from '../../api/wire/network.ts';
 import { isPredefinedNetwork } from '../../api/wire/predefined-networks.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import { wishOf } from './config.ts';
-import { taskOf, type ContainerRecord, type NetworkWish, type SwarmAttachment } from './record.ts';
+import { endpointConfigOf } from './config.ts';
+import { taskOf, type ContainerRecord, type EndpointConfig, type SwarmAttachment } from './record.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { isInSubnet, isIpAddress } from '../../sim/net/ip-address.ts';
-import { isIpv6, joined } from '../networks/ipam-config.ts';
+import { isIpv6, joinErrors } from '../networks/ipam-config.ts';
 import { mtuOf, NO_UDP } from '../networks/network-options.ts';
 import { GATEWAY_BRIDGE, type EngineNetwork, type Networks } from '../networks/networks.ts';
 import type { PublishedPorts } from '../networks/published-ports.ts';
-import type { Attachment, Life } from '../runtime/life.ts';
+import type { Attachment, ContainerInstance } from '../runtime/life.ts';
 import { draw, TIMING } from '../timings.ts';
 
 /** The subset of `Containers` that container networking needs. */
 interface ContainerLookup {
 	readonly attacher: NetworkAttacher | undefined;
 	get(term: string): ContainerRecord;
-	life(record: ContainerRecord): Life | undefined;
+	instanceOf(record: ContainerRecord): ContainerInstance | undefined;
 	/** Returns the service that a container belongs to, or undefined for a standalone container. */
 	serviceOf(record: ContainerRecord): string | undefined;
 }
@@ -37,7 +37,7 @@ export class ContainerNetworking {
 	 * Published UDP and SCTP ports, such as 'udp/53'. We don't simulate their traffic, but track them to detect
 	 * conflicts.
 	 */
-	private readonly otherPorts = new Set<string>();
+	private readonly nonTcpPorts = new Set<string>();
 
 	constructor(
 		private readonly context: EngineContext,
@@ -52,33 +52,33 @@ export class ContainerNetworking {
 		yield* sleep(draw(this.context.rng, TIMING.record));
 		const network = this.networks.lookup(target);
 		const name = network?.name ?? target;
-		const life = this.containers.life(record);
+		const instance = this.containers.instanceOf(record);
 		// A stopped container may connect to an unknown network. The error comes later, when it starts.
-		if (life || network) this.refuseMixture(record, name, life !== undefined);
-		if (network) refuseEndpoint(this.context.era, network, settings);
+		if (instance || network) this.checkNetworkMode(record, name, instance !== undefined);
+		if (network) validateEndpointSettings(this.context.era, network, settings);
 		const isKnown = record.networks.some(
-			(wish) => wish.network === name || (network && this.networkOf(wish)?.id === network.id)
+			(config) => config.network === name || (network && this.networkOf(config)?.id === network.id)
 		);
-		if (isKnown && life)
+		if (isKnown && instance)
 			throw new ApiError('forbidden', `endpoint with name ${record.name} already exists in network ${name}`);
 		if (isKnown && network?.scope !== 'swarm') return;
-		const asked = wishOf(name, settings);
-		const wish: NetworkWish = { ...asked, aliases: [...(asked.aliases ?? []), record.id.slice(0, 12)] };
-		if (!life) {
-			record.networks = [...record.networks.filter((known) => known.network !== name), wish];
+		const requested = endpointConfigOf(name, settings);
+		const config: EndpointConfig = { ...requested, aliases: [...(requested.aliases ?? []), record.id.slice(0, 12)] };
+		if (!instance) {
+			record.networks = [...record.networks.filter((known) => known.network !== name), config];
 			return;
 		}
-		yield* this.askSwarm(record, wish);
-		const found = this.requiredNetwork(wish);
-		record.networks.push(wish);
-		this.attach(record, life, wish, found);
+		yield* this.attachSwarmNetwork(record, config);
+		const found = this.requiredNetwork(config);
+		record.networks.push(config);
+		this.attach(record, instance, config, found);
 	}
 
 	/**
 	 * Checks that the container's network mode allows it to join another network. Source: moby
 	 * daemon/container_operations.go, updateNetworkSettings.
 	 */
-	private refuseMixture(record: ContainerRecord, name: string, isRunning: boolean): void {
+	private checkNetworkMode(record: ContainerRecord, name: string, isRunning: boolean): void {
 		const mode = record.hostConfig.NetworkMode ?? '';
 		const refuse = (message: string): never => {
 			throw new ApiError('invalid', message);
@@ -95,7 +95,7 @@ export class ContainerNetworking {
 				'container sharing network namespace with another container or host cannot be connected to any other network'
 			);
 		const others = record.networks
-			.filter((wish) => this.networkOf(wish) !== undefined)
+			.filter((config) => this.networkOf(config) !== undefined)
 			.map(({ network }) => network)
 			.filter((other) => other !== name);
 		if (others.length > 0 && (name === 'none' || others.includes('none')))
@@ -104,24 +104,24 @@ export class ContainerNetworking {
 
 	/** True if the container only uses local networks, so it can start without the swarm. */
 	isLocal(record: ContainerRecord): boolean {
-		return record.networks.every((wish) => {
-			const known = this.networkOf(wish);
+		return record.networks.every((config) => {
+			const known = this.networkOf(config);
 			return known !== undefined && known.driver !== 'overlay';
 		});
 	}
 
-	*askSwarmForAll(record: ContainerRecord): Process<void> {
+	*attachSwarmNetworks(record: ContainerRecord): Process<void> {
 		if (taskOf(record) !== '') return;
-		for (const wish of record.networks) yield* this.askSwarm(record, wish);
+		for (const config of record.networks) yield* this.attachSwarmNetwork(record, config);
 	}
 
 	/** Requests an attachment from the swarm if the network is an overlay or doesn't exist on this machine. */
-	private *askSwarm(record: ContainerRecord, wish: NetworkWish): Process<void> {
-		const known = this.networkOf(wish);
-		if (wish.attachment || (known && known.driver !== 'overlay') || !this.containers.attacher?.isAvailable) return;
-		const addresses = wish.address === undefined ? [] : [wish.address];
-		wish.attachment = yield* this.containers.attacher.attach(wish.network, record, addresses);
-		wish.networkId = wish.attachment.networkId;
+	private *attachSwarmNetwork(record: ContainerRecord, config: EndpointConfig): Process<void> {
+		const known = this.networkOf(config);
+		if (config.attachment || (known && known.driver !== 'overlay') || !this.containers.attacher?.isAvailable) return;
+		const addresses = config.address === undefined ? [] : [config.address];
+		config.attachment = yield* this.containers.attacher.attach(config.network, record, addresses);
+		config.networkId = config.attachment.networkId;
 	}
 
 	/** Source: moby daemon/network.go and container_operations.go, DisconnectFromNetwork; a real Docker 20.10.24. */
@@ -129,17 +129,17 @@ export class ContainerNetworking {
 		const network = this.networks.lookup(target);
 		const record = this.recordToDisconnect(network, target, term, force);
 		yield* sleep(draw(this.context.rng, TIMING.record));
-		const isRunning = this.containers.life(record) !== undefined;
+		const isRunning = this.containers.instanceOf(record) !== undefined;
 		if (!network && isRunning && !force) throw new ApiError('notFound', `network ${target} not found`);
-		const wish = record.networks.find((candidate) =>
+		const config = record.networks.find((candidate) =>
 			network ? this.networkOf(candidate)?.id === network.id : candidate.network === target
 		);
-		if (!wish) {
+		if (!config) {
 			const what = isRunning && network ? 'network' : 'the network';
 			throw new ApiError('system', `container ${record.id} is not connected to ${what} ${network?.name ?? target}`);
 		}
-		this.detach(record, wish);
-		record.networks = record.networks.filter((other) => other !== wish);
+		this.detach(record, config);
+		record.networks = record.networks.filter((other) => other !== config);
 	}
 
 	/**
@@ -161,22 +161,22 @@ export class ContainerNetworking {
 		}
 	}
 
-	private networkOf(wish: NetworkWish): EngineNetwork | undefined {
-		if (wish.networkId !== undefined) return this.networks.lookup(wish.networkId);
-		return this.networks.lookup(wish.network);
+	private networkOf(config: EndpointConfig): EngineNetwork | undefined {
+		if (config.networkId !== undefined) return this.networks.lookup(config.networkId);
+		return this.networks.lookup(config.network);
 	}
 
 	/** @throws ApiError `network x not found` (404) */
-	requiredNetwork(wish: NetworkWish): EngineNetwork {
-		const network = this.networkOf(wish);
-		if (!network) throw new ApiError('notFound', `network ${wish.network} not found`);
+	requiredNetwork(config: EndpointConfig): EngineNetwork {
+		const network = this.networkOf(config);
+		if (!network) throw new ApiError('notFound', `network ${config.network} not found`);
 		return network;
 	}
 
-	attach(record: ContainerRecord, life: Life, wish: NetworkWish, network: EngineNetwork): void {
-		wish.endpoint = this.networks.join(network, record.id, record.name, wish.attachment?.address ?? wish.address);
-		wish.networkId = network.id;
-		if (wish.endpoint.address !== '') life.addAddress(wish.endpoint.address, attachmentTo(network));
+	attach(record: ContainerRecord, instance: ContainerInstance, config: EndpointConfig, network: EngineNetwork): void {
+		config.endpoint = this.networks.join(network, record.id, record.name, config.attachment?.address ?? config.address);
+		config.networkId = network.id;
+		if (config.endpoint.address !== '') instance.addAddress(config.endpoint.address, attachmentTo(network));
 		this.context.events.emit('network', 'connect', network.id, {
 			container: record.id,
 			name: network.name,
@@ -185,40 +185,40 @@ export class ContainerNetworking {
 	}
 
 	/** Connects a container on an overlay to docker_gwbridge, which carries outbound traffic and host-mode ports. */
-	attachGateway(record: ContainerRecord, life: Life): void {
+	attachGateway(record: ContainerRecord, instance: ContainerInstance): void {
 		const network = this.networks.named(GATEWAY_BRIDGE);
 		// Source: libnetwork default_gateway.go, needDefaultGW.
-		if (!network || record.networks.every((wish) => this.networkOf(wish)?.internal)) return;
+		if (!network || record.networks.every((config) => this.networkOf(config)?.internal)) return;
 		const { address } = this.networks.join(network, record.id, `gateway_${record.id.slice(0, 12)}`);
-		life.addAddress(address, attachmentTo(network));
+		instance.addAddress(address, attachmentTo(network));
 	}
 
-	private detach(record: ContainerRecord, wish: NetworkWish): void {
-		const network = this.networkOf(wish);
-		if (!wish.endpoint || !network) return;
-		this.containers.life(record)?.removeAddress(wish.endpoint.address);
+	private detach(record: ContainerRecord, config: EndpointConfig): void {
+		const network = this.networkOf(config);
+		if (!config.endpoint || !network) return;
+		this.containers.instanceOf(record)?.removeAddress(config.endpoint.address);
 		this.networks.leave(network, record.id);
-		delete wish.endpoint;
+		delete config.endpoint;
 		this.context.events.emit('network', 'disconnect', network.id, {
 			container: record.id,
 			name: network.name,
 			type: network.driver
 		});
-		this.release(wish);
+		this.release(config);
 	}
 
 	/** Releases a swarm attachment. The container requests a new one when it starts again. */
-	private release(wish: NetworkWish): void {
-		if (!wish.attachment) return;
-		this.containers.attacher?.detach(wish.attachment);
-		delete wish.attachment;
-		delete wish.networkId;
+	private release(config: EndpointConfig): void {
+		if (!config.attachment) return;
+		this.containers.attacher?.detach(config.attachment);
+		delete config.attachment;
+		delete config.networkId;
 	}
 
 	detachAll(record: ContainerRecord): void {
-		for (const wish of record.networks) {
-			this.detach(record, wish);
-			this.release(wish);
+		for (const config of record.networks) {
+			this.detach(record, config);
+			this.release(config);
 		}
 		const gateway = this.networks.named(GATEWAY_BRIDGE);
 		if (gateway) this.networks.leave(gateway, record.id);
@@ -226,7 +226,7 @@ export class ContainerNetworking {
 	}
 
 	/** Throws if a requested host port is in use by another container or by a host process. Source: moby portmapper. */
-	refuseTakenPorts(record: ContainerRecord): void {
+	checkPortsAvailable(record: ContainerRecord): void {
 		const { host, era, rng, sim } = this.context;
 		if (/^(host|none)$/.test(record.hostConfig.NetworkMode ?? '')) return;
 		for (const [target, bindings] of Object.entries(record.hostConfig.PortBindings ?? {})) {
@@ -234,7 +234,7 @@ export class ContainerNetworking {
 			for (const { HostIp, HostPort } of bindings ?? []) {
 				const port = Number(HostPort);
 				const key = `${protocol}/${port}`;
-				const isAllocated = protocol === 'tcp' ? this.ports.isTaken(port) : this.otherPorts.has(key);
+				const isAllocated = protocol === 'tcp' ? this.ports.isTaken(port) : this.nonTcpPorts.has(key);
 				if (!isAllocated && !host.isBound(key)) continue;
 				// Let a task publish port 22. Such stacks assume that sshd was moved to another port, which we can't simulate.
 				if (key === 'tcp/22' && taskOf(record) !== '' && !host.isListening(key)) {
@@ -264,14 +264,14 @@ export class ContainerNetworking {
 		if (portBinder === 'proxy') return `Error starting userland proxy: listen ${protocol}4 ${address}: bind`;
 		if (portBinder === 'allocator') return `failed to bind host port ${address}/${protocol}`;
 		const bridge =
-			record.networks.map((wish) => this.networkOf(wish)).find((one) => one?.driver === 'bridge') ??
+			record.networks.map((config) => this.networkOf(config)).find((one) => one?.driver === 'bridge') ??
 			this.networks.named(GATEWAY_BRIDGE);
 		return `failed to bind host port for ${address}:${bridge ? `${this.networks.freeAddress(bridge)}:` : ''}${target}`;
 	}
 
-	publishPorts(record: ContainerRecord, life: Life): void {
+	publishPorts(record: ContainerRecord, instance: ContainerInstance): void {
 		const { notes } = this.context.sim;
-		const bridge = this.networks.wayOut(record);
+		const bridge = this.networks.egressOf(record);
 		const service = this.containers.serviceOf(record);
 		const wanted: [target: string, port: string, address: string][] = Object.entries(
 			record.hostConfig.PortBindings ?? {}
@@ -289,8 +289,8 @@ export class ContainerNetworking {
 			record.bindings[target] = addresses.map((HostIp) => ({ HostIp, HostPort: String(port) }));
 			if (!target.endsWith('/tcp')) {
 				const key = `${target.split('/')[1]}/${port}`;
-				this.otherPorts.add(key);
-				life.scope.onEnd(() => this.otherPorts.delete(key));
+				this.nonTcpPorts.add(key);
+				instance.scope.onEnd(() => this.nonTcpPorts.delete(key));
 				notes.show(NO_UDP);
 			}
 			if (!bridge || !target.endsWith('/tcp')) continue;
@@ -308,7 +308,7 @@ export class ContainerNetworking {
 						boundTo: /^[0.:]*$/.test(address) ? undefined : address.replace(/^::1$/, '127.0.0.1')
 					}
 				},
-				life.scope
+				instance.scope
 			);
 		}
 	}
@@ -328,7 +328,11 @@ function attachmentTo(network: EngineNetwork): Attachment & { mtu: number } {
  * Validates endpoint settings. Older versions report the first error, and Docker 28 reports all of them. Source: moby
  * daemon/container_operations.go, validateNetworkingConfig and validateEndpointSettings.
  */
-function refuseEndpoint(era: Era, network: EngineNetwork, settings: Partial<EndpointSettings> | undefined): void {
+function validateEndpointSettings(
+	era: Era,
+	network: EngineNetwork,
+	settings: Partial<EndpointSettings> | undefined
+): void {
 	const { IPv4Address: address = '', IPv6Address: address6 = '' } = settings?.IPAMConfig ?? {};
 	const problems: string[] = [];
 	if (isPredefinedNetwork(network.name)) {
@@ -354,5 +358,5 @@ function refuseEndpoint(era: Era, network: EngineNetwork, settings: Partial<Endp
 		if (address6 !== '') problems.push(noSubnet);
 	}
 	if (problems.length === 0) return;
-	throw new ApiError('invalid', fullErrors ? `invalid endpoint settings:\n${joined(problems)}` : problems[0]!);
+	throw new ApiError('invalid', fullErrors ? `invalid endpoint settings:\n${joinErrors(problems)}` : problems[0]!);
 }

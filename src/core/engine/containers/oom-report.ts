@@ -1,4 +1,4 @@
-import type { Life } from '../runtime/life.ts';
+import type { ContainerInstance } from '../runtime/life.ts';
 import type { OomKill } from '../runtime/memory.ts';
 
 /** The kernel truncates process names to this length. */
@@ -8,9 +8,14 @@ const NAME_LENGTH = 15;
  * Returns the last two lines of the kernel's OOM kill report. Only anon-rss is simulated; the other sizes are derived
  * from it or zero. Source: Linux, mm/oom_kill.c.
  */
-export function oomReport({ proc, bytes, isGlobal }: OomKill, life: Life, id: string, cgroups: number): string[] {
-	const row = life.processes.findLast(({ argv }) => argv[0] === proc.name) ?? life.processes[0];
-	const [pid, uid] = [row?.pid ?? life.pid, row?.user.uid ?? 0];
+export function oomReport(
+	{ proc, bytes, isGlobal }: OomKill,
+	instance: ContainerInstance,
+	id: string,
+	cgroups: number
+): string[] {
+	const row = instance.processes.findLast(({ argv }) => argv[0] === proc.name) ?? instance.processes[0];
+	const [pid, uid] = [row?.pid ?? instance.pid, row?.user.uid ?? 0];
 	const name = (row?.argv[0] ?? proc.name).replace(/^.*\//, '').slice(0, NAME_LENGTH);
 	const [slice, cpuset] = cgroups === 2 ? ['system.slice', `docker-${id}.scope`] : ['docker', id];
 	const group = `/${slice}/${cpuset}`;

@@ -20,10 +20,10 @@ export function* populateVolumes(containers: Containers, record: ContainerRecord
 	const { volumes, context } = containers;
 	const isWrapped = context.era.capabilities.namesPopulating;
 	for (const point of record.mounts) {
-		if (point.Name === undefined || !copies(record, point)) continue;
-		const place = absolutePath('/', point.Destination);
-		if (!record.files.isDirectory(place)) {
-			if (volumes.isPlain(point.Name)) giveToImageUser(context.files, point.Source, image);
+		if (point.Name === undefined || !shouldCopy(record, point)) continue;
+		const target = absolutePath('/', point.Destination);
+		if (!record.files.isDirectory(target)) {
+			if (volumes.isPlain(point.Name)) chownToImageUser(context.files, point.Source, image);
 			continue;
 		}
 		let release: () => void;
@@ -34,14 +34,14 @@ export function* populateVolumes(containers: Containers, record: ContainerRecord
 			throw new ApiError('system', `failed to populate volume: ${mountFailure(point.Name, error).message}`);
 		}
 		try {
-			if (copyInto(context.files, point.Source, record.files, place)) volumes.watch.populated(point.Source);
+			if (copyInto(context.files, point.Source, record.files, target)) volumes.watch.populated(point.Source);
 		} finally {
 			release();
 		}
 	}
 }
 
-function copies({ hostConfig }: ContainerRecord, { Destination, Mode }: MountPoint): boolean {
+function shouldCopy({ hostConfig }: ContainerRecord, { Destination, Mode }: MountPoint): boolean {
 	const options: VolumeOptions = mountRequestAt(hostConfig, Destination)?.VolumeOptions ?? {};
 	return !options.NoCopy && !options.Subpath && !Mode.split(',').includes('nocopy');
 }
@@ -50,7 +50,7 @@ function copies({ hostConfig }: ContainerRecord, { Destination, Mode }: MountPoi
  * Makes the image's non-root user the owner of an empty volume. Simulated images lack some data directories, so we
  * assume that this user would own them.
  */
-function giveToImageUser(machine: Files, path: string, image: ImageSource): void {
+function chownToImageUser(machine: Files, path: string, image: ImageSource): void {
 	const owner = image.making ? undefined : imageOwner(image);
 	if (owner && machine.isDirectory(path) && machine.list(path).length === 0) machine.chown(path, owner);
 }
@@ -59,11 +59,11 @@ function giveToImageUser(machine: Files, path: string, image: ImageSource): void
  * Copies a directory of the image into an empty volume. Error messages are from containerd/continuity, fs/copy.go.
  * @returns false if the volume wasn't empty
  */
-function copyInto(machine: Files, path: string, image: Files, place: string): boolean {
-	const { mode, uid, gid } = image.stat(place);
-	const attempt = (call: string, before: string, act: () => void): void => {
+function copyInto(machine: Files, path: string, image: Files, target: string): boolean {
+	const { mode, uid, gid } = image.stat(target);
+	const attempt = (call: string, before: string, action: () => void): void => {
 		try {
-			act();
+			action();
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
 			throw new ApiError('system', `${before}${call} ${error.path}: ${error.text.toLowerCase()}`);
@@ -75,6 +75,6 @@ function copyInto(machine: Files, path: string, image: Files, place: string): bo
 	attempt('chmod', `failed to chmod on ${path}: `, () => machine.chmod(path, mode));
 	const before = `failed to copy file info for ${path}: failed to chown ${path}: `;
 	attempt('lchown', before, () => machine.chown(path, { uid, gid }));
-	attempt('open', '', () => unpackTree(machine, path, packTree(image, image.realPath(place), '.').slice(1), true));
+	attempt('open', '', () => unpackTree(machine, path, packTree(image, image.realPath(target), '.').slice(1), true));
 	return true;
 }

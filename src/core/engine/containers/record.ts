@@ -22,7 +22,7 @@ export interface SwarmAttachment {
 }
 
 /** A container's requested settings for one network, and its endpoint once connected. */
-export interface NetworkWish {
+export interface EndpointConfig {
 	/** The network name or ID that the user gave. Tasks always use the name. */
 	network: string;
 	/** The IP address chosen by the user or the swarm manager, without a prefix length. */
@@ -69,7 +69,7 @@ export interface ContainerRecord {
 	/** True if the user stopped the container, which prevents an `unless-stopped` restart. */
 	stoppedByHand: boolean;
 	/** The container's networks, in request order. The first is the primary network. */
-	networks: NetworkWish[];
+	networks: EndpointConfig[];
 	/** The host ports that are bound while the container runs, keyed by container port. */
 	bindings: Record<string, PortBinding[] | null>;
 	mounts: MountPoint[];

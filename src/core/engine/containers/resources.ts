@@ -49,8 +49,8 @@ export function checkResources(config: HostConfig, era: Era, isUpdate: boolean):
 		'CPU cfs period can not be less than 1ms (i.e. 1000) or larger than 1s (i.e. 1000000)'
 	);
 	refuse(quota > 0 && quota < 1000, 'CPU cfs quota can not be less than 1ms (i.e. 1000)');
-	checkSet(textOf(config, 'CpusetCpus'), cpus, 'cpus', 'CPUs');
-	checkSet(textOf(config, 'CpusetMems'), 1, 'mems', 'memory nodes');
+	checkCpuset(textOf(config, 'CpusetCpus'), cpus, 'cpus', 'CPUs');
+	checkCpuset(textOf(config, 'CpusetMems'), 1, 'mems', 'memory nodes');
 	const weight = given('BlkioWeight');
 	refuse(weight > 0 && (weight < 10 || weight > 1000), 'Range of blkio weight is from 10 to 1000');
 }
@@ -64,7 +64,7 @@ function textOf(config: HostConfig, name: string): string {
  * Validates a cpuset list such as '0-3,5'. Every index must be less than `count`. Source: moby pkg/parsers,
  * ParseUintList.
  */
-function checkSet(text: string, count: number, kind: string, what: string): void {
+function checkCpuset(text: string, count: number, kind: string, what: string): void {
 	if (text === '') return;
 	for (const range of text.split(',')) {
 		const match = /^(\d+)(?:-(\d+))?$/.exec(range);
@@ -80,7 +80,7 @@ function checkSet(text: string, count: number, kind: string, what: string): void
  * Fields that `docker update` overwrites if the new value is non-zero. Source: moby container/container_unix.go,
  * UpdateContainer.
  */
-const UPDATED = [
+const UPDATABLE_FIELDS = [
 	'BlkioWeight',
 	'CpuShares',
 	'NanoCpus',
@@ -122,7 +122,9 @@ export function updatedResources(id: string, current: HostConfig, change: HostCo
 	if (current.AutoRemove && policy && !['', 'no'].includes(policy.Name))
 		throw conflict('Restart policy cannot be updated because AutoRemove is enabled for the container');
 	const fields = change as Readonly<Record<string, unknown>>;
-	const set = UPDATED.filter((name) => fields[name] !== undefined && fields[name] !== 0 && fields[name] !== '');
+	const set = UPDATABLE_FIELDS.filter(
+		(name) => fields[name] !== undefined && fields[name] !== 0 && fields[name] !== ''
+	);
 	const pids = fields['PidsLimit'];
 	return {
 		...current,

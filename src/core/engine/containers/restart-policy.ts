@@ -6,7 +6,7 @@ import type { ContainerRecord } from './record.ts';
 const FIRST_DELAY_MS = 100;
 const LONGEST_DELAY_MS = 60_000;
 /** The restart backoff resets if a container runs for at least this long. */
-const GOOD_RUN_MS = 10_000;
+const BACKOFF_RESET_MS = 10_000;
 
 /**
  * Returns the delay in ms before a restart, or undefined if the container shouldn't restart. Source: moby
@@ -15,7 +15,7 @@ const GOOD_RUN_MS = 10_000;
 export function restartDelay(record: ContainerRecord, ranMs: number, lastDelayMs: number): number | undefined {
 	const policy = record.hostConfig.RestartPolicy ?? { Name: '', MaximumRetryCount: 0 };
 	const delay =
-		lastDelayMs === 0 || ranMs >= GOOD_RUN_MS ? FIRST_DELAY_MS : Math.min(lastDelayMs * 2, LONGEST_DELAY_MS);
+		lastDelayMs === 0 || ranMs >= BACKOFF_RESET_MS ? FIRST_DELAY_MS : Math.min(lastDelayMs * 2, LONGEST_DELAY_MS);
 	switch (policy.Name) {
 		case 'always':
 			return delay;
@@ -56,18 +56,18 @@ export function checkRestartPolicy(policy: HostConfig['RestartPolicy'], era: Era
 		case '':
 			return;
 		case 'on-failure':
-			if (retries < 0) throw refusal(`${invalid}maximum retry count cannot be negative`);
+			if (retries < 0) throw invalidParameter(`${invalid}maximum retry count cannot be negative`);
 			return;
 		case 'always':
 		case 'unless-stopped':
 		case 'no':
 			if (retries === 0) return;
-			if (!fullErrors) throw refusal(`maximum retry count cannot be used with restart policy '${name}'`);
-			throw refusal(
+			if (!fullErrors) throw invalidParameter(`maximum retry count cannot be used with restart policy '${name}'`);
+			throw invalidParameter(
 				`${invalid}maximum retry count can only be used with 'on-failure'${retries < 0 ? ' and cannot be negative' : ''}`
 			);
 		default:
-			throw refusal(
+			throw invalidParameter(
 				fullErrors
 					? `${invalid}unknown policy '${name}'; use one of 'no', 'always', 'on-failure', or 'unless-stopped'`
 					: `invalid restart policy '${name}'`
@@ -75,4 +75,4 @@ export function checkRestartPolicy(policy: HostConfig['RestartPolicy'], era: Era
 	}
 }
 
-const refusal = (message: string): ApiError => new ApiError('invalid', message);
+const invalidParameter = (message: string): ApiError => new ApiError('invalid', message);

@@ -2,31 +2,31 @@ import { ApiError } from '../../api/error.ts';
 import { Deferred, sleep, type Process } from '../../sim/process.ts';
 import { isRunning, type ContainerRecord } from './record.ts';
 import { startsWithDaemon } from './restart-policy.ts';
-import type { Life } from '../runtime/life.ts';
+import type { ContainerInstance } from '../runtime/life.ts';
 import { draw, TIMING } from '../timings.ts';
 import type { Containers } from './containers.ts';
 
-const LOOK_MS = 500;
+const POLL_MS = 500;
 /** Maximum wait for the container that `--network container:NAME` refers to. */
-const NEIGHBOUR_MS = 5000;
+const NETWORK_OWNER_TIMEOUT_MS = 5000;
 
 /** Restores containers at daemon startup: stops any that are still running, then applies restart policies. */
 export function* restoreContainers(containers: Containers): Process<void> {
 	const stopping: Deferred<void>[] = [];
 	for (const record of containers.all().reverse()) {
 		if (!isRunning(record)) continue;
-		const life = containers.runtime.lives.get(record.id);
-		const isAlive = life && !life.isOver;
+		const instance = containers.runtime.instances.get(record.id);
+		const isAlive = instance && !instance.isOver;
 		record.leftBehind = isAlive ? 'stopped' : 'lost';
-		if (isAlive) stopping.push(stopLeftover(containers, record, life));
+		if (isAlive) stopping.push(stopLeftover(containers, record, instance));
 		else {
 			// containerd keeps the exit code across a daemon crash. After a power cut it's unknown, so use 255.
-			record.exitCode = life?.exitCode ?? 255;
+			record.exitCode = instance?.exitCode ?? 255;
 			record.log.flush(containers.context.sim.wallMs);
 			containers.networking.detachAll(record);
 			const { net, where, sim } = containers.context;
-			const outage = life ? 0 : (net.find(where)?.silencedBy ?? 0);
-			sim.trace.because(outage || sim.trace.cause, () => containers.settle(record, 'exited'));
+			const outage = instance ? 0 : (net.find(where)?.silencedBy ?? 0);
+			sim.trace.because(outage || sim.trace.cause, () => containers.setStopped(record, 'exited'));
 		}
 	}
 	for (const done of stopping) yield* done.wait();
@@ -63,15 +63,15 @@ function spawnStart(containers: Containers, record: ContainerRecord): Deferred<v
 	const { context, networking } = containers;
 	const start = function* (): Process {
 		yield* sleep(draw(context.rng, TIMING.start));
-		for (let waited = 0; isWaiting(containers, record); waited += LOOK_MS) {
+		for (let waited = 0; isWaiting(containers, record); waited += POLL_MS) {
 			if (record.isRemoved || isRunning(record)) return 0;
-			if (networking.isLocal(record) && waited >= NEIGHBOUR_MS) break;
-			yield* sleep(LOOK_MS);
+			if (networking.isLocal(record) && waited >= NETWORK_OWNER_TIMEOUT_MS) break;
+			yield* sleep(POLL_MS);
 		}
 		if (record.isRemoved || isRunning(record)) return 0;
 		try {
 			record.restartCount = 0;
-			yield* networking.askSwarmForAll(record);
+			yield* networking.attachSwarmNetworks(record);
 			yield* containers.launch(record, 0);
 		} catch (error) {
 			if (!(error instanceof ApiError)) throw error;
@@ -93,8 +93,8 @@ function isWaiting(containers: Containers, record: ContainerRecord): boolean {
 	return other !== undefined && !isRunning(other);
 }
 
-function stopLeftover(containers: Containers, record: ContainerRecord, life: Life): Deferred<void> {
-	const released = containers.adopt(record, life);
+function stopLeftover(containers: Containers, record: ContainerRecord, instance: ContainerInstance): Deferred<void> {
+	const released = containers.adopt(record, instance);
 	// As in real Docker, this counts as a manual stop, so an `unless-stopped` container stays down
 	// (testdata/engine/lives).
 	const body = function* (): Process {

@@ -8,7 +8,7 @@ import type { Process } from '../../sim/process.ts';
 import { createTmpfs } from '../../sim/fs/tmpfs.ts';
 import { stableHex } from '../images/reference.ts';
 import { mountFailure } from '../volumes/volumes.ts';
-import { ENGINES_OWN } from './changes.ts';
+import { ENGINE_MANAGED_FILES } from './changes.ts';
 import type { Containers } from './containers.ts';
 import { containerDirectory } from './directory.ts';
 import { createsSource, missingSource, mountRequestAt, tmpfsOf, type VolumeOptions } from './mount-points.ts';
@@ -28,7 +28,7 @@ export class RuncMountError extends Error {
 	override name = 'RuncMountError';
 }
 
-interface Wish {
+interface MountSpec {
 	target: string;
 	/** The path to bind, or undefined for a tmpfs. */
 	source?: { files: Files; path: string };
@@ -63,14 +63,14 @@ export function mountForRun(containers: Containers, record: ContainerRecord): Pr
 			data: `size=${Number(hostConfig['ShmSize'] ?? 0) || SHM_BYTES},mode=1777`,
 			options: { device: 'shm', isNoExec: true }
 		},
-		...Object.entries(tmpfsOf(hostConfig)).map(([target, data]) => tmpfsWish(target, data)),
-		...record.mounts.filter(({ Type }) => Type === 'tmpfs').map((point) => tmpfsPointWish(record, point)),
-		...ENGINES_OWN.map((path) => ({
+		...Object.entries(tmpfsOf(hostConfig)).map(([target, data]) => tmpfsSpec(target, data)),
+		...record.mounts.filter(({ Type }) => Type === 'tmpfs').map((point) => tmpfsPointSpec(record, point)),
+		...ENGINE_MANAGED_FILES.map((path) => ({
 			target: path,
 			source: { files: record.files, path },
 			options: { isReadOnly: hostConfig.ReadonlyRootfs === true }
 		})),
-		...taskFileWishes(machine, record, releases)
+		...taskFileMounts(machine, record, releases)
 	]);
 }
 
@@ -89,7 +89,7 @@ export function* mountForCopy(containers: Containers, record: ContainerRecord): 
 function* mountAll(
 	containers: Containers,
 	record: ContainerRecord,
-	more: (releases: (() => void)[]) => Wish[]
+	more: (releases: (() => void)[]) => MountSpec[]
 ): Process<MountedFiles> {
 	const releases: (() => void)[] = [];
 	const mounted: MountedFiles = {
@@ -99,16 +99,16 @@ function* mountAll(
 	};
 	let isDone = false;
 	try {
-		const wishes: Wish[] = [];
+		const specs: MountSpec[] = [];
 		for (const point of record.mounts) {
 			if (point.Type === 'tmpfs') continue;
 			const path = yield* sourceOf(containers, record, point, releases);
 			const source = { files: containers.context.files, path };
-			wishes.push({ target: point.Destination, source, options: { isReadOnly: !point.RW } });
+			specs.push({ target: point.Destination, source, options: { isReadOnly: !point.RW } });
 		}
-		const depth = ({ target }: Wish): number => absolutePath('/', target).split('/').length;
-		const own = more(releases).filter((wish) => !wishes.some(({ target }) => target === wish.target));
-		for (const wish of [...own, ...wishes].sort((a, b) => depth(a) - depth(b))) mountOne(mounted, wish, record.id);
+		const depth = ({ target }: MountSpec): number => absolutePath('/', target).split('/').length;
+		const own = more(releases).filter((spec) => !specs.some(({ target }) => target === spec.target));
+		for (const spec of [...own, ...specs].sort((a, b) => depth(a) - depth(b))) mountOne(mounted, spec, record.id);
 		if (record.hostConfig.ReadonlyRootfs) mounted.files.makeRootReadOnly();
 		isDone = true;
 		return mounted;
@@ -150,12 +150,12 @@ function* sourceOf(
 	throw new ApiError('notFound', `cannot access path ${path}: lstat ${path}: no such file or directory`);
 }
 
-function tmpfsWish(target: string, data: string): Wish {
+function tmpfsSpec(target: string, data: string): MountSpec {
 	const options = data.split(',');
 	return { target, data, options: { isReadOnly: options.includes('ro'), isNoExec: !options.includes('exec') } };
 }
 
-function tmpfsPointWish({ hostConfig }: ContainerRecord, { Destination, RW }: MountPoint): Wish {
+function tmpfsPointSpec({ hostConfig }: ContainerRecord, { Destination, RW }: MountPoint): MountSpec {
 	const given: { SizeBytes?: number; Mode?: number; Options?: string[][] | null } =
 		mountRequestAt(hostConfig, Destination)?.TmpfsOptions ?? {};
 	const data = [
@@ -164,18 +164,18 @@ function tmpfsPointWish({ hostConfig }: ContainerRecord, { Destination, RW }: Mo
 		...(given.Mode ? [`mode=${given.Mode.toString(8)}`] : []),
 		...(given.Options ?? []).map((option) => option.join('='))
 	];
-	return tmpfsWish(Destination, data.join(','));
+	return tmpfsSpec(Destination, data.join(','));
 }
 
 /**
  * Writes a task's secrets and configs to a tmpfs on the host, and returns a bind mount for each. Source: moby
  * daemon/container_operations_unix.go.
  */
-function taskFileWishes(
+function taskFileMounts(
 	machine: Files,
 	{ id: container, taskFiles = [] }: ContainerRecord,
 	releases: (() => void)[]
-): Wish[] {
+): MountSpec[] {
 	if (taskFiles.length === 0) return [];
 	const tmpfs = createTmpfs(machine.filesystem.clock, 'mode=700')!;
 	for (const { id, content, mode, owner } of taskFiles) {
@@ -199,34 +199,34 @@ function taskFileWishes(
 }
 
 /** Performs one mount. Error messages match runc 1.1. */
-function mountOne({ files, tmpfs }: MountedFiles, { target, source, data = '', options }: Wish, id: string): void {
+function mountOne({ files, tmpfs }: MountedFiles, { target, source, data = '', options }: MountSpec, id: string): void {
 	// Engines before 19.03 don't check the target, so it can be relative, or the root itself.
-	const place = absolutePath('/', target);
-	if (place === '/') return;
+	const mountPath = absolutePath('/', target);
+	if (mountPath === '/') return;
 	const shown = source?.path ?? 'tmpfs';
 	const failure = (why: string): RuncMountError =>
-		new RuncMountError(`error mounting "${shown}" to rootfs at "${place}": ${why}`);
-	const call = `mount ${shown}:${place} (via /proc/self/fd/6), flags:`;
-	const attempt = <T>(words: (error: FileError) => string, act: () => T): T => {
+		new RuncMountError(`error mounting "${shown}" to rootfs at "${mountPath}": ${why}`);
+	const call = `mount ${shown}:${mountPath} (via /proc/self/fd/6), flags:`;
+	const attempt = <T>(describe: (error: FileError) => string, action: () => T): T => {
 		try {
-			return act();
+			return action();
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
-			throw failure(`${words(error)}: ${error.text.toLowerCase()}`);
+			throw failure(`${describe(error)}: ${error.text.toLowerCase()}`);
 		}
 	};
 	const isDirectory = attempt(
 		() => `stat ${shown}`,
 		() => !source || source.files.stat(source.path).kind === 'directory'
 	);
-	const oldMode = files.isDirectory(place) ? `mode=${files.stat(place).mode.toString(8)},` : '';
+	const oldMode = files.isDirectory(mountPath) ? `mode=${files.stat(mountPath).mode.toString(8)},` : '';
 	attempt(
 		({ path }) =>
-			`${isDirectory || path !== place ? 'mkdir' : 'open'} /var/lib/docker/overlay2/${stableHex(`layer ${id}`)}/merged${path}`,
+			`${isDirectory || path !== mountPath ? 'mkdir' : 'open'} /var/lib/docker/overlay2/${stableHex(`layer ${id}`)}/merged${path}`,
 		() => {
-			if (files.exists(place)) return;
-			files.mkdir(isDirectory ? place : parentPath(place), { parents: true });
-			if (!isDirectory) files.write(place, '', 0o755);
+			if (files.exists(mountPath)) return;
+			files.mkdir(isDirectory ? mountPath : parentPath(mountPath), { parents: true });
+			if (!isDirectory) files.write(mountPath, '', 0o755);
 		}
 	);
 	const from = source?.files ?? createTmpfs(files.filesystem.clock, oldMode + data);
@@ -234,6 +234,6 @@ function mountOne({ files, tmpfs }: MountedFiles, { target, source, data = '', o
 	if (!source) tmpfs.push(from.filesystem);
 	attempt(
 		() => `${call} 0x5000`,
-		() => files.mount(place, from, source?.path ?? '/', options)
+		() => files.mount(mountPath, from, source?.path ?? '/', options)
 	);
 }

@@ -3,7 +3,7 @@ import type { ContainerStats, CpuStats } from '../../api/wire/container.ts';
 import type { ApiStream } from '../../api/wire/http.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { timestampOf, type ContainerRecord } from './record.ts';
-import type { Life } from '../runtime/life.ts';
+import type { ContainerInstance } from '../runtime/life.ts';
 import type { Containers } from './containers.ts';
 
 /** Assumed memory usage of a process that doesn't report its own. */
@@ -37,15 +37,15 @@ export function containerStats(
 	return stream;
 }
 
-function memoryOf({ memoryGroup, processes }: Life): number {
+function memoryOf({ memoryGroup, processes }: ContainerInstance): number {
 	return memoryGroup.used + BYTES_PER_PROCESS * Math.max(0, processes.length - memoryGroup.holders);
 }
 
 function sample(containers: Containers, record: ContainerRecord, nowMs: number): ContainerStats {
-	const life = containers.life(record);
+	const instance = containers.instanceOf(record);
 	const { hardware } = containers.context.era;
-	const count = life?.processes.length ?? 0;
-	const seconds = life ? (nowMs - life.startedMs) / 1000 : 0;
+	const count = instance?.processes.length ?? 0;
+	const seconds = instance ? (nowMs - instance.startedMs) / 1000 : 0;
 	const cpu: CpuStats = {
 		cpu_usage: {
 			total_usage: Math.round(20_000_000 + seconds * IDLE_NS_PER_S * count),
@@ -67,13 +67,13 @@ function sample(containers: Containers, record: ContainerRecord, nowMs: number):
 		name: `/${record.name}`,
 		id: record.id,
 		num_procs: 0,
-		pids_stats: life ? { current: count } : {},
+		pids_stats: instance ? { current: count } : {},
 		blkio_stats: { io_service_bytes_recursive: [] },
 		storage_stats: {},
-		cpu_stats: life ? cpu : none,
+		cpu_stats: instance ? cpu : none,
 		precpu_stats: none,
-		memory_stats: life ? { usage: Math.min(limit, memoryOf(life)), limit, stats: { inactive_file: 0 } } : {},
-		...(life
+		memory_stats: instance ? { usage: Math.min(limit, memoryOf(instance)), limit, stats: { inactive_file: 0 } } : {},
+		...(instance
 			? {
 					networks: {
 						eth0: {

@@ -2,9 +2,9 @@ import { ApiError } from '../../api/error.ts';
 import type { ContainerTopResponse } from '../../api/wire/container.ts';
 import { entryOf } from '../../sim/table.ts';
 import { twoDigits } from '../../formats/http/server.ts';
-import type { Life } from '../runtime/life.ts';
+import type { ContainerInstance } from '../runtime/life.ts';
 
-type Row = Life['processes'][number] & { rss: number; vsz: number; share: number };
+type Row = ContainerInstance['processes'][number] & { rss: number; vsz: number; share: number };
 type Column = readonly [title: string, value: (row: Row, nowMs: number) => string];
 
 /** The columns that `ps -o` supports, each with a title and a value getter. Source: man 1 ps (procps). */
@@ -46,8 +46,8 @@ const ALIASES: Readonly<Record<string, string>> = {
 };
 
 /** The columns of `ps -f`, as TITLE=column pairs. */
-const FULL = 'UID=user PID=pid PPID=ppid C=c STIME=stime TTY=tty TIME=time CMD=cmd'.split(' ');
-const USERS =
+const FULL_FORMAT = 'UID=user PID=pid PPID=ppid C=c STIME=stime TTY=tty TIME=time CMD=cmd'.split(' ');
+const USER_FORMAT =
 	'USER=user PID=pid %CPU=%cpu %MEM=%mem VSZ=vsz RSS=rss TTY=tty STAT=stat START=stime TIME=time COMMAND=args'.split(
 		' '
 	);
@@ -57,11 +57,11 @@ const USERS =
  * (testdata/real-engine).
  * @throws ApiError
  */
-export function containerTop(life: Life, psArgs: string, nowMs: number): ContainerTopResponse {
-	const { size } = life.runtime.memory.usage();
-	const rows = life
+export function containerTop(instance: ContainerInstance, psArgs: string, nowMs: number): ContainerTopResponse {
+	const { size } = instance.runtime.memory.usage();
+	const rows = instance
 		.kernelProcesses(false)
-		.map(({ rss = 0, vsz = 0 }, i): Row => ({ ...life.processes[i]!, rss, vsz, share: (1024 * rss) / size }));
+		.map(({ rss = 0, vsz = 0 }, i): Row => ({ ...instance.processes[i]!, rss, vsz, share: (1024 * rss) / size }));
 	const columns = columnsOf(psArgs);
 	if (!columns.some(([title]) => title === 'PID')) throw new ApiError('system', "Couldn't find PID field in ps output");
 	return {
@@ -71,9 +71,9 @@ export function containerTop(life: Life, psArgs: string, nowMs: number): Contain
 }
 
 function columnsOf(psArgs: string): Column[] {
-	const wanted = ownFormat(psArgs);
+	const wanted = customColumns(psArgs);
 	if (wanted.length === 0) {
-		const listing = /^-?a?ux/.test(psArgs) ? USERS : FULL;
+		const listing = /^-?a?ux/.test(psArgs) ? USER_FORMAT : FULL_FORMAT;
 		return listing.map((text): Column => {
 			const [title = '', name = ''] = text.split('=');
 			return [title, COLUMNS[name]![1]];
@@ -88,7 +88,7 @@ function columnsOf(psArgs: string): Column[] {
 }
 
 /** Returns the columns requested with `-o`, which may be combined with other flags ('-eo pid', 'axo pid'). */
-function ownFormat(psArgs: string): string[] {
+function customColumns(psArgs: string): string[] {
 	const wanted: string[] = [];
 	const words = psArgs.split(' ').filter((word) => word !== '');
 	for (let i = 0; i < words.length; i++) {

@@ -13,18 +13,18 @@ const MAX_ID = 2 ** 31 - 1;
  * @param added the groups from `--group-add`
  * @throws ApiError if the user or group doesn't exist
  */
-export function findUser(text: string, files: Files, isAnyone: boolean, added: readonly string[] = []): User {
+export function findUser(text: string, files: Files, allowsAnyUser: boolean, added: readonly string[] = []): User {
 	const [user = '', group = ''] = text.split(':');
 	const users = accountRows(files, 'passwd');
 	const found = users.find(([name, , uid]) => name === (user || 'root') || uid === user);
 	const id = numberOf(user);
-	if (!found && id === undefined && user !== '' && !isAnyone)
+	if (!found && id === undefined && user !== '' && !allowsAnyUser)
 		throw new ApiError('system', `unable to find user ${user}: no matching entries in passwd file`);
 	const groups = accountRows(files, 'group');
 	const wanted = group || (found?.[3] ?? '0');
 	const foundGroup = groups.find(([name, , gid]) => name === wanted || gid === wanted);
 	const groupId = numberOf(wanted);
-	if (!foundGroup && groupId === undefined && !isAnyone)
+	if (!foundGroup && groupId === undefined && !allowsAnyUser)
 		throw new ApiError('system', `unable to find group ${group}: no matching entries in group file`);
 	const uid = Number(found?.[2] ?? id ?? (user === '' ? 0 : 1000));
 	const gid = Number(foundGroup?.[2] ?? groupId ?? 1000);

@@ -6,7 +6,7 @@ import { writtenBytes } from './changes.ts';
 import { platformManifest } from '../images/containerd-store.ts';
 import { stableHex } from '../images/reference.ts';
 import { containerDirectories } from '../images/layer-directories.ts';
-import { isRunning, timestampOf, type ContainerRecord, type NetworkWish } from './record.ts';
+import { isRunning, timestampOf, type ContainerRecord, type EndpointConfig } from './record.ts';
 import { humanDuration } from '../../formats/go-units.ts';
 import { endpointSettings, type EngineNetwork, type Networks } from '../networks/networks.ts';
 
@@ -50,19 +50,19 @@ export function networkSettings(
 	withNames: boolean,
 	era: Era
 ): Record<string, EndpointSettings> {
-	const entries = record.networks.map((wish): [string, EndpointSettings] => {
-		const network = networkOf(wish.network, wish.networkId, networks);
+	const entries = record.networks.map((config): [string, EndpointSettings] => {
+		const network = networkOf(config.network, config.networkId, networks);
 		const { aliases, dnsNames } = era.capabilities.dnsNames
-			? namesOn(wish, record)
-			: { aliases: wish.aliases, dnsNames: undefined };
-		const address = wish.attachment?.address ?? wish.address;
+			? namesOn(config, record)
+			: { aliases: config.aliases, dnsNames: undefined };
+		const address = config.attachment?.address ?? config.address;
 		return [
-			network?.name ?? wish.network,
-			endpointSettings(network, wish.endpoint, {
+			network?.name ?? config.network,
+			endpointSettings(network, config.endpoint, {
 				aliases: withNames ? aliases : null,
-				links: wish.links ?? null,
-				linkLocalIps: wish.linkLocalIps,
-				gatewayPriority: wish.gatewayPriority,
+				links: config.links ?? null,
+				linkLocalIps: config.linkLocalIps,
+				gatewayPriority: config.gatewayPriority,
 				dnsNames: dnsNames && (withNames ? dnsNames : null),
 				address
 			})
@@ -75,14 +75,17 @@ export function networkSettings(
  * Returns a container's aliases and DNS names on a network. Source: moby daemon/container_operations.go,
  * buildEndpointDNSNames.
  */
-function namesOn(wish: NetworkWish, record: ContainerRecord): { aliases: string[] | null; dnsNames: string[] | null } {
+function namesOn(
+	config: EndpointConfig,
+	record: ContainerRecord
+): { aliases: string[] | null; dnsNames: string[] | null } {
 	const shortId = record.id.slice(0, 12);
-	const aliases = (wish.aliases ?? []).filter((alias) => alias !== shortId);
+	const aliases = (config.aliases ?? []).filter((alias) => alias !== shortId);
 	const wasStarted = record.startedMs > 0;
 	const names = [...new Set([record.name, ...aliases, shortId, record.config.Hostname])];
 	return {
 		aliases: aliases.length > 0 ? aliases : null,
-		dnsNames: wasStarted && isUserDefinedNetwork(wish.network) ? names : null
+		dnsNames: wasStarted && isUserDefinedNetwork(config.network) ? names : null
 	};
 }
 
@@ -132,7 +135,7 @@ export function inspect(
 	const { id } = record;
 	// Paths such as LogPath are empty until the first start attempt.
 	const isNew = record.startedMs === 0 && record.error === '';
-	const place = (file: string): string => (isNew ? '' : `/var/lib/docker/containers/${id}/${file}`);
+	const pathOf = (file: string): string => (isNew ? '' : `/var/lib/docker/containers/${id}/${file}`);
 	const sandbox = record.pid === 0 ? '' : stableHex(`sandbox ${id} ${record.startedMs}`);
 	const settings = networkSettings(record, networks, true, era);
 	const bridge = settings['bridge'];
@@ -158,10 +161,10 @@ export function inspect(
 			...(record.health ? { Health: { ...record.health, Log: [...(record.health.Log ?? [])] } } : {})
 		},
 		Image: record.imageId,
-		ResolvConfPath: place('resolv.conf'),
-		HostnamePath: place('hostname'),
-		HostsPath: place('hosts'),
-		LogPath: place(`${id}-json.log`),
+		ResolvConfPath: pathOf('resolv.conf'),
+		HostnamePath: pathOf('hostname'),
+		HostsPath: pathOf('hosts'),
+		LogPath: pathOf(`${id}-json.log`),
 		Name: `/${record.name}`,
 		RestartCount: record.restartCount,
 		Driver: era.capabilities.containerdStore ? era.storage.driver : 'overlay2',

@@ -8,7 +8,7 @@ export interface AddressPool {
 }
 
 /** Docker's default pools for local networks. docker0 takes the first subnet. Source: libnetwork ipamutils. */
-const USUAL: readonly AddressPool[] = [
+const DEFAULT_POOLS: readonly AddressPool[] = [
 	...Array.from({ length: 15 }, (_, i) => ({ base: `172.${17 + i}.0.0/16`, size: 16 })),
 	{ base: '192.168.0.0/16', size: 20 }
 ];
@@ -19,7 +19,7 @@ const USUAL: readonly AddressPool[] = [
  * FindAvailableNetwork).
  */
 export function subnetsOf(pools: readonly AddressPool[], own: string): string[] {
-	const usual = USUAL.filter(({ base, size }) => size > 16 || !own.startsWith(base.replace('0.0/16', '')));
+	const usual = DEFAULT_POOLS.filter(({ base, size }) => size > 16 || !own.startsWith(base.replace('0.0/16', '')));
 	return (pools.length > 0 ? pools : usual).flatMap(({ base, size }) => {
 		const { first, prefix } = parseSubnet(base);
 		const count = Math.min(256, 2 ** (size - prefix));
@@ -28,7 +28,7 @@ export function subnetsOf(pools: readonly AddressPool[], own: string): string[] 
 }
 
 /** @throws RangeError with Docker 20.10's message if a pool is invalid */
-export function refusePools(pools: readonly AddressPool[]): void {
+export function validatePools(pools: readonly AddressPool[]): void {
 	for (const { base, size } of pools) {
 		if (!/^\d{1,3}(\.\d{1,3}){3}\/\d{1,2}$/.test(base))
 			throw new RangeError(`invalid base pool ${JSON.stringify(base)}: invalid CIDR address: ${base}`);

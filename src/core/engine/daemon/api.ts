@@ -8,7 +8,7 @@ import type { Containers } from '../containers/containers.ts';
 import { newContainerName } from '../containers/name.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { Images } from '../images/images.ts';
-import type { ImageWorkshop } from '../images/workshop.ts';
+import type { ImageFactory } from '../images/workshop.ts';
 import type { Networks } from '../networks/networks.ts';
 import type { Volumes } from '../volumes/volumes.ts';
 import { containerCode } from './late.ts';
@@ -28,7 +28,7 @@ export function createDaemonApi(
 	const { containers, images, networks, volumes, swarm } = parts;
 	const { era, rng, scope, sim, where } = context;
 	let api: ContainerApi | undefined;
-	let workshop: ImageWorkshop | undefined;
+	let imageFactory: ImageFactory | undefined;
 	const requests = (): ContainerApi => (api ??= new containerCode.loaded.ContainerApi(containers));
 	const backend: Backend = {
 		system: createSystem(context, daemonId, { containers, images, volumes, requests }),
@@ -37,7 +37,7 @@ export function createDaemonApi(
 		},
 		images,
 		get imageCreation() {
-			return (workshop ??= new containerCode.loaded.ImageWorkshop(context, containers, images));
+			return (imageFactory ??= new containerCode.loaded.ImageFactory(context, containers, images));
 		},
 		networks,
 		volumes,

@@ -3,10 +3,10 @@ import type { Era } from '../../era/era.ts';
 import { firstJson } from '../../formats/json-syntax.ts';
 import { parseResources, ResourceTextError } from '../../swarm/generic-resource-text.ts';
 import type { GenericResource } from '../../swarm/objects.ts';
-import { LogOptionError, refuseLogOptions } from '../logs/options.ts';
-import { refusePools, type AddressPool } from './address-pools.ts';
+import { LogOptionError, validateLogOptions } from '../logs/options.ts';
+import { validatePools, type AddressPool } from './address-pools.ts';
 import { isFlat, isOption, KEY_OF_FLAG, OPTION_TYPES } from './options.ts';
-import { unreadSettings } from './unread-settings.ts';
+import { ignoredSettings } from './unread-settings.ts';
 
 export const CONFIG_FILE = '/etc/docker/daemon.json';
 
@@ -28,9 +28,9 @@ export interface DaemonConfig {
 	/** The oldest API version that the daemon accepts. */
 	readonly minApiVersion: string;
 	/** The error message if a setting is incompatible with swarm mode. */
-	readonly swarmFault: string | undefined;
+	readonly swarmError: string | undefined;
 	/** Keys in daemon.json whose effect we don't simulate. */
-	readonly unread: readonly string[];
+	readonly ignoredKeys: readonly string[];
 }
 
 /** A configuration error that prevents the daemon from starting. */
@@ -72,11 +72,11 @@ export function daemonConfig(
 	const logDriver = (file['log-driver'] as string | undefined) || 'json-file';
 	const logOptions = (file['log-opts'] as Record<string, string> | undefined) ?? {};
 	const addressPools = poolsOf(file['default-address-pools']);
-	starting('failed to set log opts: ', () => {
-		if (Object.keys(logOptions).length > 0) refuseLogOptions(logDriver, logOptions);
+	startupCheck('failed to set log opts: ', () => {
+		if (Object.keys(logOptions).length > 0) validateLogOptions(logDriver, logOptions);
 	});
-	starting('Error initializing network controller: error obtaining controller instance: ', () =>
-		refusePools(addressPools)
+	startupCheck('Error initializing network controller: error obtaining controller instance: ', () =>
+		validatePools(addressPools)
 	);
 	const hosts = flags.get('host') ?? list('hosts');
 	// We don't simulate TLS. If it's enabled, drop the TCP listeners rather than leave them unprotected.
@@ -93,8 +93,8 @@ export function daemonConfig(
 		insecureRegistries: list('insecure-registries').map((registry) => registry.replace(/^https?:\/\//, '')),
 		registryMirrors: list('registry-mirrors').map((mirror) => `${mirror.replace(/\/$/, '')}/`),
 		minApiVersion: minApiVersionOf(file, era),
-		swarmFault: swarmFaultOf(file),
-		unread: unreadSettings(written, era)
+		swarmError: swarmIncompatibility(file),
+		ignoredKeys: ignoredSettings(written, era)
 	};
 }
 
@@ -111,14 +111,14 @@ function minApiVersionOf(file: Json, { engine }: Era): string {
 }
 
 /** Source: moby daemon/config/config_linux.go, IsSwarmCompatible. */
-function swarmFaultOf(file: Json): string | undefined {
+function swarmIncompatibility(file: Json): string | undefined {
 	if (file['live-restore'] === true) return '--live-restore daemon configuration is incompatible with swarm mode';
 	const usesNftables = file['firewall-backend'] === 'nftables' && file['iptables'] !== false;
 	return usesNftables ? '--firewall-backend=nftables is incompatible with swarm mode' : undefined;
 }
 
 /** Creates the error for an invalid daemon.json. */
-function badFile(text: string): DaemonConfigError {
+function configFileError(text: string): DaemonConfigError {
 	return new DaemonConfigError(`unable to configure the Docker daemon with file ${CONFIG_FILE}: ${text}`);
 }
 
@@ -126,17 +126,17 @@ function readFile(text: string, flags: DaemonFlags, era: Era): Json {
 	const { strictJson } = era.capabilities;
 	if (text.trim() === '') {
 		if (strictJson) return {};
-		throw badFile('EOF');
+		throw configFileError('EOF');
 	}
 	const first = firstJson(text);
 	const fault = strictJson ? (first.fault ?? first.after) : first.fault;
 	if (fault !== undefined)
-		throw badFile(strictJson ? fault : fault.replace('unexpected end of JSON input', 'unexpected EOF'));
+		throw configFileError(strictJson ? fault : fault.replace('unexpected end of JSON input', 'unexpected EOF'));
 	const file: unknown = JSON.parse(text.slice(0, first.end));
 	if (file === null) return {};
 	if (typeof file !== 'object' || Array.isArray(file))
-		throw badFile(`json: cannot unmarshal ${kindOf(file)} into Go value of type map[string]interface {}`);
-	refuseUnknown(flatten(file as Json), flags, era);
+		throw configFileError(`json: cannot unmarshal ${kindOf(file)} into Go value of type map[string]interface {}`);
+	validateKeys(flatten(file as Json), flags, era);
 	return file as Json;
 }
 
@@ -155,10 +155,10 @@ function flatten(file: Json): Map<string, unknown> {
  * Rejects unknown keys, and keys that are also set by a flag. We list them alphabetically, while dockerd's order is
  * random.
  */
-function refuseUnknown(file: ReadonlyMap<string, unknown>, flags: DaemonFlags, era: Era): void {
+function validateKeys(file: ReadonlyMap<string, unknown>, flags: DaemonFlags, era: Era): void {
 	const unknown = [...file.keys()].filter((key) => !isOption(key, era.id)).sort();
 	if (unknown.length > 0)
-		throw badFile(`the following directives don't match any configuration option: ${unknown.join(', ')}`);
+		throw configFileError(`the following directives don't match any configuration option: ${unknown.join(', ')}`);
 	const conflicts = [...flags.keys()]
 		.sort()
 		.map((flag) => [flag, KEY_OF_FLAG.get(flag) ?? flag] as const)
@@ -167,7 +167,7 @@ function refuseUnknown(file: ReadonlyMap<string, unknown>, flags: DaemonFlags, e
 			([flag, key]) => `${key}: (from flag: ${flagText(flag, flags.get(flag)!)}, from file: ${goText(file.get(key))})`
 		);
 	if (conflicts.length > 0)
-		throw badFile(
+		throw configFileError(
 			`the following directives are specified both as a flag and in the configuration file: ${conflicts.join(', ')}`
 		);
 }
@@ -191,15 +191,17 @@ function decode(file: Json): Json {
 	for (const [key, value] of Object.entries(file)) {
 		const type = OPTION_TYPES.get(key);
 		if (type === undefined || value === null) continue;
-		const fault = misfit(value, type);
+		const fault = typeMismatch(value, type);
 		if (fault)
-			throw badFile(`json: cannot unmarshal ${fault.kind} into Go struct field Config.${key} of type ${fault.type}`);
+			throw configFileError(
+				`json: cannot unmarshal ${fault.kind} into Go struct field Config.${key} of type ${fault.type}`
+			);
 		result[key] = value;
 	}
 	return result;
 }
 
-function misfit(value: unknown, type: string): { kind: string; type: string } | undefined {
+function typeMismatch(value: unknown, type: string): { kind: string; type: string } | undefined {
 	const kind = kindOf(value);
 	if (type === '[]string') {
 		if (!Array.isArray(value)) return { kind, type };
@@ -230,11 +232,11 @@ function validated(
 		? 'merged configuration validation from file and command line flags failed: '
 		: 'configuration validation from file failed: ';
 	const bad = labels.find((label) => !label.includes('='));
-	if (bad !== undefined) throw badFile(`${prefix}bad attribute format: ${bad}`);
+	if (bad !== undefined) throw configFileError(`${prefix}bad attribute format: ${bad}`);
 	try {
 		return { resources: parseResources(resources) };
 	} catch (error) {
-		if (error instanceof ResourceTextError) throw badFile(`${prefix}${error.message}`);
+		if (error instanceof ResourceTextError) throw configFileError(`${prefix}${error.message}`);
 		throw error;
 	}
 }
@@ -260,7 +262,7 @@ function poolsOf(value: unknown): AddressPool[] {
 }
 
 /** Runs a check, and reports its failure as a "failed to start daemon" error. */
-function starting(prefix: string, check: () => void): void {
+function startupCheck(prefix: string, check: () => void): void {
 	try {
 		check();
 	} catch (error) {

@@ -6,15 +6,15 @@ import type { EngineContext } from '../engine-context.ts';
  * @param path relative to /var/lib/docker. '#' is replaced with a random number, and '@' with a layer ID.
  * @param prefix text to put before the message
  */
-export function refuseFullDisk(
+export function checkDiskSpace(
 	{ files, sim, rng }: EngineContext,
-	act: 'mkdir' | 'write',
+	operation: 'mkdir' | 'write',
 	path: string,
-	before = ''
+	prefix = ''
 ): void {
 	const { filledBy } = files.space;
 	if (filledBy === undefined) return;
 	sim.trace.cause = filledBy;
 	const name = path.replace('#', () => String(rng.int(0x1_0000_0000))).replace('@', () => rng.hex(64));
-	throw new ApiError('system', `${before}${act} /var/lib/docker/${name}: no space left on device`);
+	throw new ApiError('system', `${prefix}${operation} /var/lib/docker/${name}: no space left on device`);
 }

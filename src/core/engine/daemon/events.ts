@@ -8,7 +8,7 @@ import type { Scope } from '../../sim/scope.ts';
 import type { Sim } from '../../sim/sim.ts';
 
 /** Number of past events kept for `docker events --since`. Source: moby daemon/events, eventsLimit. */
-const REMEMBERED = 256;
+const EVENTS_LIMIT = 256;
 
 const FILTER_KEYS = [
 	'config',
@@ -58,7 +58,7 @@ export class Events {
 			timeNano: this.nanoseconds()
 		};
 		this.past.push(event);
-		if (this.past.length > REMEMBERED) this.past.shift();
+		if (this.past.length > EVENTS_LIMIT) this.past.shift();
 		for (const read of [...this.readers]) read(event);
 	}
 

@@ -14,8 +14,8 @@ export function daemonId(files: Files, era: Era, rng: Rng): string {
 	const isKey = !era.capabilities.uuidIds;
 	const path = isKey ? KEY_FILE : ID_FILE;
 	if (files.exists(path)) {
-		const kept = isKey ? keyIdIn(files.read(path)) : files.read(path).trim();
-		if (kept !== '') return kept;
+		const saved = isKey ? keyIdIn(files.read(path)) : files.read(path).trim();
+		if (saved !== '') return saved;
 	}
 	const id = newDaemonId(era, rng);
 	files.mkdir(path.slice(0, path.lastIndexOf('/')), { parents: true });

@@ -31,7 +31,7 @@ export function builtInPlugins(era: Era): { Volume: string[]; Network: string[];
 }
 
 /** Source: moby docker-v29.5.2 daemon/info.go, daemon/libnetwork/controller_linux.go. */
-const HOST_PARTS = {
+const HOST_DETAILS = {
 	FirewallBackend: {
 		Driver: 'iptables',
 		Info: [
@@ -131,7 +131,7 @@ export function systemInfo(
 		RuncCommit: { ID: components.runc.commit, Expected: components.runc.commit },
 		InitCommit: { ID: components.init.commit, Expected: components.init.commit },
 		SecurityOptions: era.securityOptions && [...era.securityOptions],
-		...(era.capabilities.namesFirewall && HOST_PARTS),
+		...(era.capabilities.namesFirewall && HOST_DETAILS),
 		Warnings: null
 	};
 }

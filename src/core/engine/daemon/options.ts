@@ -6,7 +6,7 @@ import { isInEra, type VersionRange } from '../../era/rows.ts';
  * type. Like dockerd, we accept the flag's name as a key but ignore it. Source: `dockerd --help` (20.10.24) and moby
  * daemon/config/config.go.
  */
-const NAMED = `
+const NAMED_OPTIONS = `
 add-runtime runtimes map
 allow-nondistributable-artifacts allow-nondistributable-artifacts []string
 authorization-plugin authorization-plugins []string
@@ -23,7 +23,7 @@ registry-mirror registry-mirrors []string
 storage-opt storage-opts []string
 `;
 
-const PLAIN = `
+const PLAIN_OPTIONS = `
 api-cors-header string, bip string, bridge string, cgroup-parent string, containerd string, containerd-namespace string,
 containerd-plugin-namespace string, cpu-rt-period int64, cpu-rt-runtime int64, cri-containerd bool, data-root string,
 debug bool, default-cgroupns-mode string, default-gateway ip, default-gateway-v6 ip, default-ipc-mode string,
@@ -41,7 +41,7 @@ tlsverify bool, userland-proxy bool, userland-proxy-path string, userns-remap st
  * Options added after Docker 20.10. Source: dockerd's flags and `skipValidateOptions` in moby v28.2.2 and
  * docker-v29.5.2.
  */
-const LATER: readonly (VersionRange & { keys: string })[] = [
+const NEWER_OPTIONS: readonly (VersionRange & { keys: string })[] = [
 	{
 		since: '28.2',
 		keys: `allow-direct-routing bool, bip6 string, cdi-spec-dirs []string, default-network-opts map,
@@ -55,7 +55,7 @@ const LATER: readonly (VersionRange & { keys: string })[] = [
 const WITHOUT_FLAG = ['features', 'builder', 'deprecated-key-path'];
 
 /** Keys whose value is a map, which must not be flattened into separate options. */
-const FLAT = [
+const FLAT_OPTIONS = [
 	'cluster-store-opts',
 	'log-opts',
 	'runtimes',
@@ -66,7 +66,7 @@ const FLAT = [
 	'nri-opts'
 ];
 
-const named = NAMED.trim()
+const named = NAMED_OPTIONS.trim()
 	.split('\n')
 	.map((line) => line.split(' ') as [string, string, string]);
 const pairsOf = (text: string): [string, string][] =>
@@ -74,18 +74,18 @@ const pairsOf = (text: string): [string, string][] =>
 		.trim()
 		.split(/,\s+/)
 		.map((pair) => pair.split(' ') as [string, string]);
-const datesOfKey = new Map(LATER.flatMap((row) => pairsOf(row.keys).map(([key]) => [key, row] as const)));
+const datesOfKey = new Map(NEWER_OPTIONS.flatMap((row) => pairsOf(row.keys).map(([key]) => [key, row] as const)));
 
 /** The Go type of each daemon.json key. */
 export const OPTION_TYPES: ReadonlyMap<string, string> = new Map([
-	...[PLAIN, ...LATER.map(({ keys }) => keys)].flatMap(pairsOf),
+	...[PLAIN_OPTIONS, ...NEWER_OPTIONS.map(({ keys }) => keys)].flatMap(pairsOf),
 	...named.map(([, key, type]) => [key, type] as const)
 ]);
 
 /** Maps a dockerd flag to its daemon.json key. */
 export const KEY_OF_FLAG: ReadonlyMap<string, string> = new Map(named.map(([flag, key]) => [flag, key]));
 
-export const isFlat = (key: string): boolean => FLAT.includes(key);
+export const isFlat = (key: string): boolean => FLAT_OPTIONS.includes(key);
 
 export const isOption = (key: string, era: EraId): boolean =>
 	(OPTION_TYPES.has(key) && isInEra(era, datesOfKey.get(key) ?? {})) ||

@@ -7,14 +7,14 @@ import type { Containers } from '../containers/containers.ts';
 import type { ContainerApi } from '../containers/api.ts';
 import { containerCode } from './late.ts';
 import { sessionWith } from '../registry/find.ts';
-import { connectionFault, timeoutOf } from '../registry/registry.ts';
+import { connectionErrorMessage, timeoutOf } from '../registry/registry.ts';
 import { draw, TIMING } from '../timings.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { Images } from '../images/images.ts';
 import { imageSummary } from '../images/view.ts';
 import { configInfo, systemInfo, versionInfo } from './info.ts';
-import { view, type Volumes } from '../volumes/volumes.ts';
+import { volumeToApi, type Volumes } from '../volumes/volumes.ts';
 
 /** Returns the Docker version's data with `min-api-version` from daemon.json applied. */
 export function configuredEra({ era, config }: EngineContext): Era {
@@ -59,7 +59,7 @@ export function createSystem(
 				})),
 				Containers: containers.all().map((record) => shown.summary(record, true)),
 				Volumes: volumes.all().map((volume) => ({
-					...view(volume),
+					...volumeToApi(volume),
 					UsageData: { RefCount: containers.volumeUsers(volume.name).length, Size: 0 }
 				})),
 				BuildCache: images.buildCache.size > 0 ? images.buildCacheRecords() : null,
@@ -84,7 +84,7 @@ export function createSystem(
 			const fault =
 				missing === 'hub'
 					? undefined
-					: connectionFault(isHub ? 'docker.io' : server, missing, context.era.id, context.registryClient);
+					: connectionErrorMessage(isHub ? 'docker.io' : server, missing, context.era.id, context.registryClient);
 			if (fault !== undefined) throw new ApiError('system', fault);
 			const host = server === '' || server.includes('docker.io') ? 'registry-1.docker.io' : server;
 			if (missing === 'hub')

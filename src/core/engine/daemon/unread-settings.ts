@@ -2,17 +2,17 @@ import type { Era } from '../../era/era.ts';
 import { KEY_OF_FLAG } from './options.ts';
 
 /** Keys of daemon.json that `config.ts` reads. */
-const READ = `debug default-address-pools hosts insecure-registries labels live-restore log-driver log-opts min-api-version
+const SUPPORTED = `debug default-address-pools hosts insecure-registries labels live-restore log-driver log-opts min-api-version
 node-generic-resources`;
 
 /** Keys of daemon.json whose effect a learner couldn't observe, so they need no warning. */
 const INVISIBLE = `allow-nondistributable-artifacts builder deprecated-key-path exec-root log-format log-level
 max-concurrent-downloads max-concurrent-uploads max-download-attempts oom-score-adjust pidfile raw-logs`;
 
-const QUIET = new Set(`${READ} ${INVISIBLE}`.split(/\s+/));
+const QUIET = new Set(`${SUPPORTED} ${INVISIBLE}`.split(/\s+/));
 
 /** Returns the values that match the simulated daemon's fixed behaviour, and so need no warning. */
-function usualValues({ storage, capabilities }: Era): ReadonlyMap<string, unknown> {
+function simulatedValues({ storage, capabilities }: Era): ReadonlyMap<string, unknown> {
 	return new Map<string, unknown>([
 		...['icc', 'ip-forward', 'ip-masq', 'iptables', 'userland-proxy', 'features.buildkit'].map(
 			(key) => [key, true] as const
@@ -28,8 +28,8 @@ function usualValues({ storage, capabilities }: Era): ReadonlyMap<string, unknow
 }
 
 /** Returns the keys in a daemon.json whose effect we don't simulate. */
-export function unreadSettings(file: Readonly<Record<string, unknown>>, era: Era): string[] {
-	const usual = usualValues(era);
+export function ignoredSettings(file: Readonly<Record<string, unknown>>, era: Era): string[] {
+	const usual = simulatedValues(era);
 	const { features, ...others } = file;
 	const ofFeatures = Object.entries(features ?? {}).map(([key, value]): [string, unknown] => [
 		`features.${key}`,

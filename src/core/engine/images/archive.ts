@@ -9,7 +9,7 @@ import type { StoredImage } from './images.ts';
 import { familiarName, familiarReference, parseReference, type ImageReference } from './reference.ts';
 
 /** An image to save, and the tags to include in the archive. */
-export interface Saved {
+export interface SavedImage {
 	image: StoredImage;
 	content: ImageContent;
 	tags: readonly ImageReference[];
@@ -23,7 +23,7 @@ export interface ManifestItem {
 }
 
 /** Writes the tar archive for `docker save`. Source: moby image/tarexport/save.go (v28.2.2, v20.10.24). */
-export function writeArchive(images: readonly Saved[], era: EraId): string {
+export function writeArchive(images: readonly SavedImage[], era: EraId): string {
 	const files = new Map<string, TarEntry>();
 	const put = (name: string, content: string, mtimeMs = 0): void => {
 		files.set(name, { name, kind: 'file', mode: 0o644, mtimeMs, content, target: '' });
@@ -32,7 +32,7 @@ export function writeArchive(images: readonly Saved[], era: EraId): string {
 		files.set(name, { name, kind: 'directory', mode: 0o755, mtimeMs, content: '', target: '' });
 	};
 	// Both the OCI and the legacy layout also include `manifest.json` and `repositories`.
-	const write = capabilitiesOf(era).ociArchives ? writeBlobs : writeDirectories;
+	const write = capabilitiesOf(era).ociArchives ? writeOciLayout : writeLegacyLayout;
 	const manifest = write(images, put, directory);
 	const repositories: Record<string, Record<string, string>> = {};
 	images.forEach(({ tags }, i) => {
@@ -57,9 +57,13 @@ interface Descriptor {
 
 type Put = (name: string, content: string, mtimeMs?: number) => void;
 
-const tagsOf = ({ tags }: Saved): string[] | null => (tags.length === 0 ? null : tags.map(familiarReference));
+const tagsOf = ({ tags }: SavedImage): string[] | null => (tags.length === 0 ? null : tags.map(familiarReference));
 
-function writeBlobs(images: readonly Saved[], put: Put, directory: (name: string, mtimeMs?: number) => void): Row[] {
+function writeOciLayout(
+	images: readonly SavedImage[],
+	put: Put,
+	directory: (name: string, mtimeMs?: number) => void
+): Row[] {
 	directory('blobs/');
 	directory('blobs/sha256/');
 	const blob = (hex: string): string => `blobs/sha256/${hex}`;
@@ -114,8 +118,8 @@ function writeBlobs(images: readonly Saved[], put: Put, directory: (name: string
 	return rows;
 }
 
-function writeDirectories(
-	images: readonly Saved[],
+function writeLegacyLayout(
+	images: readonly SavedImage[],
 	put: Put,
 	directory: (name: string, mtimeMs?: number) => void
 ): Row[] {
@@ -158,7 +162,7 @@ export function savedImages(
 	images: readonly StoredImage[],
 	contentOf: (image: StoredImage) => ImageContent,
 	era: EraId
-): Saved[] {
+): SavedImage[] {
 	const found = new Map<string, ImageReference[]>();
 	const add = (image: StoredImage, reference?: ImageReference): void => {
 		const list = found.get(image.id) ?? [];

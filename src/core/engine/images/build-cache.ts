@@ -59,8 +59,8 @@ export function pruneBuildCache(
 	const unknown = Object.keys(others).find((name) => !name.startsWith('label'));
 	if (unknown !== undefined) sim.notes.ignored(`the build cache's filter ${unknown}`);
 	const age = until ?? unusedFor;
-	const isMeant = pruneFilter(era, age ? { until: age } : {}, sim.wallMs);
-	const pruned = [...buildCache].filter(([, step]) => (all || !layers.has(step.diffId)) && isMeant(null, step.usedMs));
+	const matches = pruneFilter(era, age ? { until: age } : {}, sim.wallMs);
+	const pruned = [...buildCache].filter(([, step]) => (all || !layers.has(step.diffId)) && matches(null, step.usedMs));
 	for (const [key] of pruned) buildCache.delete(key);
 	return {
 		CachesDeleted: pruned.length > 0 ? pruned.map(([, { id }]) => id) : null,

@@ -37,7 +37,7 @@ export function namesOf({ tags, pinned = [] }: StoredImage): string[] {
  * Adapts a `docker images` row to the containerd store, where the size includes both compressed and unpacked layers.
  * @param users IDs of the containers that use the image
  */
-export function storedSummary(
+export function containerdSummary(
 	summary: ImageSummary,
 	image: StoredImage,
 	{ era, users, withManifests }: { era: Era; users: string[]; withManifests: boolean }
@@ -72,7 +72,7 @@ export function storedSummary(
 }
 
 /** Adapts `docker image inspect` to the containerd store, where it reports only the compressed size. */
-export function storedInspect(inspected: ImageInspect, image: StoredImage, era: Era): ImageInspect {
+export function containerdInspect(inspected: ImageInspect, image: StoredImage, era: Era): ImageInspect {
 	const size = contentSize(image.source);
 	return {
 		...inspected,
@@ -105,7 +105,7 @@ export function notInRegistry(reference: ImageReference, isDenied: boolean): Api
  * request.
  * @param request the request path after /v2/
  */
-export function inResolverWords(fault: string, request: string): string {
+export function toResolverError(fault: string, request: string): string {
 	if (fault !== NO_CREDENTIALS) return fault.replace(/^Get "(.*?\/v2\/)"/, `failed to do request: Head "$1${request}"`);
 	const verb = request.includes('/blobs/') ? 'push' : 'pull';
 	return `${verb} access denied, repository does not exist or may require authorization: authorization failed: ${fault}`;

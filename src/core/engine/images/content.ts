@@ -19,12 +19,12 @@ export interface ImageContent {
 }
 
 /** Caches content by image and platform, because many machines use the same images. */
-const KNOWN = new WeakMap<ImageSource, Map<string, ImageContent>>();
+const CONTENT_CACHE = new WeakMap<ImageSource, Map<string, ImageContent>>();
 
 export function contentOf(source: ImageSource, platform: Pick<Platform, 'architecture' | 'variant'>): ImageContent {
 	const { architecture, variant = '' } = platform;
-	const known = KNOWN.get(source) ?? new Map<string, ImageContent>();
-	KNOWN.set(source, known);
+	const known = CONTENT_CACHE.get(source) ?? new Map<string, ImageContent>();
+	CONTENT_CACHE.set(source, known);
 	let content = known.get(`${architecture}/${variant}`);
 	if (!content) {
 		const diffIds = source.layers.map((_, i) => diffIdOf(layerEntries(source, i)));

@@ -32,7 +32,7 @@ export function removeImage(
 	if (isIdPrefix(image.id, name)) {
 		if (isSingleReference(image)) {
 			const conflict = deletion.conflict(image, force ? [] : ['stopped']);
-			if (conflict) throw refusal(image, conflict);
+			if (conflict) throw conflictError(image, conflict);
 			deletion.untag(image, references(image));
 		}
 		deletion.delete(image, force, !noprune, false);
@@ -73,13 +73,13 @@ export function pruneImages(
 	images: Images,
 	disk: ImageDisk,
 	isDangling: boolean,
-	isMeant: (image: StoredImage) => boolean
+	matches: (image: StoredImage) => boolean
 ): ImagePruneResponse {
 	const deletion = new Deletion(images, disk);
 	let reclaimed = 0;
 	for (const image of [...disk.images.values()]) {
 		if (!disk.images.has(image.id) || images.usedBy(image.id).length > 0) continue;
-		if (images.children(image.id).length > 0 || !isMeant(image) || (isDangling && namesOf(image).length > 0)) continue;
+		if (images.children(image.id).length > 0 || !matches(image) || (isDangling && namesOf(image).length > 0)) continue;
 		const before = images.layersSize();
 		deletion.untag(image, references(image));
 		deletion.delete(image, false, true, true);
@@ -97,17 +97,17 @@ class Deletion {
 		private readonly disk: ImageDisk
 	) {}
 
-	untag(image: StoredImage, names: readonly string[], isTold = true): void {
-		const isMeant = (name: string): boolean => names.includes(name.replace(/:[^:/]*@/, '@'));
+	untag(image: StoredImage, names: readonly string[], emitsEvent = true): void {
+		const matches = (name: string): boolean => names.includes(name.replace(/:[^:/]*@/, '@'));
 		// The containerd store only reports a digest reference if the image was pulled by that digest.
-		const shown = this.images.era.capabilities.containerdStore ? namesOf(image).filter(isMeant) : names;
-		if (image.pinned) image.pinned = image.pinned.filter((name) => !isMeant(name));
+		const shown = this.images.era.capabilities.containerdStore ? namesOf(image).filter(matches) : names;
+		if (image.pinned) image.pinned = image.pinned.filter((name) => !matches(name));
 		image.tags = image.tags.filter((tag) => !names.includes(tag));
 		image.digests = image.digests.filter((digest) => !names.includes(digest));
-		this.images.report();
+		this.images.traceImageList();
 		for (const name of shown) {
 			this.items.push({ Untagged: familiarText(name) });
-			if (isTold) this.images.tell(image, 'untag');
+			if (emitsEvent) this.images.emitEvent(image, 'untag');
 		}
 	}
 
@@ -121,11 +121,11 @@ class Deletion {
 		if (conflict) {
 			const isDangling = references(image).length === 0 && this.images.children(image.id).length === 0;
 			if (quiet && (!isDangling || conflict.isUse)) return;
-			throw refusal(image, conflict);
+			throw conflictError(image, conflict);
 		}
 		this.untag(image, references(image));
 		this.disk.images.delete(image.id);
-		this.images.tell(image, 'delete');
+		this.images.emitEvent(image, 'delete');
 		this.items.push({ Deleted: image.id });
 		const kept = new Set([...this.disk.images.values()].flatMap(({ source }) => diffIdsOf(source)));
 		for (const layer of [...diffIdsOf(image.source)].reverse()) {
@@ -152,7 +152,7 @@ class Deletion {
 	}
 }
 
-function refusal(image: StoredImage, { hard, why }: Conflict): ApiError {
+function conflictError(image: StoredImage, { hard, why }: Conflict): ApiError {
 	const force = hard ? 'cannot be forced' : 'must be forced';
 	return new ApiError('conflict', `conflict: unable to delete ${shortId(image)} (${force}) - ${why}`);
 }

@@ -48,7 +48,7 @@ const INSTRUCTIONS: Readonly<Record<string, (change: Change) => void>> = {
 	},
 	EXPOSE({ config, rest, era, variables }) {
 		const words = wordsOf(rest).flatMap((word) => wordsOf(expand(word, variables)));
-		if (words.length === 0) throw refused('EXPOSE requires at least one argument');
+		if (words.length === 0) throw invalidParameter('EXPOSE requires at least one argument');
 		const ports = words
 			.flatMap((word) => portsOf(word, era))
 			.map((port): [string, Record<string, never>] => [port, {}]);
@@ -62,7 +62,7 @@ const INSTRUCTIONS: Readonly<Record<string, (change: Change) => void>> = {
 	},
 	VOLUME({ config, rest, variables }) {
 		const paths = jsonList(rest) ?? wordsOf(rest);
-		if (paths.length === 0) throw refused('VOLUME requires at least one argument');
+		if (paths.length === 0) throw invalidParameter('VOLUME requires at least one argument');
 		const volumes = paths.map((path): [string, Record<string, never>] => [expand(path, variables), {}]);
 		config.Volumes = sortKeys({ ...config.Volumes, ...Object.fromEntries(volumes) });
 	},
@@ -74,9 +74,10 @@ const INSTRUCTIONS: Readonly<Record<string, (change: Change) => void>> = {
 	},
 	ONBUILD({ config, rest }) {
 		const trigger = (rest.split(/\s+/)[0] ?? '').toUpperCase();
-		if (trigger === '') throw refused('ONBUILD requires at least one argument');
-		if (trigger === 'ONBUILD') throw refused("Chaining ONBUILD via `ONBUILD ONBUILD` isn't allowed");
-		if (['MAINTAINER', 'FROM'].includes(trigger)) throw refused(`${trigger} isn't allowed as an ONBUILD trigger`);
+		if (trigger === '') throw invalidParameter('ONBUILD requires at least one argument');
+		if (trigger === 'ONBUILD') throw invalidParameter("Chaining ONBUILD via `ONBUILD ONBUILD` isn't allowed");
+		if (['MAINTAINER', 'FROM'].includes(trigger))
+			throw invalidParameter(`${trigger} isn't allowed as an ONBUILD trigger`);
 		config.OnBuild = [...(config.OnBuild ?? []), rest];
 	}
 };
@@ -101,7 +102,7 @@ export function changeConfig(config: ContainerConfig, changes: readonly string[]
 		.split('\n')
 		.map((line) => line.trim())
 		.filter((line) => line !== '' && !line.startsWith('#'));
-	if (lines.length === 0) throw refused('file with no instructions');
+	if (lines.length === 0) throw invalidParameter('file with no instructions');
 	const parsed = lines.map((line) => {
 		const [, word = '', rest = ''] = /^(\S+)\s*(.*)$/s.exec(line) ?? [];
 		return { word, name: word.toUpperCase(), rest };
@@ -109,7 +110,7 @@ export function changeConfig(config: ContainerConfig, changes: readonly string[]
 	const { buildkitChanges } = capabilitiesOf(era);
 	for (const { word, name } of parsed) {
 		if (INSTRUCTIONS[name] && (buildkitChanges || name !== 'STOPSIGNAL')) continue;
-		throw refused(`${buildkitChanges ? word : word.toLowerCase()} is not a valid change command`);
+		throw invalidParameter(`${buildkitChanges ? word : word.toLowerCase()} is not a valid change command`);
 	}
 	const changed = structuredCopy(config);
 	let cmdIsSet = false;
@@ -160,30 +161,32 @@ export function pairsOf({
 	variables
 }: Pick<Change, 'name' | 'rest' | 'variables'>): [key: string, value: string][] {
 	const words = wordsOf(rest);
-	if (words.length === 0) throw refused(`${name} requires at least one argument`);
+	if (words.length === 0) throw invalidParameter(`${name} requires at least one argument`);
 	let pairs: [string, string][];
 	if (!words[0]!.includes('=')) {
 		// In the legacy `ENV key value` form, the rest of the line is the value.
 		const [, key = '', value = ''] = /^(\S+)\s*(.*)$/s.exec(rest) ?? [];
-		if (value === '') throw refused(`${name} must have two arguments`);
+		if (value === '') throw invalidParameter(`${name} must have two arguments`);
 		pairs = [[key, value]];
 	} else {
 		pairs = words.map((word) => {
 			const at = word.indexOf('=');
 			if (at < 0)
-				throw refused(`Syntax error - can't find = in ${JSON.stringify(word)}. Must be of the form: name=value`);
+				throw invalidParameter(
+					`Syntax error - can't find = in ${JSON.stringify(word)}. Must be of the form: name=value`
+				);
 			return [word.slice(0, at), word.slice(at + 1)];
 		});
 	}
 	return pairs.map(([key, value]) => {
 		const shown = expand(key, variables);
-		if (shown === '') throw refused(`${name} names can not be blank`);
+		if (shown === '') throw invalidParameter(`${name} names can not be blank`);
 		return [shown, expand(value, variables)];
 	});
 }
 
 function oneArgument({ name, rest, variables }: Change): string {
-	if (rest === '') throw refused(`${name} requires exactly one argument`);
+	if (rest === '') throw invalidParameter(`${name} requires exactly one argument`);
 	return expand(rest, variables);
 }
 
@@ -194,7 +197,7 @@ function portsOf(text: string, era: EraId): string[] {
 	const [first = '', last = first] = range.split('-');
 	const isPort = (port: string): boolean => /^\d+$/.test(port) && Number(port) <= 65535;
 	if (!isPort(first) || !isPort(last) || Number(last) < Number(first))
-		throw refused(`${capabilitiesOf(era).lowerCaseErrors ? 'i' : 'I'}nvalid containerPort: ${range}`);
+		throw invalidParameter(`${capabilitiesOf(era).lowerCaseErrors ? 'i' : 'I'}nvalid containerPort: ${range}`);
 	const count = Number(last) - Number(first) + 1;
 	return Array.from({ length: count }, (_, i) => `${Number(first) + i}/${protocol.toLowerCase()}`);
 }
@@ -212,21 +215,21 @@ function healthOf(rest: string): HealthConfig {
 	let text = rest;
 	for (let flag = /^--([\w-]+)(?:=(\S*))?\s*/.exec(text); flag; flag = /^--([\w-]+)(?:=(\S*))?\s*/.exec(text)) {
 		const [all, name = '', value = ''] = flag;
-		if (!Object.hasOwn(HEALTH_FLAGS, name)) throw refused(`Unknown flag: ${name}`);
+		if (!Object.hasOwn(HEALTH_FLAGS, name)) throw invalidParameter(`Unknown flag: ${name}`);
 		const field = HEALTH_FLAGS[name as keyof typeof HEALTH_FLAGS];
 		health[field] = field === 'Retries' ? Number(value) : interval(name, value);
 		text = text.slice(all.length);
 	}
 	const [, kind = '', command = ''] = /^(\S*)\s*(.*)$/s.exec(text) ?? [];
 	const shownKind = kind.toUpperCase();
-	if (shownKind === '') throw refused('HEALTHCHECK requires at least one argument');
+	if (shownKind === '') throw invalidParameter('HEALTHCHECK requires at least one argument');
 	if (shownKind === 'NONE') {
-		if (command !== '') throw refused('HEALTHCHECK NONE takes no arguments');
+		if (command !== '') throw invalidParameter('HEALTHCHECK NONE takes no arguments');
 		return { Test: ['NONE'] };
 	}
-	if (shownKind !== 'CMD') throw refused(`Unknown type ${JSON.stringify(shownKind)} in HEALTHCHECK (try CMD)`);
+	if (shownKind !== 'CMD') throw invalidParameter(`Unknown type ${JSON.stringify(shownKind)} in HEALTHCHECK (try CMD)`);
 	const list = jsonList(command);
-	if (command === '' || list?.length === 0) throw refused('Missing command after HEALTHCHECK CMD');
+	if (command === '' || list?.length === 0) throw invalidParameter('Missing command after HEALTHCHECK CMD');
 	return { Test: list ? ['CMD', ...list] : ['CMD-SHELL', command], ...health };
 }
 
@@ -237,12 +240,12 @@ function interval(flag: string, text: string): number {
 	try {
 		ns = parseGoDuration(text);
 	} catch (error) {
-		throw error instanceof DurationError ? refused(error.message) : error;
+		throw error instanceof DurationError ? invalidParameter(error.message) : error;
 	}
-	if (ns !== 0 && ns < 1e6) throw refused(`Interval "${flag}" cannot be less than 1ms`);
+	if (ns !== 0 && ns < 1e6) throw invalidParameter(`Interval "${flag}" cannot be less than 1ms`);
 	return ns;
 }
 
-function refused(message: string): ApiError {
+function invalidParameter(message: string): ApiError {
 	return new ApiError('invalid', message);
 }

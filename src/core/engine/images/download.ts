@@ -31,7 +31,7 @@ export function* pullLayers(
 	source: ImageSource,
 	speed: PullSpeed,
 	present: Set<string>,
-	tell: (message: JsonMessage) => void,
+	onProgress: (message: JsonMessage) => void,
 	slowness: () => number
 ): Process<void> {
 	const diffIds = diffIdsOf(source);
@@ -40,18 +40,19 @@ export function* pullLayers(
 	const missing: number[] = [];
 	for (const [i, id] of ids.entries()) {
 		// A layer can only be reused if all layers below it are present too. Source: moby distribution/xfer/download.go.
-		if (missing.length === 0 && present.has(diffIds[i]!)) tell({ status: 'Already exists', progressDetail: {}, id });
+		if (missing.length === 0 && present.has(diffIds[i]!))
+			onProgress({ status: 'Already exists', progressDetail: {}, id });
 		else {
-			tell({ status: 'Pulling fs layer', progressDetail: {}, id });
+			onProgress({ status: 'Pulling fs layer', progressDetail: {}, id });
 			missing.push(i);
 		}
 	}
 	for (const i of missing) {
 		const total = source.layers[i]!.compressed;
 		const id = ids[i]!;
-		yield* progress('Downloading', id, total, speed.download, tell, slowness);
-		tell({ status: 'Verifying Checksum', progressDetail: {}, id });
-		tell({ status: 'Download complete', progressDetail: {}, id });
+		yield* progress('Downloading', id, total, speed.download, onProgress, slowness);
+		onProgress({ status: 'Verifying Checksum', progressDetail: {}, id });
+		onProgress({ status: 'Download complete', progressDetail: {}, id });
 	}
 	for (const i of missing) {
 		const layer = source.layers[i]!;
@@ -61,9 +62,9 @@ export function* pullLayers(
 			id,
 			layer.compressed,
 			(speed.extract * layer.compressed) / Math.max(1, layer.unpacked),
-			tell
+			onProgress
 		);
-		tell({ status: 'Pull complete', progressDetail: {}, id });
+		onProgress({ status: 'Pull complete', progressDetail: {}, id });
 		present.add(diffIds[i]!);
 	}
 }
@@ -74,7 +75,7 @@ export function* progress(
 	id: string,
 	total: number,
 	bytesPerMs: number,
-	tell: (message: JsonMessage) => void,
+	onProgress: (message: JsonMessage) => void,
 	slowness = (): number => 1
 ): Process<void> {
 	let current = 0;
@@ -85,17 +86,17 @@ export function* progress(
 		const step = Math.min(total - current, rate * PROGRESS_MS);
 		yield* sleep(Math.max(1, Math.round(step / rate)));
 		current += step;
-		tell({
+		onProgress({
 			status,
 			progressDetail: { current: Math.round(current), total },
-			progress: bar(Math.round(current), total),
+			progress: progressBar(Math.round(current), total),
 			id
 		});
 	}
 }
 
 /** Renders a progress bar such as '[=====> ] 5.2MB/28.2MB' for POST /images/create. */
-export function bar(current: number, total: number): string {
+export function progressBar(current: number, total: number): string {
 	const filled = Math.min(50, Math.trunc((current / total) * 50));
 	return `[${'='.repeat(filled)}>${' '.repeat(50 - filled)}] ${humanSize(current).padStart(8)}/${humanSize(total)}`;
 }

@@ -17,7 +17,7 @@ import type {
 import type { Era } from '../../era/era.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { credentialsOf, type Credentials } from '../registry/credentials.ts';
-import { refuseFullDisk } from '../daemon/disk-space.ts';
+import { checkDiskSpace } from '../daemon/disk-space.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { buildCacheRecords, pruneBuildCache, type CachedStep } from './build-cache.ts';
 import { contentOf, diffIdsOf, imageConfig, type ImageContent } from './content.ts';
@@ -79,9 +79,9 @@ export class Images implements ImageBackend {
 	/** Returns the containers that use an image. Set by the engine at startup. */
 	usedBy: (imageId: string) => { id: string; running: boolean }[] = () => [];
 	private reported = '';
-	private made: ImagePulls | undefined;
+	private cachedPulls: ImagePulls | undefined;
 	/** Temporary images for running build steps. `docker images` doesn't list them. */
-	private readonly lent = new Map<string, StoredImage>();
+	private readonly temporary = new Map<string, StoredImage>();
 
 	constructor(
 		private readonly context: EngineContext,
@@ -89,19 +89,19 @@ export class Images implements ImageBackend {
 	) {}
 
 	private get pulls(): ImagePulls {
-		return (this.made ??= new containerCode.loaded.ImagePulls(this.context, this.disk, this));
+		return (this.cachedPulls ??= new containerCode.loaded.ImagePulls(this.context, this.disk, this));
 	}
 
 	get era(): Era {
 		return this.context.era;
 	}
 
-	tell(image: StoredImage, action: string): void {
+	emitEvent(image: StoredImage, action: string): void {
 		this.context.events.emit('image', action, image.id, { name: image.id });
 	}
 
 	/** Emits an `image.list` trace event if the image names have changed. */
-	report(): void {
+	traceImageList(): void {
 		const images = this.all().flatMap(imageNames);
 		const text = JSON.stringify(images);
 		if (text === this.reported) return;
@@ -113,7 +113,7 @@ export class Images implements ImageBackend {
 	find(name: string): StoredImage | undefined {
 		const id = name.replace(/^sha256:/, '');
 		if (/^[0-9a-f]{64}$/.test(id)) {
-			const exact = this.disk.images.get(`sha256:${id}`) ?? this.lent.get(`sha256:${id}`);
+			const exact = this.disk.images.get(`sha256:${id}`) ?? this.temporary.get(`sha256:${id}`);
 			if (exact) return exact;
 		}
 		let reference: string | ImageReference = '';
@@ -160,9 +160,9 @@ export class Images implements ImageBackend {
 	ensure(
 		name: string,
 		credentials?: Credentials,
-		tell?: (message: JsonMessage) => void
+		onProgress?: (message: JsonMessage) => void
 	): Process<'new' | 'up to date'> {
-		return this.pulls.ensure(name, tell, credentials);
+		return this.pulls.ensure(name, onProgress, credentials);
 	}
 
 	pull(name: string, tag: string, auth?: string, platform?: string): Process<ApiStream> {
@@ -177,9 +177,9 @@ export class Images implements ImageBackend {
 
 	*push(name: string, tag: string, auth: string, platform = ''): Process<ApiStream> {
 		const wanted = readPlatform(platform);
-		if (wanted) this.match(this.get(tag === '' ? name : `${name}:${tag}`), name, wanted);
+		if (wanted) this.requirePlatform(this.get(tag === '' ? name : `${name}:${tag}`), name, wanted);
 		const { context, disk } = this;
-		const reference = this.given(name, tag);
+		const reference = this.parseTarget(name, tag);
 		const prefix = `${canonicalName(reference)}:`;
 		const credentials = credentialsOf(auth);
 		const known = [...disk.images.values()].flatMap((image) =>
@@ -193,9 +193,9 @@ export class Images implements ImageBackend {
 		);
 		const tags = tag === '' ? known : known.filter((each) => each.tag === tag);
 		const stream = new ChunkStream();
-		const tell = (message: JsonMessage): void => {
+		const onProgress = (message: JsonMessage): void => {
 			// An `aux` message means that a tag has been pushed and now has a digest.
-			if (message.aux) this.report();
+			if (message.aux) this.traceImageList();
 			stream.pushJson(message);
 		};
 		const push = function* (): Process {
@@ -205,7 +205,7 @@ export class Images implements ImageBackend {
 				reference,
 				{ tags, hasOtherTags },
 				credentials,
-				tell
+				onProgress
 			);
 			if (fault !== undefined) stream.pushJson({ errorDetail: { message: fault }, error: fault });
 			else context.events.emit('image', 'push', familiarReference(reference), { name: familiarName(reference) });
@@ -223,7 +223,7 @@ export class Images implements ImageBackend {
 	/** @throws ApiError `no such image: nosuch: No such image: nosuch:latest` (404) */
 	*inspect(name: string, platform = ''): Process<ImageInspect> {
 		const image = this.inspected(name);
-		this.match(image, name, readPlatform(platform));
+		this.requirePlatform(image, name, readPlatform(platform));
 		return inspectImage(image, this.era);
 	}
 
@@ -238,26 +238,26 @@ export class Images implements ImageBackend {
 
 	*history(name: string, platform = ''): Process<ImageHistoryItem[]> {
 		const image = this.get(name);
-		this.match(image, name, readPlatform(platform));
+		this.requirePlatform(image, name, readPlatform(platform));
 		return imageHistory(image, (id) => this.disk.images.get(id));
 	}
 
 	*tag(name: string, repository: string, tag: string): Process<void> {
 		const { strictTags } = this.context.era.capabilities;
 		const image = this.get(name);
-		const reference = this.given(repository, tag);
+		const reference = this.parseTarget(repository, tag);
 		if (reference.digest !== '' && (strictTags || tag === '')) {
 			throw new ApiError(
 				'invalid',
 				strictTags ? 'cannot import digest reference' : 'refusing to create a tag with a digest reference'
 			);
 		}
-		refuseFullDisk(this.context, 'write', 'image/overlay2/.tmp-repositories.json#');
-		this.name(image, { ...reference, digest: '' });
+		checkDiskSpace(this.context, 'write', 'image/overlay2/.tmp-repositories.json#');
+		this.tagImage(image, { ...reference, digest: '' });
 	}
 
 	/** Parses the target name of a tag or push request. */
-	private given(name: string, tag: string): ImageReference {
+	private parseTarget(name: string, tag: string): ImageReference {
 		const { id, capabilities } = this.context.era;
 		try {
 			return parseTagged(name, tag, id);
@@ -267,15 +267,15 @@ export class Images implements ImageBackend {
 	}
 
 	/** Tags an image and emits a `tag` event. Source: moby daemon/images/image_tag.go, TagImageWithReference. */
-	name(image: StoredImage, reference: ImageReference): void {
-		this.giveOwn(image, reference);
+	tagImage(image: StoredImage, reference: ImageReference): void {
+		this.addLocalTag(image, reference);
 		image.taggedMs = this.context.sim.wallMs;
 		this.context.events.emit('image', 'tag', image.id, { name: familiarReference(reference) });
 	}
 
 	*remove(name: string, options: { force: boolean; noprune: boolean; platform: string }): Process<ImageDeleteItem[]> {
 		const image = this.get(name);
-		this.match(image, name, readPlatform(options.platform));
+		this.requirePlatform(image, name, readPlatform(options.platform));
 		yield* sleep(draw(this.context.rng, TIMING.record));
 		return containerCode.loaded.removeImage(this, this.disk, image, name, options);
 	}
@@ -284,9 +284,9 @@ export class Images implements ImageBackend {
 		const { era, sim } = this.context;
 		validateFilters(era, filters, ['dangling', 'label', 'label!', 'until']);
 		const isDangling = booleanFilter(era, filters, 'dangling') ?? true;
-		const isMeant = pruneFilter(era, filters, sim.wallMs);
+		const matches = pruneFilter(era, filters, sim.wallMs);
 		return containerCode.loaded.pruneImages(this, this.disk, isDangling, (image) =>
-			isMeant(imageConfig(image.source).Labels, image.source.createdMs)
+			matches(imageConfig(image.source).Labels, image.source.createdMs)
 		);
 	}
 
@@ -310,10 +310,10 @@ export class Images implements ImageBackend {
 	}
 
 	/** Registers a temporary image, so that a build step can create a container from it. */
-	lend(source: ImageSource): { id: string; takeBack: () => void } {
+	addTemporary(source: ImageSource): { id: string; takeBack: () => void } {
 		const id = `sha256:${this.context.rng.hex(64)}`;
-		this.lent.set(id, { id, source, tags: [], digests: [], pulledMs: this.context.sim.wallMs });
-		return { id, takeBack: () => void this.lent.delete(id) };
+		this.temporary.set(id, { id, source, tags: [], digests: [], pulledMs: this.context.sim.wallMs });
+		return { id, takeBack: () => void this.temporary.delete(id) };
 	}
 
 	all(): StoredImage[] {
@@ -348,12 +348,12 @@ export class Images implements ImageBackend {
 	 */
 	store(reference: ImageReference, manifest: Manifest, isFromRegistry = true): void {
 		const name = canonicalName(reference);
-		const image = this.keep(manifest.source, this.idOf(manifest));
+		const image = this.save(manifest.source, this.idOf(manifest));
 		// Pulling by digest doesn't create a tag, so `docker images` shows <none>.
-		if (reference.tag !== '' && reference.digest === '') this.give(image, reference);
+		if (reference.tag !== '' && reference.digest === '') this.addTag(image, reference);
 		const digest = `${name}@${manifest.digest}`;
 		if (isFromRegistry && !image.digests.includes(digest)) image.digests.push(digest);
-		this.report();
+		this.traceImageList();
 		if (reference.digest === '' || !this.era.capabilities.containerdStore) return;
 		const pinned = `${name}${reference.tag === '' ? '' : `:${reference.tag}`}@${manifest.digest}`;
 		image.pinned = [...new Set([...(image.pinned ?? []), pinned])];
@@ -362,9 +362,9 @@ export class Images implements ImageBackend {
 	/** Stores an untagged image. */
 	put(source: ImageSource, parent?: string): StoredImage {
 		const { id } = this.contentOf(source);
-		if (!this.era.capabilities.containerdStore) return this.keep(source, id, parent);
+		if (!this.era.capabilities.containerdStore) return this.save(source, id, parent);
 		const same = this.all().find((image) => this.contentOf(image.source).id === id);
-		return same ?? this.keep(source, pushedDigest(id), parent);
+		return same ?? this.save(source, pushedDigest(id), parent);
 	}
 
 	/** Returns the ID that an image will have once it's pulled. */
@@ -373,12 +373,12 @@ export class Images implements ImageBackend {
 	}
 
 	/** True if the manifest's image is already stored for the same platform. */
-	holds(manifest: Manifest): boolean {
+	hasManifest(manifest: Manifest): boolean {
 		const image = this.disk.images.get(this.idOf(manifest));
 		return image !== undefined && this.contentOf(image.source).id === this.contentOf(manifest.source).id;
 	}
 
-	private keep(source: ImageSource, id: string, parent?: string): StoredImage {
+	private save(source: ImageSource, id: string, parent?: string): StoredImage {
 		for (const diffId of this.contentOf(source).diffIds) this.disk.layers.add(diffId);
 		let image = this.disk.images.get(id);
 		if (!image) {
@@ -395,17 +395,17 @@ export class Images implements ImageBackend {
 	 * Adds a tag that was created locally rather than pulled.
 	 * @returns the ID of the image that lost the tag, if any
 	 */
-	giveOwn(image: StoredImage, reference: ImageReference): string | undefined {
-		this.context.registry.noteMade(
+	addLocalTag(image: StoredImage, reference: ImageReference): string | undefined {
+		this.context.registry.recordLocalTag(
 			reference,
 			(source) => this.contentOf(source).id === this.contentOf(image.source).id
 		);
-		const former = this.give(image, reference);
-		this.report();
+		const former = this.addTag(image, reference);
+		this.traceImageList();
 		return former;
 	}
 
-	private give(image: StoredImage, reference: ImageReference): string | undefined {
+	private addTag(image: StoredImage, reference: ImageReference): string | undefined {
 		const full = `${canonicalName(reference)}:${reference.tag}`;
 		if (image.tags.includes(full)) return undefined;
 		const other = [...this.disk.images.values()].find(({ tags }) => tags.includes(full));
@@ -414,7 +414,7 @@ export class Images implements ImageBackend {
 		return other?.id;
 	}
 
-	has(diffId: string): boolean {
+	hasLayer(diffId: string): boolean {
 		return this.disk.layers.has(diffId);
 	}
 
@@ -438,11 +438,11 @@ export class Images implements ImageBackend {
 			if (!(error instanceof ApiError)) throw error;
 			throw new ApiError('invalid', `error parsing specified platform: ${error.message}`);
 		}
-		this.match(this.get(name), name, wanted);
+		this.requirePlatform(this.get(name), name, wanted);
 	}
 
 	/** @throws ApiError (404) if the image is for a different platform */
-	private match(image: StoredImage, name: string, wanted: Platform | undefined): void {
+	private requirePlatform(image: StoredImage, name: string, wanted: Platform | undefined): void {
 		const mismatch = wanted && platformMismatch(image, name, wanted, this.era);
 		if (mismatch !== undefined) throw new ApiError('notFound', mismatch);
 	}

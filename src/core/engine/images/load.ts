@@ -7,7 +7,7 @@ import { readTar, type TarEntry } from '../../formats/tar.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { ManifestItem } from './archive.ts';
 import { readImage, untar } from './making.ts';
-import { bar } from './download.ts';
+import { progressBar } from './download.ts';
 import type { Images } from './images.ts';
 import { familiarReference, parseReference } from './reference.ts';
 
@@ -27,7 +27,7 @@ interface Config {
 export function loadArchive(
 	{ context, images }: { context: EngineContext; images: Images },
 	archive: string,
-	tell: (message: JsonMessage) => void,
+	onProgress: (message: JsonMessage) => void,
 	isWanted: (platform: { os: string; architecture: string; variant?: string }) => boolean,
 	isQuiet: boolean
 ): void {
@@ -58,7 +58,7 @@ export function loadArchive(
 		}
 		const layers = diffIds.map((diffId, i) => {
 			const layer = read(paths[i]!);
-			if (!images.has(diffId) && !isQuiet) progress(diffId, byteLength(layer), tell);
+			if (!images.hasLayer(diffId) && !isQuiet) progress(diffId, byteLength(layer), onProgress);
 			const actual = `sha256:${sha256Hex(layer)}`;
 			if (actual !== diffId) {
 				const ids = `expected ${JSON.stringify(diffId)}, got ${JSON.stringify(actual)}`;
@@ -73,29 +73,39 @@ export function loadArchive(
 		names = 0;
 		for (const name of item.RepoTags ?? []) {
 			const reference = parseReference(name, era.id);
-			const former = images.giveOwn(image, reference);
+			const former = images.addLocalTag(image, reference);
 			const shown = familiarReference(reference);
 			if (former !== undefined) {
-				tell({
+				onProgress({
 					stream: `The image ${shown} already exists, renaming the old one with ID ${former} to empty string\n`
 				});
 			}
-			tell({ stream: `Loaded image: ${shown}\n` });
+			onProgress({ stream: `Loaded image: ${shown}\n` });
 			names++;
 		}
-		images.tell(image, 'load');
+		images.emitEvent(image, 'load');
 	}
-	if (names === 0 && ids !== '') tell({ stream: ids });
+	if (names === 0 && ids !== '') onProgress({ stream: ids });
 }
 
-function progress(diffId: string, total: number, tell: (message: JsonMessage) => void): void {
+function progress(diffId: string, total: number, onProgress: (message: JsonMessage) => void): void {
 	const id = diffId.slice(7, 19);
 	// Report progress every 512 KiB and once more at the end, like moby pkg/progress/progressreader.go.
 	for (let current = Math.min(total, 32_768); ; current = Math.min(total, current + 524_288)) {
-		tell({ status: 'Loading layer', progressDetail: { current, total }, progress: bar(current, total), id });
+		onProgress({
+			status: 'Loading layer',
+			progressDetail: { current, total },
+			progress: progressBar(current, total),
+			id
+		});
 		if (current >= total) break;
 	}
-	tell({ status: 'Loading layer', progressDetail: { current: total, total }, progress: bar(total, total), id });
+	onProgress({
+		status: 'Loading layer',
+		progressDetail: { current: total, total },
+		progress: progressBar(total, total),
+		id
+	});
 }
 
 const GO_KINDS: Readonly<Record<string, string>> = { string: 'string', number: 'number', boolean: 'bool' };

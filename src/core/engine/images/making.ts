@@ -7,12 +7,12 @@ import type { EraId } from '../../era/era.ts';
 import { completeConfig, configJson, diffIdOf, diffIdsOf, historyOf } from './content.ts';
 import { layerEntries, unpackedBytes, userlandOf, type Userland } from './layer.ts';
 import { releaseFiles } from './release.ts';
-import type { ImageHistory, ImageLayer, ImageMaking, ImageSource, Platform } from './source.ts';
+import type { ImageHistory, ImageLayer, LocalImageMetadata, ImageSource, Platform } from './source.ts';
 import { withStandIns } from './unfinished.ts';
 import type { Registry } from '../registry/registry.ts';
 
 /** The inputs for a new image: an optional base, one layer, and metadata. */
-export interface Recipe {
+export interface NewImageOptions {
 	base?: ImageSource;
 	platform: Platform;
 	/** The new layer's files. If empty, no layer is added to the base. */
@@ -30,23 +30,23 @@ export interface Recipe {
 }
 
 /** Source: moby image/image.go, NewChildImage; daemon/images/image_import.go. */
-export function makeImage(recipe: Recipe, registry: Registry): ImageSource {
-	const { base, platform, config, author, comment, container } = recipe;
-	const created = rfc3339Nano(recipe.createdMs);
-	const isEmpty = base !== undefined && recipe.layer.length === 0;
+export function makeImage(options: NewImageOptions, registry: Registry): ImageSource {
+	const { base, platform, config, author, comment, container } = options;
+	const created = rfc3339Nano(options.createdMs);
+	const isEmpty = base !== undefined && options.layer.length === 0;
 	// Generate the base's layer entries now, because they can't be derived from the new image later.
 	const taken = base?.layers.map((layer, i) => ({ ...layer, entries: layerEntries(base, i) })) ?? [];
-	const layers = [...taken, ...(isEmpty ? [] : [madeLayer(recipe.layer, recipe.createdBy)])];
+	const layers = [...taken, ...(isEmpty ? [] : [createLayer(options.layer, options.createdBy)])];
 	const step: ImageHistory = {
 		created,
-		...(recipe.createdBy !== '' && { created_by: recipe.createdBy }),
+		...(options.createdBy !== '' && { created_by: options.createdBy }),
 		...(author !== '' && { author }),
 		...(comment !== '' && { comment }),
 		...(isEmpty && { empty_layer: true })
 	};
-	const history = [...(base ? historyOf(base) : []), ...(recipe.isSilent ? [] : [step])];
+	const history = [...(base ? historyOf(base) : []), ...(options.isSilent ? [] : [step])];
 	const below = base ? diffIdsOf(base) : [];
-	const diffIds = isEmpty ? below : [...below, diffIdOf(recipe.layer)];
+	const diffIds = isEmpty ? below : [...below, diffIdOf(options.layer)];
 	const json = configJson({
 		architecture: platform.architecture,
 		...(author !== '' && { author }),
@@ -56,7 +56,7 @@ export function makeImage(recipe: Recipe, registry: Registry): ImageSource {
 		...(container && { container: container.id }),
 		container_config: container?.config ?? completeConfig({}),
 		created,
-		docker_version: recipe.dockerVersion,
+		docker_version: options.dockerVersion,
 		history,
 		os: platform.os,
 		rootfs: { type: 'layers', diff_ids: diffIds },
@@ -69,14 +69,14 @@ export function makeImage(recipe: Recipe, registry: Registry): ImageSource {
 			history,
 			author,
 			comment,
-			dockerVersion: recipe.dockerVersion,
+			dockerVersion: options.dockerVersion,
 			container: container?.id ?? '',
 			...(container && { containerConfig: container.config })
 		},
 		layers,
 		platform,
-		recipe.createdMs,
-		userlandAbove(base, layers, registry)
+		options.createdMs,
+		mergeUserland(base, layers, registry)
 	);
 }
 
@@ -107,8 +107,8 @@ export function readImage(
 	const config = completeConfig(given.config ?? {});
 	const history = given.history ?? [];
 	const steps = history.filter((step) => !step.empty_layer);
-	const made = layers.map((entries, i) => madeLayer(entries, steps[i]?.created_by ?? ''));
-	const making: ImageMaking = {
+	const made = layers.map((entries, i) => createLayer(entries, steps[i]?.created_by ?? ''));
+	const making: LocalImageMetadata = {
 		json,
 		config,
 		history,
@@ -122,13 +122,13 @@ export function readImage(
 	return { source: sourceOf(making, made, platform, createdMs, userlandOf(layers, registry)), platform };
 }
 
-function madeLayer(entries: readonly TarEntry[], createdBy: string): ImageLayer {
+function createLayer(entries: readonly TarEntry[], createdBy: string): ImageLayer {
 	const unpacked = unpackedBytes(entries);
 	return { compressed: Math.max(32, Math.round(unpacked / 2.6)), unpacked, createdBy, entries };
 }
 
 function sourceOf(
-	making: ImageMaking,
+	making: LocalImageMetadata,
 	layers: readonly ImageLayer[],
 	platform: Platform,
 	createdMs: number,
@@ -148,7 +148,7 @@ function sourceOf(
 }
 
 /** Combines the base image's userland and programs with those added by the top layer. */
-function userlandAbove(base: ImageSource | undefined, layers: readonly ImageLayer[], registry: Registry): Userland {
+function mergeUserland(base: ImageSource | undefined, layers: readonly ImageLayer[], registry: Registry): Userland {
 	if (!base)
 		return userlandOf(
 			layers.map(({ entries = [] }) => entries),

@@ -8,7 +8,7 @@ import type { ImageSource, Platform } from './source.ts';
  * Parses a platform such as 'linux/arm64/v8'. Source: containerd/platforms, Parse.
  * @throws ApiError (400)
  */
-export function parsePlatform(text: string, mine: Platform): Platform {
+export function parsePlatform(text: string, hostPlatform: Platform): Platform {
 	const parts = text.split('/');
 	const refuse = (why: string): ApiError =>
 		new ApiError('invalid', `${JSON.stringify(text)}: ${why}: invalid argument`);
@@ -16,7 +16,7 @@ export function parsePlatform(text: string, mine: Platform): Platform {
 	const words = parts.map((part) => part.toLowerCase());
 	if (words.length === 1) {
 		const system = words[0] === 'macos' ? 'darwin' : words[0]!;
-		if (isKnownSystem(system)) return { ...mine, os: system };
+		if (isKnownSystem(system)) return { ...hostPlatform, os: system };
 		const { architecture, variant } = architectureOf(words[0]!);
 		if (!isKnownArchitecture(architecture)) throw refuse('unknown operating system or architecture');
 		return { os: 'linux', architecture, ...(variant === undefined ? {} : { variant }) };
@@ -71,9 +71,9 @@ export function platformOfMachine({ hardware }: Era): Platform {
 
 /** Returns the image's platform that matches this machine, falling back to its first platform. */
 export function platformOf(source: ImageSource, era: Era): Platform {
-	const mine = goArchitecture(era.hardware.architecture);
-	const platform = source.platforms.find(({ architecture }) => architecture === mine) ?? source.platforms[0];
-	return platform ?? { architecture: mine, os: 'linux' };
+	const hostPlatform = goArchitecture(era.hardware.architecture);
+	const platform = source.platforms.find(({ architecture }) => architecture === hostPlatform) ?? source.platforms[0];
+	return platform ?? { architecture: hostPlatform, os: 'linux' };
 }
 
 /**
@@ -88,9 +88,9 @@ export function platformMismatch(
 ): string | undefined {
 	const platform = platformOf(source, era);
 	if (isForPlatform(platform, wanted)) return undefined;
-	const [actual, asked] = [platformText(platform), platformText(wanted)];
+	const [actual, requested] = [platformText(platform), platformText(wanted)];
 	const found = `image with reference ${name} was found but`;
 	return era.capabilities.fullErrors
-		? `${found} its platform (${actual}) does not match the specified platform (${asked})`
-		: `${found} does not match the specified platform: wanted ${asked}, actual: ${actual}`;
+		? `${found} its platform (${actual}) does not match the specified platform (${requested})`
+		: `${found} does not match the specified platform: wanted ${requested}, actual: ${actual}`;
 }

@@ -5,9 +5,9 @@ import type { DistributionInspect, JsonMessage } from '../../api/wire/image.ts';
 import { Deferred, sleep, type Process } from '../../sim/process.ts';
 import { credentialsOf, type Credentials } from '../registry/credentials.ts';
 import type { EngineContext } from '../engine-context.ts';
-import { refuseFullDisk } from '../daemon/disk-space.ts';
+import { checkDiskSpace } from '../daemon/disk-space.ts';
 import { findImage, sessionWith } from '../registry/find.ts';
-import { inResolverWords, notInRegistry } from './containerd-store.ts';
+import { toResolverError, notInRegistry } from './containerd-store.ts';
 import { pullLayers, pullSpeed } from './download.ts';
 import {
 	canonicalName,
@@ -20,19 +20,19 @@ import {
 } from './reference.ts';
 import { isForPlatform, parsePlatform, platformOfMachine, platformMismatch, platformText } from './platform.ts';
 import {
-	connectionFault,
+	connectionErrorMessage,
 	NO_CREDENTIALS,
 	timeoutOf,
 	UNKNOWN_ACCOUNT,
 	type Manifest,
-	type Miss
+	type LookupFailure
 } from '../registry/registry.ts';
 import type { ImageSource, Platform } from './source.ts';
 import { draw, TIMING } from '../timings.ts';
 import type { ImageDisk, Images, StoredImage } from './images.ts';
 
 /** Download time from a registry in the cluster, as a fraction of the time from the internet. */
-const NEARBY = 0.25;
+const LOCAL_DOWNLOAD_FACTOR = 0.25;
 
 /** Pulls images and looks up their manifests for one engine. */
 export class ImagePulls {
@@ -50,7 +50,7 @@ export class ImagePulls {
 	 */
 	*ensure(
 		name: string,
-		tell: (message: JsonMessage) => void = () => {},
+		onProgress: (message: JsonMessage) => void = () => {},
 		credentials?: Credentials,
 		platform?: Platform
 	): Process<'new' | 'up to date'> {
@@ -61,7 +61,7 @@ export class ImagePulls {
 		if (!('manifest' in lookup)) {
 			const { trace } = context.sim;
 			const { registry, net } = context;
-			const because = registry.state === 'down' ? registry.stateBecause : net.ruleBlockingWeb(context.where)?.by;
+			const because = registry.state === 'down' ? registry.stateCause : net.ruleBlockingWeb(context.where)?.by;
 			if (lookup.fault === undefined) trace.cause = because ?? trace.cause;
 			context.sim.trace.emit({
 				type: 'image',
@@ -73,8 +73,8 @@ export class ImagePulls {
 			trace.logDaemonEvent({ what: 'no image', where: context.where, why: error.message });
 			throw error;
 		}
-		const manifest = this.variant(lookup.manifest, platform);
-		tell({
+		const manifest = this.selectPlatform(lookup.manifest, platform);
+		onProgress({
 			status: `Pulling from ${reference.path}`,
 			id: reference.digest === '' ? reference.tag : `${canonicalName(reference)}@${reference.digest}`
 		});
@@ -82,10 +82,10 @@ export class ImagePulls {
 		const before = known?.id;
 		const id = this.images.idOf(manifest);
 		// Skip the download if the image is already stored, even under another name.
-		if (!this.images.holds(manifest)) yield* this.download(reference, manifest, tell);
-		tell({ status: `Digest: ${manifest.digest}` });
+		if (!this.images.hasManifest(manifest)) yield* this.download(reference, manifest, onProgress);
+		onProgress({ status: `Digest: ${manifest.digest}` });
 		const isKnown = before === id && known!.digests.includes(`${canonicalName(reference)}@${manifest.digest}`);
-		if (!isKnown) refuseFullDisk(context, 'write', 'image/overlay2/.tmp-repositories.json#');
+		if (!isKnown) checkDiskSpace(context, 'write', 'image/overlay2/.tmp-repositories.json#');
 		this.images.store(reference, manifest);
 		noteStandIn(context, reference, manifest.source);
 		return before === id ? 'up to date' : 'new';
@@ -111,8 +111,8 @@ export class ImagePulls {
 			this.ensure(each, (message) => stream.pushJson(message), credentials, wanted);
 		const shown = context.era.capabilities.fullErrors ? `${canonicalName(reference)}:${reference.tag}` : name;
 		const find = (each: string): StoredImage | undefined => this.images.find(each);
-		const mismatchOf = (image: StoredImage, asked: Platform): string | undefined =>
-			platformMismatch(image, shown, asked, context.era);
+		const mismatchOf = (image: StoredImage, requested: Platform): string | undefined =>
+			platformMismatch(image, shown, requested, context.era);
 		const pull = function* (): Process {
 			try {
 				let isNew = false;
@@ -183,18 +183,18 @@ export class ImagePulls {
 	private *download(
 		reference: ImageReference,
 		manifest: Manifest,
-		tell: (message: JsonMessage) => void
+		onProgress: (message: JsonMessage) => void
 	): Process<void> {
 		const { context, disk, pulling } = this;
 		const { id } = this.images.contentOf(manifest.source);
 		const running = pulling.get(id);
 		if (running) {
-			running.listeners.push(tell);
+			running.listeners.push(onProgress);
 			yield* running.done.wait();
 			return;
 		}
 		const done = new Deferred<void>();
-		const listeners = [tell];
+		const listeners = [onProgress];
 		pulling.set(id, { done, listeners });
 		const { domain } = reference;
 		const { source } = manifest;
@@ -207,16 +207,16 @@ export class ImagePulls {
 		const fetch = function* (): Process {
 			trace.emit({ type: 'image', where: context.where, image: name, state: 'pulling' });
 			const speed = pullSpeed(context.era.hardware.architecture);
-			const hear = (message: JsonMessage): void => listeners.forEach((listener) => listener(message));
+			const broadcast = (message: JsonMessage): void => listeners.forEach((listener) => listener(message));
 			const { registry, registryClient } = context;
 			const slowness = (): number => {
-				refuseFullDisk(context, 'write', 'tmp/GetImageBlob#');
-				if (manifest.fetch) return NEARBY;
+				checkDiskSpace(context, 'write', 'tmp/GetImageBlob#');
+				if (manifest.fetch) return LOCAL_DOWNLOAD_FACTOR;
 				return timeoutOf(registry.obstacle(domain, registryClient, undefined)) > 0 ? Infinity : registry.slowness;
 			};
 			try {
 				if (manifest.fetch) yield* manifest.fetch((diffId) => disk.layers.has(diffId));
-				yield* pullLayers(source, speed, disk.layers, hear, slowness);
+				yield* pullLayers(source, speed, disk.layers, broadcast, slowness);
 			} catch (error) {
 				if (!(error instanceof ApiError)) throw error;
 				pulling.delete(id);
@@ -239,7 +239,7 @@ export class ImagePulls {
 	 * Selects one platform of a multi-platform image.
 	 * @throws ApiError (404)
 	 */
-	private variant(manifest: Manifest, platform: Platform | undefined): Manifest {
+	private selectPlatform(manifest: Manifest, platform: Platform | undefined): Manifest {
 		if (!platform) return manifest;
 		const { source } = manifest;
 		const found = source.platforms.find((candidate) => isForPlatform(candidate, platform));
@@ -253,7 +253,7 @@ export class ImagePulls {
 	 * Converts a failed lookup to the error that `docker pull` shows. Source: moby distribution/errors.go
 	 * (TranslatePullError).
 	 */
-	private pullError(reference: ImageReference, miss: Miss, isAll = false): ApiError {
+	private pullError(reference: ImageReference, miss: LookupFailure, isAll = false): ApiError {
 		const { era } = this.context;
 		const { missing, scheme = 'https' } = miss;
 		const name = familiarName(reference);
@@ -261,11 +261,12 @@ export class ImagePulls {
 		if (era.capabilities.containerdStore && !isAll && (missing === 'repository' || missing === 'tag'))
 			return notInRegistry(reference, missing === 'repository' && isHub);
 		if (missing !== 'repository' && missing !== 'tag') {
-			const fault = miss.fault ?? connectionFault(reference.domain, missing, era.id, this.context.registryClient);
+			const fault =
+				miss.fault ?? connectionErrorMessage(reference.domain, missing, era.id, this.context.registryClient);
 			if (era.capabilities.containerdStore && !isAll && (fault !== undefined || missing === 'credentials')) {
 				const full =
 					canonicalName(reference) + (reference.digest === '' ? `:${reference.tag}` : `@${reference.digest}`);
-				const why = inResolverWords(
+				const why = toResolverError(
 					fault ?? NO_CREDENTIALS,
 					`${reference.path}/manifests/${reference.digest || reference.tag}`
 				);

@@ -3,13 +3,13 @@ import { sleep, type Process } from '../../sim/process.ts';
 import type { Credentials } from '../registry/credentials.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { contentOf, diffIdsOf } from './content.ts';
-import { inResolverWords } from './containerd-store.ts';
+import { toResolverError } from './containerd-store.ts';
 import { progress } from './download.ts';
 import type { StoredImage } from './images.ts';
 import { canonicalName, familiarName, familiarReference, type ImageReference } from './reference.ts';
 import { sessionWith } from '../registry/find.ts';
 import {
-	connectionFault,
+	connectionErrorMessage,
 	NO_CREDENTIALS,
 	RegistryError,
 	timeoutOf,
@@ -20,8 +20,8 @@ import type { ImageSource, Platform } from './source.ts';
 import { draw, TIMING } from '../timings.ts';
 
 /** Upload speeds to the internet and within the cluster, in bytes per virtual millisecond. */
-const UPLOAD = 6_000;
-const NEARBY_UPLOAD = 40_000;
+const UPLOAD_SPEED = 6_000;
+const LOCAL_UPLOAD_SPEED = 40_000;
 
 export interface PushedTag {
 	tag: string;
@@ -30,9 +30,9 @@ export interface PushedTag {
 }
 
 /** The target repository of a push. All methods may throw RegistryError. */
-export interface Destination {
+export interface PushTarget {
 	/** Returns a repository in the registry that already has the layer, if any. */
-	holder(diffId: string): Process<string | undefined>;
+	findLayer(diffId: string): Process<string | undefined>;
 	sendLayer(source: ImageSource, index: number, diffId: string): Process<void>;
 	sendManifest(source: ImageSource, tag: string): Process<Pick<Manifest, 'digest' | 'size'>>;
 }
@@ -46,19 +46,19 @@ export function* pushImage(
 	reference: ImageReference,
 	{ tags, hasOtherTags }: { tags: readonly PushedTag[]; hasOtherTags: boolean },
 	credentials: Credentials | undefined,
-	tell: (message: JsonMessage) => void
+	onProgress: (message: JsonMessage) => void
 ): Process<string | undefined> {
-	tell({ status: `The push refers to repository [${canonicalName(reference)}]` });
+	onProgress({ status: `The push refers to repository [${canonicalName(reference)}]` });
 	// The message depends on whether the repository has other local tags.
 	if (tags.length === 0 && hasOtherTags) return `tag does not exist: ${familiarReference(reference)}`;
 	if (tags.length === 0) return `An image does not exist locally with the tag: ${familiarName(reference)}`;
 	try {
 		const session = yield* sessionWith(context, reference.domain, credentials);
 		if (session) yield* session.ping();
-		const destination = session?.destination(reference) ?? (yield* outside(context, reference, credentials));
+		const destination = session?.destination(reference) ?? (yield* externalTarget(context, reference, credentials));
 		for (const pushed of tags) {
-			const speed = session ? NEARBY_UPLOAD : UPLOAD;
-			const digest = yield* pushTag(context, reference, pushed, { destination, speed, tell });
+			const speed = session ? LOCAL_UPLOAD_SPEED : UPLOAD_SPEED;
+			const digest = yield* pushTag(context, reference, pushed, { destination, speed, tell: onProgress });
 			const image = { repository: familiarName(reference), tag: pushed.tag, digest };
 			context.sim.trace.emit({
 				type: 'image.transfer',
@@ -72,7 +72,7 @@ export function* pushImage(
 	} catch (error) {
 		if (!(error instanceof RegistryError)) throw error;
 		if (!context.era.capabilities.containerdStore) return error.message;
-		return inResolverWords(error.message, `${reference.path}/blobs/${diffIdsOf(tags[0]!.image.source)[0] ?? ''}`);
+		return toResolverError(error.message, `${reference.path}/blobs/${diffIdsOf(tags[0]!.image.source)[0] ?? ''}`);
 	}
 }
 
@@ -81,28 +81,36 @@ function* pushTag(
 	context: EngineContext,
 	reference: ImageReference,
 	{ tag, image, platform }: PushedTag,
-	{ destination, speed, tell }: { destination: Destination; speed: number; tell: (message: JsonMessage) => void }
+	{
+		destination,
+		speed,
+		tell: onProgress
+	}: { destination: PushTarget; speed: number; tell: (message: JsonMessage) => void }
 ): Process<string> {
 	// Push only the platform that is stored locally.
 	const source = { ...image.source, platforms: [platform] };
 	const layers = diffIdsOf(image.source).map((diffId, index) => ({ diffId, index, id: diffId.slice(7, 19) }));
-	for (const { id } of layers) tell({ status: 'Preparing', progressDetail: {}, id });
+	for (const { id } of layers) onProgress({ status: 'Preparing', progressDetail: {}, id });
 	yield* sleep(draw(context.rng, TIMING.manifest));
 	for (const { diffId, index, id } of layers) {
-		const there = yield* destination.holder(diffId);
-		if (there === undefined) {
-			yield* progress('Pushing', id, source.layers[index]!.unpacked, speed, tell);
+		const repository = yield* destination.findLayer(diffId);
+		if (repository === undefined) {
+			yield* progress('Pushing', id, source.layers[index]!.unpacked, speed, onProgress);
 			yield* destination.sendLayer(source, index, diffId);
 		}
 		const status =
-			there === undefined ? 'Pushed' : there === reference.path ? 'Layer already exists' : `Mounted from ${there}`;
-		tell({ status, progressDetail: {}, id });
+			repository === undefined
+				? 'Pushed'
+				: repository === reference.path
+					? 'Layer already exists'
+					: `Mounted from ${repository}`;
+		onProgress({ status, progressDetail: {}, id });
 	}
 	const { digest, size } = yield* destination.sendManifest(source, tag);
 	const pinned = `${canonicalName(reference)}@${digest}`;
 	if (!image.digests.includes(pinned)) image.digests.push(pinned);
-	tell({ status: `${tag}: digest: ${digest} size: ${size}` });
-	tell({ progressDetail: {}, aux: { Tag: tag, Digest: digest, Size: size } });
+	onProgress({ status: `${tag}: digest: ${digest} size: ${size}` });
+	onProgress({ progressDetail: {}, aux: { Tag: tag, Digest: digest, Size: size } });
 	return digest;
 }
 
@@ -110,20 +118,20 @@ function* pushTag(
  * Returns the push target for a registry outside the cluster.
  * @throws RegistryError if it's unreachable
  */
-function* outside(
+function* externalTarget(
 	context: EngineContext,
 	reference: ImageReference,
 	credentials: Credentials | undefined
-): Process<Destination> {
+): Process<PushTarget> {
 	const { registry, registryClient, era, sim } = context;
 	const { domain } = reference;
 	const obstacle = registry.obstacle(domain, registryClient, credentials);
-	const fault = obstacle && connectionFault(domain, obstacle, era.id, registryClient);
+	const fault = obstacle && connectionErrorMessage(domain, obstacle, era.id, registryClient);
 	if (fault !== undefined) {
 		yield* sleep(timeoutOf(obstacle) || draw(context.rng, TIMING.manifest));
 		throw new RegistryError(fault);
 	}
-	const refuseStrangers = (): void => {
+	const checkAccess = (): void => {
 		if (registry.isPublic(domain)) {
 			sim.notes.show(
 				'Swarmlab has no accounts on Docker Hub or other public registries. Push to registry:5004, which is open to everyone, or run your own with the image registry:3.'
@@ -133,14 +141,14 @@ function* outside(
 		if (obstacle) throw new RegistryError(obstacle === 'credentials' ? NO_CREDENTIALS : UNKNOWN_ACCOUNT);
 	};
 	return {
-		*holder(diffId) {
-			refuseStrangers();
+		*findLayer(diffId) {
+			checkAccess();
 			return registry.repositoryOf(reference, diffId);
 		},
 		*sendLayer() {},
 		*sendManifest(source, tag) {
-			refuseStrangers();
-			registry.noteLayers(reference, diffIdsOf(source));
+			checkAccess();
+			registry.recordLayers(reference, diffIdsOf(source));
 			return registry.push({ ...reference, tag }, source, contentOf(source, source.platforms[0]!).id);
 		}
 	};

@@ -35,7 +35,7 @@ export interface ImageHistory {
 }
 
 /** Metadata of an image that was built, committed, imported or loaded during the simulation. */
-export interface ImageMaking {
+export interface LocalImageMetadata {
 	/** The serialised config. Its SHA-256 digest is the image ID. */
 	json: string;
 	config: ContainerConfig;
@@ -96,7 +96,7 @@ export interface ImageSource {
 	/** File contents by absolute path. Directory paths end with a slash. */
 	files?: Readonly<Record<string, string>>;
 	/** Only set for images created during the simulation. */
-	making?: ImageMaking;
+	making?: LocalImageMetadata;
 	/** The name of the registry image that a locally created image is based on. */
 	baseName?: string;
 	/** Files such as /etc/os-release that a locally created image inherits from its base. */

@@ -1,6 +1,6 @@
 import type { ContainerConfig } from '../../api/wire/container.ts';
 import { builder } from '../build/late.ts';
-import { lateProgram } from '../runtime/late-program.ts';
+import { lazyProgram } from '../runtime/late-program.ts';
 import type { Userland } from './layer.ts';
 
 /** The command that replaces programs that a simulated build couldn't produce. */
@@ -24,7 +24,7 @@ export function withStandIns(userland: Userland, { ExposedPorts }: ContainerConf
 	const exposed = Object.keys(ExposedPorts ?? {})
 		.filter((port) => port.endsWith('/tcp'))
 		.map((port) => parseInt(port, 10));
-	const program = lateProgram({ name: 'stand-in', handles: ['SIGTERM', 'SIGINT', 'SIGQUIT'] }, builder, (code, world) =>
+	const program = lazyProgram({ name: 'stand-in', handles: ['SIGTERM', 'SIGINT', 'SIGQUIT'] }, builder, (code, world) =>
 		code.runStandIn(world, exposed)
 	);
 	const names = [STAND_IN_COMMAND, ...LANGUAGE_TOOLS, ...userland.missing];

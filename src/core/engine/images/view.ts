@@ -6,7 +6,7 @@ import type { Era } from '../../era/era.ts';
 import { pathPattern } from '../../formats/go-path.ts';
 import type { Regex } from '../../formats/regex/regex.ts';
 import { timestampOf } from '../containers/record.ts';
-import { namesOf, storedInspect, storedSummary } from './containerd-store.ts';
+import { namesOf, containerdInspect, containerdSummary } from './containerd-store.ts';
 import { completeConfig, diffIdsOf, historyOf, imageConfig } from './content.ts';
 import { imageDirectories } from './layer-directories.ts';
 import { familiarText } from './reference.ts';
@@ -53,7 +53,7 @@ export function imageSummary(images: Images, image: StoredImage, withManifests =
 	const { era } = images;
 	if (!era.capabilities.containerdStore) return plainSummary(image);
 	const users = images.usedBy(image.id).map(({ id }) => id);
-	return storedSummary(plainSummary(image), image, { era, users, withManifests });
+	return containerdSummary(plainSummary(image), image, { era, users, withManifests });
 }
 
 /** Builds an image summary. As in Docker's API, -1 means that a count wasn't calculated. */
@@ -75,7 +75,7 @@ function plainSummary(image: StoredImage): ImageSummary {
 
 export function inspectImage(image: StoredImage, era: Era): ImageInspect {
 	const inspected = plainInspect(image, era);
-	return era.capabilities.containerdStore ? storedInspect(inspected, image, era) : inspected;
+	return era.capabilities.containerdStore ? containerdInspect(inspected, image, era) : inspected;
 }
 
 function plainInspect(image: StoredImage, era: Era): ImageInspect {

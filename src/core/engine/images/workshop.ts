@@ -11,7 +11,7 @@ import { builder } from '../build/late.ts';
 import { changedLayer, exportedFiles } from '../containers/changes.ts';
 import type { Containers } from '../containers/containers.ts';
 import { changeConfig, mergeImageConfig } from './dockerfile-change.ts';
-import { refuseFullDisk } from '../daemon/disk-space.ts';
+import { checkDiskSpace } from '../daemon/disk-space.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { savedImages, writeArchive } from './archive.ts';
 import { completeConfig, IMPORTED } from './content.ts';
@@ -25,7 +25,7 @@ import type { Platform } from './source.ts';
 import { draw, TIMING } from '../timings.ts';
 
 /** Implements the commands that create images and archives: build, commit, export, import, save and load. */
-export class ImageWorkshop implements ImageCreationBackend {
+export class ImageFactory implements ImageCreationBackend {
 	constructor(
 		private readonly context: EngineContext,
 		private readonly containers: Containers,
@@ -47,7 +47,7 @@ export class ImageWorkshop implements ImageCreationBackend {
 		if (pauses) yield* containers.pause(record);
 		try {
 			yield* sleep(draw(context.rng, TIMING.record));
-			refuseFullDisk(context, 'mkdir', 'overlay2/@');
+			checkDiskSpace(context, 'mkdir', 'overlay2/@');
 			const wanted = changeConfig(record.config, work.changes, era.id);
 			const base = images.get(record.imageId);
 			const source = makeImage(
@@ -66,9 +66,9 @@ export class ImageWorkshop implements ImageCreationBackend {
 				context.registry
 			);
 			const image = images.put(source, base.id);
-			if (era.capabilities.newImageEvents) images.tell(image, 'create');
-			if (reference) images.name(image, reference);
-			containers.event(record, 'commit', {
+			if (era.capabilities.newImageEvents) images.emitEvent(image, 'create');
+			if (reference) images.tagImage(image, reference);
+			containers.emitEvent(record, 'commit', {
 				comment: work.comment,
 				imageID: image.id,
 				imageRef: reference ? familiarReference(reference) : ''
@@ -85,7 +85,7 @@ export class ImageWorkshop implements ImageCreationBackend {
 		const record = containers.get(container);
 		yield* sleep(draw(context.rng, TIMING.record));
 		const archive = writeTar(exportedFiles(record, images.find(record.imageId)));
-		containers.event(record, 'export');
+		containers.emitEvent(record, 'export');
 		return archive;
 	}
 
@@ -93,7 +93,7 @@ export class ImageWorkshop implements ImageCreationBackend {
 	*import(source: string, archive: string, work: NewImageOptions & { platform: string }): Process<ApiStream> {
 		const { context, images } = this;
 		const { era } = context;
-		const platform = work.platform === '' ? this.mine : parsePlatform(work.platform, this.mine);
+		const platform = work.platform === '' ? this.hostPlatform : parsePlatform(work.platform, this.hostPlatform);
 		const reference = this.reference(work);
 		if (source !== '-') throw unreachable(source);
 		if (platform.os !== 'linux') throw new ApiError('invalid', 'operating system is not supported');
@@ -102,7 +102,7 @@ export class ImageWorkshop implements ImageCreationBackend {
 		yield* sleep(draw(context.rng, TIMING.record));
 		const made = makeImage(
 			{
-				platform: era.capabilities.newImageEvents ? platform : this.mine,
+				platform: era.capabilities.newImageEvents ? platform : this.hostPlatform,
 				layer,
 				config,
 				createdMs: context.sim.wallMs,
@@ -114,8 +114,8 @@ export class ImageWorkshop implements ImageCreationBackend {
 			context.registry
 		);
 		const image = images.put(made);
-		if (reference) images.name(image, reference);
-		images.tell(image, 'import');
+		if (reference) images.tagImage(image, reference);
+		images.emitEvent(image, 'import');
 		const stream = new ChunkStream();
 		stream.pushJson({ status: image.id });
 		stream.end();
@@ -133,7 +133,7 @@ export class ImageWorkshop implements ImageCreationBackend {
 			throw new ApiError('system', `no suitable export target found for platform ${platformText(wanted)}`);
 		}
 		const archive = writeArchive(saved, era.id);
-		for (const { image } of saved) images.tell(image, 'save');
+		for (const { image } of saved) images.emitEvent(image, 'save');
 		return archive;
 	}
 
@@ -158,7 +158,7 @@ export class ImageWorkshop implements ImageCreationBackend {
 		return stream;
 	}
 
-	private get mine(): Platform {
+	private get hostPlatform(): Platform {
 		return { os: 'linux', architecture: goArchitecture(this.context.era.hardware.architecture) };
 	}
 

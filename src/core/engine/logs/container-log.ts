@@ -14,13 +14,13 @@ export interface LogLine {
 }
 
 /** Number of lines kept per container, to bound memory use. The real json-file driver has no such limit. */
-const LINES_KEPT = 10_000;
+const MAX_LINES = 10_000;
 /** A line longer than this is split. Source: moby daemon/logger/copier.go. */
 const LINE_MAX = 16_384;
 const LAST_LINES = 15;
 
 /** Bytes of JSON overhead per line in a json-file log. */
-const JSON_AROUND = 70;
+const JSON_OVERHEAD = 70;
 
 /** The stored output of a container, as timestamped lines. */
 export class ContainerLog {
@@ -53,8 +53,8 @@ export class ContainerLog {
 		for (let at = 0; at < all.length;) {
 			const part = all.slice(at, all.indexOf('\n', at) + 1 || all.length);
 			at += part.length;
-			if (part.endsWith('\n')) this.keep({ ms, stream, text: part });
-			else if (part.length > LINE_MAX) this.keep({ ms, stream, text: part });
+			if (part.endsWith('\n')) this.addLine({ ms, stream, text: part });
+			else if (part.length > LINE_MAX) this.addLine({ ms, stream, text: part });
 			else this.partial[stream] = part;
 		}
 	}
@@ -62,7 +62,7 @@ export class ContainerLog {
 	/** Stores any buffered incomplete lines. Called when the container exits. */
 	flush(ms: number): void {
 		for (const stream of ['stdout', 'stderr'] as const) {
-			if (this.partial[stream] !== '') this.keep({ ms, stream, text: this.partial[stream] });
+			if (this.partial[stream] !== '') this.addLine({ ms, stream, text: this.partial[stream] });
 			this.partial[stream] = '';
 		}
 		this.changed.notifyAll();
@@ -72,7 +72,7 @@ export class ContainerLog {
 	 * Returns the line most likely to explain a crash: the latest error near the end of the log, or else the last
 	 * non-empty line.
 	 */
-	lastWords(): string {
+	lastErrorLine(): string {
 		const last = this.lines.slice(-LAST_LINES).map(({ text }) => text.trim());
 		return last.findLast((text) => /\b(error|fatal|emerg)\b/i.test(text)) ?? last.findLast(Boolean) ?? '';
 	}
@@ -152,13 +152,13 @@ export class ContainerLog {
 		return stream;
 	}
 
-	private keep(line: LogLine): void {
+	private addLine(line: LogLine): void {
 		this.driver.deliver?.(line);
 		if (!this.keeps) return;
 		this.rotate(line);
 		this.lines.push(line);
 		this.json = undefined;
-		if (this.lines.length > LINES_KEPT * 1.25) this.drop(this.lines.length - LINES_KEPT);
+		if (this.lines.length > MAX_LINES * 1.25) this.drop(this.lines.length - MAX_LINES);
 		this.changed.notifyAll();
 	}
 
@@ -175,7 +175,7 @@ export class ContainerLog {
 			while (this.fileStarts.length > rotation.files) this.fileStarts.shift();
 			this.drop(this.fileStarts[0]! - this.first);
 		}
-		this.fileSize += line.text.length + JSON_AROUND;
+		this.fileSize += line.text.length + JSON_OVERHEAD;
 	}
 
 	private drop(count: number): void {

@@ -23,7 +23,11 @@ const SYSLOG_FORMATS = ['', 'rfc3164', 'rfc5424', 'rfc5424micro'];
 export const LOG_DRIVERS: ReadonlyMap<string, LogDriver> = new Map<string, LogDriver>([
 	[
 		'json-file',
-		{ options: ['max-file', 'max-size', 'compress', 'tag', ...EXTRA], isReadable: true, startFault: fileFault }
+		{
+			options: ['max-file', 'max-size', 'compress', 'tag', ...EXTRA],
+			isReadable: true,
+			startFault: validateFileOptions
+		}
 	],
 	[
 		'local',
@@ -31,7 +35,7 @@ export const LOG_DRIVERS: ReadonlyMap<string, LogDriver> = new Map<string, LogDr
 			options: ['max-file', 'max-size', 'compress'],
 			isReadable: true,
 			unknown: (option) => `unknown log opt '${option}' for log driver local`,
-			startFault: fileFault
+			startFault: validateFileOptions
 		}
 	],
 	['journald', { options: ['tag', ...EXTRA], isReadable: true }],
@@ -43,7 +47,7 @@ export const LOG_DRIVERS: ReadonlyMap<string, LogDriver> = new Map<string, LogDr
 				...['syslog-tls-ca-cert', 'syslog-tls-cert', 'syslog-tls-key', 'syslog-tls-skip-verify'],
 				...EXTRA
 			],
-			fault: syslogFault
+			fault: validateSyslogOptions
 		}
 	],
 	[
@@ -116,7 +120,7 @@ export const LOG_DRIVERS: ReadonlyMap<string, LogDriver> = new Map<string, LogDr
 	]
 ]);
 
-function syslogFault(options: Readonly<Record<string, string>>): string | undefined {
+function validateSyslogOptions(options: Readonly<Record<string, string>>): string | undefined {
 	const { 'syslog-address': address, 'syslog-facility': facility = '', 'syslog-format': format = '' } = options;
 	if (address !== undefined && address !== '' && !/^\w+:\/\//.test(address))
 		return `syslog-address should be in form proto://address, got ${address}`;
@@ -126,12 +130,12 @@ function syslogFault(options: Readonly<Record<string, string>>): string | undefi
 }
 
 /** Validates the rotation options of the json-file and local drivers. */
-function fileFault({
+function validateFileOptions({
 	'max-size': size,
 	'max-file': count,
 	compress
 }: Readonly<Record<string, string>>): string | undefined {
-	if (size !== undefined && sizeOf(size) === undefined) return `invalid size: '${size}'`;
+	if (size !== undefined && parseHumanSize(size) === undefined) return `invalid size: '${size}'`;
 	if (count !== undefined) {
 		if (!/^[+-]?\d+$/.test(count)) return `strconv.Atoi: parsing ${JSON.stringify(count)}: invalid syntax`;
 		if (Number(count) < 1) return 'max-file cannot be less than 1';
@@ -145,7 +149,7 @@ function fileFault({
  * Parses a size such as '10m' to bytes, where 1k is 1000. Returns undefined if it's invalid. Source: docker/go-units,
  * FromHumanSize.
  */
-export function sizeOf(text: string): number | undefined {
+export function parseHumanSize(text: string): number | undefined {
 	const match = /^(\d+(?:\.\d+)?) ?([kmgtp])?i?b?$/i.exec(text);
 	if (!match) return undefined;
 	return Math.trunc(Number(match[1]) * 1000 ** ' kmgtp'.indexOf((match[2] ?? ' ').toLowerCase()));

@@ -4,7 +4,7 @@ import type { ContainerCreateRequest, HostConfig } from '../../api/wire/containe
 import type { Era } from '../../era/era.ts';
 import type { ContainerRecord } from '../containers/record.ts';
 import type { DaemonConfig } from '../daemon/config.ts';
-import { LogOptionError, refuseLogOptions } from './options.ts';
+import { LogOptionError, validateLogOptions } from './options.ts';
 import { LOG_DRIVERS } from './drivers.ts';
 
 type LogConfig = NonNullable<HostConfig['LogConfig']>;
@@ -19,7 +19,7 @@ export function logConfigOf({ HostConfig: asked }: ContainerCreateRequest, daemo
 	const own = asked?.LogConfig?.Config ?? {};
 	const Config = sortKeys(Type === daemon.logDriver ? { ...daemon.logOptions, ...own } : own);
 	try {
-		refuseLogOptions(Type, Config);
+		validateLogOptions(Type, Config);
 	} catch (error) {
 		if (error instanceof LogOptionError) throw new ApiError('invalid', error.message);
 		throw error;

@@ -2,7 +2,7 @@ import { ApiError } from '../../api/error.ts';
 import type { LogLine } from './container-log.ts';
 import type { ContainerRecord } from '../containers/record.ts';
 import type { EngineContext } from '../engine-context.ts';
-import { sizeOf, LOG_DRIVERS } from './drivers.ts';
+import { parseHumanSize, LOG_DRIVERS } from './drivers.ts';
 
 /** The log driver of a running container. */
 export interface OpenLog {
@@ -23,16 +23,17 @@ export function openLog(context: EngineContext, record: ContainerRecord): OpenLo
 	const { Type: name = 'json-file', Config } = record.hostConfig.LogConfig ?? {};
 	const options = Config ?? {};
 	const driver = LOG_DRIVERS.get(name);
-	const fault = driver?.startFault?.(options) ?? (name === 'syslog' ? addressFault(context, options) : undefined);
+	const fault = driver?.startFault?.(options) ?? (name === 'syslog' ? syslogDialError(context, options) : undefined);
 	const tag = tagOf(record, context.where, options['tag'] ?? '');
 	const problem = fault ?? tag.fault;
 	if (problem !== undefined && name !== 'none')
 		throw new ApiError('system', `failed to initialize logging driver: ${problem}`);
-	const bytes = driver?.isReadable && options['max-size'] !== undefined ? sizeOf(options['max-size']) : undefined;
-	const isHere = name === 'journald' || (name === 'syslog' && (options['syslog-address'] ?? '') === '');
+	const bytes =
+		driver?.isReadable && options['max-size'] !== undefined ? parseHumanSize(options['max-size']) : undefined;
+	const usesHostLog = name === 'journald' || (name === 'syslog' && (options['syslog-address'] ?? '') === '');
 	const { hostLog } = context;
 	return {
-		deliver: isHere
+		deliver: usesHostLog
 			? ({ stream, text }) =>
 					hostLog.write({
 						severity: SEVERITY[stream],
@@ -46,7 +47,7 @@ export function openLog(context: EngineContext, record: ContainerRecord): OpenLo
 }
 
 /** Returns an error message if `syslog-address` is unreachable. For UDP, only the DNS lookup can fail. */
-function addressFault({ net, host }: EngineContext, options: Readonly<Record<string, string>>): string | undefined {
+function syslogDialError({ net, host }: EngineContext, options: Readonly<Record<string, string>>): string | undefined {
 	const match = /^(\w+):\/\/([^/]*)/.exec(options['syslog-address'] ?? '');
 	if (!match || match[1]!.startsWith('unix')) return undefined;
 	const [, protocol = '', address = ''] = match;

@@ -13,7 +13,7 @@ const CACHE = ['cache-disabled', 'cache-max-size', 'cache-max-file', 'cache-comp
  * Validates log options in the same order as Docker 20.10.
  * @throws LogOptionError
  */
-export function refuseLogOptions(name: string, options: Readonly<Record<string, string>>): void {
+export function validateLogOptions(name: string, options: Readonly<Record<string, string>>): void {
 	if (name === 'none') return;
 	const mode = options['mode'] ?? '';
 	if (!['', 'blocking', 'non-blocking'].includes(mode))

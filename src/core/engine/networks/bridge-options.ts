@@ -5,21 +5,21 @@ import { isIpAddress } from '../../sim/net/ip-address.ts';
 
 const BRIDGE = 'com.docker.network.bridge';
 
-type Problem = (value: string) => string | undefined;
+type Validator = (value: string) => string | undefined;
 
-const number: Problem = (value) =>
+const number: Validator = (value) =>
 	/^[+-]?\d+$/.test(value) ? undefined : `strconv.Atoi: parsing ${JSON.stringify(value)}: invalid syntax`;
-const bool: Problem = (value) =>
+const bool: Validator = (value) =>
 	/^(1|t|T|TRUE|true|True|0|f|F|FALSE|false|False)$/.test(value)
 		? undefined
 		: `strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`;
-const address: Problem = (value) => (value.includes(':') || isIpAddress(value) ? undefined : 'nil ip');
+const address: Validator = (value) => (value.includes(':') || isIpAddress(value) ? undefined : 'nil ip');
 
 /**
  * Validators for bridge options. Unlisted options aren't validated. Source: libnetwork drivers/bridge/bridge.go,
  * fromLabels.
  */
-const PROBLEMS: Readonly<Record<string, Problem>> = {
+const VALIDATORS: Readonly<Record<string, Validator>> = {
 	'com.docker.network.driver.mtu': number,
 	'com.docker.network.enable_ipv6': bool,
 	[`${BRIDGE}.enable_ip_masquerade`]: bool,
@@ -33,7 +33,7 @@ const PROBLEMS: Readonly<Record<string, Problem>> = {
 /** @throws ApiError `failed to parse com.docker.network.driver.mtu value: x (…)` */
 export function checkBridgeOptions(era: Era, options: Readonly<Record<string, string>>): void {
 	for (const [name, value] of Object.entries(options)) {
-		const problem = entryOf(PROBLEMS, name)?.(value);
+		const problem = entryOf(VALIDATORS, name)?.(value);
 		if (problem === undefined) continue;
 		throw new ApiError(era.capabilities.badValue, `failed to parse ${name} value: ${value} (${problem})`);
 	}

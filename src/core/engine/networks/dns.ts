@@ -1,6 +1,6 @@
 import type { Net } from '../../sim/net/net.ts';
 import type { Rng } from '../../sim/rng.ts';
-import { taskOf, type ContainerRecord, type NetworkWish } from '../containers/record.ts';
+import { taskOf, type ContainerRecord, type EndpointConfig } from '../containers/record.ts';
 import type { Containers } from '../containers/containers.ts';
 import type { Gossip } from './gossip.ts';
 import type { EngineNetwork, Networks } from './networks.ts';
@@ -23,23 +23,23 @@ export interface NameSources {
  * - `name.network` only searches that network.
  * Source: moby daemon/libnetwork/service_common.go, resolver.go; Docker 20.10.24.
  */
-export function resolveName(asked: string, record: ContainerRecord, sources: NameSources): string[] {
-	if (asked === record.config.Hostname) return addressesOf(record);
+export function resolveName(query: string, record: ContainerRecord, sources: NameSources): string[] {
+	if (query === record.config.Hostname) return addressesOf(record);
 	for (const entry of sources.networks.extraHosts(record)) {
-		if (entry.startsWith(`${asked}:`)) return [entry.slice(asked.length + 1)];
+		if (entry.startsWith(`${query}:`)) return [entry.slice(query.length + 1)];
 	}
-	const name = asked.toLowerCase().replace(/\.$/, '');
-	for (const { wish, network } of networksOf(record, sources)) {
+	const name = query.toLowerCase().replace(/\.$/, '');
+	for (const { wish: config, network } of networksOf(record, sources)) {
 		// On the default bridge, only legacy `--link` names resolve.
-		const isOld = network.name === 'bridge';
-		const linked = linkedName(asked, isOld ? record.hostConfig.Links : wish.links)?.toLowerCase();
-		if (isOld && linked === undefined) continue;
+		const isDefaultBridge = network.name === 'bridge';
+		const linked = linkedName(query, isDefaultBridge ? record.hostConfig.Links : config.links)?.toLowerCase();
+		if (isDefaultBridge && linked === undefined) continue;
 		const suffix = `.${network.name.toLowerCase()}`;
 		const names =
 			linked === undefined ? [name, ...(name.endsWith(suffix) ? [name.slice(0, -suffix.length)] : [])] : [linked];
 		for (const wanted of names) {
-			const ofSwarm = network.driver === 'overlay' ? onOverlay(wanted, network.id, sources.gossip) : [];
-			const found = ofSwarm.length > 0 ? ofSwarm : onThisMachine(wanted, network, sources.containers);
+			const ofSwarm = network.driver === 'overlay' ? resolveOnOverlay(wanted, network.id, sources.gossip) : [];
+			const found = ofSwarm.length > 0 ? ofSwarm : resolveLocally(wanted, network, sources.containers);
 			if (found.length > 0) return sources.rng.shuffle(found);
 		}
 	}
@@ -64,17 +64,17 @@ export function containerAt(address: string, networkId: string, containers: Cont
 	return containers
 		.all()
 		.find(({ networks }) =>
-			networks.some((wish) => wish.networkId === networkId && wish.endpoint?.address === address)
+			networks.some((config) => config.networkId === networkId && config.endpoint?.address === address)
 		);
 }
 
 function networksOf(
 	record: ContainerRecord,
 	{ networks }: NameSources
-): { wish: NetworkWish; network: EngineNetwork }[] {
-	return record.networks.flatMap((wish) => {
-		const network = wish.networkId === undefined ? undefined : networks.lookup(wish.networkId);
-		return network && !network.ingress ? [{ wish, network }] : [];
+): { wish: EndpointConfig; network: EngineNetwork }[] {
+	return record.networks.flatMap((config) => {
+		const network = config.networkId === undefined ? undefined : networks.lookup(config.networkId);
+		return network && !network.ingress ? [{ wish: config, network }] : [];
 	});
 }
 
@@ -93,7 +93,7 @@ function linkedName(name: string, links: readonly string[] | null | undefined): 
 /** True if `names` contains `name`, ignoring case. `name` must already be in lower case. */
 const isAmong = (name: string, names: readonly string[]): boolean => names.some((one) => one.toLowerCase() === name);
 
-function onOverlay(name: string, networkId: string, gossip: Gossip): string[] {
+function resolveOnOverlay(name: string, networkId: string, gossip: Gossip): string[] {
 	const allTasks = name.startsWith('tasks.');
 	const service = allTasks ? name.slice('tasks.'.length) : name;
 	const found = new Set<string>();
@@ -107,7 +107,7 @@ function onOverlay(name: string, networkId: string, gossip: Gossip): string[] {
 	return [...found];
 }
 
-function onThisMachine(name: string, { id, driver }: EngineNetwork, containers: Containers): string[] {
+function resolveLocally(name: string, { id, driver }: EngineNetwork, containers: Containers): string[] {
 	return containers.all().flatMap((other) => {
 		const there = other.networks.find((candidate) => candidate.networkId === id && candidate.endpoint);
 		if (!there?.endpoint) return [];

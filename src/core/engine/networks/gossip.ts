@@ -47,12 +47,12 @@ type Message =
 
 const PROTOCOL = 'gossip';
 /** Heartbeat interval of an engine that has tasks. */
-const ALIVE_MS = 2_500;
+const HEARTBEAT_MS = 2_500;
 /**
  * An engine's records are ignored after this long without a heartbeat. Real memberlist takes 4 to 6 seconds to declare
  * a node dead in a small cluster.
  */
-const SILENCE_MS = 6_000;
+const PEER_TIMEOUT_MS = 6_000;
 
 /** An endpoint record of a local or remote task. */
 export interface KnownEndpoint extends EndpointRecord {
@@ -74,9 +74,9 @@ export class Gossip {
 	private ownTable: OwnerTable;
 	private readonly others = new Map<string, OwnerTable & { heardMs: number; isSilent: boolean }>();
 	private peers: string[] = [];
-	private watching = false;
+	private isHeartbeatScheduled = false;
 	/** The peer state last reported to the daemon's log, or '' outside a swarm. */
-	private remarked = '';
+	private lastPeerState = '';
 
 	constructor(
 		private readonly sim: Sim,
@@ -87,7 +87,7 @@ export class Gossip {
 	) {
 		this.ownTable = { owner: host.name, version: [sim.now, 0], records: [], published: [] };
 		host.onMessage(PROTOCOL, scope, (payload, from) => this.receive(payload as Message, from));
-		scope.onEnd(() => net.faults.onChange.delete(this.remark));
+		scope.onEnd(() => net.faults.onChange.delete(this.reportPeers));
 	}
 
 	/**
@@ -99,8 +99,8 @@ export class Gossip {
 		const added = wanted.filter((machine) => !this.peers.includes(machine));
 		this.peers = wanted;
 		// On the first call, have every engine recheck its peers, because this machine's firewall may have changed at boot.
-		if (this.remarked === '') for (const tell of this.net.faults.onChange.add(this.remark)) tell();
-		else if (added.length > 0) this.remark();
+		if (this.lastPeerState === '') for (const listener of this.net.faults.onChange.add(this.reportPeers)) listener();
+		else if (added.length > 0) this.reportPeers();
 		let changed = false;
 		for (const machine of [...this.others.keys()]) {
 			if (wanted.includes(machine)) continue;
@@ -111,7 +111,7 @@ export class Gossip {
 			if (this.own.size > 0) this.send(machine, { type: 'table', table: this.ownTable }, 'services of this node');
 			this.send(machine, { type: 'pull', owner: this.host.name }, 'asks for services');
 		}
-		this.watch();
+		this.scheduleHeartbeat();
 		if (changed) this.onChange();
 	}
 
@@ -158,9 +158,9 @@ export class Gossip {
 		for (const taskId of this.own.keys()) this.sim.trace.emit({ type: 'life', what: 'unrouted', taskId });
 		this.own.clear();
 		if (hadOwn) this.broadcast();
-		if (this.net.faults.onChange.delete(this.remark))
+		if (this.net.faults.onChange.delete(this.reportPeers))
 			this.sim.trace.logDaemonEvent({ what: 'gossip left', where: this.host.name });
-		this.remarked = '';
+		this.lastPeerState = '';
 		this.peers = [];
 		this.others.clear();
 		this.onChange();
@@ -170,7 +170,7 @@ export class Gossip {
 	 * Reports unreachable peers to the daemon's log. We derive them from the network's state instead of sending
 	 * memberlist's probes.
 	 */
-	private readonly remark = (): void => {
+	private readonly reportPeers = (): void => {
 		const { net, peers } = this;
 		const where = this.host.name;
 		const isClosed = (peer: string, key: string): unknown =>
@@ -182,31 +182,31 @@ export class Gossip {
 				(tcpOnly.includes(peer) ? net.blockingRule(where, peer, 'tcp/7946') : isClosed(peer, 'tcp/7946'))
 		);
 		const state = [peers, silent, tcpOnly].join(';');
-		if (state !== this.remarked) this.sim.trace.logDaemonEvent({ what: 'gossip', where, peers, silent, tcpOnly });
-		this.remarked = state;
+		if (state !== this.lastPeerState) this.sim.trace.logDaemonEvent({ what: 'gossip', where, peers, silent, tcpOnly });
+		this.lastPeerState = state;
 	};
 
 	/** Schedules the next heartbeat, unless there are no local or remote tables to maintain. */
-	private watch(): void {
-		if (this.watching || (this.own.size === 0 && this.others.size === 0)) return;
-		this.watching = true;
-		this.scope.after(ALIVE_MS, () => {
-			this.watching = false;
+	private scheduleHeartbeat(): void {
+		if (this.isHeartbeatScheduled || (this.own.size === 0 && this.others.size === 0)) return;
+		this.isHeartbeatScheduled = true;
+		this.scope.after(HEARTBEAT_MS, () => {
+			this.isHeartbeatScheduled = false;
 			// Reset the trace cause, because no earlier event causes a periodic heartbeat.
 			this.sim.trace.cause = 0;
-			this.beat();
-			this.watch();
+			this.heartbeat();
+			this.scheduleHeartbeat();
 		});
 	}
 
-	private beat(): void {
+	private heartbeat(): void {
 		if (this.own.size > 0) {
 			const { owner, version } = this.ownTable;
 			for (const peer of this.peers) this.send(peer, { type: 'alive', owner, version }, 'still there', true);
 		}
 		let changed = false;
 		for (const table of this.others.values()) {
-			if (table.isSilent || table.records.length === 0 || this.sim.now - table.heardMs < SILENCE_MS) continue;
+			if (table.isSilent || table.records.length === 0 || this.sim.now - table.heardMs < PEER_TIMEOUT_MS) continue;
 			table.isSilent = true;
 			this.reportDropped(table.owner);
 			changed = true;
@@ -225,7 +225,7 @@ export class Gossip {
 		const table: OwnerTable = { owner: this.host.name, version: [bootMs, change + 1], records, published };
 		this.ownTable = table;
 		for (const peer of this.peers) this.send(peer, { type: 'table', table }, 'services of this node');
-		this.watch();
+		this.scheduleHeartbeat();
 		this.onChange();
 	}
 
@@ -265,7 +265,7 @@ export class Gossip {
 		if (known && compareVersions(known.version, table.version) > 0) return;
 		if (known && known.version[0] !== table.version[0]) this.reportDropped(from);
 		this.others.set(from, { ...table, heardMs: this.sim.now, isSilent: false });
-		this.watch();
+		this.scheduleHeartbeat();
 		this.onChange();
 	}
 }

@@ -244,9 +244,9 @@ export class Ingress {
 			}
 			return (near): Process =>
 				relay(kernelScope, near, far, {
-					asked: () => flow.tell(),
-					first: (text) => flow.reply(task, text),
-					none: () => flow.unanswered()
+					onRequest: () => flow.flush(),
+					onResponse: (text) => flow.reply(task, text),
+					onNoResponse: () => flow.unanswered()
 				});
 		};
 		return host.listenVia(`tcp/${server.port}`, kernelScope, open, () => SANDBOX);

@@ -17,11 +17,11 @@ export function checkIpam(era: Era, request: NetworkCreateRequest): void {
 		return;
 	}
 	const problems = configs.flatMap(problemsOf);
-	if (problems.length > 0) throw new ApiError('invalid', `invalid network config:\n${joined(problems)}`);
+	if (problems.length > 0) throw new ApiError('invalid', `invalid network config:\n${joinErrors(problems)}`);
 }
 
 /** Joins error messages like moby 28's internal/multierror. */
-export function joined(problems: readonly string[]): string {
+export function joinErrors(problems: readonly string[]): string {
 	return problems.length === 1 ? problems[0]! : problems.map((problem) => `* ${problem}`).join('\n');
 }
 
@@ -110,7 +110,7 @@ export function checkAuxiliary({ Subnet: subnet = '', AuxiliaryAddresses: aux }:
  * Returns the first and last allocatable address of a subnet, optionally limited by `--ip-range`. Only the range's host
  * bits are used. Source: libnetwork ipam/utils.go, getAddressRange.
  */
-export function givenAway(subnet: string, range = ''): { first: number; last: number } {
+export function allocatableRange(subnet: string, range = ''): { first: number; last: number } {
 	const { first, last } = parseSubnet(subnet);
 	if (range === '') return { first: first + 1, last: last - 1 };
 	const size = last - first + 1;

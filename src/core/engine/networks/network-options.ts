@@ -25,12 +25,12 @@ export function mtuOf({ driver, options }: Settings): number {
 }
 
 /** True if inter-container communication is disabled on a bridge. */
-export function separatesContainers({ options }: Settings): boolean {
+export function isIccDisabled({ options }: Settings): boolean {
 	return FALSE.test(options[`${BRIDGE}.enable_icc`] ?? '');
 }
 
 /** Bridge options that we don't simulate, each with a pattern that matches its default value. */
-const LEFT_OUT: readonly (readonly [name: string, usual: RegExp])[] = [
+const IGNORED_OPTIONS: readonly (readonly [name: string, usual: RegExp])[] = [
 	[`${BRIDGE}.enable_ip_masquerade`, /^(1|t|true)$/i],
 	[`${BRIDGE}.host_binding_ipv4`, /^0\.0\.0\.0$/],
 	[`${BRIDGE}.gateway_mode_ipv4`, /^nat$/],
@@ -40,10 +40,13 @@ const LEFT_OUT: readonly (readonly [name: string, usual: RegExp])[] = [
 ];
 
 /** Warns the learner about network settings that we don't simulate. */
-export function noteLeftOut({ driver, options, ipv6 }: Settings, { sim: { notes }, isHosted }: Net): void {
+export function noteIgnoredNetworkOptions(
+	{ driver, options, ipv6 }: Settings,
+	{ sim: { notes }, isHosted }: Net
+): void {
 	if (ipv6) notes.ignored('IPv6 on networks');
 	if (driver !== 'overlay') {
-		for (const [name, usual] of LEFT_OUT)
+		for (const [name, usual] of IGNORED_OPTIONS)
 			if (name in options && !usual.test(options[name]!)) notes.ignored(`the network option ${name}`);
 		return;
 	}

@@ -19,10 +19,10 @@ import { checkBridgeOptions } from './bridge-options.ts';
 import { subnetsOf } from '../daemon/address-pools.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { Endpoints, type NetworkEndpoint } from './endpoints.ts';
-import { checkAuxiliary, checkBeforePool, checkIpam, givenAway } from './ipam-config.ts';
+import { checkAuxiliary, checkBeforePool, checkIpam, allocatableRange } from './ipam-config.ts';
 import { ipToNumber, isInSubnet, numberToIp, parseSubnet } from '../../sim/net/ip-address.ts';
 import { bridgeName, macOf } from './interfaces.ts';
-import { noteLeftOut, noteMixedEncryption } from './network-options.ts';
+import { noteIgnoredNetworkOptions, noteMixedEncryption } from './network-options.ts';
 import { pruneFilter } from '../prune-filter.ts';
 import { draw, TIMING } from '../timings.ts';
 import type { BridgedEndpoint } from '../../sim/net/packet.ts';
@@ -96,7 +96,7 @@ export class Networks implements NetworkBackend {
 	servicesOf: (networkId: string) => Record<string, NetworkService> = () => ({});
 	private readonly overlays = new Map<string, EngineNetwork>();
 	/** Subnets leaked by failed network creations. They stay unavailable until the daemon restarts. */
-	private readonly lostPools: string[] = [];
+	private readonly leakedPools: string[] = [];
 	/** The index at which the search for a free pool starts. */
 	private nextPool = 0;
 
@@ -109,9 +109,7 @@ export class Networks implements NetworkBackend {
 			this.overlayList().some(({ options, subnet }) => 'encrypted' in options && isInSubnet(address, subnet));
 		context.host.roleOf = (address) => {
 			// Skip the ingress network, because its subnet often overlaps the machines' addresses.
-			const network = this.everything().find(
-				({ subnet, ingress }) => subnet && !ingress && isInSubnet(address, subnet)
-			);
+			const network = this.all().find(({ subnet, ingress }) => subnet && !ingress && isInSubnet(address, subnet));
 			if (network?.driver !== 'bridge') return network && 'overlay';
 			return network.gateway === address ? 'gateway' : 'bridged';
 		};
@@ -134,7 +132,7 @@ export class Networks implements NetworkBackend {
 		const isTaken = [...this.disk.networks.values()].some(({ subnet }) => subnet === first);
 		if (!bridge || isTaken || bridge.endpoints.size > 0) return;
 		bridge.subnet = '';
-		Object.assign(bridge, this.givenSubnet(first));
+		Object.assign(bridge, this.requestSubnet(first));
 	}
 
 	/** Finds a network by full ID, name or ID prefix. */
@@ -144,7 +142,7 @@ export class Networks implements NetworkBackend {
 
 	/** Finds a network by its exact name. */
 	named(name: string): EngineNetwork | undefined {
-		return this.everything().find((network) => network.name === name);
+		return this.all().find((network) => network.name === name);
 	}
 
 	/** Creates docker_gwbridge if it doesn't exist. It carries the outbound traffic of containers on overlays. */
@@ -177,7 +175,7 @@ export class Networks implements NetworkBackend {
 			endpoints: new Endpoints()
 		};
 		this.overlays.set(overlay.id, overlay);
-		noteLeftOut(overlay, this.context.net);
+		noteIgnoredNetworkOptions(overlay, this.context.net);
 		noteMixedEncryption(overlay, this.context.net);
 		return overlay;
 	}
@@ -220,7 +218,7 @@ export class Networks implements NetworkBackend {
 	}
 
 	/** Returns the bridge interface and address through which a container reaches its host. */
-	wayOut({ id, networks }: ContainerRecord): BridgedEndpoint | undefined {
+	egressOf({ id, networks }: ContainerRecord): BridgedEndpoint | undefined {
 		const own = networks.map(({ networkId = '' }) => this.disk.networks.get(networkId));
 		const network = [...own, this.named(GATEWAY_BRIDGE)].find(
 			(one) => one?.driver === 'bridge' && one.endpoints.get(id)
@@ -233,7 +231,7 @@ export class Networks implements NetworkBackend {
 	}
 
 	*list(): Process<Network[]> {
-		return this.everything().map((network) => this.view(network, {}));
+		return this.all().map((network) => this.view(network, {}));
 	}
 
 	*find(term: string): Process<Network[]> {
@@ -251,7 +249,7 @@ export class Networks implements NetworkBackend {
 		const isStrict = era.capabilities.strictNetworks;
 		if (isPredefinedNetwork(name))
 			throw new ApiError('forbidden', `operation is not permitted on predefined ${name} network `);
-		const same = this.everything().find((network) => network.name === name);
+		const same = this.all().find((network) => network.name === name);
 		if (same && (isStrict || request.CheckDuplicate))
 			throw new ApiError('conflict', `network with name ${name} already exists`);
 		checkIpam(era, request);
@@ -270,8 +268,8 @@ export class Networks implements NetworkBackend {
 					labels: request.Labels ?? {}
 				})
 			: yield* this.createBridge(request);
-		this.tell(network, 'create');
-		noteLeftOut({ ...network, ipv6: request.EnableIPv6 ?? false }, this.context.net);
+		this.emitEvent(network, 'create');
+		noteIgnoredNetworkOptions({ ...network, ipv6: request.EnableIPv6 ?? false }, this.context.net);
 		return { Id: network.id, Warning: same ? `Network with name ${name} (id : ${same.id}) already exists` : '' };
 	}
 
@@ -317,19 +315,19 @@ export class Networks implements NetworkBackend {
 		const plugin = request.IPAM?.Driver ?? '';
 		if (plugin !== '' && plugin !== 'default') yield* pluginNotFound(plugin);
 		if (ipam) checkBeforePool(ipam);
-		const pool = ipam?.Subnet ? this.givenSubnet(ipam.Subnet, ipam.Gateway, ipam.IPRange) : this.freeSubnet();
+		const pool = ipam?.Subnet ? this.requestSubnet(ipam.Subnet, ipam.Gateway, ipam.IPRange) : this.freeSubnet();
 		const subnets = (request.IPAM?.Config ?? []).map(({ Subnet = '' }) => Subnet);
 		try {
 			if (ipam) checkAuxiliary(ipam, request.Name);
 		} catch (error) {
 			// Older Docker versions leak the pool on this error.
-			if (!strictNetworks) this.lostPools.push(pool.subnet);
+			if (!strictNetworks) this.leakedPools.push(pool.subnet);
 			throw error;
 		}
 		const [, second] = subnets.filter((subnet) => !subnet.includes(':'));
 		if (second !== undefined) {
 			if (overlaps(second, pool.subnet)) throw poolOverlaps();
-			this.givenSubnet(second);
+			this.requestSubnet(second);
 			throw new ApiError('forbidden', "bridge driver doesn't support multiple subnets");
 		}
 		if (request.EnableIPv6 && !ipv6Pools && !subnets.some((subnet) => subnet.includes(':')))
@@ -342,7 +340,7 @@ export class Networks implements NetworkBackend {
 
 	/** @throws ApiError `configuration network "x" does not exist` */
 	private configNetwork(name: string): EngineNetwork {
-		const found = this.everything().find((network) => network.name === name && network.configOnly);
+		const found = this.all().find((network) => network.name === name && network.configOnly);
 		if (!found) throw new ApiError('notFound', `configuration network "${name}" does not exist`);
 		return found;
 	}
@@ -353,7 +351,7 @@ export class Networks implements NetworkBackend {
 		if (!network) throw new ApiError('notFound', `network ${id} not found`);
 		if (PREDEFINED.includes(network.name))
 			throw new ApiError('forbidden', `${network.name} is a pre-defined network and cannot be removed`);
-		if (network.configOnly && this.everything().some(({ configFrom }) => configFrom === network.name))
+		if (network.configOnly && this.all().some(({ configFrom }) => configFrom === network.name))
 			throw new ApiError('forbidden', `configuration network ${JSON.stringify(network.name)} is in use`);
 		if (network.endpoints.size > 0) {
 			throw new ApiError(
@@ -362,10 +360,10 @@ export class Networks implements NetworkBackend {
 			);
 		}
 		this.disk.networks.delete(id);
-		this.tell(network, 'destroy');
+		this.emitEvent(network, 'destroy');
 	}
 
-	private tell({ id, name, driver }: EngineNetwork, action: 'create' | 'destroy'): void {
+	private emitEvent({ id, name, driver }: EngineNetwork, action: 'create' | 'destroy'): void {
 		const { events, sim, where } = this.context;
 		events.emit('network', action, id, { name, type: driver });
 		const what = action === 'create' ? 'created' : 'removed';
@@ -383,29 +381,29 @@ export class Networks implements NetworkBackend {
 	*prune(filters: Filters): Process<NetworkPruneResponse> {
 		const { era, sim } = this.context;
 		validateFilters(era, filters, ['label', 'label!', 'until']);
-		const isMeant = pruneFilter(era, filters, sim.wallMs);
-		const gone: string[] = [];
+		const matches = pruneFilter(era, filters, sim.wallMs);
+		const deleted: string[] = [];
 		for (const network of [...this.disk.networks.values()]) {
 			if (
 				PREDEFINED.includes(network.name) ||
 				network.endpoints.size > 0 ||
-				(network.configOnly && this.everything().some(({ configFrom }) => configFrom === network.name)) ||
-				!isMeant(network.labels, Date.parse(network.created))
+				(network.configOnly && this.all().some(({ configFrom }) => configFrom === network.name)) ||
+				!matches(network.labels, Date.parse(network.created))
 			)
 				continue;
 			this.disk.networks.delete(network.id);
-			this.tell(network, 'destroy');
-			gone.push(network.name);
+			this.emitEvent(network, 'destroy');
+			deleted.push(network.name);
 		}
-		return { NetworksDeleted: gone.length > 0 ? gone : null };
+		return { NetworksDeleted: deleted.length > 0 ? deleted : null };
 	}
 
-	everything(): EngineNetwork[] {
+	all(): EngineNetwork[] {
 		return [...this.overlays.values(), ...this.disk.networks.values()];
 	}
 
 	private candidates(term: string): EngineNetwork[] {
-		const all = this.everything();
+		const all = this.all();
 		const byId = all.filter((network) => network.id === term);
 		const byName = all.filter((network) => network.name === term);
 		const byPrefix = term === '' ? [] : all.filter((network) => network.id.startsWith(term));
@@ -446,23 +444,23 @@ export class Networks implements NetworkBackend {
 			const next = this.nextPool + pools.indexOf(subnet) + 1;
 			this.nextPool = next < all.length ? next : 0;
 		}
-		return this.givenSubnet(subnet);
+		return this.requestSubnet(subnet);
 	}
 
-	private givenSubnet(subnet: string, gateway = '', range = ''): { subnet: string; gateway: string } {
+	private requestSubnet(subnet: string, gateway = '', range = ''): { subnet: string; gateway: string } {
 		if (this.usedPools().some((pool) => overlaps(pool, subnet))) throw poolOverlaps();
-		return { subnet, gateway: gateway === '' ? numberToIp(givenAway(subnet, range).first) : gateway };
+		return { subnet, gateway: gateway === '' ? numberToIp(allocatableRange(subnet, range).first) : gateway };
 	}
 
 	private usedPools(): string[] {
 		const subnets = [...this.disk.networks.values()].map(({ subnet }) => subnet);
-		return [...subnets.filter((subnet) => subnet !== ''), ...this.lostPools];
+		return [...subnets.filter((subnet) => subnet !== ''), ...this.leakedPools];
 	}
 
 	/** Returns the lowest free address. Bridges reuse released addresses immediately. */
 	freeAddress(network: EngineNetwork): string {
 		if (network.subnet === '') return '';
-		const { first, last } = givenAway(network.subnet, network.ipam?.IPRange);
+		const { first, last } = allocatableRange(network.subnet, network.ipam?.IPRange);
 		const reserved = [network.gateway, ...Object.values(network.ipam?.AuxiliaryAddresses ?? {})].map(ipToNumber);
 		for (let number = first; number <= last; number++) {
 			if (!network.endpoints.isTaken(number) && !reserved.includes(number)) return numberToIp(number);
@@ -592,7 +590,7 @@ export function endpointSettings(
 	const { address: own, linkLocalIps, dnsNames } = wanted;
 	const isOverlay = network?.driver === 'overlay';
 	const address = endpoint?.address ?? '';
-	const asked: Pick<EndpointSettings, 'IPAMConfig' | 'Links' | 'Aliases'> = {
+	const requested: Pick<EndpointSettings, 'IPAMConfig' | 'Links' | 'Aliases'> = {
 		IPAMConfig:
 			own === undefined && !linkLocalIps
 				? null
@@ -616,6 +614,6 @@ export function endpointSettings(
 	};
 	// Since Docker 25, MacAddress and DriverOpts come earlier in the JSON.
 	return dnsNames === undefined
-		? { ...asked, ...given, ...adapter }
-		: { ...asked, ...adapter, GwPriority: wanted.gatewayPriority ?? 0, ...given, DNSNames: dnsNames };
+		? { ...requested, ...given, ...adapter }
+		: { ...requested, ...adapter, GwPriority: wanted.gatewayPriority ?? 0, ...given, DNSNames: dnsNames };
 }

@@ -71,9 +71,9 @@ export class PublishedPorts {
 			}
 			return (near): Process =>
 				relay(scope, near, far, {
-					asked: () => flow.tell(),
-					first: (text) => flow.reply({ id: taskId, name, machine: where }, text),
-					none: () => flow.unanswered()
+					onRequest: () => flow.flush(),
+					onResponse: (text) => flow.reply({ id: taskId, name, machine: where }, text),
+					onNoResponse: () => flow.unanswered()
 				});
 		};
 		host.listenVia(`tcp/${port}`, scope, open, () => published.inside);

@@ -22,7 +22,7 @@ const SILENT_MS = 100;
 export class RequestFlow {
 	/** The request's ID, assigned when its events are first emitted. */
 	private n: number | undefined;
-	private untold: ((n: number) => TraceEvent)[] = [];
+	private pending: ((n: number) => TraceEvent)[] = [];
 	private readonly startedMs: number;
 	private isOver = false;
 
@@ -37,7 +37,7 @@ export class RequestFlow {
 		this.isOver = at.isCheck || by === 'visitor';
 		this.startedMs = sim.now;
 		const { client, machine: to, address, port } = at;
-		this.untold.push((n) => ({
+		this.pending.push((n) => ({
 			type: 'ingress.request',
 			n,
 			client,
@@ -46,19 +46,19 @@ export class RequestFlow {
 			port,
 			...(by && by !== 'program' && { isFollowed: new JsonOmitted(true as const) })
 		}));
-		if (!this.isOver) scope.after(SILENT_MS, () => this.tell());
+		if (!this.isOver) scope.after(SILENT_MS, () => this.flush());
 	}
 
 	/** Assigns the request ID and emits the buffered events. */
-	tell(): void {
+	flush(): void {
 		if (this.n !== undefined || this.isOver) return;
 		this.n = this.nextRequest();
-		for (const event of this.untold) this.sim.trace.emit(event(this.n));
-		this.untold = [];
+		for (const event of this.pending) this.sim.trace.emit(event(this.n));
+		this.pending = [];
 	}
 
 	private emit(event: (n: number) => TraceEvent): void {
-		if (this.n === undefined) this.untold.push(event);
+		if (this.n === undefined) this.pending.push(event);
 		else this.sim.trace.emit(event(this.n));
 	}
 
@@ -90,12 +90,12 @@ export class RequestFlow {
 	 * Traces the response.
 	 * @param response the first chunk that the task sent
 	 */
-	reply(task: { id: string; name: string; machine: string }, answer: string): void {
-		this.tell();
+	reply(task: { id: string; name: string; machine: string }, response: string): void {
+		this.flush();
 		if (this.isOver) return;
 		this.isOver = true;
-		const status = Number(/^HTTP\/\d\.\d (\d{3})/.exec(answer)?.[1] ?? 0);
-		const body = status === 0 ? answer : answer.slice(answer.indexOf('\r\n\r\n') + 4);
+		const status = Number(/^HTTP\/\d\.\d (\d{3})/.exec(response)?.[1] ?? 0);
+		const body = status === 0 ? response : response.slice(response.indexOf('\r\n\r\n') + 4);
 		const text = (body.split(/\r?\n/).find((line) => line.trim() !== '') ?? '').trim().slice(0, TEXT_MAX);
 		const ms = this.sim.now - this.startedMs;
 		this.emit((n) => ({
@@ -116,7 +116,7 @@ export class RequestFlow {
 	}
 
 	fail(why: 'refused' | 'timeout' | 'no task' | 'unreachable', by?: { task: string; port: number }): void {
-		this.tell();
+		this.flush();
 		if (this.isOver) return;
 		this.isOver = true;
 		const { machine: where, port } = this.at;
@@ -130,23 +130,23 @@ export class RequestFlow {
 	}
 }
 
-interface Tell {
-	asked: () => void;
-	first: (text: string) => void;
-	none: () => void;
+interface RelayListener {
+	onRequest: () => void;
+	onResponse: (text: string) => void;
+	onNoResponse: () => void;
 }
 
 /**
  * Copies data in both directions until both connections close. Notifies the listener of client data, and of the first
  * response or its absence.
  */
-export function* relay(scope: Scope, near: Connection, far: Connection, tell: Tell): Process {
-	const returning = scope.spawn(relayBack(near, far, tell), { name: 'relay' });
+export function* relay(scope: Scope, near: Connection, far: Connection, listener: RelayListener): Process {
+	const returning = scope.spawn(relayBack(near, far, listener), { name: 'relay' });
 	try {
 		for (;;) {
 			const chunk = yield* near.read();
 			if (chunk === undefined) break;
-			tell.asked();
+			listener.onRequest();
 			yield* far.write(chunk);
 		}
 	} catch (error) {
@@ -157,18 +157,18 @@ export function* relay(scope: Scope, near: Connection, far: Connection, tell: Te
 	return yield* waitFor(returning);
 }
 
-function* relayBack(near: Connection, far: Connection, tell: Tell): Process {
+function* relayBack(near: Connection, far: Connection, listener: RelayListener): Process {
 	let isFirst = true;
 	try {
 		for (;;) {
 			const chunk = yield* far.read();
 			if (chunk === undefined) break;
-			if (isFirst) tell.first(chunk);
+			if (isFirst) listener.onResponse(chunk);
 			isFirst = false;
 			yield* near.write(chunk);
 		}
 	} finally {
-		if (isFirst) tell.none();
+		if (isFirst) listener.onNoResponse();
 		near.close();
 	}
 	return 0;

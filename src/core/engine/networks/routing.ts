@@ -8,13 +8,13 @@ import type { Gossip, KnownEndpoint } from './gossip.ts';
 import { destinationOf, RoundRobin } from './ingress.ts';
 import type { NetworkService } from '../../api/wire/network.ts';
 import { remoteEndpointId } from '../tasks/attachment.ts';
-import { separatesContainers } from './network-options.ts';
+import { isIccDisabled } from './network-options.ts';
 import { ipToNumber, isInSubnet } from '../../sim/net/ip-address.ts';
 import type { EngineNetwork, Networks } from './networks.ts';
 import { stableHex } from '../images/reference.ts';
 
 /** The first firewall mark assigned to a load balancer. Source: libnetwork service_linux.go, fwMarkCtr. */
-const FIRST_BALANCER = 256;
+const FIRST_FIREWALL_MARK = 256;
 
 /**
  * Routes containers' traffic over loopback, bridges, overlays or the host's network. Each node balances connections to
@@ -42,15 +42,15 @@ export class Routing {
 			}),
 			resolve: (name) => resolveName(name, record, sources),
 			nameOf: (address) => nameOfAddress(address, record, sources),
-			passesOn: () => this.passesOn(record),
+			forwardsDns: () => this.forwardsDns(record),
 			route: (address, port) => this.route(record, address, port)
 		};
 	}
 
 	/** True if a container can reach addresses outside its own networks. */
-	private hasWayOut(record: ContainerRecord): boolean {
-		return record.networks.some((wish) => {
-			const network = wish.networkId === undefined ? undefined : this.networks.lookup(wish.networkId);
+	private hasEgress(record: ContainerRecord): boolean {
+		return record.networks.some((config) => {
+			const network = config.networkId === undefined ? undefined : this.networks.lookup(config.networkId);
 			return network !== undefined && network.driver !== 'null' && !network.internal;
 		});
 	}
@@ -59,8 +59,8 @@ export class Routing {
 	 * Returns true if DNS queries are forwarded upstream, or else how they fail. On internal networks, they time out
 	 * before Docker 26 and fail immediately since. Source: moby libnetwork/resolver.go, ServeDNS.
 	 */
-	private passesOn(record: ContainerRecord): true | 'failure' | 'no answer' {
-		if (this.hasWayOut(record)) return true;
+	private forwardsDns(record: ContainerRecord): true | 'failure' | 'no answer' {
+		if (this.hasEgress(record)) return true;
 		const hasNetwork = record.networks.some(({ endpoint }) => endpoint && endpoint.address !== '');
 		return hasNetwork ? this.context.era.capabilities.internalLookup : 'failure';
 	}
@@ -91,13 +91,13 @@ export class Routing {
 			const attachment = endpoint.networks.find(({ id }) => id === networkId);
 			// Skip standalone containers, which have no service.
 			if (!attachment || endpoint.serviceName === '') continue;
-			const own = this.containers.byTask(endpoint.taskId)?.networks.find((wish) => wish.networkId === networkId);
+			const own = this.containers.byTask(endpoint.taskId)?.networks.find((config) => config.networkId === networkId);
 			const service = (services[endpoint.serviceName] ??= {
 				VIP: attachment.vip === '' ? '<nil>' : attachment.vip,
 				Ports: attachment.ingress
 					? endpoint.ingressPorts.map(({ port, target }) => `Target: ${target}, Publish: ${port}`)
 					: [],
-				LocalLBIndex: this.balancerOf(`${endpoint.serviceId} ${networkId}`),
+				LocalLBIndex: this.firewallMarkOf(`${endpoint.serviceId} ${networkId}`),
 				Tasks: []
 			});
 			service.Tasks.push({
@@ -111,8 +111,8 @@ export class Routing {
 	}
 
 	/** Returns a load balancer's firewall mark. Marks are assigned sequentially on first use. */
-	private balancerOf(key: string): number {
-		const mark = this.balancers.get(key) ?? FIRST_BALANCER + this.balancers.size;
+	private firewallMarkOf(key: string): number {
+		const mark = this.balancers.get(key) ?? FIRST_FIREWALL_MARK + this.balancers.size;
 		this.balancers.set(key, mark);
 		return mark;
 	}
@@ -120,28 +120,28 @@ export class Routing {
 	private route(record: ContainerRecord, address: string, port: string): Route {
 		const { where, host, net } = this.context;
 		const plainPort = port.replace('tcp/', '');
-		const isOwn = record.networks.some((wish) => wish.endpoint?.address === address);
+		const isOwn = record.networks.some((config) => config.endpoint?.address === address);
 		if (address.startsWith('127.') || isOwn)
 			return { kind: 'host', machine: where, port: `lo/${record.id}:${plainPort}`, source: address };
-		for (const wish of record.networks) {
-			const network = wish.networkId === undefined ? undefined : this.networks.lookup(wish.networkId);
+		for (const config of record.networks) {
+			const network = config.networkId === undefined ? undefined : this.networks.lookup(config.networkId);
 			if (!network || network.subnet === '' || !isInSubnet(address, network.subnet)) continue;
-			const source = wish.endpoint?.address;
+			const source = config.endpoint?.address;
 			if (network.driver === 'overlay') return this.overlayRoute(network, address, plainPort, source);
 			if (address === network.gateway)
-				return { kind: 'host', machine: where, port, source, inside: this.networks.wayOut(record) };
+				return { kind: 'host', machine: where, port, source, inside: this.networks.egressOf(record) };
 			if (!host.isListening(`bridge/${address}:icmp`)) return { kind: 'nobody' };
-			if (separatesContainers(network)) return { kind: 'silence' };
+			if (isIccDisabled(network)) return { kind: 'silence' };
 			const container = this.localDestination(address, network);
 			return { kind: 'host', machine: where, port: `bridge/${address}:${plainPort}`, source, container };
 		}
-		if (!this.hasWayOut(record)) return { kind: 'no network' };
+		if (!this.hasEgress(record)) return { kind: 'no network' };
 		if (host.roleOf?.(address) === 'gateway' || (port === 'icmp' && address === host.router))
-			return { kind: 'host', machine: where, port, inside: this.networks.wayOut(record) };
+			return { kind: 'host', machine: where, port, inside: this.networks.egressOf(record) };
 		const machine = net.isExternal(address) ? address : net.find(address, where)?.name;
 		return machine === undefined
 			? { kind: 'silence' }
-			: { kind: 'host', machine, port, inside: this.networks.wayOut(record) };
+			: { kind: 'host', machine, port, inside: this.networks.egressOf(record) };
 	}
 
 	private localDestination(address: string, network: EngineNetwork): ContainerEndpoint | undefined {
@@ -153,7 +153,7 @@ export class Routing {
 	 * Routes a ping to a virtual IP, which IPVS doesn't handle. Since Docker 1.13, the sender's kernel replies. Before
 	 * that, only a local task of the service could reply. Sources: moby issues 25497 and 26480; libnetwork pull 1566.
 	 */
-	private virtualAddressPinged(behind: readonly KnownEndpoint[]): Route {
+	private routeVipPing(behind: readonly KnownEndpoint[]): Route {
 		const { where, era } = this.context;
 		const answers =
 			era.capabilities.pingableVips || behind.some(({ machine, isActive }) => machine === where && isActive);
@@ -190,7 +190,7 @@ export class Routing {
 		if (behind.length === 0) return { kind: 'nobody' };
 		// Without the ip_vs module, packets to a virtual IP are dropped.
 		if (!this.context.hasIpvs) return { kind: 'silence' };
-		if (port === 'icmp') return this.virtualAddressPinged(behind.map(({ endpoint }) => endpoint));
+		if (port === 'icmp') return this.routeVipPing(behind.map(({ endpoint }) => endpoint));
 		const name = `${network.id} ${address}`;
 		const server = this.virtualServers.get(name) ?? new RoundRobin(this.context.rng.fork(`order of ${name}`));
 		this.virtualServers.set(name, server);

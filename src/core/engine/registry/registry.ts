@@ -32,9 +32,9 @@ export interface Manifest {
 	fetch?(isThere: (diffId: string) => boolean): Process<void>;
 }
 
-export type Lookup = { manifest: Manifest } | Miss;
+export type Lookup = { manifest: Manifest } | LookupFailure;
 
-export interface Miss {
+export interface LookupFailure {
 	missing: Obstacle | 'repository' | 'tag';
 	/** The error message of a failed request to a registry in the cluster. */
 	fault?: string;
@@ -62,7 +62,7 @@ export class RegistryError extends ApiError {
 type Obstacle = 'internet' | 'firewall' | 'registry' | 'port' | 'plain' | 'certificate' | 'credentials' | 'account';
 
 /** A machine's address and trust settings for contacting registries. */
-export interface Client {
+export interface RegistryClient {
 	machine: string;
 	address: string;
 	/** The DNS server that resolves the names of registries. */
@@ -112,13 +112,13 @@ const RESERVED = /(^|\.)(example(\.\w+)?|test|invalid|localhost|local|internal|l
 const AGE_MS = 14 * 86_400_000;
 
 /** Caches backdated images by creation time, because their digests are slow to compute. */
-const AGED = new WeakMap<ImageSource, Map<number, ImageSource>>();
+const BACKDATED = new WeakMap<ImageSource, Map<number, ImageSource>>();
 
-function madeBefore(source: ImageSource, nowMs: number): ImageSource {
+function backdate(source: ImageSource, nowMs: number): ImageSource {
 	if (source.createdMs <= nowMs) return source;
 	const latest = nowMs - AGE_MS;
-	const known = AGED.get(source) ?? new Map<number, ImageSource>();
-	AGED.set(source, known);
+	const known = BACKDATED.get(source) ?? new Map<number, ImageSource>();
+	BACKDATED.set(source, known);
 	const aged = known.get(latest) ?? { ...source, createdMs: latest };
 	known.set(latest, aged);
 	return aged;
@@ -135,9 +135,9 @@ export class Registry {
 	/** Repositories that were explicitly added or removed, and must not fall back to the public catalog. */
 	private readonly closed = new Set<string>();
 	/** Images that were loaded on demand from the public catalog. */
-	private readonly taken = new Set<ImageSource>();
+	private readonly fromCatalog = new Set<ImageSource>();
 	/** Tags that were created locally on any machine, keyed by canonical repository name. */
-	private readonly madeNames = new Map<string, Set<string>>();
+	private readonly localTags = new Map<string, Set<string>>();
 	/**
 	 * Images pushed to registries in the cluster, by config digest. They're kept here because simulated programs can't be
 	 * stored in files.
@@ -156,7 +156,7 @@ export class Registry {
 	/** The factor by which downloads take longer while `state` is 'slow'. */
 	slowedBy = 1;
 	/** The ID of the trace event that last changed `state`. */
-	stateBecause = 0;
+	stateCause = 0;
 
 	constructor(
 		sources: readonly ImageSource[],
@@ -166,7 +166,7 @@ export class Registry {
 		private readonly nowMs = 0
 	) {
 		for (const source of sources) {
-			const aged = nowMs === 0 ? source : madeBefore(source, nowMs);
+			const aged = nowMs === 0 ? source : backdate(source, nowMs);
 			this.put(aged);
 			const former = source.formerLatest?.find(({ untilMs }) => nowMs > 0 && nowMs < untilMs);
 			if (former)
@@ -228,12 +228,12 @@ export class Registry {
 	 * Records that a tag was created on a machine, so that pulling it fails instead of returning a stand-in image.
 	 * @param isSame tests whether the tagged image is identical to a registry image
 	 */
-	noteMade(reference: ImageReference, isSame: (source: ImageSource) => boolean): void {
+	recordLocalTag(reference: ImageReference, isSame: (source: ImageSource) => boolean): void {
 		const name = canonicalName(reference);
 		const key = `${name}:${reference.tag}`;
 		const source = this.manifests.get(key)?.source;
-		if (source && (!source.anyProgram || !this.taken.has(source) || isSame(source))) return;
-		this.madeNames.set(name, (this.madeNames.get(name) ?? new Set<string>()).add(reference.tag));
+		if (source && (!source.anyProgram || !this.fromCatalog.has(source) || isSame(source))) return;
+		this.localTags.set(name, (this.localTags.get(name) ?? new Set<string>()).add(reference.tag));
 		// Drop the stand-in image generated earlier for this tag. It remains available by digest, for pinned services.
 		this.manifests.delete(key);
 	}
@@ -254,7 +254,7 @@ export class Registry {
 	}
 
 	/** Records that layers have been pushed to a repository. */
-	noteLayers(repository: Pick<ImageReference, 'domain' | 'path'>, diffIds: readonly string[]): void {
+	recordLayers(repository: Pick<ImageReference, 'domain' | 'path'>, diffIds: readonly string[]): void {
 		for (const diffId of diffIds) this.layers.add(`${canonicalName(repository)} ${diffId}`);
 	}
 
@@ -267,7 +267,7 @@ export class Registry {
 	}
 
 	/** Returns the reason why a client can't connect or log in to a registry, or undefined if it can. */
-	obstacle(domain: string, client: Client, credentials: Credentials | undefined): Obstacle | undefined {
+	obstacle(domain: string, client: RegistryClient, credentials: Credentials | undefined): Obstacle | undefined {
 		const host = domain.replace(/:\d+$/, '');
 		if (!this.isOnline() && mayBePublic(host)) return 'internet';
 		const isBlocked = this.state === 'down' || (host === domain && !this.isReachable(client.machine));
@@ -294,7 +294,7 @@ export class Registry {
 	 * True if a lesson defines this repository or another in the same namespace. Such names aren't looked up in the
 	 * catalog.
 	 */
-	private isOwn(name: string): boolean {
+	private isLessonRepository(name: string): boolean {
 		const author = name.slice(0, name.lastIndexOf('/') + 1);
 		const isShared = author === 'docker.io/library/';
 		return this.closed.has(name) || (!isShared && [...this.closed].some((other) => other.startsWith(author)));
@@ -311,27 +311,30 @@ export class Registry {
 	}
 
 	/** Looks up an image, falling back to the lazily loaded catalog of public images. */
-	*find(reference: ImageReference, client: Client, credentials?: Credentials): Process<Lookup> {
+	*find(reference: ImageReference, client: RegistryClient, credentials?: Credentials): Process<Lookup> {
 		const found = this.lookup(reference, client, credentials);
 		const timeout = 'missing' in found ? timeoutOf(found.missing) : 0;
 		if (timeout > 0) yield* sleep(timeout);
-		const isAsked = 'missing' in found && (found.missing === 'repository' || found.missing === 'tag');
+		const isNotFound = 'missing' in found && (found.missing === 'repository' || found.missing === 'tag');
 		const name = canonicalName(reference);
-		if (!isAsked || !this.hasPublicImages || !this.isPublic(reference.domain) || this.isOwn(name)) return found;
+		if (!isNotFound || !this.hasPublicImages || !this.isPublic(reference.domain) || this.isLessonRepository(name))
+			return found;
 		if (this.isMissing(familiarName(reference))) return found;
 		const catalog = yield* publicImages.load();
-		const made = this.madeNames.get(name);
+		const made = this.localTags.get(name);
 		if (made) {
 			const isRepository = catalog.isKnownRepository(reference) || this.tagsOf(reference).length > 0;
 			if (!isRepository) return { missing: 'repository' };
 			if (made.has(reference.tag) && !catalog.isKnownTag(reference)) return { missing: 'tag' };
 		}
-		const known = [...this.sources.values()].filter((source) => nameOf(source) === name && !this.taken.has(source));
+		const known = [...this.sources.values()].filter(
+			(source) => nameOf(source) === name && !this.fromCatalog.has(source)
+		);
 		const image = catalog.findPublicImage(reference, known, this.nowMs);
 		if (typeof image === 'string') return { missing: image };
 		// Add the image's other tags, such as `latest`, only if they don't exist yet.
 		const source = { ...image, tags: image.tags.filter((tag, i) => i === 0 || !this.manifests.has(`${name}:${tag}`)) };
-		this.taken.add(source);
+		this.fromCatalog.add(source);
 		this.put(source);
 		const manifest = this.manifests.get(`${name}:${reference.tag || source.tags[0]}`)!;
 		if (reference.digest === '') return { manifest };
@@ -342,7 +345,7 @@ export class Registry {
 	}
 
 	/** Looks up an image among those already known, without loading the catalog. */
-	lookup(reference: ImageReference, client: Client, credentials?: Credentials): Lookup {
+	lookup(reference: ImageReference, client: RegistryClient, credentials?: Credentials): Lookup {
 		const missing = this.obstacle(reference.domain, client, credentials);
 		if (missing) return { missing };
 		const name = canonicalName(reference);
@@ -373,7 +376,7 @@ function hostOf(domain: string): string {
 }
 
 /** Returns the error message for a DNS timeout. Source: a real swarm without internet access. */
-function noNameServer(domain: string, { address, nameServer }: Client): string {
+function dnsTimeoutMessage(domain: string, { address, nameServer }: RegistryClient): string {
 	const host = hostOf(domain);
 	// Pick a deterministic source port in Linux's ephemeral range (32768 to 60999).
 	const port = 32_768 + (Number.parseInt(stableHex(`${address} asks for ${host}`).slice(0, 4), 16) % 28_232);
@@ -386,11 +389,16 @@ function noNameServer(domain: string, { address, nameServer }: Client): string {
  * Returns the message for a failed registry connection, or undefined for login errors. Go 1.20 added a prefix to
  * certificate errors. Source: Docker 20.10.24 with docker/distribution (test/testdata/engine/registry-recorded.txt).
  */
-export function connectionFault(domain: string, obstacle: Obstacle, era: EraId, client: Client): string | undefined {
+export function connectionErrorMessage(
+	domain: string,
+	obstacle: Obstacle,
+	era: EraId,
+	client: RegistryClient
+): string | undefined {
 	const failed = (why: string): string => `Get "https://${domain}/v2/": ${why}`;
 	switch (obstacle) {
 		case 'internet':
-			return noNameServer(domain, client);
+			return dnsTimeoutMessage(domain, client);
 		case 'firewall':
 			return `Get "https://${hostOf(domain)}/v2/": ${TIMED_OUT}`;
 		case 'registry':

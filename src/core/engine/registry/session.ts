@@ -9,7 +9,7 @@ import { goCertificateError, startTls, type Certificate } from '../../formats/tl
 import { isInSubnet, isIpAddress } from '../../sim/net/ip-address.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { contentOf, layerArchive } from '../images/content.ts';
-import type { Destination } from '../images/push.ts';
+import type { PushTarget } from '../images/push.ts';
 import type { ImageReference } from '../images/reference.ts';
 import type { ImageSource } from '../images/source.ts';
 import { reason } from '../../formats/http/server.ts';
@@ -27,7 +27,7 @@ const CONNECT_MS = 15_000;
  */
 export class RegistrySession {
 	scheme: 'https' | 'http' = 'https';
-	private asksPassword = false;
+	private requiresAuth = false;
 	private readonly host: string;
 
 	constructor(
@@ -44,15 +44,15 @@ export class RegistrySession {
 	 * @throws RegistryError
 	 */
 	*ping(): Process<void> {
-		let answer: ClientResponse;
+		let response: ClientResponse;
 		try {
-			answer = yield* this.send('GET', '/v2/');
+			response = yield* this.send('GET', '/v2/');
 		} catch (error) {
 			if (!(error instanceof RegistryError) || !this.isInsecure) throw error;
 			this.scheme = 'http';
-			answer = yield* this.send('GET', '/v2/');
+			response = yield* this.send('GET', '/v2/');
 		}
-		this.asksPassword = answer.status === 401;
+		this.requiresAuth = response.status === 401;
 	}
 
 	/** @throws RegistryError */
@@ -70,31 +70,33 @@ export class RegistrySession {
 	 */
 	*tags({ path }: ImageReference): Process<string[] | undefined> {
 		yield* this.ping();
-		const answer = yield* this.request('GET', `/v2/${path}/tags/list`, [200, 404]);
-		const { tags } = parsed<{ tags?: unknown }>(answer);
+		const response = yield* this.request('GET', `/v2/${path}/tags/list`, [200, 404]);
+		const { tags } = parsed<{ tags?: unknown }>(response);
 		return Array.isArray(tags) && tags.length > 0 ? tags.map(String) : undefined;
 	}
 
 	*find({ path, tag, digest }: ImageReference): Process<Lookup> {
 		try {
 			yield* this.ping();
-			if (this.asksPassword && !this.credentials) return { missing: 'credentials', scheme: this.scheme };
-			const answer = yield* this.request('GET', `/v2/${path}/manifests/${digest || tag}`, [200, 401, 404]);
-			if (answer.status === 401) return { missing: 'account', scheme: this.scheme };
-			if (answer.status === 404) return { missing: 'tag' };
-			const { config, layers = [] } = parsed<PushedManifest>(answer);
+			if (this.requiresAuth && !this.credentials) return { missing: 'credentials', scheme: this.scheme };
+			const response = yield* this.request('GET', `/v2/${path}/manifests/${digest || tag}`, [200, 401, 404]);
+			if (response.status === 401) return { missing: 'account', scheme: this.scheme };
+			if (response.status === 404) return { missing: 'tag' };
+			const { config, layers = [] } = parsed<PushedManifest>(response);
 			const source = this.context.registry.pushed.get(config?.digest ?? '');
-			const found = headerOf(answer.headers, 'docker-content-digest');
+			const found = headerOf(response.headers, 'docker-content-digest');
 			if (!source || found === undefined)
 				throw new RegistryError(
 					`swarmlab does not simulate pulling from ${this.domain} what docker push hasn't put there`
 				);
-			const fetch = (isThere: (diffId: string) => boolean): Process<void> =>
+			const fetch = (hasLayer: (diffId: string) => boolean): Process<void> =>
 				this.fetch(
 					path,
-					layers.map((layer) => layer.digest).filter((each) => !isThere(each))
+					layers.map((layer) => layer.digest).filter((each) => !hasLayer(each))
 				);
-			return { manifest: { source, digest: found, platforms: source.platforms, size: byteLength(answer.body), fetch } };
+			return {
+				manifest: { source, digest: found, platforms: source.platforms, size: byteLength(response.body), fetch }
+			};
 		} catch (error) {
 			if (!(error instanceof RegistryError)) throw error;
 			return { missing: 'port', fault: error.message };
@@ -109,17 +111,17 @@ export class RegistrySession {
 	}
 
 	/** Returns the push target for a repository. Call `ping` first. */
-	destination({ path }: ImageReference): Destination {
+	destination({ path }: ImageReference): PushTarget {
 		return {
-			holder: (diffId) => this.holder(path, diffId),
+			findLayer: (diffId) => this.findLayer(path, diffId),
 			sendLayer: (source, index, diffId) => this.upload(path, diffId, layerArchive(source, index)),
 			sendManifest: (source, tag) => this.sendManifest(path, source, tag)
 		};
 	}
 
 	/** Returns the repository that already has a layer. If that isn't `path`, mounts the layer into `path` first. */
-	private *holder(path: string, diffId: string): Process<string | undefined> {
-		if (this.asksPassword && !this.credentials) throw new RegistryError(NO_CREDENTIALS);
+	private *findLayer(path: string, diffId: string): Process<string | undefined> {
+		if (this.requiresAuth && !this.credentials) throw new RegistryError(NO_CREDENTIALS);
 		if (yield* this.has(path, diffId)) return path;
 		const other = this.context.registry.repositoryOf({ domain: this.domain, path }, diffId);
 		if (other === undefined || other === path) return undefined;
@@ -147,7 +149,7 @@ export class RegistrySession {
 		const text = JSON.stringify(manifestOf(source, content), undefined, 3);
 		const { headers } = yield* this.request('PUT', `/v2/${path}/manifests/${tag}`, [201], text);
 		this.context.registry.pushed.set(content.id, source);
-		this.context.registry.noteLayers({ domain: this.domain, path }, content.diffIds);
+		this.context.registry.recordLayers({ domain: this.domain, path }, content.diffIds);
 		return { digest: headerOf(headers, 'docker-content-digest') ?? '', size: byteLength(text) };
 	}
 
@@ -156,11 +158,11 @@ export class RegistrySession {
 	 * @throws RegistryError if it fails or its status isn't in `expected`
 	 */
 	private *request(method: string, target: string, expected: readonly number[], body = ''): Process<ClientResponse> {
-		const answer = yield* this.send(method, target, body);
-		const { status } = answer;
-		if (expected.includes(status)) return answer;
+		const response = yield* this.send(method, target, body);
+		const { status } = response;
+		if (expected.includes(status)) return response;
 		if (status === 401) throw new RegistryError('unauthorized: authentication required');
-		const [, code, message = ''] = /^\{"errors":\[\{"code":"(\w+)","message":"([^"]*)/.exec(answer.body) ?? [];
+		const [, code, message = ''] = /^\{"errors":\[\{"code":"(\w+)","message":"([^"]*)/.exec(response.body) ?? [];
 		if (code === undefined || status >= 500)
 			throw new RegistryError(`received unexpected HTTP status: ${status} ${reason(status)}`);
 		throw new RegistryError(`${code.toLowerCase().replaceAll('_', ' ')}: ${message}`);
@@ -177,7 +179,7 @@ export class RegistrySession {
 			],
 			['Connection', 'close']
 		];
-		if (this.asksPassword && credentials)
+		if (this.requiresAuth && credentials)
 			headers.push(['Authorization', `Basic ${base64(`${credentials.username}:${credentials.password}`)}`]);
 		const failed = (why: string): RegistryError =>
 			new RegistryError(`${method[0]!}${method.slice(1).toLowerCase()} "${this.scheme}://${domain}${target}": ${why}`);
@@ -185,11 +187,11 @@ export class RegistrySession {
 		let connection: Connection | undefined;
 		try {
 			connection = yield* dial({ net: context.net, hostname: context.where }, this.address, port, CONNECT_MS);
-			const problem = this.scheme === 'https' ? yield* this.secure(connection) : undefined;
+			const problem = this.scheme === 'https' ? yield* this.handshake(connection) : undefined;
 			if (problem !== undefined) throw failed(problem);
-			const answer = yield* sendHttpRequest(connection, { method, target, headers, body });
-			if (typeof answer === 'string') throw failed(answer === 'garbage' ? 'malformed HTTP response' : 'EOF');
-			return answer;
+			const response = yield* sendHttpRequest(connection, { method, target, headers, body });
+			if (typeof response === 'string') throw failed(response === 'garbage' ? 'malformed HTTP response' : 'EOF');
+			return response;
 		} catch (error) {
 			if (!(error instanceof NetError)) throw error;
 			if (error.kind === 'unknown host') yield* sleep(NO_ROUTE_MS);
@@ -204,7 +206,7 @@ export class RegistrySession {
 	}
 
 	/** Performs the TLS handshake. Returns an error message if it fails. */
-	private *secure(connection: Connection): Process<string | undefined> {
+	private *handshake(connection: Connection): Process<string | undefined> {
 		const { era, sim } = this.context;
 		const session = yield* startTls(connection, this.host, ['http/1.1']);
 		if (!session) return 'http: server gave HTTP response to HTTPS client';

@@ -23,7 +23,7 @@ export interface ContainerRoutes {
 	/** Performs a reverse lookup in the embedded DNS server. */
 	nameOf?(address: string): string | undefined;
 	/** Returns true if unknown names are forwarded to the host's DNS server, or else how the lookup fails. */
-	passesOn(): true | 'failure' | 'no answer';
+	forwardsDns(): true | 'failure' | 'no answer';
 	/** Returns the route from this container to an address and port. */
 	route(address: string, port: string): Route;
 }
@@ -102,7 +102,7 @@ export class ContainerNet extends Net {
 	}
 
 	/** Starts tracing a new request path, unless this connection is part of handling another request. */
-	private setOut({ sender }: LegSource): void {
+	private startJourney({ sender }: LegSource): void {
 		const journey = journeyOf(this.sim.trace);
 		const isEarlier = journey?.by === 'program' && journey.legs[0]?.sender?.name === sender?.name;
 		if (!journey || isEarlier) this.sim.trace.journey = new Journey(this.sim, 'program');
@@ -116,7 +116,7 @@ export class ContainerNet extends Net {
 
 	private noteUnknown(name: string): void {
 		const departure = this.departure(name, '');
-		if (!mayBePublic(name)) this.setOut(departure);
+		if (!mayBePublic(name)) this.startJourney(departure);
 		this.noteDeadEnd({ ...departure, kind: 'unknown name', name });
 	}
 
@@ -124,8 +124,8 @@ export class ContainerNet extends Net {
 		const known = this.resolve(name);
 		if (known.length === 0) this.noteDeadEnd({ ...this.departure(name, ''), kind: 'unknown name', name });
 		if (known.length > 0 || !mayBePublic(name)) return known;
-		const passesOn = this.routes.passesOn();
-		const found = passesOn === true ? yield* this.outside.lookup(name, this.machine) : passesOn;
+		const forwardsDns = this.routes.forwardsDns();
+		const found = forwardsDns === true ? yield* this.outside.lookup(name, this.machine) : forwardsDns;
 		if (typeof found !== 'string' && found.length > 0) journeyOf(this.sim.trace)?.publicNames.push(name);
 		return found;
 	}
@@ -147,7 +147,7 @@ export class ContainerNet extends Net {
 		const { trace } = this.sim;
 		const departure = this.departure(this.names.get(host.address) ?? host.address, port);
 		const isToOthers = route.kind !== 'host' || route.container !== undefined || route.port === port;
-		if (isToOthers && !passage.isCheck && !this.outside.isExternal(host.address)) this.setOut(departure);
+		if (isToOthers && !passage.isCheck && !this.outside.isExternal(host.address)) this.startJourney(departure);
 		if (route.kind === 'host') {
 			const { machine: from } = this;
 			const connecting = this.outside.connect(from, route.machine, route.port, timeoutMs, {
@@ -178,17 +178,17 @@ export class ContainerNet extends Net {
 					}
 		);
 		if (route.kind === 'refused' || route.kind === 'no network') throw new NetError(route.kind);
-		const isTold = route.kind === 'nobody' && timeoutMs >= NO_ROUTE_MS;
-		yield* sleep(isTold ? NO_ROUTE_MS : timeoutMs);
-		throw new NetError(isTold ? 'unreachable' : 'timeout');
+		const isUnreachable = route.kind === 'nobody' && timeoutMs >= NO_ROUTE_MS;
+		yield* sleep(isUnreachable ? NO_ROUTE_MS : timeoutMs);
+		throw new NetError(isUnreachable ? 'unreachable' : 'timeout');
 	}
 
-	override datagram(_from: string, to: string, key: string, text: string, onAnswer: (text?: string) => void): void {
+	override datagram(_from: string, to: string, key: string, text: string, onResponse: (text?: string) => void): void {
 		const dialled = this.find(to)?.address ?? to;
 		const route = this.routes.route(dialled, key);
-		if (route.kind === 'refused') onAnswer();
+		if (route.kind === 'refused') onResponse();
 		else if (route.kind === 'host')
-			this.outside.datagram(this.machine, route.machine, route.port, text, onAnswer, {
+			this.outside.datagram(this.machine, route.machine, route.port, text, onResponse, {
 				origin: { namespace: this.namespace, dialled },
 				seenAs: route.source,
 				inside: route.inside

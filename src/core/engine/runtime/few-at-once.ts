@@ -11,7 +11,7 @@ const CONNECTIONS_MAX = 500;
  * Wraps a handler to close connections beyond the limit. Otherwise, a proxy that forwards to itself would loop without
  * advancing virtual time.
  */
-export function fewAtOnce(notes: Notes, handler: Handler): Handler {
+export function limitConnections(notes: Notes, handler: Handler): Handler {
 	let open = 0;
 	return function* (connection) {
 		if (open >= CONNECTIONS_MAX) {

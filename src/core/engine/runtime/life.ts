@@ -19,23 +19,23 @@ import type { Scope } from '../../sim/scope.ts';
 import { Pipe, type ReadEnd } from '../../sim/stream.ts';
 import type { KernelProcess, ListedProcess, MachineApi, NetworkInterface, Program, Sys, User } from '../../sim/sys.ts';
 import { fileErrorMessage, checkProcessLimit, withinLimits } from '../../sim/limits/within-limits.ts';
-import { fewAtOnce } from './few-at-once.ts';
+import { limitConnections } from './few-at-once.ts';
 import { ContainerNet, type ContainerRoutes } from './container-net.ts';
 import { numberToIp, parseSubnet } from '../../sim/net/ip-address.ts';
 import { macOf } from '../networks/interfaces.ts';
-import { ListenError, type ContainerWorld } from './program.ts';
+import { ListenError, type ContainerSys } from './program.ts';
 import { baseName, findExecutable, NoExecutableError, type Executable, type Runnable } from './executable.ts';
 import { MemoryGroup } from './memory.ts';
 import { Pty } from './pty.ts';
-import { emptyInput, FirstProcess, Printing, whenShown, writeEnd } from './stdio.ts';
+import { emptyInput, MainProcessGroup, PendingWrites, whenShown, writeEnd } from './stdio.ts';
 import type { ContainerTerminal } from './terminal.ts';
 import { programOf, type ImageSource } from '../images/source.ts';
-import { ContainerFace } from './container-face.ts';
+import { ContainerMachine } from './container-face.ts';
 import type { Runtime } from './runtime.ts';
 import { hasCommand } from './userland.ts';
 
 /** The settings that the daemon passes to the runtime to start a container. */
-export interface LifeSpec {
+export interface RuntimeSpec {
 	id: string;
 	hostname: string;
 	argv: readonly string[];
@@ -50,13 +50,13 @@ export interface LifeSpec {
 	/** True if the container uses the host's network namespace. */
 	hostNetwork: boolean;
 	/** The container whose network namespace is shared (`--network container:NAME`). */
-	networkOf?: Life | undefined;
+	networkOf?: ContainerInstance | undefined;
 	/** The container's published TCP ports. */
 	published: readonly number[];
 	isPrivileged: boolean;
 	lacks: (capability: string) => boolean;
 	/** The lowest port that non-root users can bind. */
-	firstOpenPort: number;
+	unprivilegedPortStart: number;
 	user: User;
 	/** The memory limit in bytes, or 0 for no limit. */
 	memoryLimit: number;
@@ -99,13 +99,13 @@ export interface Attachment {
 }
 
 /** The PID of the main process under `--init`. runc's threads use up PIDs 2 to 6. */
-const AFTER_INIT = 7;
+const PID_AFTER_INIT = 7;
 const ROOT = '0:0';
 /** The number of steps that a program can run before it draws on the CPU budget shared by all containers. */
 const OWN_STEPS = 20_000;
 
 /** One run of a container, from the start of its main process until that process exits. */
-export class Life {
+export class ContainerInstance {
 	readonly pid: number;
 	readonly startedMs: number;
 	exitCode: number | undefined;
@@ -133,9 +133,9 @@ export class Life {
 	isVisited = false;
 	/** The program that each process is currently running. */
 	private readonly running = new Map<Proc, Runnable>();
-	private lastInside = 1;
+	private lastContainerPid = 1;
 	readonly terminal: ContainerTerminal | undefined;
-	private readonly printing = new Printing();
+	private readonly pendingWrites = new PendingWrites();
 	private readonly stdin: Pipe | undefined;
 	private readonly addresses = new Map<string, Attachment>();
 	private readonly listeners = new Map<
@@ -144,14 +144,14 @@ export class Life {
 	>();
 	private readonly registrations = new Map<string, () => void>();
 	/** Caches each user's view of the container, keyed by UID and group IDs. */
-	private readonly faces = new Map<string, MachineApi>();
+	private readonly machineViews = new Map<string, MachineApi>();
 	private handles: readonly SignalName[] = [];
 	/** @internal */
 	main: Proc | undefined;
 
 	constructor(
 		readonly runtime: Runtime,
-		readonly spec: LifeSpec,
+		readonly spec: RuntimeSpec,
 		readonly scope: Scope,
 		routes: ContainerRoutes,
 		/** Receives the container's stdout and stderr. */
@@ -162,17 +162,17 @@ export class Life {
 		this.memoryGroup = new MemoryGroup(runtime.memory, spec.memoryLimit, () => this.main);
 		scope.onEnd(() => this.memoryGroup.end());
 		scope.supervisor = {
-			requireMemory: (proc, bytes) => this.memoryGroup.holdAtLeast(proc, bytes),
+			requireMemory: (proc, bytes) => this.memoryGroup.raiseUsage(proc, bytes),
 			onMemoryExceeded: (proc) => this.outgrows(proc),
-			isExpectedError: (error) => this.tellFileError(error)
+			isExpectedError: (error) => this.printFileError(error)
 		};
 		const net = spec.hostNetwork
 			? runtime.net
 			: new ContainerNet(scope, runtime.net, runtime.host.name, spec.hostname, routes, this.network.spec.id);
-		this.faces.set(ROOT, new ContainerFace(this, net));
+		this.machineViews.set(ROOT, new ContainerMachine(this, net));
 		if (spec.tty) {
-			this.terminal = this.createTerminal(spec.size, (text) => this.output('stdout', text), this.printing);
-			this.terminal.foreground = new FirstProcess((signal) => this.kill(signal, true));
+			this.terminal = this.createTerminal(spec.size, (text) => this.output('stdout', text), this.pendingWrites);
+			this.terminal.foreground = new MainProcessGroup((signal) => this.kill(signal, true));
 		} else if (spec.openStdin) this.stdin = new Pipe();
 	}
 
@@ -181,7 +181,7 @@ export class Life {
 	}
 
 	/** The container that owns the network namespace. This is `this`, except with `--network container:NAME`. */
-	get network(): Life {
+	get network(): ContainerInstance {
 		return this.spec.networkOf ?? this;
 	}
 
@@ -189,7 +189,7 @@ export class Life {
 	begin(): void {
 		const { spec } = this;
 		const stdin = this.terminal?.reader ?? this.stdin?.reader ?? emptyInput();
-		const world = this.world({
+		const world = this.createSys({
 			argv: spec.argv,
 			env: spec.env,
 			cwd: spec.cwd,
@@ -203,7 +203,7 @@ export class Life {
 		this.main = this.scope.spawn(limited(this.run(run, derive(world, { argv })), world), {
 			name: spec.argv[0] ?? '',
 			budget: this.newBudget(),
-			onExit: (code) => whenShown(this.terminal, this.printing, () => this.ended(code))
+			onExit: (code) => whenShown(this.terminal, this.pendingWrites, () => this.handleExit(code))
 		});
 		const first = {
 			pid: this.pid,
@@ -215,16 +215,23 @@ export class Life {
 		};
 		const script = run.script === undefined ? {} : { script: run.script };
 		if (spec.init) {
-			this.lastInside = AFTER_INIT;
+			this.lastContainerPid = PID_AFTER_INIT;
 			this.processes.push({ ...first, argv: ['/sbin/docker-init', '--', ...spec.argv] });
-			this.processes.push({ ...first, pid: this.runtime.pid(), parent: this.pid, inside: AFTER_INIT, argv, ...script });
+			this.processes.push({
+				...first,
+				pid: this.runtime.pid(),
+				parent: this.pid,
+				inside: PID_AFTER_INIT,
+				argv,
+				...script
+			});
 		} else this.processes.push({ ...first, argv, ...script });
 		for (const command of run.children ?? []) {
 			this.processes.push({
 				pid: this.runtime.pid(),
 				parent: this.pid,
 				argv: command.split(' '),
-				inside: ++this.lastInside,
+				inside: ++this.lastContainerPid,
 				user: spec.user,
 				startedMs: this.startedMs,
 				tty: spec.tty
@@ -257,7 +264,7 @@ export class Life {
 	}
 
 	/** Records that the main process has set or cleared a signal handler with `trap`. */
-	handle(proc: Proc, signal: SignalName, isHandled: boolean): void {
+	setSignalHandled(proc: Proc, signal: SignalName, isHandled: boolean): void {
 		if (proc !== this.main) return;
 		const others = this.handles.filter((name) => name !== signal);
 		this.handles = isHandled ? [...others, signal] : others;
@@ -267,15 +274,17 @@ export class Life {
 	exec(spec: ExecSpec): ExecProcess {
 		if (!this.spec.files.isDirectory(spec.cwd) && !this.spec.image.anyTool)
 			throw new NoExecutableError(`chdir to cwd ("${spec.cwd}") set in config.json failed: no such file or directory`);
-		const printing = new Printing();
+		const pendingWrites = new PendingWrites();
 		let printed = '';
 		const output: ExecSpec['output'] = (stream, text) => {
 			printed = appendOutput(printed, text);
 			return spec.output(stream, text);
 		};
-		const terminal = spec.tty ? this.createTerminal(spec.size, (text) => output('stdout', text), printing) : undefined;
+		const terminal = spec.tty
+			? this.createTerminal(spec.size, (text) => output('stdout', text), pendingWrites)
+			: undefined;
 		const pipe = spec.stdin && !terminal ? new Pipe() : undefined;
-		const world = this.world({
+		const world = this.createSys({
 			argv: spec.argv,
 			env: spec.env,
 			cwd: spec.cwd,
@@ -299,7 +308,7 @@ export class Life {
 			pid: this.runtime.pid(),
 			parent: this.pid,
 			argv: spec.argv,
-			inside: ++this.lastInside,
+			inside: ++this.lastContainerPid,
 			user: spec.user,
 			startedMs: this.runtime.sim.wallMs,
 			tty: spec.tty
@@ -308,7 +317,7 @@ export class Life {
 		proc.onExit(() => this.processes.splice(this.processes.indexOf(entry), 1));
 		return {
 			proc,
-			onEnd: (listener) => proc.onExit((code) => whenShown(terminal, printing, () => listener(code))),
+			onEnd: (listener) => proc.onExit((code) => whenShown(terminal, pendingWrites, () => listener(code))),
 			pid: entry.pid,
 			*type(text) {
 				if (terminal) terminal.input(text);
@@ -345,9 +354,9 @@ export class Life {
 		this.unregister((key) => key.startsWith(`${wire}/${address}:`));
 	}
 
-	private unregister(isMeant: (key: string) => boolean): void {
+	private unregister(matches: (key: string) => boolean): void {
 		for (const [key, remove] of [...this.registrations]) {
-			if (!isMeant(key)) continue;
+			if (!matches(key)) continue;
 			remove();
 			this.registrations.delete(key);
 		}
@@ -360,7 +369,7 @@ export class Life {
 	/** Returns the container's interfaces, excluding loopback. The last bridge interface has the default gateway. */
 	interfaces(): NetworkInterface[] {
 		const all = [...this.network.addresses];
-		const wayOut = all.findLast(([, { wire }]) => wire === 'bridge')?.[0];
+		const egress = all.findLast(([, { wire }]) => wire === 'bridge')?.[0];
 		return all.map(([address, { subnet, gateway, mtu }], i) => {
 			const { prefix, last } = parseSubnet(subnet);
 			return {
@@ -372,7 +381,7 @@ export class Life {
 				broadcast: numberToIp(last),
 				mac: macOf(address),
 				mtu,
-				gateway: address === wayOut ? gateway : ''
+				gateway: address === egress ? gateway : ''
 			};
 		});
 	}
@@ -427,13 +436,13 @@ export class Life {
 			this.runtime.sim.notes.show(
 				`Swarmlab can only give a process ${LIMITS.memory >> 20} MB, so it assumes that this one would have outgrown its container's memory limit.`
 			);
-			memoryGroup.hold(proc, memoryGroup.limit + 1);
+			memoryGroup.setUsage(proc, memoryGroup.limit + 1);
 		}
 		return true;
 	}
 
 	/** Prints an uncaught file error to the container's stderr. Returns false for other errors. */
-	private tellFileError(error: unknown): boolean {
+	private printFileError(error: unknown): boolean {
 		const line = fileErrorMessage(error);
 		if (line === undefined) return false;
 		const { output } = this;
@@ -450,7 +459,7 @@ export class Life {
 		return new Budget(sim, { steps: OWN_STEPS, shared: sim.budget });
 	}
 
-	private ended(code: number): void {
+	private handleExit(code: number): void {
 		this.exitCode = code;
 		const hasPower = !this.runtime.machineScope.isEnded;
 		this.scope.end();
@@ -500,12 +509,12 @@ export class Life {
 		const { host, net } = this.runtime;
 		const { network } = this;
 		const mayBind = (user?.uid ?? 0) === 0 && !this.spec.lacks('NET_BIND_SERVICE');
-		if (!mayBind && port < this.spec.firstOpenPort) throw new ListenError('Permission denied');
+		if (!mayBind && port < this.spec.unprivilegedPortStart) throw new ListenError('Permission denied');
 		if (network.listeners.has(port)) throw new ListenError('Address already in use');
-		const serve = fewAtOnce(this.runtime.sim.notes, (connection) =>
+		const serve = limitConnections(this.runtime.sim.notes, (connection) =>
 			withinLimits(handler(withAddress(connection, net)), (text) => this.output('stderr', text))
 		);
-		const welcome: typeof serve = (connection) => {
+		const accept: typeof serve = (connection) => {
 			this.isVisited = true;
 			return serve(connection);
 		};
@@ -513,9 +522,9 @@ export class Life {
 			// Let a container take port 22 from sshd, because the simulated sshd can't be moved to another port.
 			if (port === 22 ? host.isListening('tcp/22') : host.isBound(`tcp/${port}`))
 				throw new ListenError('Address already in use');
-			return host.listen(`tcp/${port}`, this.scope, welcome);
+			return host.listen(`tcp/${port}`, this.scope, accept);
 		}
-		const listener = { scope: this.scope, handler: welcome };
+		const listener = { scope: this.scope, handler: accept };
 		network.listeners.set(port, listener);
 		this.runtime.sim.observer?.listening(this.spec.id, port);
 		const closeLoopback = host.listen(this.loopback(`tcp/${port}`), this.scope, serve);
@@ -553,7 +562,7 @@ export class Life {
 		return this.runtime.commands.program(name, form);
 	}
 
-	private world(given: {
+	private createSys(given: {
 		argv: readonly string[];
 		env: ReadonlyMap<string, string>;
 		cwd: string;
@@ -564,7 +573,7 @@ export class Life {
 	}): Sys {
 		const { output, terminal } = given;
 		const sys: Sys = {
-			machine: this.faceOf(given.user),
+			machine: this.machineFor(given.user),
 			argv: given.argv,
 			env: given.env,
 			cwd: given.cwd,
@@ -578,13 +587,13 @@ export class Life {
 	}
 
 	/** Returns a view of the container with the given user's file permissions. */
-	private faceOf(user: User): MachineApi {
+	private machineFor(user: User): MachineApi {
 		const key = [user.uid, user.gid, ...(user.groups ?? [])].join(':');
-		const known = this.faces.get(key);
+		const known = this.machineViews.get(key);
 		if (known) return known;
-		const face = derive(this.faces.get(ROOT)!, { user, files: this.spec.files.as(user) });
-		this.faces.set(key, face);
-		return face;
+		const view = derive(this.machineViews.get(ROOT)!, { user, files: this.spec.files.as(user) });
+		this.machineViews.set(key, view);
+		return view;
 	}
 
 	private spawnLine(sys: Sys, line: string, io: Parameters<Sys['spawn']>[1], group: ProcGroup | undefined): Proc {
@@ -613,7 +622,7 @@ export class Life {
 	*run(program: Runnable, sys: Sys): Process<number> {
 		const proc = yield* self();
 		if (proc === this.main) this.handles = program.handles;
-		const world: ContainerWorld = derive(sys, {
+		const world: ContainerSys = derive(sys, {
 			hostname: this.spec.hostname,
 			memory: this.memory,
 			published: this.spec.published,
@@ -624,8 +633,8 @@ export class Life {
 			listen: (port: number, handler: (connection: Connection) => Process<number>) =>
 				this.listen(port, handler, sys.machine.user, sys.argv[0] ?? ''),
 			signal: waitForSignal,
-			useMemory: (bytes: number) => this.memoryGroup.hold(proc, bytes),
-			exec: (argv: readonly string[]) => this.become(sys, argv)
+			useMemory: (bytes: number) => this.memoryGroup.setUsage(proc, bytes),
+			exec: (argv: readonly string[]) => this.execProgram(sys, argv)
 		});
 		this.running.set(proc, program);
 		try {
@@ -639,7 +648,7 @@ export class Life {
 		return [...this.running.values()].includes(program);
 	}
 
-	private *become(sys: Sys, argv: readonly string[]): Process<number> {
+	private *execProgram(sys: Sys, argv: readonly string[]): Process<number> {
 		let found: Executable;
 		try {
 			found = this.find(derive(sys, { argv }), undefined);
@@ -655,9 +664,9 @@ export class Life {
 	}
 
 	private createTerminal(
-		size: LifeSpec['size'],
+		size: RuntimeSpec['size'],
 		output: (text: string) => Process<void>,
-		printing: Printing
+		pendingWrites: PendingWrites
 	): ContainerTerminal {
 		const create = this.runtime.commands.createTerminal ?? ((...args): ContainerTerminal => new Pty(...args));
 		return create(this.scope, size ?? { columns: 80, rows: 24 }, (text) => {
@@ -665,8 +674,8 @@ export class Life {
 				yield* output(text);
 				return 0;
 			};
-			printing.begin();
-			this.scope.spawn(print(), { name: 'terminal', onExit: () => printing.end() });
+			pendingWrites.begin();
+			this.scope.spawn(print(), { name: 'terminal', onExit: () => pendingWrites.end() });
 		});
 	}
 }

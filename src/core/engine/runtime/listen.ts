@@ -1,10 +1,10 @@
 import type { Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
-import { ListenError, type ContainerWorld } from './program.ts';
+import { ListenError, type ContainerSys } from './program.ts';
 
 /** Listens on all given ports. If a bind fails, prints the error and returns false. */
 export function* listen(
-	world: ContainerWorld,
+	world: ContainerSys,
 	ports: readonly number[],
 	handler: (connection: Connection) => Process<number>
 ): Process<boolean> {

@@ -31,7 +31,7 @@ export class MachineMemory {
 	}
 
 	/** Kills the largest processes until usage is within the machine's memory. */
-	makeRoom(): void {
+	reclaim(): void {
 		while (this.used > this.size) {
 			const fullest = [...this.groups].reduce((a, b) => (b.largest().bytes > a.largest().bytes ? b : a));
 			if (!fullest.killLargest({ isGlobal: true })) return;
@@ -71,7 +71,7 @@ export class MemoryGroup {
 	}
 
 	/** Sets a process's memory usage. This may trigger an OOM kill of any process. */
-	hold(proc: Proc, bytes: number): void {
+	setUsage(proc: Proc, bytes: number): void {
 		if (proc.isOver) return;
 		if (!this.held.has(proc)) proc.onExit(() => this.release(proc));
 		this.held.set(proc, bytes);
@@ -79,8 +79,8 @@ export class MemoryGroup {
 	}
 
 	/** Raises a process's memory usage to `bytes` if it's currently lower. */
-	holdAtLeast(proc: Proc, bytes: number): void {
-		if (bytes > (this.held.get(proc) ?? 0)) this.hold(proc, bytes);
+	raiseUsage(proc: Proc, bytes: number): void {
+		if (bytes > (this.held.get(proc) ?? 0)) this.setUsage(proc, bytes);
 	}
 
 	/** Counts the files in a tmpfs towards this group's usage. */
@@ -98,7 +98,7 @@ export class MemoryGroup {
 	private enforce(): void {
 		this.count();
 		while (this.limit > 0 && this.counted > this.limit) if (!this.killLargest({ isGlobal: false })) break;
-		this.machine.makeRoom();
+		this.machine.reclaim();
 	}
 
 	largest(): { proc: Proc | undefined; bytes: number } {

@@ -14,7 +14,7 @@ export class ListenError extends Error {
 }
 
 /** The system interface of a program in a container. Extends `Sys` with ports, signals and memory accounting. */
-export interface ContainerWorld extends Sys {
+export interface ContainerSys extends Sys {
 	/** The container's hostname. Defaults to its short ID. */
 	readonly hostname: string;
 	/** Returns the container's current IP addresses, excluding loopback. */
@@ -58,5 +58,5 @@ export interface ContainerProgram {
 	/** Command lines of child processes to show in `ps` and `docker top`. */
 	readonly children?: readonly string[];
 	/** Runs the program and returns its exit code. May throw Signal. */
-	main(world: ContainerWorld): Process<number>;
+	main(world: ContainerSys): Process<number>;
 }

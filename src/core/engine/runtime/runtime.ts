@@ -8,14 +8,14 @@ import type { ContainerRoutes } from './container-net.ts';
 import type { CommandTable } from '../engine-context.ts';
 import type { MachineMemory } from './memory.ts';
 import { containerCode } from '../daemon/late.ts';
-import type { Life, LifeSpec, Output } from './life.ts';
+import type { ContainerInstance, RuntimeSpec, Output } from './life.ts';
 
 /**
  * Simulates containerd and runc on one machine. Containers keep running if the daemon crashes, and their exit codes are
  * kept for the next daemon.
  */
 export class Runtime {
-	readonly lives = new Map<string, Life>();
+	readonly instances = new Map<string, ContainerInstance>();
 	private readonly scope: Scope;
 	private nextPid = 300;
 
@@ -32,18 +32,24 @@ export class Runtime {
 	}
 
 	/** @throws NoExecutableError */
-	start(spec: LifeSpec, routes: ContainerRoutes, output: Output): Life {
-		invariant(this.lives.get(spec.id)?.isOver ?? true, 'a container that runs already', spec.id);
-		const life = new containerCode.loaded.Life(this, spec, this.scope.child(spec.id.slice(0, 12)), routes, output);
-		this.lives.set(spec.id, life);
+	start(spec: RuntimeSpec, routes: ContainerRoutes, output: Output): ContainerInstance {
+		invariant(this.instances.get(spec.id)?.isOver ?? true, 'a container that runs already', spec.id);
+		const instance = new containerCode.loaded.ContainerInstance(
+			this,
+			spec,
+			this.scope.child(spec.id.slice(0, 12)),
+			routes,
+			output
+		);
+		this.instances.set(spec.id, instance);
 		try {
-			life.begin();
+			instance.begin();
 		} catch (error) {
-			this.lives.delete(spec.id);
-			life.scope.end();
+			this.instances.delete(spec.id);
+			instance.scope.end();
 			throw error;
 		}
-		return life;
+		return instance;
 	}
 
 	/** Allocates a host PID above those of daemons and shells, leaving a gap for the shim's PID. */

@@ -1,10 +1,10 @@
 import { httpDate, serveHttp } from '../../formats/http/server.ts';
 import type { Process } from '../../sim/process.ts';
-import type { ContainerWorld } from './program.ts';
+import type { ContainerSys } from './program.ts';
 import { listen } from './listen.ts';
 
 /** Serves a one-line HTTP response in place of a program that we can't simulate. */
-export function* serveStandIn(world: ContainerWorld, what: string, ports: readonly number[]): Process<number> {
+export function* serveStandIn(world: ContainerSys, what: string, ports: readonly number[]): Process<number> {
 	const { sim } = world.machine;
 	const isOpen = yield* listen(world, ports, (connection) =>
 		serveHttp(connection, () => ({

@@ -3,13 +3,17 @@ import type { ReadEnd, WriteEnd } from '../../sim/stream.ts';
 import type { ContainerTerminal } from './terminal.ts';
 
 /** Calls `run` once the terminal's output has been flushed, so that an exiting program's last output isn't lost. */
-export function whenShown(terminal: ContainerTerminal | undefined, printing: Printing, run: () => void): void {
-	if (terminal) terminal.whenShown(() => printing.whenDone(run));
+export function whenShown(
+	terminal: ContainerTerminal | undefined,
+	pendingWrites: PendingWrites,
+	run: () => void
+): void {
+	if (terminal) terminal.whenShown(() => pendingWrites.whenDone(run));
 	else run();
 }
 
 /** Counts a terminal's pending writes, and runs callbacks when they have all finished. */
-export class Printing {
+export class PendingWrites {
 	private count = 0;
 	private waiting: (() => void)[] = [];
 
@@ -34,7 +38,7 @@ export class Printing {
  * The foreground group of a container's terminal. Passes signals such as Ctrl+C to a callback, because PID 1 may ignore
  * them.
  */
-export class FirstProcess extends ProcGroup {
+export class MainProcessGroup extends ProcGroup {
 	constructor(private readonly signal: (signal: SignalName) => void) {
 		super();
 	}

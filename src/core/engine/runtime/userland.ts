@@ -5,13 +5,13 @@ import type { ImageSource } from '../images/source.ts';
 
 const names = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
 
-const NEVER_THERE = `column curl dig docker envsubst host htpasswd jq nano openssl redis-cli scp ss ssh sudo tcpdump update-ca-certificates vim`;
+const ABSENT_IN_BOTH = `column curl dig docker envsubst host htpasswd jq nano openssl redis-cli scp ss ssh sudo tcpdump update-ca-certificates vim`;
 
 /** Commands that we simulate, but that real BusyBox and slim Debian images don't include. */
 const ABSENT = {
-	busybox: names(`${NEVER_THERE} bash tput`),
+	busybox: names(`${ABSENT_IN_BOTH} bash tput`),
 	debian: names(
-		`${NEVER_THERE} crontab dos2unix free hexdump httpd ip less nc netstat nslookup ping pkill ps telnet top uptime vi watch wget xxd`
+		`${ABSENT_IN_BOTH} crontab dos2unix free hexdump httpd ip less nc netstat nslookup ping pkill ps telnet top uptime vi watch wget xxd`
 	)
 };
 
@@ -40,7 +40,7 @@ const COMPANIONS: Readonly<Record<string, { both?: string[]; debian?: string[] }
 };
 
 /** Maps each package manager to its distribution. */
-const MANAGERS: Readonly<Record<string, Distribution>> = {
+const PACKAGE_MANAGERS: Readonly<Record<string, Distribution>> = {
 	apk: 'alpine',
 	apt: 'debian',
 	'apt-get': 'debian',
@@ -71,7 +71,7 @@ export function hasCommand(
 	if (!name.includes('/') && name !== '' && files.exists(path) && !files.isDirectory(path)) {
 		if (programInFile(files.read(path)) === name) return 'installed';
 	}
-	const manager = entryOf(MANAGERS, name);
+	const manager = entryOf(PACKAGE_MANAGERS, name);
 	if (manager !== undefined) return distributionOf(image) === manager && 'from the image';
 	const { userland, also = [], programs, anyTool } = image;
 	if (also.includes(name)) return 'from the image';
@@ -81,9 +81,9 @@ export function hasCommand(
 	// Alpine ships httpd in the separate busybox-extras package.
 	if (name === 'httpd' && distributionOf(image) === 'alpine') return false;
 	if (!ABSENT[userland].has(name)) return 'from the image';
-	const comesAlong = [...also, ...Object.keys(programs)].some((program) => {
+	const isBundled = [...also, ...Object.keys(programs)].some((program) => {
 		const { both = [], debian = [] } = entryOf(COMPANIONS, program) ?? {};
 		return both.includes(name) || (userland === 'debian' && debian.includes(name));
 	});
-	return comesAlong && 'from the image';
+	return isBundled && 'from the image';
 }

@@ -5,7 +5,7 @@ import type { NodeAssignment } from '../../swarm/agent/controller.ts';
 import type { ContainerSpec, HealthConfig as SwarmHealthConfig, Mount, Task } from '../../swarm/objects.ts';
 import { SECOND } from '../../swarm/objects.ts';
 import type { TaskExtras } from '../containers/create.ts';
-import type { NetworkWish } from '../containers/record.ts';
+import type { EndpointConfig } from '../containers/record.ts';
 import type { EndpointRecord } from '../networks/gossip.ts';
 import { familiarReference, parseReference } from '../images/reference.ts';
 
@@ -132,7 +132,7 @@ function fullImageName(image: string): string {
 }
 
 export function taskExtras(task: Task, node: NodeAssignment): TaskExtras {
-	const networks = (task.networks ?? []).map((attachment): NetworkWish => {
+	const networks = (task.networks ?? []).map((attachment): EndpointConfig => {
 		const network = node.networks.find(({ id }) => id === attachment.networkId);
 		const driver = network?.driverState?.name ?? network?.spec.driverConfig?.name;
 		const name = network?.spec.annotations.name ?? attachment.networkId;

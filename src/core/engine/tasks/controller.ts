@@ -124,7 +124,7 @@ class TaskController implements Controller {
 		}
 		for (;;) {
 			if (!isRunning(record)) {
-				this.blameContainer();
+				this.setContainerAsCause();
 				if (record.exitCode === 0) return;
 				throw this.exitError(record);
 			}
@@ -154,7 +154,7 @@ class TaskController implements Controller {
 			yield* park(record.changed);
 		}
 		this.executor.gossip.remove(this.task.id);
-		this.blameContainer();
+		this.setContainerAsCause();
 		if (record.exitCode !== 0) throw this.exitError(record);
 	}
 
@@ -233,7 +233,7 @@ class TaskController implements Controller {
 		// The error is temporary until the first assignment arrives. The task then becomes Shutdown if it's no longer
 		// wanted, or Failed otherwise. Observed after stopping dockerd for 30 s and for 4 s.
 		if (!record) {
-			this.blameContainer();
+			this.setContainerAsCause();
 			throw new TaskError(`No such container: ${taskName(this.task)}`, this.executor.assignment === NO_ASSIGNMENT);
 		}
 		return record;
@@ -242,7 +242,7 @@ class TaskController implements Controller {
 	/**
 	 * Makes the container's last trace event the cause of the next task status, even if the exit happened much earlier.
 	 */
-	private blameContainer(): void {
+	private setContainerAsCause(): void {
 		const { trace } = this.executor.context.sim;
 		trace.cause = trace.latest.get(`${this.task.id} container`) ?? trace.cause;
 	}

@@ -14,7 +14,7 @@ export interface TaskFile {
 	owner: Owner;
 }
 
-interface Part {
+interface ResolvedReference {
 	kind: 'secret' | 'config';
 	reference: FileReference;
 	/**
@@ -32,9 +32,9 @@ interface Part {
  * @throws ApiError if a secret or config is missing, or its template is invalid
  */
 export function taskFiles(task: Task, spec: ContainerSpec, assignment: NodeAssignment): TaskFile[] {
-	const secrets = partsOf('secret', spec.secrets, assignment.secrets, '/run/secrets/');
-	const configs = partsOf('config', spec.configs, assignment.configs, '/');
-	const textOf = (parts: readonly Part[], target: string): string | undefined => {
+	const secrets = resolveReferences('secret', spec.secrets, assignment.secrets, '/run/secrets/');
+	const configs = resolveReferences('config', spec.configs, assignment.configs, '/');
+	const textOf = (parts: readonly ResolvedReference[], target: string): string | undefined => {
 		const object = parts.find(({ reference }) => reference.file.name === target)?.object;
 		return object && fromBase64(object.spec.data ?? '');
 	};
@@ -64,18 +64,18 @@ function idOf(text: string): number {
 	return Number(text);
 }
 
-function partsOf(
-	kind: Part['kind'],
+function resolveReferences(
+	kind: ResolvedReference['kind'],
 	references: readonly FileReference[] = [],
 	objects: readonly (Secret | Config)[],
 	folder: string
-): Part[] {
+): ResolvedReference[] {
 	return references
 		.filter(({ file }) => file.name !== '') // Skip runtime targets, such as credential specs.
 		.map((reference) => ({ kind, reference, object: objects.find(({ id }) => id === reference.id), folder }));
 }
 
-function contentOf({ kind, reference: { id }, object }: Part, expand: (text: string) => string): string {
+function contentOf({ kind, reference: { id }, object }: ResolvedReference, expand: (text: string) => string): string {
 	const fail = (why: string): never => {
 		throw new ApiError('system', `unable to get ${kind} from ${kind} store: ${why}`);
 	};

@@ -3,7 +3,7 @@ import type { FileInode, Inode } from '../../sim/fs/filesystem.ts';
 import type { VolumeContent } from '../../trace-events.ts';
 
 /** Marker files that identify a database directory before it contains any data. */
-const FIRST_FILES = new Map<string, VolumeContent['unit']>([
+const MARKER_FILES = new Map<string, VolumeContent['unit']>([
 	['PG_VERSION', 'tables'],
 	['ibdata1', 'tables'],
 	['WiredTiger', 'documents']
@@ -30,7 +30,7 @@ export function contentOf(directory: Inode | undefined): VolumeContent {
 		.map(([, file]) => databaseIn(file))
 		.find((content) => content !== undefined);
 	if (database) return database;
-	const settingUp = files.map(([name]) => FIRST_FILES.get(name)).find((unit) => unit !== undefined);
+	const settingUp = files.map(([name]) => MARKER_FILES.get(name)).find((unit) => unit !== undefined);
 	if (settingUp) return { unit: settingUp, count: 0, ...(settingUp === 'tables' && { rows: 0 }) };
 	const isOfImage = files.length > 0 && files.every(([, file]) => copied.get(file) === file.content);
 	return { unit: 'files', count: files.length, ...(isOfImage && { isOfImage }) };

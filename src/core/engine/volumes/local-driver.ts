@@ -9,7 +9,7 @@ import { MountError, mountNfs, reachPort } from './nfs-client.ts';
 /** The options of `docker volume create --opt`. Source: moby volume/local/local_unix.go. */
 export type DriverOptions = Readonly<Record<string, string>>;
 
-const NEEDS: Readonly<Record<string, readonly string[]>> = {
+const MANDATORY_OPTIONS: Readonly<Record<string, readonly string[]>> = {
 	device: ['type'],
 	type: ['device'],
 	o: ['device', 'type']
@@ -21,10 +21,10 @@ const SMB_PORT = 445;
 export function checkDriverOptions(name: string, options: DriverOptions): void {
 	const refusal = (why: string): ApiError => new ApiError('invalid', `create ${name}: ${why}`);
 	const given = Object.keys(options);
-	const unknown = given.find((key) => key !== 'size' && !Object.hasOwn(NEEDS, key));
+	const unknown = given.find((key) => key !== 'size' && !Object.hasOwn(MANDATORY_OPTIONS, key));
 	if (unknown !== undefined) throw refusal(`invalid option: ${JSON.stringify(unknown)}`);
 	if (given.includes('size')) throw refusal('quota size requested but no quota support');
-	const missing = given.flatMap((key) => NEEDS[key]!).find((key) => !given.includes(key));
+	const missing = given.flatMap((key) => MANDATORY_OPTIONS[key]!).find((key) => !given.includes(key));
 	if (missing !== undefined) throw refusal(`missing required option: "${missing}"`);
 }
 

@@ -57,7 +57,7 @@ const ARP_MS = 3_000;
 const SYN_MS = 127_000;
 
 /** @throws MountError, FileError */
-export function* mountNfs(client: Client & { files: Files }, request: NfsRequest, place: string): Process<void> {
+export function* mountNfs(client: Client & { files: Files }, request: NfsRequest, mountPoint: string): Process<void> {
 	const { address, device, type, options } = request;
 	const valueOf = (pattern: RegExp): string | undefined => options.map((o) => pattern.exec(o)?.[1]).findLast(Boolean);
 	const version = valueOf(/^(?:nfsvers=|vers=|v(?=\d))(.+)$/) ?? (type === 'nfs4' ? '4' : '3');
@@ -70,12 +70,13 @@ export function* mountNfs(client: Client & { files: Files }, request: NfsRequest
 	// NFSv4 hides exports that a client can't access, so they appear not to exist.
 	if (!share) throw new MountError(version === '3' ? 'Permission denied' : 'No such file or directory');
 	// `timeo` is in tenths of a second. Source: nfs(5).
-	const patienceMs = 100 * Number(valueOf(/^timeo=(\d+)$/) ?? 600) * (Number(valueOf(/^retrans=(\d+)$/) ?? 2) + 1);
-	const isThere = (): boolean => client.net.canConnect(client.host.name, server.name, `tcp/${NFS_PORT}`);
+	const timeoutMs = 100 * Number(valueOf(/^timeo=(\d+)$/) ?? 600) * (Number(valueOf(/^retrans=(\d+)$/) ?? 2) + 1);
+	const isReachable = (): boolean => client.net.canConnect(client.host.name, server.name, `tcp/${NFS_PORT}`);
 	let current = share;
 	const remote: Remote = {
 		reach(path) {
-			if (!isThere()) return awaitServer(client, isThere, options.includes('soft') ? patienceMs : undefined, path);
+			if (!isReachable())
+				return awaitServer(client, isReachable, options.includes('soft') ? timeoutMs : undefined, path);
 			const now = find();
 			if (!now) throw new FileError('ESTALE', path);
 			current = now;
@@ -84,7 +85,7 @@ export function* mountNfs(client: Client & { files: Files }, request: NfsRequest
 		isReadOnly: () => current.isReadOnly
 	};
 	const isReadOnly = options.includes('ro');
-	client.files.mount(place, share.files, share.path, {
+	client.files.mount(mountPoint, share.files, share.path, {
 		device,
 		type: version === '3' ? 'nfs' : 'nfs4',
 		isReadOnly,
@@ -96,10 +97,10 @@ export function* mountNfs(client: Client & { files: Files }, request: NfsRequest
  * Blocks the calling process while the NFS server is unreachable. A hard mount waits forever, and a soft mount fails
  * with EIO.
  */
-function awaitServer({ net }: Client, isThere: () => boolean, patienceMs: number | undefined, path: string): void {
-	const until = net.sim.now + (patienceMs ?? Infinity);
-	runningProc()?.stall(() => isThere() || net.sim.now >= until);
-	if (patienceMs !== undefined) throw new FileError('EIO', path);
+function awaitServer({ net }: Client, isReachable: () => boolean, timeoutMs: number | undefined, path: string): void {
+	const until = net.sim.now + (timeoutMs ?? Infinity);
+	runningProc()?.stall(() => isReachable() || net.sim.now >= until);
+	if (timeoutMs !== undefined) throw new FileError('EIO', path);
 }
 
 /**

@@ -7,7 +7,7 @@ import type { VolumeKind, VolumeMount } from '../../trace-events.ts';
 import { contentOf, inodeAt, markAsCopied } from './content.ts';
 
 /** Changes within this interval are batched into one trace event. */
-const TOGETHER_MS = 200;
+const BATCH_MS = 200;
 /** Matches system paths, which containers mount to inspect the host rather than to store data. */
 const SYSTEM = /^\/(?:$|(?:bin|boot|dev|etc|lib|proc|run|sbin|sys|usr|var\/(?:lib\/docker|log|run))(?:\/|$))/;
 
@@ -31,7 +31,7 @@ export class VolumeWatch {
 	/** The watched directories, keyed by volume name or host path. */
 	private readonly watched = new Map<string, Watched>();
 	private readonly filesystems = new Set<Filesystem>();
-	private isPlanned = false;
+	private isScheduled = false;
 
 	constructor(
 		private readonly sim: Sim,
@@ -42,7 +42,7 @@ export class VolumeWatch {
 	/** Starts watching a new volume that has no driver options. */
 	created(name: string, path: string, isAnonymous: boolean): void {
 		this.add(name, isAnonymous ? 'anonymous' : 'named', () => this.at(path));
-		this.plan();
+		this.scheduleReport();
 	}
 
 	removed(name: string): void {
@@ -62,7 +62,7 @@ export class VolumeWatch {
 	 * @param view the container's file system, including mounts
 	 * @param isExplicitMount true if the user requested the mount, rather than the image
 	 */
-	mounted(points: readonly MountPoint[], view: Files, isAskedFor: (target: string) => boolean): VolumeMount[] {
+	mounted(points: readonly MountPoint[], view: Files, isExplicitMount: (target: string) => boolean): VolumeMount[] {
 		if (points.length === 0) return [];
 		const table = new Map(view.mountTable());
 		return points.flatMap(({ Type, Name, Source, Destination }) => {
@@ -78,9 +78,9 @@ export class VolumeWatch {
 			// possible, so keep the inode.
 			const directory = this.at(name) === mount.root ? () => this.at(name) : () => mount.root;
 			const watched = isPlain ? known : this.add(name, kind, directory);
-			watched.isWorthTelling ||= isAskedFor(Destination);
+			watched.isWorthTelling ||= isExplicitMount(Destination);
 			this.follow(mount.root.filesystem);
-			this.tell(name, watched);
+			this.report(name, watched);
 			return [{ name, target }];
 		});
 	}
@@ -97,19 +97,19 @@ export class VolumeWatch {
 	private follow(filesystem: Filesystem): void {
 		if (this.filesystems.has(filesystem)) return;
 		this.filesystems.add(filesystem);
-		filesystem.changed.add(() => this.plan());
+		filesystem.changed.add(() => this.scheduleReport());
 	}
 
-	private plan(): void {
-		if (this.isPlanned || this.watched.size === 0) return;
-		this.isPlanned = true;
-		this.sim.after(TOGETHER_MS, () => {
-			this.isPlanned = false;
-			for (const [name, watched] of this.watched) this.tell(name, watched);
+	private scheduleReport(): void {
+		if (this.isScheduled || this.watched.size === 0) return;
+		this.isScheduled = true;
+		this.sim.after(BATCH_MS, () => {
+			this.isScheduled = false;
+			for (const [name, watched] of this.watched) this.report(name, watched);
 		});
 	}
 
-	private tell(name: string, watched: Watched): void {
+	private report(name: string, watched: Watched): void {
 		const content = contentOf(watched.directory());
 		watched.isWorthTelling ||= content.unit !== 'files';
 		const text = JSON.stringify(content);

@@ -8,7 +8,7 @@ import { FileError } from '../../sim/fs/files.ts';
 import { parentPath } from '../../sim/fs/paths.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { isValidName } from '../containers/name.ts';
-import { refuseFullDisk } from '../daemon/disk-space.ts';
+import { checkDiskSpace } from '../daemon/disk-space.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { pruneFilter } from '../prune-filter.ts';
 import { checkDriverOptions, mountDevice } from './local-driver.ts';
@@ -66,7 +66,7 @@ export class Volumes implements VolumeBackend {
 		const path = `volumes/${name}`;
 		const before = `create ${name}: error while creating volume root path '/var/lib/docker/${path}': `;
 		checkDriverOptions(name, given.options ?? {});
-		refuseFullDisk(this.context, 'mkdir', path, before);
+		checkDiskSpace(this.context, 'mkdir', path, before);
 		try {
 			this.context.files.mkdir(dataPath(name), { parents: true });
 		} catch (error) {
@@ -82,7 +82,7 @@ export class Volumes implements VolumeBackend {
 			users: 0
 		};
 		this.disk.volumes.set(name, volume);
-		this.tell(volume, 'create');
+		this.emitEvent(volume, 'create');
 		// Volumes with a device are watched later, once they're mounted.
 		if (this.isPlain(name)) this.watch.created(name, dataPath(name), volume.anonymous);
 		return volume;
@@ -129,11 +129,11 @@ export class Volumes implements VolumeBackend {
 			.filter((volume) => names === undefined || names.some((part) => volume.name.includes(part)))
 			.filter(() => drivers === undefined || drivers.includes('local'))
 			.filter((volume) => matchLabels(filters, 'label', volume.labels ?? {}));
-		return { Volumes: volumes.map(view), Warnings: null };
+		return { Volumes: volumes.map(volumeToApi), Warnings: null };
 	}
 
 	*inspect(name: string): Process<Volume> {
-		return view(this.required(name));
+		return volumeToApi(this.required(name));
 	}
 
 	*create(request: VolumeCreateRequest): Process<Volume> {
@@ -142,7 +142,9 @@ export class Volumes implements VolumeBackend {
 		const name = anonymous ? this.newName() : request.Name!;
 		checkVolumeName(name);
 		checkVolumeDriver(name, request.Driver);
-		return view(this.ensure(name, { labels: request.Labels ?? null, options: request.DriverOpts ?? null, anonymous }));
+		return volumeToApi(
+			this.ensure(name, { labels: request.Labels ?? null, options: request.DriverOpts ?? null, anonymous })
+		);
 	}
 
 	*remove(name: string, force: boolean): Process<void> {
@@ -158,16 +160,16 @@ export class Volumes implements VolumeBackend {
 	*prune(filters: Filters): Process<VolumePruneResponse> {
 		const { era, sim } = this.context;
 		validateFilters(era, filters, ['all', 'label', 'label!']);
-		const isMeant = pruneFilter(era, filters, sim.wallMs);
+		const matches = pruneFilter(era, filters, sim.wallMs);
 		// Since Docker 23 (API 1.42), named volumes are only pruned with the `all` filter.
 		const all = ['1', 'true'].includes(filters['all']?.[0] ?? 'false');
-		const gone: string[] = [];
+		const deleted: string[] = [];
 		for (const volume of [...this.disk.volumes.values()]) {
-			if (this.usedBy(volume.name).length > 0 || (!all && !volume.anonymous) || !isMeant(volume.labels, 0)) continue;
+			if (this.usedBy(volume.name).length > 0 || (!all && !volume.anonymous) || !matches(volume.labels, 0)) continue;
 			this.delete(volume.name);
-			gone.push(volume.name);
+			deleted.push(volume.name);
 		}
-		return { VolumesDeleted: gone, SpaceReclaimed: 0 };
+		return { VolumesDeleted: deleted, SpaceReclaimed: 0 };
 	}
 
 	all(): StoredVolume[] {
@@ -189,10 +191,10 @@ export class Volumes implements VolumeBackend {
 			if (!(error instanceof FileError)) throw error;
 		}
 		this.watch.removed(name);
-		if (volume) this.tell(volume, 'destroy');
+		if (volume) this.emitEvent(volume, 'destroy');
 	}
 
-	private tell({ name, anonymous }: StoredVolume, action: 'create' | 'destroy'): void {
+	private emitEvent({ name, anonymous }: StoredVolume, action: 'create' | 'destroy'): void {
 		const { events, sim, where } = this.context;
 		events.emit('volume', action, name, { driver: 'local' });
 		// Don't trace anonymous volumes, because their names mean nothing to the user.
@@ -208,7 +210,7 @@ export class Volumes implements VolumeBackend {
 	}
 }
 
-export function view(volume: StoredVolume): Volume {
+export function volumeToApi(volume: StoredVolume): Volume {
 	return {
 		CreatedAt: volume.created,
 		Driver: 'local',

@@ -2,7 +2,7 @@ import { ApiError } from '../../api/error.ts';
 import { lacksCapability } from '../../engine/containers/capabilities.ts';
 import { familiarName, parseReference } from '../../engine/images/reference.ts';
 import type { ImageSource } from '../../engine/images/source.ts';
-import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerProgram, ContainerSys } from '../../engine/runtime/program.ts';
 import { isOlder } from '../../era/api-version.ts';
 import { Refusal, refusalOfOurs } from '../common/databases/startup.ts';
 import { baseName } from './factual-image.ts';
@@ -118,7 +118,7 @@ function isForVersion({ since = '0', before }: Use, content: string): boolean {
 	return !isOlder(`${version}.99`, since) && (before === undefined || isOlder(version, before));
 }
 
-function refusalOfData({ closed }: Use, { config }: ImageSource, world: ContainerWorld): Refusal | undefined {
+function refusalOfData({ closed }: Use, { config }: ImageSource, world: ContainerSys): Refusal | undefined {
 	const { files } = world.machine;
 	const directory = world.env.get('PGDATA') ?? config.volumes?.[0];
 	if (closed === undefined || directory === undefined) return undefined;
@@ -133,7 +133,7 @@ function refusalOfData({ closed }: Use, { config }: ImageSource, world: Containe
 function refusalOfStart(
 	{ needs = [], account, file }: Use,
 	{ name }: ImageSource,
-	world: ContainerWorld
+	world: ContainerSys
 ): Refusal | undefined {
 	const missing = needs.filter((capability) => world.lacks(capability));
 	if (missing.length === 0) return undefined;

@@ -1,6 +1,6 @@
 import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
-import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerProgram, ContainerSys } from '../../engine/runtime/program.ts';
 import { serveStandIn } from '../../engine/runtime/serve-stand-in.ts';
 import type { Running } from './facts.ts';
 import type { Service } from './server.ts';
@@ -63,7 +63,7 @@ export function interpreter({ name, version, running }: Service): ContainerProgr
 	};
 }
 
-function* prompt(world: ContainerWorld, name: string, code: number): Process<number> {
+function* prompt(world: ContainerSys, name: string, code: number): Process<number> {
 	if (world.terminal(0)) yield* world.stderr.write(`swarmlab does not simulate ${name}\n`);
 	return code;
 }

@@ -1,5 +1,5 @@
 import { listOf } from '../common/ignored.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Service } from './server.ts';
 
 /** Matches the images of web applications that depend on a database. */
@@ -18,7 +18,7 @@ const CHECKS =
  * Detects whether the command line asks for the version, help or a configuration check. Returns undefined for a normal
  * start.
  */
-export function questionOf({ name }: Service, { argv }: ContainerWorld): 'version' | 'help' | 'check' | undefined {
+export function questionOf({ name }: Service, { argv }: ContainerSys): 'version' | 'help' | 'check' | undefined {
 	const words = argv.slice(1);
 	const only = words.length === 1 ? words[0]! : '';
 	if (words.includes('--version') || /^-?version$/.test(words[0] ?? '')) return 'version';
@@ -30,7 +30,7 @@ export function questionOf({ name }: Service, { argv }: ContainerWorld): 'versio
 /**
  * Warns the user that the image is only partly simulated, and lists the variables, options and files that are ignored.
  */
-export function noteLeftOut(service: Service, world: ContainerWorld): void {
+export function noteLeftOut(service: Service, world: ContainerSys): void {
 	const { facts, running } = service;
 	const { notes } = world.machine.sim;
 	if (WITH_DATABASE.test(facts.name))
@@ -48,14 +48,14 @@ export function noteLeftOut(service: Service, world: ContainerWorld): void {
 		);
 }
 
-function unusedVariables({ facts, running }: Service, { env }: ContainerWorld): string[] {
+function unusedVariables({ facts, running }: Service, { env }: ContainerSys): string[] {
 	const used = [...USUAL_VARIABLES, ...(facts.waitsFor ?? []).map((wait) => wait.env)];
 	if (facts.name === 'rabbitmq') used.push('RABBITMQ_DEFAULT_USER', 'RABBITMQ_DEFAULT_PASS', 'RABBITMQ_DEFAULT_VHOST');
 	if (running.env?.['PORT'] !== undefined) used.push('PORT');
 	return [...env].flatMap(([name, value]) => (used.includes(name) || running.env?.[name] === value ? [] : [name]));
 }
 
-function unusedOptions({ running }: Service, { argv }: ContainerWorld): string[] {
+function unusedOptions({ running }: Service, { argv }: ContainerSys): string[] {
 	const usual = [...(running.entrypoint ?? []), ...(running.cmd ?? [])].flatMap((word) => word.split(' '));
 	return argv.filter((word) => word.startsWith('-') && !usual.includes(word)).map((word) => word.split('=')[0]!);
 }
@@ -64,7 +64,7 @@ function unusedOptions({ running }: Service, { argv }: ContainerWorld): string[]
  * Returns the mounts that look like configuration: single files, such as configs and secrets, and directories under
  * /etc.
  */
-function unusedFiles({ running }: Service, { machine: { files } }: ContainerWorld): string[] {
+function unusedFiles({ running }: Service, { machine: { files } }: ContainerSys): string[] {
 	return files
 		.mountTable()
 		.map(([path]) => path)

@@ -1,11 +1,11 @@
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Need } from './facts.ts';
 import { isMeant, type Service } from './server.ts';
 
 /**
  * Returns a message and an exit code for the first unmet startup requirement. The message isn't the real image's text.
  */
-export function unmetNeed(service: Service, world: ContainerWorld): { text: string; exit: number } | undefined {
+export function unmetNeed(service: Service, world: ContainerSys): { text: string; exit: number } | undefined {
 	for (const need of (service.facts.needs ?? []).filter((each) => isMeant(each, service))) {
 		const text = missing(need, world);
 		if (text !== undefined) return { text, exit: need.exit };
@@ -13,7 +13,7 @@ export function unmetNeed(service: Service, world: ContainerWorld): { text: stri
 	return undefined;
 }
 
-function missing(need: Need, world: ContainerWorld): string | undefined {
+function missing(need: Need, world: ContainerSys): string | undefined {
 	const { env, machine } = world;
 	const isSet = (name: string): boolean => (env.get(name) ?? '') !== '';
 	const names = need.oneOf ?? need.together ?? [];

@@ -1,12 +1,12 @@
 import { httpDate, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Service } from './server.ts';
 
 /** Matches health check and monitoring paths, which get a plain "OK" response. */
 const CHECKS = /health|ping|ready|alive|status|metrics/;
 
 /** Returns a placeholder response for an application whose web pages aren't simulated. */
-export function respondTo({ facts, version }: Service, world: ContainerWorld, { target }: HttpRequest): HttpResponse {
+export function respondTo({ facts, version }: Service, world: ContainerSys, { target }: HttpRequest): HttpResponse {
 	const isSearch = facts.name.includes('elasticsearch');
 	const [type, body] = isSearch
 		? ['application/json', search(world, version)]
@@ -38,7 +38,7 @@ function page(name: string, version: string, container: string): string {
 `;
 }
 
-function search(world: ContainerWorld, version: string): string {
+function search(world: ContainerSys, version: string): string {
 	const cluster = world.env.get('cluster.name') ?? 'docker-cluster';
 	const answer = { name: world.hostname, cluster_name: cluster, status: 'green', version: { number: version } };
 	return `${JSON.stringify(answer)}\n`;

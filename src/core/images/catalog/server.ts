@@ -1,6 +1,6 @@
 import type { Connection } from '../../sim/net/connection.ts';
 import { Signal, sleep, type Process } from '../../sim/process.ts';
-import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerProgram, ContainerSys } from '../../engine/runtime/program.ts';
 import { serveHttp } from '../../formats/http/server.ts';
 import { listen } from '../../engine/runtime/listen.ts';
 import type { ImageFacts, Running } from './facts.ts';
@@ -89,7 +89,7 @@ export function server(service: Service): ContainerProgram {
 }
 
 /** Returns true if the command is a health or status check, which must not start a server. */
-function isProbe({ running }: Service, { argv }: ContainerWorld): boolean {
+function isProbe({ running }: Service, { argv }: ContainerSys): boolean {
 	const check = running.healthcheck?.test.split(' ||')[0];
 	return argv.join(' ') === check || /^-*(health(-?check)?|status|ping)$/.test(argv[1] ?? '');
 }
@@ -98,14 +98,14 @@ function isProbe({ running }: Service, { argv }: ContainerWorld): boolean {
  * Returns 0 if the server is ready, and 1 otherwise. Warns that the command isn't simulated, unless it's the image's
  * built-in health check.
  */
-function probe({ running, facts }: Service, world: ContainerWorld, isReady: boolean): number {
+function probe({ running, facts }: Service, world: ContainerSys, isReady: boolean): number {
 	const command = world.argv.slice(0, 2).join(' ');
 	if (!running.healthcheck?.test.includes(command))
 		world.machine.sim.notes.show(`Swarmlab doesn't simulate \`${command}\`. It succeeds whenever ${facts.name} is up.`);
 	return isReady ? 0 : 1;
 }
 
-function* answerQuestion({ name, version }: Service, world: ContainerWorld, question: string): Process<number> {
+function* answerQuestion({ name, version }: Service, world: ContainerSys, question: string): Process<number> {
 	const command = [name, ...world.argv.slice(1)].join(' ');
 	if (question !== 'version') {
 		yield* world.stderr.write(`swarmlab does not simulate ${command}\n`);
@@ -118,7 +118,7 @@ function* answerQuestion({ name, version }: Service, world: ContainerWorld, ques
 	return 0;
 }
 
-function* run(service: Service, world: ContainerWorld, state: { isReady: boolean }): Process<number> {
+function* run(service: Service, world: ContainerSys, state: { isReady: boolean }): Process<number> {
 	const { running, facts } = service;
 	const problem = yield* findOthers(service, world);
 	if (problem !== undefined) {
@@ -139,13 +139,13 @@ function* run(service: Service, world: ContainerWorld, state: { isReady: boolean
 }
 
 /** Returns the TCP ports to listen on. If the image defines the PORT variable, its value replaces the first port. */
-function ownPorts(running: Running, world: ContainerWorld): number[] {
+function ownPorts(running: Running, world: ContainerSys): number[] {
 	const ports = (running.ports ?? []).filter((port) => port.endsWith('/tcp')).map((port) => Number.parseInt(port));
 	const given = running.env?.['PORT'] === undefined ? undefined : Number(world.env.get('PORT'));
 	return given ? [given, ...ports.slice(1)] : ports;
 }
 
-function web(service: Service, world: ContainerWorld): (connection: Connection) => Process<number> {
+function web(service: Service, world: ContainerSys): (connection: Connection) => Process<number> {
 	return (connection) => serveHttp(connection, (request) => respondTo(service, world, request));
 }
 
@@ -160,7 +160,7 @@ function* quiet(connection: Connection): Process<number> {
 	}
 }
 
-function* readyLine({ name, running }: Service, world: ContainerWorld, ports: readonly number[]): Process<void> {
+function* readyLine({ name, running }: Service, world: ContainerSys, ports: readonly number[]): Process<void> {
 	const at = new Date(world.machine.sim.wallMs).toISOString();
 	const port = running.mainPort ?? ports[0];
 	if (port === undefined) yield* world.stdout.write(`${at} ${name} is running\n`);

@@ -1,6 +1,6 @@
 import { NetError } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { WaitsFor } from './facts.ts';
 import { isMeant, type Service } from './server.ts';
 
@@ -13,7 +13,7 @@ const NAME_TRIES = 10;
  * Waits until the program's dependencies are reachable.
  * @returns an error message if it gives up, or undefined on success
  */
-export function* findOthers(service: Service, world: ContainerWorld): Process<string | undefined> {
+export function* findOthers(service: Service, world: ContainerSys): Process<string | undefined> {
 	for (const wait of service.facts.waitsFor ?? []) {
 		const name = world.env.get(wait.env) ?? wait.default;
 		const [variable = '', value] = wait.unless?.split('=') ?? [];
@@ -40,14 +40,14 @@ function addressOf(text: string, { for: kind }: WaitsFor): { host: string; port:
 	return { host, port: Number(port ?? (kind === 'mysql' ? MYSQL_PORT : 80)) };
 }
 
-function* isThere({ for: kind }: WaitsFor, host: string, port: number, world: ContainerWorld): Process<boolean> {
+function* isThere({ for: kind }: WaitsFor, host: string, port: number, world: ContainerSys): Process<boolean> {
 	if (kind === 'dns') return world.machine.net.resolve(host).length > 0;
 	return yield* answers(world, host, port, CONNECT_MS);
 }
 
 /** Returns true if a TCP connection to the host and port succeeds. */
 export function* answers(
-	{ machine: { net, hostname } }: Pick<ContainerWorld, 'machine'>,
+	{ machine: { net, hostname } }: Pick<ContainerSys, 'machine'>,
 	host: string,
 	port: number,
 	timeoutMs: number

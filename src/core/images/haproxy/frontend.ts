@@ -6,7 +6,7 @@ import type { Certificate } from '../../formats/tls/tls.ts';
 import { fromBase64 } from '../../formats/base64.ts';
 import { relay } from '../../engine/networks/request-flow.ts';
 import { logDate, serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { Client } from '../common/proxy/client.ts';
 import { connectTo, endToEnd, forward, passedOn } from '../common/proxy/forward.ts';
 import type { OpenRequests } from '../common/open-requests.ts';
@@ -38,7 +38,7 @@ export class Frontend {
 	private count = 0;
 
 	constructor(
-		private readonly world: ContainerWorld,
+		private readonly world: ContainerSys,
 		private readonly config: ProxyConfig,
 		private readonly backends: readonly Backend[],
 		private readonly requests: OpenRequests,
@@ -88,7 +88,7 @@ export class Frontend {
 			const far = yield* connectTo(world, upstream);
 			return typeof far === 'string'
 				? far
-				: yield* relay(scope, near, far, { asked: () => {}, first: () => {}, none: () => {} });
+				: yield* relay(scope, near, far, { onRequest: () => {}, onResponse: () => {}, onNoResponse: () => {} });
 		});
 		return 0;
 	}

@@ -2,7 +2,7 @@ import { isOlder } from '../../era/api-version.ts';
 import { isIpAddress } from '../../sim/net/ip-address.ts';
 import { self, Signal, type Proc, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
-import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import { OpenRequests } from '../common/open-requests.ts';
 import { alert } from './alerts.ts';
 import { usualResolvers } from './config.ts';
@@ -15,7 +15,7 @@ const MEMORY_BYTES = 12 << 20;
 const FLAGS = ['-c', '-V', '-q', '-W', '-Ws', '-db', '-d', '-f', '--'];
 
 /** Runs the `haproxy` command. */
-export function* runHaproxy(world: ContainerWorld): Process {
+export function* runHaproxy(world: ContainerSys): Process {
 	const args = world.argv.slice(1);
 	const version = world.env.get('HAPROXY_VERSION') ?? '3.1.7';
 	if (args.includes('-v') || args.includes('-vv')) {
@@ -50,7 +50,7 @@ export function* runHaproxy(world: ContainerWorld): Process {
 	return 2;
 }
 
-function* serve(world: ContainerWorld, first: Loaded, paths: readonly string[]): Process {
+function* serve(world: ContainerSys, first: Loaded, paths: readonly string[]): Process {
 	const { scope } = yield* self();
 	const worker = new Worker(world, scope);
 	world.useMemory(MEMORY_BYTES);
@@ -86,7 +86,7 @@ class Worker {
 	private pid = 8;
 
 	constructor(
-		private readonly world: ContainerWorld,
+		private readonly world: ContainerSys,
 		private readonly scope: Scope
 	) {}
 

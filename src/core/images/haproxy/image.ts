@@ -1,4 +1,4 @@
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { PATH } from '../../engine/images/source.ts';
 import { LazyModule } from '../../sim/lazy.ts';
@@ -18,7 +18,7 @@ const HAPROXY_PROGRAMS: Readonly<Record<string, ContainerProgram>> = {
 			return yield* world.exec(argv[0] === 'haproxy' ? ['haproxy', '-W', '-db', ...argv.slice(1)] : argv);
 		}
 	},
-	haproxy: lateProgram(
+	haproxy: lazyProgram(
 		{ name: 'haproxy', handles: ['SIGTERM', 'SIGINT', 'SIGUSR1', 'SIGUSR2', 'SIGHUP'] },
 		haproxyCode,
 		(code, world) => code.runHaproxy(world)

@@ -3,7 +3,7 @@ import { FileError } from '../../sim/fs/files.ts';
 import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Certificate } from '../../formats/tls/tls.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { alert } from './alerts.ts';
 import { ProxyConfig } from './config.ts';
 import type { ProxySection } from './sections.ts';
@@ -23,7 +23,7 @@ export interface Loaded {
 /**
  * Reads the configuration files and resolves the servers' addresses. On failure, logs the errors and returns undefined.
  */
-export function* load(world: ContainerWorld, paths: readonly string[]): Process<Loaded | undefined> {
+export function* load(world: ContainerSys, paths: readonly string[]): Process<Loaded | undefined> {
 	const fail = function* (...lines: string[]): Process<undefined> {
 		for (const line of lines) yield* alert(world, 'ALERT', `config : ${line}`);
 		return undefined;
@@ -65,7 +65,7 @@ export function* load(world: ContainerWorld, paths: readonly string[]): Process<
  * Reads a configuration file, or all .cfg files in a directory.
  * @throws FileError
  */
-function textsOf({ machine: { files }, cwd }: ContainerWorld, given: string): [file: string, text: string][] {
+function textsOf({ machine: { files }, cwd }: ContainerSys, given: string): [file: string, text: string][] {
 	const path = absolutePath(cwd, given);
 	const names = files.isDirectory(path)
 		? files
@@ -80,7 +80,7 @@ function textsOf({ machine: { files }, cwd }: ContainerWorld, given: string): [f
  * Loads a certificate, whose private key must be in the same file or in FILE.key.
  * @returns the certificate, or an error message
  */
-function certificateIn({ machine: { files }, cwd }: ContainerWorld, file: string): Certificate | string {
+function certificateIn({ machine: { files }, cwd }: ContainerSys, file: string): Certificate | string {
 	const path = absolutePath(cwd, file);
 	try {
 		if (files.isDirectory(path)) return 'swarmlab does not simulate a directory of certificates';

@@ -1,6 +1,6 @@
 import { ipToNumber, isIpAddress } from '../../sim/net/ip-address.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import {
 	connectTo,
 	forward,
@@ -49,7 +49,7 @@ export class Backend {
 	private readonly turns = new RoundRobin<LiveServer>();
 
 	constructor(
-		private readonly world: ContainerWorld,
+		private readonly world: ContainerSys,
 		readonly section: ProxySection
 	) {
 		// A server starts as up, but is marked down if its first check fails.

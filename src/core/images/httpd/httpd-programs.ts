@@ -11,7 +11,7 @@ import {
 	type HttpRequest,
 	type HttpResponse
 } from '../../formats/http/server.ts';
-import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import { findPage } from '../common/web-root.ts';
 import { CONFIG, HTTPD_FILES, ROOT } from './files.ts';
 
@@ -37,7 +37,7 @@ export function errorLogDate(ms: number): string {
  * Runs `httpd`, `httpd-foreground` or `apachectl`. The server serves static files, and logs requests to stdout and
  * errors to stderr.
  */
-export function* runHttpd(world: ContainerWorld): Process<number> {
+export function* runHttpd(world: ContainerSys): Process<number> {
 	const version = world.env.get('HTTPD_VERSION') ?? '2.4.63';
 	const [program = '', ...args] = world.argv;
 	const { files, sim } = world.machine;
@@ -76,7 +76,7 @@ export function* runHttpd(world: ContainerWorld): Process<number> {
  * Starts the web server.
  * @param isForeground if false, the command returns immediately, which stops the container if it's the main process
  */
-function* serve(world: ContainerWorld, version: string, isInFront: boolean): Process {
+function* serve(world: ContainerSys, version: string, isInFront: boolean): Process {
 	const sim = world.machine.sim;
 	const note = (id: string, text: string): Process<void> =>
 		world.stderr.write(`[${errorLogDate(sim.wallMs)}] [mpm_event:notice] [pid 1:tid 1] ${id}: ${text}\n`);
@@ -126,7 +126,7 @@ function* serve(world: ContainerWorld, version: string, isInFront: boolean): Pro
  * is missing, Apache exits.
  * @returns false if Apache must exit
  */
-export function* startChildren(world: ContainerWorld): Process<boolean> {
+export function* startChildren(world: ContainerSys): Process<boolean> {
 	const { files, sim } = world.machine;
 	const alert = (part: string, pid: number, text: string): Process<void> =>
 		world.stderr.write(`[${errorLogDate(sim.wallMs)}] [${part}:alert] [pid ${pid}:tid ${pid}] ${text}\n`);
@@ -141,7 +141,7 @@ export function* startChildren(world: ContainerWorld): Process<boolean> {
 	return true;
 }
 
-function* writePid({ machine: { files, sim }, stderr }: ContainerWorld): Process<boolean> {
+function* writePid({ machine: { files, sim }, stderr }: ContainerSys): Process<boolean> {
 	try {
 		files.mkdir(LOGS, { parents: true });
 		files.write(`${LOGS}/httpd.pid`, '1\n');
@@ -158,7 +158,7 @@ function* writePid({ machine: { files, sim }, stderr }: ContainerWorld): Process
 	}
 }
 
-function respond(world: ContainerWorld, version: string, request: HttpRequest): HttpResponse {
+function respond(world: ContainerSys, version: string, request: HttpRequest): HttpResponse {
 	const base: [string, string][] = [
 		['Date', httpDate(world.machine.sim.wallMs)],
 		['Server', `Apache/${version} (Unix)`]

@@ -1,5 +1,5 @@
 import { type ImageSource, PATH } from '../../engine/images/source.ts';
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import { ALPINE, DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
@@ -8,7 +8,7 @@ import { HTTPD_FILES } from './files.ts';
 
 const httpdCode = new LazyModule<typeof Code>('Apache httpd');
 
-const httpd = lateProgram(
+const httpd = lazyProgram(
 	{ name: 'httpd-foreground', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH', 'SIGHUP', 'SIGUSR1'] },
 	httpdCode,
 	(code, world) => code.runHttpd(world)

@@ -1,5 +1,5 @@
 import type { ImageSource } from '../../engine/images/source.ts';
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
@@ -16,7 +16,7 @@ function equip(image: ImageSource, service: Service): ImageSource {
 	const version = numberOf(service);
 	const major = Number.parseInt(version);
 	const shell = (isOld: boolean): ContainerProgram =>
-		lateProgram({ name: 'mongosh', handles: [] }, mongoCode, (code, world) =>
+		lazyProgram({ name: 'mongosh', handles: [] }, mongoCode, (code, world) =>
 			code.runMongosh(world, version, { isOld })
 		);
 	return withPrograms(image, {
@@ -24,7 +24,7 @@ function equip(image: ImageSource, service: Service): ImageSource {
 		// `mongosh` was added in version 5, and the legacy `mongo` shell was removed in version 6.
 		...(major < 6 && { mongo: shell(true) }),
 		...(major >= 5 && { mongosh: shell(false) }),
-		[service.name]: lateProgram({ name: service.name, handles: SERVER_SIGNALS }, mongoCode, (code, world) =>
+		[service.name]: lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, mongoCode, (code, world) =>
 			code.runServer(world, service, code.mongoServer)
 		)
 	});

@@ -2,7 +2,7 @@ import { FileError } from '../../sim/fs/files.ts';
 import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { lineBuffered } from '../../sim/stream.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { Link } from '../common/databases/wire.ts';
 import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts';
 import type { Question, Reply } from './server.ts';
@@ -22,7 +22,7 @@ const OPTIONS: OptionTable = {
  * @param version the image's MongoDB version
  * @param options.isOld true to imitate the legacy `mongo` shell instead of `mongosh`
  */
-export function* runMongosh(world: ContainerWorld, version: string, { isOld = false } = {}): Process<number> {
+export function* runMongosh(world: ContainerSys, version: string, { isOld = false } = {}): Process<number> {
 	const options = getopt(world.argv.slice(1), OPTIONS);
 	if (options.unknown !== undefined) {
 		const what = /^--(json|tls|ssl|shell|nodb|retryWrites|api\w*|aws\w*|build-info|help|deep-inspect)/.test(
@@ -94,7 +94,7 @@ function addressOf(options: Options): Target {
 }
 
 function* runAll(
-	world: ContainerWorld,
+	world: ContainerSys,
 	shell: MongoShell,
 	all: readonly { isFile: boolean; value: string }[]
 ): Process<number> {
@@ -117,7 +117,7 @@ function* runAll(
 }
 
 /** Reads and runs commands from stdin, one line at a time. mongosh prints its prompt even without a terminal. */
-function* converse(world: ContainerWorld, shell: MongoShell, isQuiet: boolean, isOld: boolean): Process<number> {
+function* converse(world: ContainerSys, shell: MongoShell, isQuiet: boolean, isOld: boolean): Process<number> {
 	if (!isQuiet && world.terminal(0)) yield* world.stdout.write("Type 'exit' to leave.\n\n");
 	let rest = '';
 	let hasGaps = false;

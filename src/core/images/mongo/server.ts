@@ -1,7 +1,7 @@
 import { isOlder } from '../../era/api-version.ts';
 import type { Files } from '../../sim/fs/files.ts';
 import { recordRefusal } from '../../sim/net/journey.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { OpenDatabase } from '../common/databases/startup.ts';
 import { Store } from '../common/databases/store.ts';
 import { answering } from '../common/databases/wire.ts';
@@ -82,7 +82,7 @@ interface MongoSettings {
 }
 
 export function startMongo(
-	world: ContainerWorld,
+	world: ContainerSys,
 	{ files, directory, version, root }: MongoSettings
 ): OpenDatabase['handler'] {
 	const store = new Store<Cluster>(files, directory);
@@ -108,7 +108,7 @@ export function compatibleVersions(version: string): string[] {
 	);
 }
 
-function answer(question: Question, store: Store<Cluster>, { machine }: ContainerWorld, version: string): Reply {
+function answer(question: Question, store: Store<Cluster>, { machine }: ContainerSys, version: string): Reply {
 	const cluster = store.read();
 	const { root, databases } = cluster;
 	const { user, password, command, database, collection = '' } = question;

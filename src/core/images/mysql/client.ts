@@ -1,6 +1,6 @@
 import type { Process } from '../../sim/process.ts';
 import { lineBuffered } from '../../sim/stream.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Answer } from '../common/sql/database.ts';
 import { splitStatements } from '../common/sql/tokens.ts';
 import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts';
@@ -29,7 +29,7 @@ export interface ClientFacts {
 }
 
 /** Prints MySQL's warning about passwords on the command line. MariaDB has no such warning. */
-export function* warnOfPassword(world: ContainerWorld, options: Options, { isMaria }: ClientFacts): Process<void> {
+export function* warnOfPassword(world: ContainerSys, options: Options, { isMaria }: ClientFacts): Process<void> {
 	if (!isMaria && options.value('p'))
 		yield* world.stderr.write(
 			`${world.argv[0]}: [Warning] Using a password on the command line interface can be insecure.\n`
@@ -37,7 +37,7 @@ export function* warnOfPassword(world: ContainerWorld, options: Options, { isMar
 }
 
 /** Runs the `mysql` or `mariadb` command-line client. */
-export function* runClient(world: ContainerWorld, facts: ClientFacts): Process<number> {
+export function* runClient(world: ContainerSys, facts: ClientFacts): Process<number> {
 	const options = getopt(world.argv.slice(1), OPTIONS);
 	const program = world.argv[0]!;
 	if (options.has('V')) {
@@ -67,7 +67,7 @@ class Session {
 	private readonly isInteractive: boolean;
 
 	constructor(
-		private readonly world: ContainerWorld,
+		private readonly world: ContainerSys,
 		private readonly link: MysqlLink,
 		private readonly options: Options,
 		private readonly facts: ClientFacts

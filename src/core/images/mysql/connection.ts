@@ -1,6 +1,6 @@
 import type { Process } from '../../sim/process.ts';
 import { noteIgnored } from '../common/ignored.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { Link, socketPort } from '../common/databases/wire.ts';
 import type { Options } from '../../formats/getopt.ts';
 import type { Question, Reply } from './server.ts';
@@ -42,7 +42,7 @@ export class MysqlLink {
 	}
 
 	static *open(
-		world: ContainerWorld,
+		world: ContainerSys,
 		options: Options,
 		database: string | undefined,
 		isMaria: boolean
@@ -130,14 +130,14 @@ export class MysqlLink {
 }
 
 /** Returns this container's IP address on the network that it shares with `host`. */
-export function addressTowards({ machine: { net, hostname }, addresses }: ContainerWorld, host: string): string {
+export function addressTowards({ machine: { net, hostname }, addresses }: ContainerSys, host: string): string {
 	const network = net.resolve(host, hostname)[0]?.replace(/\d+$/, '') ?? host.replace(/\d+$/, '');
 	const own = addresses();
 	return own.find((address) => address.startsWith(network)) ?? own[0] ?? host;
 }
 
 /** Returns the password from -p or MYSQL_PWD. If -p has no value, prompts for the password. */
-function* passwordOf(world: ContainerWorld, options: Options): Process<string | undefined> {
+function* passwordOf(world: ContainerSys, options: Options): Process<string | undefined> {
 	const given = options.value('p');
 	if (given !== '') return given ?? world.env.get('MYSQL_PWD');
 	if (options.given.some(({ letter, hasEquals }) => letter === 'p' && hasEquals)) return '';

@@ -1,5 +1,5 @@
 import type { ImageSource } from '../../engine/images/source.ts';
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import type { Service } from '../catalog/server.ts';
@@ -20,15 +20,15 @@ function equip(image: ImageSource, service: Service): ImageSource {
 	const isMaria = (service.facts.like ?? service.facts.name) === 'mariadb';
 	const facts = { isMaria, version };
 	const hasOldNames = Number.parseInt(version) < MARIA_ALONE;
-	const client = lateProgram({ name: 'mysql', handles: [] }, mysqlCode, (code, world) => code.runClient(world, facts));
-	const admin = lateProgram({ name: 'mysqladmin', handles: [] }, mysqlCode, (code, world) =>
+	const client = lazyProgram({ name: 'mysql', handles: [] }, mysqlCode, (code, world) => code.runClient(world, facts));
+	const admin = lazyProgram({ name: 'mysqladmin', handles: [] }, mysqlCode, (code, world) =>
 		code.runAdmin(world, facts)
 	);
-	const show = lateProgram({ name: 'mysqlshow', handles: [] }, mysqlCode, (code, world) => code.runShow(world, facts));
-	const health = lateProgram({ name: 'healthcheck.sh', handles: [] }, mysqlCode, (code, world) =>
+	const show = lazyProgram({ name: 'mysqlshow', handles: [] }, mysqlCode, (code, world) => code.runShow(world, facts));
+	const health = lazyProgram({ name: 'healthcheck.sh', handles: [] }, mysqlCode, (code, world) =>
 		code.runHealthcheck(world)
 	);
-	const server = lateProgram({ name: service.name, handles: SERVER_SIGNALS }, mysqlCode, (code, world) =>
+	const server = lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, mysqlCode, (code, world) =>
 		code.runServer(world, service, isMaria ? code.mariaServer : code.mysqlServer)
 	);
 	return withPrograms(image, {

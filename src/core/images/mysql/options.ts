@@ -1,5 +1,5 @@
 import type { Files } from '../../sim/fs/files.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 
 const FILES = ['/etc/my.cnf', '/etc/mysql/my.cnf'];
 const DIRECTORIES = ['/etc/mysql/conf.d', '/etc/mysql/mysql.conf.d', '/etc/mysql/mariadb.conf.d', '/etc/my.cnf.d'];
@@ -9,7 +9,7 @@ const SERVER_GROUPS = /^\[(mysqld|server|mariadb|mariadbd|galera|client-server)\
  * Reads the server's options from its configuration files, then from the command line, which takes precedence.
  * Underscores in names become dashes, and flags get the value ''.
  */
-export function readServerOptions({ argv, machine: { files } }: ContainerWorld): Map<string, string> {
+export function readServerOptions({ argv, machine: { files } }: ContainerSys): Map<string, string> {
 	const options = new Map<string, string>();
 	const set = (text: string): void => {
 		const [name = '', ...value] = text.split('=');

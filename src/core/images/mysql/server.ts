@@ -1,7 +1,7 @@
 import type { Files } from '../../sim/fs/files.ts';
 import { recordRefusal } from '../../sim/net/journey.ts';
 import { asLimitError } from '../../sim/limits/limits.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { runInitScripts } from '../common/databases/init-scripts.ts';
 import type { OpenDatabase } from '../common/databases/startup.ts';
 import { Store } from '../common/databases/store.ts';
@@ -66,7 +66,7 @@ export interface FirstAccounts {
  * @returns the connection handler and the init scripts' log lines
  */
 export function startMysql(
-	world: ContainerWorld,
+	world: ContainerSys,
 	settings: MysqlSettings,
 	{ rootPassword, rootHost, database, user, password }: FirstAccounts
 ): { handler: OpenDatabase['handler']; log: string[] } {
@@ -98,7 +98,7 @@ export function startMysql(
 	return { handler, log };
 }
 
-function answerOne(question: Question, store: Store<Cluster>, world: ContainerWorld, settings: MysqlSettings): Reply {
+function answerOne(question: Question, store: Store<Cluster>, world: ContainerSys, settings: MysqlSettings): Reply {
 	const cluster = store.read();
 	const { user, password, database, query, from } = question;
 	const account = accountFor(cluster.accounts, user, from);

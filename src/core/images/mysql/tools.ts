@@ -1,4 +1,4 @@
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { socketPort } from '../common/databases/wire.ts';
 import { quoted } from '../common/sql/tokens.ts';
 import { answers } from '../catalog/waits-for.ts';
@@ -24,7 +24,7 @@ const OTHER_COMMANDS =
  * Runs `mysqladmin` or `mariadb-admin`. Supports ping, create, drop, password and version. As in the real tool, ping
  * succeeds even if access is denied.
  */
-export function* runAdmin(world: ContainerWorld, facts: ClientFacts): Process<number> {
+export function* runAdmin(world: ContainerSys, facts: ClientFacts): Process<number> {
 	const options = getopt(world.argv.slice(1), OPTIONS);
 	const program = world.argv[0]!;
 	/** The real tool starts its error messages with a BEL character. */
@@ -83,7 +83,7 @@ export function* runAdmin(world: ContainerWorld, facts: ClientFacts): Process<nu
 }
 
 /** Runs `mysqlshow` or `mariadb-show`, which lists all databases or one database's tables. */
-export function* runShow(world: ContainerWorld, facts: ClientFacts): Process<number> {
+export function* runShow(world: ContainerSys, facts: ClientFacts): Process<number> {
 	const options = getopt(world.argv.slice(1), OPTIONS);
 	const [database, more] = options.operands;
 	yield* warnOfPassword(world, options, facts);
@@ -112,6 +112,6 @@ export function* runShow(world: ContainerWorld, facts: ClientFacts): Process<num
 }
 
 /** Runs MariaDB's healthcheck.sh. It ignores its arguments, and only checks that the server accepts connections. */
-export function* runHealthcheck(world: ContainerWorld): Process<number> {
+export function* runHealthcheck(world: ContainerSys): Process<number> {
 	return (yield* answers(world, 'localhost', socketPort(world, PORT), CONNECT_MS)) ? 0 : 1;
 }

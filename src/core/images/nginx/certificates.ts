@@ -2,7 +2,7 @@ import { isKeyOf, readCertificate, readPrivateKey } from '../../formats/tls/cert
 import { FileError } from '../../sim/fs/files.ts';
 import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Certificate } from '../../formats/tls/tls.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Settings } from './settings.ts';
 import { ConfigError } from './syntax.ts';
 
@@ -10,7 +10,7 @@ import { ConfigError } from './syntax.ts';
  * Loads a server block's TLS certificate, if one is configured. The error messages match nginx with OpenSSL 3.0.
  * @throws ConfigError
  */
-export function loadCertificate(world: ContainerWorld, settings: Settings, directory: string): Certificate | undefined {
+export function loadCertificate(world: ContainerSys, settings: Settings, directory: string): Certificate | undefined {
 	const [certificateName, keyName] = [settings.value('ssl_certificate'), settings.value('ssl_certificate_key')];
 	if (certificateName === undefined) return undefined;
 	if (keyName === undefined)
@@ -38,7 +38,7 @@ export function loadCertificate(world: ContainerWorld, settings: Settings, direc
 	return certificate;
 }
 
-function readPem(world: ContainerWorld, what: string, path: string): string {
+function readPem(world: ContainerSys, what: string, path: string): string {
 	try {
 		return world.machine.files.read(path);
 	} catch (error) {

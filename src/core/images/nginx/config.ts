@@ -4,7 +4,7 @@ import { nest } from '../../sim/limits/limits.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Certificate } from '../../formats/tls/tls.ts';
 import { noteIgnored } from '../common/ignored.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { patternOf, type Pattern } from '../common/proxy/pattern.ts';
 import { loadCertificate } from './certificates.ts';
 import { checkDirectives, checkVariables } from './checks.ts';
@@ -72,7 +72,7 @@ export class Config {
 	private asWorker: Files | undefined;
 
 	constructor(
-		private readonly world: ContainerWorld,
+		private readonly world: ContainerSys,
 		readonly version: string,
 		readonly file: string
 	) {

@@ -3,7 +3,7 @@ import { absolutePath } from '../../sim/fs/paths.ts';
 import { requireMemory } from '../../sim/limits/limits.ts';
 import { spend, waitFor, type Process } from '../../sim/process.ts';
 import { regexIfValid } from '../../formats/regex/regex.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { DOCKER_DNS } from '../common/proxy/names.ts';
 import { singleQuoted } from '../../formats/shell-quote.ts';
 
@@ -14,7 +14,7 @@ const ENVSUBST = '20-envsubst-on-templates.sh';
  * Runs the official image's /docker-entrypoint.sh. It expands templates, runs the scripts in /docker-entrypoint.d, and
  * then execs its arguments.
  */
-export function* runEntrypoint(world: ContainerWorld): Process {
+export function* runEntrypoint(world: ContainerSys): Process {
 	const argv = world.argv.slice(1);
 	if (argv[0] === 'nginx' || argv[0] === 'nginx-debug') {
 		const hooks = filesUnder(world.machine.files, HOOKS).filter((name) => name !== ENVSUBST);
@@ -27,11 +27,11 @@ export function* runEntrypoint(world: ContainerWorld): Process {
 	return yield* world.exec(argv);
 }
 
-function* say(world: ContainerWorld, line: string): Process<void> {
+function* say(world: ContainerSys, line: string): Process<void> {
 	if (!world.env.get('NGINX_ENTRYPOINT_QUIET_LOGS')) yield* world.stdout.write(`${line}\n`);
 }
 
-function* runHook(world: ContainerWorld, path: string): Process {
+function* runHook(world: ContainerSys, path: string): Process {
 	const { files, sim } = world.machine;
 	const isScript = /\.(env)?sh$/.test(path);
 	if (!isScript || (files.stat(path).mode & 0o111) === 0) {
@@ -50,7 +50,7 @@ function* runHook(world: ContainerWorld, path: string): Process {
  * Substitutes environment variables into the configuration templates. Unset variables are left alone, so nginx
  * variables such as $host survive.
  */
-function* fillTemplates(world: ContainerWorld): Process {
+function* fillTemplates(world: ContainerSys): Process {
 	const { files } = world.machine;
 	const env = new Map(world.env);
 	if (env.get('NGINX_ENTRYPOINT_LOCAL_RESOLVERS')) env.set('NGINX_LOCAL_RESOLVERS', DOCKER_DNS);

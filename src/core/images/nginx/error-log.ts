@@ -1,6 +1,6 @@
 import { FileError } from '../../sim/fs/files.ts';
 import type { Process } from '../../sim/process.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 
 export const LEVELS = ['debug', 'info', 'notice', 'warn', 'error', 'crit', 'alert', 'emerg'] as const;
 export type Level = (typeof LEVELS)[number];
@@ -29,7 +29,7 @@ export function systemError(error: FileError): string {
 }
 
 /** Formats an error log line, such as '2025/06/16 09:00:00 [notice] 1#1: text'. */
-export function errorLine(world: ContainerWorld, level: Level, pid: number, text: string): string {
+export function errorLine(world: ContainerSys, level: Level, pid: number, text: string): string {
 	const date = new Date(world.machine.sim.wallMs).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/');
 	return `${date} [${level}] ${pid}#${pid}: ${text}\n`;
 }
@@ -38,7 +38,7 @@ export function errorLine(world: ContainerWorld, level: Level, pid: number, text
  * Appends a line to a log. In the real image, access.log and error.log are symlinks to stdout and stderr. Empty files
  * represent those symlinks here, so a mount can still hide them.
  */
-export function* writeLog(world: ContainerWorld, path: string, line: string): Process<void> {
+export function* writeLog(world: ContainerSys, path: string, line: string): Process<void> {
 	const { files } = world.machine;
 	const isLink = (path === ACCESS_LOG || path === ERROR_LOG) && files.exists(path) && files.read(path) === '';
 	if (isLink ? path === ACCESS_LOG : /^\/(dev\/stdout|proc\/\w+\/fd\/1)$/.test(path))

@@ -1,4 +1,4 @@
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { type ImageSource, PATH } from '../../engine/images/source.ts';
 import { LazyModule } from '../../sim/lazy.ts';
@@ -8,14 +8,14 @@ import type * as Code from './nginx-programs.ts';
 
 const nginxCode = new LazyModule<typeof Code>('nginx');
 
-const nginx = lateProgram(
+const nginx = lazyProgram(
 	{ name: 'nginx', handles: ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGUSR1', 'SIGWINCH'] },
 	nginxCode,
 	(code, world) => code.runNginx(world)
 );
 
 const NGINX_PROGRAMS: Readonly<Record<string, ContainerProgram>> = {
-	'docker-entrypoint.sh': lateProgram({ name: 'docker-entrypoint.sh', handles: [] }, nginxCode, (code, world) =>
+	'docker-entrypoint.sh': lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, nginxCode, (code, world) =>
 		code.runEntrypoint(world)
 	),
 	nginx,

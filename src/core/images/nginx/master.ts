@@ -5,7 +5,7 @@ import { Deferred, SIGNAL_NUMBER, sleep, type Process, type SignalName } from '.
 import type { Scope } from '../../sim/scope.ts';
 import { withinLimits } from '../../sim/limits/within-limits.ts';
 import { serveHttp } from '../../formats/http/server.ts';
-import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import { Client } from '../common/proxy/client.ts';
 import { OpenRequests } from '../common/open-requests.ts';
 import { logAccess } from './access-log.ts';
@@ -40,7 +40,7 @@ export class Master {
 
 	/** @param load rereads the configuration for a reload, and throws ConfigError if it's invalid */
 	constructor(
-		private readonly world: ContainerWorld,
+		private readonly world: ContainerSys,
 		private readonly scope: Scope,
 		private config: Config,
 		private readonly load: () => Process<Config>

@@ -1,7 +1,7 @@
 import { FileError } from '../../sim/fs/files.ts';
 import { absolutePath } from '../../sim/fs/paths.ts';
 import { self, Signal, type Process } from '../../sim/process.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { configFileOf, parseOptions, SIGNALS, USAGE } from './command-line.ts';
 import { Config, PREFIX } from './config.ts';
 import { ERROR_LOG, errorLine, systemError, writeLog, type Level } from './error-log.ts';
@@ -18,7 +18,7 @@ const NOT_ROOT = 'the "user" directive makes sense only if the master process ru
 
 type Options = ReadonlyMap<string, string>;
 
-export function* runNginx(world: ContainerWorld): Process {
+export function* runNginx(world: ContainerSys): Process {
 	const options = parseOptions(world.argv.slice(1));
 	if (typeof options === 'string') {
 		yield* world.stderr.write(`nginx: ${options}\n`);
@@ -44,10 +44,10 @@ export function* runNginx(world: ContainerWorld): Process {
 	}
 }
 
-const versionOf = ({ env }: ContainerWorld): string => env.get('NGINX_VERSION') ?? '1.27.5';
+const versionOf = ({ env }: ContainerSys): string => env.get('NGINX_VERSION') ?? '1.27.5';
 
 /** Returns the PID to show in logs. The master is 1, and later nginx commands get a made-up PID above the worker's. */
-function pidOf({ machine, memory }: ContainerWorld): number {
+function pidOf({ machine, memory }: ContainerSys): number {
 	return memory.has(MASTER) ? 29 + (machine.processes?.().at(-1)?.pid ?? 1) : 1;
 }
 
@@ -55,12 +55,12 @@ function pidOf({ machine, memory }: ContainerWorld): number {
  * Reports a startup problem to both the error log and stderr. As in the real image, it appears twice, because the error
  * log links to stderr.
  */
-function* complain(world: ContainerWorld, level: Level, text: string): Process<void> {
+function* complain(world: ContainerSys, level: Level, text: string): Process<void> {
 	yield* writeLog(world, ERROR_LOG, errorLine(world, level, pidOf(world), text));
 	yield* world.stderr.write(`nginx: [${level}] ${text}\n`);
 }
 
-function* load(world: ContainerWorld, options: Options): Process<Config> {
+function* load(world: ContainerSys, options: Options): Process<Config> {
 	const config = new Config(world, versionOf(world), configFileOf(options));
 	yield* config.load(options.get('g') ?? '');
 	const [user] = config.main.own('user');
@@ -68,7 +68,7 @@ function* load(world: ContainerWorld, options: Options): Process<Config> {
 	return config;
 }
 
-function* test(world: ContainerWorld, config: Config, options: Options): Process {
+function* test(world: ContainerSys, config: Config, options: Options): Process {
 	const isQuiet = options.has('q');
 	if (!isQuiet) yield* world.stderr.write(`nginx: the configuration file ${config.file} syntax is ok\n`);
 	withFile('open', pidFileOf(config), (path) => world.machine.files.append(path, ''));
@@ -79,7 +79,7 @@ function* test(world: ContainerWorld, config: Config, options: Options): Process
 	return 0;
 }
 
-function* sendSignal(world: ContainerWorld, config: Config, name: string): Process {
+function* sendSignal(world: ContainerSys, config: Config, name: string): Process {
 	yield* writeLog(world, ERROR_LOG, errorLine(world, 'notice', pidOf(world), 'signal process started'));
 	const master = world.memory.get(MASTER) as Master | undefined;
 	if (!master || master.ended.isSettled) {
@@ -97,7 +97,7 @@ function* sendSignal(world: ContainerWorld, config: Config, name: string): Proce
 	return 0;
 }
 
-function* serve(world: ContainerWorld, config: Config, options: Options): Process {
+function* serve(world: ContainerSys, config: Config, options: Options): Process {
 	const { scope } = yield* self();
 	const master = new Master(world, scope, config, () => load(world, options));
 	makeDirectories(world, config);
@@ -125,7 +125,7 @@ function* serve(world: ContainerWorld, config: Config, options: Options): Proces
  * Creates nginx's temporary directories. This fails on a read-only file system, for a non-root user, or without the
  * CHOWN capability.
  */
-function makeDirectories(world: ContainerWorld, config: Config): void {
+function makeDirectories(world: ContainerSys, config: Config): void {
 	const { files } = world.machine;
 	const { uid } = config.workerFiles.user;
 	if (config.main.own('http').length === 0) return;

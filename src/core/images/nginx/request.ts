@@ -1,7 +1,7 @@
 import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { splitTarget, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Client } from '../common/proxy/client.ts';
 import type { Pattern } from '../common/proxy/pattern.ts';
 import { unescapeUrl } from '../common/proxy/url.ts';
@@ -13,7 +13,7 @@ import { memoized } from '../../sim/memo.ts';
 
 /** A connection to one of nginx's ports. */
 export interface Visit {
-	world: ContainerWorld;
+	world: ContainerSys;
 	client: Client;
 	port: number;
 	/** The connection's serial number, shown in the error log. */
@@ -120,7 +120,7 @@ export class Request {
 
 /** Writes a message to each configured error log, unless `level` is below that log's threshold. */
 export function* logError(
-	world: ContainerWorld,
+	world: ContainerSys,
 	settings: Settings,
 	level: Level,
 	pid: number,

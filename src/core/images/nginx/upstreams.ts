@@ -1,6 +1,6 @@
 import { ipToNumber, isIpAddress } from '../../sim/net/ip-address.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { addressesOf, askNameServer } from '../common/proxy/names.ts';
 import { RoundRobin } from '../common/proxy/round-robin.ts';
 import { parameter, parseMs, Settings } from './settings.ts';
@@ -98,7 +98,7 @@ export class Upstreams {
 	private readonly implicit = new Map<string, Group>();
 	private readonly answers = new Map<string, { addresses: readonly string[]; untilMs: number }>();
 
-	constructor(private readonly world: ContainerWorld) {}
+	constructor(private readonly world: ContainerSys) {}
 
 	/**
 	 * Registers an `upstream` block and resolves its servers.

@@ -1,5 +1,5 @@
 import type { Process } from '../../sim/process.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { Link, type Failure } from '../common/databases/wire.ts';
 import type { Options } from '../../formats/getopt.ts';
 import type { Question, Reply } from './server.ts';
@@ -33,7 +33,7 @@ export interface Target {
  * Determines a client's connection parameters.
  * @param names the positional arguments: database name, then user name
  */
-export function targetOf({ env, machine }: ContainerWorld, options: Options, names: readonly string[]): Target {
+export function targetOf({ env, machine }: ContainerSys, options: Options, names: readonly string[]): Target {
 	const given = options.value('d') ?? names[0];
 	const [, name, password, host, port, database] =
 		/^postgres(?:ql)?:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^:/?]*)(?::(\d+))?(?:\/([^?]*))?/.exec(given ?? '') ?? [];
@@ -69,7 +69,7 @@ export class PostgresLink {
 	 * @returns the connection, or libpq's error message
 	 */
 	static *open(
-		world: ContainerWorld,
+		world: ContainerSys,
 		target: Target,
 		askPassword: () => Process<string | undefined>
 	): Process<PostgresLink | string> {

@@ -1,5 +1,5 @@
 import type { ImageSource } from '../../engine/images/source.ts';
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import type { Service } from '../catalog/server.ts';
@@ -23,11 +23,11 @@ function equip(image: ImageSource, given: Service): ImageSource {
 	const version = numberOf(service);
 	return withPrograms(image, {
 		...unsimulated(OTHER_TOOLS),
-		psql: lateProgram({ name: 'psql', handles: [] }, postgresCode, (code, world) => code.runPsql(world, version)),
-		pg_isready: lateProgram({ name: 'pg_isready', handles: [] }, postgresCode, (code, world) => code.runIsReady(world)),
-		createdb: lateProgram({ name: 'createdb', handles: [] }, postgresCode, (code, world) => code.runCreatedb(world)),
-		dropdb: lateProgram({ name: 'dropdb', handles: [] }, postgresCode, (code, world) => code.runDropdb(world)),
-		[service.name]: lateProgram({ name: service.name, handles: SERVER_SIGNALS }, postgresCode, (code, world) =>
+		psql: lazyProgram({ name: 'psql', handles: [] }, postgresCode, (code, world) => code.runPsql(world, version)),
+		pg_isready: lazyProgram({ name: 'pg_isready', handles: [] }, postgresCode, (code, world) => code.runIsReady(world)),
+		createdb: lazyProgram({ name: 'createdb', handles: [] }, postgresCode, (code, world) => code.runCreatedb(world)),
+		dropdb: lazyProgram({ name: 'dropdb', handles: [] }, postgresCode, (code, world) => code.runDropdb(world)),
+		[service.name]: lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, postgresCode, (code, world) =>
 			code.runServer(world, service, code.postgresServer)
 		)
 	});

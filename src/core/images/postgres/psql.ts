@@ -2,7 +2,7 @@ import { FileError } from '../../sim/fs/files.ts';
 import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { lineBuffered } from '../../sim/stream.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Answer } from '../common/sql/database.ts';
 import { splitStatements } from '../common/sql/tokens.ts';
 import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts';
@@ -33,7 +33,7 @@ const SCRIPT_STOPPED = 3;
  * Runs `psql`.
  * @param version the image's PostgreSQL version, such as '18.6'
  */
-export function* runPsql(world: ContainerWorld, version: string): Process<number> {
+export function* runPsql(world: ContainerSys, version: string): Process<number> {
 	const options = getopt(world.argv.slice(1), OPTIONS);
 	const say = (text: string): Process<void> => world.stderr.write(`${text}\n`);
 	if (options.unknown !== undefined) {
@@ -74,7 +74,7 @@ function* nothing(): Process<undefined> {
 }
 
 /** Prompts for a password on stderr, and reads it from the first line of stdin. */
-export function* askPassword(world: ContainerWorld, user: string): Process<string | undefined> {
+export function* askPassword(world: ContainerSys, user: string): Process<string | undefined> {
 	yield* world.stderr.write(`Password for user ${user}: `);
 	const restore = world.terminal(0)?.setNoEcho();
 	const line = yield* world.stdin.read();
@@ -93,7 +93,7 @@ class Session {
 	private hasGaps = false;
 
 	constructor(
-		private readonly world: ContainerWorld,
+		private readonly world: ContainerSys,
 		private link: PostgresLink,
 		private readonly options: Options,
 		private readonly version: string

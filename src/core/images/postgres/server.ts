@@ -3,7 +3,7 @@ import { recordRefusal } from '../../sim/net/journey.ts';
 import { asLimitError } from '../../sim/limits/limits.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { answering } from '../common/databases/wire.ts';
 import { runInitScripts } from '../common/databases/init-scripts.ts';
 import { Store } from '../common/databases/store.ts';
@@ -69,7 +69,7 @@ export interface PostgresSettings {
  * @returns the connection handler and the init scripts' log lines
  */
 export function startPostgres(
-	world: ContainerWorld,
+	world: ContainerSys,
 	settings: PostgresSettings
 ): { handler: (connection: Connection) => Process<number>; log: string[] } {
 	const { owner, password, database, isTrusting } = settings;
@@ -83,12 +83,7 @@ export function startPostgres(
 	return { handler: answering(world, (question) => answer(question as Question)), log };
 }
 
-function answerOne(
-	question: Question,
-	store: Store<Cluster>,
-	world: ContainerWorld,
-	settings: PostgresSettings
-): Reply {
+function answerOne(question: Question, store: Store<Cluster>, world: ContainerSys, settings: PostgresSettings): Reply {
 	const cluster = store.read();
 	const { user, database, query } = question;
 	const refusal = refuse(question, cluster);

@@ -1,5 +1,5 @@
 import type { Process } from '../../sim/process.ts';
-import type { ContainerProgram, ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerProgram, ContainerSys } from '../../engine/runtime/program.ts';
 import { answers } from '../catalog/waits-for.ts';
 import { getopt, type OptionTable } from '../../formats/getopt.ts';
 import { placeOf, PostgresLink, targetOf } from './connection.ts';
@@ -9,7 +9,7 @@ const CONNECT_MS = 3_000;
 const CONNECTION: OptionTable['long'] = { host: 'h', port: 'p', username: 'U', dbname: 'd', 'no-password': 'w' };
 
 /** Runs `pg_isready`. Exits with 0 if the server accepts connections, and 2 if it doesn't respond. */
-export function* runIsReady(world: ContainerWorld): Process<number> {
+export function* runIsReady(world: ContainerSys): Process<number> {
 	const options = getopt(world.argv.slice(1), {
 		short: 'd:h:p:U:t:q',
 		long: { ...CONNECTION, quiet: 'q', timeout: 't' }

@@ -1,5 +1,5 @@
 import type { ImageSource } from '../../engine/images/source.ts';
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import { unsimulated } from '../common/unsimulated.ts';
@@ -11,7 +11,7 @@ const rabbitmqCode = new LazyModule<typeof Code>("RabbitMQ's tools");
 const OTHER_TOOLS = 'rabbitmq-plugins rabbitmq-queues rabbitmq-streams rabbitmq-upgrade';
 
 function equip(image: ImageSource): ImageSource {
-	const control = lateProgram({ name: 'rabbitmqctl', handles: [] }, rabbitmqCode, (code, world) =>
+	const control = lazyProgram({ name: 'rabbitmqctl', handles: [] }, rabbitmqCode, (code, world) =>
 		code.runControl(world)
 	);
 	return withPrograms(image, { ...unsimulated(OTHER_TOOLS), rabbitmqctl: control, 'rabbitmq-diagnostics': control });

@@ -1,5 +1,5 @@
 import type { Process } from '../../sim/process.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { Store } from '../common/databases/store.ts';
 import { answers } from '../catalog/waits-for.ts';
 import { getopt } from '../../formats/getopt.ts';
@@ -38,7 +38,7 @@ interface Outcome {
  * Runs `rabbitmqctl` or `rabbitmq-diagnostics`. Supports health checks, users and virtual hosts, but not queues. The
  * output was checked against RabbitMQ 4.2 (test/testdata/databases).
  */
-export function* runControl(world: ContainerWorld): Process<number> {
+export function* runControl(world: ContainerSys): Process<number> {
 	const options = getopt(world.argv.slice(1), {
 		short: 'qn:p:t:sl',
 		long: { quiet: 'q', node: 'n', vhost: 'p', timeout: 't', silent: 'q', longnames: 'l' }
@@ -51,7 +51,7 @@ export function* runControl(world: ContainerWorld): Process<number> {
 }
 
 function* tell(
-	{ stdout, stderr }: ContainerWorld,
+	{ stdout, stderr }: ContainerSys,
 	{ intro, lines = [], error, code = 0 }: Outcome,
 	isQuiet: boolean
 ): Process<number> {
@@ -72,7 +72,7 @@ function notThere(command: string, node: string): Outcome {
 	};
 }
 
-function run(command: string, args: readonly string[], host: string, node: string, world: ContainerWorld): Outcome {
+function run(command: string, args: readonly string[], host: string, node: string, world: ContainerSys): Outcome {
 	const [name = '', value = ''] = args;
 	switch (command) {
 		case 'ping':
@@ -115,7 +115,7 @@ const COMMANDS =
 	/^(activate|add|authenticate|await|cancel|change|check|clear|close|cluster|command|consume|deactivate|decode|decommission|decrypt|delete|disable|discover|enable|encode|encrypt|environment|erlang|eval|exec|export|force|forget|has|hash|help|import|is|join|list|log|maybe|memory|metadata|node|observer|os|purge|reconcile|remote|remove|rename|report|reset|restart|resolve|resume|rotate|runtime|schema|server|set|shutdown|start|status|stop|suspend|sync|tls|trace|update|version|wait)(_|$)/;
 
 /** Returns the broker's initial state, based on the RABBITMQ_DEFAULT_* environment variables. */
-function firstBroker(world: ContainerWorld): Broker {
+function firstBroker(world: ContainerSys): Broker {
 	const user = world.env.get('RABBITMQ_DEFAULT_USER') || 'guest';
 	const host = world.env.get('RABBITMQ_DEFAULT_VHOST') || '/';
 	const password = world.env.get('RABBITMQ_DEFAULT_PASS') || 'guest';

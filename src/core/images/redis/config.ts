@@ -1,7 +1,7 @@
 import type { Files } from '../../sim/fs/files.ts';
 import { joinPath } from '../../sim/fs/paths.ts';
 import { noteIgnored, unknownVariables } from '../common/ignored.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 
 /** Default values of the simulated settings, and of a few others that are often queried with CONFIG GET. */
 const DEFAULTS: Readonly<Record<string, string>> = {
@@ -23,7 +23,7 @@ const HARMLESS_VALUES =
 	/^(bind .*(0\.0\.0\.0|\*).*|protected-mode no|daemonize no|cluster-enabled no|maxmemory 0|timeout 0|databases 16|logfile |notify-keyspace-events )$/;
 
 /** Warns the user about Redis settings that aren't simulated. */
-export function noteSettings(world: ContainerWorld, settings: Iterable<readonly [name: string, value: string]>): void {
+export function noteSettings(world: ContainerSys, settings: Iterable<readonly [name: string, value: string]>): void {
 	const ignored = [...settings].filter(
 		([name, value]) => !HARMLESS.test(name) && !HARMLESS_VALUES.test(`${name} ${value}`)
 	);
@@ -37,7 +37,7 @@ export function noteSettings(world: ContainerWorld, settings: Iterable<readonly 
 /**
  * Warns that REDIS_* and VALKEY_* variables are ignored. Only third-party images use such variables for configuration.
  */
-export function noteVariables(world: ContainerWorld): void {
+export function noteVariables(world: ContainerSys): void {
 	noteIgnored(world, "this Redis image's variable", unknownVariables(world, /^(REDIS|VALKEY)_/, /_VERSION$/));
 }
 
@@ -45,7 +45,7 @@ export function noteVariables(world: ContainerWorld): void {
  * Reads the configuration from a command line such as `redis-server /etc/redis.conf --requirepass secret`.
  * @throws FileError if the configuration file can't be read
  */
-export function readConfig({ argv, cwd }: ContainerWorld, files: Files): Map<string, string> {
+export function readConfig({ argv, cwd }: ContainerSys, files: Files): Map<string, string> {
 	const config = new Map(Object.entries({ ...DEFAULTS, dir: cwd }));
 	const given = new Map<string, string[]>();
 	const set = (name: string, words: readonly string[]): void => {

@@ -1,6 +1,6 @@
 import type { Program } from '../../sim/sys.ts';
 import { type ImageSource, PATH } from '../../engine/images/source.ts';
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import { ALPINE, DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
@@ -8,16 +8,16 @@ import type * as Code from './redis-programs.ts';
 
 const redisCode = new LazyModule<typeof Code>('Redis');
 
-const redisServer = lateProgram({ name: 'redis-server', handles: ['SIGTERM', 'SIGINT'] }, redisCode, (code, world) =>
+const redisServer = lazyProgram({ name: 'redis-server', handles: ['SIGTERM', 'SIGINT'] }, redisCode, (code, world) =>
 	code.runRedis(world)
 );
-const redisEntrypoint = lateProgram({ name: 'docker-entrypoint.sh', handles: [] }, redisCode, (code, world) =>
+const redisEntrypoint = lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, redisCode, (code, world) =>
 	code.runEntrypoint(world)
 );
-export const redisCli = lateProgram({ name: 'redis-cli', handles: [] }, redisCode, (code, world) =>
+export const redisCli = lazyProgram({ name: 'redis-cli', handles: [] }, redisCode, (code, world) =>
 	code.runRedisCli(world)
 );
-export const vendorServer = lateProgram(redisServer, redisCode, (code, world) => code.runVendorRedis(world));
+export const vendorServer = lazyProgram(redisServer, redisCode, (code, world) => code.runVendorRedis(world));
 
 /** The `redis-cli` command that is installed on every simulated machine. */
 export const redisCliProgram: Program = {

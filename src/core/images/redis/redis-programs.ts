@@ -1,4 +1,4 @@
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Process } from '../../sim/process.ts';
 import { noteVariables } from './config.ts';
 import { runRedis, switchToAccount } from './server.ts';
@@ -10,7 +10,7 @@ export { runRedis };
  * Runs the official image's docker-entrypoint.sh. If the first argument is an option or a .conf file, it prepends
  * `redis-server`.
  */
-export function* runEntrypoint(world: ContainerWorld): Process<number> {
+export function* runEntrypoint(world: ContainerSys): Process<number> {
 	const argv = world.argv.slice(1);
 	const isArgument = argv[0]?.startsWith('-') || argv[0]?.endsWith('.conf');
 	const command = isArgument ? ['redis-server', ...argv] : argv;
@@ -19,7 +19,7 @@ export function* runEntrypoint(world: ContainerWorld): Process<number> {
 }
 
 /** Runs the Redis server in a third-party image. */
-export function runVendorRedis(world: ContainerWorld): Process<number> {
+export function runVendorRedis(world: ContainerSys): Process<number> {
 	noteVariables(world);
 	return runRedis(world);
 }

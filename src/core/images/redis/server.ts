@@ -8,7 +8,7 @@ import { park, Signal, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Sim } from '../../sim/sim.ts';
 import { lineBuffered } from '../../sim/stream.ts';
 import { twoDigits } from '../../formats/http/server.ts';
-import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import { filesOfAccount, handOver } from '../common/service-account.ts';
 import { createDatabase, type Database, type Reply, type Session } from './commands.ts';
 import { noteSettings, readConfig } from './config.ts';
@@ -33,7 +33,7 @@ function logLine(version: string, ms: number, role: string, level: string, text:
 }
 
 /** Runs `redis-server`. Source of the log messages: Redis 8.8, and published logs of 3.2 and 6.0. */
-export function* runRedis(world: ContainerWorld): Process<number> {
+export function* runRedis(world: ContainerSys): Process<number> {
 	const { sim } = world.machine;
 	const version = world.env.get('REDIS_VERSION') ?? '8.0.2';
 	const first = world.argv[1] ?? '';
@@ -188,7 +188,7 @@ const AS_REDIS = 'redis account';
  * Switches to the redis user and makes it the owner of the working directory, as the entrypoint does. Errors from chown
  * are ignored.
  */
-export function switchToAccount({ machine: { files }, cwd, memory }: ContainerWorld): void {
+export function switchToAccount({ machine: { files }, cwd, memory }: ContainerSys): void {
 	memory.set(AS_REDIS, true);
 	failureOf(() => handOver(files, cwd, filesOfAccount(files, 'redis').user));
 }

@@ -1,5 +1,5 @@
 import type { ImageSource } from '../../engine/images/source.ts';
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
@@ -36,7 +36,7 @@ const entrypoint: ContainerProgram = {
 
 function equip(image: ImageSource): ImageSource {
 	const version = image.content;
-	const registry = lateProgram({ name: 'registry', handles: ['SIGTERM', 'SIGINT'] }, registryCode, (code, world) =>
+	const registry = lazyProgram({ name: 'registry', handles: ['SIGTERM', 'SIGINT'] }, registryCode, (code, world) =>
 		code.runRegistry(world, version)
 	);
 	return {

@@ -3,7 +3,7 @@ import { goQuote } from '../../formats/go-quote.ts';
 import type { Process } from '../../sim/process.ts';
 import { rfc3339Nano } from '../../sim/sim.ts';
 import { logDate, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Settings } from './settings.ts';
 
 const LEVELS = ['fatal', 'error', 'warning', 'info'] as const;
@@ -13,7 +13,7 @@ export class RegistryLog {
 	private readonly shownLevels: number;
 
 	constructor(
-		private readonly world: ContainerWorld,
+		private readonly world: ContainerSys,
 		private readonly settings: Settings,
 		/** The fields appended to a message that doesn't specify its own. */
 		private readonly own: Readonly<Record<string, string>>

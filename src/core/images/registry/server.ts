@@ -14,7 +14,7 @@ import {
 	type HttpRequest,
 	type HttpResponse
 } from '../../formats/http/server.ts';
-import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import { basicCredentials, isPassword } from '../common/proxy/passwords.ts';
 import type { Header } from '../../formats/http/message.ts';
 import { answer, failure, routeOf, uuid, type Server } from './api.ts';
@@ -31,7 +31,7 @@ const NOT_TLS = 'HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to 
  * Runs the `registry` command.
  * @param version the image's version, such as '2.8.3'
  */
-export function* runRegistry(world: ContainerWorld, version: string): Process<number> {
+export function* runRegistry(world: ContainerSys, version: string): Process<number> {
 	const [, command = '', path = world.env.get('REGISTRY_CONFIGURATION_PATH')] = world.argv;
 	if (command === '--version' || command === '-v') {
 		const module = version.startsWith('2') ? 'docker/distribution' : 'distribution/distribution/v3';
@@ -59,7 +59,7 @@ class RegistryServer {
 	private readonly server: Server;
 
 	constructor(
-		private readonly world: ContainerWorld,
+		private readonly world: ContainerSys,
 		private readonly settings: Settings,
 		version: string
 	) {

@@ -2,7 +2,7 @@ import { load } from 'js-yaml';
 import { FileError } from '../../sim/fs/files.ts';
 import { absolutePath } from '../../sim/fs/paths.ts';
 import { requireMemory, nest } from '../../sim/limits/limits.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 
 /** Registry settings, keyed by lower-case dotted path, such as 'http.tls.key'. */
 export type Settings = ReadonlyMap<string, string>;
@@ -23,7 +23,7 @@ const SIMULATED =
  * distribution configuration/parser.go.
  * @throws SettingsError
  */
-export function readSettings(world: ContainerWorld, path: string): Settings {
+export function readSettings(world: ContainerSys, path: string): Settings {
 	const settings = new Map<string, string>();
 	const put = (key: string, value: unknown): void => {
 		// Enforce the memory limit, because YAML aliases can expand a short file into a huge one.
@@ -54,7 +54,7 @@ export function readSettings(world: ContainerWorld, path: string): Settings {
 	return settings;
 }
 
-function parsed({ machine, cwd }: ContainerWorld, path: string): unknown {
+function parsed({ machine, cwd }: ContainerSys, path: string): unknown {
 	let text: string;
 	try {
 		text = machine.files.read(absolutePath(cwd, path));

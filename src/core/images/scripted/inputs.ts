@@ -3,7 +3,7 @@ import { joinPath } from '../../sim/fs/paths.ts';
 import { sendHttpRequest, dial } from '../../formats/http/client.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { within } from '../common/within.ts';
 import type { ScriptedCall, ScriptedFile, ScriptedInput, ScriptedSetting } from './scripted-image.ts';
 
@@ -35,7 +35,7 @@ export function fill(text: string, values: ReadonlyMap<string, string>): string 
  * @returns the first required input that is unavailable, after logging its error message
  */
 export function* gather<Input extends ScriptedSetting | ScriptedFile | ScriptedCall>(
-	world: ContainerWorld,
+	world: ContainerSys,
 	inputs: readonly Input[],
 	values: Values
 ): Process<Input | undefined> {
@@ -51,13 +51,13 @@ export function* gather<Input extends ScriptedSetting | ScriptedFile | ScriptedC
 	return undefined;
 }
 
-function* complain(world: ContainerWorld, input: ScriptedInput, outcome: Outcome, values: Values): Process<void> {
+function* complain(world: ContainerSys, input: ScriptedInput, outcome: Outcome, values: Values): Process<void> {
 	if ('error' in outcome) values.set('error', outcome.error);
 	if (input.says !== '') yield* world.stderr.write(`${fill(input.says, new Map(values).set('name', input.name))}\n`);
 }
 
 function* get(
-	world: ContainerWorld,
+	world: ContainerSys,
 	input: ScriptedSetting | ScriptedFile | ScriptedCall,
 	values: Values
 ): Process<Outcome> {
@@ -75,7 +75,7 @@ function* get(
  * Reads a setting from NAME or NAME_FILE. As in the official images, an empty variable counts as unset, and a file's
  * trailing newlines are stripped.
  */
-function readSetting(world: ContainerWorld, { name, hasFileForm }: ScriptedSetting): Outcome {
+function readSetting(world: ContainerSys, { name, hasFileForm }: ScriptedSetting): Outcome {
 	const value = world.env.get(name);
 	if (value) return { value };
 	const path = hasFileForm && world.env.get(`${name}_FILE`);
@@ -84,7 +84,7 @@ function readSetting(world: ContainerWorld, { name, hasFileForm }: ScriptedSetti
 	return 'value' in outcome ? { value: outcome.value.replace(/[\r\n]+$/, '') } : outcome;
 }
 
-function readFile({ machine, cwd }: ContainerWorld, path: string): Outcome {
+function readFile({ machine, cwd }: ContainerSys, path: string): Outcome {
 	try {
 		return { value: machine.files.read(joinPath(cwd, path)) };
 	} catch (error) {
@@ -97,7 +97,7 @@ function readFile({ machine, cwd }: ContainerWorld, path: string): Outcome {
  * Connects to an address, and sends a GET request if it's an HTTP URL. The timeout covers both the connection and the
  * response.
  */
-function* call(world: ContainerWorld, address: string, timeoutMs: number): Process<Outcome> {
+function* call(world: ContainerSys, address: string, timeoutMs: number): Process<Outcome> {
 	const [, isHttp, host, port, target = '/'] = ADDRESS.exec(address) ?? [];
 	if (host === undefined) return { error: `${address}: invalid address` };
 	const deadline = world.machine.sim.now + timeoutMs;

@@ -1,7 +1,7 @@
 import type { HealthConfig } from '../../api/wire/service.ts';
 import type { SignalName } from '../../sim/process.ts';
 import { type ImageLayer, type ImageSource, PATH } from '../../engine/images/source.ts';
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import { PLATFORMS } from '../common/layers.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
@@ -105,7 +105,7 @@ const PROGRAM = 'app';
 /** Builds a pullable image from a lesson's image definition. */
 export function scriptedImage(image: ScriptedImage, createdMs: number): ImageSource {
 	const unpacked = Math.round(image.sizeMb * 1_000_000);
-	const program = lateProgram(
+	const program = lazyProgram(
 		{ name: PROGRAM, handles: image.stopping?.signals ?? ['SIGTERM', 'SIGINT'] },
 		scriptedCode,
 		(code, world) => code.runScripted(image, world)

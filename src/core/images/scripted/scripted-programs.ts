@@ -4,7 +4,7 @@ import { entryOf } from '../../sim/table.ts';
 import { escapeHtml } from '../../formats/html.ts';
 import { httpDate, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
 import { despiteSignals, OpenRequests } from '../common/open-requests.ts';
-import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import type { ScriptedCall, ScriptedFile, ScriptedImage, ScriptedReply } from './scripted-image.ts';
 import { fill, gather, type Values } from './inputs.ts';
 
@@ -14,7 +14,7 @@ const MINUTE_MS = 60_000;
 const GROWTH_MS = 1000;
 
 /** Runs the program of an image defined in images.yaml. */
-export function runScripted(image: ScriptedImage, world: ContainerWorld): Process<number> {
+export function runScripted(image: ScriptedImage, world: ContainerSys): Process<number> {
 	return new ScriptedProgram(image, world).run();
 }
 
@@ -27,7 +27,7 @@ class ScriptedProgram {
 
 	constructor(
 		private readonly image: ScriptedImage,
-		private readonly world: ContainerWorld
+		private readonly world: ContainerSys
 	) {
 		this.values = new Map([
 			['container', world.hostname],

@@ -1,5 +1,5 @@
 import type { ImageSource } from '../../engine/images/source.ts';
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
@@ -22,7 +22,7 @@ function equip(image: ImageSource): ImageSource {
 					return plain.main(world);
 				}
 			}
-		: lateProgram({ name: 'traefik', handles: ['SIGTERM', 'SIGINT'] }, traefikCode, (code, world) =>
+		: lazyProgram({ name: 'traefik', handles: ['SIGTERM', 'SIGINT'] }, traefikCode, (code, world) =>
 				code.runTraefik(world, version)
 			);
 	return { ...image, programs: { ...image.programs, traefik } };

@@ -1,4 +1,4 @@
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Challenges } from './acme/challenges.ts';
 import type { EntryPoint, StaticConfiguration } from './configuration.ts';
 import type { Log } from './log.ts';
@@ -6,7 +6,7 @@ import type { Version } from './version.ts';
 
 /** State shared by all components of a running Traefik. */
 export interface Instance {
-	readonly world: ContainerWorld;
+	readonly world: ContainerSys;
 	readonly version: Version;
 	readonly configuration: StaticConfiguration;
 	readonly entryPoints: Readonly<Record<string, EntryPoint>>;

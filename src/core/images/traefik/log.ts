@@ -2,7 +2,7 @@ import { FileError } from '../../sim/fs/files.ts';
 import { absolutePath } from '../../sim/fs/paths.ts';
 import { goQuote } from '../../formats/go-quote.ts';
 import type { Process } from '../../sim/process.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { StaticConfiguration } from './configuration.ts';
 import type { Version } from './version.ts';
 
@@ -16,7 +16,7 @@ export class Log {
 	private lines: string[] = [];
 
 	constructor(
-		private readonly world: ContainerWorld,
+		private readonly world: ContainerSys,
 		private readonly version: Version,
 		private readonly settings: NonNullable<StaticConfiguration['log']> = {}
 	) {}
@@ -69,7 +69,7 @@ function shown(value: string | readonly string[]): string {
 }
 
 /** To a file, or without one to stdout. */
-export function* writeLine(world: ContainerWorld, file: string | undefined, line: string): Process<void> {
+export function* writeLine(world: ContainerSys, file: string | undefined, line: string): Process<void> {
 	if (!file || file === '/dev/stdout') return yield* world.stdout.write(`${line}\n`);
 	if (file === '/dev/stderr') return yield* world.stderr.write(`${line}\n`);
 	const { files } = world.machine;

@@ -1,7 +1,7 @@
 import { requireMemory } from '../../sim/limits/limits.ts';
 import { sleep } from '../../sim/process.ts';
 import type { HttpResponse } from '../../formats/http/server.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { basicCredentials, isPassword } from '../common/proxy/passwords.ts';
 import { patternOf } from '../common/proxy/pattern.ts';
 import { headerOf, type Header } from '../../formats/http/message.ts';
@@ -13,7 +13,7 @@ import { read } from './static-configuration.ts';
 const ATTEMPTS_MAX = 100;
 
 /** Puts a middleware in front of a handler. One that we don't simulate lets everything through. @throws TraefikError */
-export function applyMiddleware(middleware: Middleware, next: Handler, world: ContainerWorld): Handler {
+export function applyMiddleware(middleware: Middleware, next: Handler, world: ContainerSys): Handler {
 	const {
 		addPrefix,
 		stripPrefix,
@@ -120,7 +120,7 @@ function redirecting(
 	};
 }
 
-function authenticating(settings: NonNullable<Middleware['basicAuth']>, next: Handler, world: ContainerWorld): Handler {
+function authenticating(settings: NonNullable<Middleware['basicAuth']>, next: Handler, world: ContainerSys): Handler {
 	const { users = [], usersFile, realm = 'traefik', removeHeader, headerField } = settings;
 	const lines = usersFile
 		? read(world, usersFile)

@@ -1,6 +1,6 @@
 import { FileError } from '../../sim/fs/files.ts';
 import { absolutePath } from '../../sim/fs/paths.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { attempt, byName, TraefikError, type EntryPoint, type StaticConfiguration } from './configuration.ts';
 import { Decoder, fieldNamed, treeOf, treeOfFile } from './decode.ts';
 import { staticSchema, type Field } from './schema.ts';
@@ -17,7 +17,7 @@ export interface Loaded {
 }
 
 /** Only one source counts: a file if there is one, otherwise the flags, otherwise the environment. @throws TraefikError */
-export function loadStatic(world: ContainerWorld, args: readonly string[], version: Version): Loaded {
+export function loadStatic(world: ContainerSys, args: readonly string[], version: Version): Loaded {
 	const schema = staticSchema(version);
 	const decoder = new Decoder(world.machine.sim.notes, 'static');
 	const flags = flagsOf(args, schema);
@@ -62,7 +62,7 @@ function kindAt(fields: readonly Field[], [first = '', ...rest]: readonly string
 	return kindAt(field.fields, field.kind === 'map' ? rest.slice(1) : rest);
 }
 
-function findFile({ machine: { files }, cwd }: ContainerWorld, given: string | undefined): string | undefined {
+function findFile({ machine: { files }, cwd }: ContainerSys, given: string | undefined): string | undefined {
 	const usual = ['/etc/traefik/traefik', 'traefik'].flatMap((base) =>
 		['toml', 'yaml', 'yml'].map((extension) => `${base}.${extension}`)
 	);
@@ -72,7 +72,7 @@ function findFile({ machine: { files }, cwd }: ContainerWorld, given: string | u
 }
 
 /** @throws TraefikError */
-export function read({ machine, cwd }: ContainerWorld, path: string): string {
+export function read({ machine, cwd }: ContainerSys, path: string): string {
 	try {
 		return machine.files.read(absolutePath(cwd, path));
 	} catch (error) {

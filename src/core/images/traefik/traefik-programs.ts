@@ -1,6 +1,6 @@
 import { self, Signal, sleep, type Process } from '../../sim/process.ts';
 import { reason } from '../../formats/http/server.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { forward } from '../common/proxy/forward.ts';
 import { Challenges } from './acme/challenges.ts';
 import { TraefikError, type StaticConfiguration } from './configuration.ts';
@@ -14,7 +14,7 @@ const START_MS = 1000;
 const MEMORY_BYTES = 30 << 20;
 const PING_MS = 5000;
 
-export function* runTraefik(world: ContainerWorld, versionText: string): Process {
+export function* runTraefik(world: ContainerSys, versionText: string): Process {
 	const version = new Version(versionText);
 	const args = world.argv.slice(1);
 	const command = args[0]?.startsWith('-') === false ? args.shift()! : '';
@@ -46,7 +46,7 @@ function swarmModeMessage({ minor }: Version): string {
 	return `Docker provider \`swarmMode\` option has been removed in v3, please use the Swarm Provider instead. For more information please read the migration guide: https://doc.traefik.io/traefik/v${minor}/migrate/v2-to-v3-details/#swarmmode`;
 }
 
-function* fail(world: ContainerWorld, version: Version, log: Log, { message }: TraefikError): Process {
+function* fail(world: ContainerSys, version: Version, log: Log, { message }: TraefikError): Process {
 	const error = `command traefik error: ${message}`;
 	const date = new Date(world.machine.sim.wallMs).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/');
 	if (version.isV2) yield* world.stderr.write(`${date} ${error}\n`);
@@ -54,7 +54,7 @@ function* fail(world: ContainerWorld, version: Version, log: Log, { message }: T
 	return 1;
 }
 
-function* serve(world: ContainerWorld, version: Version, { configuration, source, path }: Loaded): Process {
+function* serve(world: ContainerSys, version: Version, { configuration, source, path }: Loaded): Process {
 	const log = new Log(world, version, configuration.log);
 	const traefik: Instance = {
 		world,
@@ -100,7 +100,7 @@ function tellGaps({ world, configuration: { accessLog, log } }: Instance): void 
 }
 
 /** It reads the same settings as the server, so it only knows of ping if they're in a file or in the environment, or given again. */
-function* checkHealth(world: ContainerWorld, configuration: StaticConfiguration): Process {
+function* checkHealth(world: ContainerSys, configuration: StaticConfiguration): Process {
 	const say = function* (line: string, code = 1): Process {
 		yield* world.stdout.write(`${line}\n`);
 		return code;

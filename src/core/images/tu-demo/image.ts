@@ -1,5 +1,5 @@
 import { type ImageSource, PATH } from '../../engine/images/source.ts';
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
@@ -9,7 +9,7 @@ import type * as Code from './tu-demo-programs.ts';
 const tuDemoCode = new LazyModule<typeof Code>('tu-demo');
 
 const tuDemo = (version: 'v1' | 'v2'): ContainerProgram =>
-	lateProgram({ name: 'tu-demo', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH'] }, tuDemoCode, (code, world) =>
+	lazyProgram({ name: 'tu-demo', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH'] }, tuDemoCode, (code, world) =>
 		code.runTuDemo(world, version)
 	);
 

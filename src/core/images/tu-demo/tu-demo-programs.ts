@@ -1,5 +1,5 @@
 import { httpDate, serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
-import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import type { Process } from '../../sim/process.ts';
 
 interface Poll {
@@ -19,7 +19,7 @@ const POLLS: Readonly<Record<'v1' | 'v2', Poll>> = {
  * reload meets another count, and an update forgets them all. A browser gets the page with its form; a client that does
  * not ask for HTML (curl) one line that says version and container.
  */
-export function* runTuDemo(world: ContainerWorld, version: 'v1' | 'v2'): Process<number> {
+export function* runTuDemo(world: ContainerSys, version: 'v1' | 'v2'): Process<number> {
 	yield* world.stdout.write(`tu-demo ${version}\n`);
 	const poll = POLLS[version];
 	const votes = poll.choices.map(() => 0);
@@ -37,7 +37,7 @@ export function* runTuDemo(world: ContainerWorld, version: 'v1' | 'v2'): Process
 }
 
 function answer(
-	world: ContainerWorld,
+	world: ContainerSys,
 	version: 'v1' | 'v2',
 	poll: Poll,
 	votes: number[],

@@ -1,11 +1,11 @@
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './visualizer-programs.ts';
 
 const code = new LazyModule<typeof Code>('the visualizer');
 
-const node = lateProgram({ name: 'node', handles: ['SIGTERM', 'SIGINT'] }, code, (app, world) => app.runNode(world));
+const node = lazyProgram({ name: 'node', handles: ['SIGTERM', 'SIGINT'] }, code, (app, world) => app.runNode(world));
 
 export const VISUALIZER: Application<typeof Code> = {
 	code,

@@ -2,7 +2,7 @@ import { parseAddress } from '../../api/tcp/address.ts';
 import { dialSocket, dialTcp } from '../../api/tcp/client.ts';
 import type { ApiHandler } from '../../api/wire/http.ts';
 import { listen } from '../../engine/runtime/listen.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { escapeHtml } from '../../formats/html.ts';
 import { httpDate, serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
 import { sleep, type Process } from '../../sim/process.ts';
@@ -20,7 +20,7 @@ const LIST_MS = 1_000;
 const READY = 'ready';
 
 /** The server and its health check. Source: server.js and healthcheck.js of dockersamples/docker-swarm-visualizer. */
-export function* runNode(world: ContainerWorld): Process<number> {
+export function* runNode(world: ContainerSys): Process<number> {
 	const script = world.argv[1]?.replace(/.*\//, '');
 	if (script === 'healthcheck.js') return world.memory.has(READY) ? 0 : 1;
 	if (script !== 'server.js') {
@@ -36,7 +36,7 @@ export function* runNode(world: ContainerWorld): Process<number> {
 	return (yield* world.signal()) === 'SIGINT' ? 130 : 143;
 }
 
-function* respond(world: ContainerWorld, { method, target }: HttpRequest): Process<HttpResponse> {
+function* respond(world: ContainerSys, { method, target }: HttpRequest): Process<HttpResponse> {
 	const root = `/${world.env.get('CTX_ROOT') ?? ''}/`.replace(/\/+/g, '/');
 	const [path] = splitTarget(target);
 	const answer = (status: number, body: string, type = 'text/html'): HttpResponse => ({
@@ -58,7 +58,7 @@ function* respond(world: ContainerWorld, { method, target }: HttpRequest): Proce
 	return answer(200, JSON.stringify({ objects }), 'application/json');
 }
 
-function* page(world: ContainerWorld, root: string): Process<string> {
+function* page(world: ContainerSys, root: string): Process<string> {
 	const lists: never[][] = [];
 	for (const path of ['/nodes', '/services', '/tasks']) {
 		const list = yield* within(LIST_MS, ask(world, path));
@@ -69,7 +69,7 @@ function* page(world: ContainerWorld, root: string): Process<string> {
 }
 
 /** @returns what Docker answers, also if that's an error; undefined if it can't be reached */
-function* ask(world: ContainerWorld, path: string): Process<unknown> {
+function* ask(world: ContainerSys, path: string): Process<unknown> {
 	const host = world.env.get('DOCKER_HOST');
 	const response = yield* engineAt(world, host)({ method: 'GET', path });
 	response.stream?.close();
@@ -82,7 +82,7 @@ function* ask(world: ContainerWorld, path: string): Process<unknown> {
 }
 
 /** The visualizer splits DOCKER_HOST at colons, so it takes the `tcp` of `tcp://…` for a host name. */
-function engineAt({ machine: { files, net, hostname } }: ContainerWorld, host = ''): ApiHandler {
+function engineAt({ machine: { files, net, hostname } }: ContainerSys, host = ''): ApiHandler {
 	const [name, port] = host.split(':');
 	const address = name ? parseAddress(`${name}:${Number(port) || 80}`) : undefined;
 	return address ? dialTcp({ net, from: hostname, address, nameServer: () => DOCKER_DNS }) : dialSocket(files, SOCKET);

@@ -1,5 +1,5 @@
 import type { ImageSource } from '../../engine/images/source.ts';
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
@@ -20,7 +20,7 @@ const PARTS = new Map<string, readonly [program: string, code: string, handles: 
 function equip(image: ImageSource): ImageSource {
 	const part = image.name.replace(/.*_/, '');
 	const [program, code, handles] = PARTS.get(part)!;
-	const main = lateProgram({ name: program, handles }, votingCode, function* (app, world) {
+	const main = lazyProgram({ name: program, handles }, votingCode, function* (app, world) {
 		if (!world.argv.includes(code)) {
 			yield* world.stderr.write(`swarmlab does not simulate ${world.argv.join(' ')}\n`);
 			return 1;

@@ -2,7 +2,7 @@ import { dial } from '../../formats/http/client.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { PostgresLink } from '../postgres/connection.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Reply } from '../redis/commands.ts';
 import { encodeCommand, parseReply } from '../redis/protocol.ts';
 import { within } from '../common/within.ts';
@@ -20,7 +20,7 @@ export const STARTS_MS = 1_000;
 export const MB = 1024 * 1024;
 
 /** Logs a line every second until PostgreSQL lets it in. @returns undefined if all tries have failed */
-export function* waitForDatabase(world: ContainerWorld, tries: number): Process<PostgresLink | undefined> {
+export function* waitForDatabase(world: ContainerSys, tries: number): Process<PostgresLink | undefined> {
 	for (let i = 0; i < tries; i++) {
 		const link = yield* openDatabase(world);
 		if (link) return link;
@@ -30,7 +30,7 @@ export function* waitForDatabase(world: ContainerWorld, tries: number): Process<
 	return undefined;
 }
 
-export function* openDatabase(world: ContainerWorld): Process<PostgresLink | undefined> {
+export function* openDatabase(world: ContainerSys): Process<PostgresLink | undefined> {
 	const link = yield* PostgresLink.open(world, DATABASE, function* () {
 		return undefined;
 	});
@@ -41,7 +41,7 @@ export class RedisLink {
 	private constructor(private readonly connection: Connection) {}
 
 	/** @throws NetError */
-	static *open({ machine }: ContainerWorld, host: string): Process<RedisLink> {
+	static *open({ machine }: ContainerSys, host: string): Process<RedisLink> {
 		return new RedisLink(yield* dial(machine, host, REDIS_PORT, REDIS_TIMEOUT_MS));
 	}
 

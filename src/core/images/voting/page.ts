@@ -1,6 +1,6 @@
 import { escapeHtml } from '../../formats/html.ts';
 import { httpDate, type HttpResponse } from '../../formats/http/server.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 
 const STYLE =
 	'body{font:18px/1.5 system-ui,sans-serif;max-width:24em;margin:2em auto;padding:0 1em;text-align:center;color:#222;background:#fff}' +
@@ -8,7 +8,7 @@ const STYLE =
 	'#b{background:#00796b}progress{width:100%}';
 
 /** @param title as text @param body as HTML */
-export function page({ machine }: ContainerWorld, status: number, title: string, body: string): HttpResponse {
+export function page({ machine }: ContainerSys, status: number, title: string, body: string): HttpResponse {
 	return {
 		status,
 		headers: [

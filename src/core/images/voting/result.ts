@@ -1,7 +1,7 @@
 import { sleep, type Process } from '../../sim/process.ts';
 import type { PostgresLink } from '../postgres/connection.ts';
 import { serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
-import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import { splitTarget } from '../common/web-form.ts';
 import { within } from '../common/within.ts';
 import { MB, openDatabase, RETRY_MS, STARTS_MS, waitForDatabase } from './neighbours.ts';
@@ -18,7 +18,7 @@ const COUNT_MS = 1_000;
  * Shows the count. It serves its page without the database, but ends if it loses a connection that it had.
  * Source: result/server.js of dockersamples/example-voting-app.
  */
-export function* runResult(world: ContainerWorld): Process<number> {
+export function* runResult(world: ContainerSys): Process<number> {
 	const port = Number(world.env.get('PORT')) || USUAL_PORT;
 	let isConnected = false;
 	world.useMemory(MEMORY_MB * MB);
@@ -53,7 +53,7 @@ export function* runResult(world: ContainerWorld): Process<number> {
 }
 
 /** The worker creates it. */
-function* waitForTable(world: ContainerWorld, database: PostgresLink): Process<void> {
+function* waitForTable(world: ContainerSys, database: PostgresLink): Process<void> {
 	for (;;) {
 		const error = (yield* database.ask({ query: QUERY }))?.error;
 		if (!error) return;
@@ -63,7 +63,7 @@ function* waitForTable(world: ContainerWorld, database: PostgresLink): Process<v
 }
 
 /** The real page gets its numbers through a WebSocket every second. Ours has them inside, and a link to reload it. */
-function* respond(world: ContainerWorld, { target }: HttpRequest, isConnected: boolean): Process<HttpResponse> {
+function* respond(world: ContainerSys, { target }: HttpRequest, isConnected: boolean): Process<HttpResponse> {
 	if (!['/', '/index.html'].includes(splitTarget(target)[0])) return page(world, 404, 'Error', '<h1>Not Found</h1>');
 	const rows = (isConnected ? yield* within(COUNT_MS, countVotes(world)) : undefined) ?? [];
 	const [cats = 0, dogs = 0] = ['a', 'b'].map((key) => Number(rows.find(([vote]) => vote === key)?.[1] ?? 0));
@@ -76,7 +76,7 @@ function* respond(world: ContainerWorld, { target }: HttpRequest, isConnected: b
 	return page(world, 200, 'Cats vs Dogs -- Result', body);
 }
 
-function* countVotes(world: ContainerWorld): Process<(string | null)[][] | undefined> {
+function* countVotes(world: ContainerSys): Process<(string | null)[][] | undefined> {
 	const database = yield* openDatabase(world);
 	try {
 		return database && (yield* database.ask({ query: QUERY }))?.answers[0]?.rows;

@@ -5,7 +5,7 @@ import { escapeHtml } from '../../formats/html.ts';
 import { logDate, reason, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
 import { noteIgnored } from '../common/ignored.ts';
 import { OpenRequests } from '../common/open-requests.ts';
-import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import { cookiesOf, encoded, fieldsOf, splitTarget } from '../common/web-form.ts';
 import { MB, QUEUE, REDIS, REDIS_PORT, RedisLink, STARTS_MS } from './neighbours.ts';
 import { page } from './page.ts';
@@ -26,7 +26,7 @@ const REDIS_ERRORS: Readonly<Record<NetError['kind'], string>> = {
 };
 
 /** Shows the form without Redis, and only needs it for a vote. Source: vote/app.py of dockersamples/example-voting-app. */
-export function* runVote(world: ContainerWorld): Process<number> {
+export function* runVote(world: ContainerSys): Process<number> {
 	const { argv, machine } = world;
 	const bind = argv.find((_, i) => /^(-b|--bind)$/.test(argv[i - 1] ?? ''));
 	const port = Number(/:(\d+)$/.exec(bind ?? '')?.[1] ?? GUNICORN_PORT);
@@ -64,12 +64,12 @@ export function* runVote(world: ContainerWorld): Process<number> {
 	return 0;
 }
 
-function log({ machine, stderr }: ContainerWorld, level: string, text: string): Process<void> {
+function log({ machine, stderr }: ContainerSys, level: string, text: string): Process<void> {
 	const time = new Date(machine.sim.wallMs).toISOString().slice(0, 19).replace('T', ' ');
 	return stderr.write(`[${time} +0000] [1] [${level}] ${text}\n`);
 }
 
-function* respond(world: ContainerWorld, request: HttpRequest): Process<HttpResponse> {
+function* respond(world: ContainerSys, request: HttpRequest): Process<HttpResponse> {
 	const failed = (status: number): HttpResponse =>
 		page(world, status, `${status} ${reason(status)}`, `<h1>${reason(status)}</h1>`);
 	if (splitTarget(request.target)[0] !== '/') return failed(404);
@@ -93,7 +93,7 @@ function* respond(world: ContainerWorld, request: HttpRequest): Process<HttpResp
 }
 
 /** @returns what went wrong */
-function* push(world: ContainerWorld, entry: string): Process<string | undefined> {
+function* push(world: ContainerSys, entry: string): Process<string | undefined> {
 	let redis: RedisLink | undefined;
 	try {
 		redis = yield* RedisLink.open(world, REDIS);
@@ -112,7 +112,7 @@ function* push(world: ContainerWorld, entry: string): Process<string | undefined
 	}
 }
 
-function ballot(world: ContainerWorld, vote: string | undefined): HttpResponse {
+function ballot(world: ContainerSys, vote: string | undefined): HttpResponse {
 	const options = { a: world.env.get('OPTION_A') ?? 'Cats', b: world.env.get('OPTION_B') ?? 'Dogs' };
 	const title = `${options.a} vs ${options.b}!`;
 	const buttons = Object.entries(options).map(

@@ -2,7 +2,7 @@ import { NetError } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { PostgresLink } from '../postgres/connection.ts';
 import { quoted } from '../common/sql/tokens.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { within } from '../common/within.ts';
 import { MB, QUEUE, REDIS, RedisLink, RETRY_MS, STARTS_MS, waitForDatabase } from './neighbours.ts';
 
@@ -24,7 +24,7 @@ class Crash extends Error {
  * Moves votes from Redis to PostgreSQL. It waits for both, but ends if the name `redis` is unknown or if it loses the database.
  * Source: worker/Program.cs of dockersamples/example-voting-app.
  */
-export function* runWorker(world: ContainerWorld): Process<number> {
+export function* runWorker(world: ContainerSys): Process<number> {
 	world.useMemory(MEMORY_MB * MB);
 	yield* sleep(STARTS_MS);
 	const database = (yield* waitForDatabase(world, Infinity))!;
@@ -50,7 +50,7 @@ export function* runWorker(world: ContainerWorld): Process<number> {
 }
 
 /** It looks the name up once, and then keeps trying that address. */
-function* waitForRedis(world: ContainerWorld): Process<RedisLink> {
+function* waitForRedis(world: ContainerSys): Process<RedisLink> {
 	const address = world.machine.net.find(REDIS, world.machine.hostname)?.address;
 	if (address === undefined)
 		throw new Crash('System.AggregateException: One or more errors occurred. (Name or service not known)');
@@ -74,7 +74,7 @@ function* waitForRedis(world: ContainerWorld): Process<RedisLink> {
  * Returns when it has lost Redis. The real worker asks both servers ten times a second. To spare the simulation that, ours lets
  * Redis wait for a vote without taking it, and checks the database before it does.
  */
-function* moveVotes(world: ContainerWorld, redis: RedisLink, database: PostgresLink): Process<void> {
+function* moveVotes(world: ContainerSys, redis: RedisLink, database: PostgresLink): Process<void> {
 	for (;;) {
 		yield* sleep(PAUSE_MS);
 		const first = yield* redis.ask(['BLMOVE', QUEUE, QUEUE, 'LEFT', 'LEFT', String(IDLE_SECONDS)], IDLE_SECONDS * 1000);
@@ -90,7 +90,7 @@ function* moveVotes(world: ContainerWorld, redis: RedisLink, database: PostgresL
 }
 
 /** Each voter has one row, so a second vote replaces the first. */
-function* count(world: ContainerWorld, database: PostgresLink, entry: string): Process<void> {
+function* count(world: ContainerSys, database: PostgresLink, entry: string): Process<void> {
 	const { voter, vote } = readVote(entry);
 	yield* world.stdout.write(`Processing vote for '${vote}' by '${voter}'\n`);
 	const [id, value] = [quoted(voter, 'postgres'), quoted(vote, 'postgres')];

@@ -1,5 +1,5 @@
 import { PATH } from '../../engine/images/source.ts';
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import { layers, PLATFORMS } from '../common/layers.ts';
@@ -8,10 +8,10 @@ import type * as Code from './whoami-programs.ts';
 const whoamiCode = new LazyModule<typeof Code>('whoami');
 
 const SIGNALS = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT'] as const;
-const rpiWhoami = lateProgram({ name: 'http', handles: SIGNALS }, whoamiCode, (code, world) =>
+const rpiWhoami = lazyProgram({ name: 'http', handles: SIGNALS }, whoamiCode, (code, world) =>
 	code.runRpiWhoami(world)
 );
-const traefikWhoami = lateProgram({ name: 'whoami', handles: SIGNALS }, whoamiCode, (code, world) =>
+const traefikWhoami = lazyProgram({ name: 'whoami', handles: SIGNALS }, whoamiCode, (code, world) =>
 	code.runTraefikWhoami(world)
 );
 

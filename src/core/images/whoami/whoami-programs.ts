@@ -10,7 +10,7 @@ import {
 	type HttpRequest,
 	type HttpResponse
 } from '../../formats/http/server.ts';
-import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import { parseHeader, chunkedBody, isChunked } from '../../formats/http/message.ts';
 
 /**
@@ -43,7 +43,7 @@ interface Page {
 }
 
 function* serve(
-	world: ContainerWorld,
+	world: ContainerSys,
 	port: number,
 	pageFor: (request: HttpRequest, remote: string) => Process<Page>
 ): Process {
@@ -64,7 +64,7 @@ function* serve(
 }
 
 /** hypriot/rpi-whoami: only says the container's name, `I'm 1b6df814c654`. */
-export function* runRpiWhoami(world: ContainerWorld): Process<number> {
+export function* runRpiWhoami(world: ContainerSys): Process<number> {
 	const port = Number(world.env.get('PORT') ?? 8000);
 	yield* world.stdout.write(`Listening on :${port}\n`);
 	return yield* serve(world, port, function* () {
@@ -73,7 +73,7 @@ export function* runRpiWhoami(world: ContainerWorld): Process<number> {
 }
 
 /** traefik/whoami: name, addresses and the request as it arrived. Source: its app.go. */
-export function* runTraefikWhoami(world: ContainerWorld): Process<number> {
+export function* runTraefikWhoami(world: ContainerSys): Process<number> {
 	const { sim } = world.machine;
 	const flags = parseFlags(world.argv.slice(1));
 	if (typeof flags === 'string') {
@@ -123,7 +123,7 @@ function parseFlags(args: string[]): Map<string, string> | string {
 }
 
 /** POST sets the status that it answers with from then on. */
-function* healthPage(world: ContainerWorld, { method, body }: HttpRequest, health: { status: number }): Process<Page> {
+function* healthPage(world: ContainerSys, { method, body }: HttpRequest, health: { status: number }): Process<Page> {
 	if (method !== 'POST') return { status: health.status, body: '' };
 	if (!/^\s*[1-9]\d\d\s*$/.test(body))
 		return { status: 400, body: body === '' ? 'EOF\n' : 'swarmlab only takes a status code here, such as 500\n' };
@@ -132,7 +132,7 @@ function* healthPage(world: ContainerWorld, { method, body }: HttpRequest, healt
 	return { body: '' };
 }
 
-function* otherPage(world: ContainerWorld, request: HttpRequest, remote: string, name: string): Process<Page> {
+function* otherPage(world: ContainerSys, request: HttpRequest, remote: string, name: string): Process<Page> {
 	const { method, target, body } = request;
 	const [path, query] = splitTarget(target);
 	if (path === '/bench') return { type: 'text/plain', body: '1' };

@@ -6,7 +6,7 @@ import { httpDate, logDate, reason, type HttpRequest, type HttpResponse } from '
 import { errorLogDate, startChildren } from '../httpd/httpd-programs.ts';
 import { noteIgnored, noteReadOnly } from '../common/ignored.ts';
 import { OpenRequests } from '../common/open-requests.ts';
-import { ListenError, type ContainerWorld } from '../../engine/runtime/program.ts';
+import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import { filesOfAccount } from '../common/service-account.ts';
 import { splitTarget } from '../common/web-form.ts';
 import { findPage } from '../common/web-root.ts';
@@ -32,7 +32,7 @@ const SILENT_SCRIPTS = /\/(wp-config|wp-cron|wp-includes\/version|wp-content\/(\
 const CONFIGS = /^\/(etc\/apache2|usr\/local\/etc|var\/www\/html\/\.htaccess)/;
 
 /** Apache with PHP inside, as the image sets it up. Source: Apache 2.4 of Debian, and the image's Dockerfile. */
-export function* runApache(world: ContainerWorld): Process<number> {
+export function* runApache(world: ContainerSys): Process<number> {
 	const { sim, files } = world.machine;
 	if (world.argv.slice(1).some((word) => word !== '-DFOREGROUND')) {
 		yield* world.stderr.write(`swarmlab does not simulate ${world.argv.join(' ')}\n`);
@@ -85,7 +85,7 @@ export function* runApache(world: ContainerWorld): Process<number> {
 }
 
 /** The image's other variant only listens. */
-export function* runFpm(world: ContainerWorld): Process<number> {
+export function* runFpm(world: ContainerSys): Process<number> {
 	world.machine.sim.notes.show(
 		"Swarmlab doesn't simulate FastCGI, so wordpress:fpm serves no pages. The tags with Apache do."
 	);
@@ -104,7 +104,7 @@ export function* runFpm(world: ContainerWorld): Process<number> {
 }
 
 function* respond(
-	world: ContainerWorld,
+	world: ContainerSys,
 	files: Files,
 	request: HttpRequest,
 	warn: (text: string) => Process<void>
@@ -116,7 +116,7 @@ function* respond(
 
 /** What isn't a file goes to index.php, as the image's .htaccess says. */
 function* route(
-	world: ContainerWorld,
+	world: ContainerSys,
 	files: Files,
 	request: HttpRequest,
 	warn: (text: string) => Process<void>

@@ -1,7 +1,7 @@
 import { FileError, type Files } from '../../sim/fs/files.ts';
 import type { Rng } from '../../sim/rng.ts';
 import { noteIgnored } from '../common/ignored.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 
 /** What wp-config.php comes to. */
 export interface Config {
@@ -58,7 +58,7 @@ export function plainConfig(constants: ReadonlyMap<string, string>): string {
 }
 
 /** We don't run PHP: we only read the definitions, and note the rest. @param files as the web server sees them */
-export function readConfig(world: ContainerWorld, files: Files, text: string): Config {
+export function readConfig(world: ContainerSys, files: Files, text: string): Config {
 	const config: Config = { constants: new Map(), warnings: [] };
 	const variable = (name: string): string | undefined => {
 		const path = world.env.get(`${name}_FILE`);

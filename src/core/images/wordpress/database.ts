@@ -3,7 +3,7 @@ import { Link, type Failure } from '../common/databases/wire.ts';
 import { addressTowards } from '../mysql/connection.ts';
 import type { Question, Reply } from '../mysql/server.ts';
 import { quoted } from '../common/sql/tokens.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { within } from '../common/within.ts';
 
 export type Row = Record<string, string>;
@@ -58,7 +58,7 @@ export class Database {
 		private readonly prefix: string
 	) {}
 
-	static *open(world: ContainerWorld, constants: ReadonlyMap<string, string>): Process<Database> {
+	static *open(world: ContainerSys, constants: ReadonlyMap<string, string>): Process<Database> {
 		const [host = '', port = ''] = (constants.get('DB_HOST') || 'localhost').split(':');
 		// For PHP, that name means a socket in its own container.
 		if (host === 'localhost') throw new DatabaseError(NO_CONNECTION, 'No such file or directory');

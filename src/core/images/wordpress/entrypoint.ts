@@ -2,7 +2,7 @@ import { isOlder } from '../../era/api-version.ts';
 import { FileError, type Files } from '../../sim/fs/files.ts';
 import { joinPath, parentPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { filesOfAccount } from '../common/service-account.ts';
 import { dockerConfig } from './config.ts';
 
@@ -30,7 +30,7 @@ const READS_VARIABLES_SINCE = '5.7';
 const tarFailure = (why: string): string => `tar: ${why}\ntar: Exiting with failure status due to previous errors\n`;
 
 /** Copies WordPress into an empty document root and configures it. Source: docker-entrypoint.sh of docker-library/wordpress. */
-export function* runEntrypoint(world: ContainerWorld, version: string): Process<number> {
+export function* runEntrypoint(world: ContainerSys, version: string): Process<number> {
 	const argv = world.argv.slice(1);
 	if (/^(apache2|php-fpm$)/.test(argv[0] ?? '')) {
 		if (isOlder(version, READS_VARIABLES_SINCE))
@@ -51,7 +51,7 @@ export function* runEntrypoint(world: ContainerWorld, version: string): Process<
 }
 
 /** @returns whether it went well */
-function* copy(world: ContainerWorld, version: string): Process<boolean> {
+function* copy(world: ContainerSys, version: string): Process<boolean> {
 	const { cwd, stderr } = world;
 	const { files } = world.machine;
 	if (files.exists(`${cwd}/index.php`) || files.exists(`${cwd}/${VERSION_FILE}`)) return true;
@@ -73,7 +73,7 @@ function* copy(world: ContainerWorld, version: string): Process<boolean> {
 	return true;
 }
 
-function* configure({ machine: { files, rng }, cwd, env, stderr }: ContainerWorld): Process<void> {
+function* configure({ machine: { files, rng }, cwd, env, stderr }: ContainerSys): Process<void> {
 	const names = [...env.keys()].filter((name) => name.startsWith('WORDPRESS_')).sort();
 	const path = `${cwd}/wp-config.php`;
 	if (names.length === 0 || (files.exists(path) && files.stat(path).size > 0)) return;

@@ -1,6 +1,6 @@
 import type { ImageSource } from '../../engine/images/source.ts';
 import { unsimulated } from '../common/unsimulated.ts';
-import { lateProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/late-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
@@ -14,7 +14,7 @@ const LATEST = '7.1.0';
 /** The official image, with Apache, with PHP's FastCGI server, or with the command line. */
 function equip(image: ImageSource): ImageSource {
 	const version = /^\d+(\.\d+)*/.exec(image.content)?.[0] ?? LATEST;
-	const entrypoint = lateProgram({ name: 'docker-entrypoint.sh', handles: [] }, wordpressCode, (code, world) =>
+	const entrypoint = lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, wordpressCode, (code, world) =>
 		code.runEntrypoint(world, version)
 	);
 	const shared = { ...unsimulated('php docker-php-ext-install'), 'docker-entrypoint.sh': entrypoint };
@@ -23,7 +23,7 @@ function equip(image: ImageSource): ImageSource {
 		return { ...image, config: { ...config, cmd: ['wp', 'shell'] }, programs: { ...shared, ...unsimulated('wp') } };
 	const owned = { accounts: [image.userland === 'busybox' ? 'www-data:82' : 'www-data'], volumeMode: 0o1777 };
 	if (image.content.includes('fpm')) {
-		const fpm = lateProgram(
+		const fpm = lazyProgram(
 			{ name: 'php-fpm', handles: ['SIGTERM', 'SIGINT', 'SIGQUIT'] },
 			wordpressCode,
 			(code, world) => code.runFpm(world)
@@ -35,7 +35,7 @@ function equip(image: ImageSource): ImageSource {
 			...owned
 		};
 	}
-	const apache: ContainerProgram = lateProgram(
+	const apache: ContainerProgram = lazyProgram(
 		{ name: 'apache2', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH', 'SIGHUP', 'SIGUSR1'] },
 		wordpressCode,
 		(code, world) => code.runApache(world)

@@ -1,6 +1,6 @@
 import { escapeHtml } from '../../formats/html.ts';
 import type { HttpResponse } from '../../formats/http/server.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 
 const HTML = ['Content-Type', 'text/html; charset=UTF-8'] as const;
 const STYLE =
@@ -25,7 +25,7 @@ export function redirect(location: string, status = 302): HttpResponse {
 	};
 }
 
-export function notSimulated({ machine }: ContainerWorld, what: string): HttpResponse {
+export function notSimulated({ machine }: ContainerSys, what: string): HttpResponse {
 	machine.sim.notes.show(
 		`Swarmlab doesn't simulate ${what}. In WordPress, you can install, log in, and write and read posts.`
 	);

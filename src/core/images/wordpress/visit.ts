@@ -1,13 +1,13 @@
 import type { Files } from '../../sim/fs/files.ts';
 import type { Process } from '../../sim/process.ts';
 import type { HttpRequest } from '../../formats/http/server.ts';
-import type { ContainerWorld } from '../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Config } from './config.ts';
 import type { Database } from './database.ts';
 
 /** One run of one of WordPress's scripts. */
 export interface Run {
-	world: ContainerWorld;
+	world: ContainerSys;
 	/** As the web server sees them. */
 	files: Files;
 	/** The document root. */

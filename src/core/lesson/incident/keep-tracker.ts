@@ -1,4 +1,10 @@
-import { containersOf, stableRunsOf, mountedRecords, recordsOn, type Life } from '../../world/inspect-containers.ts';
+import {
+	containersOf,
+	stableRunsOf,
+	mountedRecords,
+	recordsOn,
+	type ContainerInstance
+} from '../../world/inspect-containers.ts';
 import type { World } from '../../world/world.ts';
 import { checksOf } from '../lesson-types.ts';
 import type { LessonRunner } from '../run/runner.ts';
@@ -83,12 +89,12 @@ const program: BaselineRecorder = ({ kind, name, replicas = 1, runs, visited }, 
 	const isService = kind === 'service';
 	const image = isService ? before.services[name]?.image : containersOf(world, name)[0]?.image;
 	if (image === undefined) return undefined;
-	const commandOf = ({ spec }: Life): string => [spec.image.name, ...spec.argv].join(' ');
+	const commandOf = ({ spec }: ContainerInstance): string => [spec.image.name, ...spec.argv].join(' ');
 	const commands = stableRunsOf(world, name, isService).map(commandOf);
 	return (now) => {
 		if (isService && !now.services[name]) return 'gone';
 		const programs = runs === 'anything' ? undefined : world.registry.programsOf(runs ?? image);
-		const isAtWork = (run: Life): boolean => {
+		const isAtWork = (run: ContainerInstance): boolean => {
 			if (!programs) return true;
 			// Images such as busybox have no main program, so compare the command line instead.
 			if (programs.length === 0) return commands.length === 0 || commands.includes(commandOf(run));

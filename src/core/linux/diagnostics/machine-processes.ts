@@ -21,7 +21,7 @@ export function machineProcesses(
 		rows.push({ ...DOCKERD, pid: unit.pid, command: unit.commandLine, startedMs: unit.sinceMs, signal });
 	}
 	const shim = isOlder(era.engine.apiVersion, '1.41') ? 'containerd-shim' : '/usr/bin/containerd-shim-runc-v2';
-	for (const run of engine.runtime.lives.values()) {
+	for (const run of engine.runtime.instances.values()) {
 		if (run.isOver) continue;
 		const own = run.kernelProcesses(false);
 		const command = `${shim} -namespace moby -id ${run.spec.id} -address /run/containerd/containerd.sock`;

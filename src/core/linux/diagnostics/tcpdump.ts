@@ -1,5 +1,5 @@
 import { isInSubnet } from '../../sim/net/ip-address.ts';
-import type { ContainerFace } from '../../engine/runtime/container-face.ts';
+import type { ContainerMachine } from '../../engine/runtime/container-face.ts';
 import type { Options } from '../../formats/getopt.ts';
 import { kernelOf } from '../../programs/common/kernel.ts';
 import { Failure, gnuProgram, type Cli } from '../../programs/common/options.ts';
@@ -30,7 +30,7 @@ const BUFFER = 2000;
 export function tcpdump(machine: KernelMachine): Program {
 	return gnuProgram(CLI, function* (sys, options) {
 		const { notes } = machine.sim;
-		const container = (sys.machine as Partial<ContainerFace>).life;
+		const container = (sys.machine as Partial<ContainerMachine>).instance;
 		const cards = yield* kernelOf(sys).interfaces();
 		const devices = devicesOf(cards);
 		if (options.has('D')) {

@@ -1,5 +1,5 @@
 import { bridgeName } from '../../engine/networks/interfaces.ts';
-import { separatesContainers } from '../../engine/networks/network-options.ts';
+import { isIccDisabled } from '../../engine/networks/network-options.ts';
 import type { Networks } from '../../engine/networks/networks.ts';
 import type { FirewallMachine } from './lazy.ts';
 import { ruleText } from './print-rules.ts';
@@ -46,9 +46,9 @@ export function dockerChains(table: FilterTable): () => void {
  */
 function desiredChains({ host, era }: FirewallMachine, networks: Networks): Record<string, string[]> {
 	const { userChain, forwardChain, namesFirewall } = era.capabilities;
-	const bridges = networks.everything().filter(({ driver, internal }) => driver === 'bridge' && !internal);
+	const bridges = networks.all().filter(({ driver, internal }) => driver === 'bridge' && !internal);
 	const each = (rules: (card: string, separates: boolean) => string | string[]): string[] =>
-		bridges.flatMap((network) => rules(bridgeName(network), separatesContainers(network)));
+		bridges.flatMap((network) => rules(bridgeName(network), isIccDisabled(network)));
 	const mesh: string[] = [];
 	const published: string[] = [];
 	for (const [key, { handler }] of host.listeners) {

@@ -1,6 +1,6 @@
 import type { DaemonCommand } from '../../engine/daemon/config.ts';
 import { isOption, KEY_OF_FLAG, OPTION_TYPES } from '../../engine/daemon/options.ts';
-import { unreadSettings } from '../../engine/daemon/unread-settings.ts';
+import { ignoredSettings } from '../../engine/daemon/unread-settings.ts';
 import type { EraId } from '../../era/era.ts';
 import { entryOf } from '../../sim/table.ts';
 import type { Launch } from './docker-unit.ts';
@@ -58,7 +58,7 @@ export function launchOf(definition: UnitDefinition, { files, sim, era }: LinuxM
 			line,
 			fault: `unable to configure the Docker daemon with file ${config}: open ${config}: no such file or directory`
 		};
-	const unread = unreadSettings(command.settings ?? {}, era);
+	const unread = ignoredSettings(command.settings ?? {}, era);
 	for (const flag of command.flags.keys())
 		if (unread.includes(KEY_OF_FLAG.get(flag) ?? flag)) sim.notes.ignored(`dockerd's option --${flag}`);
 	return {

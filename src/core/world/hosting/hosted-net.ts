@@ -30,7 +30,7 @@ export class HostedNet extends Net {
 	private readonly mtus: Mtus = {
 		ofLink: (machine) => this.shapes.get(machine)?.mtu ?? DEFAULT_MTU,
 		ofContainer: (machine, address) =>
-			[...(this.machines.get(machine)?.engine.runtime.lives.values() ?? [])]
+			[...(this.machines.get(machine)?.engine.runtime.instances.values() ?? [])]
 				.flatMap((run) => (run.isOver ? [] : run.interfaces()))
 				.find((card) => card.address === address)?.mtu
 	};

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { daemonConfig, DaemonConfigError } from '../../../../src/core/engine/daemon/config.ts';
-import { LogOptionError, refuseLogOptions } from '../../../../src/core/engine/logs/options.ts';
+import { LogOptionError, validateLogOptions } from '../../../../src/core/engine/logs/options.ts';
 import type { EraId } from '../../../../src/core/era/era.ts';
 import { eraOf } from '../../../../src/core/era/eras.ts';
 
@@ -50,7 +50,7 @@ test('log options are taken or refused in the words of a real engine', () => {
 		const [driver = '', ...pairs] = given[0]!.split(' ');
 		let told = 'taken';
 		try {
-			refuseLogOptions(driver, Object.fromEntries(pairs.map((pair) => pair.split('=') as [string, string])));
+			validateLogOptions(driver, Object.fromEntries(pairs.map((pair) => pair.split('=') as [string, string])));
 		} catch (error) {
 			if (!(error instanceof LogOptionError)) throw error;
 			told = error.message;

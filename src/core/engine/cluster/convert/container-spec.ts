@@ -4,7 +4,7 @@ import type * as api from '../../../api/wire/service.ts';
 import type { ContainerSpec, FileReference, HealthConfig, Mount } from '../../../swarm/objects.ts';
 
 /** Fields that managers pass through without interpreting them, in API order. */
-const PASSED = [
+const PASS_THROUGH_FIELDS = [
 	'Privileges',
 	'Isolation',
 	'Sysctls',
@@ -105,7 +105,7 @@ export function containerSpecFromApi(spec: api.ContainerSpec): ContainerSpec {
 
 function passedFromApi(spec: api.ContainerSpec): Record<string, unknown> | undefined {
 	const passed: Record<string, unknown> = {};
-	for (const key of PASSED) {
+	for (const key of PASS_THROUGH_FIELDS) {
 		const value: unknown = spec[key];
 		if (value === undefined || value === null || value === '' || value === 0) continue;
 		if (Array.isArray(value) && value.length === 0) continue;

@@ -4,33 +4,34 @@ import type { Topology, Volume, VolumePublishStatus, VolumeSpec } from '../../..
 import { annotationsFromApi, driverFromApi, metaToApi } from './meta.ts';
 
 type AccessMode = NonNullable<VolumeSpec['accessMode']>;
-type Row<T> = readonly (readonly [T, string])[];
+type EnumTable<T> = readonly (readonly [T, string])[];
 
 /** Pairs of SwarmKit enum values and their API names. The first pair is the default for unknown names. */
-const AVAILABILITIES: Row<VolumeSpec['availability']> = [
+const AVAILABILITIES: EnumTable<VolumeSpec['availability']> = [
 	['ACTIVE', 'active'],
 	['PAUSE', 'pause'],
 	['DRAIN', 'drain']
 ];
-const SCOPES: Row<AccessMode['scope']> = [
+const SCOPES: EnumTable<AccessMode['scope']> = [
 	['SINGLE_NODE', 'single'],
 	['MULTI_NODE', 'multi']
 ];
-const SHARINGS: Row<AccessMode['sharing']> = [
+const SHARINGS: EnumTable<AccessMode['sharing']> = [
 	['NONE', 'none'],
 	['READ_ONLY', 'readonly'],
 	['ONE_WRITER', 'onewriter'],
 	['ALL', 'all']
 ];
-const STATES: Row<VolumePublishStatus['state']> = [
+const STATES: EnumTable<VolumePublishStatus['state']> = [
 	['PENDING_PUBLISH', 'pending-publish'],
 	['PUBLISHED', 'published'],
 	['PENDING_NODE_UNPUBLISH', 'pending-node-unpublish'],
 	['PENDING_UNPUBLISH', 'pending-controller-unpublish']
 ];
 
-const wordOf = <T>(rows: Row<T>, value: T): string => rows.find(([own]) => own === value)![1];
-const valueOf = <T>(rows: Row<T>, word: string | undefined): T | undefined => rows.find(([, own]) => own === word)?.[0];
+const enumToApi = <T>(rows: EnumTable<T>, value: T): string => rows.find(([own]) => own === value)![1];
+const enumFromApi = <T>(rows: EnumTable<T>, word: string | undefined): T | undefined =>
+	rows.find(([, own]) => own === word)?.[0];
 
 /** Source: moby daemon/cluster/convert/volume.go, VolumeFromGRPC. */
 export function volumeToApi(volume: Volume): api.Volume {
@@ -44,7 +45,7 @@ export function volumeToApi(volume: Volume): api.Volume {
 				volume.publishStatus?.map(({ nodeId, state, publishContext }) =>
 					compact<{ NodeID: string; State: string; PublishContext?: Record<string, string> }>({
 						NodeID: nodeId,
-						State: wordOf(STATES, state),
+						State: enumToApi(STATES, state),
 						PublishContext: mapOrNone(publishContext)
 					})
 				)
@@ -75,8 +76,8 @@ function clusterSpecToApi(spec: VolumeSpec): api.ClusterVolumeSpec {
 		AccessMode:
 			mode &&
 			compact<NonNullable<api.ClusterVolumeSpec['AccessMode']>>({
-				Scope: wordOf(SCOPES, mode.scope),
-				Sharing: wordOf(SHARINGS, mode.sharing),
+				Scope: enumToApi(SCOPES, mode.scope),
+				Sharing: enumToApi(SHARINGS, mode.sharing),
 				MountVolume:
 					mode.mount &&
 					compact<{ FsType?: string; MountFlags?: string[] }>({
@@ -93,7 +94,7 @@ function clusterSpecToApi(spec: VolumeSpec): api.ClusterVolumeSpec {
 			}),
 		CapacityRange: range && { RequiredBytes: range.requiredBytes ?? 0, LimitBytes: range.limitBytes ?? 0 },
 		Secrets: listOrNone(spec.secrets?.map(({ key, secret }) => ({ Key: key, Secret: secret }))),
-		Availability: wordOf(AVAILABILITIES, spec.availability)
+		Availability: enumToApi(AVAILABILITIES, spec.availability)
 	});
 }
 
@@ -142,8 +143,8 @@ export function volumeSpecFromApi(request: api.VolumeCreateRequest): VolumeSpec 
 function accessModeFromApi(mode: NonNullable<api.ClusterVolumeSpec['AccessMode']>): AccessMode {
 	const { MountVolume: mount, BlockVolume: block } = mode;
 	return compact<AccessMode>({
-		scope: valueOf(SCOPES, mode.Scope) ?? SCOPES[0]![0],
-		sharing: valueOf(SHARINGS, mode.Sharing) ?? SHARINGS[0]![0],
+		scope: enumFromApi(SCOPES, mode.Scope) ?? SCOPES[0]![0],
+		sharing: enumFromApi(SHARINGS, mode.Sharing) ?? SHARINGS[0]![0],
 		// If both access types are set, mount takes precedence over block.
 		block: block && !mount ? {} : undefined,
 		mount: mount
@@ -163,5 +164,5 @@ function topologiesFromApi(list: readonly api.Topology[] | null | undefined): To
 
 /** Converts an availability to SwarmKit's enum, or returns undefined if it's unknown. */
 export function availabilityFromApi(word: string | undefined): VolumeSpec['availability'] | undefined {
-	return valueOf(AVAILABILITIES, word);
+	return enumFromApi(AVAILABILITIES, word);
 }

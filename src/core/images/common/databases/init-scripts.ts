@@ -1,5 +1,5 @@
 import { noteIgnored } from '../ignored.ts';
-import type { ContainerWorld } from '../../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../../engine/runtime/program.ts';
 import { splitStatements, type Dialect } from '../sql/tokens.ts';
 
 const SCRIPTS = '/docker-entrypoint-initdb.d';
@@ -10,7 +10,7 @@ const SCRIPTS = '/docker-entrypoint-initdb.d';
  * @param run executes one statement, and returns an error message if it fails
  */
 export function runInitScripts(
-	world: ContainerWorld,
+	world: ContainerSys,
 	dialect: Dialect,
 	run: (statement: string) => string | undefined
 ): string[] {
@@ -28,10 +28,10 @@ export function runInitScripts(
 	});
 }
 
-export function noteInitScripts(world: ContainerWorld, isLeftOut: (path: string) => boolean = () => true): void {
+export function noteInitScripts(world: ContainerSys, isLeftOut: (path: string) => boolean = () => true): void {
 	noteIgnored(world, 'the init script', scriptsOf(world).filter(isLeftOut));
 }
 
-function scriptsOf({ machine: { files } }: ContainerWorld): string[] {
+function scriptsOf({ machine: { files } }: ContainerSys): string[] {
 	return files.isDirectory(SCRIPTS) ? files.list(SCRIPTS).map((name) => `${SCRIPTS}/${name}`) : [];
 }

@@ -1,6 +1,6 @@
 import { FileError } from '../../../sim/fs/files.ts';
 import { Signal, type Process } from '../../../sim/process.ts';
-import type { ContainerWorld } from '../../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../../engine/runtime/program.ts';
 import type { Service } from '../../catalog/server.ts';
 import { listen } from '../../../engine/runtime/listen.ts';
 import { Refusal, refusalOfOurs, type DatabaseServer, type Startup } from './startup.ts';
@@ -14,7 +14,7 @@ const OTHER_JOBS =
 	/^(-\?|-C|--help|--describe-config|--print-defaults|--validate-config|--check|--single|--initialize.*|--repair|--shutdown|--sysinfo|--outputConfig)$/;
 
 /** Runs a database server. Handles the options, startup errors and signals that are common to all databases. */
-export function* runServer(world: ContainerWorld, service: Service, server: DatabaseServer): Process<number> {
+export function* runServer(world: ContainerSys, service: Service, server: DatabaseServer): Process<number> {
 	const { name, facts, running, tag, version } = service;
 	const startup: Startup = {
 		world,

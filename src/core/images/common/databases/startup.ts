@@ -3,12 +3,12 @@ import { joinPath } from '../../../sim/fs/paths.ts';
 import type { FileInode } from '../../../sim/fs/filesystem.ts';
 import type { Connection } from '../../../sim/net/connection.ts';
 import { self, type Process, type SignalName } from '../../../sim/process.ts';
-import type { ContainerWorld } from '../../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../../engine/runtime/program.ts';
 import { filesOfAccount, handOver } from '../service-account.ts';
 
 /** The parameters for starting a database server. */
 export interface Startup {
-	world: ContainerWorld;
+	world: ContainerSys;
 	/** The server's version, such as '15.19'. */
 	version: string;
 	isAlpine: boolean;
@@ -75,7 +75,7 @@ export function orRefuse<Result>(act: () => Result, refusal: (error: FileError) 
  * @throws StartupError
  */
 export function readSettings(
-	{ env, cwd }: ContainerWorld,
+	{ env, cwd }: ContainerSys,
 	files: Files,
 	names: readonly string[],
 	{ line = 21, both = (name: string) => `error: both ${name} and ${name}_FILE are set (but are exclusive)` } = {}
@@ -100,7 +100,7 @@ export function readSettings(
  * @returns the file system, accessed as the server's user
  * @throws StartupError
  */
-export function prepareDirectory({ machine: { files } }: ContainerWorld, directory: string, account: string): Files {
+export function prepareDirectory({ machine: { files } }: ContainerSys, directory: string, account: string): Files {
 	const own = filesOfAccount(files, account);
 	if (!files.isDirectory(directory))
 		orRefuse(

@@ -2,7 +2,7 @@ import { FileError } from '../../../sim/fs/files.ts';
 import { NetError, type Connection } from '../../../sim/net/connection.ts';
 import type { Process } from '../../../sim/process.ts';
 import { lineBuffered } from '../../../sim/stream.ts';
-import type { ContainerWorld } from '../../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../../engine/runtime/program.ts';
 
 const CONNECT_MS = 10_000;
 
@@ -11,7 +11,7 @@ const CONNECT_MS = 10_000;
  * JSON. The handler closes the connection on malformed input or a file error.
  */
 export function answering(
-	world: ContainerWorld,
+	world: ContainerSys,
 	answer: (question: unknown, remote: string) => unknown
 ): (connection: Connection) => Process<number> {
 	return function* (connection) {
@@ -53,7 +53,7 @@ function parseLine(line: string): unknown {
  */
 export const SOCKET_PORT = 'socket';
 
-export function socketPort({ memory }: ContainerWorld, usual: number): number {
+export function socketPort({ memory }: ContainerSys, usual: number): number {
 	return (memory.get(SOCKET_PORT) as number | undefined) ?? usual;
 }
 
@@ -67,7 +67,7 @@ export class Link {
 	private constructor(private readonly connection: Connection) {}
 
 	static *open(
-		{ machine: { net, hostname } }: Pick<ContainerWorld, 'machine'>,
+		{ machine: { net, hostname } }: Pick<ContainerSys, 'machine'>,
 		host: string,
 		port: number,
 		timeoutMs = CONNECT_MS

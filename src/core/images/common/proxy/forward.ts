@@ -3,7 +3,7 @@ import { asLimitError } from '../../../sim/limits/limits.ts';
 import { NetError, type Connection } from '../../../sim/net/connection.ts';
 import { Deferred, self, type Process } from '../../../sim/process.ts';
 import { startTls, type Certificate } from '../../../formats/tls/tls.ts';
-import type { ContainerWorld } from '../../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../../engine/runtime/program.ts';
 import type { Header } from '../../../formats/http/message.ts';
 import type { Client } from './client.ts';
 
@@ -37,7 +37,7 @@ export interface Answer extends ClientResponse {
 export type ConnectFailure = 'refused' | 'no route' | 'connect timeout';
 export type Failure = ConnectFailure | 'read timeout' | 'closed' | 'garbage';
 
-export function* connectTo({ machine }: ContainerWorld, upstream: Upstream): Process<Connection | ConnectFailure> {
+export function* connectTo({ machine }: ContainerSys, upstream: Upstream): Process<Connection | ConnectFailure> {
 	const { net, hostname } = machine;
 	const { address, port, connectMs, isCheck = false } = upstream;
 	try {
@@ -56,7 +56,7 @@ export function* connectTo({ machine }: ContainerWorld, upstream: Upstream): Pro
  * @param client the client's connection; the request is aborted if it closes
  */
 export function* forward(
-	world: ContainerWorld,
+	world: ContainerSys,
 	upstream: Upstream,
 	question: ClientRequest,
 	client?: Client

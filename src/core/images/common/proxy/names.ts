@@ -1,12 +1,12 @@
 import { isIpAddress } from '../../../sim/net/ip-address.ts';
 import type { Process } from '../../../sim/process.ts';
-import type { ContainerWorld } from '../../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../../engine/runtime/program.ts';
 
 /** The address of Docker's embedded DNS server in each container. */
 export const DOCKER_DNS = '127.0.0.11';
 
 /** Resolves a host name like getaddrinfo(3). Returns an empty list if the lookup fails. */
-export function* addressesOf({ machine }: ContainerWorld, host: string): Process<readonly string[]> {
+export function* addressesOf({ machine }: ContainerSys, host: string): Process<readonly string[]> {
 	if (isIpAddress(host)) return [host];
 	if (host === 'localhost') return ['127.0.0.1'];
 	const found = yield* machine.net.lookup(host.replace(/\.$/, ''), machine.hostname);
@@ -18,7 +18,7 @@ export function* addressesOf({ machine }: ContainerWorld, host: string): Process
  * respond.
  */
 export function* askNameServer(
-	world: ContainerWorld,
+	world: ContainerSys,
 	server: string,
 	host: string
 ): Process<readonly string[] | 'no answer'> {

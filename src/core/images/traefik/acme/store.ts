@@ -1,7 +1,7 @@
 import { jsonSyntaxError } from '../../../formats/json-syntax.ts';
 import { FileError } from '../../../sim/fs/files.ts';
 import { absolutePath } from '../../../sim/fs/paths.ts';
-import type { ContainerWorld } from '../../../engine/runtime/program.ts';
+import type { ContainerSys } from '../../../engine/runtime/program.ts';
 import { TraefikError, type Domain } from '../configuration.ts';
 import { read } from '../static-configuration.ts';
 
@@ -22,7 +22,7 @@ export class Store {
 
 	/** @throws TraefikError if the file is unreadable or invalid, or its permissions are too open */
 	constructor(
-		private readonly world: ContainerWorld,
+		private readonly world: ContainerSys,
 		private readonly path: string
 	) {
 		const mode = this.withFile((whole) => {
