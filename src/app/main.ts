@@ -7,7 +7,7 @@ import { reportLoadFailures } from './page/offline/load-failures.ts';
 import { exposePageApi } from './api/page-api.ts';
 import { replaceSkeleton } from './page/frame/skeleton.ts';
 import { SANDBOX_START, VIEWS } from './page/frame/lazy.ts';
-import { TERMINAL } from './panes/xterm/parts.ts';
+import { TERMINAL } from './panes/xterm/lazy.ts';
 import { parseRoute } from './page/routing/route.ts';
 import { AppState } from './page/state/app-state.svelte.ts';
 import { loadTerminalFont } from './panes/xterm/font.ts';

@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { classCsv, dateOf } from '../classroom/table/csv.ts';
 import { commonAssignment, markAll, replaysOf } from '../classroom/table/marking.ts';
 import { rowsOf } from '../classroom/table/rows.ts';
-import { detectTruncation } from '../classroom/cut-link.ts';
+import { detectTruncation } from '../classroom/truncated-link.ts';
 import { assignmentOf, readPlan } from '../classroom/class-plan.ts';
 import { normalizeName, type Assignment } from '../core/grading/assignment.ts';
 import { classTexts } from '../languages/en/class.ts';

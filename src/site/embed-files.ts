@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { PREVIEW_STYLES } from '../app/embed/loader/look.ts';
+import { PREVIEW_STYLES } from '../app/embed/loader/styles.ts';
 import { glyphOf, nodesOf, shortState, type PreviewNode } from '../app/embed/loader/nodes.ts';
 import { MARK, type PreviewData, type PreviewTexts } from '../app/embed/loader/preview.ts';
 import type { Tree } from '../app/embed/loader/tree.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { seenDebriefs } from '../../src/app/course/search/debriefs.ts';
 import { Search } from '../../src/app/course/search/search.ts';
 import type { AppState } from '../../src/app/page/state/app-state.svelte.ts';
-import { mayOfferErrors } from '../../src/app/panes/terminal/may-offer-errors.ts';
+import { mayOfferErrors } from '../../src/app/panes/terminal/notes/may-offer-errors.ts';
 import { PageStorage } from '../../src/app/work/storage/storage.ts';
 import { WorldStore } from '../../src/app/work/storage/world-store.ts';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { unpackSession } from '../../src/app/work/links/link-data.ts';
 import { readLink } from '../../src/app/work/links/link.ts';
-import { detectTruncation } from '../../src/classroom/cut-link.ts';
+import { detectTruncation } from '../../src/classroom/truncated-link.ts';
 import { readPlan } from '../../src/classroom/class-plan.ts';
 import { readRecordingFile, type BranchedRecording } from '../../src/app/simulation/session/branched-recording.ts';
 import { PageStorage } from '../../src/app/work/storage/storage.ts';

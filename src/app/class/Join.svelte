@@ -6,7 +6,7 @@
 	import { COURSE_TITLES, headOf } from '../course/catalog/site-index.ts';
 	import { useApp } from '../page/state/app-state.svelte.ts';
 	import { classOf, courseOf } from '../work/progress/learner.ts';
-	import { detectTruncation } from '../../classroom/cut-link.ts';
+	import { detectTruncation } from '../../classroom/truncated-link.ts';
 	import { assignmentOf, readPlan } from '../../classroom/class-plan.ts';
 	import { liveClass } from './live/parts.ts';
 	import { updateLearner, continueAs, knownLearner, knownLearners, leaveClass, startAs } from './switch-learner.ts';

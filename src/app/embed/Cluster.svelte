@@ -3,7 +3,7 @@
 	import DiagramTabs from '../cluster/views/DiagramTabs.svelte';
 	import type { LayoutProps } from '../page/frame/layouts/layout-props.ts';
 	import SmallTimeBar from '../page/frame/layouts/SmallTimeBar.svelte';
-	import { fitsEditor } from '../panes/terminal/editor-room.ts';
+	import { fitsEditor } from '../panes/terminal/fits-editor.ts';
 	import TerminalPane from '../panes/terminal/TerminalPane.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';
 

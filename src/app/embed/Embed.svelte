@@ -18,14 +18,14 @@
 	import { AUTOPLAY } from '../course/autoplay/parts.ts';
 	import type { Area } from '../work/saving/ui-state.ts';
 	import { provideApp } from '../page/state/app-state.svelte.ts';
-	import { SMALL_SCREEN } from '../panes/terminal/parts.ts';
+	import { SMALL_SCREEN } from '../panes/terminal/lazy.ts';
 	import Announcements from './Announcements.svelte';
-	import { computeLayout } from './arrange.ts';
+	import { computeLayout } from './layout.ts';
 	import Cluster from './Cluster.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';
 	import { enforceOptions, suspendWhileHidden } from './follow-host.svelte.ts';
 	import Header from './Header.svelte';
-	import Parts from './Parts.svelte';
+	import AreaTabs from './AreaTabs.svelte';
 	import Panel from './post/Panel.svelte';
 	import TextColumn from './TextColumn.svelte';
 	import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
@@ -101,7 +101,7 @@
 {/snippet}
 
 {#snippet tabs()}
-	{#if !isDrill && parts.length > 1 && shown !== 'both'}<Parts {parts} {shown} onchoose={choose} />{/if}
+	{#if !isDrill && parts.length > 1 && shown !== 'both'}<AreaTabs {parts} {shown} onchoose={choose} />{/if}
 {/snippet}
 
 {#snippet notes()}

@@ -12,7 +12,7 @@ import { AppState } from '../page/state/app-state.svelte.ts';
 import { saveRecording } from '../page/state/recording-files.ts';
 import { TerminalTap } from './blocks/terminal-tap.ts';
 import { machineNamed } from './machine-names.ts';
-import { stopSharing } from './one-worker.ts';
+import { stopSharing } from './share-worker.ts';
 import type { EmbedOptions } from './options.ts';
 import type { Peers } from './peers.svelte.ts';
 import type { News } from './protocol.ts';

@@ -1,6 +1,6 @@
 import { untrack } from 'svelte';
 import type { Session } from '../simulation/session/session.svelte.ts';
-import { allowedAreas } from './arrange.ts';
+import { allowedAreas } from './layout.ts';
 import type { EmbedState } from './embed-state.svelte.ts';
 
 /** Restricts the visible terminals and areas to those allowed by the embed options. */

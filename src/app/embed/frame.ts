@@ -4,9 +4,9 @@
  */
 import { preferredLanguage } from '../../core/locale/languages.ts';
 import { remoteLessonHash, isRemoteLesson } from '../page/routing/remote-lesson.ts';
-import { frameUrl } from './asked.ts';
+import { frameUrl } from './frame-url.ts';
 import { prepareStill } from './figure/first-paint.ts';
-import { shareWorker } from './one-worker.ts';
+import { shareWorker } from './share-worker.ts';
 import { setContentSecurityPolicy } from './policy.ts';
 
 const { searchParams } = frameUrl;

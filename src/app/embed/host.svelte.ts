@@ -6,7 +6,7 @@ import { LINK_MAKER } from '../work/links/lazy.ts';
 import { Lazy } from '../ui/loading/lazy.svelte.ts';
 import type { EmbedState } from './embed-state.svelte.ts';
 import { machineNamed } from './machine-names.ts';
-import { keepAwake } from './seen.svelte.ts';
+import { keepAwake } from './visibility.svelte.ts';
 import { openPorts } from './ports.ts';
 import type { Call, News, Resize } from './protocol.ts';
 

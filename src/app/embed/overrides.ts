@@ -1,4 +1,4 @@
-import { OVERRIDES } from './loader/look.ts';
+import { OVERRIDES } from './loader/styles.ts';
 
 /** The minimum contrast ratio that WCAG 2 requires for text. */
 const MIN_CONTRAST = 4.5;

@@ -1,4 +1,4 @@
-import { frameUrl } from './asked.ts';
+import { frameUrl } from './frame-url.ts';
 
 /**
  * Sets a Content Security Policy that only allows the site's own files. The origin is filled in at runtime, because

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { computeLayout } from '../../../src/app/embed/arrange.ts';
+import { computeLayout } from '../../../src/app/embed/layout.ts';
 import { readOptions } from '../../../src/app/embed/options.ts';
 
 const AT_START = { area: 'lesson', companion: undefined } as const;

@@ -7,7 +7,7 @@ import type { EmbedState, Lab } from '../embed-state.svelte.ts';
 import { actionsIn } from './actions-in.ts';
 import { BlockPlayer } from './block-player.ts';
 import { readBlock } from './read-block.ts';
-import { PANEL_TEXTS } from './words.ts';
+import { PANEL_TEXTS } from './texts.ts';
 
 const players = new WeakMap<Lab, BlockPlayer>();
 /**

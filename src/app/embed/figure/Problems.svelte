@@ -1,7 +1,7 @@
 <!-- @component Lists the errors in a custom figure. -->
 <script lang="ts">
 	import Coded from '../../ui/widgets/Coded.svelte';
-	import type { FigureErrors } from './read-own.ts';
+	import type { FigureErrors } from './parse-custom-figure.ts';
 
 	let { title, problems }: FigureErrors = $props();
 </script>

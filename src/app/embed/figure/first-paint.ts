@@ -1,4 +1,4 @@
-import { frameUrl } from '../asked.ts';
+import { frameUrl } from '../frame-url.ts';
 import type { Resize } from '../protocol.ts';
 
 /**

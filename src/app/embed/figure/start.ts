@@ -2,14 +2,14 @@
 import type { Outcome } from '../../../core/lesson/figure/figure.ts';
 import { hydrateFigure } from '../../essay/wake.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
-import { frameUrl } from '../asked.ts';
+import { frameUrl } from '../frame-url.ts';
 import { applyOverrides } from '../overrides.ts';
 import { openPorts } from '../ports.ts';
 import type { Call, News } from '../protocol.ts';
 import { currentHeight, setTheme, watchHeight } from './first-paint.ts';
 
 /** Loaded lazily, because it includes the figure parser, which built-in figures don't need. */
-const CUSTOM_FIGURE = new Lazy(() => import('./own-figure.ts'));
+const CUSTOM_FIGURE = new Lazy(() => import('./custom-figure.ts'));
 
 applyOverrides(frameUrl.search);
 const shown = show().then(

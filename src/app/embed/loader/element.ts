@@ -7,11 +7,11 @@ import type { CodeScript } from './code.ts';
 import type { FigureScript } from './figure.ts';
 import type { InlineScript } from './inline.ts';
 import { load, script, site } from './load.ts';
-import { OVERRIDES, STYLES } from './look.ts';
+import { OVERRIDES, STYLES } from './styles.ts';
 import { nodesOf, type PreviewNode } from './nodes.ts';
 import { loadPost, type PanelLink } from './post/link.ts';
 import { drawPreview, drawProblem, type PreviewData, type PreviewTexts } from './preview.ts';
-import { languageAt, themeAt } from './surroundings.ts';
+import { languageAt, themeAt } from './host-page.ts';
 import { elementOf } from './tree.ts';
 
 type CallOf<Type extends Call['type']> = Omit<Extract<Call, { type: Type }>, 'id' | 'type'>;

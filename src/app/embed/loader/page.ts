@@ -6,7 +6,7 @@ import { OPTIONS } from '../options.ts';
 import { setContentSecurityPolicy } from '../policy.ts';
 import { VERSION, type Connect, type Hello, type News } from '../protocol.ts';
 import { frameOf } from './figure-list.ts';
-import { OVERRIDES } from './look.ts';
+import { OVERRIDES } from './styles.ts';
 
 setContentSecurityPolicy();
 const params = new URLSearchParams(location.search);

@@ -5,9 +5,9 @@
 	import { viewsFor } from '../../cluster/views/lazy.ts';
 	import TerminalPane from '../../panes/terminal/TerminalPane.svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { PANEL_TEXTS } from '../blocks/words.ts';
+	import { PANEL_TEXTS } from '../blocks/texts.ts';
 	import type { EmbedState } from '../embed-state.svelte.ts';
-	import Parts from '../Parts.svelte';
+	import AreaTabs from '../AreaTabs.svelte';
 	import ResetButton from '../ResetButton.svelte';
 	import ShareButton from '../ShareButton.svelte';
 	import { arrangePanel } from './arrange-panel.ts';
@@ -43,7 +43,7 @@
 	<h1 class="visually-hidden">{app.title}</h1>
 	<div class="bar head">
 		{#if layout === 'tabs'}
-			<Parts
+			<AreaTabs
 				parts={['terminal', 'diagram']}
 				shown={hasDiagram ? 'diagram' : 'terminal'}
 				onchoose={(part) => (workspace.area = part)}

@@ -1,6 +1,6 @@
 import { movedMachines, postRecording } from '../../../post/play/shape.ts';
 import type { PostCluster } from '../../../post/post-types.ts';
-import { PANEL_TEXTS } from '../blocks/words.ts';
+import { PANEL_TEXTS } from '../blocks/texts.ts';
 import { EmbedState } from '../embed-state.svelte.ts';
 import type { EmbedOptions } from '../options.ts';
 import { readPostCluster } from './read-cluster.ts';

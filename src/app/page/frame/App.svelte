@@ -12,7 +12,7 @@
 	import { PRINT } from '../../course/lesson/parts.ts';
 	import { isDesktop } from '../settings/layout.ts';
 	import { provideApp, type AppState } from '../state/app-state.svelte.ts';
-	import { SMALL_SCREEN } from '../../panes/terminal/parts.ts';
+	import { SMALL_SCREEN } from '../../panes/terminal/lazy.ts';
 	import Announcements from './Announcements.svelte';
 	import DesktopLayout from './layouts/DesktopLayout.svelte';
 	import { followLearner } from './layouts/follow-learner.svelte.ts';

@@ -5,7 +5,7 @@ import type { Language } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { Address } from '../routing/address.ts';
 import type { Route } from '../routing/route.ts';
-import { TERMINAL } from '../../panes/xterm/parts.ts';
+import { TERMINAL } from '../../panes/xterm/lazy.ts';
 import { Session } from '../../simulation/session/session.svelte.ts';
 import { provideSettings, Settings, initialLanguage } from '../settings/settings.svelte.ts';
 import { createLiveSource } from '../../simulation/worker-client/live.ts';

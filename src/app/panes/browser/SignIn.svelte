@@ -1,7 +1,7 @@
 <!-- @component The login prompt for HTTP Basic authentication in the Browser tab. -->
 <script lang="ts">
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { WEB_TEXTS } from './words.ts';
+	import { WEB_TEXTS } from './texts.ts';
 
 	interface Props {
 		host: string;

@@ -7,7 +7,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { WEB_TEXTS } from './words.ts';
+	import { WEB_TEXTS } from './texts.ts';
 
 	let { session, site }: { session: Session; site: string } = $props();
 	const settings = useSettings();

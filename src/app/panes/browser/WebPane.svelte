@@ -4,11 +4,11 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { parseAddress, formatAddress, suggestedAddresses, withLogin } from './address.ts';
-	import { sandboxFlags } from './frame-rights.ts';
+	import { sandboxFlags } from './sandbox-flags.ts';
 	import { frameSource, requestOf } from './page-source.ts';
 	import SignIn from './SignIn.svelte';
 	import VisitorsSwitch from './VisitorsSwitch.svelte';
-	import { WEB_TEXTS } from './words.ts';
+	import { WEB_TEXTS } from './texts.ts';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();

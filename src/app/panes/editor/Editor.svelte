@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { download } from '../../ui/dom/download.ts';
-	import { FILE_IMPORT } from '../file-import/parts.ts';
+	import { FILE_IMPORT } from '../file-import/lazy.ts';
 	import { droppedFiles, type PickedFiles } from '../file-import/pick-files.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -10,7 +10,7 @@
 	import FileChooser from './FileChooser.svelte';
 	import FileTabs from './FileTabs.svelte';
 	import FileText from './FileText.svelte';
-	import { useEditorTexts } from './words.ts';
+	import { useEditorTexts } from './texts.ts';
 
 	interface Props {
 		session: Session;

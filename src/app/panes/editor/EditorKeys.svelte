@@ -5,7 +5,7 @@
 	import type { Command } from '@codemirror/view';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { TextEditor } from './text-editor.ts';
-	import { useEditorTexts } from './words.ts';
+	import { useEditorTexts } from './texts.ts';
 
 	let { editor, vimKey }: { editor: TextEditor; vimKey: ((key: string) => Command) | undefined } = $props();
 	const texts = useEditorTexts();

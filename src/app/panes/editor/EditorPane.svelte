@@ -4,7 +4,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Editor from './Editor.svelte';
-	import { EDITOR_TEXTS, provideEditorTexts } from './words.ts';
+	import { EDITOR_TEXTS, provideEditorTexts } from './texts.ts';
 
 	interface Props {
 		session: Session;

@@ -7,7 +7,7 @@
 	import { pickFiles } from '../file-import/pick-files.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { useEditorTexts } from './words.ts';
+	import { useEditorTexts } from './texts.ts';
 
 	interface Props {
 		session: Session;

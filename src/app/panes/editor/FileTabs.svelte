@@ -6,7 +6,7 @@
 	import type { OpenFiles } from '../../simulation/session/files.svelte.ts';
 	import type { OpenFile } from '../../simulation/session/open-file.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { useEditorTexts } from './words.ts';
+	import { useEditorTexts } from './texts.ts';
 	import { shortPath } from '../../../core/lesson/files/file-names.ts';
 
 	let { files }: { files: OpenFiles } = $props();

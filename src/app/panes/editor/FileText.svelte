@@ -20,12 +20,12 @@
 	import { stackCompletion } from './completion.ts';
 	import EditorKeys from './EditorKeys.svelte';
 	import { isStackFile, kindOf } from './file-kind.ts';
-	import { findLookalikes } from './odd-characters.ts';
-	import { VIM } from './parts.ts';
+	import { findLookalikes } from './lookalikes.ts';
+	import { VIM } from './lazy.ts';
 	import ProblemList from './ProblemList.svelte';
 	import { problemsOf, type Problem } from './problems.ts';
 	import { TextEditor } from './text-editor.ts';
-	import { useEditorTexts } from './words.ts';
+	import { useEditorTexts } from './texts.ts';
 
 	interface Props {
 		session: Session;

@@ -1,7 +1,7 @@
 <!-- @component Lists a file's problems. The first problem is announced to screen readers whenever it changes. -->
 <script lang="ts">
 	import { sentenceOf, type Problem } from './problems.ts';
-	import { useEditorTexts } from './words.ts';
+	import { useEditorTexts } from './texts.ts';
 
 	interface Props {
 		problems: readonly Problem[];

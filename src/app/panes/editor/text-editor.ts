@@ -25,9 +25,9 @@ import {
 import { changeBetween } from '../../../core/world/file-inputs.ts';
 import type { FileKind } from './file-kind.ts';
 import { LANGUAGES } from './languages.ts';
-import { EDITOR_THEME } from './look.ts';
+import { EDITOR_THEME } from './theme.ts';
 import { markedLines, markLines } from './marked-lines.ts';
-import type { Lookalike } from './odd-characters.ts';
+import type { Lookalike } from './lookalikes.ts';
 import { sentenceOf, type Problem } from './problems.ts';
 
 /** Editor settings that can change while a file is open. */

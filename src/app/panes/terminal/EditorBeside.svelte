@@ -3,7 +3,7 @@
 	in pixels.
 -->
 <script lang="ts">
-	import { EDITOR_PANE } from '../editor/parts.ts';
+	import { EDITOR_PANE } from '../editor/lazy.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { saveValue, loadValue } from '../../work/storage/storage.ts';

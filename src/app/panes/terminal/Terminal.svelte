@@ -4,13 +4,13 @@
 -->
 <script lang="ts">
 	import { untrack, type Snippet } from 'svelte';
-	import { TERMINAL } from '../xterm/parts.ts';
+	import { TERMINAL } from '../xterm/lazy.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { takeOver } from '../xterm/early/take-over.ts';
 	import { hasTerminalFont, loadTerminalFont } from '../xterm/font.ts';
-	import type { ViewportState } from '../xterm/sight.ts';
+	import type { ViewportState } from '../xterm/scrolling/viewport-state.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { OVERFLOW_CONTROLS } from './parts.ts';
+	import { OVERFLOW_CONTROLS } from './lazy.ts';
 
 	let { session, machine, children }: { session: Session; machine: string; children: Snippet } = $props();
 	const settings = useSettings();

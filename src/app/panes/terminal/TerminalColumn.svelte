@@ -7,7 +7,7 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { markOf } from './marks.ts';
 	import Terminal from './Terminal.svelte';
-	import TerminalNotes from './TerminalNotes.svelte';
+	import TerminalNotes from './notes/TerminalNotes.svelte';
 
 	interface Props {
 		session: Session;

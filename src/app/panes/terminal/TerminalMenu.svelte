@@ -4,7 +4,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
-	import { chooseFiles } from './given/take-files.ts';
+	import { chooseFiles } from './add-files.ts';
 
 	let { session, takesFiles }: { session: Session; takesFiles: boolean } = $props();
 	const app = useApp();

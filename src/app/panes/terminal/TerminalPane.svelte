@@ -1,19 +1,19 @@
 <!-- @component The terminal pane: machine tabs, one or more terminals, and the editor. -->
 <script lang="ts">
-	import { EDITOR_PANE } from '../editor/parts.ts';
+	import { EDITOR_PANE } from '../editor/lazy.ts';
 	import { SUGGESTIONS } from '../../tools/sandbox/lazy.ts';
 	import { dropEarlyPage, earlyMachine } from '../xterm/early/take-over.ts';
 	import { PANE_NAMES, type PaneName } from '../../simulation/session/pane-names.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import Copied from './Copied.svelte';
-	import { fitsEditor } from './editor-room.ts';
+	import { fitsEditor } from './fits-editor.ts';
 	import EditorBeside from './EditorBeside.svelte';
 	import FirstPrompt from './FirstPrompt.svelte';
-	import { acceptDroppedFiles } from './given/take-files.ts';
+	import { acceptDroppedFiles } from './add-files.ts';
 	import { PANES } from './panes.ts';
-	import { CATCHING_UP, SMALL_SCREEN } from './parts.ts';
-	import PastNote from './PastNote.svelte';
+	import { CATCHING_UP, SMALL_SCREEN } from './lazy.ts';
+	import PastNote from './notes/PastNote.svelte';
 	import Starting from './Starting.svelte';
 	import TerminalColumn from './TerminalColumn.svelte';
 	import TerminalMenu from './TerminalMenu.svelte';

@@ -6,7 +6,7 @@
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { markOf } from './marks.ts';
 	import Terminal from './Terminal.svelte';
-	import TerminalNotes from './TerminalNotes.svelte';
+	import TerminalNotes from './notes/TerminalNotes.svelte';
 
 	let { session, hasDiagram, onclose }: { session: Session; hasDiagram: boolean; onclose: () => void } = $props();
 	const { settings, workspace } = useApp();

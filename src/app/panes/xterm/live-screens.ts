@@ -1,5 +1,5 @@
 import { Terminal } from '@xterm/xterm';
-import { CHARACTER_WIDTHS } from './parts.ts';
+import { CHARACTER_WIDTHS } from './lazy.ts';
 import { Screen } from './screen.ts';
 import type { ScreenListener, ScreenAppearance } from './screens.ts';
 import { loadNotesFor, withTranslatedNotes } from './translated-notes.ts';

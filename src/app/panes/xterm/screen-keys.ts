@@ -1,7 +1,7 @@
 import type { Terminal } from '@xterm/xterm';
 import { LeaveKeys } from './leave-keys.ts';
 import { LineSelection } from './line-selection.ts';
-import type { ScrollDirection } from './sight.ts';
+import type { ScrollDirection } from './scrolling/viewport-state.ts';
 
 /** Handlers for the page's shortcuts in a terminal. If a handler returns false, the key goes to the shell. */
 interface KeyActions {

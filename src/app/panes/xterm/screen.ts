@@ -3,7 +3,7 @@ import { Terminal } from '@xterm/xterm';
 import { DEFAULT_TERMINAL_SIZE } from '../../../core/shell/terminal/terminal-size.ts';
 import { copyText } from '../../ui/dom/copy-text.ts';
 import { cursorRow, linesFrom } from './buffer-lines.ts';
-import { findToken } from './carried.ts';
+import { findToken } from './tokens.ts';
 import { countLines, textToCopy } from './copied-text.ts';
 import { EditedLines } from './edited-line.ts';
 import { FONT, FONT_SIZE } from './font.ts';
@@ -12,12 +12,12 @@ import { LocalEcho } from './local-echo.ts';
 import { handleKeys } from './screen-keys.ts';
 import type { ScreenListener, ScreenAppearance } from './screens.ts';
 import { SizedWriter } from './sized-writer.ts';
-import { OutputAnnouncer } from './spoken.ts';
-import { widestTable } from './tables.ts';
-import { rowToShow } from './talked-about.ts';
+import { OutputAnnouncer } from './output-announcer.ts';
+import { widestTable } from './scrolling/tables.ts';
+import { rowToShow } from './scrolling/quoted-output.ts';
 import { TERMINAL_THEMES } from './theme.ts';
-import { scrollByTouch } from './touch-scroll.ts';
-import { LOOK_BACK, SCROLLBAR, Viewport } from './viewport.ts';
+import { scrollByTouch } from './scrolling/touch-scroll.ts';
+import { LOOK_BACK, SCROLLBAR, Viewport } from './scrolling/viewport.ts';
 
 const SCROLLBACK = 5000;
 /** The maximum width to which a terminal grows to fit a table. */

@@ -1,12 +1,12 @@
 import '@xterm/xterm/css/xterm.css';
 import type { Language } from '../../../core/locale/languages.ts';
-import { TERMINAL } from './parts.ts';
-import type { Token } from './carried.ts';
+import { TERMINAL } from './lazy.ts';
+import type { Token } from './tokens.ts';
 import type { TypedInput } from './early/early-terminal.ts';
 import type { EditedLine } from './edited-line.ts';
 import type { LiveScreens } from './live-screens.ts';
 import type { Mention, ClusterObject } from './mention.ts';
-import type { ViewportState, ScrollDirection } from './sight.ts';
+import type { ViewportState, ScrollDirection } from './scrolling/viewport-state.ts';
 
 export interface ScreenListener {
 	input(machine: string, text: string): void;

@@ -1,7 +1,7 @@
 import type { Terminal } from '@xterm/xterm';
 import { splitAtSizeMarks, type TerminalSize } from '../../../core/shell/terminal/size-mark.ts';
 import { resizeWithCursor } from './resize-with-cursor.ts';
-import { writeInChunks } from './write-in-parts.ts';
+import { writeInChunks } from './write-in-chunks.ts';
 
 /** Matches cursor movement and erase sequences, whose effect depends on the terminal's size. */
 const NEEDS_SIZE = /\r(?![\r\n])|\x08|\x1b\[[\d;]*[@A-PSTXdfr]/;

@@ -1,7 +1,7 @@
 import type { CommandView } from '../../../core/view/cluster.ts';
-import { textToInsert, tokenFor, type Token, type Tokens } from '../../panes/xterm/carried.ts';
+import { textToInsert, tokenFor, type Token, type Tokens } from '../../panes/xterm/tokens.ts';
 import type { EditedLine } from '../../panes/xterm/edited-line.ts';
-import { plainText } from '../../panes/xterm/plain.ts';
+import { plainText } from '../../panes/xterm/plain-text.ts';
 import { findBadPunctuation } from '../../panes/xterm/punctuation.ts';
 import { Screens, type ScreenListener, type ScreenAppearance } from '../../panes/xterm/screens.ts';
 import type { CommandOutput } from '../worker/protocol.ts';

@@ -29,7 +29,7 @@ export interface SourceListener {
 	pulse?(pulse: WorkerHealth): void;
 }
 
-/** A worker that may be shared by all embedded labs on a page (see embed/one-worker.ts). */
+/** A worker that may be shared by all embedded labs on a page (see embed/share-worker.ts). */
 export interface MaybeShared {
 	/**
 	 * Stops using the shared worker, so that the next worker is a dedicated one. Undefined if the worker isn't shared.

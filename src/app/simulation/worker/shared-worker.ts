@@ -1,5 +1,5 @@
 /**
- * Runs the simulations of several embedded labs in one SharedWorker (see embed/one-worker.ts). They can share it
+ * Runs the simulations of several embedded labs in one SharedWorker (see embed/share-worker.ts). They can share it
  * because each driver yields every few milliseconds, and `core` shares no state between worlds.
  */
 import { scheduleTimeout, type Host } from './host.ts';

@@ -7,7 +7,7 @@ import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
 import { LESSON_EXTRAS } from '../../course/lesson/parts.ts';
 import { VIEWS } from '../../page/frame/lazy.ts';
 import type { Route } from '../../page/routing/route.ts';
-import { TERMINAL } from '../../panes/xterm/parts.ts';
+import { TERMINAL } from '../../panes/xterm/lazy.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { EventLog } from '../../simulation/session/event-log.ts';
 import { initialLanguage } from '../../page/settings/settings.svelte.ts';

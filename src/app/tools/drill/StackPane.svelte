@@ -6,12 +6,12 @@
 	import { MAX_FILE_LENGTH } from '../../../core/world/file-inputs.ts';
 	import { firstClick } from '../../ui/dom/first-click.ts';
 	import { stackCompletion } from '../../panes/editor/completion.ts';
-	import { findLookalikes } from '../../panes/editor/odd-characters.ts';
+	import { findLookalikes } from '../../panes/editor/lookalikes.ts';
 	import ProblemList from '../../panes/editor/ProblemList.svelte';
 	import { problemsOf } from '../../panes/editor/problems.ts';
 	import { TextEditor } from '../../panes/editor/text-editor.ts';
-	import { provideEditorTexts } from '../../panes/editor/words.ts';
-	import { readPickedFiles } from '../../panes/file-import/give-files.ts';
+	import { provideEditorTexts } from '../../panes/editor/texts.ts';
+	import { readPickedFiles } from '../../panes/file-import/import-files.ts';
 	import { pickFiles } from '../../panes/file-import/pick-files.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../../page/state/app-state.svelte.ts';

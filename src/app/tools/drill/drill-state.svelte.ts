@@ -1,6 +1,6 @@
 import type { CannotDrill } from '../../../core/drill/input.ts';
 import type { Progress, Report } from '../../../core/drill/report.ts';
-import type { ImportedFile } from '../../panes/file-import/read-given.ts';
+import type { ImportedFile } from '../../panes/file-import/read-picked-files.ts';
 import { stackFiles } from '../../panes/file-import/stack-command.ts';
 import { startWorker, type WorkerClient } from '../../simulation/worker-client/client.ts';
 import { saveValue, loadValue } from '../../work/storage/storage.ts';

@@ -1,4 +1,4 @@
-import { FILE_IMPORT } from '../../panes/file-import/parts.ts';
+import { FILE_IMPORT } from '../../panes/file-import/lazy.ts';
 import { pickFiles } from '../../panes/file-import/pick-files.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import type { AppState } from '../../page/state/app-state.svelte.ts';

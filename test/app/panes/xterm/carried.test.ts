@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findToken, textToInsert, tokenFor, type Tokens } from '../../../../src/app/panes/xterm/carried.ts';
+import { findToken, textToInsert, tokenFor, type Tokens } from '../../../../src/app/panes/xterm/tokens.ts';
 
 const TOKEN = 'SWMTKN-1-3pu6hszjas19xyp7ghgosyx9k8atbfcr8p2is99znpy26u2lkl-1awxwuwd3z9j1z3puu7rcgdbx';
 

@@ -1,7 +1,7 @@
 import xterm from '@xterm/xterm';
 import { expect, it, vi } from 'vitest';
 import { linesFrom } from '../../../../src/app/panes/xterm/buffer-lines.ts';
-import { writeInChunks } from '../../../../src/app/panes/xterm/write-in-parts.ts';
+import { writeInChunks } from '../../../../src/app/panes/xterm/write-in-chunks.ts';
 
 it('a long text comes out the same, wherever its characters and colours are cut', async () => {
 	// Its length is odd, so each place in it is cut at some time.

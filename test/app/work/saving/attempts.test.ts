@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { signedFile } from '../../../../src/classroom/progress/checksum.ts';
-import { detectTruncation } from '../../../../src/classroom/cut-link.ts';
+import { detectTruncation } from '../../../../src/classroom/truncated-link.ts';
 import { assignmentOf, readPlan, writePlan, type ClassPlan } from '../../../../src/classroom/class-plan.ts';
 import { readCode, writeCode } from '../../../../src/classroom/progress/code.ts';
 import type { Learner } from '../../../../src/app/work/progress/learner.ts';

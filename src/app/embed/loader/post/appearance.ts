@@ -1,7 +1,7 @@
 import type { PostButtonTexts } from '../../../../languages/en/post-buttons.ts';
 import { preferredLanguage, type Language } from '../../../../core/locale/languages.ts';
-import { OVERRIDES } from '../look.ts';
-import { languageAt, themeAt } from '../surroundings.ts';
+import { OVERRIDES } from '../styles.ts';
+import { languageAt, themeAt } from '../host-page.ts';
 
 const TEXTS = import.meta.glob<PostButtonTexts>('../../../../languages/*/post-buttons.ts', {
 	eager: true,

@@ -1,8 +1,8 @@
 import { site } from '../load.ts';
 import { applyAppearance, type Appearance } from './appearance.ts';
-import type { ButtonBar } from './bar.ts';
+import type { ButtonBar } from './button-bar.ts';
 import type { PanelLab } from './panel-lab.ts';
-import { isInView, keepInPlace, raiseAbove, DockSpace, type DockPlacement } from './room.ts';
+import { isInView, keepInPlace, raiseAbove, DockSpace, type DockPlacement } from './dock-space.ts';
 import { createWidget, icon, setText } from './widget.ts';
 
 /** The part of `LivePost` that the dock uses. */

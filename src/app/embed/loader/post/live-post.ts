@@ -1,7 +1,7 @@
 import type { ActionResult } from '../../../../post/post-types.ts';
 import type { News } from '../../protocol.ts';
 import { appearanceOf, type Appearance } from './appearance.ts';
-import { ButtonBar, type BarOwner } from './bar.ts';
+import { ButtonBar, type BarOwner } from './button-bar.ts';
 import { Dock, type DockOwner } from './dock.ts';
 import type { FoundPost } from './find-post.ts';
 import { isShown } from './gap.ts';

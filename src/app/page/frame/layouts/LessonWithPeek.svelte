@@ -4,7 +4,7 @@
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import CatchUpBar from '../../../panes/terminal/CatchUpBar.svelte';
-	import { SMALL_SCREEN } from '../../../panes/terminal/parts.ts';
+	import { SMALL_SCREEN } from '../../../panes/terminal/lazy.ts';
 	import { beginsWithDiagram } from './follow-learner.svelte.ts';
 	import type { LayoutProps } from './layout-props.ts';
 	import { watchQuestions, type QuestionFit } from './questions.ts';

@@ -1,6 +1,6 @@
 import { tick, untrack } from 'svelte';
 import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
-import { quotesOf } from '../../../panes/xterm/talked-about.ts';
+import { quotesOf } from '../../../panes/xterm/scrolling/quoted-output.ts';
 import { isDesktop } from '../../settings/layout.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 

@@ -3,7 +3,7 @@ import type { FileImportTexts } from '../../../languages/en/page/file-import.ts'
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { stackCommand, stackFiles } from './stack-command.ts';
 import type { PickedFiles } from './pick-files.ts';
-import { readPickedFiles } from './read-given.ts';
+import { readPickedFiles } from './read-picked-files.ts';
 
 export { readPickedFiles };
 

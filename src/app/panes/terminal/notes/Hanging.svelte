@@ -1,7 +1,7 @@
 <!-- @component Shows a note if a terminal's command is hanging, or is waiting because the simulation is paused. -->
 <script lang="ts">
-	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { WAITING_NOTES } from './parts.ts';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { WAITING_NOTES } from '../lazy.ts';
 
 	let { session, machine }: { session: Session; machine: string } = $props();
 	let hang = $derived(session.facts.pastView ? undefined : session.playback.status.waits?.hangs[machine]);

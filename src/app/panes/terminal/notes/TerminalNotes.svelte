@@ -3,16 +3,16 @@
 	token to insert.
 -->
 <script lang="ts">
-	import MachineGlyph from '../../ui/icons/MachineGlyph.svelte';
-	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { isEmbedded } from '../../page/routing/address.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { isEmbedded } from '../../../page/routing/address.ts';
+	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import Hanging from './Hanging.svelte';
-	import { markOf, conditionLabel } from './marks.ts';
-	import { DRILL_REPORT, ERROR_OFFER } from './parts.ts';
+	import { markOf, conditionLabel } from '../marks.ts';
+	import { DRILL_REPORT, ERROR_OFFER } from '../lazy.ts';
 	import PastNote from './PastNote.svelte';
 	import PunctuationNote from './PunctuationNote.svelte';
-	import { tokenOffer } from './token-offer.ts';
+	import { tokenOffer } from '../token-offer.ts';
 
 	let { session, machine }: { session: Session; machine: string } = $props();
 	const settings = useSettings();

@@ -1,9 +1,9 @@
 <!-- @component Explains punctuation in a command that the shell doesn't understand, and offers to replace it. -->
 <script lang="ts">
-	import Icon from '../../ui/icons/Icon.svelte';
-	import { describeBadPunctuation, findBadPunctuation, plainPunctuation } from '../xterm/punctuation.ts';
-	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import Icon from '../../../ui/icons/Icon.svelte';
+	import { describeBadPunctuation, findBadPunctuation, plainPunctuation } from '../../xterm/punctuation.ts';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 
 	let { session, machine }: { session: Session; machine: string } = $props();
 	const settings = useSettings();

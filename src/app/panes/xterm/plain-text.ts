@@ -1,5 +1,5 @@
 import type { Terminal } from '@xterm/xterm';
-import { TERMINAL } from './parts.ts';
+import { TERMINAL } from './lazy.ts';
 
 /** A typical terminal width, so that tables don't wrap. */
 const COLUMNS = 130;

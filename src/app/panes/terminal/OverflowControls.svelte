@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import Icon from '../../ui/icons/Icon.svelte';
-	import type { ViewportState, ScrollDirection } from '../xterm/sight.ts';
+	import type { ViewportState, ScrollDirection } from '../xterm/scrolling/viewport-state.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 
 	interface Props {

@@ -1,11 +1,11 @@
 <!-- @component A link to the explanation of the error that a terminal's last command has printed. -->
 <script lang="ts">
-	import { mayPrintErrors, withUntruncatedErrors } from '../../../core/lesson/errors/command-output.ts';
-	import { errorsPage } from '../../course/errors/addresses.ts';
-	import { ERRORS } from '../../course/errors/parts.ts';
-	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import Icon from '../../ui/icons/Icon.svelte';
+	import { mayPrintErrors, withUntruncatedErrors } from '../../../../core/lesson/errors/command-output.ts';
+	import { errorsPage } from '../../../course/errors/addresses.ts';
+	import { ERRORS } from '../../../course/errors/parts.ts';
+	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import Icon from '../../../ui/icons/Icon.svelte';
 	import { mayOfferErrors } from './may-offer-errors.ts';
 
 	let { session, machine }: { session: Session; machine: string } = $props();

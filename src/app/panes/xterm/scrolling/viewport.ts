@@ -1,6 +1,6 @@
 import type { Terminal } from '@xterm/xterm';
-import { cursorRow, PROMPT } from './buffer-lines.ts';
-import type { ViewportState, ScrollDirection } from './sight.ts';
+import { cursorRow, PROMPT } from '../buffer-lines.ts';
+import type { ViewportState, ScrollDirection } from './viewport-state.ts';
 import { WIDE } from './tables.ts';
 import { WideRows } from './wide-rows.ts';
 

@@ -1,7 +1,7 @@
-import { predictionsOf } from '../../../core/lesson/lesson-types.ts';
-import type { AppState } from '../../page/state/app-state.svelte.ts';
-import { verdictOf } from '../../page/state/step-activity.ts';
-import type { Session } from '../../simulation/session/session.svelte.ts';
+import { predictionsOf } from '../../../../core/lesson/lesson-types.ts';
+import type { AppState } from '../../../page/state/app-state.svelte.ts';
+import { verdictOf } from '../../../page/state/step-activity.ts';
+import type { Session } from '../../../simulation/session/session.svelte.ts';
 
 /**
  * Returns true if error explanations may be offered. They're withheld in incidents, assignments and unanswered

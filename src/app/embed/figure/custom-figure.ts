@@ -4,10 +4,10 @@ import type { FigureFrameTexts } from '../../../languages/en/figure-frame.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { FIGURE_TEXTS } from '../../course/figure/parts.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
-import { frameUrl } from '../asked.ts';
-import OwnFigure from './OwnFigure.svelte';
+import { frameUrl } from '../frame-url.ts';
+import OwnFigure from './CustomFigure.svelte';
 import Problems from './Problems.svelte';
-import { parseCustomFigure, formatErrors, type FigureErrors } from './read-own.ts';
+import { parseCustomFigure, formatErrors, type FigureErrors } from './parse-custom-figure.ts';
 
 const language = document.documentElement.lang as Language;
 const TEXTS = new Lazy(

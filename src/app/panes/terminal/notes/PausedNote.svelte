@@ -1,10 +1,10 @@
 <!-- @component Explains that a command is waiting because the simulation is paused, and offers a Play button. -->
 <script lang="ts">
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { programName } from '../../simulation/session/program-name.ts';
-	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import Coded from '../../ui/widgets/Coded.svelte';
-	import { HANG_TEXTS } from './hang-words.ts';
+	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { programName } from '../../../simulation/session/program-name.ts';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import Coded from '../../../ui/widgets/Coded.svelte';
+	import { HANG_TEXTS } from './hang-texts.ts';
 
 	let { session, machine, line }: { session: Session; machine: string; line: string } = $props();
 	const settings = useSettings();

@@ -1,5 +1,5 @@
-import type { Step } from '../../../core/lesson/lesson-types.ts';
-import { isPrompt, type PrintedLine } from './buffer-lines.ts';
+import type { Step } from '../../../../core/lesson/lesson-types.ts';
+import { isPrompt, type PrintedLine } from '../buffer-lines.ts';
 
 const CODE = /<code>([^<]{2,60})<\/code>/g;
 const OUTCOME = /^(?:\S+: )?(?:error|failed)\b|^verify: |\bupdate paused\b/i;

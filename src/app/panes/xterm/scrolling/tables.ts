@@ -1,4 +1,4 @@
-import { PROMPT } from './buffer-lines.ts';
+import { PROMPT } from '../buffer-lines.ts';
 
 /** Matches the header of a Docker table: upper-case headings separated by at least two spaces. */
 const HEADING = /^([A-Z][A-Z0-9 ]*?) {2,}(?=[A-Z])/;

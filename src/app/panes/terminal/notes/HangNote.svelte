@@ -1,13 +1,13 @@
 <!-- @component Explains why a command hangs, and offers a Ctrl-C button. -->
 <script lang="ts">
-	import Icon from '../../ui/icons/Icon.svelte';
-	import { programName } from '../../simulation/session/program-name.ts';
-	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import type { Hang } from '../../../core/view/diagnosis/hangs.ts';
-	import Coded from '../../ui/widgets/Coded.svelte';
-	import { stopCommand } from '../../simulation/session/stop-command.ts';
-	import { HANG_TEXTS } from './hang-words.ts';
+	import Icon from '../../../ui/icons/Icon.svelte';
+	import { programName } from '../../../simulation/session/program-name.ts';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import type { Hang } from '../../../../core/view/diagnosis/hangs.ts';
+	import Coded from '../../../ui/widgets/Coded.svelte';
+	import { stopCommand } from '../../../simulation/session/stop-command.ts';
+	import { HANG_TEXTS } from './hang-texts.ts';
 
 	let { session, machine, hang }: { session: Session; machine: string; hang: Hang } = $props();
 	const settings = useSettings();

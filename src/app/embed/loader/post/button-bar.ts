@@ -4,7 +4,7 @@ import { applyAppearance, type Appearance } from './appearance.ts';
 import { attach, clips } from './attach.ts';
 import { measureGap } from './gap.ts';
 import { describeRun, fileOf, machinesOf, type Run } from './progress.ts';
-import { BAR_SPACE, overrideStyle } from './room.ts';
+import { BAR_SPACE, overrideStyle } from './dock-space.ts';
 import { createWidget, icon, ICONS, setText } from './widget.ts';
 
 /** The part of `LivePost` that a button bar uses. */

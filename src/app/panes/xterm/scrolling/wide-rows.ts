@@ -1,4 +1,4 @@
-import { PROMPT } from './buffer-lines.ts';
+import { PROMPT } from '../buffer-lines.ts';
 import { nameColumn, tablesOf, type Column, type Table } from './tables.ts';
 
 /** The part of a wide terminal that's in view, in characters. */

@@ -7,7 +7,7 @@
 	import type { Outcome } from '../../../core/lesson/figure/figure.ts';
 	import Figure from '../../course/figure/Figure.svelte';
 	import Problems from './Problems.svelte';
-	import type { FigureErrors } from './read-own.ts';
+	import type { FigureErrors } from './parse-custom-figure.ts';
 
 	interface Props extends Pick<ComponentProps<typeof Figure>, 'figure' | 'language' | 'words'> {
 		judge: (outcome: Outcome) => FigureErrors | undefined;

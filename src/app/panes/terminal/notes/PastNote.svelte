@@ -1,9 +1,9 @@
 <!-- @component Shown while viewing history. Explains that typing will start a new branch. -->
 <script lang="ts">
-	import Icon from '../../ui/icons/Icon.svelte';
-	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { formatClock } from '../../ui/widgets/clock.ts';
+	import Icon from '../../../ui/icons/Icon.svelte';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { useSettings } from '../../../page/settings/settings.svelte.ts';
+	import { formatClock } from '../../../ui/widgets/clock.ts';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();

@@ -1,3 +1,0 @@
-import { Lazy } from '../../ui/loading/lazy.svelte.ts';
-
-export const FILE_IMPORT = new Lazy(() => import('./give-files.ts'));
