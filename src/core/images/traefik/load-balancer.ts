@@ -22,11 +22,11 @@ interface Server {
 	url: string;
 	weight: number;
 	isUp: boolean;
-	/** Stands for it in the sticky cookie. */
+	/** Identifies the server in the sticky session cookie. */
 	hash: string;
 }
 
-/** Shares the requests for a service among its servers. */
+/** Load-balances a service's requests across its servers. */
 export class Balancer {
 	readonly servers: readonly Server[];
 	readonly cookie: (Cookie & { name: string }) | undefined;
@@ -97,7 +97,7 @@ export class Balancer {
 		};
 	}
 
-	/** A name is looked up for each connection. */
+	/** Resolves a server URL to an address. The host name is looked up again for every connection. */
 	private *upstreamOf(
 		url: string,
 		{ scheme: otherScheme, port: otherPort }: HealthCheck = {}
@@ -118,7 +118,7 @@ export class Balancer {
 		};
 	}
 
-	/** Runs until it's killed. Servers count as up until a check says otherwise. */
+	/** Runs periodic health checks until the process is killed. Servers are considered up until a check fails. */
 	*checkHealth(check: HealthCheck): Process {
 		for (;;) {
 			yield* sleep(Math.max(100, check.interval || CHECK_INTERVAL_MS));

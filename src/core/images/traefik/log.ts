@@ -11,7 +11,10 @@ const SHORT = { debug: 'DBG', info: 'INF', warn: 'WRN', error: 'ERR' } as const;
 
 export type Fields = Readonly<Record<string, string | readonly string[]>>;
 
-/** Traefik's own log. Code that can't wait adds lines, and its process prints them with `flush`. */
+/**
+ * Traefik's application log. `add` only buffers a line, so synchronous code can call it. `flush` writes the buffered
+ * lines.
+ */
 export class Log {
 	private lines: string[] = [];
 
@@ -68,7 +71,7 @@ function shown(value: string | readonly string[]): string {
 	return /[^!-~]|["\\]/.test(value) ? goQuote(value) : value;
 }
 
-/** To a file, or without one to stdout. */
+/** Appends a line to a log file, or writes it to stdout if no file is configured. */
 export function* writeLine(world: ContainerSys, file: string | undefined, line: string): Process<void> {
 	if (!file || file === '/dev/stdout') return yield* world.stdout.write(`${line}\n`);
 	if (file === '/dev/stderr') return yield* world.stderr.write(`${line}\n`);

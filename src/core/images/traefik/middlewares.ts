@@ -12,7 +12,10 @@ import { read } from './static-configuration.ts';
 
 const ATTEMPTS_MAX = 100;
 
-/** Puts a middleware in front of a handler. One that we don't simulate lets everything through. @throws TraefikError */
+/**
+ * Wraps a handler in a middleware. Middlewares that aren't simulated pass requests through unchanged.
+ * @throws TraefikError
+ */
 export function applyMiddleware(middleware: Middleware, next: Handler, world: ContainerSys): Handler {
 	const {
 		addPrefix,
@@ -79,7 +82,7 @@ function replace(request: Request, path: string | undefined): void {
 	request.path = rooted(path);
 }
 
-/** Go's ReplaceAllString. The result is undefined if the pattern doesn't match. */
+/** Returns a function that works like Go's ReplaceAllString, but returns undefined if the regex doesn't match. */
 function replacer({
 	regex: source = '',
 	replacement = ''
@@ -159,7 +162,7 @@ function allowing({ sourceRange = [], rejectStatusCode = 403 }: IpList, next: Ha
 	};
 }
 
-/** The pauses grow until the last one is twice the first. */
+/** The `retry` middleware. The delay between attempts grows from `initialInterval` towards twice that value. */
 function retrying({ attempts = 0, initialInterval = 0 }: NonNullable<Middleware['retry']>, next: Handler): Handler {
 	if (attempts <= 0) throw new TraefikError(`incorrect (or empty) value for attempt (${attempts})`);
 	return function* (request) {

@@ -5,21 +5,21 @@ import type { Client } from '../common/proxy/client.ts';
 import { withoutHeaders } from '../common/proxy/forward.ts';
 import { headerOf, type Header } from '../../formats/http/message.ts';
 
-/** A request on its way through a router's middlewares. */
+/** An HTTP request as it passes through a router's middlewares. */
 export interface Request {
 	readonly client: Client;
 	readonly method: string;
-	/** As it came, with the port. */
+	/** The value of the Host header, including any port. */
 	host: string;
 	path: string;
 	query: string;
-	/** Without Host. */
+	/** The request headers, excluding Host. */
 	headers: Header[];
 	readonly body: string;
-	/** For the access log. */
+	/** The Basic auth user name, for the access log. */
 	user?: string;
 	serverUrl?: string;
-	/** No connection to the server came about, so it's safe to try again. */
+	/** True if connecting to the server failed, so the request is safe to retry. */
 	wasNotSent?: boolean;
 }
 
@@ -27,7 +27,7 @@ export type Handler = (request: Request) => Process<HttpResponse>;
 
 export const NOT_FOUND = textError(404, '404 page not found');
 
-/** Go's http.Error */
+/** Builds a plain-text error response, like Go's http.Error. */
 export function textError(status: number, text: string): HttpResponse {
 	return {
 		status,
@@ -39,7 +39,7 @@ export function textError(status: number, text: string): HttpResponse {
 	};
 }
 
-/** Only the words of the status. */
+/** Builds a response whose body is just the status text, such as "Bad Gateway". */
 export function bare(status: number, headers: Header[] = []): HttpResponse {
 	return { status, headers, body: reason(status) };
 }
@@ -56,7 +56,7 @@ export function schemeOf({ headers }: Request): string {
 	return headerOf(headers, 'x-forwarded-proto') ?? 'http';
 }
 
-/** An empty value removes the header. */
+/** Returns a copy of `headers` with one header set. An empty value removes the header. */
 export function withHeader(headers: readonly Header[], name: string, value: string): Header[] {
 	return [...withoutHeaders(headers, name), ...(value === '' ? [] : [[canonicalHeader(name), value] as const])];
 }

@@ -20,14 +20,14 @@ import { textError, type Handler, type Request } from './request.ts';
 import { compileRule } from './rules.ts';
 import { OWN_ENTRY_POINT } from './static-configuration.ts';
 
-/** A router, a service or a middleware, with what Traefik has found out about it. */
+/** A router, service or middleware, together with its run-time status. */
 export interface Item<Settings> {
-	/** With its provider: 'web@swarm' */
+	/** The name qualified with its provider, such as 'web@swarm'. */
 	name: string;
 	settings: Settings;
 	errors: string[];
 	isDisabled: boolean;
-	/** Of a router: its entry points that exist. Of the others: their routers. */
+	/** For a router, the valid entry points that it uses. For a service or middleware, the routers that use it. */
 	links: string[];
 }
 
@@ -39,17 +39,20 @@ interface Route {
 	handler: Handler;
 }
 
-/** A name without a provider means one of the same provider. */
+/** Qualifies `name` with the provider of `referrer`, unless it already has a provider. */
 const qualified = (name: string, user: string): string => (name.includes('@') ? name : `${name}@${providerOf(user)}`);
 
-/** What all providers have said, made ready for requests. It's built again after each change. Source: pkg/server. */
+/**
+ * The routing table, compiled from the configurations of all providers. It's rebuilt on every change. Source: Traefik
+ * pkg/server.
+ */
 export class Routing {
 	readonly routers = new Map<string, Item<Router>>();
 	readonly services = new Map<string, Item<Service>>();
 	readonly middlewares = new Map<string, Item<Middleware>>();
 	readonly balancers = new Map<string, Balancer>();
 	readonly certificates: Certificates;
-	/** By entry point, in the order in which they're tried. */
+	/** The routes of each entry point, highest priority first. */
 	private readonly routes = new Map<string, Route[]>();
 	private handlers = 0;
 
@@ -69,13 +72,19 @@ export class Routing {
 		for (const routes of this.routes.values()) routes.sort((a, b) => b.priority - a.priority);
 	}
 
-	/** A router with TLS only takes requests with TLS, and the others only those without. */
+	/**
+	 * Returns the first route that matches a request. TLS routers only match TLS requests, and other routers only match
+	 * plain HTTP.
+	 */
 	find(entryPoint: string, request: Request): Route | undefined {
 		const isTls = request.client.tls !== undefined;
 		return this.routes.get(entryPoint)?.find((route) => route.isTls === isTls && route.test(request));
 	}
 
-	/** An entry point with TLS or middlewares of its own gets a copy of the router that has them. */
+	/**
+	 * Adds a router. If an entry point defines default TLS settings or middlewares, it gets a separate copy of the router
+	 * with those applied.
+	 */
 	private addRouter(name: string, given: Router): void {
 		const { entryPoints } = this.traefik;
 		const marked = Object.keys(entryPoints).filter((each) => entryPoints[each]!.asDefault);
@@ -142,7 +151,11 @@ export class Routing {
 		}
 	}
 
-	/** @param outer the chains that lead here. @throws TraefikError */
+	/**
+	 * Wraps the handler `last` in the named middlewares.
+	 * @param outer the enclosing `chain` middlewares, used to detect cycles
+	 * @throws TraefikError
+	 */
 	private chain(names: readonly string[], last: Handler, outer: readonly string[]): Handler {
 		return names.reduceRight((next, name) => {
 			const middleware = this.middlewares.get(name);
@@ -164,7 +177,11 @@ export class Routing {
 		}, last);
 	}
 
-	/** @param outer the weighted services that lead here. @throws TraefikError */
+	/**
+	 * Builds the request handler for a service.
+	 * @param outer the enclosing weighted services, used to detect cycles
+	 * @throws TraefikError
+	 */
 	private serviceHandler(name: string, outer: readonly string[]): Handler {
 		const service = this.services.get(name);
 		if (providerOf(name) === 'internal') return internalHandler(name, this);
@@ -195,7 +212,7 @@ export class Routing {
 		};
 	}
 
-	/** Chains of chains can multiply without end. */
+	/** Counts a handler against the memory limit, because nested chains can grow exponentially. */
 	private count(): void {
 		requireMemory(++this.handlers * 4096);
 	}

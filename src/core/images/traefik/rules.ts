@@ -8,12 +8,15 @@ import { parseExpression, testOf, type Test } from './expression.ts';
 import { hostnameOf, isAmong, type Request } from './request.ts';
 
 interface Matcher {
-	/** How many arguments it takes. Without this, it matches if one of them does. */
+	/** The allowed numbers of arguments. If omitted, the matcher takes a list, and matches if any argument matches. */
 	counts?: readonly number[];
 	testOf(first: string, second?: string): Test<Request>;
 }
 
-/** @throws TraefikError */
+/**
+ * Compiles a regex from the configuration.
+ * @throws TraefikError if the regex is invalid
+ */
 export function regexFor(text: string, ignoresCase = false): Regex {
 	const pattern = patternOf(text, ignoresCase);
 	if (!pattern) throw new TraefikError(`swarmlab can't read the regular expression ${goQuote(text)}`);
@@ -52,7 +55,7 @@ function checkedPath(path: string): string {
 	return path;
 }
 
-/** Version 2 has patterns in braces: `/users/{id:[0-9]+}`. */
+/** Converts a Traefik 2 template, such as `/users/{id:[0-9]+}`, to regex source. */
 function templateSource(template: string, anything: string): string {
 	return template.replace(/\{\w*(?::((?:[^{}]|\{[^{}]*\})*))?\}|[^\w{]/g, (whole, pattern?: string) =>
 		whole.length === 1 ? `\\${whole}` : `(?:${pattern ?? anything})`
@@ -69,7 +72,9 @@ const clientIp: Matcher['testOf'] =
 const headerIs: Matcher = { counts: [2], testOf: (name, value) => equals(header(name), value!) };
 const headerMatches: Matcher = { counts: [2], testOf: (name, value) => matches(header(name), regexFor(value!)) };
 
-/** Source: pkg/muxer/http/matcher.go and matcher_v2.go. */
+/**
+ * The rule matchers of Traefik 3, followed by those of Traefik 2. Source: pkg/muxer/http/matcher.go and matcher_v2.go.
+ */
 const V3: Readonly<Record<string, Matcher>> = {
 	Host: { counts: ONE, testOf: host },
 	HostRegexp: { counts: ONE, testOf: (text) => matches(hostnameOf, regexFor(text)) },
@@ -100,13 +105,16 @@ const V2: Readonly<Record<string, Matcher>> = {
 	ClientIP: { testOf: clientIp }
 };
 
-/** @throws TraefikError */
+/**
+ * Compiles a router rule into a request predicate.
+ * @throws TraefikError
+ */
 export function compileRule(rule: string, isV2: boolean): Test<Request> {
 	const matchers = Object.entries(isV2 ? V2 : V3);
 	let stage = 'parsing';
 	const test = attempt(() =>
 		testOf<Request>(parseExpression(rule), (call, args) => {
-			// It's also known in lower case, in upper case, and with only the first letter in upper case.
+			// Traefik also accepts a matcher's name in lower case, upper case or title case.
 			const spellings = (name: string): string[] => [
 				name,
 				name.toLowerCase(),

@@ -1,13 +1,13 @@
 import type { Version } from './version.ts';
 
-/** What a setting can hold. */
+/** The schema of one Traefik setting. */
 export interface Field {
 	name: string;
 	kind: 'text' | 'flag' | 'number' | 'duration' | 'texts' | 'struct' | 'structs' | 'map' | 'text map' | 'anything';
 	fields: Field[];
-	/** A struct that can be switched on without any of its fields, as in `--api`. */
+	/** True for a struct that can be enabled without setting any of its fields, as in `--api`. */
 	canStandAlone: boolean;
-	/** It would change something, and we don't simulate it. */
+	/** True if the setting isn't simulated, so using it shows a warning. */
 	needsNote: boolean;
 }
 
@@ -25,7 +25,10 @@ const KINDS: Readonly<Record<string, Field['kind']>> = {
 	'=': 'anything'
 };
 
-/** Reads names with the marks of KINDS behind them. A minus in front stands for `needsNote`. */
+/**
+ * Parses the compact schema notation. Each field is a name followed by a type suffix from KINDS. A leading minus sets
+ * `needsNote`.
+ */
 function schemaOf(text: string): Field[] {
 	const open: Field[][] = [[]];
 	for (const [token, minus, name = '', mark = ''] of text.matchAll(/\}|(-?)(\w+)(\S*?\{|[?#~,*=]?)/g)) {
@@ -52,7 +55,7 @@ const DOCKER = `endpoint exposedByDefault? constraints network defaultRule watch
 const STICKY = 'sticky!{cookie!{name secure? httpOnly? sameSite maxAge# path domain}}';
 const IP_LIST = '{sourceRange, -ipStrategy= rejectStatusCode#}';
 
-/** What Traefik is started with. Source: `traefik --help` of 2.11 and 3.7. */
+/** Returns the schema of Traefik's static configuration. Source: `traefik --help` in 2.11 and 3.7. */
 export function staticSchema({ isV2 }: Version): Field[] {
 	return schemaOf(`
 		configFile global{checkNewVersion? sendAnonymousUsage? -notAppendXForwardedFor?}
@@ -92,7 +95,10 @@ export function staticSchema({ isV2 }: Version): Field[] {
 	`);
 }
 
-/** What providers deliver, in the order of Traefik's API. Source: docs/content/reference/dynamic-configuration/file.yaml. */
+/**
+ * Returns the schema of Traefik's dynamic configuration, with fields in the order that its API prints them. Source:
+ * docs/content/reference/dynamic-configuration/file.yaml.
+ */
 export function dynamicSchema({ isV2 }: Version): Field[] {
 	return schemaOf(`
 		http{
@@ -131,7 +137,7 @@ export function dynamicSchema({ isV2 }: Version): Field[] {
 	`);
 }
 
-/** The labels that are meant for the provider itself. */
+/** Returns the schema of the labels that configure the provider, such as `traefik.enable`. */
 export function providerLabelSchema(version: Version): Field[] {
 	const swarm = version.since('3.2.2') ? 'swarm{network lbSwarm?}' : '';
 	return schemaOf(`enable? docker{network lbSwarm? -allowNonRunning?} ${swarm}`);

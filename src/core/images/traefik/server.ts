@@ -33,7 +33,7 @@ import { portOf } from './static-configuration.ts';
 
 const GRACE_MS = 10_000;
 
-/** Listens on the entry points, and routes requests by what the providers have said last. */
+/** Listens on the entry points, and routes requests using the providers' latest configuration. */
 export class Server {
 	private readonly configurations = new Map<string, DynamicConfiguration>();
 	private routing: Routing;
@@ -52,7 +52,10 @@ export class Server {
 		this.routing = new Routing(this.configurations, traefik);
 	}
 
-	/** @throws TraefikError */
+	/**
+	 * Opens the port of each entry point.
+	 * @throws TraefikError if an address is invalid or can't be bound
+	 */
 	listen(): void {
 		const { world, entryPoints } = this.traefik;
 		for (const [name, entryPoint] of Object.entries(entryPoints)) {
@@ -62,7 +65,7 @@ export class Server {
 				new TraefikError(
 					`error while building entryPoint ${name}: building listener: error opening listener: listen tcp${problem}`
 				);
-			// Without an address, it gets a port that nobody knows.
+			// Skip UDP entry points, and entry points without an address, which would get a random port.
 			if (address === '' || /\/udp$/i.test(address)) continue;
 			if (port === undefined) throw failed(`: address ${address}: missing port in address`);
 			if (!(Number(port) < 65536))
@@ -99,7 +102,10 @@ export class Server {
 		if (swarm) this.spawn(new DockerProvider('swarm', swarm, this.traefik, deliver('swarm')).run());
 	}
 
-	/** Ping fails at once, the ports close after requestAcceptGraceTimeout, and open requests get graceTimeOut to finish. */
+	/**
+	 * Shuts down gracefully. /ping starts failing immediately, and the ports close after requestAcceptGraceTimeout.
+	 * In-flight requests then have graceTimeOut to finish.
+	 */
 	*stop(): Process<void> {
 		const { log, entryPoints } = this.traefik;
 		const cycles = Object.values(entryPoints).map(({ transport }) => transport?.lifeCycle ?? {});
@@ -123,7 +129,7 @@ export class Server {
 	private *apply(providerName: string, configuration: DynamicConfiguration): Process<void> {
 		const text = JSON.stringify(configuration);
 		if (text !== JSON.stringify(this.configurations.get(providerName))) {
-			// Private keys don't belong in a log.
+			// Don't log the ACME provider's configuration, because it contains private keys.
 			const shown = providerName.endsWith('.acme') ? '{"tls":{}}' : text;
 			this.traefik.log.add('debug', `Configuration received config=${shown}`, { providerName });
 			this.configurations.set(providerName, configuration);
@@ -138,7 +144,7 @@ export class Server {
 		yield* this.traefik.log.flush();
 	}
 
-	/** Every entry point takes connections with and without TLS. */
+	/** Serves one connection. Every entry point accepts both TLS and plain HTTP. */
 	private *serve(entryPoint: string, connection: Connection): Process {
 		const client = new Client(connection);
 		yield* client.acceptTls([CHALLENGE_PROTOCOL, 'h2', 'http/1.1'], (name, protocol) =>
@@ -171,7 +177,10 @@ export class Server {
 		return { ...response, headers: [...response.headers, ...date].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)) };
 	}
 
-	/** What a client says about earlier proxies only counts if the entry point trusts it. */
+	/**
+	 * Returns the request's headers with X-Forwarded-* added. Values sent by the client are only kept if the entry point
+	 * trusts that client.
+	 */
 	private forwardedHeaders(entryPoint: string, client: Client, host: string, http: HttpRequest): Header[] {
 		const { insecure, trustedIPs = [] } = this.traefik.entryPoints[entryPoint]!.forwardedHeaders ?? {};
 		const isTrusted = insecure === true || isAmong(client.remote, trustedIPs);

@@ -6,17 +6,21 @@ import { Decoder, fieldNamed, treeOf, treeOfFile } from './decode.ts';
 import { staticSchema, type Field } from './schema.ts';
 import type { Version } from './version.ts';
 
-/** The entry point for the API and for ping. */
+/** The default entry point for Traefik's API and /ping. */
 export const OWN_ENTRY_POINT = 'traefik';
 
 export interface Loaded {
 	configuration: StaticConfiguration;
 	source: 'file' | 'args' | 'env';
-	/** The file */
+	/** The path of the configuration file, if `source` is 'file'. */
 	path?: string;
 }
 
-/** Only one source counts: a file if there is one, otherwise the flags, otherwise the environment. @throws TraefikError */
+/**
+ * Loads the static configuration from the first available source: a file, flags, or environment variables. Sources
+ * aren't merged.
+ * @throws TraefikError
+ */
 export function loadStatic(world: ContainerSys, args: readonly string[], version: Version): Loaded {
 	const schema = staticSchema(version);
 	const decoder = new Decoder(world.machine.sim.notes, 'static');
@@ -38,7 +42,10 @@ export function loadStatic(world: ContainerSys, args: readonly string[], version
 	);
 }
 
-/** A flag that's more than a switch takes the next word, unless it has an equals sign. Lists can be given in several flags. */
+/**
+ * Parses flags into name-value pairs. Accepts `--name=value`, and `--name value` for non-boolean settings. Repeating a
+ * list flag appends to the list.
+ */
 function flagsOf(args: readonly string[], schema: readonly Field[]): [name: string, value: string][] {
 	const flags: [string, string][] = [];
 	for (const rest = [...args]; rest[0]?.startsWith('-');) {
@@ -71,7 +78,10 @@ function findFile({ machine: { files }, cwd }: ContainerSys, given: string | und
 		.find((path) => files.exists(path));
 }
 
-/** @throws TraefikError */
+/**
+ * Reads a file.
+ * @throws TraefikError with Go's error message
+ */
 export function read({ machine, cwd }: ContainerSys, path: string): string {
 	try {
 		return machine.files.read(absolutePath(cwd, path));
@@ -81,7 +91,10 @@ export function read({ machine, cwd }: ContainerSys, path: string): string {
 	}
 }
 
-/** With those that Traefik adds by itself. Source: static_config.go, SetEffectiveConfiguration. */
+/**
+ * Returns the configured entry points, plus the defaults that Traefik adds. Source: static_config.go,
+ * SetEffectiveConfiguration.
+ */
 export function entryPointsOf({ entryPoints, api, ping, metrics }: StaticConfiguration): Record<string, EntryPoint> {
 	const all = Object.assign(byName<EntryPoint>(), entryPoints);
 	if (Object.keys(all).every((name) => name === OWN_ENTRY_POINT)) all.http = { address: ':80' };
@@ -91,7 +104,7 @@ export function entryPointsOf({ entryPoints, api, ping, metrics }: StaticConfigu
 	return all;
 }
 
-/** Of ':80', '0.0.0.0:80' or ':80/tcp' */
+/** Extracts the port from an entry point address such as ':80', '0.0.0.0:80' or ':80/tcp'. */
 export function portOf({ address = '' }: EntryPoint): string | undefined {
 	return /:(\w*)(\/tcp|\/udp)?$/i.exec(address)?.[1];
 }

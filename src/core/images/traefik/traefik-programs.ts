@@ -26,7 +26,7 @@ export function* runTraefik(world: ContainerSys, versionText: string): Process {
 		yield* world.stderr.write("swarmlab does not simulate Traefik's help. Its commands are version and healthcheck.\n");
 		return 1;
 	}
-	// Until it has read its settings, its log has another format.
+	// Until Traefik has loaded its configuration, it logs JSON to stderr.
 	const early = new Log(world, version, { format: 'json', filePath: '/dev/stderr' });
 	try {
 		if (command !== '' && command !== 'healthcheck') throw new TraefikError(`command not found: ${command}`);
@@ -90,7 +90,7 @@ function* serve(world: ContainerSys, version: Version, { configuration, source, 
 	return 0;
 }
 
-/** What the schema can't tell by the name of a setting. */
+/** Warns about setting values that aren't simulated. The schema can only flag whole settings. */
 function tellGaps({ world, configuration: { accessLog, log } }: Instance): void {
 	const { notes } = world.machine.sim;
 	if (accessLog && (accessLog.format ?? 'common') !== 'common')
@@ -99,7 +99,10 @@ function tellGaps({ world, configuration: { accessLog, log } }: Instance): void 
 		notes.show("Swarmlab's Traefik only has a few of the real one's debug lines.");
 }
 
-/** It reads the same settings as the server, so it only knows of ping if they're in a file or in the environment, or given again. */
+/**
+ * Runs `traefik healthcheck`. The command can't see the server's flags, so ping must be enabled in a file, the
+ * environment or its own flags.
+ */
 function* checkHealth(world: ContainerSys, configuration: StaticConfiguration): Process {
 	const say = function* (line: string, code = 1): Process {
 		yield* world.stdout.write(`${line}\n`);

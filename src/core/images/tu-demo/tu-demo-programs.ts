@@ -8,16 +8,15 @@ interface Poll {
 	colour: string;
 }
 
-/** v1 asks what the real image asks. The question of v2 is ours. */
+/** The poll shown by each version. The v1 question matches the real image, and the v2 question is made up. */
 const POLLS: Readonly<Record<'v1' | 'v2', Poll>> = {
 	v1: { question: 'What do you call it?', choices: ['Football', 'Soccer'], colour: '#1d5c96' },
 	v2: { question: 'What do you drink?', choices: ['Tea', 'Coffee'], colour: '#7a3b12' }
 };
 
 /**
- * nigelpoulton/tu-demo: a poll. Each container counts for itself in its memory: behind a service of several replicas a
- * reload meets another count, and an update forgets them all. A browser gets the page with its form; a client that does
- * not ask for HTML (curl) one line that says version and container.
+ * Runs nigelpoulton/tu-demo, a web poll. Votes are kept in memory, so each replica has its own count, which an update
+ * resets. Clients that don't request HTML, such as curl, get one line with the version and container name.
  */
 export function* runTuDemo(world: ContainerSys, version: 'v1' | 'v2'): Process<number> {
 	yield* world.stdout.write(`tu-demo ${version}\n`);

@@ -9,7 +9,7 @@ const STYLE =
 	'section{padding:.6em;border:1px solid #888;border-radius:6px;overflow-wrap:anywhere}.down{border-style:dashed}' +
 	'ul{margin:0;padding:0;list-style:none}li{margin-top:.4em;padding:.4em;background:#e8f0fa}small{display:block}';
 
-/** A column for each node, with the tasks that should be running there. */
+/** Renders one column per node, listing the tasks whose desired state is running. */
 export function swarmPage(
 	root: string,
 	nodes: readonly Node[],
@@ -37,7 +37,10 @@ export function swarmPage(
 	return page(root, `<main>\n${columns.join('')}</main>`);
 }
 
-/** @param message Docker's, if it has answered */
+/**
+ * Renders a page that explains why the visualizer has no data.
+ * @param message Docker's error message, or undefined if Docker didn't respond
+ */
 export function emptyPage(root: string, message: string | undefined): string {
 	const why = message === undefined ? "Docker doesn't answer. It needs a manager's socket." : `Docker says: ${message}`;
 	return page(root, `<p>The real visualizer stays empty now, because ${escapeHtml(why)}</p>`);

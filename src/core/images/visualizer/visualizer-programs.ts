@@ -14,12 +14,18 @@ import { emptyPage, swarmPage } from './page.ts';
 const PORT = 8080;
 const SOCKET = '/var/run/docker.sock';
 const STARTS_MS = 2_000;
-/** The real page loads at once and stays empty if Docker doesn't answer, so ours doesn't wait long. */
+/**
+ * Timeout for Docker API requests while rendering the page. It's short, because the real page loads immediately even if
+ * Docker doesn't respond.
+ */
 const LIST_MS = 1_000;
-/** In a container's memory, once it listens. */
+/** Key that is set in the container's `memory` map once the server is listening. */
 const READY = 'ready';
 
-/** The server and its health check. Source: server.js and healthcheck.js of dockersamples/docker-swarm-visualizer. */
+/**
+ * Runs the visualizer's server or its health check. Source: server.js and healthcheck.js in
+ * dockersamples/docker-swarm-visualizer.
+ */
 export function* runNode(world: ContainerSys): Process<number> {
 	const script = world.argv[1]?.replace(/.*\//, '');
 	if (script === 'healthcheck.js') return world.memory.has(READY) ? 0 : 1;
@@ -51,9 +57,9 @@ function* respond(world: ContainerSys, { method, target }: HttpRequest): Process
 	const isGet = method === 'GET' || method === 'HEAD';
 	if (isGet && [path, `${path}/`].includes(root)) return answer(200, yield* page(world, root));
 	if (!isGet || !path.startsWith(`${root}apis/`)) return answer(404, escapeHtml(`Cannot ${method} ${path}\n`));
-	// Whoever can open the page can read all of Docker's API this way.
+	// Like the real visualizer, forward any GET under /apis/ to Docker without authentication.
 	const objects = yield* ask(world, path.slice(`${root}apis`.length));
-	// Without Docker, the real one never answers.
+	// The real visualizer never responds if Docker is unreachable.
 	while (objects === undefined) yield* sleep(3_600_000);
 	return answer(200, JSON.stringify({ objects }), 'application/json');
 }
@@ -68,7 +74,10 @@ function* page(world: ContainerSys, root: string): Process<string> {
 	return swarmPage(root, lists[0]!, lists[1]!, lists[2]!);
 }
 
-/** @returns what Docker answers, also if that's an error; undefined if it can't be reached */
+/**
+ * Sends a GET request to Docker. Returns the response body, even for an error status, or undefined if Docker is
+ * unreachable.
+ */
 function* ask(world: ContainerSys, path: string): Process<unknown> {
 	const host = world.env.get('DOCKER_HOST');
 	const response = yield* engineAt(world, host)({ method: 'GET', path });
@@ -81,7 +90,10 @@ function* ask(world: ContainerSys, path: string): Process<unknown> {
 	return undefined;
 }
 
-/** The visualizer splits DOCKER_HOST at colons, so it takes the `tcp` of `tcp://…` for a host name. */
+/**
+ * Connects to the Docker engine. Like the real visualizer, it splits DOCKER_HOST at colons, so `tcp://…` is misread as
+ * the host "tcp".
+ */
 function engineAt({ machine: { files, net, hostname } }: ContainerSys, host = ''): ApiHandler {
 	const [name, port] = host.split(':');
 	const address = name ? parseAddress(`${name}:${Number(port) || 80}`) : undefined;

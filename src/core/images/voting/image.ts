@@ -8,15 +8,17 @@ import type * as Code from './voting-programs.ts';
 const votingCode = new LazyModule<typeof Code>('the voting app');
 
 const OWNERS = ['dockersamples', 'bretfisher'];
-/** Each part with its program, the argument that names its code, and the signals that it handles. */
+/**
+ * For each service of the voting app: its executable, the argument that names the app, and the signals that it handles.
+ */
 const PARTS = new Map<string, readonly [program: string, code: string, handles: ContainerProgram['handles']]>([
 	['vote', ['gunicorn', 'app:app', ['SIGTERM', 'SIGINT', 'SIGQUIT']]],
 	['worker', ['dotnet', 'Worker.dll', ['SIGTERM', 'SIGINT']]],
-	// Behind tini, Node isn't the first process, so signals end it.
+	// Node runs under tini instead of as PID 1, so these signals terminate it.
 	['result', ['node', 'server.js', ['SIGTERM', 'SIGINT']]]
 ]);
 
-/** The three images of Docker's sample voting app. All their tags are built from the same source. */
+/** Adds the program to one of the voting app's three images. All tags behave the same. */
 function equip(image: ImageSource): ImageSource {
 	const part = image.name.replace(/.*_/, '');
 	const [program, code, handles] = PARTS.get(part)!;

@@ -7,19 +7,19 @@ import type { Reply } from '../redis/commands.ts';
 import { encodeCommand, parseReply } from '../redis/protocol.ts';
 import { within } from '../common/within.ts';
 
-/** The app has these names and this password in its code. No setting changes them. */
+/** The real app hard-codes these host names and credentials. */
 export const REDIS = 'redis';
 const DATABASE = { host: 'db', port: 5432, user: 'postgres', password: 'postgres', database: 'postgres' };
 export const REDIS_PORT = 6379;
 export const QUEUE = 'votes';
-/** The timeout of the Redis clients in the vote page and in the worker. */
+/** The Redis client timeout of the vote and worker services. */
 const REDIS_TIMEOUT_MS = 5_000;
 export const RETRY_MS = 1_000;
-/** How long each part takes from its start to its first log line. It's an estimate, like the memory that each part takes. */
+/** The estimated time from a service's start to its first log line. */
 export const STARTS_MS = 1_000;
 export const MB = 1024 * 1024;
 
-/** Logs a line every second until PostgreSQL lets it in. @returns undefined if all tries have failed */
+/** Connects to PostgreSQL, logging and retrying every second. Returns undefined if all attempts fail. */
 export function* waitForDatabase(world: ContainerSys, tries: number): Process<PostgresLink | undefined> {
 	for (let i = 0; i < tries; i++) {
 		const link = yield* openDatabase(world);
@@ -40,12 +40,18 @@ export function* openDatabase(world: ContainerSys): Process<PostgresLink | undef
 export class RedisLink {
 	private constructor(private readonly connection: Connection) {}
 
-	/** @throws NetError */
+	/**
+	 * Connects to Redis.
+	 * @throws NetError
+	 */
 	static *open({ machine }: ContainerSys, host: string): Process<RedisLink> {
 		return new RedisLink(yield* dial(machine, host, REDIS_PORT, REDIS_TIMEOUT_MS));
 	}
 
-	/** @param waitsMs how long the command itself may wait */
+	/**
+	 * Sends a command and waits for the reply.
+	 * @param blockMs extra time to allow for a blocking command
+	 */
 	*ask(words: readonly string[], waitsMs = 0): Process<Reply | 'closed' | 'timeout'> {
 		yield* this.connection.write(encodeCommand(words));
 		return (yield* within(waitsMs + REDIS_TIMEOUT_MS, this.reply())) ?? 'timeout';

@@ -7,7 +7,7 @@ const STYLE =
 	'button{display:block;width:100%;margin:.5em 0;padding:.8em;font:inherit;color:#fff;border:0;background:#1565c0}' +
 	'#b{background:#00796b}progress{width:100%}';
 
-/** @param title as text @param body as HTML */
+/** Builds an HTML response. `title` is escaped, and `body` is inserted as HTML. */
 export function page({ machine }: ContainerSys, status: number, title: string, body: string): HttpResponse {
 	return {
 		status,

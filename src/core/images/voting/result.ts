@@ -11,12 +11,12 @@ const MEMORY_MB = 30;
 const TRIES = 1000;
 const USUAL_PORT = 4000;
 const QUERY = 'select vote, count(id) as count from votes group by vote';
-/** A page doesn't wait longer for its numbers. */
+/** Timeout for querying the vote counts while rendering the page. */
 const COUNT_MS = 1_000;
 
 /**
- * Shows the count. It serves its page without the database, but ends if it loses a connection that it had.
- * Source: result/server.js of dockersamples/example-voting-app.
+ * Runs the result service. It serves its page while waiting for the database, but exits if an established connection is
+ * lost. Source: result/server.js in dockersamples/example-voting-app.
  */
 export function* runResult(world: ContainerSys): Process<number> {
 	const port = Number(world.env.get('PORT')) || USUAL_PORT;
@@ -52,7 +52,7 @@ export function* runResult(world: ContainerSys): Process<number> {
 	return 1;
 }
 
-/** The worker creates it. */
+/** Waits until the worker service has created the `votes` table. */
 function* waitForTable(world: ContainerSys, database: PostgresLink): Process<void> {
 	for (;;) {
 		const error = (yield* database.ask({ query: QUERY }))?.error;
@@ -62,7 +62,10 @@ function* waitForTable(world: ContainerSys, database: PostgresLink): Process<voi
 	}
 }
 
-/** The real page gets its numbers through a WebSocket every second. Ours has them inside, and a link to reload it. */
+/**
+ * Renders the results with the counts embedded and a reload link. The real page receives the counts over a WebSocket
+ * instead.
+ */
 function* respond(world: ContainerSys, { target }: HttpRequest, isConnected: boolean): Process<HttpResponse> {
 	if (!['/', '/index.html'].includes(splitTarget(target)[0])) return page(world, 404, 'Error', '<h1>Not Found</h1>');
 	const rows = (isConnected ? yield* within(COUNT_MS, countVotes(world)) : undefined) ?? [];

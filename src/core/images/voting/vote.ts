@@ -10,12 +10,12 @@ import { cookiesOf, encoded, fieldsOf, splitTarget } from '../common/web-form.ts
 import { MB, QUEUE, REDIS, REDIS_PORT, RedisLink, STARTS_MS } from './neighbours.ts';
 import { page } from './page.ts';
 
-/** Gunicorn with four workers. */
+/** The estimated memory use of Gunicorn with four workers. */
 const MEMORY_MB = 90;
 const USUAL_OPTIONS = ['-b', '--bind', '--log-file', '-', '--access-logfile', '--workers', '--keep-alive'];
 const GUNICORN_PORT = 8000;
 
-/** The last line of redis-py's traceback. */
+/** The last line of redis-py's traceback for each kind of network error. */
 const REDIS_ERRORS: Readonly<Record<NetError['kind'], string>> = {
 	'unknown host': `ConnectionError: Error -2 connecting to ${REDIS}:${REDIS_PORT}. Name or service not known.`,
 	refused: `ConnectionError: Error 111 connecting to ${REDIS}:${REDIS_PORT}. Connection refused.`,
@@ -25,7 +25,10 @@ const REDIS_ERRORS: Readonly<Record<NetError['kind'], string>> = {
 	timeout: 'TimeoutError: Timeout connecting to server'
 };
 
-/** Shows the form without Redis, and only needs it for a vote. Source: vote/app.py of dockersamples/example-voting-app. */
+/**
+ * Runs the vote service. It only needs Redis when a vote is submitted. Source: vote/app.py in
+ * dockersamples/example-voting-app.
+ */
 export function* runVote(world: ContainerSys): Process<number> {
 	const { argv, machine } = world;
 	const bind = argv.find((_, i) => /^(-b|--bind)$/.test(argv[i - 1] ?? ''));
@@ -92,7 +95,7 @@ function* respond(world: ContainerSys, request: HttpRequest): Process<HttpRespon
 	};
 }
 
-/** @returns what went wrong */
+/** Appends a vote to the Redis queue. Returns an error message, or undefined on success. */
 function* push(world: ContainerSys, entry: string): Process<string | undefined> {
 	let redis: RedisLink | undefined;
 	try {

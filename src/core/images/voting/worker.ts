@@ -7,22 +7,22 @@ import { within } from '../common/within.ts';
 import { MB, QUEUE, REDIS, RedisLink, RETRY_MS, STARTS_MS, waitForDatabase } from './neighbours.ts';
 
 const MEMORY_MB = 30;
-/** Between two votes. */
+/** The worker's delay between processing two votes. */
 const PAUSE_MS = 100;
-/** How often an idle worker checks its database. */
+/** How often an idle worker checks its database connection. */
 const IDLE_SECONDS = 5;
-/** Npgsql's time limit for a statement. */
+/** The statement timeout of Npgsql, the real worker's PostgreSQL driver. */
 const STATEMENT_MS = 30_000;
 const TABLE = 'create table if not exists votes (id varchar(255) not null unique, vote varchar(255) not null)';
 
-/** An exception that nothing in the worker handles. The message is its first line. */
+/** An unhandled .NET exception that terminates the worker. The message is the first line of the stack trace. */
 class Crash extends Error {
 	override name = 'Crash';
 }
 
 /**
- * Moves votes from Redis to PostgreSQL. It waits for both, but ends if the name `redis` is unknown or if it loses the database.
- * Source: worker/Program.cs of dockersamples/example-voting-app.
+ * Runs the worker service, which moves votes from Redis to PostgreSQL. It exits if the host `redis` doesn't resolve or
+ * the database connection is lost. Source: worker/Program.cs in dockersamples/example-voting-app.
  */
 export function* runWorker(world: ContainerSys): Process<number> {
 	world.useMemory(MEMORY_MB * MB);
@@ -49,7 +49,7 @@ export function* runWorker(world: ContainerSys): Process<number> {
 	}
 }
 
-/** It looks the name up once, and then keeps trying that address. */
+/** Connects to Redis. Like the real worker, it resolves the name only once, and keeps retrying that address. */
 function* waitForRedis(world: ContainerSys): Process<RedisLink> {
 	const address = world.machine.net.find(REDIS, world.machine.hostname)?.address;
 	if (address === undefined)
@@ -71,8 +71,8 @@ function* waitForRedis(world: ContainerSys): Process<RedisLink> {
 }
 
 /**
- * Returns when it has lost Redis. The real worker asks both servers ten times a second. To spare the simulation that, ours lets
- * Redis wait for a vote without taking it, and checks the database before it does.
+ * Processes votes until the Redis connection is lost. The real worker polls ten times a second, which is expensive to
+ * simulate. This version blocks with BLMOVE until a vote arrives, checks the database, and then pops the vote.
  */
 function* moveVotes(world: ContainerSys, redis: RedisLink, database: PostgresLink): Process<void> {
 	for (;;) {
@@ -89,7 +89,7 @@ function* moveVotes(world: ContainerSys, redis: RedisLink, database: PostgresLin
 	}
 }
 
-/** Each voter has one row, so a second vote replaces the first. */
+/** Stores a vote. Each voter has one row, so a second vote replaces the first. */
 function* count(world: ContainerSys, database: PostgresLink, entry: string): Process<void> {
 	const { voter, vote } = readVote(entry);
 	yield* world.stdout.write(`Processing vote for '${vote}' by '${voter}'\n`);
@@ -103,12 +103,12 @@ function readVote(entry: string): { voter: string; vote: string } {
 		const { voter_id: voter, vote } = JSON.parse(entry) as Record<string, unknown>;
 		if (typeof voter === 'string' && typeof vote === 'string') return { voter, vote };
 	} catch {
-		// It's no JSON.
+		// Invalid JSON is reported by the error below.
 	}
 	throw new Crash(`swarmlab: the worker can't read the entry ${entry}. The real one ends here too, with an exception.`);
 }
 
-/** @returns the server's error */
+/** Runs a query. Returns the server's error message, or undefined on success. */
 function* run(database: PostgresLink, query: string): Process<string | undefined> {
 	const reply = yield* within(STATEMENT_MS, database.ask({ query }));
 	if (!reply) throw new Crash('Npgsql.NpgsqlException (0x80004005): Exception while reading from stream');

@@ -14,8 +14,8 @@ import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts'
 import { parseHeader, chunkedBody, isChunked } from '../../formats/http/message.ts';
 
 /**
- * A Go program that does not ask for SIGTERM gets the runtime's default: it raises the signal against itself, which a
- * pid 1 survives, and then leaves with status 2. Source: Go runtime/signal_unix.go, dieFromSignal.
+ * The exit code of a Go program that runs as PID 1 and gets an unhandled SIGTERM. The runtime re-raises the signal,
+ * which PID 1 ignores, and then exits with 2. Source: Go runtime/signal_unix.go, dieFromSignal.
  */
 const GO_EXIT_ON_SIGNAL = 2;
 
@@ -63,7 +63,7 @@ function* serve(
 	return GO_EXIT_ON_SIGNAL;
 }
 
-/** hypriot/rpi-whoami: only says the container's name, `I'm 1b6df814c654`. */
+/** Runs hypriot/rpi-whoami, which responds with the container's host name: `I'm 1b6df814c654`. */
 export function* runRpiWhoami(world: ContainerSys): Process<number> {
 	const port = Number(world.env.get('PORT') ?? 8000);
 	yield* world.stdout.write(`Listening on :${port}\n`);
@@ -72,7 +72,10 @@ export function* runRpiWhoami(world: ContainerSys): Process<number> {
 	});
 }
 
-/** traefik/whoami: name, addresses and the request as it arrived. Source: its app.go. */
+/**
+ * Runs traefik/whoami, which responds with the container's host name, its addresses and the request. Source: app.go in
+ * traefik/whoami.
+ */
 export function* runTraefikWhoami(world: ContainerSys): Process<number> {
 	const { sim } = world.machine;
 	const flags = parseFlags(world.argv.slice(1));
@@ -107,7 +110,7 @@ export function* runTraefikWhoami(world: ContainerSys): Process<number> {
 	});
 }
 
-/** Go's package flag. @returns the flags, or what it says before the usage */
+/** Parses arguments like Go's flag package. Returns the flags, or a message to print before the usage text. */
 function parseFlags(args: string[]): Map<string, string> | string {
 	const flags = new Map<string, string>();
 	for (let match; (match = /^--?([^=-][^=]*)(?:=(.*))?$/s.exec(args.shift() ?? ''));) {
@@ -122,7 +125,7 @@ function parseFlags(args: string[]): Map<string, string> | string {
 	return flags;
 }
 
-/** POST sets the status that it answers with from then on. */
+/** Serves /health. A POST sets the status code that later requests receive. */
 function* healthPage(world: ContainerSys, { method, body }: HttpRequest, health: { status: number }): Process<Page> {
 	if (method !== 'POST') return { status: health.status, body: '' };
 	if (!/^\s*[1-9]\d\d\s*$/.test(body))
@@ -170,7 +173,7 @@ function* otherPage(world: ContainerSys, request: HttpRequest, remote: string, n
 		return { type: 'application/json', body: `${goJson(data, true)}\n` };
 	}
 	yield* wait(parameter('wait'));
-	// Go writes these first, and always as HTTP/1.1.
+	// Go's Request.Write prints these headers first, and always reports HTTP/1.1.
 	const first = ['User-Agent', 'Content-Length', 'Transfer-Encoding'];
 	const ordered = [
 		...first.flatMap((each) => headers.filter(([header]) => header === each)),
@@ -189,7 +192,7 @@ function* otherPage(world: ContainerSys, request: HttpRequest, remote: string, n
 	return { body: `${lines.join('\n')}\n\n${sent}${env.map((pair) => `${pair.join('=')}\n`).join('')}` };
 }
 
-/** What isn't a duration is ignored. */
+/** Sleeps for a Go duration such as '2s'. Invalid durations are ignored. */
 function* wait(duration: string): Process<void> {
 	try {
 		if (duration !== '') yield* sleep(Math.max(0, parseGoDuration(duration) / 1e6));
