@@ -18,11 +18,11 @@
 	let rows = $derived(assignmentProgress(app));
 	let live = $derived(joinedClass(course.learner));
 	let isSending = $state(false);
-	let trouble = $state<RequestFailure | undefined>();
+	let failure = $state<RequestFailure | undefined>();
 	let status = $derived.by(() => {
 		if (!t) return '';
 		if (isSending) return t.sending;
-		if (trouble) return trouble === 'changed' ? t.changed : trouble === 'large' ? t.large : t.failed;
+		if (failure) return failure === 'changed' ? t.changed : failure === 'large' ? t.large : t.failed;
 		const unsent = unsentSteps(app);
 		const last = lastHandIn(app);
 		if (unsent > 0) return t.unsent(unsent);
@@ -35,7 +35,7 @@
 		if (!live) return saveProgress(app);
 		if (isSending) return;
 		isSending = true;
-		trouble = await sendProgress(app);
+		failure = await sendProgress(app);
 		isSending = false;
 	}
 
@@ -71,7 +71,7 @@
 			<button class="button primary" class:small={isBrief} aria-disabled={isSending} onclick={() => void handIn()}
 				><Icon name={live ? 'flag' : 'save'} />{t.save}</button
 			>
-			{#if trouble}<button class="button" class:small={isBrief} onclick={() => saveProgress(app)}>{t.instead}</button
+			{#if failure}<button class="button" class:small={isBrief} onclick={() => saveProgress(app)}>{t.instead}</button
 				>{/if}
 			<p role="status">{status}</p>
 		</div>

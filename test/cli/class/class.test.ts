@@ -98,7 +98,7 @@ it('a page sends its work again if the server could not save it, or has an older
 	const tick = (): Promise<void> => (vi.advanceTimersByTime(2000), line.tick());
 	rmSync(folder, { recursive: true });
 	await tick();
-	expect(line.trouble).toBe('unsaved');
+	expect(line.failure).toBe('unsaved');
 	expect(told).toHaveBeenCalledOnce();
 	mkdirSync(folder);
 	await tick();

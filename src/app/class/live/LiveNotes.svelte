@@ -86,10 +86,10 @@
 				>
 			</div>
 		{/if}
-		{#if liveLearner.trouble}
+		{#if liveLearner.failure}
 			<div class="note">
 				<Icon name="cut" size={18} />
-				<p>{liveLearner.trouble === 'changed' ? t.changed : t.trouble[liveLearner.trouble]}</p>
+				<p>{liveLearner.failure === 'changed' ? t.changed : t.trouble[liveLearner.failure]}</p>
 			</div>
 		{:else if plan && page !== 'class'}
 			{#if !liveLearner.key || plan !== course.learner?.plan}

@@ -47,12 +47,12 @@
 	{/if}
 {/snippet}
 
-{#if !teaching.secret || teaching.trouble === 'refused' || teaching.trouble === 'ended'}
+{#if !teaching.secret || teaching.failure === 'refused' || teaching.failure === 'ended'}
 	<p class="note" role="status"><Icon name="question" size={18} />{t.needsSecret}</p>
 {:else}
 	<section id="room" aria-labelledby="room-title">
 		<h2 id="room-title">{t.room} <span>{t.present(present.length, stuck)}</span></h2>
-		{#if teaching.trouble}<p class="note bad" role="alert"><Icon name="cut" size={18} />{t.stopped}</p>{/if}
+		{#if teaching.failure}<p class="note bad" role="alert"><Icon name="cut" size={18} />{t.stopped}</p>{/if}
 		{@render children()}
 		<ol>
 			{#each groups as { lesson, step, lessonTitle, title, index, people } (`${lesson}/${step}`)}

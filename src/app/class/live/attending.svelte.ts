@@ -17,7 +17,7 @@ const isStep = (value: unknown): value is Step => typeof (value as Partial<Step>
 /** The learner's side of a live class. */
 export class LiveLearner {
 	news = $state.raw<ClassStatus | undefined>();
-	trouble = $state<RequestFailure | undefined>();
+	failure = $state<RequestFailure | undefined>();
 	/** The learner's access key for this class, or '' before joining. No learner data is sent without a key. */
 	readonly key = $derived.by(() => joinedClass(this.app.course.learner)?.key ?? '');
 	/** Timestamp of the last step invitation that the learner accepted or dismissed. */
@@ -52,8 +52,8 @@ export class LiveLearner {
 		const client = new LearnerClient(`live/${liveClass}/`, key, () => (key ? this.work() : undefined));
 		let failures = 0;
 		const stop = client.start(() => {
-			failures = client.trouble ? failures + 1 : 0;
-			this.trouble = failures > TOLERATED_FAILURES ? client.trouble : undefined;
+			failures = client.failure ? failures + 1 : 0;
+			this.failure = failures > TOLERATED_FAILURES ? client.failure : undefined;
 			this.news = client.news ?? this.news;
 			if (key && client.news) this.applyPlan(client.news.plan);
 		});

@@ -24,7 +24,7 @@ const FAILURE_BY_STATUS: Readonly<Record<number, RequestFailure>> = {
 /** A page's connection to the `swarmlab class` server. It uses polling, so it needs no reconnection logic. */
 abstract class ClassClient {
 	/** The reason why the last request failed, or undefined if it succeeded. */
-	trouble: RequestFailure | undefined;
+	failure: RequestFailure | undefined;
 
 	/** @param base the class's base URL, ending in `live/CLASS/` */
 	constructor(
@@ -57,10 +57,10 @@ abstract class ClassClient {
 				...(body && { method: 'PUT', body, keepalive: body.length < KEEPALIVE_CHARACTERS })
 			});
 			const answer = (await response.json()) as T;
-			this.trouble = response.ok ? undefined : (FAILURE_BY_STATUS[response.status] ?? 'lost');
+			this.failure = response.ok ? undefined : (FAILURE_BY_STATUS[response.status] ?? 'lost');
 			return response.ok ? answer : undefined;
 		} catch {
-			this.trouble = 'lost';
+			this.failure = 'lost';
 			return undefined;
 		}
 	}
@@ -87,7 +87,7 @@ export class LearnerClient extends ClassClient {
 		const work = this.work();
 		const text = work && JSON.stringify(work);
 		const isDue = text !== undefined && (text !== this.sent?.text || this.sent.receipt !== this.news?.receipt);
-		const isUrgent = this.trouble ? this.trouble === 'lost' : isDue;
+		const isUrgent = this.failure ? this.failure === 'lost' : isDue;
 		if (!isUrgent && performance.now() - this.requestedAt < IDLE_POLL_MS) return;
 		this.requestedAt = performance.now();
 		const news = await (isDue ? this.request<ClassStatus>('work', text) : this.request<ClassStatus>('news'));
@@ -104,7 +104,7 @@ export class LearnerClient extends ClassClient {
 export async function handIn(base: string, key: string, file: string): Promise<RequestFailure | undefined> {
 	const client = new LearnerClient(base, key, () => undefined);
 	await client.request('hand-in', file);
-	return client.trouble;
+	return client.failure;
 }
 
 /** Polls the class server for the results of all learners. */

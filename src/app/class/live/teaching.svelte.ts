@@ -17,7 +17,7 @@ class LiveTeacher {
 	away = $state.raw<readonly string[]>([]);
 	/** The current time on the server's clock. */
 	now = $state(0);
-	trouble = $state<RequestFailure | undefined>();
+	failure = $state<RequestFailure | undefined>();
 	/** Key of the class's assignment, or undefined if there is none. */
 	private assignment = $state<string | undefined>();
 	/** The submissions for the current assignment. */
@@ -42,12 +42,12 @@ class LiveTeacher {
 	 * @param onPlan called with the initial class plan, and whenever another page changes the plan
 	 */
 	connect(onPlan: (plan: string) => void): () => void {
-		const { client: line, secret } = this;
-		return line.start(() => {
-			const { results, seats, trouble } = line;
-			this.trouble = trouble;
-			if (trouble === 'refused') this.secret = storage.read(KEY) ?? '';
-			if (!results || trouble) return;
+		const { client, secret } = this;
+		return client.start(() => {
+			const { results, seats, failure } = client;
+			this.failure = failure;
+			if (failure === 'refused') this.secret = storage.read(KEY) ?? '';
+			if (!results || failure) return;
 			// Save the secret only after the server accepts it, so that an old or mistyped URL can't overwrite a valid
 			// secret.
 			if (storage.read(KEY) !== secret) storage.write(KEY, secret);
