@@ -12,9 +12,9 @@ const WORKFLOWS = '.github/workflows';
 const WORKFLOW = 'swarmlab.yml';
 
 /**
- * `swarmlab site --pages`: gives the repository around the current folder a workflow that publishes these lessons. The workflow
- * runs a copy of this Swarmlab, so it doesn't matter where that was installed from.
- * @returns what to tell the author
+ * Runs `swarmlab site --pages`: adds a GitHub Pages workflow to the current repository. Also adds a copy of Swarmlab,
+ * so that the workflow needn't install it.
+ * @returns the message to print
  * @throws InputError
  */
 export function setUpPages(paths: readonly string[], withCourse: boolean): string {
@@ -48,7 +48,7 @@ function repositoryAround(folder: string): string | undefined {
 	return dirname(folder) === folder ? undefined : repositoryAround(dirname(folder));
 }
 
-/** A path as the workflow sees it. */
+/** Returns `path` relative to the repository root, for use in the workflow. */
 function within(root: string, path: string): string {
 	const inside = relative(realpathSync(root), realpathSync(path));
 	const parts = inside.split(sep);
@@ -59,7 +59,7 @@ function within(root: string, path: string): string {
 	return `./${parts.join('/')}`;
 }
 
-/** What the command needs of the package. In a clone of the project, that has to be built first. */
+/** Zips the files needed to run the `swarmlab` command. In a clone, builds them first. */
 function ownCopy(): Uint8Array {
 	const root = dirname(COURSE);
 	if (isInProject)
@@ -71,6 +71,6 @@ function ownCopy(): Uint8Array {
 	const files = ['LICENSE', 'package.json', 'src/cli/swarmlab.mjs', ...names].map(
 		(name) => [name, new Uint8Array(readFileSync(join(root, name)))] as const
 	);
-	// The same version gives the same file, so git sees no change.
+	// Use a fixed timestamp, so that git sees no change unless the contents differ.
 	return zipSync(Object.fromEntries(files), { mtime: new Date(1980, 0, 1) });
 }

@@ -35,8 +35,8 @@ export const SITE_OPTIONS: readonly OptionRow[] = [
 ];
 
 /**
- * Writes a site that works on any web server: `swarmlab site my-lessons --out public`.
- * @returns 0, or 1 if a lesson has a mistake
+ * Runs `swarmlab site`, which writes a static site.
+ * @returns 0, or 1 if a lesson is invalid
  */
 export async function site(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, SITE_OPTIONS);
@@ -108,7 +108,10 @@ function counted(files: readonly ReadLesson[], noun: string): string {
 	return `${size} ${noun}${size === 1 ? '' : 's'}`;
 }
 
-/** Browsers only check the hash of another site's script with CORS, and without that, they don't run it at all. */
+/**
+ * Returns instructions for embedding a lesson. The `integrity` attribute is optional, because it blocks the script
+ * unless the host supports CORS.
+ */
 function howToEmbed(site: string, url: string, lesson: string): string {
 	const hash = createHash('sha384')
 		.update(readFileSync(join(site, 'embed.js')))
@@ -122,7 +125,7 @@ integrity="sha384-${hash}" crossorigin
 `;
 }
 
-/** `swarmlab site --scorm first-swarm --out first-swarm.zip` */
+/** Runs `swarmlab site --scorm`, and returns the exit code. */
 function scorm(names: readonly string[], words: readonly string[], out: string | undefined): number {
 	if (out === undefined) throw new UsageError('where should the package go? Use --out FILE.zip');
 	try {

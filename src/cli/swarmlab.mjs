@@ -1,13 +1,13 @@
 #!/usr/bin/env node
-// The `swarmlab` command. The package comes with plain JavaScript. In a clone, the sources are compiled after each edit.
-// Node.js 12 has to be able to read this file, to say that it's too old: no `?.`, `??` or top-level `await`.
+// Entry point of the `swarmlab` command. Runs the package's bundle or, in a clone, compiles the sources on demand.
+// Node.js 12 must be able to parse this file to print the version error, so don't use `?.`, `??` or top-level `await`.
 async function run() {
 	const { existsSync } = await import('node:fs');
 	const { enableCompileCache } = await import('node:module');
 	const isInProject = existsSync(new URL('main.ts', import.meta.url));
-	// Newer versions of Node can keep what they've compiled, for the next time.
+	// Speed up later runs with Node's compile cache, where available.
 	if (enableCompileCache) enableCompileCache();
-	// After `swarmlab exec | head`, nobody wants the rest.
+	// Ignore a closed pipe, as in `swarmlab exec | head`.
 	process.stdout.on('error', (error) => {
 		if (error.code !== 'EPIPE') throw error;
 	});
@@ -16,7 +16,7 @@ async function run() {
 	process.exitCode = await main(process.argv.slice(2));
 }
 
-// Until the command has come to its end.
+// Report failure if the process exits before the command finishes.
 process.exitCode = 1;
 const [major, minor] = process.versions.node.split('.').map(Number);
 if (major > 20 || (major === 20 && minor >= 19)) void run();

@@ -1,13 +1,16 @@
-// The package's module uses this in web pages, so it can't import anything of Node's.
+// Don't import Node modules here: this file is part of the public module, which also runs in browsers.
 import type { EraId } from '../core/era/era.ts';
 import { hasEra, unknownEraMessage } from '../core/era/eras.ts';
 
-/** The words after `swarmlab` make no sense. `main` prints the message in one line; the exit code is 2. */
+/** Invalid command-line arguments. `main` prints the message, and exits with code 2. */
 export class UsageError extends Error {
 	override name = 'UsageError';
 }
 
-/** The Docker version given as `--era ERA`. @throws UsageError */
+/**
+ * Validates the Docker version given with `--era`.
+ * @throws UsageError
+ */
 export function eraNamed(id: string): EraId {
 	if (!hasEra(id)) throw new UsageError(unknownEraMessage(id));
 	return id as EraId;

@@ -6,7 +6,9 @@ import { fingerprint, PROJECT, TOOLS } from './fingerprint.mjs';
 
 export const CACHE = join(PROJECT, 'node_modules/.cache/swarmlab');
 
-/** How many builds of one name stay. A server that was started before an edit still loads chunks from its own build. */
+/**
+ * Number of builds to retain per name. Old builds are kept because a running server may still load chunks from them.
+ */
 const MAX_BUILDS = 12;
 
 /**
@@ -20,7 +22,7 @@ export async function cachedBuild(name, sources, build) {
 	const builds = join(CACHE, name);
 	const folder = join(builds, fingerprint([...sources, ...TOOLS]));
 	if (existsSync(folder)) return folder;
-	// Other processes must never see half of a build.
+	// Build in a temporary folder and rename it, so that other processes never see a partial build.
 	const draft = draftIn(builds);
 	process.once('exit', () => rmSync(draft, { recursive: true, force: true }));
 	await build(draft);

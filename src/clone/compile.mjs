@@ -8,13 +8,13 @@ import { PROJECT } from './fingerprint.mjs';
 /** The command imports `test/harness` for its commands that test Swarmlab itself. */
 const SOURCES = ['src', 'test/harness'];
 
-/** Tools with native code or files of their own, which can't be bundled. */
+/** Packages that can't be bundled, because they have native code or load their own files. */
 const EXTERNAL = /^(vite|rolldown|@sveltejs\/vite-plugin-svelte)$/;
 
 /**
- * Bundles a TypeScript module for Node, unless that's been done since the last edit. The bundle loads several times as fast
- * as the sources would through tsx.
- * @param {string} entry its path, absolute or relative to the project
+ * Bundles a TypeScript module for Node, with caching. The bundle loads several times faster than the sources do through
+ * tsx.
+ * @param {string} entry the module's path, absolute or relative to the project
  * @returns {Promise<URL>} the module to import or run
  */
 export async function compile(entry) {
@@ -29,7 +29,7 @@ export async function compile(entry) {
 			platform: 'node',
 			logLevel: 'silent',
 			transform: { target: 'node20.19' },
-			// Vite's plugins follow imports with a language in their path.
+			// The two Vite plugins resolve dynamic imports whose path includes a language variable.
 			plugins: [inPlace(sources), viteDynamicImportVarsPlugin(), viteImportGlobPlugin({ root: PROJECT })],
 			output: { dir, entryFileNames: 'entry.mjs', chunkFileNames: '[name]-[hash].mjs' }
 		});
@@ -38,7 +38,8 @@ export async function compile(entry) {
 }
 
 /**
- * Lets a compiled module find files as if it were still where its source is.
+ * Replaces `import.meta.url` and `import.meta.dirname` with the source's location, so that relative paths still work
+ * after bundling.
  * @param {string} code
  * @param {string} source the module's absolute path
  * @returns {string}
@@ -50,7 +51,7 @@ export function withSourceLocation(code, source) {
 }
 
 /**
- * @param {readonly string[]} sources the folders whose changes are noticed
+ * @param {readonly string[]} sources the folders whose changes invalidate the cache
  * @returns {import('rolldown').Plugin}
  */
 function inPlace(sources) {

@@ -3,15 +3,15 @@ import { createHash } from 'node:crypto';
 import { readdirSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 
-/** The folder of the clone. */
+/** The repository's root folder. */
 export const PROJECT = resolve(import.meta.dirname, '../..');
 
-/** Files that decide how the sources are compiled. npm rewrites the last one whenever it installs something. */
+/** Files that affect every build. npm rewrites .package-lock.json whenever it installs a package. */
 export const TOOLS = ['package.json', 'tsconfig.json', 'tsconfig.base.json', 'node_modules/.package-lock.json'];
 
 /**
- * A hash that changes whenever a file in these paths is written, added, renamed or removed. Like git, it looks at the times
- * and sizes instead of the contents. It includes ctime, which tools that restore an old mtime can't set.
+ * Returns a hash that changes whenever a file in these paths is written, added, renamed or removed. Like git, it uses
+ * sizes and timestamps instead of contents. ctime catches tools that restore an old mtime.
  * @param {readonly string[]} paths files or folders, relative to the project; they needn't exist
  * @returns {string}
  */

@@ -1,6 +1,6 @@
 // @ts-check
-// Builds the site into `dist`, unless it's up to date. `npm start` and the tests run this first.
-//   --maps   with source maps, as in a release
+// Builds the site into `dist`, unless it's up to date. `npm start` and the tests run this first. Pass --maps to include
+// source maps.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CACHE } from './cache.mjs';
@@ -11,7 +11,7 @@ const SETTINGS = ['SWARMLAB_URL', 'SWARMLAB_COMPRESS', 'NODE_ENV', 'BROWSERSLIST
 const STAMP = join(CACHE, 'site.json');
 
 const needsMaps = process.argv.includes('--maps');
-// The sources are looked at before the build, so that an edit during the build counts as a change.
+// Fingerprint the sources before building, so that an edit during the build triggers a rebuild next time.
 const inputs = [fingerprint(SOURCES), ...SETTINGS.map((name) => process.env[name])];
 /** @param {boolean} hasMaps */
 const stamp = (hasMaps) => JSON.stringify({ inputs, hasMaps, output: fingerprint(['dist']) });
@@ -20,7 +20,7 @@ if (existsSync(STAMP) && [stamp(true), stamp(needsMaps)].includes(readFileSync(S
 	console.log('The site in dist is up to date.');
 } else {
 	console.log("Building the site. This can take half a minute, and it's skipped next time if nothing has changed.");
-	// Vite's check for its future config loader takes seconds.
+	// Skip Vite's compatibility check for its native config loader, which takes seconds.
 	process.env['VITE_CONFIG_NATIVE_IGNORE_WARNING'] = 'true';
 	const { build } = await import('vite');
 	try {

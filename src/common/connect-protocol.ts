@@ -3,65 +3,68 @@ import type { ClusterView, SeenEvent } from '../core/view/cluster.ts';
 import type { MachineInfo } from './machine-info.ts';
 
 /**
- * What travels between the page and `swarmlab connect`, which shows a real swarm in it. The server sends lines of JSON in one
- * long answer to `events`. The page posts to `do`, one request after the other, so that keys arrive in their order.
+ * The protocol between the browser and the `swarmlab connect` server. The server streams JSON lines from `GET events`.
+ * The browser sends actions to `POST do`, one request at a time, so that keystrokes stay in order.
  */
 
-/** Server → page. */
+/** A message from the server to the browser. */
 export type FromServer =
 	| ({ type: 'whole' } & Whole)
 	| { type: 'frame'; now: number; events: SeenEvent[]; lesson?: LessonState }
 	| { type: 'output'; machine: string; text: string }
-	/** The requests that engines refuse have changed. */
+	/** The list of refused Docker API requests has changed. */
 	| { type: 'gaps'; gaps: readonly string[] }
-	/** A machine's shell has ended. Enter begins another one. */
+	/** A machine's shell has exited. Pressing Enter starts a new one. */
 	| { type: 'ended'; machine: string }
-	/** Browsers only allow a few connections to one server, so another tab has taken this one's place. */
+	/** This tab was disconnected in favour of a newer tab, because browsers limit connections per server. */
 	| { type: 'replaced' };
 
-/** Everything that's known now. It comes first, and whenever a lesson is opened or closed. */
+/** The server's full state. Sent when a tab connects, a lesson is opened or closed, or faults are allowed. */
 export interface Whole {
-	/** Milliseconds since the connection was made. */
+	/** Milliseconds since the server connected to the swarm. */
 	now: number;
 	/** Machines that have a terminal. */
 	machines: MachineInfo[];
-	/** The facts, without the methods (core/view/revive.ts). */
+	/** The cluster's state as plain data. The browser has to restore its methods. */
 	view: ClusterView;
-	/** The last things that happened. */
+	/** The most recent trace events. */
 	events: SeenEvent[];
 	lesson: LessonState | undefined;
-	/** Somebody has said that lessons may break something here. */
+	/** True if the user has allowed lessons to inject faults into this swarm. */
 	mayBreak: boolean;
-	/** For each lesson that can't be played here, the machines that are missing. */
+	/** Maps a lesson ID to the machines that the lesson needs but that aren't connected. */
 	missing: Record<string, string[]>;
-	/** Requests that engines refuse, so that facts are missing. */
+	/** Docker API requests that are being refused, leaving the view incomplete. */
 	gaps: readonly string[];
-	/** What the terminals show; left out if they show it already. */
+	/** Each terminal's recent output, by machine. Only sent to a newly connected tab. */
 	output?: Record<string, string>;
 }
 
-/** Page → server. */
+/** A message from the browser to the server. */
 export type Act =
 	| { type: 'input'; machine: string; text: string }
 	| { type: 'resize'; machine: string; columns: number; rows: number }
-	/** The terminal has drawn so many characters. */
+	/** Acknowledges that the terminal has rendered `length` characters, for flow control. */
 	| { type: 'ack'; machine: string; length: number }
-	/** '' closes the lesson. */
+	/** Opens a lesson, or closes the current lesson if `id` is ''. */
 	| { type: 'lesson'; id: string }
 	| { type: 'step'; index: number }
 	| { type: 'allow faults' }
 	| { type: 'fault'; text: string };
 
-/** The answer to all acts of one request. */
+/** The response to a batch of actions. */
 export interface Done {
-	/** Why the last one wasn't possible. */
+	/** The error message, if an action failed. Later actions in the batch are skipped. */
 	error?: string;
 }
 
-/** Maps and sets, which JSON doesn't have. Names of facts never begin with this character. */
+/** The key that tags encoded Maps, Sets and non-finite numbers. It can't collide with a real field name. */
 const KIND = '\0';
 
-/** @param shown gives what's written for the text in a field of an object */
+/**
+ * Serialises a message as JSON, with support for Maps, Sets and non-finite numbers.
+ * @param redact returns the replacement for each string value
+ */
 export function toText(
 	message: unknown,
 	shown?: (field: string, text: string, holder: Readonly<Record<string, unknown>>) => string

@@ -1,4 +1,7 @@
 import type { Language } from '../core/locale/languages.ts';
 
-/** The example post's page. Even the English name has its language, so an author's lesson can be called example-post, too. */
+/**
+ * Returns the example post's file name. It always includes the language, to avoid a clash with a lesson called
+ * example-post.
+ */
 export const examplePostPage = (language: Language): string => `example-post.${language}.html`;

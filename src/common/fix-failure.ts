@@ -8,7 +8,7 @@ interface LossWords {
 	afterTest: (text: string) => string;
 }
 
-/** HTML: why an incident's fix has failed, in the language of the step and the words. */
+/** Returns HTML that explains why the learner's fix for an incident failed. */
 export function whyFixFailed({ passed, reason, say, loss }: FixReport, step: Step, words: LossWords): string {
 	const check = checksOf(step)[passed];
 	if (!loss) return check?.else[reason]?.say ?? say;

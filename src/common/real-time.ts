@@ -1,11 +1,11 @@
 import type { Play } from '../core/lesson/run/player.ts';
 
-/** For machines that have to wait for something outside: `yield* awaited(promise)`. */
+/** The equivalent of `await` inside a `Play` generator: `yield* awaited(promise)`. */
 export function* awaited<Result>(promise: Promise<Result>): Play<Result> {
 	return (yield promise) as Result;
 }
 
-/** Runs a play on such machines. @returns undefined if it was given up because `isOver` */
+/** Runs a `Play` generator, awaiting each promise that it yields. Returns undefined if `isOver` cancels it. */
 export async function playInRealTime<Result>(
 	play: Play<Result>,
 	isOver: () => boolean = () => false

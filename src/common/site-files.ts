@@ -1,2 +1,2 @@
-/** Files with a hash in their name. `swarmlab class` lets browsers keep them without asking again. */
+/** Matches files with a content hash in their name, which browsers may cache forever. */
 export const NEVER_CHANGES = /^(assets|lessons)\/.*-[\w-]{8}\.\w+$/;

@@ -1,3 +1,3 @@
 #!/usr/bin/env node
-// In clones of version 0.2.0, npx keeps a link to this path, even after an update. The command is in ../cli.
+// Forwards to ../cli/swarmlab.mjs. In clones first used at version 0.2.0, npx still has a cached link to this path.
 import '../cli/swarmlab.mjs';

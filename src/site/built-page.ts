@@ -8,16 +8,17 @@ import { unpacked } from './packed-page.ts';
 const PACKED = inPackage('page.br');
 const isPacked = existsSync(PACKED);
 const STYLES = 'first-step.css';
-/** In the package, it would lead nowhere. */
+/** Matches a source map comment. We strip these, because the package has no source maps. */
 const MAP_LINK = /\n\/\/# sourceMappingURL=\S+\n?$/;
 
-/** Swarmlab's own course: a folder of lessons. */
+/** Path of the folder with Swarmlab's built-in lessons. */
 export const COURSE = isPacked ? inPackage('../lessons') : inProject('lessons');
 
 /**
- * The built page without any lessons, but with the course's essay and figures, by path. Its source maps are several times its size, so they stay behind.
- * @param dist the built site; by default, the one that comes with the package or was built in the project
- * @throws InputError if it hasn't been built
+ * Returns the built app's files by path. Includes the course's essay and figures, but no lessons and no source maps,
+ * which are large.
+ * @param dist the build folder; defaults to the packaged app, or the repository's `dist`
+ * @throws InputError if the app hasn't been built
  */
 export function builtPage(dist?: string): Map<string, Uint8Array> {
 	if (!dist && isPacked) {
@@ -35,13 +36,13 @@ export function builtPage(dist?: string): Map<string, Uint8Array> {
 
 const isLessonPage = (html: string): boolean => /<html[^>]* data-lesson=/.test(html);
 
-/** The styles that only the pages of lessons have. */
+/** Returns the CSS that only lesson pages use. */
 export function lessonPageStyles(): string {
 	if (!isPacked) return readFileSync(inProject(`src/app/ui/styles/${STYLES}`), 'utf8');
 	return new TextDecoder().decode(unpacked(readFileSync(PACKED)).get(STYLES));
 }
 
-/** What goes into page.br. The licence notices lie beside it, and files of one type are smaller side by side. */
+/** Returns the files for page.br, sorted by type to compress better. licenses.txt is shipped separately. */
 export function pageToPack(dist: string): Map<string, Uint8Array> {
 	const files = builtPage(dist).set(STYLES, Buffer.from(lessonPageStyles()));
 	files.delete('licenses.txt');

@@ -7,7 +7,7 @@ import { unpacked } from './packed-page.ts';
 
 let files: Map<string, Uint8Array> | undefined;
 
-/** A file for each lesson of Swarmlab's course, with a line for each edition that it has had. */
+/** Returns the edition history of the built-in lessons: one JSONL file per lesson, with one line per edition. */
 export function editionFiles(): Map<string, Uint8Array> {
 	const [packed, folder] = [inPackage('editions.br'), inProject('editions')];
 	return (files ??= existsSync(packed)
@@ -15,20 +15,23 @@ export function editionFiles(): Map<string, Uint8Array> {
 		: new Map(readdirSync(folder).map((name) => [name, readFileSync(join(folder, name))])));
 }
 
-/** The oldest first. */
+/** Returns a lesson's saved editions, oldest first. */
 export function keptEditions(id: string): ArchivedEdition[] {
 	const lines = new TextDecoder().decode(editionFiles().get(`${id}.jsonl`)).split(/\r?\n/);
 	return lines.filter(Boolean).map((line) => JSON.parse(line) as ArchivedEdition);
 }
 
-/** A teacher's own lesson has none, even if it has the ID of one of ours. */
+/**
+ * Returns a built-in lesson's editions other than the current one. Returns [] for a custom lesson, even if it reuses a
+ * built-in ID.
+ */
 export function otherEditions(lesson: Lesson): ArchivedEdition[] {
 	const all = keptEditions(lesson.id);
 	const others = all.filter(({ name }) => name !== editionName(lesson));
 	return others.length < all.length ? others : [];
 }
 
-/** Adds `formerNetwork` to a lesson of the course whose machines have moved. */
+/** Sets `formerNetwork` if an earlier edition of the lesson used a different subnet. */
 export function withFormerNetwork(lesson: Lesson): Lesson {
 	const networks = otherEditions(lesson).map(({ edition }) => edition.cluster.network);
 	const formerNetwork = networks.find((network) => network !== lesson.cluster.network);

@@ -11,25 +11,25 @@ import { textsIn } from '../languages/all.ts';
 import { byLanguage, SOURCE_LANGUAGE, LANGUAGES, type Language } from '../core/locale/languages.ts';
 import { escapeText } from '../core/formats/html.ts';
 
-/** Of an embed, in pixels. */
+/** Default size of an embedded lab, in pixels. */
 const SIZE = { width: 720, height: 520 };
 
-/** The swarm that the fire drill begins with. */
+/** The nodes shown in the fire drill's preview. */
 const DRILL_NODES = nodesOf(
 	['mgr1', 'mgr2', 'mgr3', 'wrk1', 'wrk2'].map((name, i) => ({ name, role: i < 3 ? 'manager' : 'worker' })),
 	true
 );
 
 /**
- * Writes what other pages show of each lesson before it's started, to the folder `embed` of a site: ID.js for `<swarm-lab>`,
- * and ID.svg (ID.LANGUAGE.svg for translations) for places that only take images. badge.svg is a small one for any link to the site.
+ * Writes each lesson's preview to the site's `embed` folder: ID.js for `<swarm-lab>`, and ID.svg (or ID.LANGUAGE.svg)
+ * for sites that only allow images. Also writes badge.svg.
  * @param site the folder with index.html and embed-live.html
- * @param lessons in all their languages
- * @param address of the site, if it's known. Then there's also ID.json, the oEmbed answer for links to the lesson's own page.
+ * @param lessons all lessons, in every language
+ * @param address the site's URL; if given, an oEmbed response is written to ID.json
  */
 export function writeEmbedFiles(site: string, lessons: readonly Lesson[], address?: string): void {
 	const live = join(site, 'embed-live.html');
-	// The page was built before lessons could be embedded.
+	// Skip old builds that don't support embedding.
 	if (!existsSync(live)) return;
 	const folder = join(site, 'embed');
 	mkdirSync(folder, { recursive: true });
@@ -70,7 +70,7 @@ export function writeEmbedFiles(site: string, lessons: readonly Lesson[], addres
 	}
 }
 
-/** @param kB what an embed loads besides its lesson */
+/** @param kB the download size of an embedded lab, excluding its lesson */
 function textsOf(
 	language: Language,
 	nodes: readonly PreviewNode[],
@@ -80,7 +80,7 @@ function textsOf(
 	const t = textsIn(language).preview;
 	const lesson = lessons.find((one) => one.language === language) ?? lessons[0];
 	const title = lesson?.title ?? t.sandbox;
-	// A laptop or a file server beside the swarm is no worker.
+	// Count only swarm members, not extra machines such as a laptop or a file server.
 	const members = nodes.some(({ state }) => state) ? nodes.filter(({ state }) => state) : nodes;
 	const managers = members.filter(({ isManager }) => isManager).length;
 	const own = lesson ? gzipSync(JSON.stringify(lesson)).length / 1000 : 0;
@@ -107,25 +107,28 @@ function textsOf(
 	};
 }
 
-/** Of a lesson that the site doesn't have. `<swarm-lab>` puts its name in place of %s. */
+/** Returns the preview texts for a lesson that the site doesn't have. `<swarm-lab>` replaces %s with its name. */
 function missing(language: Language, sandbox: PreviewTexts): PreviewTexts {
 	const t = textsIn(language).preview;
 	return { ...sandbox, head: t.missing('%s'), open: t.closest };
 }
 
-/** What it loads depends on the stack, so there's no figure. */
+/** Returns the preview texts for the fire drill. The download size is omitted, because it depends on the stack. */
 function drill(language: Language, sandbox: PreviewTexts): PreviewTexts {
 	const t = textsIn(language).preview;
 	return { ...sandbox, ...t.drill, machines: t.machines(3, 2), loads: '', frame: t.frame(t.drill.title) };
 }
 
-/** Of a lesson from another site. Nothing is known about it until the reader starts it. */
+/** Returns generic preview texts for a lesson on another site, which isn't loaded until the reader starts it. */
 function elsewhere(language: Language, sandbox: PreviewTexts): PreviewTexts {
 	const t = textsIn(language).preview;
 	return { ...sandbox, title: t.elsewhere, machines: t.machinesLater, frame: t.frame(t.elsewhere) };
 }
 
-/** Light or dark as the reader's system is: an image doesn't know the page around it. */
+/**
+ * Styles for the preview images. They follow the system's colour scheme, because an image can't read the host page's
+ * theme.
+ */
 const IMAGE_STYLES = `:root{color-scheme:light dark;--paper:#f2f5f5;--panel:#fff;--line:#d5dcdd;--line-2:#7b888e;--ink:#12181b;--ink-2:#3f4c52;--honey:#e69f00}
 @media(prefers-color-scheme:dark){:root{--paper:#0c1113;--panel:#13191c;--line:#283237;--line-2:#6f7e85;--ink:#e7edef;--ink-2:#b2bec3;--honey:#efae2b}}
 text{fill:var(--ink-2);font:500 13px system-ui,sans-serif}
@@ -165,10 +168,10 @@ function previewImage(t: PreviewTexts, nodes: readonly PreviewNode[]): string {
 	return `${serialize(image)}\n`;
 }
 
-/** The machines in one or two rows. Those that have no room are only counted. */
+/** Draws the machines in one or two rows. Machines that don't fit are summarised as "+N". */
 function nodeImages(nodes: readonly PreviewNode[], width: number, height: number): Tree[] {
 	const gap = 6;
-	// A name's letters are about 7.9 pixels wide, and "Reachable" needs as much room as five of them.
+	// Each character of a name is about 7.9 px wide. The label "Reachable" needs the width of five characters.
 	const needed = Math.max(5, ...nodes.map(({ name }) => name.length)) * 7.9 + 40;
 	const columns = Math.max(1, Math.min(nodes.length, Math.floor((width + gap) / (needed + gap))));
 	const rows = nodes.length > columns ? 2 : 1;
@@ -195,7 +198,7 @@ function badge(text: string, width: number): string {
 		['style', {}, IMAGE_STYLES],
 		['rect', { class: 'sheet', x: 0.5, y: 0.5, width: width - 1, height: 27, rx: 6 }],
 		['svg', { x: 7, y: 5, width: 18, height: 18, viewBox: '0 0 24 24' }, ['g', { class: 'mark' }, ...MARK]],
-		// Some systems have a wider font.
+		// Force the text's width, because system fonts vary.
 		['text', { class: 'title', x: 31, y: 18.5, textLength: width - 39, lengthAdjust: 'spacingAndGlyphs' }, text]
 	];
 	return `${serialize(image)}\n`;
@@ -207,7 +210,10 @@ function serialize([tag, attributes, ...content]: Tree): string {
 	return `<${tag}${given.join('')}>${inside.join('')}</${tag}>`;
 }
 
-/** https://oembed.com: some editors turn a link into what this says, if the page behind the link names it. */
+/**
+ * Writes a lesson's oEmbed response (https://oembed.com), and links to it from the lesson's page. Some editors use it
+ * to turn a link into an embed.
+ */
 function writeOembed(site: string, { id, title, language }: Lesson, address: string): void {
 	const base = address.replace(/\/*$/, '/');
 	const frame = `<iframe src="${escapeText(`${base}embed.html?lesson=${encodeURIComponent(id)}`)}" title="${escapeText(textsIn(language).preview.frame(title))}" width="${SIZE.width}" height="${SIZE.height}" loading="lazy" referrerpolicy="no-referrer" style="border:0;max-width:100%"></iframe>`;

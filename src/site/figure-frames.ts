@@ -12,13 +12,16 @@ import { styleElement, type Rendered } from './stills/rendered.ts';
 const LIST_START = 'document.currentScript.figures=';
 const SHARED =
 	/<meta name="(?:viewport|color-scheme|referrer)"[^>]*>|<script type="module"(?! async)[^>]*><\/script>|<link rel="(?:modulepreload|stylesheet)"[^>]*>/g;
-/** The caption only stands on the page's own ground if that page has said whether it's light or dark. */
+/**
+ * The frame is only transparent if the host page has declared its theme. Otherwise, the caption could be unreadable.
+ */
 const STYLES = `html{background:var(--panel)}html[data-theme]{background:none}
 html,body,#app{height:auto}body{overflow:visible;overscroll-behavior:auto}#app{display:flow-root}
 #missing{padding:.5rem .875rem}html:not([data-missing]) #missing{display:none}`;
 
 /**
- * Gives each figure a page for frames, which begins with its still. Those that the site has already stay.
+ * Writes a page for each figure, for use in iframes. The page starts with a still image. Other figures already in the
+ * site are kept.
  * @param site the folder with index.html
  */
 export async function writeFigureFrames(
@@ -52,7 +55,7 @@ export async function writeFigureFrames(
 	writeFileSync(listFile, `${LIST_START}${JSON.stringify(list)}\n`);
 }
 
-/** Each lesson once. Where a translation is missing, another language takes its place. */
+/** Returns each lesson in `language`, falling back to another language if it isn't translated. */
 function inLanguage(lessons: readonly Lesson[], language: Language): Lesson[] {
 	const chosen = new Map<string, Lesson>();
 	for (const lesson of lessons)
@@ -61,7 +64,7 @@ function inLanguage(lessons: readonly Lesson[], language: Language): Lesson[] {
 }
 
 function framePage(index: string, file: string, language: Language, title: string, { html, styles }: Rendered): string {
-	// With `crossorigin`, a sandboxed frame would need CORS headers even for its still.
+	// Remove `crossorigin` from stylesheets, so that a sandboxed iframe can show the still image without CORS headers.
 	const shared = index
 		.match(SHARED)!
 		.join('\n')

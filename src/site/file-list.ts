@@ -3,12 +3,12 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const NAME = 'files.json';
-/** Only teachers need a lesson's earlier editions. */
+/** Matches the files with earlier lesson editions. They aren't cached offline, because only teachers need them. */
 const EDITIONS = /^lessons\/[^/]+\/editions-\w+\.json$/;
 
-/** Writes files.json into a site: a hash for each file that the page keeps for when there's no network. */
+/** Writes files.json, which lists the files to cache for offline use, with their hashes. */
 export function writeFileList(site: string): void {
-	// Many web servers don't send files that start with a dot. Only developers' tools request source maps.
+	// Skip dotfiles, which many servers refuse to serve, as well as compressed copies and source maps.
 	const names = filesIn(site).filter(
 		(name) => name !== NAME && !EDITIONS.test(name) && !/^\.|\.(br|gz|map)$/.test(name)
 	);
@@ -19,7 +19,7 @@ export function writeFileList(site: string): void {
 	writeFileSync(join(site, NAME), `${JSON.stringify(Object.fromEntries(hashes), undefined, '\t')}\n`);
 }
 
-/** The paths of all files in a folder, with slashes on every system. */
+/** Lists all files under a folder, as sorted relative paths with forward slashes. */
 export function filesIn(folder: string): string[] {
 	return readdirSync(folder, { recursive: true, encoding: 'utf8' })
 		.filter((name) => statSync(join(folder, name)).isFile())

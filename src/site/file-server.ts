@@ -26,7 +26,7 @@ export function typeOf(path: string): string {
 
 /**
  * Serves a folder on 127.0.0.1.
- * @param answer can answer a request itself; the path has no leading slash
+ * @param intercept called first with the path (without a leading slash); returns true if it handled the request
  * @throws InputError if the port is in use
  */
 export async function serveFolder(
@@ -36,7 +36,7 @@ export async function serveFolder(
 ): Promise<{ address: string; server: Server }> {
 	const server = createServer((request, response) => {
 		const path = normalize(pathOf(request.url ?? '/').replace(/\/$/, '/index.html')).replace(/^[\\/]+/, '');
-		// Whoever edits the site wants to see it as it is now.
+		// Disable caching, so that authors always see their latest edits.
 		response.setHeader('cache-control', 'no-cache');
 		try {
 			if (answer(path, response)) return;
@@ -51,7 +51,10 @@ export async function serveFolder(
 	return { address: `http://127.0.0.1:${await listen(server, port, '127.0.0.1')}/`, server };
 }
 
-/** @returns the port, which the system chooses if it's 0 @throws InputError if it can't be used */
+/**
+ * Starts listening, and returns the actual port. Port 0 picks a free one.
+ * @throws InputError if the port can't be used
+ */
 export async function listen(server: Server, port: number, host: string): Promise<number> {
 	server.listen(port, host);
 	await new Promise<void>((resolve, reject) => {

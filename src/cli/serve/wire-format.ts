@@ -3,7 +3,9 @@ import { toBytes } from './text-bytes.ts';
 
 const FRAME_KIND: Record<StreamChunk['kind'], number> = { raw: -1, stdout: 1, stderr: 2, error: 3 };
 
-/** A chunk in Docker's stream format: kind, three zeros, length (big endian), text. Source: moby pkg/stdcopy. */
+/**
+ * Encodes a chunk in Docker's stream format: kind, three zeros, big-endian length, payload. Source: moby pkg/stdcopy.
+ */
 export function frame(chunk: StreamChunk): Buffer {
 	const text = toBytes(chunk.text);
 	if (chunk.kind === 'raw') return text;
@@ -21,7 +23,7 @@ const ESCAPED: Record<string, string> = {
 	'\u2029': '\\u2029'
 };
 
-/** JSON as Go's encoder sends it: with five characters escaped, and a newline at the end. */
+/** Encodes a response body. Like Go's encoder, escapes HTML characters in JSON and appends a newline. */
 export function bodyBytes({ body, headers }: ApiResponse): Buffer {
 	if (body === undefined) return Buffer.alloc(0);
 	if (typeof body === 'string' && !isJson(headers)) return toBytes(body);

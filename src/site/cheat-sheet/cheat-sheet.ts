@@ -5,7 +5,7 @@ import { TOPICS } from './commands.ts';
 import { KeyTree } from './key-tree.ts';
 import { taughtBy } from './taught.ts';
 
-/** Docker 1.12 and the standalone Swarm worked differently, so their lessons are no help on a swarm of today. */
+/** True if a lesson applies to modern Docker. Docker 1.12 and standalone Swarm worked differently. */
 const isCurrent = ({ era, cluster }: Lesson): boolean => atLeast(era, '19.03') && cluster.classic === undefined;
 
 /**
@@ -39,7 +39,7 @@ export function cheatSheet(lessons: readonly Lesson[]): CheatSheet {
 	const tree = new KeyTree();
 	for (const { keysInUse } of steps) for (const key of keysInUse) tree.place(key);
 	for (const { at, keys } of steps) for (const key of keys) tree.teach(key, at);
-	// What no step is about belongs to the first one that uses it.
+	// Attribute keys that no step teaches to the first step that uses them.
 	for (const { at, keysInUse } of steps) for (const key of keysInUse) tree.teach(key, at);
 	const keys = tree.lines();
 

@@ -7,7 +7,7 @@ import { FlagError, parseFlags, type ParsedArguments } from '../../core/docker/f
 import { ERA_IDS } from '../../core/era/era.ts';
 import { quoted, readShell, UNKNOWN } from './shell-commands.ts';
 
-/** A command as a lesson types it. */
+/** A command used in a lesson, with its flags. */
 export interface UsedCommand extends Omit<SheetCommand, 'at' | 'flags'> {
 	topic: Topic;
 	flags: Omit<SheetFlag, 'at'>[];
@@ -15,7 +15,7 @@ export interface UsedCommand extends Omit<SheetCommand, 'at' | 'flags'> {
 
 const TODAY = treeOf(COMMAND_TREE.commands, ERA_IDS.at(-1)!);
 
-/** The topics in the sheet's order, each with Docker's groups of commands. */
+/** Maps each cheat sheet topic to Docker's command groups, in display order. */
 export const TOPICS: Readonly<Record<Topic, readonly string[]>> = {
 	swarm: ['swarm', 'node', 'context'],
 	stacks: ['stack', 'compose'],
@@ -28,18 +28,18 @@ export const TOPICS: Readonly<Record<Topic, readonly string[]>> = {
 	others: []
 };
 
-/** The simulation's own commands, and those that only hold a command line together. */
+/** Commands omitted from the cheat sheet: Swarmlab's own commands, and basic shell utilities. */
 const UNLISTED = new Set(
 	`fault swarmlab visitors [ [[ : . awk break cat cd chmod continue cp cut date echo exit false grep head local ls mkdir mv printf read
 	return rm sed seq set shift sleep sort source tail tee test touch tr true uniq unset wait wc`.split(/\s+/)
 );
-/** These run the rest of their line. */
+/** Programs that run another command given as their arguments. */
 const RUNNERS = new Set(['env', 'ssh', 'sudo', 'time', 'timeout', 'watch', 'xargs']);
 const SHELLS = new Set(['sh', 'bash']);
-/** Longer examples would take the room of several entries. */
+/** Maximum length of an example in characters, to keep entries compact. */
 const LONGEST_EXAMPLE = 44;
 
-/** The commands in a line or a script. Those that today's Docker would refuse are left out. */
+/** Extracts the commands from a command line or script. Skips commands that the latest Docker version would reject. */
 export const commandsIn = (text: string): UsedCommand[] => readShell(text).commands.flatMap(used);
 
 function used([program = '', ...words]: readonly string[]): UsedCommand[] {
@@ -49,7 +49,7 @@ function used([program = '', ...words]: readonly string[]): UsedCommand[] {
 		const at = words.findIndex((word) => /^docker( |$)/.test(word));
 		if (at >= 0) return words[at] === 'docker' ? used(words.slice(at)) : commandsIn(words[at]!);
 	}
-	// A path leads to one of the lesson's own scripts.
+	// Also skip programs called by path, which are the lesson's own scripts.
 	if (UNLISTED.has(program) || !/^[a-z][\w-]*$/.test(program)) return [];
 	return [{ name: program, args: example(words), help: '', topic: 'others', flags: [] }];
 }
@@ -66,7 +66,7 @@ function usedDocker(all: readonly string[]): UsedCommand[] {
 		const rest = words.slice(typed.length);
 		const given = parsed(command.flags, rest, command.interspersed ?? true);
 		if (!given) return [];
-		// People type `docker ps`, not `docker container ls`.
+		// Prefer the short alias that people type, such as `docker ps` for `docker container ls`.
 		const name = command.also?.find((other) => !other.includes(' ')) ?? command.path;
 		const inside = command.path === 'container exec' ? used(given.args.slice(1)) : [];
 		return [described(name, command, flagsOf(command.flags, given, rest)), ...inside];
@@ -83,9 +83,9 @@ function usedCompose(words: readonly string[]): UsedCommand[] {
 	return [described(path, { ...command, path }, flagsOf(command.flags, given, rest))];
 }
 
-/** undefined if Docker would refuse the flags, or only print its help. */
+/** Parses a command's flags. Returns undefined if Docker would reject them, or only print help. */
 function parsed(flags: readonly Flag[], words: readonly string[], interspersed: boolean): ParsedArguments | undefined {
-	// Values can be variables, so any text will do.
+	// Accept any flag value, because values may be shell variables.
 	const lenient = flags.map(({ name, short, type, text }): Flag => {
 		return { name, text, type: type === 'bool' ? 'bool' : 'list', ...(short && { short }) };
 	});

@@ -8,11 +8,11 @@ interface Branch {
 	taught?: { key: UsedKey; at: SheetStep };
 }
 
-/** Puts keys from many files together into one. */
+/** Merges the keys of many stack files into a single YAML outline. */
 export class KeyTree {
 	private readonly root: Branch = { path: [], children: new Map() };
 
-	/** Gives a key its place among its siblings. */
+	/** Returns the tree node for a key, creating it and its parents if needed. */
 	place({ path }: UsedKey): Branch {
 		return path.reduce((parent, name) => {
 			const branch = parent.children.get(name) ?? { path: [...parent.path, name], children: new Map() };
@@ -21,7 +21,7 @@ export class KeyTree {
 		}, this.root);
 	}
 
-	/** The first step counts. */
+	/** Records the step that teaches a key, unless an earlier step already does. */
 	teach(key: UsedKey, at: SheetStep): void {
 		this.place(key).taught ??= { key, at };
 	}
@@ -35,7 +35,10 @@ function linesBelow({ children }: Branch, indent: string): SheetKey[] {
 	return [...children.values()].sort((a, b) => rankOf(a) - rankOf(b)).flatMap((child) => linesOf(child, indent));
 }
 
-/** Short entries come first, so that they stay near their parent. At the top, services do. */
+/**
+ * Returns a key's sort rank. `services` comes first at the top level. Below that, simple values come first so that they
+ * stay near their parent.
+ */
 function rankOf({ path, children }: Branch): number {
 	if (path.length === 1) return Number(path[0] !== 'services');
 	if (isIgnored(path)) return 3;
@@ -56,7 +59,7 @@ function linesOf(branch: Branch, indent: string): SheetKey[] {
 		...(isIgnored(path) && { isIgnored: true }),
 		...(taught && name !== NAME && { at: taught.at })
 	};
-	// A list can have items of the short and of the long form.
+	// A list can mix items in the short syntax and the long syntax.
 	const values = isList && children.has(ITEM) ? [`- ${value}`] : lines;
 	return [own, ...values.map((line, i) => ({ path: `${own.path}.${i}`, line: `${indent}  ${line}` })), ...below];
 }

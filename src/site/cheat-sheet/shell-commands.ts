@@ -1,17 +1,17 @@
 import { forEachChild, parse, type SyntaxNode } from 'unbash';
 
-/** What a shell is given. */
+/** The commands and here-documents in a shell script. */
 export interface ShellText {
-	/** The words of each simple command, also in pipes, loops and `$( )`. */
+	/** The argv of each simple command, including those in pipes, loops and `$( )`. */
 	commands: string[][];
-	/** The texts of its here-documents. */
+	/** The bodies of the here-documents. */
 	documents: string[];
 }
 
-/** Stands for a word that only makes sense in the lesson, such as a token or a variable. */
+/** Shown in place of a lesson-specific value, such as a token or a variable. */
 export const UNKNOWN = '…';
 
-/** A lesson's placeholder. Docker's templates, such as `{{.Name}}` and `{{json .Spec}}`, stay. */
+/** Matches lesson placeholders, but not Docker's templates such as `{{.Name}}` and `{{json .Spec}}`. */
 const PLACEHOLDER = /\{\{(?:[a-z]+-(?:token|key)|(?:task|container) [^}]+)\}\}/g;
 
 export function readShell(text: string): ShellText {
@@ -28,5 +28,5 @@ export function readShell(text: string): ShellText {
 	return found;
 }
 
-/** A word as one would type it. */
+/** Wraps a shell word in single quotes if it has special characters. */
 export const quoted = (word: string): string => (/^[\w…@%+=:,./!-]+$/.test(word) ? word : `'${word}'`);

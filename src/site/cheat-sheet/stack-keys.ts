@@ -4,18 +4,18 @@ import { UNKNOWN } from './shell-commands.ts';
 
 /** A key in a stack file. */
 export interface UsedKey {
-	/** Such as `['services', NAME, 'ports', ITEM, 'mode']`. */
+	/** The key's path, such as `['services', NAME, 'ports', ITEM, 'mode']`. */
 	path: readonly string[];
-	/** Its value as short YAML, if there are no keys below it. Of a list, only the first item. */
+	/** A short example value in YAML, for leaf keys. For most lists, it's just the first item. */
 	value?: string;
 	isList?: true;
-	/** In place of a value: its first lines, for labels and options that only work together. */
+	/** A multi-line example, used instead of `value` for labels and options that only make sense together. */
 	lines?: string[];
 }
 
-/** In a path: the name of a service, network, volume, secret or config. */
+/** Path segment that stands for the name of a service, network, volume, secret or config. */
 export const NAME = 'NAME';
-/** In a path: an item of a list. */
+/** Path segment that stands for a list item. */
 export const ITEM = '-';
 
 const SCHEMA = composeSchema(Infinity);
@@ -23,11 +23,11 @@ const LONGEST_EXAMPLE = 48;
 const MOST_LINES = 3;
 const SEVERAL_LINES = ['labels', 'driver_opts', 'options'];
 
-/** The keys that Docker knows in a text, each after its parent. Other YAML has none. */
+/** Returns the valid Compose keys in a YAML text, parents first. Returns [] if it isn't a stack file. */
 export function keysIn(text: string): UsedKey[] {
 	let file: unknown;
 	try {
-		// All values stay as they were written, such as `0400`.
+		// Parse all scalars as strings, so that values such as `0400` keep their spelling.
 		file = loadYaml(text, { schema: FAILSAFE_SCHEMA });
 	} catch (error) {
 		if (error instanceof YAMLException) return [];
@@ -39,7 +39,7 @@ export function keysIn(text: string): UsedKey[] {
 	return keys.filter(({ path }) => path[0] !== 'version');
 }
 
-/** @param seen aliases can lead to the same value many times, or to themselves */
+/** @param seen values already visited; YAML aliases can cause repeats and cycles */
 function collect(value: unknown, schema: Schema, path: readonly string[], keys: UsedKey[], seen: Set<unknown>): void {
 	if (typeof value !== 'object' || value === null || seen.has(value)) return;
 	seen.add(value);
@@ -62,7 +62,10 @@ function collect(value: unknown, schema: Schema, path: readonly string[], keys: 
 const formsOf = (schema: Schema): readonly Schema[] => schema.oneOf ?? [schema];
 const hasKeys = (schema: Schema): boolean => formsOf(schema).some(({ properties }) => properties);
 
-/** Variables, labels and options have names of the author's choice, and no keys below them. They're values. */
+/**
+ * Returns the path segment and schema of a child key. Returns undefined for user-defined variables, labels and options,
+ * which we treat as values.
+ */
 function childOf(schema: Schema, key: string): [string, Schema] | undefined {
 	for (const { properties = {}, patterns = [] } of formsOf(schema)) {
 		if (Object.hasOwn(properties, key)) return [key, properties[key]!];
@@ -93,7 +96,7 @@ function exampleOf(value: unknown, schema: Schema): Omit<UsedKey, 'path'> {
 	if (Array.isArray(value)) {
 		const items = value.filter((item) => typeof item === 'string').map(inBrackets);
 		if (items.length === 0) return {};
-		// The words of a command belong together.
+		// Show all items of a command's argv, but only the first item of other lists.
 		const isCommand = formsOf(schema).some((form) => form.items && !form.unique) && schema.oneOf !== undefined;
 		return { value: short(isCommand ? items.join(', ') : items[0]!), isList: true };
 	}

@@ -7,27 +7,27 @@ import { commandsIn, type UsedCommand } from './commands.ts';
 import { readShell } from './shell-commands.ts';
 import { keysIn, type UsedKey } from './stack-keys.ts';
 
-/** What a step teaches. */
+/** The commands and stack keys that a step teaches. */
 export interface Taught {
 	commands: UsedCommand[];
-	/** The keys that it adds to a file, changes, shows or talks about. */
+	/** The keys that the step adds, changes, shows or mentions. */
 	keys: UsedKey[];
-	/** All keys of the files that it uses. */
+	/** All keys in the files that the step uses. */
 	keysInUse: UsedKey[];
 }
 
-/** What each step of a lesson teaches, through what it shows and through its solution. */
+/** Returns the commands and keys that each step teaches, based on its text and its solution. */
 export function taughtBy(lesson: Lesson): Taught[] {
 	const files = new Map((lesson.cluster.files ?? []).map((file) => [nameOf(file), file.text]));
 	const steps = lesson.steps.map((step) => taughtIn(step, files));
 	return steps.map(({ commands, keys, keysInUse, added }, i) => {
-		// A key that the next step takes out again was a mistake on purpose, which nobody should copy.
+		// Omit a key that the next step removes again, because it was a deliberate mistake.
 		const isKept = (key: UsedKey): boolean => !(added.has(pathOf(key)) && steps[i + 1]?.removed.has(pathOf(key)));
 		return { commands, keys: keys.filter(isKept), keysInUse: keysInUse.filter(isKept) };
 	});
 }
 
-/** The paths of the keys that a step's solution has added to its files, and of those that it has removed. */
+/** The key paths that a step's solution adds to or removes from stack files. */
 interface Edits {
 	added: Set<string>;
 	removed: Set<string>;
@@ -38,7 +38,7 @@ const pathOf = ({ path }: UsedKey): string => path.join('.');
 const nameOf = ({ machine, path }: FileLocation): string => `${machine}:${path}`;
 const isScript = (name: string, text: string): boolean => name.endsWith('.sh') || /^#!.*\b(ba)?sh\b/.test(text);
 
-/** @param files the texts before the step. It changes them as its solution does */
+/** @param files the file contents before the step; updated in place with the solution's changes */
 function taughtIn(step: Step, files: Map<string, string>): Taught & Edits {
 	const typed = [...commandsOf(step), ...solutionOf(step).filter((action) => action.type === 'command')];
 	const commands = typed.flatMap(({ text }) => commandsIn(text));
@@ -88,11 +88,11 @@ function taughtIn(step: Step, files: Map<string, string>): Taught & Edits {
 	return { commands, keys, keysInUse, ...edits };
 }
 
-/** The keys that are new or have a new value, and their sections, such as `networks`. */
+/** Returns the new and changed keys, and their top-level sections such as `networks`. */
 function changedKeys(before: readonly UsedKey[], after: readonly UsedKey[]): UsedKey[] {
 	const known = new Set(before.flatMap((key) => [pathOf(key), JSON.stringify(key)]));
 	const changed = after.filter((key) => !known.has(key.value === undefined ? pathOf(key) : JSON.stringify(key)));
-	// Every file has `services`, so a change below it says nothing about that key.
+	// Exclude the `services` section itself, because every stack file has it.
 	const sections = new Set(changed.map(({ path }) => path[0]).filter((name) => name !== 'services'));
 	return [...after.filter((key) => sections.has(pathOf(key))), ...changed];
 }

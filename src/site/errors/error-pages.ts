@@ -9,9 +9,9 @@ import { staticHead } from '../static-head.ts';
 import { rendered, styleElement } from '../stills/rendered.ts';
 
 /**
- * The page of errors in each language, and the same entries as data for the app, by file name.
+ * Returns the error reference in each language, as HTML and as JSON for the app, by file name.
  * @param index the built index.html
- * @param address of the site, if it's known
+ * @param address the site's URL, if known
  */
 export async function errorPages(
 	entriesIn: (language: Language) => ErrorEntry[],

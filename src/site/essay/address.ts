@@ -1,8 +1,8 @@
 const OWN_ADDRESS = /(?<=<link rel="(?:canonical|alternate" hreflang="[\w-]+)" href=")[^"]*\//g;
 
 /**
- * Search engines want whole addresses for a page and its translations.
- * @param address of the site, if it's known
+ * Makes a page's canonical and hreflang links absolute, as search engines require.
+ * @param address the site's URL, if known
  */
 export const atAddress = (page: string, address = '.'): string =>
 	page.replace(OWN_ADDRESS, () => address.replaceAll('"', '%22').replace(/\/*$/, '/'));

@@ -4,7 +4,10 @@ import { LessonError, unknownWord } from '../../core/lesson/lesson-error.ts';
 import { readText } from '../find-lessons.ts';
 import type { ReadLesson } from '../lesson-files.ts';
 
-/** @throws LessonError if an essay links to a mark, part, figure, lesson or step that the site doesn't have */
+/**
+ * Checks an essay's internal links.
+ * @throws LessonError if a link's target doesn't exist
+ */
 export function checkLinks({ file, lesson: essay }: ReadLesson, lessons: readonly ReadLesson[]): void {
 	const known = [
 		...LEGEND.map((kind) => `#legend-${kind}`),

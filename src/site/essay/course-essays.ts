@@ -2,7 +2,9 @@ import { COURSE } from '../built-page.ts';
 import { findLessons, readLesson } from '../find-lessons.ts';
 import type { ReadLesson } from '../lesson-files.ts';
 
-/** The essays of Swarmlab's course, whose pages come with the built page. They link to its lessons, so a site needs all of those. */
+/**
+ * Returns the built-in course's essays, or [] unless the site has all built-in lessons, since the essays link to them.
+ */
 export function courseEssays(lessons: readonly ReadLesson[]): ReadLesson[] {
 	const { files, essays, course } = findLessons([COURSE]);
 	const hasCourse = files.every(({ id }) => lessons.some(({ lesson }) => lesson.id === id));

@@ -9,7 +9,10 @@ import { figureHtml } from '../stills/figure-html.ts';
 import { rendered, type Rendered } from '../stills/rendered.ts';
 import { proseHtml, type ProseParts } from './prose.ts';
 
-/** @param lessons of the site */
+/**
+ * Renders an essay's body as HTML.
+ * @param lessons the site's lessons, which the essay may link to
+ */
 export async function essayBody(
 	essay: Lesson,
 	translations: RenderedEssay['translations'],

@@ -8,9 +8,9 @@ import { atAddress } from './address.ts';
 import { essayBody } from './essay-body.ts';
 import { essayPageName } from './page-name.ts';
 
-/** What an essay's page needs of its site. */
+/** The site data needed to render an essay's page. */
 export interface EssaySite {
-	/** The built index.html. */
+	/** The contents of the built index.html. */
 	index: string;
 	lessons: readonly Lesson[];
 	address: string | undefined;
@@ -18,7 +18,7 @@ export interface EssaySite {
 
 const SCRIPTS = /<script type="module"(?! async)[^>]*><\/script>|<link rel="modulepreload"[^>]*>/g;
 
-/** The pages of these essays, by name. Each has all of its text and stills, and the styles and scripts of index.html. */
+/** Renders a static page for each essay, including still images of its figures. Returns the pages by file name. */
 export async function essayPages(essays: readonly Lesson[], site: EssaySite): Promise<Map<string, string>> {
 	const pages = new Map<string, string>();
 	for (const essay of essays) {

@@ -2,16 +2,22 @@ import { LEGEND, type LegendKind } from '../../app/essay/legend.ts';
 
 export interface ProseParts {
 	mark(kind: LegendKind): string;
-	/** What a card says above the link to a lesson; undefined if the site has no such lesson. */
+	/** Returns the caption for a lesson's link card, or undefined if the site has no such lesson. */
 	offer(lesson: string): string | undefined;
 }
 
 const LINK = /<a href="#([^"]*)"[^>]*>([^]*?)<\/a>/g;
 const ONLY_LESSONS = /<p>((?:<a href="#\/lesson\/(?:(?!<\/a>)[^])*<\/a>[\s\p{P}]*)+)<\/p>/gu;
-/** A word, or one Chinese character: a line never ends with a mark. */
+/**
+ * Matches the first word or Chinese character. It's kept with the legend icon, so that no line break falls between
+ * them.
+ */
 const FIRST_WORD = /^(?:\p{Script=Han}|[^\s<]*)/u;
 
-/** Turns the HTML of a lesson's Markdown into an essay's: with marks, cards for lessons, and terms that need no script. */
+/**
+ * Adapts lesson HTML for an essay. Adds legend icons and lesson cards, and makes glossary terms work without
+ * JavaScript.
+ */
 export function proseHtml(html: string, parts: ProseParts): string {
 	const card = ([, target = '', text]: readonly string[]): string =>
 		`<a href="${addressOf(target)}"><small>${parts.offer(target.split('/')[2]!) ?? ''}</small> ${text}</a>`;
@@ -30,7 +36,7 @@ export function proseHtml(html: string, parts: ProseParts): string {
 	return prose && `<div class="essay-prose">${prose}</div>`;
 }
 
-/** Routes belong to other pages. A lesson's own page shows it soonest. */
+/** Converts a link target to a URL for an essay's page. Lessons link to their static pages, which load fastest. */
 function addressOf(target: string): string {
 	const [, lesson, step] = /^\/lesson\/([\w-]+)(\/.+)?$/.exec(target) ?? [];
 	if (lesson) return `./${lesson}.html${step ? `#${target}` : ''}`;

@@ -10,10 +10,11 @@ import { staticHead } from '../static-head.ts';
 import { rendered, styleElement } from '../stills/rendered.ts';
 
 /**
- * The example post in each language, by file name. Like any blog, it only gets its buttons from embed.js.
- * @param sources the project's folder `src`
+ * Renders the example blog post in each language, by file name. Like a real blog, it gets its Run buttons from
+ * embed.js.
+ * @param sources the project's `src` folder
  * @param index the built index.html
- * @param address of the site, if it's known
+ * @param address the site's URL, if known
  */
 export async function examplePages(sources: string, index: string, address?: string): Promise<Map<string, string>> {
 	const read = (path: string): string => readFileSync(join(sources, path), 'utf8');
