@@ -35,7 +35,7 @@ import { createImageDisk, Images, type ImageDisk } from './images/images.ts';
 import { Ingress } from './networks/ingress.ts';
 import { createNetworkDisk, Networks, type NetworkDisk } from './networks/networks.ts';
 import type { DaemonApi } from './daemon/api.ts';
-import { daemonApi } from './daemon/late.ts';
+import { daemonApi } from './daemon/lazy.ts';
 import { daemonId } from './daemon/id.ts';
 import { PublishedPorts } from './networks/published-ports.ts';
 import type { Registry } from './registry/registry.ts';

@@ -1,4 +1,4 @@
-import { containerCode } from '../engine/daemon/late.ts';
+import { containerCode } from '../engine/daemon/lazy.ts';
 import type { Engine } from '../engine/engine.ts';
 import { numberToIp, parseSubnet } from '../sim/net/ip-address.ts';
 import { bridgeName, macOf } from '../engine/networks/interfaces.ts';

@@ -1,5 +1,5 @@
 // Read-only access to containers and volumes. These functions aren't recorded as inputs and take no virtual time.
-import type { ContainerInstance } from '../engine/runtime/life.ts';
+import type { ContainerInstance } from '../engine/runtime/container-instance.ts';
 import { inodeAt, recordsOf } from '../engine/volumes/content.ts';
 import { dataPath } from '../engine/volumes/volumes.ts';
 import type { ContainerView } from '../view/reducers/machines.ts';

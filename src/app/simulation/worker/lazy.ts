@@ -1,8 +1,8 @@
 import { LAZY_MODULES } from '../../../common/lazy-modules.ts';
 import { classicSoftware } from '../../../core/classic/lazy.ts';
 import { allCommands, dockerClient, firstLists, oldClient } from '../../../core/docker/lazy.ts';
-import { containerCode, daemonApi } from '../../../core/engine/daemon/late.ts';
-import { publicImages } from '../../../core/engine/registry/late.ts';
+import { containerCode, daemonApi } from '../../../core/engine/daemon/lazy.ts';
+import { publicImages } from '../../../core/engine/registry/lazy.ts';
 import { eraOf } from '../../../core/era/eras.ts';
 import { shellParser } from '../../../core/shell/interpreter/parse.ts';
 import { allPrograms } from '../../../core/programs/table.ts';

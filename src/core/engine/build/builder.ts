@@ -10,7 +10,7 @@ import type { Process } from '../../sim/process.ts';
 import { unpackTree } from '../../formats/tar.ts';
 import { withinLimits } from '../../sim/limits/within-limits.ts';
 import { checkDiskSpace } from '../daemon/disk-space.ts';
-import { untar } from '../images/making.ts';
+import { untar } from '../images/make-image.ts';
 import { parseReference } from '../images/reference.ts';
 import type { Build } from './build.ts';
 import { BuildKit } from './buildkit.ts';

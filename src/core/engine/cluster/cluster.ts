@@ -4,7 +4,7 @@ import type { DistributionInspect } from '../../api/wire/image.ts';
 import type { Era } from '../../era/era.ts';
 import type { Process } from '../../sim/process.ts';
 import { SwarmError, type Swarm } from '../../swarm/swarm.ts';
-import * as files from './files.ts';
+import * as files from './secrets-and-configs.ts';
 import { serviceLogs } from './logs.ts';
 import * as networks from './networks.ts';
 import * as nodes from './nodes.ts';

@@ -3,7 +3,7 @@ import { ApiError, type ApiErrorKind } from '../../api/error.ts';
 import type { ContainerCreateRequest } from '../../api/wire/container.ts';
 import type { Era } from '../../era/era.ts';
 import { limitMessage, LIMITS } from '../../sim/limits/limits.ts';
-import { checkMounts } from './mount-checks.ts';
+import { checkMounts } from './filesystem/mount-checks.ts';
 import { checkResources } from './resources.ts';
 import { checkRestartPolicy } from './restart-policy.ts';
 import { isLinuxSignal } from '../runtime/signals.ts';

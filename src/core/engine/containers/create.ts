@@ -3,15 +3,15 @@ import type { ContainerCreateRequest } from '../../api/wire/container.ts';
 import { FileError, type Files } from '../../sim/fs/files.ts';
 import { WaitQueue } from '../../sim/process.ts';
 import { mergeConfig, endpointConfigsOf, withShortIdAlias } from './config.ts';
-import { rootFiles } from './files.ts';
-import { mountPoints } from './mount-points.ts';
+import { rootFiles } from './filesystem/rootfs.ts';
+import { mountPoints } from './filesystem/mount-points.ts';
 import { newContainerName } from './name.ts';
 import { ContainerLog } from '../logs/container-log.ts';
 import type { ContainerRecord, EndpointConfig } from './record.ts';
 import type { HostConfig } from '../../api/wire/container.ts';
 import { completeHostConfig } from './host-config.ts';
 import type { StoredImage } from '../images/images.ts';
-import { logConfigOf } from '../logs/of-container.ts';
+import { logConfigOf } from '../logs/log-config.ts';
 import type { Containers } from './containers.ts';
 
 /** Network modes in which `--link` targets must exist at creation. Other networks resolve links on each DNS lookup. */

@@ -10,7 +10,7 @@ import { environment } from './config.ts';
 import type { Containers } from './containers.ts';
 import { addedGroups, findUser } from './user.ts';
 import { NoExecutableError } from '../runtime/executable.ts';
-import type { ExecProcess, ContainerInstance } from '../runtime/life.ts';
+import type { ExecProcess, ContainerInstance } from '../runtime/container-instance.ts';
 import { draw, TIMING } from '../timings.ts';
 
 interface Exec {

@@ -6,7 +6,7 @@ import type { Health } from '../../trace-events.ts';
 import { taskOf, timestampOf, type ContainerRecord } from './record.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { NoExecutableError } from '../runtime/executable.ts';
-import type { ContainerInstance } from '../runtime/life.ts';
+import type { ContainerInstance } from '../runtime/container-instance.ts';
 import { draw, TIMING } from '../timings.ts';
 
 const NS_PER_MS = 1_000_000;

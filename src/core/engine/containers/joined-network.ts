@@ -1,6 +1,6 @@
 import { ApiError } from '../../api/error.ts';
 import type { ContainerRoutes } from '../runtime/container-net.ts';
-import type { ContainerInstance } from '../runtime/life.ts';
+import type { ContainerInstance } from '../runtime/container-instance.ts';
 import type { Containers } from './containers.ts';
 import type { ContainerRecord } from './record.ts';
 

@@ -11,7 +11,7 @@ import { isIpv6, joinErrors } from '../networks/ipam-config.ts';
 import { mtuOf, NO_UDP } from '../networks/network-options.ts';
 import { GATEWAY_BRIDGE, type EngineNetwork, type Networks } from '../networks/networks.ts';
 import type { PublishedPorts } from '../networks/published-ports.ts';
-import type { Attachment, ContainerInstance } from '../runtime/life.ts';
+import type { Attachment, ContainerInstance } from '../runtime/container-instance.ts';
 import { draw, TIMING } from '../timings.ts';
 
 /** The subset of `Containers` that container networking needs. */

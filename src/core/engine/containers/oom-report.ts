@@ -1,4 +1,4 @@
-import type { ContainerInstance } from '../runtime/life.ts';
+import type { ContainerInstance } from '../runtime/container-instance.ts';
 import type { OomKill } from '../runtime/memory.ts';
 
 /** The kernel truncates process names to this length. */

@@ -2,7 +2,7 @@ import { ApiError } from '../../api/error.ts';
 import { Deferred, sleep, type Process } from '../../sim/process.ts';
 import { isRunning, type ContainerRecord } from './record.ts';
 import { startsWithDaemon } from './restart-policy.ts';
-import type { ContainerInstance } from '../runtime/life.ts';
+import type { ContainerInstance } from '../runtime/container-instance.ts';
 import { draw, TIMING } from '../timings.ts';
 import type { Containers } from './containers.ts';
 

@@ -3,7 +3,7 @@ import type { ContainerStats, CpuStats } from '../../api/wire/container.ts';
 import type { ApiStream } from '../../api/wire/http.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { timestampOf, type ContainerRecord } from './record.ts';
-import type { ContainerInstance } from '../runtime/life.ts';
+import type { ContainerInstance } from '../runtime/container-instance.ts';
 import type { Containers } from './containers.ts';
 
 /** Assumed memory usage of a process that doesn't report its own. */

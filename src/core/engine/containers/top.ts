@@ -2,7 +2,7 @@ import { ApiError } from '../../api/error.ts';
 import type { ContainerTopResponse } from '../../api/wire/container.ts';
 import { entryOf } from '../../sim/table.ts';
 import { twoDigits } from '../../formats/http/server.ts';
-import type { ContainerInstance } from '../runtime/life.ts';
+import type { ContainerInstance } from '../runtime/container-instance.ts';
 
 type Row = ContainerInstance['processes'][number] & { rss: number; vsz: number; share: number };
 type Column = readonly [title: string, value: (row: Row, nowMs: number) => string];

@@ -2,7 +2,7 @@ import type { ContainerInspect, ContainerSummary, PortBinding, PortSummary } fro
 import type { EndpointSettings } from '../../api/wire/network.ts';
 import { isUserDefinedNetwork } from '../../api/wire/predefined-networks.ts';
 import type { Era } from '../../era/era.ts';
-import { writtenBytes } from './changes.ts';
+import { writtenBytes } from './filesystem/changes.ts';
 import { platformManifest } from '../images/containerd-store.ts';
 import { stableHex } from '../images/reference.ts';
 import { containerDirectories } from '../images/layer-directories.ts';

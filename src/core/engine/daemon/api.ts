@@ -8,10 +8,10 @@ import type { Containers } from '../containers/containers.ts';
 import { newContainerName } from '../containers/name.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { Images } from '../images/images.ts';
-import type { ImageFactory } from '../images/workshop.ts';
+import type { ImageFactory } from '../images/image-factory.ts';
 import type { Networks } from '../networks/networks.ts';
 import type { Volumes } from '../volumes/volumes.ts';
-import { containerCode } from './late.ts';
+import { containerCode } from './lazy.ts';
 import { configuredEra, createSystem } from './system.ts';
 
 /** The API of a running daemon. */

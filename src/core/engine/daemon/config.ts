@@ -6,7 +6,7 @@ import type { GenericResource } from '../../swarm/objects.ts';
 import { LogOptionError, validateLogOptions } from '../logs/options.ts';
 import { validatePools, type AddressPool } from './address-pools.ts';
 import { isFlat, isOption, KEY_OF_FLAG, OPTION_TYPES } from './options.ts';
-import { ignoredSettings } from './unread-settings.ts';
+import { ignoredSettings } from './ignored-settings.ts';
 
 export const CONFIG_FILE = '/etc/docker/daemon.json';
 

@@ -23,7 +23,7 @@ import { buildCacheRecords, pruneBuildCache, type CachedStep } from './build-cac
 import { contentOf, diffIdsOf, imageConfig, type ImageContent } from './content.ts';
 import { contentOnDisk } from './containerd-store.ts';
 import { imageNames } from './image-names.ts';
-import { containerCode } from '../daemon/late.ts';
+import { containerCode } from '../daemon/lazy.ts';
 import {
 	canonicalName,
 	familiarName,

@@ -6,7 +6,7 @@ import { byteLength } from '../../sim/utf8.ts';
 import { readTar, type TarEntry } from '../../formats/tar.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { ManifestItem } from './archive.ts';
-import { readImage, untar } from './making.ts';
+import { readImage, untar } from './make-image.ts';
 import { progressBar } from './download.ts';
 import type { Images } from './images.ts';
 import { familiarReference, parseReference } from './reference.ts';

@@ -1,6 +1,6 @@
 import type { ContainerConfig } from '../../api/wire/container.ts';
-import { builder } from '../build/late.ts';
-import { lazyProgram } from '../runtime/late-program.ts';
+import { builder } from '../build/lazy.ts';
+import { lazyProgram } from '../runtime/lazy-program.ts';
 import type { Userland } from './layer.ts';
 
 /** The command that replaces programs that a simulated build couldn't produce. */

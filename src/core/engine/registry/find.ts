@@ -5,7 +5,7 @@ import type { ImageReference } from '../images/reference.ts';
 import type { Credentials } from './credentials.ts';
 import type { Lookup } from './registry.ts';
 import type { RegistrySession } from './session.ts';
-import { registrySession } from './late.ts';
+import { registrySession } from './lazy.ts';
 import { noteUnknownAddress } from '../../sim/net/unknown-address.ts';
 import { addressInHosts } from '../../formats/name-server.ts';
 

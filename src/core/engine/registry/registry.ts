@@ -15,7 +15,7 @@ import {
 	familiarName
 } from '../images/reference.ts';
 import { programOf, type ImageSource, type Platform } from '../images/source.ts';
-import { publicImages } from './late.ts';
+import { publicImages } from './lazy.ts';
 
 /** An image manifest returned by a registry. */
 export interface Manifest {

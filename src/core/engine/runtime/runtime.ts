@@ -7,8 +7,8 @@ import type { Sim } from '../../sim/sim.ts';
 import type { ContainerRoutes } from './container-net.ts';
 import type { CommandTable } from '../engine-context.ts';
 import type { MachineMemory } from './memory.ts';
-import { containerCode } from '../daemon/late.ts';
-import type { ContainerInstance, RuntimeSpec, Output } from './life.ts';
+import { containerCode } from '../daemon/lazy.ts';
+import type { ContainerInstance, RuntimeSpec, Output } from './container-instance.ts';
 
 /**
  * Simulates containerd and runc on one machine. Containers keep running if the daemon crashes, and their exit codes are

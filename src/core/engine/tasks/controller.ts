@@ -10,7 +10,7 @@ import { isRunning, type ContainerRecord } from '../containers/record.ts';
 import { credentialsOf } from '../registry/credentials.ts';
 import { checkResources } from '../containers/resources.ts';
 import { probeOf } from '../containers/health.ts';
-import { canReadLogs } from '../logs/of-container.ts';
+import { canReadLogs } from '../logs/log-config.ts';
 import { taskFiles } from './files.ts';
 import { checkMounts } from './mounts.ts';
 import { readTaskLog } from './log.ts';

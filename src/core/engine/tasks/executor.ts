@@ -7,7 +7,7 @@ import type { EngineContext } from '../engine-context.ts';
 import type { Gossip } from '../networks/gossip.ts';
 import { GATEWAY_BRIDGE, type EngineNetwork, type Networks } from '../networks/networks.ts';
 import type { Attachments } from './attachment.ts';
-import { containerCode } from '../daemon/late.ts';
+import { containerCode } from '../daemon/lazy.ts';
 import { describeMachine } from './describe.ts';
 
 /** Polling interval and timeout while a task waits for its node's overlay addresses. */

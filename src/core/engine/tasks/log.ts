@@ -3,7 +3,7 @@ import type { Scope } from '../../sim/scope.ts';
 import type { LogLine, LogReader } from '../../swarm/agent/controller.ts';
 import type { LogSubscribeOptions } from '../../swarm/swarm.ts';
 import { isRunning, type ContainerRecord } from '../containers/record.ts';
-import { logAttributes } from '../logs/of-container.ts';
+import { logAttributes } from '../logs/log-config.ts';
 
 /** Maximum number of log lines per message. */
 const LINES_MAX = 100;

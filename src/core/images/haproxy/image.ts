@@ -1,4 +1,4 @@
-import { lazyProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/lazy-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { PATH } from '../../engine/images/source.ts';
 import { LazyModule } from '../../sim/lazy.ts';

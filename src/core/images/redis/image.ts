@@ -1,6 +1,6 @@
 import type { Program } from '../../sim/sys.ts';
 import { type ImageSource, PATH } from '../../engine/images/source.ts';
-import { lazyProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/lazy-program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import { ALPINE, DEBIAN, layers, PLATFORMS } from '../common/layers.ts';

@@ -1,7 +1,7 @@
 import type { HealthConfig } from '../../api/wire/service.ts';
 import type { SignalName } from '../../sim/process.ts';
 import { type ImageLayer, type ImageSource, PATH } from '../../engine/images/source.ts';
-import { lazyProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/lazy-program.ts';
 import { PLATFORMS } from '../common/layers.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';

@@ -1,4 +1,4 @@
-import { lazyProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/lazy-program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './visualizer-programs.ts';

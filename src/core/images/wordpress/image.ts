@@ -1,6 +1,6 @@
 import type { ImageSource } from '../../engine/images/source.ts';
 import { unsimulated } from '../common/unsimulated.ts';
-import { lazyProgram } from '../../engine/runtime/late-program.ts';
+import { lazyProgram } from '../../engine/runtime/lazy-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';

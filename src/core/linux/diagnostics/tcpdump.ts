@@ -1,5 +1,5 @@
 import { isInSubnet } from '../../sim/net/ip-address.ts';
-import type { ContainerMachine } from '../../engine/runtime/container-face.ts';
+import type { ContainerMachine } from '../../engine/runtime/container-machine.ts';
 import type { Options } from '../../formats/getopt.ts';
 import { kernelOf } from '../../programs/common/kernel.ts';
 import { Failure, gnuProgram, type Cli } from '../../programs/common/options.ts';

@@ -1,6 +1,6 @@
 import type { DaemonCommand } from '../../engine/daemon/config.ts';
 import { isOption, KEY_OF_FLAG, OPTION_TYPES } from '../../engine/daemon/options.ts';
-import { ignoredSettings } from '../../engine/daemon/unread-settings.ts';
+import { ignoredSettings } from '../../engine/daemon/ignored-settings.ts';
 import type { EraId } from '../../era/era.ts';
 import { entryOf } from '../../sim/table.ts';
 import type { Launch } from './docker-unit.ts';

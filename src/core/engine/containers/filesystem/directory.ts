@@ -1,5 +1,5 @@
-import { FileError, type Files } from '../../sim/fs/files.ts';
-import type { ContainerRecord } from './record.ts';
+import { FileError, type Files } from '../../../sim/fs/files.ts';
+import type { ContainerRecord } from '../record.ts';
 
 export function containerDirectory(id: string): string {
 	return `/var/lib/docker/containers/${id}`;

@@ -1,18 +1,18 @@
-import { ApiError } from '../../api/error.ts';
-import type { MountPoint } from '../../api/wire/container.ts';
-import { FileError, Files } from '../../sim/fs/files.ts';
-import { absolutePath, parentPath } from '../../sim/fs/paths.ts';
-import type { Filesystem } from '../../sim/fs/filesystem.ts';
-import type { Mount } from '../../sim/fs/mounts.ts';
-import type { Process } from '../../sim/process.ts';
-import { createTmpfs } from '../../sim/fs/tmpfs.ts';
-import { stableHex } from '../images/reference.ts';
-import { mountFailure } from '../volumes/volumes.ts';
+import { ApiError } from '../../../api/error.ts';
+import type { MountPoint } from '../../../api/wire/container.ts';
+import { FileError, Files } from '../../../sim/fs/files.ts';
+import { absolutePath, parentPath } from '../../../sim/fs/paths.ts';
+import type { Filesystem } from '../../../sim/fs/filesystem.ts';
+import type { Mount } from '../../../sim/fs/mounts.ts';
+import type { Process } from '../../../sim/process.ts';
+import { createTmpfs } from '../../../sim/fs/tmpfs.ts';
+import { stableHex } from '../../images/reference.ts';
+import { mountFailure } from '../../volumes/volumes.ts';
 import { ENGINE_MANAGED_FILES } from './changes.ts';
-import type { Containers } from './containers.ts';
+import type { Containers } from '../containers.ts';
 import { containerDirectory } from './directory.ts';
 import { createsSource, missingSource, mountRequestAt, tmpfsOf, type VolumeOptions } from './mount-points.ts';
-import type { ContainerRecord } from './record.ts';
+import type { ContainerRecord } from '../record.ts';
 
 /** A container's root file system with its mounts applied. */
 export interface MountedFiles {

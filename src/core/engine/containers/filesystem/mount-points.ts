@@ -1,11 +1,11 @@
-import { ApiError } from '../../api/error.ts';
-import type { ContainerCreateRequest, HostConfig, MountPoint } from '../../api/wire/container.ts';
-import type { Mount } from '../../api/wire/service.ts';
-import { absolutePath } from '../../sim/fs/paths.ts';
-import { imageConfig } from '../images/content.ts';
-import type { StoredImage } from '../images/images.ts';
-import { checkVolumeDriver, checkVolumeName, dataPath, type Volumes } from '../volumes/volumes.ts';
-import type { Containers } from './containers.ts';
+import { ApiError } from '../../../api/error.ts';
+import type { ContainerCreateRequest, HostConfig, MountPoint } from '../../../api/wire/container.ts';
+import type { Mount } from '../../../api/wire/service.ts';
+import { absolutePath } from '../../../sim/fs/paths.ts';
+import { imageConfig } from '../../images/content.ts';
+import type { StoredImage } from '../../images/images.ts';
+import { checkVolumeDriver, checkVolumeName, dataPath, type Volumes } from '../../volumes/volumes.ts';
+import type { Containers } from '../containers.ts';
 import { parseBind } from './mount-checks.ts';
 
 export interface VolumeOptions {

@@ -19,7 +19,7 @@ import type { Scope } from '../../sim/scope.ts';
 import { Pipe, type ReadEnd } from '../../sim/stream.ts';
 import type { KernelProcess, ListedProcess, MachineApi, NetworkInterface, Program, Sys, User } from '../../sim/sys.ts';
 import { fileErrorMessage, checkProcessLimit, withinLimits } from '../../sim/limits/within-limits.ts';
-import { limitConnections } from './few-at-once.ts';
+import { limitConnections } from './limit-connections.ts';
 import { ContainerNet, type ContainerRoutes } from './container-net.ts';
 import { numberToIp, parseSubnet } from '../../sim/net/ip-address.ts';
 import { macOf } from '../networks/interfaces.ts';
@@ -30,7 +30,7 @@ import { Pty } from './pty.ts';
 import { emptyInput, MainProcessGroup, PendingWrites, whenShown, writeEnd } from './stdio.ts';
 import type { ContainerTerminal } from './terminal.ts';
 import { programOf, type ImageSource } from '../images/source.ts';
-import { ContainerMachine } from './container-face.ts';
+import { ContainerMachine } from './container-machine.ts';
 import type { Runtime } from './runtime.ts';
 import { hasCommand } from './userland.ts';
 

@@ -1,13 +1,13 @@
-import { ApiError } from '../../api/error.ts';
-import type { ContainerConfig, HostConfig } from '../../api/wire/container.ts';
-import type { Era } from '../../era/era.ts';
-import { FileError, Files } from '../../sim/fs/files.ts';
-import type { FilesSnapshot } from '../../sim/fs/filesystem.ts';
-import { accountFiles, ownedDirectories } from '../images/accounts.ts';
-import { applyLayers } from '../images/layer.ts';
-import type { ContainerRecord } from './record.ts';
-import type { StoredImage } from '../images/images.ts';
-import type { ImageSource } from '../images/source.ts';
+import { ApiError } from '../../../api/error.ts';
+import type { ContainerConfig, HostConfig } from '../../../api/wire/container.ts';
+import type { Era } from '../../../era/era.ts';
+import { FileError, Files } from '../../../sim/fs/files.ts';
+import type { FilesSnapshot } from '../../../sim/fs/filesystem.ts';
+import { accountFiles, ownedDirectories } from '../../images/accounts.ts';
+import { applyLayers } from '../../images/layer.ts';
+import type { ContainerRecord } from '../record.ts';
+import type { StoredImage } from '../../images/images.ts';
+import type { ImageSource } from '../../images/source.ts';
 
 /** Caches each image's file tree, so that it's built only once for all of its containers. */
 const imageTrees = new WeakMap<ImageSource, { tree: FilesSnapshot; madeAt: number }>();

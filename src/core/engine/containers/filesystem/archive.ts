@@ -1,9 +1,9 @@
-import { ApiError } from '../../api/error.ts';
-import type { PathStat } from '../../api/wire/container.ts';
-import { FileError, type Files, type Stat } from '../../sim/fs/files.ts';
-import { absolutePath } from '../../sim/fs/paths.ts';
-import { packTree, readTar, unpackTree, writeTar } from '../../formats/tar.ts';
-import { rfc3339Nano } from '../../sim/sim.ts';
+import { ApiError } from '../../../api/error.ts';
+import type { PathStat } from '../../../api/wire/container.ts';
+import { FileError, type Files, type Stat } from '../../../sim/fs/files.ts';
+import { absolutePath } from '../../../sim/fs/paths.ts';
+import { packTree, readTar, unpackTree, writeTar } from '../../../formats/tar.ts';
+import { rfc3339Nano } from '../../../sim/sim.ts';
 
 /** The file type bits of Go's os.FileMode. */
 const KIND_BITS = { file: 0, directory: 2 ** 31, symlink: 2 ** 27, device: 2 ** 26, socket: 2 ** 24 } as const;

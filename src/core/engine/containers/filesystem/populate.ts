@@ -1,15 +1,15 @@
-import { ApiError } from '../../api/error.ts';
-import type { MountPoint } from '../../api/wire/container.ts';
-import { FileError, type Files } from '../../sim/fs/files.ts';
-import { absolutePath } from '../../sim/fs/paths.ts';
-import type { Process } from '../../sim/process.ts';
-import { packTree, unpackTree } from '../../formats/tar.ts';
-import { imageOwner } from '../images/accounts.ts';
-import type { ImageSource } from '../images/source.ts';
-import { mountFailure } from '../volumes/volumes.ts';
-import type { Containers } from './containers.ts';
+import { ApiError } from '../../../api/error.ts';
+import type { MountPoint } from '../../../api/wire/container.ts';
+import { FileError, type Files } from '../../../sim/fs/files.ts';
+import { absolutePath } from '../../../sim/fs/paths.ts';
+import type { Process } from '../../../sim/process.ts';
+import { packTree, unpackTree } from '../../../formats/tar.ts';
+import { imageOwner } from '../../images/accounts.ts';
+import type { ImageSource } from '../../images/source.ts';
+import { mountFailure } from '../../volumes/volumes.ts';
+import type { Containers } from '../containers.ts';
 import { mountRequestAt, type VolumeOptions } from './mount-points.ts';
-import type { ContainerRecord } from './record.ts';
+import type { ContainerRecord } from '../record.ts';
 
 /**
  * Fills each empty volume with the image's files at its mount point, and copies the directory's owner and mode. Source:

@@ -8,7 +8,7 @@ import type { Sim } from '../../sim/sim.ts';
 import type { Kernel, ListedProcess, MachineApi, NetworkInterface, Program, Socket } from '../../sim/sys.ts';
 import { programOf } from '../images/source.ts';
 import { ListenError } from './program.ts';
-import type { ContainerInstance } from './life.ts';
+import type { ContainerInstance } from './container-instance.ts';
 
 /** Presents a container as a machine, so that ordinary programs can run inside it. */
 export class ContainerMachine implements MachineApi {

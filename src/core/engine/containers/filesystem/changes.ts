@@ -1,11 +1,11 @@
-import type { FilesystemChange } from '../../api/wire/container.ts';
-import { compareBytes } from '../../api/compact.ts';
-import type { Files } from '../../sim/fs/files.ts';
-import { byteLength } from '../../sim/utf8.ts';
-import { packTree, type TarEntry } from '../../formats/tar.ts';
-import type { ContainerRecord } from './record.ts';
-import { standIns, WHITEOUT } from '../images/layer.ts';
-import type { StoredImage } from '../images/images.ts';
+import type { FilesystemChange } from '../../../api/wire/container.ts';
+import { compareBytes } from '../../../api/compact.ts';
+import type { Files } from '../../../sim/fs/files.ts';
+import { byteLength } from '../../../sim/utf8.ts';
+import { packTree, type TarEntry } from '../../../formats/tar.ts';
+import type { ContainerRecord } from '../record.ts';
+import { standIns, WHITEOUT } from '../../images/layer.ts';
+import type { StoredImage } from '../../images/images.ts';
 
 /** The API's numeric codes for file system changes. */
 const [CHANGED, ADDED, DELETED] = [0, 1, 2] as const;

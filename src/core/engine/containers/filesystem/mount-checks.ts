@@ -1,7 +1,7 @@
-import { ApiError } from '../../api/error.ts';
-import type { ContainerCreateRequest } from '../../api/wire/container.ts';
-import type { Mount } from '../../api/wire/service.ts';
-import type { Era } from '../../era/era.ts';
+import { ApiError } from '../../../api/error.ts';
+import type { ContainerCreateRequest } from '../../../api/wire/container.ts';
+import type { Mount } from '../../../api/wire/service.ts';
+import type { Era } from '../../../era/era.ts';
 
 /**
  * The mode options of `-v`. At most one option from each group is allowed. Source: moby volume/mounts/linux_parser.go,
