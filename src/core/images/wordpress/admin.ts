@@ -9,7 +9,7 @@ import type { SiteVisit } from './visit.ts';
 
 const AUTO_DRAFT = 'auto-draft';
 
-/** The dashboard, the list of posts and the editor. */
+/** Serves the admin pages: the dashboard, the post list and the editor. */
 export function* administer(site: SiteVisit): Process<HttpResponse> {
 	const { script, database, siteUrl } = site;
 	const user = yield* userOf(site);
@@ -17,7 +17,7 @@ export function* administer(site: SiteVisit): Process<HttpResponse> {
 		return redirect(`${siteUrl}/wp-login.php?redirect_to=${encoded(site.origin + site.request.target)}&reauth=1`);
 	if (script === '/wp-admin/post.php') return yield* changePost(site, user);
 	if (script === '/wp-admin/post-new.php') {
-		// A new post has its row before anybody has typed a word.
+		// Like WordPress, create an auto-draft row as soon as the editor opens.
 		yield* database.insert('posts', [{ post_title: 'Auto Draft', post_content: '', post_status: AUTO_DRAFT }]);
 		const [post] = yield* database.select('posts', { post_status: AUTO_DRAFT }, 'order by ID desc limit 1');
 		return editor(site, user, { ...post, post_title: '' }, 'Add New Post');

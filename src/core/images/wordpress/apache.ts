@@ -18,20 +18,27 @@ const ROOT = '/var/www/html';
 const APACHE = 'Apache/2.4.65 (Debian)';
 const PHP = 'PHP/8.3.28';
 const STARTS_MS = 3_000;
-/** What PHP takes for a page, besides its queries. An estimate. */
+/** The estimated time that PHP takes to render a page, excluding database queries. */
 const SCRIPT_MS = 40;
-/** Apache 2.4 with PHP 8.2 and WordPress 6.1: when it has started, and after its workers have served pages. */
+/**
+ * The memory use of Apache 2.4 with PHP 8.2 and WordPress 6.1, at startup (`idle`) and after serving pages (`used`).
+ */
 const MEMORY_MB = { idle: 10, used: 34 };
 const MB = 1024 * 1024;
-/** The image trusts proxies with such addresses to name the client. */
+/** Private IP ranges. The image trusts X-Forwarded-For from these addresses. */
 const PRIVATE = /^(10\.|127\.|192\.168\.|169\.254\.|172\.(1[6-9]|2\d|3[01])\.)/;
-/** The real ones have many more files. */
+/**
+ * WordPress's core directories. Most of their files aren't simulated, so a missing file gets a "not simulated" page.
+ */
 const OWN_DIRECTORIES = /^\/wp-(admin|includes)\//;
-/** Scripts that print nothing. */
+/** PHP scripts that produce no output when requested directly. */
 const SILENT_SCRIPTS = /\/(wp-config|wp-cron|wp-includes\/version|wp-content\/(\w+\/)?index)\.php$/;
 const CONFIGS = /^\/(etc\/apache2|usr\/local\/etc|var\/www\/html\/\.htaccess)/;
 
-/** Apache with PHP inside, as the image sets it up. Source: Apache 2.4 of Debian, and the image's Dockerfile. */
+/**
+ * Runs Apache with mod_php, as configured in the WordPress image. Source: Debian's Apache 2.4 and the image's
+ * Dockerfile.
+ */
 export function* runApache(world: ContainerSys): Process<number> {
 	const { sim, files } = world.machine;
 	if (world.argv.slice(1).some((word) => word !== '-DFOREGROUND')) {
@@ -84,7 +91,7 @@ export function* runApache(world: ContainerSys): Process<number> {
 	return 0;
 }
 
-/** The image's other variant only listens. */
+/** Runs php-fpm for the `fpm` tags. It opens its port, but FastCGI isn't simulated. */
 export function* runFpm(world: ContainerSys): Process<number> {
 	world.machine.sim.notes.show(
 		"Swarmlab doesn't simulate FastCGI, so wordpress:fpm serves no pages. The tags with Apache do."
@@ -114,7 +121,10 @@ function* respond(
 	return { ...response, headers: [['Date', date], ['Server', APACHE], ...response.headers] };
 }
 
-/** What isn't a file goes to index.php, as the image's .htaccess says. */
+/**
+ * Routes a request to a static file or a script. Paths that don't exist go to index.php, as the image's .htaccess
+ * specifies.
+ */
 function* route(
 	world: ContainerSys,
 	files: Files,
@@ -159,7 +169,7 @@ function errorPage(status: number, location?: string): HttpResponse {
 	};
 }
 
-/** The combined log format. Its size includes the headers. */
+/** Formats an access log line in the combined format. The logged size includes the response headers. */
 function accessLine(
 	ms: number,
 	remote: string,

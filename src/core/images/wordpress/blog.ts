@@ -10,7 +10,9 @@ import type { SiteVisit } from './visit.ts';
 const POSTS_PER_PAGE = 10;
 const OTHER_VIEWS = ['rest_route', 'feed', 's', 'cat', 'author', 'paged'];
 
-/** index.php: the latest posts, or one of them. Addresses are WordPress's plain ones, such as /?p=4. */
+/**
+ * Serves index.php, which shows the latest posts or a single post. Only plain permalinks such as /?p=4 are supported.
+ */
 export function* showBlog(site: SiteVisit): Process<HttpResponse> {
 	const { query, database, title, home, request } = site;
 	const view = OTHER_VIEWS.find((name) => query.has(name));
@@ -41,7 +43,10 @@ export function* showBlog(site: SiteVisit): Process<HttpResponse> {
 	return page(title, top + heading(title) + list.join(''), { head });
 }
 
-/** WordPress sends visitors to the port that it remembers. It only corrects their host name if that differs in 'www.'. */
+/**
+ * Returns the canonical URL that WordPress redirects to. It always uses the port of the `home` setting, but only
+ * changes the host name to add or remove 'www.'.
+ */
 function canonicalOf({ origin, home, request }: SiteVisit): string {
 	const [, scheme, host = ''] = /^(\w+):\/\/(\[[^\]]*\]|[^:]*)/.exec(origin)!;
 	const [, ownHost = host, port = ''] = /^\w+:\/\/(\[[^\]]*\]|[^:/]*)(:\d+)?/.exec(home) ?? [];
@@ -51,7 +56,7 @@ function canonicalOf({ origin, home, request }: SiteVisit): string {
 	return `${scheme}://${isSame ? ownHost : host}${port}${directory}${request.target.includes('?') ? `?${query}` : ''}`;
 }
 
-/** That of the files in the volume, which a newer image leaves alone. */
+/** Returns the WordPress version installed in the volume, which may be older than the image's. */
 function versionOf({ files, root }: SiteVisit): string {
 	const path = `${root}/${VERSION_FILE}`;
 	const text = files.canAccess(path, 'read') && !files.isDirectory(path) ? files.read(path) : '';

@@ -3,11 +3,11 @@ import type { Rng } from '../../sim/rng.ts';
 import { noteIgnored } from '../common/ignored.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
 
-/** What wp-config.php comes to. */
+/** The result of evaluating wp-config.php. */
 export interface Config {
-	/** 'DB_HOST', 'WP_HOME', and 'table_prefix' for the variable of that name. */
+	/** The defined constants, such as 'DB_HOST' and 'WP_HOME'. The $table_prefix variable is stored as 'table_prefix'. */
 	constants: Map<string, string>;
-	/** PHP's, for files that it couldn't read. */
+	/** PHP warnings about files that couldn't be read. */
 	warnings: string[];
 }
 
@@ -18,20 +18,23 @@ const DEFAULTS = {
 	DB_PASSWORD: 'example password',
 	DB_HOST: 'mysql'
 };
-/** Constants that we follow, or that change nothing here. */
+/** Constants that are simulated or have no visible effect. */
 const KNOWN =
 	/^(DB_\w+|\w+_(KEY|SALT)|WP_(HOME|SITEURL|DEBUG)|FORCE_SSL_ADMIN|ABSPATH|table_prefix|FS_METHOD|\w+MEMORY_LIMIT)$/;
 
 const TEXT = String.raw`'(?:[^'\\\n]|\\.)*'|"[^"\\$\n]*"`;
 const VALUE = String.raw`(?:!!)?getenv(?:_docker)?\(\s*(${TEXT})\s*(?:,\s*(${TEXT})\s*)?\)|(${TEXT}|true|false|\d+)`;
-/** The two kinds of statement that such a file consists of. */
+/** Matches the two supported PHP statements: a `define()` call and an assignment to $table_prefix. */
 const DEFINITION = new RegExp(
 	String.raw`(?:define\(\s*['"](\w+)['"]\s*,|\$(table_prefix)\s*=)\s*(?:${VALUE})\s*\)?\s*;`,
 	'g'
 );
 const EXTRA = 'WORDPRESS_CONFIG_EXTRA';
 
-/** The file that the image's entrypoint writes. Its keys are new for each copy, so replicas need a shared volume or the variables. */
+/**
+ * Generates the wp-config.php that the entrypoint writes. Its auth keys are random, so replicas only share logins if
+ * they share the file or get the keys from the environment.
+ */
 export function dockerConfig(rng: Rng): string {
 	const define = (name: string, usual: string): string =>
 		`define( '${name}', getenv_docker('WORDPRESS_${name}', '${usual}') );`;
@@ -48,7 +51,7 @@ export function dockerConfig(rng: Rng): string {
 	].join('\n');
 }
 
-/** The file that WordPress's own form writes. */
+/** Generates the wp-config.php that WordPress's setup form writes. */
 export function plainConfig(constants: ReadonlyMap<string, string>): string {
 	const lines = [...constants].map(([name, value]) => {
 		const text = `'${value.replace(/[\\']/g, '\\$&').replace(/[\r\n]/g, '')}'`;
@@ -57,7 +60,10 @@ export function plainConfig(constants: ReadonlyMap<string, string>): string {
 	return ['<?php', ...lines, "require_once __DIR__ . '/wp-settings.php';\n"].join('\n');
 }
 
-/** We don't run PHP: we only read the definitions, and note the rest. @param files as the web server sees them */
+/**
+ * Extracts the constants from wp-config.php without running PHP, and warns about any that aren't simulated.
+ * @param files the file system, accessed as the web server's user
+ */
 export function readConfig(world: ContainerSys, files: Files, text: string): Config {
 	const config: Config = { constants: new Map(), warnings: [] };
 	const variable = (name: string): string | undefined => {
@@ -70,14 +76,14 @@ export function readConfig(world: ContainerSys, files: Files, text: string): Con
 			return '';
 		}
 	};
-	/** @returns the code without its definitions and comments */
+	/** Records the definitions in `code`, and returns the remaining code without comments. */
 	const read = (code: string): string =>
 		code
 			.replace(/^[ \t]*(\/\/|#|\/?\*).*/gm, '')
 			.replace(DEFINITION, (_, constant?: string, prefix?: string, name?: string, usual?: string, plain?: string) => {
 				const value = name === undefined ? valueOf(plain!) : (variable(valueOf(name)) ?? valueOf(usual ?? ''));
 				const key = constant ?? prefix!;
-				// A constant keeps its first value.
+				// PHP constants can't be redefined, so the first definition wins.
 				if (prefix || !config.constants.has(key)) config.constants.set(key, value);
 				return '';
 			});
@@ -93,7 +99,7 @@ export function readConfig(world: ContainerSys, files: Files, text: string): Con
 	return config;
 }
 
-/** Whether PHP takes a constant for true. */
+/** Returns true if a constant is truthy in PHP. */
 export function isOn({ constants }: Config, name: string): boolean {
 	return !['', '0', undefined].includes(constants.get(name));
 }

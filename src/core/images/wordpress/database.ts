@@ -16,7 +16,7 @@ const NO_TABLE = 1146;
 const NO_DATABASE = [1044, 1049];
 const NO_CONNECTION = 2002;
 
-/** The tables that we use, with the real names of their main columns. */
+/** The simulated tables, each with a subset of WordPress's real columns. */
 const TABLES = {
 	options:
 		"option_id bigint not null auto_increment primary key, option_name varchar(191) not null unique, option_value text not null, autoload varchar(20) not null default 'yes'",
@@ -34,7 +34,7 @@ const WHY: Readonly<Record<Exclude<Failure, 'unknown host'>, string>> = {
 	'no network': 'Network is unreachable'
 };
 
-/** With mysqli's code and words. */
+/** A database error, with the code and message that PHP's mysqli reports. */
 export class DatabaseError extends Error {
 	override name = 'DatabaseError';
 	constructor(
@@ -44,13 +44,13 @@ export class DatabaseError extends Error {
 		super(message);
 	}
 
-	/** The server has let us in, but not into this database. */
+	/** True if the login succeeded, but the database doesn't exist or the user can't access it. */
 	get isAboutDatabase(): boolean {
 		return NO_DATABASE.includes(this.code);
 	}
 }
 
-/** The connection of one request. All methods throw DatabaseError. */
+/** The database connection for one HTTP request. Failures are thrown as DatabaseError. */
 export class Database {
 	private constructor(
 		private readonly link: Link,
@@ -60,7 +60,7 @@ export class Database {
 
 	static *open(world: ContainerSys, constants: ReadonlyMap<string, string>): Process<Database> {
 		const [host = '', port = ''] = (constants.get('DB_HOST') || 'localhost').split(':');
-		// For PHP, that name means a socket in its own container.
+		// PHP treats 'localhost' as a Unix socket, which doesn't exist in the WordPress container.
 		if (host === 'localhost') throw new DatabaseError(NO_CONNECTION, 'No such file or directory');
 		const link = yield* Link.open(world, host, Number(port) || PORT, TIMEOUT_MS);
 		if (link === 'unknown host')
@@ -83,7 +83,7 @@ export class Database {
 			yield* this.query(`create table if not exists ${this.nameOf(table as Table)} (${columns})`);
 	}
 
-	/** A table that doesn't exist has no rows. */
+	/** Returns the matching rows, or an empty list if the table doesn't exist. */
 	*select(table: Table, where: Row = {}, rest = ''): Process<Row[]> {
 		try {
 			return yield* this.query(`select * from ${this.nameOf(table)} ${whereOf(where)} ${rest}`);
@@ -120,7 +120,7 @@ export class Database {
 	private *query(query: string): Process<Row[]> {
 		const reply = yield* within(TIMEOUT_MS, this.link.ask<Reply>({ ...this.who, query }));
 		if (reply?.error) throw new DatabaseError(reply.error.code ?? 0, reply.error.message);
-		// Also if what listens there is no MySQL.
+		// The connection was lost or timed out, or the server isn't MySQL.
 		if (!reply?.answer) throw new DatabaseError(2006, 'MySQL server has gone away');
 		const { columns = [], rows = [] } = reply.answer;
 		return rows.map((row) => Object.fromEntries(columns.map(({ name }, i) => [name, row[i] ?? ''])));

@@ -6,7 +6,7 @@ import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { filesOfAccount } from '../common/service-account.ts';
 import { dockerConfig } from './config.ts';
 
-/** The first line of WordPress's scripts here. Their code is Swarmlab's own (site.ts). */
+/** The placeholder content of WordPress's PHP files. A file with this content is handled by site.ts. */
 export const SCRIPT_MARK = '<?php // Swarmlab simulates this part of WordPress.\n';
 export const VERSION_FILE = 'wp-includes/version.php';
 
@@ -17,14 +17,16 @@ const SCRIPTS = [
 		.map((name) => `wp-admin/${name}`),
 	...['', 'plugins/', 'themes/'].map((directory) => `wp-content/${directory}index`)
 ];
-/** Files that health checks ask for, because they need no database. Their content is our own. */
+/**
+ * Static files that health checks often request, because they work without a database. They contain placeholder text.
+ */
 const STATIC_FILES = [
 	'readme.html',
 	'license.txt',
 	'wp-admin/images/wordpress-logo.svg',
 	'wp-includes/images/blank.gif'
 ];
-/** Since then, wp-config.php reads the variables for each request. */
+/** The first image version whose wp-config.php reads environment variables on every request. */
 const READS_VARIABLES_SINCE = '5.7';
 
 const tarFailure = (why: string): string => `tar: ${why}\ntar: Exiting with failure status due to previous errors\n`;
@@ -50,7 +52,7 @@ export function* runEntrypoint(world: ContainerSys, version: string): Process<nu
 	return yield* world.exec(argv);
 }
 
-/** @returns whether it went well */
+/** Copies WordPress into the document root, unless it's already there. Returns false on failure. */
 function* copy(world: ContainerSys, version: string): Process<boolean> {
 	const { cwd, stderr } = world;
 	const { files } = world.machine;
@@ -60,7 +62,7 @@ function* copy(world: ContainerSys, version: string): Process<boolean> {
 		yield* stderr.write(`WARNING: ${cwd} is not empty! (copying anyhow)\n`);
 	for (const name of SCRIPTS) create(files, joinPath(cwd, `${name}.php`), SCRIPT_MARK, cwd);
 	for (const name of STATIC_FILES) create(files, joinPath(cwd, name), `Swarmlab's placeholder for ${name}\n`, cwd);
-	// WordPress leaves out a last '.0'.
+	// WordPress omits a trailing '.0' from its version number.
 	create(files, `${cwd}/${VERSION_FILE}`, `<?php\n$wp_version = '${version.replace(/^(\d+\.\d+)\.0$/, '$1')}';\n`, cwd);
 	if (files.user.uid === 0 && world.lacks('CHOWN')) {
 		const { uid, gid } = filesOfAccount(files, 'www-data').user;
@@ -83,7 +85,10 @@ function* configure({ machine: { files, rng }, cwd, env, stderr }: ContainerSys)
 	create(files, path, dockerConfig(rng), cwd);
 }
 
-/** Root gives the file to the web server, and the directories on the way from `root`. */
+/**
+ * Writes a file. When running as root, makes www-data the owner of the file and of its parent directories up to the
+ * document root.
+ */
 function create(files: Files, path: string, content: string, root: string): void {
 	files.mkdir(parentPath(path), { parents: true });
 	files.write(path, content);

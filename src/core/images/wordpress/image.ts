@@ -8,10 +8,10 @@ import type * as Code from './wordpress-programs.ts';
 
 const wordpressCode = new LazyModule<typeof Code>('WordPress');
 
-/** For tags that don't name a version. */
+/** The WordPress version assumed for tags without a version number. */
 const LATEST = '7.1.0';
 
-/** The official image, with Apache, with PHP's FastCGI server, or with the command line. */
+/** Adds the programs for the image's variant: Apache, `fpm` or `cli`. */
 function equip(image: ImageSource): ImageSource {
 	const version = /^\d+(\.\d+)*/.exec(image.content)?.[0] ?? LATEST;
 	const entrypoint = lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, wordpressCode, (code, world) =>

@@ -8,7 +8,7 @@ import type { SiteVisit, Visit } from './visit.ts';
 
 const TITLE = 'WordPress › Installation';
 const SETUP_TITLE = 'WordPress › Setup Configuration File';
-/** The fields of the form for wp-config.php. */
+/** The setup form's fields: label, input name, wp-config.php constant and default value. */
 const SETUP_FIELDS = [
 	['Database name', 'dbname', 'DB_NAME', 'wordpress'],
 	['Username', 'uname', 'DB_USER', ''],
@@ -17,7 +17,7 @@ const SETUP_FIELDS = [
 	['Table prefix', 'prefix', 'table_prefix', 'wp_']
 ] as const;
 
-/** install.php: creates the tables, and remembers the address under which it was opened. */
+/** Serves install.php, which creates the tables and saves the URL that it was opened at as the site's address. */
 export function* install(site: SiteVisit, isInstalled: boolean): Process<HttpResponse> {
 	const { database, world, siteUrl } = site;
 	const logIn = `<p>${link(`${siteUrl}/wp-login.php`, 'Log In')}</p>`;
@@ -89,7 +89,10 @@ function problemOf(given: (name: string) => string): string | undefined {
 		: 'Sorry, that is not a valid email address.';
 }
 
-/** setup-config.php: for a container without WORDPRESS_… variables. The file only lives as long as the document root. */
+/**
+ * Serves setup-config.php, the form that writes wp-config.php when no WORDPRESS_* variables are set. The file is stored
+ * in the document root.
+ */
 export function* setUpConfig({ world, files, root, query, form: sent }: Visit): Process<HttpResponse> {
 	const path = `${root}/wp-config.php`;
 	const next = `<p>${link('install.php', 'Run the installation')}</p>`;

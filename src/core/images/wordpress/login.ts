@@ -10,7 +10,7 @@ import type { SiteVisit } from './visit.ts';
 const TEST_COOKIE = 'wordpress_test_cookie';
 const SESSION_SECONDS = 2 * 86_400;
 
-/** wp-login.php */
+/** Serves wp-login.php. */
 export function* logIn(site: SiteVisit): Process<HttpResponse> {
 	const { form: sent, query, siteUrl, request, world } = site;
 	if (query.get('action') === 'logout')
@@ -37,7 +37,7 @@ export function* logIn(site: SiteVisit): Process<HttpResponse> {
 	return withCookie(page(`Log In ‹ ${site.title} — WordPress`, body), `${TEST_COOKIE}=WP%20Cookie%20check; path=/`);
 }
 
-/** @returns the user, or what's wrong */
+/** Checks the submitted login form. Returns the user's row, or an error message. */
 function* check({ form: sent, database, request }: SiteVisit): Process<Row | string> {
 	const [name = '', password = ''] = [sent.get('log')?.trim(), sent.get('pwd')?.trim()];
 	if (name === '') return 'The username field is empty.';
@@ -58,7 +58,10 @@ export function hashPassword(password: string, salt: string): string {
 	return `$wp$${salt}$${sha256Hex(salt + password)}`;
 }
 
-/** Who is logged in. A replica with other keys in its wp-config.php doesn't accept the cookie. */
+/**
+ * Returns the logged-in user, if the session cookie is valid. A replica with different keys in wp-config.php rejects
+ * the cookie.
+ */
 export function* userOf(site: SiteVisit): Process<Row | undefined> {
 	const [name, until = '', signed] = cookiesOf(site.request).get(cookieName(site))?.split('|') ?? [];
 	if (name === undefined || !(Number(until) * 1000 > site.world.machine.sim.wallMs)) return undefined;
@@ -66,7 +69,7 @@ export function* userOf(site: SiteVisit): Process<Row | undefined> {
 	return user && signature(site, user, until) === signed ? user : undefined;
 }
 
-/** Ties a text to a user's password and the site's keys. */
+/** Signs `text` with the user's password hash and the site's secret keys. */
 export function signature({ config }: SiteVisit, user: Row, text: string): string {
 	return sha256Hex([user['user_pass'], text, ...KEYS.map((key) => config.constants.get(key))].join('|'));
 }

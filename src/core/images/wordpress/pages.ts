@@ -8,7 +8,7 @@ const STYLE =
 	'label{display:block;margin:.8em 0}label input,textarea{display:block;width:100%;font:inherit}' +
 	'.message{border-left:4px solid #b32d2e;padding-left:.8em}nav a{margin-right:1em}';
 
-/** @param title as text @param body as HTML */
+/** Builds an HTML response. `title` is escaped, and `body` is inserted as HTML. */
 export function page(title: string, body: string, { status = 200, head = '' } = {}): HttpResponse {
 	return {
 		status,
@@ -40,7 +40,7 @@ export function paragraph(text: string): string {
 	return `<p>${escapeHtml(text)}</p>\n`;
 }
 
-/** What's wrong with a form, if anything. */
+/** Renders a form's error message, or returns '' if there is none. */
 export function message(text: string | undefined): string {
 	return text === undefined ? '' : `<p class="message">${escapeHtml(text)}</p>\n`;
 }

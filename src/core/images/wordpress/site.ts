@@ -15,8 +15,8 @@ const SETUP = '/wp-admin/setup-config.php';
 const ADMIN = /^\/wp-admin\/(index|edit|post|post-new)\.php$/;
 
 /**
- * WordPress keeps nothing between requests: each one reads the configuration and connects to the database.
- * Source: WordPress 6.1 with the image's wp-config.php (test/testdata/applications).
+ * Runs a WordPress script. As in PHP, every request rereads the configuration and reconnects to the database. Source:
+ * WordPress 6.1 with the image's wp-config.php (test/testdata/applications).
  */
 export function* runScript(run: Run): Process<HttpResponse> {
 	const { world, files, root, script, request } = run;
@@ -72,7 +72,7 @@ function* route(visit: Visit, config: Config, database: Database): Process<HttpR
 	if (!isInstalled) return redirect(site.siteUrl + INSTALL);
 	if (script === '/index.php') return yield* showBlog(site);
 	if (script !== '/wp-login.php' && !ADMIN.test(script)) return notSimulated(visit.world, `WordPress's ${script}`);
-	// Behind a proxy that doesn't say that it has spoken HTTPS, this goes round in circles.
+	// This causes a redirect loop behind a TLS proxy that doesn't send X-Forwarded-Proto, as in real WordPress.
 	const needsHttps = config.constants.has('FORCE_SSL_ADMIN')
 		? isOn(config, 'FORCE_SSL_ADMIN')
 		: site.siteUrl.startsWith('https:');
@@ -80,7 +80,7 @@ function* route(visit: Visit, config: Config, database: Database): Process<HttpR
 	return yield* ADMIN.test(script) ? administer(site) : logIn(site);
 }
 
-/** Visitors aren't told why, unless WORDPRESS_DEBUG is set. */
+/** Renders the database error page. Details are only shown in the installer, or if WORDPRESS_DEBUG is set. */
 function* databaseErrorPage(
 	{ script, root, warn }: Visit,
 	config: Config,

@@ -5,35 +5,38 @@ import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Config } from './config.ts';
 import type { Database } from './database.ts';
 
-/** One run of one of WordPress's scripts. */
+/** The parameters for running a WordPress script. */
 export interface Run {
 	world: ContainerSys;
-	/** As the web server sees them. */
+	/** The file system, accessed as the web server's user. */
 	files: Files;
 	/** The document root. */
 	root: string;
-	/** '/wp-admin/index.php' */
+	/** The script's path under the document root, such as '/wp-admin/index.php'. */
 	script: string;
 	request: HttpRequest;
 	/** Writes to Apache's error log. */
 	warn: (text: string) => Process<void>;
 }
 
-/** A run with what the request says. */
+/** A script's context, extended with the parsed request. */
 export interface Visit extends Run {
 	query: ReadonlyMap<string, string>;
 	/** The fields of a POST request. */
 	form: ReadonlyMap<string, string>;
-	/** As the visitor has typed it: 'http://localhost:8080' */
+	/** The origin that the client requested, such as 'http://localhost:8080'. */
 	origin: string;
 }
 
-/** A visit that has reached the database. */
+/** A request's context, extended with the database connection and the site's settings. */
 export interface SiteVisit extends Visit {
 	config: Config;
 	database: Database;
 	title: string;
-	/** The addresses that the site remembers from its installation: for its pages, and for its login and dashboard. */
+	/**
+	 * The base URL of the public pages. `siteUrl` is the base URL for login and admin pages. Both are saved during
+	 * installation.
+	 */
 	home: string;
 	siteUrl: string;
 }
