@@ -1,6 +1,6 @@
 import type { ImageSource } from '../engine/images/source.ts';
 import type { LazyModule } from '../sim/lazy.ts';
-import type { Service } from './catalog/server.ts';
+import type { MainProgram } from './catalog/server.ts';
 
 /** An entry in table.ts. Entries are loaded with every world, so they must not import their programs eagerly. */
 export interface Application<Code extends object = object> {
@@ -12,7 +12,7 @@ export interface Application<Code extends object = object> {
 	readonly catalog?: {
 		readonly names: readonly string[];
 		/** Adds the application's programs to an image generated from facts.json. */
-		readonly equip: (image: ImageSource, service: Service) => ImageSource;
+		readonly equip: (image: ImageSource, service: MainProgram) => ImageSource;
 		/** True if only the command-line tools are simulated. The server is then the generic one in catalog/server.ts. */
 		readonly hasOnlyTools?: true;
 	};

@@ -3,7 +3,7 @@ import { familiarName, parseReference, type ImageReference } from '../../engine/
 import { applicationOf, IMAGES } from '../../images/table.ts';
 import { findPublicImage } from '../../images/catalog/catalog.ts';
 import { FACTS, type ImageFacts } from '../../images/catalog/facts.ts';
-import { likeRedis, relativeFacts } from '../../images/catalog/relatives.ts';
+import { redisVariant, derivedFacts } from '../../images/catalog/relatives.ts';
 import { nearestWord } from '../../lesson/lesson-error.ts';
 
 /** What Swarmlab knows about an image. */
@@ -96,8 +96,8 @@ function catalogTraits(image: string): ImageTraits {
 	const name = familiarName(reference);
 	const tag = reference.tag || 'latest';
 	const own = IMAGES.filter((source) => source.name === name);
-	const isRedis = likeRedis(reference, { tags: [tag], content: tag, createdMs: 0 }) !== undefined;
-	const general = factsNamed(isRedis ? 'redis' : name) ?? relativeFacts(name, tag, factsNamed)?.facts;
+	const isRedis = redisVariant(reference, { tags: [tag], content: tag, createdMs: 0 }) !== undefined;
+	const general = factsNamed(isRedis ? 'redis' : name) ?? derivedFacts(name, tag, factsNamed)?.facts;
 	const isThere = own.some(({ tags }) => tags.includes(tag)) || typeof findPublicImage(reference, own, 0) !== 'string';
 	if (!isThere && !general && own.length === 0 && !isMisspelt(name)) return { ...UNKNOWN, isLocal: true };
 	if (!isThere) return { ...UNKNOWN, knows: 'missing' };

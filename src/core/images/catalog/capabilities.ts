@@ -4,12 +4,12 @@ import { familiarName, parseReference } from '../../engine/images/reference.ts';
 import type { ImageSource } from '../../engine/images/source.ts';
 import type { ContainerProgram, ContainerSys } from '../../engine/runtime/program.ts';
 import { isOlder } from '../../era/api-version.ts';
-import { Refusal, refusalOfOurs } from '../common/databases/startup.ts';
+import { StartupError, genericStartupError } from '../common/databases/startup.ts';
 import { baseName } from './factual-image.ts';
 import { isLauncher } from './launcher.ts';
 
 /** The Linux capabilities that an image uses when it starts as root. */
-interface Use {
+interface CapabilityRule {
 	name: RegExp;
 	since?: string;
 	before?: string;
@@ -34,17 +34,21 @@ interface Use {
 	file?: string;
 }
 
-const SWITCH = ['SETGID', 'SETUID'];
-const CHOWN = ['CHOWN', ...SWITCH];
-const HAND_OVER = ['CHOWN', 'DAC_OVERRIDE', ...SWITCH];
-const CHMOD = ['CHOWN', 'DAC_OVERRIDE', 'FOWNER', ...SWITCH];
+const SWITCH_USER = ['SETGID', 'SETUID'];
+const CHOWN = ['CHOWN', ...SWITCH_USER];
+const CHOWN_RECURSIVE = ['CHOWN', 'DAC_OVERRIDE', ...SWITCH_USER];
+const CHMOD = ['CHOWN', 'DAC_OVERRIDE', 'FOWNER', ...SWITCH_USER];
 const BIND = ['NET_BIND_SERVICE'];
-const gosu = (account: string): Omit<Use, 'name'> => ({ account, uses: HAND_OVER, needs: SWITCH });
+const gosu = (account: string): Omit<CapabilityRule, 'name'> => ({
+	account,
+	uses: CHOWN_RECURSIVE,
+	needs: SWITCH_USER
+});
 
 /** Source: the images' entrypoints, docker-library/postgres#649 and #907, caddyserver/caddy-docker#396. */
-const USES: readonly Use[] = [
+const RULES: readonly CapabilityRule[] = [
 	{ name: /^nginx$/, uses: CHOWN },
-	{ name: /^httpd$/, uses: SWITCH },
+	{ name: /^httpd$/, uses: SWITCH_USER },
 	{ name: /^wordpress$/, uses: CHMOD },
 	{ name: /^(postgres|\w+\/(postgis|pgvector)|timescale\/timescaledb)$/, ...gosu('postgres'), closed: '' },
 	{ name: /^(mysql|mariadb)$/, ...gosu('mysql'), closed: '/mysql' },
@@ -54,11 +58,11 @@ const USES: readonly Use[] = [
 	{ name: /^rabbitmq$/, ...gosu('rabbitmq') },
 	{ name: /^cassandra$/, ...gosu('cassandra') },
 	{ name: /^ghost$/, ...gosu('node') },
-	{ name: /^(valkey\/valkey|eclipse-mosquitto)$/, uses: HAND_OVER, needs: SWITCH },
-	{ name: /^(couchdb|redmine)$/, uses: CHMOD, needs: SWITCH },
-	{ name: /^influxdb$/, since: '2', before: '3', uses: CHMOD, needs: SWITCH },
-	{ name: /^telegraf$/, since: '1.21', uses: SWITCH, needs: SWITCH },
-	{ name: /^zookeeper$/, uses: HAND_OVER, needs: CHOWN },
+	{ name: /^(valkey\/valkey|eclipse-mosquitto)$/, uses: CHOWN_RECURSIVE, needs: SWITCH_USER },
+	{ name: /^(couchdb|redmine)$/, uses: CHMOD, needs: SWITCH_USER },
+	{ name: /^influxdb$/, since: '2', before: '3', uses: CHMOD, needs: SWITCH_USER },
+	{ name: /^telegraf$/, since: '1.21', uses: SWITCH_USER, needs: SWITCH_USER },
+	{ name: /^zookeeper$/, uses: CHOWN_RECURSIVE, needs: CHOWN },
 	{ name: /^nextcloud$/, uses: CHMOD, needs: CHOWN },
 	{ name: /^(nginxdemos\/hello|jwilder\/nginx-proxy)$/, uses: CHOWN, needs: ['CHOWN'] },
 	{ name: /^caddy$/, since: '2.7', uses: BIND, needs: BIND, file: '/usr/bin/caddy' }
@@ -75,9 +79,9 @@ export function capabilitiesToAdd(service: {
 }): string[] {
 	const { image, user = '', capAdd = [], capDrop = [] } = service;
 	try {
-		const use = useOf(familiarName(parseReference(image)));
-		if (!use || (!use.file && !/^(root|0|)(:|$)/.test(user))) return [];
-		return use.uses.filter((name) => lacksCapability(name, { CapAdd: [...capAdd], CapDrop: [...capDrop] }));
+		const rule = findRule(familiarName(parseReference(image)));
+		if (!rule || (!rule.file && !/^(root|0|)(:|$)/.test(user))) return [];
+		return rule.uses.filter((name) => lacksCapability(name, { CapAdd: [...capAdd], CapDrop: [...capDrop] }));
 	} catch (error) {
 		if (error instanceof ApiError) return [];
 		throw error;
@@ -85,9 +89,9 @@ export function capabilitiesToAdd(service: {
 }
 
 /** Wraps an image's entrypoint so that it fails if the container lacks a capability needed to start the server. */
-export function needingCapabilities(image: ImageSource): ImageSource {
-	const use = image.registry === undefined ? useOf(image.name) : undefined;
-	if (!use?.needs || !isForVersion(use, image.content)) return image;
+export function withCapabilityChecks(image: ImageSource): ImageSource {
+	const rule = image.registry === undefined ? findRule(image.name) : undefined;
+	if (!rule?.needs || !isForVersion(rule, image.content)) return image;
 	const { entrypoint = [], cmd = [] } = image.config;
 	const server = baseName(cmd[0] ?? '');
 	const name = baseName(entrypoint.findLast(isLauncher) ?? server);
@@ -98,46 +102,52 @@ export function needingCapabilities(image: ImageSource): ImageSource {
 		*main(world) {
 			const word = baseName(world.argv[1] ?? '');
 			const startsServer = word === server || /^-|\.conf$|^mysqld$/.test(word);
-			const applies = use.file !== undefined || (startsServer && world.machine.files.user.uid === 0);
-			const refusal = applies ? (refusalOfData(use, image, world) ?? refusalOfStart(use, image, world)) : undefined;
-			if (!refusal) return yield* program.main(world);
-			yield* world.stderr.write(refusal.message);
-			return refusal.code;
+			const applies = rule.file !== undefined || (startsServer && world.machine.files.user.uid === 0);
+			const failure = applies
+				? (dataAccessError(rule, image, world) ?? missingCapabilityError(rule, image, world))
+				: undefined;
+			if (!failure) return yield* program.main(world);
+			yield* world.stderr.write(failure.message);
+			return failure.code;
 		}
 	};
 	return { ...image, programs: { ...image.programs, [name]: checked } };
 }
 
-const useOf = (image: string): Use | undefined => USES.find(({ name }) => name.test(image));
+const findRule = (image: string): CapabilityRule | undefined => RULES.find(({ name }) => name.test(image));
 
 /** Returns true if the image's version is in the rule's range. A tag without a number counts as the latest version. */
-function isForVersion({ since = '0', before }: Use, content: string): boolean {
+function isForVersion({ since = '0', before }: CapabilityRule, content: string): boolean {
 	const version = /^\d+(\.\d+)*/.exec(content)?.[0];
 	if (version === undefined) return before === undefined;
 	// Append ".99", because a short tag such as '2' means the latest 2.x.
 	return !isOlder(`${version}.99`, since) && (before === undefined || isOlder(version, before));
 }
 
-function refusalOfData({ closed }: Use, { config }: ImageSource, world: ContainerSys): Refusal | undefined {
+function dataAccessError(
+	{ closed }: CapabilityRule,
+	{ config }: ImageSource,
+	world: ContainerSys
+): StartupError | undefined {
 	const { files } = world.machine;
 	const directory = world.env.get('PGDATA') ?? config.volumes?.[0];
 	if (closed === undefined || directory === undefined) return undefined;
 	if (world.lacks('CHOWN') && (!files.isDirectory(directory) || files.stat(directory).uid === 0))
-		return new Refusal([`chown: changing ownership of '${directory}': Operation not permitted`]);
+		return new StartupError([`chown: changing ownership of '${directory}': Operation not permitted`]);
 	const isShutOut = world.lacks('DAC_OVERRIDE') && world.lacks('DAC_READ_SEARCH');
 	if (isShutOut && files.isDirectory(directory) && files.list(directory).length > 0)
-		return new Refusal([`find: '${directory}${closed}': Permission denied`]);
+		return new StartupError([`find: '${directory}${closed}': Permission denied`]);
 	return undefined;
 }
 
-function refusalOfStart(
-	{ needs = [], account, file }: Use,
+function missingCapabilityError(
+	{ needs = [], account, file }: CapabilityRule,
 	{ name }: ImageSource,
 	world: ContainerSys
-): Refusal | undefined {
+): StartupError | undefined {
 	const missing = needs.filter((capability) => world.lacks(capability));
 	if (missing.length === 0) return undefined;
-	if (file) return new Refusal([`exec ${file}: operation not permitted`], 255);
-	if (account) return new Refusal([`error: failed switching to "${account}": operation not permitted`]);
-	return refusalOfOurs(`${name} can't start without these capabilities: ${missing.join(', ')}.`);
+	if (file) return new StartupError([`exec ${file}: operation not permitted`], 255);
+	if (account) return new StartupError([`error: failed switching to "${account}": operation not permitted`]);
+	return genericStartupError(`${name} can't start without these capabilities: ${missing.join(', ')}.`);
 }

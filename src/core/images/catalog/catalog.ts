@@ -1,11 +1,11 @@
 import { isOlder } from '../../era/api-version.ts';
 import type { ImageSource } from '../../engine/images/source.ts';
 import { familiarName, stableHex, type ImageReference } from '../../engine/images/reference.ts';
-import { needingCapabilities } from './capabilities.ts';
+import { withCapabilityChecks } from './capabilities.ts';
 import { FACTS } from './facts.ts';
-import { factualImage } from './factual-image.ts';
+import { imageFromFacts } from './factual-image.ts';
 import { NETSHOOT, netshoot } from './netshoot.ts';
-import { likeRedis, relativeFacts } from './relatives.ts';
+import { redisVariant, derivedFacts } from './relatives.ts';
 import { standIn } from './stand-in.ts';
 
 const BY_NAME = new Map(FACTS.images.map((facts) => [facts.name, facts]));
@@ -14,7 +14,7 @@ const OFFICIAL = new Set(FACTS.official.split(' '));
 const DAY_MS = 86_400_000;
 
 /** Maps an image name to the first version that runs as a non-root user. */
-const USER_SINCE: Readonly<Record<string, string>> = { haproxy: '2.4' };
+const NON_ROOT_SINCE: Readonly<Record<string, string>> = { haproxy: '2.4' };
 
 /**
  * Looks up an image in the simulated public registries. Images that aren't in facts.json usually get a generic stand-in
@@ -39,18 +39,20 @@ export function findPublicImage(
 		const versions = versionsOf(facts.tags);
 		const content = versions.get(tag) ?? tag;
 		const same = [...versions].flatMap(([other, version]) => (version === content && other !== tag ? [other] : []));
-		const pushed = { tags: [tag, ...same], content, createdMs: Math.trunc(createdMs(content)) };
-		return needingCapabilities(known.length > 0 ? otherVersion(known, pushed) : factualImage(facts, reference, pushed));
+		const release = { tags: [tag, ...same], content, createdMs: Math.trunc(createdMs(content)) };
+		return withCapabilityChecks(
+			known.length > 0 ? deriveVersion(known, release) : imageFromFacts(facts, reference, release)
+		);
 	}
 	if (known.length > 0) return 'tag';
 	const isOfficial = reference.domain === 'docker.io' && !name.includes('/');
 	if (isOfficial && !OFFICIAL.has(name)) return 'repository';
-	const relative = relativeFacts(name, tag, (other) => BY_NAME.get(other));
-	const pushed = { tags: [tag], content: tag, createdMs: Math.trunc(createdMs(tag)) };
-	if (name === NETSHOOT) return netshoot(pushed);
-	if (relative) return needingCapabilities(factualImage(relative.facts, reference, pushed, relative.version));
-	const redis = likeRedis(reference, pushed);
-	return redis ? needingCapabilities(otherVersion([redis], pushed)) : standIn(reference, pushed);
+	const derived = derivedFacts(name, tag, (other) => BY_NAME.get(other));
+	const release = { tags: [tag], content: tag, createdMs: Math.trunc(createdMs(tag)) };
+	if (name === NETSHOOT) return netshoot(release);
+	if (derived) return withCapabilityChecks(imageFromFacts(derived.facts, reference, release, derived.version));
+	const redis = redisVariant(reference, release);
+	return redis ? withCapabilityChecks(deriveVersion([redis], release)) : standIn(reference, release);
 }
 
 /** Returns true if the repository is known to exist. Other repositories are only assumed to exist. */
@@ -80,22 +82,22 @@ function versionsOf(tags: string): Map<string, string> {
 }
 
 /** Derives another version of a built-in image. The new image runs the same programs. */
-function otherVersion(
+function deriveVersion(
 	known: readonly ImageSource[],
-	pushed: Pick<ImageSource, 'tags' | 'content' | 'createdMs'>
+	release: Pick<ImageSource, 'tags' | 'content' | 'createdMs'>
 ): ImageSource {
-	const isAlpine = pushed.content.includes('alpine');
+	const isAlpine = release.content.includes('alpine');
 	const model = known.find(({ userland }) => isAlpine === (userland === 'busybox')) ?? known[0]!;
-	const version = /\d+(\.\d+)*/.exec(pushed.content)?.[0];
+	const version = /\d+(\.\d+)*/.exec(release.content)?.[0];
 	const env = model.config.env?.map((text) =>
 		version === undefined ? text : text.replace(/^(\w+_VERSION)=.*/, `$1=${version}`)
 	);
-	const isRoot = version !== undefined && isOlder(version, USER_SINCE[model.name] ?? '0');
+	const isRoot = version !== undefined && isOlder(version, NON_ROOT_SINCE[model.name] ?? '0');
 	const last = model.layers.length - 1;
 	return {
 		...model,
-		...pushed,
-		layers: model.layers.map((layer, i) => (i === last ? { ...layer, content: pushed.content } : layer)),
+		...release,
+		layers: model.layers.map((layer, i) => (i === last ? { ...layer, content: release.content } : layer)),
 		config: { ...model.config, ...(env && { env }), ...(isRoot && { user: '' }) }
 	};
 }

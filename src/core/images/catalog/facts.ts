@@ -1,7 +1,7 @@
 import table from './facts.json' with { type: 'json' };
 
 /** A condition that must be met for an image's program to start. */
-export interface Need {
+export interface Requirement {
 	/** At least one of these environment variables must be set. */
 	oneOf?: string[];
 	/** Environment variables that must be set together or not at all. */
@@ -20,7 +20,7 @@ export interface Need {
 }
 
 /** Another service that must be reachable before the program starts. */
-export interface WaitsFor {
+export interface Dependency {
 	for: 'dns' | 'tcp' | 'mysql';
 	/** The environment variable that holds the dependency's address, such as 'mongodb://mongo:27017'. */
 	env: string;
@@ -34,7 +34,7 @@ export interface WaitsFor {
 }
 
 /** An image's configuration and run-time behaviour, which can vary by tag. */
-export interface Running {
+export interface RuntimeFacts {
 	entrypoint?: string[];
 	cmd?: string[];
 	env?: Record<string, string>;
@@ -55,7 +55,7 @@ export interface Running {
 }
 
 /** Metadata about a public image, taken from its Dockerfile and its registry. */
-export interface ImageFacts extends Running {
+export interface ImageFacts extends RuntimeFacts {
 	/** The image's familiar name, such as 'postgres', 'grafana/grafana' or 'ghcr.io/goauthentik/server'. */
 	name: string;
 	/** The name of the image in facts.json that contains the same application. Set by derived-images.ts. */
@@ -69,9 +69,9 @@ export interface ImageFacts extends Running {
 	unpackedMb?: number;
 	unpackedMbByTag?: Record<string, number>;
 	userland: 'none' | 'busybox' | 'alpine' | 'debian' | 'redhat';
-	needs?: Need[];
-	waitsFor?: WaitsFor[];
-	variants?: (Partial<Running> & { /** A regex for the tags that this variant applies to. */ tags: string })[];
+	needs?: Requirement[];
+	waitsFor?: Dependency[];
+	variants?: (Partial<RuntimeFacts> & { /** A regex for the tags that this variant applies to. */ tags: string })[];
 }
 
 /** Metadata for the most popular images, and the names of all official images. The data is generated; see README.md. */

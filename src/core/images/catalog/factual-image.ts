@@ -5,15 +5,15 @@ import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { ALPINE, DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
 import { unsimulated } from '../common/unsimulated.ts';
 import { applicationOf } from '../table.ts';
-import type { ImageFacts, Running } from './facts.ts';
+import type { ImageFacts, RuntimeFacts } from './facts.ts';
 import { interpreter, interpreterNames, isInterpreter } from './interpreter.ts';
 import { isLauncher, launcher } from './launcher.ts';
-import { server, type Service } from './server.ts';
-import { TOOLS, TOOLS_OF_LANGUAGES } from './tools.ts';
+import { genericServer, type MainProgram } from './server.ts';
+import { TOOLS, LANGUAGE_TOOLS } from './tools.ts';
 
 const SECOND_NS = 1_000_000_000;
 /** Default unpacked image size by distribution, in MB, for images whose size isn't in facts.json. */
-const USUAL_MB = { none: 20, busybox: 25, alpine: 80, debian: 350, redhat: 400 } as const;
+const DEFAULT_SIZE_MB = { none: 20, busybox: 25, alpine: 80, debian: 350, redhat: 400 } as const;
 /**
  * Assumed ratio of unpacked to compressed image size. It ranges from 2.4 to 3.2 for images where both sizes are known.
  */
@@ -46,33 +46,39 @@ const ACCOUNTS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The fields that differ between versions of an image. */
-export type Pushed = Pick<ImageSource, 'tags' | 'content' | 'createdMs'>;
+export type ImageRelease = Pick<ImageSource, 'tags' | 'content' | 'createdMs'>;
 
 /**
  * Builds an image from its entry in facts.json. If its application is simulated, the image gets that application's
  * programs.
  */
-export function factualImage(
+export function imageFromFacts(
 	facts: ImageFacts,
 	{ domain }: ImageReference,
-	pushed: Pushed,
-	version = pushed.content
+	release: ImageRelease,
+	version = release.content
 ): ImageSource {
-	const tag = pushed.tags[0]!;
+	const tag = release.tags[0]!;
 	const variant = facts.variants?.find(({ tags }) => new RegExp(tags).test(tag));
 	const { tags: _, ...different } = variant ?? { tags: '' };
-	const running: Running = { ...facts, ...different };
-	const isAlpine = /alpine/.test(`${tag} ${pushed.content}`);
+	const running: RuntimeFacts = { ...facts, ...different };
+	const isAlpine = /alpine/.test(`${tag} ${release.content}`);
 	const userland = isAlpine || facts.userland === 'alpine' ? 'busybox' : facts.userland;
 	const command = { entrypoint: running.entrypoint ?? [], cmd: plainCommand(running.cmd ?? []) };
-	const service: Service = { name: mainProgram(facts, command.entrypoint, command.cmd), facts, running, tag, version };
+	const service: MainProgram = {
+		name: mainProgram(facts, command.entrypoint, command.cmd),
+		facts,
+		running,
+		tag,
+		version
+	};
 	const programs = programsOf(service, command.entrypoint.filter(isLauncher));
 	const image: ImageSource = {
 		...(domain === 'docker.io' ? {} : { registry: domain }),
 		name: domain === 'docker.io' ? facts.name : facts.name.slice(domain.length + 1),
-		...pushed,
+		...release,
 		platforms: PLATFORMS,
-		layers: layersOf(facts, tag, isAlpine, pushed.content),
+		layers: layersOf(facts, tag, isAlpine, release.content),
 		config: {
 			...(command.entrypoint.length > 0 ? { entrypoint: command.entrypoint } : {}),
 			...(command.cmd.length > 0 ? { cmd: command.cmd } : {}),
@@ -109,21 +115,21 @@ function mainProgram(facts: ImageFacts, entrypoint: readonly string[], cmd: read
 		.replace(/^dockerd-entrypoint\.sh$/, 'dockerd');
 }
 
-function programsOf(service: Service, launchers: readonly string[]): Record<string, ContainerProgram> {
+function programsOf(service: MainProgram, launchers: readonly string[]): Record<string, ContainerProgram> {
 	const { name, facts, running } = service;
-	const programs = unsimulated(TOOLS_OF_LANGUAGES[facts.name] ?? '');
+	const programs = unsimulated(LANGUAGE_TOOLS[facts.name] ?? '');
 	if (isInterpreter(name, running) && !SHELLS.includes(name)) {
 		for (const each of interpreterNames(name)) programs[each] = interpreter({ ...service, name: each });
-	} else if (!SHELLS.includes(name)) programs[name] = server(service);
+	} else if (!SHELLS.includes(name)) programs[name] = genericServer(service);
 	for (const word of launchers) programs[baseName(word)] = launcher(baseName(word), name);
 	// Let the generic server handle the image's health check command, so that the check reports whether the server is
 	// ready.
 	const probe = baseName(running.healthcheck?.test.split(' ')[0] ?? '');
-	if (probe !== '' && !['curl', 'wget'].includes(probe)) programs[probe] ??= server(service);
+	if (probe !== '' && !['curl', 'wget'].includes(probe)) programs[probe] ??= genericServer(service);
 	return programs;
 }
 
-function healthOf(check: NonNullable<Running['healthcheck']>): HealthConfig {
+function healthOf(check: NonNullable<RuntimeFacts['healthcheck']>): HealthConfig {
 	const needsShell = /[|&;]/.test(check.test);
 	return {
 		Test: needsShell ? ['CMD-SHELL', check.test] : ['CMD', ...check.test.split(' ')],
@@ -135,7 +141,7 @@ function healthOf(check: NonNullable<Running['healthcheck']>): HealthConfig {
 }
 
 function layersOf(facts: ImageFacts, tag: string, isAlpine: boolean, content: string): readonly ImageLayer[] {
-	const usual = USUAL_MB[isAlpine ? 'alpine' : facts.userland];
+	const usual = DEFAULT_SIZE_MB[isAlpine ? 'alpine' : facts.userland];
 	const small = isAlpine
 		? SMALL_TAGS_MB[facts.name]?.alpine
 		: /slim/.test(tag)
@@ -148,13 +154,13 @@ function layersOf(facts: ImageFacts, tag: string, isAlpine: boolean, content: st
 	const isBase = SHELLS.includes(baseName(facts.cmd?.[0] ?? ''));
 	const base = isAlpine || facts.userland === 'alpine' ? ALPINE : facts.userland === 'debian' ? DEBIAN : undefined;
 	if (!base || isBase || unpacked <= base[1] || compressed <= base[0])
-		return named(layers([compressed, unpacked, `ADD rootfs of ${facts.name} / # buildkit`]), content);
+		return markLastLayer(layers([compressed, unpacked, `ADD rootfs of ${facts.name} / # buildkit`]), content);
 	const rest = [compressed - base[0], unpacked - base[1], `RUN /bin/sh -c install ${facts.name} # buildkit`] as const;
-	return named(layers([...base], rest), content);
+	return markLastLayer(layers([...base], rest), content);
 }
 
 /** Marks the last layer with `content`, so that versions of an image share all their other layers. */
-function named(all: readonly ImageLayer[], content: string): ImageLayer[] {
+function markLastLayer(all: readonly ImageLayer[], content: string): ImageLayer[] {
 	return all.map((layer, i) => (i === all.length - 1 ? { ...layer, content } : layer));
 }
 

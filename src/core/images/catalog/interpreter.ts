@@ -2,8 +2,8 @@ import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { ContainerProgram, ContainerSys } from '../../engine/runtime/program.ts';
 import { serveStandIn } from '../../engine/runtime/serve-stand-in.ts';
-import type { Running } from './facts.ts';
-import type { Service } from './server.ts';
+import type { RuntimeFacts } from './facts.ts';
+import type { MainProgram } from './server.ts';
 
 /** Each interpreter's error message and exit code for a missing script file. */
 const NO_SCRIPT: Readonly<Record<string, readonly [text: (path: string) => string, code: number]>> = {
@@ -26,11 +26,11 @@ export function interpreterNames(command: string): string[] {
 /**
  * Returns true if the image's program is a script interpreter, which exits immediately without a script or a terminal.
  */
-export function isInterpreter(name: string, { endsByItself, speaks }: Running): boolean {
+export function isInterpreter(name: string, { endsByItself, speaks }: RuntimeFacts): boolean {
 	return endsByItself === true && speaks === 'none' && name !== 'hello';
 }
 
-export function interpreter({ name, version, running }: Service): ContainerProgram {
+export function interpreter({ name, version, running }: MainProgram): ContainerProgram {
 	const known = NO_SCRIPT[name.replace(/[\d.]+$/, '')];
 	return {
 		name,

@@ -3,7 +3,7 @@ import type { ContainerProgram } from '../../engine/runtime/program.ts';
 /** Minimal init programs, which just run the command in their arguments. */
 const INITS = ['tini', 'dumb-init', 'catatonit'];
 /** Programs whose entrypoint script accepts a subcommand without the program's name in front. */
-const TAKE_WORDS = ['docker', 'dockerd', 'minio', 'registry', 'traefik', 'telegraf', 'kong', 'gitlab'];
+const ACCEPT_SUBCOMMANDS = ['docker', 'dockerd', 'minio', 'registry', 'traefik', 'telegraf', 'kong', 'gitlab'];
 
 /** Returns true if `word` names an init or an entrypoint script, which only launches another program. */
 export function isLauncher(word: string): boolean {
@@ -31,7 +31,7 @@ export function launcher(name: string, program: string): ContainerProgram {
 			if (program === 'dockerd' && !isProgram && /^\w/.test(first))
 				return yield* world.exec(['docker', first.replace(/^docker-/, ''), ...argv.slice(1)]);
 			const isArgument =
-				first === '' || first.startsWith('-') || /\.ya?ml$/.test(first) || TAKE_WORDS.includes(program);
+				first === '' || first.startsWith('-') || /\.ya?ml$/.test(first) || ACCEPT_SUBCOMMANDS.includes(program);
 			return yield* world.exec(!isProgram && isArgument ? [program, ...argv] : argv);
 		}
 	};

@@ -1,14 +1,14 @@
 import { listOf } from '../common/ignored.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import type { Service } from './server.ts';
+import type { MainProgram } from './server.ts';
 
 /** Matches the images of web applications that depend on a database. */
 const WITH_DATABASE =
 	/^(adminer|drupal|ghost|joomla|kibana|matomo|mongo-express|nextcloud|phpmyadmin|redmine|sonarqube|sameersbn\/gitlab|ghcr\.io\/goauthentik\/server|dockersamples\/atsea_app|swarmpit\/swarmpit|zabbix\/)/;
 /** Environment variables that are never reported as ignored, because they're standard or harmless. */
-const USUAL_VARIABLES = ['PATH', 'HOSTNAME', 'HOME', 'TERM', 'TZ', 'LANG', 'PWD', 'OLDPWD', 'SHLVL', '_'];
+const STANDARD_VARIABLES = ['PATH', 'HOSTNAME', 'HOME', 'TERM', 'TZ', 'LANG', 'PWD', 'OLDPWD', 'SHLVL', '_'];
 /** Mounts that every container has. */
-const USUAL_MOUNTS = /^\/(dev|proc|sys|etc\/(hosts|hostname|resolv\.conf|localtime|timezone))(\/|$)/;
+const STANDARD_MOUNTS = /^\/(dev|proc|sys|etc\/(hosts|hostname|resolv\.conf|localtime|timezone))(\/|$)/;
 /** Programs for which -v and -V mean "verbose" instead of "version". */
 const VERBOSE = /^(memcached|mosquitto|nats-server|fluentd)$/;
 const CHECKS =
@@ -18,19 +18,19 @@ const CHECKS =
  * Detects whether the command line asks for the version, help or a configuration check. Returns undefined for a normal
  * start.
  */
-export function questionOf({ name }: Service, { argv }: ContainerSys): 'version' | 'help' | 'check' | undefined {
-	const words = argv.slice(1);
-	const only = words.length === 1 ? words[0]! : '';
-	if (words.includes('--version') || /^-?version$/.test(words[0] ?? '')) return 'version';
+export function infoCommandOf({ name }: MainProgram, { argv }: ContainerSys): 'version' | 'help' | 'check' | undefined {
+	const args = argv.slice(1);
+	const only = args.length === 1 ? args[0]! : '';
+	if (args.includes('--version') || /^-?version$/.test(args[0] ?? '')) return 'version';
 	if (/^-[vV]$/.test(only) && !VERBOSE.test(name)) return 'version';
-	if (words.includes('--help') || /^-?help$/.test(words[0] ?? '') || only === '-h') return 'help';
-	return only === '-t' || CHECKS.test(words[0] ?? '') ? 'check' : undefined;
+	if (args.includes('--help') || /^-?help$/.test(args[0] ?? '') || only === '-h') return 'help';
+	return only === '-t' || CHECKS.test(args[0] ?? '') ? 'check' : undefined;
 }
 
 /**
  * Warns the user that the image is only partly simulated, and lists the variables, options and files that are ignored.
  */
-export function noteLeftOut(service: Service, world: ContainerSys): void {
+export function noteLimitations(service: MainProgram, world: ContainerSys): void {
 	const { facts, running } = service;
 	const { notes } = world.machine.sim;
 	if (WITH_DATABASE.test(facts.name))
@@ -48,14 +48,14 @@ export function noteLeftOut(service: Service, world: ContainerSys): void {
 		);
 }
 
-function unusedVariables({ facts, running }: Service, { env }: ContainerSys): string[] {
-	const used = [...USUAL_VARIABLES, ...(facts.waitsFor ?? []).map((wait) => wait.env)];
+function unusedVariables({ facts, running }: MainProgram, { env }: ContainerSys): string[] {
+	const used = [...STANDARD_VARIABLES, ...(facts.waitsFor ?? []).map((wait) => wait.env)];
 	if (facts.name === 'rabbitmq') used.push('RABBITMQ_DEFAULT_USER', 'RABBITMQ_DEFAULT_PASS', 'RABBITMQ_DEFAULT_VHOST');
 	if (running.env?.['PORT'] !== undefined) used.push('PORT');
 	return [...env].flatMap(([name, value]) => (used.includes(name) || running.env?.[name] === value ? [] : [name]));
 }
 
-function unusedOptions({ running }: Service, { argv }: ContainerSys): string[] {
+function unusedOptions({ running }: MainProgram, { argv }: ContainerSys): string[] {
 	const usual = [...(running.entrypoint ?? []), ...(running.cmd ?? [])].flatMap((word) => word.split(' '));
 	return argv.filter((word) => word.startsWith('-') && !usual.includes(word)).map((word) => word.split('=')[0]!);
 }
@@ -64,10 +64,10 @@ function unusedOptions({ running }: Service, { argv }: ContainerSys): string[] {
  * Returns the mounts that look like configuration: single files, such as configs and secrets, and directories under
  * /etc.
  */
-function unusedFiles({ running }: Service, { machine: { files } }: ContainerSys): string[] {
+function unusedFiles({ running }: MainProgram, { machine: { files } }: ContainerSys): string[] {
 	return files
 		.mountTable()
 		.map(([path]) => path)
-		.filter((path) => !USUAL_MOUNTS.test(path) && !running.volumes?.includes(path))
+		.filter((path) => !STANDARD_MOUNTS.test(path) && !running.volumes?.includes(path))
 		.filter((path) => path.startsWith('/etc/') || (files.exists(path) && !files.isDirectory(path)));
 }

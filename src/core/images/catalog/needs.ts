@@ -1,19 +1,22 @@
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import type { Need } from './facts.ts';
-import { isMeant, type Service } from './server.ts';
+import type { Requirement } from './facts.ts';
+import { appliesToTag, type MainProgram } from './server.ts';
 
 /**
  * Returns a message and an exit code for the first unmet startup requirement. The message isn't the real image's text.
  */
-export function unmetNeed(service: Service, world: ContainerSys): { text: string; exit: number } | undefined {
-	for (const need of (service.facts.needs ?? []).filter((each) => isMeant(each, service))) {
-		const text = missing(need, world);
+export function unmetRequirement(
+	service: MainProgram,
+	world: ContainerSys
+): { text: string; exit: number } | undefined {
+	for (const need of (service.facts.needs ?? []).filter((each) => appliesToTag(each, service))) {
+		const text = checkRequirement(need, world);
 		if (text !== undefined) return { text, exit: need.exit };
 	}
 	return undefined;
 }
 
-function missing(need: Need, world: ContainerSys): string | undefined {
+function checkRequirement(need: Requirement, world: ContainerSys): string | undefined {
 	const { env, machine } = world;
 	const isSet = (name: string): boolean => (env.get(name) ?? '') !== '';
 	const names = need.oneOf ?? need.together ?? [];

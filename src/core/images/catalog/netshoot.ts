@@ -3,7 +3,7 @@ import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { installedProgram } from '../../sim/fs/installed-program.ts';
 import { ALPINE, layers, PLATFORMS } from '../common/layers.ts';
 import { unsimulated } from '../common/unsimulated.ts';
-import type { Pushed } from './factual-image.ts';
+import type { ImageRelease } from './factual-image.ts';
 
 export const NETSHOOT = 'nicolaka/netshoot';
 
@@ -12,7 +12,7 @@ export const NETSHOOT = 'nicolaka/netshoot';
  * Dockerfile.
  */
 const TOOLS = 'bash column curl dig host htpasswd httpd ip jq nc nslookup openssl ping scp ss ssh tcpdump telnet vim';
-const LEFT_OUT =
+const UNSIMULATED_TOOLS =
 	'ab bird bridge calicoctl conntrack ctop dhcping drill ethtool file fortio fping git grpcurl http iftop iperf iperf3 ipset ' +
 	'iptables iptraf-ng ipvsadm ltrace mtr nft ngrep nmap nping python3 scapy socat speedtest-cli strace swaks tc tcptraceroute ' +
 	'termshark tracepath trip tshark websocat';
@@ -27,15 +27,15 @@ const zsh: ContainerProgram = {
 };
 
 /** Builds the netshoot image: Alpine with network troubleshooting tools. The image size is an estimate. */
-export function netshoot(pushed: Pushed): ImageSource {
+export function netshoot(release: ImageRelease): ImageSource {
 	return {
 		name: NETSHOOT,
-		...pushed,
+		...release,
 		platforms: PLATFORMS,
 		layers: layers([...ALPINE], [200, 550, 'RUN /bin/sh -c apk add network tools # buildkit']),
 		config: { cmd: ['zsh'], env: [PATH], workingDir: '/root' },
 		files: Object.fromEntries(TOOLS.split(' ').map((name) => [`/usr/bin/${name}`, installedProgram(name, 0)])),
-		programs: { ...unsimulated(LEFT_OUT), zsh },
+		programs: { ...unsimulated(UNSIMULATED_TOOLS), zsh },
 		userland: 'busybox'
 	};
 }

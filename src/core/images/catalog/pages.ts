@@ -1,15 +1,19 @@
 import { httpDate, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import type { Service } from './server.ts';
+import type { MainProgram } from './server.ts';
 
 /** Matches health check and monitoring paths, which get a plain "OK" response. */
 const CHECKS = /health|ping|ready|alive|status|metrics/;
 
 /** Returns a placeholder response for an application whose web pages aren't simulated. */
-export function respondTo({ facts, version }: Service, world: ContainerSys, { target }: HttpRequest): HttpResponse {
+export function placeholderResponse(
+	{ facts, version }: MainProgram,
+	world: ContainerSys,
+	{ target }: HttpRequest
+): HttpResponse {
 	const isSearch = facts.name.includes('elasticsearch');
 	const [type, body] = isSearch
-		? ['application/json', search(world, version)]
+		? ['application/json', elasticsearchStatus(world, version)]
 		: CHECKS.test(target)
 			? ['text/plain', 'OK\n']
 			: ['text/html; charset=utf-8', page(facts.name, version, world.hostname)];
@@ -38,7 +42,7 @@ function page(name: string, version: string, container: string): string {
 `;
 }
 
-function search(world: ContainerSys, version: string): string {
+function elasticsearchStatus(world: ContainerSys, version: string): string {
 	const cluster = world.env.get('cluster.name') ?? 'docker-cluster';
 	const answer = { name: world.hostname, cluster_name: cluster, status: 'green', version: { number: version } };
 	return `${JSON.stringify(answer)}\n`;

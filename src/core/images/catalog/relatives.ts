@@ -3,10 +3,10 @@ import type { ImageSource } from '../../engine/images/source.ts';
 import { redisCli, vendorServer } from '../redis/image.ts';
 import { IMAGES } from '../table.ts';
 import type { ImageFacts } from './facts.ts';
-import type { Pushed } from './factual-image.ts';
+import type { ImageRelease } from './factual-image.ts';
 
 /** A third-party image that contains the same application as an image in facts.json. */
-interface Relative {
+interface DerivedImage {
 	name: RegExp;
 	/** The name of the original image in facts.json. */
 	of: string;
@@ -16,7 +16,7 @@ interface Relative {
 	isLenient?: boolean;
 }
 
-const RELATIVES: readonly Relative[] = [
+const DERIVED_IMAGES: readonly DerivedImage[] = [
 	{
 		name: /^(postgis\/postgis|pgvector\/pgvector|ankane\/pgvector|timescale\/timescaledb|imresamu\/postgis)$/,
 		of: 'postgres'
@@ -40,14 +40,14 @@ const RELATIVES: readonly Relative[] = [
  * Returns the metadata of a derived image, based on the original image's. The application's version is parsed from the
  * tag, such as 'pg16' or '16-3.4'.
  */
-export function relativeFacts(
+export function derivedFacts(
 	name: string,
 	tag: string,
 	find: (name: string) => ImageFacts | undefined
 ): { facts: ImageFacts; version: string } | undefined {
-	const relative = RELATIVES.find((each) => each.name.test(name));
-	const facts = relative && find(relative.of);
-	if (!relative || !facts) return undefined;
+	const derived = DERIVED_IMAGES.find((each) => each.name.test(name));
+	const facts = derived && find(derived.of);
+	if (!derived || !facts) return undefined;
 	const latest = /latest=([\d.]+)/.exec(facts.tags)?.[1] ?? '';
 	const version = /(?:pg|^|v)(\d+(?:\.\d+)*)/.exec(tag)?.[1] ?? latest;
 	const variant = facts.variants?.find(({ tags }) => new RegExp(tags).test(version));
@@ -57,24 +57,25 @@ export function relativeFacts(
 		facts: {
 			...rest,
 			name,
-			like: relative.of,
+			like: derived.of,
 			tags: tag,
-			...(relative.volume === undefined ? {} : { volumes: [relative.volume], env: {} }),
-			needs: relative.isLenient ? [] : needs
+			...(derived.volume === undefined ? {} : { volumes: [derived.volume], env: {} }),
+			needs: derived.isLenient ? [] : needs
 		}
 	};
 }
 
 /** Matches third-party images that contain Redis or its fork, Valkey. */
-const LIKE_REDIS = /^(valkey\/valkey|redis\/redis-stack(-server)?|bitnami(legacy)?\/(redis|valkey)|redislabs\/\w+)$/;
+const REDIS_VARIANTS =
+	/^(valkey\/valkey|redis\/redis-stack(-server)?|bitnami(legacy)?\/(redis|valkey)|redislabs\/\w+)$/;
 
-export function likeRedis({ domain, path }: ImageReference, pushed: Pushed): ImageSource | undefined {
-	if (domain !== 'docker.io' || !LIKE_REDIS.test(path)) return undefined;
+export function redisVariant({ domain, path }: ImageReference, release: ImageRelease): ImageSource | undefined {
+	if (domain !== 'docker.io' || !REDIS_VARIANTS.test(path)) return undefined;
 	const redis = IMAGES.find(({ name, userland }) => name === 'redis' && userland === 'debian')!;
 	const isValkey = path.includes('valkey');
 	return {
 		...redis,
-		...pushed,
+		...release,
 		name: path,
 		config: { ...redis.config, ...(isValkey ? { cmd: ['valkey-server'] } : {}) },
 		programs: { ...redis.programs, 'valkey-cli': redisCli, 'redis-server': vendorServer, 'valkey-server': vendorServer }

@@ -3,26 +3,26 @@ import { Signal, sleep, type Process } from '../../sim/process.ts';
 import type { ContainerProgram, ContainerSys } from '../../engine/runtime/program.ts';
 import { serveHttp } from '../../formats/http/server.ts';
 import { listen } from '../../engine/runtime/listen.ts';
-import type { ImageFacts, Running } from './facts.ts';
-import { refusalOfOurs } from '../common/databases/startup.ts';
-import { noteLeftOut, questionOf } from './left-out.ts';
-import { unmetNeed } from './needs.ts';
-import { respondTo } from './pages.ts';
-import { findOthers } from './waits-for.ts';
+import type { ImageFacts, RuntimeFacts } from './facts.ts';
+import { genericStartupError } from '../common/databases/startup.ts';
+import { noteLimitations, infoCommandOf } from './left-out.ts';
+import { unmetRequirement } from './needs.ts';
+import { placeholderResponse } from './pages.ts';
+import { waitForDependencies } from './waits-for.ts';
 
 /** Describes the main program of a catalog image. */
-export interface Service {
+export interface MainProgram {
 	/** The executable's name, such as 'postgres' or 'mysqld'. */
 	name: string;
 	facts: ImageFacts;
-	running: Running;
+	running: RuntimeFacts;
 	tag: string;
 	/** The version that the tag resolves to, such as '18.1'. */
 	version: string;
 }
 
 /** Returns true if a requirement or dependency applies to the image's tag or version. */
-export function isMeant({ tags }: { tags?: string }, { tag, version }: Service): boolean {
+export function appliesToTag({ tags }: { tags?: string }, { tag, version }: MainProgram): boolean {
 	return tags === undefined || [tag, version].some((name) => new RegExp(tags).test(name));
 }
 
@@ -42,7 +42,7 @@ const CONFIGURED = [
 ];
 
 /** The output of images whose default command exits immediately. */
-const LAST_WORDS: Readonly<Record<string, string>> = {
+const ONE_SHOT_OUTPUT: Readonly<Record<string, string>> = {
 	'hello-world':
 		'\nHello from Docker!\nYour client asked the daemon, the daemon got the image and ran it, and here is what it printed.\n\n',
 	'minio/minio': 'minio: To start a server, use the command: server /data\n'
@@ -52,27 +52,27 @@ const LAST_WORDS: Readonly<Record<string, string>> = {
  * Creates a generic server from facts.json. It checks its required settings, waits for its startup time, and then
  * listens. If it's run again in the same container, it acts as a health check for the first instance.
  */
-export function server(service: Service): ContainerProgram {
+export function genericServer(service: MainProgram): ContainerProgram {
 	const { running } = service;
 	return {
 		name: service.name,
 		handles: running.exitOnSigterm === 137 ? [] : ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGWINCH'],
 		*main(world) {
 			const first = world.memory.get(SERVER) as { isReady: boolean } | undefined;
-			const question = questionOf(service, world);
-			if (first && question !== 'version' && question !== 'help') return probe(service, world, first.isReady);
-			if (question !== undefined) return yield* answerQuestion(service, world, question);
+			const infoCommand = infoCommandOf(service, world);
+			if (first && infoCommand !== 'version' && infoCommand !== 'help') return probe(service, world, first.isReady);
+			if (infoCommand !== undefined) return yield* runInfoCommand(service, world, infoCommand);
 			if (isProbe(service, world)) return probe(service, world, false);
-			const problem = unmetNeed(service, world);
+			const problem = unmetRequirement(service, world);
 			if (problem) {
-				yield* world.stderr.write(refusalOfOurs(`${service.facts.name} can't start. ${problem.text}`).message);
+				yield* world.stderr.write(genericStartupError(`${service.facts.name} can't start. ${problem.text}`).message);
 				return problem.exit;
 			}
 			if (running.endsByItself && !world.argv.includes('server')) {
-				yield* world.stdout.write(LAST_WORDS[service.facts.name] ?? '');
+				yield* world.stdout.write(ONE_SHOT_OUTPUT[service.facts.name] ?? '');
 				return running.endsWith ?? 0;
 			}
-			noteLeftOut(service, world);
+			noteLimitations(service, world);
 			const state = { isReady: false };
 			world.memory.set(SERVER, state);
 			try {
@@ -89,7 +89,7 @@ export function server(service: Service): ContainerProgram {
 }
 
 /** Returns true if the command is a health or status check, which must not start a server. */
-function isProbe({ running }: Service, { argv }: ContainerSys): boolean {
+function isProbe({ running }: MainProgram, { argv }: ContainerSys): boolean {
 	const check = running.healthcheck?.test.split(' ||')[0];
 	return argv.join(' ') === check || /^-*(health(-?check)?|status|ping)$/.test(argv[1] ?? '');
 }
@@ -98,16 +98,16 @@ function isProbe({ running }: Service, { argv }: ContainerSys): boolean {
  * Returns 0 if the server is ready, and 1 otherwise. Warns that the command isn't simulated, unless it's the image's
  * built-in health check.
  */
-function probe({ running, facts }: Service, world: ContainerSys, isReady: boolean): number {
+function probe({ running, facts }: MainProgram, world: ContainerSys, isReady: boolean): number {
 	const command = world.argv.slice(0, 2).join(' ');
 	if (!running.healthcheck?.test.includes(command))
 		world.machine.sim.notes.show(`Swarmlab doesn't simulate \`${command}\`. It succeeds whenever ${facts.name} is up.`);
 	return isReady ? 0 : 1;
 }
 
-function* answerQuestion({ name, version }: Service, world: ContainerSys, question: string): Process<number> {
+function* runInfoCommand({ name, version }: MainProgram, world: ContainerSys, infoCommand: string): Process<number> {
 	const command = [name, ...world.argv.slice(1)].join(' ');
-	if (question !== 'version') {
+	if (infoCommand !== 'version') {
 		yield* world.stderr.write(`swarmlab does not simulate ${command}\n`);
 		return 1;
 	}
@@ -118,16 +118,16 @@ function* answerQuestion({ name, version }: Service, world: ContainerSys, questi
 	return 0;
 }
 
-function* run(service: Service, world: ContainerSys, state: { isReady: boolean }): Process<number> {
+function* run(service: MainProgram, world: ContainerSys, state: { isReady: boolean }): Process<number> {
 	const { running, facts } = service;
-	const problem = yield* findOthers(service, world);
+	const problem = yield* waitForDependencies(service, world);
 	if (problem !== undefined) {
-		yield* world.stderr.write(refusalOfOurs(`${facts.name} can't start. ${problem}`).message);
+		yield* world.stderr.write(genericStartupError(`${facts.name} can't start. ${problem}`).message);
 		return 1;
 	}
 	yield* sleep((running.startsSeconds ?? 1) * 1000);
-	const ports = [...ownPorts(running, world), ...(CONFIGURED.includes(facts.name) ? world.published : [])];
-	const handler = running.speaks === 'http' ? web(service, world) : quiet;
+	const ports = [...listenPorts(running, world), ...(CONFIGURED.includes(facts.name) ? world.published : [])];
+	const handler = running.speaks === 'http' ? httpHandler(service, world) : discardInput;
 	if (!(yield* listen(world, [...new Set(ports)], handler))) return 1;
 	state.isReady = true;
 	yield* readyLine(service, world, ports);
@@ -139,18 +139,18 @@ function* run(service: Service, world: ContainerSys, state: { isReady: boolean }
 }
 
 /** Returns the TCP ports to listen on. If the image defines the PORT variable, its value replaces the first port. */
-function ownPorts(running: Running, world: ContainerSys): number[] {
+function listenPorts(running: RuntimeFacts, world: ContainerSys): number[] {
 	const ports = (running.ports ?? []).filter((port) => port.endsWith('/tcp')).map((port) => Number.parseInt(port));
 	const given = running.env?.['PORT'] === undefined ? undefined : Number(world.env.get('PORT'));
 	return given ? [given, ...ports.slice(1)] : ports;
 }
 
-function web(service: Service, world: ContainerSys): (connection: Connection) => Process<number> {
-	return (connection) => serveHttp(connection, (request) => respondTo(service, world, request));
+function httpHandler(service: MainProgram, world: ContainerSys): (connection: Connection) => Process<number> {
+	return (connection) => serveHttp(connection, (request) => placeholderResponse(service, world, request));
 }
 
 /** Discards incoming data until the client disconnects. ZooKeeper's `ruok` health check gets the reply `imok`. */
-function* quiet(connection: Connection): Process<number> {
+function* discardInput(connection: Connection): Process<number> {
 	for (;;) {
 		const chunk = yield* connection.read();
 		if (chunk === undefined) return 0;
@@ -160,7 +160,7 @@ function* quiet(connection: Connection): Process<number> {
 	}
 }
 
-function* readyLine({ name, running }: Service, world: ContainerSys, ports: readonly number[]): Process<void> {
+function* readyLine({ name, running }: MainProgram, world: ContainerSys, ports: readonly number[]): Process<void> {
 	const at = new Date(world.machine.sim.wallMs).toISOString();
 	const port = running.mainPort ?? ports[0];
 	if (port === undefined) yield* world.stdout.write(`${at} ${name} is running\n`);
@@ -168,6 +168,6 @@ function* readyLine({ name, running }: Service, world: ContainerSys, ports: read
 }
 
 /** Returns the exit code after a stop signal. The default is 143 (128 + SIGTERM) for Java and 0 for other programs. */
-function exitCode({ name, running }: Service): number {
+function exitCode({ name, running }: MainProgram): number {
 	return running.exitOnSigterm ?? (name === 'java' ? 143 : 0);
 }

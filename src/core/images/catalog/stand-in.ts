@@ -3,14 +3,14 @@ import { type ImageSource, PATH } from '../../engine/images/source.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
 import { serveStandIn } from '../../engine/runtime/serve-stand-in.ts';
-import type { Pushed } from './factual-image.ts';
+import type { ImageRelease } from './factual-image.ts';
 
 const PROGRAM = 'stand-in';
 /** Matches images that contain a single command-line tool instead of a server. */
 const TOOLS =
 	/(?:^|\/)(ansible|aws-cli|azure-cli|curl|doctl|ffmpeg|gcloud|git|hadolint|helm|httpie|jq|k6|kubectl|mc|pandoc|packer|rclone|restic|rsync|shellcheck|skopeo|terraform|trivy|wget|yq)$/;
 /** Matches arguments that only ask for the version or help. */
-const QUESTIONS = /^([\w./]+ )?(-v|-V|-h|--?version|--?help|version|help)$/;
+const INFO_ARGS = /^([\w./]+ )?(-v|-V|-h|--?version|--?help|version|help)$/;
 
 const UNKNOWN_TOOL: ContainerProgram = {
 	name: 'tool',
@@ -22,7 +22,7 @@ const UNKNOWN_TOOL: ContainerProgram = {
 };
 
 /** Creates a stand-in for an unknown image. Its container keeps running and listens on the published ports. */
-export function standIn(reference: ImageReference, pushed: Pushed): ImageSource {
+export function standIn(reference: ImageReference, release: ImageRelease): ImageSource {
 	const image = familiarReference({ ...reference, digest: '' });
 	const program: ContainerProgram = {
 		name: PROGRAM,
@@ -35,10 +35,10 @@ export function standIn(reference: ImageReference, pushed: Pushed): ImageSource 
 			const tool = TOOLS.exec(reference.path)?.[1];
 			// Run the tool if it's simulated, as in `docker run curlimages/curl http://web`.
 			if (tool !== undefined && world.machine.program(tool)) return yield* world.exec([tool, ...world.argv.slice(1)]);
-			const asked = (world.argv[0] === PROGRAM ? world.argv.slice(1) : world.argv).join(' ');
-			if (tool !== undefined || QUESTIONS.test(asked)) {
-				const isWhole = /^[^-]\S* -/.test(asked) && tool === undefined;
-				yield* world.stderr.write(`swarmlab does not simulate ${isWhole ? '' : `${tool ?? image} `}${asked}\n`);
+			const args = (world.argv[0] === PROGRAM ? world.argv.slice(1) : world.argv).join(' ');
+			if (tool !== undefined || INFO_ARGS.test(args)) {
+				const isWhole = /^[^-]\S* -/.test(args) && tool === undefined;
+				yield* world.stderr.write(`swarmlab does not simulate ${isWhole ? '' : `${tool ?? image} `}${args}\n`);
 				return 1;
 			}
 			return yield* serveStandIn(world, image, world.published);
@@ -49,7 +49,7 @@ export function standIn(reference: ImageReference, pushed: Pushed): ImageSource 
 	return {
 		...(isHub ? {} : { registry: domain }),
 		name: isHub ? path.replace(/^library\//, '') : path,
-		...pushed,
+		...release,
 		platforms: PLATFORMS,
 		layers: layers([...DEBIAN], [20, 60, `COPY ${image} / # buildkit`]),
 		config: { entrypoint: [PROGRAM], env: [PATH] },

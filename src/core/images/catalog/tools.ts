@@ -1,5 +1,5 @@
 /** Images based on buildpack-deps include both curl and wget. */
-const BOTH = ['curl', 'wget'];
+const CURL_AND_WGET = ['curl', 'wget'];
 export const TOOLS: Readonly<Record<string, readonly string[]>> = {
 	bash: ['bash'],
 	clickhouse: ['wget'],
@@ -14,7 +14,7 @@ export const TOOLS: Readonly<Record<string, readonly string[]>> = {
 	drupal: ['curl'],
 	elasticsearch: ['curl'],
 	'gitlab/gitlab-ce': ['curl'],
-	golang: BOTH,
+	golang: CURL_AND_WGET,
 	'grafana/grafana': ['bash', 'curl'],
 	influxdb: ['curl'],
 	'jenkins/jenkins': ['curl'],
@@ -25,13 +25,13 @@ export const TOOLS: Readonly<Record<string, readonly string[]>> = {
 	'mavenugo/swarm-exec': ['docker'],
 	'minio/minio': ['curl'],
 	nextcloud: ['curl'],
-	node: BOTH,
-	perl: BOTH,
+	node: CURL_AND_WGET,
+	perl: CURL_AND_WGET,
 	php: ['curl'],
 	phpmyadmin: ['curl'],
-	python: BOTH,
-	ruby: BOTH,
-	rust: BOTH,
+	python: CURL_AND_WGET,
+	ruby: CURL_AND_WGET,
+	rust: CURL_AND_WGET,
 	'swarmpit/swarmpit': ['curl'],
 	wordpress: ['curl'],
 	'wurstmeister/kafka': ['curl', 'wget'],
@@ -39,7 +39,7 @@ export const TOOLS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Package managers and compilers that language images include, but that aren't simulated. */
-export const TOOLS_OF_LANGUAGES: Readonly<Record<string, string>> = {
+export const LANGUAGE_TOOLS: Readonly<Record<string, string>> = {
 	golang: 'go gofmt',
 	node: 'corepack npm npx yarn',
 	perl: 'cpan cpanm',

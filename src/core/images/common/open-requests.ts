@@ -18,7 +18,7 @@ export class OpenRequests {
 	}
 
 	/** Counts `work` as an in-flight request while it runs. Used by servers that don't call `serve`. */
-	*during<Result>(work: Process<Result>): Process<Result> {
+	*track<Result>(work: Process<Result>): Process<Result> {
 		this.count++;
 		try {
 			return yield* work;
@@ -57,14 +57,14 @@ export class OpenRequests {
 		}
 	}
 
-	*finish(): Process<void> {
-		while (this.count > 0) yield* despiteSignals(park(this.answered));
-		yield* despiteSignals(sleep(EXIT_MS));
+	*drain(): Process<void> {
+		while (this.count > 0) yield* untilDoneOrSignal(park(this.answered));
+		yield* untilDoneOrSignal(sleep(EXIT_MS));
 	}
 }
 
 /** Runs `waiting`. If a signal interrupts it, returns early instead of throwing. */
-export function* despiteSignals(waiting: Process<unknown>): Process<void> {
+export function* untilDoneOrSignal(waiting: Process<unknown>): Process<void> {
 	try {
 		yield* waiting;
 	} catch (error) {

@@ -6,7 +6,7 @@ import type { Owner } from '../../sim/fs/filesystem.ts';
  * Returns the file system as a server sees it after switching from root to the user `name`. A server that wasn't
  * started as root keeps its user.
  */
-export function filesOfAccount(files: Files, name: string): Files {
+export function filesAsUser(files: Files, name: string): Files {
 	if (files.user.uid !== 0 || !files.exists('/etc/passwd')) return files;
 	const rows = files.read('/etc/passwd').split('\n');
 	const [, , uid, gid] = rows.find((row) => row.startsWith(`${name}:`))?.split(':') ?? [];
@@ -18,7 +18,7 @@ export function filesOfAccount(files: Files, name: string): Files {
  * as root.
  * @throws FileError
  */
-export function handOver(files: Files, path: string, { uid }: Pick<Owner, 'uid'>): void {
+export function chownRecursive(files: Files, path: string, { uid }: Pick<Owner, 'uid'>): void {
 	if (files.user.uid !== 0) return;
 	const paths = [path];
 	for (let next = paths.pop(); next !== undefined; next = paths.pop()) {

@@ -1,11 +1,11 @@
 import type { HttpRequest } from '../../formats/http/server.ts';
 
 /** Parses a query string or a URL-encoded form body. */
-export function fieldsOf(text: string): Map<string, string> {
+export function parseForm(text: string): Map<string, string> {
 	return pairsOf(text.replaceAll('+', ' ').split('&'));
 }
 
-export function cookiesOf({ headers }: HttpRequest): Map<string, string> {
+export function parseCookies({ headers }: HttpRequest): Map<string, string> {
 	return pairsOf((headers.get('cookie') ?? '').split(/; */));
 }
 
@@ -17,11 +17,11 @@ export function splitTarget(target: string): [path: string, query: string] {
 
 function pairsOf(texts: readonly string[]): Map<string, string> {
 	const pairs = texts.filter((text) => text !== '').map((text) => text.split('='));
-	return new Map(pairs.map(([name = '', ...value]) => [decoded(name), decoded(value.join('='))]));
+	return new Map(pairs.map(([name = '', ...value]) => [urlDecode(name), urlDecode(value.join('='))]));
 }
 
 /** Decodes percent-encoding, leaving invalid sequences unchanged. */
-function decoded(text: string): string {
+function urlDecode(text: string): string {
 	return text.replace(/(%[0-9a-f]{2})+/gi, (bytes) => {
 		try {
 			return decodeURIComponent(bytes);
@@ -32,6 +32,6 @@ function decoded(text: string): string {
 }
 
 /** Like encodeURIComponent, but replaces lone surrogates instead of throwing. */
-export function encoded(text: string): string {
+export function urlEncode(text: string): string {
 	return encodeURIComponent(text.replace(/\p{Surrogate}/gu, '\uFFFD'));
 }

@@ -1,7 +1,7 @@
 import { Deferred, self, type Process } from '../../sim/process.ts';
 
 /** Runs a process with a timeout. If the timeout expires, kills the process and returns undefined. */
-export function* within<Result>(timeoutMs: number, process: Process<Result>): Process<Result | undefined> {
+export function* withTimeout<Result>(timeoutMs: number, process: Process<Result>): Process<Result | undefined> {
 	const done = new Deferred<Result>();
 	function* run(): Process {
 		try {

@@ -1,10 +1,10 @@
 import { isInSubnet } from '../../sim/net/ip-address.ts';
 import { splitTarget } from '../../formats/http/server.ts';
-import { patternOf } from '../common/proxy/pattern.ts';
+import { compilePattern } from '../common/proxy/pattern.ts';
 import { headerOf, type Header } from '../../formats/http/message.ts';
 
 /** The request properties that ACLs can test. In TCP mode, the HTTP fields are empty. */
-export interface Subject {
+export interface AclContext {
 	address: string;
 	port: number;
 	isTls: boolean;
@@ -13,8 +13,8 @@ export interface Subject {
 	headers: Header[];
 }
 
-export type Condition = (subject: Subject) => boolean;
-type Sample = (subject: Subject) => string | undefined;
+export type Condition = (context: AclContext) => boolean;
+type Sample = (context: AclContext) => string | undefined;
 
 /** An error in a configuration line. The message matches HAProxy's. */
 export class LineError extends Error {
@@ -23,12 +23,12 @@ export class LineError extends Error {
 
 const method =
 	(...names: string[]): Condition =>
-	(subject) =>
-		names.includes(subject.method);
+	(context) =>
+		names.includes(context.method);
 const PREDEFINED = new Map<string, Condition>([
 	['TRUE', () => true],
 	['FALSE', () => false],
-	['HTTP', (subject) => subject.method !== ''],
+	['HTTP', (context) => context.method !== ''],
 	['LOCALHOST', ({ address }) => address.startsWith('127.')],
 	['METH_GET', method('GET', 'HEAD')],
 	...['HEAD', 'POST', 'PUT', 'DELETE', 'OPTIONS'].map((name) => [`METH_${name}`, method(name)] as const)
@@ -53,7 +53,7 @@ export function sampleOf(text: string): Sample | undefined {
 	if (header) return ({ headers }) => headerOf(headers, header);
 	if (text === 'path') return ({ target }) => splitTarget(target)[0];
 	if (text === 'url') return ({ target }) => target;
-	if (text === 'method') return (subject) => subject.method;
+	if (text === 'method') return (context) => context.method;
 	if (text === 'src') return ({ address }) => address;
 	if (text === 'dst_port') return ({ port }) => String(port);
 	return text === 'ssl_fc' ? ({ isTls }) => (isTls ? '1' : '0') : undefined;
@@ -86,17 +86,17 @@ export class Acls {
 			else if (word !== '') {
 				if (word === '{' && !rest.includes('}')) throw new LineError("missing closing '}' in condition");
 				const test = word === '{' ? this.acl(rest.splice(0, rest.indexOf('}') + 1).slice(0, -1)) : this.find(word);
-				choices.at(-1)!.push(isNegated ? (subject) => !test(subject) : test);
+				choices.at(-1)!.push(isNegated ? (context) => !test(context) : test);
 				isNegated = false;
 			}
 		}
-		const holds: Condition = (subject) => choices.some((all) => all.every((test) => test(subject)));
-		return { args: words.slice(0, at), applies: (subject) => holds(subject) === (words[at] === 'if') };
+		const holds: Condition = (context) => choices.some((all) => all.every((test) => test(context)));
+		return { args: words.slice(0, at), applies: (context) => holds(context) === (words[at] === 'if') };
 	}
 
 	private find(name: string): Condition {
 		const tests = this.named.get(name);
-		if (tests) return (subject) => tests.some((test) => test(subject));
+		if (tests) return (context) => tests.some((test) => test(context));
 		if (PREDEFINED.has(name)) return PREDEFINED.get(name)!;
 		if (!/^(HTTP_|METH_|RDP_|REQ_|WAIT_)/.test(name)) throw new LineError(`no such ACL : '${name}'`);
 		return this.never(name);
@@ -115,15 +115,15 @@ export class Acls {
 			else if (flag === '-m') kind = rest.shift() ?? '';
 			else return this.never(`${fetch} ${flag}`);
 		}
-		if (kind === 'found' || rest.length === 0) return (subject) => ![undefined, '0'].includes(sample(subject));
+		if (kind === 'found' || rest.length === 0) return (context) => ![undefined, '0'].includes(sample(context));
 		if (kind === 'reg') {
-			const patterns = rest.map((text) => patternOf(text, ignoresCase));
-			return (subject) => patterns.some((pattern) => pattern?.regex.test(sample(subject) ?? ''));
+			const patterns = rest.map((text) => compilePattern(text, ignoresCase));
+			return (context) => patterns.some((pattern) => pattern?.regex.test(sample(context) ?? ''));
 		}
 		const matches = MATCHERS.get(kind);
 		if (!matches) return this.never(`${fetch} -m ${kind}`);
 		const plain = (text: string): string => (ignoresCase ? text.toLowerCase() : text);
-		return (subject) => rest.some((pattern) => matches(plain(sample(subject) ?? ''), plain(pattern)));
+		return (context) => rest.some((pattern) => matches(plain(sample(context) ?? ''), plain(pattern)));
 	}
 
 	private never(what: string): Condition {

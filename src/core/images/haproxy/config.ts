@@ -3,7 +3,7 @@ import { DOCKER_DNS } from '../common/proxy/names.ts';
 import { LineError } from './conditions.ts';
 import { GLOBAL, GLOBAL_FAMILY, OTHER_SECTIONS, RESOLVERS, suggestion } from './keywords.ts';
 import { ProxyReader } from './proxy-lines.ts';
-import { newSection, parseMs, USUAL, type Inherited, type ProxySection, type Resolvers } from './sections.ts';
+import { newSection, parseMs, DEFAULTS, type ProxyDefaults, type ProxySection, type Resolvers } from './sections.ts';
 
 const ERRORS_MAX = 50;
 /**
@@ -19,11 +19,11 @@ export class ProxyConfig {
 	/** Parse errors, such as `parsing [FILE:5] : unknown keyword 'x' in 'frontend' section`. */
 	readonly errors: string[] = [];
 	/** Features that the configuration uses but that aren't simulated. */
-	readonly missing = new Set<string>();
+	readonly unsupported = new Set<string>();
 	/** The log target of the `global` section, which `log global` refers to. */
 	globalLog: string | undefined;
-	private readonly namedDefaults = new Map<string, Inherited>();
-	private defaults = USUAL;
+	private readonly namedDefaults = new Map<string, ProxyDefaults>();
+	private defaults = DEFAULTS;
 	private readLine: ((words: string[], place: string) => void) | undefined;
 
 	constructor(private readonly env: ReadonlyMap<string, string> = new Map()) {}
@@ -86,7 +86,7 @@ export class ProxyConfig {
 			if (piece.startsWith('"'))
 				text = text.replace(
 					/\$\{(\w+)(?:-([^}]*))?\}|\$(\w+)/g,
-					(_, braced?: string, usual?: string, bare?: string) => this.env.get(braced ?? bare!) ?? usual ?? ''
+					(_, braced?: string, fallback?: string, bare?: string) => this.env.get(braced ?? bare!) ?? fallback ?? ''
 				);
 			if (!piece.startsWith("'"))
 				text = text.replace(
@@ -101,7 +101,7 @@ export class ProxyConfig {
 
 	private statement(words: string[], place: string): void {
 		const [keyword = '', name] = words;
-		if (keyword.startsWith('.')) this.missing.add(`directive ${keyword}`);
+		if (keyword.startsWith('.')) this.unsupported.add(`directive ${keyword}`);
 		else if (keyword === 'global') this.readLine = (line) => this.globalLine(line);
 		else if (keyword === 'resolvers' && name !== undefined) this.beginResolvers(name);
 		else if (OTHER_SECTIONS.has(keyword)) this.readLine = () => {};
@@ -113,23 +113,24 @@ export class ProxyConfig {
 	private beginProxy([kind = '', name = '', from, source = '']: string[], place: string): void {
 		if (name === '' && kind !== 'defaults') throw new LineError(`'${kind}' expects an <id> argument`);
 		const inherited =
-			(from === 'from' ? this.namedDefaults.get(source) : undefined) ?? (kind === 'defaults' ? USUAL : this.defaults);
+			(from === 'from' ? this.namedDefaults.get(source) : undefined) ??
+			(kind === 'defaults' ? DEFAULTS : this.defaults);
 		const section = newSection(kind, name, place, inherited);
-		const reader = new ProxyReader(section, (what) => this.missing.add(what));
+		const reader = new ProxyReader(section, (what) => this.unsupported.add(what));
 		this.readLine = (words, at) => reader.line(words, at);
 		if (kind === 'defaults') {
 			this.namedDefaults.set(name, (this.defaults = section));
 			return;
 		}
 		if (kind === 'backend') section.defaultBackend = '';
-		const twin = this.sections.find(
+		const duplicate = this.sections.find(
 			(other) => other.name === name && (other.kind === kind || [kind, other.kind].includes('listen'))
 		);
 		this.sections.push(section);
 		const typeOf = (each: string): string => each.replace('listen', 'proxy');
-		if (twin)
+		if (duplicate)
 			throw new LineError(
-				`Parsing [${place}]: ${typeOf(kind)} '${name}' has the same name as ${typeOf(twin.kind)} '${name}' declared at ${twin.place}.`
+				`Parsing [${place}]: ${typeOf(kind)} '${name}' has the same name as ${typeOf(duplicate.kind)} '${name}' declared at ${duplicate.place}.`
 			);
 	}
 
@@ -137,12 +138,12 @@ export class ProxyConfig {
 		if (!GLOBAL.has(keyword) && !GLOBAL_FAMILY.test(keyword))
 			throw new LineError(`unknown keyword '${keyword}' in 'global' section${suggestion(keyword, GLOBAL)}`);
 		if (keyword === 'log' && /^(stdout|stderr|fd@[12])$/.test(first ?? '')) this.globalLog = first;
-		if (keyword === 'stats' && first === 'socket') this.missing.add('stats socket');
-		if (GLOBAL_WITH_NOTE.test(keyword)) this.missing.add(`keyword ${keyword}`);
+		if (keyword === 'stats' && first === 'socket') this.unsupported.add('stats socket');
+		if (GLOBAL_WITH_NOTE.test(keyword)) this.unsupported.add(`keyword ${keyword}`);
 	}
 
 	private beginResolvers(name: string): void {
-		const resolvers = usualResolvers();
+		const resolvers = defaultResolvers();
 		let hasServer = false;
 		this.resolvers.set(name, resolvers);
 		this.readLine = ([keyword = '', first = '', second = '']) => {
@@ -157,7 +158,7 @@ export class ProxyConfig {
 }
 
 /** Returns the default resolver settings, which use Docker's DNS server as /etc/resolv.conf does. */
-export function usualResolvers(): Resolvers {
+export function defaultResolvers(): Resolvers {
 	return { nameServer: { name: DOCKER_DNS, address: DOCKER_DNS }, everyMs: 1000, holdMs: 30_000 };
 }
 

@@ -8,13 +8,13 @@ import { relay } from '../../engine/networks/request-flow.ts';
 import { logDate, serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { Client } from '../common/proxy/client.ts';
-import { connectTo, endToEnd, forward, passedOn } from '../common/proxy/forward.ts';
+import { connectTo, endToEndHeaders, forward, forwardedResponseHeaders } from '../common/proxy/forward.ts';
 import type { OpenRequests } from '../common/open-requests.ts';
 import { headerOf, parseHeader, type Header } from '../../formats/http/message.ts';
-import type { Subject } from './conditions.ts';
+import type { AclContext } from './conditions.ts';
 import type { ProxyConfig } from './config.ts';
-import { ownPage, statisticsPage } from './pages.ts';
-import { applyRequestRules, changedHeaders } from './rules.ts';
+import { builtInPage, statisticsPage } from './pages.ts';
+import { applyRequestRules, applyHeaderAction } from './rules.ts';
 import type { ProxySection } from './sections.ts';
 import { isConnectFailure, isUsable, type Backend } from './servers.ts';
 
@@ -25,7 +25,7 @@ import { isConnectFailure, isUsable, type Backend } from './servers.ts';
 const FIRST_CLIENT_PORT = 32_768;
 
 /** The outcome of a request, as needed for the log. */
-interface Ending {
+interface Outcome {
 	response: HttpResponse;
 	backend?: string;
 	server?: string;
@@ -57,7 +57,7 @@ export class Frontend {
 			);
 			if (!client.tls) return 0;
 		}
-		const subject: Subject = {
+		const context: AclContext = {
 			address: client.remote,
 			port: this.port,
 			isTls: certificate !== undefined,
@@ -65,26 +65,26 @@ export class Frontend {
 			target: '',
 			headers: []
 		};
-		const isHttp = this.section.mode === 'http' || this.backendFor(subject)?.section.mode === 'http';
-		if (!isHttp) return yield* this.requests.during(this.passOn(client, subject));
-		return yield* serveHttp(client, (request) => this.requests.during(this.respond(client, request, { ...subject })));
+		const isHttp = this.section.mode === 'http' || this.backendFor(context)?.section.mode === 'http';
+		if (!isHttp) return yield* this.requests.track(this.relayTcp(client, context));
+		return yield* serveHttp(client, (request) => this.requests.track(this.respond(client, request, { ...context })));
 	}
 
-	private backendFor(subject: Subject): Backend | undefined {
+	private backendFor(context: AclContext): Backend | undefined {
 		const { switches, defaultBackend, name } = this.section;
 		const section = this.config.backend(
-			switches.find(({ applies }) => applies(subject))?.args[0] ??
+			switches.find(({ applies }) => applies(context))?.args[0] ??
 				(defaultBackend || (this.section.kind === 'listen' ? name : ''))
 		);
 		return this.backends.find((backend) => backend.section === section);
 	}
 
-	private *passOn(near: Connection, subject: Subject): Process {
+	private *relayTcp(near: Connection, context: AclContext): Process {
 		const { world } = this;
 		const { scope } = yield* self();
-		const backend = this.backendFor(subject);
+		const backend = this.backendFor(context);
 		if (!backend) return 0;
-		yield* backend.use(subject, undefined, function* (upstream) {
+		yield* backend.withServer(context, undefined, function* (upstream) {
 			const far = yield* connectTo(world, upstream);
 			return typeof far === 'string'
 				? far
@@ -93,63 +93,65 @@ export class Frontend {
 		return 0;
 	}
 
-	private *respond(client: Client, request: HttpRequest, subject: Subject): Process<HttpResponse> {
+	private *respond(client: Client, request: HttpRequest, context: AclContext): Process<HttpResponse> {
 		const startedMs = this.world.machine.sim.wallMs;
-		const headers = endToEnd(request.headerLines.map(parseHeader)).map(([name, value]): Header => [
+		const headers = endToEndHeaders(request.headerLines.map(parseHeader)).map(([name, value]): Header => [
 			name.toLowerCase(),
 			value
 		]);
-		const ending = yield* this.decide(
+		const outcome = yield* this.route(
 			client,
 			request,
-			Object.assign(subject, { method: request.method, target: request.target, headers })
+			Object.assign(context, { method: request.method, target: request.target, headers })
 		);
-		const { response } = ending;
+		const { response } = outcome;
 		const length = headerOf(response.headers, 'content-length') ?? String(byteLength(response.body));
 		const others = response.headers
 			.map(([name, value]): Header => [name.toLowerCase(), value])
 			.filter(([name]) => name !== 'content-length');
 		const sent = { ...response, headers: [['content-length', length] as const, ...others] };
 		if (request.target !== this.section.monitorUri)
-			yield* this.log(client, request, { ...ending, response: sent }, startedMs);
+			yield* this.log(client, request, { ...outcome, response: sent }, startedMs);
 		return sent;
 	}
 
-	private *decide(client: Client, request: HttpRequest, subject: Subject): Process<Ending> {
-		if (request.target === this.section.monitorUri) return { response: ownPage(200), state: 'LR' };
-		const early = this.ownAnswer(this.section, subject);
+	private *route(client: Client, request: HttpRequest, context: AclContext): Process<Outcome> {
+		if (request.target === this.section.monitorUri) return { response: builtInPage(200), state: 'LR' };
+		const early = this.localResponse(this.section, context);
 		if (early) return early;
-		const backend = this.backendFor(subject);
+		const backend = this.backendFor(context);
 		if (!backend) {
 			recordRefusal(this.world.machine.sim, 'no proxy route');
-			return { response: ownPage(503), state: 'SC' };
+			return { response: builtInPage(503), state: 'SC' };
 		}
 		const { section } = backend;
-		const late = section === this.section ? undefined : this.ownAnswer(section, subject);
+		const late = section === this.section ? undefined : this.localResponse(section, context);
 		if (late) return { ...late, backend: section.name };
 		const both = [...new Set([section, this.section])];
 		if (both.some(({ options }) => options.includes('forwardfor')))
-			subject.headers.push(['x-forwarded-for', client.remote]);
-		const cookies = (headerOf(subject.headers, 'cookie') ?? '').split(/; */);
-		const stuck = backend.servers.find(
+			context.headers.push(['x-forwarded-for', client.remote]);
+		const cookies = (headerOf(context.headers, 'cookie') ?? '').split(/; */);
+		const sticky = backend.servers.find(
 			(server) => isUsable(server) && server.cookie && cookies.includes(`${section.cookie}=${server.cookie}`)
 		);
-		const question = { ...request, target: subject.target, headers: subject.headers };
-		const used = yield* backend.use(subject, stuck, (upstream) => forward(this.world, upstream, question));
+		const upstreamRequest = { ...request, target: context.target, headers: context.headers };
+		const used = yield* backend.withServer(context, sticky, (upstream) =>
+			forward(this.world, upstream, upstreamRequest)
+		);
 		if (!used) {
 			recordRefusal(this.world.machine.sim, 'no server');
-			return { response: ownPage(503), backend: section.name, state: 'SC' };
+			return { response: builtInPage(503), backend: section.name, state: 'SC' };
 		}
 		const { server, result } = used;
 		const names = { backend: section.name, server: server.name };
 		if (isConnectFailure(result))
-			return { response: ownPage(503), ...names, state: result === 'connect timeout' ? 'sC' : 'SC' };
-		if (result === 'read timeout') return { response: ownPage(504), ...names, state: 'sH' };
-		if (typeof result === 'string') return { response: ownPage(502), ...names, state: 'SH' };
-		let headers = passedOn(result, request.method);
+			return { response: builtInPage(503), ...names, state: result === 'connect timeout' ? 'sC' : 'SC' };
+		if (result === 'read timeout') return { response: builtInPage(504), ...names, state: 'sH' };
+		if (typeof result === 'string') return { response: builtInPage(502), ...names, state: 'SH' };
+		let headers = forwardedResponseHeaders(result, request.method);
 		for (const { args, applies } of both.flatMap(({ responseRules }) => responseRules))
-			if (applies(subject)) headers = changedHeaders(headers, args, subject);
-		if (section.cookie && server.cookie && server !== stuck)
+			if (applies(context)) headers = applyHeaderAction(headers, args, context);
+		if (section.cookie && server.cookie && server !== sticky)
 			headers.push(['set-cookie', `${section.cookie}=${server.cookie}; path=/`]);
 		return { response: { ...result, headers }, ...names, state: '--' };
 	}
@@ -158,14 +160,17 @@ export class Frontend {
 	 * Returns the response from a section's http-request rules or stats page, or undefined if the request should be
 	 * forwarded.
 	 */
-	private ownAnswer({ requestRules, statsUri, statsUsers }: ProxySection, subject: Subject): Ending | undefined {
-		const response = applyRequestRules(requestRules, subject);
+	private localResponse(
+		{ requestRules, statsUri, statsUsers }: ProxySection,
+		context: AclContext
+	): Outcome | undefined {
+		const response = applyRequestRules(requestRules, context);
 		if (response) return { response, state: response.status === 403 ? 'PR' : 'LR' };
-		if (statsUri === '' || !subject.target.startsWith(statsUri)) return undefined;
-		const user = fromBase64(/^Basic ([\w+/=]+)$/.exec(headerOf(subject.headers, 'authorization') ?? '')?.[1] ?? '');
+		if (statsUri === '' || !context.target.startsWith(statsUri)) return undefined;
+		const user = fromBase64(/^Basic ([\w+/=]+)$/.exec(headerOf(context.headers, 'authorization') ?? '')?.[1] ?? '');
 		if (statsUsers.length === 0 || statsUsers.includes(user))
 			return { response: statisticsPage(this.backends), server: '<STATS>', state: 'LR' };
-		const refusal = ownPage(401);
+		const refusal = builtInPage(401);
 		return {
 			response: { ...refusal, headers: [...refusal.headers, ['www-authenticate', 'Basic realm="HAProxy Statistics"']] },
 			server: '<STATS>',
@@ -180,7 +185,7 @@ export class Frontend {
 	private *log(
 		client: Client,
 		request: HttpRequest,
-		{ response, backend, server = '<NOSRV>', state }: Ending,
+		{ response, backend, server = '<NOSRV>', state }: Outcome,
 		startedMs: number
 	): Process<void> {
 		const { name, logsTo, options } = this.section;

@@ -5,12 +5,12 @@ import type { Scope } from '../../sim/scope.ts';
 import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import { OpenRequests } from '../common/open-requests.ts';
 import { alert } from './alerts.ts';
-import { usualResolvers } from './config.ts';
+import { defaultResolvers } from './config.ts';
 import { Frontend } from './frontend.ts';
-import { load, type Loaded } from './load.ts';
+import { load, type LoadedConfig } from './load.ts';
 
 /** HAProxy's exit code after SIGTERM (128 + 15). */
-const HARD_STOP = 143;
+const SIGTERM_EXIT_CODE = 143;
 const MEMORY_BYTES = 12 << 20;
 const FLAGS = ['-c', '-V', '-q', '-W', '-Ws', '-db', '-d', '-f', '--'];
 
@@ -39,10 +39,10 @@ export function* runHaproxy(world: ContainerSys): Process {
 	if (!loaded) return 1;
 	const hasListener = loaded.config.sections.some(({ binds }) => binds.length > 0);
 	if (args.includes('-c')) {
-		const say = (line: string): Process<void> => world.stdout.write(args.includes('-q') ? '' : `${line}\n`);
-		if (loaded.hasWarnings) yield* say('Warnings were found.');
-		if (!hasListener) yield* say('Configuration file has no error but will not start (no listener) => exit(2).');
-		else if (isOlder(version, '2.9') || args.includes('-V')) yield* say('Configuration file is valid');
+		const print = (line: string): Process<void> => world.stdout.write(args.includes('-q') ? '' : `${line}\n`);
+		if (loaded.hasWarnings) yield* print('Warnings were found.');
+		if (!hasListener) yield* print('Configuration file has no error but will not start (no listener) => exit(2).');
+		else if (isOlder(version, '2.9') || args.includes('-V')) yield* print('Configuration file is valid');
 		return hasListener ? 0 : 2;
 	}
 	if (hasListener) return yield* serve(world, loaded, paths);
@@ -50,7 +50,7 @@ export function* runHaproxy(world: ContainerSys): Process {
 	return 2;
 }
 
-function* serve(world: ContainerSys, first: Loaded, paths: readonly string[]): Process {
+function* serve(world: ContainerSys, first: LoadedConfig, paths: readonly string[]): Process {
 	const { scope } = yield* self();
 	const worker = new Worker(world, scope);
 	world.useMemory(MEMORY_BYTES);
@@ -58,11 +58,11 @@ function* serve(world: ContainerSys, first: Loaded, paths: readonly string[]): P
 	for (;;) {
 		try {
 			const signal = yield* world.signal();
-			if (signal === 'SIGTERM' || signal === 'SIGINT') return signal === 'SIGTERM' ? HARD_STOP : 0;
+			if (signal === 'SIGTERM' || signal === 'SIGINT') return signal === 'SIGTERM' ? SIGTERM_EXIT_CODE : 0;
 			if (signal === 'SIGUSR1') {
 				yield* alert(world, 'WARNING', 'Exiting Master process...');
 				worker.stop();
-				if (!worker.requests.isIdle) yield* worker.requests.finish();
+				if (!worker.requests.isIdle) yield* worker.requests.drain();
 				yield* alert(world, 'WARNING', 'All workers exited. Exiting... (0)');
 				return 0;
 			}
@@ -73,7 +73,7 @@ function* serve(world: ContainerSys, first: Loaded, paths: readonly string[]): P
 			else yield* alert(world, 'WARNING', 'Loading failure!');
 		} catch (error) {
 			if (!(error instanceof Signal)) throw error;
-			if (error.signal === 'SIGTERM') return HARD_STOP;
+			if (error.signal === 'SIGTERM') return SIGTERM_EXIT_CODE;
 		}
 	}
 }
@@ -91,7 +91,7 @@ class Worker {
 	) {}
 
 	/** Starts serving a configuration, replacing the previous one. Returns false if a port can't be bound. */
-	*start({ config, backends, certificates }: Loaded): Process<boolean> {
+	*start({ config, backends, certificates }: LoadedConfig): Process<boolean> {
 		const { world } = this;
 		this.stop();
 		for (const section of config.sections) {
@@ -118,10 +118,10 @@ class Worker {
 			const followed = new Set<string>();
 			for (const server of backend.servers) {
 				const { host, resolvers, checkMs } = server;
-				if (checkMs !== undefined) this.spawn(backend.watch(server, checkMs));
+				if (checkMs !== undefined) this.spawn(backend.runHealthChecks(server, checkMs));
 				if (resolvers === undefined || isIpAddress(host) || followed.has(`${resolvers} ${host}`)) continue;
 				followed.add(`${resolvers} ${host}`);
-				this.spawn(backend.follow(host, resolvers, config.resolvers.get(resolvers) ?? usualResolvers()));
+				this.spawn(backend.runResolver(host, resolvers, config.resolvers.get(resolvers) ?? defaultResolvers()));
 			}
 		}
 		return true;

@@ -12,7 +12,7 @@ import { Backend } from './servers.ts';
 const FATAL = 'Fatal errors found in configuration.';
 
 /** A validated configuration, with its backends and certificates. */
-export interface Loaded {
+export interface LoadedConfig {
 	config: ProxyConfig;
 	backends: Backend[];
 	/** Certificates by file name. */
@@ -23,7 +23,7 @@ export interface Loaded {
 /**
  * Reads the configuration files and resolves the servers' addresses. On failure, logs the errors and returns undefined.
  */
-export function* load(world: ContainerSys, paths: readonly string[]): Process<Loaded | undefined> {
+export function* load(world: ContainerSys, paths: readonly string[]): Process<LoadedConfig | undefined> {
 	const fail = function* (...lines: string[]): Process<undefined> {
 		for (const line of lines) yield* alert(world, 'ALERT', `config : ${line}`);
 		return undefined;
@@ -31,7 +31,7 @@ export function* load(world: ContainerSys, paths: readonly string[]): Process<Lo
 	const config = new ProxyConfig(world.env);
 	for (const given of paths) {
 		try {
-			for (const [file, text] of textsOf(world, given)) {
+			for (const [file, text] of readConfigFiles(world, given)) {
 				config.read(text, file);
 				if (config.errors.length > 0)
 					return yield* fail(...config.errors, `Error(s) found in configuration file : ${file}`, FATAL);
@@ -43,7 +43,7 @@ export function* load(world: ContainerSys, paths: readonly string[]): Process<Lo
 	}
 	const certificates = new Map<string, Certificate>();
 	for (const [port, { file, place }] of config.sections.flatMap(({ tls }) => [...tls])) {
-		const certificate = certificateIn(world, file);
+		const certificate = loadCertificate(world, file);
 		if (typeof certificate === 'string')
 			return yield* fail(`parsing [${place}] : 'bind :${port}' : ${certificate}`, FATAL);
 		certificates.set(file, certificate);
@@ -54,10 +54,10 @@ export function* load(world: ContainerSys, paths: readonly string[]): Process<Lo
 	if (broken.length > 0) return yield* fail(...broken, FATAL);
 	const backends = config.sections.map((section) => new Backend(world, section));
 	const problems = [];
-	for (const backend of backends) problems.push(...(yield* backend.findAddresses()));
+	for (const backend of backends) problems.push(...(yield* backend.resolveInitialAddresses()));
 	for (const { level, text } of problems) yield* alert(world, level, `config : ${text}`);
 	if (problems.some(({ level }) => level === 'ALERT')) return yield* fail('Failed to initialize server(s) addr.');
-	for (const what of config.missing) world.machine.sim.notes.ignored(`HAProxy's ${what}`);
+	for (const what of config.unsupported) world.machine.sim.notes.ignored(`HAProxy's ${what}`);
 	return { config, backends, certificates, hasWarnings: untimed.length + problems.length > 0 };
 }
 
@@ -65,7 +65,7 @@ export function* load(world: ContainerSys, paths: readonly string[]): Process<Lo
  * Reads a configuration file, or all .cfg files in a directory.
  * @throws FileError
  */
-function textsOf({ machine: { files }, cwd }: ContainerSys, given: string): [file: string, text: string][] {
+function readConfigFiles({ machine: { files }, cwd }: ContainerSys, given: string): [file: string, text: string][] {
 	const path = absolutePath(cwd, given);
 	const names = files.isDirectory(path)
 		? files
@@ -80,7 +80,7 @@ function textsOf({ machine: { files }, cwd }: ContainerSys, given: string): [fil
  * Loads a certificate, whose private key must be in the same file or in FILE.key.
  * @returns the certificate, or an error message
  */
-function certificateIn({ machine: { files }, cwd }: ContainerSys, file: string): Certificate | string {
+function loadCertificate({ machine: { files }, cwd }: ContainerSys, file: string): Certificate | string {
 	const path = absolutePath(cwd, file);
 	try {
 		if (files.isDirectory(path)) return 'swarmlab does not simulate a directory of certificates';

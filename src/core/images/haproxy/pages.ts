@@ -1,6 +1,6 @@
 import { escapeHtml } from '../../formats/html.ts';
 import { reason, type HttpResponse } from '../../formats/http/server.ts';
-import { isUsable, type Backend, type LiveServer } from './servers.ts';
+import { isUsable, type Backend, type ServerState } from './servers.ts';
 
 const TEXTS: Readonly<Record<number, string>> = {
 	200: 'Service ready.',
@@ -18,7 +18,7 @@ const HEADERS = [
 ] as const;
 
 /** Returns HAProxy's built-in page for an HTTP status. */
-export function ownPage(status: number): HttpResponse {
+export function builtInPage(status: number): HttpResponse {
 	const title = status === 504 ? 'Gateway Time-out' : reason(status);
 	return {
 		status,
@@ -28,14 +28,14 @@ export function ownPage(status: number): HttpResponse {
 	};
 }
 
-function statusOf({ address, isDisabled, checkMs, isUp }: LiveServer): string {
+function statusOf({ address, isDisabled, checkMs, isUp }: ServerState): string {
 	if (isDisabled || address === undefined) return isDisabled ? 'MAINT' : 'MAINT (resolution)';
 	return checkMs === undefined ? 'no check' : isUp ? 'UP' : 'DOWN';
 }
 
 /** Renders the `stats uri` page, which lists each server with its status and session count. */
 export function statisticsPage(backends: readonly Backend[]): HttpResponse {
-	const row = (server: LiveServer): string => {
+	const row = (server: ServerState): string => {
 		const cells = [
 			server.name,
 			`${server.address ?? server.host}:${server.port}`,

@@ -2,7 +2,7 @@ import { requireMemory } from '../../sim/limits/limits.ts';
 import type { Header } from '../../formats/http/message.ts';
 import { Acls, LineError, sampleOf } from './conditions.ts';
 import { ACTIONS, BIND, OPTIONS, PROXY, SERVER, suggestion, WITHOUT_NOTE } from './keywords.ts';
-import { after, parseMs, type ProxySection, type Rule } from './sections.ts';
+import { valueAfter, parseMs, type ProxySection, type Rule } from './sections.ts';
 
 const BALANCES = ['roundrobin', 'leastconn', 'source', 'first'] as const;
 const TIMEOUTS = [
@@ -141,9 +141,9 @@ export class ProxyReader {
 			if (!this.section.binds.includes(port)) this.section.binds.push(port);
 			if (options.includes('ssl'))
 				this.section.tls.set(port, {
-					file: after(options, 'crt') ?? '',
+					file: valueAfter(options, 'crt') ?? '',
 					place,
-					hasHttp2: /h2/.test(after(options, 'alpn') ?? '')
+					hasHttp2: /h2/.test(valueAfter(options, 'alpn') ?? '')
 				});
 		}
 	}
@@ -179,8 +179,8 @@ export class ProxyReader {
 			);
 			this.section.httpCheck = {
 				...check,
-				method: after(args, 'meth') ?? check.method,
-				path: after(args, 'uri') ?? check.path,
+				method: valueAfter(args, 'meth') ?? check.method,
+				path: valueAfter(args, 'uri') ?? check.path,
 				headers
 			};
 		}
@@ -241,7 +241,7 @@ export class ProxyReader {
 		if (host === undefined && /^[/\w]+@|^\/|:[+-]|::/.test(address)) return this.missing(`server at ${address}`);
 		if (host === undefined) throw new LineError(`${start}invalid address: '${address}'`);
 		const options = [...serverDefaults, ...own];
-		const number = (key: string, usual: number): number => parseInt(after(options, key) ?? '') || usual;
+		const number = (key: string, fallback: number): number => parseInt(valueAfter(options, key) ?? '') || fallback;
 		const isChecked = options.lastIndexOf('check') > options.lastIndexOf('no-check');
 		for (const name of names) {
 			servers.push({
@@ -249,17 +249,17 @@ export class ProxyReader {
 				place,
 				host,
 				port: Number(port),
-				checkMs: isChecked ? Math.max(100, parseMs(after(options, 'inter') ?? '') ?? 2000) : undefined,
+				checkMs: isChecked ? Math.max(100, parseMs(valueAfter(options, 'inter') ?? '') ?? 2000) : undefined,
 				checkPort: number('port', 0) || undefined,
 				fall: number('fall', 3),
 				rise: number('rise', 2),
-				weight: after(options, 'weight') === '0' ? 0 : number('weight', 1),
+				weight: valueAfter(options, 'weight') === '0' ? 0 : number('weight', 1),
 				backup: options.includes('backup'),
 				isDisabled: options.includes('disabled'),
 				isTls: options.includes('ssl'),
-				cookie: after(options, 'cookie'),
-				resolvers: after(options, 'resolvers'),
-				initAddr: (after(options, 'init-addr') ?? 'last,libc').split(',')
+				cookie: valueAfter(options, 'cookie'),
+				resolvers: valueAfter(options, 'resolvers'),
+				initAddr: (valueAfter(options, 'init-addr') ?? 'last,libc').split(',')
 			});
 		}
 	}

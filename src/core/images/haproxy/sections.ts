@@ -35,7 +35,7 @@ export interface Rule {
 }
 
 /** The settings that a section inherits from `defaults`. */
-export interface Inherited {
+export interface ProxyDefaults {
 	mode: 'http' | 'tcp';
 	balance: 'roundrobin' | 'leastconn' | 'source' | 'first';
 	defaultBackend: string;
@@ -55,7 +55,7 @@ export interface Inherited {
 }
 
 /** A frontend, backend or listen section. */
-export interface ProxySection extends Inherited {
+export interface ProxySection extends ProxyDefaults {
 	kind: string;
 	name: string;
 	place: string;
@@ -75,7 +75,7 @@ export interface Resolvers {
 	holdMs: number;
 }
 
-export const USUAL: Inherited = {
+export const DEFAULTS: ProxyDefaults = {
 	mode: 'tcp',
 	balance: 'roundrobin',
 	defaultBackend: '',
@@ -88,7 +88,7 @@ export const USUAL: Inherited = {
 	statsUsers: []
 };
 
-export function newSection(kind: string, name: string, place: string, defaults: Inherited): ProxySection {
+export function newSection(kind: string, name: string, place: string, defaults: ProxyDefaults): ProxySection {
 	return {
 		...defaults,
 		kind,
@@ -112,7 +112,7 @@ export function parseMs(text: string): number | undefined {
 }
 
 /** Returns the word that follows the last occurrence of `key`. */
-export function after(words: readonly string[], key: string): string | undefined {
+export function valueAfter(words: readonly string[], key: string): string | undefined {
 	const at = words.lastIndexOf(key);
 	return at < 0 ? undefined : words[at + 1];
 }

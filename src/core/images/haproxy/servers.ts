@@ -9,7 +9,7 @@ import {
 	type Failure,
 	type Upstream
 } from '../common/proxy/forward.ts';
-import { addressesOf, askNameServer } from '../common/proxy/names.ts';
+import { resolveHost, queryNameServer } from '../common/proxy/names.ts';
 import { RoundRobin } from '../common/proxy/round-robin.ts';
 import { alert } from './alerts.ts';
 import type { ProxySection, ProxyServer, Resolvers } from './sections.ts';
@@ -28,7 +28,7 @@ const PROBLEMS: Readonly<Record<Failure | 'client gone', string>> = {
 };
 
 /** A backend server's configuration together with its run-time state. */
-export interface LiveServer extends ProxyServer {
+export interface ServerState extends ProxyServer {
 	/** The resolved IP address. While it's undefined, the server is in maintenance mode. */
 	address: string | undefined;
 	isUp: boolean;
@@ -38,15 +38,15 @@ export interface LiveServer extends ProxyServer {
 	open: number;
 }
 
-export const isUsable = ({ address, isUp, isDisabled }: LiveServer): boolean =>
+export const isUsable = ({ address, isUp, isDisabled }: ServerState): boolean =>
 	address !== undefined && isUp && !isDisabled;
 export const isConnectFailure = (result: unknown): result is ConnectFailure =>
 	result === 'refused' || result === 'no route' || result === 'connect timeout';
 
 /** Load-balances and health-checks the servers of a `backend` or `listen` section. */
 export class Backend {
-	readonly servers: LiveServer[];
-	private readonly turns = new RoundRobin<LiveServer>();
+	readonly servers: ServerState[];
+	private readonly roundRobin = new RoundRobin<ServerState>();
 
 	constructor(
 		private readonly world: ContainerSys,
@@ -64,12 +64,12 @@ export class Backend {
 	}
 
 	/** Resolves each server's initial address according to `init-addr`. Returns the warnings and errors to log. */
-	*findAddresses(): Process<{ level: 'ALERT' | 'WARNING'; text: string }[]> {
+	*resolveInitialAddresses(): Process<{ level: 'ALERT' | 'WARNING'; text: string }[]> {
 		const problems: { level: 'ALERT' | 'WARNING'; text: string }[] = [];
 		for (const server of this.servers) {
 			const { host, initAddr, place, name } = server;
 			const usesLibc = isIpAddress(host) || initAddr.includes('libc');
-			server.address = (usesLibc ? yield* addressesOf(this.world, host) : [])[0] ?? initAddr.find(isIpAddress);
+			server.address = (usesLibc ? yield* resolveHost(this.world, host) : [])[0] ?? initAddr.find(isIpAddress);
 			if (server.address !== undefined || !usesLibc) continue;
 			const text = `[${place}] : 'server ${this.section.name}/${name}' : could not resolve address '${host}'`;
 			problems.push(
@@ -85,17 +85,17 @@ export class Backend {
 	 * Picks a server with the configured balancing algorithm. A backup server is only used when all regular servers are
 	 * down.
 	 */
-	private choose(clientAddress: string, avoided?: LiveServer): LiveServer | undefined {
+	private choose(clientAddress: string, avoided?: ServerState): ServerState | undefined {
 		const up = this.servers.filter((server) => isUsable(server) && server.weight > 0);
 		const regular = up.filter(({ backup }) => !backup);
 		const all = regular.length > 0 ? regular : up.slice(0, 1);
-		const able = all.length > 1 ? all.filter((server) => server !== avoided) : all;
+		const candidates = all.length > 1 ? all.filter((server) => server !== avoided) : all;
 		const { balance } = this.section;
-		if (balance === 'first') return able[0];
-		if (balance === 'source') return able[ipToNumber(clientAddress) % able.length];
-		const least = able.reduce((count, { open }) => Math.min(count, open), Infinity);
-		return this.turns.choose(
-			balance === 'leastconn' ? able.filter(({ open }) => open === least) : able,
+		if (balance === 'first') return candidates[0];
+		if (balance === 'source') return candidates[ipToNumber(clientAddress) % candidates.length];
+		const least = candidates.reduce((count, { open }) => Math.min(count, open), Infinity);
+		return this.roundRobin.choose(
+			balance === 'leastconn' ? candidates.filter(({ open }) => open === least) : candidates,
 			({ weight }) => weight
 		);
 	}
@@ -106,11 +106,11 @@ export class Backend {
 	 * @param preferred the server named by the client's sticky cookie
 	 * @returns the server and the result, or undefined if no server is up
 	 */
-	*use<T>(
+	*withServer<T>(
 		client: { address: string; port: number },
-		preferred: LiveServer | undefined,
+		preferred: ServerState | undefined,
 		work: (upstream: Upstream) => Process<T | ConnectFailure>
-	): Process<{ server: LiveServer; result: T | ConnectFailure } | undefined> {
+	): Process<{ server: ServerState; result: T | ConnectFailure } | undefined> {
 		const { timeouts, retries, options } = this.section;
 		const connectMs = timeouts.connect || KERNEL_CONNECT_MS;
 		let server = preferred ?? this.choose(client.address);
@@ -126,7 +126,7 @@ export class Backend {
 			});
 			server.open--;
 			if (!isConnectFailure(result) || tries >= retries) return { server, result };
-			const next: LiveServer = (options.includes('redispatch') && this.choose(client.address, server)) || server;
+			const next: ServerState = (options.includes('redispatch') && this.choose(client.address, server)) || server;
 			if (next === server && result !== 'connect timeout') yield* sleep(Math.min(connectMs, TURNAROUND_MS));
 			server = next;
 		}
@@ -134,7 +134,7 @@ export class Backend {
 	}
 
 	/** Runs periodic health checks on a server, and marks it up or down. */
-	*watch(server: LiveServer, everyMs: number): Process {
+	*runHealthChecks(server: ServerState, everyMs: number): Process {
 		const { sim } = this.world.machine;
 		for (;;) {
 			yield* sleep(everyMs);
@@ -152,7 +152,7 @@ export class Backend {
 		}
 	}
 
-	private *check(server: LiveServer, address: string, limitMs: number): Process<{ isGood: boolean; why: string }> {
+	private *check(server: ServerState, address: string, limitMs: number): Process<{ isGood: boolean; why: string }> {
 		const { options, httpCheck, timeouts } = this.section;
 		const upstream = {
 			address,
@@ -188,30 +188,35 @@ export class Backend {
 	 * Resolves `host` periodically, and assigns each of its addresses to one server. Source: HAProxy src/server.c,
 	 * snr_resolution_cb.
 	 */
-	*follow(host: string, resolversName: string, { nameServer, everyMs, holdMs }: Resolvers): Process {
+	*runResolver(host: string, resolversName: string, { nameServer, everyMs, holdMs }: Resolvers): Process {
 		const { sim } = this.world.machine;
 		const servers = this.servers.filter((server) => server.host === host && server.resolvers === resolversName);
 		for (let knownAt = -Infinity; ; yield* sleep(everyMs)) {
-			const answer = yield* askNameServer(this.world, nameServer.address, host);
+			const answer = yield* queryNameServer(this.world, nameServer.address, host);
 			const addresses = answer === 'no answer' ? [] : answer;
 			if (addresses.length > 0) knownAt = sim.now;
 			else if (sim.now - knownAt < holdMs) continue;
 			const free = new Set(addresses);
-			const wanting = servers.filter(({ address = '' }) => !free.delete(address));
+			const unassigned = servers.filter(({ address = '' }) => !free.delete(address));
 			const offered = [...free];
-			for (const server of wanting) {
+			for (const server of unassigned) {
 				const why =
 					answer === 'no answer'
 						? 'DNS timeout status'
 						: addresses.length === 0
 							? 'DNS NX status'
 							: 'No IP for server ';
-				yield* this.move(server, offered.shift(), `${resolversName}/${nameServer.name}`, why);
+				yield* this.setAddress(server, offered.shift(), `${resolversName}/${nameServer.name}`, why);
 			}
 		}
 	}
 
-	private *move(server: LiveServer, address: string | undefined, source: string, whyNone: string): Process<void> {
+	private *setAddress(
+		server: ServerState,
+		address: string | undefined,
+		source: string,
+		whyNone: string
+	): Process<void> {
 		const old = server.address;
 		const name = `${this.section.name}/${server.name}`;
 		server.address = address;
@@ -224,7 +229,7 @@ export class Backend {
 		yield* alert(this.world, 'WARNING', `Server ${name} administratively READY thanks to valid DNS answer.`);
 	}
 
-	private *report(server: LiveServer, change: string): Process<void> {
+	private *report(server: ServerState, change: string): Process<void> {
 		const up = this.servers.filter(isUsable);
 		const backups = up.filter(({ backup }) => backup).length;
 		const counts = `${up.length - backups} active and ${backups} backup servers`;

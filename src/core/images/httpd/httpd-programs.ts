@@ -76,7 +76,7 @@ export function* runHttpd(world: ContainerSys): Process<number> {
  * Starts the web server.
  * @param isForeground if false, the command returns immediately, which stops the container if it's the main process
  */
-function* serve(world: ContainerSys, version: string, isInFront: boolean): Process {
+function* serve(world: ContainerSys, version: string, isForeground: boolean): Process {
 	const sim = world.machine.sim;
 	const note = (id: string, text: string): Process<void> =>
 		world.stderr.write(`[${errorLogDate(sim.wallMs)}] [mpm_event:notice] [pid 1:tid 1] ${id}: ${text}\n`);
@@ -103,13 +103,13 @@ function* serve(world: ContainerSys, version: string, isInFront: boolean): Proce
 	const isRestart = (signal: SignalName): boolean => signal === 'SIGHUP' || signal === 'SIGUSR1';
 	const proc = yield* self();
 	world.memory.set(RUNNING, (signal: SignalName) => {
-		if (isInFront) proc.kill(signal);
+		if (isForeground) proc.kill(signal);
 		if (isRestart(signal)) return;
 		close();
 		world.memory.delete(RUNNING);
 	});
 	yield* resume();
-	while (isInFront) {
+	while (isForeground) {
 		const signal = yield* world.signal();
 		if (signal === 'SIGHUP') yield* note('AH00494', 'SIGHUP received.  Attempting to restart');
 		else if (signal === 'SIGUSR1') yield* note('AH00493', 'SIGUSR1 received.  Doing graceful restart');

@@ -1,15 +1,15 @@
-import { isDocument, isSame, type Value } from './value.ts';
+import { isDocument, deepEqual, type Value } from './value.ts';
 
 type Document = Record<string, Value>;
 
 const COMPARISONS: Readonly<Record<string, (a: Value | undefined, b: Value) => boolean>> = {
-	$eq: (a, b) => isSame(a, b),
-	$ne: (a, b) => !isSame(a, b),
+	$eq: (a, b) => deepEqual(a, b),
+	$ne: (a, b) => !deepEqual(a, b),
 	$gt: (a, b) => isOrdered(a, b) && a! > b!,
 	$gte: (a, b) => isOrdered(a, b) && a! >= b!,
 	$lt: (a, b) => isOrdered(a, b) && a! < b!,
 	$lte: (a, b) => isOrdered(a, b) && a! <= b!,
-	$in: (a, b) => Array.isArray(b) && b.some((item) => isSame(a, item)),
+	$in: (a, b) => Array.isArray(b) && b.some((item) => deepEqual(a, item)),
 	$exists: (a, b) => (a !== undefined) === (b !== false)
 };
 
@@ -33,7 +33,7 @@ export function matches(document: Document, filter: Document): boolean {
 		if (isOperation)
 			return Object.entries(wanted).every(([operator, operand]) => COMPARISONS[operator]!(value, operand));
 		// An array field also matches if any of its elements matches.
-		return isSame(value, wanted) || (Array.isArray(value) && value.some((item) => isSame(item, wanted)));
+		return deepEqual(value, wanted) || (Array.isArray(value) && value.some((item) => deepEqual(item, wanted)));
 	});
 }
 

@@ -3,24 +3,25 @@ import { lazyProgram } from '../../engine/runtime/lazy-program.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
-import type { Service } from '../catalog/server.ts';
+import type { MainProgram } from '../catalog/server.ts';
 import { unsimulated } from '../common/unsimulated.ts';
-import { numberOf, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
+import { versionNumber, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
 import type * as Code from './mongo-programs.ts';
 
 const mongoCode = new LazyModule<typeof Code>('MongoDB');
 
-const OTHER_TOOLS = 'mongodump mongorestore mongoexport mongoimport mongostat mongotop mongofiles bsondump mongos';
+const UNSIMULATED_TOOLS =
+	'mongodump mongorestore mongoexport mongoimport mongostat mongotop mongofiles bsondump mongos';
 
-function equip(image: ImageSource, service: Service): ImageSource {
-	const version = numberOf(service);
+function equip(image: ImageSource, service: MainProgram): ImageSource {
+	const version = versionNumber(service);
 	const major = Number.parseInt(version);
 	const shell = (isOld: boolean): ContainerProgram =>
 		lazyProgram({ name: 'mongosh', handles: [] }, mongoCode, (code, world) =>
 			code.runMongosh(world, version, { isOld })
 		);
 	return withPrograms(image, {
-		...unsimulated(OTHER_TOOLS),
+		...unsimulated(UNSIMULATED_TOOLS),
 		// `mongosh` was added in version 5, and the legacy `mongo` shell was removed in version 6.
 		...(major < 6 && { mongo: shell(true) }),
 		...(major >= 5 && { mongosh: shell(false) }),

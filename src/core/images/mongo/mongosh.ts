@@ -3,9 +3,9 @@ import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { lineBuffered } from '../../sim/stream.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { Link } from '../common/databases/wire.ts';
+import { DatabaseConnection } from '../common/databases/wire.ts';
 import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts';
-import type { Question, Reply } from './server.ts';
+import type { MongoRequest, Reply } from './server.ts';
 import { MongoShell, Quit, ShellError } from './shell.ts';
 
 const PORT = 27017;
@@ -35,28 +35,28 @@ export function* runMongosh(world: ContainerSys, version: string, { isOld = fals
 		);
 		return 1;
 	}
-	const { host, port, database, scripts, ...who } = addressOf(options);
-	const link = yield* Link.open(world, host, port);
-	if (typeof link === 'string') {
+	const { host, port, database, scripts, ...credentials } = addressOf(options);
+	const connection = yield* DatabaseConnection.open(world, host, port);
+	if (typeof connection === 'string') {
 		if (isOld) yield* world.stdout.write(`Error: couldn't connect to server ${host}:${port}\n`);
-		else if (link === 'unknown host')
+		else if (connection === 'unknown host')
 			yield* world.stderr.write(`MongoServerSelectionError: getaddrinfo ENOTFOUND ${host}\n`);
 		else yield* world.stderr.write(`MongoNetworkError: connect ECONNREFUSED ${host}:${port}\n`);
 		return 1;
 	}
-	const login = yield* link.ask<Reply>({ ...who, database, command: 'login' } satisfies Question);
+	const login = yield* connection.request<Reply>({ ...credentials, database, command: 'login' } satisfies MongoRequest);
 	if (login?.error !== undefined) {
 		yield* world.stderr.write(`MongoServerError: ${login.error}\n`);
 		return 1;
 	}
-	const shell = new MongoShell(link, who, database, { version, isOld });
+	const shell = new MongoShell(connection, credentials, database, { version, isOld });
 	const given = options.given
 		.filter(({ letter }) => letter === 'e' || letter === 'f')
 		.map(({ letter, value }) => ({ isFile: letter === 'f', value }));
 	const all = [...given, ...scripts.map((value) => ({ isFile: true, value }))];
 	const code =
-		all.length > 0 ? yield* runAll(world, shell, all) : yield* converse(world, shell, options.has('q'), isOld);
-	link.close();
+		all.length > 0 ? yield* runAll(world, shell, all) : yield* runRepl(world, shell, options.has('q'), isOld);
+	connection.close();
 	return code;
 }
 
@@ -117,21 +117,21 @@ function* runAll(
 }
 
 /** Reads and runs commands from stdin, one line at a time. mongosh prints its prompt even without a terminal. */
-function* converse(world: ContainerSys, shell: MongoShell, isQuiet: boolean, isOld: boolean): Process<number> {
+function* runRepl(world: ContainerSys, shell: MongoShell, isQuiet: boolean, isOld: boolean): Process<number> {
 	if (!isQuiet && world.terminal(0)) yield* world.stdout.write("Type 'exit' to leave.\n\n");
 	let rest = '';
-	let hasGaps = false;
+	let hitUnsimulated = false;
 	const input = lineBuffered(world.stdin);
 	for (;;) {
 		if (world.terminal(0) || !isOld) yield* world.stdout.write(isOld ? '> ' : `${shell.database}> `);
 		while (!rest.includes('\n')) {
 			const chunk = yield* input.read();
-			if (chunk === undefined) return hasGaps ? 1 : 0;
+			if (chunk === undefined) return hitUnsimulated ? 1 : 0;
 			rest += chunk;
 		}
 		const line = rest.slice(0, rest.indexOf('\n')).trim();
 		rest = rest.slice(rest.indexOf('\n') + 1);
-		if (/^(exit|quit)(\(\))?;?$/.test(line)) return hasGaps ? 1 : 0;
+		if (/^(exit|quit)(\(\))?;?$/.test(line)) return hitUnsimulated ? 1 : 0;
 		if (line === '') continue;
 		try {
 			const printed = yield* shell.run(line, (text) => world.stdout.write(`${text}\n`));
@@ -139,7 +139,7 @@ function* converse(world: ContainerSys, shell: MongoShell, isQuiet: boolean, isO
 		} catch (error) {
 			if (error instanceof Quit) return error.code;
 			if (!(error instanceof ShellError)) throw error;
-			hasGaps ||= error.isOurs;
+			hitUnsimulated ||= error.isOurs;
 			yield* world.stderr.write(`${error.message}\n`);
 		}
 	}

@@ -11,7 +11,7 @@ export type Expression =
 	| { kind: 'object'; fields: [string, Expression][] };
 
 /** Thrown when a script uses JavaScript syntax that the parser doesn't support. */
-export class UnreadableScript extends Error {
+export class UnsupportedSyntaxError extends Error {
 	override name = 'UnreadableScript';
 }
 
@@ -30,7 +30,7 @@ interface Token {
  * @throws UnsupportedSyntaxError
  */
 export function parseScript(text: string): Expression[] {
-	const tokens = tokensOf(text);
+	const tokens = tokenize(text);
 	const statements: Expression[] = [];
 	let i = 0;
 	const take = (symbol: string): boolean => {
@@ -39,7 +39,7 @@ export function parseScript(text: string): Expression[] {
 		return isNext;
 	};
 	const expect = (symbol: string): void => {
-		if (!take(symbol)) throw new UnreadableScript(text);
+		if (!take(symbol)) throw new UnsupportedSyntaxError(text);
 	};
 	const list = (end: string): Expression[] => {
 		const items: Expression[] = [];
@@ -54,7 +54,7 @@ export function parseScript(text: string): Expression[] {
 		const fields: [string, Expression][] = [];
 		while (!take('}')) {
 			const key = tokens[i++]!;
-			if (key.kind === 'symbol' || key.kind === 'end') throw new UnreadableScript(text);
+			if (key.kind === 'symbol' || key.kind === 'end') throw new UnsupportedSyntaxError(text);
 			expect(':');
 			fields.push([key.text, expression()]);
 			if (take('}')) break;
@@ -69,7 +69,7 @@ export function parseScript(text: string): Expression[] {
 		if (kind === 'string') return { kind: 'value', value: word };
 		if (kind === 'number') return { kind: 'value', value: Number(word) };
 		if (kind !== 'name' || /^(new|function|var|let|const|for|if|while|try|throw|return|async|await|typeof)$/.test(word))
-			throw new UnreadableScript(text);
+			throw new UnsupportedSyntaxError(text);
 		const constant = { true: true, false: false, null: null }[word];
 		return constant === undefined ? { kind: 'name', name: word } : { kind: 'value', value: constant };
 	};
@@ -78,7 +78,7 @@ export function parseScript(text: string): Expression[] {
 		for (;;) {
 			if (take('.')) {
 				const { kind, text: name } = tokens[i++]!;
-				if (kind !== 'name') throw new UnreadableScript(text);
+				if (kind !== 'name') throw new UnsupportedSyntaxError(text);
 				left = { kind: 'member', of: left, name };
 			} else if (take('(')) left = { kind: 'call', of: left, args: nest(() => list(')')) };
 			else if (tokens[i + 1]?.kind === 'string' && take('[')) {
@@ -95,12 +95,12 @@ export function parseScript(text: string): Expression[] {
 	return statements;
 }
 
-function tokensOf(text: string): Token[] {
+function tokenize(text: string): Token[] {
 	const tokens: Token[] = [];
 	TOKEN.lastIndex = 0;
 	for (let at = 0; at < text.trimEnd().length; at = TOKEN.lastIndex) {
 		const match = TOKEN.exec(text);
-		if (!match) throw new UnreadableScript(text);
+		if (!match) throw new UnsupportedSyntaxError(text);
 		const [all, string, number, name, symbol] = match;
 		const isOnNewLine = /^\s*\n/.test(all);
 		if (string !== undefined) {

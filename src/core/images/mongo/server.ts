@@ -4,9 +4,9 @@ import { recordRefusal } from '../../sim/net/journey.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { OpenDatabase } from '../common/databases/startup.ts';
 import { Store } from '../common/databases/store.ts';
-import { answering } from '../common/databases/wire.ts';
+import { jsonLineHandler } from '../common/databases/wire.ts';
 import { matches, update } from './document.ts';
-import { isSame, show, type Value } from './value.ts';
+import { deepEqual, formatValue, type Value } from './value.ts';
 
 type Document = Record<string, Value>;
 interface Cluster {
@@ -19,7 +19,7 @@ interface Cluster {
 }
 
 /** A request from the MongoDB shell to the server. */
-export interface Question {
+export interface MongoRequest {
 	user?: string;
 	password?: string;
 	database: string;
@@ -58,13 +58,13 @@ export interface Reply {
 }
 
 /** MongoDB's system databases and their sizes in KiB. */
-const SYSTEM: readonly [string, number][] = [
+const SYSTEM_DATABASES: readonly [string, number][] = [
 	['admin', 40],
 	['config', 12],
 	['local', 40]
 ];
 /** Commands that don't require authentication. */
-const OPEN_TO_ALL = ['ping', 'hello', 'login'];
+const NO_AUTH_COMMANDS = ['ping', 'hello', 'login'];
 /** The reported size of a collection, in KiB. It covers one data file and one index file. */
 const KIB_PER_COLLECTION = 40;
 
@@ -90,7 +90,7 @@ export function startMongo(
 		files.write(`${directory}/WiredTiger`, 'WiredTiger\n', 0o600);
 		store.write({ version: compatibleVersions(version).at(-1)!, databases: {}, ...(root && { root }) });
 	}
-	return answering(world, (question) => answer(question as Question, store, world, version));
+	return jsonLineHandler(world, (request) => handleRequest(request as MongoRequest, store, world, version));
 }
 
 /** Returns the stored data's featureCompatibilityVersion, or undefined if there is no data yet. */
@@ -108,19 +108,24 @@ export function compatibleVersions(version: string): string[] {
 	);
 }
 
-function answer(question: Question, store: Store<Cluster>, { machine }: ContainerSys, version: string): Reply {
+function handleRequest(
+	request: MongoRequest,
+	store: Store<Cluster>,
+	{ machine }: ContainerSys,
+	version: string
+): Reply {
 	const cluster = store.read();
 	const { root, databases } = cluster;
-	const { user, password, command, database, collection = '' } = question;
+	const { user, password, command, database, collection = '' } = request;
 	if (user !== undefined && (user !== root?.user || password !== root.password)) {
 		recordRefusal(machine.sim, 'refused login');
 		return { error: 'Authentication failed.' };
 	}
-	if (root && user === undefined && !OPEN_TO_ALL.includes(command))
+	if (root && user === undefined && !NO_AUTH_COMMANDS.includes(command))
 		return { error: `Command ${command} requires authentication` };
 	const here = Object.hasOwn(databases, database) ? databases[database]! : {};
 	const documents = Object.hasOwn(here, collection) ? here[collection]! : [];
-	const isMeant = (document: Document): boolean => matches(document, question.filter ?? {});
+	const matchesFilter = (document: Document): boolean => matches(document, request.filter ?? {});
 	const save = (next: Document[]): void => {
 		databases[database] = { ...here, [collection]: next };
 		store.write(cluster);
@@ -134,9 +139,9 @@ function answer(question: Question, store: Store<Cluster>, { machine }: Containe
 		case 'getParameter':
 			return { value: { featureCompatibilityVersion: { version: cluster.version }, ok: 1 } };
 		case 'setFeatureCompatibilityVersion': {
-			const wanted = question.version ?? '';
+			const wanted = request.version ?? '';
 			if (!compatibleVersions(version).includes(wanted)) return { gap: `the version ${wanted} on MongoDB ${version}` };
-			if (!question.isConfirmed && !isOlder(version, '7.0'))
+			if (!request.isConfirmed && !isOlder(version, '7.0'))
 				return {
 					error: `Once you have upgraded to ${wanted}, you will not be able to downgrade FCV and binary version without support assistance. Please re-run this command with 'confirm: true' to acknowledge this and continue with the FCV upgrade.`
 				};
@@ -149,16 +154,16 @@ function answer(question: Question, store: Store<Cluster>, { machine }: Containe
 				Object.keys(collections).length * KIB_PER_COLLECTION
 			]);
 			return {
-				value: [...sizes, ...SYSTEM].sort(([a], [b]) => (a < b ? -1 : 1))
+				value: [...sizes, ...SYSTEM_DATABASES].sort(([a], [b]) => (a < b ? -1 : 1))
 			};
 		}
 		case 'listCollections':
 			return { value: Object.keys(here).sort() };
 		case 'find':
-			return { value: documents.filter(isMeant) };
+			return { value: documents.filter(matchesFilter) };
 		case 'insert': {
 			const added: Document[] = [];
-			for (const given of question.documents ?? []) {
+			for (const given of request.documents ?? []) {
 				const {
 					_id = {
 						$oid:
@@ -168,8 +173,8 @@ function answer(question: Question, store: Store<Cluster>, { machine }: Containe
 					},
 					...rest
 				} = given;
-				if ([...documents, ...added].some((other) => isSame(other['_id'], _id))) {
-					const key = show({ _id }).replaceAll("'", '"');
+				if ([...documents, ...added].some((other) => deepEqual(other['_id'], _id))) {
+					const key = formatValue({ _id }).replaceAll("'", '"');
 					return {
 						error: `E11000 duplicate key error collection: ${database}.${collection} index: _id_ dup key: ${key}`
 					};
@@ -183,19 +188,19 @@ function answer(question: Question, store: Store<Cluster>, { machine }: Containe
 			let matched = 0;
 			let modified = 0;
 			const next = documents.map((document) => {
-				if (!isMeant(document) || (question.isOne && matched > 0)) return document;
+				if (!matchesFilter(document) || (request.isOne && matched > 0)) return document;
 				matched++;
-				const changed = update(document, question.change ?? {});
-				if (changed && !isSame(changed, document)) modified++;
+				const changed = update(document, request.change ?? {});
+				if (changed && !deepEqual(changed, document)) modified++;
 				return changed;
 			});
-			if (next.includes(undefined)) return { gap: `the update ${show(question.change ?? {})}` };
+			if (next.includes(undefined)) return { gap: `the update ${formatValue(request.change ?? {})}` };
 			if (modified > 0) save(next as Document[]);
 			return { value: [matched, modified] };
 		}
 		case 'delete': {
-			const first = documents.find(isMeant);
-			const kept = documents.filter((document) => (question.isOne ? document !== first : !isMeant(document)));
+			const first = documents.find(matchesFilter);
+			const kept = documents.filter((document) => (request.isOne ? document !== first : !matchesFilter(document)));
 			if (kept.length < documents.length) save(kept);
 			return { value: documents.length - kept.length };
 		}

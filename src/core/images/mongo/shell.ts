@@ -1,14 +1,14 @@
 import type { Process } from '../../sim/process.ts';
-import type { Link } from '../common/databases/wire.ts';
+import type { DatabaseConnection } from '../common/databases/wire.ts';
 import { unknownOperator, valueAt } from './document.ts';
-import { parseScript, UnreadableScript, type Expression } from './script.ts';
-import type { Question, Reply } from './server.ts';
-import { isDocument, show, showOld, type Value } from './value.ts';
+import { parseScript, UnsupportedSyntaxError, type Expression } from './script.ts';
+import type { MongoRequest, Reply } from './server.ts';
+import { isDocument, formatValue, formatLegacyValue, type Value } from './value.ts';
 
 type Document = Record<string, Value>;
 
 /** The result of evaluating an expression: a plain value, or a shell object such as a collection or cursor. */
-type Thing =
+type ShellValue =
 	| { kind: 'value'; value: Value | undefined }
 	| { kind: 'database'; name: string }
 	| { kind: 'collection'; database: string; name: string; path: string }
@@ -26,17 +26,17 @@ export class ShellError extends Error {
 	}
 }
 
-const ours = (what: string): ShellError => new ShellError(`swarmlab does not simulate this: ${what}`, true);
+const unsimulated = (what: string): ShellError => new ShellError(`swarmlab does not simulate this: ${what}`, true);
 
 /** Methods that exist in the real shell but aren't simulated. */
-const OTHER_METHODS =
+const UNSIMULATED_METHODS =
 	/^(aggregate|bulkWrite|changeUserPassword|count|create\w*|current\w*|distinct|drop(Index\w*|User|Role)|explain|findAnd\w*|findOneAnd\w*|fsync\w*|get\w+|grant\w*|initialize\w*|insert|kill\w*|list\w*|log\w*|map[rR]educe|print\w*|remove|rename\w*|replaceOne|reset\w*|revoke\w*|save|serverStatus|set\w+|shutdownServer|stats|total\w*|update|validate|watch|forEach|map|hasNext|next|pretty|project\w*)$/;
 
 /** Evaluates mongosh commands by sending requests to the server. */
 export class MongoShell {
 	constructor(
-		private readonly link: Link,
-		private readonly who: Pick<Question, 'user' | 'password'>,
+		private readonly link: DatabaseConnection,
+		private readonly who: Pick<MongoRequest, 'user' | 'password'>,
 		public database: string,
 		private readonly program: { version: string; isOld: boolean }
 	) {}
@@ -52,12 +52,12 @@ export class MongoShell {
 		try {
 			statements = parseScript(text);
 		} catch (error) {
-			if (error instanceof UnreadableScript) throw ours(text.trim().replace(/\s+/g, ' '));
+			if (error instanceof UnsupportedSyntaxError) throw unsimulated(text.trim().replace(/\s+/g, ' '));
 			throw error;
 		}
-		let last: Thing = { kind: 'value', value: undefined };
+		let last: ShellValue = { kind: 'value', value: undefined };
 		for (const statement of statements) last = yield* this.evaluate(statement, print);
-		return textOf(last, this.program.isOld ? showOld : show);
+		return textOf(last, this.program.isOld ? formatLegacyValue : formatValue);
 	}
 
 	/** Runs the shell helpers `use` and `show`, which aren't JavaScript. Returns undefined for any other input. */
@@ -69,28 +69,28 @@ export class MongoShell {
 		}
 		if (word !== 'show') return undefined;
 		if (name === 'dbs' || name === 'databases') {
-			const rows = (yield* this.ask({ command: 'listDatabases' })) as [string, number][];
+			const rows = (yield* this.send({ command: 'listDatabases' })) as [string, number][];
 			const width = Math.max(...rows.map(([each]) => each.length));
 			const sizes = rows.map(([, kib]) => `${kib.toFixed(2)} KiB`);
 			const sizeWidth = Math.max(...sizes.map((size) => size.length));
 			return rows.map(([each], i) => `${each.padEnd(width)}  ${sizes[i]!.padStart(sizeWidth)}`).join('\n');
 		}
 		if (name === 'collections' || name === 'tables')
-			return ((yield* this.ask({ command: 'listCollections' })) as string[]).join('\n');
-		throw ours(text);
+			return ((yield* this.send({ command: 'listCollections' })) as string[]).join('\n');
+		throw unsimulated(text);
 	}
 
-	private *ask(question: Partial<Question> & Pick<Question, 'command'>): Process<Value> {
-		const unknown = question.filter && unknownOperator(question.filter);
-		if (unknown) throw ours(unknown);
-		const reply = yield* this.link.ask<Reply>({ database: this.database, ...this.who, ...question });
+	private *send(request: Partial<MongoRequest> & Pick<MongoRequest, 'command'>): Process<Value> {
+		const unknown = request.filter && unknownOperator(request.filter);
+		if (unknown) throw unsimulated(unknown);
+		const reply = yield* this.link.request<Reply>({ database: this.database, ...this.who, ...request });
 		if (!reply) throw new ShellError('MongoNetworkError: connection closed');
-		if (reply.gap !== undefined) throw ours(reply.gap);
+		if (reply.gap !== undefined) throw unsimulated(reply.gap);
 		if (reply.error !== undefined) throw new ShellError(`MongoServerError: ${reply.error}`);
 		return reply.value!;
 	}
 
-	private *evaluate(expression: Expression, print: (text: string) => Process<void>): Process<Thing> {
+	private *evaluate(expression: Expression, print: (text: string) => Process<void>): Process<ShellValue> {
 		switch (expression.kind) {
 			case 'value':
 				return expression;
@@ -119,30 +119,30 @@ export class MongoShell {
 	}
 
 	private *valueOf(expression: Expression, print: (text: string) => Process<void>): Process<Value> {
-		const thing = yield* this.evaluate(expression, print);
-		if (thing.kind !== 'value') throw ours(sourceOf(expression));
-		return thing.value ?? null;
+		const evaluated = yield* this.evaluate(expression, print);
+		if (evaluated.kind !== 'value') throw unsimulated(sourceOf(expression));
+		return evaluated.value ?? null;
 	}
 
 	private *call(
 		{ of, args: given }: Expression & { kind: 'call' },
 		print: (text: string) => Process<void>
-	): Process<Thing> {
+	): Process<ShellValue> {
 		const source = sourceOf(of);
 		const args: Value[] = [];
 		for (const arg of given) args.push(yield* this.valueOf(arg, print));
 		if (of.kind === 'name') {
 			if (of.name === 'print' || of.name === 'printjson') {
-				yield* print(args.map((arg) => (typeof arg === 'string' ? arg : show(arg))).join(' '));
+				yield* print(args.map((arg) => (typeof arg === 'string' ? arg : formatValue(arg))).join(' '));
 				return { kind: 'value', value: undefined };
 			}
 			if (of.name === 'ObjectId' && typeof args[0] === 'string') return { kind: 'value', value: { $oid: args[0] } };
 			if (/^(quit|exit)$/.test(of.name)) throw new Quit(Number(args[0] ?? 0));
 			throw /^(ISODate|ObjectId|NumberLong|NumberInt|Date|UUID|connect|load|sleep|tojson|EJSON|Mongo)$/.test(of.name)
-				? ours(`${of.name}()`)
+				? unsimulated(`${of.name}()`)
 				: new ShellError(`ReferenceError: ${of.name} is not defined`);
 		}
-		if (of.kind !== 'member') throw ours(source);
+		if (of.kind !== 'member') throw unsimulated(source);
 		const target = yield* this.evaluate(of.of, print);
 		const result =
 			target.kind === 'database'
@@ -155,37 +155,37 @@ export class MongoShell {
 							? yield* this.callShellObject(target.name, of.name)
 							: undefined;
 		if (result) return result;
-		if (OTHER_METHODS.test(of.name) || target.kind === 'value') throw ours(`${source}()`);
+		if (UNSIMULATED_METHODS.test(of.name) || target.kind === 'value') throw unsimulated(`${source}()`);
 		throw new ShellError(`TypeError: ${source} is not a function`);
 	}
 
-	private *callShellObject(object: string, method: string): Process<Thing> {
+	private *callShellObject(object: string, method: string): Process<ShellValue> {
 		if (object === 'rs' && method === 'status') throw new ShellError('MongoServerError: not running with --replSet');
-		throw ours(`${object}.${method}()`);
+		throw unsimulated(`${object}.${method}()`);
 	}
 
-	private *callDatabase(database: string, method: string, [first]: readonly Value[]): Process<Thing | undefined> {
-		const value = (result: Value): Thing => ({ kind: 'value', value: result });
+	private *callDatabase(database: string, method: string, [first]: readonly Value[]): Process<ShellValue | undefined> {
+		const value = (result: Value): ShellValue => ({ kind: 'value', value: result });
 		switch (method) {
 			case 'runCommand':
 			case 'adminCommand': {
 				const name = typeof first === 'string' ? first : (Object.keys((first ?? {}) as Document)[0] ?? '');
 				if (/^(ping|hello|isMaster|ismaster)$/.test(name))
-					return value(yield* this.ask({ database, command: name === 'ping' ? 'ping' : 'hello' }));
+					return value(yield* this.send({ database, command: name === 'ping' ? 'ping' : 'hello' }));
 				const fields = isDocument(first ?? null) ? (first as Document) : {};
 				if (name === 'getParameter' && 'featureCompatibilityVersion' in fields)
-					return value(yield* this.ask({ database, command: name }));
+					return value(yield* this.send({ database, command: name }));
 				if (name === 'setFeatureCompatibilityVersion') {
 					const change = { version: String(fields[name]), isConfirmed: fields['confirm'] === true };
-					return value(yield* this.ask({ database, command: name, ...change }));
+					return value(yield* this.send({ database, command: name, ...change }));
 				}
 				throw /^[a-z]+([A-Z]\w*)?$/.test(name) && KNOWN_COMMANDS.test(name)
-					? ours(`the command ${name}`)
+					? unsimulated(`the command ${name}`)
 					: new ShellError(`MongoServerError: no such command: '${name}'`);
 			}
 			case 'hello':
 			case 'isMaster':
-				return value(yield* this.ask({ database, command: 'hello' }));
+				return value(yield* this.send({ database, command: 'hello' }));
 			case 'getName':
 				return value(database);
 			case 'version':
@@ -195,20 +195,20 @@ export class MongoShell {
 			case 'getCollection':
 				return { kind: 'collection', database, name: String(first), path: `db.${String(first)}` };
 			case 'getCollectionNames':
-				return value(yield* this.ask({ database, command: 'listCollections' }));
+				return value(yield* this.send({ database, command: 'listCollections' }));
 			case 'dropDatabase':
-				return value(yield* this.ask({ database, command: 'dropDatabase' }));
+				return value(yield* this.send({ database, command: 'dropDatabase' }));
 			default:
 				return undefined;
 		}
 	}
 
 	private *callCollection(
-		{ database, name: collection }: Thing & { kind: 'collection' },
+		{ database, name: collection }: ShellValue & { kind: 'collection' },
 		method: string,
 		[first, second]: readonly Value[]
-	): Process<Thing | undefined> {
-		const value = (result: Value): Thing => ({ kind: 'value', value: result });
+	): Process<ShellValue | undefined> {
+		const value = (result: Value): ShellValue => ({ kind: 'value', value: result });
 		const filter = isDocument(first) ? first : {};
 		const about = { database, collection, filter };
 		const isOne = method.endsWith('One');
@@ -216,23 +216,23 @@ export class MongoShell {
 			case 'insertOne':
 			case 'insertMany': {
 				const documents = (Array.isArray(first) ? first : [first]) as Document[];
-				const ids = (yield* this.ask({ database, collection, command: 'insert', documents })) as Value[];
+				const ids = (yield* this.send({ database, collection, command: 'insert', documents })) as Value[];
 				return value({
 					acknowledged: true,
 					...(isOne ? { insertedId: ids[0]! } : { insertedIds: Object.fromEntries(ids.entries()) })
 				});
 			}
 			case 'find':
-				return { kind: 'cursor', documents: (yield* this.ask({ ...about, command: 'find' })) as Document[] };
+				return { kind: 'cursor', documents: (yield* this.send({ ...about, command: 'find' })) as Document[] };
 			case 'findOne':
-				return value(((yield* this.ask({ ...about, command: 'find' })) as Document[])[0] ?? null);
+				return value(((yield* this.send({ ...about, command: 'find' })) as Document[])[0] ?? null);
 			case 'countDocuments':
 			case 'estimatedDocumentCount':
-				return value(((yield* this.ask({ ...about, command: 'find' })) as Document[]).length);
+				return value(((yield* this.send({ ...about, command: 'find' })) as Document[]).length);
 			case 'updateOne':
 			case 'updateMany': {
 				const change = isDocument(second) ? second : {};
-				const [matchedCount = 0, modifiedCount = 0] = (yield* this.ask({
+				const [matchedCount = 0, modifiedCount = 0] = (yield* this.send({
 					...about,
 					command: 'update',
 					change,
@@ -242,9 +242,9 @@ export class MongoShell {
 			}
 			case 'deleteOne':
 			case 'deleteMany':
-				return value({ acknowledged: true, deletedCount: yield* this.ask({ ...about, command: 'delete', isOne }) });
+				return value({ acknowledged: true, deletedCount: yield* this.send({ ...about, command: 'delete', isOne }) });
 			case 'drop':
-				return value(yield* this.ask({ database, collection, command: 'drop' }));
+				return value(yield* this.send({ database, collection, command: 'drop' }));
 			default:
 				return undefined;
 		}
@@ -263,8 +263,8 @@ export class Quit extends Error {
 	}
 }
 
-function callCursor(documents: readonly Document[], method: string, [first]: readonly Value[]): Thing | undefined {
-	const cursor = (next: readonly Document[]): Thing => ({ kind: 'cursor', documents: [...next] });
+function callCursor(documents: readonly Document[], method: string, [first]: readonly Value[]): ShellValue | undefined {
+	const cursor = (next: readonly Document[]): ShellValue => ({ kind: 'cursor', documents: [...next] });
 	switch (method) {
 		case 'toArray':
 			return { kind: 'value', value: [...documents] };
@@ -291,10 +291,10 @@ function callCursor(documents: readonly Document[], method: string, [first]: rea
 	}
 }
 
-function memberOf(of: Thing, name: string, source: string): Thing {
+function memberOf(of: ShellValue, name: string, source: string): ShellValue {
 	if (of.kind === 'database') return { kind: 'collection', database: of.name, name, path: `${source}.${name}` };
 	if (of.kind === 'collection') return { ...of, name: `${of.name}.${name}`, path: `${of.path}.${name}` };
-	if (of.kind !== 'value') throw ours(`${source}.${name}`);
+	if (of.kind !== 'value') throw unsimulated(`${source}.${name}`);
 	if (of.value === null || of.value === undefined)
 		throw new ShellError(`TypeError: Cannot read properties of ${String(of.value)} (reading '${name}')`);
 	if (name === 'length' && (Array.isArray(of.value) || typeof of.value === 'string'))
@@ -315,18 +315,22 @@ function sourceOf(expression: Expression): string {
 	}
 }
 
-function textOf(thing: Thing, show: (value: Value) => string): string | undefined {
-	switch (thing.kind) {
+function textOf(evaluated: ShellValue, show: (value: Value) => string): string | undefined {
+	switch (evaluated.kind) {
 		case 'database':
-			return thing.name;
+			return evaluated.name;
 		case 'collection':
-			return `${thing.database}.${thing.name}`;
+			return `${evaluated.database}.${evaluated.name}`;
 		case 'cursor':
-			if (show === showOld) return thing.documents.map(show).join('\n') || undefined;
-			return thing.documents.length === 0 ? '' : show(thing.documents);
+			if (show === formatLegacyValue) return evaluated.documents.map(show).join('\n') || undefined;
+			return evaluated.documents.length === 0 ? '' : show(evaluated.documents);
 		case 'value':
-			return thing.value === undefined ? undefined : typeof thing.value === 'string' ? thing.value : show(thing.value);
+			return evaluated.value === undefined
+				? undefined
+				: typeof evaluated.value === 'string'
+					? evaluated.value
+					: show(evaluated.value);
 		default:
-			throw ours(thing.name);
+			throw unsimulated(evaluated.name);
 	}
 }

@@ -1,14 +1,14 @@
 import { isOlder } from '../../era/api-version.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { noteIgnored, unknownVariables } from '../common/ignored.ts';
-import { filesOfAccount } from '../common/service-account.ts';
+import { filesAsUser } from '../common/service-account.ts';
 import { noteInitScripts } from '../common/databases/init-scripts.ts';
 import {
 	portOf,
 	prepareDirectory,
 	readSettings,
-	Refusal,
-	refusalOfOurs,
+	StartupError,
+	genericStartupError,
 	tryLock,
 	useMegabytes,
 	type DatabaseServer,
@@ -29,20 +29,19 @@ const CANNOT_START = 100;
 export const mongoServer: DatabaseServer = {
 	versionLine: ({ version }) => `db version v${version}`,
 	open,
-	second: (startup) => inUse(startup, startup.directory)
+	alreadyRunningError: (startup) => inUse(startup, startup.directory)
 };
 
 function* open(startup: Startup): Process<OpenDatabase> {
 	const { world, version } = startup;
-	const words = world.argv.slice(1).flatMap((word) => (word.startsWith('--') ? word.split('=') : [word]));
-	const option = (name: string): string | undefined =>
-		words.includes(name) ? words[words.indexOf(name) + 1] : undefined;
+	const args = world.argv.slice(1).flatMap((word) => (word.startsWith('--') ? word.split('=') : [word]));
+	const option = (name: string): string | undefined => (args.includes(name) ? args[args.indexOf(name) + 1] : undefined);
 	const directory = option('--dbpath') ?? startup.directory;
 	// Read the secrets as the mongodb user, because the real entrypoint drops root first.
-	const settings = readSettings(world, filesOfAccount(world.machine.files, 'mongodb'), ROOT);
+	const settings = readSettings(world, filesAsUser(world.machine.files, 'mongodb'), ROOT);
 	const [user, password] = ROOT.map((name) => settings.get(name));
 	if ((user === undefined) !== (password === undefined))
-		throw new Refusal([
+		throw new StartupError([
 			'',
 			"error: missing 'MONGO_INITDB_ROOT_USERNAME' or 'MONGO_INITDB_ROOT_PASSWORD'",
 			'       both must be specified for a user to be created',
@@ -56,24 +55,25 @@ function* open(startup: Startup): Process<OpenDatabase> {
 	noteIgnored(
 		world,
 		"MongoDB's option",
-		words.filter((word) => word.startsWith('-') && !isKnown(word))
+		args.filter((word) => word.startsWith('-') && !isKnown(word))
 	);
 	if (!startup.isOfficial) noteIgnored(world, "MongoDB's variable", unknownVariables(world, /^MONGODB_/, /^$/));
-	if (!files.canAccess(directory, 'write')) throw refusalOfOurs(`MongoDB can't write to ${directory}.`, CANNOT_START);
+	if (!files.canAccess(directory, 'write'))
+		throw genericStartupError(`MongoDB can't write to ${directory}.`, CANNOT_START);
 	useMegabytes(startup, MEMORY_MB);
 	if (!(yield* tryLock(files, `${directory}/mongod.lock`))) throw inUse(startup, directory);
 	const found = dataVersion(files, directory);
 	if (found === undefined) noteInitScripts(world);
 	else if (!compatibleVersions(version).includes(found)) throw wrongVersion(startup, found);
-	yield* sleep(startup.startsMs);
+	yield* sleep(startup.startupMs);
 	const root = user === undefined || password === undefined ? undefined : { user, password };
 	const port = portOf(option('--port'), PORT);
-	const say = (entry: LogEntry): Process<void> => world.stdout.write(`${logLine(startup, entry)}\n`);
+	const log = (entry: LogEntry): Process<void> => world.stdout.write(`${logLine(startup, entry)}\n`);
 	return {
 		ports: [port],
 		handler: startMongo(world, { files, directory, version, root }),
-		ready: () => say(['I', 'NETWORK', 23016, 'listener', 'Waiting for connections', { port, ssl: 'off' }]),
-		stop: () => say(['I', 'CONTROL', 23138, 'SignalHandler', 'Shutting down', { exitCode: 0 }])
+		ready: () => log(['I', 'NETWORK', 23016, 'listener', 'Waiting for connections', { port, ssl: 'off' }]),
+		stop: () => log(['I', 'CONTROL', 23138, 'SignalHandler', 'Shutting down', { exitCode: 0 }])
 	};
 }
 
@@ -88,9 +88,9 @@ function logLine({ world, version }: Startup, [severity, part, id, thread, messa
 	return `{"t":{"$date":"${time}"},"s":"${severity}",  "c":"${part}",  "id":${id},   ${rest}`;
 }
 
-function inUse(startup: Startup, directory: string): Refusal {
+function inUse(startup: Startup, directory: string): StartupError {
 	const error = `DBPathInUse: Unable to lock the lock file: ${directory}/mongod.lock (Resource temporarily unavailable). Another mongod instance is already running on the ${directory} directory`;
-	return new Refusal(
+	return new StartupError(
 		[
 			logLine(startup, ['E', 'CONTROL', 20557, 'initandlisten', 'DBException in initAndListen, terminating', { error }])
 		],
@@ -98,7 +98,7 @@ function inUse(startup: Startup, directory: string): Refusal {
 	);
 }
 
-function wrongVersion(startup: Startup, found: string): Refusal {
+function wrongVersion(startup: Startup, found: string): StartupError {
 	const known = compatibleVersions(startup.version);
 	const notes = `https://docs.mongodb.com/master/release-notes/${known[0]}`;
 	const see = `See ${notes}-compatibility/#feature-compatibility.`;
@@ -107,7 +107,7 @@ function wrongVersion(startup: Startup, found: string): Refusal {
 		`featureCompatibilityVersion document in admin.system.version: { _id: "featureCompatibilityVersion", version: "${found}" }. ` +
 		`${see} :: caused by :: Invalid feature compatibility version value '${found}'; expected '${known.join("' or '")}'. ${see}). ` +
 		`If the current featureCompatibilityVersion is below ${known[0]}, see the documentation on upgrading at ${notes}/#upgrade-procedures.`;
-	return new Refusal(
+	return new StartupError(
 		[logLine(startup, ['F', 'CONTROL', 20573, 'initandlisten', 'Wrong mongod version', { error }])],
 		WRONG_VERSION
 	);

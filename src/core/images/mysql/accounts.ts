@@ -1,7 +1,7 @@
 import { SqlError } from '../common/sql/error.ts';
-import { tokensOf } from '../common/sql/tokens.ts';
+import { tokenize } from '../common/sql/tokens.ts';
 import type { Release } from './versions.ts';
-import type { Complaint } from './words.ts';
+import type { MysqlError } from './words.ts';
 
 export interface Account {
 	user: string;
@@ -21,7 +21,7 @@ type Name = Pick<Account, 'user' | 'host'>;
 export const LOCAL = 'localhost';
 export const ALL = '*';
 /** Matches account management statements, which are parsed in this file instead of by the SQL parser. */
-const ABOUT_ACCOUNTS = /^\s*((alter|create|drop)\s+user|set\s+password|grant|flush\s+privileges)\b/i;
+const ACCOUNT_STATEMENT = /^\s*((alter|create|drop)\s+user|set\s+password|grant|flush\s+privileges)\b/i;
 
 /**
  * Finds the account for a user who connects from the host `from`. An exact host match takes precedence over a wildcard.
@@ -38,8 +38,8 @@ export function nameOf({ user, host }: Name): string {
 	return `'${user}'@'${host}'`;
 }
 
-export function isAboutAccounts(query: string): boolean {
-	return ABOUT_ACCOUNTS.test(query);
+export function isAccountStatement(query: string): boolean {
+	return ACCOUNT_STATEMENT.test(query);
 }
 
 /**
@@ -47,31 +47,31 @@ export function isAboutAccounts(query: string): boolean {
  * @returns the MySQL error, or undefined on success
  * @throws SqlError if the syntax isn't simulated
  */
-export function changeAccounts(
+export function executeAccountStatement(
 	query: string,
 	accounts: Account[],
-	me: Account,
+	currentUser: Account,
 	{ isMaria, version }: Release
-): Complaint | undefined {
-	const words = new Words(query, me);
+): MysqlError | undefined {
+	const words = new AccountParser(query, currentUser);
 	const find = (name: Name): Account | undefined => accounts.find((account) => nameOf(account) === nameOf(name));
 	const isMysql9 = !isMaria && Number.parseInt(version) >= 9;
 	const reason = (name: Name): string =>
 		isMysql9 ? ` (User account ${find(name) ? 'already exists' : 'does not exist'})` : '';
-	const failed = (operation: string, name: Name): Complaint => ({
+	const failed = (operation: string, name: Name): MysqlError => ({
 		code: 1396,
 		state: 'HY000',
 		message: `Operation ${operation} failed for ${nameOf(name)}${reason(name)}`
 	});
-	const needs = (privilege: string): Complaint | undefined =>
-		me.databases.includes(ALL)
+	const needs = (privilege: string): MysqlError | undefined =>
+		currentUser.databases.includes(ALL)
 			? undefined
 			: {
 					code: 1227,
 					state: '42000',
 					message: `Access denied; you need (at least one of) the ${privilege} privilege(s) for this operation`
 				};
-	const noRow: Complaint = {
+	const noRow: MysqlError = {
 		code: 1133,
 		state: isMaria ? '28000' : '42000',
 		message: "Can't find any matching row in the user table"
@@ -82,8 +82,12 @@ export function changeAccounts(
 	if (words.take('grant')) {
 		const { database, name } = words.grant();
 		const account = find(name);
-		if (!me.databases.includes(ALL))
-			return { code: 1044, state: '42000', message: `Access denied for user ${nameOf(me)} to database '${database}'` };
+		if (!currentUser.databases.includes(ALL))
+			return {
+				code: 1044,
+				state: '42000',
+				message: `Access denied for user ${nameOf(currentUser)} to database '${database}'`
+			};
 		if (!account)
 			return isMaria
 				? noRow
@@ -92,11 +96,15 @@ export function changeAccounts(
 		return undefined;
 	}
 	if (words.take('set', 'password')) {
-		const name = words.take('for') ? words.name() : me;
+		const name = words.take('for') ? words.name() : currentUser;
 		const password = words.assignedPassword();
 		const account = find(name);
-		if (account !== me && !me.databases.includes(ALL))
-			return { code: 1044, state: '42000', message: `Access denied for user ${nameOf(me)} to database 'mysql'` };
+		if (account !== currentUser && !currentUser.databases.includes(ALL))
+			return {
+				code: 1044,
+				state: '42000',
+				message: `Access denied for user ${nameOf(currentUser)} to database 'mysql'`
+			};
 		if (!account) return noRow;
 		account.password = password;
 		return undefined;
@@ -108,7 +116,7 @@ export function changeAccounts(
 	words.end();
 	const account = find(name);
 	// MySQL, unlike MariaDB, lets any user change their own password with ALTER USER.
-	const refusal = verb === 'alter' && account === me && !isMaria ? undefined : needs('CREATE USER');
+	const refusal = verb === 'alter' && account === currentUser && !isMaria ? undefined : needs('CREATE USER');
 	if (refusal) return refusal;
 	if ((verb === 'create') === (account !== undefined))
 		return isOptional ? undefined : failed(`${verb.toUpperCase()} USER`, name);
@@ -119,14 +127,14 @@ export function changeAccounts(
 }
 
 /** Parses the clauses of account management statements. */
-class Words {
+class AccountParser {
 	private readonly tokens;
 
 	constructor(
 		private readonly query: string,
 		private readonly me: Name
 	) {
-		this.tokens = tokensOf(query, 'mysql');
+		this.tokens = tokenize(query, 'mysql');
 	}
 
 	take(...words: readonly string[]): boolean {

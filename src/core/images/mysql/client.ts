@@ -1,12 +1,12 @@
 import type { Process } from '../../sim/process.ts';
 import { lineBuffered } from '../../sim/stream.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import type { Answer } from '../common/sql/database.ts';
+import type { QueryResult } from '../common/sql/database.ts';
 import { splitStatements } from '../common/sql/tokens.ts';
 import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts';
-import { CONNECTION_LONG, CONNECTION_SHORT, MysqlLink } from './connection.ts';
-import { complaintText } from './server.ts';
-import { tableOf, verticalOf } from './layout.ts';
+import { CONNECTION_LONG, CONNECTION_SHORT, MysqlConnection } from './connection.ts';
+import { formatError } from './server.ts';
+import { formatTable, formatVertical } from './layout.ts';
 
 const OPTIONS: OptionTable = {
 	short: `${CONNECTION_SHORT}e:D:BNtErnVACqwb`,
@@ -19,17 +19,17 @@ const OPTIONS: OptionTable = {
 const NO_COMMANDS_SINCE = 9.6;
 
 /** Matches commands that the mysql client handles itself, without the server. */
-const OWN_COMMANDS =
+const CLIENT_COMMANDS =
 	/^\s*(\\\S|(charset|delimiter|edit|help|nopager|notee|pager|prompt|source|status|system|tee|warnings)\b)/i;
 
-export interface ClientFacts {
+export interface ClientInfo {
 	isMaria: boolean;
 	/** The image's version, such as '9.6.0'. */
 	version: string;
 }
 
 /** Prints MySQL's warning about passwords on the command line. MariaDB has no such warning. */
-export function* warnOfPassword(world: ContainerSys, options: Options, { isMaria }: ClientFacts): Process<void> {
+export function* warnAboutPassword(world: ContainerSys, options: Options, { isMaria }: ClientInfo): Process<void> {
 	if (!isMaria && options.value('p'))
 		yield* world.stderr.write(
 			`${world.argv[0]}: [Warning] Using a password on the command line interface can be insecure.\n`
@@ -37,14 +37,14 @@ export function* warnOfPassword(world: ContainerSys, options: Options, { isMaria
 }
 
 /** Runs the `mysql` or `mariadb` command-line client. */
-export function* runClient(world: ContainerSys, facts: ClientFacts): Process<number> {
+export function* runClient(world: ContainerSys, facts: ClientInfo): Process<number> {
 	const options = getopt(world.argv.slice(1), OPTIONS);
 	const program = world.argv[0]!;
 	if (options.has('V')) {
 		yield* world.stdout.write(`${program}  Ver ${facts.version} for Linux on x86_64\n`);
 		return 0;
 	}
-	yield* warnOfPassword(world, options, facts);
+	yield* warnAboutPassword(world, options, facts);
 	if (options.unknown !== undefined) {
 		yield* world.stderr.write(
 			facts.isMaria
@@ -53,9 +53,9 @@ export function* runClient(world: ContainerSys, facts: ClientFacts): Process<num
 		);
 		return 2;
 	}
-	const link = yield* MysqlLink.open(world, options, options.value('D') ?? options.operands[0], facts.isMaria);
-	if (!(link instanceof MysqlLink)) {
-		yield* world.stderr.write(`${complaintText(link)}\n`);
+	const link = yield* MysqlConnection.open(world, options, options.value('D') ?? options.operands[0], facts.isMaria);
+	if (!(link instanceof MysqlConnection)) {
+		yield* world.stderr.write(`${formatError(link)}\n`);
 		return 1;
 	}
 	const code = yield* new Session(world, link, options, facts).run();
@@ -68,9 +68,9 @@ class Session {
 
 	constructor(
 		private readonly world: ContainerSys,
-		private readonly link: MysqlLink,
+		private readonly link: MysqlConnection,
 		private readonly options: Options,
-		private readonly facts: ClientFacts
+		private readonly facts: ClientInfo
 	) {
 		this.isInteractive = !options.has('e') && world.terminal(0) !== undefined;
 	}
@@ -91,44 +91,44 @@ class Session {
 
 	private *lines(given: string, first: number, more: () => Process<string | undefined>): Process<number> {
 		const { world } = this;
-		let waiting = '';
+		let pending = '';
 		let unread = given;
 		/** The line number on which the pending statement starts. */
-		let begins = first;
+		let startLine = first;
 		for (let number = first; ;) {
 			const end = unread.indexOf('\n');
 			if (end < 0) {
-				if (this.isInteractive) yield* world.stdout.write(this.prompt(waiting));
+				if (this.isInteractive) yield* world.stdout.write(this.prompt(pending));
 				const chunk = yield* more();
 				if (chunk !== undefined) {
 					unread += chunk;
 					continue;
 				}
 				if (this.isInteractive) yield* world.stdout.write('Bye\n');
-				const last = (waiting + unread).trim();
-				return last === '' ? 0 : yield* this.execute(last, begins);
+				const last = (pending + unread).trim();
+				return last === '' ? 0 : yield* this.execute(last, startLine);
 			}
 			const line = unread.slice(0, end);
 			unread = unread.slice(end + 1);
-			if (waiting === '') begins = number;
+			if (pending === '') startLine = number;
 			number++;
-			if (waiting === '' && /^\s*(exit|quit|\\q)\s*;?\s*$/i.test(line)) {
+			if (pending === '' && /^\s*(exit|quit|\\q)\s*;?\s*$/i.test(line)) {
 				if (this.isInteractive) yield* world.stdout.write('Bye\n');
 				return 0;
 			}
 			// USE needs no semicolon.
-			const text = waiting === '' && /^\s*use\s+\S+\s*$/i.test(line) ? `${line};` : line;
-			const { statements, rest } = splitStatements(`${waiting}${text}\n`, 'mysql');
+			const text = pending === '' && /^\s*use\s+\S+\s*$/i.test(line) ? `${line};` : line;
+			const { statements, rest } = splitStatements(`${pending}${text}\n`, 'mysql');
 			for (const statement of statements) {
-				const code = yield* this.execute(statement, begins);
+				const code = yield* this.execute(statement, startLine);
 				if (code !== 0 && !this.isInteractive) return code;
 			}
-			waiting = rest.trim() === '' ? '' : rest;
+			pending = rest.trim() === '' ? '' : rest;
 		}
 	}
 
-	private prompt(waiting: string): string {
-		if (waiting !== '') return '    -> ';
+	private prompt(pending: string): string {
+		if (pending !== '') return '    -> ';
 		return this.facts.isMaria ? `MariaDB [${this.link.database ?? '(none)'}]> ` : 'mysql> ';
 	}
 
@@ -142,14 +142,14 @@ class Session {
 		}
 		const query = statement.replace(/(;|\\G)$/, '');
 		const isOwn = this.isInteractive || facts.isMaria || Number.parseFloat(facts.version) < NO_COMMANDS_SINCE;
-		if (isOwn && OWN_COMMANDS.test(query)) {
+		if (isOwn && CLIENT_COMMANDS.test(query)) {
 			yield* world.stderr.write(`swarmlab does not simulate ${query}\n`);
 			return 1;
 		}
 		const reply = yield* this.link.query(query);
 		if (!reply || reply.error) {
 			const text = reply?.error
-				? complaintText(reply.error, place)
+				? formatError(reply.error, place)
 				: `ERROR 2013 (HY000)${place}: Lost connection to server during query`;
 			// In batch mode, MariaDB echoes the failed statement before the error.
 			const repeated =
@@ -160,7 +160,7 @@ class Session {
 			return 1;
 		}
 		if (options.has('v')) yield* world.stdout.write(`--------------\n${query}\n--------------\n\n`);
-		if (reply.answer) yield* world.stdout.write(this.layOut(reply.answer, isVertical || options.has('E')));
+		if (reply.answer) yield* world.stdout.write(this.formatResult(reply.answer, isVertical || options.has('E')));
 		return 0;
 	}
 
@@ -169,7 +169,7 @@ class Session {
 		return this.facts.isMaria ? '0.000 sec' : '0.00 sec';
 	}
 
-	private layOut(answer: Answer, isVertical: boolean): string {
+	private formatResult(answer: QueryResult, isVertical: boolean): string {
 		const { options, world } = this;
 		const { columns, rows = [], tag, use } = answer;
 		if (!columns) {
@@ -184,10 +184,10 @@ class Session {
 				? `Empty set (${this.seconds})\n\n`
 				: `${rows.length} row${rows.length === 1 ? '' : 's'} in set (${this.seconds})\n\n`;
 		if (rows.length === 0) return footer;
-		if (isVertical) return verticalOf(answer) + footer;
+		if (isVertical) return formatVertical(answer) + footer;
 		const hasNames = !options.has('N');
 		if (options.has('t') || (world.terminal(1) && !options.has('B') && !options.has('s')))
-			return tableOf(answer, hasNames) + footer;
+			return formatTable(answer, hasNames) + footer;
 		const lines = rows.map((row) => row.map((cell) => (cell === null ? 'NULL' : escaped(cell))));
 		if (hasNames && !options.has('s')) lines.unshift(columns.map(({ name }) => escaped(name)));
 		return lines.map((line) => `${line.join('\t')}\n`).join('');

@@ -1,9 +1,9 @@
 import type { Process } from '../../sim/process.ts';
 import { noteIgnored } from '../common/ignored.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { Link, socketPort } from '../common/databases/wire.ts';
+import { DatabaseConnection, socketPort } from '../common/databases/wire.ts';
 import type { Options } from '../../formats/getopt.ts';
-import type { Question, Reply } from './server.ts';
+import type { MysqlRequest, Reply } from './server.ts';
 
 const PORT = 3306;
 const SOCKET = '/run/mysqld/mysqld.sock';
@@ -21,7 +21,7 @@ export const CONNECTION_LONG = {
 export const CONNECTION_SHORT = 'h:P:u:p?S:Z:Y:Xsvf';
 
 /** A connection error, as reported by the MySQL client library. */
-export interface NoConnection {
+export interface ConnectError {
 	code: number;
 	state: string;
 	message: string;
@@ -30,12 +30,12 @@ export interface NoConnection {
 }
 
 /** A client's authenticated connection to a MySQL or MariaDB server. */
-export class MysqlLink {
+export class MysqlConnection {
 	database: string | undefined;
 
 	private constructor(
-		private readonly link: Link,
-		private readonly who: Question,
+		private readonly link: DatabaseConnection,
+		private readonly who: MysqlRequest,
 		readonly version: string
 	) {
 		this.database = who.database;
@@ -46,10 +46,10 @@ export class MysqlLink {
 		options: Options,
 		database: string | undefined,
 		isMaria: boolean
-	): Process<MysqlLink | NoConnection> {
+	): Process<MysqlConnection | ConnectError> {
 		const host = options.value('h') ?? (isMaria ? undefined : world.env.get('MYSQL_HOST')) ?? 'localhost';
-		const usual = isMaria ? SOCKET : `/var${SOCKET}`;
-		const socket = options.value('S') ?? world.env.get('MYSQL_UNIX_PORT') ?? usual;
+		const defaultSocket = isMaria ? SOCKET : `/var${SOCKET}`;
+		const socket = options.value('S') ?? world.env.get('MYSQL_UNIX_PORT') ?? defaultSocket;
 		const isSocket = host === 'localhost' && options.value('Z')?.toLowerCase() !== 'tcp';
 		const port = isSocket
 			? socketPort(world, PORT)
@@ -61,7 +61,9 @@ export class MysqlLink {
 		);
 		const password = yield* passwordOf(world, options);
 		const link =
-			isSocket && !socket.endsWith(SOCKET) ? 'refused' : yield* Link.open(world, isSocket ? 'localhost' : host, port);
+			isSocket && !socket.endsWith(SOCKET)
+				? 'refused'
+				: yield* DatabaseConnection.open(world, isSocket ? 'localhost' : host, port);
 		if (typeof link === 'string') {
 			const program = isMaria ? 'mariadbd' : 'mysqld';
 			const socketHint = `Check that ${program} is running and that the socket: '${socket}' exists!`;
@@ -99,23 +101,23 @@ export class MysqlLink {
 				hints: isMaria ? [socketHint] : hints
 			};
 		}
-		const who: Question = {
+		const login: MysqlRequest = {
 			user: options.value('u') ?? (isMaria ? undefined : world.env.get('USER')) ?? world.machine.user?.name ?? 'root',
-			from: isSocket || /^127\./.test(host) ? 'localhost' : addressTowards(world, host),
+			from: isSocket || /^127\./.test(host) ? 'localhost' : sourceAddressFor(world, host),
 			...(password === undefined ? {} : { password }),
 			...(database === undefined ? {} : { database })
 		};
-		const reply = yield* link.ask<Reply>(who);
-		if (reply && !reply.error) return new MysqlLink(link, who, reply.version ?? '');
+		const reply = yield* link.request<Reply>(login);
+		if (reply && !reply.error) return new MysqlConnection(link, login, reply.version ?? '');
 		link.close();
 		const { code = 2013, state = 'HY000', message = 'Lost connection to server' } = reply?.error ?? {};
 		return { code, state, message, hints: [] };
 	}
 
 	*query(query: string): Process<Reply | undefined> {
-		const { database: _, ...who } = this.who;
-		const reply = yield* this.link.ask<Reply>({
-			...who,
+		const { database: _, ...login } = this.who;
+		const reply = yield* this.link.request<Reply>({
+			...login,
 			...(this.database === undefined ? {} : { database: this.database }),
 			query
 		});
@@ -130,7 +132,7 @@ export class MysqlLink {
 }
 
 /** Returns this container's IP address on the network that it shares with `host`. */
-export function addressTowards({ machine: { net, hostname }, addresses }: ContainerSys, host: string): string {
+export function sourceAddressFor({ machine: { net, hostname }, addresses }: ContainerSys, host: string): string {
 	const network = net.resolve(host, hostname)[0]?.replace(/\d+$/, '') ?? host.replace(/\d+$/, '');
 	const own = addresses();
 	return own.find((address) => address.startsWith(network)) ?? own[0] ?? host;

@@ -2,9 +2,9 @@ import type { ImageSource } from '../../engine/images/source.ts';
 import { lazyProgram } from '../../engine/runtime/lazy-program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
-import type { Service } from '../catalog/server.ts';
+import type { MainProgram } from '../catalog/server.ts';
 import { unsimulated } from '../common/unsimulated.ts';
-import { numberOf, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
+import { versionNumber, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
 import type * as Code from './mysql-programs.ts';
 
 const mysqlCode = new LazyModule<typeof Code>('MySQL and MariaDB');
@@ -13,13 +13,13 @@ const MYSQL_TOOLS = 'mysqldump mysqlcheck mysqlimport mysqlslap mysqlbinlog mysq
 const MARIA_TOOLS =
 	'mariadb-dump mariadb-check mariadb-import mariadb-slap mariadb-binlog mariadb-upgrade mariadb-backup';
 /** The first MariaDB major version whose image lacks the mysql* command names. */
-const MARIA_ALONE = 11;
+const NO_MYSQL_NAMES_SINCE = 11;
 
-function equip(image: ImageSource, service: Service): ImageSource {
-	const version = numberOf(service);
+function equip(image: ImageSource, service: MainProgram): ImageSource {
+	const version = versionNumber(service);
 	const isMaria = (service.facts.like ?? service.facts.name) === 'mariadb';
 	const facts = { isMaria, version };
-	const hasOldNames = Number.parseInt(version) < MARIA_ALONE;
+	const hasOldNames = Number.parseInt(version) < NO_MYSQL_NAMES_SINCE;
 	const client = lazyProgram({ name: 'mysql', handles: [] }, mysqlCode, (code, world) => code.runClient(world, facts));
 	const admin = lazyProgram({ name: 'mysqladmin', handles: [] }, mysqlCode, (code, world) =>
 		code.runAdmin(world, facts)

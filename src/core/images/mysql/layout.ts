@@ -1,9 +1,9 @@
-import type { Answer } from '../common/sql/database.ts';
+import type { QueryResult } from '../common/sql/database.ts';
 
 const NULL = 'NULL';
 
 /** Formats a result set as the mysql client's ASCII table. */
-export function tableOf({ columns = [], rows = [] }: Answer, hasNames = true): string {
+export function formatTable({ columns = [], rows = [] }: QueryResult, hasNames = true): string {
 	const widths = columns.map(({ name, isRequired }, i) =>
 		Math.max(hasNames ? length(name) : 0, isRequired ? 0 : NULL.length, ...rows.map((row) => length(row[i] ?? NULL)))
 	);
@@ -28,7 +28,7 @@ export function tableOf({ columns = [], rows = [] }: Answer, hasNames = true): s
 }
 
 /** Formats a result set vertically, as \G does, with one block per row. */
-export function verticalOf({ columns = [], rows = [] }: Answer): string {
+export function formatVertical({ columns = [], rows = [] }: QueryResult): string {
 	const width = Math.max(...columns.map(({ name }) => length(name)));
 	const stars = '*'.repeat(27);
 	return rows

@@ -5,20 +5,28 @@ import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { runInitScripts } from '../common/databases/init-scripts.ts';
 import type { OpenDatabase } from '../common/databases/startup.ts';
 import { Store } from '../common/databases/store.ts';
-import { answering } from '../common/databases/wire.ts';
-import { execute, isReading, type Answer, type Client, type Databases } from '../common/sql/database.ts';
+import { jsonLineHandler } from '../common/databases/wire.ts';
+import { execute, isReadOnly, type QueryResult, type Client, type Databases } from '../common/sql/database.ts';
 import { SqlError } from '../common/sql/error.ts';
 import { parse } from '../common/sql/parse.ts';
 import type { Statement } from '../common/sql/statement.ts';
-import { accountFor, ALL, changeAccounts, isAboutAccounts, LOCAL, nameOf, type Account } from './accounts.ts';
-import { describeProblem, type Complaint } from './words.ts';
+import {
+	accountFor,
+	ALL,
+	executeAccountStatement,
+	isAccountStatement,
+	LOCAL,
+	nameOf,
+	type Account
+} from './accounts.ts';
+import { describeProblem, type MysqlError } from './words.ts';
 
 interface Cluster {
 	accounts: Account[];
 	databases: Databases;
 }
 
-export interface Question {
+export interface MysqlRequest {
 	user: string;
 	/** The password, or undefined if the client didn't supply one. */
 	password?: string;
@@ -29,9 +37,9 @@ export interface Question {
 }
 
 export interface Reply {
-	answer?: Answer;
+	answer?: QueryResult;
 	/** Set if the login or the query failed. */
-	error?: Complaint;
+	error?: MysqlError;
 	version?: string;
 	/**
 	 * The user's current password, returned after an account statement. The client needs it because every request is
@@ -52,7 +60,7 @@ export interface MysqlSettings {
  * The accounts and database to create, from the image's environment variables. Only used when the data directory is
  * empty.
  */
-export interface FirstAccounts {
+export interface InitialAccounts {
 	rootPassword: string;
 	/** The host pattern that root may connect from, in addition to localhost. */
 	rootHost: string;
@@ -68,11 +76,11 @@ export interface FirstAccounts {
 export function startMysql(
 	world: ContainerSys,
 	settings: MysqlSettings,
-	{ rootPassword, rootHost, database, user, password }: FirstAccounts
+	{ rootPassword, rootHost, database, user, password }: InitialAccounts
 ): { handler: OpenDatabase['handler']; log: string[] } {
 	const store = new Store<Cluster>(settings.files, settings.directory);
-	const answer = (question: Question): Reply => answerOne(question, store, world, settings);
-	const handler = answering(world, (question) => answer(question as Question));
+	const answer = (request: MysqlRequest): Reply => handleRequest(request, store, world, settings);
+	const handler = jsonLineHandler(world, (request) => answer(request as MysqlRequest));
 	if (store.exists) return { handler, log: [] };
 	const accounts = [...new Set([LOCAL, rootHost])].map((host) => ({
 		user: 'root',
@@ -93,14 +101,19 @@ export function startMysql(
 			...(chosen && { database: chosen })
 		});
 		chosen = reply.answer?.use ?? chosen;
-		return reply.error && complaintText(reply.error);
+		return reply.error && formatError(reply.error);
 	});
 	return { handler, log };
 }
 
-function answerOne(question: Question, store: Store<Cluster>, world: ContainerSys, settings: MysqlSettings): Reply {
+function handleRequest(
+	request: MysqlRequest,
+	store: Store<Cluster>,
+	world: ContainerSys,
+	settings: MysqlSettings
+): Reply {
 	const cluster = store.read();
-	const { user, password, database, query, from } = question;
+	const { user, password, database, query, from } = request;
 	const account = accountFor(cluster.accounts, user, from);
 	if (!account || account.password !== (password ?? '')) {
 		recordRefusal(world.machine.sim, 'refused login');
@@ -109,7 +122,7 @@ function answerOne(question: Question, store: Store<Cluster>, world: ContainerSy
 	}
 	const grantee = nameOf(account);
 	const mayUseAll = account.databases.includes(ALL);
-	const denied = (name: string): Complaint => ({
+	const denied = (name: string): MysqlError => ({
 		code: 1044,
 		state: '42000',
 		message: `Access denied for user ${grantee} to database '${name}'`
@@ -139,15 +152,15 @@ function answerOne(question: Question, store: Store<Cluster>, world: ContainerSy
 		}
 	};
 	try {
-		if (isAboutAccounts(query)) {
-			const error = changeAccounts(query, cluster.accounts, account, settings);
+		if (isAccountStatement(query)) {
+			const error = executeAccountStatement(query, cluster.accounts, account, settings);
 			if (error) return { error };
 			store.write(cluster);
 			return { answer: { tag: '' }, password: account.password };
 		}
 		const [statement] = parse(query, 'mysql');
 		if (!statement) return {};
-		const refusal = refuse(statement, { ...question, denied, mayUse }, settings);
+		const refusal = checkPrivileges(statement, { ...request, denied, mayUse }, settings);
 		if (refusal) return { error: refusal };
 		const answer = execute(statement, client);
 		if (settings.isMaria && statement.kind === 'describe') answer.rows = answer.rows!.map(mariaColumn);
@@ -155,7 +168,7 @@ function answerOne(question: Question, store: Store<Cluster>, world: ContainerSy
 			answer.rows = answer.rows!.filter(
 				([name]) => mayUse(name!) || (name === 'performance_schema' && !settings.isMaria)
 			);
-		if (!isReading(statement)) store.write(cluster);
+		if (!isReadOnly(statement)) store.write(cluster);
 		const isLeft = statement.kind === 'drop database' && statement.name === database;
 		return { answer: isLeft ? { ...answer, use: '' } : answer };
 	} catch (error) {
@@ -174,11 +187,16 @@ const COMMANDS: Readonly<Record<string, string>> = {
 };
 
 /** Returns an "access denied" error if the statement uses a database that the user has no privileges on. */
-function refuse(
+function checkPrivileges(
 	statement: Statement,
-	{ user, from, denied, mayUse }: Question & { denied: (name: string) => Complaint; mayUse: (name: string) => boolean },
+	{
+		user,
+		from,
+		denied,
+		mayUse
+	}: MysqlRequest & { denied: (name: string) => MysqlError; mayUse: (name: string) => boolean },
 	settings: MysqlSettings
-): Complaint | undefined {
+): MysqlError | undefined {
 	if ('name' in statement && !mayUse(statement.name)) return denied(statement.name);
 	const tables =
 		'tables' in statement ? statement.tables : 'table' in statement && statement.table ? [statement.table] : [];
@@ -196,8 +214,8 @@ function refuse(
  * Formats an error like the mysql client: 'ERROR 1049 (42000): Unknown database'.
  * @param location inserted before the colon, such as ' at line 1'
  */
-export function complaintText({ code, state, message }: Complaint, place = ''): string {
-	return code === undefined ? message : `ERROR ${code} (${state})${place}: ${message}`;
+export function formatError({ code, state, message }: MysqlError, location = ''): string {
+	return code === undefined ? message : `ERROR ${code} (${state})${location}: ${message}`;
 }
 
 /** Converts a DESCRIBE row to MariaDB's format, in which integer types have a display width. */

@@ -5,8 +5,8 @@ import {
 	portOf,
 	prepareDirectory,
 	readSettings,
-	Refusal,
-	refusalOfOurs,
+	StartupError,
+	genericStartupError,
 	tryLock,
 	useMegabytes,
 	type DatabaseServer,
@@ -15,8 +15,8 @@ import {
 } from '../common/databases/startup.ts';
 import { SOCKET_PORT } from '../common/databases/wire.ts';
 import { readServerOptions } from './options.ts';
-import { startMysql, type FirstAccounts } from './server.ts';
-import { conflictOf, numberOf, type Release } from './versions.ts';
+import { startMysql, type InitialAccounts } from './server.ts';
+import { conflictOf, versionId, type Release } from './versions.ts';
 
 const PORT = 3306;
 const X_PORT = 33060;
@@ -31,7 +31,7 @@ const MEMORY_MB = { maria: 76, mysql5: 180, mysql8: 352, mysql9: 421 };
 const PERFORMANCE_SCHEMA_MB = 238;
 const WITH_FILE_FORM = ['ROOT_HOST', 'DATABASE', 'USER', 'PASSWORD', 'ROOT_PASSWORD'];
 /** Environment variables that the official images support but that aren't simulated. */
-const OTHER_VARIABLES = /^(MYSQL_ONETIME_PASSWORD|MARIADB_(\w*HASH|REPLICATION_|MASTER_|MYSQL_LOCALHOST_))/;
+const UNSIMULATED_VARIABLES = /^(MYSQL_ONETIME_PASSWORD|MARIADB_(\w*HASH|REPLICATION_|MASTER_|MYSQL_LOCALHOST_))/;
 const KNOWN_VARIABLES = /^(MYSQL|MARIADB)_(ROOT_HOST|DATABASE|USER|PASSWORD|ROOT_PASSWORD)(_FILE)?$/;
 /** Server options that are simulated or have no visible effect. */
 const KNOWN_OPTIONS =
@@ -57,7 +57,7 @@ function serverOf(isMaria: boolean): DatabaseServer {
 				? `${world.argv[0]}  Ver ${version}-MariaDB-ubu2404 for debian-linux-gnu on x86_64 (mariadb.org binary distribution)`
 				: `/usr/sbin/mysqld  Ver ${version} for Linux on x86_64 (MySQL Community Server - GPL)`,
 		open: (startup) => new MysqlStartup(startup, isMaria).open(),
-		second: (startup) => new MysqlStartup(startup, isMaria).second()
+		alreadyRunningError: (startup) => new MysqlStartup(startup, isMaria).secondServerError()
 	};
 }
 
@@ -80,23 +80,23 @@ class MysqlStartup {
 		const setting = this.readSettings();
 		const directory = options.get('datadir') || startup.directory;
 		const files = prepareDirectory(world, directory, 'mysql');
-		this.noteWhatIsIgnored(options);
+		this.noteIgnoredSettings(options);
 		const isNew = !files.exists(`${directory}/ibdata1`);
-		const accounts = isNew ? yield* this.firstAccounts(setting) : undefined;
-		this.refuseRemoved(options);
+		const accounts = isNew ? yield* this.initialAccounts(setting) : undefined;
+		this.rejectRemovedOptions(options);
 		if (isNew) this.checkEmpty(files, directory);
 		useMegabytes(startup, this.memoryMb(options));
-		if (isNew) this.mark(files, directory);
+		if (isNew) this.writeVersionMarker(files, directory);
 		yield* this.lock(files, directory);
 		if (!isNew) yield* this.upgrade(files, directory);
-		yield* sleep(isNew ? startup.startsMs : Math.min(startup.startsMs, RESTART_MS));
-		const first = accounts ?? { rootPassword: setting('ROOT_PASSWORD') ?? '', ...ownAccount(setting) };
+		yield* sleep(isNew ? startup.startupMs : Math.min(startup.startupMs, RESTART_MS));
+		const first = accounts ?? { rootPassword: setting('ROOT_PASSWORD') ?? '', ...accountSettings(setting) };
 		const { handler, log } = startMysql(world, { files, directory, version, isMaria }, first);
 		if (isNew) log.push(this.entrypointLine('Note', `${this.name} init process done. Ready for start up.`));
 		for (const line of log) yield* world.stdout.write(`${line}\n`);
 		const port = portOf(options.get('port') ?? world.env.get('MYSQL_TCP_PORT'), PORT);
 		world.memory.set(SOCKET_PORT, port);
-		const say = (code: string, text: string): Process<void> =>
+		const writeLog = (code: string, text: string): Process<void> =>
 			world.stderr.write(`${this.logLine(isMaria ? 'Note' : 'System', code, 'Server', text)}\n`);
 		const program = isMaria ? 'mariadbd' : '/usr/sbin/mysqld';
 		const ready = isMaria
@@ -105,20 +105,20 @@ class MysqlStartup {
 		return {
 			ports: isMaria || port === X_PORT ? [port] : [port, X_PORT],
 			handler,
-			ready: () => say('010931', `${program}: ready for connections.${ready}`),
+			ready: () => writeLog('010931', `${program}: ready for connections.${ready}`),
 			stop: () =>
-				say(
+				writeLog(
 					'010910',
 					`${program}: Shutdown complete${isMaria ? '' : ` (mysqld ${version})  MySQL Community Server - GPL.`}`
 				)
 		};
 	}
 
-	second(): Refusal {
-		if (this.startup.world.machine.files.user.uid !== 0) return this.aborting([this.lockedLine()]);
+	secondServerError(): StartupError {
+		if (this.startup.world.machine.files.user.uid !== 0) return this.abortError([this.lockedLine()]);
 		return this.isMaria
-			? this.aborting(['mariadbd: Please consult the MariaDB Documentation to find out how to run mariadbd as root!'])
-			: this.aborting([
+			? this.abortError(['mariadbd: Please consult the MariaDB Documentation to find out how to run mariadbd as root!'])
+			: this.abortError([
 					this.error(
 						'010123',
 						'Fatal error: Please read "Security" section of the manual to find out how to run mysqld as root!'
@@ -143,23 +143,23 @@ class MysqlStartup {
 			prefixes.map((prefix) => settings.get(prefix + name) ?? world.env.get(prefix + name)).find(Boolean);
 	}
 
-	private *firstAccounts(setting: (name: string) => string | undefined): Process<FirstAccounts> {
+	private *initialAccounts(setting: (name: string) => string | undefined): Process<InitialAccounts> {
 		const { world, isOfficial } = this.startup;
 		const ways = ['ROOT_PASSWORD', 'ALLOW_EMPTY_PASSWORD', 'RANDOM_ROOT_PASSWORD'];
 		if (this.isMaria) ways.push('ALLOW_EMPTY_ROOT_PASSWORD', 'ROOT_PASSWORD_HASH', 'ROOT_PASSWORD_HASH_FILE');
-		const refusal = (text: string): Refusal => new Refusal([this.entrypointLine('ERROR', text)]);
+		const failure = (text: string): StartupError => new StartupError([this.entrypointLine('ERROR', text)]);
 		const variables = ['ROOT_PASSWORD', 'ALLOW_EMPTY_PASSWORD', 'RANDOM_ROOT_PASSWORD'].map(
 			(name) => `\n    - MYSQL_${name}`
 		);
 		if (isOfficial && !ways.some(setting))
-			throw refusal(
+			throw failure(
 				'Database is uninitialized and password option is not specified\n' +
 					(this.isMaria
 						? '\tYou need to specify one of MARIADB_ROOT_PASSWORD, MARIADB_ROOT_PASSWORD_HASH, MARIADB_ALLOW_EMPTY_ROOT_PASSWORD and MARIADB_RANDOM_ROOT_PASSWORD'
 						: `    You need to specify one of the following as an environment variable:${variables.join('')}`)
 			);
 		if (!this.isMaria && isOfficial && setting('USER') === 'root')
-			throw refusal(
+			throw failure(
 				'MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user\n' +
 					`    Remove MYSQL_USER="root" and use one of the following to control the root user password:${variables.join('')}`
 			);
@@ -170,10 +170,10 @@ class MysqlStartup {
 		const generated = setting('RANDOM_ROOT_PASSWORD') && world.machine.rng.hex(32);
 		if (generated)
 			yield* world.stdout.write(`${this.entrypointLine('Note', `GENERATED ROOT PASSWORD: ${generated}`)}\n`);
-		return { rootPassword: generated ?? setting('ROOT_PASSWORD') ?? '', ...ownAccount(setting) };
+		return { rootPassword: generated ?? setting('ROOT_PASSWORD') ?? '', ...accountSettings(setting) };
 	}
 
-	private noteWhatIsIgnored(options: ReadonlyMap<string, string>): void {
+	private noteIgnoredSettings(options: ReadonlyMap<string, string>): void {
 		const { world, isOfficial } = this.startup;
 		const ignored = [...options].filter(
 			([name, value]) => !KNOWN_OPTIONS.test(name) && !(name === 'bind-address' && /^(0\.0\.0\.0|\*|::)$/.test(value))
@@ -183,24 +183,24 @@ class MysqlStartup {
 			`${this.name}'s option`,
 			ignored.map(([name]) => name)
 		);
-		const own = isOfficial ? OTHER_VARIABLES : /^(MYSQL|MARIADB)_/;
+		const own = isOfficial ? UNSIMULATED_VARIABLES : /^(MYSQL|MARIADB)_/;
 		noteIgnored(world, `${this.name}'s variable`, unknownVariables(world, own, KNOWN_VARIABLES));
 		noteReadOnly(world, this.name, ['/run/mysqld', '/tmp']);
 	}
 
-	private refuseRemoved(options: ReadonlyMap<string, string>): void {
+	private rejectRemovedOptions(options: ReadonlyMap<string, string>): void {
 		if (this.isMaria) return;
-		const [name] = REMOVED.find(([name, since]) => options.has(name) && numberOf(this.startup.version) >= since) ?? [];
+		const [name] = REMOVED.find(([name, since]) => options.has(name) && versionId(this.startup.version) >= since) ?? [];
 		if (name !== undefined)
-			throw this.aborting([this.error('000067', `unknown variable '${name}=${options.get(name)}'.`)]);
+			throw this.abortError([this.error('000067', `unknown variable '${name}=${options.get(name)}'.`)]);
 	}
 
 	private checkEmpty(files: Files, directory: string): void {
 		const isWritable = files.canAccess(directory, 'write');
-		if (this.isMaria && !isWritable) throw refusalOfOurs(`MariaDB can't write to ${directory}.`);
+		if (this.isMaria && !isWritable) throw genericStartupError(`MariaDB can't write to ${directory}.`);
 		if (this.isMaria || !this.startup.isOfficial) return;
 		if (isWritable && files.list(directory).every((name) => /^(\.|lost\+found$)/.test(name))) return;
-		throw this.aborting([
+		throw this.abortError([
 			isWritable
 				? this.error('010457', '--initialize specified but the data directory has files in it. Aborting.')
 				: this.error('010460', '--initialize specified but the data directory exists and is not writable. Aborting.'),
@@ -220,7 +220,7 @@ class MysqlStartup {
 	}
 
 	/** Records this server's version in the data directory, for upgrade checks on later starts. */
-	private mark(files: Files, directory: string): void {
+	private writeVersionMarker(files: Files, directory: string): void {
 		files.write(`${directory}/ibdata1`, `${this.startup.version}${this.isMaria ? '-MariaDB' : ''}\n`, 0o640);
 	}
 
@@ -228,7 +228,7 @@ class MysqlStartup {
 	private *lock(files: Files, directory: string): Process<void> {
 		const seconds = this.isMaria ? 30 : 100;
 		for (let second = 0; !(yield* tryLock(files, `${directory}/ibdata1`)); second++) {
-			if (second === seconds) throw this.aborting([]);
+			if (second === seconds) throw this.abortError([]);
 			if (second === 0 || !this.isMaria) yield* this.startup.world.stderr.write(`${this.lockedLine(directory)}\n`);
 			yield* sleep(1000);
 		}
@@ -246,20 +246,20 @@ class MysqlStartup {
 	private *upgrade(files: Files, directory: string): Process<void> {
 		const mark = files.read(`${directory}/ibdata1`);
 		const data = { isMaria: mark.includes('MariaDB'), version: /\d+(\.\d+)*/.exec(mark)?.[0] ?? this.startup.version };
-		const refusal = this.refusalOf(data);
-		if (refusal) throw refusal;
-		this.mark(files, directory);
-		const [from, to] = [numberOf(data.version), numberOf(this.startup.version)];
+		const failure = this.versionConflictError(data);
+		if (failure) throw failure;
+		this.writeVersionMarker(files, directory);
+		const [from, to] = [versionId(data.version), versionId(this.startup.version)];
 		if (this.isMaria || from >= to || to < 80000) return;
 		const line = this.logLine('System', '013381', 'Server', `Server upgrade from '${from}' to '${to}' completed.`);
 		yield* this.startup.world.stderr.write(`${line}\n`);
 	}
 
-	private refusalOf(data: Release): Refusal | undefined {
-		const [from, to] = [numberOf(data.version), numberOf(this.startup.version)];
+	private versionConflictError(data: Release): StartupError | undefined {
+		const [from, to] = [versionId(data.version), versionId(this.startup.version)];
 		const noDictionary = this.error('010020', 'Data Dictionary initialization failed.');
-		const noEngine = (code: string, text: string): Refusal =>
-			this.aborting([
+		const noEngine = (code: string, text: string): StartupError =>
+			this.abortError([
 				this.error(code, text, 'InnoDB'),
 				"mysqld: Can't open file: 'mysql.ibd' (errno: 0 - )",
 				this.error('010334', 'Failed to initialize DD Storage Engine'),
@@ -279,7 +279,7 @@ class MysqlStartup {
 					`Cannot boot server version ${to} on data directory built by version ${from}. Downgrade is not supported`
 				);
 			case 'downgrade to 5':
-				return new Refusal(
+				return new StartupError(
 					[
 						this.error(
 							'',
@@ -289,7 +289,7 @@ class MysqlStartup {
 					2
 				);
 			case 'skipped version':
-				return this.aborting([
+				return this.abortError([
 					this.error(
 						'014060',
 						`Invalid MySQL server upgrade: Cannot upgrade from ${from} to ${to}. Upgrade to next major version is only allowed from the last LTS release, which version ${from} is not.`
@@ -297,32 +297,32 @@ class MysqlStartup {
 					noDictionary
 				]);
 			case 'redo log':
-				return this.aborting([
+				return this.abortError([
 					this.error('', `InnoDB: Unsupported redo log format. The redo log was created with MariaDB ${data.version}.`),
 					this.error('', 'Unknown/unsupported storage engine: InnoDB')
 				]);
 			case 'other':
-				return refusalOfOurs(
+				return genericStartupError(
 					`${this.name} ${this.startup.version} can't open the data of ${data.isMaria ? 'MariaDB' : 'MySQL'} ${data.version}.`
 				);
 		}
 	}
 
-	private aborting(lines: readonly string[]): Refusal {
-		return new Refusal([...lines, this.error('010119', 'Aborting')]);
+	private abortError(lines: readonly string[]): StartupError {
+		return new StartupError([...lines, this.error('010119', 'Aborting')]);
 	}
 
-	private error(code: string, text: string, part = 'Server'): string {
-		return this.logLine('ERROR', code, part, text);
+	private error(code: string, text: string, subsystem = 'Server'): string {
+		return this.logLine('ERROR', code, subsystem, text);
 	}
 
 	/** Formats a server log line. The error code and subsystem only appear in MySQL 8 and later. */
-	private logLine(level: string, code: string, part: string, text: string): string {
+	private logLine(level: string, code: string, subsystem: string, text: string): string {
 		const time = new Date(this.startup.world.machine.sim.wallMs).toISOString();
 		if (this.isMaria) return `${time.slice(0, 10)} ${time.slice(11, 19).replace(/^0/, ' ')} 0 [${level}] ${text}`;
 		const head = `${time.replace('Z', '000Z')} 0`;
-		if (numberOf(this.startup.version) >= 80000) return `${head} [${level}] [MY-${code}] [${part}] ${text}`;
-		return `${head} [${level.replace('System', 'Note')}] ${part === 'InnoDB' ? 'InnoDB: ' : ''}${text}`;
+		if (versionId(this.startup.version) >= 80000) return `${head} [${level}] [MY-${code}] [${subsystem}] ${text}`;
+		return `${head} [${level.replace('System', 'Note')}] ${subsystem === 'InnoDB' ? 'InnoDB: ' : ''}${text}`;
 	}
 
 	private entrypointLine(level: string, text: string): string {
@@ -331,7 +331,7 @@ class MysqlStartup {
 	}
 }
 
-function ownAccount(setting: (name: string) => string | undefined): Omit<FirstAccounts, 'rootPassword'> {
+function accountSettings(setting: (name: string) => string | undefined): Omit<InitialAccounts, 'rootPassword'> {
 	return {
 		rootHost: setting('ROOT_HOST') ?? '%',
 		database: setting('DATABASE'),

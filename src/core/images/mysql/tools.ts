@@ -1,12 +1,12 @@
 import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { socketPort } from '../common/databases/wire.ts';
 import { quoted } from '../common/sql/tokens.ts';
-import { answers } from '../catalog/waits-for.ts';
+import { canConnect } from '../catalog/waits-for.ts';
 import type { Process } from '../../sim/process.ts';
 import { getopt, type OptionTable } from '../../formats/getopt.ts';
-import { warnOfPassword, type ClientFacts } from './client.ts';
-import { CONNECTION_LONG, CONNECTION_SHORT, MysqlLink } from './connection.ts';
-import { tableOf } from './layout.ts';
+import { warnAboutPassword, type ClientInfo } from './client.ts';
+import { CONNECTION_LONG, CONNECTION_SHORT, MysqlConnection } from './connection.ts';
+import { formatTable } from './layout.ts';
 
 const OPTIONS: OptionTable = { short: `${CONNECTION_SHORT}w?i:`, long: { ...CONNECTION_LONG, wait: 'w', sleep: 'i' } };
 const ACCESS_DENIED = 1045;
@@ -17,14 +17,14 @@ const PLAIN_TEXT =
 const NO_SUPER =
 	"Can't turn off logging; error: 'Access denied; you need (at least one of) the SUPER privilege(s) for this operation'";
 /** Real mysqladmin commands that aren't simulated. */
-const OTHER_COMMANDS =
+const UNSIMULATED_COMMANDS =
 	/^(debug|extended-status|flush-\w+|kill|processlist|reload|refresh|shutdown|start-\w+|status|stop-\w+|variables)$/;
 
 /**
  * Runs `mysqladmin` or `mariadb-admin`. Supports ping, create, drop, password and version. As in the real tool, ping
  * succeeds even if access is denied.
  */
-export function* runAdmin(world: ContainerSys, facts: ClientFacts): Process<number> {
+export function* runAdmin(world: ContainerSys, facts: ClientInfo): Process<number> {
 	const options = getopt(world.argv.slice(1), OPTIONS);
 	const program = world.argv[0]!;
 	/** The real tool starts its error messages with a BEL character. */
@@ -34,18 +34,18 @@ export function* runAdmin(world: ContainerSys, facts: ClientFacts): Process<numb
 		yield* world.stderr.write(`${text}\n`);
 		return 1;
 	};
-	yield* warnOfPassword(world, options, facts);
+	yield* warnAboutPassword(world, options, facts);
 	if (command === undefined) {
 		yield* world.stdout.write(`${program}: a command is missing, such as ping\n`);
 		return 1;
 	}
-	const link = yield* MysqlLink.open(world, options, undefined, facts.isMaria);
-	if (!(link instanceof MysqlLink)) {
-		const isAlive = command === 'ping' && link.code === ACCESS_DENIED;
+	const connection = yield* MysqlConnection.open(world, options, undefined, facts.isMaria);
+	if (!(connection instanceof MysqlConnection)) {
+		const isAlive = command === 'ping' && connection.code === ACCESS_DENIED;
 		const lines = [
 			`${bell}: connect to server at '${options.value('h') ?? 'localhost'}' failed`,
-			`error: '${link.message}'`,
-			...link.hints
+			`error: '${connection.message}'`,
+			...connection.hints
 		];
 		if (!options.has('s')) yield* world.stderr.write(lines.map((line) => `${line}\n`).join(''));
 		return isAlive ? 0 : 1;
@@ -55,7 +55,7 @@ export function* runAdmin(world: ContainerSys, facts: ClientFacts): Process<numb
 		return 0;
 	}
 	if (command === 'version') {
-		yield* world.stdout.write(`Server version\t\t${link.version}\n`);
+		yield* world.stdout.write(`Server version\t\t${connection.version}\n`);
 		return 0;
 	}
 	if (command === 'password') {
@@ -64,38 +64,38 @@ export function* runAdmin(world: ContainerSys, facts: ClientFacts): Process<numb
 		if (!facts.isMaria) yield* world.stderr.write(PLAIN_TEXT);
 		// mariadb-admin first turns off the query log. Use FLUSH PRIVILEGES to test for that privilege, because the
 		// simulation treats both alike.
-		else if ((yield* link.query('flush privileges'))?.error) return yield* fail(`${bell}: ${NO_SUPER}`);
-		const reply = yield* link.query(`set password = ${quoted(names[0], 'mysql')}`);
+		else if ((yield* connection.query('flush privileges'))?.error) return yield* fail(`${bell}: ${NO_SUPER}`);
+		const reply = yield* connection.query(`set password = ${quoted(names[0], 'mysql')}`);
 		return reply?.answer ? 0 : yield* fail(`${bell}: unable to change password; error: '${reply?.error?.message}'`);
 	}
 	if (command === 'create' || command === 'drop') {
-		const reply = yield* link.query(`${command} database \`${names[0] ?? ''}\``);
+		const reply = yield* connection.query(`${command} database \`${names[0] ?? ''}\``);
 		if (reply?.error)
 			return yield* fail(`${bell}: ${command.toUpperCase()} DATABASE failed; error: '${reply.error.message}'`);
 		if (command === 'drop') yield* world.stdout.write(`Database "${names[0]}" dropped\n`);
 		return 0;
 	}
 	return yield* fail(
-		OTHER_COMMANDS.test(command)
+		UNSIMULATED_COMMANDS.test(command)
 			? `${program}: swarmlab does not simulate ${command}`
 			: `${bell}: Unknown command: '${command}'`
 	);
 }
 
 /** Runs `mysqlshow` or `mariadb-show`, which lists all databases or one database's tables. */
-export function* runShow(world: ContainerSys, facts: ClientFacts): Process<number> {
+export function* runShow(world: ContainerSys, facts: ClientInfo): Process<number> {
 	const options = getopt(world.argv.slice(1), OPTIONS);
 	const [database, more] = options.operands;
-	yield* warnOfPassword(world, options, facts);
+	yield* warnAboutPassword(world, options, facts);
 	if (more !== undefined) {
 		yield* world.stderr.write(`swarmlab does not simulate ${world.argv[0]} with a table\n`);
 		return 1;
 	}
-	const link = yield* MysqlLink.open(world, options, database, facts.isMaria);
+	const connection = yield* MysqlConnection.open(world, options, database, facts.isMaria);
 	const reply =
-		link instanceof MysqlLink
-			? yield* link.query(database === undefined ? 'show databases' : 'show tables')
-			: { error: link };
+		connection instanceof MysqlConnection
+			? yield* connection.query(database === undefined ? 'show databases' : 'show tables')
+			: { error: connection };
 	if (!reply?.answer) {
 		yield* world.stderr.write(`${world.argv[0]}: ${reply?.error?.message ?? 'Lost connection to server'}\n`);
 		return 1;
@@ -106,12 +106,12 @@ export function* runShow(world: ContainerSys, facts: ClientFacts): Process<numbe
 	const title = ' '.repeat(Math.trunc(space / 2)) + name;
 	yield* world.stdout.write(
 		(database === undefined ? '' : `Database: ${database}\n`) +
-			tableOf({ ...reply.answer, columns: [{ name: title, kind: 'text', isRequired: true }] })
+			formatTable({ ...reply.answer, columns: [{ name: title, kind: 'text', isRequired: true }] })
 	);
 	return 0;
 }
 
 /** Runs MariaDB's healthcheck.sh. It ignores its arguments, and only checks that the server accepts connections. */
 export function* runHealthcheck(world: ContainerSys): Process<number> {
-	return (yield* answers(world, 'localhost', socketPort(world, PORT), CONNECT_MS)) ? 0 : 1;
+	return (yield* canConnect(world, 'localhost', socketPort(world, PORT), CONNECT_MS)) ? 0 : 1;
 }

@@ -13,7 +13,7 @@ export type Conflict =
 	'downgrade' | 'downgrade before 8.0.35' | 'downgrade to 5' | 'skipped version' | 'redo log' | 'other';
 
 /** The only supported upgrade paths between major versions of MySQL. */
-const STEPS: readonly (readonly [from: string, to: RegExp])[] = [
+const UPGRADE_PATHS: readonly (readonly [from: string, to: RegExp])[] = [
 	['5.7', /^8\.0$/],
 	['8.4', /^9\./],
 	['9.7', /^26\./]
@@ -34,18 +34,18 @@ export function conflictOf(data: Release, server: Release): Conflict | undefined
 		return REDO_FORMATS.some((since) => isOlder(to, since) && !isOlder(from, since)) ? 'redo log' : undefined;
 	// A tag without a patch number, such as 8.0-bookworm, is the latest release of its series, so it's not a downgrade.
 	if (server.version === from) return undefined;
-	if (numberOf(server.version) < numberOf(data.version)) {
+	if (versionId(server.version) < versionId(data.version)) {
 		if (isOlder(to, '8.0')) return from === to ? undefined : isOlder(from, '8.0') ? 'other' : 'downgrade to 5';
-		if (numberOf(server.version) < 80035) return 'downgrade before 8.0.35';
+		if (versionId(server.version) < 80035) return 'downgrade before 8.0.35';
 		return from === to && LONG_TERM.includes(to) ? undefined : 'downgrade';
 	}
 	if (Number.parseInt(from) === Number.parseInt(to)) return undefined;
-	if (STEPS.some(([last, next]) => from === last && next.test(to))) return undefined;
+	if (UPGRADE_PATHS.some(([last, next]) => from === last && next.test(to))) return undefined;
 	return isOlder(from, '5.7') ? 'other' : 'skipped version';
 }
 
 /** Converts a version to MySQL's numeric version ID, such as 80411 for 8.4.11. */
-export function numberOf(version: string): number {
+export function versionId(version: string): number {
 	const [major = 0, minor = 0, patch = 0] = version.split('.').map(Number);
 	return major * 10_000 + minor * 100 + patch;
 }

@@ -1,7 +1,7 @@
 import type { Problem } from '../common/sql/error.ts';
 
 /** An error reported to the MySQL client. Errors caused by the simulation's own limits have no `code`. */
-export interface Complaint {
+export interface MysqlError {
 	code?: number;
 	state?: string;
 	message: string;
@@ -14,9 +14,9 @@ export interface Complaint {
 export function describeProblem(
 	problem: Problem,
 	{ isMaria, version, database }: { isMaria: boolean; version: string; database: string }
-): Complaint {
-	const error = (code: number, state: string, message: string): Complaint => ({ code, state, message });
-	const syntax = (near: string): Complaint =>
+): MysqlError {
+	const error = (code: number, state: string, message: string): MysqlError => ({ code, state, message });
+	const syntax = (near: string): MysqlError =>
 		error(
 			1064,
 			'42000',

@@ -17,11 +17,11 @@ interface AccessLog {
 	shown: ((value?: string) => string) | undefined;
 }
 
-const known = new WeakMap<Request['settings'], AccessLog[]>();
+const logCache = new WeakMap<Request['settings'], AccessLog[]>();
 
 export function* logAccess(request: Request): Process<void> {
-	let logs = known.get(request.settings);
-	if (!logs) known.set(request.settings, (logs = logsOf(request)));
+	let logs = logCache.get(request.settings);
+	if (!logs) logCache.set(request.settings, (logs = logsOf(request)));
 	for (const { path, format, shown } of logs)
 		yield* writeLog(request.visit.world, path, `${expand(format, request, shown)}\n`);
 }

@@ -5,7 +5,7 @@ import type { Process } from '../../sim/process.ts';
 import type { Certificate } from '../../formats/tls/tls.ts';
 import { noteIgnored } from '../common/ignored.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { patternOf, type Pattern } from '../common/proxy/pattern.ts';
+import { compilePattern, type Pattern } from '../common/proxy/pattern.ts';
 import { loadCertificate } from './certificates.ts';
 import { checkDirectives, checkVariables } from './checks.ts';
 import { Settings } from './settings.ts';
@@ -19,11 +19,11 @@ const NGINX_USER = { uid: 101, gid: 101 };
 export interface Block {
 	settings: Settings;
 	/** The block's `set`, `rewrite`, `return`, `break` and `if` directives, in source order. */
-	script: Step[];
+	script: ScriptDirective[];
 	locations: Location[];
 }
 
-export interface Step extends Directive {
+export interface ScriptDirective extends Directive {
 	/** The compiled regex of a `rewrite` directive or an `if` condition. */
 	pattern?: Pattern;
 	/** The body of an `if` directive. */
@@ -95,7 +95,7 @@ export class Config {
 		for (const map of this.http.own('map')) this.addMap(map);
 		const servers = this.http.own('server').map((server) => this.addServer(server));
 		for (const upstream of this.http.own('upstream')) yield* this.upstreams.define(upstream);
-		for (const server of servers) yield* this.findUpstreams(server);
+		for (const server of servers) yield* this.resolveUpstreams(server);
 		checkVariables(http, this.captureNames, this.world.machine.sim.notes);
 		if (this.main.own('events').length === 0) throw new ConfigError('no "events" section in configuration');
 	}
@@ -109,7 +109,7 @@ export class Config {
 	}
 
 	/** Returns the MIME type for a file extension, or undefined if the `types` block doesn't list it. */
-	typeOf(settings: Settings, extension: string): string | undefined {
+	mimeTypeOf(settings: Settings, extension: string): string | undefined {
 		const blocks = settings.all('types');
 		const first = blocks[0];
 		if (!first) return extension === 'html' ? 'text/html' : undefined;
@@ -231,7 +231,7 @@ export class Config {
 		return location;
 	}
 
-	private step(directive: Directive, settings: Settings): Step {
+	private step(directive: Directive, settings: Settings): ScriptDirective {
 		const { name, args } = directive;
 		if (name === 'rewrite') return { ...directive, pattern: this.pattern(args[0]!, false, directive) };
 		if (name !== 'if') return directive;
@@ -253,7 +253,7 @@ export class Config {
 	}
 
 	private pattern(text: string, ignoresCase: boolean, at: Directive): Pattern {
-		const pattern = patternOf(text, ignoresCase);
+		const pattern = compilePattern(text, ignoresCase);
 		if (!pattern) throw new ConfigError(`swarmlab can't read the regular expression "${text}"`, at);
 		for (const name of pattern.names) this.captureNames.add(name);
 		return pattern;
@@ -263,7 +263,7 @@ export class Config {
 	 * Resolves the host names in `proxy_pass` directives. Like nginx, this happens once at load time, unless the URL
 	 * contains a variable.
 	 */
-	private *findUpstreams(outermost: Block): Process<void> {
+	private *resolveUpstreams(outermost: Block): Process<void> {
 		const blocks: (Block | Location)[] = [outermost];
 		for (const block of blocks) {
 			const isPrefix = 'modifier' in block && block.modifier !== '~' && block.modifier !== '@';

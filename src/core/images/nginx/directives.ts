@@ -12,9 +12,9 @@ import { isOlder } from '../../era/api-version.ts';
  * - j: `if` in a location
  * - x: limit_except
  */
-export type Place = 'm' | 'e' | 'h' | 's' | 'l' | 'u' | 'i' | 'j' | 'x';
+export type DirectiveContext = 'm' | 'e' | 'h' | 's' | 'l' | 'u' | 'i' | 'j' | 'x';
 
-interface Form {
+interface Signature {
 	places: string;
 	/**
 	 * The accepted arguments: '12' means one or two, '2+' means at least two, and 'f' means an on/off flag. A trailing
@@ -222,16 +222,16 @@ const ROWS: readonly (readonly [places: string, takes: string, names: string])[]
 	['u', '2+', 'sticky']
 ];
 
-const FORMS = new Map<string, Form[]>();
+const SIGNATURES = new Map<string, Signature[]>();
 for (const [places, takes, names] of ROWS) {
-	for (const name of names.split(/\s+/)) FORMS.set(name, [...(FORMS.get(name) ?? []), { places, takes }]);
+	for (const name of names.split(/\s+/)) SIGNATURES.set(name, [...(SIGNATURES.get(name) ?? []), { places, takes }]);
 }
 
 /** Returns a directive's valid signatures, or an empty list if this nginx version doesn't have the directive. */
-export function formsOf(name: string, version: string): readonly Form[] {
+export function signaturesOf(name: string, version: string): readonly Signature[] {
 	// nginx 1.25.1 added `http2` and removed `ssl`. Users often run into this when they change the image tag.
 	if (name === (isOlder(version, '1.25.1') ? 'http2' : 'ssl')) return [];
-	return FORMS.get(name) ?? [];
+	return SIGNATURES.get(name) ?? [];
 }
 
 const MODELLED = new Set(
@@ -247,7 +247,7 @@ const MODELLED = new Set(
  * Directives that are ignored without a warning: tuning settings, and options of features whose main directive already
  * warns.
  */
-const UNNOTICEABLE = [
+const SILENTLY_IGNORED = [
 	/^(worker_|accept_mutex|epoll_|lingering_|keepalive|open_(log_)?file_cache|tcp_|sendfile|aio|directio|http2_|quic_)/,
 	/^(gzip_(?!static)|ssl_(session|stapling|ciphers|protocols|prefer|dhparam|ecdh|buffer|early|trusted))/,
 	/^((fastcgi|scgi|uwsgi|grpc|memcached)_(?!pass$)|proxy_cache_|limit_(req|conn)_|autoindex_|sub_filter_)/,
@@ -259,7 +259,7 @@ const UNNOTICEABLE = [
 
 /** Returns true if the user should be warned that a directive isn't simulated. */
 export function needsNote(name: string, args: readonly string[]): boolean {
-	if (MODELLED.has(name) || UNNOTICEABLE.some((pattern) => pattern.test(name))) return false;
+	if (MODELLED.has(name) || SILENTLY_IGNORED.some((pattern) => pattern.test(name))) return false;
 	// Turning a directive off needs no warning, except for these directives, which are on by default.
 	return (
 		args[0] !== 'off' ||

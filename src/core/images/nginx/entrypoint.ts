@@ -19,15 +19,15 @@ export function* runEntrypoint(world: ContainerSys): Process {
 	if (argv[0] === 'nginx' || argv[0] === 'nginx-debug') {
 		const hooks = filesUnder(world.machine.files, HOOKS).filter((name) => name !== ENVSUBST);
 		for (const name of [...hooks, ENVSUBST].sort((a, b) => parseInt(a) - parseInt(b) || (a < b ? -1 : 1))) {
-			const code = name === ENVSUBST ? yield* fillTemplates(world) : yield* runHook(world, `${HOOKS}/${name}`);
+			const code = name === ENVSUBST ? yield* expandTemplates(world) : yield* runHook(world, `${HOOKS}/${name}`);
 			if (code !== 0) return code;
 		}
-		yield* say(world, '/docker-entrypoint.sh: Configuration complete; ready for start up');
+		yield* log(world, '/docker-entrypoint.sh: Configuration complete; ready for start up');
 	}
 	return yield* world.exec(argv);
 }
 
-function* say(world: ContainerSys, line: string): Process<void> {
+function* log(world: ContainerSys, line: string): Process<void> {
 	if (!world.env.get('NGINX_ENTRYPOINT_QUIET_LOGS')) yield* world.stdout.write(`${line}\n`);
 }
 
@@ -35,14 +35,14 @@ function* runHook(world: ContainerSys, path: string): Process {
 	const { files, sim } = world.machine;
 	const isScript = /\.(env)?sh$/.test(path);
 	if (!isScript || (files.stat(path).mode & 0o111) === 0) {
-		yield* say(world, `/docker-entrypoint.sh: Ignoring ${path}${isScript ? ', not executable' : ''}`);
+		yield* log(world, `/docker-entrypoint.sh: Ignoring ${path}${isScript ? ', not executable' : ''}`);
 		return 0;
 	}
 	if (path.endsWith('.envsh')) {
 		sim.notes.ignored(`sourcing ${path} when nginx starts`);
 		return 0;
 	}
-	yield* say(world, `/docker-entrypoint.sh: Launching ${path}`);
+	yield* log(world, `/docker-entrypoint.sh: Launching ${path}`);
 	return yield* waitFor(world.spawn(singleQuoted(path), {}));
 }
 
@@ -50,7 +50,7 @@ function* runHook(world: ContainerSys, path: string): Process {
  * Substitutes environment variables into the configuration templates. Unset variables are left alone, so nginx
  * variables such as $host survive.
  */
-function* fillTemplates(world: ContainerSys): Process {
+function* expandTemplates(world: ContainerSys): Process {
 	const { files } = world.machine;
 	const env = new Map(world.env);
 	if (env.get('NGINX_ENTRYPOINT_LOCAL_RESOLVERS')) env.set('NGINX_LOCAL_RESOLVERS', DOCKER_DNS);
@@ -76,10 +76,10 @@ function* fillTemplates(world: ContainerSys): Process {
 			files.save(output, text);
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
-			yield* say(world, `${ENVSUBST}: ERROR: ${from} exists, but ${to} is not writable`);
+			yield* log(world, `${ENVSUBST}: ERROR: ${from} exists, but ${to} is not writable`);
 			return 0;
 		}
-		yield* say(world, `${ENVSUBST}: Running envsubst on ${from}/${name} to ${output}`);
+		yield* log(world, `${ENVSUBST}: Running envsubst on ${from}/${name} to ${output}`);
 	}
 	return 0;
 }

@@ -8,7 +8,7 @@ export type Level = (typeof LEVELS)[number];
 export const ACCESS_LOG = '/var/log/nginx/access.log';
 export const ERROR_LOG = '/var/log/nginx/error.log';
 /** The process ID of the worker. */
-export const WORKER = 29;
+export const WORKER_PID = 29;
 
 const ERRNO: Readonly<Record<string, number>> = {
 	EPERM: 1,

@@ -10,7 +10,7 @@ import { Client } from '../common/proxy/client.ts';
 import { OpenRequests } from '../common/open-requests.ts';
 import { logAccess } from './access-log.ts';
 import { PREFIX, type Config } from './config.ts';
-import { systemError, WORKER, type Level } from './error-log.ts';
+import { systemError, WORKER_PID, type Level } from './error-log.ts';
 import { chooseServer, logError, Request } from './request.ts';
 import { respond } from './respond.ts';
 import { ConfigError } from './syntax.ts';
@@ -35,7 +35,7 @@ export class Master {
 	private readonly closers = new Map<number, () => void>();
 	private readonly requests = new OpenRequests();
 	private connections = 0;
-	private worker = WORKER;
+	private worker = WORKER_PID;
 	private hasWorkers = true;
 
 	/** @param load rereads the configuration for a reload, and throws ConfigError if it's invalid */
@@ -76,7 +76,7 @@ export class Master {
 		if (signal === 'SIGUSR1') return 0;
 		if (signal === 'SIGHUP') return yield* this.reload();
 		this.closeAllBut([]);
-		if (signal === 'SIGQUIT' && !this.requests.isIdle) yield* this.requests.finish();
+		if (signal === 'SIGQUIT' && !this.requests.isIdle) yield* this.requests.drain();
 		yield* this.log('notice', 'exit');
 		try {
 			this.world.machine.files.unlink(pidFileOf(this.config));
@@ -161,18 +161,19 @@ export class Master {
 		const client = new Client(connection);
 		const visit = { world, client, port: number, number: ++this.connections };
 		if (port.isTls) {
-			const usual =
+			const defaultCertificate =
 				(port.preferred ?? port.servers[0]!).certificate ??
 				port.servers.find((server) => server.certificate)!.certificate!;
 			yield* client.acceptTls(
 				port.hasHttp2 ? ['h2', 'http/1.1'] : ['http/1.1'],
-				(name) => chooseServer(port, name.toLowerCase(), ({ regex }) => regex.test(name)).certificate ?? usual
+				(name) =>
+					chooseServer(port, name.toLowerCase(), ({ regex }) => regex.test(name)).certificate ?? defaultCertificate
 			);
 		}
 		let request: Request | undefined;
 		return yield* serveHttp(
 			client,
-			(http) => this.requests.during(respond((request = new Request(visit, config, port, http)), port.isTls)),
+			(http) => this.requests.track(respond((request = new Request(visit, config, port, http)), port.isTls)),
 			// Malformed requests never reach the handler above, so create a Request here in order to log them.
 			(http, response) =>
 				logAccess(

@@ -13,7 +13,7 @@ export { runEntrypoint } from './entrypoint.ts';
 /** Key of the running master process in the container's `memory` map, used by `nginx -s`. */
 const MASTER = 'nginx';
 /** The kinds of temporary directory that nginx creates. A `*_temp_path` directive overrides the location. */
-const TEMPORARY = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'];
+const TEMP_PATH_KINDS = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'];
 const NOT_ROOT = 'the "user" directive makes sense only if the master process runs with super-user privileges, ignored';
 
 type Options = ReadonlyMap<string, string>;
@@ -33,12 +33,12 @@ export function* runNginx(world: ContainerSys): Process {
 	for (const letter of ['p', 'e']) if (has(letter)) world.machine.sim.notes.ignored(`nginx's option -${letter}`);
 	try {
 		const config = yield* load(world, options);
-		if (!has('q')) for (const warning of config.warnings) yield* complain(world, 'warn', warning);
+		if (!has('q')) for (const warning of config.warnings) yield* logStartupProblem(world, 'warn', warning);
 		if (has('t', 'T')) return yield* test(world, config, options);
 		return has('s') ? yield* sendSignal(world, config, options.get('s')!) : yield* serve(world, config, options);
 	} catch (error) {
 		if (!(error instanceof ConfigError)) throw error;
-		yield* complain(world, 'emerg', error.message);
+		yield* logStartupProblem(world, 'emerg', error.message);
 		if (has('t', 'T')) yield* world.stderr.write(`nginx: configuration file ${configFileOf(options)} test failed\n`);
 		return 1;
 	}
@@ -55,7 +55,7 @@ function pidOf({ machine, memory }: ContainerSys): number {
  * Reports a startup problem to both the error log and stderr. As in the real image, it appears twice, because the error
  * log links to stderr.
  */
-function* complain(world: ContainerSys, level: Level, text: string): Process<void> {
+function* logStartupProblem(world: ContainerSys, level: Level, text: string): Process<void> {
 	yield* writeLog(world, ERROR_LOG, errorLine(world, level, pidOf(world), text));
 	yield* world.stderr.write(`nginx: [${level}] ${text}\n`);
 }
@@ -85,11 +85,11 @@ function* sendSignal(world: ContainerSys, config: Config, name: string): Process
 	if (!master || master.ended.isSettled) {
 		const path = pidFileOf(config);
 		// The PID file can exist without a server, because `nginx -t` creates an empty one.
-		const isThere = world.machine.files.exists(path);
-		yield* complain(
+		const exists = world.machine.files.exists(path);
+		yield* logStartupProblem(
 			world,
 			'error',
-			isThere ? `invalid PID number "" in "${path}"` : `open() "${path}" failed (2: No such file or directory)`
+			exists ? `invalid PID number "" in "${path}"` : `open() "${path}" failed (2: No such file or directory)`
 		);
 		return 1;
 	}
@@ -129,9 +129,9 @@ function makeDirectories(world: ContainerSys, config: Config): void {
 	const { files } = world.machine;
 	const { uid } = config.workerFiles.user;
 	if (config.main.own('http').length === 0) return;
-	for (const kind of TEMPORARY) {
-		const usual = `/var/cache/nginx/${kind.replace('_body', '')}_temp`;
-		const path = absolutePath(PREFIX, config.http.value(`${kind}_temp_path`) ?? usual);
+	for (const kind of TEMP_PATH_KINDS) {
+		const defaultPath = `/var/cache/nginx/${kind.replace('_body', '')}_temp`;
+		const path = absolutePath(PREFIX, config.http.value(`${kind}_temp_path`) ?? defaultPath);
 		if (!files.exists(path)) withFile('mkdir', path, () => files.mkdir(path, { mode: 0o700 }));
 		if (files.user.uid === 0 && world.lacks('CHOWN') && files.stat(path).uid !== uid)
 			throw new ConfigError(`chown("${path}", ${uid}) failed (1: Operation not permitted)`);

@@ -1,12 +1,18 @@
 import { isOlder } from '../../era/api-version.ts';
 import type { ClientResponse, ClientRequest } from '../../formats/http/client.ts';
 import type { Process } from '../../sim/process.ts';
-import { endToEnd, forward, passedOn, withoutHeaders, type Failure } from '../common/proxy/forward.ts';
+import {
+	endToEndHeaders,
+	forward,
+	forwardedResponseHeaders,
+	withoutHeaders,
+	type Failure
+} from '../common/proxy/forward.ts';
 import { escapeUrl } from '../common/proxy/url.ts';
 import { parseHeader, type Header } from '../../formats/http/message.ts';
 import type { Outcome, Request } from './request.ts';
 import { queryOf } from './static-files.ts';
-import { parseProxyUrl, type Group, type Peer, type ProxyUrl } from './upstreams.ts';
+import { parseProxyUrl, type UpstreamGroup, type Peer, type ProxyUrl } from './upstreams.ts';
 import { expand } from './variables.ts';
 
 const TIMEOUT_MS = 60_000;
@@ -46,17 +52,24 @@ export function* proxyPass(written: string, request: Request): Process<Outcome> 
 		return { error: 502 };
 	}
 	const hasVariable = written.includes('$');
-	const answer = yield* askPeers(group, url, questionOf(request, targetOf(request, url, hasVariable)), request);
-	if (!('status' in answer) || answer.status === 499) return answer;
+	const response = yield* tryPeers(
+		group,
+		url,
+		buildUpstreamRequest(request, targetOf(request, url, hasVariable)),
+		request
+	);
+	if (!('status' in response) || response.status === 499) return response;
 	const { settings, method } = request;
-	const hasOwnPage = settings.all('error_page').some(({ args }) => args.includes(String(answer.status)));
-	if (settings.isOn('proxy_intercept_errors') && hasOwnPage) return { error: answer.status };
+	const hasOwnPage = settings.all('error_page').some(({ args }) => args.includes(String(response.status)));
+	if (settings.isOn('proxy_intercept_errors') && hasOwnPage) return { error: response.status };
 	const hidden = settings.all('proxy_hide_header').map(({ args }) => args[0]!);
-	const headers = withoutHeaders(passedOn(answer, method), 'Date', 'Server', ...hidden).map(([name, value]): Header => [
-		name,
-		name.toLowerCase() === 'location' ? redirected(value, hasVariable ? undefined : url, request) : value
-	]);
-	return { status: answer.status, headers, body: answer.body };
+	const headers = withoutHeaders(forwardedResponseHeaders(response, method), 'Date', 'Server', ...hidden).map(
+		([name, value]): Header => [
+			name,
+			name.toLowerCase() === 'location' ? applyProxyRedirect(value, hasVariable ? undefined : url, request) : value
+		]
+	);
+	return { status: response.status, headers, body: response.body };
 }
 
 /**
@@ -73,74 +86,78 @@ function targetOf(request: Request, url: ProxyUrl, hasVariable: boolean): string
 	return path + queryOf(request);
 }
 
-function questionOf(request: Request, target: string): ClientRequest {
+function buildUpstreamRequest(request: Request, target: string): ClientRequest {
 	const { settings, config, http, method } = request;
 	const isOld = isOlder(config.version, '1.29.7');
 	const given = settings.all('proxy_set_header').map(({ args }): Header => [args[0]!, args[1]!]);
-	const usual: Header[] = [
+	const defaults: Header[] = [
 		['Host', '$proxy_host'],
 		['Connection', isOld ? 'close' : ''],
 		['Expect', '']
 	];
-	const own = [...given, ...withoutHeaders(usual, ...given.map(([name]) => name))];
-	const theirs = withoutHeaders(endToEnd(http.headerLines.map(parseHeader)), ...own.map(([name]) => name));
+	const own = [...given, ...withoutHeaders(defaults, ...given.map(([name]) => name))];
+	const clientHeaders = withoutHeaders(
+		endToEndHeaders(http.headerLines.map(parseHeader)),
+		...own.map(([name]) => name)
+	);
 	const headers = [
 		...own.map(([name, value]): Header => [name, expand(value, request)]).filter(([, value]) => value !== ''),
-		...theirs.filter(([name]) => !name.includes('_') || settings.isOn('underscores_in_headers'))
+		...clientHeaders.filter(([name]) => !name.includes('_') || settings.isOn('underscores_in_headers'))
 	];
 	const version = `HTTP/${settings.value('proxy_http_version') ?? (isOld ? '1.0' : '1.1')}`;
 	return { method, target, version, headers, body: method === http.method ? http.body : '' };
 }
 
 /** Sends the request to an upstream server, and tries further servers as `proxy_next_upstream` allows. */
-function* askPeers(
-	group: Group,
+function* tryPeers(
+	group: UpstreamGroup,
 	url: ProxyUrl,
-	question: ClientRequest,
+	upstreamRequest: ClientRequest,
 	request: Request
 ): Process<ClientResponse | Outcome> {
 	const { settings, visit } = request;
 	const { sim } = visit.world.machine;
 	const retried = settings.all('proxy_next_upstream')[0]?.args ?? ['error', 'timeout'];
 	const tries = Number(settings.value('proxy_next_upstream_tries')) || group.peers.length;
-	const canRepeat = !['POST', 'PATCH', 'LOCK'].includes(question.method) || retried.includes('non_idempotent');
-	const urlOf = (authority: string): string => `${url.isTls ? 'https' : 'http'}://${authority}${question.target}`;
+	const canRepeat = !['POST', 'PATCH', 'LOCK'].includes(upstreamRequest.method) || retried.includes('non_idempotent');
+	const urlOf = (authority: string): string =>
+		`${url.isTls ? 'https' : 'http'}://${authority}${upstreamRequest.target}`;
 	for (const tried: Peer[] = []; ;) {
 		const peer = group.choose(tried, visit.client.remote, sim.now);
 		if (!peer) {
-			remember(request, group.name, 502, 0, tried.length === 0);
+			recordAttempt(request, group.name, 502, 0, tried.length === 0);
 			yield* request.log('error', 'no live upstreams while connecting to upstream', urlOf(group.name));
 			return { error: 502 };
 		}
 		tried.push(peer);
 		const authority = `${peer.address}:${peer.port}`;
-		const answer = yield* askPeer(peer, url, question, request, tried.length === 1);
-		if (answer === 'client gone') return { status: 499, headers: [], body: '', isDropped: true };
+		const response = yield* tryPeer(peer, url, upstreamRequest, request, tried.length === 1);
+		if (response === 'client gone') return { status: 499, headers: [], body: '', isDropped: true };
 		const isLast = tried.length >= Math.min(tries, group.peers.length);
-		if (typeof answer !== 'string') {
-			if (!isLast && canRepeat && retried.includes(`http_${answer.status}`)) continue;
+		if (typeof response !== 'string') {
+			if (!isLast && canRepeat && retried.includes(`http_${response.status}`)) continue;
 			peer.fails = 0;
-			return answer;
+			return response;
 		}
-		yield* request.log('error', failureText(answer, url, request), urlOf(authority));
+		yield* request.log('error', failureText(response, url, request), urlOf(authority));
 		peer.fails++;
 		peer.failedAt = sim.now;
-		const wasSent = ['read timeout', 'closed', 'garbage'].includes(answer);
-		if (group.isResting(peer, sim.now))
+		const wasSent = ['read timeout', 'closed', 'garbage'].includes(response);
+		if (group.isSuspended(peer, sim.now))
 			yield* request.log(
 				'warn',
 				`upstream server temporarily disabled ${wasSent ? READING : 'while connecting to upstream'}`,
 				urlOf(authority)
 			);
-		const kind = answer.endsWith('timeout') ? 'timeout' : 'error';
-		if (isLast || !retried.includes(kind) || (wasSent && !canRepeat)) return { error: statusOf(answer) };
+		const kind = response.endsWith('timeout') ? 'timeout' : 'error';
+		if (isLast || !retried.includes(kind) || (wasSent && !canRepeat)) return { error: statusOf(response) };
 	}
 }
 
-function* askPeer(
+function* tryPeer(
 	peer: Peer,
 	{ isTls }: ProxyUrl,
-	question: ClientRequest,
+	upstreamRequest: ClientRequest,
 	request: Request,
 	isFirst: boolean
 ): ReturnType<typeof forward> {
@@ -150,18 +167,23 @@ function* askPeer(
 	const answerMs = settings.ms('proxy_read_timeout', TIMEOUT_MS);
 	const startedMs = visit.world.machine.sim.now;
 	peer.open++;
-	const answer = yield* forward(visit.world, { address, port, isTls, connectMs, answerMs }, question, visit.client);
+	const response = yield* forward(
+		visit.world,
+		{ address, port, isTls, connectMs, answerMs },
+		upstreamRequest,
+		visit.client
+	);
 	peer.open--;
-	const status = answer === 'client gone' ? '-' : typeof answer === 'string' ? statusOf(answer) : answer.status;
-	remember(request, `${address}:${port}`, status, visit.world.machine.sim.now - startedMs, isFirst);
-	return answer;
+	const status = response === 'client gone' ? '-' : typeof response === 'string' ? statusOf(response) : response.status;
+	recordAttempt(request, `${address}:${port}`, status, visit.world.machine.sim.now - startedMs, isFirst);
+	return response;
 }
 
 /**
  * Appends an attempt to the $upstream_* variables. Like nginx, it separates retries with commas and internal redirects
  * with colons.
  */
-function remember(
+function recordAttempt(
 	{ variables }: Request,
 	address: string,
 	status: number | string,
@@ -184,7 +206,7 @@ const statusOf = (why: Failure): number => (why.endsWith('timeout') ? 504 : 502)
 /**
  * Applies `proxy_redirect` to a Location header, so that a redirect to the upstream server points at the proxy instead.
  */
-function redirected(location: string, url: ProxyUrl | undefined, request: Request): string {
+function applyProxyRedirect(location: string, url: ProxyUrl | undefined, request: Request): string {
 	const rules = request.settings.all('proxy_redirect').map(({ args }) => args);
 	for (const [from = 'default', to = ''] of rules.length > 0 ? rules : [[]]) {
 		if (from === 'off' || (from === 'default' && !url)) continue;

@@ -6,13 +6,13 @@ import type { Client } from '../common/proxy/client.ts';
 import type { Pattern } from '../common/proxy/pattern.ts';
 import { unescapeUrl } from '../common/proxy/url.ts';
 import { PREFIX, type Config, type Location, type Port, type Server } from './config.ts';
-import { ERROR_LOG, errorLine, LEVELS, WORKER, writeLog, type Level } from './error-log.ts';
+import { ERROR_LOG, errorLine, LEVELS, WORKER_PID, writeLog, type Level } from './error-log.ts';
 import type { Settings } from './settings.ts';
 import { expand } from './variables.ts';
 import { memoized } from '../../sim/memo.ts';
 
 /** A connection to one of nginx's ports. */
-export interface Visit {
+export interface ConnectionContext {
 	world: ContainerSys;
 	client: Client;
 	port: number;
@@ -46,7 +46,7 @@ export class Request {
 	response: HttpResponse | undefined;
 
 	constructor(
-		readonly visit: Visit,
+		readonly visit: ConnectionContext,
 		readonly config: Config,
 		port: Port,
 		readonly http: HttpRequest
@@ -114,7 +114,7 @@ export class Request {
 			...(headers.has('host') ? [`host: "${headers.get('host')}"`] : []),
 			...(headers.has('referer') ? [`referrer: "${headers.get('referer')}"`] : [])
 		];
-		yield* logError(world, this.settings, level, WORKER, details.join(', '));
+		yield* logError(world, this.settings, level, WORKER_PID, details.join(', '));
 	}
 }
 

@@ -4,7 +4,7 @@ import { byteLength } from '../../sim/utf8.ts';
 import type { Process } from '../../sim/process.ts';
 import { isInSubnet } from '../../sim/net/ip-address.ts';
 import { httpDate, reason, splitTarget, type HttpResponse } from '../../formats/http/server.ts';
-import { basicCredentials, isPassword } from '../common/proxy/passwords.ts';
+import { basicCredentials, verifyPassword } from '../common/proxy/passwords.ts';
 import type { Header } from '../../formats/http/message.ts';
 import type { Location } from './config.ts';
 import { systemError } from './error-log.ts';
@@ -16,9 +16,9 @@ import { queryOf, serveFile, tryFiles, withCharset } from './static-files.ts';
 import { expand } from './variables.ts';
 
 /** Maximum number of rewrites and internal redirects per request. */
-const CHANGES_MAX = 10;
+const URI_CHANGES_MAX = 10;
 /** The statuses that `add_header` applies to, unless it has the `always` flag. */
-const GOOD = [200, 201, 204, 206, 304, ...REDIRECTS];
+const SUCCESS_STATUSES = [200, 201, 204, 206, 304, ...REDIRECTS];
 const REASONS: Readonly<Record<number, string>> = {
 	302: 'Moved Temporarily',
 	405: 'Not Allowed',
@@ -27,14 +27,14 @@ const REASONS: Readonly<Record<number, string>> = {
 };
 const TITLES: Readonly<Record<number, string>> = { ...REASONS, 302: 'Found', 401: 'Authorization Required' };
 /** Content handler directives that aren't simulated. A location that uses one responds with 501. */
-const OTHER_HANDLERS = ['fastcgi_pass', 'uwsgi_pass', 'scgi_pass', 'grpc_pass', 'memcached_pass', 'stub_status'];
+const UNSIMULATED_HANDLERS = ['fastcgi_pass', 'uwsgi_pass', 'scgi_pass', 'grpc_pass', 'memcached_pass', 'stub_status'];
 const PLAIN_TO_TLS = 'The plain HTTP request was sent to HTTPS port';
 
 /** Runs a request through nginx's processing phases. Source: ngx_http_core_module.c. */
 export function* respond(request: Request, needsTls: boolean): Process<HttpResponse> {
 	let outcome: Outcome = { error: 400 };
 	if (needsTls && !request.visit.client.tls) outcome = { error: 497 };
-	else if (request.isValid) outcome = yield* follow(request, undefined);
+	else if (request.isValid) outcome = yield* runPhases(request, undefined);
 	if ('error' in outcome) outcome = yield* errorPage(request, outcome);
 	request.response = finish(request, outcome);
 	return request.response;
@@ -44,11 +44,11 @@ export function* respond(request: Request, needsTls: boolean): Process<HttpRespo
  * Processes a request, following rewrites and internal redirects until it has a result.
  * @param first an internal redirect to start with, such as an error page
  */
-function* follow(request: Request, first: string | undefined): Process<Exclude<Outcome, { goTo: string }>> {
+function* runPhases(request: Request, first: string | undefined): Process<Exclude<Outcome, { goTo: string }>> {
 	let outcome: Outcome | 'last' | undefined = first === undefined ? undefined : { goTo: first };
 	for (let changes = outcome ? 1 : 0; !outcome || outcome === 'last' || 'goTo' in outcome; changes++) {
 		const target: string | undefined = typeof outcome === 'object' ? outcome.goTo : undefined;
-		if (changes > CHANGES_MAX) {
+		if (changes > URI_CHANGES_MAX) {
 			const what =
 				target === undefined ? `processing "${request.uri}"` : `internally redirecting to "${splitTarget(target)[0]}"`;
 			yield* request.log('error', `rewrite or internal redirection cycle while ${what}`);
@@ -57,27 +57,27 @@ function* follow(request: Request, first: string | undefined): Process<Exclude<O
 		if (target !== undefined) {
 			request.isInternal = true;
 			if (target.startsWith('@')) {
-				outcome = yield* inNamedLocation(request, target);
+				outcome = yield* handleNamedLocation(request, target);
 				continue;
 			}
 			[request.uri, request.args] = splitTarget(target);
 		}
 		outcome =
-			(outcome === 'last' ? undefined : inServer(request)) ??
+			(outcome === 'last' ? undefined : runServerRewrites(request)) ??
 			addSlash(request) ??
-			(yield* inLocation(request, findLocation(request.server.locations, request)));
+			(yield* handleLocation(request, findLocation(request.server.locations, request)));
 	}
 	return outcome;
 }
 
-function* inNamedLocation(request: Request, target: string): Process<Outcome | 'last'> {
+function* handleNamedLocation(request: Request, target: string): Process<Outcome | 'last'> {
 	const named = request.server.locations.find(({ path }) => path === target);
-	if (named) return yield* inLocation(request, named);
+	if (named) return yield* handleLocation(request, named);
 	yield* request.log('error', `could not find named location "${target}"`);
 	return { error: 500 };
 }
 
-function inServer(request: Request): Outcome | undefined {
+function runServerRewrites(request: Request): Outcome | undefined {
 	request.location = undefined;
 	request.settings = request.server.settings;
 	const result = runScript(request.server.script, request);
@@ -133,13 +133,13 @@ function planOf(settings: Settings): Plan {
 		isGuarded: settings.all('allow').length > 0 || settings.isOn('auth_basic'),
 		files: settings.own('try_files')[0]?.args,
 		pass: settings.own('proxy_pass')[0]?.args[0],
-		other: OTHER_HANDLERS.find((name) => settings.own(name).length > 0)
+		other: UNSIMULATED_HANDLERS.find((name) => settings.own(name).length > 0)
 	};
 	plans.set(settings, plan);
 	return plan;
 }
 
-function* inLocation(request: Request, location: Location | undefined): Process<Outcome | 'last'> {
+function* handleLocation(request: Request, location: Location | undefined): Process<Outcome | 'last'> {
 	const { settings } = location ?? request.server;
 	request.location = location;
 	request.settings = settings;
@@ -159,8 +159,8 @@ function* inLocation(request: Request, location: Location | undefined): Process<
 	const { isGuarded, files, pass = plan.pass } = planOf(request.settings);
 	const refusal = isGuarded && (yield* checkAccess(request));
 	if (refusal) return refusal;
-	const elsewhere = files && tryFiles(files, request);
-	if (elsewhere) return elsewhere;
+	const fallback = files && tryFiles(files, request);
+	if (fallback) return fallback;
 	if (pass !== undefined) return yield* proxyPass(pass, request);
 	if (other)
 		return {
@@ -191,7 +191,7 @@ function* checkAccess(request: Request): Process<Outcome | undefined> {
 		const hash = lines.find((line) => line.startsWith(`${given.user}:`))?.split(':')[1];
 		if (
 			hash !== undefined &&
-			(hash === `{PLAIN}${given.password}` || isPassword(given.password, hash, visit.world.machine.sim.notes))
+			(hash === `{PLAIN}${given.password}` || verifyPassword(given.password, hash, visit.world.machine.sim.notes))
 		)
 			return undefined;
 		yield* request.log(
@@ -211,15 +211,15 @@ function* errorPage(request: Request, outcome: { error: number; location?: strin
 	const args = request.settings
 		.all('error_page')
 		.find((page) => page.args.slice(0, -1).includes(String(outcome.error)))?.args;
-	if (!args) return ownPage(request, outcome);
+	if (!args) return builtInPage(request, outcome);
 	const target = expand(args.at(-1)!, request);
 	// `=CODE` overrides the status. A bare `=` uses the status of the error page's own response.
 	const given = args.at(-2)!.startsWith('=') ? args.at(-2)!.slice(1) : String(outcome.error);
 	if (!/^[/@]/.test(target))
-		return ownPage(request, { error: REDIRECTS.includes(Number(given)) ? Number(given) : 302, location: target });
+		return builtInPage(request, { error: REDIRECTS.includes(Number(given)) ? Number(given) : 302, location: target });
 	if (target.startsWith('/') && request.method !== 'HEAD') request.method = 'GET';
-	const page = yield* follow(request, target);
-	if ('error' in page) return ownPage(request, page);
+	const page = yield* runPhases(request, target);
+	if ('error' in page) return builtInPage(request, page);
 	if (given === '' || page.isDropped) return page;
 	const headers = page.headers.filter(
 		([name]) => given === '200' || !['Last-Modified', 'Accept-Ranges'].includes(name)
@@ -227,7 +227,7 @@ function* errorPage(request: Request, outcome: { error: number; location?: strin
 	return { ...page, status: Number(given), headers };
 }
 
-function ownPage(request: Request, { error, location }: { error: number; location?: string }): HttpResponse {
+function builtInPage(request: Request, { error, location }: { error: number; location?: string }): HttpResponse {
 	const status = error === 497 ? 400 : error;
 	const title = `${status} ${TITLES[status] ?? reason(status)}`;
 	const lines = [
@@ -258,10 +258,10 @@ function finish(request: Request, response: HttpResponse): HttpResponse {
 	const { status } = response;
 	request.response = response;
 	const headers: Header[] = [['Server', serverName(request)], ['Date', httpDate(wallMs)], ...response.headers];
-	if (GOOD.includes(status) && settings.isOn('expires')) headers.push(...expiry(request));
+	if (SUCCESS_STATUSES.includes(status) && settings.isOn('expires')) headers.push(...expiry(request));
 	for (const { args } of settings.all('add_header')) {
 		const value = expand(args[1]!, request);
-		if (value !== '' && (GOOD.includes(status) || args[2] === 'always')) headers.push([args[0]!, value]);
+		if (value !== '' && (SUCCESS_STATUSES.includes(status) || args[2] === 'always')) headers.push([args[0]!, value]);
 	}
 	if (settings.isOn('gzip') && http.headers.get('accept-encoding')?.includes('gzip'))
 		notes.ignored("nginx's directive gzip");

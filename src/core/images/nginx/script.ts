@@ -1,7 +1,7 @@
 import { splitTarget } from '../../formats/http/server.ts';
-import type { Step } from './config.ts';
+import type { ScriptDirective } from './config.ts';
 import type { Outcome, Request } from './request.ts';
-import { typeOf } from './static-files.ts';
+import { contentTypeOf } from './static-files.ts';
 import { expand } from './variables.ts';
 
 export const REDIRECTS = [301, 302, 303, 307, 308];
@@ -11,7 +11,10 @@ export const REDIRECTS = [301, 302, 303, 307, 308];
  * @returns an outcome, 'last' to restart location matching, 'break' to stay in this location, or undefined if the
  * script ran to its end
  */
-export function runScript(script: readonly Step[], request: Request): Outcome | 'last' | 'break' | undefined {
+export function runScript(
+	script: readonly ScriptDirective[],
+	request: Request
+): Outcome | 'last' | 'break' | undefined {
 	for (const step of script) {
 		const result = runStep(step, request);
 		if (result !== undefined) return result;
@@ -19,7 +22,7 @@ export function runScript(script: readonly Step[], request: Request): Outcome | 
 	return undefined;
 }
 
-function runStep(step: Step, request: Request): ReturnType<typeof runScript> {
+function runStep(step: ScriptDirective, request: Request): ReturnType<typeof runScript> {
 	const [first = '', second] = step.args;
 	switch (step.name) {
 		case 'set':
@@ -27,11 +30,11 @@ function runStep(step: Step, request: Request): ReturnType<typeof runScript> {
 			else request.variables.set(first.slice(1).toLowerCase(), expand(second!, request));
 			return undefined;
 		case 'return':
-			return /^\d/.test(first) ? returned(Number(first), second, request) : returned(302, first, request);
+			return /^\d/.test(first) ? runReturn(Number(first), second, request) : runReturn(302, first, request);
 		case 'rewrite':
 			return request.matches(step.pattern!, request.uri) ? rewrite(step, request) : undefined;
 		case 'if':
-			if (!holds(step, request)) return undefined;
+			if (!evaluateCondition(step, request)) return undefined;
 			if (request.location) request.settings = step.inside!.settings;
 			return runScript(step.inside!.script, request);
 		default:
@@ -39,15 +42,18 @@ function runStep(step: Step, request: Request): ReturnType<typeof runScript> {
 	}
 }
 
-function returned(status: number, text: string | undefined, request: Request): Outcome {
+function runReturn(status: number, text: string | undefined, request: Request): Outcome {
 	if (status === 444) return { status, headers: [], body: '', isDropped: true };
 	if (REDIRECTS.includes(status)) return { error: status, location: expand(text ?? '', request) };
 	if (text === undefined && status >= 400) return { error: status };
-	const headers = status === 204 ? [] : [['Content-Type', typeOf(request)] as const];
+	const headers = status === 204 ? [] : [['Content-Type', contentTypeOf(request)] as const];
 	return { status, headers, body: expand(text ?? '', request) };
 }
 
-function rewrite({ args: [, replacement = '', flag] }: Step, request: Request): ReturnType<typeof runScript> {
+function rewrite(
+	{ args: [, replacement = '', flag] }: ScriptDirective,
+	request: Request
+): ReturnType<typeof runScript> {
 	// A trailing question mark discards the original query string.
 	const [uri, added] = splitTarget(expand(replacement.replace(/\?$/, ''), request));
 	const args = [added, replacement.endsWith('?') ? '' : request.args].filter((part) => part !== '').join('&');
@@ -59,13 +65,16 @@ function rewrite({ args: [, replacement = '', flag] }: Step, request: Request): 
 	return flag as 'last' | 'break' | undefined;
 }
 
-function holds({ args: [first = '', operator, value = ''], pattern }: Step, request: Request): boolean {
+function evaluateCondition(
+	{ args: [first = '', operator, value = ''], pattern }: ScriptDirective,
+	request: Request
+): boolean {
 	if (operator === undefined) return !['', '0'].includes(expand(first, request));
 	if (!first.startsWith('$')) {
 		const files = request.config.workerFiles;
 		const path = expand(operator, request);
-		const isThere = files.exists(path) && (!/[fd]/.test(first) || files.isDirectory(path) === first.endsWith('d'));
-		return isThere !== first.startsWith('!');
+		const exists = files.exists(path) && (!/[fd]/.test(first) || files.isDirectory(path) === first.endsWith('d'));
+		return exists !== first.startsWith('!');
 	}
 	const text = expand(first, request);
 	return (pattern ? request.matches(pattern, text) : text === expand(value, request)) !== operator.startsWith('!');

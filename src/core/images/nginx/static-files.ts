@@ -14,9 +14,12 @@ const extensionOf = memoized((uri: string): string => /\.([^./]+)$/.exec(uri)?.[
 const dateOf = memoized(httpDate);
 
 /** Returns the Content-Type for the URI's file extension. nginx also uses it for `return` responses. */
-export function typeOf({ uri, settings, config }: Request): string {
+export function contentTypeOf({ uri, settings, config }: Request): string {
 	const extension = extensionOf(uri);
-	return withCharset(config.typeOf(settings, extension) ?? settings.value('default_type') ?? 'text/plain', settings);
+	return withCharset(
+		config.mimeTypeOf(settings, extension) ?? settings.value('default_type') ?? 'text/plain',
+		settings
+	);
 }
 
 export function withCharset(type: string, settings: Request['settings']): string {
@@ -56,7 +59,11 @@ export function* serveFile(request: Request): Process<Outcome> {
 		const { headers } = request.http;
 		if (headers.get('if-none-match') === etag || headers.get('if-modified-since') === modified)
 			return { status: 304, headers: versions, body: '' };
-		return { status: 200, headers: [['Content-Type', typeOf(request)], ...versions, ['Accept-Ranges', 'bytes']], body };
+		return {
+			status: 200,
+			headers: [['Content-Type', contentTypeOf(request)], ...versions, ['Accept-Ranges', 'bytes']],
+			body
+		};
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
 		const isForbidden = error.code === 'EACCES';

@@ -4,7 +4,7 @@ import { nest } from '../../sim/limits/limits.ts';
 import { spend } from '../../sim/process.ts';
 import { regexOf } from '../../formats/regex/regex.ts';
 import { systemError } from './error-log.ts';
-import { formsOf, type Place } from './directives.ts';
+import { signaturesOf, type DirectiveContext } from './directives.ts';
 
 export interface Source {
 	/** The configuration file's path, or '' for directives from the command line. */
@@ -22,18 +22,18 @@ export interface Directive extends Source {
 export class ConfigError extends Error {
 	override name = 'ConfigError';
 	constructor(text: string, at?: Source) {
-		super(text + placeOf(at));
+		super(text + formatSource(at));
 	}
 }
 
-function placeOf(at: Source | undefined): string {
+function formatSource(at: Source | undefined): string {
 	if (!at) return '';
 	return at.file === '' ? ' in command line' : ` in ${at.file}:${at.line}`;
 }
 
 /** Blocks whose contents aren't validated as directives. */
 const OPAQUE = ['types', 'map', 'geo', 'split_clients', 'charset_map', 'stream', 'mail'];
-const PLACES: Readonly<Record<string, Place>> = {
+const CONTEXTS: Readonly<Record<string, DirectiveContext>> = {
 	events: 'e',
 	http: 'h',
 	server: 's',
@@ -65,14 +65,14 @@ export class ConfigReader {
 	 * @throws ConfigError
 	 */
 	commandLine(text: string): Directive[] {
-		return this.block(new Words(text, ''), 'm', false);
+		return this.block(new Tokenizer(text, ''), 'm', false);
 	}
 
 	/**
 	 * Parses a configuration file.
 	 * @throws ConfigError
 	 */
-	file(path: string, place: Place | undefined, from?: Source): Directive[] {
+	file(path: string, context: DirectiveContext | undefined, from?: Source): Directive[] {
 		let text: string;
 		try {
 			text = this.files.read(path);
@@ -85,44 +85,44 @@ export class ConfigReader {
 		}
 		spend(text.length / 8);
 		this.texts.set(path, text);
-		return nest(() => this.block(new Words(text, path), place, false));
+		return nest(() => this.block(new Tokenizer(text, path), context, false));
 	}
 
 	/**
 	 * Parses directives up to the end of the block or file.
 	 * @param context the context to validate them against, or undefined to skip validation
 	 */
-	private block(words: Words, place: Place | undefined, isInner: boolean): Directive[] {
+	private block(tokenizer: Tokenizer, context: DirectiveContext | undefined, isInner: boolean): Directive[] {
 		const directives: Directive[] = [];
 		for (;;) {
-			const { list, end } = words.statement();
-			if (end === '' && isInner) throw words.error('unexpected end of file, expecting "}"');
-			if (end === '}' && !isInner) throw words.error('unexpected "}"');
+			const { list, end } = tokenizer.statement();
+			if (end === '' && isInner) throw tokenizer.error('unexpected end of file, expecting "}"');
+			if (end === '}' && !isInner) throw tokenizer.error('unexpected "}"');
 			if (end === '' || end === '}') return directives;
 			const [name = '', ...args] = list;
-			const directive: Directive = { name, args, file: words.file, line: words.line };
-			if (place) this.check(directive, place, end === '{');
+			const directive: Directive = { name, args, file: tokenizer.file, line: tokenizer.line };
+			if (context) this.check(directive, context, end === '{');
 			if (name === 'load_module') this.hasModules = true;
-			if (end === '{') directive.block = nest(() => this.block(words, this.placeInside(name, place), true));
+			if (end === '{') directive.block = nest(() => this.block(tokenizer, this.contextInside(name, context), true));
 			if (name !== 'include') directives.push(directive);
-			else for (const included of this.include(directive, place)) directives.push(included);
+			else for (const included of this.include(directive, context)) directives.push(included);
 		}
 	}
 
-	private placeInside(name: string, outer: Place | undefined): Place | undefined {
-		if (!outer || OPAQUE.includes(name) || formsOf(name, this.version).length === 0) return undefined;
-		return name === 'if' ? (outer === 's' ? 'i' : 'j') : PLACES[name];
+	private contextInside(name: string, outer: DirectiveContext | undefined): DirectiveContext | undefined {
+		if (!outer || OPAQUE.includes(name) || signaturesOf(name, this.version).length === 0) return undefined;
+		return name === 'if' ? (outer === 's' ? 'i' : 'j') : CONTEXTS[name];
 	}
 
-	private check(directive: Directive, place: Place, hasBlock: boolean): void {
+	private check(directive: Directive, context: DirectiveContext, hasBlock: boolean): void {
 		const { name, args } = directive;
 		const fail = (text: string): never => {
 			throw new ConfigError(text, directive);
 		};
-		const forms = formsOf(name, this.version);
-		if (forms.length === 0) return this.hasModules ? undefined : fail(`unknown directive "${name}"`);
+		const signatures = signaturesOf(name, this.version);
+		if (signatures.length === 0) return this.hasModules ? undefined : fail(`unknown directive "${name}"`);
 		const { takes } =
-			forms.find(({ places }) => places.includes(place)) ?? fail(`"${name}" directive is not allowed here`);
+			signatures.find(({ places }) => places.includes(context)) ?? fail(`"${name}" directive is not allowed here`);
 		if (hasBlock && !takes.endsWith('{')) fail(`directive "${name}" is not terminated by ";"`);
 		if (!hasBlock && takes.endsWith('{')) fail(`directive "${name}" has no opening "{"`);
 		const fits = takes.includes('+')
@@ -133,13 +133,13 @@ export class ConfigReader {
 			fail(`invalid value "${args[0]}" in "${name}" directive, it must be "on" or "off"`);
 	}
 
-	private include(directive: Directive, place: Place | undefined): Directive[] {
+	private include(directive: Directive, context: DirectiveContext | undefined): Directive[] {
 		const path = absolutePath(this.directory, directive.args[0] ?? '');
-		const paths = /[*?]/.test(path) ? this.matching(path) : [path];
-		return paths.flatMap((each) => this.file(each, place, directive));
+		const paths = /[*?]/.test(path) ? this.glob(path) : [path];
+		return paths.flatMap((each) => this.file(each, context, directive));
 	}
 
-	private matching(mask: string): string[] {
+	private glob(mask: string): string[] {
 		let found = [''];
 		for (const part of mask.split('/').slice(1)) {
 			const source = part
@@ -161,7 +161,7 @@ export class ConfigReader {
  * Splits a file into statements. Like nginx, it treats a carriage return as whitespace, and a byte order mark as part
  * of the first word.
  */
-class Words {
+class Tokenizer {
 	line = 1;
 	private at = 0;
 

@@ -1,7 +1,7 @@
 import { ipToNumber, isIpAddress } from '../../sim/net/ip-address.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { addressesOf, askNameServer } from '../common/proxy/names.ts';
+import { resolveHost, queryNameServer } from '../common/proxy/names.ts';
 import { RoundRobin } from '../common/proxy/round-robin.ts';
 import { parameter, parseMs, Settings } from './settings.ts';
 import { ConfigError, type Directive } from './syntax.ts';
@@ -52,8 +52,8 @@ function peersOf(addresses: readonly string[], port: number, server: readonly st
 }
 
 /** A group of upstream servers that requests are balanced across. Source: ngx_http_upstream_round_robin.c. */
-export class Group {
-	private readonly turns = new RoundRobin<Peer>();
+export class UpstreamGroup {
+	private readonly roundRobin = new RoundRobin<Peer>();
 
 	constructor(
 		readonly name: string,
@@ -67,7 +67,7 @@ export class Group {
 	 */
 	choose(tried: readonly Peer[], clientAddress: string, nowMs: number): Peer | undefined {
 		const usable = this.peers.filter(
-			(peer) => !tried.includes(peer) && !peer.server.includes('down') && !this.isResting(peer, nowMs)
+			(peer) => !tried.includes(peer) && !peer.server.includes('down') && !this.isSuspended(peer, nowMs)
 		);
 		const regular = usable.filter(({ server }) => !server.includes('backup'));
 		let peers = regular.length > 0 ? regular : usable;
@@ -78,25 +78,25 @@ export class Group {
 			const least = Math.min(...peers.map(({ open }) => open));
 			peers = peers.filter(({ open }) => open === least);
 		}
-		return this.turns.choose(peers, ({ server }) => Number(parameter(server, 'weight') ?? 1));
+		return this.roundRobin.choose(peers, ({ server }) => Number(parameter(server, 'weight') ?? 1));
 	}
 
 	/**
 	 * Returns true if a peer has reached `max_fails` and its `fail_timeout` hasn't expired. A group's only peer is never
 	 * suspended.
 	 */
-	isResting({ server, fails, failedAt }: Peer, nowMs: number): boolean {
-		const most = Number(parameter(server, 'max_fails') ?? 1);
-		const restMs = parseMs(parameter(server, 'fail_timeout') ?? '') ?? 10_000;
-		return this.peers.length > 1 && most > 0 && fails >= most && nowMs - failedAt <= restMs;
+	isSuspended({ server, fails, failedAt }: Peer, nowMs: number): boolean {
+		const maxFails = Number(parameter(server, 'max_fails') ?? 1);
+		const failTimeoutMs = parseMs(parameter(server, 'fail_timeout') ?? '') ?? 10_000;
+		return this.peers.length > 1 && maxFails > 0 && fails >= maxFails && nowMs - failedAt <= failTimeoutMs;
 	}
 }
 
 /** The upstream groups of one configuration, from both `upstream` blocks and `proxy_pass` URLs. */
 export class Upstreams {
-	private readonly named = new Map<string, Group>();
-	private readonly implicit = new Map<string, Group>();
-	private readonly answers = new Map<string, { addresses: readonly string[]; untilMs: number }>();
+	private readonly named = new Map<string, UpstreamGroup>();
+	private readonly implicit = new Map<string, UpstreamGroup>();
+	private readonly dnsCache = new Map<string, { addresses: readonly string[]; untilMs: number }>();
 
 	constructor(private readonly world: ContainerSys) {}
 
@@ -107,7 +107,7 @@ export class Upstreams {
 	*define(upstream: Directive): Process<void> {
 		const name = upstream.args[0]!;
 		if (this.named.has(name)) throw new ConfigError(`duplicate upstream "${name}"`, upstream);
-		const group = new Group(name, [], new Settings(upstream.block ?? []));
+		const group = new UpstreamGroup(name, [], new Settings(upstream.block ?? []));
 		const servers = group.settings.own('server');
 		if (servers.length === 0) throw new ConfigError('no servers are inside upstream', upstream);
 		for (const server of servers) {
@@ -147,14 +147,14 @@ export class Upstreams {
 			throw new ConfigError(`upstream "${url.host}" may not have port ${url.port}`, pass);
 		if (this.known(url)) return;
 		const peers = yield* this.find(url.authority, portOf(url), pass);
-		this.implicit.set(`${url.host}:${portOf(url)}`, new Group(url.host, peers));
+		this.implicit.set(`${url.host}:${portOf(url)}`, new UpstreamGroup(url.host, peers));
 	}
 
 	/**
 	 * Returns the upstream group for a URL, resolving its host if necessary. On failure, returns a message for the error
 	 * log.
 	 */
-	*groupOf(url: ProxyUrl, settings: Settings): Process<Group | string> {
+	*groupOf(url: ProxyUrl, settings: Settings): Process<UpstreamGroup | string> {
 		const known = this.known(url);
 		if (known) {
 			yield* this.refresh(known, settings);
@@ -164,30 +164,30 @@ export class Upstreams {
 		const addresses = isIpAddress(url.host) ? [url.host] : yield* this.resolve(url.host, settings);
 		if (typeof addresses === 'string') return addresses;
 		// Shuffle the addresses, because nginx's resolver starts at a random address each time.
-		return new Group(
+		return new UpstreamGroup(
 			url.host,
 			peersOf(addresses.length > 1 ? this.world.machine.rng.shuffle([...addresses]) : addresses, portOf(url))
 		);
 	}
 
-	private known(url: ProxyUrl): Group | undefined {
+	private known(url: ProxyUrl): UpstreamGroup | undefined {
 		return this.named.get(url.host) ?? this.implicit.get(`${url.host}:${portOf(url)}`);
 	}
 
-	private *find(authority: string, usualPort: number, at: Directive): Process<Peer[]> {
+	private *find(authority: string, defaultPort: number, at: Directive): Process<Peer[]> {
 		if (authority.startsWith('unix:'))
 			throw new ConfigError("swarmlab does not simulate nginx's upstreams on Unix sockets", at);
-		const { host, port = usualPort } = splitAuthority(authority);
+		const { host, port = defaultPort } = splitAuthority(authority);
 		if (!isPort(port)) throw new ConfigError(`invalid port in upstream "${authority}"`, at);
 		if (host === '') throw new ConfigError(`no host in upstream "${authority}"`, at);
-		const addresses = yield* addressesOf(this.world, host);
+		const addresses = yield* resolveHost(this.world, host);
 		if (addresses.length === 0)
 			throw new ConfigError(`host not found in upstream "${at.name === 'server' ? authority : host}"`, at);
 		return peersOf(addresses, port, at.args);
 	}
 
 	/** Updates the addresses of servers that have the `resolve` parameter. */
-	private *refresh(group: Group, outer: Settings): Process<void> {
+	private *refresh(group: UpstreamGroup, outer: Settings): Process<void> {
 		for (const { args } of group.settings.own('server').filter((server) => server.args.includes('resolve'))) {
 			const { host, port = 80 } = splitAuthority(args[0]!);
 			const found = yield* this.resolve(
@@ -212,9 +212,9 @@ export class Upstreams {
 		const args = settings.all('resolver')[0]?.args;
 		if (!args) return `no resolver defined to resolve ${host}`;
 		const { sim } = this.world.machine;
-		let answer = this.answers.get(host);
+		let answer = this.dnsCache.get(host);
 		if (!answer || answer.untilMs <= sim.now) {
-			const addresses = yield* askNameServer(this.world, splitAuthority(args[0]!).host, host);
+			const addresses = yield* queryNameServer(this.world, splitAuthority(args[0]!).host, host);
 			if (addresses === 'no answer') {
 				yield* sleep(settings.ms('resolver_timeout', 30_000));
 				return `${host} could not be resolved (110: Operation timed out)`;
@@ -225,7 +225,7 @@ export class Upstreams {
 				untilMs:
 					sim.now + (addresses.length > 0 ? (validMs ?? DOCKER_TTL_MS) : Math.min(failureMs, validMs ?? failureMs))
 			};
-			if (answer.untilMs > sim.now) this.answers.set(host, answer);
+			if (answer.untilMs > sim.now) this.dnsCache.set(host, answer);
 		}
 		return answer.addresses.length > 0 ? answer.addresses : `${host} could not be resolved (3: Host not found)`;
 	}

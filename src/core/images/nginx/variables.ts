@@ -6,7 +6,7 @@ import { logDate } from '../../formats/http/server.ts';
 import { basicCredentials } from '../common/proxy/passwords.ts';
 import { headerOf } from '../../formats/http/message.ts';
 import type { VariableMap } from './config.ts';
-import { WORKER } from './error-log.ts';
+import { WORKER_PID } from './error-log.ts';
 import type { Request } from './request.ts';
 import { memoized } from '../../sim/memo.ts';
 
@@ -28,7 +28,7 @@ const VARIABLES: Readonly<Record<string, (request: Request) => string | number |
 	is_args: ({ args }) => (args === '' ? '' : '?'),
 	msec: (request) => (wallMs(request) / 1000).toFixed(3),
 	nginx_version: ({ config }) => config.version,
-	pid: () => WORKER,
+	pid: () => WORKER_PID,
 	proxy_add_x_forwarded_for: ({ http, visit }) =>
 		[http.headers.get('x-forwarded-for') ?? [], visit.client.remote].flat().join(', '),
 	query_string: ({ args }) => args,
@@ -60,10 +60,10 @@ const VARIABLES: Readonly<Record<string, (request: Request) => string | number |
 };
 
 /** Variables that `proxy_pass` sets when it forwards a request. */
-const OF_THE_PROXY = /^(proxy_(host|port)|upstream_(addr|status|response_time))$/;
+const PROXY_VARIABLES = /^(proxy_(host|port)|upstream_(addr|status|response_time))$/;
 const PREFIXED = /^(http|sent_http|arg|cookie)_(.+)/;
 /** Variables that exist in the official image but aren't simulated. */
-const OTHERS = [
+const UNSIMULATED_VARIABLES = [
 	/^(ssl|upstream|tcpinfo|proxy_protocol|realip|connections?|fastcgi|geoip|limit|sent_trailer|date|secure_link|uid|slice)(_|$)/,
 	/^(binary_remote_addr|bytes_sent|gzip_ratio|http[23]|invalid_referer|is_request_port|pipe|realpath_root|remote_port)$/,
 	/^(request_(body_file|completion|length|port)|(ancient|modern)_browser|msie)$/
@@ -71,8 +71,8 @@ const OTHERS = [
 
 /** Returns whether a built-in variable is simulated, or undefined if nginx has no such variable. */
 export function kindOfVariable(name: string): 'simulated' | 'not simulated' | undefined {
-	if (entryOf(VARIABLES, name) || OF_THE_PROXY.test(name) || PREFIXED.test(name)) return 'simulated';
-	return OTHERS.some((pattern) => pattern.test(name)) ? 'not simulated' : undefined;
+	if (entryOf(VARIABLES, name) || PROXY_VARIABLES.test(name) || PREFIXED.test(name)) return 'simulated';
+	return UNSIMULATED_VARIABLES.some((pattern) => pattern.test(name)) ? 'not simulated' : undefined;
 }
 
 export function variablesIn(text: string): string[] {
@@ -83,13 +83,13 @@ export function variablesIn(text: string): string[] {
  * Substitutes nginx variables in `text`.
  * @param format converts each value to text; it receives undefined for an unset variable
  */
-export function expand(text: string, request: Request, shown = (value?: string): string => value ?? ''): string {
+export function expand(text: string, request: Request, format = (value?: string): string => value ?? ''): string {
 	if (!text.includes('$')) return text;
 	let size = text.length;
 	const { parts, end } = templateOf(text);
 	let expanded = '';
 	for (const { before, read } of parts) {
-		const value = shown(read(request));
+		const value = format(read(request));
 		requireMemory((size += value.length));
 		expanded += before + value;
 	}
@@ -124,7 +124,7 @@ function readerOf(written: string): Reader {
 		request.variables.set(name, '');
 		request.variables.set(
 			name,
-			nest(() => mapped(map, request))
+			nest(() => evaluateMap(map, request))
 		);
 		return request.variables.get(name);
 	};
@@ -143,7 +143,7 @@ function builtInReader(name: string): Reader {
 	};
 }
 
-function mapped({ source, entries }: VariableMap, request: Request): string {
+function evaluateMap({ source, entries }: VariableMap, request: Request): string {
 	const text = expand(source, request);
 	const entry =
 		entries.find(({ key, pattern }) => !pattern && key.toLowerCase() === text.toLowerCase()) ??

@@ -1,6 +1,6 @@
 import { sizeText, type Table } from '../common/sql/database.ts';
 import type { Column } from '../common/sql/statement.ts';
-import type { Sheet } from './layout.ts';
+import type { ResultTable } from './layout.ts';
 import type { Reply } from './server.ts';
 import { TYPE_NAMES } from './words.ts';
 
@@ -14,7 +14,7 @@ export function listing(
 	command: string,
 	name: string,
 	catalog: Catalog
-): Sheet | { text: string; isError: boolean } | undefined {
+): ResultTable | { text: string; isError: boolean } | undefined {
 	const major = Number.parseInt(catalog.version);
 	switch (command) {
 		case 'l':
@@ -53,12 +53,12 @@ export function listing(
 	return { title: `List of ${things}`, columns: plain('Schema', 'Name', 'Type', 'Owner'), rows };
 }
 
-function plain(...names: readonly string[]): Sheet['columns'] {
+function plain(...names: readonly string[]): ResultTable['columns'] {
 	return names.map((name) => ({ name, isRight: false }));
 }
 
 /** Builds the table for \l, whose columns depend on the PostgreSQL version. */
-function databases({ databases: names, owner, collation }: Catalog, major: number): Sheet {
+function databases({ databases: names, owner, collation }: Catalog, major: number): ResultTable {
 	const columns: readonly (readonly [name: string, value: string, since?: number, until?: number])[] = [
 		['Owner', owner],
 		['Encoding', 'UTF8'],
@@ -82,7 +82,7 @@ function databases({ databases: names, owner, collation }: Catalog, major: numbe
 	};
 }
 
-function roles({ roles: names }: Catalog, major: number): Sheet {
+function roles({ roles: names }: Catalog, major: number): ResultTable {
 	const attributes = 'Superuser, Create role, Create DB, Replication, Bypass RLS';
 	const hasMembers = major < 16;
 	return {
@@ -93,7 +93,7 @@ function roles({ roles: names }: Catalog, major: number): Sheet {
 	};
 }
 
-function description(name: string, { columns }: Table): Sheet {
+function description(name: string, { columns }: Table): ResultTable {
 	const keys = columns.filter(({ isPrimary, isUnique }) => isPrimary || isUnique);
 	const indexes = keys.map((column) =>
 		column.isPrimary

@@ -1,14 +1,14 @@
 import type { Process } from '../../sim/process.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { Link, type Failure } from '../common/databases/wire.ts';
+import { DatabaseConnection, type Failure } from '../common/databases/wire.ts';
 import type { Options } from '../../formats/getopt.ts';
-import type { Question, Reply } from './server.ts';
+import type { PostgresRequest, Reply } from './server.ts';
 
 const PORT = 5432;
 const SOCKETS = '/var/run/postgresql';
 const HINT_SOCKET = '\n\tIs the server running locally and accepting connections on that socket?';
 const HINT_TCP = '\n\tIs the server running on that host and accepting TCP/IP connections?';
-const WHY: Readonly<Record<Failure, string>> = {
+const CONNECT_ERRORS: Readonly<Record<Failure, string>> = {
 	refused: `Connection refused${HINT_TCP}`,
 	reset: 'server closed the connection unexpectedly',
 	timeout: `Connection timed out${HINT_TCP}`,
@@ -51,14 +51,14 @@ export function targetOf({ env, machine }: ContainerSys, options: Options, names
 }
 
 /** Formats the server's address, such as 'localhost:5432' or '/var/run/postgresql:5432'. */
-export function placeOf({ host, port }: Target): string {
+export function formatAddress({ host, port }: Target): string {
 	return `${host ?? SOCKETS}:${port}`;
 }
 
 /** An authenticated connection to a PostgreSQL server. */
-export class PostgresLink {
+export class PostgresConnection {
 	private constructor(
-		private readonly link: Link,
+		private readonly link: DatabaseConnection,
 		readonly target: Target,
 		private readonly isLocal: boolean
 	) {}
@@ -72,10 +72,10 @@ export class PostgresLink {
 		world: ContainerSys,
 		target: Target,
 		askPassword: () => Process<string | undefined>
-	): Process<PostgresLink | string> {
+	): Process<PostgresConnection | string> {
 		const { host, port } = target;
 		const { net, hostname, hasBusybox } = world.machine;
-		const link = yield* Link.open(world, host ?? 'localhost', port);
+		const link = yield* DatabaseConnection.open(world, host ?? 'localhost', port);
 		const socket = `connection to server on socket "${SOCKETS}/.s.PGSQL.${port}" failed: `;
 		if (host === undefined && typeof link === 'string') return `${socket}No such file or directory${HINT_SOCKET}`;
 		if (link === 'unknown host') {
@@ -89,25 +89,25 @@ export class PostgresLink {
 			host === undefined
 				? socket
 				: `connection to server at "${host}"${address === host ? '' : ` (${address})`}, port ${port} failed: `;
-		if (typeof link === 'string') return place + WHY[link];
+		if (typeof link === 'string') return place + CONNECT_ERRORS[link];
 		const isLocal = host === undefined || address === '127.0.0.1';
 		let password = target.password;
 		for (;;) {
-			const opened = new PostgresLink(link, { ...target, password }, isLocal);
-			const reply = yield* opened.ask({});
+			const opened = new PostgresConnection(link, { ...target, password }, isLocal);
+			const reply = yield* opened.request({});
 			if (reply && reply.refusal === undefined) return opened;
 			const isWanted = reply?.refusal === 'no password';
 			if (isWanted && password === undefined) password = yield* askPassword();
 			if (isWanted && password !== undefined && password !== '') continue;
 			link.close();
-			if (!reply) return place + WHY.reset;
+			if (!reply) return place + CONNECT_ERRORS.reset;
 			return place + (isWanted ? 'fe_sendauth: no password supplied' : `FATAL:  ${reply.refusal}`);
 		}
 	}
 
-	*ask(question: Pick<Question, 'query' | 'isCatalog'>): Process<Reply | undefined> {
+	*request(request: Pick<PostgresRequest, 'query' | 'isCatalog'>): Process<Reply | undefined> {
 		const { user, database, password } = this.target;
-		return yield* this.link.ask<Reply>({ user, database, isLocal: this.isLocal, password, ...question });
+		return yield* this.link.request<Reply>({ user, database, isLocal: this.isLocal, password, ...request });
 	}
 
 	closed(): Process<void> {

@@ -2,14 +2,14 @@ import type { ImageSource } from '../../engine/images/source.ts';
 import { lazyProgram } from '../../engine/runtime/lazy-program.ts';
 import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
-import type { Service } from '../catalog/server.ts';
+import type { MainProgram } from '../catalog/server.ts';
 import { unsimulated } from '../common/unsimulated.ts';
-import { numberOf, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
+import { versionNumber, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
 import type * as Code from './postgres-programs.ts';
 
 const postgresCode = new LazyModule<typeof Code>('PostgreSQL');
 
-const OTHER_TOOLS =
+const UNSIMULATED_TOOLS =
 	'clusterdb createuser dropuser initdb pg_basebackup pg_controldata pg_ctl pg_dump pg_dumpall pg_restore pgbench reindexdb vacuumdb';
 
 /**
@@ -18,11 +18,11 @@ const OTHER_TOOLS =
  */
 const ATSEA = 'dockersamples/atsea_db';
 
-function equip(image: ImageSource, given: Service): ImageSource {
+function equip(image: ImageSource, given: MainProgram): ImageSource {
 	const service = image.name === ATSEA ? { ...given, version: '9.6.2' } : given;
-	const version = numberOf(service);
+	const version = versionNumber(service);
 	return withPrograms(image, {
-		...unsimulated(OTHER_TOOLS),
+		...unsimulated(UNSIMULATED_TOOLS),
 		psql: lazyProgram({ name: 'psql', handles: [] }, postgresCode, (code, world) => code.runPsql(world, version)),
 		pg_isready: lazyProgram({ name: 'pg_isready', handles: [] }, postgresCode, (code, world) => code.runIsReady(world)),
 		createdb: lazyProgram({ name: 'createdb', handles: [] }, postgresCode, (code, world) => code.runCreatedb(world)),

@@ -7,7 +7,7 @@ export interface Format {
 	separator: string;
 }
 
-export interface Sheet {
+export interface ResultTable {
 	title?: string;
 	columns: readonly { name: string; isRight: boolean }[];
 	/** The cell values, which may contain newlines. */
@@ -17,10 +17,10 @@ export interface Sheet {
 }
 
 /** Formats a table like psql. Source: PostgreSQL's fe_utils/print.c; checked against psql 15 and 18. */
-export function layOut(sheet: Sheet, format: Format): string {
-	const { title, columns, rows } = sheet;
-	const footer = sheet.footer ?? [`(${rows.length} row${rows.length === 1 ? '' : 's'})`];
-	if (format.isExpanded) return expanded(sheet, format);
+export function formatTable(table: ResultTable, format: Format): string {
+	const { title, columns, rows } = table;
+	const footer = table.footer ?? [`(${rows.length} row${rows.length === 1 ? '' : 's'})`];
+	if (format.isExpanded) return expanded(table, format);
 	if (!format.isAligned) {
 		const lines = rows.map((row) => row.join(format.separator));
 		if (format.hasHeader)
@@ -37,12 +37,12 @@ export function layOut(sheet: Sheet, format: Format): string {
 		if (columns.length > 0) lines.push(columns.map(({ name }, i) => ` ${centered(name, widths[i]!)} `).join('|'));
 		lines.push(columns.length === 0 ? '--' : widths.map((width) => '-'.repeat(width + 2)).join('+'));
 	}
-	for (const row of rows) if (columns.length > 0) lines.push(...rowLines(row, sheet, widths));
+	for (const row of rows) if (columns.length > 0) lines.push(...rowLines(row, table, widths));
 	return `${[...lines, ...(format.hasHeader ? footer : [])].join('\n')}\n\n`.replace(/^\n\n$/, '\n');
 }
 
 /** Formats one table row. In a multi-line cell, a trailing + marks each line that continues. */
-function rowLines(row: readonly string[], { columns }: Sheet, widths: readonly number[]): string[] {
+function rowLines(row: readonly string[], { columns }: ResultTable, widths: readonly number[]): string[] {
 	const cells = row.map((cell) => cell.split('\n'));
 	const height = Math.max(...cells.map((cell) => cell.length));
 	return Array.from({ length: height }, (_, line) =>
@@ -50,16 +50,16 @@ function rowLines(row: readonly string[], { columns }: Sheet, widths: readonly n
 			.map((cell, i) => {
 				const text = cell[line] ?? '';
 				const space = ' '.repeat(widths[i]! - widthOf(text));
-				const goesOn = line < cell.length - 1;
+				const continues = line < cell.length - 1;
 				const isLast = i === cells.length - 1;
-				if (columns[i]!.isRight) return ` ${space}${text}${goesOn ? '+' : isLast ? '' : ' '}`;
-				return ` ${text}${isLast && !goesOn ? '' : space}${goesOn ? '+' : isLast ? '' : ' '}`;
+				if (columns[i]!.isRight) return ` ${space}${text}${continues ? '+' : isLast ? '' : ' '}`;
+				return ` ${text}${isLast && !continues ? '' : space}${continues ? '+' : isLast ? '' : ' '}`;
 			})
 			.join('|')
 	);
 }
 
-function expanded({ columns, rows }: Sheet, { hasHeader, isAligned, separator }: Format): string {
+function expanded({ columns, rows }: ResultTable, { hasHeader, isAligned, separator }: Format): string {
 	if (rows.length === 0) return hasHeader ? '(0 rows)\n\n' : '\n';
 	const nameWidth = Math.max(...columns.map(({ name }) => widthOf(name)));
 	const valueWidth = Math.max(...rows.flat().map(widthOf));

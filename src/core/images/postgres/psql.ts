@@ -3,13 +3,13 @@ import { joinPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import { lineBuffered } from '../../sim/stream.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import type { Answer } from '../common/sql/database.ts';
+import type { QueryResult } from '../common/sql/database.ts';
 import { splitStatements } from '../common/sql/tokens.ts';
 import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts';
 import { listing } from './catalog.ts';
-import { PostgresLink, targetOf, type Target } from './connection.ts';
-import { layOut, type Format } from './layout.ts';
-import type { Complaint } from './words.ts';
+import { PostgresConnection, targetOf, type Target } from './connection.ts';
+import { formatTable, type Format } from './layout.ts';
+import type { PostgresError } from './words.ts';
 
 const OPTIONS: OptionTable = {
 	short: 'c:f:d:h:p:U:v:F:lqtAxXwW1bVaeEsSnL:o:P:R:T:H?z0',
@@ -21,7 +21,7 @@ const OPTIONS: OptionTable = {
 }; // prettier-ignore
 const UNSIMULATED = /[aeEsSLoPRTHz0]/;
 /** Real psql backslash commands that aren't simulated. */
-const OTHER_COMMANDS =
+const UNSIMULATED_COMMANDS =
 	/^(\?|!|a|C|H|T|bind|cd|copy|copyright|crosstabview|d\w*|e|ef|ev|echo|elif|else|encoding|endif|errverbose|f|g|gdesc|gexec|gset|gx|h|help|i|if|ir|list|lo_\w+|o|p|password|print|prompt|pset|qecho|r|reset|s|set|setenv|sf|sv|sv|t|timing|unset|w|warn|watch|z)\+?$/;
 
 /** Exit codes, from the psql manual. */
@@ -35,15 +35,15 @@ const SCRIPT_STOPPED = 3;
  */
 export function* runPsql(world: ContainerSys, version: string): Process<number> {
 	const options = getopt(world.argv.slice(1), OPTIONS);
-	const say = (text: string): Process<void> => world.stderr.write(`${text}\n`);
+	const printError = (text: string): Process<void> => world.stderr.write(`${text}\n`);
 	if (options.unknown !== undefined) {
 		const isLong = options.unknown.startsWith('--');
-		yield* say(
+		yield* printError(
 			isLong
 				? `psql: unrecognized option '${options.unknown}'`
 				: `psql: invalid option -- '${options.unknown.slice(1)}'`
 		);
-		yield* say('psql: hint: Try "psql --help" for more information.');
+		yield* printError('psql: hint: Try "psql --help" for more information.');
 		return FAILED;
 	}
 	if (options.has('V')) {
@@ -52,15 +52,17 @@ export function* runPsql(world: ContainerSys, version: string): Process<number> 
 	}
 	const unsimulated = options.given.find(({ letter }) => UNSIMULATED.test(letter))?.letter;
 	if (unsimulated !== undefined) {
-		yield* say(`psql: swarmlab does not simulate -${unsimulated}`);
+		yield* printError(`psql: swarmlab does not simulate -${unsimulated}`);
 		return FAILED;
 	}
 	const target = targetOf(world, options, options.operands);
-	const link = yield* PostgresLink.open(world, options.has('l') ? { ...target, database: 'postgres' } : target, () =>
-		options.has('w') ? nothing() : askPassword(world, target.user)
+	const link = yield* PostgresConnection.open(
+		world,
+		options.has('l') ? { ...target, database: 'postgres' } : target,
+		() => (options.has('w') ? nothing() : askPassword(world, target.user))
 	);
 	if (typeof link === 'string') {
-		yield* say(`psql: error: ${link}`);
+		yield* printError(`psql: error: ${link}`);
 		return NO_CONNECTION;
 	}
 	const session = new Session(world, link, options, version);
@@ -90,11 +92,11 @@ class Session {
 	/**
 	 * True once a command has used a feature that isn't simulated. The script continues, but psql exits with an error.
 	 */
-	private hasGaps = false;
+	private hitUnsimulated = false;
 
 	constructor(
 		private readonly world: ContainerSys,
-		private link: PostgresLink,
+		private link: PostgresConnection,
 		private readonly options: Options,
 		private readonly version: string
 	) {
@@ -118,7 +120,7 @@ class Session {
 		const { options } = this;
 		if (options.has('l')) return (yield* this.command('l')) === 'failed' ? FAILED : 0;
 		const actions = options.given.filter(({ letter }) => letter === 'c' || letter === 'f');
-		if (actions.length === 0) return yield* this.converse();
+		if (actions.length === 0) return yield* this.runRepl();
 		let code = 0;
 		for (const { letter, value } of actions) {
 			if (letter === 'c')
@@ -133,7 +135,7 @@ class Session {
 			}
 			if (code !== 0 && this.stopsOnError) break;
 		}
-		return code === 0 && this.hasGaps ? FAILED : code;
+		return code === 0 && this.hitUnsimulated ? FAILED : code;
 	}
 
 	private *readFile(path: string): Process<string | undefined> {
@@ -151,7 +153,7 @@ class Session {
 	}
 
 	/** Runs statements from stdin, showing a prompt if stdin is a terminal. */
-	private *converse(): Process<number> {
+	private *runRepl(): Process<number> {
 		const { world } = this;
 		if (world.terminal(0) && !this.isQuiet)
 			yield* world.stdout.write(`psql (${this.version})\nType "help" for help.\n\n`);
@@ -162,19 +164,19 @@ class Session {
 	private *lines(given: string, more: () => Process<string | undefined>): Process<number> {
 		const { world } = this;
 		const isTerminal = world.terminal(0) !== undefined && given === '';
-		let waiting = '';
+		let pending = '';
 		let unread = given;
 		for (;;) {
 			let end = unread.indexOf('\n');
 			if (end < 0) {
-				if (isTerminal) yield* world.stdout.write(this.prompt(waiting));
+				if (isTerminal) yield* world.stdout.write(this.prompt(pending));
 				const chunk = yield* more();
 				if (chunk === undefined) {
-					const last = waiting + unread;
+					const last = pending + unread;
 					if (isTerminal) yield* world.stdout.write('\\q\n');
 					else if (last.trim() !== '' && (yield* this.line(last)) === 'failed' && this.stopsOnError)
 						return SCRIPT_STOPPED;
-					return this.hasGaps ? FAILED : 0;
+					return this.hitUnsimulated ? FAILED : 0;
 				}
 				unread += chunk;
 				end = unread.indexOf('\n');
@@ -182,23 +184,23 @@ class Session {
 			}
 			const line = unread.slice(0, end);
 			unread = unread.slice(end + 1);
-			if (isTerminal && waiting === '' && /^(exit|quit)\s*;?\s*$/.test(line)) return 0;
-			if (isTerminal && waiting === '' && line.trim() === 'help') {
+			if (isTerminal && pending === '' && /^(exit|quit)\s*;?\s*$/.test(line)) return 0;
+			if (isTerminal && pending === '' && line.trim() === 'help') {
 				yield* world.stdout.write(
 					'Type SQL statements that end with a semicolon, \\l or \\dt for lists, or \\q to quit.\n'
 				);
 				continue;
 			}
 			const { statements, rest } =
-				line.trimStart().startsWith('\\') && waiting === ''
+				line.trimStart().startsWith('\\') && pending === ''
 					? { statements: [line.trim()], rest: '' }
-					: splitStatements(`${waiting}${line}\n`, 'postgres');
+					: splitStatements(`${pending}${line}\n`, 'postgres');
 			for (const statement of statements) {
 				const outcome = yield* this.line(statement);
-				if (outcome === 'quit') return this.hasGaps ? FAILED : 0;
+				if (outcome === 'quit') return this.hitUnsimulated ? FAILED : 0;
 				if (outcome === 'failed' && this.stopsOnError) return SCRIPT_STOPPED;
 			}
-			waiting = rest.trim() === '' ? '' : rest;
+			pending = rest.trim() === '' ? '' : rest;
 		}
 	}
 
@@ -206,24 +208,24 @@ class Session {
 		return yield* text.startsWith('\\') ? this.command(text.slice(1)) : this.query(text);
 	}
 
-	private prompt(waiting: string): string {
-		const quotes = waiting.replace(/[^']/g, '').length;
-		return `${this.link.target.database}${waiting === '' ? '=' : quotes % 2 === 1 ? "'" : '-'}# `;
+	private prompt(pending: string): string {
+		const quotes = pending.replace(/[^']/g, '').length;
+		return `${this.link.target.database}${pending === '' ? '=' : quotes % 2 === 1 ? "'" : '-'}# `;
 	}
 
 	private *query(text: string): Process<Outcome> {
-		const reply = yield* this.link.ask({ query: text });
+		const reply = yield* this.link.request({ query: text });
 		if (!reply) {
 			yield* this.world.stderr.write('server closed the connection unexpectedly\n');
 			return 'failed';
 		}
 		for (const answer of reply.answers) yield* this.show(answer);
 		if (!reply.error) return 'done';
-		yield* this.complain(reply.error, text);
+		yield* this.printError(reply.error, text);
 		return 'failed';
 	}
 
-	private *show({ columns, rows = [], tag, notice }: Answer): Process<void> {
+	private *show({ columns, rows = [], tag, notice }: QueryResult): Process<void> {
 		const { stdout, stderr } = this.world;
 		if (notice) {
 			const what = /DATABASE/.test(tag) ? 'database' : notice.kind === 'exists' ? 'relation' : 'table';
@@ -236,15 +238,15 @@ class Session {
 				columns: columns.map(({ name, kind }) => ({ name, isRight: kind === 'number' })),
 				rows: rows.map((row) => row.map((cell) => cell ?? ''))
 			};
-			yield* stdout.write(layOut(sheet, this.format));
+			yield* stdout.write(formatTable(sheet, this.format));
 		} else if (!this.isQuiet) yield* stdout.write(`${tag}\n`);
 	}
 
-	private *complain({ message, detail, at, isOurs }: Complaint, query: string): Process<void> {
-		if (isOurs) this.hasGaps = true;
+	private *printError({ message, detail, at, isOurs }: PostgresError, query: string): Process<void> {
+		if (isOurs) this.hitUnsimulated = true;
 		const lines = [
 			isOurs ? message : `ERROR:  ${message}`,
-			...(at === undefined || isOurs ? [] : pointAt(query, at)),
+			...(at === undefined || isOurs ? [] : formatErrorPosition(query, at)),
 			...(detail === undefined ? [] : [`DETAIL:  ${detail}`])
 		];
 		yield* this.world.stderr.write(lines.map((line) => `${line}\n`).join(''));
@@ -273,11 +275,11 @@ class Session {
 				return 'done';
 			default:
 		}
-		const reply = yield* this.link.ask({ isCatalog: true });
+		const reply = yield* this.link.request({ isCatalog: true });
 		const found = reply?.catalog && listing(word.replace(/^(l|du|dt|d)\+$/, '$1+'), name, reply.catalog);
 		if (!found) {
-			const isKnown = word === 'conninfo' || word === 'l+' || OTHER_COMMANDS.test(word);
-			if (isKnown) this.hasGaps = true;
+			const isKnown = word === 'conninfo' || word === 'l+' || UNSIMULATED_COMMANDS.test(word);
+			if (isKnown) this.hitUnsimulated = true;
 			const hint = !isKnown && this.world.terminal(0) ? '\nTry \\? for help.' : '';
 			yield* stderr.write(isKnown ? `swarmlab does not simulate \\${word}\n` : `invalid command \\${word}${hint}\n`);
 			return 'failed';
@@ -286,12 +288,12 @@ class Session {
 			yield* stderr.write(`${found.text}\n`);
 			return found.isError ? 'failed' : 'done';
 		}
-		yield* stdout.write(layOut(found, this.format));
+		yield* stdout.write(formatTable(found, this.format));
 		return 'done';
 	}
 
 	private *connect(target: Target): Process<Outcome> {
-		const link = yield* PostgresLink.open(this.world, target, nothing);
+		const link = yield* PostgresConnection.open(this.world, target, nothing);
 		if (typeof link === 'string') {
 			yield* this.world.stderr.write(`${link}\n${this.world.terminal(0) ? 'Previous connection kept\n' : ''}`);
 			return 'failed';
@@ -319,7 +321,7 @@ const RIGHT_MIN = 10;
  * Returns the query line that contains the error, and a line with a caret under the error. Source: libpq's
  * reportErrorPosition; checked against psql.
  */
-function pointAt(query: string, at: number): string[] {
+function formatErrorPosition(query: string, at: number): string[] {
 	const before = query.slice(0, at).split('\n');
 	const line = query.split('\n')[before.length - 1]!;
 	const place = before.at(-1)!.length;

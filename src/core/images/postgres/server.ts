@@ -4,14 +4,14 @@ import { asLimitError } from '../../sim/limits/limits.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { answering } from '../common/databases/wire.ts';
+import { jsonLineHandler } from '../common/databases/wire.ts';
 import { runInitScripts } from '../common/databases/init-scripts.ts';
 import { Store } from '../common/databases/store.ts';
-import { execute, isReading, type Answer, type Client, type Databases } from '../common/sql/database.ts';
+import { execute, isReadOnly, type QueryResult, type Client, type Databases } from '../common/sql/database.ts';
 import { SqlError } from '../common/sql/error.ts';
 import { parse } from '../common/sql/parse.ts';
-import { tokensOf } from '../common/sql/tokens.ts';
-import { describeProblem, type Complaint } from './words.ts';
+import { tokenize } from '../common/sql/tokens.ts';
+import { describeProblem, type PostgresError } from './words.ts';
 
 interface Cluster {
 	/** Passwords by role name. All roles are superusers. */
@@ -22,7 +22,7 @@ interface Cluster {
 }
 
 /** A request from a PostgreSQL client. Every request includes the credentials. */
-export interface Question {
+export interface PostgresRequest {
 	user: string;
 	database: string;
 	/** True if the client runs in the server's container, where no password is needed. */
@@ -36,8 +36,8 @@ export interface Question {
 export interface Reply {
 	/** The reason why the login was rejected, if it was. */
 	refusal?: 'no password' | string;
-	answers: Answer[];
-	error?: Complaint;
+	answers: QueryResult[];
+	error?: PostgresError;
 	catalog?: {
 		databases: string[];
 		roles: string[];
@@ -76,20 +76,25 @@ export function startPostgres(
 	const store = new Store<Cluster>(settings.files, settings.directory);
 	const isNew = !store.exists;
 	if (isNew) store.write({ roles: { [owner]: password }, databases: { postgres: {}, [database]: {} }, isTrusting });
-	const answer = (question: Question): Reply => answerOne(question, store, world, settings);
+	const answer = (request: PostgresRequest): Reply => handleRequest(request, store, world, settings);
 	const log = isNew
 		? runInitScripts(world, 'postgres', (query) => failure(answer({ user: owner, database, isLocal: true, query })))
 		: [];
-	return { handler: answering(world, (question) => answer(question as Question)), log };
+	return { handler: jsonLineHandler(world, (request) => answer(request as PostgresRequest)), log };
 }
 
-function answerOne(question: Question, store: Store<Cluster>, world: ContainerSys, settings: PostgresSettings): Reply {
+function handleRequest(
+	request: PostgresRequest,
+	store: Store<Cluster>,
+	world: ContainerSys,
+	settings: PostgresSettings
+): Reply {
 	const cluster = store.read();
-	const { user, database, query } = question;
-	const refusal = refuse(question, cluster);
+	const { user, database, query } = request;
+	const refusal = checkLogin(request, cluster);
 	if (refusal?.startsWith('password')) recordRefusal(world.machine.sim, 'refused login');
 	if (refusal !== undefined) return { refusal, answers: [] };
-	if (question.isCatalog) {
+	if (request.isCatalog) {
 		return {
 			answers: [],
 			catalog: {
@@ -118,9 +123,9 @@ function answerOne(question: Question, store: Store<Cluster>, world: ContainerSy
 			pg_is_in_recovery: false
 		}
 	};
-	const answers: Answer[] = [];
+	const answers: QueryResult[] = [];
 	try {
-		const change = newPassword(query);
+		const change = parsePasswordChange(query);
 		if (change) {
 			if (!Object.hasOwn(cluster.roles, change.role))
 				return { answers, error: { message: `role "${change.role}" does not exist` } };
@@ -138,7 +143,7 @@ function answerOne(question: Question, store: Store<Cluster>, world: ContainerSy
 				return { answers, error: { message: 'cannot drop the currently open database' } };
 			answers.push(execute(statement, client));
 		}
-		if (!statements.every(isReading)) store.write(cluster);
+		if (!statements.every(isReadOnly)) store.write(cluster);
 	} catch (error) {
 		const limit = asLimitError(error);
 		if (limit) return { answers, error: { message: limit.message, isOurs: true } };
@@ -157,16 +162,16 @@ function answerOne(question: Question, store: Store<Cluster>, world: ContainerSy
 }
 
 /** Parses `ALTER USER app WITH PASSWORD 'new'`. Returns undefined for any other statement. */
-function newPassword(query: string): { role: string; password: string } | undefined {
+function parsePasswordChange(query: string): { role: string; password: string } | undefined {
 	if (!/^\s*alter\s+(user|role)\s/i.test(query)) return undefined;
-	const [role, ...rest] = tokensOf(query, 'postgres').slice(2, -1);
+	const [role, ...rest] = tokenize(query, 'postgres').slice(2, -1);
 	const shape = rest.map(({ kind, text }) => (kind === 'string' ? '?' : text)).join(' ');
 	if (!role || !/^(with )?(encrypted )?password \?( ;)?$/.test(shape)) return undefined;
 	return { role: role.text, password: rest.find(({ kind }) => kind === 'string')!.text };
 }
 
-function refuse(
-	{ user, password, database, isLocal }: Question,
+function checkLogin(
+	{ user, password, database, isLocal }: PostgresRequest,
 	{ roles, databases, isTrusting }: Cluster
 ): string | undefined {
 	if (!isLocal && !isTrusting) {

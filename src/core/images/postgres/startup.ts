@@ -2,11 +2,11 @@ import { FileError, type Files } from '../../sim/fs/files.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { noteIgnored, noteReadOnly, unknownVariables } from '../common/ignored.ts';
 import {
-	orRefuse,
+	orStartupError,
 	portOf,
 	prepareDirectory,
 	readSettings,
-	Refusal,
+	StartupError,
 	useMegabytes,
 	type DatabaseServer,
 	type OpenDatabase,
@@ -27,8 +27,8 @@ const KNOWN_BITNAMI = /^POSTGRES(QL)?_(PASSWORD|USER|USERNAME|DB|DATABASE)(_FILE
 export const postgresServer: DatabaseServer = {
 	versionLine: ({ version }) => `postgres (PostgreSQL) ${version}`,
 	open,
-	second: (startup) =>
-		new Refusal(
+	alreadyRunningError: (startup) =>
+		new StartupError(
 			startup.world.machine.files.user.uid === 0
 				? [
 						'"root" execution of the PostgreSQL server is not permitted.',
@@ -51,9 +51,9 @@ function* open(startup: Startup): Process<OpenDatabase> {
 	const isTrusting = isOpen || world.env.get('POSTGRES_HOST_AUTH_METHOD') === 'trust';
 	const isNew = !files.exists(`${directory}/PG_VERSION`);
 	if (isNew && isOfficial) {
-		if (password === undefined && !isTrusting) throw new Refusal(NO_PASSWORD);
+		if (password === undefined && !isTrusting) throw new StartupError(NO_PASSWORD);
 		if (isOpen) yield* world.stderr.write('WARNING: No password has been set for the database.\n');
-		refuseOldPlaces(startup, files, directory);
+		rejectOldDataDirectories(startup, files, directory);
 	}
 	if (isNew) initdb(startup, files, directory);
 	else {
@@ -63,7 +63,7 @@ function* open(startup: Startup): Process<OpenDatabase> {
 		checkData(startup, files, directory);
 	}
 	useMegabytes(startup, MEMORY_MB);
-	yield* sleep(startup.startsMs);
+	yield* sleep(startup.startupMs);
 	const owner = settings.get('POSTGRES_USER') ?? settings.get('POSTGRESQL_USERNAME') ?? 'postgres';
 	const { handler, log } = startPostgres(world, {
 		files,
@@ -78,16 +78,16 @@ function* open(startup: Startup): Process<OpenDatabase> {
 	});
 	if (isNew) log.push('', 'PostgreSQL init process complete; ready for start up.', '');
 	for (const line of log) yield* world.stdout.write(`${line}\n`);
-	const say = (text: string): Process<void> => world.stderr.write(`${logLine(startup, 'LOG', text)}\n`);
+	const writeLog = (text: string): Process<void> => world.stderr.write(`${logLine(startup, 'LOG', text)}\n`);
 	return {
 		ports: [port],
 		handler,
-		ready: () => say('database system is ready to accept connections'),
+		ready: () => writeLog('database system is ready to accept connections'),
 		*stop(signal) {
-			yield* say(
+			yield* writeLog(
 				`received ${signal === 'SIGINT' ? 'fast' : signal === 'SIGQUIT' ? 'immediate' : 'smart'} shutdown request`
 			);
-			yield* say('database system is shut down');
+			yield* writeLog('database system is shut down');
 		}
 	};
 }
@@ -131,8 +131,8 @@ function directoryOf({ world, directory }: Startup): string {
 /** Parses the server's options, warns about those that aren't simulated, and returns the port to listen on. */
 function readOptions({ world, isOfficial }: Startup): number {
 	// --name=value is another way to write -c name=value.
-	const words = world.argv.map((word) => word.replace(/^--(?=.)/, '-c'));
-	const options = getopt(words.slice(1), { short: 'B:c:d:D:eEFh:ik:lN:p:sS:', long: {} });
+	const args = world.argv.map((word) => word.replace(/^--(?=.)/, '-c'));
+	const options = getopt(args.slice(1), { short: 'B:c:d:D:eEFh:ik:lN:p:sS:', long: {} });
 	const given = options.given.map(({ letter, value }) => (letter === 'c' ? value : `-${letter}=${value}`));
 	const port = given.map((text) => /^(?:port|-p)=(.*)/.exec(text)?.[1]).findLast((value) => value !== undefined);
 	const ignored = given.filter((text) => !/^(port=|-p=|-i=|(listen_addresses|-h)='?(\*|0\.0\.0\.0))/.test(text));
@@ -152,14 +152,14 @@ function readOptions({ world, isOfficial }: Startup): number {
  * Fails startup if data exists in another version's directory. From PostgreSQL 18, the image uses one data directory
  * per major version and makes this check.
  */
-function refuseOldPlaces({ version }: Startup, files: Files, directory: string): void {
+function rejectOldDataDirectories({ version }: Startup, files: Files, directory: string): void {
 	if (directory !== `${HOME}/${majorOf(version)}/docker`) return;
 	const places = [HOME, `${HOME}/data`, ...files.list(HOME).map((name) => `${HOME}/${name}/docker`)];
 	const old = places.filter((place) => files.exists(`${place}/PG_VERSION`));
 	if (old.length === 0 && files.mountTable().some(([path]) => path === `${HOME}/data`))
 		old.push(`${HOME}/data (unused mount/volume)`);
 	if (old.length === 0) return;
-	throw new Refusal([
+	throw new StartupError([
 		'Error: in 18+, these Docker images are configured to store database data in a',
 		'       format which is compatible with "pg_ctlcluster" (specifically, using',
 		'       major-version-specific directory names).  This better reflects how',
@@ -181,20 +181,20 @@ function refuseOldPlaces({ version }: Startup, files: Files, directory: string):
 
 function initdb({ version, isOfficial }: Startup, files: Files, directory: string): void {
 	if (isOfficial && files.canAccess(directory, 'read') && files.list(directory).length > 0)
-		throw new Refusal([
+		throw new StartupError([
 			`initdb: error: directory "${directory}" exists but is not empty`,
 			`initdb: hint: If you want to create a new database system, either remove or empty the directory "${directory}" or run initdb with an argument other than "${directory}".`
 		]);
-	orRefuse(
+	orStartupError(
 		() => files.chmod(directory, 0o700),
-		({ text }) => new Refusal([`initdb: error: could not change permissions of directory "${directory}": ${text}`])
+		({ text }) => new StartupError([`initdb: error: could not change permissions of directory "${directory}": ${text}`])
 	);
 	files.write(`${directory}/PG_VERSION`, `${majorOf(version)}\n`, 0o600);
 }
 
 function checkData(startup: Startup, files: Files, directory: string): void {
-	const fatal = (text: string, level: string, more: string): Refusal =>
-		new Refusal([logLine(startup, 'FATAL', text), logLine(startup, level, more)]);
+	const fatal = (text: string, level: string, more: string): StartupError =>
+		new StartupError([logLine(startup, 'FATAL', text), logLine(startup, level, more)]);
 	if (files.stat(directory).uid !== files.user.uid)
 		throw fatal(
 			`data directory "${directory}" has wrong ownership`,

@@ -1,8 +1,8 @@
 import type { Process } from '../../sim/process.ts';
 import type { ContainerProgram, ContainerSys } from '../../engine/runtime/program.ts';
-import { answers } from '../catalog/waits-for.ts';
+import { canConnect } from '../catalog/waits-for.ts';
 import { getopt, type OptionTable } from '../../formats/getopt.ts';
-import { placeOf, PostgresLink, targetOf } from './connection.ts';
+import { formatAddress, PostgresConnection, targetOf } from './connection.ts';
 import { askPassword } from './psql.ts';
 
 const CONNECT_MS = 3_000;
@@ -15,9 +15,9 @@ export function* runIsReady(world: ContainerSys): Process<number> {
 		long: { ...CONNECTION, quiet: 'q', timeout: 't' }
 	});
 	const target = targetOf(world, options, []);
-	const isUp = yield* answers(world, target.host ?? 'localhost', target.port, CONNECT_MS);
+	const isUp = yield* canConnect(world, target.host ?? 'localhost', target.port, CONNECT_MS);
 	if (!options.has('q'))
-		yield* world.stdout.write(`${placeOf(target)} - ${isUp ? 'accepting connections' : 'no response'}\n`);
+		yield* world.stdout.write(`${formatAddress(target)} - ${isUp ? 'accepting connections' : 'no response'}\n`);
 	return isUp ? 0 : 2;
 }
 
@@ -33,9 +33,9 @@ function statementTool(program: string, verb: string, noun: string): ContainerPr
 			return 1;
 		};
 		const target = { ...targetOf(world, options, []), database: 'postgres' };
-		const link = yield* PostgresLink.open(world, target, () => askPassword(world, target.user));
+		const link = yield* PostgresConnection.open(world, target, () => askPassword(world, target.user));
 		if (typeof link === 'string') return yield* fail(link);
-		const reply = yield* link.ask({ query: `${verb} database "${name ?? target.user}"` });
+		const reply = yield* link.request({ query: `${verb} database "${name ?? target.user}"` });
 		link.close();
 		if (!reply?.error) return 0;
 		return yield* fail(`database ${noun} failed: ERROR:  ${reply.error.message}`);

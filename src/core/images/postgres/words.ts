@@ -1,7 +1,7 @@
 import type { Problem } from '../common/sql/error.ts';
 
 /** A query error reported to the PostgreSQL client. */
-export interface Complaint {
+export interface PostgresError {
 	message: string;
 	detail?: string;
 	/** The offset of the error in the query. */
@@ -23,7 +23,7 @@ export const TYPE_NAMES: Readonly<Record<string, string>> = {
  * Converts an SQL problem to a PostgreSQL error. The messages were checked against PostgreSQL 15 and 18
  * (test/testdata/databases).
  */
-export function describeProblem(problem: Problem): Complaint {
+export function describeProblem(problem: Problem): PostgresError {
 	switch (problem.kind) {
 		case 'unsimulated':
 			return { message: `swarmlab does not simulate this: ${problem.what}`, isOurs: true };

@@ -8,13 +8,17 @@ import type * as Code from './rabbitmq-programs.ts';
 
 const rabbitmqCode = new LazyModule<typeof Code>("RabbitMQ's tools");
 
-const OTHER_TOOLS = 'rabbitmq-plugins rabbitmq-queues rabbitmq-streams rabbitmq-upgrade';
+const UNSIMULATED_TOOLS = 'rabbitmq-plugins rabbitmq-queues rabbitmq-streams rabbitmq-upgrade';
 
 function equip(image: ImageSource): ImageSource {
 	const control = lazyProgram({ name: 'rabbitmqctl', handles: [] }, rabbitmqCode, (code, world) =>
 		code.runControl(world)
 	);
-	return withPrograms(image, { ...unsimulated(OTHER_TOOLS), rabbitmqctl: control, 'rabbitmq-diagnostics': control });
+	return withPrograms(image, {
+		...unsimulated(UNSIMULATED_TOOLS),
+		rabbitmqctl: control,
+		'rabbitmq-diagnostics': control
+	});
 }
 
 export const RABBITMQ: Application<typeof Code> = {

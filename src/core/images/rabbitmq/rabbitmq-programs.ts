@@ -1,7 +1,7 @@
 import type { Process } from '../../sim/process.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { Store } from '../common/databases/store.ts';
-import { answers } from '../catalog/waits-for.ts';
+import { canConnect } from '../catalog/waits-for.ts';
 import { getopt } from '../../formats/getopt.ts';
 
 const PORT = 5672;
@@ -20,10 +20,10 @@ interface Broker {
 }
 
 /** Exit codes from sysexits(3). */
-const USAGE = 64;
-const DATA = 65;
-const UNAVAILABLE = 69;
-const SOFTWARE = 70;
+const EX_USAGE = 64;
+const EX_DATAERR = 65;
+const EX_UNAVAILABLE = 69;
+const EX_SOFTWARE = 70;
 
 /** A command's output and exit code. */
 interface Outcome {
@@ -45,12 +45,12 @@ export function* runControl(world: ContainerSys): Process<number> {
 	});
 	const [command = '', ...args] = options.operands;
 	const node = options.value('n') ?? `rabbit@${world.hostname}`;
-	const isUp = yield* answers(world, 'localhost', PORT, CONNECT_MS);
-	const outcome = isUp ? run(command, args, options.value('p') ?? '/', node, world) : notThere(command, node);
-	return yield* tell(world, outcome, options.has('q'));
+	const isUp = yield* canConnect(world, 'localhost', PORT, CONNECT_MS);
+	const outcome = isUp ? run(command, args, options.value('p') ?? '/', node, world) : nodeDown(command, node);
+	return yield* printOutcome(world, outcome, options.has('q'));
 }
 
-function* tell(
+function* printOutcome(
 	{ stdout, stderr }: ContainerSys,
 	{ intro, lines = [], error, code = 0 }: Outcome,
 	isQuiet: boolean
@@ -64,11 +64,11 @@ function* tell(
 const pingIntro = (node: string): string =>
 	`Will ping ${node}. This only checks if the OS process is running and registered with epmd. Timeout: 60000 ms.`;
 
-function notThere(command: string, node: string): Outcome {
+function nodeDown(command: string, node: string): Outcome {
 	return {
 		...(command === 'ping' ? { intro: pingIntro(node) } : {}),
 		error: `Error:\nFailed to connect and authenticate to ${node} in 60000 ms`,
-		code: UNAVAILABLE
+		code: EX_UNAVAILABLE
 	};
 }
 
@@ -99,12 +99,12 @@ function run(command: string, args: readonly string[], host: string, node: strin
 		default:
 	}
 	const store = new Store<Broker>(world.machine.files, world.env.get('RABBITMQ_DATA_DIR') ?? '/var/lib/rabbitmq');
-	const broker = store.exists ? store.read() : firstBroker(world);
-	const outcome = change(command, name, value, args, host, broker);
+	const broker = store.exists ? store.read() : initialBroker(world);
+	const outcome = runAdminCommand(command, name, value, args, host, broker);
 	if (!outcome) {
 		return /^[a-z]+(_[a-z]+)*$/.test(command) && COMMANDS.test(command)
 			? { error: `swarmlab does not simulate ${command}`, code: 1 }
-			: { error: `\nCommand '${command}' not found. `, code: USAGE };
+			: { error: `\nCommand '${command}' not found. `, code: EX_USAGE };
 	}
 	store.write(broker);
 	return outcome;
@@ -115,7 +115,7 @@ const COMMANDS =
 	/^(activate|add|authenticate|await|cancel|change|check|clear|close|cluster|command|consume|deactivate|decode|decommission|decrypt|delete|disable|discover|enable|encode|encrypt|environment|erlang|eval|exec|export|force|forget|has|hash|help|import|is|join|list|log|maybe|memory|metadata|node|observer|os|purge|reconcile|remote|remove|rename|report|reset|restart|resolve|resume|rotate|runtime|schema|server|set|shutdown|start|status|stop|suspend|sync|tls|trace|update|version|wait)(_|$)/;
 
 /** Returns the broker's initial state, based on the RABBITMQ_DEFAULT_* environment variables. */
-function firstBroker(world: ContainerSys): Broker {
+function initialBroker(world: ContainerSys): Broker {
 	const user = world.env.get('RABBITMQ_DEFAULT_USER') || 'guest';
 	const host = world.env.get('RABBITMQ_DEFAULT_VHOST') || '/';
 	const password = world.env.get('RABBITMQ_DEFAULT_PASS') || 'guest';
@@ -126,7 +126,7 @@ function firstBroker(world: ContainerSys): Broker {
 }
 
 /** Runs a command that manages users or virtual hosts. Returns undefined for any other command. */
-function change(
+function runAdminCommand(
 	command: string,
 	name: string,
 	value: string,
@@ -138,7 +138,7 @@ function change(
 	const missing = (intro: string): Outcome => ({
 		intro,
 		error: `Error:\nUser "${name}" does not exist`,
-		code: SOFTWARE
+		code: EX_SOFTWARE
 	});
 	switch (command) {
 		case 'list_users':
@@ -153,7 +153,7 @@ function change(
 			};
 		case 'add_user': {
 			const intro = `Adding user "${name}" ...`;
-			if (user) return { intro, error: `Error:\nUser "${name}" already exists`, code: SOFTWARE };
+			if (user) return { intro, error: `Error:\nUser "${name}" already exists`, code: EX_SOFTWARE };
 			users[name] = { password: value, tags: [], permissions: {} };
 			const hint =
 				"Done. Don't forget to grant the user permissions to some virtual hosts! See 'rabbitmqctl help set_permissions' to learn more.";
@@ -174,7 +174,7 @@ function change(
 			return {
 				intro,
 				error: `Error:\nError: failed to authenticate user "${name}"\nuser '${name}' - invalid credentials`,
-				code: DATA
+				code: EX_DATAERR
 			};
 		}
 		case 'set_user_tags': {

@@ -9,13 +9,13 @@ import { encodeCommand, parseReply, splitWords } from './protocol.ts';
 
 const PORT = 6379;
 /** Matches errors about unsimulated features. Unlike real Redis errors, they always make redis-cli exit with 1. */
-const OURS = /^ERR swarmlab /;
+const UNSIMULATED_ERROR = /^ERR swarmlab /;
 const WITH_VALUE = /^(-h|-p|-a|--pass|--user|-n|-u|-r|-i|-t)$/;
 const WITHOUT_VALUE = /^(-x|-e|-c|--raw|--no-raw|--no-auth-warning|--json)$/;
 const UNSIMULATED =
 	/^(-s|-d|-D|-X|-2|-3|--(askpass|bigkeys|memkeys|hotkeys|cluster|csv|eval|functions-rdb|help|intrinsic-latency|latency\S*|ldb\S*|lru-test|pattern|pipe\S*|quoted-input|rdb|replica|scan|sni|stat|tls\S*|verbose|cacert\S*|cert|key|insecure|show-pushes|json))$/;
 
-interface Given {
+interface CliOptions {
 	host: string;
 	port: number;
 	user: string | undefined;
@@ -34,48 +34,50 @@ interface Given {
 
 /** Runs `redis-cli`, either on a machine or in a container. */
 export function* runRedisCli(sys: Sys): Process<number> {
-	const say = (text: string): Process<void> => sys.stderr.write(`${text}\n`);
-	const given = parseOptions(sys.argv.slice(1), sys.env);
-	if (typeof given === 'string') {
-		if (given === '--version') {
+	const printError = (text: string): Process<void> => sys.stderr.write(`${text}\n`);
+	const options = parseOptions(sys.argv.slice(1), sys.env);
+	if (typeof options === 'string') {
+		if (options === '--version') {
 			yield* sys.stdout.write(`redis-cli ${sys.env.get('REDIS_VERSION') ?? '8.0.2'}\n`);
 			return 0;
 		}
-		yield* say(
-			UNSIMULATED.test(given)
-				? `redis-cli: swarmlab does not simulate ${given}`
-				: `Unrecognized option or bad number of args for: '${given}'`
+		yield* printError(
+			UNSIMULATED.test(options)
+				? `redis-cli: swarmlab does not simulate ${options}`
+				: `Unrecognized option or bad number of args for: '${options}'`
 		);
 		return 1;
 	}
-	const { host, port, words } = given;
-	if (given.password !== undefined && !given.isSilent)
-		yield* say("Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.");
+	const { host, port, words } = options;
+	if (options.password !== undefined && !options.isSilent)
+		yield* printError(
+			"Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe."
+		);
 	const { net, hostname } = sys.machine;
 	let connection: Connection;
 	try {
 		const to = net.find(host, hostname)?.name;
 		if (to === undefined) {
-			yield* say(`Could not connect to Redis at ${host}:${port}: Name or service not known`);
+			yield* printError(`Could not connect to Redis at ${host}:${port}: Name or service not known`);
 			return 1;
 		}
 		connection = yield* asConnection(net, net.connect(hostname, to, `tcp/${port}`));
 	} catch (error) {
 		if (!(error instanceof NetError)) throw error;
-		yield* say(
+		yield* printError(
 			`Could not connect to Redis at ${host}:${port}: ${error.kind === 'timeout' ? 'Connection timed out' : 'Connection refused'}`
 		);
 		return 1;
 	}
-	const client = new Client(sys, connection, given);
-	const code = words.length > 0 ? yield* client.once() : yield* client.converse();
+	const client = new Client(sys, connection, options);
+	const code = words.length > 0 ? yield* client.runOnce() : yield* client.runRepl();
 	connection.close();
 	return code;
 }
 
-function parseOptions(argv: readonly string[], env: ReadonlyMap<string, string>): Given | string {
+function parseOptions(argv: readonly string[], env: ReadonlyMap<string, string>): CliOptions | string {
 	const variable = env.get('REDISCLI_AUTH');
-	const given: Given = {
+	const options: CliOptions = {
 		host: '127.0.0.1', port: PORT, user: undefined, password: variable, database: 0, times: 1, isRaw: undefined, readsLast: false,
 		failsOnError: false, isSilent: variable !== undefined, words: []
 	}; // prettier-ignore
@@ -86,33 +88,33 @@ function parseOptions(argv: readonly string[], env: ReadonlyMap<string, string>)
 		if (!WITH_VALUE.test(option) && !WITHOUT_VALUE.test(option)) return option;
 		if (!WITH_VALUE.test(option)) {
 			if (option === '--json') return option;
-			if (option === '-x') given.readsLast = true;
-			if (option === '-e') given.failsOnError = true;
-			if (option === '--no-auth-warning') given.isSilent = true;
-			if (option.endsWith('raw')) given.isRaw = option === '--raw';
+			if (option === '-x') options.readsLast = true;
+			if (option === '-e') options.failsOnError = true;
+			if (option === '--no-auth-warning') options.isSilent = true;
+			if (option.endsWith('raw')) options.isRaw = option === '--raw';
 			continue;
 		}
 		const value = argv[++i];
 		if (value === undefined) return option;
-		if (option === '-h') given.host = value;
-		else if (option === '-p') given.port = Number(value);
-		else if (option === '-n') given.database = Number(value);
-		else if (option === '-r') given.times = Number(value);
-		else if (option === '--user') given.user = value;
+		if (option === '-h') options.host = value;
+		else if (option === '-p') options.port = Number(value);
+		else if (option === '-n') options.database = Number(value);
+		else if (option === '-r') options.times = Number(value);
+		else if (option === '--user') options.user = value;
 		else if (option === '-a' || option === '--pass')
-			Object.assign(given, { password: value, isSilent: given.isSilent && variable === undefined });
+			Object.assign(options, { password: value, isSilent: options.isSilent && variable === undefined });
 		else if (option === '-u') {
 			const [, user, password, host, port, database] =
 				/^rediss?:\/\/(?:([^:@]*):([^@]*)@)?([^:/]+)(?::(\d+))?(?:\/(\d+))?/.exec(value) ?? [];
 			if (host === undefined) return option;
-			given.host = host;
-			given.port = Number(port ?? PORT);
-			given.database = Number(database ?? 0);
-			if (password !== undefined) Object.assign(given, { user, password });
+			options.host = host;
+			options.port = Number(port ?? PORT);
+			options.database = Number(database ?? 0);
+			if (password !== undefined) Object.assign(options, { user, password });
 		}
 	}
-	given.words = argv.slice(i);
-	return given;
+	options.words = argv.slice(i);
+	return options;
 }
 
 class Client {
@@ -121,24 +123,24 @@ class Client {
 	constructor(
 		private readonly sys: Sys,
 		private readonly connection: Connection,
-		private readonly given: Given
+		private readonly given: CliOptions
 	) {}
 
 	/** Runs the command given on the command line. */
-	*once(): Process<number> {
-		const { given, sys } = this;
-		yield* this.prepare();
-		const last = given.readsLast ? yield* readAll(sys.stdin) : '';
+	*runOnce(): Process<number> {
+		const { given: options, sys } = this;
+		yield* this.handshake();
+		const last = options.readsLast ? yield* readAll(sys.stdin) : '';
 		let code = 0;
-		for (let i = 0; i < given.times; i++)
-			code = yield* this.run(given.readsLast ? [...given.words, last] : given.words);
+		for (let i = 0; i < options.times; i++)
+			code = yield* this.run(options.readsLast ? [...options.words, last] : options.words);
 		return code;
 	}
 
 	/** Runs commands from stdin, one per line. Shows a prompt if stdin is a terminal. */
-	*converse(): Process<number> {
+	*runRepl(): Process<number> {
 		const { sys } = this;
-		yield* this.prepare();
+		yield* this.handshake();
 		const input = lineBuffered(sys.stdin);
 		let rest = '';
 		let code = 0;
@@ -166,34 +168,34 @@ class Client {
 	}
 
 	/** Sends AUTH and SELECT if the options require them. */
-	private *prepare(): Process<void> {
+	private *handshake(): Process<void> {
 		const { user, password, database } = this.given;
 		if (password !== undefined) {
-			const reply = yield* this.ask(user === undefined ? ['AUTH', password] : ['AUTH', user, password]);
+			const reply = yield* this.send(user === undefined ? ['AUTH', password] : ['AUTH', user, password]);
 			if (reply.type === 'error') yield* this.sys.stderr.write(`AUTH failed: ${reply.text}\n`);
 		}
 		if (database === 0) return;
-		const reply = yield* this.ask(['SELECT', String(database)]);
+		const reply = yield* this.send(['SELECT', String(database)]);
 		if (reply.type === 'error') yield* this.sys.stderr.write(`SELECT ${database} failed: ${reply.text}\n`);
 		else this.database = database;
 	}
 
 	private *run(words: readonly string[]): Process<number> {
-		const { sys, given } = this;
-		const reply = yield* this.ask(words);
-		if (reply.type === 'error' && (OURS.test(reply.text) || given.failsOnError)) {
-			yield* sys.stderr.write(`${reply.text.replace(OURS, 'swarmlab ')}\n`);
+		const { sys, given: options } = this;
+		const reply = yield* this.send(words);
+		if (reply.type === 'error' && (UNSIMULATED_ERROR.test(reply.text) || options.failsOnError)) {
+			yield* sys.stderr.write(`${reply.text.replace(UNSIMULATED_ERROR, 'swarmlab ')}\n`);
 			return 1;
 		}
 		if (words[0]?.toUpperCase() === 'SELECT' && reply.type === 'status') this.database = Number(words[1]);
-		const isRaw = given.isRaw ?? sys.terminal(1) === undefined;
+		const isRaw = options.isRaw ?? sys.terminal(1) === undefined;
 		// Like redis-cli, print INFO's multi-line reply without quoting.
 		const isText = words[0]?.toUpperCase() === 'INFO' && reply.type === 'bulk';
-		yield* sys.stdout.write(isText ? (reply.text ?? '') : isRaw ? printReply(reply) : showReply(reply));
+		yield* sys.stdout.write(isText ? (reply.text ?? '') : isRaw ? formatRaw(reply) : formatForTerminal(reply));
 		return 0;
 	}
 
-	private *ask(words: readonly string[]): Process<Reply> {
+	private *send(words: readonly string[]): Process<Reply> {
 		yield* this.connection.write(encodeCommand(words));
 		let buffer = '';
 		for (;;) {
@@ -207,12 +209,12 @@ class Client {
 }
 
 /** Formats a reply in redis-cli's raw mode, the default when stdout isn't a terminal. */
-function printReply(reply: Reply): string {
+function formatRaw(reply: Reply): string {
 	switch (reply.type) {
 		case 'integer':
 			return `${reply.value}\n`;
 		case 'array':
-			return reply.items.length === 0 ? '\n' : reply.items.map(printReply).join('');
+			return reply.items.length === 0 ? '\n' : reply.items.map(formatRaw).join('');
 		case 'bulk':
 			return `${reply.text ?? ''}\n`;
 		case 'error':
@@ -223,7 +225,7 @@ function printReply(reply: Reply): string {
 }
 
 /** Formats a reply for a terminal, with type labels, quoted strings and numbered list items. */
-function showReply(reply: Reply): string {
+function formatForTerminal(reply: Reply): string {
 	switch (reply.type) {
 		case 'integer':
 			return `(integer) ${reply.value}\n`;
@@ -231,7 +233,7 @@ function showReply(reply: Reply): string {
 			const width = String(reply.items.length).length;
 			return reply.items.length === 0
 				? '(empty array)\n'
-				: reply.items.map((item, i) => `${String(i + 1).padStart(width)}) ${showReply(item)}`).join('');
+				: reply.items.map((item, i) => `${String(i + 1).padStart(width)}) ${formatForTerminal(item)}`).join('');
 		}
 		case 'bulk':
 			return reply.text === undefined ? '(nil)\n' : `${quote(reply.text)}\n`;

@@ -27,7 +27,7 @@ export interface Session {
 }
 
 /** The server state and callbacks used by commands such as INFO, CONFIG and SAVE. */
-export interface ServerFacts {
+export interface ServerContext {
 	version: string;
 	nowMs: () => number;
 	startedMs: number;
@@ -72,19 +72,19 @@ const ARITY: Readonly<Record<string, readonly [number, number]>> = {
 	INFO: [0, Infinity], ROLE: [0, 0], PUBLISH: [2, 2], SCAN: [1, Infinity], TIME: [0, 0], CONFIG: [1, Infinity], SAVE: [0, 0], BGSAVE: [0, 1], LASTSAVE: [0, 0], SHUTDOWN: [0, 1]
 }; // prettier-ignore
 /** Real Redis commands that aren't simulated. */
-const OTHERS =
+const UNSIMULATED_COMMANDS =
 	/^(ACL|ASKING|BGREWRITEAOF|BIT\w+|BL?R?Z?M?(POP\w*|MOVE)|BRPOPLPUSH|CLUSTER|COPY|DEBUG|DISCARD|DUMP|EVAL\w*|EXEC|EXPIREAT|EXPIRETIME|FAILOVER|FCALL\w*|FUNCTION|GEO\w+|GETBIT|GETEX|GETRANGE|H\w+|INCRBYFLOAT|LATENCY|LCS|LINDEX|LINSERT|LMPOP|LOLWUT|LPOS|LPUSHX|LREM|LSET|LTRIM|MEMORY|MIGRATE|MODULE|MONITOR|MOVE|MSETNX|MULTI|OBJECT|PEXPIRE\w*|PF\w+|PSETEX|PSUBSCRIBE|PSYNC|PUBSUB|PUNSUBSCRIBE|RANDOMKEY|READONLY|READWRITE|RENAMENX|REPLICAOF|RESET|RESTORE|RPOPLPUSH|RPUSHX|S(CRIPT|DIFF\w*|ETBIT|ETRANGE|INTER\w*|LAVEOF|LOWLOG|MISMEMBER|MOVE|ORT\w*|POP|PUBLISH|RANDMEMBER|SCAN|SUBSCRIBE|UBSCRIBE|UBSTR|UNION\w*|UNSUBSCRIBE|WAPDB|YNC)|TOUCH|UNSUBSCRIBE|UNWATCH|WAIT\w*|WATCH|X[A-Z]+|Z[A-Z]+)$/;
 /** Commands that don't modify any keys. */
-const READING =
+const READ_ONLY_COMMANDS =
 	/^(PING|ECHO|AUTH|SELECT|HELLO|CLIENT|COMMAND|GET|MGET|STRLEN|EXISTS|KEYS|TYPE|P?TTL|DBSIZE|LLEN|LRANGE|HGET|HGETALL|HLEN|HKEYS|HEXISTS|SMEMBERS|SCARD|SISMEMBER|INFO|ROLE|PUBLISH|SCAN|TIME|CONFIG|SAVE|BGSAVE|LASTSAVE|SHUTDOWN)$/;
 
 /** Thrown when a command fails. The message is sent to the client as an error reply. */
-class Refusal extends Error {
+class CommandError extends Error {
 	override name = 'Refusal';
 }
 
 /** Creates an in-memory Redis database that supports strings, lists, hashes, sets and key expiry. */
-export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
+export function createDatabase(server: ServerContext, keys: Keys = {}): Database {
 	const database: Database = { keys, changes: 0, run: runCommand };
 	let commands = 0;
 	return database;
@@ -96,21 +96,22 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 		commands++;
 		try {
 			if (!arity) {
-				if (OTHERS.test(name)) throw new Refusal(`ERR swarmlab does not simulate ${name}`);
+				if (UNSIMULATED_COMMANDS.test(name)) throw new CommandError(`ERR swarmlab does not simulate ${name}`);
 				const beginning = args.map((arg) => `'${arg}' `).join('');
-				throw new Refusal(
+				throw new CommandError(
 					`ERR unknown command '${words[0]}'${beginning === '' && isNew() ? '' : `, with args beginning with: ${beginning}`}`
 				);
 			}
 			if (args.length < arity[0] || args.length > arity[1])
-				throw new Refusal(`ERR wrong number of arguments for '${name.toLowerCase()}' command`);
-			if (!session.isKnown && !['AUTH', 'HELLO'].includes(name)) throw new Refusal('NOAUTH Authentication required.');
+				throw new CommandError(`ERR wrong number of arguments for '${name.toLowerCase()}' command`);
+			if (!session.isKnown && !['AUTH', 'HELLO'].includes(name))
+				throw new CommandError('NOAUTH Authentication required.');
 			const reply = execute(name, args, session);
-			const isEmptyHanded = /POP$|MOVE$/.test(name) && reply.type === 'bulk' && reply.text === undefined;
-			if (!READING.test(name) && !isEmptyHanded) database.changes++;
+			const poppedNothing = /POP$|MOVE$/.test(name) && reply.type === 'bulk' && reply.text === undefined;
+			if (!READ_ONLY_COMMANDS.test(name) && !poppedNothing) database.changes++;
 			return reply;
 		} catch (error) {
-			if (error instanceof Refusal) return { type: 'error', text: error.message };
+			if (error instanceof CommandError) return { type: 'error', text: error.message };
 			throw error;
 		}
 	}
@@ -131,7 +132,7 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 		};
 		const get = <T extends Value['type']>(type: T, key = first): (Value & { type: T }) | undefined => {
 			const value = find(key)?.value;
-			if (value && value.type !== type) throw new Refusal(WRONG_TYPE);
+			if (value && value.type !== type) throw new CommandError(WRONG_TYPE);
 			return value as (Value & { type: T }) | undefined;
 		};
 		const text = (key = first): string | undefined => get('string', key)?.text;
@@ -145,13 +146,13 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 		const fields = (): Record<string, string> => get('hash')?.fields ?? {};
 		const add = (by: number): Reply => {
 			const old = text() ?? '0';
-			if (!/^-?\d{1,15}$/.test(old) || !Number.isSafeInteger(by)) throw new Refusal(NOT_INTEGER);
+			if (!/^-?\d{1,15}$/.test(old) || !Number.isSafeInteger(by)) throw new CommandError(NOT_INTEGER);
 			const sum = Number(old) + by;
 			all[first] = { ...find(first), value: { type: 'string', text: String(sum) } };
 			return integer(sum);
 		};
 		const number = (word: string): number => {
-			if (!/^-?\d+$/.test(word)) throw new Refusal(NOT_INTEGER);
+			if (!/^-?\d+$/.test(word)) throw new CommandError(NOT_INTEGER);
 			return Number(word);
 		};
 
@@ -163,13 +164,13 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 			case 'AUTH':
 				return authenticate(args, session);
 			case 'SELECT':
-				if (number(first) < 0 || Number(first) >= DATABASES) throw new Refusal('ERR DB index is out of range');
+				if (number(first) < 0 || Number(first) >= DATABASES) throw new CommandError('ERR DB index is out of range');
 				session.database = Number(first);
 				return OK;
 			case 'SET':
 				return set(args);
 			case 'SETEX':
-				if (number(second) <= 0) throw new Refusal("ERR invalid expire time in 'setex' command");
+				if (number(second) <= 0) throw new CommandError("ERR invalid expire time in 'setex' command");
 				setText(first, third);
 				all[first]!.expiresMs = server.nowMs() + Number(second) * 1000;
 				return OK;
@@ -189,7 +190,7 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 			case 'MGET':
 				return bulks(args.map((key) => (find(key)?.value.type === 'string' ? text(key) : undefined)));
 			case 'MSET':
-				if (args.length % 2 === 1) throw new Refusal("ERR wrong number of arguments for 'mset' command");
+				if (args.length % 2 === 1) throw new CommandError("ERR wrong number of arguments for 'mset' command");
 				for (let i = 0; i < args.length; i += 2) setText(args[i]!, args[i + 1]!);
 				return OK;
 			case 'INCR':
@@ -227,7 +228,7 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 				return { type: 'status', text: find(first)?.value.type ?? 'none' };
 			case 'RENAME': {
 				const entry = find(first);
-				if (!entry) throw new Refusal('ERR no such key');
+				if (!entry) throw new CommandError('ERR no such key');
 				delete all[first];
 				all[second] = entry;
 				return OK;
@@ -276,9 +277,9 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 			case 'BLMOVE':
 			case 'LMOVE': {
 				const [from, to] = args.slice(2, 4).map((side) => side.toUpperCase());
-				if (![from, to].every((side) => side === 'LEFT' || side === 'RIGHT')) throw new Refusal(SYNTAX);
+				if (![from, to].every((side) => side === 'LEFT' || side === 'RIGHT')) throw new CommandError(SYNTAX);
 				if (name === 'BLMOVE' && !/^\d{1,9}(\.\d+)?$/.test(args[4]!))
-					throw new Refusal('ERR timeout is not a float or out of range');
+					throw new CommandError('ERR timeout is not a float or out of range');
 				// Check the destination's type first, so that a WRONGTYPE error leaves the source unchanged.
 				get('list', second);
 				const taken = execute(from === 'LEFT' ? 'LPOP' : 'RPOP', [first], session);
@@ -294,7 +295,7 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 				return bulks(list.slice(number(second), Math.max(0, end)));
 			}
 			case 'HSET': {
-				if (args.length % 2 === 0) throw new Refusal("ERR wrong number of arguments for 'hset' command");
+				if (args.length % 2 === 0) throw new CommandError("ERR wrong number of arguments for 'hset' command");
 				const next = { ...fields() };
 				const before = Object.keys(next).length;
 				for (let i = 1; i < args.length; i += 2) next[args[i]!] = args[i + 1]!;
@@ -342,7 +343,7 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 				return configure(args);
 			case 'SAVE':
 			case 'BGSAVE':
-				if (!server.save() && name === 'SAVE') throw new Refusal('ERR');
+				if (!server.save() && name === 'SAVE') throw new CommandError('ERR');
 				return name === 'SAVE' ? OK : { type: 'status', text: 'Background saving started' };
 			case 'LASTSAVE':
 				return integer(Math.trunc(server.lastSaveMs() / 1000));
@@ -368,9 +369,9 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 				else if (option === 'GET') isReturning = true;
 				else if ((option === 'EX' || option === 'PX') && options[i + 1] !== undefined) {
 					const amount = number(options[++i]!);
-					if (amount <= 0) throw new Refusal("ERR invalid expire time in 'set' command");
+					if (amount <= 0) throw new CommandError("ERR invalid expire time in 'set' command");
 					expiresMs = server.nowMs() + amount * (option === 'EX' ? 1000 : 1);
-				} else throw new Refusal(SYNTAX);
+				} else throw new CommandError(SYNTAX);
 			}
 			const old = isReturning ? text() : undefined;
 			if (condition !== undefined && (find(first) !== undefined) !== (condition === 'XX'))
@@ -384,13 +385,13 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 	function authenticate(args: readonly string[], session: Session): Reply {
 		const password = server.config.get('requirepass') ?? '';
 		if (password === '' && args.length === 1) {
-			throw new Refusal(
+			throw new CommandError(
 				'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?'
 			);
 		}
 		const user = args.length === 2 ? args[0] : 'default';
 		if (user !== 'default' || (password !== '' && args.at(-1) !== password))
-			throw new Refusal('WRONGPASS invalid username-password pair or user is disabled.');
+			throw new CommandError('WRONGPASS invalid username-password pair or user is disabled.');
 		session.isKnown = true;
 		return OK;
 	}
@@ -400,9 +401,10 @@ export function createDatabase(server: ServerFacts, keys: Keys = {}): Database {
 			const pattern = globPattern(name.toLowerCase());
 			return bulks([...server.config].filter(([key]) => pattern.test(key)).flat());
 		}
-		if (verb.toUpperCase() !== 'SET') throw new Refusal(`ERR swarmlab does not simulate CONFIG ${verb.toUpperCase()}`);
+		if (verb.toUpperCase() !== 'SET')
+			throw new CommandError(`ERR swarmlab does not simulate CONFIG ${verb.toUpperCase()}`);
 		if (!server.config.has(name.toLowerCase()) || value === undefined)
-			throw new Refusal(`ERR Unknown option or number of arguments for CONFIG SET - '${name}'`);
+			throw new CommandError(`ERR Unknown option or number of arguments for CONFIG SET - '${name}'`);
 		const [, amount, unit] = /^(\d+)(kb|mb|gb)$/i.exec(value) ?? [];
 		const bytes = amount && Number(amount) * 1024 ** (['kb', 'mb', 'gb'].indexOf(unit!.toLowerCase()) + 1);
 		server.config.set(name.toLowerCase(), String(bytes ?? value));

@@ -9,7 +9,7 @@ import type { Sim } from '../../sim/sim.ts';
 import { lineBuffered } from '../../sim/stream.ts';
 import { twoDigits } from '../../formats/http/server.ts';
 import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
-import { filesOfAccount, handOver } from '../common/service-account.ts';
+import { filesAsUser, chownRecursive } from '../common/service-account.ts';
 import { createDatabase, type Database, type Reply, type Session } from './commands.ts';
 import { noteSettings, readConfig } from './config.ts';
 import { encodeReply, parseCommand } from './protocol.ts';
@@ -18,7 +18,7 @@ import { formatOf, Snapshot } from './snapshot.ts';
 /** The memory use of an empty Redis 8.8 server. */
 const MEMORY_BYTES = 3_200_000;
 /** Matches options that make redis-server do something other than start a normal server. */
-const OTHER_JOBS = /^(-h|--help|--test-memory|--check-system|--sentinel|-)$/;
+const OTHER_MODES = /^(-h|--help|--test-memory|--check-system|--sentinel|-)$/;
 
 /**
  * Formats a log line, such as '1:M 16 Jun 2025 09:00:00.000 * text'. `role` is C while the configuration is read, and M
@@ -41,11 +41,11 @@ export function* runRedis(world: ContainerSys): Process<number> {
 		yield* world.stdout.write(`Redis server v=${version} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64\n`);
 		return 0;
 	}
-	if (OTHER_JOBS.test(first) || world.argv.includes('--sentinel')) {
+	if (OTHER_MODES.test(first) || world.argv.includes('--sentinel')) {
 		yield* world.stderr.write(`swarmlab does not simulate ${world.argv.join(' ')}\n`);
 		return 1;
 	}
-	const files = world.memory.has(AS_REDIS) ? filesOfAccount(world.machine.files, 'redis') : world.machine.files;
+	const files = world.memory.has(AS_REDIS) ? filesAsUser(world.machine.files, 'redis') : world.machine.files;
 	const log = (level: string, text: string, role = 'M'): Process<void> =>
 		world.stdout.write(logLine(version, sim.wallMs, role, level, text));
 	let config: Map<string, string>;
@@ -83,12 +83,12 @@ export function* runRedis(world: ContainerSys): Process<number> {
 	const loaded = snapshot.load();
 	if (typeof loaded === 'number') {
 		yield* log('#', `Can't handle RDB format version ${loaded}`);
-		yield* snapshot.hasLog
+		yield* snapshot.isAppendOnly
 			? log('#', 'Error reading the RDB base file appendonly.aof.1.base.rdb, AOF loading aborted')
 			: log('#', 'Fatal error loading the DB: Invalid argument. Exiting.');
 		return 1;
 	}
-	const noLog = snapshot.hasLog && !loaded ? failureOf(() => snapshot.append({})) : undefined;
+	const noLog = snapshot.isAppendOnly && !loaded ? failureOf(() => snapshot.append({})) : undefined;
 	if (noLog !== undefined) {
 		yield* log('#', `Can't open or create append-only dir ${config.get('appenddirname')}: ${noLog}`);
 		return 1;
@@ -124,7 +124,7 @@ export function* runRedis(world: ContainerSys): Process<number> {
 	try {
 		world.listen(port, (connection) =>
 			serve(connection, database, config, { sim, changed }, () => {
-				if (snapshot.hasLog) failureOf(() => snapshot.append(database.keys));
+				if (snapshot.isAppendOnly) failureOf(() => snapshot.append(database.keys));
 				changed.notifyAll();
 			})
 		);
@@ -157,7 +157,7 @@ export function* runRedis(world: ContainerSys): Process<number> {
 		);
 	}
 	yield* log('*', 'User requested shutdown...');
-	if (isShutDown ?? snapshot.savesAtEnd) {
+	if (isShutDown ?? snapshot.savesOnShutdown) {
 		yield* log('*', 'Saving the final RDB snapshot before exiting.');
 		if (!save()) {
 			yield* logFailure();
@@ -190,13 +190,13 @@ const AS_REDIS = 'redis account';
  */
 export function switchToAccount({ machine: { files }, cwd, memory }: ContainerSys): void {
 	memory.set(AS_REDIS, true);
-	failureOf(() => handOver(files, cwd, filesOfAccount(files, 'redis').user));
+	failureOf(() => chownRecursive(files, cwd, filesAsUser(files, 'redis').user));
 }
 
 /** Runs a file operation. Returns the error message if it fails, or undefined on success. */
-function failureOf(act: () => void): string | undefined {
+function failureOf(operation: () => void): string | undefined {
 	try {
-		act();
+		operation();
 		return undefined;
 	} catch (error) {
 		if (error instanceof FileError) return error.text;

@@ -32,11 +32,11 @@ export class Snapshot {
 		private readonly format: number
 	) {}
 
-	get hasLog(): boolean {
+	get isAppendOnly(): boolean {
 		return this.config.get('appendonly') === 'yes';
 	}
 
-	get savesAtEnd(): boolean {
+	get savesOnShutdown(): boolean {
 		return this.config.get('save') !== '';
 	}
 
@@ -45,7 +45,7 @@ export class Snapshot {
 	 * @returns the keys, the file's format number if that is too new, or undefined if there's no usable file
 	 */
 	load(): Keys | number | undefined {
-		const path = this.hasLog ? this.logPath : this.path;
+		const path = this.isAppendOnly ? this.aofPath : this.path;
 		if (!this.files.exists(path)) return undefined;
 		try {
 			const text = this.files.read(path);
@@ -61,7 +61,7 @@ export class Snapshot {
 	}
 
 	append(keys: Keys): void {
-		this.write(this.logPath, keys);
+		this.write(this.aofPath, keys);
 	}
 
 	/**
@@ -80,7 +80,7 @@ export class Snapshot {
 		return joinPath(this.config.get('dir')!, this.config.get('dbfilename')!);
 	}
 
-	private get logPath(): string {
+	private get aofPath(): string {
 		return joinPath(this.config.get('dir')!, `${this.config.get('appenddirname')}/appendonly.aof`);
 	}
 

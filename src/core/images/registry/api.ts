@@ -20,7 +20,7 @@ export interface Server {
 }
 
 /** One request to a repository. */
-interface Call {
+interface RepositoryRequest {
 	server: Server;
 	request: HttpRequest;
 	name: string;
@@ -62,7 +62,7 @@ export function routeOf(path: string): { name: string; kind: string; item: strin
  * Handles a request to the registry's HTTP API. The real responses are recorded in test/testdata/registry.
  * @throws FileError
  */
-export function answer(server: Server, request: HttpRequest): HttpResponse {
+export function handleRequest(server: Server, request: HttpRequest): HttpResponse {
 	const [path, parameters] = splitTarget(request.target);
 	const query = new Map(
 		parameters.split('&').map((pair) => [
@@ -88,7 +88,7 @@ export function answer(server: Server, request: HttpRequest): HttpResponse {
 	const call = route && { server, request, query, ...route };
 	if (call?.kind === 'tags' && call.item === 'list') return isRead ? tags(call) : notAllowed('GET');
 	if (call?.kind === 'blobs/uploads') return call.item === '' ? beginUpload(call) : continueUpload(call);
-	if (call?.kind === 'blobs' && DIGEST.test(call.item)) return isRead ? blob(call) : failure('UNSUPPORTED');
+	if (call?.kind === 'blobs' && DIGEST.test(call.item)) return isRead ? blob(call) : errorResponse('UNSUPPORTED');
 	if (call?.kind !== 'manifests' || call.item === '')
 		return { status: 404, headers: [TEXT_TYPE], body: '404 page not found\n' };
 	if (request.method === 'PUT') return putManifest(call);
@@ -96,7 +96,11 @@ export function answer(server: Server, request: HttpRequest): HttpResponse {
 	return isRead ? manifest(call) : notAllowed('DELETE, GET, HEAD, PUT');
 }
 
-export function failure(code: keyof typeof ERRORS, detail?: unknown, headers: readonly Header[] = []): HttpResponse {
+export function errorResponse(
+	code: keyof typeof ERRORS,
+	detail?: unknown,
+	headers: readonly Header[] = []
+): HttpResponse {
 	const [status, message] = ERRORS[code];
 	return { ...json({ errors: [{ code, message, detail }] }, headers), status };
 }
@@ -109,7 +113,7 @@ function notAllowed(methods: string): HttpResponse {
 	return { status: 405, headers: [['Allow', methods], TEXT_TYPE], body: 'Method not allowed\n' };
 }
 
-function catalog({ storage }: Server, query: Call['query']): HttpResponse {
+function catalog({ storage }: Server, query: RepositoryRequest['query']): HttpResponse {
 	const count = Number(query.get('n') ?? '') || 100;
 	const rest = storage.repositories().filter((name) => name > (query.get('last') ?? ''));
 	const repositories = rest.slice(0, count);
@@ -117,31 +121,31 @@ function catalog({ storage }: Server, query: Call['query']): HttpResponse {
 	return json({ repositories }, rest.length > count ? [['Link', next]] : []);
 }
 
-function tags({ server, name }: Call): HttpResponse {
+function tags({ server, name }: RepositoryRequest): HttpResponse {
 	const found = server.storage.tags(name);
-	return found ? json({ name, tags: found.length > 0 ? found : null }) : failure('NAME_UNKNOWN', { name });
+	return found ? json({ name, tags: found.length > 0 ? found : null }) : errorResponse('NAME_UNKNOWN', { name });
 }
 
-function manifest({ server: { storage }, name, item }: Call): HttpResponse {
+function manifest({ server: { storage }, name, item }: RepositoryRequest): HttpResponse {
 	const digest = DIGEST.test(item) ? item : storage.digestOf(name, item);
-	if (digest === undefined) return failure('MANIFEST_UNKNOWN', { Tag: item });
+	if (digest === undefined) return errorResponse('MANIFEST_UNKNOWN', { Tag: item });
 	const body = storage.manifest(name, digest);
-	if (body === undefined) return failure('MANIFEST_UNKNOWN', { Name: name, Revision: digest });
+	if (body === undefined) return errorResponse('MANIFEST_UNKNOWN', { Name: name, Revision: digest });
 	return { status: 200, headers: [['Content-Type', MANIFEST_TYPE], ...digestHeaders(digest)], body };
 }
 
-function putManifest(call: Call): HttpResponse {
+function putManifest(call: RepositoryRequest): HttpResponse {
 	const { server, request, name, item } = call;
 	const given =
 		jsonSyntaxError(request.body) === undefined ? (JSON.parse(request.body) as Partial<PushedManifest> | null) : null;
-	if (!given?.config || !Array.isArray(given.layers)) return failure('MANIFEST_INVALID', {});
+	if (!given?.config || !Array.isArray(given.layers)) return errorResponse('MANIFEST_INVALID', {});
 	const blobs = [given.config, ...given.layers].map((each: { digest?: unknown } | null) => each?.digest);
-	const isThere = (digest: unknown): boolean =>
+	const exists = (digest: unknown): boolean =>
 		typeof digest === 'string' && DIGEST.test(digest) && server.storage.blob(name, digest) !== undefined;
-	if (!blobs.every(isThere))
-		return failure(
+	if (!blobs.every(exists))
+		return errorResponse(
 			'MANIFEST_BLOB_UNKNOWN',
-			blobs.find((digest) => !isThere(digest))
+			blobs.find((digest) => !exists(digest))
 		);
 	// Derive the digest from the image config instead of hashing the manifest, so that an image has the same digest in
 	// every simulated registry.
@@ -150,26 +154,26 @@ function putManifest(call: Call): HttpResponse {
 	return created(call, 'manifests', digest);
 }
 
-function deleteManifest({ server, name, item }: Call): HttpResponse {
+function deleteManifest({ server, name, item }: RepositoryRequest): HttpResponse {
 	const { storage, canDelete, deletesTags } = server;
 	const isTag = !DIGEST.test(item);
-	if (isTag && !deletesTags) return failure('DIGEST_INVALID');
-	if (!isTag && !canDelete) return failure('UNSUPPORTED');
+	if (isTag && !deletesTags) return errorResponse('DIGEST_INVALID');
+	if (!isTag && !canDelete) return errorResponse('UNSUPPORTED');
 	if ((isTag ? storage.digestOf(name, item) : storage.manifest(name, item)) === undefined)
-		return failure('MANIFEST_UNKNOWN');
+		return errorResponse('MANIFEST_UNKNOWN');
 	if (isTag) storage.removeTag(name, item);
 	else storage.removeManifest(name, item);
 	return { status: 202, headers: [], body: '' };
 }
 
-function blob({ server, name, item }: Call): HttpResponse {
+function blob({ server, name, item }: RepositoryRequest): HttpResponse {
 	const body = server.storage.blob(name, item);
-	if (body === undefined) return failure('BLOB_UNKNOWN', item);
+	if (body === undefined) return errorResponse('BLOB_UNKNOWN', item);
 	return { status: 200, headers: [['Content-Type', 'application/octet-stream'], ...digestHeaders(item)], body };
 }
 
 /** Starts a blob upload, or mounts the blob from another repository if the client requests that and the blob exists. */
-function beginUpload(call: Call): HttpResponse {
+function beginUpload(call: RepositoryRequest): HttpResponse {
 	const { server, request, name, query } = call;
 	if (request.method !== 'POST') return notAllowed('POST');
 	const [digest = '', from = ''] = [query.get('mount'), query.get('from')];
@@ -180,22 +184,22 @@ function beginUpload(call: Call): HttpResponse {
 	return created(call, 'blobs', digest);
 }
 
-function continueUpload(call: Call): HttpResponse {
+function continueUpload(call: RepositoryRequest): HttpResponse {
 	const { server, request, name, item, query } = call;
-	if (query.get('_state') !== stateOf(call)) return failure('BLOB_UPLOAD_INVALID', {});
+	if (query.get('_state') !== stateOf(call)) return errorResponse('BLOB_UPLOAD_INVALID', {});
 	const before = server.storage.upload(name, item);
-	if (before === undefined) return failure('BLOB_UPLOAD_UNKNOWN', {});
+	if (before === undefined) return errorResponse('BLOB_UPLOAD_UNKNOWN', {});
 	const content = before + request.body;
 	if (request.method === 'PATCH') return accepted(call, content);
-	if (request.method !== 'PUT') return failure('UNSUPPORTED');
+	if (request.method !== 'PUT') return errorResponse('UNSUPPORTED');
 	server.storage.removeUpload(name, item);
 	const digest = `sha256:${sha256Hex(content)}`;
-	if (query.get('digest') !== digest) return failure('DIGEST_INVALID');
+	if (query.get('digest') !== digest) return errorResponse('DIGEST_INVALID');
 	server.storage.putBlob(name, digest, content);
 	return created(call, 'blobs', digest);
 }
 
-function accepted(call: Call, content: string): HttpResponse {
+function accepted(call: RepositoryRequest, content: string): HttpResponse {
 	const { server, name, item } = call;
 	server.storage.putUpload(name, item, content);
 	const headers: Header[] = [
@@ -206,16 +210,16 @@ function accepted(call: Call, content: string): HttpResponse {
 	return { status: 202, headers, body: '' };
 }
 
-function created(call: Call, kind: 'blobs' | 'manifests', digest: string): HttpResponse {
+function created(call: RepositoryRequest, kind: 'blobs' | 'manifests', digest: string): HttpResponse {
 	return { status: 201, headers: [['Docker-Content-Digest', digest], location(call, `${kind}/${digest}`)], body: '' };
 }
 
-function location({ server, request: { headers }, name }: Call, rest: string): Header {
+function location({ server, request: { headers }, name }: RepositoryRequest, rest: string): Header {
 	const scheme = headers.get('x-forwarded-proto') ?? server.scheme;
 	return ['Location', `${scheme}://${headers.get('host') ?? ''}/v2/${name}/${rest}`];
 }
 
-function stateOf({ server, item }: Call): string {
+function stateOf({ server, item }: RepositoryRequest): string {
 	return sha256Hex(server.secret + item);
 }
 

@@ -15,9 +15,9 @@ import {
 	type HttpResponse
 } from '../../formats/http/server.ts';
 import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
-import { basicCredentials, isPassword } from '../common/proxy/passwords.ts';
+import { basicCredentials, verifyPassword } from '../common/proxy/passwords.ts';
 import type { Header } from '../../formats/http/message.ts';
-import { answer, failure, routeOf, uuid, type Server } from './api.ts';
+import { handleRequest, errorResponse, routeOf, uuid, type Server } from './api.ts';
 import { RegistryLog } from './log.ts';
 import { readSettings, SettingsError, type Settings } from './settings.ts';
 import { Storage } from './storage.ts';
@@ -80,7 +80,7 @@ class RegistryServer {
 		world.useMemory(MEMORY_BYTES);
 		if (!settings.get('http.secret')) yield* log.write('warning', NO_SECRET);
 		yield* log.write('info', 'redis not configured');
-		const lacking = this.asksPasswords && ['realm', 'path'].find((name) => !settings.get(`auth.htpasswd.${name}`));
+		const lacking = this.requiresAuth && ['realm', 'path'].find((name) => !settings.get(`auth.htpasswd.${name}`));
 		if (lacking) {
 			const why = `"${lacking}" must be set for htpasswd access controller`;
 			yield* world.stderr.write(`panic: unable to configure authorization (htpasswd): ${why}\n`);
@@ -91,10 +91,10 @@ class RegistryServer {
 		if (!['', '0.0.0.0', '[::]'].includes(host))
 			world.machine.sim.notes.ignored(`the host in the registry's address ${address}`);
 		try {
-			if (this.asksPasswords) yield* this.providePasswords();
+			if (this.requiresAuth) yield* this.ensureHtpasswd();
 			const certificate = this.certificate();
 			world.listen(Number(port), (connection) => this.serve(connection, certificate));
-			this.report();
+			this.emitImages();
 			yield* log.write('info', `listening on [::]:${port}${certificate ? ', tls' : ''}`);
 		} catch (error) {
 			if (error instanceof ListenError)
@@ -111,7 +111,7 @@ class RegistryServer {
 	}
 
 	/** Emits a trace event that lists the stored images, for the diagrams. */
-	private report(): void {
+	private emitImages(): void {
 		const { storage } = this.server;
 		const { machine, containerId: container } = this.world;
 		try {
@@ -129,7 +129,7 @@ class RegistryServer {
 		}
 	}
 
-	private get asksPasswords(): boolean {
+	private get requiresAuth(): boolean {
 		return [...this.settings.keys()].some((key) => key.startsWith('auth.htpasswd'));
 	}
 
@@ -139,7 +139,7 @@ class RegistryServer {
 	}
 
 	/** Creates the htpasswd file with a default user and a random password, if the file doesn't exist. */
-	private *providePasswords(): Process<void> {
+	private *ensureHtpasswd(): Process<void> {
 		const { files, rng } = this.world.machine;
 		const path = this.pathOf('auth.htpasswd.path')!;
 		if (files.exists(path)) return;
@@ -187,13 +187,13 @@ class RegistryServer {
 		const [path] = splitTarget(request.target);
 		let response: HttpResponse;
 		try {
-			const isGuarded = this.asksPasswords && path.startsWith('/v2/');
-			response = (isGuarded && (yield* this.refusal(request, path))) || answer(this.server, request);
+			const isGuarded = this.requiresAuth && path.startsWith('/v2/');
+			response = (isGuarded && (yield* this.checkAuth(request, path))) || handleRequest(this.server, request);
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
-			response = failure('UNKNOWN', `filesystem: ${error.path}: ${error.text.toLowerCase()}`);
+			response = errorResponse('UNKNOWN', `filesystem: ${error.path}: ${error.text.toLowerCase()}`);
 		}
-		if (['PUT', 'DELETE'].includes(request.method) && path.includes('/manifests/')) this.report();
+		if (['PUT', 'DELETE'].includes(request.method) && path.includes('/manifests/')) this.emitImages();
 		const own = [...this.settings]
 			.filter(([key]) => key.startsWith('http.headers.'))
 			.map(([key, value]): Header => [
@@ -210,20 +210,22 @@ class RegistryServer {
 	 * Checks Basic auth, and returns a 401 response on failure. The htpasswd file is read on every request, and only
 	 * bcrypt hashes are accepted.
 	 */
-	private *refusal({ method, headers }: HttpRequest, path: string): Process<HttpResponse | undefined> {
+	private *checkAuth({ method, headers }: HttpRequest, path: string): Process<HttpResponse | undefined> {
 		const { files, sim } = this.world.machine;
-		const given = basicCredentials(headers.get('authorization'));
+		const credentials = basicCredentials(headers.get('authorization'));
 		const lines = files.read(this.pathOf('auth.htpasswd.path')!).split('\n');
 		const hash =
-			given &&
+			credentials &&
 			lines
-				.find((line) => line.startsWith(`${given.user}:`))
-				?.slice(given.user.length + 1)
+				.find((line) => line.startsWith(`${credentials.user}:`))
+				?.slice(credentials.user.length + 1)
 				.trim();
-		if (given && hash?.startsWith('$2') && isPassword(given.password, hash, sim.notes)) return undefined;
+		if (credentials && hash?.startsWith('$2') && verifyPassword(credentials.password, hash, sim.notes))
+			return undefined;
 		const realm = goQuote(this.settings.get('auth.htpasswd.realm')!);
-		const why = given ? 'authentication failure' : 'invalid authorization credential';
-		if (given) yield* this.log.write('error', `error authenticating user ${goQuote(given.user)}: ${why}`, {});
+		const why = credentials ? 'authentication failure' : 'invalid authorization credential';
+		if (credentials)
+			yield* this.log.write('error', `error authenticating user ${goQuote(credentials.user)}: ${why}`, {});
 		yield* this.log.write(
 			'warning',
 			`error authorizing context: basic authentication challenge for realm ${realm}: ${why}`,
@@ -233,6 +235,6 @@ class RegistryServer {
 		const actions = method === 'DELETE' ? ['delete'] : ['GET', 'HEAD'].includes(method) ? ['pull'] : ['pull', 'push'];
 		const catalog = path === '/v2/_catalog' ? [{ Type: 'registry', Class: '', Name: 'catalog', Action: '*' }] : null;
 		const detail = name ? actions.map((Action) => ({ Type: 'repository', Class: '', Name: name, Action })) : catalog;
-		return failure('UNAUTHORIZED', detail, [['Www-Authenticate', `Basic realm=${realm}`]]);
+		return errorResponse('UNAUTHORIZED', detail, [['Www-Authenticate', `Basic realm=${realm}`]]);
 	}
 }

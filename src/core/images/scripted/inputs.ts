@@ -4,7 +4,7 @@ import { sendHttpRequest, dial } from '../../formats/http/client.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { within } from '../common/within.ts';
+import { withTimeout } from '../common/within.ts';
 import type { ScriptedCall, ScriptedFile, ScriptedInput, ScriptedSetting } from './scripted-image.ts';
 
 /** Values for `{name}` placeholders, by name. */
@@ -26,7 +26,7 @@ const NET_ERRORS: Readonly<Record<NetError['kind'], string>> = {
 };
 
 /** Replaces the placeholders that have a value, and leaves all other braces alone. */
-export function fill(text: string, values: ReadonlyMap<string, string>): string {
+export function fillPlaceholders(text: string, values: ReadonlyMap<string, string>): string {
 	return text.replace(/\{([\w.-]+)\}/g, (whole, name: string) => values.get(name) ?? whole);
 }
 
@@ -34,7 +34,7 @@ export function fill(text: string, values: ReadonlyMap<string, string>): string 
  * Reads each setting, file or network response in order, and stores it in `values`.
  * @returns the first required input that is unavailable, after logging its error message
  */
-export function* gather<Input extends ScriptedSetting | ScriptedFile | ScriptedCall>(
+export function* readInputs<Input extends ScriptedSetting | ScriptedFile | ScriptedCall>(
 	world: ContainerSys,
 	inputs: readonly Input[],
 	values: Values
@@ -44,16 +44,17 @@ export function* gather<Input extends ScriptedSetting | ScriptedFile | ScriptedC
 		const value = 'value' in outcome ? outcome.value : input.default;
 		if (value !== undefined) values.set(input.name, value);
 		else {
-			yield* complain(world, input, outcome, values);
+			yield* logFailure(world, input, outcome, values);
 			return input;
 		}
 	}
 	return undefined;
 }
 
-function* complain(world: ContainerSys, input: ScriptedInput, outcome: Outcome, values: Values): Process<void> {
+function* logFailure(world: ContainerSys, input: ScriptedInput, outcome: Outcome, values: Values): Process<void> {
 	if ('error' in outcome) values.set('error', outcome.error);
-	if (input.says !== '') yield* world.stderr.write(`${fill(input.says, new Map(values).set('name', input.name))}\n`);
+	if (input.says !== '')
+		yield* world.stderr.write(`${fillPlaceholders(input.says, new Map(values).set('name', input.name))}\n`);
 }
 
 function* get(
@@ -62,11 +63,11 @@ function* get(
 	values: Values
 ): Process<Outcome> {
 	if ('hasFileForm' in input) return readSetting(world, input);
-	if ('path' in input) return readFile(world, fill(input.path, values));
+	if ('path' in input) return readFile(world, fillPlaceholders(input.path, values));
 	for (let tries = 1; ; tries++) {
-		const outcome = yield* call(world, fill(input.to, values), input.timeoutMs);
+		const outcome = yield* call(world, fillPlaceholders(input.to, values), input.timeoutMs);
 		if ('value' in outcome || tries === input.tries) return outcome;
-		yield* complain(world, input, outcome, values);
+		yield* logFailure(world, input, outcome, values);
 		yield* sleep(input.everyMs);
 	}
 }
@@ -106,7 +107,7 @@ function* call(world: ContainerSys, address: string, timeoutMs: number): Process
 		connection = yield* dial(world.machine, host, Number(port ?? HTTP_PORT), timeoutMs);
 		if (!isHttp) return { value: '' };
 		const authority = port === undefined ? host : `${host}:${port}`;
-		const answer = yield* within(deadline - world.machine.sim.now, ask(connection, authority, target));
+		const answer = yield* withTimeout(deadline - world.machine.sim.now, httpGet(connection, authority, target));
 		const outcome = answer ?? { error: NET_ERRORS.timeout };
 		return 'value' in outcome ? outcome : { error: `${address}: ${outcome.error}` };
 	} catch (error) {
@@ -117,7 +118,7 @@ function* call(world: ContainerSys, address: string, timeoutMs: number): Process
 	}
 }
 
-function* ask(connection: Connection, host: string, target: string): Process<Outcome> {
+function* httpGet(connection: Connection, host: string, target: string): Process<Outcome> {
 	const answer = yield* sendHttpRequest(connection, { method: 'GET', target, headers: [['Host', host]] });
 	if (typeof answer === 'string') return { error: answer === 'garbage' ? 'no HTTP response' : NET_ERRORS.reset };
 	return answer.status < FIRST_ERROR_STATUS ? { value: answer.body } : { error: `status ${answer.status}` };

@@ -3,10 +3,10 @@ import { self, Signal, sleep, type Process } from '../../sim/process.ts';
 import { entryOf } from '../../sim/table.ts';
 import { escapeHtml } from '../../formats/html.ts';
 import { httpDate, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
-import { despiteSignals, OpenRequests } from '../common/open-requests.ts';
+import { untilDoneOrSignal, OpenRequests } from '../common/open-requests.ts';
 import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import type { ScriptedCall, ScriptedFile, ScriptedImage, ScriptedReply } from './scripted-image.ts';
-import { fill, gather, type Values } from './inputs.ts';
+import { fillPlaceholders, readInputs, type Values } from './inputs.ts';
 
 const MB = 1024 * 1024;
 const MINUTE_MS = 60_000;
@@ -43,7 +43,7 @@ class ScriptedProgram {
 		try {
 			if (image.ends) {
 				yield* sleep(image.ends.afterMs);
-				if (image.ends.says) yield* world.stderr.write(`${fill(image.ends.says, this.values)}\n`);
+				if (image.ends.says) yield* world.stderr.write(`${fillPlaceholders(image.ends.says, this.values)}\n`);
 				return image.ends.code;
 			}
 			yield* world.signal();
@@ -57,16 +57,16 @@ class ScriptedProgram {
 	/** Reads the startup inputs and starts listening. Returns an exit code on failure, or undefined on success. */
 	private *start(): Process<number | undefined> {
 		const { image, world, values } = this;
-		yield* this.takeMemory();
+		yield* this.allocateMemory();
 		const unknown = image.needs?.names.find((name) => world.machine.net.find(name) === undefined);
 		if (image.needs && unknown !== undefined) {
-			yield* world.stderr.write(`${fill(image.needs.says, new Map(values).set('name', unknown))}\n`);
+			yield* world.stderr.write(`${fillPlaceholders(image.needs.says, new Map(values).set('name', unknown))}\n`);
 			return image.needs.code;
 		}
-		const missing = yield* gather(world, [...(image.settings ?? []), ...this.inputsAt('start')], values);
+		const missing = yield* readInputs(world, [...(image.settings ?? []), ...this.inputsAt('start')], values);
 		if (missing) return missing.code;
 		const atOnce = image.port > 0 && image.startsMs > 0 ? Math.max(0, image.log.length - 1) : image.log.length;
-		yield* this.say(image.log.slice(0, atOnce));
+		yield* this.print(image.log.slice(0, atOnce));
 		if (image.startsMs > 0) yield* sleep(image.startsMs);
 		try {
 			if (image.port > 0) this.closePort = world.listen(image.port, (connection) => this.serve(connection));
@@ -75,23 +75,23 @@ class ScriptedProgram {
 			yield* world.stderr.write(`port ${image.port}: ${error.text}\n`);
 			return 1;
 		}
-		yield* this.say(image.log.slice(atOnce));
+		yield* this.print(image.log.slice(atOnce));
 		return undefined;
 	}
 
 	/** Shuts down gracefully. Further signals don't shorten the shutdown. */
 	private *stop({ says, takesMs, finishesRequests }: NonNullable<ScriptedImage['stopping']>): Process<void> {
 		const { sim } = this.world.machine;
-		if (says !== '') yield* this.say([says]);
+		if (says !== '') yield* this.print([says]);
 		const until = sim.now + takesMs;
-		while (sim.now < until) yield* despiteSignals(sleep(until - sim.now));
+		while (sim.now < until) yield* untilDoneOrSignal(sleep(until - sim.now));
 		if (!finishesRequests) return;
 		this.isClosing = true;
 		this.closePort?.();
-		yield* this.requests.finish();
+		yield* this.requests.drain();
 	}
 
-	private *takeMemory(): Process<void> {
+	private *allocateMemory(): Process<void> {
 		const { memory } = this.image;
 		if (!memory) return;
 		this.grow(memory.startMb);
@@ -110,8 +110,8 @@ class ScriptedProgram {
 		return [...files, ...calls].filter((input) => input.when === when);
 	}
 
-	private *say(lines: readonly string[], values = this.values): Process<void> {
-		for (const line of lines) yield* this.world.stdout.write(`${fill(line, values)}\n`);
+	private *print(lines: readonly string[], values = this.values): Process<void> {
+		for (const line of lines) yield* this.world.stdout.write(`${fillPlaceholders(line, values)}\n`);
 	}
 
 	private serve(connection: Connection): Process<number> {
@@ -126,7 +126,7 @@ class ScriptedProgram {
 			},
 			({ method, target }, { status }) => {
 				values.set('path', target).set('client', connection.remote).set('method', method).set('status', String(status));
-				return this.say(access === '' ? [] : [access], values);
+				return this.print(access === '' ? [] : [access], values);
 			}
 		);
 	}
@@ -138,7 +138,7 @@ class ScriptedProgram {
 		const own = entryOf(image.replies, key);
 		if (!own) return this.response(404, 'text/plain', `no ${target} here\n`);
 		const inputs = this.inputsAt('request').filter(({ paths }) => paths?.includes(key) ?? true);
-		const reply = (yield* gather(world, inputs, values))?.fails ?? own;
+		const reply = (yield* readInputs(world, inputs, values))?.fails ?? own;
 		if (reply.takesMs) yield* sleep(reply.takesMs);
 		return this.response(reply.status, reply.type, this.bodyOf(reply, values));
 	}
@@ -148,11 +148,11 @@ class ScriptedProgram {
 	 * inserted as markup.
 	 */
 	private bodyOf({ type, body }: ScriptedReply, values: Values): string {
-		if (!type.includes('html')) return fill(body, values);
+		if (!type.includes('html')) return fillPlaceholders(body, values);
 		const shown = new Map(values);
 		for (const name of ['error', ...(this.image.settings ?? []).map((setting) => setting.name)])
 			if (values.has(name)) shown.set(name, escapeHtml(values.get(name)!));
-		return fill(body, shown);
+		return fillPlaceholders(body, shown);
 	}
 
 	private response(status: number, type: string, body: string): HttpResponse {

@@ -4,10 +4,10 @@ import type { HttpResponse } from '../../formats/http/server.ts';
 import { unescapeUrl } from '../common/proxy/url.ts';
 import { providerOf, TraefikError, type HealthCheck, type Router, type Service } from './configuration.ts';
 import { dashboardPage } from './dashboard.ts';
-import { HIGHEST } from './internal-provider.ts';
+import { MAX_PRIORITY } from './internal-provider.ts';
 import { CHECK_INTERVAL_MS, CHECK_TIMEOUT_MS } from './load-balancer.ts';
-import { bare, NOT_FOUND, textError, type Handler, type Request } from './request.ts';
-import type { Item, Routing } from './routing.ts';
+import { statusResponse, NOT_FOUND, textError, type Handler, type Request } from './request.ts';
+import type { RuntimeInfo, Routing } from './routing.ts';
 
 const KINDS = ['routers', 'services', 'middlewares'] as const;
 type Kind = (typeof KINDS)[number];
@@ -29,18 +29,18 @@ export function internalHandler(name: string, routing: Routing): Handler {
 	if (short === 'acme-http' && !resolvers.some(({ acme }) => acme?.httpChallenge))
 		throw new TraefikError('HTTP challenge is not enabled');
 	return function* (request) {
-		if (short === 'acme-http') return yield* traefik.challenges.answer(request, traefik.log);
-		if (short === 'api') return answer(request, routing);
+		if (short === 'acme-http') return yield* traefik.challenges.respond(request, traefik.log);
+		if (short === 'api') return handleApiRequest(request, routing);
 		if (short === 'dashboard') return request.path === '/' ? dashboardPage(routing) : NOT_FOUND;
 		if (short === 'ping')
-			return bare(traefik.isStopping ? (traefik.configuration.ping!.terminatingStatusCode ?? 503) : 200);
+			return statusResponse(traefik.isStopping ? (traefik.configuration.ping!.terminatingStatusCode ?? 503) : 200);
 		return short === 'noop'
 			? { status: 418, headers: [], body: '' }
 			: textError(501, "swarmlab does not simulate Traefik's metrics");
 	};
 }
 
-function answer({ path }: Request, routing: Routing): HttpResponse {
+function handleApiRequest({ path }: Request, routing: Routing): HttpResponse {
 	const { entryPoints, version } = routing.traefik;
 	if (routing.services.has('dashboard@internal')) {
 		if (path === '/')
@@ -71,7 +71,7 @@ function answer({ path }: Request, routing: Routing): HttpResponse {
 	const kind = KINDS.find((each) => each === word);
 	if (!kind) return NOT_FOUND;
 	const items = protocol === 'http' ? sorted(routing, kind) : [];
-	const listed = (item: Item<object>): object => {
+	const listed = (item: RuntimeInfo<object>): object => {
 		const { serverStatus, ...rest } = describe(kind, item, routing) as { serverStatus?: object };
 		const type = kind === 'routers' ? undefined : Object.keys(item.settings)[0]?.toLowerCase();
 		const priorityStr =
@@ -89,19 +89,19 @@ function json(value: unknown, status = 200): HttpResponse {
 }
 
 function goPriority(digits: string): string {
-	const rank = HIGHEST - Number(digits);
+	const rank = MAX_PRIORITY - Number(digits);
 	return rank >= 0 && rank < 3 ? `922337203685477580${7 - rank}` : digits;
 }
 
-function sorted(routing: Routing, kind: Kind): Item<object>[] {
+function sorted(routing: Routing, kind: Kind): RuntimeInfo<object>[] {
 	return [...routing[kind].values()].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-const statusOf = ({ isDisabled, errors }: Item<object>): string =>
+const statusOf = ({ isDisabled, errors }: RuntimeInfo<object>): string =>
 	isDisabled ? 'disabled' : errors.length > 0 ? 'warning' : 'enabled';
 const unlessEmpty = (list: readonly string[]): string[] | undefined => (list.length > 0 ? [...list] : undefined);
 
-function describe(kind: Kind, item: Item<object>, routing: Routing): object {
+function describe(kind: Kind, item: RuntimeInfo<object>, routing: Routing): object {
 	const state = { error: unlessEmpty(item.errors), status: statusOf(item) };
 	const links = unlessEmpty(item.links)?.sort();
 	if (kind === 'middlewares') return { ...item.settings, ...state, usedBy: links };

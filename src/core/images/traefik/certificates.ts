@@ -3,23 +3,23 @@ import { sha256Hex } from '../../formats/sha256.ts';
 import { commonNameOf, matchingName, type Certificate } from '../../formats/tls/tls.ts';
 import { attempt, TraefikError, type DynamicConfiguration, type KeyPair } from './configuration.ts';
 import type { Instance } from './instance.ts';
-import { read } from './static-configuration.ts';
+import { readFile } from './static-configuration.ts';
 
 const YEAR_MS = 365 * 86_400_000;
 
 /** Traefik's TLS certificate store. */
 export class Certificates {
-	private readonly own: Certificate[];
-	private readonly usual: Certificate;
+	private readonly configured: Certificate[];
+	private readonly defaultCertificate: Certificate;
 
 	constructor(
 		configurations: readonly DynamicConfiguration[],
 		private readonly traefik: Instance
 	) {
 		const all = configurations.flatMap(({ tls }) => tls ?? []);
-		this.own = all.flatMap(({ certificates = [] }) => certificates.flatMap((pair) => this.load(pair) ?? []));
+		this.configured = all.flatMap(({ certificates = [] }) => certificates.flatMap((pair) => this.load(pair) ?? []));
 		const chosen = all.find(({ stores }) => stores?.default?.defaultCertificate)?.stores!.default!.defaultCertificate;
-		this.usual = (chosen && this.load(chosen)) ?? this.generate();
+		this.defaultCertificate = (chosen && this.load(chosen)) ?? this.generate();
 	}
 
 	/**
@@ -31,18 +31,22 @@ export class Certificates {
 			...certificate,
 			names: [commonNameOf(certificate), ...certificate.names]
 		});
-		const fitting = this.own.filter((certificate) => matchingName(namesOf(certificate), serverName));
-		return fitting.find((certificate) => namesOf(certificate).names.includes(serverName)) ?? fitting[0] ?? this.usual;
+		const matching = this.configured.filter((certificate) => matchingName(namesOf(certificate), serverName));
+		return (
+			matching.find((certificate) => namesOf(certificate).names.includes(serverName)) ??
+			matching[0] ??
+			this.defaultCertificate
+		);
 	}
 
 	has(name: string): boolean {
-		return this.choose(name) !== this.usual;
+		return this.choose(name) !== this.defaultCertificate;
 	}
 
 	private load({ certFile = '', keyFile = '' }: KeyPair): Certificate | undefined {
 		// Like Traefik, treat a value that isn't a readable file as inline PEM content.
 		const textOf = (name: string): string => {
-			const text = attempt(() => read(this.traefik.world, name));
+			const text = attempt(() => readFile(this.traefik.world, name));
 			return text instanceof TraefikError ? name : text;
 		};
 		const certificate = readCertificate(textOf(certFile));

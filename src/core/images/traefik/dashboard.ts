@@ -1,13 +1,13 @@
 import { escapeHtml } from '../../formats/html.ts';
 import type { HttpResponse } from '../../formats/http/server.ts';
-import type { Item, Routing } from './routing.ts';
+import type { RuntimeInfo, Routing } from './routing.ts';
 
 const STYLE = `body{font-family:system-ui,sans-serif;margin:1.5em}table{border-collapse:collapse}
 th,td{padding:.3em .8em;border-bottom:1px solid #ccc;text-align:left;vertical-align:top}`;
 
 /** Renders a simplified, single-page version of Traefik's dashboard. */
 export function dashboardPage({ routers, services, middlewares, balancers, traefik }: Routing): HttpResponse {
-	const state = ({ errors }: Item<unknown>): string => errors.join('; ') || 'enabled';
+	const state = ({ errors }: RuntimeInfo<unknown>): string => errors.join('; ') || 'enabled';
 	const serversOf = (name: string): string[] =>
 		balancers.get(name)?.servers.map(({ url, isUp }) => `${url} (${isUp ? 'UP' : 'DOWN'})`) ??
 		(services.get(name)!.settings.loadBalancer?.servers ?? []).map(({ url = '' }) => url);

@@ -10,7 +10,7 @@ import { normalize } from './internal-provider.ts';
 const MODEL = 'struct { Name string; ContainerName string; Labels map[string]string }';
 const TYPES = describeTypes(`${MODEL}\n\tName string\n\tContainerName string\n\tLabels map[string]string`);
 
-function ofTexts(run: (...args: string[]) => string): Func {
+function stringFunc(run: (...args: string[]) => string): Func {
 	return func(Array.from({ length: run.length }, () => 'string').join(', '), (...args) =>
 		text(run(...args.map(({ v }) => String(v))))
 	);
@@ -22,14 +22,14 @@ function ofTexts(run: (...args: string[]) => string): Func {
  */
 const RULE_FUNCTIONS = new Map([
 	...FUNCTIONS,
-	['normalize', ofTexts((name) => normalize(name))],
-	['lower', ofTexts((name) => name.toLowerCase())],
-	['trimPrefix', ofTexts((prefix, name) => (name.startsWith(prefix) ? name.slice(prefix.length) : name))],
+	['normalize', stringFunc((name) => normalize(name))],
+	['lower', stringFunc((name) => name.toLowerCase())],
+	['trimPrefix', stringFunc((prefix, name) => (name.startsWith(prefix) ? name.slice(prefix.length) : name))],
 	[
 		'trimSuffix',
-		ofTexts((suffix, name) => (suffix !== '' && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name))
+		stringFunc((suffix, name) => (suffix !== '' && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name))
 	],
-	['replace', ofTexts((old, replacement, name) => name.split(old).join(replacement))]
+	['replace', stringFunc((old, replacement, name) => name.split(old).join(replacement))]
 ]);
 
 /**

@@ -20,7 +20,7 @@ export interface Target {
 }
 
 /** A discovered service or container. Traefik uses `virtual` if the `lbswarm` label is set, and `targets` otherwise. */
-export interface Found {
+export interface Discovered {
 	labels: Target['labels'];
 	virtual?: Target;
 	targets: Target[];
@@ -33,7 +33,7 @@ const withoutPrefix = (cidr: string): string => cidr.replace(/\/.*/, '');
  * pkg/provider/docker/pswarm.go.
  * @throws TraefikError
  */
-export function* listServices(client: DockerClient): Process<Found[]> {
+export function* listServices(client: DockerClient): Process<Discovered[]> {
 	const services = yield* client.get<Service[]>('/services');
 	const networks = yield* client.get<Network[]>('/networks');
 	const tasks = yield* client.get<Task[]>('/tasks', { 'desired-state': ['running'] });
@@ -72,7 +72,7 @@ export function* listServices(client: DockerClient): Process<Found[]> {
  * Lists the engine's running containers. Source: pkg/provider/docker/pdocker.go.
  * @throws TraefikError
  */
-export function* listContainers(client: DockerClient): Process<Found[]> {
+export function* listContainers(client: DockerClient): Process<Discovered[]> {
 	const containers = yield* client.get<ContainerSummary[]>('/containers/json');
 	return containers.map(({ Id, Names: [name = ''], Labels, Ports, Status, HostConfig, NetworkSettings }) => {
 		const labels = Labels ?? {};

@@ -21,7 +21,7 @@ export class DockerProvider {
 	private readonly reader: LabelReader;
 	private readonly isSwarm: boolean;
 	/** The message to log if the current operation fails. */
-	private step = '';
+	private failureMessage = '';
 
 	constructor(
 		private readonly name: 'docker' | 'swarm',
@@ -48,7 +48,7 @@ export class DockerProvider {
 				const ms = pauseMs * rng.between(0.5, 1.5);
 				const retrying = `retrying in ${formatDuration(Math.round(ms * 1e6))}`;
 				const fields = { providerName: this.name };
-				if (this.step !== '') log.add('error', this.step, { error: error.message, ...fields });
+				if (this.failureMessage !== '') log.add('error', this.failureMessage, { error: error.message, ...fields });
 				if (version.isV2) yield* log.write('error', `Provider connection error ${error.message}, ${retrying}`, fields);
 				else yield* log.write('error', `Provider error, ${retrying}`, { error: error.message, ...fields });
 				yield* sleep(ms);
@@ -63,9 +63,9 @@ export class DockerProvider {
 			refreshSeconds,
 			swarmModeRefreshSeconds
 		} = this.settings;
-		this.step = 'Failed to create Docker API client';
+		this.failureMessage = 'Failed to create Docker API client';
 		const client = new DockerClient(endpoint, this.traefik);
-		this.step = 'Failed to retrieve information of the docker client and server host';
+		this.failureMessage = 'Failed to retrieve information of the docker client and server host';
 		yield* client.connect();
 		if (!watch) return yield* this.refresh(client);
 		if (!this.isSwarm) return yield* this.followEvents(client);
@@ -85,12 +85,14 @@ export class DockerProvider {
 		} finally {
 			stream?.close();
 		}
-		this.step = '';
+		this.failureMessage = '';
 		throw new TraefikError('unexpected EOF');
 	}
 
 	private *refresh(client: DockerClient): Process<void> {
-		this.step = this.isSwarm ? 'Failed to list services for docker swarm mode' : 'Failed to list containers for docker';
+		this.failureMessage = this.isSwarm
+			? 'Failed to list services for docker swarm mode'
+			: 'Failed to list containers for docker';
 		const found = yield* (this.isSwarm ? listServices : listContainers)(client);
 		yield* this.deliver(this.reader.configurationOf(found));
 	}

@@ -7,7 +7,7 @@ import { TraefikError } from './configuration.ts';
 export type Expression =
 	{ call: string; args: string[] } | { not: Expression } | { all: Expression[] } | { any: Expression[] };
 
-export type Test<T> = (subject: T) => boolean;
+export type Predicate<T> = (subject: T) => boolean;
 
 const TOKEN = /&&|\|\||`[^`]*`?|"(?:[^"\\]|\\.)*"?|'[^']*'?|[\w.]+|\S/g;
 
@@ -68,13 +68,18 @@ export function parseExpression(text: string): Expression {
 	return next() === '' ? expression : fail(`expected 'EOF', found ${found()}`);
 }
 
-export function testOf<T>(expression: Expression, ofCall: (call: string, args: string[]) => Test<T>): Test<T> {
-	if ('call' in expression) return ofCall(expression.call, expression.args);
+export function compileExpression<T>(
+	expression: Expression,
+	compileCall: (call: string, args: string[]) => Predicate<T>
+): Predicate<T> {
+	if ('call' in expression) return compileCall(expression.call, expression.args);
 	if ('not' in expression) {
-		const test = testOf(expression.not, ofCall);
+		const test = compileExpression(expression.not, compileCall);
 		return (subject) => !test(subject);
 	}
-	const tests = ('all' in expression ? expression.all : expression.any).map((part) => testOf(part, ofCall));
+	const tests = ('all' in expression ? expression.all : expression.any).map((part) =>
+		compileExpression(part, compileCall)
+	);
 	if (tests.length === 1) return tests[0]!;
 	return 'all' in expression
 		? (subject) => tests.every((test) => test(subject))

@@ -4,13 +4,13 @@ import { attempt, byName, TraefikError, type DynamicConfiguration, type StaticCo
 import { Decoder, treeOfFile } from './decode.ts';
 import type { Instance } from './instance.ts';
 import { dynamicSchema } from './schema.ts';
-import { read } from './static-configuration.ts';
+import { readFile } from './static-configuration.ts';
 
 /**
  * How often to poll the files for changes. The real Traefik uses a file watcher, but throttles updates to this
  * interval.
  */
-const LOOK_MS = 2000;
+const POLL_MS = 2000;
 
 type Settings = NonNullable<NonNullable<StaticConfiguration['providers']>['file']>;
 
@@ -28,9 +28,9 @@ export function* provideFiles(
 		});
 		return 0;
 	}
-	for (let last: string | undefined; ; yield* sleep(LOOK_MS)) {
+	for (let last: string | undefined; ; yield* sleep(POLL_MS)) {
 		const texts = attempt(() =>
-			(settings.directory ? pathsUnder(traefik, path) : [path]).map((each) => [each, read(world, each)] as const)
+			(settings.directory ? pathsUnder(traefik, path) : [path]).map((each) => [each, readFile(world, each)] as const)
 		);
 		const now = texts instanceof TraefikError ? texts.message : JSON.stringify(texts);
 		if (now === last) continue;

@@ -1,10 +1,10 @@
 import { CHALLENGE_PATH } from './acme/validation.ts';
 import { byName, type DynamicConfiguration, type Middleware, type Router, type Service } from './configuration.ts';
 import type { Instance } from './instance.ts';
-import { OWN_ENTRY_POINT, portOf } from './static-configuration.ts';
+import { INTERNAL_ENTRY_POINT, portOf } from './static-configuration.ts';
 
 /** The highest router priority. It stands in for Go's maximum int64, which a JavaScript number can't represent. */
-export const HIGHEST = Number.MAX_SAFE_INTEGER;
+export const MAX_PRIORITY = Number.MAX_SAFE_INTEGER;
 
 export const normalize = (name: string): string =>
 	name
@@ -25,12 +25,12 @@ export function internalConfiguration({
 	const routers = byName<Router>();
 	const middlewares = byName<Middleware>();
 	const services: Record<string, Service> = { noop: {} };
-	const route = (name: string, path: string, rank: number, entryPoint = OWN_ENTRY_POINT): Router =>
+	const route = (name: string, path: string, rank: number, entryPoint = INTERNAL_ENTRY_POINT): Router =>
 		(routers[name] = {
 			entryPoints: [entryPoint],
 			service: `${name}@internal`,
 			rule: `PathPrefix(\`${path}\`)`,
-			priority: HIGHEST - rank
+			priority: MAX_PRIORITY - rank
 		});
 	if (api) services.api = {};
 	if (api && api.dashboard !== false) services.dashboard = {};
@@ -55,7 +55,12 @@ export function internalConfiguration({
 	}
 	for (const [from, { http }] of Object.entries(entryPoints)) {
 		if (!http?.redirections) continue;
-		const { to = '', scheme = 'https', permanent = true, priority = HIGHEST - 1 } = http.redirections.entryPoint ?? {};
+		const {
+			to = '',
+			scheme = 'https',
+			permanent = true,
+			priority = MAX_PRIORITY - 1
+		} = http.redirections.entryPoint ?? {};
 		const port = portOf(entryPoints[to] ?? { address: to });
 		const fields = { entryPointName: from, providerName: 'internal' };
 		if (to === '') log.add('error', 'Unable to create redirection: the entry point or the port is missing', fields);

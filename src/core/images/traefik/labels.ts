@@ -11,8 +11,8 @@ import {
 } from './configuration.ts';
 import { Decoder, treeOf } from './decode.ts';
 import { defaultRule } from './default-rule.ts';
-import type { Found, Target } from './discovery.ts';
-import { parseExpression, testOf } from './expression.ts';
+import type { Discovered, Target } from './discovery.ts';
+import { parseExpression, compileExpression } from './expression.ts';
 import type { Instance } from './instance.ts';
 import { normalize } from './internal-provider.ts';
 import type { Fields } from './log.ts';
@@ -22,7 +22,7 @@ import { dynamicSchema, providerLabelSchema, type Field } from './schema.ts';
 /** The number of slots in a small Go map. Iteration starts at a random slot. */
 const GO_MAP_SLOTS = 8;
 
-interface Placement {
+interface NetworkLabels {
 	network?: string;
 	lbSwarm?: boolean;
 }
@@ -30,7 +30,7 @@ interface Placement {
 /** Turns the labels of services or containers into routers, services and middlewares. Source: pkg/provider/docker/config.go. */
 export class LabelReader {
 	private readonly schema: Field[];
-	private readonly ownSchema: Field[];
+	private readonly providerSchema: Field[];
 
 	constructor(
 		private readonly providerName: string,
@@ -39,13 +39,13 @@ export class LabelReader {
 	) {
 		this.schema = dynamicSchema(traefik.version);
 		const isOwn = ({ name }: Field): boolean => name !== 'swarm' || providerName === 'swarm';
-		this.ownSchema = providerLabelSchema(traefik.version).filter(isOwn);
+		this.providerSchema = providerLabelSchema(traefik.version).filter(isOwn);
 	}
 
-	configurationOf(found: readonly Found[]): DynamicConfiguration {
+	configurationOf(found: readonly Discovered[]): DynamicConfiguration {
 		const parts = new Map<string, HttpConfiguration>();
 		for (const { labels, virtual, targets } of found) {
-			const own = attempt(() => this.ownLabels(labels));
+			const own = attempt(() => this.providerLabels(labels));
 			if (own instanceof TraefikError) {
 				this.log('error', 'Skip container ', { error: own.message });
 				continue;
@@ -53,7 +53,7 @@ export class LabelReader {
 			for (const target of own.lbSwarm && this.isSwarm ? (virtual ? [virtual] : []) : targets) {
 				const container = `${normalize(target.serviceName)}-${target.id}`;
 				const part = attempt(() =>
-					this.isWanted(target, own.enable, container) ? this.partOf(target, own, container) : undefined
+					this.keepTarget(target, own.enable, container) ? this.buildConfiguration(target, own, container) : undefined
 				);
 				if (part instanceof TraefikError) this.log('error', '', { error: part.message, container });
 				else if (part) parts.set(container, part);
@@ -86,9 +86,9 @@ export class LabelReader {
 		return new Decoder(this.traefik.world.machine.sim.notes, 'dynamic').decode(treeOf(pairs), schema);
 	}
 
-	private ownLabels(labels: Target['labels']): Placement & { enable: boolean } {
+	private providerLabels(labels: Target['labels']): NetworkLabels & { enable: boolean } {
 		const decoded = attempt(() =>
-			this.decode<{ enable?: boolean; docker?: Placement; swarm?: Placement }>(labels, this.ownSchema)
+			this.decode<{ enable?: boolean; docker?: NetworkLabels; swarm?: NetworkLabels }>(labels, this.providerSchema)
 		);
 		if (decoded instanceof TraefikError)
 			throw new TraefikError(
@@ -96,7 +96,7 @@ export class LabelReader {
 			);
 		const { enable = this.settings.exposedByDefault ?? true, docker, swarm } = decoded;
 		if (docker && swarm) throw new TraefikError('both Docker and Swarm labels are defined');
-		if (docker && this.ownSchema.some(({ name }) => name === 'swarm'))
+		if (docker && this.providerSchema.some(({ name }) => name === 'swarm'))
 			this.traefik.log.add(
 				'warn',
 				'Labels traefik.docker.* for Swarm provider are deprecated. Please use traefik.swarm.* labels instead'
@@ -104,7 +104,7 @@ export class LabelReader {
 		return { enable, network: this.settings.network ?? '', ...(docker ?? swarm) };
 	}
 
-	private isWanted({ labels, isUnhealthy }: Target, isEnabled: boolean, container: string): boolean {
+	private keepTarget({ labels, isUnhealthy }: Target, isEnabled: boolean, container: string): boolean {
 		const { constraints, allowEmptyServices } = this.settings;
 		const refuse = (why: string): false => {
 			this.log('debug', why, { container });
@@ -120,7 +120,7 @@ export class LabelReader {
 	 * Builds the routers, services and middlewares for one target.
 	 * @throws TraefikError
 	 */
-	private partOf(target: Target, { network = '' }: Placement, container: string): HttpConfiguration {
+	private buildConfiguration(target: Target, { network = '' }: NetworkLabels, container: string): HttpConfiguration {
 		const { http, tcp, udp } = this.decode<DynamicConfiguration>(target.labels, this.schema);
 		if (!http && (tcp ?? udp)) return {};
 		const name = normalize(target.serviceName);
@@ -232,7 +232,7 @@ export class LabelReader {
  * @throws TraefikError
  */
 function meetsConstraints(labels: Target['labels'], constraints: string): boolean {
-	const test = testOf<undefined>(parseExpression(constraints), (call, [name = '', value = '']) => {
+	const test = compileExpression<undefined>(parseExpression(constraints), (call, [name = '', value = '']) => {
 		if (call === 'Label') return () => (entryOf(labels, name) ?? '') === value;
 		if (call === 'LabelRegex') return () => regexFor(value).test(entryOf(labels, name) ?? '');
 		throw new TraefikError(`unsupported function: ${call}`);

@@ -6,13 +6,19 @@ import { sha256Hex } from '../../formats/sha256.ts';
 import { goCertificateError } from '../../formats/tls/tls.ts';
 import { bytesOf } from '../../sim/utf8.ts';
 import { canonicalHeader, type HttpResponse } from '../../formats/http/server.ts';
-import { endToEnd, forward, passedOn, withoutHeaders, type Upstream } from '../common/proxy/forward.ts';
-import { addressesOf } from '../common/proxy/names.ts';
+import {
+	endToEndHeaders,
+	forward,
+	forwardedResponseHeaders,
+	withoutHeaders,
+	type Upstream
+} from '../common/proxy/forward.ts';
+import { resolveHost } from '../common/proxy/names.ts';
 import { RoundRobin } from '../common/proxy/round-robin.ts';
 import { headerOf, type Header } from '../../formats/http/message.ts';
 import type { Cookie, HealthCheck, LoadBalancer } from './configuration.ts';
 import type { Instance } from './instance.ts';
-import { bare, targetOf, textError, withHeader, type Request } from './request.ts';
+import { statusResponse, targetOf, textError, withHeader, type Request } from './request.ts';
 
 const DIAL_MS = 30_000;
 export const CHECK_INTERVAL_MS = 30_000;
@@ -30,7 +36,7 @@ interface Server {
 export class Balancer {
 	readonly servers: readonly Server[];
 	readonly cookie: (Cookie & { name: string }) | undefined;
-	private readonly turns = new RoundRobin<Server>();
+	private readonly roundRobin = new RoundRobin<Server>();
 
 	constructor(
 		private readonly name: string,
@@ -38,9 +44,9 @@ export class Balancer {
 		private readonly traefik: Instance
 	) {
 		const cookie = settings.sticky?.cookie;
-		const usualName = (): string =>
+		const defaultName = (): string =>
 			`_${bytesToHex(sha1(Uint8Array.from(bytesOf(`_TRAEFIK_BACKEND_${name}`)))).slice(0, 5)}`;
-		this.cookie = cookie && { name: cookie.name ?? usualName(), ...cookie, path: cookie.path ?? '/' };
+		this.cookie = cookie && { name: cookie.name ?? defaultName(), ...cookie, path: cookie.path ?? '/' };
 		this.servers = (settings.servers ?? []).map(({ url = '', weight = 1 }) => ({
 			url,
 			weight,
@@ -54,28 +60,28 @@ export class Balancer {
 	*handle(request: Request): Process<HttpResponse> {
 		const up = this.servers.filter(({ isUp, weight }) => isUp && weight > 0);
 		const cookies = (headerOf(request.headers, 'cookie') ?? '').split(/; */);
-		const stuck = this.cookie && up.find(({ hash }) => cookies.includes(`${this.cookie!.name}=${hash}`));
-		const server = stuck ?? this.turns.choose(up, ({ weight }) => weight);
+		const sticky = this.cookie && up.find(({ hash }) => cookies.includes(`${this.cookie!.name}=${hash}`));
+		const server = sticky ?? this.roundRobin.choose(up, ({ weight }) => weight);
 		if (!server) {
 			recordRefusal(this.traefik.world.machine.sim, 'no server');
-			return this.traefik.version.since('3.1') ? textError(503, 'no available server') : bare(503);
+			return this.traefik.version.since('3.1') ? textError(503, 'no available server') : statusResponse(503);
 		}
 		request.serverUrl = server.url;
-		const response = yield* this.ask(server.url, request);
-		if (!this.cookie || stuck) return response;
+		const response = yield* this.proxyTo(server.url, request);
+		if (!this.cookie || sticky) return response;
 		return { ...response, headers: [['Set-Cookie', cookieLine(this.cookie, server.hash)], ...response.headers] };
 	}
 
-	private *ask(url: string, request: Request): Process<HttpResponse> {
+	private *proxyTo(url: string, request: Request): Process<HttpResponse> {
 		const { world, configuration } = this.traefik;
 		const { method, body, client } = request;
 		const upstream = yield* this.upstreamOf(url);
 		request.wasNotSent = true;
-		if (!upstream) return bare(502);
+		if (!upstream) return statusResponse(502);
 		const forwardedFor = [headerOf(request.headers, 'x-forwarded-for') ?? [], client.remote].flat().join(', ');
 		const headers: Header[] = [
 			['Host', this.settings.passHostHeader === false ? url.replace(/^\w+:\/\/|\/.*/g, '') : request.host],
-			...withHeader(withoutHeaders(endToEnd(request.headers), 'Host'), 'X-Forwarded-For', forwardedFor)
+			...withHeader(withoutHeaders(endToEndHeaders(request.headers), 'Host'), 'X-Forwarded-For', forwardedFor)
 		];
 		if (headerOf(headers, 'accept-encoding') === undefined && method !== 'HEAD')
 			headers.push(['Accept-Encoding', 'gzip']);
@@ -88,11 +94,11 @@ export class Balancer {
 		);
 		request.wasNotSent = answer === 'refused' || answer === 'no route' || answer === 'connect timeout';
 		if (answer === 'client gone') return { status: 499, headers: [], body: 'Client Closed Request', isDropped: true };
-		if (answer === 'garbage') return bare(500);
-		if (typeof answer === 'string') return bare(answer.endsWith('timeout') ? 504 : 502);
+		if (answer === 'garbage') return statusResponse(500);
+		if (typeof answer === 'string') return statusResponse(answer.endsWith('timeout') ? 504 : 502);
 		return {
 			status: answer.status,
-			headers: passedOn(answer, method).map(([name, value]) => [canonicalHeader(name), value]),
+			headers: forwardedResponseHeaders(answer, method).map(([name, value]) => [canonicalHeader(name), value]),
 			body: answer.body
 		};
 	}
@@ -104,7 +110,7 @@ export class Balancer {
 	): Process<Upstream | undefined> {
 		const { world, configuration } = this.traefik;
 		const [, scheme, host = '', port] = /^(\w+):\/\/([^:/]*)(?::(\d+))?/.exec(url) ?? [];
-		const [address] = yield* addressesOf(world, host);
+		const [address] = yield* resolveHost(world, host);
 		if (address === undefined) return undefined;
 		const { insecureSkipVerify, forwardingTimeouts } = configuration.serversTransport ?? {};
 		const isTls = (otherScheme ?? scheme) === 'https';
@@ -123,7 +129,7 @@ export class Balancer {
 		for (;;) {
 			yield* sleep(Math.max(100, check.interval || CHECK_INTERVAL_MS));
 			for (const server of this.servers) {
-				const error = yield* this.problemOf(server.url, check);
+				const error = yield* this.checkServer(server.url, check);
 				server.isUp = error === undefined;
 				if (error)
 					yield* this.traefik.log.write('warn', 'Health check failed.', {
@@ -135,7 +141,7 @@ export class Balancer {
 		}
 	}
 
-	private *problemOf(url: string, check: HealthCheck): Process<string | undefined> {
+	private *checkServer(url: string, check: HealthCheck): Process<string | undefined> {
 		const upstream = yield* this.upstreamOf(url, check);
 		const failed = (why: string): string => `HTTP request failed: Get "${url}${check.path ?? ''}": ${why}`;
 		if (!upstream) return failed('dial tcp: no such host');
@@ -146,11 +152,11 @@ export class Balancer {
 			['User-Agent', 'Go-http-client/1.1'],
 			...Object.entries(check.headers ?? {})
 		];
-		const question = { method: check.method ?? 'GET', target: check.path || '/', headers };
+		const request = { method: check.method ?? 'GET', target: check.path || '/', headers };
 		const answer = yield* forward(
 			this.traefik.world,
 			{ ...upstream, connectMs: limitMs, answerMs: limitMs, isCheck: true },
-			question
+			request
 		);
 		if (answer === 'refused') return failed(`dial tcp ${authority}: connect: connection refused`);
 		if (answer === 'no route') return failed(`dial tcp ${authority}: connect: no route to host`);

@@ -41,7 +41,7 @@ export class Log {
 		const { error, ...others } = fields;
 		const pairs = Object.keys(others)
 			.sort()
-			.map((name) => `${name}=${shown(others[name]!)}`);
+			.map((name) => `${name}=${formatField(others[name]!)}`);
 		if (this.version.isV2) {
 			const text = [message, error ?? ''].filter((part) => part !== '').join(': ');
 			this.lines.push(
@@ -50,7 +50,7 @@ export class Log {
 			return;
 		}
 		this.lines.push(
-			[time, SHORT[level], message, error === undefined ? '' : `error=${shown(error)}`, ...pairs]
+			[time, SHORT[level], message, error === undefined ? '' : `error=${formatField(error)}`, ...pairs]
 				.filter((part) => part !== '')
 				.join(' ')
 		);
@@ -66,7 +66,7 @@ export class Log {
 	}
 }
 
-function shown(value: string | readonly string[]): string {
+function formatField(value: string | readonly string[]): string {
 	if (typeof value !== 'string') return JSON.stringify(value);
 	return /[^!-~]|["\\]/.test(value) ? goQuote(value) : value;
 }

@@ -2,13 +2,13 @@ import { requireMemory } from '../../sim/limits/limits.ts';
 import { sleep } from '../../sim/process.ts';
 import type { HttpResponse } from '../../formats/http/server.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { basicCredentials, isPassword } from '../common/proxy/passwords.ts';
-import { patternOf } from '../common/proxy/pattern.ts';
+import { basicCredentials, verifyPassword } from '../common/proxy/passwords.ts';
+import { compilePattern } from '../common/proxy/pattern.ts';
 import { headerOf, type Header } from '../../formats/http/message.ts';
 import { TraefikError, type Headers, type IpList, type Middleware } from './configuration.ts';
-import { bare, isAmong, schemeOf, targetOf, withHeader, type Handler, type Request } from './request.ts';
+import { statusResponse, isInRanges, schemeOf, targetOf, withHeader, type Handler, type Request } from './request.ts';
 import { regexFor } from './rules.ts';
-import { read } from './static-configuration.ts';
+import { readFile } from './static-configuration.ts';
 
 const ATTEMPTS_MAX = 100;
 
@@ -38,7 +38,8 @@ export function applyMiddleware(middleware: Middleware, next: Handler, world: Co
 		throw new TraefikError(
 			'cannot create middleware: multi-types middleware not supported, consider declaring two different pieces of middleware instead'
 		);
-	if (addPrefix) return changing((request) => (request.path = rooted((addPrefix.prefix ?? '') + request.path)));
+	if (addPrefix)
+		return changing((request) => (request.path = ensureLeadingSlash((addPrefix.prefix ?? '') + request.path)));
 	if (stripPrefix) return changing((request) => strip(request, stripPrefix.prefixes ?? []));
 	if (replacePath) return changing((request) => replace(request, replacePath.path ?? ''));
 	if (replacePathRegex) {
@@ -49,7 +50,7 @@ export function applyMiddleware(middleware: Middleware, next: Handler, world: Co
 		const { scheme, port = '', permanent } = redirectScheme;
 		if (!scheme) throw new TraefikError('you must provide a target scheme');
 		const suffix = port === '' || port === (scheme === 'https' ? '443' : '80') ? '' : `:${port}`;
-		return redirecting(
+		return redirectHandler(
 			(request) => `${scheme}://${request.host.replace(/:\d+$/, '')}${suffix}${targetOf(request)}`,
 			permanent,
 			next
@@ -57,29 +58,29 @@ export function applyMiddleware(middleware: Middleware, next: Handler, world: Co
 	}
 	if (redirectRegex) {
 		const replaced = replacer(redirectRegex);
-		return redirecting((request) => replaced(urlOf(request)), redirectRegex.permanent, next);
+		return redirectHandler((request) => replaced(urlOf(request)), redirectRegex.permanent, next);
 	}
-	if (basicAuth) return authenticating(basicAuth, next, world);
-	if (retry) return retrying(retry, next);
-	if (headers) return addingHeaders(headers, next);
+	if (basicAuth) return basicAuthHandler(basicAuth, next, world);
+	if (retry) return retryHandler(retry, next);
+	if (headers) return headersHandler(headers, next);
 	const list = middleware.ipAllowList ?? middleware.ipWhiteList;
-	return list ? allowing(list, next) : next;
+	return list ? ipAllowListHandler(list, next) : next;
 }
 
-const rooted = (path: string): string => (path.startsWith('/') ? path : `/${path}`);
+const ensureLeadingSlash = (path: string): string => (path.startsWith('/') ? path : `/${path}`);
 const urlOf = (request: Request): string => `${schemeOf(request)}://${request.host}${targetOf(request)}`;
 
 function strip(request: Request, prefixes: readonly string[]): void {
 	const prefix = prefixes.find((each) => request.path.startsWith(each));
 	if (prefix === undefined) return;
-	request.path = rooted(request.path.slice(prefix.length));
+	request.path = ensureLeadingSlash(request.path.slice(prefix.length));
 	request.headers.push(['X-Forwarded-Prefix', prefix]);
 }
 
 function replace(request: Request, path: string | undefined): void {
 	if (path === undefined) return;
 	request.headers.push(['X-Replaced-Path', request.path]);
-	request.path = rooted(path);
+	request.path = ensureLeadingSlash(path);
 }
 
 /** Returns a function that works like Go's ReplaceAllString, but returns undefined if the regex doesn't match. */
@@ -91,7 +92,7 @@ function replacer({
 	replacement?: string;
 }): (text: string) => string | undefined {
 	const regex = regexFor(source);
-	const { names } = patternOf(source)!;
+	const { names } = compilePattern(source)!;
 	return (text) => {
 		let result: string | undefined;
 		let end = 0;
@@ -110,7 +111,7 @@ function replacer({
 	};
 }
 
-function redirecting(
+function redirectHandler(
 	locationOf: (request: Request) => string | undefined,
 	isPermanent = false,
 	next: Handler
@@ -119,14 +120,14 @@ function redirecting(
 		const location = locationOf(request);
 		if (location === undefined || location === urlOf(request)) return yield* next(request);
 		const [forGet, forOthers] = isPermanent ? [301, 308] : [302, 307];
-		return bare(request.method === 'GET' ? forGet : forOthers, [['Location', location]]);
+		return statusResponse(request.method === 'GET' ? forGet : forOthers, [['Location', location]]);
 	};
 }
 
-function authenticating(settings: NonNullable<Middleware['basicAuth']>, next: Handler, world: ContainerSys): Handler {
+function basicAuthHandler(settings: NonNullable<Middleware['basicAuth']>, next: Handler, world: ContainerSys): Handler {
 	const { users = [], usersFile, realm = 'traefik', removeHeader, headerField } = settings;
 	const lines = usersFile
-		? read(world, usersFile)
+		? readFile(world, usersFile)
 				.split('\n')
 				.map((line) => line.trim())
 		: [];
@@ -137,10 +138,10 @@ function authenticating(settings: NonNullable<Middleware['basicAuth']>, next: Ha
 		hashes.set(parts[0]!, parts[1]!);
 	}
 	return function* (request) {
-		const given = basicCredentials(headerOf(request.headers, 'authorization'));
-		if (given) request.user = given.user;
-		const hash = given && hashes.get(given.user);
-		if (!given || hash === undefined || !isPassword(given.password, hash, world.machine.sim.notes))
+		const credentials = basicCredentials(headerOf(request.headers, 'authorization'));
+		if (credentials) request.user = credentials.user;
+		const hash = credentials && hashes.get(credentials.user);
+		if (!credentials || hash === undefined || !verifyPassword(credentials.password, hash, world.machine.sim.notes))
 			return {
 				status: 401,
 				headers: [
@@ -149,21 +150,21 @@ function authenticating(settings: NonNullable<Middleware['basicAuth']>, next: Ha
 				],
 				body: '401 Unauthorized\n'
 			};
-		if (headerField) request.headers = withHeader(request.headers, headerField, given.user);
+		if (headerField) request.headers = withHeader(request.headers, headerField, credentials.user);
 		if (removeHeader) request.headers = withHeader(request.headers, 'Authorization', '');
 		return yield* next(request);
 	};
 }
 
-function allowing({ sourceRange = [], rejectStatusCode = 403 }: IpList, next: Handler): Handler {
+function ipAllowListHandler({ sourceRange = [], rejectStatusCode = 403 }: IpList, next: Handler): Handler {
 	if (sourceRange.length === 0) throw new TraefikError('sourceRange is empty, IPAllowLister not created');
 	return function* (request) {
-		return isAmong(request.client.remote, sourceRange) ? yield* next(request) : bare(rejectStatusCode);
+		return isInRanges(request.client.remote, sourceRange) ? yield* next(request) : statusResponse(rejectStatusCode);
 	};
 }
 
 /** The `retry` middleware. The delay between attempts grows from `initialInterval` towards twice that value. */
-function retrying({ attempts = 0, initialInterval = 0 }: NonNullable<Middleware['retry']>, next: Handler): Handler {
+function retryHandler({ attempts = 0, initialInterval = 0 }: NonNullable<Middleware['retry']>, next: Handler): Handler {
 	if (attempts <= 0) throw new TraefikError(`incorrect (or empty) value for attempt (${attempts})`);
 	return function* (request) {
 		for (let tried = 1; ; tried++) {
@@ -176,7 +177,7 @@ function retrying({ attempts = 0, initialInterval = 0 }: NonNullable<Middleware[
 	};
 }
 
-function addingHeaders(settings: Headers, next: Handler): Handler {
+function headersHandler(settings: Headers, next: Handler): Handler {
 	const { stsSeconds, stsIncludeSubdomains, stsPreload } = settings;
 	const strict = `max-age=${stsSeconds}${stsIncludeSubdomains ? '; includeSubDomains' : ''}${stsPreload ? '; preload' : ''}`;
 	const secure = Object.entries({

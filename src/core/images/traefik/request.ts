@@ -40,7 +40,7 @@ export function textError(status: number, text: string): HttpResponse {
 }
 
 /** Builds a response whose body is just the status text, such as "Bad Gateway". */
-export function bare(status: number, headers: Header[] = []): HttpResponse {
+export function statusResponse(status: number, headers: Header[] = []): HttpResponse {
 	return { status, headers, body: reason(status) };
 }
 
@@ -61,6 +61,6 @@ export function withHeader(headers: readonly Header[], name: string, value: stri
 	return [...withoutHeaders(headers, name), ...(value === '' ? [] : [[canonicalHeader(name), value] as const])];
 }
 
-export function isAmong(address: string, ranges: readonly string[]): boolean {
+export function isInRanges(address: string, ranges: readonly string[]): boolean {
 	return ranges.some((range) => range === address || (/^[\d.]+\/\d+$/.test(range) && isInSubnet(address, range)));
 }

@@ -12,16 +12,16 @@ import {
 	type Router,
 	type Service
 } from './configuration.ts';
-import type { Test } from './expression.ts';
+import type { Predicate } from './expression.ts';
 import type { Instance } from './instance.ts';
 import { Balancer } from './load-balancer.ts';
 import { applyMiddleware } from './middlewares.ts';
 import { textError, type Handler, type Request } from './request.ts';
 import { compileRule } from './rules.ts';
-import { OWN_ENTRY_POINT } from './static-configuration.ts';
+import { INTERNAL_ENTRY_POINT } from './static-configuration.ts';
 
 /** A router, service or middleware, together with its run-time status. */
-export interface Item<Settings> {
+export interface RuntimeInfo<Settings> {
 	/** The name qualified with its provider, such as 'web@swarm'. */
 	name: string;
 	settings: Settings;
@@ -35,21 +35,22 @@ interface Route {
 	name: string;
 	priority: number;
 	isTls: boolean;
-	test: Test<Request>;
+	test: Predicate<Request>;
 	handler: Handler;
 }
 
 /** Qualifies `name` with the provider of `referrer`, unless it already has a provider. */
-const qualified = (name: string, user: string): string => (name.includes('@') ? name : `${name}@${providerOf(user)}`);
+const qualified = (name: string, referrer: string): string =>
+	name.includes('@') ? name : `${name}@${providerOf(referrer)}`;
 
 /**
  * The routing table, compiled from the configurations of all providers. It's rebuilt on every change. Source: Traefik
  * pkg/server.
  */
 export class Routing {
-	readonly routers = new Map<string, Item<Router>>();
-	readonly services = new Map<string, Item<Service>>();
-	readonly middlewares = new Map<string, Item<Middleware>>();
+	readonly routers = new Map<string, RuntimeInfo<Router>>();
+	readonly services = new Map<string, RuntimeInfo<Service>>();
+	readonly middlewares = new Map<string, RuntimeInfo<Middleware>>();
 	readonly balancers = new Map<string, Balancer>();
 	readonly certificates: Certificates;
 	/** The routes of each entry point, highest priority first. */
@@ -68,7 +69,7 @@ export class Routing {
 				add(this.middlewares, `${name}@${provider}`, middleware);
 			for (const [name, router] of Object.entries(http.routers ?? {})) this.addRouter(`${name}@${provider}`, router);
 		}
-		for (const router of this.routers.values()) this.connect(router);
+		for (const router of this.routers.values()) this.buildRoutes(router);
 		for (const routes of this.routes.values()) routes.sort((a, b) => b.priority - a.priority);
 	}
 
@@ -88,8 +89,9 @@ export class Routing {
 	private addRouter(name: string, given: Router): void {
 		const { entryPoints } = this.traefik;
 		const marked = Object.keys(entryPoints).filter((each) => entryPoints[each]!.asDefault);
-		const usual = marked.length > 0 ? marked : Object.keys(entryPoints).filter((each) => each !== OWN_ENTRY_POINT);
-		const wanted = given.entryPoints ?? usual.sort();
+		const defaults =
+			marked.length > 0 ? marked : Object.keys(entryPoints).filter((each) => each !== INTERNAL_ENTRY_POINT);
+		const wanted = given.entryPoints ?? defaults.sort();
 		const router = {
 			...given,
 			...(given.middlewares && { middlewares: given.middlewares.map((each) => qualified(each, name)) }),
@@ -97,9 +99,9 @@ export class Routing {
 		};
 		const special = wanted.filter((each) => entryPoints[each]?.http?.tls ?? entryPoints[each]?.http?.middlewares);
 		for (const entryPoint of special) {
-			const { tls: usualTls, middlewares: first = [] } = entryPoints[entryPoint]!.http!;
+			const { tls: defaultTls, middlewares: first = [] } = entryPoints[entryPoint]!.http!;
 			const middlewares = [...first.map((each) => qualified(each, name)), ...(router.middlewares ?? [])];
-			const tls = router.tls ?? usualTls;
+			const tls = router.tls ?? defaultTls;
 			const copy = {
 				...router,
 				entryPoints: [entryPoint],
@@ -112,7 +114,7 @@ export class Routing {
 		if (others.length > 0) add(this.routers, name, { ...router, entryPoints: others });
 	}
 
-	private connect(router: Item<Router>): void {
+	private buildRoutes(router: RuntimeInfo<Router>): void {
 		const { name, settings, errors } = router;
 		const { log, entryPoints, configuration, version } = this.traefik;
 		const routerName = { routerName: name };
@@ -164,7 +166,7 @@ export class Routing {
 				throw new TraefikError(
 					`could not instantiate middleware ${name}: recursion detected in ${[...outer, name].join('->')}`
 				);
-			this.count();
+			this.countHandler();
 			const inner = middleware.settings.chain?.middlewares?.map((each) => qualified(each, name));
 			const handler = attempt(() =>
 				inner
@@ -190,7 +192,7 @@ export class Routing {
 			throw new TraefikError(
 				`could not instantiate service ${name}: recursion detected in ${[...outer, name].join('->')}`
 			);
-		this.count();
+		this.countHandler();
 		const { loadBalancer, weighted } = service.settings;
 		if (loadBalancer) {
 			const balancer = this.balancers.get(name) ?? new Balancer(name, loadBalancer, this.traefik);
@@ -201,10 +203,10 @@ export class Routing {
 			weight,
 			handler: nest(() => this.serviceHandler(qualified(part, name), [...outer, name]))
 		}));
-		const turns = new RoundRobin<(typeof parts)[number]>();
+		const roundRobin = new RoundRobin<(typeof parts)[number]>();
 		return function* (request) {
 			if (!weighted) return textError(501, `swarmlab does not simulate this kind of Traefik service: ${name}`);
-			const part = turns.choose(
+			const part = roundRobin.choose(
 				parts.filter(({ weight }) => weight > 0),
 				({ weight }) => weight
 			);
@@ -213,16 +215,16 @@ export class Routing {
 	}
 
 	/** Counts a handler against the memory limit, because nested chains can grow exponentially. */
-	private count(): void {
+	private countHandler(): void {
 		requireMemory(++this.handlers * 4096);
 	}
 }
 
-function add<Settings>(items: Map<string, Item<Settings>>, name: string, settings: Settings): void {
+function add<Settings>(items: Map<string, RuntimeInfo<Settings>>, name: string, settings: Settings): void {
 	items.set(name, { name, settings, errors: [], isDisabled: false, links: [] });
 }
 
-function disable(item: Item<unknown>, error: string): void {
+function disable(item: RuntimeInfo<unknown>, error: string): void {
 	item.isDisabled = true;
 	if (!item.errors.includes(error)) item.errors.push(error);
 }

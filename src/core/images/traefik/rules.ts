@@ -1,16 +1,16 @@
 import { goQuote } from '../../formats/go-quote.ts';
 import type { Regex } from '../../formats/regex/regex.ts';
-import { patternOf } from '../common/proxy/pattern.ts';
+import { compilePattern } from '../common/proxy/pattern.ts';
 import { unescapeUrl } from '../common/proxy/url.ts';
 import { headerOf } from '../../formats/http/message.ts';
 import { attempt, TraefikError } from './configuration.ts';
-import { parseExpression, testOf, type Test } from './expression.ts';
-import { hostnameOf, isAmong, type Request } from './request.ts';
+import { parseExpression, compileExpression, type Predicate } from './expression.ts';
+import { hostnameOf, isInRanges, type Request } from './request.ts';
 
 interface Matcher {
 	/** The allowed numbers of arguments. If omitted, the matcher takes a list, and matches if any argument matches. */
 	counts?: readonly number[];
-	testOf(first: string, second?: string): Test<Request>;
+	testOf(first: string, second?: string): Predicate<Request>;
 }
 
 /**
@@ -18,20 +18,20 @@ interface Matcher {
  * @throws TraefikError if the regex is invalid
  */
 export function regexFor(text: string, ignoresCase = false): Regex {
-	const pattern = patternOf(text, ignoresCase);
+	const pattern = compilePattern(text, ignoresCase);
 	if (!pattern) throw new TraefikError(`swarmlab can't read the regular expression ${goQuote(text)}`);
 	return pattern.regex;
 }
 
-type Part = (request: Request) => string | undefined;
+type RequestField = (request: Request) => string | undefined;
 
-const pathOf: Part = ({ path }) => unescapeUrl(path);
+const pathOf: RequestField = ({ path }) => unescapeUrl(path);
 const header =
-	(name: string): Part =>
+	(name: string): RequestField =>
 	({ headers }) =>
 		headerOf(headers, name.toLowerCase());
 const parameter =
-	(name: string): Part =>
+	(name: string): RequestField =>
 	({ query }) =>
 		query
 			.split('&')
@@ -40,11 +40,11 @@ const parameter =
 			?.slice(1)
 			.join('=');
 const equals =
-	(part: Part, value: string): Test<Request> =>
+	(part: RequestField, value: string): Predicate<Request> =>
 	(request) =>
 		part(request) === value;
 const matches =
-	(part: Part, regex: Regex): Test<Request> =>
+	(part: RequestField, regex: Regex): Predicate<Request> =>
 	(request) => {
 		const text = part(request);
 		return text !== undefined && regex.test(text);
@@ -68,7 +68,7 @@ const method: Matcher['testOf'] = (name) => equals((request) => request.method, 
 const clientIp: Matcher['testOf'] =
 	(range) =>
 	({ client }) =>
-		isAmong(client.remote, [range]);
+		isInRanges(client.remote, [range]);
 const headerIs: Matcher = { counts: [2], testOf: (name, value) => equals(header(name), value!) };
 const headerMatches: Matcher = { counts: [2], testOf: (name, value) => matches(header(name), regexFor(value!)) };
 
@@ -109,11 +109,11 @@ const V2: Readonly<Record<string, Matcher>> = {
  * Compiles a router rule into a request predicate.
  * @throws TraefikError
  */
-export function compileRule(rule: string, isV2: boolean): Test<Request> {
+export function compileRule(rule: string, isV2: boolean): Predicate<Request> {
 	const matchers = Object.entries(isV2 ? V2 : V3);
 	let stage = 'parsing';
 	const test = attempt(() =>
-		testOf<Request>(parseExpression(rule), (call, args) => {
+		compileExpression<Request>(parseExpression(rule), (call, args) => {
 			// Traefik also accepts a matcher's name in lower case, upper case or title case.
 			const spellings = (name: string): string[] => [
 				name,
@@ -131,7 +131,7 @@ export function compileRule(rule: string, isV2: boolean): Test<Request> {
 	throw new TraefikError(`error while parsing rule ${rule}: ${isV2 ? '' : `${stage} rule ${rule}: `}${test.message}`);
 }
 
-function matcherTest(name: string, { counts, testOf: testFor }: Matcher, args: string[]): Test<Request> {
+function matcherTest(name: string, { counts, testOf: testFor }: Matcher, args: string[]): Predicate<Request> {
 	if (args.length === 0) throw new TraefikError(`error while checking rule ${name}: no args for matcher ${name}`);
 	if (args.includes(''))
 		throw new TraefikError(`error while checking rule ${name}: empty args for matcher ${name}, [${args.join(' ')}]`);

@@ -29,7 +29,7 @@ const KINDS: Readonly<Record<string, Field['kind']>> = {
  * Parses the compact schema notation. Each field is a name followed by a type suffix from KINDS. A leading minus sets
  * `needsNote`.
  */
-function schemaOf(text: string): Field[] {
+function parseSchema(text: string): Field[] {
 	const open: Field[][] = [[]];
 	for (const [token, minus, name = '', mark = ''] of text.matchAll(/\}|(-?)(\w+)(\S*?\{|[?#~,*=]?)/g)) {
 		if (token === '}') {
@@ -57,7 +57,7 @@ const IP_LIST = '{sourceRange, -ipStrategy= rejectStatusCode#}';
 
 /** Returns the schema of Traefik's static configuration. Source: `traefik --help` in 2.11 and 3.7. */
 export function staticSchema({ isV2 }: Version): Field[] {
-	return schemaOf(`
+	return parseSchema(`
 		configFile global{checkNewVersion? sendAnonymousUsage? -notAppendXForwardedFor?}
 		entryPoints*{
 			address -allowACMEByPass? reusePort? ${isV2 ? '' : 'asDefault? -observability='} -proxyProtocol= http2= -http3= udp=
@@ -100,7 +100,7 @@ export function staticSchema({ isV2 }: Version): Field[] {
  * docs/content/reference/dynamic-configuration/file.yaml.
  */
 export function dynamicSchema({ isV2 }: Version): Field[] {
-	return schemaOf(`
+	return parseSchema(`
 		http{
 			routers*{
 				entryPoints, middlewares, service rule ${isV2 ? '' : 'ruleSyntax -parentRefs, -observability='} priority#
@@ -140,5 +140,5 @@ export function dynamicSchema({ isV2 }: Version): Field[] {
 /** Returns the schema of the labels that configure the provider, such as `traefik.enable`. */
 export function providerLabelSchema(version: Version): Field[] {
 	const swarm = version.since('3.2.2') ? 'swarm{network lbSwarm?}' : '';
-	return schemaOf(`enable? docker{network lbSwarm? -allowNonRunning?} ${swarm}`);
+	return parseSchema(`enable? docker{network lbSwarm? -allowNonRunning?} ${swarm}`);
 }

@@ -17,9 +17,9 @@ import { ListenError } from '../../engine/runtime/program.ts';
 import { Client } from '../common/proxy/client.ts';
 import { withoutHeaders } from '../common/proxy/forward.ts';
 import { OpenRequests } from '../common/open-requests.ts';
-import { within } from '../common/within.ts';
+import { withTimeout } from '../common/within.ts';
 import { headerOf, parseHeader, type Header } from '../../formats/http/message.ts';
-import { resolversOf, type Resolver } from './acme/resolver.ts';
+import { createResolvers, type Resolver } from './acme/resolver.ts';
 import { CHALLENGE_PROTOCOL } from './acme/validation.ts';
 import { providerOf, TraefikError, type DynamicConfiguration } from './configuration.ts';
 import { DockerProvider } from './docker-provider.ts';
@@ -27,7 +27,7 @@ import { provideFiles } from './file-provider.ts';
 import type { Instance } from './instance.ts';
 import { internalConfiguration } from './internal-provider.ts';
 import { writeLine } from './log.ts';
-import { isAmong, NOT_FOUND, type Request } from './request.ts';
+import { isInRanges, NOT_FOUND, type Request } from './request.ts';
 import { Routing } from './routing.ts';
 import { portOf } from './static-configuration.ts';
 
@@ -48,7 +48,7 @@ export class Server {
 		private readonly scope: Scope
 	) {
 		this.configurations.set('internal', internalConfiguration(traefik));
-		this.resolvers = resolversOf(traefik, (name, given) => this.apply(name, given));
+		this.resolvers = createResolvers(traefik, (name, given) => this.apply(name, given));
 		this.routing = new Routing(this.configurations, traefik);
 	}
 
@@ -114,7 +114,7 @@ export class Server {
 		yield* log.write('info', 'Stopping server gracefully');
 		yield* sleep(Math.max(...cycles.map(({ requestAcceptGraceTimeout = 0 }) => requestAcceptGraceTimeout)));
 		for (const close of this.closers) close();
-		yield* within(Math.max(...cycles.map(({ graceTimeOut = GRACE_MS }) => graceTimeOut)), this.requests.finish());
+		yield* withTimeout(Math.max(...cycles.map(({ graceTimeOut = GRACE_MS }) => graceTimeOut)), this.requests.drain());
 		yield* log.write('info', 'Server stopped');
 		yield* log.write('info', 'Shutting down');
 	}
@@ -152,7 +152,7 @@ export class Server {
 				? this.traefik.challenges.certificateFor(name)
 				: this.routing.certificates.choose(name)
 		);
-		return yield* serveHttp(client, (http) => this.requests.during(this.respond(entryPoint, client, http)));
+		return yield* serveHttp(client, (http) => this.requests.track(this.respond(entryPoint, client, http)));
 	}
 
 	private *respond(entryPoint: string, client: Client, http: HttpRequest): Process<HttpResponse> {
@@ -183,7 +183,7 @@ export class Server {
 	 */
 	private forwardedHeaders(entryPoint: string, client: Client, host: string, http: HttpRequest): Header[] {
 		const { insecure, trustedIPs = [] } = this.traefik.entryPoints[entryPoint]!.forwardedHeaders ?? {};
-		const isTrusted = insecure === true || isAmong(client.remote, trustedIPs);
+		const isTrusted = insecure === true || isInRanges(client.remote, trustedIPs);
 		const given = withoutHeaders(http.headerLines.map(parseHeader), 'Host', 'X-Forwarded-Server')
 			.map(([name, value]): Header => [canonicalHeader(name), value])
 			.filter(([name]) => isTrusted || !/^X-(Forwarded-|Real-Ip$)/.test(name));

@@ -7,9 +7,9 @@ import { staticSchema, type Field } from './schema.ts';
 import type { Version } from './version.ts';
 
 /** The default entry point for Traefik's API and /ping. */
-export const OWN_ENTRY_POINT = 'traefik';
+export const INTERNAL_ENTRY_POINT = 'traefik';
 
-export interface Loaded {
+export interface LoadedConfig {
 	configuration: StaticConfiguration;
 	source: 'file' | 'args' | 'env';
 	/** The path of the configuration file, if `source` is 'file'. */
@@ -21,13 +21,17 @@ export interface Loaded {
  * aren't merged.
  * @throws TraefikError
  */
-export function loadStatic(world: ContainerSys, args: readonly string[], version: Version): Loaded {
+export function loadStatic(world: ContainerSys, args: readonly string[], version: Version): LoadedConfig {
 	const schema = staticSchema(version);
 	const decoder = new Decoder(world.machine.sim.notes, 'static');
-	const flags = flagsOf(args, schema);
+	const flags = parseFlags(args, schema);
 	const path = findFile(world, flags.find(([name]) => name.toLowerCase() === 'configfile')?.[1]);
 	if (path !== undefined)
-		return { configuration: decoder.decode(treeOfFile(path, read(world, path), schema), schema), source: 'file', path };
+		return {
+			configuration: decoder.decode(treeOfFile(path, readFile(world, path), schema), schema),
+			source: 'file',
+			path
+		};
 	const variables = [...world.env]
 		.map(([name, value]) => [name.toLowerCase().split('_'), value] as const)
 		.filter(([[prefix, first = '']]) => prefix === 'traefik' && fieldNamed(schema, first))
@@ -46,7 +50,7 @@ export function loadStatic(world: ContainerSys, args: readonly string[], version
  * Parses flags into name-value pairs. Accepts `--name=value`, and `--name value` for non-boolean settings. Repeating a
  * list flag appends to the list.
  */
-function flagsOf(args: readonly string[], schema: readonly Field[]): [name: string, value: string][] {
+function parseFlags(args: readonly string[], schema: readonly Field[]): [name: string, value: string][] {
 	const flags: [string, string][] = [];
 	for (const rest = [...args]; rest[0]?.startsWith('-');) {
 		const word = rest.shift()!;
@@ -70,10 +74,10 @@ function kindAt(fields: readonly Field[], [first = '', ...rest]: readonly string
 }
 
 function findFile({ machine: { files }, cwd }: ContainerSys, given: string | undefined): string | undefined {
-	const usual = ['/etc/traefik/traefik', 'traefik'].flatMap((base) =>
+	const defaultPaths = ['/etc/traefik/traefik', 'traefik'].flatMap((base) =>
 		['toml', 'yaml', 'yml'].map((extension) => `${base}.${extension}`)
 	);
-	return [...(given ? [given] : []), ...usual]
+	return [...(given ? [given] : []), ...defaultPaths]
 		.map((path) => absolutePath(cwd, path))
 		.find((path) => files.exists(path));
 }
@@ -82,7 +86,7 @@ function findFile({ machine: { files }, cwd }: ContainerSys, given: string | und
  * Reads a file.
  * @throws TraefikError with Go's error message
  */
-export function read({ machine, cwd }: ContainerSys, path: string): string {
+export function readFile({ machine, cwd }: ContainerSys, path: string): string {
 	try {
 		return machine.files.read(absolutePath(cwd, path));
 	} catch (error) {
@@ -97,10 +101,10 @@ export function read({ machine, cwd }: ContainerSys, path: string): string {
  */
 export function entryPointsOf({ entryPoints, api, ping, metrics }: StaticConfiguration): Record<string, EntryPoint> {
 	const all = Object.assign(byName<EntryPoint>(), entryPoints);
-	if (Object.keys(all).every((name) => name === OWN_ENTRY_POINT)) all.http = { address: ':80' };
-	const pingsThere = ping && !ping.manualRouting && (ping.entryPoint ?? OWN_ENTRY_POINT) === OWN_ENTRY_POINT;
+	if (Object.keys(all).every((name) => name === INTERNAL_ENTRY_POINT)) all.http = { address: ':80' };
+	const pingsThere = ping && !ping.manualRouting && (ping.entryPoint ?? INTERNAL_ENTRY_POINT) === INTERNAL_ENTRY_POINT;
 	if (api?.insecure || pingsThere || (metrics && 'prometheus' in metrics))
-		all[OWN_ENTRY_POINT] ??= { address: ':8080' };
+		all[INTERNAL_ENTRY_POINT] ??= { address: ':8080' };
 	return all;
 }
 

@@ -7,7 +7,7 @@ import { TraefikError, type StaticConfiguration } from './configuration.ts';
 import type { Instance } from './instance.ts';
 import { Log } from './log.ts';
 import { Server } from './server.ts';
-import { entryPointsOf, loadStatic, OWN_ENTRY_POINT, portOf, type Loaded } from './static-configuration.ts';
+import { entryPointsOf, loadStatic, INTERNAL_ENTRY_POINT, portOf, type LoadedConfig } from './static-configuration.ts';
 import { Version } from './version.ts';
 
 const START_MS = 1000;
@@ -54,7 +54,7 @@ function* fail(world: ContainerSys, version: Version, log: Log, { message }: Tra
 	return 1;
 }
 
-function* serve(world: ContainerSys, version: Version, { configuration, source, path }: Loaded): Process {
+function* serve(world: ContainerSys, version: Version, { configuration, source, path }: LoadedConfig): Process {
 	const log = new Log(world, version, configuration.log);
 	const traefik: Instance = {
 		world,
@@ -65,7 +65,7 @@ function* serve(world: ContainerSys, version: Version, { configuration, source, 
 		challenges: new Challenges(),
 		isStopping: false
 	};
-	tellGaps(traefik);
+	noteUnsimulatedValues(traefik);
 	world.useMemory(MEMORY_BYTES);
 	const origin = { file: `file: ${path}`, args: 'flags.', env: 'environment variables.' }[source];
 	if (version.isV2)
@@ -91,7 +91,7 @@ function* serve(world: ContainerSys, version: Version, { configuration, source, 
 }
 
 /** Warns about setting values that aren't simulated. The schema can only flag whole settings. */
-function tellGaps({ world, configuration: { accessLog, log } }: Instance): void {
+function noteUnsimulatedValues({ world, configuration: { accessLog, log } }: Instance): void {
 	const { notes } = world.machine.sim;
 	if (accessLog && (accessLog.format ?? 'common') !== 'common')
 		notes.ignored(`the format ${accessLog.format} of Traefik's access log`);
@@ -104,26 +104,26 @@ function tellGaps({ world, configuration: { accessLog, log } }: Instance): void 
  * environment or its own flags.
  */
 function* checkHealth(world: ContainerSys, configuration: StaticConfiguration): Process {
-	const say = function* (line: string, code = 1): Process {
+	const report = function* (line: string, code = 1): Process {
 		yield* world.stdout.write(`${line}\n`);
 		return code;
 	};
-	if (!configuration.ping) return yield* say('Error calling healthcheck: please enable `ping` to use health check');
-	const name = configuration.ping.entryPoint ?? OWN_ENTRY_POINT;
+	if (!configuration.ping) return yield* report('Error calling healthcheck: please enable `ping` to use health check');
+	const name = configuration.ping.entryPoint ?? INTERNAL_ENTRY_POINT;
 	const entryPoint = entryPointsOf(configuration)[name];
-	if (!entryPoint) return yield* say(`Error calling healthcheck: ping: missing ${name} entry point`);
+	if (!entryPoint) return yield* report(`Error calling healthcheck: ping: missing ${name} entry point`);
 	const { address = '' } = entryPoint;
 	const upstream = { address: '127.0.0.1', port: Number(portOf(entryPoint)), connectMs: PING_MS, answerMs: PING_MS };
-	const answer = yield* forward(world, upstream, { method: 'HEAD', target: '/ping', headers: [['Host', address]] });
+	const response = yield* forward(world, upstream, { method: 'HEAD', target: '/ping', headers: [['Host', address]] });
 	const url = `http://${address}/ping`;
-	if (typeof answer === 'string') {
+	if (typeof response === 'string') {
 		const why =
-			answer === 'refused'
+			response === 'refused'
 				? `dial tcp ${address}: connect: connection refused`
 				: 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
-		return yield* say(`Error calling healthcheck: Head "${url}": ${why}`);
+		return yield* report(`Error calling healthcheck: Head "${url}": ${why}`);
 	}
-	return answer.status === 200
-		? yield* say(`OK: ${url}`, 0)
-		: yield* say(`Bad healthcheck status: ${answer.status} ${reason(answer.status)}`);
+	return response.status === 200
+		? yield* report(`OK: ${url}`, 0)
+		: yield* report(`Bad healthcheck status: ${response.status} ${reason(response.status)}`);
 }

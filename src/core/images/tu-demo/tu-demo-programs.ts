@@ -23,7 +23,7 @@ export function* runTuDemo(world: ContainerSys, version: 'v1' | 'v2'): Process<n
 	const poll = POLLS[version];
 	const votes = poll.choices.map(() => 0);
 	try {
-		world.listen(80, (connection) => serveHttp(connection, (request) => answer(world, version, poll, votes, request)));
+		world.listen(80, (connection) => serveHttp(connection, (request) => respond(world, version, poll, votes, request)));
 	} catch (error) {
 		if (!(error instanceof ListenError)) throw error;
 		yield* world.stderr.write(`bind: ${error.text}\n`);
@@ -35,7 +35,7 @@ export function* runTuDemo(world: ContainerSys, version: 'v1' | 'v2'): Process<n
 	return 0;
 }
 
-function answer(
+function respond(
 	world: ContainerSys,
 	version: 'v1' | 'v2',
 	poll: Poll,

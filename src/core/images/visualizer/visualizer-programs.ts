@@ -8,12 +8,12 @@ import { httpDate, serveHttp, type HttpRequest, type HttpResponse } from '../../
 import { sleep, type Process } from '../../sim/process.ts';
 import { DOCKER_DNS } from '../common/proxy/names.ts';
 import { splitTarget } from '../common/web-form.ts';
-import { within } from '../common/within.ts';
+import { withTimeout } from '../common/within.ts';
 import { emptyPage, swarmPage } from './page.ts';
 
 const PORT = 8080;
 const SOCKET = '/var/run/docker.sock';
-const STARTS_MS = 2_000;
+const STARTUP_MS = 2_000;
 /**
  * Timeout for Docker API requests while rendering the page. It's short, because the real page loads immediately even if
  * Docker doesn't respond.
@@ -34,7 +34,7 @@ export function* runNode(world: ContainerSys): Process<number> {
 		return 1;
 	}
 	if (world.env.get('DOCKER_TLS_VERIFY')) world.machine.sim.notes.ignored("visualizer's variable DOCKER_TLS_VERIFY");
-	yield* sleep(STARTS_MS);
+	yield* sleep(STARTUP_MS);
 	if (!(yield* listen(world, [PORT], (connection) => serveHttp(connection, (request) => respond(world, request)))))
 		return 1;
 	world.memory.set(READY, true);
@@ -45,7 +45,7 @@ export function* runNode(world: ContainerSys): Process<number> {
 function* respond(world: ContainerSys, { method, target }: HttpRequest): Process<HttpResponse> {
 	const root = `/${world.env.get('CTX_ROOT') ?? ''}/`.replace(/\/+/g, '/');
 	const [path] = splitTarget(target);
-	const answer = (status: number, body: string, type = 'text/html'): HttpResponse => ({
+	const reply = (status: number, body: string, type = 'text/html'): HttpResponse => ({
 		status,
 		headers: [
 			['X-Powered-By', 'Express'],
@@ -55,19 +55,19 @@ function* respond(world: ContainerSys, { method, target }: HttpRequest): Process
 		body
 	});
 	const isGet = method === 'GET' || method === 'HEAD';
-	if (isGet && [path, `${path}/`].includes(root)) return answer(200, yield* page(world, root));
-	if (!isGet || !path.startsWith(`${root}apis/`)) return answer(404, escapeHtml(`Cannot ${method} ${path}\n`));
+	if (isGet && [path, `${path}/`].includes(root)) return reply(200, yield* page(world, root));
+	if (!isGet || !path.startsWith(`${root}apis/`)) return reply(404, escapeHtml(`Cannot ${method} ${path}\n`));
 	// Like the real visualizer, forward any GET under /apis/ to Docker without authentication.
-	const objects = yield* ask(world, path.slice(`${root}apis`.length));
+	const objects = yield* dockerGet(world, path.slice(`${root}apis`.length));
 	// The real visualizer never responds if Docker is unreachable.
 	while (objects === undefined) yield* sleep(3_600_000);
-	return answer(200, JSON.stringify({ objects }), 'application/json');
+	return reply(200, JSON.stringify({ objects }), 'application/json');
 }
 
 function* page(world: ContainerSys, root: string): Process<string> {
 	const lists: never[][] = [];
 	for (const path of ['/nodes', '/services', '/tasks']) {
-		const list = yield* within(LIST_MS, ask(world, path));
+		const list = yield* withTimeout(LIST_MS, dockerGet(world, path));
 		if (!Array.isArray(list)) return emptyPage(root, (list as { message?: string } | undefined)?.message);
 		lists.push(list as never[]);
 	}
@@ -78,7 +78,7 @@ function* page(world: ContainerSys, root: string): Process<string> {
  * Sends a GET request to Docker. Returns the response body, even for an error status, or undefined if Docker is
  * unreachable.
  */
-function* ask(world: ContainerSys, path: string): Process<unknown> {
+function* dockerGet(world: ContainerSys, path: string): Process<unknown> {
 	const host = world.env.get('DOCKER_HOST');
 	const response = yield* engineAt(world, host)({ method: 'GET', path });
 	response.stream?.close();

@@ -11,7 +11,7 @@ const OWNERS = ['dockersamples', 'bretfisher'];
 /**
  * For each service of the voting app: its executable, the argument that names the app, and the signals that it handles.
  */
-const PARTS = new Map<string, readonly [program: string, code: string, handles: ContainerProgram['handles']]>([
+const SERVICES = new Map<string, readonly [program: string, code: string, handles: ContainerProgram['handles']]>([
 	['vote', ['gunicorn', 'app:app', ['SIGTERM', 'SIGINT', 'SIGQUIT']]],
 	['worker', ['dotnet', 'Worker.dll', ['SIGTERM', 'SIGINT']]],
 	// Node runs under tini instead of as PID 1, so these signals terminate it.
@@ -21,7 +21,7 @@ const PARTS = new Map<string, readonly [program: string, code: string, handles: 
 /** Adds the program to one of the voting app's three images. All tags behave the same. */
 function equip(image: ImageSource): ImageSource {
 	const part = image.name.replace(/.*_/, '');
-	const [program, code, handles] = PARTS.get(part)!;
+	const [program, code, handles] = SERVICES.get(part)!;
 	const main = lazyProgram({ name: program, handles }, votingCode, function* (app, world) {
 		if (!world.argv.includes(code)) {
 			yield* world.stderr.write(`swarmlab does not simulate ${world.argv.join(' ')}\n`);
@@ -39,7 +39,7 @@ function equip(image: ImageSource): ImageSource {
 export const VOTING: Application<typeof Code> = {
 	code: votingCode,
 	catalog: {
-		names: OWNERS.flatMap((owner) => [...PARTS.keys()].map((part) => `${owner}/examplevotingapp_${part}`)),
+		names: OWNERS.flatMap((owner) => [...SERVICES.keys()].map((part) => `${owner}/examplevotingapp_${part}`)),
 		equip
 	}
 };

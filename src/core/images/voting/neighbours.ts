@@ -1,11 +1,11 @@
 import { dial } from '../../formats/http/client.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import { PostgresLink } from '../postgres/connection.ts';
+import { PostgresConnection } from '../postgres/connection.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Reply } from '../redis/commands.ts';
 import { encodeCommand, parseReply } from '../redis/protocol.ts';
-import { within } from '../common/within.ts';
+import { withTimeout } from '../common/within.ts';
 
 /** The real app hard-codes these host names and credentials. */
 export const REDIS = 'redis';
@@ -16,11 +16,11 @@ export const QUEUE = 'votes';
 const REDIS_TIMEOUT_MS = 5_000;
 export const RETRY_MS = 1_000;
 /** The estimated time from a service's start to its first log line. */
-export const STARTS_MS = 1_000;
+export const STARTUP_MS = 1_000;
 export const MB = 1024 * 1024;
 
 /** Connects to PostgreSQL, logging and retrying every second. Returns undefined if all attempts fail. */
-export function* waitForDatabase(world: ContainerSys, tries: number): Process<PostgresLink | undefined> {
+export function* waitForDatabase(world: ContainerSys, tries: number): Process<PostgresConnection | undefined> {
 	for (let i = 0; i < tries; i++) {
 		const link = yield* openDatabase(world);
 		if (link) return link;
@@ -30,31 +30,31 @@ export function* waitForDatabase(world: ContainerSys, tries: number): Process<Po
 	return undefined;
 }
 
-export function* openDatabase(world: ContainerSys): Process<PostgresLink | undefined> {
-	const link = yield* PostgresLink.open(world, DATABASE, function* () {
+export function* openDatabase(world: ContainerSys): Process<PostgresConnection | undefined> {
+	const link = yield* PostgresConnection.open(world, DATABASE, function* () {
 		return undefined;
 	});
 	return typeof link === 'string' ? undefined : link;
 }
 
-export class RedisLink {
+export class RedisConnection {
 	private constructor(private readonly connection: Connection) {}
 
 	/**
 	 * Connects to Redis.
 	 * @throws NetError
 	 */
-	static *open({ machine }: ContainerSys, host: string): Process<RedisLink> {
-		return new RedisLink(yield* dial(machine, host, REDIS_PORT, REDIS_TIMEOUT_MS));
+	static *open({ machine }: ContainerSys, host: string): Process<RedisConnection> {
+		return new RedisConnection(yield* dial(machine, host, REDIS_PORT, REDIS_TIMEOUT_MS));
 	}
 
 	/**
 	 * Sends a command and waits for the reply.
 	 * @param blockMs extra time to allow for a blocking command
 	 */
-	*ask(words: readonly string[], waitsMs = 0): Process<Reply | 'closed' | 'timeout'> {
+	*send(words: readonly string[], blockMs = 0): Process<Reply | 'closed' | 'timeout'> {
 		yield* this.connection.write(encodeCommand(words));
-		return (yield* within(waitsMs + REDIS_TIMEOUT_MS, this.reply())) ?? 'timeout';
+		return (yield* withTimeout(blockMs + REDIS_TIMEOUT_MS, this.reply())) ?? 'timeout';
 	}
 
 	close(): void {

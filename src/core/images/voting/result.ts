@@ -1,15 +1,15 @@
 import { sleep, type Process } from '../../sim/process.ts';
-import type { PostgresLink } from '../postgres/connection.ts';
+import type { PostgresConnection } from '../postgres/connection.ts';
 import { serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
 import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import { splitTarget } from '../common/web-form.ts';
-import { within } from '../common/within.ts';
-import { MB, openDatabase, RETRY_MS, STARTS_MS, waitForDatabase } from './neighbours.ts';
+import { withTimeout } from '../common/within.ts';
+import { MB, openDatabase, RETRY_MS, STARTUP_MS, waitForDatabase } from './neighbours.ts';
 import { page } from './page.ts';
 
 const MEMORY_MB = 30;
 const TRIES = 1000;
-const USUAL_PORT = 4000;
+const DEFAULT_PORT = 4000;
 const QUERY = 'select vote, count(id) as count from votes group by vote';
 /** Timeout for querying the vote counts while rendering the page. */
 const COUNT_MS = 1_000;
@@ -19,10 +19,10 @@ const COUNT_MS = 1_000;
  * lost. Source: result/server.js in dockersamples/example-voting-app.
  */
 export function* runResult(world: ContainerSys): Process<number> {
-	const port = Number(world.env.get('PORT')) || USUAL_PORT;
+	const port = Number(world.env.get('PORT')) || DEFAULT_PORT;
 	let isConnected = false;
 	world.useMemory(MEMORY_MB * MB);
-	yield* sleep(STARTS_MS);
+	yield* sleep(STARTUP_MS);
 	try {
 		world.listen(port, (connection) => serveHttp(connection, (request) => respond(world, request, isConnected)));
 	} catch (error) {
@@ -53,9 +53,9 @@ export function* runResult(world: ContainerSys): Process<number> {
 }
 
 /** Waits until the worker service has created the `votes` table. */
-function* waitForTable(world: ContainerSys, database: PostgresLink): Process<void> {
+function* waitForTable(world: ContainerSys, database: PostgresConnection): Process<void> {
 	for (;;) {
-		const error = (yield* database.ask({ query: QUERY }))?.error;
+		const error = (yield* database.request({ query: QUERY }))?.error;
 		if (!error) return;
 		yield* world.stderr.write(`Error performing query: error: ${error.message}\n`);
 		yield* sleep(RETRY_MS);
@@ -68,7 +68,7 @@ function* waitForTable(world: ContainerSys, database: PostgresLink): Process<voi
  */
 function* respond(world: ContainerSys, { target }: HttpRequest, isConnected: boolean): Process<HttpResponse> {
 	if (!['/', '/index.html'].includes(splitTarget(target)[0])) return page(world, 404, 'Error', '<h1>Not Found</h1>');
-	const rows = (isConnected ? yield* within(COUNT_MS, countVotes(world)) : undefined) ?? [];
+	const rows = (isConnected ? yield* withTimeout(COUNT_MS, countVotes(world)) : undefined) ?? [];
 	const [cats = 0, dogs = 0] = ['a', 'b'].map((key) => Number(rows.find(([vote]) => vote === key)?.[1] ?? 0));
 	const total = cats + dogs;
 	const percent = total === 0 ? 50 : Math.round((100 * cats) / total);
@@ -82,7 +82,7 @@ function* respond(world: ContainerSys, { target }: HttpRequest, isConnected: boo
 function* countVotes(world: ContainerSys): Process<(string | null)[][] | undefined> {
 	const database = yield* openDatabase(world);
 	try {
-		return database && (yield* database.ask({ query: QUERY }))?.answers[0]?.rows;
+		return database && (yield* database.request({ query: QUERY }))?.answers[0]?.rows;
 	} finally {
 		database?.close();
 	}

@@ -6,13 +6,13 @@ import { logDate, reason, type HttpRequest, type HttpResponse } from '../../form
 import { noteIgnored } from '../common/ignored.ts';
 import { OpenRequests } from '../common/open-requests.ts';
 import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
-import { cookiesOf, encoded, fieldsOf, splitTarget } from '../common/web-form.ts';
-import { MB, QUEUE, REDIS, REDIS_PORT, RedisLink, STARTS_MS } from './neighbours.ts';
+import { parseCookies, urlEncode, parseForm, splitTarget } from '../common/web-form.ts';
+import { MB, QUEUE, REDIS, REDIS_PORT, RedisConnection, STARTUP_MS } from './neighbours.ts';
 import { page } from './page.ts';
 
 /** The estimated memory use of Gunicorn with four workers. */
 const MEMORY_MB = 90;
-const USUAL_OPTIONS = ['-b', '--bind', '--log-file', '-', '--access-logfile', '--workers', '--keep-alive'];
+const KNOWN_OPTIONS = ['-b', '--bind', '--log-file', '-', '--access-logfile', '--workers', '--keep-alive'];
 const GUNICORN_PORT = 8000;
 
 /** The last line of redis-py's traceback for each kind of network error. */
@@ -36,10 +36,10 @@ export function* runVote(world: ContainerSys): Process<number> {
 	noteIgnored(
 		world,
 		"Gunicorn's option",
-		argv.filter((word) => word.startsWith('-') && !USUAL_OPTIONS.includes(word))
+		argv.filter((word) => word.startsWith('-') && !KNOWN_OPTIONS.includes(word))
 	);
 	world.useMemory(MEMORY_MB * MB);
-	yield* sleep(STARTS_MS);
+	yield* sleep(STARTUP_MS);
 	const requests = new OpenRequests();
 	let close: () => void;
 	try {
@@ -62,7 +62,7 @@ export function* runVote(world: ContainerSys): Process<number> {
 	const signal = yield* world.signal();
 	yield* log(world, 'INFO', `Handling signal: ${signal.slice('SIG'.length).toLowerCase()}`);
 	close();
-	if (signal === 'SIGTERM') yield* requests.finish();
+	if (signal === 'SIGTERM') yield* requests.drain();
 	yield* log(world, 'INFO', 'Shutting down: Master');
 	return 0;
 }
@@ -77,8 +77,8 @@ function* respond(world: ContainerSys, request: HttpRequest): Process<HttpRespon
 		page(world, status, `${status} ${reason(status)}`, `<h1>${reason(status)}</h1>`);
 	if (splitTarget(request.target)[0] !== '/') return failed(404);
 	if (!['GET', 'HEAD', 'POST'].includes(request.method)) return failed(405);
-	const voter = cookiesOf(request).get('voter_id') || world.machine.rng.hex(15);
-	const vote = request.method === 'POST' ? fieldsOf(request.body).get('vote') : undefined;
+	const voter = parseCookies(request).get('voter_id') || world.machine.rng.hex(15);
+	const vote = request.method === 'POST' ? parseForm(request.body).get('vote') : undefined;
 	if (request.method === 'POST' && vote === undefined) return failed(400);
 	if (vote !== undefined) {
 		yield* log(world, 'INFO', `Received vote for ${vote}`);
@@ -91,16 +91,16 @@ function* respond(world: ContainerSys, request: HttpRequest): Process<HttpRespon
 	const response = ballot(world, vote);
 	return {
 		...response,
-		headers: [['Server', 'gunicorn'], ...response.headers, ['Set-Cookie', `voter_id=${encoded(voter)}; Path=/`]]
+		headers: [['Server', 'gunicorn'], ...response.headers, ['Set-Cookie', `voter_id=${urlEncode(voter)}; Path=/`]]
 	};
 }
 
 /** Appends a vote to the Redis queue. Returns an error message, or undefined on success. */
 function* push(world: ContainerSys, entry: string): Process<string | undefined> {
-	let redis: RedisLink | undefined;
+	let redis: RedisConnection | undefined;
 	try {
-		redis = yield* RedisLink.open(world, REDIS);
-		const reply = yield* redis.ask(['RPUSH', QUEUE, entry]);
+		redis = yield* RedisConnection.open(world, REDIS);
+		const reply = yield* redis.send(['RPUSH', QUEUE, entry]);
 		if (reply === 'closed') return REDIS_ERRORS.reset;
 		if (reply === 'timeout') return 'TimeoutError: Timeout reading from socket';
 		if (reply.type !== 'error') return undefined;

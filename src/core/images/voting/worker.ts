@@ -1,10 +1,10 @@
 import { NetError } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import type { PostgresLink } from '../postgres/connection.ts';
+import type { PostgresConnection } from '../postgres/connection.ts';
 import { quoted } from '../common/sql/tokens.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { within } from '../common/within.ts';
-import { MB, QUEUE, REDIS, RedisLink, RETRY_MS, STARTS_MS, waitForDatabase } from './neighbours.ts';
+import { withTimeout } from '../common/within.ts';
+import { MB, QUEUE, REDIS, RedisConnection, RETRY_MS, STARTUP_MS, waitForDatabase } from './neighbours.ts';
 
 const MEMORY_MB = 30;
 /** The worker's delay between processing two votes. */
@@ -26,9 +26,9 @@ class Crash extends Error {
  */
 export function* runWorker(world: ContainerSys): Process<number> {
 	world.useMemory(MEMORY_MB * MB);
-	yield* sleep(STARTS_MS);
+	yield* sleep(STARTUP_MS);
 	const database = (yield* waitForDatabase(world, Infinity))!;
-	let redis: RedisLink | undefined;
+	let redis: RedisConnection | undefined;
 	try {
 		yield* world.stderr.write('Connected to db\n');
 		yield* mustRun(database, TABLE);
@@ -50,7 +50,7 @@ export function* runWorker(world: ContainerSys): Process<number> {
 }
 
 /** Connects to Redis. Like the real worker, it resolves the name only once, and keeps retrying that address. */
-function* waitForRedis(world: ContainerSys): Process<RedisLink> {
+function* waitForRedis(world: ContainerSys): Process<RedisConnection> {
 	const address = world.machine.net.find(REDIS, world.machine.hostname)?.address;
 	if (address === undefined)
 		throw new Crash('System.AggregateException: One or more errors occurred. (Name or service not known)');
@@ -58,8 +58,8 @@ function* waitForRedis(world: ContainerSys): Process<RedisLink> {
 	for (;;) {
 		yield* world.stderr.write('Connecting to redis\n');
 		try {
-			const redis = yield* RedisLink.open(world, address);
-			const reply = yield* redis.ask(['PING']);
+			const redis = yield* RedisConnection.open(world, address);
+			const reply = yield* redis.send(['PING']);
 			if (typeof reply === 'object' && reply.type === 'status') return redis;
 			redis.close();
 		} catch (error) {
@@ -74,23 +74,26 @@ function* waitForRedis(world: ContainerSys): Process<RedisLink> {
  * Processes votes until the Redis connection is lost. The real worker polls ten times a second, which is expensive to
  * simulate. This version blocks with BLMOVE until a vote arrives, checks the database, and then pops the vote.
  */
-function* moveVotes(world: ContainerSys, redis: RedisLink, database: PostgresLink): Process<void> {
+function* moveVotes(world: ContainerSys, redis: RedisConnection, database: PostgresConnection): Process<void> {
 	for (;;) {
 		yield* sleep(PAUSE_MS);
-		const first = yield* redis.ask(['BLMOVE', QUEUE, QUEUE, 'LEFT', 'LEFT', String(IDLE_SECONDS)], IDLE_SECONDS * 1000);
+		const first = yield* redis.send(
+			['BLMOVE', QUEUE, QUEUE, 'LEFT', 'LEFT', String(IDLE_SECONDS)],
+			IDLE_SECONDS * 1000
+		);
 		if (typeof first === 'string') return;
 		yield* mustRun(database, 'select 1');
 		if (first.type === 'bulk' && first.text === undefined) continue;
-		const entry = yield* redis.ask(['LPOP', QUEUE]);
+		const entry = yield* redis.send(['LPOP', QUEUE]);
 		if (typeof entry === 'string') return;
 		if (entry.type === 'error')
 			throw new Crash(`System.AggregateException: One or more errors occurred. (${entry.text})`);
-		if (entry.type === 'bulk' && entry.text !== undefined) yield* count(world, database, entry.text);
+		if (entry.type === 'bulk' && entry.text !== undefined) yield* storeVote(world, database, entry.text);
 	}
 }
 
 /** Stores a vote. Each voter has one row, so a second vote replaces the first. */
-function* count(world: ContainerSys, database: PostgresLink, entry: string): Process<void> {
+function* storeVote(world: ContainerSys, database: PostgresConnection, entry: string): Process<void> {
 	const { voter, vote } = readVote(entry);
 	yield* world.stdout.write(`Processing vote for '${vote}' by '${voter}'\n`);
 	const [id, value] = [quoted(voter, 'postgres'), quoted(vote, 'postgres')];
@@ -109,13 +112,13 @@ function readVote(entry: string): { voter: string; vote: string } {
 }
 
 /** Runs a query. Returns the server's error message, or undefined on success. */
-function* run(database: PostgresLink, query: string): Process<string | undefined> {
-	const reply = yield* within(STATEMENT_MS, database.ask({ query }));
+function* run(database: PostgresConnection, query: string): Process<string | undefined> {
+	const reply = yield* withTimeout(STATEMENT_MS, database.request({ query }));
 	if (!reply) throw new Crash('Npgsql.NpgsqlException (0x80004005): Exception while reading from stream');
 	return reply.error?.message ?? reply.refusal;
 }
 
-function* mustRun(database: PostgresLink, query: string): Process<void> {
+function* mustRun(database: PostgresConnection, query: string): Process<void> {
 	const error = yield* run(database, query);
 	if (error !== undefined) throw new Crash(`Npgsql.PostgresException (0x80004005): ${error}`);
 }

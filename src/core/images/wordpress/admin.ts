@@ -1,20 +1,20 @@
 import type { Process } from '../../sim/process.ts';
 import { escapeHtml } from '../../formats/html.ts';
 import type { HttpResponse } from '../../formats/http/server.ts';
-import { encoded } from '../common/web-form.ts';
+import { urlEncode } from '../common/web-form.ts';
 import type { Row } from './database.ts';
-import { signature, userOf } from './login.ts';
+import { signature, currentUser } from './login.ts';
 import { field, form, heading, hidden, link, notSimulated, page, paragraph, redirect } from './pages.ts';
-import type { SiteVisit } from './visit.ts';
+import type { SiteContext } from './visit.ts';
 
 const AUTO_DRAFT = 'auto-draft';
 
 /** Serves the admin pages: the dashboard, the post list and the editor. */
-export function* administer(site: SiteVisit): Process<HttpResponse> {
+export function* serveAdmin(site: SiteContext): Process<HttpResponse> {
 	const { script, database, siteUrl } = site;
-	const user = yield* userOf(site);
+	const user = yield* currentUser(site);
 	if (!user)
-		return redirect(`${siteUrl}/wp-login.php?redirect_to=${encoded(site.origin + site.request.target)}&reauth=1`);
+		return redirect(`${siteUrl}/wp-login.php?redirect_to=${urlEncode(site.origin + site.request.target)}&reauth=1`);
 	if (script === '/wp-admin/post.php') return yield* changePost(site, user);
 	if (script === '/wp-admin/post-new.php') {
 		// Like WordPress, create an auto-draft row as soon as the editor opens.
@@ -32,7 +32,7 @@ export function* administer(site: SiteVisit): Process<HttpResponse> {
 	return adminPage(site, script === '/wp-admin/edit.php' ? 'Posts' : 'Dashboard', `<ul>\n${items.join('')}</ul>`);
 }
 
-function* changePost(site: SiteVisit, user: Row): Process<HttpResponse> {
+function* changePost(site: SiteContext, user: Row): Process<HttpResponse> {
 	const { form: sent, query, database, siteUrl } = site;
 	const action = sent.get('action') ?? query.get('action');
 	const id = sent.get('post_ID') ?? query.get('post') ?? '';
@@ -56,7 +56,7 @@ function* changePost(site: SiteVisit, user: Row): Process<HttpResponse> {
 	return redirect(`${siteUrl}/wp-admin/post.php?post=${id}&action=edit&message=${isPublished ? 6 : 10}`);
 }
 
-function editor(site: SiteVisit, user: Row, post: Row, title: string): HttpResponse {
+function editor(site: SiteContext, user: Row, post: Row, title: string): HttpResponse {
 	const id = post['ID'] ?? '';
 	const fields = [
 		hidden('_wpnonce', nonceOf(site, user, id)),
@@ -70,11 +70,11 @@ function editor(site: SiteVisit, user: Row, post: Row, title: string): HttpRespo
 	return adminPage(site, title, published + form('post.php', fields, { name: 'publish', value: 'Publish' }));
 }
 
-function nonceOf(site: SiteVisit, user: Row, id: string): string {
+function nonceOf(site: SiteContext, user: Row, id: string): string {
 	return signature(site, user, `update-post_${id}`).slice(0, 10);
 }
 
-function adminPage({ title, home, siteUrl }: SiteVisit, name: string, body: string): HttpResponse {
+function adminPage({ title, home, siteUrl }: SiteContext, name: string, body: string): HttpResponse {
 	const links = [
 		link(`${home}/`, 'Visit Site'),
 		link(`${siteUrl}/wp-admin/edit.php`, 'Posts'),

@@ -7,7 +7,7 @@ import { errorLogDate, startChildren } from '../httpd/httpd-programs.ts';
 import { noteIgnored, noteReadOnly } from '../common/ignored.ts';
 import { OpenRequests } from '../common/open-requests.ts';
 import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
-import { filesOfAccount } from '../common/service-account.ts';
+import { filesAsUser } from '../common/service-account.ts';
 import { splitTarget } from '../common/web-form.ts';
 import { findPage } from '../common/web-root.ts';
 import { SCRIPT_MARK } from './entrypoint.ts';
@@ -17,7 +17,7 @@ import { runScript } from './site.ts';
 const ROOT = '/var/www/html';
 const APACHE = 'Apache/2.4.65 (Debian)';
 const PHP = 'PHP/8.3.28';
-const STARTS_MS = 3_000;
+const STARTUP_MS = 3_000;
 /** The estimated time that PHP takes to render a page, excluding database queries. */
 const SCRIPT_MS = 40;
 /**
@@ -30,7 +30,7 @@ const PRIVATE = /^(10\.|127\.|192\.168\.|169\.254\.|172\.(1[6-9]|2\d|3[01])\.)/;
 /**
  * WordPress's core directories. Most of their files aren't simulated, so a missing file gets a "not simulated" page.
  */
-const OWN_DIRECTORIES = /^\/wp-(admin|includes)\//;
+const CORE_DIRECTORIES = /^\/wp-(admin|includes)\//;
 /** PHP scripts that produce no output when requested directly. */
 const SILENT_SCRIPTS = /\/(wp-config|wp-cron|wp-includes\/version|wp-content\/(\w+\/)?index)\.php$/;
 const CONFIGS = /^\/(etc\/apache2|usr\/local\/etc|var\/www\/html\/\.htaccess)/;
@@ -56,10 +56,10 @@ export function* runApache(world: ContainerSys): Process<number> {
 	noteReadOnly(world, 'Apache', ['/run/apache2', '/tmp']);
 	world.useMemory(MEMORY_MB.idle * MB);
 	const requests = new OpenRequests();
-	const own = filesOfAccount(files, 'www-data');
+	const own = filesAsUser(files, 'www-data');
 	let close: () => void;
 	try {
-		yield* sleep(STARTS_MS);
+		yield* sleep(STARTUP_MS);
 		close = world.listen(80, (connection) =>
 			requests.serve(
 				connection,
@@ -86,7 +86,7 @@ export function* runApache(world: ContainerSys): Process<number> {
 	if (signal === 'SIGWINCH') {
 		yield* log('mpm_prefork:notice', 'AH00170: caught SIGWINCH, shutting down gracefully');
 		close();
-		yield* requests.finish();
+		yield* requests.drain();
 	} else yield* log('mpm_prefork:notice', 'AH00169: caught SIGTERM, shutting down');
 	return 0;
 }
@@ -135,7 +135,7 @@ function* route(
 	if (!path.startsWith('/') || path.split('/').includes('..')) return errorPage(400);
 	const named = [ROOT, ...path.split('/').filter((name) => name !== '' && name !== '.')].join('/');
 	if (/\/\.ht[^/]*$/.test(path)) return errorPage(403);
-	if (OWN_DIRECTORIES.test(path) && !files.exists(named)) return notSimulated(world, `WordPress's ${path}`);
+	if (CORE_DIRECTORIES.test(path) && !files.exists(named)) return notSimulated(world, `WordPress's ${path}`);
 	const isDirectory = files.isDirectory(named);
 	if (isDirectory && !path.endsWith('/'))
 		return errorPage(301, `http://${request.headers.get('host') ?? world.hostname}${path}/${query && `?${query}`}`);

@@ -5,17 +5,17 @@ import { splitTarget } from '../common/web-form.ts';
 import type { Row } from './database.ts';
 import { VERSION_FILE } from './entrypoint.ts';
 import { heading, link, notSimulated, page, paragraph, redirect } from './pages.ts';
-import type { SiteVisit } from './visit.ts';
+import type { SiteContext } from './visit.ts';
 
 const POSTS_PER_PAGE = 10;
-const OTHER_VIEWS = ['rest_route', 'feed', 's', 'cat', 'author', 'paged'];
+const UNSIMULATED_VIEWS = ['rest_route', 'feed', 's', 'cat', 'author', 'paged'];
 
 /**
  * Serves index.php, which shows the latest posts or a single post. Only plain permalinks such as /?p=4 are supported.
  */
-export function* showBlog(site: SiteVisit): Process<HttpResponse> {
+export function* showBlog(site: SiteContext): Process<HttpResponse> {
 	const { query, database, title, home, request } = site;
-	const view = OTHER_VIEWS.find((name) => query.has(name));
+	const view = UNSIMULATED_VIEWS.find((name) => query.has(name));
 	if (view !== undefined) return notSimulated(site.world, `WordPress's ?${view}=`);
 	const id = query.get('p') ?? query.get('page_id');
 	const posts =
@@ -30,7 +30,7 @@ export function* showBlog(site: SiteVisit): Process<HttpResponse> {
 	const head = `<meta name="generator" content="WordPress ${escapeHtml(versionOf(site))}">\n`;
 	if (id !== undefined && !posts[0])
 		return page(`Page not found – ${title}`, top + heading('Page not found'), { status: 404, head });
-	const canonical = canonicalOf(site);
+	const canonical = canonicalUrl(site);
 	if (['GET', 'HEAD'].includes(request.method) && canonical !== site.origin + request.target)
 		return redirect(canonical, 301);
 	if (id !== undefined) {
@@ -47,7 +47,7 @@ export function* showBlog(site: SiteVisit): Process<HttpResponse> {
  * Returns the canonical URL that WordPress redirects to. It always uses the port of the `home` setting, but only
  * changes the host name to add or remove 'www.'.
  */
-function canonicalOf({ origin, home, request }: SiteVisit): string {
+function canonicalUrl({ origin, home, request }: SiteContext): string {
 	const [, scheme, host = ''] = /^(\w+):\/\/(\[[^\]]*\]|[^:]*)/.exec(origin)!;
 	const [, ownHost = host, port = ''] = /^\w+:\/\/(\[[^\]]*\]|[^:/]*)(:\d+)?/.exec(home) ?? [];
 	const isSame = host.replace(/^www\./, '') === ownHost.replace(/^www\./, '');
@@ -57,7 +57,7 @@ function canonicalOf({ origin, home, request }: SiteVisit): string {
 }
 
 /** Returns the WordPress version installed in the volume, which may be older than the image's. */
-function versionOf({ files, root }: SiteVisit): string {
+function versionOf({ files, root }: SiteContext): string {
 	const path = `${root}/${VERSION_FILE}`;
 	const text = files.canAccess(path, 'read') && !files.isDirectory(path) ? files.read(path) : '';
 	return /\$wp_version = '([^']*)'/.exec(text)?.[1] ?? '';

@@ -36,12 +36,12 @@ const EXTRA = 'WORDPRESS_CONFIG_EXTRA';
  * they share the file or get the keys from the environment.
  */
 export function dockerConfig(rng: Rng): string {
-	const define = (name: string, usual: string): string =>
-		`define( '${name}', getenv_docker('WORDPRESS_${name}', '${usual}') );`;
+	const define = (name: string, fallback: string): string =>
+		`define( '${name}', getenv_docker('WORDPRESS_${name}', '${fallback}') );`;
 	return [
 		'<?php',
 		'// getenv_docker reads the file that NAME_FILE names, or else the variable NAME, or else takes the default.',
-		...Object.entries(DEFAULTS).map(([name, usual]) => define(name, usual)),
+		...Object.entries(DEFAULTS).map(([name, fallback]) => define(name, fallback)),
 		...KEYS.map((name) => define(name, rng.hex(40))),
 		"$table_prefix = getenv_docker('WORDPRESS_TABLE_PREFIX', 'wp_');",
 		"define( 'WP_DEBUG', !!getenv_docker('WORDPRESS_DEBUG', '') );",
@@ -80,13 +80,16 @@ export function readConfig(world: ContainerSys, files: Files, text: string): Con
 	const read = (code: string): string =>
 		code
 			.replace(/^[ \t]*(\/\/|#|\/?\*).*/gm, '')
-			.replace(DEFINITION, (_, constant?: string, prefix?: string, name?: string, usual?: string, plain?: string) => {
-				const value = name === undefined ? valueOf(plain!) : (variable(valueOf(name)) ?? valueOf(usual ?? ''));
-				const key = constant ?? prefix!;
-				// PHP constants can't be redefined, so the first definition wins.
-				if (prefix || !config.constants.has(key)) config.constants.set(key, value);
-				return '';
-			});
+			.replace(
+				DEFINITION,
+				(_, constant?: string, prefix?: string, name?: string, fallback?: string, plain?: string) => {
+					const value = name === undefined ? valueOf(plain!) : (variable(valueOf(name)) ?? valueOf(fallback ?? ''));
+					const key = constant ?? prefix!;
+					// PHP constants can't be redefined, so the first definition wins.
+					if (prefix || !config.constants.has(key)) config.constants.set(key, value);
+					return '';
+				}
+			);
 	const unread = [...read(text).matchAll(/define\(\s*['"](\w+)/g)]
 		.map(([, name]) => name!)
 		.filter((name) => name !== 'ABSPATH');

@@ -1,10 +1,10 @@
 import type { Process } from '../../sim/process.ts';
-import { Link, type Failure } from '../common/databases/wire.ts';
-import { addressTowards } from '../mysql/connection.ts';
-import type { Question, Reply } from '../mysql/server.ts';
+import { DatabaseConnection, type Failure } from '../common/databases/wire.ts';
+import { sourceAddressFor } from '../mysql/connection.ts';
+import type { MysqlRequest, Reply } from '../mysql/server.ts';
 import { quoted } from '../common/sql/tokens.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { within } from '../common/within.ts';
+import { withTimeout } from '../common/within.ts';
 
 export type Row = Record<string, string>;
 type Table = keyof typeof TABLES;
@@ -26,7 +26,7 @@ const TABLES = {
 		"ID bigint not null auto_increment primary key, post_author bigint not null default 1, post_date datetime not null default now(), post_content text not null, post_title text not null, post_status varchar(20) not null default 'publish', post_name varchar(200) not null default '', post_type varchar(20) not null default 'post'"
 };
 
-const WHY: Readonly<Record<Exclude<Failure, 'unknown host'>, string>> = {
+const CONNECT_ERRORS: Readonly<Record<Exclude<Failure, 'unknown host'>, string>> = {
 	refused: 'Connection refused',
 	reset: 'Connection reset by peer',
 	timeout: 'Connection timed out',
@@ -45,7 +45,7 @@ export class DatabaseError extends Error {
 	}
 
 	/** True if the login succeeded, but the database doesn't exist or the user can't access it. */
-	get isAboutDatabase(): boolean {
+	get cannotSelectDatabase(): boolean {
 		return NO_DATABASE.includes(this.code);
 	}
 }
@@ -53,8 +53,8 @@ export class DatabaseError extends Error {
 /** The database connection for one HTTP request. Failures are thrown as DatabaseError. */
 export class Database {
 	private constructor(
-		private readonly link: Link,
-		private readonly who: Question,
+		private readonly link: DatabaseConnection,
+		private readonly who: MysqlRequest,
 		private readonly prefix: string
 	) {}
 
@@ -62,20 +62,20 @@ export class Database {
 		const [host = '', port = ''] = (constants.get('DB_HOST') || 'localhost').split(':');
 		// PHP treats 'localhost' as a Unix socket, which doesn't exist in the WordPress container.
 		if (host === 'localhost') throw new DatabaseError(NO_CONNECTION, 'No such file or directory');
-		const link = yield* Link.open(world, host, Number(port) || PORT, TIMEOUT_MS);
+		const link = yield* DatabaseConnection.open(world, host, Number(port) || PORT, TIMEOUT_MS);
 		if (link === 'unknown host')
 			throw new DatabaseError(
 				NO_CONNECTION,
 				`php_network_getaddresses: getaddrinfo for ${host} failed: Name or service not known`
 			);
-		if (typeof link === 'string') throw new DatabaseError(NO_CONNECTION, WHY[link]);
-		const who = {
+		if (typeof link === 'string') throw new DatabaseError(NO_CONNECTION, CONNECT_ERRORS[link]);
+		const login = {
 			user: constants.get('DB_USER') ?? '',
 			password: constants.get('DB_PASSWORD') ?? '',
 			database: constants.get('DB_NAME') ?? '',
-			from: addressTowards(world, host)
+			from: sourceAddressFor(world, host)
 		};
-		return new Database(link, who, constants.get('table_prefix') ?? 'wp_');
+		return new Database(link, login, constants.get('table_prefix') ?? 'wp_');
 	}
 
 	*createTables(): Process<void> {
@@ -118,7 +118,7 @@ export class Database {
 	}
 
 	private *query(query: string): Process<Row[]> {
-		const reply = yield* within(TIMEOUT_MS, this.link.ask<Reply>({ ...this.who, query }));
+		const reply = yield* withTimeout(TIMEOUT_MS, this.link.request<Reply>({ ...this.who, query }));
 		if (reply?.error) throw new DatabaseError(reply.error.code ?? 0, reply.error.message);
 		// The connection was lost or timed out, or the server isn't MySQL.
 		if (!reply?.answer) throw new DatabaseError(2006, 'MySQL server has gone away');

@@ -3,7 +3,7 @@ import { FileError, type Files } from '../../sim/fs/files.ts';
 import { joinPath, parentPath } from '../../sim/fs/paths.ts';
 import type { Process } from '../../sim/process.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { filesOfAccount } from '../common/service-account.ts';
+import { filesAsUser } from '../common/service-account.ts';
 import { dockerConfig } from './config.ts';
 
 /** The placeholder content of WordPress's PHP files. A file with this content is handled by site.ts. */
@@ -65,7 +65,7 @@ function* copy(world: ContainerSys, version: string): Process<boolean> {
 	// WordPress omits a trailing '.0' from its version number.
 	create(files, `${cwd}/${VERSION_FILE}`, `<?php\n$wp_version = '${version.replace(/^(\d+\.\d+)\.0$/, '$1')}';\n`, cwd);
 	if (files.user.uid === 0 && world.lacks('CHOWN')) {
-		const { uid, gid } = filesOfAccount(files, 'www-data').user;
+		const { uid, gid } = filesAsUser(files, 'www-data').user;
 		yield* stderr.write(
 			tarFailure(`./index.php: Cannot change ownership to uid ${uid}, gid ${gid}: Operation not permitted`)
 		);
@@ -92,7 +92,7 @@ function* configure({ machine: { files, rng }, cwd, env, stderr }: ContainerSys)
 function create(files: Files, path: string, content: string, root: string): void {
 	files.mkdir(parentPath(path), { parents: true });
 	files.write(path, content);
-	const { uid, gid } = filesOfAccount(files, 'www-data').user;
+	const { uid, gid } = filesAsUser(files, 'www-data').user;
 	if (files.user.uid !== 0) return;
 	for (let own = path; own.length >= root.length && own !== '/'; own = parentPath(own))
 		if (files.stat(own).uid === 0) files.chown(own, { uid, gid });

@@ -4,7 +4,7 @@ import { KEYS, plainConfig } from './config.ts';
 import { Database, DatabaseError } from './database.ts';
 import { hashPassword } from './login.ts';
 import { field, form, heading, link, message, page, paragraph } from './pages.ts';
-import type { SiteVisit, Visit } from './visit.ts';
+import type { SiteContext, RequestContext } from './visit.ts';
 
 const TITLE = 'WordPress › Installation';
 const SETUP_TITLE = 'WordPress › Setup Configuration File';
@@ -18,14 +18,14 @@ const SETUP_FIELDS = [
 ] as const;
 
 /** Serves install.php, which creates the tables and saves the URL that it was opened at as the site's address. */
-export function* install(site: SiteVisit, isInstalled: boolean): Process<HttpResponse> {
+export function* install(site: SiteContext, isInstalled: boolean): Process<HttpResponse> {
 	const { database, world, siteUrl } = site;
 	const logIn = `<p>${link(`${siteUrl}/wp-login.php`, 'Log In')}</p>`;
 	if (isInstalled)
 		return page(TITLE, heading('Already Installed') + paragraph('The database already has a site.') + logIn);
 	const given = (name: string): string => site.form.get(name)?.trim() ?? '';
 	const isSent = site.query.get('step') === '2';
-	const problem = isSent ? problemOf(given) : undefined;
+	const problem = isSent ? validateForm(given) : undefined;
 	if (!isSent || problem !== undefined) {
 		const fields = [
 			field('Site title', 'weblog_title', given('weblog_title')),
@@ -79,7 +79,7 @@ const FIRST_POSTS = [
 	post_content: content!
 }));
 
-function problemOf(given: (name: string) => string): string | undefined {
+function validateForm(given: (name: string) => string): string | undefined {
 	if (given('user_name') === '') return 'Please provide a valid username.';
 	if (!/^[\w .@-]{1,60}$/.test(given('user_name'))) return 'The username you provided has invalid characters.';
 	if (given('admin_password') !== given('admin_password2')) return 'Your passwords do not match. Please try again.';
@@ -93,13 +93,13 @@ function problemOf(given: (name: string) => string): string | undefined {
  * Serves setup-config.php, the form that writes wp-config.php when no WORDPRESS_* variables are set. The file is stored
  * in the document root.
  */
-export function* setUpConfig({ world, files, root, query, form: sent }: Visit): Process<HttpResponse> {
+export function* setUpConfig({ world, files, root, query, form: sent }: RequestContext): Process<HttpResponse> {
 	const path = `${root}/wp-config.php`;
 	const next = `<p>${link('install.php', 'Run the installation')}</p>`;
 	if (files.exists(path))
 		return page('WordPress › Error', paragraph('The file wp-config.php already exists.') + next, { status: 409 });
-	const fields = SETUP_FIELDS.map(([label, name, , usual]) => field(label, name, sent.get(name) ?? usual));
-	const asking = (problem?: string): HttpResponse =>
+	const fields = SETUP_FIELDS.map(([label, name, , fallback]) => field(label, name, sent.get(name) ?? fallback));
+	const formPage = (problem?: string): HttpResponse =>
 		page(
 			SETUP_TITLE,
 			heading('Set up your database connection') +
@@ -107,19 +107,19 @@ export function* setUpConfig({ world, files, root, query, form: sent }: Visit): 
 				form('setup-config.php?step=2', fields, { name: 'submit', value: 'Submit' }),
 			{ status: problem === undefined ? 200 : 500 }
 		);
-	if (query.get('step') !== '2') return asking();
+	if (query.get('step') !== '2') return formPage();
 	const constants = new Map<string, string>(
 		SETUP_FIELDS.map(([, name, constant]) => [constant, sent.get(name)?.trim() ?? ''])
 	);
 	if (!/^\w+$/.test(constants.get('table_prefix')!))
-		return asking('"Table Prefix" can only contain numbers, letters, and underscores.');
+		return formPage('"Table Prefix" can only contain numbers, letters, and underscores.');
 	let database: Database | undefined;
 	try {
 		database = yield* Database.open(world, constants);
 		yield* database.select('options');
 	} catch (error) {
 		if (!(error instanceof DatabaseError)) throw error;
-		return asking(error.isAboutDatabase ? 'Cannot select database' : 'Error establishing a database connection');
+		return formPage(error.cannotSelectDatabase ? 'Cannot select database' : 'Error establishing a database connection');
 	} finally {
 		database?.close();
 	}

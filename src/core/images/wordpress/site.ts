@@ -1,14 +1,14 @@
 import type { Process } from '../../sim/process.ts';
 import type { HttpResponse } from '../../formats/http/server.ts';
-import { fieldsOf, splitTarget } from '../common/web-form.ts';
-import { administer } from './admin.ts';
+import { parseForm, splitTarget } from '../common/web-form.ts';
+import { serveAdmin } from './admin.ts';
 import { showBlog } from './blog.ts';
 import { isOn, readConfig, type Config } from './config.ts';
 import { Database, DatabaseError } from './database.ts';
 import { install, setUpConfig } from './install.ts';
 import { logIn } from './login.ts';
 import { heading, notSimulated, page, paragraph, redirect } from './pages.ts';
-import type { Run, SiteVisit, Visit } from './visit.ts';
+import type { ScriptContext, SiteContext, RequestContext } from './visit.ts';
 
 const INSTALL = '/wp-admin/install.php';
 const SETUP = '/wp-admin/setup-config.php';
@@ -18,40 +18,40 @@ const ADMIN = /^\/wp-admin\/(index|edit|post|post-new)\.php$/;
  * Runs a WordPress script. As in PHP, every request rereads the configuration and reconnects to the database. Source:
  * WordPress 6.1 with the image's wp-config.php (test/testdata/applications).
  */
-export function* runScript(run: Run): Process<HttpResponse> {
+export function* runScript(run: ScriptContext): Process<HttpResponse> {
 	const { world, files, root, script, request } = run;
 	const path = `${root}/wp-config.php`;
 	const text = files.canAccess(path, 'read') && !files.isDirectory(path) ? files.read(path) : undefined;
 	const isHttps =
 		text?.includes('HTTP_X_FORWARDED_PROTO') && request.headers.get('x-forwarded-proto')?.includes('https');
-	const visit: Visit = {
+	const context: RequestContext = {
 		...run,
-		query: fieldsOf(splitTarget(request.target)[1]),
-		form: fieldsOf(request.method === 'POST' ? request.body : ''),
+		query: parseForm(splitTarget(request.target)[1]),
+		form: parseForm(request.method === 'POST' ? request.body : ''),
 		origin: `${isHttps ? 'https' : 'http'}://${request.headers.get('host') ?? world.hostname}`
 	};
-	if (script === SETUP) return yield* setUpConfig(visit);
+	if (script === SETUP) return yield* setUpConfig(context);
 	if (text === undefined && files.exists(path)) {
 		yield* run.warn(`PHP Warning:  require_once(${path}): Failed to open stream: Permission denied`);
 		return { status: 500, headers: [], body: '' };
 	}
-	if (text === undefined) return redirect(visit.origin + SETUP);
+	if (text === undefined) return redirect(context.origin + SETUP);
 	const config = readConfig(world, files, text);
 	for (const warning of config.warnings) yield* run.warn(`PHP Warning:  ${warning} in ${path}`);
 	let database: Database | undefined;
 	try {
 		database = yield* Database.open(world, config.constants);
-		return yield* route(visit, config, database);
+		return yield* route(context, config, database);
 	} catch (error) {
 		if (!(error instanceof DatabaseError)) throw error;
-		return yield* databaseErrorPage(visit, config, error);
+		return yield* databaseErrorPage(context, config, error);
 	} finally {
 		database?.close();
 	}
 }
 
-function* route(visit: Visit, config: Config, database: Database): Process<HttpResponse> {
-	const { script, origin, request } = visit;
+function* route(context: RequestContext, config: Config, database: Database): Process<HttpResponse> {
+	const { script, origin, request } = context;
 	const rows = yield* database.select('options');
 	const option = (name: string): string | undefined =>
 		rows.find((row) => row['option_name'] === name)?.['option_value'];
@@ -60,8 +60,8 @@ function* route(visit: Visit, config: Config, database: Database): Process<HttpR
 		const stored = (config.constants.get(constant) ?? option(name) ?? origin).replace(/\/$/, '');
 		return origin.startsWith('https:') ? stored.replace(/^http:/, 'https:') : stored;
 	};
-	const site: SiteVisit = {
-		...visit,
+	const site: SiteContext = {
+		...context,
 		config,
 		database,
 		title: option('blogname') ?? '',
@@ -71,25 +71,25 @@ function* route(visit: Visit, config: Config, database: Database): Process<HttpR
 	if (script === INSTALL) return yield* install(site, isInstalled);
 	if (!isInstalled) return redirect(site.siteUrl + INSTALL);
 	if (script === '/index.php') return yield* showBlog(site);
-	if (script !== '/wp-login.php' && !ADMIN.test(script)) return notSimulated(visit.world, `WordPress's ${script}`);
+	if (script !== '/wp-login.php' && !ADMIN.test(script)) return notSimulated(context.world, `WordPress's ${script}`);
 	// This causes a redirect loop behind a TLS proxy that doesn't send X-Forwarded-Proto, as in real WordPress.
 	const needsHttps = config.constants.has('FORCE_SSL_ADMIN')
 		? isOn(config, 'FORCE_SSL_ADMIN')
 		: site.siteUrl.startsWith('https:');
 	if (needsHttps && origin.startsWith('http:')) return redirect(origin.replace('http', 'https') + request.target);
-	return yield* ADMIN.test(script) ? administer(site) : logIn(site);
+	return yield* ADMIN.test(script) ? serveAdmin(site) : logIn(site);
 }
 
 /** Renders the database error page. Details are only shown in the installer, or if WORDPRESS_DEBUG is set. */
 function* databaseErrorPage(
-	{ script, root, warn }: Visit,
+	{ script, root, warn }: RequestContext,
 	config: Config,
 	error: DatabaseError
 ): Process<HttpResponse> {
 	const isDebugging = isOn(config, 'WP_DEBUG');
 	const isDetailed = isDebugging || script === INSTALL;
 	const { constants } = config;
-	if (isDetailed && error.isAboutDatabase) {
+	if (isDetailed && error.cannotSelectDatabase) {
 		const why = `The server has let ${constants.get('DB_USER')} in, but the database ${constants.get('DB_NAME')} doesn't exist or is somebody else's.`;
 		return page('WordPress › Error', heading('Cannot select database') + paragraph(why), { status: 500 });
 	}

@@ -6,7 +6,7 @@ import type { Config } from './config.ts';
 import type { Database } from './database.ts';
 
 /** The parameters for running a WordPress script. */
-export interface Run {
+export interface ScriptContext {
 	world: ContainerSys;
 	/** The file system, accessed as the web server's user. */
 	files: Files;
@@ -20,7 +20,7 @@ export interface Run {
 }
 
 /** A script's context, extended with the parsed request. */
-export interface Visit extends Run {
+export interface RequestContext extends ScriptContext {
 	query: ReadonlyMap<string, string>;
 	/** The fields of a POST request. */
 	form: ReadonlyMap<string, string>;
@@ -29,7 +29,7 @@ export interface Visit extends Run {
 }
 
 /** A request's context, extended with the database connection and the site's settings. */
-export interface SiteVisit extends Visit {
+export interface SiteContext extends RequestContext {
 	config: Config;
 	database: Database;
 	title: string;

@@ -1,13 +1,13 @@
 import type { ImageSource } from '../../../engine/images/source.ts';
 import type { ContainerProgram } from '../../../engine/runtime/program.ts';
-import type { Service } from '../../catalog/server.ts';
+import type { MainProgram } from '../../catalog/server.ts';
 
 export const SERVER_SIGNALS: ContainerProgram['handles'] = ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP'];
 
 /**
  * Returns the numeric version, such as '16.4' for '16.4-alpine3.20'. A tag without a number means the latest version.
  */
-export function numberOf({ facts, version }: Service): string {
+export function versionNumber({ facts, version }: MainProgram): string {
 	return /^\d+(\.\d+)*/.exec(version)?.[0] ?? /\blatest=([\d.]+)/.exec(facts.tags)?.[1] ?? '9.6';
 }
 

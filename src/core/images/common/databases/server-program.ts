@@ -1,47 +1,47 @@
 import { FileError } from '../../../sim/fs/files.ts';
 import { Signal, type Process } from '../../../sim/process.ts';
 import type { ContainerSys } from '../../../engine/runtime/program.ts';
-import type { Service } from '../../catalog/server.ts';
+import type { MainProgram } from '../../catalog/server.ts';
 import { listen } from '../../../engine/runtime/listen.ts';
-import { Refusal, refusalOfOurs, type DatabaseServer, type Startup } from './startup.ts';
-import { numberOf } from './image.ts';
+import { StartupError, genericStartupError, type DatabaseServer, type Startup } from './startup.ts';
+import { versionNumber } from './image.ts';
 
 /** Key that is set in the container's `memory` map while the database server is running. */
 const RUNNING = 'database';
 const VERSION = /^(-V|--version)$/;
 /** Matches options that make the real server run a one-off job and exit. */
-const OTHER_JOBS =
+const ONE_OFF_OPTIONS =
 	/^(-\?|-C|--help|--describe-config|--print-defaults|--validate-config|--check|--single|--initialize.*|--repair|--shutdown|--sysinfo|--outputConfig)$/;
 
 /** Runs a database server. Handles the options, startup errors and signals that are common to all databases. */
-export function* runServer(world: ContainerSys, service: Service, server: DatabaseServer): Process<number> {
+export function* runServer(world: ContainerSys, service: MainProgram, server: DatabaseServer): Process<number> {
 	const { name, facts, running, tag, version } = service;
 	const startup: Startup = {
 		world,
-		version: numberOf(service),
+		version: versionNumber(service),
 		isAlpine: /alpine/.test(`${tag} ${version}`),
 		directory: running.volumes?.[0] ?? '/data',
-		startsMs: (running.startsSeconds ?? 1) * 1000,
+		startupMs: (running.startsSeconds ?? 1) * 1000,
 		isOfficial: (facts.needs ?? []).length > 0
 	};
-	const words = world.argv.slice(1);
-	if (words.some((word) => VERSION.test(word))) {
+	const args = world.argv.slice(1);
+	if (args.some((word) => VERSION.test(word))) {
 		yield* world.stdout.write(`${server.versionLine(startup)}\n`);
 		return 0;
 	}
 	try {
-		const job = words.find((word) => OTHER_JOBS.test(word));
-		if (job !== undefined) throw new Refusal([`swarmlab does not simulate ${name} ${job}`]);
-		if (world.memory.has(RUNNING)) throw server.second(startup);
+		const job = args.find((word) => ONE_OFF_OPTIONS.test(word));
+		if (job !== undefined) throw new StartupError([`swarmlab does not simulate ${name} ${job}`]);
+		if (world.memory.has(RUNNING)) throw server.alreadyRunningError(startup);
 		return yield* run(server, startup);
 	} catch (error) {
 		// The server was stopped by a signal during startup.
 		if (error instanceof Signal) return 0;
-		const refusal =
-			error instanceof FileError ? refusalOfOurs(`${name} can't use ${error.path}: ${error.text}.`) : error;
-		if (!(refusal instanceof Refusal)) throw error;
-		yield* world.stderr.write(refusal.message);
-		return refusal.code;
+		const failure =
+			error instanceof FileError ? genericStartupError(`${name} can't use ${error.path}: ${error.text}.`) : error;
+		if (!(failure instanceof StartupError)) throw error;
+		yield* world.stderr.write(failure.message);
+		return failure.code;
 	}
 }
 

@@ -4,7 +4,7 @@ import type { FileInode } from '../../../sim/fs/filesystem.ts';
 import type { Connection } from '../../../sim/net/connection.ts';
 import { self, type Process, type SignalName } from '../../../sim/process.ts';
 import type { ContainerSys } from '../../../engine/runtime/program.ts';
-import { filesOfAccount, handOver } from '../service-account.ts';
+import { filesAsUser, chownRecursive } from '../service-account.ts';
 
 /** The parameters for starting a database server. */
 export interface Startup {
@@ -15,7 +15,7 @@ export interface Startup {
 	/** The image's default data directory. */
 	directory: string;
 	/** How long the server takes to start with an empty volume, in ms. */
-	startsMs: number;
+	startupMs: number;
 	/** True if the official image's entrypoint checks apply. Other vendors' entrypoint checks aren't simulated. */
 	isOfficial: boolean;
 }
@@ -30,7 +30,7 @@ export interface DatabaseServer {
 	 */
 	open(startup: Startup): Process<OpenDatabase>;
 	/** Returns the error for starting a second server in the same container. */
-	second(startup: Startup): Refusal;
+	alreadyRunningError(startup: Startup): StartupError;
 }
 
 export interface OpenDatabase {
@@ -43,7 +43,7 @@ export interface OpenDatabase {
 }
 
 /** Thrown when a server fails to start. The message is printed to stderr, and `code` is the exit code. */
-export class Refusal extends Error {
+export class StartupError extends Error {
 	override name = 'Refusal';
 	constructor(
 		lines: readonly string[],
@@ -54,16 +54,16 @@ export class Refusal extends Error {
 }
 
 /** Creates a startup error with Swarmlab's own wording, for failures whose real message is unknown. */
-export function refusalOfOurs(why: string, code = 1): Refusal {
-	return new Refusal([`swarmlab: ${why} The real image stops here too, with a message of its own.`], code);
+export function genericStartupError(why: string, code = 1): StartupError {
+	return new StartupError([`swarmlab: ${why} The real image stops here too, with a message of its own.`], code);
 }
 
 /** Runs a file operation, and converts any FileError into a StartupError. */
-export function orRefuse<Result>(act: () => Result, refusal: (error: FileError) => Refusal): Result {
+export function orStartupError<Result>(operation: () => Result, toError: (error: FileError) => StartupError): Result {
 	try {
-		return act();
+		return operation();
 	} catch (error) {
-		throw error instanceof FileError ? refusal(error) : error;
+		throw error instanceof FileError ? toError(error) : error;
 	}
 }
 
@@ -83,11 +83,11 @@ export function readSettings(
 	const settings = new Map<string, string>();
 	for (const name of names) {
 		const path = env.get(`${name}_FILE`);
-		if (path && env.get(name)) throw new Refusal([both(name)]);
+		if (path && env.get(name)) throw new StartupError([both(name)]);
 		const value = path
-			? orRefuse(
+			? orStartupError(
 					() => files.read(joinPath(cwd, path)).replace(/\n+$/, ''),
-					({ text }) => new Refusal([`/usr/local/bin/docker-entrypoint.sh: line ${line}: ${path}: ${text}`])
+					({ text }) => new StartupError([`/usr/local/bin/docker-entrypoint.sh: line ${line}: ${path}: ${text}`])
 				)
 			: env.get(name);
 		if (value) settings.set(name, value);
@@ -101,17 +101,17 @@ export function readSettings(
  * @throws StartupError
  */
 export function prepareDirectory({ machine: { files } }: ContainerSys, directory: string, account: string): Files {
-	const own = filesOfAccount(files, account);
+	const own = filesAsUser(files, account);
 	if (!files.isDirectory(directory))
-		orRefuse(
+		orStartupError(
 			() => {
 				files.mkdir(directory, { parents: true });
 			},
-			({ path, text }) => new Refusal([`mkdir: cannot create directory '${path}': ${text}`])
+			({ path, text }) => new StartupError([`mkdir: cannot create directory '${path}': ${text}`])
 		);
-	orRefuse(
-		() => handOver(files, directory, own.user),
-		({ path, text }) => new Refusal([`chown: changing ownership of '${path}': ${text}`])
+	orStartupError(
+		() => chownRecursive(files, directory, own.user),
+		({ path, text }) => new StartupError([`chown: changing ownership of '${path}': ${text}`])
 	);
 	return own;
 }
@@ -138,6 +138,6 @@ export function useMegabytes({ world }: Startup, megabytes: number): void {
 }
 
 /** Parses a port number, falling back to the default if `text` isn't a number. */
-export function portOf(text: string | undefined, usual: number): number {
-	return /^\d{1,5}$/.test(text ?? '') ? Number(text) : usual;
+export function portOf(text: string | undefined, defaultPort: number): number {
+	return /^\d{1,5}$/.test(text ?? '') ? Number(text) : defaultPort;
 }

@@ -10,9 +10,9 @@ const CONNECT_MS = 10_000;
  * Creates a connection handler for the simulated database protocol, in which each request and response is one line of
  * JSON. The handler closes the connection on malformed input or a file error.
  */
-export function answering(
+export function jsonLineHandler(
 	world: ContainerSys,
-	answer: (question: unknown, remote: string) => unknown
+	handle: (request: unknown, remote: string) => unknown
 ): (connection: Connection) => Process<number> {
 	return function* (connection) {
 		const input = lineBuffered(connection);
@@ -25,11 +25,11 @@ export function answering(
 				rest += chunk;
 				continue;
 			}
-			const question = parseLine(rest.slice(0, end));
+			const request = parseLine(rest.slice(0, end));
 			rest = rest.slice(end + 1);
-			if (typeof question !== 'object' || question === null) return 0;
+			if (typeof request !== 'object' || request === null) return 0;
 			try {
-				yield* connection.write(`${JSON.stringify(answer(question, connection.remote))}\n`);
+				yield* connection.write(`${JSON.stringify(handle(request, connection.remote))}\n`);
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
 				yield* world.stderr.write(`swarmlab: the database can't use ${error.path}: ${error.text}\n`);
@@ -53,15 +53,15 @@ function parseLine(line: string): unknown {
  */
 export const SOCKET_PORT = 'socket';
 
-export function socketPort({ memory }: ContainerSys, usual: number): number {
-	return (memory.get(SOCKET_PORT) as number | undefined) ?? usual;
+export function socketPort({ memory }: ContainerSys, defaultPort: number): number {
+	return (memory.get(SOCKET_PORT) as number | undefined) ?? defaultPort;
 }
 
 /** The reason why a connection attempt failed. */
 export type Failure = NetError['kind'];
 
 /** The client side of a database connection. */
-export class Link {
+export class DatabaseConnection {
 	private rest = '';
 
 	private constructor(private readonly connection: Connection) {}
@@ -71,11 +71,11 @@ export class Link {
 		host: string,
 		port: number,
 		timeoutMs = CONNECT_MS
-	): Process<Link | Failure> {
+	): Process<DatabaseConnection | Failure> {
 		const to = net.find(host, hostname)?.name;
 		if (to === undefined) return 'unknown host';
 		try {
-			return new Link(yield* net.connect(hostname, to, `tcp/${port}`, timeoutMs));
+			return new DatabaseConnection(yield* net.connect(hostname, to, `tcp/${port}`, timeoutMs));
 		} catch (error) {
 			if (error instanceof NetError) return error.kind;
 			throw error;
@@ -83,8 +83,8 @@ export class Link {
 	}
 
 	/** Sends a request and returns the response, or undefined if the server has closed the connection. */
-	*ask<Answer>(question: object): Process<Answer | undefined> {
-		yield* this.connection.write(`${JSON.stringify(question)}\n`);
+	*request<Answer>(request: object): Process<Answer | undefined> {
+		yield* this.connection.write(`${JSON.stringify(request)}\n`);
 		for (;;) {
 			const end = this.rest.indexOf('\n');
 			if (end >= 0) {

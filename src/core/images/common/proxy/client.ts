@@ -11,7 +11,7 @@ export class Client implements Connection {
 	readonly remote: string;
 	/** The TLS session's details, or undefined if no handshake has completed. */
 	tls: { serverName: string; protocol: string } | undefined;
-	private ahead = '';
+	private peeked = '';
 
 	constructor(private readonly connection: Connection) {
 		this.local = connection.local;
@@ -19,11 +19,11 @@ export class Client implements Connection {
 	}
 
 	*read(): Process<string | undefined> {
-		return this.takeAhead() || (yield* this.connection.read());
+		return this.takePeeked() || (yield* this.connection.read());
 	}
 
 	poll(): string | undefined {
-		return this.takeAhead() || this.connection.poll();
+		return this.takePeeked() || this.connection.poll();
 	}
 
 	write(text: string): Process<void> {
@@ -39,17 +39,17 @@ export class Client implements Connection {
 		protocols: readonly string[],
 		certificateOf: (serverName: string, protocol: string) => Certificate
 	): Process<void> {
-		this.ahead = (yield* this.connection.read()) ?? '';
-		if (!this.ahead.startsWith(HANDSHAKE)) return;
+		this.peeked = (yield* this.connection.read()) ?? '';
+		if (!this.peeked.startsWith(HANDSHAKE)) return;
 		let serverName = '';
 		const protocol = yield* acceptTls(this, protocols, (name, agreed) => certificateOf((serverName = name), agreed));
 		if (protocol !== undefined) this.tls = { serverName, protocol };
 	}
 
 	/** Waits until the client disconnects. Never returns if the client sends more data first. */
-	*untilGone(): Process<void> {
-		if (this.ahead === '') this.ahead = (yield* this.connection.read()) ?? '';
-		while (this.ahead !== '') yield* park(new WaitQueue());
+	*waitForDisconnect(): Process<void> {
+		if (this.peeked === '') this.peeked = (yield* this.connection.read()) ?? '';
+		while (this.peeked !== '') yield* park(new WaitQueue());
 	}
 
 	/** Returns the request's HTTP version for the access log. */
@@ -57,9 +57,9 @@ export class Client implements Connection {
 		return this.tls?.protocol === 'h2' ? 'HTTP/2.0' : request.version;
 	}
 
-	private takeAhead(): string {
-		const text = this.ahead;
-		this.ahead = '';
+	private takePeeked(): string {
+		const text = this.peeked;
+		this.peeked = '';
 		return text;
 	}
 }

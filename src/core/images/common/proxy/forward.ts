@@ -29,7 +29,7 @@ export interface Upstream {
 	answerMs?: number | undefined;
 }
 
-export interface Answer extends ClientResponse {
+export interface UpstreamResponse extends ClientResponse {
 	/** The reason phrase of the status line, such as "Not Found". */
 	reason: string;
 }
@@ -58,12 +58,12 @@ export function* connectTo({ machine }: ContainerSys, upstream: Upstream): Proce
 export function* forward(
 	world: ContainerSys,
 	upstream: Upstream,
-	question: ClientRequest,
+	request: ClientRequest,
 	client?: Client
-): Process<Answer | Failure | 'client gone'> {
+): Process<UpstreamResponse | Failure | 'client gone'> {
 	const { scope } = yield* self();
-	const outcome = new Deferred<Answer | Failure | 'client gone'>();
-	const ask = function* (): Process {
+	const outcome = new Deferred<UpstreamResponse | Failure | 'client gone'>();
+	const send = function* (): Process {
 		const connection = yield* connectTo(world, upstream);
 		if (typeof connection === 'string') {
 			outcome.resolve(connection);
@@ -72,7 +72,7 @@ export function* forward(
 		const { answerMs } = upstream;
 		const timer = answerMs === undefined ? undefined : scope.after(answerMs, () => outcome.resolve('read timeout'));
 		try {
-			outcome.resolve(yield* exchange(connection, upstream, question));
+			outcome.resolve(yield* exchange(connection, upstream, request));
 		} catch (error) {
 			if (!asLimitError(error)) throw error;
 			outcome.reject(error);
@@ -83,11 +83,11 @@ export function* forward(
 		return 0;
 	};
 	const watch = function* (): Process {
-		yield* client!.untilGone();
+		yield* client!.waitForDisconnect();
 		outcome.resolve('client gone');
 		return 0;
 	};
-	const helpers = [scope.spawn(ask(), { name: 'upstream' })];
+	const helpers = [scope.spawn(send(), { name: 'upstream' })];
 	try {
 		const early = yield* outcome.wait(WATCH_AFTER_MS);
 		if (early !== undefined) return early;
@@ -98,7 +98,11 @@ export function* forward(
 	}
 }
 
-function* exchange(connection: Connection, upstream: Upstream, question: ClientRequest): Process<Answer | Failure> {
+function* exchange(
+	connection: Connection,
+	upstream: Upstream,
+	request: ClientRequest
+): Process<UpstreamResponse | Failure> {
 	if (upstream.isTls) {
 		const session = yield* startTls(connection, upstream.address, ['http/1.1']);
 		if (!session || upstream.trusts?.(session.certificate) === false) return 'garbage';
@@ -109,15 +113,15 @@ function* exchange(connection: Connection, upstream: Upstream, question: ClientR
 		start ??= text;
 		return text;
 	};
-	const answer = yield* sendHttpRequest({ read, write: (text) => connection.write(text) }, question);
-	if (typeof answer === 'string') return answer === 'garbage' ? answer : 'closed';
-	return { ...answer, reason: /^\S+ \d+ (.*)/.exec(start ?? '')?.[1] ?? '' };
+	const response = yield* sendHttpRequest({ read, write: (text) => connection.write(text) }, request);
+	if (typeof response === 'string') return response === 'garbage' ? response : 'closed';
+	return { ...response, reason: /^\S+ \d+ (.*)/.exec(start ?? '')?.[1] ?? '' };
 }
 
 const HOP_BY_HOP = new Set(['connection', 'keep-alive', 'te', 'transfer-encoding', 'upgrade']);
 
 /** Removes hop-by-hop headers (RFC 9110, 7.6.1). */
-export function endToEnd(headers: readonly Header[]): Header[] {
+export function endToEndHeaders(headers: readonly Header[]): Header[] {
 	return headers.filter(([name]) => !HOP_BY_HOP.has(name.toLowerCase()));
 }
 
@@ -125,8 +129,8 @@ export function endToEnd(headers: readonly Header[]): Header[] {
  * Returns the response headers that a proxy forwards. Content-Length is dropped so that it gets recomputed, except for
  * HEAD responses, which have no body.
  */
-export function passedOn({ headers }: ClientResponse, method: string): Header[] {
-	return endToEnd(headers).flatMap(([name, value]): Header[] => {
+export function forwardedResponseHeaders({ headers }: ClientResponse, method: string): Header[] {
+	return endToEndHeaders(headers).flatMap(([name, value]): Header[] => {
 		if (name.toLowerCase() !== 'content-length') return [[name, value]];
 		return method === 'HEAD' ? [['Content-Length', value]] : [];
 	});

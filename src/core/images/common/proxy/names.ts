@@ -6,7 +6,7 @@ import type { ContainerSys } from '../../../engine/runtime/program.ts';
 export const DOCKER_DNS = '127.0.0.11';
 
 /** Resolves a host name like getaddrinfo(3). Returns an empty list if the lookup fails. */
-export function* addressesOf({ machine }: ContainerSys, host: string): Process<readonly string[]> {
+export function* resolveHost({ machine }: ContainerSys, host: string): Process<readonly string[]> {
 	if (isIpAddress(host)) return [host];
 	if (host === 'localhost') return ['127.0.0.1'];
 	const found = yield* machine.net.lookup(host.replace(/\.$/, ''), machine.hostname);
@@ -17,12 +17,12 @@ export function* addressesOf({ machine }: ContainerSys, host: string): Process<r
  * Queries a specific DNS server. Only Docker's embedded DNS resolves service names, and other loopback addresses don't
  * respond.
  */
-export function* askNameServer(
+export function* queryNameServer(
 	world: ContainerSys,
 	server: string,
 	host: string
 ): Process<readonly string[] | 'no answer'> {
-	if (server === DOCKER_DNS) return host === 'localhost' ? [] : yield* addressesOf(world, host);
+	if (server === DOCKER_DNS) return host === 'localhost' ? [] : yield* resolveHost(world, host);
 	if (server.startsWith('127.')) return 'no answer';
-	return world.machine.net.resolve(host).length > 0 || host === 'localhost' ? [] : yield* addressesOf(world, host);
+	return world.machine.net.resolve(host).length > 0 || host === 'localhost' ? [] : yield* resolveHost(world, host);
 }

@@ -2,7 +2,7 @@ import { fromBase64 } from '../../../formats/base64.ts';
 import type { Notes } from '../../../sim/notes.ts';
 import { matchesHash } from '../../../formats/password-hash.ts';
 
-const KEPT_MAX = 256;
+const CACHE_MAX = 256;
 /** Caches the results of password checks, because hashing is slow and simulated visitors repeat the same password. */
 const checked = new Map<string, boolean | undefined>();
 
@@ -15,9 +15,9 @@ export function basicCredentials(header: string | undefined): { user: string; pa
 }
 
 /** Returns true if `password` matches `hash`, which is in htpasswd format. */
-export function isPassword(password: string, hash: string, notes: Notes): boolean {
+export function verifyPassword(password: string, hash: string, notes: Notes): boolean {
 	const key = `${hash}:${password}`;
-	if (checked.size >= KEPT_MAX) checked.clear();
+	if (checked.size >= CACHE_MAX) checked.clear();
 	if (!checked.has(key)) checked.set(key, matchesHash(password, hash));
 	const isRight = checked.get(key);
 	if (isRight === undefined && /^\$\w+\$/.test(hash))

@@ -9,7 +9,7 @@ export interface Pattern {
 }
 
 /** Compiles a PCRE or Go regular expression. Returns undefined if the syntax is invalid. */
-export function patternOf(text: string, ignoresCase = false): Pattern | undefined {
+export function compilePattern(text: string, ignoresCase = false): Pattern | undefined {
 	const source = text.replace(/^(\^?)\(\?i\)/, '$1');
 	const plain = source.replaceAll('(?P<', '(?<');
 	const regex = regexIfValid(plain, ignoresCase || source !== text ? 'i' : '');

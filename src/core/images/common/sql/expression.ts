@@ -5,7 +5,7 @@ import type { Dialect } from './tokens.ts';
 import { isNumber, textOf, timeText } from './values.ts';
 
 /** The context in which an SQL expression is evaluated. */
-export interface Scope {
+export interface EvalContext {
 	dialect: Dialect;
 	/** True if strings sort by character code, as they do with LANG=C and on Alpine. */
 	isBytewise?: boolean;
@@ -18,7 +18,7 @@ export interface Scope {
 	nowMs: number;
 }
 
-export type Kind = 'number' | 'text' | 'boolean';
+export type ValueKind = 'number' | 'text' | 'boolean';
 
 const AGGREGATES = ['count', 'sum', 'min', 'max'];
 const TEXT_FUNCTIONS: Readonly<Record<string, (text: string) => Value>> = {
@@ -36,7 +36,7 @@ export function isAggregate(expression: Expression): boolean {
  * Returns an expression's result type, which determines how clients align the column.
  * @throws SqlError if the expression uses an unknown column
  */
-export function kindOf(expression: Expression, scope: Scope): Kind {
+export function kindOf(expression: Expression, scope: EvalContext): ValueKind {
 	switch (expression.kind) {
 		case 'value':
 			return typeof expression.value === 'number'
@@ -67,7 +67,7 @@ export function kindOf(expression: Expression, scope: Scope): Kind {
 
 export function columnOf(
 	{ name, at }: { name: string; at: number },
-	{ columns, dialect, table, clause }: Scope
+	{ columns, dialect, table, clause }: EvalContext
 ): Column {
 	const found = columns.find((column) =>
 		dialect === 'mysql' ? column.name.toLowerCase() === name.toLowerCase() : column.name === name
@@ -83,18 +83,18 @@ export function columnOf(
 /**
  * Evaluates an expression for a group of rows. Aggregates use all the rows, and other expressions use only the first.
  */
-export function valueOf(expression: Expression, rows: readonly (readonly Value[])[], scope: Scope): Value {
+export function evaluate(expression: Expression, rows: readonly (readonly Value[])[], scope: EvalContext): Value {
 	const { kind } = expression;
 	if (kind === 'value') return expression.value;
 	if (kind === 'default') throw unsimulated('DEFAULT');
 	if (kind === 'column') return rows[0]?.[scope.columns.indexOf(columnOf(expression, scope))] ?? null;
 	if (kind === 'operation') {
-		const operands = expression.operands.map((operand) => valueOf(operand, rows, scope));
-		return operate(expression.operator, operands, scope);
+		const operands = expression.operands.map((operand) => evaluate(operand, rows, scope));
+		return applyOperator(expression.operator, operands, scope);
 	}
 	const { name, args } = expression;
 	if (AGGREGATES.includes(name)) return aggregate(name, args[0], rows, scope);
-	const [arg, ...more] = args.map((each) => valueOf(each, rows, scope));
+	const [arg, ...more] = args.map((each) => evaluate(each, rows, scope));
 	if (arg === undefined) {
 		if (/^(now|current_timestamp)$/.test(name))
 			return (
@@ -113,10 +113,10 @@ function aggregate(
 	name: string,
 	arg: Expression | undefined,
 	rows: readonly (readonly Value[])[],
-	scope: Scope
+	scope: EvalContext
 ): Value {
 	if (!arg) return rows.length;
-	const values = rows.map((row) => valueOf(arg, [row], scope)).filter((value) => value !== null);
+	const values = rows.map((row) => evaluate(arg, [row], scope)).filter((value) => value !== null);
 	if (name === 'count') return values.length;
 	if (values.length === 0) return null;
 	if (name === 'sum') {
@@ -128,7 +128,11 @@ function aggregate(
 }
 
 /** Applies an operator, using SQL's three-valued logic (true, false and NULL). */
-function operate(operator: string, [left = null, right = null, ...more]: readonly Value[], scope: Scope): Value {
+function applyOperator(
+	operator: string,
+	[left = null, right = null, ...more]: readonly Value[],
+	scope: EvalContext
+): Value {
 	const { dialect } = scope;
 	switch (operator) {
 		case 'is null':
@@ -186,7 +190,11 @@ export function isTrue(value: Value): boolean {
 }
 
 /** Compares two values using the default collation. MySQL ignores case, and PostgreSQL only uses case to break ties. */
-export function compare(a: Value, b: Value, { dialect, isBytewise }: Pick<Scope, 'dialect' | 'isBytewise'>): number {
+export function compare(
+	a: Value,
+	b: Value,
+	{ dialect, isBytewise }: Pick<EvalContext, 'dialect' | 'isBytewise'>
+): number {
 	if (typeof a === 'number' || typeof b === 'number') return Number(a) - Number(b);
 	const [left, right] = [String(a), String(b)];
 	if (isBytewise) return left === right ? 0 : left < right ? -1 : 1;

@@ -1,13 +1,22 @@
 import { LimitError, LIMITS, nest } from '../../../sim/limits/limits.ts';
 import { SqlError } from './error.ts';
-import type { Column, ColumnName, Expression, Item, Order, Statement, TableName, Type } from './statement.ts';
-import { tokensOf, type Dialect, type Token } from './tokens.ts';
+import type {
+	Column,
+	ColumnName,
+	Expression,
+	SelectItem,
+	OrderBy,
+	Statement,
+	TableName,
+	ColumnType
+} from './statement.ts';
+import { tokenize, type Dialect, type Token } from './tokens.ts';
 
 /** Matches every keyword that can start a real SQL statement. Any other first word is a syntax error. */
-const BEGINNINGS =
+const STATEMENT_KEYWORDS =
 	/^(abort|alter|analyze|begin|call|change|check|checkpoint|close|cluster|comment|commit|copy|create|deallocate|declare|delete|desc|describe|discard|do|drop|end|execute|explain|fetch|flush|grant|handler|import|insert|install|kill|listen|load|lock|merge|move|notify|optimize|prepare|purge|reassign|refresh|reindex|release|rename|repair|replace|reset|restart|revoke|rollback|savepoint|security|select|set|show|shutdown|signal|start|stop|table|truncate|unlisten|unlock|update|use|vacuum|values|with|xa)$/i;
 
-const TYPES: Readonly<Record<string, Type['name']>> = {
+const TYPES: Readonly<Record<string, ColumnType['name']>> = {
 	smallint: 'smallint', int2: 'smallint', smallserial: 'smallint',
 	int: 'integer', integer: 'integer', int4: 'integer', serial: 'integer', mediumint: 'integer',
 	bigint: 'bigint', int8: 'bigint', bigserial: 'bigint',
@@ -27,7 +36,7 @@ const RESERVED =
  * simulated", because they may be valid in the full grammar.
  */
 export function parse(text: string, dialect: Dialect): Statement[] {
-	const parser = new Parser(text, tokensOf(text, dialect), dialect);
+	const parser = new Parser(text, tokenize(text, dialect), dialect);
 	const statements: Statement[] = [];
 	while (!parser.isAtEnd()) {
 		if (parser.take(';')) continue;
@@ -54,7 +63,7 @@ class Parser {
 	statement(): Statement {
 		this.from = this.token.at;
 		const first = this.token;
-		if (first.kind !== 'word' || !BEGINNINGS.test(first.text)) throw this.syntaxError();
+		if (first.kind !== 'word' || !STATEMENT_KEYWORDS.test(first.text)) throw this.syntaxError();
 		const statement = this.body();
 		if (!this.isAtEnd() && !this.take(';')) throw this.unsimulated();
 		return { ...statement, text: this.text.slice(first.at, this.tokens[this.i - 1]!.end) };
@@ -153,7 +162,7 @@ class Parser {
 		};
 	}
 
-	private item(): Item {
+	private item(): SelectItem {
 		const { at } = this.token;
 		if (this.take('*')) return { text: '*' };
 		const expression = this.expression();
@@ -164,7 +173,7 @@ class Parser {
 		return { expression, text, alias: this.token.kind === 'string' ? this.next().text : this.name().name };
 	}
 
-	private order(): Order {
+	private order(): OrderBy {
 		const by = this.expression();
 		const isDescending = this.take('desc');
 		if (!isDescending) this.take('asc');
@@ -174,10 +183,10 @@ class Parser {
 	private insert(): DistributiveOmit<Statement, 'text'> {
 		this.expect('into');
 		const table = this.table();
-		const columns = this.token.text === '(' ? { columns: this.inBrackets(() => this.name()) } : {};
+		const columns = this.token.text === '(' ? { columns: this.inParentheses(() => this.name()) } : {};
 		if (!this.take('values') && !(this.dialect === 'mysql' && this.take('value'))) throw this.unsimulated();
 		const rows = this.list(() =>
-			this.inBrackets((): Expression => {
+			this.inParentheses((): Expression => {
 				const { at } = this.token;
 				return this.take('default') ? { kind: 'default', at } : this.expression();
 			})
@@ -200,10 +209,10 @@ class Parser {
 		const isOptional = this.take('if', 'not', 'exists');
 		const table = this.table();
 		const keys: { names: string[]; isPrimary: boolean }[] = [];
-		const columns = this.inBrackets((): Column | undefined => {
+		const columns = this.inParentheses((): Column | undefined => {
 			const isPrimary = this.take('primary', 'key');
 			if (!isPrimary && !(this.token.text.toLowerCase() === 'unique' && this.take('unique'))) return this.column();
-			keys.push({ names: this.inBrackets(() => this.name().name), isPrimary });
+			keys.push({ names: this.inParentheses(() => this.name().name), isPrimary });
 			return undefined;
 		}).filter((column) => column !== undefined);
 		for (const { names, isPrimary } of keys) {
@@ -246,7 +255,7 @@ class Parser {
 		else throw this.unsimulated();
 	}
 
-	private type(): { type: Type; isSerial: boolean } {
+	private type(): { type: ColumnType; isSerial: boolean } {
 		const word = this.next().text.toLowerCase();
 		const isVarying = word === 'character' && this.take('varying');
 		const name = isVarying ? 'varchar' : Object.hasOwn(TYPES, word) ? TYPES[word] : undefined;
@@ -254,7 +263,7 @@ class Parser {
 			this.i--;
 			throw this.unsimulated();
 		}
-		const [size, scale] = this.token.text === '(' ? this.inBrackets(() => this.number()) : [];
+		const [size, scale] = this.token.text === '(' ? this.inParentheses(() => this.number()) : [];
 		if (this.dialect === 'postgres' && name === 'timestamp' && this.take('with', 'time', 'zone'))
 			return { type: { name: 'timestamptz' }, isSerial: false };
 		this.take('without', 'time', 'zone');
@@ -289,7 +298,7 @@ class Parser {
 		}
 		const isNegated = this.take('not');
 		if (this.take('in')) {
-			const operands = [left, ...this.inBrackets(() => this.expression())];
+			const operands = [left, ...this.inParentheses(() => this.expression())];
 			return { kind: 'operation', operator: isNegated ? 'not in' : 'in', operands, at };
 		}
 		if (this.take('like'))
@@ -381,7 +390,7 @@ class Parser {
 		return parts;
 	}
 
-	private inBrackets<T>(part: () => T): T[] {
+	private inParentheses<T>(part: () => T): T[] {
 		this.expect('(');
 		const parts = this.list(part);
 		this.expect(')');

@@ -2,11 +2,11 @@
 export type Statement = (
 	| {
 			kind: 'select';
-			items: Item[];
+			items: SelectItem[];
 			table?: TableName;
 			where?: Expression;
 			groups: Expression[];
-			order: Order[];
+			order: OrderBy[];
 			limit?: number;
 			offset: number;
 	  }
@@ -34,14 +34,14 @@ export interface ColumnName {
 }
 
 /** An item in a SELECT list. `expression` is undefined for `*`. */
-export interface Item {
+export interface SelectItem {
 	expression?: Expression;
 	alias?: string;
 	/** The item's source text, which MySQL uses as the column name. */
 	text: string;
 }
 
-export interface Order {
+export interface OrderBy {
 	by: Expression;
 	isDescending: boolean;
 }
@@ -57,7 +57,7 @@ export type Value = string | number | boolean | null;
 
 export interface Column {
 	name: string;
-	type: Type;
+	type: ColumnType;
 	isRequired: boolean;
 	isPrimary: boolean;
 	isUnique: boolean;
@@ -69,7 +69,7 @@ export interface Column {
 }
 
 /** A column's data type, independent of the SQL dialect. */
-export interface Type {
+export interface ColumnType {
 	name:
 		| 'smallint'
 		| 'integer'

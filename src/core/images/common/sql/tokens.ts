@@ -20,7 +20,7 @@ const WORD = /[\p{L}_][\p{L}\p{N}_$]*/uy;
  * Splits SQL text into tokens.
  * @throws SqlError for an unterminated string
  */
-export function tokensOf(text: string, dialect: Dialect): Token[] {
+export function tokenize(text: string, dialect: Dialect): Token[] {
 	const tokens: Token[] = [];
 	const match = (pattern: RegExp): string | undefined => {
 		pattern.lastIndex = at;
@@ -32,7 +32,7 @@ export function tokensOf(text: string, dialect: Dialect): Token[] {
 		if (at >= text.length) break;
 		const quote = text[at]!;
 		if (quote === "'" || quote === '"' || (quote === '`' && dialect === 'mysql')) {
-			const { value, end } = unquoted(text, at, dialect);
+			const { value, end } = readQuoted(text, at, dialect);
 			const isName = quote === '`' || (quote === '"' && dialect === 'postgres');
 			tokens.push({ kind: isName ? 'name' : 'string', text: value, at, end });
 			at = end;
@@ -58,7 +58,7 @@ export function quoted(text: string, dialect: Dialect): string {
 	return `'${(dialect === 'mysql' ? text.replaceAll('\\', '\\\\') : text).replaceAll("'", "''")}'`;
 }
 
-function unquoted(text: string, from: number, dialect: Dialect): { value: string; end: number } {
+function readQuoted(text: string, from: number, dialect: Dialect): { value: string; end: number } {
 	const quote = text[from]!;
 	let value = '';
 	for (let at = from + 1; at < text.length; at++) {

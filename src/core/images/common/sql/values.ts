@@ -1,9 +1,9 @@
 import { SqlError } from './error.ts';
-import type { Column, Type, Value } from './statement.ts';
+import type { Column, ColumnType, Value } from './statement.ts';
 import type { Dialect } from './tokens.ts';
 
 /** The upper bound of each integer type. */
-const LIMITS: Partial<Record<Type['name'], number>> = {
+const INTEGER_LIMITS: Partial<Record<ColumnType['name'], number>> = {
 	smallint: 2 ** 15,
 	integer: 2 ** 31,
 	bigint: Number.MAX_SAFE_INTEGER
@@ -22,15 +22,15 @@ export function timeText(ms: number): string {
 	return new Date(ms).toISOString().replace('T', ' ').slice(0, 19);
 }
 
-export function isNumber({ name }: Type): boolean {
-	return name in LIMITS || name === 'decimal';
+export function isNumber({ name }: ColumnType): boolean {
+	return name in INTEGER_LIMITS || name === 'decimal';
 }
 
 /**
  * Converts a value to a column's type. `row` is the 1-based row number for error messages.
  * @throws SqlError if the value is invalid or out of range
  */
-export function fit(
+export function coerce(
 	value: Value,
 	{ type, name }: Column,
 	{ dialect, table = '', row, at }: { dialect: Dialect; table?: string; row: number; at: number }
@@ -42,7 +42,7 @@ export function fit(
 			{ kind: 'wrong value', type: type.name, value: text, table, column: name, row },
 			typeof value === 'string' ? at : undefined
 		);
-	const limit = LIMITS[type.name];
+	const limit = INTEGER_LIMITS[type.name];
 	if (limit !== undefined) {
 		if (typeof value === 'boolean' && dialect === 'postgres') throw unsimulated(`${name} = ${text}`);
 		if (!/^\s*[-+]?\d+(\.\d+)?\s*$/.test(text)) throw wrong();

@@ -16,7 +16,7 @@ export const PRODUCTION = 'https://acme-v02.api.letsencrypt.org/directory';
 const STAGING = 'https://acme-staging-v02.api.letsencrypt.org/directory';
 const VALIDATOR = { name: 'letsencrypt', address: '192.0.2.80' };
 const HOUR_MS = 3_600_000;
-const LIFE_MS = 90 * 24 * HOUR_MS;
+const VALIDITY_MS = 90 * 24 * HOUR_MS;
 const NAMES_MAX = 100;
 
 const authorities = new WeakMap<Net, Authority[]>();
@@ -62,7 +62,7 @@ export class Authority {
 	register(email: string): string {
 		if (email !== '' && !/^[^@\s]+@[^@\s]+$/.test(email))
 			throw new Problem(400, 'invalidContact', 'Error validating contact(s) :: unable to parse email address');
-		const fault = email && faultOf(email.split('@')[1]!);
+		const fault = email && domainError(email.split('@')[1]!);
 		if (fault)
 			throw new Problem(
 				400,
@@ -83,7 +83,7 @@ export class Authority {
 		if (names.length > NAMES_MAX)
 			throw new Problem(400, 'malformed', `Order cannot contain more than ${NAMES_MAX} identifiers`);
 		for (const name of names) {
-			const fault = faultOf(name.replace(/^\*\./, ''));
+			const fault = domainError(name.replace(/^\*\./, ''));
 			if (fault)
 				throw new Problem(
 					400,
@@ -128,7 +128,7 @@ export class Authority {
 			],
 			serial: [5, ...randomBytes(this.rng, 17)],
 			from: wallMs - HOUR_MS,
-			until: wallMs - HOUR_MS + LIFE_MS - 1000,
+			until: wallMs - HOUR_MS + VALIDITY_MS - 1000,
 			publicKey,
 			extensions: [{ oid: OID.subjectAltName, isCritical: false, value: altNames }]
 		} as const;
@@ -144,7 +144,7 @@ export class Authority {
 
 const setOf = (names: readonly string[]): string => [...names].sort().join();
 
-function faultOf(name: string): string | undefined {
+function domainError(name: string): string | undefined {
 	if (/[^a-z\d.-]/i.test(name)) return 'Domain name contains an invalid character';
 	if (name.length > 253) return 'Domain name is longer than 253 bytes';
 	if (!name.includes('.')) return 'Domain name needs at least one dot';

@@ -10,7 +10,7 @@ import { CHALLENGE_PATH, type Challenge } from './validation.ts';
 export class Challenges {
 	readonly open = new Set<Challenge>();
 
-	*answer(request: Request, log: Log): Process<HttpResponse> {
+	*respond(request: Request, log: Log): Process<HttpResponse> {
 		const [name, token] = [hostnameOf(request), request.path.slice(CHALLENGE_PATH.length)];
 		const found = [...this.open].find((each) => each.name === name && each.token === token);
 		if (found) return { status: 200, headers: [['Content-Type', 'text/plain; charset=utf-8']], body: found.proof };

@@ -5,7 +5,7 @@ import { CURVES, newEcKey, newRsaKey } from '../../../formats/tls/write-key.ts';
 import { sleep, type Process } from '../../../sim/process.ts';
 import type { Rng } from '../../../sim/rng.ts';
 import { connectTo } from '../../common/proxy/forward.ts';
-import { addressesOf, DOCKER_DNS } from '../../common/proxy/names.ts';
+import { resolveHost, DOCKER_DNS } from '../../common/proxy/names.ts';
 import { TraefikError, type AcmeSettings } from '../configuration.ts';
 import type { Instance } from '../instance.ts';
 import type { Authority } from './authority.ts';
@@ -24,12 +24,12 @@ export class AcmeClient {
 	) {}
 
 	/** Checks that the container can reach the certificate authority over the internet. */
-	*reach(): Process<void> {
+	*checkReachable(): Process<void> {
 		const { world } = this.traefik;
 		const { directory, host } = this.authority;
 		const failed = (why: string): TraefikError =>
 			new TraefikError(`get directory at '${directory}': Get "${directory}": dial tcp${why}`);
-		const [address] = yield* addressesOf(world, host);
+		const [address] = yield* resolveHost(world, host);
 		if (address === undefined) throw failed(`: lookup ${host} on ${DOCKER_DNS}:53: server misbehaving`);
 		const connection = yield* connectTo(world, { address, port: 443, connectMs: CONNECT_MS, isCheck: true });
 		if (typeof connection === 'string')
@@ -74,9 +74,9 @@ export class AcmeClient {
 		return problem && `invalid authorization: acme: error: ${problem.status} :: ${problem.message}`;
 	}
 
-	private post<Result>(path: string, ask: () => Result): Result {
+	private post<Result>(path: string, send: () => Result): Result {
 		try {
-			return ask();
+			return send();
 		} catch (error) {
 			if (!(error instanceof Problem)) throw error;
 			throw new TraefikError(

@@ -5,7 +5,7 @@ import { parseExpression, type Expression } from '../expression.ts';
  * Returns the domain names of each certificate that a router needs. Without tls.domains, a single certificate covers
  * all hosts in the router's rule.
  */
-export function wantedBy({ tls, rule = '' }: Router): string[][] {
+export function domainsFor({ tls, rule = '' }: Router): string[][] {
 	if (tls?.domains?.length) return tls.domains.map(namesOf);
 	const expression = attempt(() => parseExpression(rule));
 	return expression instanceof TraefikError ? [] : [namesOf({ sans: hostsIn(expression) })];

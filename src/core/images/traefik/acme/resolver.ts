@@ -8,8 +8,8 @@ import type { Fields } from '../log.ts';
 import type { Routing } from '../routing.ts';
 import { authorityAt, PRODUCTION } from './authority.ts';
 import { AcmeClient, keyTypeOf, newKey } from './client.ts';
-import { namesOf, wantedBy } from './domains.ts';
-import { Store, type Stored } from './store.ts';
+import { namesOf, domainsFor } from './domains.ts';
+import { Store, type StoredData } from './store.ts';
 
 const DAY_MS = 86_400_000;
 const RENEW_MS = 30 * DAY_MS;
@@ -17,7 +17,7 @@ const RENEW_MS = 30 * DAY_MS;
 type Deliver = (providerName: string, configuration: DynamicConfiguration) => Process<void>;
 
 /** Creates the configured certificate resolvers. A resolver whose storage file is unusable is logged and skipped. */
-export function resolversOf(traefik: Instance, deliver: Deliver): Resolver[] {
+export function createResolvers(traefik: Instance, deliver: Deliver): Resolver[] {
 	const { configuration, world, log, version } = traefik;
 	const stores = new Map<string, Store>();
 	return Object.entries(configuration.certificatesResolvers ?? {}).flatMap(([name, { acme }]) => {
@@ -42,7 +42,7 @@ export function resolversOf(traefik: Instance, deliver: Deliver): Resolver[] {
  * in test/testdata/acme.
  */
 export class Resolver {
-	private readonly stored: Stored;
+	private readonly stored: StoredData;
 	private readonly client: AcmeClient | undefined;
 	private readonly fields: { providerName: string; acmeCA: string };
 	/** Domain names with a certificate order in progress. */
@@ -90,12 +90,12 @@ export class Resolver {
 	 * time that Traefik retries a failed order.
 	 */
 	ordersFor({ routers, certificates }: Routing): Process[] {
-		const kept = (this.stored.Certificates ?? []).flatMap(({ domain }) => namesOf(domain));
+		const storedNames = (this.stored.Certificates ?? []).flatMap(({ domain }) => namesOf(domain));
 		const isCovered = (name: string): boolean =>
-			kept.includes(name) || this.pending.has(name) || certificates.has(name);
+			storedNames.includes(name) || this.pending.has(name) || certificates.has(name);
 		return [...routers.values()].flatMap(({ name: routerName, settings: router }) => {
 			if (!this.client || router.tls?.certResolver !== this.name) return [];
-			return wantedBy(router).flatMap((domains) => {
+			return domainsFor(router).flatMap((domains) => {
 				if (domains.every(isCovered)) return [];
 				for (const name of domains) this.pending.add(name);
 				const { isV2 } = this.traefik.version;
@@ -137,7 +137,7 @@ export class Resolver {
 		const { tlsChallenge, httpChallenge } = this.settings;
 		let stage = 'cannot get ACME client';
 		try {
-			yield* this.client!.reach();
+			yield* this.client!.checkReachable();
 			if (!this.stored.Account) this.register();
 			yield* this.traefik.log.flush();
 			if (!tlsChallenge && !httpChallenge?.entryPoint)

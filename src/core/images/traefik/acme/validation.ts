@@ -7,7 +7,7 @@ import type { Net } from '../../../sim/net/net.ts';
 import { NetError, type Connection } from '../../../sim/net/connection.ts';
 import type { Process } from '../../../sim/process.ts';
 import { isPublicAddress } from '../../../sim/net/uplink.ts';
-import { within } from '../../common/within.ts';
+import { withTimeout } from '../../common/within.ts';
 
 export const CHALLENGE_PATH = '/.well-known/acme-challenge/';
 export const CHALLENGE_PROTOCOL = 'acme-tls/1';
@@ -50,13 +50,13 @@ export class Validator {
 	*check(challenge: Challenge): Process<void> {
 		const { type, name, token } = challenge;
 		// Don't trace TLS-ALPN validation as a request. It sends no HTTP request, so the diagrams would show it as failed.
-		if (type === 'tls-alpn-01') return yield* this.greet(challenge);
+		if (type === 'tls-alpn-01') return yield* this.checkTlsAlpn(challenge);
 		const url = `http://${name}${CHALLENGE_PATH}${token}`;
-		yield* asJourney(this.net, 'command', url, this.fetch(url, challenge.proof, 0));
+		yield* asJourney(this.net, 'command', url, this.checkHttp(url, challenge.proof, 0));
 	}
 
 	/** Validates an http-01 challenge. Follows redirects, and doesn't verify TLS certificates. */
-	private *fetch(url: string, proof: string, redirects: number): Process<void> {
+	private *checkHttp(url: string, proof: string, redirects: number): Process<void> {
 		const [, scheme, name = '', port = scheme === 'https' ? '443' : '80', path = ''] =
 			/^(https?):\/\/([^/:]*)(?::(\d+))?(.*)$/.exec(url) ?? [];
 		const address = yield* this.addressOf(name);
@@ -65,31 +65,31 @@ export class Validator {
 		if (redirects > REDIRECTS_MAX) throw broken('Too many redirects');
 		if (port !== '80' && port !== '443')
 			throw broken(`Invalid port in redirect target. Only ports 80 and 443 are supported, not ${port}`);
-		const answer = yield* this.talk(address, port, where, function* (connection) {
+		const response = yield* this.withConnection(address, port, where, function* (connection) {
 			if (scheme === 'https' && !(yield* startTls(connection, name, ['http/1.1']))) return 'garbage';
 			const headers = Object.entries({ Host: name, 'User-Agent': AGENT, Accept: '*/*' });
 			return yield* sendHttpRequest(connection, { method: 'GET', target: path || '/', headers });
 		});
-		if (typeof answer === 'string') throw broken('Error getting validation data');
-		const next = answer.status >= 300 && answer.status < 400 && headerOf(answer.headers, 'location');
+		if (typeof response === 'string') throw broken('Error getting validation data');
+		const next = response.status >= 300 && response.status < 400 && headerOf(response.headers, 'location');
 		if (next) {
 			const whole = /^https?:\/\//.test(next) ? next : `${scheme}://${name}/${next.replace(/^\//, '')}`;
-			return yield* this.fetch(whole, proof, redirects + 1);
+			return yield* this.checkHttp(whole, proof, redirects + 1);
 		}
-		if (answer.status !== 200)
-			throw new Problem(403, 'unauthorized', `${address}: Invalid response from ${url}: ${answer.status}`);
-		if (answer.body.trimEnd() === proof) return;
-		const got = goQuote(answer.body.slice(0, 128).trimEnd());
+		if (response.status !== 200)
+			throw new Problem(403, 'unauthorized', `${address}: Invalid response from ${url}: ${response.status}`);
+		if (response.body.trimEnd() === proof) return;
+		const got = goQuote(response.body.slice(0, 128).trimEnd());
 		const detail =
-			answer.body.length >= 128
+			response.body.length >= 128
 				? `${address}: Invalid response from ${url}: ${got}`
 				: `The key authorization file from the server did not match this challenge. Expected "${proof}" (got ${got})`;
 		throw new Problem(403, 'unauthorized', detail);
 	}
 
-	private *greet({ name, proof }: Challenge): Process<void> {
+	private *checkTlsAlpn({ name, proof }: Challenge): Process<void> {
 		const address = yield* this.addressOf(name);
-		const session = yield* this.talk(address, '443', address, function* (connection) {
+		const session = yield* this.withConnection(address, '443', address, function* (connection) {
 			return (yield* startTls(connection, name, [CHALLENGE_PROTOCOL])) ?? false;
 		});
 		if (!session) throw new Problem(400, 'malformed', `${address}: Server only speaks HTTP, not TLS`);
@@ -119,7 +119,7 @@ export class Validator {
 		throw new Problem(400, 'dns', `${missing('A')}; ${missing('AAAA')}`);
 	}
 
-	private *talk<Result>(
+	private *withConnection<Result>(
 		address: string,
 		port: string,
 		where: string,
@@ -128,7 +128,7 @@ export class Validator {
 		let connection: Connection | undefined;
 		try {
 			connection = yield* this.net.connect(this.host, address, `tcp/${port}`, TIMEOUT_MS);
-			const result = yield* within(TIMEOUT_MS, exchange(connection));
+			const result = yield* withTimeout(TIMEOUT_MS, exchange(connection));
 			if (result !== undefined) return result;
 			throw new Problem(400, 'connection', `${where}: Timeout after connect (your server may be slow or overloaded)`);
 		} catch (error) {
