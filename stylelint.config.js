@@ -3,7 +3,7 @@ export default {
 	plugins: ['stylelint-no-unsupported-browser-features'],
 	overrides: [{ files: ['**/*.svelte'], customSyntax: 'postcss-html' }],
 	// Has a <style> whose text is computed.
-	ignoreFiles: ['src/app/course/lesson/PrintLesson.svelte'],
+	ignoreFiles: ['src/app/course/lesson/print/PrintLesson.svelte'],
 	rules: {
 		'plugin/no-unsupported-browser-features': [
 			true,

@@ -29,7 +29,7 @@ else if (document.documentElement.hasAttribute('data-essay')) void import('./ess
 else if (document.documentElement.hasAttribute('data-connect')) void import('./tools/connect/start.ts');
 else if (scormConfig === undefined) startDeferred();
 else {
-	void import('./class/scorm.svelte.ts')
+	void import('./class/scorm/scorm.svelte.ts')
 		.then(({ connectScorm }) => connectScorm(scormConfig))
 		.then((report) => report(startApp()));
 }

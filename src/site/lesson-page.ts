@@ -2,7 +2,7 @@ import { hexagon } from '../app/ui/icons/hexagon.ts';
 import { ICONS } from '../app/ui/icons/icons.ts';
 import { closingOf } from '../app/course/catalog/closing.ts';
 import type { FigureBlock } from '../app/course/figure/still.ts';
-import { blockerOf, visibleBlocks, visibleGoals } from '../app/course/catalog/open-blocks.ts';
+import { blockerOf, visibleBlocks, visibleGoals } from '../app/course/catalog/visible-blocks.ts';
 import { PANE_NAMES } from '../app/simulation/session/pane-names.ts';
 import { initialDiagramHeight } from '../app/page/settings/layout.ts';
 import type { Course } from '../core/lesson/course/course.ts';
@@ -123,7 +123,7 @@ ${goalsHtml(lesson, language)}
 </div>`;
 }
 
-/** As app/course/lesson/Goals.svelte draws them. */
+/** As app/course/lesson/goals/Goals.svelte draws them. */
 function goalsHtml(lesson: Lesson, language: Language): string {
 	const step = lesson.steps[0]!;
 	const checks = checksOf(step);
@@ -201,7 +201,7 @@ const figureHtml = ({ figure, early }: FigureBlock, language: Language): string 
 	early?.[language] ?? prose(`<p>${escapeText(figure.caption)}</p>`, 'prose small');
 
 /**
- * Machine, command and hint are in one row if they fit, as in app/course/lesson/Command.svelte. There, a script measures the width;
+ * Machine, command and hint are in one row if they fit, as in app/course/lesson/commands/Command.svelte. There, a script measures the width;
  * here, it takes a rule for each command.
  */
 function commandHtml(name: string, glyph: string, shown: string, hint: string, language: Language): string {

@@ -1,7 +1,7 @@
 import { constants, deflateRawSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { importFiles } from '../../src/app/class/given-files.ts';
+import { importFiles } from '../../src/app/class/teacher/import-files.ts';
 import { unpackSession } from '../../src/app/work/links/link-data.ts';
 import { readLink, writeLink } from '../../src/app/work/links/link.ts';
 import { codesIn, readCode } from '../../src/classroom/progress/code.ts';

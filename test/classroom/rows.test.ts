@@ -3,7 +3,7 @@ import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { classCsv } from '../../src/classroom/table/csv.ts';
 import { correct, merge, setRemoved, split, type Change, type Decision } from '../../src/classroom/table/decisions.ts';
-import { importFiles } from '../../src/app/class/given-files.ts';
+import { importFiles } from '../../src/app/class/teacher/import-files.ts';
 import { markAll } from '../../src/classroom/table/marking.ts';
 import { reportKey } from '../../src/classroom/uploads/report-keys.ts';
 import type { Report } from '../../src/classroom/uploads/report.ts';

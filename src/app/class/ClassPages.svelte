@@ -2,12 +2,12 @@
 <script lang="ts">
 	import { useSettings } from '../page/settings/settings.svelte.ts';
 	import { askToPersist } from '../work/storage/persist.ts';
-	import ClassPage from './ClassPage.svelte';
-	import Join from './Join.svelte';
-	import { liveClass } from './live/parts.ts';
+	import ClassPage from './teacher/ClassPage.svelte';
+	import Join from './learner/Join.svelte';
+	import { liveClass } from './live/lazy.ts';
 	import { PLAN_PREFIX } from './ready-plans/plans.ts';
-	import { roster } from './roster.svelte.ts';
-	import { classTextsFor, provideTexts } from './words.ts';
+	import { roster } from './teacher/roster.svelte.ts';
+	import { classTextsFor, provideTexts } from './texts.ts';
 
 	let { link }: { /** The part of the URL after `#/class/`. */ link: string | undefined } = $props();
 	const settings = useSettings();

@@ -9,13 +9,13 @@
 	import { offerTerminals } from '../cluster/faults/offered-terminals.ts';
 	import Icon from '../ui/icons/Icon.svelte';
 	import Lesson from '../course/lesson/Lesson.svelte';
-	import { LESSON_EXTRAS } from '../course/lesson/parts.ts';
+	import { LESSON_EXTRAS } from '../course/lesson/lazy.ts';
 	import { followLearner } from '../page/frame/layouts/follow-learner.svelte.ts';
 	import LessonWithPeek from '../page/frame/layouts/LessonWithPeek.svelte';
 	import { DRILL_PAGE, KEYS_PANEL, KEYS_TEXTS } from '../page/frame/lazy.ts';
 	import { shortcutName, shortcuts } from '../page/frame/shortcuts.ts';
 	import Stopped from '../page/frame/Stopped.svelte';
-	import { AUTOPLAY } from '../course/autoplay/parts.ts';
+	import { AUTOPLAY } from '../course/autoplay/lazy.ts';
 	import type { Area } from '../work/saving/ui-state.ts';
 	import { provideApp } from '../page/state/app-state.svelte.ts';
 	import { SMALL_SCREEN } from '../panes/terminal/lazy.ts';

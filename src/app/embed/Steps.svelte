@@ -1,7 +1,7 @@
 <!-- @component A progress indicator with one button per embedded step. -->
 <script lang="ts">
 	import type { Lesson } from '../../core/lesson/lesson-types.ts';
-	import StepCell from '../course/lesson/StepCell.svelte';
+	import StepCell from '../course/lesson/navigation/StepCell.svelte';
 	import type { Session } from '../simulation/session/session.svelte.ts';
 	import { useApp } from '../page/state/app-state.svelte.ts';
 	import type { EmbedState } from './embed-state.svelte.ts';

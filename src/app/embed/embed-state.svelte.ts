@@ -1,6 +1,6 @@
 import { DEFAULT_ERA } from '../../core/era/era.ts';
 import { diagramsOf, type DiagramName } from '../../core/lesson/lesson-types.ts';
-import { findStep } from '../course/catalog/step-named.ts';
+import { findStep } from '../course/catalog/find-step.ts';
 import { VIEWS } from '../page/frame/lazy.ts';
 import { Settings } from '../page/settings/settings.svelte.ts';
 import type { Layout } from '../page/settings/layout.ts';

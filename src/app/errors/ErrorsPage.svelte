@@ -3,7 +3,7 @@
 	import { ERROR_TOPICS } from '../../core/lesson/errors/entry.ts';
 	import type { Language } from '../../core/locale/languages.ts';
 	import { errorsPage, EXAMPLE_LINK } from '../course/errors/addresses.ts';
-	import type { ErrorData } from '../course/errors/parts.ts';
+	import type { ErrorData } from '../course/errors/lazy.ts';
 	import Coded from '../ui/widgets/Coded.svelte';
 	import StaticHeader from '../ui/widgets/StaticHeader.svelte';
 	import Explanation from './Explanation.svelte';

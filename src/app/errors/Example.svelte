@@ -6,8 +6,8 @@
 	import type { Block } from '../../core/lesson/lesson-types.ts';
 	import { runsOf } from '../course/catalog/step-run.ts';
 	import { errorsPage } from '../course/errors/addresses.ts';
-	import { ERRORS } from '../course/errors/parts.ts';
-	import Command from '../course/lesson/Command.svelte';
+	import { ERRORS } from '../course/errors/lazy.ts';
+	import Command from '../course/lesson/commands/Command.svelte';
 	import { useSettings } from '../page/settings/settings.svelte.ts';
 	import type { Session } from '../simulation/session/session.svelte.ts';
 	import Explanation from './Explanation.svelte';

@@ -8,7 +8,7 @@
 	import { LANGUAGE_INFO } from '../../core/locale/languages.ts';
 	import Icon from '../ui/icons/Icon.svelte';
 	import Logo from '../ui/icons/Logo.svelte';
-	import type { RenderedEssay } from './shown-essay.ts';
+	import type { RenderedEssay } from './rendered-essay.ts';
 
 	let { essay, words, children }: { essay: RenderedEssay; words: EssayTexts; children: Snippet } = $props();
 </script>

@@ -6,14 +6,14 @@
 	import type { EssayTexts } from '../../languages/en/essay.ts';
 	import Bar from './Bar.svelte';
 	import DeckBar from './DeckBar.svelte';
-	import Parts from './Parts.svelte';
-	import type { RenderedEssay } from './shown-essay.ts';
+	import TableOfContents from './TableOfContents.svelte';
+	import type { RenderedEssay } from './rendered-essay.ts';
 
 	let { essay, words }: { essay: RenderedEssay; words: EssayTexts } = $props();
 </script>
 
 <!-- eslint-disable svelte/no-at-html-tags -- made from Markdown that allows no HTML -->
-<Bar {essay} {words}><Parts parts={essay.parts} label={words.contents} /></Bar>
+<Bar {essay} {words}><TableOfContents parts={essay.parts} label={words.contents} /></Bar>
 <main id="essay" tabindex="-1">
 	<header>
 		<h1>{essay.title}</h1>

@@ -1,6 +1,6 @@
 import Essay from '../../app/essay/Essay.svelte';
 import LegendMark from '../../app/essay/LegendMark.svelte';
-import type { RenderedEssay } from '../../app/essay/shown-essay.ts';
+import type { RenderedEssay } from '../../app/essay/rendered-essay.ts';
 import { escapeText } from '../../core/formats/html.ts';
 import { figuresOf } from '../../core/lesson/figure/figure.ts';
 import type { Block, Lesson } from '../../core/lesson/lesson-types.ts';

@@ -1,6 +1,6 @@
 import Widget from '../../app/course/figure/Figure.svelte';
-import { FIGURE_TEXTS } from '../../app/course/figure/parts.ts';
-import type { FigureData } from '../../app/essay/wake.ts';
+import { FIGURE_TEXTS } from '../../app/course/figure/lazy.ts';
+import type { FigureData } from '../../app/essay/hydrate-figure.ts';
 import { escapeText } from '../../core/formats/html.ts';
 import type { Figure } from '../../core/lesson/figure/figure.ts';
 import type { Language } from '../../core/locale/languages.ts';
@@ -8,7 +8,7 @@ import { rendered, type Rendered } from './rendered.ts';
 import { stillOf } from './still.ts';
 
 /**
- * A whole figure with its still, followed by the data that app/essay/wake.ts needs.
+ * A whole figure with its still, followed by the data that app/essay/hydrate-figure.ts needs.
  * @param name what other pages embed it by
  */
 export async function figureHtml(figure: Figure, language: Language, name: string): Promise<Rendered> {

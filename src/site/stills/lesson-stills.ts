@@ -1,5 +1,5 @@
 import Widget from '../../app/course/figure/Figure.svelte';
-import { FIGURE_TEXTS } from '../../app/course/figure/parts.ts';
+import { FIGURE_TEXTS } from '../../app/course/figure/lazy.ts';
 import type { FigureBlock } from '../../app/course/figure/still.ts';
 import type { Figure } from '../../core/lesson/figure/figure.ts';
 import type { Block, Lesson } from '../../core/lesson/lesson-types.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readAttempt, resultToReport, type Attempt } from '../../../src/app/class/scorm-attempt.ts';
+import { readAttempt, resultToReport, type Attempt } from '../../../src/app/class/scorm/scorm-attempt.ts';
 
 /** @param core what the platform has in `cmi.core` */
 function launch(core: Record<string, string>, suspended = ''): Attempt {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Page } from 'playwright';
-import { LearnerClient, TeacherClient } from '../../../src/app/class/live/line.ts';
+import { LearnerClient, TeacherClient } from '../../../src/app/class/live/client.ts';
 import type { Work } from '../../../src/classroom/live-protocol.ts';
 import { ClassFile } from '../../../src/cli/class/class-file.ts';
 import { startClass, type RunningClass } from './running.ts';

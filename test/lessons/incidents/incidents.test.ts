@@ -1,6 +1,6 @@
 // How the incidents are written. incidents.long.test.ts plays them.
 import { expect, test } from 'vitest';
-import { actionRowsOf } from '../../../src/app/course/lesson/incident/account.ts';
+import { actionRowsOf } from '../../../src/app/course/lesson/incident/debrief-data.ts';
 import { eventsOf } from '../../../src/core/lesson/incident/events.ts';
 import { mistakeOf } from '../../../src/core/lesson/incident/mistake.ts';
 import { seedOfOtherCause, variantOf } from '../../../src/core/lesson/incident/variant.ts';

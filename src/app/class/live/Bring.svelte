@@ -3,9 +3,9 @@
 	import { untrack } from 'svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { classTextsFor } from '../words.ts';
+	import { classTextsFor } from '../texts.ts';
 	import type { Step } from '../../../classroom/live-protocol.ts';
-	import { teaching } from './teaching.svelte.ts';
+	import { teaching } from './live-teacher.svelte.ts';
 
 	let {
 		lesson,

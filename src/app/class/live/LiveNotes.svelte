@@ -8,10 +8,10 @@
 	import type { Route } from '../../page/routing/route.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { storage } from '../../work/storage/storage.ts';
-	import { classTextsFor } from '../words.ts';
-	import { LiveLearner } from './attending.svelte.ts';
+	import { classTextsFor } from '../texts.ts';
+	import { LiveLearner } from './live-learner.svelte.ts';
 	import { preload } from './preload.ts';
-	import { teaching } from './teaching.svelte.ts';
+	import { teaching } from './live-teacher.svelte.ts';
 
 	const app = useApp();
 	const { settings, router, course } = app;

@@ -4,11 +4,11 @@
 	import { headOf, type CourseEntry } from '../../course/catalog/site-index.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import { useTexts } from '../words.ts';
+	import { useTexts } from '../texts.ts';
 	import Bring from './Bring.svelte';
 	import type { Seat } from '../../../classroom/live-protocol.ts';
-	import { teaching } from './teaching.svelte.ts';
-	import { groupByStep } from './whereabouts.ts';
+	import { teaching } from './live-teacher.svelte.ts';
+	import { groupByStep } from './group-by-step.ts';
 
 	interface Props {
 		course: readonly CourseEntry[];

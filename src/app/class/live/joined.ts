@@ -1,5 +1,5 @@
 import type { Learner } from '../../work/progress/learner.ts';
-import { liveClass } from './parts.ts';
+import { liveClass } from './lazy.ts';
 
 /** Returns the learner's membership in the live class that serves this page, or undefined if they haven't joined. */
 export const joinedClass = (learner: Learner | undefined): Learner['live'] =>

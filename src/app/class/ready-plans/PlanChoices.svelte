@@ -3,7 +3,7 @@
 	import { writeRoute } from '../../page/routing/route.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
-	import { useTexts } from '../words.ts';
+	import { useTexts } from '../texts.ts';
 	import { PLAN_PREFIX, READY_PLANS } from './plans.ts';
 
 	const settings = useSettings();

@@ -6,10 +6,10 @@
 	import { siteAddress } from '../../page/routing/site-address.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
 	import Dialog from '../../ui/widgets/Dialog.svelte';
-	import ClassLink from '../ClassLink.svelte';
-	import { liveClass } from '../live/parts.ts';
-	import { roster } from '../roster.svelte.ts';
-	import { useTexts } from '../words.ts';
+	import ClassLink from '../links/ClassLink.svelte';
+	import { liveClass } from '../live/lazy.ts';
+	import { roster } from '../teacher/roster.svelte.ts';
+	import { useTexts } from '../texts.ts';
 	import { PLAN_PREFIX } from './plans.ts';
 	import Timetable from './Timetable.svelte';
 

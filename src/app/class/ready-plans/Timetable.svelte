@@ -4,7 +4,7 @@
 	import { writeRoute } from '../../page/routing/route.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import Coded from '../../ui/widgets/Coded.svelte';
-	import { useTexts } from '../words.ts';
+	import { useTexts } from '../texts.ts';
 
 	let { slots }: { slots: readonly PlanSlot[] } = $props();
 	const settings = useSettings();

@@ -10,7 +10,7 @@
 	import { longPress } from '../faults/long-press.ts';
 	import { FAULT_TOOLS } from '../faults/lazy.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { INCIDENT } from '../../course/lesson/parts.ts';
+	import { INCIDENT } from '../../course/lesson/lazy.ts';
 	import { viewerOf } from '../../simulation/session/viewpoint.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { MIN_DIAGRAM_HEIGHT } from '../../page/settings/layout.ts';

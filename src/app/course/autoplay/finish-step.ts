@@ -3,7 +3,7 @@ import { playActions, waitForGoals } from '../../../core/lesson/run/player.ts';
 import { seemsDone } from '../../../core/lesson/run/step-state.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import type { LessonNotes } from '../../simulation/session/notes.svelte.ts';
-import { environmentBefore, missingActions, missingRepairs } from './left-out.ts';
+import { environmentBefore, missingActions, missingRepairs } from './missing-actions.ts';
 import { leftOver } from './left-over.ts';
 import { playInTerminals } from './terminal-machines.ts';
 

@@ -7,8 +7,14 @@ import { activeFaults, type ActiveFault } from '../../../core/view/diagnosis/act
 import type { ClusterView, CommandView } from '../../../core/view/cluster.ts';
 import { isRepair } from '../../../core/view/text/faults.ts';
 import type { Timeline } from '../../simulation/session/timeline.ts';
-import { compareWithSolution, learnerActionsIn, faultOf, matchesAction, type LearnerAction } from './deeds.ts';
-import { ENVIRONMENT, missingRepairs } from './left-out.ts';
+import {
+	compareWithSolution,
+	learnerActionsIn,
+	faultOf,
+	matchesAction,
+	type LearnerAction
+} from './learner-actions.ts';
+import { ENVIRONMENT, missingRepairs } from './missing-actions.ts';
 
 interface Facts {
 	cluster: ClusterView;

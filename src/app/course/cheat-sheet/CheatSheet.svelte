@@ -8,7 +8,7 @@
 	import Command from './Command.svelte';
 	import { idOfTopic, STACK_FILE } from './entries.ts';
 	import KeyTree from './KeyTree.svelte';
-	import { SHEETS } from './parts.ts';
+	import { SHEETS } from './lazy.ts';
 
 	interface Props {
 		/** The current route. The page scrolls to `entry` whenever the route changes. */

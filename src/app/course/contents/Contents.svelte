@@ -3,18 +3,18 @@
 	last lesson.
 -->
 <script lang="ts">
-	import LearnerWays from '../../class/LearnerWays.svelte';
-	import { liveClass } from '../../class/live/parts.ts';
+	import LearnerActions from '../../class/learner/LearnerActions.svelte';
+	import { liveClass } from '../../class/live/lazy.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Logo from '../../ui/icons/Logo.svelte';
-	import Glossary from '../lesson/Glossary.svelte';
-	import Cell from '../lesson/StepCell.svelte';
+	import Glossary from '../lesson/glossary/Glossary.svelte';
+	import Cell from '../lesson/navigation/StepCell.svelte';
 	import { deferredFlag } from '../../ui/dom/next-task.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { INCIDENT_TEXTS } from '../catalog/incidents.ts';
 	import { overview, type ChapterView } from '../catalog/overview.ts';
 	import { loadGlossary } from '../catalog/site-index.ts';
-	import { suggestLessons } from './choices.ts';
+	import { suggestLessons } from './suggestions.ts';
 	import { storedWork } from './stored-work.ts';
 	import Credit from './Credit.svelte';
 	import StageMark from './StageMark.svelte';
@@ -152,7 +152,7 @@
 				>
 			</li>
 		</ul>
-		<LearnerWays />
+		<LearnerActions />
 		<p class="only">{liveClass ? t.live : t.only}</p>
 	</div>
 

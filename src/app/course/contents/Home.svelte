@@ -4,18 +4,18 @@
 -->
 <script lang="ts">
 	import { errorsPage } from '../errors/addresses.ts';
-	import { liveClass } from '../../class/live/parts.ts';
+	import { liveClass } from '../../class/live/lazy.ts';
 	import { overview } from '../catalog/overview.ts';
-	import { PRACTICE_TEXTS } from '../catalog/practice-words.ts';
+	import { PRACTICE_TEXTS } from '../catalog/practice-texts.ts';
 	import { PRACTICE_STEP, writeRoute } from '../../page/routing/route.ts';
 	import { ESSAYS, headOf } from '../catalog/site-index.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Logo from '../../ui/icons/Logo.svelte';
 	import { openSearch } from '../search/open-search.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
-	import { suggestLessons } from './choices.ts';
+	import { suggestLessons } from './suggestions.ts';
 	import Demo from './demo/Demo.svelte';
-	import { chooseReview } from './offers.ts';
+	import { chooseReview } from './review.ts';
 	import Route from './Route.svelte';
 	import { stagesOf } from './stages.ts';
 	import { storedWork } from './stored-work.ts';

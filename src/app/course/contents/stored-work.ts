@@ -3,7 +3,7 @@ import { readPractice } from '../../work/progress/practice-log.ts';
 import { readUiState } from '../../work/saving/ui-state.ts';
 import type { WorldStore } from '../../work/storage/world-store.ts';
 import type { CourseEntry } from '../catalog/site-index.ts';
-import type { SavedWork } from './offers.ts';
+import type { SavedWork } from './review.ts';
 
 /** Loads the saved data of every lesson that has progress. */
 export function storedWork(

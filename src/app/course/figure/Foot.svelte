@@ -8,7 +8,7 @@
 	import type { PictureFormat } from '../../ui/pictures/save-picture.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
 	import { describe } from './choices.ts';
-	import { SHARING } from './parts.ts';
+	import { SHARING } from './lazy.ts';
 	import type { Player } from './player.svelte.ts';
 
 	interface Props {

@@ -1,7 +1,7 @@
 <!-- @component Renders a figure's diagram from the live state of a run. -->
 <script lang="ts">
 	import type { Language } from '../../../core/locale/languages.ts';
-	import { LIVE } from './parts.ts';
+	import { LIVE } from './lazy.ts';
 	import type { Run } from './run.svelte.ts';
 
 	interface Props {

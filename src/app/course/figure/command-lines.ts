@@ -2,7 +2,7 @@ import type { Figure } from '../../../core/lesson/figure/figure.ts';
 import { valueControls, shownLines, type Piece } from '../../../core/lesson/figure/settings.ts';
 import type { FigureTexts } from '../../../languages/en/figure.ts';
 import type { Choices } from './choices.ts';
-import { describeEvent } from './event-words.ts';
+import { describeEvent } from './describe-event.ts';
 
 interface CommandLine {
 	/** The shell prompt, or '' for an event or a continuation line. */

@@ -2,7 +2,7 @@ import type { Figure, Outcome, Setting } from '../../../core/lesson/figure/figur
 import { startSetting } from '../../../core/lesson/figure/settings.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { isSame, type Choices, type Result } from './choices.ts';
-import { LIVE } from './parts.ts';
+import { LIVE } from './lazy.ts';
 import type { Run } from './run.svelte.ts';
 
 const isMotionReduced = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;

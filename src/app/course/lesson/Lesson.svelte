@@ -11,19 +11,19 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { lazyModulesFor } from './blocks.ts';
-	import type { EmbedFrame } from './frame.ts';
-	import Goals from './Goals.svelte';
-	import LessonFoot from './LessonFoot.svelte';
-	import { ENDING, INCIDENT, LESSON_EXTRAS } from './parts.ts';
-	import { highlightFromText } from './point-from-text.ts';
+	import type { EmbedFrame } from './embed-frame.ts';
+	import Goals from './goals/Goals.svelte';
+	import LessonFoot from './navigation/LessonFoot.svelte';
+	import { ENDING, INCIDENT, LESSON_EXTRAS } from './lazy.ts';
+	import { highlightFromText } from './highlight-from-text.ts';
 	import Prose from './Prose.svelte';
 	import { bringIntoView, clippedQuestion, isBelow, nextAction } from './scrolling.ts';
-	import Spoken from './Spoken.svelte';
+	import LiveRegion from './LiveRegion.svelte';
 	import StepBlocks from './StepBlocks.svelte';
-	import StepProgress from './StepProgress.svelte';
+	import StepProgress from './navigation/StepProgress.svelte';
 	import StepScroller from './StepScroller.svelte';
-	import Terms from './Terms.svelte';
-	import { Announcer } from './voice.svelte.ts';
+	import Terms from './glossary/Terms.svelte';
+	import { Announcer } from './announcer.svelte.ts';
 
 	let { session, frame }: { session: Session; frame?: EmbedFrame } = $props();
 	const { settings, workspace, lessonNav, saving, lessons, course, views } = useApp();
@@ -174,7 +174,7 @@
 	bind:contentRect={size}
 	{@attach highlightFromText(session)}
 >
-	<Spoken {session} {voice} />
+	<LiveRegion {session} {voice} />
 	<StepScroller {session} here={`${lesson.id}/${step.id}`} onclick={handleClick}>
 		{#if ending && lessonNav.isPractice}<ending.PracticeNote />{/if}
 		{#if incident}<incident.Head />

@@ -4,7 +4,7 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { PictureFormat } from '../../ui/pictures/save-picture.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
-	import { SHARING } from '../figure/parts.ts';
+	import { SHARING } from '../figure/lazy.ts';
 	import { SHARE_TEXTS } from '../../work/links/texts.ts';
 
 	let {

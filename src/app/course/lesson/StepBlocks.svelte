@@ -5,9 +5,9 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { componentOf } from './blocks.ts';
-	import FaultCommand from './FaultCommand.svelte';
+	import FaultCommand from './commands/FaultCommand.svelte';
 	import { showNew } from './scrolling.ts';
-	import type { Announcer } from './voice.svelte.ts';
+	import type { Announcer } from './announcer.svelte.ts';
 
 	interface Props {
 		session: Session;

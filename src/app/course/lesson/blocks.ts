@@ -2,7 +2,7 @@ import type { Component, Snippet } from 'svelte';
 import type { Block, BlockOf, Step } from '../../../core/lesson/lesson-types.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
 import type { Lazy } from '../../ui/loading/lazy.svelte.ts';
-import { EXPERIMENT, FILE_CARDS, LESSON_EXTRAS, QUIZ, SIMULATION } from './parts.ts';
+import { EXPERIMENT, FILE_CARDS, LESSON_EXTRAS, QUIZ, SIMULATION } from './lazy.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import Command from './blocks/Command.svelte';
 import Fault from './blocks/Fault.svelte';

@@ -14,8 +14,8 @@ import { translationUrl } from '../../page/routing/remote-lesson.ts';
 import { showConfirmDialog } from '../../ui/widgets/confirm-dialog.ts';
 import { saveValue, loadValue } from '../../work/storage/storage.ts';
 import { loadGlossary } from '../catalog/site-index.ts';
-import { fetchRemote, type RemoteResponse } from './fetch-elsewhere.ts';
-import { parseRemoteLesson } from './parse-from.ts';
+import { fetchRemote, type RemoteResponse } from './fetch-remote.ts';
+import { parseRemoteLesson } from './parse-remote.ts';
 import { withPictures } from './pictures.ts';
 import { withFilesFrom } from './start-files.ts';
 

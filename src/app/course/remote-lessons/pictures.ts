@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { fetchRemote } from './fetch-elsewhere.ts';
+import { fetchRemote } from './fetch-remote.ts';
 
 /** Limit on the total size of a lesson's images. */
 const MAX_TOTAL_BYTES = 10_000_000;

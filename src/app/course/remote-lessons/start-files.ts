@@ -3,7 +3,7 @@ import { FILES_FOLDER, savedName, withStartFiles, type SavedFile } from '../../.
 import { LessonError } from '../../../core/lesson/lesson-error.ts';
 import { LESSON_LIMITS } from '../../../core/lesson/lesson-limits.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { fetchRemote } from './fetch-elsewhere.ts';
+import { fetchRemote } from './fetch-remote.ts';
 
 /**
  * Fetches the initial files for a remote lesson's machines. HTTP can't list a folder, so this uses the lesson's file

@@ -13,9 +13,9 @@
 <script lang="ts">
 	import { tick } from 'svelte';
 	import { entriesOf } from '../cheat-sheet/entries.ts';
-	import { SHEETS } from '../cheat-sheet/parts.ts';
+	import { SHEETS } from '../cheat-sheet/lazy.ts';
 	import { errorsPage } from '../errors/addresses.ts';
-	import { ERRORS } from '../errors/parts.ts';
+	import { ERRORS } from '../errors/lazy.ts';
 	import { seenDebriefs } from './debriefs.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { COURSE_TITLES, loadSearchIndex, headOf } from '../catalog/site-index.ts';

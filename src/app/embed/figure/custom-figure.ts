@@ -2,7 +2,7 @@ import { mount } from 'svelte';
 import type { Outcome } from '../../../core/lesson/figure/figure.ts';
 import type { FigureFrameTexts } from '../../../languages/en/figure-frame.ts';
 import type { Language } from '../../../core/locale/languages.ts';
-import { FIGURE_TEXTS } from '../../course/figure/parts.ts';
+import { FIGURE_TEXTS } from '../../course/figure/lazy.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { frameUrl } from '../frame-url.ts';
 import OwnFigure from './CustomFigure.svelte';

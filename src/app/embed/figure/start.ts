@@ -1,6 +1,6 @@
 /** Entry point of a figure's frame. site/figure-frames.ts generates the HTML. */
 import type { Outcome } from '../../../core/lesson/figure/figure.ts';
-import { hydrateFigure } from '../../essay/wake.ts';
+import { hydrateFigure } from '../../essay/hydrate-figure.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { frameUrl } from '../frame-url.ts';
 import { applyOverrides } from '../overrides.ts';

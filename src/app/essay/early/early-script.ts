@@ -1,6 +1,6 @@
 /** The script in an essay's `<head>`. It implements all interaction except playing the figures. */
 import { isDeck } from '../../page/settings/deck.ts';
-import { trackSection } from './follow-parts.ts';
+import { trackSection } from './track-section.ts';
 import { loadFigures } from './load-figures.ts';
 import { passLanguage } from './pass-language.ts';
 import { initSlides } from './slides.ts';

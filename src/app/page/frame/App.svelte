@@ -9,7 +9,7 @@
 	import { viewsFor } from '../../cluster/views/lazy.ts';
 	import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
 	import Lesson from '../../course/lesson/Lesson.svelte';
-	import { PRINT } from '../../course/lesson/parts.ts';
+	import { PRINT } from '../../course/lesson/lazy.ts';
 	import { isDesktop } from '../settings/layout.ts';
 	import { provideApp, type AppState } from '../state/app-state.svelte.ts';
 	import { SMALL_SCREEN } from '../../panes/terminal/lazy.ts';

@@ -1,6 +1,6 @@
 <!-- @component The notices below the top bar: error messages, and the offer to resume a lesson. -->
 <script lang="ts">
-	import { LIVE, liveClass } from '../../class/live/parts.ts';
+	import { LIVE, liveClass } from '../../class/live/lazy.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';
 

@@ -20,7 +20,7 @@ export interface LazyViews {
 	readonly classwork: Lazy<Classwork>;
 }
 
-/** The features that only named learners and assignments need. Implemented in class/classwork.ts. */
+/** The features that only named learners and assignments need. Implemented in class/learner/classwork.ts. */
 interface Classwork {
 	HandIn: Component<{ isBrief?: boolean }>;
 	Reminder: Component;

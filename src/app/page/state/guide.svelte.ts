@@ -10,9 +10,9 @@ import {
 import type { CommandView } from '../../../core/view/cluster.ts';
 import { answerDueAt } from '../../course/catalog/answer-due.ts';
 import { closingOf } from '../../course/catalog/closing.ts';
-import { blockerOf, isAfterGoals, visibleBlocks, visibleGoals } from '../../course/catalog/open-blocks.ts';
+import { blockerOf, isAfterGoals, visibleBlocks, visibleGoals } from '../../course/catalog/visible-blocks.ts';
 import { runsOf } from '../../course/catalog/step-run.ts';
-import { LEFT_OVER } from '../../course/autoplay/parts.ts';
+import { LEFT_OVER } from '../../course/autoplay/lazy.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';
 import type { StepPreview } from '../../simulation/session/preview.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';

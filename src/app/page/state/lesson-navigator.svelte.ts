@@ -1,7 +1,7 @@
 import type { EraId } from '../../../core/era/era.ts';
 import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
 import type { Lesson, Step } from '../../../core/lesson/lesson-types.ts';
-import { AUTOPLAY } from '../../course/autoplay/parts.ts';
+import { AUTOPLAY } from '../../course/autoplay/lazy.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { PRACTICE_STEP } from '../routing/route.ts';
 import { Guide } from './guide.svelte.ts';

@@ -2,7 +2,7 @@ import { nearestWord } from '../../../core/lesson/lesson-error.ts';
 import { diagramsOf, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
 import { entersStep } from '../../../core/lesson/run/test-marks.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import { findStep } from '../../course/catalog/step-named.ts';
+import { findStep } from '../../course/catalog/find-step.ts';
 import { isEmbedded } from '../routing/address.ts';
 import { isRemoteLesson } from '../routing/remote-lesson.ts';
 import { PRACTICE_STEP } from '../routing/route.ts';

@@ -1,4 +1,4 @@
-import { ERRORS } from '../../course/errors/parts.ts';
+import { ERRORS } from '../../course/errors/lazy.ts';
 import { useTool } from '../../simulation/worker-client/client.ts';
 import type { AppState } from './app-state.svelte.ts';
 

@@ -3,7 +3,7 @@ import type { StepState } from '../../../core/lesson/run/runner.ts';
 import { isTurnTaken } from '../../../core/lesson/turn/turn.ts';
 import type { PredictionResult } from '../../../core/lesson/questions/prediction-result.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
-import { isAfterGoals } from '../../course/catalog/open-blocks.ts';
+import { isAfterGoals } from '../../course/catalog/visible-blocks.ts';
 import { answerKey } from '../../../classroom/progress/progress.ts';
 import { programName } from '../../simulation/session/program-name.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';

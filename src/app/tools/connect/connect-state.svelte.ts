@@ -4,7 +4,7 @@ import type { Recording } from '../../../core/world/recording.ts';
 import { SOURCE_LANGUAGE, type Language } from '../../../core/locale/languages.ts';
 import { CLUSTER_VIEWS } from '../../cluster/views/lazy.ts';
 import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
-import { LESSON_EXTRAS } from '../../course/lesson/parts.ts';
+import { LESSON_EXTRAS } from '../../course/lesson/lazy.ts';
 import { VIEWS } from '../../page/frame/lazy.ts';
 import type { Route } from '../../page/routing/route.ts';
 import { TERMINAL } from '../../panes/xterm/lazy.ts';

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { findStep } from '../../course/catalog/step-named.ts';
+import { findStep } from '../../course/catalog/find-step.ts';
 import { readUiState } from './ui-state.ts';
 import type { WorldStore } from '../storage/world-store.ts';
 

@@ -1,5 +1,5 @@
 import type { Component } from 'svelte';
-import BringHere from '../../class/BringHere.svelte';
+import BringHere from '../../class/links/BringHere.svelte';
 import CopyEmbed from './CopyEmbed.svelte';
 import type { AppState } from '../../page/state/app-state.svelte.ts';
 import CopyLink from './CopyLink.svelte';

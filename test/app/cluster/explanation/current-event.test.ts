@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { suggestedAddresses } from '../../../../src/app/panes/browser/address.ts';
-import { visitorsOf } from '../../../../src/app/course/lesson/incident/account.ts';
+import { visitorsOf } from '../../../../src/app/course/lesson/incident/debrief-data.ts';
 import { appView } from '../../../../src/core/view/app/app.ts';
 import { incidentView } from '../../../../src/core/view/perspectives/incident-view.ts';
 import { visitorsStrips } from '../../../../src/core/view/requests/visitors.ts';

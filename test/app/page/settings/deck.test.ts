@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { deckScale } from '../../../../src/app/page/settings/deck.ts';
-import { numberLinks } from '../../../../src/app/course/lesson/print-links.ts';
+import { numberLinks } from '../../../../src/app/course/lesson/print/print-links.ts';
 import { isProgress } from '../../../../src/classroom/progress/progress.ts';
 
 it('a wall is asked for in the address, and by no other way', () => {

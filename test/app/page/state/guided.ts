@@ -1,4 +1,4 @@
-import { LEFT_OVER } from '../../../../src/app/course/autoplay/parts.ts';
+import { LEFT_OVER } from '../../../../src/app/course/autoplay/lazy.ts';
 import { answerKey } from '../../../../src/classroom/progress/progress.ts';
 import { Branches } from '../../../../src/app/simulation/session/branches.svelte.ts';
 import { LessonNotes } from '../../../../src/app/simulation/session/notes.svelte.ts';

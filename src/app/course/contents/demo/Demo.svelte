@@ -9,7 +9,7 @@
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import { LAZY_CLUSTER_TEXTS } from '../../../page/settings/texts.ts';
 	import type { DemoSwarm } from './demo-swarm.svelte.ts';
-	import { DEMO_TEXTS } from './words.ts';
+	import { DEMO_TEXTS } from './texts.ts';
 
 	const DIAGRAM = new Lazy(() => import('./DemoDiagram.svelte'));
 	/** Delay before loading the demo, so that users who navigate away immediately don't download it. */

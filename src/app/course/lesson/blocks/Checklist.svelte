@@ -8,8 +8,8 @@
 	import { download } from '../../../ui/dom/download.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { BlockProps } from '../blocks.ts';
-	import Sheet from '../paper/Checklist.svelte';
-	import { FILE_TEXTS } from '../file-words.ts';
+	import Sheet from '../print/blocks/Checklist.svelte';
+	import { FILE_TEXTS } from './texts.ts';
 
 	let { session, block }: BlockProps<'checklist'> = $props();
 	const { settings, course, saving } = useApp();

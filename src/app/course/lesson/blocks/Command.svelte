@@ -1,7 +1,7 @@
 <!-- @component Renders a step's `command` block. -->
 <script lang="ts">
 	import type { BlockProps } from '../blocks.ts';
-	import Command from '../Command.svelte';
+	import Command from '../commands/Command.svelte';
 
 	let { session, block, id, run }: BlockProps<'command'> = $props();
 </script>

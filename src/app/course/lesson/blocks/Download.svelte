@@ -7,7 +7,7 @@
 	import { download } from '../../../ui/dom/download.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { BlockProps } from '../blocks.ts';
-	import { FILE_TEXTS } from '../file-words.ts';
+	import { FILE_TEXTS } from './texts.ts';
 
 	let { session, block }: BlockProps<'download'> = $props();
 	const { settings } = useApp();

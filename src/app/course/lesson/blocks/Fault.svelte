@@ -1,7 +1,7 @@
 <!-- @component Renders a step's `fault` block. -->
 <script lang="ts">
 	import type { BlockProps } from '../blocks.ts';
-	import FaultCommand from '../FaultCommand.svelte';
+	import FaultCommand from '../commands/FaultCommand.svelte';
 
 	let { session, block, since }: BlockProps<'fault'> = $props();
 	let done = $derived.by(() => {

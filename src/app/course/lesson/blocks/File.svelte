@@ -8,7 +8,7 @@
 	import FileCard from './FileCard.svelte';
 	import FileChangeCard from './FileChangeCard.svelte';
 	import { linesOfPart } from './shown-lines.ts';
-	import { FILE_TEXTS } from '../file-words.ts';
+	import { FILE_TEXTS } from './texts.ts';
 
 	let { session, block }: BlockProps<'file'> | BlockProps<'change'> = $props();
 	const settings = useSettings();

@@ -8,7 +8,7 @@
 	import FileCard from './FileCard.svelte';
 	import { linesOfChange } from './shown-lines.ts';
 	import { watchChange } from './watch-change.svelte.ts';
-	import { FILE_TEXTS } from '../file-words.ts';
+	import { FILE_TEXTS } from './texts.ts';
 
 	let { session, change }: { session: Session; change: FileChange } = $props();
 	const settings = useSettings();

@@ -4,7 +4,7 @@
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import CodeWords from '../../../ui/widgets/CodeWords.svelte';
-	import { FILE_TEXTS } from '../file-words.ts';
+	import { FILE_TEXTS } from './texts.ts';
 
 	let { lines }: { lines: readonly ShownLine[] } = $props();
 	const settings = useSettings();

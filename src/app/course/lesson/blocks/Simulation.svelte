@@ -5,7 +5,7 @@
 	import { isRemoteLesson } from '../../../page/routing/remote-lesson.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import Figure from '../../figure/Figure.svelte';
-	import { FIGURE_TEXTS } from '../../figure/parts.ts';
+	import { FIGURE_TEXTS } from '../../figure/lazy.ts';
 	import type { FigureBlock } from '../../figure/still.ts';
 
 	let { block }: { block: FigureBlock } = $props();

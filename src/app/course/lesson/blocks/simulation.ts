@@ -1,5 +1,5 @@
 import { isLanguage } from '../../../../core/locale/languages.ts';
-import { FIGURE_TEXTS } from '../../figure/parts.ts';
+import { FIGURE_TEXTS } from '../../figure/lazy.ts';
 import Simulation from './Simulation.svelte';
 
 /** Returns the figure component after preloading its UI texts, because printing doesn't wait for lazy modules. */

@@ -10,13 +10,13 @@
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import { verdictOf } from '../../../page/state/step-activity.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { PRACTICE_TEXTS } from '../../catalog/practice-words.ts';
+	import { PRACTICE_TEXTS } from '../../catalog/practice-texts.ts';
 	import { COURSE_TITLES, lessons } from '../../catalog/site-index.ts';
 	import { componentOf } from '../blocks.ts';
 	import Prose from '../Prose.svelte';
 	import { bringIntoView } from '../scrolling.ts';
-	import type { Announcer } from '../voice.svelte.ts';
-	import { closingBlocksOf, shownAfterGoals } from './last-words.ts';
+	import type { Announcer } from '../announcer.svelte.ts';
+	import { closingBlocksOf, shownAfterGoals } from './closing-blocks.ts';
 	import { missedPredictions } from './missed.ts';
 
 	let { session, lesson, voice }: { session: Session; lesson: Lesson; voice: Announcer } = $props();

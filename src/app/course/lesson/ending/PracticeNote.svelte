@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
-	import { PRACTICE_TEXTS } from '../../catalog/practice-words.ts';
+	import { PRACTICE_TEXTS } from '../../catalog/practice-texts.ts';
 
 	const settings = useSettings();
 </script>

@@ -1,3 +1,3 @@
 export { default as Ending } from './Ending.svelte';
 export { default as PracticeNote } from './PracticeNote.svelte';
-export { closingBlocksOf } from './last-words.ts';
+export { closingBlocksOf } from './closing-blocks.ts';

@@ -9,11 +9,11 @@
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useTool } from '../../../simulation/worker-client/client.ts';
-	import { actionRowsOf, untouchedUntil } from './account.ts';
+	import { actionRowsOf, untouchedUntil } from './debrief-data.ts';
 	import { firstErrors } from './errors.ts';
 	import { BADGE_RADIUS, isShown, marksOf, outlineOf, textBoxesIn, type Outline } from './outlines.ts';
 	import { tagsOf, type Tag } from './tags.ts';
-	import { incidentTexts } from './words.ts';
+	import { incidentTexts } from './texts.ts';
 
 	let { session, diagram }: { session: Session; diagram: HTMLElement } = $props();
 	const settings = useSettings();

@@ -14,13 +14,13 @@
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import { formatClock } from '../../../ui/widgets/clock.ts';
 	import Prose from '../Prose.svelte';
-	import { actionRowsOf, learnerActionRows, problemAt, visitorsOf } from './account.ts';
-	import { tryAnother } from './acts.ts';
-	import Deeds from './Deeds.svelte';
+	import { actionRowsOf, learnerActionRows, problemAt, visitorsOf } from './debrief-data.ts';
+	import { tryAnother } from './actions.ts';
+	import ActionList from './ActionList.svelte';
 	import Diagnosis from './Diagnosis.svelte';
 	import { fixTestOf } from './fix-test.svelte.ts';
 	import Remarks from './Remarks.svelte';
-	import { incidentTexts } from './words.ts';
+	import { incidentTexts } from './texts.ts';
 
 	let { session }: { session: Session } = $props();
 	const app = useApp();
@@ -101,13 +101,13 @@
 		{/if}
 		{#if mistake?.type === 'line'}
 			<p>{t.mistakeIn(mistake.path, mistake.machine)}</p>
-			<Deeds deeds={[{ machine: '', line: mistake.text }]} />
+			<ActionList deeds={[{ machine: '', line: mistake.text }]} />
 		{:else if mistake}
 			<p>{t.mistake}</p>
-			<Deeds deeds={actionRowsOf([mistake], lesson)} />
+			<ActionList deeds={actionRowsOf([mistake], lesson)} />
 		{/if}
 		<p>{(mistake ? t.trigger : t.cause)(formatClock(causeAt))}</p>
-		<Deeds deeds={actionRowsOf(cause.history.slice(cause.turn), lesson)} />
+		<ActionList deeds={actionRowsOf(cause.history.slice(cause.turn), lesson)} />
 		<p class="rewinds">
 			<button class="button small" onclick={() => rewind(causeAt)}><Icon name="step-back" size={14} />{t.rewind}</button
 			>
@@ -119,9 +119,9 @@
 
 		<div class="routes" role="group" aria-label={t.commands}>
 			<h3>{t.yours(own.length)}</h3>
-			{#if own.length > 0}<Deeds deeds={own} />{:else}<p>{t.none}</p>{/if}
+			{#if own.length > 0}<ActionList deeds={own} />{:else}<p>{t.none}</p>{/if}
 			<h3>{t.route(route.length)}</h3>
-			<Deeds deeds={route} />
+			<ActionList deeds={route} />
 		</div>
 
 		{#if visitors.length > 0}<h3>{t.visitors}</h3>{/if}

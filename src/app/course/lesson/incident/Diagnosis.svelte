@@ -7,9 +7,9 @@
 	import { shownOrder } from '../../../../core/lesson/questions/shown-order.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import Options from '../quiz/Options.svelte';
+	import Options from '../questions/Options.svelte';
 	import { bringIntoView } from '../scrolling.ts';
-	import { incidentTexts } from './words.ts';
+	import { incidentTexts } from './texts.ts';
 
 	let { session, lesson }: { session: Session; lesson: Lesson } = $props();
 	const settings = useSettings();

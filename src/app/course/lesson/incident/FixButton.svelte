@@ -5,7 +5,7 @@
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import { fixTestOf } from './fix-test.svelte.ts';
-	import { incidentTexts } from './words.ts';
+	import { incidentTexts } from './texts.ts';
 
 	let { session, isRepeat = false }: { session: Session; isRepeat?: boolean } = $props();
 	const settings = useSettings();

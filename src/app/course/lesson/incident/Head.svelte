@@ -1,7 +1,7 @@
 <!-- @component Shows an incident's difficulty and variant number above its title. -->
 <script lang="ts">
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
-	import { incidentTexts } from './words.ts';
+	import { incidentTexts } from './texts.ts';
 
 	const { settings, lessonNav } = useApp();
 	let t = $derived(incidentTexts(settings));

@@ -12,7 +12,7 @@
 	import { useTool } from '../../../simulation/worker-client/client.ts';
 	import Prose from '../Prose.svelte';
 	import { bringIntoView } from '../scrolling.ts';
-	import { incidentTexts } from './words.ts';
+	import { incidentTexts } from './texts.ts';
 
 	interface Props {
 		session: Session;

@@ -5,11 +5,11 @@
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
-	import Goal from '../Goal.svelte';
+	import Goal from '../goals/Goal.svelte';
 	import TestActivity from '../testing/TestActivity.svelte';
 	import { fixTestOf } from './fix-test.svelte.ts';
 	import { isRecovering } from './recovering.ts';
-	import { incidentTexts } from './words.ts';
+	import { incidentTexts } from './texts.ts';
 
 	let { session }: { session: Session } = $props();
 	const { settings, lessonNav } = useApp();

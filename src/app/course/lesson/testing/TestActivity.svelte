@@ -5,7 +5,7 @@
 <script lang="ts">
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { TESTING_TEXTS } from './words.ts';
+	import { TESTING_TEXTS } from './texts.ts';
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();

@@ -6,10 +6,10 @@
 	import { checksOf, formatAction } from '../../../../core/lesson/lesson-types.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { reasonFor } from '../reason.ts';
+	import { reasonFor } from '../goals/reason.ts';
 	import { stepTestOf } from '../../autoplay/step-test.svelte.ts';
 	import TestActivity from './TestActivity.svelte';
-	import { TESTING_TEXTS } from './words.ts';
+	import { TESTING_TEXTS } from './texts.ts';
 
 	let { session, isFolded }: { session: Session; isFolded: boolean } = $props();
 	const { settings, lessonNav, workspace } = useApp();

@@ -10,8 +10,8 @@
 	import type { BlockProps } from '../blocks.ts';
 	import { watchChange } from '../blocks/watch-change.svelte.ts';
 	import Prose from '../Prose.svelte';
-	import { textContentOf } from '../voice.svelte.ts';
-	import { TURN_TEXTS } from './words.ts';
+	import { textContentOf } from '../announcer.svelte.ts';
+	import { TURN_TEXTS } from './texts.ts';
 
 	let { session, step, block, id, placedBlock }: BlockProps<'turn'> = $props();
 	const app = useApp();

@@ -2,7 +2,7 @@
 <script lang="ts">
 	import { mayPrintErrors, withUntruncatedErrors } from '../../../../core/lesson/errors/command-output.ts';
 	import { errorsPage } from '../../../course/errors/addresses.ts';
-	import { ERRORS } from '../../../course/errors/parts.ts';
+	import { ERRORS } from '../../../course/errors/lazy.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';

@@ -1,0 +1,64 @@
+// Estimates assignment points for the learner's page. The actual mark comes from replaying the recordings on the
+// teacher's side.
+import { assignmentKey } from '../../../core/grading/assignment.ts';
+import { pointsFor } from '../../../core/grading/marks.ts';
+import { headOf } from '../../course/catalog/site-index.ts';
+import type { Learner } from '../../work/progress/learner.ts';
+import { recordedSteps } from '../../work/saving/attempts.ts';
+import type { AppContext } from '../../page/state/app-context.ts';
+import { joinedClass } from '../live/joined.ts';
+
+interface LessonScore {
+	id: string;
+	title: string;
+	/** Number of steps in the lesson. */
+	of: number;
+	/** IDs of the steps that have a recording. */
+	recorded: string[];
+	assisted: string[];
+	points: number;
+	/** True if the learner passed steps without recording them, so repeating the lesson would earn more points. */
+	hasGaps: boolean;
+}
+
+/**
+ * Returns the learner's progress in each lesson of the assignment. The result is empty until the course's titles have
+ * loaded.
+ */
+export function assignmentProgress({ course, saving, settings }: AppContext): LessonScore[] {
+	// Track `saving.progress` as a dependency, because it changes whenever the open lesson is saved.
+	void saving.progress;
+	const progress = saving.allProgress.all();
+	return course.entries.flatMap(({ id, languages }) => {
+		const seed = course.seedOf(id);
+		if (seed === undefined) return [];
+		const { title, steps } = headOf({ languages }, settings.language);
+		const kept = recordedSteps(saving.worlds, id, seed);
+		const { done = [], skipped = [], assisted = [], step: left } = progress[id] ?? {};
+		const recorded = steps
+			.filter(({ id, was = [] }) => [id, ...was].some((step) => kept.includes(step)))
+			.map(({ id }) => id);
+		const points = pointsFor(recorded.filter((step) => !assisted.includes(step)).length, steps.length);
+		const at = steps.findIndex(({ id }) => id === left);
+		const passed = steps.filter(({ id }, i) => i < at || done.includes(id) || skipped.includes(id));
+		const hasGaps = passed.some(({ id }) => !recorded.includes(id) && !assisted.includes(id));
+		return { id, title, of: steps.length, recorded, assisted, points, hasGaps };
+	});
+}
+
+export const stepsIn = (work: readonly LessonScore[]): string[] =>
+	work.flatMap(({ id, recorded }) => recorded.map((step) => `${id}/${step}`));
+
+export function lastHandIn({ course: { learner, assignment } }: AppContext): Learner['handedIn'] {
+	return assignment && learner?.handedIn?.assignment === assignmentKey(assignment) ? learner.handedIn : undefined;
+}
+
+/**
+ * Counts the recorded steps that haven't been handed in. In a live class, only an upload to the server counts as
+ * handing in.
+ */
+export function unsentSteps(app: AppContext): number {
+	const last = lastHandIn(app);
+	const sent = last?.to === joinedClass(app.course.learner)?.class ? last?.steps : [];
+	return stepsIn(assignmentProgress(app)).filter((step) => !sent?.includes(step)).length;
+}

@@ -1,0 +1,69 @@
+import { assignmentKey } from '../../../core/grading/assignment.ts';
+import { download } from '../../ui/dom/download.ts';
+import type { Attempts, Signature } from '../../../classroom/progress/progress-file.ts';
+import type { AppState } from '../../page/state/app-state.svelte.ts';
+import { signedFile } from '../../../classroom/progress/checksum.ts';
+import { attemptsToHandIn } from '../../work/saving/attempts.ts';
+import { classOf, type Learner } from '../../work/progress/learner.ts';
+import { joinedClass } from '../live/joined.ts';
+import type { RequestFailure } from '../live/client.ts';
+import { LIVE } from '../live/lazy.ts';
+import { assignmentProgress, stepsIn } from './assignment-progress.ts';
+import { updateLearner } from './switch-learner.ts';
+
+/** Returns the metadata for exported progress: the learner, the class, the open lesson and the time. */
+export function signatureOf({ course, lessons }: Pick<AppState, 'course' | 'lessons'>): Signature {
+	const { learner } = course;
+	const last = lessons.last();
+	const open = course.lessons.find(({ id }) => id === last)?.id;
+	const className = classOf(learner)?.name;
+	return {
+		...(learner && {
+			learner: { id: learner.id, name: learner.name, ...(learner.number && { number: learner.number }) }
+		}),
+		...(className && { class: className }),
+		...(open && { open }),
+		saved: new Date().toISOString()
+	};
+}
+
+/** Serialises the learner's progress. For an assignment, the file also contains the recordings needed for grading. */
+function progressFile(app: AppState): string {
+	app.saving.lessonAutosaver?.saveNow();
+	const attempts = attemptsOf(app);
+	const signature = { ...signatureOf(app), ...(attempts && { assignment: app.course.learner!.plan }) };
+	return signedFile(app.saving.allProgress.all(), signature, attempts);
+}
+
+export function saveProgress(app: AppState): void {
+	const { learner, assignment } = app.course;
+	// Replace characters that are unsafe in file names.
+	const name = (learner?.name ?? '').replace(/[\\/:*?"<>|\s.]+/g, '-');
+	const file = app.settings.t.contents.progressFile.replace(/(?=\.\w+$)/, name && `-${name}`);
+	download(progressFile(app), file);
+	if (assignment && !joinedClass(learner)) updateLearner(app, { handedIn: handInOf(app) });
+}
+
+/** Uploads the progress file to the learner's live class. Returns the reason for a failure, or undefined on success. */
+export async function sendProgress(app: AppState): Promise<RequestFailure | undefined> {
+	const { class: to, key } = joinedClass(app.course.learner)!;
+	const file = progressFile(app);
+	const handedIn = { ...handInOf(app), to };
+	const error = await LIVE.request().then(
+		({ handIn }) => handIn(`live/${to}/`, key, file),
+		() => 'lost' as const
+	);
+	if (!error) updateLearner(app, { handedIn });
+	return error;
+}
+
+function handInOf(app: AppState): NonNullable<Learner['handedIn']> {
+	return { assignment: assignmentKey(app.course.assignment!), steps: stepsIn(assignmentProgress(app)), at: Date.now() };
+}
+
+function attemptsOf({ course, saving }: AppState): Attempts | undefined {
+	const all = course.assignment?.lessons.map(
+		(id) => [id, attemptsToHandIn(saving.worlds, id, course.seedOf(id)!)] as const
+	);
+	return all && Object.fromEntries(all.filter(([, attempts]) => attempts.length > 0));
+}

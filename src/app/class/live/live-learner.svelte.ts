@@ -1,0 +1,96 @@
+import { readPlan } from '../../../classroom/class-plan.ts';
+import type { AppState } from '../../page/state/app-state.svelte.ts';
+import { saveValue, loadValue, storage } from '../../work/storage/storage.ts';
+import { joinedClass } from './joined.ts';
+import { LearnerClient, type RequestFailure } from './client.ts';
+import { liveClass } from './lazy.ts';
+import type { ClassStatus, Offer, Step, Work } from '../../../classroom/live-protocol.ts';
+
+/**
+ * Number of consecutive failures to tolerate before showing an error. A notice for every lost request would make the
+ * page jump.
+ */
+const TOLERATED_FAILURES = 2;
+
+const isStep = (value: unknown): value is Step => typeof (value as Partial<Step> | null)?.step === 'string';
+
+/** The learner's side of a live class. */
+export class LiveLearner {
+	news = $state.raw<ClassStatus | undefined>();
+	failure = $state<RequestFailure | undefined>();
+	/** The learner's access key for this class, or '' before joining. No learner data is sent without a key. */
+	readonly key = $derived.by(() => joinedClass(this.app.course.learner)?.key ?? '');
+	/** Timestamp of the last step invitation that the learner accepted or dismissed. */
+	private closedOfferAt = $state(storage.read('live-offer'));
+	/** The step that this tab showed at the previous poll, as JSON. */
+	private lastStep = '';
+
+	constructor(private readonly app: AppState) {}
+
+	get offer(): Offer | undefined {
+		const offer = this.news?.offer;
+		return String(offer?.madeAt) === this.closedOfferAt ? undefined : offer;
+	}
+
+	/**
+	 * The step open in this tab, or null if there is none. Lessons from other sites also give null, to keep them private.
+	 */
+	get step(): Step | null {
+		const { router, lessonNav, course } = this.app;
+		const { lesson } = lessonNav;
+		if (router.route.page !== 'lesson' || !lesson || !course.lessons.some(({ id }) => id === lesson.id)) return null;
+		return { lesson: lesson.id, step: lesson.steps[lessonNav.step]?.id ?? '' };
+	}
+
+	closeOffer(): void {
+		this.closedOfferAt = String(this.news?.offer?.madeAt);
+		storage.write('live-offer', this.closedOfferAt);
+	}
+
+	/** Starts polling the class server. Returns a function that stops polling. */
+	connect(key: string): () => void {
+		const client = new LearnerClient(`live/${liveClass}/`, key, () => (key ? this.work() : undefined));
+		let failures = 0;
+		const stop = client.start(() => {
+			failures = client.failure ? failures + 1 : 0;
+			this.failure = failures > TOLERATED_FAILURES ? client.failure : undefined;
+			this.news = client.news ?? this.news;
+			if (key && client.news) this.applyPlan(client.news.plan);
+		});
+		// Send pending work when visibility changes, because the page may be closing.
+		const send = (): void => void client.tick();
+		document.addEventListener('visibilitychange', send);
+		return () => {
+			stop();
+			document.removeEventListener('visibilitychange', send);
+		};
+	}
+
+	private work(): Work {
+		const { course, saving } = this.app;
+		const { id, name, number } = course.learner!;
+		// Share the step through storage, so that all tabs report the step of the most recently used tab.
+		const shown = JSON.stringify(this.step);
+		if (shown !== this.lastStep || document.hasFocus()) storage.write('live-step', shown);
+		this.lastStep = shown;
+		return {
+			id,
+			name,
+			...(number && { number }),
+			at: loadValue('live-step', isStep) ?? null,
+			lessons: saving.allProgress.all()
+		};
+	}
+
+	/**
+	 * Applies the teacher's updated class plan, unless an assignment is involved. Assignments change the lessons'
+	 * machines, so the learner chooses when to switch.
+	 */
+	private applyPlan(plan: string): void {
+		const { course } = this.app;
+		const learner = course.learner!;
+		if (plan === learner.plan || readPlan(plan)?.due || course.assignment) return;
+		course.learner = { ...learner, plan };
+		saveValue('learner', course.learner);
+	}
+}

@@ -1,0 +1,140 @@
+import { assignmentKey } from '../../../core/grading/assignment.ts';
+import { assignmentOf, readPlan } from '../../../classroom/class-plan.ts';
+import { stepIdsOf } from '../../course/catalog/step-ids.ts';
+import { storage } from '../../work/storage/storage.ts';
+import { readReportFile, ReportError, type Report } from '../../../classroom/uploads/report.ts';
+import { TeacherClient, type RequestFailure } from './client.ts';
+import { liveClass } from './lazy.ts';
+import type { HandedIn, Seat, Step } from '../../../classroom/live-protocol.ts';
+
+const KEY = `teacher.${liveClass}`;
+
+/** The teacher's side of a live class. */
+class LiveTeacher {
+	/** The teacher's secret, from the URL that `swarmlab class` prints. Empty in learners' browsers. */
+	secret = $state(storage.read(KEY) ?? '');
+	seats = $state.raw<readonly Seat[]>([]);
+	away = $state.raw<readonly string[]>([]);
+	/** The current time on the server's clock. */
+	now = $state(0);
+	failure = $state<RequestFailure | undefined>();
+	/** Key of the class's assignment, or undefined if there is none. */
+	private assignment = $state<string | undefined>();
+	/** The submissions for the current assignment. */
+	private readonly handIns = $derived(
+		this.seats.flatMap(({ seat, handIns }) => {
+			const handIn = this.assignment && handIns?.[this.assignment];
+			return handIn ? { ...handIn, seat } : [];
+		})
+	);
+	/** The reports parsed from downloaded submissions, by submission ID. */
+	private files = $state.raw<Readonly<Record<string, readonly Report[]>>>({});
+	readonly reports = $derived([...this.seats.map(reportOf), ...this.handIns.flatMap(({ id }) => this.files[id] ?? [])]);
+	private readonly client = $derived(new TeacherClient(`live/${liveClass}/`, this.secret));
+	/** The class plan most recently received from the server. */
+	private plan: string | undefined;
+	private pendingPlan: string | undefined;
+	private isSending = false;
+	private isLoading = false;
+
+	/**
+	 * Starts polling the class server. Returns a function that stops polling.
+	 * @param onPlan called with the initial class plan, and whenever another page changes the plan
+	 */
+	connect(onPlan: (plan: string) => void): () => void {
+		const { client, secret } = this;
+		return client.start(() => {
+			const { results, seats, failure } = client;
+			this.failure = failure;
+			if (failure === 'refused') this.secret = storage.read(KEY) ?? '';
+			if (!results || failure) return;
+			// Save the secret only after the server accepts it, so that an old or mistyped URL can't overwrite a valid
+			// secret.
+			if (storage.read(KEY) !== secret) storage.write(KEY, secret);
+			this.seats = seats;
+			this.away = results.away;
+			this.now = results.now;
+			const assignment = assignmentOf(readPlan(results.plan));
+			this.assignment = assignment && assignmentKey(assignment);
+			if (!this.isLoading) void this.loadFiles();
+			if (this.pendingPlan === undefined && results.plan !== this.plan) onPlan(results.plan);
+			this.plan = results.plan;
+			if (this.pendingPlan === results.plan) this.pendingPlan = undefined;
+			else void this.sendPlan();
+		});
+	}
+
+	setPlan(text: string): void {
+		// Don't send an invalid plan. For example, the class name is briefly empty while the teacher retypes it.
+		if (this.plan === undefined || !readPlan(text)) return;
+		this.pendingPlan = text;
+		void this.sendPlan();
+	}
+
+	/** Invites all learners to a step. Returns true if the server accepted the request. */
+	async offer(step: Step): Promise<boolean> {
+		return (await this.client.request('offer', JSON.stringify(step))) !== undefined;
+	}
+
+	/** Downloads new submissions. Failed downloads are retried after the next poll. */
+	private async loadFiles(): Promise<void> {
+		this.isLoading = true;
+		const loaded: Record<string, Report[]> = {};
+		try {
+			for (const { id, seat, savedAt } of this.handIns.filter(({ id }) => !this.files[id])) {
+				const file = await this.client.request<HandedIn>(`hand-in?id=${id}`);
+				if (file) loaded[id] = reportsIn(file).map((report) => ({ ...report, seat, savedAt, source: '' }));
+			}
+		} finally {
+			if (Object.keys(loaded).length > 0) this.files = { ...this.files, ...loaded };
+			this.isLoading = false;
+		}
+	}
+
+	/** Uploads the pending class plan. Uploads run one at a time, so that an older plan can't overwrite a newer one. */
+	private async sendPlan(): Promise<void> {
+		const text = this.pendingPlan;
+		if (text === undefined || this.isSending) return;
+		this.isSending = true;
+		const news = await this.client.request<{ plan: string }>('plan', JSON.stringify(text));
+		this.isSending = false;
+		if (this.pendingPlan !== text) await this.sendPlan();
+		// Use the plan from the response, because the server trims it.
+		else if (news) this.pendingPlan = news.plan;
+	}
+}
+
+function reportsIn({ text }: HandedIn): Report[] {
+	try {
+		return readReportFile({ path: '', bytes: new TextEncoder().encode(text), changedAt: 0 }, stepIdsOf([]));
+	} catch (error) {
+		if (error instanceof ReportError) return [];
+		throw error;
+	}
+}
+
+/** Caches each learner's report, because the table renders a row again whenever its report object changes. */
+const reports = new WeakMap<Seat, Report>();
+
+function reportOf(one: Seat): Report {
+	const { seat, savedAt, work } = one;
+	const { id, name, number, lessons, at } = work;
+	if (!reports.has(one))
+		reports.set(one, {
+			seat,
+			id,
+			name,
+			...(number && { number }),
+			lessons,
+			savedAt,
+			...(at && { at }),
+			source: '',
+			class: '',
+			state: 'intact',
+			checksum: '',
+			unknown: 0
+		});
+	return reports.get(one)!;
+}
+
+export const teaching = new LiveTeacher();

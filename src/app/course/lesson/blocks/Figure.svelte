@@ -1,0 +1,144 @@
+<!-- @component A flow diagram with labelled rows of boxes and arrows. A nested list of boxes is drawn as a stack. -->
+<script lang="ts">
+	import type { BlockOf } from '../../../../core/lesson/lesson-types.ts';
+	import SaveFigure from '../SaveFigure.svelte';
+
+	let { block }: { block: BlockOf<'figure'> } = $props();
+	let picture = $state<HTMLElement>();
+
+	/** Lays a row out vertically if it's too wide. Wrapping would leave an arrow pointing at nothing. */
+	function turnIfWide(flow: HTMLElement): () => void {
+		const observer = new ResizeObserver(() =>
+			requestAnimationFrame(() => {
+				flow.removeAttribute('data-down');
+				flow.toggleAttribute('data-down', flow.scrollWidth > flow.clientWidth);
+			})
+		);
+		void block;
+		observer.observe(flow);
+		return () => observer.disconnect();
+	}
+</script>
+
+<figure>
+	<div bind:this={picture}>
+		{#each block.rows as row, i (i)}
+			<div class="way">
+				<p class="label">{row.label}</p>
+				<div class="flow" {@attach turnIfWide}>
+					{#each row.flow as part, place (place)}
+						{#if place > 0}<svg width="18" height="12" viewBox="0 0 18 12" aria-hidden="true"
+								><path d="M1 6h15M12 2l4 4-4 4" /></svg
+							>{/if}
+						{#if typeof part === 'string'}
+							<span class="box">{part}</span>
+						{:else}
+							<span class="stack"
+								>{#each part as box, n (n)}<span class="box">{box}</span>{/each}</span
+							>
+						{/if}
+					{/each}
+				</div>
+			</div>
+		{/each}
+	</div>
+	<SaveFigure {picture} caption={block.caption} />
+	<figcaption>{block.caption}</figcaption>
+</figure>
+
+<style>
+	figure {
+		padding: 0.75rem;
+		border: 1px solid var(--line);
+		border-radius: 6px;
+		background: var(--paper);
+	}
+
+	.way {
+		container-type: inline-size;
+	}
+
+	.way + .way {
+		margin-top: 0.75rem;
+		padding-top: 0.75rem;
+		border-top: 1px solid var(--line);
+	}
+
+	.label {
+		margin-bottom: 0.375rem;
+		color: var(--ink-2);
+		font-size: 0.75rem;
+		font-weight: 600;
+	}
+
+	.flow {
+		display: flex;
+		min-width: 0;
+		align-items: center;
+		gap: 0.25rem;
+	}
+
+	.box {
+		padding: 0.25rem 0.375rem;
+		border: 1px solid var(--line-2);
+		border-radius: 4px;
+		background: var(--panel);
+		font-size: 0.78125rem;
+		line-height: 1.3;
+		/* Prevent line breaks inside Chinese words. */
+		word-break: keep-all;
+	}
+
+	/* Use a compact layout, so that five boxes fit in a narrow lesson column. */
+	@container (width < 19rem) {
+		.flow {
+			gap: 0.125rem;
+		}
+
+		.flow svg {
+			width: 10px;
+		}
+
+		.box {
+			padding-inline: 0.25rem;
+		}
+	}
+
+	.stack {
+		display: grid;
+		gap: 0.25rem;
+	}
+
+	svg {
+		flex: none;
+	}
+
+	.flow:global([data-down]) {
+		flex-direction: column;
+		gap: 0.375rem;
+	}
+
+	:global([data-down]) svg {
+		rotate: 90deg;
+	}
+
+	:global([data-down]) .stack {
+		display: flex;
+		flex-wrap: wrap;
+		justify-content: center;
+	}
+
+	path {
+		fill: none;
+		stroke: var(--ink-2);
+		stroke-width: 1.4;
+		stroke-linecap: round;
+		stroke-linejoin: round;
+	}
+
+	figcaption {
+		margin-top: 0.75rem;
+		color: var(--ink-3);
+		font-size: 0.75rem;
+	}
+</style>

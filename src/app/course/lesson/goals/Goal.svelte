@@ -1,0 +1,94 @@
+<!-- @component Shows one goal of a step and its progress. After a failed attempt, it also explains what's missing. -->
+<script lang="ts">
+	import type { CheckState } from '../../../../core/lesson/run/runner.ts';
+	import ProgressCell from '../../../ui/icons/ProgressCell.svelte';
+	import { useApp } from '../../../page/state/app-state.svelte.ts';
+
+	interface Props {
+		/** The goal's text, as inline HTML. */
+		goal: string;
+		check: CheckState | undefined;
+		isReached: boolean;
+		/** An HTML explanation of why the goal hasn't been reached, or '' for none. */
+		say: string;
+		hidden: boolean;
+	}
+
+	let { goal, check, isReached, say, hidden }: Props = $props();
+	const app = useApp();
+	const { settings } = app;
+	let t = $derived(settings.t.goals);
+	let progress = $derived(check?.hasMoved && !check.passed ? check.progress : undefined);
+	/** Hide a full count, such as "3 of 3", while another condition is unmet, so that the goal doesn't look reached. */
+	let count = $derived(progress && progress.reached < progress.wanted ? progress : undefined);
+	let share = $derived(progress?.wanted ? Math.min(progress.reached, progress.wanted - 1) / progress.wanted : 0);
+	let secondsLeft = $derived(
+		!isReached && check?.waitsUntil !== undefined
+			? Math.max(1, Math.ceil((check.waitsUntil - (app.session?.now ?? 0)) / 1000))
+			: 0
+	);
+</script>
+
+<li {hidden} data-reached={isReached ? '' : undefined}>
+	<span class="cell"><ProgressCell state={isReached ? 'reached' : 'goal'} {share} size={20} /></span>
+	<span class="visually-hidden">{isReached ? t.state.done : share > 0 ? t.state.underWay : t.state.todo}</span>
+	<span class="goal">{@html goal}</span>
+	{#if count}
+		<span class="count">{t.progress(count.reached, count.wanted)}</span>
+	{/if}
+	{#if secondsLeft > 0}
+		<p class="say">{t.waiting(secondsLeft)}</p>
+	{:else if say !== ''}
+		<p class="say"><span>{t.notYet}</span>{@html say}</p>
+	{/if}
+</li>
+
+<style>
+	li:not([hidden]) {
+		display: grid;
+		grid-template-columns: 20px minmax(0, 1fr) auto;
+		gap: 0.125rem 0.625rem;
+		align-items: start;
+		font-size: 0.875rem;
+		line-height: 1.45;
+	}
+
+	.cell {
+		display: block;
+	}
+
+	.goal :global(code) {
+		padding: 0.0625rem 0.3125rem;
+		border-radius: 3px;
+		background: var(--sunk);
+		font-size: 0.8125rem;
+		font-weight: 600;
+	}
+
+	.count {
+		color: var(--ink-3);
+		font: 600 0.75rem/1.6875 var(--mono);
+	}
+
+	.say {
+		grid-column: 2 / -1;
+		margin-top: 0.125rem;
+		padding-left: 0.625rem;
+		border-left: 2px solid var(--line-2);
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+		line-height: 1.45;
+	}
+
+	.say > span {
+		margin-right: 0.25em;
+	}
+
+	:global(:lang(zh)) .say > span {
+		margin-right: 0;
+	}
+
+	.say :global(code) {
+		font-size: 0.78125rem;
+	}
+</style>

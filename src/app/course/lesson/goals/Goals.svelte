@@ -1,0 +1,207 @@
+<!-- @component Lists the step's goals and any other remaining work, pinned above the navigation buttons. -->
+<script lang="ts">
+	import { checksOf } from '../../../../core/lesson/lesson-types.ts';
+	import Icon from '../../../ui/icons/Icon.svelte';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import Coded from '../../../ui/widgets/Coded.svelte';
+	import Goal from './Goal.svelte';
+	import { TESTING } from '../lazy.ts';
+	import { reasonFor } from './reason.ts';
+	import { todoText } from './todo-text.ts';
+
+	interface Props {
+		session: Session;
+		/** True to save space by showing only the first unreached goal until the list is expanded. */
+		compact?: boolean;
+	}
+
+	let { session, compact = false }: Props = $props();
+	const { settings, lessonNav } = useApp();
+	const { guide } = lessonNav;
+	let t = $derived(settings.t.goals);
+	let checks = $derived(checksOf(guide.step));
+	/** The state of each goal at the displayed time. */
+	let states = $derived(session.facts.lessonState?.steps[lessonNav.step]?.checks);
+	let isLast = $derived(lessonNav.step === (lessonNav.lesson?.steps.length ?? 0) - 1);
+
+	let isCopy = $derived(session.facts.isCopy);
+	let testing = $derived(guide.hasTests || isCopy ? TESTING.now : undefined);
+	let failed = $derived(testing?.stepTestOf(session).failedGoal ?? -1);
+
+	const isReached = (index: number): boolean =>
+		isCopy && failed >= 0
+			? index < failed || (index > failed && !checks[index]!.test)
+			: (guide.preview?.reached.includes(index) ??
+				((states?.[index]?.passed === true || index < failed) && index !== failed && !guide.undone.includes(index)));
+	let firstOpen = $derived(guide.goals.find((index) => !isReached(index)));
+	/**
+	 * True if the step is complete at the displayed time. When viewing history, a completed step can have unreached
+	 * goals.
+	 */
+	let isFinished = $derived(guide.isOver && firstOpen === undefined && (checks.length > 0 || isLast));
+	let reached = $derived(guide.goals.filter(isReached).length);
+
+	/** ID of the step whose goal list the learner has expanded. */
+	let expandedStep = $state<string>();
+	let isFolded = $derived(expandedStep !== guide.step.id);
+	/** True if there is a status line, which says either that the step is complete or what to do next. */
+	let hasLine = $derived(isFinished || guide.todo !== undefined);
+	/** The goals that remain visible while the list is collapsed. */
+	let pinned = $derived(guide.goals.filter((index) => !isReached(index)).slice(0, compact || isCopy ? 1 : undefined));
+	let shown = $derived(isFolded ? pinned : guide.goals);
+	let canFold = $derived(pinned.length < guide.goals.length);
+	/**
+	 * True if the expand button has its own summary row. The row is omitted to save space, or when "Step complete" is
+	 * shown.
+	 */
+	let hasSummary = $derived(compact ? pinned.length === 0 && !hasLine : !isFinished);
+
+	/**
+	 * Time after which a command that is still running counts as an attempt at the goals. Most commands finish sooner.
+	 */
+	const RUNNING_MS = 1500;
+	let isSlow = $state(false);
+	$effect(() => {
+		isSlow = false;
+		if (!guide.isTried || guide.since === Infinity) return;
+		const timer = setTimeout(() => (isSlow = true), RUNNING_MS);
+		return () => clearTimeout(timer);
+	});
+	let tried = $derived(!guide.preview && ((guide.state?.tried ?? false) || isSlow));
+</script>
+
+{#if guide.goals.length > 0 || hasLine || isCopy}
+	<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+	<div
+		class="goals"
+		id="goals"
+		class:compact
+		role="group"
+		aria-label={t.title}
+		tabindex={isFolded && compact ? undefined : 0}
+	>
+		{#if canFold}
+			<button
+				class="fold"
+				class:corner={!hasSummary}
+				aria-expanded={!isFolded}
+				onclick={() => (expandedStep = isFolded ? guide.step.id : undefined)}
+			>
+				{#if hasSummary}
+					{t.reached(reached, guide.goals.length)}
+				{:else}
+					<span class="visually-hidden">{t.title}</span>
+					{reached}/{guide.goals.length}
+				{/if}
+				<Icon name="chevron-down" size={14} />
+			</button>
+		{/if}
+		<div class="all" class:folds={canFold && !hasSummary}>
+			{#if guide.goals.length > 0}
+				<ul hidden={shown.length === 0}>
+					{#each guide.goals as index (`${guide.step.id}/${index}`)}
+						<Goal
+							goal={checks[index]!.goal}
+							check={isCopy ? undefined : states?.[index]}
+							isReached={isReached(index)}
+							say={tried && !isCopy && index === firstOpen
+								? reasonFor(session, lessonNav.lesson!, lessonNav.step, index)
+								: ''}
+							hidden={!shown.includes(index)}
+						/>
+					{/each}
+				</ul>
+			{/if}
+			{#if testing}<testing.TestStatus {session} isFolded={isFolded && compact} />{/if}
+			{#if isFinished}
+				<p class="reached"><Icon name="check" size={18} />{isLast ? t.lessonDone : t.stepDone}</p>
+			{:else if guide.todo}
+				<p class="todo">
+					<Icon name={guide.todo.kind === 'question' ? 'flag' : 'chevron-right'} size={18} />
+					<span><Coded text={todoText(guide.todo, t, guide.askedFor)} /></span>
+				</p>
+			{/if}
+		</div>
+	</div>
+{/if}
+
+<style>
+	.goals {
+		position: relative;
+		flex: none;
+		max-height: 45%;
+		padding: 0.75rem 1.625rem;
+		border-top: 1px solid var(--line);
+		background: var(--paper);
+		outline-offset: -2px;
+		overflow-y: auto;
+	}
+
+	.compact {
+		padding: 0.5rem 1.125rem;
+	}
+
+	.all,
+	ul:not([hidden]) {
+		display: grid;
+		gap: 0.5rem;
+		grid-template-columns: minmax(0, 1fr);
+	}
+
+	p {
+		display: grid;
+		grid-template-columns: 20px minmax(0, 1fr);
+		gap: 0.625rem;
+		font-size: 0.875rem;
+		line-height: 1.45;
+	}
+
+	p > :global(svg) {
+		margin: 1px;
+	}
+
+	.reached {
+		color: var(--ok-ink);
+		font-weight: 600;
+	}
+
+	/* Reserve a column for the expand button. A goal's explanation can still use the full width below it. */
+	.folds :global(li:not([hidden])) {
+		grid-template-columns: 20px minmax(0, 1fr) auto 1.75rem;
+	}
+
+	.folds > p {
+		padding-right: 2.5rem;
+	}
+
+	.fold {
+		display: flex;
+		align-items: center;
+		gap: 0.25rem;
+		min-height: 1.5rem;
+		margin: -0.25rem 0 0.25rem;
+		color: var(--ink-2);
+		font-size: 0.8125rem;
+	}
+
+	.corner {
+		position: absolute;
+		top: 0.25rem;
+		right: 0.375rem;
+		gap: 0.125rem;
+		min-height: 2.25rem;
+		margin: 0;
+		padding: 0 0.5rem;
+		font: 400 0.75rem/1 var(--mono);
+		outline-offset: -2px;
+	}
+
+	.compact .corner {
+		top: 0;
+	}
+
+	.fold[aria-expanded='false'] > :global(svg) {
+		rotate: 180deg;
+	}
+</style>

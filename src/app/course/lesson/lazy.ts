@@ -1,0 +1,18 @@
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
+
+/** Lazy module with less common blocks and on-demand UI, such as predictions, hints and the glossary. */
+export const LESSON_EXTRAS = new Lazy(() => import('./extras.ts'));
+/** Experiments have their own chunk, because few lessons use them. */
+export const EXPERIMENT = new Lazy(() => import('./experiment/Experiment.svelte'));
+export const SIMULATION = new Lazy(() => import('./blocks/simulation.ts').then(({ load }) => load()));
+export const FILE_CARDS = new Lazy(() => import('./blocks/file-cards.ts'));
+export const QUIZ = new Lazy(() => import('./questions/Quiz.svelte'));
+/** Lazy module for printing a lesson. It also loads the diagrams. */
+export const PRINT = new Lazy(async () => {
+	const { PrintLesson, loadDiagrams } = await import('./print/print.ts');
+	await loadDiagrams();
+	return { PrintLesson };
+});
+export const INCIDENT = new Lazy(() => import('./incident/incident.ts'));
+export const TESTING = new Lazy(() => import('./testing/testing.ts'));
+export const ENDING = new Lazy(() => import('./ending/ending.ts'));

@@ -1,0 +1,230 @@
+<!--
+	@component The lesson's footer, with the Back, Hint, "Stuck?" and Next buttons. In the last step, Next opens the next
+	lesson.
+-->
+<script lang="ts">
+	import { classOf, courseOf } from '../../../work/progress/learner.ts';
+	import { firstClick } from '../../../ui/dom/first-click.ts';
+	import Icon from '../../../ui/icons/Icon.svelte';
+	import { lessons } from '../../catalog/site-index.ts';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import Popover from '../../../ui/widgets/Popover.svelte';
+	import type { EmbedFrame } from '../embed-frame.ts';
+	import { INCIDENT, LESSON_EXTRAS } from '../lazy.ts';
+
+	interface Props {
+		session: Session;
+		frame: EmbedFrame | undefined;
+		onturn: (index: number, isForward: boolean) => void;
+		onhint: () => void;
+		/** Reveals the solution. Undefined if the step has no solution to show. */
+		onsolution: (() => void) | undefined;
+	}
+
+	let { session, frame, onturn, onhint, onsolution }: Props = $props();
+	const app = useApp();
+	const { settings, lessonNav } = app;
+	const { guide } = lessonNav;
+	let t = $derived(settings.t.step);
+	let first = $derived(lessonNav.isPractice ? lessonNav.step : (frame?.first ?? 0));
+	let next = $derived(
+		lessonNav.isPractice || lessonNav.step === frame?.last ? undefined : lessonNav.lesson?.steps[lessonNav.step + 1]
+	);
+	let incident = $derived(lessonNav.lesson?.incident && INCIDENT.loaded);
+	let nextLesson = $derived.by(() => {
+		const titles = lessons.map((lesson) => ({ ...lesson, title: lesson.title[settings.language], chapter: null }));
+		const course = courseOf(titles, classOf(app.course.learner));
+		const at = course.findIndex(({ id }) => id === lessonNav.lesson?.id);
+		// Skip optional lessons, unless the current lesson is optional or a class plan defines the order.
+		const staysOnRoute = course === titles && !course[at]?.optional;
+		const from = incident && staysOnRoute ? incident.resumeIndex(at, app.saving.allProgress) : at;
+		return course.slice(from + 1).find(({ optional }) => !(staysOnRoute && optional));
+	});
+	let hasHints = $derived(guide.step.blocks.some(({ type }) => type === 'hint') && (!incident || session.isUnsolved));
+	/**
+	 * Target step of the shortcut that replaces the Back button, or -1 for none. The first step offers the challenge, and
+	 * after that jump the challenge offers the first step.
+	 */
+	let jump = $derived.by(() => {
+		const { lesson, step } = lessonNav;
+		if (!lesson || lesson.project || frame || !lessonNav.isSimulated) return -1;
+		const challenge = lesson.steps.findLastIndex((one) => one.challenge);
+		if (step === 0) return challenge || -1;
+		const { id } = lesson.steps[step - 1] ?? guide.step;
+		return step === challenge &&
+			session.notes.played[id] &&
+			!session.notes.skipped[id] &&
+			!app.saving.progress?.done.includes(id)
+			? 0
+			: -1;
+	});
+	let isStuckOpen = $state(false);
+
+	/**
+	 * How long Next is disabled after a click. This guards against double taps, which some browsers report as two single
+	 * clicks.
+	 */
+	const COOLDOWN_MS = 700;
+	let isCoolingDown = $state(false);
+	let isBusy = $derived(isCoolingDown || lessonNav.isSkipping || session.time.isChanging);
+	let isReady = $derived((guide.isOver || frame?.isWatched === true) && !isBusy);
+	/** ID of the step in which Next was clicked before the step was complete. */
+	let refusedIn = $state<string>();
+	let isRefused = $derived(refusedIn === guide.step.id && !guide.isOver && !lessonNav.isSkipping);
+	const REFUSAL_MS = 6000;
+	let refusal: ReturnType<typeof setTimeout> | undefined;
+
+	function goNext(): void {
+		if (isBusy) return;
+		if (!isReady) {
+			refusedIn = guide.step.id;
+			clearTimeout(refusal);
+			refusal = setTimeout(() => (refusedIn = undefined), REFUSAL_MS);
+			return;
+		}
+		isCoolingDown = true;
+		setTimeout(() => (isCoolingDown = false), COOLDOWN_MS);
+		if (next) onturn(lessonNav.step + 1, true);
+		else if (nextLesson) app.go({ page: 'lesson', lesson: nextLesson.id, step: '' });
+	}
+	let why = $derived(next ? t.notOver : t.notOverLast);
+</script>
+
+<div role="status">
+	{#if lessonNav.isSkipping || isRefused}<p class="why">{lessonNav.isSkipping ? t.skipping : why}</p>{/if}
+</div>
+<footer>
+	{#if lessonNav.isPractice}
+		<!-- No Back button, because a practice session has only one step. -->
+	{:else if jump >= 0}
+		<button
+			class="button ghost shortcut"
+			onclick={firstClick(() => void LESSON_EXTRAS.request().then((extras) => extras.jumpTo(app, jump)))}
+			>{jump > 0 ? t.challengeFirst : t.lessonFirst}</button
+		>
+	{:else if !incident}
+		<button
+			class="button ghost back"
+			disabled={lessonNav.step <= first}
+			onclick={() => onturn(lessonNav.step - 1, false)}><Icon name="chevron-left" /><span>{t.back}</span></button
+		>
+	{/if}
+	{#if !frame?.isWatched}
+		{#if hasHints}
+			<button class="button ghost" disabled={guide.isAsked} onclick={firstClick(onhint)}>{t.hint}</button>
+		{:else if incident && guide.isDone && !session.isCauseHidden}
+			<incident.FixButton {session} isRepeat />
+		{/if}
+		<Popover bind:open={isStuckOpen} label={t.stuck.title} side="above" part={LESSON_EXTRAS}>
+			{#snippet trigger(opens)}
+				<button class="button ghost stuck" {@attach opens}>{t.stuck.title}<Icon name="chevron-down" size={14} /></button
+				>
+			{/snippet}
+			{@const extras = LESSON_EXTRAS.loaded}
+			{#if extras}
+				<extras.Stuck
+					{session}
+					{first}
+					{onsolution}
+					onskip={next && (() => onturn(lessonNav.step + 1, true))}
+					onchoose={() => (isStuckOpen = false)}
+				/>
+			{/if}
+		</Popover>
+	{/if}
+	{#if incident && !guide.isDone}
+		<incident.FixButton {session} />
+	{:else if frame && !next}
+		<span class="onward">{@render frame.onward()}</span>
+	{:else if !lessonNav.isPractice && (next ?? nextLesson)}
+		{@const name = next ? t.next(next.title) : t.nextLesson(nextLesson!.title)}
+		<button
+			class="button next"
+			class:primary={isReady}
+			aria-label={name}
+			aria-disabled={!isReady}
+			aria-describedby={guide.isOver ? undefined : 'next-why'}
+			title={guide.isOver ? name : why}
+			onclick={firstClick(goNext)}>{next ? t.onward : t.onwardLesson}<Icon name="chevron-right" /></button
+		>
+		<span id="next-why" hidden>{why}</span>
+	{:else}
+		<a class="button next" class:primary={isReady} href="#/">{settings.t.home.title}<Icon name="chevron-right" /></a>
+	{/if}
+</footer>
+
+<style>
+	footer {
+		container-type: inline-size;
+		display: flex;
+		align-items: center;
+		flex: none;
+		min-height: 3.5rem;
+		padding: 0.375rem 0.75rem 0.375rem 0.625rem;
+		border-top: 1px solid var(--line);
+	}
+
+	.button {
+		flex: none;
+		gap: 0.25rem;
+		white-space: nowrap;
+	}
+
+	.ghost {
+		padding-inline: 0.625rem;
+	}
+
+	.shortcut {
+		flex: 0 1000 auto;
+		line-height: 1.15;
+		white-space: normal;
+	}
+
+	/* Hide the dashed border, which would draw attention to a disabled button. */
+	.ghost:disabled {
+		border-color: transparent;
+	}
+
+	.next,
+	.onward {
+		margin-left: auto;
+	}
+
+	.next {
+		padding-right: 0.5rem;
+		font-weight: 600;
+	}
+
+	.onward {
+		min-width: 0;
+	}
+
+	.why {
+		padding: 0.5rem 1.125rem;
+		border-top: 1px solid var(--line);
+		color: var(--ink-2);
+	}
+
+	@container (width < 21.5rem) {
+		.ghost {
+			padding-inline: 0.5rem;
+		}
+
+		.shortcut {
+			padding-inline: 0.125rem;
+			font-size: 0.75rem;
+		}
+
+		.back {
+			min-width: var(--hit);
+		}
+
+		.back span {
+			position: absolute;
+			width: 1px;
+			overflow: hidden;
+			clip-path: inset(50%);
+		}
+	}
+</style>

@@ -1,0 +1,169 @@
+<!--
+	@component The lesson's progress bar, with a clickable cell for each step. Jumps that restart the machines need
+	confirmation.
+-->
+<script lang="ts">
+	import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
+	import type { CellView } from '../../catalog/overview.ts';
+	import Icon from '../../../ui/icons/Icon.svelte';
+	import { LESSON_EXTRAS } from '../lazy.ts';
+	import Popover from '../../../ui/widgets/Popover.svelte';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import Cell from './StepCell.svelte';
+
+	interface Props {
+		session: Session;
+		lesson: Lesson;
+		onturn: (index: number) => void;
+	}
+
+	let { session, lesson, onturn }: Props = $props();
+	const app = useApp();
+	const { settings, lessonNav, saving } = app;
+	let t = $derived(settings.t.step);
+	let open = $state(false);
+	/** Index of the step to jump to, while the confirmation dialog is open. */
+	let jump = $state<number | undefined>();
+
+	function cellOf(index: number): CellView['state'] {
+		if (index === lessonNav.step) return 'here';
+		const { id, challenge } = lesson.steps[index]!;
+		const { notes } = session;
+		const { lessonState } = session.facts;
+		if ((lessonState?.steps[index]?.done && !notes.played[id]) || saving.progress?.done.includes(id)) {
+			return notes.isAssisted(id) || saving.progress?.assisted.includes(id) ? 'assisted' : 'done';
+		}
+		if (notes.skipped[id] || saving.progress?.skipped?.includes(id)) return 'skipped';
+		return challenge ? 'challenge' : 'todo';
+	}
+
+	/**
+	 * Returns true if a step can be opened without restarting the machines, because it or its predecessor has been
+	 * visited.
+	 */
+	function reachable(index: number): boolean {
+		const steps = session.facts.lessonState?.steps ?? [];
+		return (steps[index]?.visited ?? false) || (steps[index - 1]?.visited ?? false);
+	}
+
+	function choose(index: number): void {
+		open = false;
+		if (index === lessonNav.step) return;
+		if (reachable(index)) onturn(index);
+		else jump = index;
+	}
+</script>
+
+<nav class="progress" aria-label={t.progress}>
+	{#if settings.touch}
+		<Popover bind:open label={t.list}>
+			{#snippet trigger(opens)}
+				<button
+					class="steps"
+					aria-label={`${t.of(lessonNav.step + 1, lesson.steps.length)}. ${t.list}`}
+					{@attach opens}
+				>
+					{#each lesson.steps as { id }, i (id)}<Cell state={cellOf(i)} size={15} />{/each}
+					<Icon name="chevron-down" size={14} />
+				</button>
+			{/snippet}
+			{#each lesson.steps as { id, title }, i (id)}
+				<button
+					class="row"
+					role="menuitem"
+					aria-current={i === lessonNav.step ? 'step' : undefined}
+					onclick={() => choose(i)}><Cell state={cellOf(i)} size={17} />{title}</button
+				>
+			{/each}
+		</Popover>
+	{:else}
+		<ol>
+			{#each lesson.steps as { id, title }, i (id)}
+				{@const cell = cellOf(i)}
+				<li>
+					<button
+						aria-label={`${i + 1}. ${title}, ${t.state[cell]}`}
+						{title}
+						aria-current={i === lessonNav.step ? 'step' : undefined}
+						onclick={() => choose(i)}><Cell state={cell} size={17} /></button
+					>
+				</li>
+			{/each}
+		</ol>
+	{/if}
+	<span>{t.of(lessonNav.step + 1, lesson.steps.length)}</span>
+</nav>
+{#if jump !== undefined}
+	{@const index = jump}
+	{@const extras = LESSON_EXTRAS.now}
+	{@const cost = app.views.classwork.loaded?.playCost(app, lesson, lesson.steps.slice(0, index))}
+	{#if extras}
+		<extras.Dialog
+			title={t.jumpTitle(lesson.steps[index]!.title)}
+			text={cost ? `${t.jumpText} ${cost}` : t.jumpText}
+			yes={t.jumpYes}
+			no={t.jumpNo}
+			onyes={() => void extras.restartAt(app, index)}
+			onclose={() => (jump = undefined)}
+		/>
+	{/if}
+{/if}
+
+<style>
+	.progress {
+		position: relative;
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0 0.625rem;
+		min-height: 2rem;
+		margin: -0.25rem 0 0.375rem;
+		color: var(--ink-3);
+		font-size: 0.8125rem;
+	}
+
+	ol {
+		display: flex;
+		flex-wrap: wrap;
+		margin-left: -2px;
+	}
+
+	span {
+		white-space: nowrap;
+	}
+
+	li button {
+		display: grid;
+		place-items: center;
+		width: 1.0625rem;
+		height: 1.75rem;
+	}
+
+	li button:hover {
+		background: var(--hover);
+		border-radius: 3px;
+	}
+
+	.steps {
+		display: flex;
+		align-items: center;
+		gap: 1px;
+		min-height: 2.75rem;
+	}
+
+	.progress :global(.popover) {
+		color: var(--ink);
+	}
+
+	.steps > :global(:last-child) {
+		margin-left: 0.5rem;
+	}
+
+	@media (max-width: 639.98px) {
+		li button {
+			width: 1.125rem;
+			height: 2rem;
+		}
+	}
+</style>

@@ -1,0 +1,120 @@
+<!--
+	@component The items of the "Stuck?" menu: undo, restart, cheat sheet, solution and skip. None of them discards the
+	learner's work.
+-->
+<script lang="ts">
+	import Icon from '../../../ui/icons/Icon.svelte';
+	import type { IconName } from '../../../ui/icons/icons.ts';
+	import { isEmbedded } from '../../../page/routing/address.ts';
+	import { isUserAction } from '../../../simulation/session/branches.svelte.ts';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { giveUp, tryAnother } from '../incident/actions.ts';
+	import { incidentTexts } from '../incident/texts.ts';
+	import { restartAt } from './restart.ts';
+
+	interface Props {
+		session: Session;
+		/** Index of the step that the lesson begins with. */
+		first: number;
+		/** Reveals the solution. Undefined if the step has none. */
+		onsolution: (() => void) | undefined;
+		onskip: (() => void) | undefined;
+		/** Called when any menu item is selected. */
+		onchoose: () => void;
+	}
+
+	let { session, first, onsolution, onskip, onchoose }: Props = $props();
+	const app = useApp();
+	const { settings, lessonNav } = app;
+	let t = $derived(settings.t.step);
+	let incident = $derived(lessonNav.lesson?.incident && incidentTexts(settings));
+	/**
+	 * Returns the warning for viewing a solution. Class members are always warned about points, because the lesson may be
+	 * assigned later.
+	 */
+	const costOf = (usual: string): string =>
+		lessonNav.isPractice ? '' : app.course.learner?.plan ? t.stuck.noPoints : usual;
+	/** The action that Undo would revert, or undefined if the current step has no actions. */
+	let last = $derived.by(() => {
+		void session.facts.version;
+		const { moments } = session.facts.present.timeline;
+		const act = moments.findLast(isUserAction);
+		const entry = moments.findLast(({ kind }) => kind === 'step');
+		return act && act.seq > (entry?.seq ?? 0) ? act : undefined;
+	});
+
+	function choose(event: MouseEvent, act: () => unknown): void {
+		// Move focus to the menu's button, because the focused item is about to be removed.
+		(event.currentTarget as Element).closest('footer')?.querySelector<HTMLElement>('.stuck')?.focus();
+		onchoose();
+		act();
+	}
+</script>
+
+{#snippet row(icon: IconName, name: string, detail: string, act: (() => unknown) | undefined)}
+	<button class="row" role="menuitem" disabled={!act} onclick={(event) => act && choose(event, act)}>
+		<Icon name={icon} />
+		<span
+			>{name}{#if detail}{' '}<small>{detail}</small>{/if}</span
+		>
+	</button>
+{/snippet}
+
+{#if lessonNav.isSimulated}
+	{@render row('undo', t.stuck.undo, last?.text ?? t.stuck.nothingDone, last && (() => session.time.undo()))}
+	{@render row('again', incident?.again ?? t.again, t.stuck.kept, () => restartAt(app, lessonNav.step))}
+	{#if !incident && !lessonNav.isPractice}{@render row('step-back', t.stuck.lesson, '', () =>
+			restartAt(app, first)
+		)}{/if}
+{/if}
+{#if !isEmbedded}{@render row('sheet', settings.t.top.cheatSheet, '', () => app.go({ page: 'cheat-sheet' }))}{/if}
+{#if incident}
+	{#if app.course.canVary(lessonNav.lesson!.id) && !lessonNav.isPractice}{@render row(
+			'branch',
+			incident.another,
+			incident.anotherText,
+			() => tryAnother(app)
+		)}{/if}
+	{#if session.isUnsolved}{@render row('eye', incident.giveUp, costOf(incident.assisted), () =>
+			giveUp(app, session)
+		)}{/if}
+{:else}
+	{@render row('eye', t.stuck.solution, onsolution ? costOf(t.stuck.assisted) : t.stuck.noSolution, onsolution)}
+	{@render row(
+		'step-forward',
+		t.nextAnyway,
+		onskip ? (lessonNav.isSimulated ? t.stuck.played : '') : t.stuck.last,
+		onskip
+	)}
+{/if}
+
+<style>
+	.row {
+		align-items: start;
+		width: min(18rem, 100vw - 2rem);
+		padding-block: 0.375rem;
+		text-align: left;
+	}
+
+	.row > :global(svg) {
+		flex: none;
+		margin-top: 0.125rem;
+	}
+
+	span {
+		min-width: 0;
+	}
+
+	small {
+		display: block;
+		overflow: hidden;
+		font-size: 0.75rem;
+		text-overflow: ellipsis;
+		white-space: nowrap;
+	}
+
+	.row:not(:hover, :focus-visible) small {
+		color: var(--ink-3);
+	}
+</style>
