@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { widestTable } from '../../../../src/app/panes/xterm/scrolling/tables.ts';
-import { WideRows } from '../../../../src/app/panes/xterm/scrolling/wide-rows.ts';
+import { widestTable } from '../../../../../src/app/panes/xterm/scrolling/tables.ts';
+import { WideRows } from '../../../../../src/app/panes/xterm/scrolling/wide-rows.ts';
 
 // As Docker prints them: `docker ps` and `docker node ls`, between commands.
 const SCREEN = `root@pi6 $ docker ps

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { rowToShow } from '../../../../src/app/panes/xterm/scrolling/quoted-output.ts';
+import { rowToShow } from '../../../../../src/app/panes/xterm/scrolling/quoted-output.ts';
 
 /** A terminal after commands that printed lines of these names, and its next prompt. */
 function printed(...names: string[]) {
