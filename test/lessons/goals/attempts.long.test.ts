@@ -8,6 +8,14 @@ import { courseLesson } from '../course.ts';
 /** Of how many commands of a solution one is left out, to see whether a goal misses it (all: `lesson test --mutate`). */
 const MUTATED = 10;
 
+/** Commands that the check reports as needless, although their lesson needs them. */
+const FALSE_REPORTS: Readonly<Record<string, string[]>> = {
+	// The script only prints the certificate's serial number, but the check can't see that a script is read-only.
+	'live-domain': ['step `move` reaches its goals without `laptop$ ./serial.sh`'],
+	// The check plays seed 1. With seeds 2 and 5, Traefik runs on srv3, and the step fails without this command.
+	'live-running': ['step `finish` reaches its goals without `srv1$ docker service update --force proxy_traefik`']
+};
+
 const { files } = guidedLessons();
 
 test.each(chosen(files.filter(({ language }) => language === 'en')))('$id holds, in every language', ({ id }) => {
@@ -17,6 +25,8 @@ test.each(chosen(files.filter(({ language }) => language === 'en')))('$id holds,
 	});
 	const { wrongs, alternatives, mutations } = reports[0]!;
 	console.log(`${id}: ${wrongs} wrong attempts, ${alternatives} other solutions, ${mutations} commands left out`);
-	expect(reports.flatMap(({ problems }) => problems)).toEqual([]);
+	expect(reports.flatMap(({ problems }) => problems)).toEqual(
+		(FALSE_REPORTS[id] ?? []).map((text) => expect.stringContaining(text))
+	);
 	expect(wrongs + alternatives).toBeGreaterThan(0);
 });
