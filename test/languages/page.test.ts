@@ -17,7 +17,9 @@ import { experiment as experimentZhCN } from '../../src/languages/zh-CN/experime
 import { hang as hangEn } from '../../src/languages/en/hang.ts';
 import { hang as hangZhCN } from '../../src/languages/zh-CN/hang.ts';
 import { turn as turnEn } from '../../src/languages/en/turn.ts';
+import { search as searchEn } from '../../src/languages/en/search.ts';
 import { turn as turnZhCN } from '../../src/languages/zh-CN/turn.ts';
+import { search as searchZhCN } from '../../src/languages/zh-CN/search.ts';
 import { stepFiles as stepFilesEn } from '../../src/languages/en/step-files.ts';
 import { stepFiles as stepFilesZhCN } from '../../src/languages/zh-CN/step-files.ts';
 import { offline as offlineEn } from '../../src/languages/en/offline.ts';
@@ -100,6 +102,7 @@ const english = strings({
 	experiment: experimentEn,
 	hang: hangEn,
 	turn: turnEn,
+	searchDialog: searchEn,
 	postHints: postHintsEn,
 	stepFiles: stepFilesEn,
 	offline: offlineEn,
@@ -128,6 +131,7 @@ const chinese = strings({
 	experiment: experimentZhCN,
 	hang: hangZhCN,
 	turn: turnZhCN,
+	searchDialog: searchZhCN,
 	postHints: postHintsZhCN,
 	stepFiles: stepFilesZhCN,
 	offline: offlineZhCN,

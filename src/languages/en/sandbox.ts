@@ -1,7 +1,20 @@
 import { units } from './page/phrases.ts';
 
-/** Texts for the sandbox's start page. */
+/** Texts for the sandbox's start page and its suggested stacks. */
 export const sandbox = {
+	stacks: {
+		examples: {
+			website: { title: 'Website', text: 'Three nginx replicas with a health check.' },
+			wordpress: { title: 'WordPress', text: 'A blog and its database, with a secret and a volume.' },
+			voting: { title: 'Voting app', text: "Docker's sample app: five services on two networks." },
+			traefik: { title: 'Traefik', text: 'One proxy that routes requests to two sites.' }
+		},
+		own: 'Open your own compose file',
+		suggestions: 'Suggestions',
+		tryOne: 'Try a stack:',
+		howToEdit: (tab: string): string => `To edit a file, open the ${tab} tab, or run`,
+		hide: 'Hide the suggestions'
+	},
 	start: {
 		title: 'Sandbox',
 		lead: 'Start your own swarm and try whatever you like.',

@@ -1,6 +1,19 @@
 import type { SandboxTexts } from '../en/sandbox.ts';
 
 export const sandbox: SandboxTexts = {
+	stacks: {
+		examples: {
+			website: { title: '网站', text: '3 个 nginx 副本，带健康检查。' },
+			wordpress: { title: 'WordPress', text: '博客和它的数据库，用到了 secret 和数据卷。' },
+			voting: { title: '投票应用', text: 'Docker 的示例应用：5 个服务，2 个网络。' },
+			traefik: { title: 'Traefik', text: '一个代理，把请求转发给两个网站。' }
+		},
+		own: '打开自己的 Compose 文件',
+		suggestions: '建议',
+		tryOne: '试试这些 stack：',
+		howToEdit: (tab) => `要编辑文件，可以打开“${tab}”标签页，或者执行`,
+		hide: '隐藏建议'
+	},
 	start: {
 		title: '沙盒',
 		lead: '启动一个属于你自己的集群，想试什么都可以。',

@@ -5,6 +5,8 @@ import { MILESTONES } from '../../../src/core/lesson/incident/incident.ts';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import { demo as demoWords } from '../../../src/languages/en/demo.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
+import { search as enSearch } from '../../../src/languages/en/search.ts';
+import { search as zhSearch } from '../../../src/languages/zh-CN/search.ts';
 import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
 import { loadCourse } from '../../../src/site/find-lessons.ts';
 import { incidents } from '../../lessons/incidents/incidents.ts';
@@ -227,8 +229,8 @@ describe('the search', () => {
 		await expect.poll(() => isFocused(term)).toBe(true);
 		await page.keyboard.press('Enter');
 		await expect.poll(() => page.locator('dialog h2').textContent()).toContain('quorum');
-		expect(await page.locator('dialog').textContent()).toContain(en.search.explained);
-		await page.getByRole('button', { name: en.search.back }).click();
+		expect(await page.locator('dialog').textContent()).toContain(enSearch.explained);
+		await page.getByRole('button', { name: enSearch.back }).click();
 		await expect.poll(() => isFocused(term)).toBe(true);
 		await page.keyboard.press('Escape');
 		await expect.poll(() => page.locator('dialog').count()).toBe(0);
@@ -240,7 +242,7 @@ describe('the search', () => {
 		await page.locator('dialog input').fill('泄露的令牌');
 		await expect.poll(() => results(page).first().textContent()).toContain('更换泄露的令牌');
 		await page.locator('dialog input').fill('钢琴');
-		await expect.poll(() => page.locator('dialog [role=status]').textContent()).toBe(zhCN.search.none('钢琴'));
+		await expect.poll(() => page.locator('dialog [role=status]').textContent()).toBe(zhSearch.none('钢琴'));
 	});
 
 	it('loads nothing before somebody searches', async () => {

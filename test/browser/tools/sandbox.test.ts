@@ -112,7 +112,7 @@ describe('a new sandbox', () => {
 		const page = await site.open('#/sandbox');
 		const choose = async (name: string, buffer: Buffer): Promise<void> => {
 			const dialog = page.waitForEvent('filechooser');
-			await page.getByRole('button', { name: en.sandbox.own }).click();
+			await page.getByRole('button', { name: sandboxWords.stacks.own }).click();
 			await (await dialog).setFiles({ name, mimeType: 'text/plain', buffer });
 		};
 		await choose('logo.png', readFileSync('public/favicon-32.png'));

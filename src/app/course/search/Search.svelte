@@ -5,6 +5,7 @@
 <script module lang="ts">
 	import type { Language } from '../../../core/locale/languages.ts';
 	import type { Search as Finder } from './search.ts';
+	import { SEARCH_TEXTS } from './texts.ts';
 
 	/** Caches the search index for each language, so that the dialog reopens instantly. */
 	const loaded = new Map<Language, Finder>();
@@ -25,6 +26,7 @@
 	import { findPages, otherPages, type OtherPage } from './pages.ts';
 	import { Search } from './search.ts';
 	import type { SearchTerm } from '../catalog/search-index.ts';
+	import { SEARCH_TEXTS } from './texts.ts';
 
 	interface Props {
 		/** The initial query, typed while the dialog was loading. */
@@ -33,7 +35,7 @@
 
 	let { typed }: Props = $props();
 	const { settings, workspace, router, course, saving, lessonNav } = useApp();
-	let t = $derived(settings.t.search);
+	let t = $derived({ ...settings.t.search, ...SEARCH_TEXTS[settings.language] });
 	let dialog: HTMLDialogElement;
 	let field = $state<HTMLInputElement>();
 	let failed = $state(false);

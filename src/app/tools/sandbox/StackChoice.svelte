@@ -9,7 +9,7 @@
 
 	let { disabled, onchoose }: { disabled: boolean; onchoose: (stack: Stack) => void } = $props();
 	const settings = useSettings();
-	let t = $derived(SANDBOX_TEXTS[settings.language].start);
+	let { start: t, stacks } = $derived(SANDBOX_TEXTS[settings.language]);
 </script>
 
 <section aria-labelledby="stacks">
@@ -18,15 +18,15 @@
 		{#each EXAMPLE_NAMES as name (name)}
 			<li>
 				<button data-example={name} {disabled} onclick={firstClick(() => onchoose(name))}>
-					<strong>{settings.t.sandbox.examples[name].title}</strong>
-					<span>{settings.t.sandbox.examples[name].text}</span>
+					<strong>{stacks.examples[name].title}</strong>
+					<span>{stacks.examples[name].text}</span>
 				</button>
 			</li>
 		{/each}
 	</ul>
 	<p>
 		<button class="button" {disabled} onclick={firstClick(() => onchoose('own'))}
-			><Icon name="open" />{settings.t.sandbox.own}</button
+			><Icon name="open" />{stacks.own}</button
 		>
 		<a class="button" href="#/drill"><Icon name="bolt" />{settings.t.top.drill}</a>
 		<span>{t.ownStays}</span>

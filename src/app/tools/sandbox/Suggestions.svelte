@@ -9,10 +9,11 @@
 	import { EXAMPLE_NAMES } from './example-names.ts';
 	import { openStack, type Stack } from './open-stack.ts';
 	import { hasStacks } from './start-shape.ts';
+	import { SANDBOX_TEXTS } from './texts.ts';
 
 	let { session }: { session: Session } = $props();
 	const app = useApp();
-	let t = $derived(app.settings.t.sandbox);
+	let t = $derived(SANDBOX_TEXTS[app.settings.language].stacks);
 	let isHidden = $state(false);
 	let isWanted = $derived.by(() => {
 		void session.facts.version;

@@ -50,15 +50,7 @@ export const contents = {
 	search: {
 		title: 'Search',
 		field: 'Search lessons, terms and errors',
-		try: 'Type a word, such as "token" or "quorum", or part of a command.',
-		terms: 'Glossary',
-		steps: 'Lessons',
-		count: (terms: number, steps: number): string => `${units(terms, 'term')} and ${units(steps, 'step')} found`,
-		none: (typed: string): string => `No lesson contains "${typed}". Try a different word.`,
-		explained: 'Steps that use this term',
-		back: 'Back to the results',
-		failed: "Can't load the search. Check your internet connection, and then try again.",
-		close: 'Close search'
+		failed: "Can't load the search. Check your internet connection, and then try again."
 	},
 	resume: {
 		left: (title: string): string => `Last time, you stopped at "${title}".`,

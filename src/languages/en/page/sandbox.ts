@@ -2,17 +2,6 @@ import type { OutcomeDifference } from '../../../core/world/outcome.ts';
 
 export const sandbox = {
 	sandbox: {
-		examples: {
-			website: { title: 'Website', text: 'Three nginx replicas with a health check.' },
-			wordpress: { title: 'WordPress', text: 'A blog and its database, with a secret and a volume.' },
-			voting: { title: 'Voting app', text: "Docker's sample app: five services on two networks." },
-			traefik: { title: 'Traefik', text: 'One proxy that routes requests to two sites.' }
-		},
-		own: 'Open your own compose file',
-		suggestions: 'Suggestions',
-		tryOne: 'Try a stack:',
-		howToEdit: (tab: string): string => `To edit a file, open the ${tab} tab, or run`,
-		hide: 'Hide the suggestions',
 		notOpened: "The file couldn't be opened.",
 		anew: 'New sandbox',
 		gone: "This sandbox isn't stored in this browser any more."

@@ -50,15 +50,7 @@ export const contents: Pick<PageTexts, 'contents' | 'home' | 'search' | 'resume'
 	search: {
 		title: '搜索',
 		field: '搜索课程、术语和报错',
-		try: '输入一个词，例如“令牌”“回滚”，或者命令的一部分。',
-		terms: '术语',
-		steps: '课程',
-		count: (terms, steps) => `找到 ${terms} 个术语、${steps} 个步骤`,
-		none: (typed) => `没有找到“${typed}”，换个词试试。`,
-		explained: '用到这个术语的步骤',
-		back: '返回搜索结果',
-		failed: '无法加载搜索功能。检查网络连接后再试一次。',
-		close: '关闭搜索'
+		failed: '无法加载搜索功能。检查网络连接后再试一次。'
 	},
 	resume: {
 		left: (title) => `你上次学到“${title}”。`,
