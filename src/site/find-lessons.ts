@@ -21,11 +21,13 @@ import { savedFiles } from './lesson-folder.ts';
 /** The names that a lesson's files can have. */
 export const LESSON_FILES = LANGUAGES.map((language) => `${language}.md`);
 
-/** The language that a file's name stands for. Windows and macOS ignore case, so `EN.MD` and `zh-cn.md` count everywhere. */
+/**
+ * Returns the language that a lesson's file name stands for. Ignores case on every platform, as Windows and macOS do.
+ */
 export const languageOfName = (path: string): Language | undefined =>
 	LANGUAGES.find((language) => `${language}.md`.toLowerCase() === basename(path).toLowerCase());
 
-/** The path of a file in a folder, in whatever case its name is written; undefined if there's none. */
+/** Finds a file in a folder, ignoring case. Returns its path, or undefined if it's missing. */
 export function fileIn(folder: string, name: string): string | undefined {
 	const names = namesIn(folder);
 	const found = names.includes(name) ? name : names.find((one) => one.toLowerCase() === name.toLowerCase());
@@ -36,7 +38,7 @@ function namesIn(folder: string): string[] {
 	try {
 		return readdirSync(folder);
 	} catch {
-		// Callers also try files, and neighbouring folders that they aren't allowed to read.
+		// Treat files and unreadable folders as empty, because callers probe every directory entry.
 		return [];
 	}
 }
@@ -65,8 +67,8 @@ function noCourse(): Course {
 }
 
 /**
- * Finds lesson files. Each path is a folder of lessons, the folder of a single lesson, or one file. If two lessons have the
- * same ID, the first one counts. An essay is only among the `files` if a path names it.
+ * Finds lesson files. Each path is a folder of lessons, a single lesson's folder, or a file. For duplicate IDs, the
+ * first lesson wins. Essays are only included in `files` if a path names them directly.
  */
 export function findLessons(paths: readonly string[]): { files: LessonFile[]; essays: LessonFile[]; course: Course } {
 	const unnamed = new Set<LessonFile>();
@@ -103,12 +105,15 @@ export function findLessons(paths: readonly string[]): { files: LessonFile[]; es
 	return { files: files.filter((file) => !ids.has(file.id) || !unnamed.has(file)), essays, course };
 }
 
-/** A file's mistakes are reported when it's read. */
+/** True if the front matter says `kind: essay`. Parse errors are ignored here, and reported when the lesson is read. */
 function isEssay({ path }: LessonFile): boolean {
 	return new Mistakes(path, []).recover(() => splitFrontMatter(readText(path), path).front['kind']) === 'essay';
 }
 
-/** `my-lesson/en.md`, or a draft with any other name. */
+/**
+ * Derives the lesson ID and language from a path such as `my-lesson/en.md`. For other file names, guesses the language
+ * from the text.
+ */
 function singleFile(path: string): LessonFile {
 	if (!/\.(md|markdown|mdx|txt)$/i.test(path))
 		throw new InputError(`${shown(path)} isn't a lesson. Name a Markdown file, or the folder of a lesson.`);
@@ -119,14 +124,14 @@ function singleFile(path: string): LessonFile {
 	return { id: name, language: languageOfText(readText(path)), ...place };
 }
 
-/** Chinese texts about Docker are full of English words, and English ones may quote a Chinese name. */
+/** Guesses a text's language from its ratio of Chinese characters to Latin words, since texts often contain both. */
 export function languageOfText(text: string): Language {
 	const count = (pattern: RegExp): number => text.match(pattern)?.length ?? 0;
 	const isHan = count(/\p{Script=Han}/gu) > count(/[a-z]+/gi) / 3;
 	return LANGUAGES.find((one) => isHan && /\p{Script=Han}/u.test(LANGUAGE_INFO[one].name)) ?? SOURCE_LANGUAGE;
 }
 
-/** Both courses, one after the other. Where they have the same chapters, lessons or terms, the first one counts. */
+/** Merges two courses. For duplicate chapters, lessons or glossary terms, the first course wins. */
 function joined(first: Course, second: Course): Course {
 	const taken = new Set(first.defaults.keys());
 	const chapters = first.chapters.map((chapter) => ({ ...chapter }));
@@ -145,8 +150,9 @@ function joined(first: Course, second: Course): Course {
 }
 
 /**
- * @param found as for `parseLesson`
- * @param checked the `shown` paths of files that have been read without mistakes. A translation doesn't check those again
+ * Reads and parses a lesson, with its files and images.
+ * @param found if given, collects errors instead of throwing the first
+ * @param checked the `shown` paths of files that are already validated, so that translations needn't check them again
  * @throws LessonError
  */
 export function readLesson(
@@ -185,7 +191,10 @@ export function readLesson(
 
 const textOf = ({ path, language, shown: file }: LessonFile): LessonText => ({ text: readText(path), language, file });
 
-/** The file that a translation takes its commands from; undefined for a complete lesson. @throws LessonError */
+/**
+ * Reads the original that a translation takes its commands from. Returns undefined if the file is self-contained.
+ * @throws LessonError
+ */
 export function readOriginal(file: LessonFile, own = textOf(file)): LessonText | undefined {
 	const language = originalOf(own);
 	if (!language) return undefined;
@@ -193,7 +202,7 @@ export function readOriginal(file: LessonFile, own = textOf(file)): LessonText |
 	return path ? { text: readText(path), language, file: shown(path) } : missingOriginal(own, language);
 }
 
-/** The lessons that have changed with this file: the one that it is and its translations, or all languages of the one whose machines get it. */
+/** Returns the lesson files affected by a change to `path`, including their translations. */
 export function lessonsWith(path: string, files: readonly LessonFile[]): LessonFile[] {
 	return files.filter(
 		(file) =>
@@ -204,7 +213,8 @@ export function lessonsWith(path: string, files: readonly LessonFile[]): LessonF
 }
 
 /**
- * Reads a lesson for a preview. Somebody who saves a translation is told where it doesn't fit, but that doesn't interrupt work on the original.
+ * Reads a lesson for the live preview. A mismatch with the original is only an error if the translation itself was just
+ * saved, so that it doesn't block editing the original.
  * @throws LessonError
  */
 export function readEdited(file: LessonFile, course: Course, savedPath: string): Lesson {
@@ -223,12 +233,15 @@ function readImages(file: string | undefined): ScriptedImage[] {
 	return file ? parseImages(readText(file), shown(file)) : [];
 }
 
-/** Whether it's the folder of a single lesson. */
+/** True if the folder directly contains a lesson file. */
 export function hasLesson(folder: string): boolean {
 	return namesIn(folder).some(languageOfName);
 }
 
-/** The text of a lesson or of one of the YAML files, in any form that editors save it in. @throws LessonError */
+/**
+ * Reads a lesson or YAML file, detecting its encoding.
+ * @throws LessonError
+ */
 export function readText(path: string): string {
 	try {
 		return decodeTextFile(readFileSync(path));
@@ -242,5 +255,8 @@ function shown(path: string): string {
 	return relative(process.cwd(), path) || path;
 }
 
-/** How long a preview waits before it reads a saved file. Editors write in several steps, and Vite only reports one in 50 ms. */
+/**
+ * Delay before the preview reads a saved file. Editors write in several steps, and Vite reports at most one change per
+ * 50 ms.
+ */
 export const SETTLING_MS = 80;

@@ -3,14 +3,16 @@ import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { markOfMachine, type MachineMark } from '../core/view/machine-mark.ts';
 import { World } from '../common/eager-world.ts';
 
-/** What a lesson's terminals show when it opens. */
+/** The initial state of a lesson's terminals. */
 export interface FirstScreen {
 	machines: { name: string; mark: MachineMark }[];
-	/** Of the first machine: `root@mgr1 $`. */
+	/** The first machine's prompt, such as `root@mgr1 $`. */
 	prompt: string;
 }
 
-/** Starts a lesson's world, which is the same one each time. @returns undefined if its first screen isn't just a prompt */
+/**
+ * Starts a lesson's simulation to capture its initial terminal screen. Returns undefined if that isn't just a prompt.
+ */
 export function firstScreen(lesson: Lesson): FirstScreen | undefined {
 	const world = new World(lessonRecording(lesson));
 	const { machines } = lesson.cluster;

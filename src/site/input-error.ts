@@ -1,4 +1,4 @@
-/** Somebody has named something that can't be used, such as a missing file. The command's exit code is 1. */
+/** A problem with the user's input, such as a missing file. The command exits with code 1. */
 export class InputError extends Error {
 	override name = 'InputError';
 }

@@ -16,7 +16,7 @@ import { readText, type LessonFile } from './find-lessons.ts';
 import { readyPlans } from './ready-plans/ready-plans.ts';
 import { searchIndex } from './search-index.ts';
 
-/** A lesson in one of its languages, as its author wrote it and as the page gets it. */
+/** A parsed lesson in one language, with its source file. */
 export interface ReadLesson {
 	file: LessonFile;
 	lesson: Lesson;
@@ -24,15 +24,15 @@ export interface ReadLesson {
 
 export interface LessonFiles {
 	index: SiteIndex;
-	/** The lessons as the page gets them: their pictures have addresses in the site. */
+	/** The lessons, with picture paths rewritten to site URLs. */
 	shown: Lesson[];
-	/** Data and pictures by their address, relative to the page. */
+	/** Contents of the data files and pictures, by URL relative to the page. */
 	files: Map<string, string | Uint8Array>;
 }
 
 /**
- * Turns lessons into the files that a site needs for them. Their names contain a hash, so browsers can keep them forever.
- * @throws LessonError if a lesson shows a picture that doesn't exist, or an essay's link leads nowhere
+ * Generates a site's data files for the lessons. File names contain a hash, so browsers can cache them forever.
+ * @throws LessonError if a picture is missing, or an essay has a broken link
  */
 export function lessonFiles(
 	lessons: readonly ReadLesson[],
@@ -105,17 +105,17 @@ export function lessonFiles(
 
 const INDEX = /<script type="application\/json" id="site-index">[^]*?<\/script>/;
 
-/** Whether a page shows lessons. */
+/** True if the HTML contains a lesson index. */
 export const hasIndex = (page: string): boolean => INDEX.test(page);
 
-/** Puts the index into a page of the site, in place of any other. It comes before the scripts, because they use it. */
+/** Inserts or replaces the lesson index in a page. It goes before the scripts, because they read it. */
 export function withIndex(page: string, index: SiteIndex): string {
 	const text = JSON.stringify(index).replaceAll('<', '\\u003c');
 	const data = `<script type="application/json" id="site-index">${text}</script>`;
 	return hasIndex(page) ? page.replace(INDEX, () => data) : page.replace(/(?=<script)/, () => `${data}\n\t\t`);
 }
 
-/** The page has no use for what only `swarmlab lesson` and the build read. */
+/** Strips the data that only tests and the build need from a lesson, before it's sent to browsers. */
 const forPage = (lesson: Lesson): Lesson => ({
 	...withFormerNetwork(lesson),
 	steps: lesson.steps.map((step) => ({
@@ -126,13 +126,13 @@ const forPage = (lesson: Lesson): Lesson => ({
 	}))
 });
 
-/** The IDs of the lessons that are there: first those in the chapters, then any others. */
+/** Sorts lesson IDs in course order, with unlisted lessons last. */
 export function inOrder(course: Course, ids: readonly string[]): string[] {
 	const listed = course.chapters.flatMap((chapter) => chapter.lessons).filter((id) => ids.includes(id));
 	return [...new Set([...listed, ...ids])];
 }
 
-/** A lesson in a language, or in English if it isn't translated. */
+/** Returns a lesson in the given language, falling back to English and then to any language. */
 function lessonIn(lessons: readonly Lesson[], id: string, language: Language): Lesson | undefined {
 	const own = lessons.filter((lesson) => lesson.id === id);
 	return (
@@ -142,7 +142,7 @@ function lessonIn(lessons: readonly Lesson[], id: string, language: Language): L
 	);
 }
 
-/** The titles of all lessons and of their steps. */
+/** Returns the course outline: each lesson's chapter, title, summary and steps. */
 export function courseEntries(ids: readonly string[], lessons: readonly Lesson[], course: Course): CourseEntry[] {
 	return ids.map((id) => {
 		const own = lessons.filter((lesson) => lesson.id === id);
@@ -173,7 +173,10 @@ export function courseEntries(ids: readonly string[], lessons: readonly Lesson[]
 	});
 }
 
-/** What the page needs to choose practice without loading the lessons. @param ids the lessons on this site */
+/**
+ * Returns the metadata that lets the page suggest practice without loading whole lessons.
+ * @param ids the IDs of the site's lessons
+ */
 function practiceData(
 	{ id, steps, incident }: Lesson,
 	ids: readonly string[],
@@ -204,7 +207,7 @@ function chapterEntry(chapter: Chapter): CourseEntry['chapter'] {
 	};
 }
 
-/** Authors may write a chapter's texts in only one language, or as plain text. */
+/** Expands a text to all languages, using fallbacks. Authors may give a plain string, or only some languages. */
 function inAll(
 	text: Partial<Record<Language, string>> | string | undefined,
 	otherwise: string
@@ -215,8 +218,8 @@ function inAll(
 }
 
 /**
- * Gives the pictures next to a lesson's file an address in the site.
- * @param files gets the pictures
+ * Rewrites a lesson's picture paths to hashed site URLs.
+ * @param files the map that the pictures are added to
  * @throws LessonError
  */
 export function withPictures(file: LessonFile, lesson: Lesson, files: LessonFiles['files'] = new Map()): Lesson {

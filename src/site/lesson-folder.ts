@@ -2,12 +2,12 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { FILES_FOLDER, type SavedFile } from '../core/lesson/files/start-files.ts';
 
-/** What systems and editors leave in a folder. */
+/** Matches metadata and temporary files left by operating systems, git and editors. */
 const LITTER = /^(\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.git|\.gitkeep|.*~|\..*\.sw[a-p]|\.#.*|#.*#)$/;
 
 /**
- * What a lesson's folder has for its machines, sorted by name.
- * @param shown turns a path into one for messages
+ * Reads the files that a lesson puts on its machines, sorted by name.
+ * @param shown formats a path for error messages
  */
 export function savedFiles(lessonFolder: string, shown: (path: string) => string): SavedFile[] {
 	const root = join(lessonFolder, FILES_FOLDER);
@@ -16,7 +16,7 @@ export function savedFiles(lessonFolder: string, shown: (path: string) => string
 			.filter((entry) => !LITTER.test(entry))
 			.flatMap((entry) => {
 				const path = join(root, prefix, entry);
-				// macOS may write é as two characters.
+				// Normalise the name, because macOS may store é as two code points.
 				const name = (prefix + entry).normalize();
 				const stat = statSync(path, { throwIfNoEntry: false });
 				if (stat?.isDirectory()) return below(`${prefix}${entry}/`);

@@ -16,20 +16,23 @@ import { SOURCE_LANGUAGE, LANGUAGE_INFO, LANGUAGES, type Language } from '../cor
 import { escapeText } from '../core/formats/html.ts';
 import type { FirstScreen } from './first-screen.ts';
 
-/** The page's own scripts. The one that starts the worker is `async`. */
+/** Matches the app's script tags, except for the `async` script that starts the worker. */
 const SCRIPTS = /<script type="module"(?! async)[^>]*><\/script>|<link rel="modulepreload"[^>]*>/g;
 
-/** Shows the reader's language. Without JavaScript, that's the source language, unless a link has chosen another one. */
+/**
+ * CSS that hides all languages but the reader's. Without JavaScript, it shows the source language unless the URL
+ * fragment selects another.
+ */
 const ONE_LANGUAGE = `${LANGUAGES.map(
 	(one) => `:root:lang(${one}) .first:not(:lang(${one})${one === SOURCE_LANGUAGE ? ',:target' : ''}),`
 ).join('')}.first:target~.first{display:none}`;
 
 /**
- * A lesson's own page. It's the same as index.html, but it comes with the lesson's first step, so that people can read it before
- * the scripts have loaded. It looks like the live page, which then takes over (app/page/frame/skeleton.ts).
+ * Returns index.html with a lesson's first step prerendered, so that it's readable before the scripts load. The live
+ * app then replaces it.
  * @param index the built index.html
  * @param lessons the same lesson in each of its languages
- * @param screen what its terminals show; they're left empty without it
+ * @param screen the terminals' initial contents; if omitted, they're left empty
  */
 export function lessonPage(
 	index: string,
@@ -49,7 +52,7 @@ export function lessonPage(
 		`<meta property="og:title" content="${escapeText(main.title)}" />`,
 		`<meta property="og:description" content="${summary}" />`
 	];
-	// Without scripts, a link to a translation shows it and hides those after it.
+	// Put the source language last. Without scripts, the linked translation can only hide the elements after it.
 	const views = LANGUAGES.toReversed().map((language) =>
 		firstView(lessons.find((lesson) => lesson.language === language) ?? main, language, course, screen)
 	);
@@ -69,9 +72,10 @@ export function lessonPage(
 		/(?=<\/head>)/,
 		`<style>${css.replace(/\/\*[^]*?\*\//g, '').replace(/\s+/g, ' ')}${ONE_LANGUAGE}</style>\n\t`
 	);
-	// Compiling them would take the processors from the first layout. app/panes/xterm/early/early-script.ts adds them after it.
+	// Defer the scripts in a template, because compiling them would delay the first layout. The early script activates
+	// them afterwards.
 	const scripts = `<template id="scripts">${page.match(SCRIPTS)?.join('') ?? ''}</template>`;
-	// The connection has nothing else to do until then, so they're downloaded behind the styles.
+	// Preload the scripts after the styles, while the network is otherwise idle.
 	const preloads = [...scripts.matchAll(/(?:src|href)="([^"]*)"/g)]
 		.filter(([, file]) => !index.includes(`fetchpriority="high" src="${file}"`))
 		.map(([, file]) => `<link rel="preload" as="script" crossorigin fetchpriority="low" href="${file}">`);
@@ -84,7 +88,7 @@ export function lessonPage(
 	return page;
 }
 
-/** The page as it looks when the lesson opens. What depends on the machines is left empty. */
+/** Renders the lesson's initial view as static HTML. Parts that need the simulation are left empty. */
 function firstView(lesson: Lesson, language: Language, course: Course, screen: FirstScreen | undefined): string {
 	const t = textsIn(language).page;
 	const step = lesson.steps[0]!;
@@ -94,7 +98,7 @@ function firstView(lesson: Lesson, language: Language, course: Course, screen: F
 	const isShown = (block: Block): boolean => open.includes(block) && !closing.includes(block);
 	const html = (blocks: readonly Block[]): string[] =>
 		blocks.filter(({ turn }) => !turn).map((block) => blockHtml(block, lesson, language));
-	// Without scripts, nothing happens that would bring up the rest of the step.
+	// Readers without scripts can't unlock the rest of the step, so include it in `<noscript>`.
 	const later = html(step.blocks.filter((block) => !isShown(block))).join('');
 	const diagram = initialDiagramHeight(step.view ?? lesson.view[0] ?? diagramsOf(lesson.cluster)[0], lesson.cluster);
 	const cells = lesson.steps.map(({ challenge }, i) => cell(i === 0 ? 'here' : challenge ? 'challenge' : ''));
@@ -123,7 +127,7 @@ ${goalsHtml(lesson, language)}
 </div>`;
 }
 
-/** As app/course/lesson/goals/Goals.svelte draws them. */
+/** Renders a static copy of Goals.svelte. */
 function goalsHtml(lesson: Lesson, language: Language): string {
 	const step = lesson.steps[0]!;
 	const checks = checksOf(step);
@@ -136,7 +140,7 @@ function goalsHtml(lesson: Lesson, language: Language): string {
 	return rows.length > 0 ? `<ul class="first-goals">${rows.join('')}</ul>` : '';
 }
 
-/** As app/panes/terminal/TerminalPane.svelte and xterm draw it. app/panes/xterm/early takes the keys. */
+/** Renders a static copy of TerminalPane.svelte. The early script handles typing until xterm has loaded. */
 function terminalHtml({ machines, prompt }: FirstScreen, language: Language): string {
 	const t = textsIn(language).page;
 	const [first] = machines;
@@ -146,7 +150,7 @@ function terminalHtml({ machines, prompt }: FirstScreen, language: Language): st
 <div class="first-screen" role="group" data-machine="${escapeText(first!.name)}" aria-label="${escapeText(t.terminal.label(first!.name))}"><p aria-hidden="true"><b>${escapeText(prompt)}</b> <span></span><i> </i><span></span></p></div>`;
 }
 
-/** A block without anything to press. What the live page loads later is left out. */
+/** Renders a block without interactive controls or lazily loaded content. */
 function blockHtml(block: Block, lesson: Lesson, language: Language): string {
 	const t = textsIn(language).page;
 	switch (block.type) {
@@ -201,8 +205,8 @@ const figureHtml = ({ figure, early }: FigureBlock, language: Language): string 
 	early?.[language] ?? prose(`<p>${escapeText(figure.caption)}</p>`, 'prose small');
 
 /**
- * Machine, command and hint are in one row if they fit, as in app/course/lesson/commands/Command.svelte. There, a script measures the width;
- * here, it takes a rule for each command.
+ * Renders a static copy of Command.svelte, with machine, command and hint in one row if they fit. No script can measure
+ * the width here, so each command gets its own CSS rule.
  */
 function commandHtml(name: string, glyph: string, shown: string, hint: string, language: Language): string {
 	const needed = Math.ceil(70 + name.length * 7.2 + shown.length * 7.8 + textsIn(language).page.command.hintWidth);
@@ -226,7 +230,7 @@ function machine({ cluster }: Lesson, name: string): string {
 	const role = cluster.machines.find((one) => one.name === name)?.role ?? 'worker';
 	return glyph({ shape: role, leader: false });
 }
-/** As in app/ui/icons/MachineGlyph.svelte. */
+/** Renders a static copy of MachineGlyph.svelte. */
 function glyph({ shape, leader }: Pick<MachineMark, 'shape' | 'leader'>): string {
 	const drawn =
 		shape === 'manager'
@@ -236,13 +240,13 @@ function glyph({ shape, leader }: Pick<MachineMark, 'shape' | 'leader'>): string
 }
 const ARROW =
 	'<svg width="18" height="12" viewBox="0 0 18 12" aria-hidden="true"><path d="M1 6h15M12 2l4 4-4 4"/></svg>';
-/** As in app/ui/icons/Logo.svelte. */
+/** A static copy of the logo in Mark.svelte. */
 const MARK =
 	'<svg class="first-mark" viewBox="0 0 24 24" aria-hidden="true"><path d="M12 1.05 16.76 3.8v5.5L12 12.05 7.24 9.3V3.8z"/><path d="M6.71 10.45 11.47 13.2v5.5l-4.76 2.75L1.95 18.7v-5.5z"/><path d="M17.29 10.45 22.05 13.2v5.5l-4.76 2.75L12.53 18.7v-5.5z"/></svg>';
 
 const prose = (html: string, name = 'prose'): string => html && `<div class="${name}">${still(html)}</div>`;
 
-/** HTML from a lesson's Markdown, which is safe already, with its buttons as plain text. */
+/** Replaces the buttons in a lesson's HTML with spans. The HTML is already safe to insert. */
 function still(html: string): string {
 	return html
 		.replace(/<button [^>]*class="(term|jump)"[^>]*>/g, '<span class="$1">')

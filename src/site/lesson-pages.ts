@@ -8,10 +8,9 @@ import { firstScreen } from './first-screen.ts';
 import { lessonPage } from './lesson-page.ts';
 
 /**
- * Writes a page for each lesson next to a site's index.html, and the previews for embedding it. The languages must
- * have been loaded.
- * @param styles what only these pages need
- * @param address of the site, if it's known (embed-files.ts)
+ * Writes each lesson's page and embed preview next to a site's index.html. Call `loadLanguages` first.
+ * @param styles extra CSS for lesson pages
+ * @param address the site's URL, if known
  */
 export function writeLessonPages(
 	site: string,
@@ -33,7 +32,10 @@ export function writeLessonPages(
 	writeEmbedFiles(site, lessons, address);
 }
 
-/** An incident's report and a project's brief depend on the variant, which the page chooses. */
+/**
+ * Reduces a lesson to its summary. Incidents and projects can't be prerendered, because the browser picks their
+ * variant.
+ */
 const inBrief = (lesson: Lesson): Lesson => ({
 	...lesson,
 	intro: '',

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** The path of a file that the installed package has next to its scripts. */
+/** Returns the path of a file in the installed package's `lib` folder. */
 export const inPackage = (name: string): string => join(fileURLToPath(import.meta.url), '..', name);
 
-/** The path of a file in a clone of the project. */
+/** Resolves a path relative to the repository's root. */
 export const inProject = (name: string): string => inPackage(join('../..', name));

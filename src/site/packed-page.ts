@@ -1,9 +1,6 @@
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 
-/**
- * The page as the package has it: a line with the names and sizes of its files, followed by their contents. They're compressed
- * together.
- */
+/** Packs files into one Brotli archive: a JSON line with names and sizes, followed by the contents. */
 export function packed(files: ReadonlyMap<string, Uint8Array>): Buffer {
 	const list = JSON.stringify([...files].map(([name, { length }]) => [name, length]));
 	const params = { [constants.BROTLI_PARAM_QUALITY]: 11, [constants.BROTLI_PARAM_LGWIN]: 24 };

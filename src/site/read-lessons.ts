@@ -6,8 +6,8 @@ import { fileIn, findLessons, hasLesson, loadCourse, readLesson, readText, LESSO
 import type { ReadLesson } from './lesson-files.ts';
 
 /**
- * Reads all lessons and essays in these folders. Each of them can also be the folder of a single lesson.
- * @throws LessonError if a lesson has a mistake, or if a course lists one that has no files
+ * Reads all lessons and essays in these folders. A path may also be a single lesson's folder.
+ * @throws LessonError if a lesson is invalid, or a course lists a missing lesson
  */
 export function readLessons(paths: readonly string[]): { lessons: ReadLesson[]; essays: ReadLesson[]; course: Course } {
 	const { files: all, essays, course } = findLessons(paths);
@@ -19,7 +19,8 @@ export function readLessons(paths: readonly string[]): { lessons: ReadLesson[]; 
 		if (missing !== undefined) throw missingLesson(path, missing);
 	}
 	const ids = [...new Set(files.map(({ id }) => id))];
-	// With several folders, the last one is usually somebody else's course.
+	// With several folders, put unlisted lessons first. They're usually the author's own, followed by the built-in
+	// course.
 	const withChapter = inChapters(course, ids, paths.length > 1);
 	const checked = new Set<string>();
 	const read = (file: ReadLesson['file']): ReadLesson => {
@@ -30,7 +31,7 @@ export function readLessons(paths: readonly string[]): { lessons: ReadLesson[]; 
 	return { lessons: files.map(read), essays: essays.map(read), course: withChapter };
 }
 
-/** Puts lessons that no course lists into a chapter of their own, unless there's nothing else. */
+/** Adds a chapter for the lessons that no course lists, unless the site has only one lesson. */
 function inChapters(course: Course, ids: readonly string[], isFirst: boolean): Course {
 	const lessons = ids.filter((id) => !course.defaults.has(id));
 	if (lessons.length === 0 || ids.length < 2) return course;

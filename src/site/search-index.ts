@@ -6,14 +6,13 @@ import { termIn } from '../core/lesson/course/glossary.ts';
 import type { Lesson, Step } from '../core/lesson/lesson-types.ts';
 import type { Language } from '../core/locale/languages.ts';
 
-/** How many steps a term leads to. */
+/** Maximum number of steps that a glossary term links to. */
 const MOST_STEPS = 5;
 
 /**
- * Collects what the page's search looks through: the text, commands and files of all steps, and the glossary. Answers to questions,
- * goals, hints and solutions are left out, so that nobody reads them before their time.
- *
- * @param lessons in the course's order, all in the same language
+ * Builds the search index from the steps' text, commands and files, and the glossary. Answers, goals, hints and
+ * solutions are excluded to avoid spoilers.
+ * @param lessons in course order, all in the same language
  */
 export function searchIndex(
 	lessons: readonly Lesson[],

@@ -9,12 +9,14 @@ interface StaticPage {
 	title: string;
 	summary: string;
 	language: Language;
-	/** The page's name in each language, including its own. */
+	/** The page's file name in every language, including the current one. */
 	pages: readonly { language: Language; page: string }[];
 	script: string;
 }
 
-/** The head of a page that's complete without the app, with the policy, icons and styles of the built index.html. */
+/**
+ * Renders the `<head>` of a static page, reusing the Content-Security-Policy, icons and styles of the built index.html.
+ */
 export function staticHead(index: string, { language, pages, script, ...texts }: StaticPage): string {
 	const tags = (kind: RegExp): string => index.match(kind)!.join('\n');
 	const [title, summary] = [escapeText(texts.title), escapeText(texts.summary)];

@@ -13,8 +13,8 @@ import { hasFigures, lessonsWithStills } from './stills/with-stills.ts';
 
 /**
  * Writes a complete site with these lessons into an empty folder.
- * @param address of the site, if it's known (embed-files.ts)
- * @param ownEssays are only listed: `writeDrawnSite` writes their pages
+ * @param address the site's URL, if known
+ * @param ownEssays the author's essays; they're only indexed here, and `writeDrawnSite` writes their pages
  * @throws LessonError, InputError
  */
 export function writeSite(
@@ -42,7 +42,10 @@ export function writeSite(
 	writeFileList(folder);
 }
 
-/** The same with stills for the author's figures, and with their essays. @throws LessonError, InputError */
+/**
+ * Like `writeSite`, but also renders the figures' still images and the author's essays.
+ * @throws LessonError, InputError
+ */
 export async function writeDrawnSite(
 	folder: string,
 	{ lessons, essays, course }: ReturnType<typeof readLessons>,

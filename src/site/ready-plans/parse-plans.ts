@@ -4,11 +4,11 @@ import { LANGUAGES, SOURCE_LANGUAGE, type Language } from '../../core/locale/lan
 
 type Text = Partial<Record<Language, string>>;
 
-/** What teachers are told about a lesson. With a title, it's a talk or a break instead. */
+/** Teaching notes for a lesson. If `title` is set, it describes another activity instead, such as a talk or a break. */
 interface Activity {
 	id: string;
 	title?: Text;
-	/** Each is ESSAY/FIGURE. */
+	/** The figures to show, each as ESSAY/FIGURE. */
 	figures: string[];
 	discuss?: Text;
 	stuck?: Text;
@@ -23,10 +23,10 @@ export interface WrittenPlan {
 	homework: string[];
 }
 
-/** The names that plans can use. */
+/** The lesson and figure names that plans may refer to. */
 interface Known {
 	lessons: readonly string[];
-	/** The figures of the site's essays. Those of other essays can't be checked. */
+	/** The figures in the site's essays. References to other essays aren't validated. */
 	figures: readonly string[];
 }
 

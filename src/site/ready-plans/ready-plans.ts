@@ -8,7 +8,7 @@ import { essayPageName } from '../essay/page-name.ts';
 import { fileIn, readText, type LessonFile } from '../find-lessons.ts';
 import { parsePlans, type WrittenPlan } from './parse-plans.ts';
 
-/** What a site has in one language. */
+/** A site's content in one language. */
 interface Site {
 	language: Language;
 	course: Course;
@@ -17,7 +17,8 @@ interface Site {
 }
 
 /**
- * The plans in the class-plans.yaml beside these lessons. A plan is left out unless the site has all of its lessons.
+ * Loads the plans from the class-plans.yaml next to these lessons. Skips plans that need a lesson the site doesn't
+ * have.
  * @throws LessonError
  */
 export function readyPlans(files: readonly LessonFile[], { language, course, lessons, essays }: Site): ReadyPlan[] {

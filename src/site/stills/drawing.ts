@@ -1,4 +1,6 @@
-/** All that renders components or runs the simulation for a site. load-drawing.ts loads it. */
+/**
+ * Entry point of the bundle that renders Svelte components and runs simulations for a site. Loaded by load-drawing.ts.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
@@ -13,7 +15,7 @@ export { withStills } from './lesson-stills.ts';
 export { playFigures } from './still.ts';
 export { essayPages };
 
-/** Writes the pages that begin with stills next to a site's index.html. */
+/** Writes the essay pages and the figures' iframe pages into a site. */
 export async function writeFigurePages(
 	folder: string,
 	essays: readonly Lesson[],

@@ -8,8 +8,8 @@ import { rendered, type Rendered } from './rendered.ts';
 import { stillOf } from './still.ts';
 
 /**
- * A whole figure with its still, followed by the data that app/essay/hydrate-figure.ts needs.
- * @param name what other pages embed it by
+ * Renders a figure with its still image, followed by the JSON needed to hydrate it.
+ * @param name the name that other pages use to embed the figure
  */
 export async function figureHtml(figure: Figure, language: Language, name: string): Promise<Rendered> {
 	const [{ still, styles }, words] = await Promise.all([stillOf(figure, language), FIGURE_TEXTS[language].request()]);
@@ -25,5 +25,5 @@ export async function figureHtml(figure: Figure, language: Language, name: strin
 
 const DATA = /<script type="application\/json"[^<]*<\/script>/g;
 
-/** Readers need the figures' data last, and side by side, it compresses to half the size. */
+/** Moves the figures' JSON to the end of the page. It's needed last, and compresses to half the size when grouped. */
 export const withDataLast = (html: string): string => html.replace(DATA, '') + (html.match(DATA) ?? []).join('');

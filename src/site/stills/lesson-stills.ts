@@ -8,7 +8,10 @@ import { withoutComments } from './only-picture.ts';
 import { rendered, styleElement } from './rendered.ts';
 import { stillOf } from './still.ts';
 
-/** The lesson with a still in each of its figures. These bring their own styles, because the diagrams' may not be there yet. */
+/**
+ * Adds a prerendered still image to each of a lesson's figures. Styles are inlined, because the diagrams' CSS may not
+ * have loaded yet.
+ */
 export async function withStills(lesson: Lesson): Promise<Lesson> {
 	const withStill = async (block: Block): Promise<Block | FigureBlock> => {
 		if (block.type !== 'simulation') return block;
@@ -20,11 +23,12 @@ export async function withStills(lesson: Lesson): Promise<Lesson> {
 	return { ...lesson, steps: await Promise.all(steps) };
 }
 
-/** It's drawn by the component that takes its place, so nothing moves then. */
+/** Prerenders a first-step figure in each language. It uses the live page's component, to avoid a layout shift. */
 async function earlyHtml(figure: Figure, lesson: Lesson): Promise<FigureBlock['early']> {
 	const early: FigureBlock['early'] = {};
 	for (const language of LANGUAGES) {
-		// All languages are in one page, and a hidden one's patterns aren't drawn.
+		// Give each language its own SVG IDs. All languages share one page, and patterns defined in a hidden element aren't
+		// drawn.
 		const idPrefix = `${language}-${figure.id}`;
 		const { still, styles } = await stillOf(figure, lesson.language, idPrefix);
 		const words = await FIGURE_TEXTS[language].request();

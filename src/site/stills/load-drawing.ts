@@ -4,7 +4,10 @@ import { pathToFileURL } from 'node:url';
 import { inPackage, inProject } from '../own-files.ts';
 import type * as Drawing from './drawing.ts';
 
-/** With these, a rendered component comes with its styles, and has the same classes as in the page. */
+/**
+ * Svelte options for server-side rendering. They include each component's CSS, and produce the same class names as in
+ * the app.
+ */
 export const SVELTE_FOR_STILLS = {
 	configFile: false,
 	emitCss: false,
@@ -13,7 +16,10 @@ export const SVELTE_FOR_STILLS = {
 
 let loading: Promise<typeof Drawing> | undefined;
 
-/** Node can't import components. The package has them compiled, and in the project, that takes a few seconds after each edit. */
+/**
+ * Loads the compiled rendering bundle, because Node can't import Svelte components. In a clone, it's compiled on
+ * demand.
+ */
 export function loadDrawing(): Promise<typeof Drawing> {
 	const packed = inPackage('drawing.js');
 	return (loading ??= existsSync(packed) ? load(packed) : compileDrawing().then(load));
@@ -25,10 +31,10 @@ async function load(script: string): Promise<typeof Drawing> {
 	return drawing;
 }
 
-/** @returns the path of the compiled script. This only works in a clone. */
+/** Compiles the rendering bundle, and returns its path. Only works in a clone of the repository. */
 export async function compileDrawing(): Promise<string> {
 	const { cachedBuild } = await import('../../clone/cache.mjs');
-	// Svelte's runtime differs between a preview and a build.
+	// Cache one bundle per NODE_ENV, because Svelte's development and production runtimes differ.
 	const name = `drawing-${process.env['NODE_ENV'] ?? 'production'}`;
 	const folder = await cachedBuild(name, ['src'], async (outDir) => {
 		const [{ build }, { svelte }] = await Promise.all([import('vite'), import('@sveltejs/vite-plugin-svelte')]);
@@ -50,7 +56,7 @@ export async function compileDrawing(): Promise<string> {
 	return join(folder, 'drawing.mjs');
 }
 
-/** A still never starts the worker, which would otherwise be built a second time. */
+/** Stubs out worker imports. Still images never start the worker, so building it again would waste time. */
 export const withoutWorker = {
 	name: 'swarmlab-without-worker',
 	enforce: 'pre',

@@ -1,13 +1,16 @@
 import type { Component } from 'svelte';
 import { render } from 'svelte/server';
 
-/** HTML with the style sheets of the components in it. */
+/** Rendered HTML, and the stylesheets of the components that it uses. */
 export interface Rendered {
 	html: string;
 	styles: string[];
 }
 
-/** @param idPrefix sets its IDs apart from all others in a page */
+/**
+ * Renders a Svelte component to HTML.
+ * @param idPrefix makes the component's IDs unique within a page
+ */
 export function rendered<Props extends object>(
 	component: Component<Props>,
 	props: NoInfer<Props>,
@@ -20,7 +23,7 @@ export function rendered<Props extends object>(
 	};
 }
 
-/** One element, with each of the sheets once. */
+/** Combines stylesheets into one `<style>` element, without duplicates. */
 export function styleElement(styles: readonly string[]): string {
 	const css = [...new Set(styles)].join('');
 	return `<style>${css.replace(/\/\*[^]*?\*\//g, '').replace(/\s+/g, ' ')}</style>`;

@@ -27,7 +27,7 @@ interface Ending {
 
 const endings = new Map<string, Ending>();
 
-/** Translations only differ in their words, so they share a run. */
+/** Simulates a figure, and returns its final state. The result is cached and shared between translations. */
 function endingOf(figure: Figure): Ending {
 	const { id, era, seed, supplies, missingImages } = figure;
 	const setting = startSetting(figure);
@@ -40,12 +40,12 @@ function endingOf(figure: Figure): Ending {
 	return endings.get(key)!;
 }
 
-/** Plays the figures of these lessons, so that their stills only have to be drawn later. */
+/** Simulates the lessons' figures in advance, to fill the cache for `stillOf`. */
 export function playFigures(lessons: readonly Lesson[]): void {
 	for (const lesson of lessons) figuresOf(lesson).forEach(endingOf);
 }
 
-/** Plays a figure's first setting, and draws how it ends. */
+/** Simulates a figure with its default setting, and renders the final state as a still image. */
 export async function stillOf(
 	figure: Figure,
 	language: Language,

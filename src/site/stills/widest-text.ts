@@ -1,4 +1,4 @@
-/** Roughly the widths of DejaVu Sans, in em. */
+/** Approximate character widths of DejaVu Sans, in em. */
 const EMS: readonly (readonly [RegExp, number])[] = [
 	[/[ijlIJ'\u202f]/, 0.29],
 	[/[ .,:;/|f-]/, 0.34],
@@ -11,7 +11,7 @@ const EMS: readonly (readonly [RegExp, number])[] = [
 const USUAL = 0.63;
 const BOLD = 1.13;
 
-/** The build can't know the reader's typeface, so it leaves room for a very wide one. */
+/** Estimates a text's width in pixels. Assumes a wide font, because the reader's font isn't known at build time. */
 export function widestText(text: string, px: number, weight: number): number {
 	const ems = Array.from(text, (sign) => {
 		const em = EMS.find(([signs]) => signs.test(sign))?.[1] ?? USUAL;

@@ -4,7 +4,7 @@ import { loadDrawing } from './load-drawing.ts';
 
 export const hasFigures = ({ lesson }: ReadLesson): boolean => figuresOf(lesson).length > 0;
 
-/** Gives the figures in these lessons their stills. Without any figures, it loads nothing. */
+/** Adds still images to the lessons' figures. Only loads the rendering bundle if there are figures. */
 export function lessonsWithStills(lessons: readonly ReadLesson[]): Promise<ReadLesson[]> {
 	return Promise.all(
 		lessons.map(async (one) =>
