@@ -132,7 +132,7 @@ export class Authority {
 			publicKey,
 			extensions: [{ oid: OID.subjectAltName, isCritical: false, value: altNames }]
 		} as const;
-		// The signing key must not change, because formats/tls.ts recognises the issuer by this key's ID.
+		// The signing key must not change, because formats/tls/tls.ts recognises the issuer by this key's ID.
 		const signer = { algorithm: OID.ec, bits: bytesOf(issuer) };
 		return pemOf('CERTIFICATE', encodeCertificate(this.rng, fields, signer, 'sha384'));
 	}
