@@ -7,7 +7,7 @@ import { earlyScript } from './src/build/early-script.ts';
 import { earlyHelpers, earlyWorker } from './src/build/early-worker.ts';
 import { embedPages } from './src/build/embed-pages.ts';
 import { lessons } from './src/build/lessons.ts';
-import { licenses, notePackages } from './src/build/licenses.ts';
+import { licenses, recordPackages } from './src/build/licenses.ts';
 import { sandboxFiles } from './src/build/sandbox-files.ts';
 import { serviceWorker } from './src/build/service-worker.ts';
 import { startTexts } from './src/build/start-texts.ts';
@@ -47,7 +47,7 @@ export default defineConfig({
 	],
 	worker: {
 		format: 'es',
-		plugins: () => [notePackages(), earlyHelpers()],
+		plugins: () => [recordPackages(), earlyHelpers()],
 		rolldownOptions: {
 			output: {
 				chunkFileNames: 'assets/sim-[name]-[hash].js',

@@ -1,8 +1,8 @@
 import { build, type BuildEnvironmentOptions, type LibraryOptions } from 'vite';
-import { notePackages } from './licenses.ts';
+import { recordPackages } from './licenses.ts';
 
 /** Bundles `entry` and all its imports into one script, and returns the code. */
-export async function bundled(
+export async function bundleScript(
 	entry: string,
 	{ lib, ...options }: Omit<BuildEnvironmentOptions, 'lib'> & { lib: Omit<LibraryOptions, 'entry'> }
 ): Promise<string> {
@@ -10,7 +10,7 @@ export async function bundled(
 		configFile: false,
 		logLevel: 'error',
 		publicDir: false,
-		plugins: [notePackages()],
+		plugins: [recordPackages()],
 		build: { write: false, ...options, lib: { ...lib, entry } }
 	});
 	const [output] = [built].flat();

@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
-import { bundled } from './bundled.ts';
+import { bundleScript } from './bundled.ts';
 
 const SCRIPT = 'app/panes/xterm/early/early-script.ts';
 const WORKER_START = /<script type="module" async[^>]*><\/script>/g;
 const STYLE = /<link rel="stylesheet"[^>]*>/g;
 
 /** Returns the Content-Security-Policy hash that allows an inline script. */
-const sourceOf = (script: string): string => `'sha256-${createHash('sha256').update(script).digest('base64')}'`;
+const cspHash = (script: string): string => `'sha256-${createHash('sha256').update(script).digest('base64')}'`;
 
 /**
  * Strips comments and indentation from the inline script of index.html. We don't use a minifier, because it might emit
@@ -16,10 +16,10 @@ const sourceOf = (script: string): string => `'sha256-${createHash('sha256').upd
  */
 function withShortStartScript(html: string): string {
 	const script = /<script>([^]*?)<\/script>/.exec(html)?.[1] ?? '';
-	if (!html.includes(`script-src 'self' ${sourceOf(script)}`))
-		throw new Error(`the policy of index.html has to allow its script: script-src 'self' ${sourceOf(script)}`);
+	if (!html.includes(`script-src 'self' ${cspHash(script)}`))
+		throw new Error(`the policy of index.html has to allow its script: script-src 'self' ${cspHash(script)}`);
 	const short = script.replace(/^\t+(\/\*.*\*\/\n)?/gm, '');
-	return html.replace(script, () => short).replace(sourceOf(script), sourceOf(short));
+	return html.replace(script, () => short).replace(cspHash(script), cspHash(short));
 }
 
 /**
@@ -37,14 +37,14 @@ export function earlyScript(root: string): Plugin {
 		transformIndexHtml: {
 			order: 'post',
 			async handler(html) {
-				const code = await bundled(resolve(root, SCRIPT), { target, lib: { formats: ['iife'], name: 'early' } });
+				const code = await bundleScript(resolve(root, SCRIPT), { target, lib: { formats: ['iife'], name: 'early' } });
 				// Escape control characters. Some servers and editors change them, which would invalidate the hash.
 				const children = code
 					.trim()
 					.replace(/[\0-\x08\x0b-\x1f\x7f]/g, (sign) => `\\x${sign.charCodeAt(0).toString(16).padStart(2, '0')}`);
 				const policy = withShortStartScript(html.replaceAll('\r\n', '\n')).replace(
 					/script-src 'self'/,
-					`$& ${sourceOf(children)}`
+					`$& ${cspHash(children)}`
 				);
 				// Styles block rendering, so request them first. Only the tiny script that starts the worker comes earlier.
 				const tags = (kind: RegExp): string => html.match(kind)?.join('') ?? '';

@@ -2,14 +2,14 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { build, type Plugin, type Rolldown } from 'vite';
-import { notePackages } from './licenses.ts';
+import { recordPackages } from './licenses.ts';
 import { neededFiles } from './needed-files.ts';
 
 type Bundle = Rolldown.OutputBundle;
 type Target = string | string[] | false;
 
 /** Modules that an embedded lab loads as soon as it starts. */
-const PARTS = [
+const STARTUP_MODULES = [
 	'app/main.ts',
 	'app/panes/xterm/live-screens.ts',
 	'app/simulation/worker-client/spare.ts',
@@ -56,8 +56,8 @@ export function embedPages(): Plugin {
 /** Returns the compressed download size of an embedded lab in kB, excluding its lesson. */
 function kilobytes(bundle: Bundle): number {
 	const files = new Set(Object.keys(bundle).filter((name) => WORKER.test(name) || FIRST_FONTS.test(name)));
-	for (const part of PARTS) {
-		const chunk = Object.values(bundle).find((file) => file.type === 'chunk' && part in namesOf(file));
+	for (const part of STARTUP_MODULES) {
+		const chunk = Object.values(bundle).find((file) => file.type === 'chunk' && part in sourceFilesOf(file));
 		if (!chunk) throw new Error(`${part} is in no file of its own`);
 		for (const name of neededFiles(bundle, chunk.fileName)) files.add(name);
 	}
@@ -70,7 +70,7 @@ function kilobytes(bundle: Bundle): number {
 }
 
 /** Returns the source files of a chunk, as paths relative to src. */
-const namesOf = ({ moduleIds }: Rolldown.OutputChunk): Record<string, true> =>
+const sourceFilesOf = ({ moduleIds }: Rolldown.OutputChunk): Record<string, true> =>
 	Object.fromEntries(moduleIds.map((id) => [id.replace(/^.*\/src\//, ''), true]));
 
 /** Bundles `entry` as an IIFE, and returns the code. */
@@ -79,7 +79,7 @@ async function compile(entry: string, target: Target): Promise<string> {
 		configFile: false,
 		logLevel: 'warn',
 		publicDir: false,
-		plugins: [notePackages()],
+		plugins: [recordPackages()],
 		build: { write: false, target, lib: { entry: resolve(entry), formats: ['iife'], name: 'swarmlab' } }
 	});
 	const [output] = Array.isArray(built) ? built : [built];

@@ -2,14 +2,14 @@
 import { appendFileSync } from 'node:fs';
 import { editionName, editionOf, type ArchivedEdition } from '../core/grading/edition.ts';
 import { SOURCE_LANGUAGE } from '../core/locale/languages.ts';
-import { keptEditions } from '../site/editions.ts';
+import { savedEditions } from '../site/editions.ts';
 import { findLessons, readLesson } from '../site/find-lessons.ts';
 
 const { files, course } = findLessons(['lessons']);
 const changed = files
 	.filter(({ language }) => language === SOURCE_LANGUAGE)
 	.map((file) => readLesson(file, course))
-	.filter((lesson) => !keptEditions(lesson.id).some(({ name }) => name === editionName(lesson)));
+	.filter((lesson) => !savedEditions(lesson.id).some(({ name }) => name === editionName(lesson)));
 for (const lesson of changed) {
 	const kept: ArchivedEdition = { version: 1, name: editionName(lesson), edition: editionOf(lesson) };
 	appendFileSync(`editions/${lesson.id}.jsonl`, `${JSON.stringify(kept)}\n`);

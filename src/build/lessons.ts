@@ -3,20 +3,20 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Plugin, ViteDevServer } from 'vite';
 import { FILES_FOLDER } from '../core/lesson/files/start-files.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
-import { typeOf } from '../site/file-server.ts';
+import { mimeTypeOf } from '../site/file-server.ts';
 import { lessonFiles, withIndex, withPictures, type LessonFiles } from '../site/lesson-files.ts';
 import { readLessons } from '../site/read-lessons.ts';
 import { lessonsWithStills } from '../site/stills/with-stills.ts';
-import { findLessons, lessonsWith, readEdited, SETTLING_MS } from '../site/find-lessons.ts';
+import { findLessons, lessonsAffectedBy, readEdited, SAVE_DEBOUNCE_MS } from '../site/find-lessons.ts';
 
 /** Serves the lessons from Vite's dev server. Lesson errors appear in Vite's error overlay. */
 export function lessons(folder: string): Plugin {
 	const root = resolve(folder);
-	let known: Promise<LessonFiles> | undefined;
+	let cached: Promise<LessonFiles> | undefined;
 	const current = (): Promise<LessonFiles> => {
-		if (known) return known;
+		if (cached) return cached;
 		const { lessons, essays, course } = readLessons([root]);
-		return (known = lessonsWithStills(lessons).then((drawn) => lessonFiles(drawn, course, essays)));
+		return (cached = lessonsWithStills(lessons).then((drawn) => lessonFiles(drawn, course, essays)));
 	};
 	return {
 		name: 'swarmlab-lessons',
@@ -27,7 +27,7 @@ export function lessons(folder: string): Plugin {
 			// Handle added and removed files here, because Vite only calls `handleHotUpdate` for modified files.
 			const addedOrRemoved = (file: string): void => {
 				if (!file.startsWith(root) || !file.includes(`${sep}${FILES_FOLDER}${sep}`)) return;
-				known = undefined;
+				cached = undefined;
 				sendEdited(root, file, server);
 			};
 			server.watcher.on('add', addedOrRemoved).on('unlink', addedOrRemoved);
@@ -35,15 +35,15 @@ export function lessons(folder: string): Plugin {
 				const address = decodeURI(request.url ?? '').replace(/^\/|\?.*$/g, '');
 				if (!address.startsWith('lessons/')) return next();
 				current().then(({ files }) => {
-					if (files.has(address)) response.setHeader('content-type', typeOf(address)).end(files.get(address));
+					if (files.has(address)) response.setHeader('content-type', mimeTypeOf(address)).end(files.get(address));
 					else next();
 				}, next);
 			});
 		},
 		async handleHotUpdate({ file, server }) {
 			if (!file.startsWith(root)) return undefined;
-			await sleep(SETTLING_MS);
-			known = undefined;
+			await sleep(SAVE_DEBOUNCE_MS);
+			cached = undefined;
 			return sendEdited(root, file, server);
 		}
 	};
@@ -58,7 +58,7 @@ function sendEdited(root: string, file: string, server: ViteDevServer): [] {
 	server.ws.send({ type: 'update', updates: [] });
 	try {
 		const { files, course } = findLessons([root]);
-		const edited = lessonsWith(file, files);
+		const edited = lessonsAffectedBy(file, files);
 		for (const one of edited) server.ws.send('swarmlab:lesson', withPictures(one, readEdited(one, course, file)));
 		if (edited.length === 0) server.ws.send({ type: 'full-reload' });
 	} catch (error) {

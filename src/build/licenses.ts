@@ -8,7 +8,7 @@ import type { Plugin } from 'vite';
 const bundled = new Set(['vite', 'rolldown'].map((name) => resolve('node_modules', name)));
 
 /** Records the packages that a build bundles, for licenses.txt. Every build that we distribute must use this plugin. */
-export function notePackages(): Plugin {
+export function recordPackages(): Plugin {
 	let root = '';
 	return {
 		name: 'swarmlab-note-packages',
@@ -30,7 +30,7 @@ export function notePackages(): Plugin {
 /** Writes licenses.txt. It has to come after the plugins that run builds of their own. */
 export function licenses({ isCompact = false } = {}): Plugin {
 	return {
-		...notePackages(),
+		...recordPackages(),
 		name: 'swarmlab-licenses',
 		writeBundle: {
 			sequential: true,

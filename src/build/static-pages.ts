@@ -3,10 +3,10 @@ import { resolve } from 'node:path';
 import type { Plugin, ViteDevServer } from 'vite';
 import { COURSE } from '../site/built-page.ts';
 import { readErrors } from '../site/errors/read-errors.ts';
-import { typeOf } from '../site/file-server.ts';
+import { mimeTypeOf } from '../site/file-server.ts';
 import { readLessons } from '../site/read-lessons.ts';
 import { loadDrawing } from '../site/stills/load-drawing.ts';
-import { bundled } from './bundled.ts';
+import { bundleScript } from './bundled.ts';
 
 const SCRIPTS = new Map([
 	['essay.js', 'app/essay/early/early-script.ts'],
@@ -43,7 +43,7 @@ export function staticPages(folder: string): Plugin {
 		name: 'swarmlab-static-pages',
 		configResolved({ root, build: { target } }) {
 			compile = (script) =>
-				bundled(resolve(root, SCRIPTS.get(script)!), {
+				bundleScript(resolve(root, SCRIPTS.get(script)!), {
 					target,
 					lib: { formats: ['iife'], name: 'page' }
 				});
@@ -57,7 +57,7 @@ export function staticPages(folder: string): Plugin {
 				const name = (request.url ?? '').replace(/^\/|\?.*$/g, '');
 				contentOf(name, server).then((content) => {
 					if (content === undefined) next();
-					else response.setHeader('content-type', typeOf(name)).end(content);
+					else response.setHeader('content-type', mimeTypeOf(name)).end(content);
 				}, next);
 			});
 		}

@@ -11,15 +11,15 @@ export interface OptionRow {
 export interface Options {
 	/** True if the option was given, or the switch is on. */
 	has(name: string): boolean;
-	text(name: string, otherwise: string): string;
+	text(name: string, fallback: string): string;
 	/** All values of an option that can be given several times. */
 	all(name: string): readonly string[];
 	/**
 	 * Returns the option's value as an integer.
 	 * @throws UsageError if the value isn't an integer, or is below the minimum
 	 */
-	count(name: string, otherwise: number, least?: number): number;
-	words: string[];
+	count(name: string, fallback: number, min?: number): number;
+	positionals: string[];
 }
 
 /**
@@ -27,7 +27,7 @@ export interface Options {
  * YAML.
  * @throws UsageError
  */
-function isOn(name: string, value = 'true'): boolean {
+function parseSwitch(name: string, value = 'true'): boolean {
 	if (/^(true|t|1|yes|y|on)$/i.test(value)) return true;
 	if (/^(false|f|0|no|n|off)$/i.test(value)) return false;
 	throw new UsageError(`"${value}" isn't a valid value for --${name}. Use --${name}=true or --${name}=false`);
@@ -51,9 +51,9 @@ export function parseOptions(argv: readonly string[], rows: readonly OptionRow[]
 		tokens: true
 	});
 	const values = new Map<string, string[]>();
-	const words: string[] = [];
+	const positionals: string[] = [];
 	for (const token of tokens) {
-		if (token.kind === 'positional') words.push(argv[token.index]!);
+		if (token.kind === 'positional') positionals.push(argv[token.index]!);
 		if (token.kind !== 'option') continue;
 		const { name, inlineValue } = token;
 		const next = argv[token.index + 1];
@@ -65,7 +65,7 @@ export function parseOptions(argv: readonly string[], rows: readonly OptionRow[]
 			if (value === undefined) throw new UsageError(`--${name} needs a value: --${name} ${row.value}`);
 			values.set(name, [...(values.get(name) ?? []), value]);
 		} else if (!inlineValue && next === 'false') throw new UsageError(`to turn --${name} off, write --${name}=false`);
-		else if (isOn(name, token.value)) values.set(name, ['true']);
+		else if (parseSwitch(name, token.value)) values.set(name, ['true']);
 		else values.delete(name);
 	}
 	const warned = new Set<string>();
@@ -83,16 +83,16 @@ export function parseOptions(argv: readonly string[], rows: readonly OptionRow[]
 	};
 	return {
 		has: (name) => values.has(name),
-		text: (name, otherwise) => last(name) ?? otherwise,
+		text: (name, fallback) => last(name) ?? fallback,
 		all: (name) => values.get(name) ?? [],
-		count(name, otherwise, least = 0) {
+		count(name, fallback, min = 0) {
 			const given = last(name);
-			if (given === undefined) return otherwise;
+			if (given === undefined) return fallback;
 			const number = Number(given);
-			if (!Number.isInteger(number) || number < least)
-				throw new UsageError(`${given} isn't a valid value for --${name}. Use a whole number, ${least} or higher`);
+			if (!Number.isInteger(number) || number < min)
+				throw new UsageError(`${given} isn't a valid value for --${name}. Use a whole number, ${min} or higher`);
 			return number;
 		},
-		words
+		positionals
 	};
 }

@@ -1,5 +1,5 @@
 /** Formats an unexpected error for the user. */
-export function bugLine(error: unknown): string {
+export function formatInternalError(error: unknown): string {
 	if (process.env['SWARMLAB_DEBUG'] && error instanceof Error && error.stack) return error.stack;
 	const [what] = String(error).split('\n');
 	// System errors, such as a full disk, aren't bugs and need no explanation.

@@ -5,7 +5,7 @@ import { takeSnapshot, type Snapshot } from '../core/lesson/snapshot/snapshot.ts
 import { readRecording, RECORDING_VERSION, type Recording as SavedRecording } from '../core/world/recording.ts';
 import { World as SimulatedWorld, type RunResult } from '../common/eager-world.ts';
 import { quoteArguments } from '../core/formats/shell-quote.ts';
-import { eraNamed } from './usage-error.ts';
+import { parseEra } from './usage-error.ts';
 import { runToEnd } from './run-to-end.ts';
 import { formedShape, looseShape, unknownMachine } from './script.ts';
 
@@ -74,11 +74,11 @@ export function createWorld(options: WorldOptions = {}): World {
 	const { cluster = '1m0w', era = DEFAULT_ERA, seed = 1 } = options;
 	if (!Number.isInteger(seed) || seed < 0)
 		throw new Error(`${seed} isn't a valid seed. Use a whole number, 0 or higher.`);
-	return faceOf(
+	return createApi(
 		new SimulatedWorld({
 			version: RECORDING_VERSION,
 			seed,
-			era: eraNamed(era),
+			era: parseEra(era),
 			cluster: typeof cluster === 'string' ? formedShape(cluster) : looseShape(cluster),
 			missingImages: [],
 			lesson: '',
@@ -96,13 +96,13 @@ export function replay(recording: Recording): World {
 	const saved: SavedRecording = readRecording(JSON.stringify(recording));
 	const world = new SimulatedWorld(saved);
 	world.sim.runUntil(saved.end);
-	return faceOf(world);
+	return createApi(world);
 }
 
-function faceOf(world: SimulatedWorld): World {
+function createApi(world: SimulatedWorld): World {
 	const { sim } = world;
 	const machines = world.machines.map(({ hostname }) => hostname);
-	const face: World = {
+	const api: World = {
 		machines,
 		get now() {
 			return sim.now;
@@ -128,7 +128,7 @@ function faceOf(world: SimulatedWorld): World {
 			const given = Object.entries(options).filter(([, value]) => value !== undefined);
 			const words = [String(site), ...given.map(([name, value]) => `--${name}=${value}`)];
 			const node = world.machines.find(({ isOn }) => isOn)?.hostname ?? machines[0]!;
-			const { code, stderr } = face.run(quoteArguments(['visitors', ...words]), { node });
+			const { code, stderr } = api.run(quoteArguments(['visitors', ...words]), { node });
 			if (code !== 0) throw new Error(stderr.trim());
 		},
 		notes: () => sim.notes.all(),
@@ -136,5 +136,5 @@ function faceOf(world: SimulatedWorld): World {
 		hash: () => sim.trace.hash(),
 		recording: () => world.recording()
 	};
-	return face;
+	return api;
 }

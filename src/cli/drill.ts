@@ -14,9 +14,9 @@ import { asJson } from './drill/json.ts';
 import { runDrill } from './drill/run.ts';
 import { asSarif } from './drill/sarif.ts';
 import { diffOf, readStackFiles, writeStackFiles, type SavedSource } from './drill/stack-files.ts';
-import { lookOf, ProgressLine } from './drill/terminal.ts';
-import { eraNamed, UsageError } from './usage-error.ts';
-import { recordingIn } from './lessons/record.ts';
+import { outputStyleOf, ProgressLine } from './drill/terminal.ts';
+import { parseEra, UsageError } from './usage-error.ts';
+import { loadRecording } from './lessons/record.ts';
 import { readInput } from './read-input.ts';
 import { formedShape } from './script.ts';
 
@@ -81,20 +81,22 @@ async function drillFiles(options: Options): Promise<number> {
 	const { stdout, stderr } = process;
 	const fails = failsOn(options.all('fail-on'));
 	const isFixed = options.has('fix');
-	if (isFixed && options.words.includes('-'))
+	if (isFixed && options.positionals.includes('-'))
 		throw new UsageError("--fix can't change standard input. Name the file, or use --diff");
-	const files = readStackFiles(options.words);
+	const files = readStackFiles(options.positionals);
 	const pipe = files.find(({ path }) => path === undefined);
 	if (isFixed && pipe) throw new UsageError(`--fix can't change ${pipe.name}, which isn't a regular file. Use --diff`);
 	// Hide progress when --json is piped, because a script may parse stdout and stderr together.
 	const line = options.has('json') && !stderr.isTTY ? undefined : new ProgressLine(stderr);
-	const report = await runDrill(orderOf(files, options), (progress) => line?.show(progress)).finally(() => line?.end());
+	const report = await runDrill(buildDrillOptions(files, options), (progress) => line?.show(progress)).finally(() =>
+		line?.end()
+	);
 	if (isFixed && report.patched) writeStackFiles(files, report.patched.sources);
 	const now = finalStateOf(report, files, isFixed);
 	if (options.has('json')) printJson(asJson(report, files, now));
 	else {
 		const stream = options.has('sarif') || options.has('diff') ? stderr : stdout;
-		stream.write(reportText(report, files, { ...lookOf(stream), isVerbose: options.has('verbose'), isFixed }));
+		stream.write(reportText(report, files, { ...outputStyleOf(stream), isVerbose: options.has('verbose'), isFixed }));
 	}
 	if (options.has('sarif')) printJson(asSarif(files, now));
 	if (options.has('diff') && report.patched) {
@@ -109,15 +111,15 @@ function printJson(value: object): void {
 	process.stdout.write(`${JSON.stringify(value, undefined, 2)}\n`);
 }
 
-function orderOf(files: readonly SavedSource[], options: Options): DrillInput {
+function buildDrillOptions(files: readonly SavedSource[], options: Options): DrillInput {
 	const isOwnSwarm = options.has('from');
 	const other = ['cluster', 'era', 'seed'].find((option) => options.has(option));
 	if (isOwnSwarm && other !== undefined)
 		throw new UsageError(`the recording already says what --${other} does. Use --from without it`);
 	const swarm = isOwnSwarm
-		? recordingIn(options.text('from', ''))
+		? loadRecording(options.text('from', ''))
 		: emptySwarm(
-				eraNamed(options.text('era', DEFAULT_ERA)),
+				parseEra(options.text('era', DEFAULT_ERA)),
 				formedShape(options.text('cluster', '3m2w')),
 				options.count('seed', 1)
 			);
@@ -132,7 +134,7 @@ function orderOf(files: readonly SavedSource[], options: Options): DrillInput {
 		envFiles: envFiles.map(([path]) => path),
 		skipsPatches: options.has('no-patches'),
 		// Like Docker, resolve all paths relative to the first stack file.
-		read: (name) => new Map(envFiles).get(name) ?? textBeside(resolve(dirname(files[0]!.name), name)),
+		read: (name) => new Map(envFiles).get(name) ?? readReferencedFile(resolve(dirname(files[0]!.name), name)),
 		variable: (name) => (Object.hasOwn(process.env, name) ? process.env[name] : undefined),
 		swarm,
 		isOwnSwarm,
@@ -145,7 +147,7 @@ function orderOf(files: readonly SavedSource[], options: Options): DrillInput {
  * Reads a file that the stack refers to. Returns undefined if it's missing, too large or binary; the drill then uses a
  * placeholder and reports that.
  */
-function textBeside(path: string): string | undefined {
+function readReferencedFile(path: string): string | undefined {
 	try {
 		const stat = statSync(path);
 		return stat.isFile() && stat.size <= DRILL_LIMITS.characters ? readInput(path) : undefined;

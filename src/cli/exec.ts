@@ -10,9 +10,9 @@ import { PREEMPT_AFTER_MS, type RunResult } from '../core/world/run-queue.ts';
 import { World } from '../common/eager-world.ts';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow } from './arguments.ts';
-import { eraNamed, UsageError } from './usage-error.ts';
-import { bugLine } from './bug-line.ts';
-import { recordingIn } from './lessons/record.ts';
+import { parseEra, UsageError } from './usage-error.ts';
+import { formatInternalError } from './bug-line.ts';
+import { loadRecording } from './lessons/record.ts';
 import { readInput } from './read-input.ts';
 import { playStep } from './play-script.ts';
 import { formedShape, parseScript, type ScriptStep } from './script.ts';
@@ -46,9 +46,9 @@ export const EXEC_OPTIONS: readonly OptionRow[] = [
  */
 export function exec(argv: readonly string[]): number {
 	const options = parseOptions(argv, EXEC_OPTIONS);
-	const file = options.words[0];
+	const file = options.positionals[0];
 	const text = readInput(file ?? 0);
-	const era = eraNamed(options.text('era', DEFAULT_ERA));
+	const era = parseEra(options.text('era', DEFAULT_ERA));
 	const name = file ?? 'standard input';
 	const steps = parseScript(text);
 	const impossible = steps.find((step) => step.type === 'problem' && step.isCluster);
@@ -61,7 +61,7 @@ export function exec(argv: readonly string[]): number {
 		name,
 		...(from !== '' && { recording: recordingFrom(from) }),
 		era,
-		client: eraNamed(options.text('client', era)),
+		client: parseEra(options.text('client', era)),
 		seed: options.count('seed', 1),
 		shape: formedShape(options.text('cluster', '1m0w')),
 		trace: options.has('trace'),
@@ -73,7 +73,7 @@ export function exec(argv: readonly string[]): number {
 /** @throws InputError */
 function recordingFrom(file: string): Recording {
 	try {
-		return recordingIn(file);
+		return loadRecording(file);
 	} catch (error) {
 		if (!(error instanceof LessonError)) throw error;
 		throw new InputError(error.message);
@@ -117,12 +117,12 @@ class Script {
 				ok = this.step(step) && ok;
 			} catch (error) {
 				// Stop after an internal error, because the simulation's state may be corrupt.
-				return this.complain(step.line, bugLine(error));
+				return this.reportError(step.line, formatInternalError(error));
 			}
 		}
 		if (!this.options.json)
 			process.stdout.write(
-				`# ${this.commands} commands, ${(this.theWorld().sim.now / 1000).toFixed(1)} virtual seconds\n`
+				`# ${this.commands} commands, ${(this.getWorld().sim.now / 1000).toFixed(1)} virtual seconds\n`
 			);
 		return ok;
 	}
@@ -130,13 +130,13 @@ class Script {
 	private step(step: ScriptStep): boolean {
 		if (step.type === 'cluster') {
 			if (this.world)
-				return this.complain(step.line, 'the cluster already exists. Choose it once, before the first command.');
+				return this.reportError(step.line, 'the cluster already exists. Choose it once, before the first command.');
 			this.world = this.build(step.shape);
 			return true;
 		}
-		const t = step.type === 'command' ? this.theWorld().sim.now : 0;
-		const { played, problem } = playStep(step, () => this.theWorld(), this.options.name);
-		if (problem !== undefined) return this.complain(step.line, problem);
+		const t = step.type === 'command' ? this.getWorld().sim.now : 0;
+		const { played, problem } = playStep(step, () => this.getWorld(), this.options.name);
+		if (problem !== undefined) return this.reportError(step.line, problem);
 		if (played.length === 0) return true;
 		const { action, result } = played[0]!;
 		if (action.type === 'command') this.printCommand(action, result, t);
@@ -164,7 +164,7 @@ class Script {
 	}
 
 	private printNotes(): void {
-		const notes = this.theWorld().sim.notes.all();
+		const notes = this.getWorld().sim.notes.all();
 		// With --json, write notes to stderr so that stdout only contains JSON.
 		for (const note of notes.slice(this.noted))
 			(this.options.json ? process.stderr : process.stdout).write(`${note}\n`);
@@ -173,7 +173,7 @@ class Script {
 
 	private printTrace(): void {
 		if (!this.options.trace) return;
-		const kept = this.theWorld().sim.trace.retained;
+		const kept = this.getWorld().sim.trace.retained;
 		for (; this.traced < kept.length; this.traced++) {
 			const event = kept[this.traced]!;
 			if (isAuxiliary(event)) continue;
@@ -184,12 +184,12 @@ class Script {
 		}
 	}
 
-	private complain(line: number, problem: string): boolean {
+	private reportError(line: number, problem: string): boolean {
 		process.stderr.write(`${this.options.name}:${line}: ${problem}\n`);
 		return false;
 	}
 
-	private theWorld(): World {
+	private getWorld(): World {
 		this.world ??= this.build(this.options.shape);
 		return this.world;
 	}

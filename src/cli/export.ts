@@ -11,8 +11,8 @@ import { parseOptions, type OptionRow } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
 import { solutionRecording } from './export/solution.ts';
 import { findLessons, readLesson } from '../site/find-lessons.ts';
-import { plain } from './lessons/lint.ts';
-import { recordingIn } from './lessons/record.ts';
+import { htmlToText } from './lessons/lint.ts';
+import { loadRecording } from './lessons/record.ts';
 import { readInput } from './read-input.ts';
 
 export const EXPORT_OPTIONS: readonly OptionRow[] = [
@@ -30,13 +30,13 @@ export const EXPORT_OPTIONS: readonly OptionRow[] = [
  */
 export function exportLesson(argv: readonly string[]): number {
 	const options = parseOptions(argv, EXPORT_OPTIONS);
-	const [source, ...more] = options.words;
+	const [source, ...more] = options.positionals;
 	if (source === undefined || more.length > 0)
 		throw new UsageError('name one lesson, saved recording or script for "swarmlab exec"');
 	const out = options.text('out', '');
 	const format = options.text('as', /\.(md|cast)$/.exec(out)?.[1] ?? 'sh');
 	if (!isForm(format)) throw new UsageError(`${format} isn't a format. Use ${EXPORT_FORMATS.join(', ')}`);
-	const { recording, titles } = sessionIn(source, format);
+	const { recording, titles } = loadSession(source, format);
 	if (format === 'sh' && recording.cluster.classic)
 		throw new InputError(
 			"a script for real machines isn't possible: standalone Swarm needs programs that nobody offers any more"
@@ -55,21 +55,21 @@ function isForm(format: string): format is ExportFormat {
  * Loads the session to export. If `source` is a lesson, records a run of its solution.
  * @throws InputError
  */
-function sessionIn(source: string, format: ExportFormat): { recording: Recording; titles: Titles } {
+function loadSession(source: string, format: ExportFormat): { recording: Recording; titles: Titles } {
 	try {
 		if (!existsSync(source) || !statSync(source).isFile()) {
-			const lesson = lessonIn(source);
+			const lesson = loadLesson(source);
 			// Simulate typing, so that the output looks as it would in a terminal. A shell script doesn't need that.
-			return { recording: solutionRecording(lesson, format !== 'sh'), titles: titlesOf(lesson, plain) };
+			return { recording: solutionRecording(lesson, format !== 'sh'), titles: titlesOf(lesson, htmlToText) };
 		}
 		const text = readInput(source);
-		const recording = recordingIn(source, text);
+		const recording = loadRecording(source, text);
 		if (hasBranches(text))
 			process.stderr.write(`${source} has several branches. This is the one that was in view when it was saved.\n`);
 		const title = basename(source).replace(/\.\w+$/, '');
 		const folder = `lessons/${recording.lesson}`;
 		if (recording.lesson === '' || !existsSync(folder)) return { recording, titles: { title, summary: '', steps: {} } };
-		return { recording, titles: titlesOf(lessonIn(folder), plain) };
+		return { recording, titles: titlesOf(loadLesson(folder), htmlToText) };
 	} catch (error) {
 		if (!(error instanceof LessonError)) throw error;
 		throw new InputError(error.message);
@@ -81,7 +81,7 @@ const hasBranches = (text: string): boolean =>
 	text.trimStart().startsWith('{') && (JSON.parse(text) as { version: number }).version === BRANCHED_VERSION;
 
 /** @throws InputError, LessonError */
-function lessonIn(folder: string): Lesson {
+function loadLesson(folder: string): Lesson {
 	const { files, course } = findLessons([folder]);
 	if (files.length === 0 || files.some(({ id }) => id !== files[0]!.id))
 		throw new InputError(`${folder} isn't the folder of one lesson`);

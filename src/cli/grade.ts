@@ -12,8 +12,8 @@ import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow, type Options } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
 import { Course } from './grade/course.ts';
-import { gradescopeFailure, gradescopeResults, gradescopeUngraded, uploaderIn } from './grade/gradescope.ts';
-import { readHandedIn } from './grade/handed-in.ts';
+import { gradescopeFailure, gradescopeResults, gradescopeUngraded, readUploader } from './grade/gradescope.ts';
+import { readSubmissions } from './grade/handed-in.ts';
 import { marksText, printable } from './grade/marks-text.ts';
 import { replayAll } from './grade/replays.ts';
 import { fileError } from './read-input.ts';
@@ -59,14 +59,15 @@ export async function grade(argv: readonly string[]): Promise<number> {
 }
 
 async function gradeWith(options: Options): Promise<number> {
-	if (options.words.length === 0) throw new UsageError('name the files, folders or zip files that were handed in');
+	if (options.positionals.length === 0)
+		throw new UsageError('name the files, folders or zip files that were handed in');
 	const seconds = options.has('seconds') ? options.count('seconds', 1, 1) : undefined;
-	const own = options.has('assignment') ? assignmentIn(options.text('assignment', '')) : undefined;
+	const own = options.has('assignment') ? parseAssignment(options.text('assignment', '')) : undefined;
 	if (options.has('gradescope') && !own)
 		throw new UsageError("--gradescope needs --assignment, or else each learner's file would say what's graded");
-	const withUploader = options.has('metadata') ? uploaderIn(options.text('metadata', '')) : undefined;
+	const withUploader = options.has('metadata') ? readUploader(options.text('metadata', '')) : undefined;
 	const course = new Course([...options.all('lessons'), COURSE]);
-	const { reports, refused } = readHandedIn(options.words, () => course.steps());
+	const { reports, refused } = readSubmissions(options.positionals, () => course.steps());
 	const assignment = own ?? commonAssignment(reports);
 	const isForOne = options.has('gradescope');
 	const { rows } = rowsOf(
@@ -104,7 +105,7 @@ async function gradeWith(options: Options): Promise<number> {
 }
 
 /** @throws UsageError */
-function assignmentIn(link: string): Assignment {
+function parseAssignment(link: string): Assignment {
 	const text = link.trim().replace(/^.*#\/?class\//, '');
 	if (detectTruncation(text, []) === 'certain')
 		throw new UsageError("the assignment's link isn't complete. Put it in quotes");

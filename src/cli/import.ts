@@ -2,8 +2,8 @@ import { closeSync, constants, fchmodSync, fstatSync, ftruncateSync, openSync, w
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
-import { Keep, KEEP_OPTIONS } from './hiding/rule.ts';
-import { HIDDEN, hideState } from './import/hide-state.ts';
+import { KeepList, KEEP_OPTIONS } from './hiding/rule.ts';
+import { HIDDEN, redactState } from './import/hide-state.ts';
 import { machinesOf } from './import/machines.ts';
 import { readSwarm } from './import/read-swarm.ts';
 import { rebuild } from './import/rebuild.ts';
@@ -23,16 +23,16 @@ export const IMPORT_OPTIONS: readonly OptionRow[] = [
  */
 export async function importSwarm(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, IMPORT_OPTIONS);
-	if (options.words.length > 0)
-		throw new UsageError(`name the manager with --host or --context: --host ${options.words[0]!}`);
+	if (options.positionals.length > 0)
+		throw new UsageError(`name the manager with --host or --context: --host ${options.positionals[0]!}`);
 	const endpoints = [
 		...options.all('host').map((text) => hostEndpoint(text)),
 		...options.all('context').map((text) => contextEndpoint(text))
 	];
 	if (endpoints.length === 0) throw new UsageError('name a manager of the swarm with --host or --context');
 	const seed = options.count('seed', 1);
-	const keep = Keep.from(options);
-	const { state, kept, changedCommands } = hideState(await readSwarm(endpoints), keep);
+	const keep = KeepList.from(options);
+	const { state, kept, changedCommands } = redactState(await readSwarm(endpoints), keep);
 	const { recording, notes } = rebuild(state, machinesOf(state.nodes), seed, changedCommands);
 	const text = `${JSON.stringify(recording)}\n`;
 	const out = options.text('out', '');
@@ -56,7 +56,7 @@ const count = (number: number, what: string): string => `${number} ${what}${numb
 
 const list = (title: string, lines: readonly string[]): string => `${[title, ...lines].join('\n- ')}\n`;
 
-function keptText(kept: readonly string[], keep: Keep): string {
+function keptText(kept: readonly string[], keep: KeepList): string {
 	if (keep.isAll)
 		return 'Kept all values, including passwords, as you asked. Only join tokens and unlock keys are hidden.\n';
 	const always =

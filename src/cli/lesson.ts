@@ -4,7 +4,7 @@ import { LessonError } from '../core/lesson/lesson-error.ts';
 import { parseOptions, type OptionRow, type Options } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
 import { languageOfName, LESSON_FILES } from '../site/find-lessons.ts';
-import { huntMutants } from './lessons/mutants/hunt.ts';
+import { testMutants } from './lessons/mutants/hunt.ts';
 import { newLesson } from './lessons/new.ts';
 import { lessonFromPost } from './lessons/post/from-post.ts';
 import { preview } from './lessons/preview.ts';
@@ -55,21 +55,21 @@ export const LESSON_OPTIONS: readonly OptionRow[] = [
  */
 export async function lesson(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, LESSON_OPTIONS);
-	const [verb = '', ...words] = options.words;
+	const [verb = '', ...words] = options.positionals;
 	switch (verb) {
 		case 'test':
 		case 'lint':
-			return tryLessons(verb, words, options);
+			return checkLessons(verb, words, options);
 		case 'new':
-			return printed(() => newLesson(one(words, 'new ID'), options.text('chapter', ''), languageIn(options)));
+			return printResult(() => newLesson(one(words, 'new ID'), options.text('chapter', ''), languageIn(options)));
 		case 'from':
-			return printed(() =>
+			return printResult(() =>
 				lessonFromPost(one(words, 'from POST.md --out DIR'), options.text('out', ''), options.count('seeds', SEEDS))
 			);
 		case 'record':
-			return printed(() => recordLesson(one(words, 'record FILE')));
+			return printResult(() => recordLesson(one(words, 'record FILE')));
 		case 'translate':
-			return printed(() => startTranslations(one(words, 'translate DIR'), languageIn(options)));
+			return printResult(() => startTranslations(one(words, 'translate DIR'), languageIn(options)));
 		case 'preview':
 			return preview(one(words, 'preview ID|DIR'), options.count('port', 5173));
 		default:
@@ -101,7 +101,7 @@ function one(words: readonly string[], use: string): string {
 }
 
 /** Prints the result of `make`, or the LessonError that it throws. Returns the exit code. */
-function printed(make: () => string): number {
+function printResult(make: () => string): number {
 	try {
 		process.stdout.write(make());
 		return 0;
@@ -112,7 +112,7 @@ function printed(make: () => string): number {
 	}
 }
 
-async function tryLessons(verb: 'test' | 'lint', paths: readonly string[], options: Options): Promise<number> {
+async function checkLessons(verb: 'test' | 'lint', paths: readonly string[], options: Options): Promise<number> {
 	const { files, lessons, mistakes, located } = readAll(paths.length > 0 ? paths : ['lessons']);
 	for (const mistake of mistakes) process.stderr.write(`${mistake}\n`);
 	if (mistakes.length > 0 && (options.has('real') || files.length === 0)) return 1;
@@ -130,7 +130,7 @@ async function tryLessons(verb: 'test' | 'lint', paths: readonly string[], optio
 		const own = lessons.filter((given) => given.id === id);
 		if (verb === 'lint' || mistakes.length > 0) return lintLanguages(own);
 		const tested = testLanguages(own, { seeds: options.count('seeds', SEEDS), ...mutate, ...only });
-		if (options.has('mutate') && tested[0]!.problems.length === 0) Object.assign(tested[0]!, huntMutants(own[0]!));
+		if (options.has('mutate') && tested[0]!.problems.length === 0) Object.assign(tested[0]!, testMutants(own[0]!));
 		return tested;
 	});
 	const problems = reports.flatMap((report) => report.problems);

@@ -3,7 +3,7 @@ import { loadLanguages } from '../languages/all.ts';
 import { InputError } from '../site/input-error.ts';
 import type { OptionRow } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
-import { bugLine } from './bug-line.ts';
+import { formatInternalError } from './bug-line.ts';
 import { isInProject } from './project.ts';
 
 interface Command {
@@ -156,7 +156,7 @@ export async function main(argv: readonly string[]): Promise<number> {
 		return await run(rest);
 	} catch (error) {
 		if (!(error instanceof UsageError || error instanceof InputError)) {
-			process.stderr.write(`swarmlab ${name}: ${bugLine(error)}\n`);
+			process.stderr.write(`swarmlab ${name}: ${formatInternalError(error)}\n`);
 			return 1;
 		}
 		process.stderr.write(`swarmlab ${name}: ${error.message}\n`);

@@ -2,7 +2,7 @@ import { closeSync, openSync, readSync } from 'node:fs';
 import { EncodingError, decodeTextFile } from '../core/formats/file-text.ts';
 import { InputError } from '../site/input-error.ts';
 
-const MOST_MEGABYTES = 50;
+const MAX_MEGABYTES = 50;
 
 const REASONS: Readonly<Record<string, string>> = {
 	ENOENT: 'no such file',
@@ -40,7 +40,7 @@ export function fileError(verb: 'read' | 'write', name: string, error: unknown):
 
 /** Reads a file up to the size limit. The size can't be checked first, because pipes and devices have none. */
 function bytesOf(file: string | 0, name: string): Uint8Array {
-	const bytes = Buffer.allocUnsafe(MOST_MEGABYTES * 1e6 + 1);
+	const bytes = Buffer.allocUnsafe(MAX_MEGABYTES * 1e6 + 1);
 	const descriptor = file === 0 ? 0 : openSync(file, 'r');
 	try {
 		for (let size = 0; size < bytes.length;) {
@@ -51,5 +51,5 @@ function bytesOf(file: string | 0, name: string): Uint8Array {
 	} finally {
 		if (file !== 0) closeSync(descriptor);
 	}
-	throw new InputError(`${name} is larger than ${MOST_MEGABYTES} MB, which is Swarmlab's limit`);
+	throw new InputError(`${name} is larger than ${MAX_MEGABYTES} MB, which is Swarmlab's limit`);
 }

@@ -7,10 +7,10 @@ import { RECORDING_VERSION } from '../core/world/recording.ts';
 import { World } from '../common/eager-world.ts';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow } from './arguments.ts';
-import { eraNamed } from './usage-error.ts';
+import { parseEra } from './usage-error.ts';
 import { readInput } from './read-input.ts';
 import { formedShape, parseScript } from './script.ts';
-import { playFirst, publishedPorts, shapeIn } from './serve/before.ts';
+import { runSetupScript, publishedPorts, shapeIn } from './serve/before.ts';
 import { ServedWorld, type ServedNode } from './serve/served-world.ts';
 import { WallClock } from './serve/wall-clock.ts';
 
@@ -76,7 +76,7 @@ export async function serve(argv: readonly string[]): Promise<number> {
 /** Starts the simulation and its servers. Resolves once every node is listening. */
 export async function startServing(argv: readonly string[]): Promise<Serving> {
 	const options = parseOptions(argv, SERVE_OPTIONS);
-	const era = eraNamed(options.text('era', DEFAULT_ERA));
+	const era = parseEra(options.text('era', DEFAULT_ERA));
 	const script = options.text('script', '');
 	const steps = options.has('script') ? parseScript(readInput(script)) : [];
 	const cluster = shapeIn(steps) ?? formedShape(options.text('cluster', '3m2w'));
@@ -93,7 +93,7 @@ export async function startServing(argv: readonly string[]): Promise<Serving> {
 		inputs: [],
 		end: 0
 	});
-	playFirst(world, steps, script);
+	runSetupScript(world, steps, script);
 	const clock = new WallClock(world, options.count('speed', 1, 1));
 	const served = new ServedWorld(world, clock, dir, { tcp: options.has('tcp'), publish });
 	const nodes = await served.open();

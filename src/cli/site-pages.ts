@@ -29,7 +29,7 @@ export function setUpPages(paths: readonly string[], withCourse: boolean): strin
 		throw new InputError(
 			`${join(folder, other)} already publishes this repository, and it can only have one site. Use --out to write the lessons into a folder of that site, or give them a repository of their own.`
 		);
-	const zip = ownCopy();
+	const zip = zipPackage();
 	mkdirSync(folder, { recursive: true });
 	writeFileSync(copy, zip);
 	const updated = existsSync(workflow) ? updatedWorkflow(readFileSync(workflow, 'utf8'), text) : text;
@@ -60,7 +60,7 @@ function within(root: string, path: string): string {
 }
 
 /** Zips the files needed to run the `swarmlab` command. In a clone, builds them first. */
-function ownCopy(): Uint8Array {
+function zipPackage(): Uint8Array {
 	const root = dirname(COURSE);
 	if (isInProject)
 		execFileSync(process.execPath, ['--import', 'tsx', 'src/build/package/build.ts'], {

@@ -44,7 +44,7 @@ export async function site(argv: readonly string[]): Promise<number> {
 	const other = ['out', 'scorm', 'url', 'serve', 'port'].find((name) => options.has(name));
 	if (options.has('pages') && other !== undefined)
 		throw new UsageError(`with --pages, GitHub writes the site and knows its address. Use it without --${other}`);
-	if (options.has('scorm')) return scorm(options.all('scorm'), options.words, out);
+	if (options.has('scorm')) return scorm(options.all('scorm'), options.positionals, out);
 	if (out === undefined && !options.has('serve') && !options.has('pages'))
 		throw new UsageError(
 			'where should the site go? Use --out DIR to write it, --pages for GitHub Pages, or --serve to look at it'
@@ -55,7 +55,7 @@ export async function site(argv: readonly string[]): Promise<number> {
 	if (url !== undefined && !/^https?:\/\/[^/]/.test(url))
 		throw new UsageError(`--url needs the whole address, such as https://example.org/docker, not ${url}`);
 	const port = options.count('port', 8000);
-	const own = options.words;
+	const own = options.positionals;
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-site-'));
 	try {
 		const paths = own.length === 0 || options.has('course') ? [...own, COURSE] : own;

@@ -11,7 +11,7 @@ export class UsageError extends Error {
  * Validates the Docker version given with `--era`.
  * @throws UsageError
  */
-export function eraNamed(id: string): EraId {
+export function parseEra(id: string): EraId {
 	if (!hasEra(id)) throw new UsageError(unknownEraMessage(id));
 	return id as EraId;
 }

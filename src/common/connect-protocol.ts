@@ -9,7 +9,7 @@ import type { MachineInfo } from './machine-info.ts';
 
 /** A message from the server to the browser. */
 export type FromServer =
-	| ({ type: 'whole' } & Whole)
+	| ({ type: 'whole' } & ServerState)
 	| { type: 'frame'; now: number; events: SeenEvent[]; lesson?: LessonState }
 	| { type: 'output'; machine: string; text: string }
 	/** The list of refused Docker API requests has changed. */
@@ -20,7 +20,7 @@ export type FromServer =
 	| { type: 'replaced' };
 
 /** The server's full state. Sent when a tab connects, a lesson is opened or closed, or faults are allowed. */
-export interface Whole {
+export interface ServerState {
 	/** Milliseconds since the server connected to the swarm. */
 	now: number;
 	/** Machines that have a terminal. */
@@ -41,7 +41,7 @@ export interface Whole {
 }
 
 /** A message from the browser to the server. */
-export type Act =
+export type ClientAction =
 	| { type: 'input'; machine: string; text: string }
 	| { type: 'resize'; machine: string; columns: number; rows: number }
 	/** Acknowledges that the terminal has rendered `length` characters, for flow control. */
@@ -53,7 +53,7 @@ export type Act =
 	| { type: 'fault'; text: string };
 
 /** The response to a batch of actions. */
-export interface Done {
+export interface ActionResponse {
 	/** The error message, if an action failed. Later actions in the batch are skipped. */
 	error?: string;
 }
@@ -65,12 +65,12 @@ const KIND = '\0';
  * Serialises a message as JSON, with support for Maps, Sets and non-finite numbers.
  * @param redact returns the replacement for each string value
  */
-export function toText(
+export function encodeMessage(
 	message: unknown,
-	shown?: (field: string, text: string, holder: Readonly<Record<string, unknown>>) => string
+	redact?: (field: string, text: string, holder: Readonly<Record<string, unknown>>) => string
 ): string {
 	return JSON.stringify(message, function (this: Record<string, unknown>, field, value: unknown) {
-		if (shown && typeof value === 'string') return shown(field, value, this);
+		if (redact && typeof value === 'string') return redact(field, value, this);
 		if (value instanceof Map) return { [KIND]: 'map', of: [...value] };
 		if (value instanceof Set) return { [KIND]: 'set', of: [...value] };
 		if (typeof value === 'number' && !Number.isFinite(value)) return { [KIND]: 'number', of: String(value) };
@@ -78,7 +78,7 @@ export function toText(
 	});
 }
 
-export function fromText(text: string): unknown {
+export function decodeMessage(text: string): unknown {
 	return JSON.parse(text, (_, value: unknown) => {
 		if (typeof value !== 'object' || value === null || !(KIND in value)) return value;
 		const { [KIND]: kind, of } = value as { [KIND]: unknown; of: unknown };

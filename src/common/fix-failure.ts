@@ -3,15 +3,15 @@ import type { Loss } from '../core/lesson/incident/keep.ts';
 import type { FixReport } from '../core/lesson/incident/test-fix.ts';
 import { checksOf, type Step } from '../core/lesson/lesson-types.ts';
 
-interface LossWords {
+interface LossTexts {
 	lost: Record<Loss['how'], (name: string, replicas: number) => string>;
 	afterTest: (text: string) => string;
 }
 
 /** Returns HTML that explains why the learner's fix for an incident failed. */
-export function whyFixFailed({ passed, reason, say, loss }: FixReport, step: Step, words: LossWords): string {
+export function whyFixFailed({ passed, reason, say, loss }: FixReport, step: Step, texts: LossTexts): string {
 	const check = checksOf(step)[passed];
 	if (!loss) return check?.else[reason]?.say ?? say;
-	const text = words.lost[loss.how](`<code>${escapeText(loss.name)}</code>`, loss.replicas ?? 1);
-	return check?.keep ? text : words.afterTest(text);
+	const text = texts.lost[loss.how](`<code>${escapeText(loss.name)}</code>`, loss.replicas ?? 1);
+	return check?.keep ? text : texts.afterTest(text);
 }

@@ -12,7 +12,7 @@ export class NotTextError extends Error {
  * @param encodings legacy encodings to try if the file isn't Unicode, most likely first
  * @throws NotTextError
  */
-export function textIn(bytes: Uint8Array, encodings: readonly string[]): string {
+export function decodeText(bytes: Uint8Array, encodings: readonly string[]): string {
 	const text = decoded(bytes, encodings);
 	// Treat the file as binary if it has control characters that don't occur in text or terminal output.
 	if (/[\0-\x06\x0e-\x19]/.test(text)) throw new NotTextError();

@@ -3,7 +3,7 @@ import { extname, join } from 'node:path';
 import { filesIn } from './file-list.ts';
 import { InputError } from './input-error.ts';
 import { inPackage, inProject } from './own-files.ts';
-import { unpacked } from './packed-page.ts';
+import { unpackFiles } from './packed-page.ts';
 
 const PACKED = inPackage('page.br');
 const isPacked = existsSync(PACKED);
@@ -22,7 +22,7 @@ export const COURSE = isPacked ? inPackage('../lessons') : inProject('lessons');
  */
 export function builtPage(dist?: string): Map<string, Uint8Array> {
 	if (!dist && isPacked) {
-		const files = unpacked(readFileSync(PACKED));
+		const files = unpackFiles(readFileSync(PACKED));
 		files.delete(STYLES);
 		return files.set('licenses.txt', readFileSync(inPackage('page-licenses.txt')));
 	}
@@ -39,7 +39,7 @@ const isLessonPage = (html: string): boolean => /<html[^>]* data-lesson=/.test(h
 /** Returns the CSS that only lesson pages use. */
 export function lessonPageStyles(): string {
 	if (!isPacked) return readFileSync(inProject(`src/app/ui/styles/${STYLES}`), 'utf8');
-	return new TextDecoder().decode(unpacked(readFileSync(PACKED)).get(STYLES));
+	return new TextDecoder().decode(unpackFiles(readFileSync(PACKED)).get(STYLES));
 }
 
 /** Returns the files for page.br, sorted by type to compress better. licenses.txt is shipped separately. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { editionName, type ArchivedEdition } from '../core/grading/edition.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { inPackage, inProject } from './own-files.ts';
-import { unpacked } from './packed-page.ts';
+import { unpackFiles } from './packed-page.ts';
 
 let files: Map<string, Uint8Array> | undefined;
 
@@ -11,12 +11,12 @@ let files: Map<string, Uint8Array> | undefined;
 export function editionFiles(): Map<string, Uint8Array> {
 	const [packed, folder] = [inPackage('editions.br'), inProject('editions')];
 	return (files ??= existsSync(packed)
-		? unpacked(readFileSync(packed))
+		? unpackFiles(readFileSync(packed))
 		: new Map(readdirSync(folder).map((name) => [name, readFileSync(join(folder, name))])));
 }
 
 /** Returns a lesson's saved editions, oldest first. */
-export function keptEditions(id: string): ArchivedEdition[] {
+export function savedEditions(id: string): ArchivedEdition[] {
 	const lines = new TextDecoder().decode(editionFiles().get(`${id}.jsonl`)).split(/\r?\n/);
 	return lines.filter(Boolean).map((line) => JSON.parse(line) as ArchivedEdition);
 }
@@ -26,7 +26,7 @@ export function keptEditions(id: string): ArchivedEdition[] {
  * built-in ID.
  */
 export function otherEditions(lesson: Lesson): ArchivedEdition[] {
-	const all = keptEditions(lesson.id);
+	const all = savedEditions(lesson.id);
 	const others = all.filter(({ name }) => name !== editionName(lesson));
 	return others.length < all.length ? others : [];
 }

@@ -43,11 +43,11 @@ export function writeEmbedFiles(site: string, lessons: readonly Lesson[], addres
 	const sandbox = byLanguage((language) => textsOf(language, [], kB));
 	write('_sandbox', { texts: sandbox, nodes: [] });
 	write('_elsewhere', {
-		texts: byLanguage((language) => elsewhere(language, sandbox[language])),
+		texts: byLanguage((language) => externalLessonTexts(language, sandbox[language])),
 		nodes: []
 	});
-	write('_missing', { texts: byLanguage((language) => missing(language, sandbox[language])), nodes: [] });
-	const drills = byLanguage((language) => drill(language, sandbox[language]));
+	write('_missing', { texts: byLanguage((language) => missingLessonTexts(language, sandbox[language])), nodes: [] });
+	const drills = byLanguage((language) => drillTexts(language, sandbox[language]));
 	write('_drill', { texts: drills, nodes: DRILL_NODES });
 	const draw = (name: string, language: Language, image: string): void =>
 		writeFileSync(join(folder, `${language === SOURCE_LANGUAGE ? name : `${name}.${language}`}.svg`), image);
@@ -108,19 +108,19 @@ function textsOf(
 }
 
 /** Returns the preview texts for a lesson that the site doesn't have. `<swarm-lab>` replaces %s with its name. */
-function missing(language: Language, sandbox: PreviewTexts): PreviewTexts {
+function missingLessonTexts(language: Language, sandbox: PreviewTexts): PreviewTexts {
 	const t = textsIn(language).preview;
 	return { ...sandbox, head: t.missing('%s'), open: t.closest };
 }
 
 /** Returns the preview texts for the fire drill. The download size is omitted, because it depends on the stack. */
-function drill(language: Language, sandbox: PreviewTexts): PreviewTexts {
+function drillTexts(language: Language, sandbox: PreviewTexts): PreviewTexts {
 	const t = textsIn(language).preview;
 	return { ...sandbox, ...t.drill, machines: t.machines(3, 2), loads: '', frame: t.frame(t.drill.title) };
 }
 
 /** Returns generic preview texts for a lesson on another site, which isn't loaded until the reader starts it. */
-function elsewhere(language: Language, sandbox: PreviewTexts): PreviewTexts {
+function externalLessonTexts(language: Language, sandbox: PreviewTexts): PreviewTexts {
 	const t = textsIn(language).preview;
 	return { ...sandbox, title: t.elsewhere, machines: t.machinesLater, frame: t.frame(t.elsewhere) };
 }

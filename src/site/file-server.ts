@@ -20,7 +20,7 @@ const TYPES: Readonly<Record<string, string>> = {
 	'.woff2': 'font/woff2'
 };
 
-export function typeOf(path: string): string {
+export function mimeTypeOf(path: string): string {
 	return TYPES[extname(path).toLowerCase()] ?? 'application/octet-stream';
 }
 
@@ -32,21 +32,21 @@ export function typeOf(path: string): string {
 export async function serveFolder(
 	folder: string,
 	port: number,
-	answer: (path: string, response: ServerResponse) => boolean = () => false
+	intercept: (path: string, response: ServerResponse) => boolean = () => false
 ): Promise<{ address: string; server: Server }> {
 	const server = createServer((request, response) => {
 		const path = normalize(pathOf(request.url ?? '/').replace(/\/$/, '/index.html')).replace(/^[\\/]+/, '');
 		// Disable caching, so that authors always see their latest edits.
 		response.setHeader('cache-control', 'no-cache');
 		try {
-			if (answer(path, response)) return;
+			if (intercept(path, response)) return;
 		} catch (error) {
 			return void response.writeHead(500, { 'content-type': 'text/plain; charset=utf-8' }).end(String(error));
 		}
 		const file = join(folder, path);
 		const isThere = !path.startsWith('..') && existsSync(file) && statSync(file).isFile();
 		if (!isThere) return void response.writeHead(404).end();
-		response.setHeader('content-type', typeOf(path)).end(readFileSync(file));
+		response.setHeader('content-type', mimeTypeOf(path)).end(readFileSync(file));
 	});
 	return { address: `http://127.0.0.1:${await listen(server, port, '127.0.0.1')}/`, server };
 }

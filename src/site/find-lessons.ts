@@ -80,7 +80,7 @@ export function findLessons(paths: readonly string[]): { files: LessonFile[]; es
 		if (!statSync(path).isDirectory()) {
 			const file = singleFile(path);
 			if (!files.some(({ id, language }) => id === file.id && language === file.language)) files.push(file);
-			course = joined(course, loadCourse(dirname(languageOfName(path) ? dirname(path) : path)));
+			course = mergeCourses(course, loadCourse(dirname(languageOfName(path) ? dirname(path) : path)));
 			continue;
 		}
 		const folders = hasLesson(path)
@@ -89,7 +89,7 @@ export function findLessons(paths: readonly string[]): { files: LessonFile[]; es
 					.map((name) => join(path, name))
 					.filter(hasLesson)
 					.sort();
-		course = joined(course, loadCourse(hasLesson(path) ? dirname(path) : path));
+		course = mergeCourses(course, loadCourse(hasLesson(path) ? dirname(path) : path));
 		const known = new Set(files.map(({ id }) => id));
 		for (const folder of folders.filter((one) => !known.has(basename(one)))) {
 			for (const language of LANGUAGES) {
@@ -132,7 +132,7 @@ export function languageOfText(text: string): Language {
 }
 
 /** Merges two courses. For duplicate chapters, lessons or glossary terms, the first course wins. */
-function joined(first: Course, second: Course): Course {
+function mergeCourses(first: Course, second: Course): Course {
 	const taken = new Set(first.defaults.keys());
 	const chapters = first.chapters.map((chapter) => ({ ...chapter }));
 	for (const chapter of second.chapters) {
@@ -203,7 +203,7 @@ export function readOriginal(file: LessonFile, own = textOf(file)): LessonText |
 }
 
 /** Returns the lesson files affected by a change to `path`, including their translations. */
-export function lessonsWith(path: string, files: readonly LessonFile[]): LessonFile[] {
+export function lessonsAffectedBy(path: string, files: readonly LessonFile[]): LessonFile[] {
 	return files.filter(
 		(file) =>
 			file.path === path ||
@@ -219,8 +219,8 @@ export function lessonsWith(path: string, files: readonly LessonFile[]): LessonF
  */
 export function readEdited(file: LessonFile, course: Course, savedPath: string): Lesson {
 	const lesson = readLesson(file, course);
-	const misfit = lesson.misfits?.find(({ isWarning }) => !isWarning);
-	if (misfit && file.path === savedPath) throw new LessonError(file.shown, misfit.line, misfit.problem);
+	const mismatch = lesson.misfits?.find(({ isWarning }) => !isWarning);
+	if (mismatch && file.path === savedPath) throw new LessonError(file.shown, mismatch.line, mismatch.problem);
 	return lesson;
 }
 
@@ -259,4 +259,4 @@ function shown(path: string): string {
  * Delay before the preview reads a saved file. Editors write in several steps, and Vite reports at most one change per
  * 50 ms.
  */
-export const SETTLING_MS = 80;
+export const SAVE_DEBOUNCE_MS = 80;

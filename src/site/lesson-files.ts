@@ -65,7 +65,7 @@ export function lessonFiles(
 		return others.length > 0 ? { ...entry, editions: add(`${entry.id}/editions`, others) } : entry;
 	};
 	const index: SiteIndex = {
-		chapters: course.chapters.map(({ id, title }) => inAll(title, id)),
+		chapters: course.chapters.map(({ id, title }) => inAllLanguages(title, id)),
 		lessons: ids.map((id) => {
 			const chapter = course.chapters.findIndex((one) => one.lessons.includes(id));
 			const own = shown.filter((lesson) => lesson.id === id);
@@ -197,24 +197,24 @@ function chapterEntry(chapter: Chapter): CourseEntry['chapter'] {
 	const { stage, source } = chapter;
 	const named = ({ id, title, summary }: Omit<Chapter, 'lessons'>): Omit<Chapter, 'lessons'> => ({
 		id,
-		title: inAll(title, id),
-		...(summary && { summary: inAll(summary, '') })
+		title: inAllLanguages(title, id),
+		...(summary && { summary: inAllLanguages(summary, '') })
 	});
 	return {
 		...named(chapter),
 		...(stage && { stage: { ...named(stage), optional: stage.optional } }),
-		...(source && { source: { ...source, title: inAll(source.title, '') } })
+		...(source && { source: { ...source, title: inAllLanguages(source.title, '') } })
 	};
 }
 
 /** Expands a text to all languages, using fallbacks. Authors may give a plain string, or only some languages. */
-function inAll(
+function inAllLanguages(
 	text: Partial<Record<Language, string>> | string | undefined,
-	otherwise: string
+	fallback: string
 ): Record<Language, string> {
 	const texts: Partial<Record<Language, string | undefined>> =
 		typeof text === 'object' ? text : { [SOURCE_LANGUAGE]: text };
-	return byLanguage((language) => inLanguage(texts, language) ?? otherwise);
+	return byLanguage((language) => inLanguage(texts, language) ?? fallback);
 }
 
 /**

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { FILES_FOLDER, type SavedFile } from '../core/lesson/files/start-files.ts';
 
 /** Matches metadata and temporary files left by operating systems, git and editors. */
-const LITTER = /^(\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.git|\.gitkeep|.*~|\..*\.sw[a-p]|\.#.*|#.*#)$/;
+const IGNORED_FILES = /^(\.DS_Store|\._.*|Thumbs\.db|desktop\.ini|\.git|\.gitkeep|.*~|\..*\.sw[a-p]|\.#.*|#.*#)$/;
 
 /**
  * Reads the files that a lesson puts on its machines, sorted by name.
@@ -13,7 +13,7 @@ export function savedFiles(lessonFolder: string, shown: (path: string) => string
 	const root = join(lessonFolder, FILES_FOLDER);
 	const below = (prefix: string): SavedFile[] =>
 		readdirSync(join(root, prefix))
-			.filter((entry) => !LITTER.test(entry))
+			.filter((entry) => !IGNORED_FILES.test(entry))
 			.flatMap((entry) => {
 				const path = join(root, prefix, entry);
 				// Normalise the name, because macOS may store é as two code points.

@@ -132,7 +132,9 @@ function goalsHtml(lesson: Lesson, language: Language): string {
 	const step = lesson.steps[0]!;
 	const checks = checksOf(step);
 	const hold = blockerOf(step, {}, false, () => false);
-	const rows = visibleGoals(step, hold, []).map((i) => `<li>${cell('')}<span>${still(checks[i]!.goal)}</span></li>`);
+	const rows = visibleGoals(step, hold, []).map(
+		(i) => `<li>${cell('')}<span>${withoutButtons(checks[i]!.goal)}</span></li>`
+	);
 	if (hold && !('awaited' in hold))
 		rows.push(
 			`<li class="first-todo">${icon('flag', 18)}<span>${textsIn(language).page.goals.todo.question}</span></li>`
@@ -183,7 +185,7 @@ function blockHtml(block: Block, lesson: Lesson, language: Language): string {
 			return `<pre>${escapeText([`${shortPath(path)} (${machine})`, ...lines].join('\n'))}</pre>`;
 		}
 		case 'predict':
-			return `<section><p>${icon('flag', 16)}${t.predict.before}</p><h2>${still(block.ask)}</h2></section>`;
+			return `<section><p>${icon('flag', 16)}${t.predict.before}</p><h2>${withoutButtons(block.ask)}</h2></section>`;
 		case 'figure': {
 			const box = (text: string): string => `<b>${escapeText(text)}</b>`;
 			const ways = block.rows.map(({ label, flow }) => {
@@ -244,10 +246,10 @@ const ARROW =
 const MARK =
 	'<svg class="first-mark" viewBox="0 0 24 24" aria-hidden="true"><path d="M12 1.05 16.76 3.8v5.5L12 12.05 7.24 9.3V3.8z"/><path d="M6.71 10.45 11.47 13.2v5.5l-4.76 2.75L1.95 18.7v-5.5z"/><path d="M17.29 10.45 22.05 13.2v5.5l-4.76 2.75L12.53 18.7v-5.5z"/></svg>';
 
-const prose = (html: string, name = 'prose'): string => html && `<div class="${name}">${still(html)}</div>`;
+const prose = (html: string, name = 'prose'): string => html && `<div class="${name}">${withoutButtons(html)}</div>`;
 
 /** Replaces the buttons in a lesson's HTML with spans. The HTML is already safe to insert. */
-function still(html: string): string {
+function withoutButtons(html: string): string {
 	return html
 		.replace(/<button [^>]*class="(term|jump)"[^>]*>/g, '<span class="$1">')
 		.replaceAll('</button>', '</span>');

@@ -7,7 +7,7 @@ import type { Lesson, Step } from '../core/lesson/lesson-types.ts';
 import type { Language } from '../core/locale/languages.ts';
 
 /** Maximum number of steps that a glossary term links to. */
-const MOST_STEPS = 5;
+const MAX_STEPS = 5;
 
 /**
  * Builds the search index from the steps' text, commands and files, and the glossary. Answers, goals, hints and
@@ -40,7 +40,7 @@ export function searchIndex(
 		})),
 		terms: [...glossary.keys()].map((id) => {
 			const { name, other, text } = termIn(glossary, id, language)!;
-			return { id, name, other, text, steps: (links.get(id) ?? []).slice(0, MOST_STEPS) };
+			return { id, name, other, text, steps: (links.get(id) ?? []).slice(0, MAX_STEPS) };
 		})
 	};
 }

@@ -3,7 +3,7 @@ import { dirname, join, sep } from 'node:path';
 import type { Course } from '../core/lesson/course/course.ts';
 import { writeLessonPages } from './lesson-pages.ts';
 import { builtPage, COURSE, lessonPageStyles } from './built-page.ts';
-import { atAddress } from './essay/address.ts';
+import { withSiteUrl } from './essay/address.ts';
 import { courseEssays } from './essay/course-essays.ts';
 import { writeFileList } from './file-list.ts';
 import { hasIndex, lessonFiles, withIndex, type ReadLesson } from './lesson-files.ts';
@@ -34,9 +34,9 @@ export function writeSite(
 	for (const [name, content] of files) write(name, content);
 	for (const [name, content] of builtPage()) {
 		const html = name.endsWith('.html') ? Buffer.from(content).toString() : '';
-		if (/<html[^>]* data-(?:errors|example)/.test(html)) write(name, atAddress(html, address));
+		if (/<html[^>]* data-(?:errors|example)/.test(html)) write(name, withSiteUrl(html, address));
 		else if (!/<html[^>]* data-essay=/.test(html)) write(name, hasIndex(html) ? withIndex(html, index) : content);
-		else if (builtEssays.length > 0) write(name, atAddress(html, address));
+		else if (builtEssays.length > 0) write(name, withSiteUrl(html, address));
 	}
 	writeLessonPages(folder, shown, course, lessonPageStyles(), address);
 	writeFileList(folder);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { AddressTranslator } from '../../src/app/api/address-translator.ts';
-import { keptEditions, withFormerNetwork } from '../../src/site/editions.ts';
+import { savedEditions, withFormerNetwork } from '../../src/site/editions.ts';
 import { COURSE, courseLesson } from '../lessons/course.ts';
 
 const inCourse = (id: string): ReturnType<typeof courseLesson> =>
@@ -17,7 +17,7 @@ test.each([
 	'docker network ls && ping -c1 NET2'
 ])('%s works with either network, in a new cluster and in a saved one', (line) => {
 	const both = ['10.0.0.', '192.168.1.'].map((network) => line.replaceAll('NET', network));
-	const saved = new AddressTranslator(keptEditions('first-swarm')[0]!.edition.cluster, lesson);
+	const saved = new AddressTranslator(savedEditions('first-swarm')[0]!.edition.cluster, lesson);
 	expect(both.map((one) => saved.command(one))).toEqual([both[0], both[0]]);
 	expect(both.map((one) => today().command(one))).toEqual([both[1], both[1]]);
 });

@@ -30,7 +30,7 @@ it.each([
 	['- -my-file --host a', ['a'], ['-', '-my-file']],
 	['-- --host', [], ['--host']]
 ])('%s has the values %j and the words %j', (line, values, words) => {
-	expect([parse(line).all('host'), parse(line).words]).toEqual([values, words]);
+	expect([parse(line).all('host'), parse(line).positionals]).toEqual([values, words]);
 });
 
 it('a command follows its switch', async () => {

@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { failsOn } from '../../src/cli/drill/fail-on.ts';
 import { asJson } from '../../src/cli/drill/json.ts';
 import { asSarif } from '../../src/cli/drill/sarif.ts';
-import { lookOf } from '../../src/cli/drill/terminal.ts';
+import { outputStyleOf } from '../../src/cli/drill/terminal.ts';
 import { assumption, finding, type Report, type Run } from '../../src/core/drill/report.ts';
 import { finalStateOf } from '../../src/core/drill/output/final-state.ts';
 import { reportText } from '../../src/core/drill/output/terminal-report.ts';
@@ -138,7 +138,10 @@ test.for<[boolean, object, boolean]>([
 ])('terminal: %s, with %j, has colour: %s', ([isTTY, variables, isColored]) => {
 	for (const [name, value] of Object.entries({ NO_COLOR: '', FORCE_COLOR: '', TERM: 'xterm', ...variables }))
 		vi.stubEnv(name, value);
-	expect(lookOf({ isTTY, columns: 70, write: () => true })).toEqual({ isColored, width: isTTY ? 70 : undefined });
+	expect(outputStyleOf({ isTTY, columns: 70, write: () => true })).toEqual({
+		isColored,
+		width: isTTY ? 70 : undefined
+	});
 });
 
 test.for<[string[], boolean[]]>([

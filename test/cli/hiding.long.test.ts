@@ -83,12 +83,16 @@ test("no marker reaches connect's events", () =>
 			tab();
 			// Everything changes while the first tab is open, and the second one is told afterwards.
 			engine.answers = swarmAnswers(text);
-			await swarm.look();
+			await swarm.poll();
 			const quoted = (): string => `'${text('typed line').replaceAll("'", `'\\''`)}'`;
-			for (const line of LINES) swarm.began('mgr1', line.replaceAll('§', quoted))(0);
+			for (const line of LINES) swarm.commandStarted('mgr1', line.replaceAll('§', quoted))(0);
 			const argv = ['curl', '-u', text('program'), `http://mgr1:8080/${text('program')}`];
-			swarm.started('mgr1', { argv, cwd: text('program'), ended: Promise.resolve({ code: 0, statuses: [200] }) });
-			await swarm.look();
+			swarm.programStarted('mgr1', {
+				argv,
+				cwd: text('program'),
+				ended: Promise.resolve({ code: 0, statuses: [200] })
+			});
+			await swarm.poll();
 			tab();
 		} finally {
 			shared.close();

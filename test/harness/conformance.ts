@@ -5,7 +5,7 @@ import { basename, join, resolve } from 'node:path';
 import { DEFAULT_ERA } from '../../src/core/era/era.ts';
 import { ERAS } from '../../src/core/era/eras.ts';
 import { parseOptions, type OptionRow } from '../../src/cli/arguments.ts';
-import { eraNamed, UsageError } from '../../src/cli/usage-error.ts';
+import { parseEra, UsageError } from '../../src/cli/usage-error.ts';
 import { describeDifference } from './conformance/describe.ts';
 import { printRecorded, type RecordedCommand } from './conformance/recorded-command.ts';
 import { runScript, type ScriptResult } from './conformance/run-script.ts';
@@ -40,13 +40,13 @@ type FileResult = ScriptResult & { file: string };
  */
 export async function conformance(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, CONFORMANCE_OPTIONS);
-	const files = options.words;
+	const files = options.positionals;
 	if (files.length === 0)
 		throw new UsageError('which scripts? Name at least one file, such as test/conformance/services.txt');
 	const client = realClient(options.text('docker', ''));
 	const clientVersion = client.version;
-	const era = eraNamed(options.text('era', eraOfClient(clientVersion)));
-	const engines = eraNamed(options.text('engines', era));
+	const era = parseEra(options.text('era', eraOfClient(clientVersion)));
+	const engines = parseEra(options.text('engines', era));
 	const jobs = Math.min(options.count('jobs', availableParallelism(), 1), files.length);
 	const settings = {
 		client: client.path,

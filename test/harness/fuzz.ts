@@ -29,7 +29,7 @@ export const FUZZ_OPTIONS: readonly OptionRow[] = [
 /** `swarmlab fuzz commands|requests|cluster`. @returns 1 if anything failed */
 export async function fuzz(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, FUZZ_OPTIONS);
-	const [what = ''] = options.words;
+	const [what = ''] = options.positionals;
 	if (what === 'cluster') return options.has('bugs') ? seededBugs() : cluster(options);
 	if (what !== 'commands' && what !== 'requests')
 		throw new UsageError(

@@ -8,7 +8,7 @@ export const RAFT_OPTIONS: readonly OptionRow[] = [{ name: 'json', text: 'print 
 /** `swarmlab raft DIR` @returns 0 if at least one script ran and none failed */
 export function raftScripts(argv: readonly string[]): number {
 	const options = parseOptions(argv, RAFT_OPTIONS);
-	const directory = options.words[0];
+	const directory = options.positionals[0];
 	if (!directory) throw new UsageError('which folder? Name one with Raft test scripts');
 	if (!existsSync(directory)) throw new UsageError(`there's no folder ${directory}`);
 	const results = runDirectory(directory);

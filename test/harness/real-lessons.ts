@@ -16,7 +16,7 @@ export function realLessons(argv: readonly string[]): number {
 	const options = parseOptions(argv, REAL_LESSONS_OPTIONS);
 	const file = options.text('results', 'test/harness/real-lessons/results.json');
 	const results = new Map((existsSync(file) ? read(file) : []).map((one) => [one.lesson, one]));
-	for (const one of options.words.flatMap(read)) results.set(one.lesson, one);
+	for (const one of options.positionals.flatMap(read)) results.set(one.lesson, one);
 	const all = [...results.values()].sort((a, b) => (a.lesson < b.lesson ? -1 : 1));
 	writeFileSync(file, `${JSON.stringify(all, null, '\t')}\n`);
 	writeFileSync(options.text('page', PAGE), realLessonsPage(readFileSync(PAGE, 'utf8'), all));

@@ -132,7 +132,7 @@ function shown(directory: string, only: string, number: number): string {
 /** `swarmlab replay [DIR]` @returns 0 if at least 97% of all lines are the same and every scenario was complete */
 export function replay(argv: readonly string[]): number {
 	const options = parseOptions(argv, REPLAY_OPTIONS);
-	const directory = options.words[0] ?? RECORDINGS;
+	const directory = options.positionals[0] ?? RECORDINGS;
 	if (!existsSync(directory)) throw new UsageError(`can't find the recordings: there's no folder ${directory}`);
 	const only = options.text('only', '');
 	if (options.has('seeds')) {

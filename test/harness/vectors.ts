@@ -18,7 +18,7 @@ interface Tally {
 /** `swarmlab vectors DIR` @returns 0 if at least one vector ran and none failed */
 export function vectors(argv: readonly string[]): number {
 	const options = parseOptions(argv, VECTORS_OPTIONS);
-	const directory = options.words[0];
+	const directory = options.positionals[0];
 	if (!directory) throw new UsageError('which folder? Name one with test vectors or golden files');
 	if (!existsSync(directory)) throw new UsageError(`there's no folder ${directory}`);
 	if (isGoldenDirectory(directory)) {

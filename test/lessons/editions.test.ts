@@ -1,13 +1,15 @@
 import { expect, it } from 'vitest';
 import { editionName, editionOf, restoreLesson } from '../../src/core/grading/edition.ts';
-import { editionFiles, keptEditions } from '../../src/site/editions.ts';
+import { editionFiles, savedEditions } from '../../src/site/editions.ts';
 import { COURSE, courseLesson } from './course.ts';
 
 const lessons = COURSE.files.map(courseLesson);
 const byId = new Map(lessons.map((lesson) => [lesson.id, lesson]));
 
 it("today's edition of each lesson is kept, and is the same in all languages", () => {
-	const missing = lessons.filter((lesson) => !keptEditions(lesson.id).some(({ name }) => name === editionName(lesson)));
+	const missing = lessons.filter(
+		(lesson) => !savedEditions(lesson.id).some(({ name }) => name === editionName(lesson))
+	);
 	expect(
 		missing.map(({ id, language }) => `${id}/${language}`),
 		'Run `npm run editions`, and commit what it adds'
@@ -21,7 +23,7 @@ it("each kept edition can be restored, whatever today's lesson is like", () => {
 		ids.filter((id) => !byId.has(id)),
 		"Work in a lesson that's gone can't be graded"
 	).toEqual([]);
-	const kept = ids.flatMap((id) => keptEditions(id).map((one) => ({ id, ...one })));
+	const kept = ids.flatMap((id) => savedEditions(id).map((one) => ({ id, ...one })));
 	for (const { id, edition } of kept)
 		for (const today of [byId.get(id)!, lessons[0]!])
 			expect(editionOf(restoreLesson(edition, today)), id).toEqual(edition);

@@ -8,7 +8,7 @@ import { replayAttempts } from '../../src/core/grading/replay.ts';
 import { playNow } from '../../src/core/lesson/run/player.ts';
 import { attachRunner } from '../../src/core/lesson/run/attach-runner.ts';
 import { World } from '../../src/common/eager-world.ts';
-import { keptEditions } from '../../src/site/editions.ts';
+import { savedEditions } from '../../src/site/editions.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 
 const { files, course } = findLessons(['lessons/ship-drill/en.md']);
@@ -21,7 +21,7 @@ it.each([0, 1, 2, 3])('confirms all steps of the earlier hand-in %i', (index) =>
 	const replayed = playNow(
 		replayAttempts(lesson, attempt.recording.seed, [attempt], {
 			createWorld: (beginning) => new World(beginning),
-			editions: keptEditions(lesson.id)
+			editions: savedEditions(lesson.id)
 		})
 	);
 	expect(replayed).toMatchObject({ done: STEPS, doubts: [] });

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { atAddress } from '../../src/site/essay/address.ts';
+import { withSiteUrl } from '../../src/site/essay/address.ts';
 import { checkLinks } from '../../src/site/essay/check-links.ts';
 import { proseHtml } from '../../src/site/essay/prose.ts';
 import type { ReadLesson } from '../../src/site/lesson-files.ts';
@@ -47,6 +47,6 @@ test.each(['#legend-manger', '#two', '#figure-x', '#/lesson/frist-swarm', '#/les
 test('a page that was built for one site can move to another', () => {
 	const head = (site: string): string =>
 		`<link rel="canonical" href="${site}/a.html" /><link rel="alternate" hreflang="zh-CN" href="${site}/b.html" /><link rel="icon" href="./c.svg" />`;
-	expect(atAddress(head('https://a.example/x'), 'https://b.example/y/')).toBe(head('https://b.example/y'));
-	expect(atAddress(head('https://a.example/x'))).toBe(head('.'));
+	expect(withSiteUrl(head('https://a.example/x'), 'https://b.example/y/')).toBe(head('https://b.example/y'));
+	expect(withSiteUrl(head('https://a.example/x'))).toBe(head('.'));
 });

@@ -4,7 +4,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, type Plugin } from 'vite';
 import { pageToPack } from '../../site/built-page.ts';
 import { editionFiles } from '../../site/editions.ts';
-import { packed } from '../../site/packed-page.ts';
+import { packFiles } from '../../site/packed-page.ts';
 import { SVELTE_FOR_STILLS, withoutWorker } from '../../site/stills/load-drawing.ts';
 import { licenses } from '../licenses.ts';
 import { declarations } from './declarations.ts';
@@ -54,11 +54,11 @@ await build({
 	}
 });
 writeFileSync('lib/swarmlab.d.ts', declarations());
-writeFileSync('lib/editions.br', packed(editionFiles()));
+writeFileSync('lib/editions.br', packFiles(editionFiles()));
 
 // If $SWARMLAB_DIST is set, reuse the build in that folder.
 const dist = process.env['SWARMLAB_DIST'] ?? 'dist';
 if (!process.env['SWARMLAB_DIST']) await build({ logLevel: 'warn' });
-writeFileSync('lib/page.br', packed(pageToPack(dist)));
+writeFileSync('lib/page.br', packFiles(pageToPack(dist)));
 // Ship a readable copy of the licences, because page.br is compressed.
 cpSync(`${dist}/licenses.txt`, 'lib/page-licenses.txt');

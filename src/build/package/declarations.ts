@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 
 /** Interfaces that the package's public API refers to, by source file. */
-const MENTIONED: Readonly<Record<string, readonly string[]>> = {
+const REFERENCED_TYPES: Readonly<Record<string, readonly string[]>> = {
 	'src/core/world/run-queue.ts': ['RunResult'],
 	'src/core/lesson/snapshot/snapshot.ts': ['Snapshot', 'ServiceFacts', 'FileFacts'],
 	'src/core/trace-events.ts': ['ServiceSettings', 'ResourceAmount'],
@@ -15,7 +15,7 @@ export function declarations(): string {
 	const own = ts.transpileDeclaration(readFileSync('src/cli/create-world.ts', 'utf8'), {
 		compilerOptions: { target: ts.ScriptTarget.ES2023 }
 	});
-	const mentioned = Object.entries(MENTIONED).flatMap(([file, names]) => {
+	const mentioned = Object.entries(REFERENCED_TYPES).flatMap(([file, names]) => {
 		const source = ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.ES2023);
 		return names.map((name) => {
 			const found = source.statements.find((one) => ts.isInterfaceDeclaration(one) && one.name.text === name);

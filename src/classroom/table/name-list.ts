@@ -1,6 +1,6 @@
 // Extracts learners' names from a roster exported by a spreadsheet or learning platform.
 import { dsvFormat } from 'd3';
-import { NotTextError, textIn } from '../../common/text-in.ts';
+import { NotTextError, decodeText } from '../../common/text-in.ts';
 
 const LIMITS = { bytes: 1_000_000, rows: 2000, columns: 30 };
 
@@ -30,7 +30,7 @@ export async function readNameList(file: Blob, encodings: readonly string[]): Pr
 	if (file.size > LIMITS.bytes) return 'large';
 	const bytes = new Uint8Array(await file.arrayBuffer());
 	try {
-		const text = textIn(bytes, encodings);
+		const text = decodeText(bytes, encodings);
 		// Detect Excel's "CSV (Macintosh)" format by its CR line endings and its accented letters in the range 0x80–0x9F.
 		const isMac =
 			bytes.includes(13) &&

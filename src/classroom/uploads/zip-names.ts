@@ -1,4 +1,4 @@
-import { textIn } from '../../common/text-in.ts';
+import { decodeText } from '../../common/text-in.ts';
 
 /**
  * The upper half of code page 850, which Western versions of Windows use for file names in zips. TextDecoder doesn't
@@ -23,7 +23,7 @@ export function nameReader(zip: Uint8Array): (name: string) => string {
 		if (!/[\x80-\xff]/.test(name) || /[^\0-\xff]/.test(name) || (declared ??= utf8Names(zip)).has(name)) return name;
 		const bytes = Uint8Array.from(name, (character) => Math.max(0x20, character.charCodeAt(0)));
 		// Detect the encoding: macOS writes UTF-8 without setting the flag, and Chinese Windows writes GBK.
-		const text = textIn(bytes, []);
+		const text = decodeText(bytes, []);
 		return text.length < bytes.length ? text : name.replace(/[\x80-\xff]/g, (one) => CP850[one.charCodeAt(0) - 0x80]!);
 	};
 }

@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import type { Offer, Seat } from '../../classroom/live-protocol.ts';
 import { InputError } from '../../site/input-error.ts';
 import { newToken } from '../connect/guard.ts';
-import { fieldsOf, workIn } from './work.ts';
+import { fieldsOf, parseWork } from './work.ts';
 
 /** Version of the class file format. Version 2 added hand-ins and student numbers. */
 const VERSION = 2;
 /** The file is compacted once it has doubled in size and grown by at least this many characters. */
-const SLACK = 1_000_000;
+const MIN_GROWTH = 1_000_000;
 
-interface Head {
+interface Header {
 	swarmlab: 'class';
 	version: number;
 	/** Identifies the class. The server's address isn't enough, because another class may use it later. */
@@ -28,7 +28,7 @@ interface Head {
  * class file.
  */
 export class ClassFile {
-	head: Head = {
+	head: Header = {
 		swarmlab: 'class',
 		version: VERSION,
 		id: randomBytes(6).toString('hex'),
@@ -37,7 +37,7 @@ export class ClassFile {
 	};
 	readonly seats = new Map<string, Seat>();
 	/** Number of characters that can be appended before the file is compacted. */
-	private room = 0;
+	private appendBudget = 0;
 
 	/** @throws InputError */
 	constructor(readonly path: string) {
@@ -55,38 +55,38 @@ export class ClassFile {
 	}
 
 	/** Applies `changes` to the header, and rewrites the file atomically. */
-	change(changes: Partial<Pick<Head, 'plan' | 'offer'>>): void {
+	change(changes: Partial<Pick<Header, 'plan' | 'offer'>>): void {
 		const head = { ...this.head, ...changes };
 		const text = [head, ...this.seats.values()].map(lineOf).join('');
 		writeFileSync(`${this.path}.new`, text, { mode: 0o600, flush: true });
 		renameSync(`${this.path}.new`, this.path);
 		this.head = head;
-		this.room = Math.max(SLACK, text.length);
+		this.appendBudget = Math.max(MIN_GROWTH, text.length);
 	}
 
 	put(seat: Seat): void {
-		if (this.room <= 0 || !existsSync(this.path)) this.change({});
+		if (this.appendBudget <= 0 || !existsSync(this.path)) this.change({});
 		const line = lineOf(seat);
-		const left = this.room - line.length;
+		const left = this.appendBudget - line.length;
 		// If the append fails (a full disk can leave half a line), make the next call rewrite the file.
-		this.room = 0;
+		this.appendBudget = 0;
 		appendFileSync(this.path, line);
-		this.room = left;
+		this.appendBudget = left;
 		this.seats.set(seat.seat, seat);
 	}
 
-	keepHandIn(id: string, text: string): void {
+	saveHandIn(id: string, text: string): void {
 		mkdirSync(this.folder, { recursive: true, mode: 0o700 });
 		writeFileSync(`${this.path}.new`, text, { mode: 0o600, flush: true });
 		renameSync(`${this.path}.new`, this.pathOf(id));
 	}
 
 	/** Returns the contents of a submitted file, or '' if it doesn't exist. */
-	handedIn(id: string): string {
+	readHandIn(id: string): string {
 		return existsSync(this.pathOf(id)) ? readFileSync(this.pathOf(id), 'utf8') : '';
 	}
 
-	dropHandIn(id: string): void {
+	deleteHandIn(id: string): void {
 		rmSync(this.pathOf(id), { force: true });
 	}
 
@@ -106,7 +106,7 @@ export class ClassFile {
 		const text = readFileSync(this.path, 'utf8').replace(/^\ufeff/, '');
 		if (text === '') return;
 		const [first = '', ...lines] = text.split('\n');
-		const head = fieldsIn(first);
+		const head = parseFields(first);
 		if (head['swarmlab'] === 'class' && Number(head['version']) > VERSION)
 			throw new InputError(`${this.path} was written by a newer version of Swarmlab. Update Swarmlab to open it.`);
 		if (
@@ -115,10 +115,10 @@ export class ClassFile {
 			!head['secret']
 		)
 			throw new InputError(`${this.path} isn't the file of a class. Choose another one with --file.`);
-		this.head = { ...(head as unknown as Head), version: VERSION };
+		this.head = { ...(head as unknown as Header), version: VERSION };
 		for (const [i, line] of lines.entries()) {
-			const seat = fieldsIn(line);
-			if (typeof seat['seat'] === 'string' && workIn(seat['work']))
+			const seat = parseFields(line);
+			if (typeof seat['seat'] === 'string' && parseWork(seat['work']))
 				this.seats.set(seat['seat'], seat as unknown as Seat);
 			// Ignore a truncated last line. That write was interrupted, so it was never acknowledged.
 			else if (line.trim() !== '' && i < lines.length - 1)
@@ -138,7 +138,7 @@ export class ClassFile {
 
 const lineOf = (value: object): string => `${JSON.stringify(value)}\n`;
 
-function fieldsIn(line: string): Readonly<Record<string, unknown>> {
+function parseFields(line: string): Readonly<Record<string, unknown>> {
 	try {
 		return fieldsOf(JSON.parse(line));
 	} catch {

@@ -4,8 +4,8 @@ import { assignmentOf, readPlan, writePlan } from '../../classroom/class-plan.ts
 import { progressIn, signatureIn } from '../../classroom/progress/progress-file.ts';
 import { assignmentKey, normalizeName } from '../../core/grading/assignment.ts';
 import type { ClassFile } from './class-file.ts';
-import { MOST, Refusal } from './limits.ts';
-import { fieldsOf, stepIn, workIn } from './work.ts';
+import { LIMITS, HttpError } from './limits.ts';
+import { fieldsOf, parseStep, parseWork } from './work.ts';
 
 /**
  * A learner counts as away after this long without a request. It's over a minute because browsers only wake background
@@ -26,11 +26,11 @@ function assignmentIn(link: string): string | undefined {
 /** Tracks the learners in a class and their progress. Methods reject invalid changes by throwing an `HttpError`. */
 export class Classroom {
 	/** Identifies this server run, because the change counter resets on restart. */
-	private readonly run = randomUUID();
+	private readonly runId = randomUUID();
 	private changes = 0;
 	/** Value of `changes` at each seat's last update. */
 	private readonly lastChange = new Map<string, number>();
-	private readonly heardAt = new Map<string, number>();
+	private readonly lastSeenAt = new Map<string, number>();
 	/** Number of learners who have joined from each IP address. */
 	private readonly joined = new Map<string, number>();
 	private isFailing = false;
@@ -46,23 +46,23 @@ export class Classroom {
 		const now = Date.now();
 		const seat = this.file.seats.get(hashOf(key));
 		if (seat && this.isBack(seat)) this.put({ ...seat, since: now });
-		if (seat) this.heardAt.set(seat.seat, now);
+		if (seat) this.lastSeenAt.set(seat.seat, now);
 		return { plan, offer: offer && now - offer.madeAt < OFFER_MS ? offer : undefined, receipt: seat?.receipt };
 	}
 
-	takeWork(key: string, address: string, given: unknown): void {
-		const sent = workIn(given);
-		if (!sent) throw new Refusal(400, "this isn't a learner's work");
+	saveWork(key: string, address: string, body: unknown): void {
+		const sent = parseWork(body);
+		if (!sent) throw new HttpError(400, "this isn't a learner's work");
 		const seat = hashOf(key);
 		const before = this.file.seats.get(seat);
 		const joined = this.joined.get(address) ?? 0;
-		if (!before && (this.file.seats.size >= MOST.learners || joined >= MOST.learnersOfAddress))
-			throw new Refusal(409, 'the class is full');
+		if (!before && (this.file.seats.size >= LIMITS.learners || joined >= LIMITS.learnersOfAddress))
+			throw new HttpError(409, 'the class is full');
 		const known = Object.entries(sent.lessons).filter(([id]) => this.steps.has(id));
 		// Merge with the saved progress, because browsers only send the lessons that the site currently has.
 		const work = { ...sent, lessons: { ...before?.work.lessons, ...Object.fromEntries(known) } };
 		const text = JSON.stringify(work);
-		if (Buffer.byteLength(text) > MOST.bytes) throw new Refusal(413, `more than ${MOST.bytes} bytes`);
+		if (Buffer.byteLength(text) > LIMITS.bytes) throw new HttpError(413, `more than ${LIMITS.bytes} bytes`);
 		const receipt = hashOf(text);
 		if (receipt === before?.receipt) return;
 		const now = Date.now();
@@ -75,70 +75,71 @@ export class Classroom {
 	 * Saves a learner's submission for the assignment, replacing their previous one. The teacher's page verifies it by
 	 * replaying it.
 	 */
-	takeHandIn(key: string, given: unknown): void {
+	saveHandIn(key: string, body: unknown): void {
 		const seat = this.file.seats.get(hashOf(key));
-		if (!seat) throw new Refusal(403, "you haven't joined this class");
-		const { learner, assignment: link = '' } = signatureIn(fieldsOf(given));
-		if (!progressIn(given) || normalizeName(learner?.name ?? '') !== normalizeName(seat.work.name))
-			throw new Refusal(400, "this isn't your progress file");
+		if (!seat) throw new HttpError(403, "you haven't joined this class");
+		const { learner, assignment: link = '' } = signatureIn(fieldsOf(body));
+		if (!progressIn(body) || normalizeName(learner?.name ?? '') !== normalizeName(seat.work.name))
+			throw new HttpError(400, "this isn't your progress file");
 		const assignment = assignmentIn(this.file.head.plan);
 		if (!assignment || assignment !== assignmentIn(link))
-			throw new Refusal(412, "this isn't for the class's assignment");
-		const text = JSON.stringify(given);
+			throw new HttpError(412, "this isn't for the class's assignment");
+		const text = JSON.stringify(body);
 		const bytes = Buffer.byteLength(text);
 		const before = seat.handIns?.[assignment];
 		const all = [...this.file.seats.values()].flatMap(({ handIns = {} }) => Object.values(handIns));
 		const total = all.reduce((sum, one) => sum + one.bytes, bytes - (before?.bytes ?? 0));
-		if (bytes > MOST.handInBytes || total > MOST.allHandInBytes)
-			throw new Refusal(413, "there's no room for this file");
+		if (bytes > LIMITS.handInBytes || total > LIMITS.allHandInBytes)
+			throw new HttpError(413, "there's no room for this file");
 		const id = createHash('sha256')
 			.update(seat.seat + text)
 			.digest('hex')
 			.slice(0, 24);
-		this.save(() => this.file.keepHandIn(id, text));
+		this.save(() => this.file.saveHandIn(id, text));
 		if (id === before?.id) return;
 		this.put({ ...seat, handIns: { ...seat.handIns, [assignment]: { id, savedAt: Date.now(), bytes } } });
-		if (before) this.file.dropHandIn(before.id);
+		if (before) this.file.deleteHandIn(before.id);
 	}
 
 	results(after: string): Results {
 		const [run, count] = after.split('.');
-		const seen = run === this.run ? Number(count) : -1;
+		const seen = run === this.runId ? Number(count) : -1;
 		const now = Date.now();
 		const seats = [...this.file.seats.values()];
 		return {
-			after: `${this.run}.${this.changes}`,
+			after: `${this.runId}.${this.changes}`,
 			now,
 			plan: this.file.head.plan,
 			changed: seats.filter(({ seat }) => (this.lastChange.get(seat) ?? 0) > seen),
-			away: seats.filter((seat) => this.silenceOf(seat) > AWAY_MS).map(({ seat }) => seat)
+			away: seats.filter((seat) => this.idleMs(seat) > AWAY_MS).map(({ seat }) => seat)
 		};
 	}
 
-	setPlan(given: unknown): void {
-		const plan = typeof given === 'string' && readPlan(given);
-		if (!plan) throw new Refusal(400, "this isn't a class link");
+	setPlan(body: unknown): void {
+		const plan = typeof body === 'string' && readPlan(body);
+		if (!plan) throw new HttpError(400, "this isn't a class link");
 		this.save(() => this.file.change({ plan: writePlan(plan) }));
 	}
 
-	offer(given: unknown): void {
-		const step = stepIn(given);
-		if (!step || !this.steps.get(step.lesson)?.includes(step.step)) throw new Refusal(400, 'the site has no such step');
+	offer(body: unknown): void {
+		const step = parseStep(body);
+		if (!step || !this.steps.get(step.lesson)?.includes(step.step))
+			throw new HttpError(400, 'the site has no such step');
 		this.save(() => this.file.change({ offer: { ...step, madeAt: Date.now() } }));
 	}
 
-	private silenceOf({ seat, savedAt }: Seat): number {
-		return Date.now() - (this.heardAt.get(seat) ?? savedAt);
+	private idleMs({ seat, savedAt }: Seat): number {
+		return Date.now() - (this.lastSeenAt.get(seat) ?? savedAt);
 	}
 
 	private isBack(seat: Seat): boolean {
-		return this.silenceOf(seat) > BREAK_MS;
+		return this.idleMs(seat) > BREAK_MS;
 	}
 
 	private put(seat: Seat): void {
 		this.save(() => this.file.put(seat));
 		this.lastChange.set(seat.seat, ++this.changes);
-		this.heardAt.set(seat.seat, Date.now());
+		this.lastSeenAt.set(seat.seat, Date.now());
 	}
 
 	private save(write: () => void): void {
@@ -151,7 +152,7 @@ export class Classroom {
 					`swarmlab class: can't write to ${this.file.path} (${(error as Error).message}). Learners' pages will keep trying.\n`
 				);
 			this.isFailing = true;
-			throw new Refusal(507, "the results can't be saved");
+			throw new HttpError(507, "the results can't be saved");
 		}
 	}
 }

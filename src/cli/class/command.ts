@@ -12,10 +12,10 @@ import { parseOptions, type OptionRow } from '../arguments.ts';
 import { UsageError } from '../usage-error.ts';
 import { ClassFile } from './class-file.ts';
 import { Classroom } from './classroom.ts';
-import { MOST } from './limits.ts';
-import { reachOf, type Reach } from './reach.ts';
-import { RoomSite } from './room-site.ts';
-import { classRequests } from './server.ts';
+import { LIMITS } from './limits.ts';
+import { chooseAddress, type ServerAddress } from './reach.ts';
+import { ClassSite } from './room-site.ts';
+import { createClassHandler } from './server.ts';
 
 const FILE = 'swarmlab-class.jsonl';
 
@@ -36,10 +36,10 @@ export async function classCommand(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, CLASS_OPTIONS);
 	const wanted = options.count('port', 8000);
 	if (wanted > 65535) throw new UsageError(`${wanted} isn't a valid value for --port. The highest port is 65535`);
-	const reach = reachOf(options.has('lan'), options.text('address', ''), networkInterfaces);
-	const own = options.words;
+	const reach = chooseAddress(options.has('lan'), options.text('address', ''), networkInterfaces);
+	const own = options.positionals;
 	const server = createServer({ headersTimeout: 10_000, requestTimeout: 20_000, connectionsCheckingInterval: 5000 });
-	server.maxConnections = MOST.connections;
+	server.maxConnections = LIMITS.connections;
 	let file: ClassFile | undefined;
 	try {
 		const { lessons, course } = readLessons(own.length === 0 || options.has('course') ? [...own, COURSE] : own);
@@ -56,7 +56,7 @@ export async function classCommand(argv: readonly string[]): Promise<number> {
 		const plan = readPlan(file.head.plan) ?? { name: 'Docker Swarm', lessons: [], size: 100 };
 		room.setPlan(writePlan({ ...plan, name: options.text('name', '').trim() || plan.name }));
 		const link = `http://${reach.name}:${port}/`;
-		server.on('request', classRequests(room, new RoomSite(lessons, course, link, file.head.id), reach.name));
+		server.on('request', createClassHandler(room, new ClassSite(lessons, course, link, file.head.id), reach.name));
 		const stopped = untilStopped();
 		process.stdout.write(greeting(link, port, reach, file));
 		await stopped;
@@ -72,7 +72,12 @@ export async function classCommand(argv: readonly string[]): Promise<number> {
 	}
 }
 
-function greeting(link: string, port: number, { host, others }: Reach, { path, head, seats }: ClassFile): string {
+function greeting(
+	link: string,
+	port: number,
+	{ host, others }: ServerAddress,
+	{ path, head, seats }: ClassFile
+): string {
 	const code = renderUnicodeCompact(link, { border: 2 });
 	const paragraphs = [
 		// Force white on black, because many scanners can't read an inverted QR code.

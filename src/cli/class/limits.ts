@@ -2,7 +2,7 @@
  * Limits of the class server, documented in docs/teachers.md. Per-address limits are generous, because a whole class
  * may share one IP address.
  */
-export const MOST = {
+export const LIMITS = {
 	learners: 500,
 	learnersOfAddress: 250,
 	/** Maximum size of one learner's progress data. */
@@ -17,7 +17,7 @@ export const MOST = {
 } as const;
 
 /** Rejects a request with an HTTP status code. */
-export class Refusal extends Error {
+export class HttpError extends Error {
 	override name = 'Refusal';
 	constructor(
 		readonly status: number,
@@ -30,9 +30,9 @@ export class Refusal extends Error {
 const WINDOW_SECONDS = 3;
 
 /** A fixed-window rate limiter. All counts are cleared every few seconds, which bounds memory use. */
-export class Rate {
+export class RateLimiter {
 	private readonly counts = new Map<string, number>();
-	private begunAt = -Infinity;
+	private windowStart = -Infinity;
 
 	constructor(private readonly perSecond: number) {}
 
@@ -41,13 +41,13 @@ export class Rate {
 	 * @throws HttpError if the sender has exceeded the limit
 	 */
 	count(sender: string): void {
-		if (performance.now() - this.begunAt > WINDOW_SECONDS * 1000) {
+		if (performance.now() - this.windowStart > WINDOW_SECONDS * 1000) {
 			this.counts.clear();
-			this.begunAt = performance.now();
+			this.windowStart = performance.now();
 		}
 		const count = (this.counts.get(sender) ?? 0) + 1;
 		this.counts.set(sender, count);
 		if (count > this.perSecond * WINDOW_SECONDS)
-			throw new Refusal(429, `more than ${this.perSecond} requests a second`);
+			throw new HttpError(429, `more than ${this.perSecond} requests a second`);
 	}
 }

@@ -8,7 +8,7 @@ type Interfaces = NodeJS.Dict<Pick<NetworkInterfaceInfo, 'address' | 'family' | 
 const VIRTUAL =
 	/^(docker|br-|bridge|veth|virbr|vmnet|vmware|vbox|virtualbox|u?tun|tap|wg|tailscale|zt|podman|cni|lx[cd])/i;
 
-export interface Reach {
+export interface ServerAddress {
 	/** The address that the server listens on. */
 	host: string;
 	/** This computer's hostname or address in the learners' link. `others` lists alternatives. */
@@ -21,7 +21,7 @@ export interface Reach {
  * @param given the value of --address, or ''
  * @throws UsageError, InputError
  */
-export function reachOf(isLan: boolean, given: string, interfaces: () => Interfaces): Reach {
+export function chooseAddress(isLan: boolean, given: string, interfaces: () => Interfaces): ServerAddress {
 	if (!/^[\w.-]*$/.test(given))
 		throw new UsageError(`--address needs a name or an IPv4 address, such as 192.168.1.20, not ${given}`);
 	const host = isLan ? '0.0.0.0' : '127.0.0.1';

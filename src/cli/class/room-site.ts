@@ -3,10 +3,10 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { NEVER_CHANGES } from '../../common/site-files.ts';
+import { IMMUTABLE_FILE } from '../../common/site-files.ts';
 import type { Course } from '../../core/lesson/course/course.ts';
 import { filesIn, writeFileList } from '../../site/file-list.ts';
-import { typeOf } from '../../site/file-server.ts';
+import { mimeTypeOf } from '../../site/file-server.ts';
 import type { ReadLesson } from '../../site/lesson-files.ts';
 import { writeSite } from '../../site/write-site.ts';
 
@@ -14,7 +14,7 @@ import { writeSite } from '../../site/write-site.ts';
  * The site's files, with the class's URL and ID added to the pages. Files are served from memory, so requests can't
  * read the teacher's disk.
  */
-export class RoomSite {
+export class ClassSite {
 	private readonly files = new Map<string, { plain: Buffer; zipped?: Buffer }>();
 
 	/**
@@ -47,9 +47,9 @@ export class RoomSite {
 			/\.(css|html|js|json|svg)$/.test(name) && /\bgzip\b/.test(String(request.headers['accept-encoding']));
 		const body = isZipped ? (file.zipped ??= gzipSync(file.plain)) : file.plain;
 		response.writeHead(200, {
-			'content-type': typeOf(name),
+			'content-type': mimeTypeOf(name),
 			'content-length': body.length,
-			'cache-control': NEVER_CHANGES.test(name) ? 'max-age=31536000, immutable' : 'no-cache',
+			'cache-control': IMMUTABLE_FILE.test(name) ? 'max-age=31536000, immutable' : 'no-cache',
 			vary: 'accept-encoding',
 			...(isZipped && { 'content-encoding': 'gzip' })
 		});

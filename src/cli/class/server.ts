@@ -3,11 +3,11 @@ import { isIPv4 } from 'node:net';
 import { json } from 'node:stream/consumers';
 import type { HandedIn, ClassStatus, Results } from '../../classroom/live-protocol.ts';
 import { pathOf } from '../../site/file-server.ts';
-import { bugLine } from '../bug-line.ts';
-import { isSame } from '../connect/guard.ts';
+import { formatInternalError } from '../bug-line.ts';
+import { isSameToken } from '../connect/guard.ts';
 import type { Classroom } from './classroom.ts';
-import { MOST, Rate, Refusal } from './limits.ts';
-import type { RoomSite } from './room-site.ts';
+import { LIMITS, RateLimiter, HttpError } from './limits.ts';
+import type { ClassSite } from './room-site.ts';
 
 const LEARNER_KEY = /^[0-9a-f]{32}$/;
 
@@ -15,18 +15,18 @@ const LEARNER_KEY = /^[0-9a-f]{32}$/;
  * Creates the class server's request handler, which authorises and routes requests (see classroom/live-protocol.ts).
  * @param name this computer's hostname in the learners' link
  */
-export function classRequests(room: Classroom, site: Pick<RoomSite, 'send'>, name: string): RequestListener {
-	const byLearner = new Rate(MOST.requestsOfLearner);
-	const byAddress = new Rate(MOST.requestsOfAddress);
+export function createClassHandler(room: Classroom, site: Pick<ClassSite, 'send'>, name: string): RequestListener {
+	const byLearner = new RateLimiter(LIMITS.requestsOfLearner);
+	const byAddress = new RateLimiter(LIMITS.requestsOfAddress);
 
 	async function answer(request: IncomingMessage, id: string, path: string): Promise<HandedIn | ClassStatus | Results> {
 		const { host = '', origin = `http://${host}`, authorization = '' } = request.headers;
-		if (origin !== `http://${host}`) throw new Refusal(403, 'this server only answers its own page');
-		if (id !== room.file.head.id) throw new Refusal(410, 'this class has ended');
+		if (origin !== `http://${host}`) throw new HttpError(403, 'this server only answers its own page');
+		if (id !== room.file.head.id) throw new HttpError(410, 'this class has ended');
 		const key = authorization.replace(/^Bearer ?/, '');
 		const address = request.socket.remoteAddress ?? '';
 		const call = `${request.method} ${path}`;
-		const isTeacher = isSame(key, room.file.head.secret);
+		const isTeacher = isSameToken(key, room.file.head.secret);
 		const isLearner = LEARNER_KEY.test(key);
 		// Check the per-learner limit first, so that one learner can't exhaust the limit of a shared address.
 		if (isLearner) byLearner.count(key);
@@ -34,12 +34,12 @@ export function classRequests(room: Classroom, site: Pick<RoomSite, 'send'>, nam
 
 		if (isTeacher && call === 'GET results') return room.results(/[?&]after=([^&]*)/.exec(request.url!)?.[1] ?? '');
 		if (isTeacher && call === 'GET hand-in')
-			return { text: room.file.handedIn(/[?&]id=([^&]*)/.exec(request.url!)?.[1] ?? '') };
-		if (isTeacher && call === 'PUT plan') room.setPlan(await bodyOf(request));
-		else if (isTeacher && call === 'PUT offer') room.offer(await bodyOf(request));
-		else if (isLearner && call === 'PUT work') room.takeWork(key, address, await bodyOf(request));
-		else if (isLearner && call === 'PUT hand-in') room.takeHandIn(key, await bodyOf(request, MOST.handInBytes));
-		else if (call !== 'GET news') throw new Refusal(403, "your key doesn't allow this");
+			return { text: room.file.readHandIn(/[?&]id=([^&]*)/.exec(request.url!)?.[1] ?? '') };
+		if (isTeacher && call === 'PUT plan') room.setPlan(await readBody(request));
+		else if (isTeacher && call === 'PUT offer') room.offer(await readBody(request));
+		else if (isLearner && call === 'PUT work') room.saveWork(key, address, await readBody(request));
+		else if (isLearner && call === 'PUT hand-in') room.saveHandIn(key, await readBody(request, LIMITS.handInBytes));
+		else if (call !== 'GET news') throw new HttpError(403, "your key doesn't allow this");
 		return room.news(key);
 	}
 
@@ -59,8 +59,8 @@ export function classRequests(room: Classroom, site: Pick<RoomSite, 'send'>, nam
 		answer(request, id, call).then(
 			(body) => reply(200, body),
 			(error: unknown) => {
-				if (error instanceof Refusal) return reply(error.status, { error: error.message });
-				process.stderr.write(`swarmlab class: ${bugLine(error)}\n`);
+				if (error instanceof HttpError) return reply(error.status, { error: error.message });
+				process.stderr.write(`swarmlab class: ${formatInternalError(error)}\n`);
 				reply(500, { error: 'the request failed' });
 			}
 		);
@@ -71,13 +71,13 @@ export function classRequests(room: Classroom, site: Pick<RoomSite, 'send'>, nam
  * Reads a JSON request body. An oversized body is rejected without being read.
  * @throws HttpError
  */
-async function bodyOf(request: IncomingMessage, most: number = MOST.bytes): Promise<unknown> {
+async function readBody(request: IncomingMessage, maxBytes: number = LIMITS.bytes): Promise<unknown> {
 	const length = request.headers['content-length'];
-	if (length === undefined) throw new Refusal(411, 'the length is missing');
-	if (Number(length) > most) throw new Refusal(413, `more than ${most} bytes`);
+	if (length === undefined) throw new HttpError(411, 'the length is missing');
+	if (Number(length) > maxBytes) throw new HttpError(413, `more than ${maxBytes} bytes`);
 	try {
 		return await json(request);
 	} catch {
-		throw new Refusal(400, "this isn't JSON");
+		throw new HttpError(400, "this isn't JSON");
 	}
 }

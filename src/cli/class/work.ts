@@ -4,15 +4,16 @@ import { isProgress, type Progress } from '../../classroom/progress/progress.ts'
 export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
 	typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
 
-const isText = (value: unknown, most: number): value is string => typeof value === 'string' && value.length <= most;
+const isText = (value: unknown, maxLength: number): value is string =>
+	typeof value === 'string' && value.length <= maxLength;
 
-export function stepIn(value: unknown): Step | undefined {
+export function parseStep(value: unknown): Step | undefined {
 	const { lesson, step } = fieldsOf(value);
 	return isText(lesson, 200) && isText(step, 200) ? { lesson, step } : undefined;
 }
 
 /** Validates a learner's work. Returns a copy with only the known fields, or undefined if it's invalid. */
-export function workIn(value: unknown): Work | undefined {
+export function parseWork(value: unknown): Work | undefined {
 	const { id, name, number, at, lessons } = fieldsOf(value);
 	if (!isText(id, 60) || !isText(name, 60) || name.trim() === '' || fieldsOf(lessons) !== lessons) return undefined;
 	const all = Object.entries(fieldsOf(lessons));
@@ -21,7 +22,7 @@ export function workIn(value: unknown): Work | undefined {
 		id,
 		name,
 		...(isText(number, 60) && number.trim() && { number: number.trim() }),
-		at: stepIn(at) ?? null,
+		at: parseStep(at) ?? null,
 		lessons: Object.fromEntries(all.map(([lesson, progress]) => [lesson, copyOf(progress)]))
 	};
 }

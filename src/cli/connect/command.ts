@@ -1,6 +1,6 @@
 import { LessonError } from '../../core/lesson/lesson-error.ts';
 import { parseOptions, type OptionRow } from '../arguments.ts';
-import { Keep, KEEP_OPTIONS } from '../hiding/rule.ts';
+import { KeepList, KEEP_OPTIONS } from '../hiding/rule.ts';
 import { connect, type ConnectOptions } from '../real/connect.ts';
 import { contextEndpoint, currentContext, hostEndpoint, type Endpoint } from '../real/endpoint.ts';
 import { faultProgram } from '../real/faults.ts';
@@ -44,8 +44,8 @@ export async function connectCommand(argv: readonly string[]): Promise<number> {
 	try {
 		const { address, close } = await showSwarm(endpoints.length > 0 ? endpoints : [contextEndpoint(currentContext())], {
 			port: options.count('port', 0),
-			lessons: [...options.words, COURSE],
-			keep: Keep.from(options),
+			lessons: [...options.positionals, COURSE],
+			keep: KeepList.from(options),
 			...(faults && { faults })
 		});
 		const stopped = untilStopped();
@@ -67,7 +67,7 @@ interface ShowOptions {
 	/** Folders to load lessons from. */
 	lessons: readonly string[];
 	faults?: ReturnType<typeof faultProgram>;
-	keep?: Keep;
+	keep?: KeepList;
 	connect?: ConnectOptions;
 }
 

@@ -21,12 +21,12 @@ export function admit(request: IncomingMessage, token: string, port: number): { 
 		return { refusal: 'this server only answers its own page' };
 	if (request.headers['sec-fetch-site'] === 'cross-site') return { refusal: 'this server only answers its own page' };
 	const [, given = '', ...rest] = (request.url ?? '').replace(/[?#].*/, '').split('/');
-	if (!isSame(given, token) || rest.length === 0)
+	if (!isSameToken(given, token) || rest.length === 0)
 		return { refusal: 'the address must be the whole one that `swarmlab connect` has printed' };
 	return { path: rest.join('/') };
 }
 
-export function isSame(given: string, token: string): boolean {
+export function isSameToken(given: string, token: string): boolean {
 	const [a, b] = [Buffer.from(given), Buffer.from(token)];
 	return a.length === b.length && timingSafeEqual(a, b);
 }

@@ -1,11 +1,11 @@
-import { toText, type FromServer } from '../../common/connect-protocol.ts';
+import { encodeMessage, type FromServer } from '../../common/connect-protocol.ts';
 import { isSameCommand } from '../../core/lesson/script/placeholders.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ClusterSummary } from '../../core/trace-events.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
-import { hiddenLine } from '../hiding/commands.ts';
-import { hiddenMessage } from '../hiding/messages.ts';
-import { Rule, type Keep } from '../hiding/rule.ts';
+import { redactLine } from '../hiding/commands.ts';
+import { redactMessage } from '../hiding/messages.ts';
+import { Redactor, type KeepList } from '../hiding/rule.ts';
 
 const HIDDEN = '•••';
 /**
@@ -28,13 +28,13 @@ export class Masks {
 	 * them.
 	 */
 	private readonly names = new Set<string>();
-	private readonly rule: Rule;
+	private readonly redactor: Redactor;
 
 	constructor(
 		private readonly view: ClusterView,
-		keep: Keep
+		keep: KeepList
 	) {
-		this.rule = new Rule({ mask: HIDDEN, keep, names: this.names });
+		this.redactor = new Redactor({ mask: HIDDEN, keep, names: this.names });
 	}
 
 	/**
@@ -43,16 +43,16 @@ export class Masks {
 	 */
 	line(message: FromServer, lesson: Lesson | undefined): string {
 		if (message.type !== 'frame' || message.events.length > 0) this.learnNames();
-		return toText(message, (field, text, holder) => {
+		return encodeMessage(message, (field, text, holder) => {
 			switch (field) {
 				case 'line':
-					return this.asInLesson(text, lesson) ?? hiddenLine(text, this.rule);
+					return this.asInLesson(text, lesson) ?? redactLine(text, this.redactor);
 				case 'detail':
-					return holder['what'] === 'rolled back' ? hiddenMessage(text, this.rule) : text;
+					return holder['what'] === 'rolled back' ? redactMessage(text, this.redactor) : text;
 				case 'err':
 				case 'message':
 				case 'updateMessage':
-					return hiddenMessage(text, this.rule.within(this.serviceOf(holder)));
+					return redactMessage(text, this.redactor.within(this.serviceOf(holder)));
 				default:
 					return text !== '' && Object.hasOwn(MASKS, field) ? MASKS[field as keyof typeof MASKS] : text;
 			}
@@ -81,7 +81,7 @@ export class Masks {
 		]);
 		const text = texts.find((one) => isSameCommand(line, one));
 		if (text === undefined) return undefined;
-		const shown = line.replace(/\S+/g, (word) => (text.includes(word) ? word : this.rule.kept(word)));
+		const shown = line.replace(/\S+/g, (word) => (text.includes(word) ? word : this.redactor.maskSwarmKeys(word)));
 		const own = new Set(['', HIDDEN, ...text.split(SEPARATORS)]);
 		return shown.split(SEPARATORS).every((word) => own.has(word) || this.names.has(word)) ? shown : undefined;
 	}

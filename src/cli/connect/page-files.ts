@@ -4,7 +4,7 @@ import { textsIn } from '../../languages/all.ts';
 import { SOURCE_LANGUAGE } from '../../core/locale/languages.ts';
 import { whyNotReal } from '../real/compare.ts';
 import type { RealSwarm } from '../real/connect.ts';
-import { realWords } from '../real/real-play.ts';
+import { withRealNames } from '../real/real-play.ts';
 import { builtPage } from '../../site/built-page.ts';
 import { lessonFiles, withIndex } from '../../site/lesson-files.ts';
 import { readLessons } from '../../site/read-lessons.ts';
@@ -73,7 +73,10 @@ function forMachines(lesson: Lesson, swarm: RealSwarm): Lesson {
 		words.set(name, swarm.hostname(name));
 		words.set(`${lesson.cluster.network}${host}`, `{{node-address ${name}}}`);
 	}
-	const real = <T extends { text: string }>(command: T): T => ({ ...command, text: realWords(command.text, words) });
+	const real = <T extends { text: string }>(command: T): T => ({
+		...command,
+		text: withRealNames(command.text, words)
+	});
 	const steps = lesson.steps.map((step) => ({
 		...step,
 		blocks: step.blocks.map((block) => (block.type === 'command' ? { ...block, command: real(block.command) } : block)),

@@ -1,9 +1,9 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { Act, Done } from '../../common/connect-protocol.ts';
+import type { ClientAction, ActionResponse } from '../../common/connect-protocol.ts';
 import { InputError } from '../../site/input-error.ts';
 import { listen } from '../serve/listen.ts';
-import { typeOf } from '../../site/file-server.ts';
+import { mimeTypeOf } from '../../site/file-server.ts';
 import { admit, newToken } from './guard.ts';
 import { POLICY } from './page-files.ts';
 import type { SharedSwarm, Tab } from './shared-swarm.ts';
@@ -17,7 +17,7 @@ const HEADERS = {
 	'x-content-type-options': 'nosniff'
 };
 /** Maximum size of a request body, large enough for any reasonable paste. */
-const MOST_BYTES = 5_000_000;
+const MAX_BODY_BYTES = 5_000_000;
 
 /**
  * Serves the page for a real swarm on 127.0.0.1.
@@ -40,7 +40,7 @@ export async function serveSwarm(
 		if (path === 'do' && request.method === 'POST') return void act(request, response);
 		const content = files.get(path || 'index.html');
 		if (content === undefined || request.method !== 'GET') return refuse(response, 404, "there's nothing here");
-		response.setHeader('content-type', typeOf(path || 'index.html')).end(content);
+		response.setHeader('content-type', mimeTypeOf(path || 'index.html')).end(content);
 	});
 
 	/** Streams events to a tab in one response, which stays open until the tab closes. */
@@ -57,10 +57,10 @@ export async function serveSwarm(
 	}
 
 	async function act(request: IncomingMessage, response: ServerResponse): Promise<void> {
-		const done: Done = {};
+		const done: ActionResponse = {};
 		try {
-			const acts = JSON.parse(await bodyOf(request)) as Act[];
-			for (const one of acts) await shared.act(one, tabs.get(tabOf(request)));
+			const actions = JSON.parse(await readBody(request)) as ClientAction[];
+			for (const one of actions) await shared.perform(one, tabs.get(tabOf(request)));
 		} catch (error) {
 			done.error = (error as Error).message;
 			if (!(error instanceof InputError)) process.stderr.write(`swarmlab connect: ${done.error}\n`);
@@ -85,12 +85,12 @@ function refuse(response: ServerResponse, status: number, why: string): void {
 	response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${why}\n`);
 }
 
-async function bodyOf(request: IncomingMessage): Promise<string> {
+async function readBody(request: IncomingMessage): Promise<string> {
 	const parts: Buffer[] = [];
 	let size = 0;
 	for await (const part of request as AsyncIterable<Buffer>) {
 		size += part.length;
-		if (size > MOST_BYTES) throw new InputError("that's too much at once");
+		if (size > MAX_BODY_BYTES) throw new InputError("that's too much at once");
 		parts.push(part);
 	}
 	return Buffer.concat(parts).toString();

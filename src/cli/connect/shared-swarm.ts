@@ -1,11 +1,11 @@
-import { toText, type Act, type FromServer, type Whole } from '../../common/connect-protocol.ts';
+import { encodeMessage, type ClientAction, type FromServer, type ServerState } from '../../common/connect-protocol.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { LessonRunner } from '../../core/lesson/run/runner.ts';
 import type { SeenEvent } from '../../core/view/cluster.ts';
 import { InputError } from '../../site/input-error.ts';
-import { Keep } from '../hiding/rule.ts';
+import { KeepList } from '../hiding/rule.ts';
 import type { RealSwarm } from '../real/connect.ts';
-import { causeFault, type FaultMaker } from '../real/faults.ts';
+import { causeFault, type FaultInjector } from '../real/faults.ts';
 import { Masks } from './masks.ts';
 import { Terminal } from './terminal.ts';
 
@@ -17,35 +17,35 @@ export interface Tab {
 }
 
 /** Browsers allow six connections per server, and each tab holds one open. This leaves two for other requests. */
-const MOST_TABS = 4;
+const MAX_TABS = 4;
 /** Number of recent events that a new tab receives. */
 const LAST_EVENTS = 1000;
 /** When the trace exceeds this many events, the older half is dropped. */
-const MOST_EVENTS = 20_000;
+const MAX_EVENTS = 20_000;
 /** Events that arrive within this time are sent as one batch. */
-const GATHERING_MS = 30;
+const BATCH_MS = 30;
 const TICK_MS = 1000;
 /** A program is paused when a tab has more than this many characters of its output left to render. */
-const MOST_UNDRAWN = 400_000;
+const MAX_UNRENDERED = 400_000;
 
 /** The state that all browser tabs share: a real swarm, one terminal per machine, and the open lesson. */
 export class SharedSwarm {
 	private readonly tabs = new Map<Tab, Map<string, number>>();
 	private readonly terminals: ReadonlyMap<string, Terminal>;
-	private readonly missing: Whole['missing'] = {};
+	private readonly missing: ServerState['missing'] = {};
 	private readonly masks: Masks;
-	private toldGaps = '';
+	private sentGaps = '';
 	private runner: LessonRunner | undefined;
 	private events: SeenEvent[] = [];
-	private gathering: NodeJS.Timeout | undefined;
-	private readonly ticking: NodeJS.Timeout;
+	private batchTimer: NodeJS.Timeout | undefined;
+	private readonly tickTimer: NodeJS.Timeout;
 	private mayBreak = false;
 
 	constructor(
 		private readonly swarm: RealSwarm,
 		private readonly lessons: readonly Lesson[],
-		private readonly faults: FaultMaker | undefined,
-		keep = new Keep()
+		private readonly faults: FaultInjector | undefined,
+		keep = new KeepList()
 	) {
 		this.masks = new Masks(swarm.view, keep);
 		this.terminals = new Map(
@@ -63,11 +63,11 @@ export class SharedSwarm {
 		}
 		swarm.listen((event) => {
 			this.events.push(event);
-			this.gathering ??= setTimeout(() => this.tellEvents(), GATHERING_MS);
+			this.batchTimer ??= setTimeout(() => this.flushEvents(), BATCH_MS);
 			const { retained: kept } = swarm.sim.trace;
-			if (kept.length > MOST_EVENTS) kept.splice(0, MOST_EVENTS / 2);
+			if (kept.length > MAX_EVENTS) kept.splice(0, MAX_EVENTS / 2);
 		});
-		this.ticking = setInterval(() => this.tellEvents(), TICK_MS);
+		this.tickTimer = setInterval(() => this.flushEvents(), TICK_MS);
 	}
 
 	/**
@@ -75,22 +75,23 @@ export class SharedSwarm {
 	 * @returns a function to call when the tab closes
 	 */
 	join(tab: Tab): () => void {
-		for (const first of [...this.tabs.keys()].slice(0, Math.max(0, this.tabs.size + 1 - MOST_TABS))) {
+		for (const first of [...this.tabs.keys()].slice(0, Math.max(0, this.tabs.size + 1 - MAX_TABS))) {
 			first.send(this.line({ type: 'replaced' }));
 			this.tabs.delete(first);
 			first.close();
 		}
 		// Flush pending events to the existing tabs first. The new tab's snapshot already includes them.
-		this.tellEvents();
+		this.flushEvents();
 		const used = [...this.terminals].filter(([, { text }]) => text !== '');
 		const output = Object.fromEntries(used.map(([name, { text }]) => [name, text]));
 		// Append the terminal output separately, because it isn't redacted.
-		tab.send(`${this.line({ type: 'whole', ...this.whole() }).slice(0, -1)},"output":${toText(output)}}`);
-		for (const [machine, { isOver }] of this.terminals) if (isOver) tab.send(this.line({ type: 'ended', machine }));
+		tab.send(`${this.line({ type: 'whole', ...this.snapshot() }).slice(0, -1)},"output":${encodeMessage(output)}}`);
+		for (const [machine, { hasExited: isOver }] of this.terminals)
+			if (isOver) tab.send(this.line({ type: 'ended', machine }));
 		this.tabs.set(tab, new Map());
 		return () => {
 			this.tabs.delete(tab);
-			for (const machine of this.terminals.keys()) this.holdOrGoOn(machine);
+			for (const machine of this.terminals.keys()) this.applyBackpressure(machine);
 		};
 	}
 
@@ -98,37 +99,37 @@ export class SharedSwarm {
 	 * Performs an action that a tab has requested.
 	 * @throws InputError if the action is invalid or not allowed
 	 */
-	async act(act: Act, tab: Tab | undefined): Promise<void> {
-		switch (act.type) {
+	async perform(action: ClientAction, tab: Tab | undefined): Promise<void> {
+		switch (action.type) {
 			case 'input':
-				return this.terminal(act.machine).input(this.masks.unmasked(act.text));
+				return this.terminal(action.machine).input(this.masks.unmasked(action.text));
 			case 'resize':
-				return this.terminal(act.machine).resize(size(act.columns), size(act.rows));
+				return this.terminal(action.machine).resize(clampSize(action.columns), clampSize(action.rows));
 			case 'ack': {
 				const undrawn = tab && this.tabs.get(tab);
-				undrawn?.set(act.machine, Math.max(0, (undrawn.get(act.machine) ?? 0) - act.length));
-				return this.holdOrGoOn(act.machine);
+				undrawn?.set(action.machine, Math.max(0, (undrawn.get(action.machine) ?? 0) - action.length));
+				return this.applyBackpressure(action.machine);
 			}
 			case 'lesson':
-				return this.open(act.id);
+				return this.open(action.id);
 			case 'step':
-				this.runner?.enter(act.index);
+				this.runner?.enter(action.index);
 				return;
 			case 'allow faults':
 				this.mayBreak = true;
-				return this.tellWhole();
+				return this.sendSnapshot();
 			case 'fault':
 				if (!this.mayBreak) throw new InputError('first confirm that this swarm may be broken');
-				await causeFault(this.swarm, act.text, this.faults);
-				return this.swarm.look();
+				await causeFault(this.swarm, action.text, this.faults);
+				return this.swarm.poll();
 			default:
 				throw new InputError("the page and the server don't fit together. Reload the page");
 		}
 	}
 
 	close(): void {
-		clearInterval(this.ticking);
-		clearTimeout(this.gathering);
+		clearInterval(this.tickTimer);
+		clearTimeout(this.batchTimer);
 		for (const terminal of this.terminals.values()) terminal.close();
 		for (const tab of this.tabs.keys()) tab.close();
 		this.tabs.clear();
@@ -151,11 +152,11 @@ export class SharedSwarm {
 		// Unlock all steps, because a real swarm can't be replayed to the start of a step.
 		for (const step of this.runner?.state.steps ?? []) step.visited = true;
 		this.runner?.enter(0);
-		this.tellWhole();
-		void this.swarm.look();
+		this.sendSnapshot();
+		void this.swarm.poll();
 	}
 
-	private whole(): Whole {
+	private snapshot(): ServerState {
 		const { swarm, runner, mayBreak } = this;
 		const { retained: kept } = swarm.sim.trace;
 		const last = kept.length - LAST_EVENTS;
@@ -178,19 +179,19 @@ export class SharedSwarm {
 		};
 	}
 
-	private tellWhole(): void {
-		this.tellEvents();
-		this.tell({ type: 'whole', ...this.whole() });
+	private sendSnapshot(): void {
+		this.flushEvents();
+		this.tell({ type: 'whole', ...this.snapshot() });
 	}
 
-	private tellEvents(): void {
-		clearTimeout(this.gathering);
-		this.gathering = undefined;
+	private flushEvents(): void {
+		clearTimeout(this.batchTimer);
+		this.batchTimer = undefined;
 		const { events, runner, swarm } = this;
 		this.events = [];
 		const { gaps } = swarm;
-		if (gaps.join() !== this.toldGaps) this.tell({ type: 'gaps', gaps });
-		this.toldGaps = gaps.join();
+		if (gaps.join() !== this.sentGaps) this.tell({ type: 'gaps', gaps });
+		this.sentGaps = gaps.join();
 		if (this.tabs.size === 0) return;
 		const now = Math.max(swarm.sim.now, Date.now() - swarm.sim.epochMs);
 		this.tell({ type: 'frame', now, events, ...(runner && { lesson: runner.state }) });
@@ -208,20 +209,20 @@ export class SharedSwarm {
 
 	/** Sends terminal output to all tabs. It isn't redacted, because users need to see the tokens that they ask for. */
 	private print(machine: string, text: string): void {
-		const line = toText({ type: 'output', machine, text } satisfies FromServer);
+		const line = encodeMessage({ type: 'output', machine, text } satisfies FromServer);
 		for (const [tab, undrawn] of this.tabs) {
 			undrawn.set(machine, (undrawn.get(machine) ?? 0) + text.length);
 			tab.send(line);
 		}
-		this.holdOrGoOn(machine);
+		this.applyBackpressure(machine);
 	}
 
 	/** Pauses a machine's output while the slowest tab is too far behind, and resumes it otherwise. */
-	private holdOrGoOn(machine: string): void {
+	private applyBackpressure(machine: string): void {
 		const most = Math.max(0, ...[...this.tabs.values()].map((undrawn) => undrawn.get(machine) ?? 0));
-		this.terminals.get(machine)?.hold(most > MOST_UNDRAWN);
+		this.terminals.get(machine)?.setPaused(most > MAX_UNRENDERED);
 	}
 }
 
 /** Clamps a number of terminal columns or rows to a valid value. */
-const size = (given: number): number => Math.min(1000, Math.max(1, Math.round(Number(given)) || 1));
+const clampSize = (given: number): number => Math.min(1000, Math.max(1, Math.round(Number(given)) || 1));

@@ -1,18 +1,18 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import type { RealSwarm } from '../real/connect.ts';
-import { environmentFor, Records } from '../real/shell.ts';
+import { environmentFor, RecordParser } from '../real/shell.ts';
 import { LineMode } from './line-mode.ts';
 import { NO_TERMINAL, resizeScript, terminalScript } from './shell-script.ts';
 
 /** Characters of output that are retained for tabs that connect later. */
-const KEPT = 200_000;
+const SCROLLBACK_CHARS = 200_000;
 /** Debounce for resizing, since dragging a pane's edge fires many events. */
-const SETTLING_MS = 250;
+const RESIZE_DEBOUNCE_MS = 250;
 /**
  * Matches escape sequences that query the terminal. They're stripped from replayed output, because no program is
  * waiting for the replies.
  */
-const QUESTIONS = /\x1b\[[>=?]?\d*[cn]|\x1b\]\d+;\?(?:\x07|\x1b\\)/g;
+const TERMINAL_QUERIES = /\x1b\[[>=?]?\d*[cn]|\x1b\]\d+;\?(?:\x07|\x1b\\)/g;
 
 /** Windows has no process groups, and opens a console window for a detached process. */
 const IS_WINDOWS = process.platform === 'win32';
@@ -20,17 +20,17 @@ const IS_WINDOWS = process.platform === 'win32';
 /** An interactive shell on a real machine, shared by all browser tabs. */
 export class Terminal {
 	/** Recent output, trimmed at a line boundary. */
-	private shown = '';
+	private scrollback = '';
 	private child: ChildProcessWithoutNullStreams | undefined;
 	private lines: LineMode | undefined;
 	private size = { columns: 80, rows: 24 };
-	private begunWith = this.size;
+	private initialSize = this.size;
 	/** Path of the TTY device on the machine, or '' until the shell reports it. */
 	private tty = '';
-	private settling: NodeJS.Timeout | undefined;
+	private resizeTimer: NodeJS.Timeout | undefined;
 	private endLine: ((code: number) => void) | undefined;
 	/** True if the shell has exited. */
-	isOver = false;
+	hasExited = false;
 
 	constructor(
 		private readonly machine: string,
@@ -40,12 +40,12 @@ export class Terminal {
 
 	/** The output to replay in a new tab. */
 	get text(): string {
-		return this.shown.replace(QUESTIONS, '');
+		return this.scrollback.replace(TERMINAL_QUERIES, '');
 	}
 
 	input(text: string): void {
 		if (this.lines) return this.lines.input(text);
-		if (this.isOver) {
+		if (this.hasExited) {
 			// Restart only on Enter, because other keys may have been meant for the shell that exited.
 			if (text.includes('\r')) this.begin();
 			return;
@@ -57,20 +57,20 @@ export class Terminal {
 	resize(columns: number, rows: number): void {
 		const isSame = this.size.columns === columns && this.size.rows === rows;
 		if (!isSame) this.size = { columns, rows };
-		if (!this.child && !this.lines && !this.isOver) return this.begin();
+		if (!this.child && !this.lines && !this.hasExited) return this.begin();
 		if (isSame) return;
-		clearTimeout(this.settling);
-		this.settling = setTimeout(() => this.tellSize(), SETTLING_MS);
+		clearTimeout(this.resizeTimer);
+		this.resizeTimer = setTimeout(() => this.sendSize(), RESIZE_DEBOUNCE_MS);
 	}
 
 	/** Pauses or resumes the shell's output, so that the browser can catch up. */
-	hold(isHeld: boolean): void {
-		if (isHeld) this.child?.stdout.pause();
+	setPaused(isPaused: boolean): void {
+		if (isPaused) this.child?.stdout.pause();
 		else this.child?.stdout.resume();
 	}
 
 	close(): void {
-		clearTimeout(this.settling);
+		clearTimeout(this.resizeTimer);
 		this.lines?.close();
 		const { child } = this;
 		this.child = undefined;
@@ -84,8 +84,8 @@ export class Terminal {
 
 	private begin(): void {
 		const { machine, swarm, size } = this;
-		this.isOver = false;
-		this.begunWith = size;
+		this.hasExited = false;
+		this.initialSize = size;
 		this.tty = '';
 		const isHere = swarm.shell(machine, '').argv[0] === 'bash';
 		const script = terminalScript(size.columns, size.rows, isHere ? `\\u@${machine}:\\w\\$ ` : '');
@@ -93,9 +93,9 @@ export class Terminal {
 		// Use a separate process group, so that Ctrl-C only reaches the server, which then shuts the shells down cleanly.
 		const child = spawn(argv[0]!, argv.slice(1), { env: environmentFor(env), detached: !IS_WINDOWS });
 		this.child = child;
-		const records = new Records(
-			(program) => swarm.started(machine, program),
-			(kind, value) => this.told(kind, value)
+		const records = new RecordParser(
+			(program) => swarm.programStarted(machine, program),
+			(kind, value) => this.onRecord(kind, value)
 		);
 		const print = (text: string): void => this.print(records.take(text));
 		child.stdout.setEncoding('utf8').on('data', print);
@@ -109,29 +109,29 @@ export class Terminal {
 			if (this.child !== child) return;
 			this.child = undefined;
 			if (this.lines) return this.lines.begin();
-			this.isOver = true;
+			this.hasExited = true;
 			this.listener.ended();
 		});
 	}
 
-	private told(kind: string, value: string): void {
+	private onRecord(kind: string, value: string): void {
 		const { machine, swarm } = this;
 		if (kind === 'T') {
 			this.tty = value;
 			// The terminal may have been resized while the shell was starting.
-			if (this.size !== this.begunWith) this.tellSize();
+			if (this.size !== this.initialSize) this.sendSize();
 		} else if (kind === NO_TERMINAL) this.lines = new LineMode(machine, swarm, (text) => this.print(text));
 		else if (kind === 'L') {
 			this.endLine?.(0);
-			this.endLine = swarm.began(machine, Buffer.from(value, 'base64').toString());
+			this.endLine = swarm.commandStarted(machine, Buffer.from(value, 'base64').toString());
 		} else if (kind === 'Q') {
 			this.endLine?.(Number(value));
 			this.endLine = undefined;
-			void swarm.look();
+			void swarm.poll();
 		}
 	}
 
-	private tellSize(): void {
+	private sendSize(): void {
 		if (this.tty === '') return;
 		const { argv, env } = this.swarm.shell(this.machine, resizeScript(this.tty, this.size.columns, this.size.rows));
 		spawn(argv[0]!, argv.slice(1), { env: environmentFor(env), stdio: 'ignore' }).on('error', () => {});
@@ -139,8 +139,8 @@ export class Terminal {
 
 	private print(text: string): void {
 		if (text === '') return;
-		this.shown += text;
-		if (this.shown.length > 2 * KEPT) this.shown = lastLines(this.shown);
+		this.scrollback += text;
+		if (this.scrollback.length > 2 * SCROLLBACK_CHARS) this.scrollback = lastLines(this.scrollback);
 		this.listener.output(text);
 	}
 }
@@ -152,6 +152,6 @@ function whyNotStarted(program: string, { code, message }: NodeJS.ErrnoException
 }
 
 function lastLines(text: string): string {
-	const from = text.length - KEPT;
+	const from = text.length - SCROLLBACK_CHARS;
 	return text.slice(text.indexOf('\n', from) + 1 || from);
 }

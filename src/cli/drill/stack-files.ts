@@ -34,7 +34,7 @@ export function readStackFiles(names: readonly string[]): SavedSource[] {
  * Restores the original file's byte order mark and line endings in `changed`. Added lines use the ending of the
  * previous line.
  */
-function inFormOf({ bytes, text }: SavedSource, changed: string): string {
+function restoreLineEndings({ bytes, text }: SavedSource, changed: string): string {
 	const exact = decodeVerbatim(bytes);
 	const ends: readonly string[] = exact.match(/\r*\n|\r/g) ?? [];
 	const pieces = [exact.startsWith('\ufeff') ? '\ufeff' : ''];
@@ -48,7 +48,7 @@ function inFormOf({ bytes, text }: SavedSource, changed: string): string {
 }
 
 function encoded(file: SavedSource, changed: string): Buffer {
-	return inEncodingOf(file.bytes, inFormOf(file, changed));
+	return inEncodingOf(file.bytes, restoreLineEndings(file, changed));
 }
 
 /** Returns `path` relative to `folder`, with forward slashes, or undefined if it's outside the folder. */
@@ -70,7 +70,7 @@ export function diffOf(files: readonly SavedSource[], after: readonly Source[]):
 			name: (path && pathInside(folder, path)) ?? name,
 			text: decodeVerbatim(bytes)
 		})),
-		files.map((file, i) => ({ name: file.name, text: inFormOf(file, after[i]!.text) }))
+		files.map((file, i) => ({ name: file.name, text: restoreLineEndings(file, after[i]!.text) }))
 	);
 	const notes = changed
 		.filter(({ bytes }) => upperByteOf(bytes) !== undefined)

@@ -14,7 +14,7 @@ import { refusalText } from './marks-text.ts';
  * @returns a function that adds the uploader's account to a report
  * @throws InputError
  */
-export function uploaderIn(path: string): (report: Report) => Report {
+export function readUploader(path: string): (report: Report) => Report {
 	const text = readInput(path);
 	try {
 		const { users } = JSON.parse(text) as { users: unknown };

@@ -12,7 +12,7 @@ import { fileError } from '../read-input.ts';
  * @param steps returns the lessons' step IDs; only called to decode a progress code
  * @throws InputError if one of the paths can't be opened
  */
-export function readHandedIn(
+export function readSubmissions(
 	paths: readonly string[],
 	steps: () => Steps
 ): { reports: Report[]; refused: RefusedFile[] } {

@@ -1,19 +1,19 @@
 import { shellQuote } from '../../core/formats/shell-quote.ts';
-import { hiddenDockerWords } from './docker-words.ts';
+import { redactDockerArguments } from './docker-words.ts';
 import {
 	AMOUNT,
 	GO_OPTIONS,
-	OWN_HOSTS,
-	PAGE,
+	LOCAL_HOSTS,
+	SAFE_URL_PATH,
 	PROGRAM_FOLDER,
 	PROGRAMS,
 	SHELLS,
 	TOOL_SWITCHES,
-	TOOLS,
+	NETWORK_TOOLS,
 	VERBS,
 	WRAPPERS
 } from './harmless.ts';
-import type { Rule } from './rule.ts';
+import type { Redactor } from './rule.ts';
 
 /**
  * Matches long options made of words, such as '--providers.docker.swarmMode', but not possible secrets such as
@@ -22,8 +22,8 @@ import type { Rule } from './rule.ts';
 const LONG_OPTION = /^--[a-z]+(?:[A-Z][a-z]{2,}|[._-][a-z]+)*$/;
 const ASSIGNMENT = /^[A-Z_][A-Z\d_]*=[^=]/;
 /** Lines with more characters than this are masked entirely. */
-const LONGEST_LINE = 20_000;
-const MOST_WORDS = 1000;
+const MAX_LINE_LENGTH = 20_000;
+const MAX_WORDS = 1000;
 /**
  * Matches one shell token: whitespace, an operator or a word. An unclosed quote runs to the end. Approximating bash is
  * safe, because words are masked by default.
@@ -32,20 +32,22 @@ const TOKEN =
 	/((?:[ \t]|\\\n)+)|(\d?[<>]+&?\d?|\$\(|[;&|()`\n])|((?:'[^']*'?|"(?:[^"\\]|\\.)*"?|\\[^\n]|[^ \t\n;&|()<>`'"\\])+)|./gs;
 
 /** Redacts a command's argv, which may omit the program. The result has the same length as `words`. */
-export function hiddenWords(words: readonly string[], rule: Rule): string[] {
-	if (rule.keeps()) return words.map((word) => rule.kept(word));
-	if (words.length > MOST_WORDS) return words.map(() => rule.mask);
+export function redactArgv(words: readonly string[], redactor: Redactor): string[] {
+	if (redactor.keeps()) return words.map((word) => redactor.maskSwarmKeys(word));
+	if (words.length > MAX_WORDS) return words.map(() => redactor.mask);
 	const shown: string[] = [];
 	for (const [i, word] of words.entries()) {
 		const program = programOf(word);
-		if (ASSIGNMENT.test(word)) shown.push(rule.pair(word));
+		if (ASSIGNMENT.test(word)) shown.push(redactor.pair(word));
 		else if (WRAPPERS.has(program)) shown.push(word);
-		else if (program === '') return [...shown, ...hiddenArguments('', words.slice(i), rule)];
+		else if (program === '') return [...shown, ...redactArguments('', words.slice(i), redactor)];
 		else {
 			const rest = words.slice(i + 1);
-			const inContainer = (command: readonly string[]): string[] => hiddenWords(command, rule);
+			const inContainer = (command: readonly string[]): string[] => redactArgv(command, redactor);
 			const own =
-				program === 'docker' ? hiddenDockerWords(rest, rule, inContainer) : hiddenArguments(program, rest, rule);
+				program === 'docker'
+					? redactDockerArguments(rest, redactor, inContainer)
+					: redactArguments(program, rest, redactor);
 			return [...shown, word, ...own];
 		}
 	}
@@ -53,21 +55,21 @@ export function hiddenWords(words: readonly string[], rule: Rule): string[] {
 }
 
 /** Redacts a shell command line. */
-export function hiddenLine(line: string, rule: Rule): string {
-	if (rule.keeps()) return rule.kept(line);
-	if (line.length > LONGEST_LINE) return rule.mask;
+export function redactLine(line: string, redactor: Redactor): string {
+	if (redactor.keeps()) return redactor.maskSwarmKeys(line);
+	if (line.length > MAX_LINE_LENGTH) return redactor.mask;
 	const parts: string[] = [];
 	let command: { at: number; word: string }[] = [];
 	const endCommand = (): void => {
 		const words = command.map(({ word }) => word);
-		for (const [i, shown] of hiddenWords(words, rule).entries())
-			if (shown !== words[i]) parts[command[i]!.at] = quoted(shown, rule.mask);
+		for (const [i, shown] of redactArgv(words, redactor).entries())
+			if (shown !== words[i]) parts[command[i]!.at] = quoted(shown, redactor.mask);
 		command = [];
 	};
 	for (const [, blanks, operator, word] of line.matchAll(TOKEN)) {
 		if (operator?.includes('<<')) {
 			// Mask everything after a heredoc or here-string operator.
-			parts.push(operator.replace(/[^<]/g, ''), ` ${rule.mask}`);
+			parts.push(operator.replace(/[^<]/g, ''), ` ${redactor.mask}`);
 			break;
 		}
 		if (word !== undefined) command.push({ at: parts.length, word: unquoted(word) });
@@ -103,27 +105,30 @@ function programOf(word: string): string {
  * Redacts a program's arguments. We don't know which options take values, so any word after an option is treated as its
  * value.
  */
-function hiddenArguments(program: string, words: readonly string[], rule: Rule): string[] {
+function redactArguments(program: string, words: readonly string[], redactor: Redactor): string[] {
 	return words.map((word, i) => {
 		const before = words[i - 1] ?? '';
 		const option = isOption(before, program) && !isSwitch(before, program) ? before.replace(/^--?/, '') : undefined;
-		if (option !== undefined && rule.keeps(option) && !word.startsWith('-')) return rule.kept(word);
+		if (option !== undefined && redactor.keeps(option) && !word.startsWith('-')) return redactor.maskSwarmKeys(word);
 		// Keep or mask a `sh -c` script as a whole. A partly masked script could misbehave, for example by looping without
 		// its `sleep`.
-		if (SHELLS.has(program) && option?.endsWith('c')) return hiddenLine(word, rule) === word ? word : rule.mask;
-		if (isOption(word, program) || OWN_HOSTS.has(word)) return word;
+		if (SHELLS.has(program) && option?.endsWith('c')) return redactLine(word, redactor) === word ? word : redactor.mask;
+		if (isOption(word, program) || LOCAL_HOSTS.has(word)) return word;
 		const [, name = '', value = ''] = /^([^=]*)=(.*)$/s.exec(word) ?? [];
-		if (isOption(name, program)) return `${name}=${rule.value(name.replace(/^--?/, ''), value)}`;
-		if (/^(?:mysql|mariadb)/.test(program) && word.startsWith('-p')) return `-p${rule.value('p', word.slice(2))}`;
-		if (option !== undefined) return rule.value(option === 'h' ? 'host' : option, word);
+		if (isOption(name, program)) return `${name}=${redactor.value(name.replace(/^--?/, ''), value)}`;
+		if (/^(?:mysql|mariadb)/.test(program) && word.startsWith('-p')) return `-p${redactor.value('p', word.slice(2))}`;
+		if (option !== undefined) return redactor.value(option === 'h' ? 'host' : option, word);
 		const host = word.replace(/\/.*/s, '');
-		if (VERBS.has(word) || (TOOLS.has(program) && rule.isAddress(host) && PAGE.test(word.slice(host.length))))
+		if (
+			VERBS.has(word) ||
+			(NETWORK_TOOLS.has(program) && redactor.isAddress(host) && SAFE_URL_PATH.test(word.slice(host.length)))
+		)
 			return word;
-		return (program === 'sleep' || program === 'exit') && AMOUNT.test(word) ? word : rule.value('', word);
+		return (program === 'sleep' || program === 'exit') && AMOUNT.test(word) ? word : redactor.value('', word);
 	});
 }
 
-const isSwitch = (word: string, program: string): boolean => TOOLS.has(program) && TOOL_SWITCHES.test(word);
+const isSwitch = (word: string, program: string): boolean => NETWORK_TOOLS.has(program) && TOOL_SWITCHES.test(word);
 
 function isOption(word: string, program: string): boolean {
 	return (

@@ -1,6 +1,6 @@
 import type { Command, Flag, FlagType } from '../../core/docker/command.ts';
 import { COMMAND_TREE } from '../../core/docker/commands/tree.ts';
-import type { Rule } from './rule.ts';
+import type { Redactor } from './rule.ts';
 
 const COMMANDS: ReadonlyMap<string, Command> = new Map(
 	COMMAND_TREE.commands.flatMap((command) =>
@@ -28,9 +28,9 @@ const NAMING = /(?:^| )(?:create|run|pull|deploy)$/;
  * @param inContainer redacts the command that follows an image or container name
  * @returns an array of the same length as `words`
  */
-export function hiddenDockerWords(
+export function redactDockerArguments(
 	words: readonly string[],
-	rule: Rule,
+	redactor: Redactor,
 	inContainer: (command: readonly string[]) => string[]
 ): string[] {
 	const length = GROUPS.has(words[0] ?? '') ? 2 : 1;
@@ -42,40 +42,45 @@ export function hiddenDockerWords(
 		if (word === '--help' || word === '-') shown.push(word);
 		else if (!command) break;
 		else if (word.startsWith('-')) {
-			const flag = hiddenFlag(command, word, next, rule);
+			const flag = redactFlag(command, word, next, redactor);
 			// Mask everything after an unknown flag, because we can no longer tell values from names.
 			if (!flag) break;
 			shown.push(...flag);
 		} else {
 			const isNew = isFirst && NAMING.test(command.path) && NAME.test(word) && !word.includes('//');
-			const isKnown = rule.isAddress(word.replace(/=\d{1,5}$/, '')) || /^(?:worker|manager|self)$/.test(word);
-			shown.push(isNew || (isKnown && command.path !== 'login') ? word : rule.value('', word));
+			const isKnown = redactor.isAddress(word.replace(/=\d{1,5}$/, '')) || /^(?:worker|manager|self)$/.test(word);
+			shown.push(isNew || (isKnown && command.path !== 'login') ? word : redactor.value('', word));
 			if (command.interspersed === false) shown.push(...inContainer(words.slice(shown.length)));
 			isFirst = false;
 		}
 	}
-	return words.map((_, i) => shown[i] ?? rule.mask);
+	return words.map((_, i) => shown[i] ?? redactor.mask);
 }
 
 /** Redacts one flag. Returns the words that it consumed (one or two), or undefined if the flag is unknown. */
-function hiddenFlag({ flags }: Command, word: string, next: string | undefined, rule: Rule): string[] | undefined {
+function redactFlag(
+	{ flags }: Command,
+	word: string,
+	next: string | undefined,
+	redactor: Redactor
+): string[] | undefined {
 	const [, given = '', value] = /^([^=]*)(?:=(.*))?$/s.exec(word)!;
 	const named = given.startsWith('--')
 		? [flags.find(({ name }) => name === given.slice(2))]
 		: [...given.slice(1)].map((letter) => flags.find(({ short }) => short === letter));
 	const flag = named.pop();
 	if (!flag || named.some((one) => one?.type !== 'bool')) return undefined;
-	if (value !== undefined) return [`${given}=${hiddenValue(flag, value, rule)}`];
-	return flag.type === 'bool' || next === undefined ? [word] : [word, hiddenValue(flag, next, rule)];
+	if (value !== undefined) return [`${given}=${redactValue(flag, value, redactor)}`];
+	return flag.type === 'bool' || next === undefined ? [word] : [word, redactValue(flag, next, redactor)];
 }
 
-function hiddenValue({ name, type }: Flag, value: string, rule: Rule): string {
+function redactValue({ name, type }: Flag, value: string, redactor: Redactor): string {
 	const plain = name.replace(/-(?:add|rm)$/, '');
 	const isNumber = NUMBER_TYPES.includes(type) && value.length < 12 && NUMBER.test(value);
-	if (rule.keeps(name) || isNumber || plain === 'constraint') return rule.kept(value);
-	if (plain === 'publish') return hiddenFields(value, PORTS, rule);
-	if (NAME_FLAG.test(plain)) return hiddenFields(value, NAME, rule);
-	return PAIR_FLAG.test(plain) ? rule.pair(value) : rule.value(name, value);
+	if (redactor.keeps(name) || isNumber || plain === 'constraint') return redactor.maskSwarmKeys(value);
+	if (plain === 'publish') return redactFields(value, PORTS, redactor);
+	if (NAME_FLAG.test(plain)) return redactFields(value, NAME, redactor);
+	return PAIR_FLAG.test(plain) ? redactor.pair(value) : redactor.value(name, value);
 }
 
 /**
@@ -83,12 +88,14 @@ function hiddenValue({ name, type }: Flag, value: string, rule: Rule): string {
  * name=back,driver-opt=key=s3cret`.
  * @param short matches the flag's short syntax
  */
-function hiddenFields(value: string, short: RegExp, rule: Rule): string {
-	if (!value.includes('=')) return short.test(value) ? rule.kept(value) : rule.mask;
+function redactFields(value: string, short: RegExp, redactor: Redactor): string {
+	if (!value.includes('=')) return short.test(value) ? redactor.maskSwarmKeys(value) : redactor.mask;
 	const fields = value.split(',').map((field) => {
 		const [name = '', ...rest] = field.split('=');
-		if (rest.length === 0) return rule.mask;
-		return NAME_FIELD.test(name) && /^[\w./-]*$/.test(rest.join('=')) ? rule.kept(field) : rule.pair(field);
+		if (rest.length === 0) return redactor.mask;
+		return NAME_FIELD.test(name) && /^[\w./-]*$/.test(rest.join('='))
+			? redactor.maskSwarmKeys(field)
+			: redactor.pair(field);
 	});
 	return fields.join(',');
 }

@@ -39,12 +39,12 @@ export const SETTINGS: readonly (readonly [name: RegExp, value: Pick<RegExp, 'te
 export const ADDRESS_SETTING = ending('host pghost hostname addr address server endpoint connect listen bind url uri');
 /** Matches settings whose value names another swarm object. */
 export const NAME_SETTING = ending('namespace image network service');
-export const OWN_HOSTS: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '0.0.0.0', '[::]', '[::1]']);
+export const LOCAL_HOSTS: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '0.0.0.0', '[::]', '[::1]']);
 export const SCHEME = oneOf(
 	String.raw`https? wss? tcp tcp\+tls udp postgres postgresql mysql mongodb rediss? amqps? nats`
 );
 /** Matches URL paths that are safe to show. */
-export const PAGE = /^(?:\/(?:health|healthz|healthcheck|ping|ready|readyz|livez|status|metrics)?)?$/;
+export const SAFE_URL_PATH = /^(?:\/(?:health|healthz|healthcheck|ping|ready|readyz|livez|status|metrics)?)?$/;
 
 const imageWords = FACTS.images.flatMap(({ entrypoint = [], cmd = [] }) => [...entrypoint, ...cmd]);
 
@@ -63,13 +63,13 @@ export const WRAPPERS: ReadonlySet<string> = new Set(
 );
 export const SHELLS: ReadonlySet<string> = new Set(words('sh bash ash dash'));
 /** Network tools whose arguments name hosts or services, as in `curl -fsS web`. */
-export const TOOLS: ReadonlySet<string> = new Set(words('curl wget ping nc nslookup dig telnet ssh ab'));
+export const NETWORK_TOOLS: ReadonlySet<string> = new Set(words('curl wget ping nc nslookup dig telnet ssh ab'));
 /** Matches the network tools' flags that take no value. */
 export const TOOL_SWITCHES = /^(?:-[fsSLkIivqzO-]{1,4}|--(?:fail|silent|quiet|spider))$/;
 export const PROGRAMS: ReadonlySet<string> = new Set([
 	...WRAPPERS,
 	...SHELLS,
-	...TOOLS,
+	...NETWORK_TOOLS,
 	...shellPrograms.map(({ name }) => name),
 	...FACTS.images
 		.flatMap(({ entrypoint = [], cmd = [] }) => [entrypoint[0] ?? '', cmd[0] ?? ''])

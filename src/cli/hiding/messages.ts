@@ -1,4 +1,4 @@
-import type { Rule } from './rule.ts';
+import type { Redactor } from './rule.ts';
 
 const REFUSAL = String.raw`(?:\d+ nodes? not available for new tasks|max replicas per node limit exceed|(?:insufficient resources|missing plugin|scheduling constraints not satisfied|unsupported platform|host-mode port already in use|cannot fulfill requested CSI volume mounts) on \d+ nodes?)`;
 
@@ -32,11 +32,11 @@ const KNOWN = new RegExp(`^(?:${PHRASES.join('|')}|)$`);
 /**
  * Redacts the error or status message of a task, node or update. These can quote commands, addresses and mount options.
  */
-export function hiddenMessage(message: string, rule: Rule): string {
-	if (rule.keeps()) return rule.kept(message);
+export function redactMessage(message: string, redactor: Redactor): string {
+	if (redactor.keeps()) return redactor.maskSwarmKeys(message);
 	return message
 		.split(': ')
-		.map((part) => (KNOWN.test(part) || rule.isName(part) ? part : rule.mask))
-		.filter((part, i, parts) => part !== rule.mask || parts[i - 1] !== part)
+		.map((part) => (KNOWN.test(part) || redactor.isName(part) ? part : redactor.mask))
+		.filter((part, i, parts) => part !== redactor.mask || parts[i - 1] !== part)
 		.join(': ');
 }

@@ -2,8 +2,8 @@ import type { OptionRow, Options } from '../arguments.ts';
 import {
 	ADDRESS_SETTING,
 	NAME_SETTING,
-	OWN_HOSTS,
-	PAGE,
+	LOCAL_HOSTS,
+	SAFE_URL_PATH,
 	PATHS,
 	PLACEHOLDER,
 	PROGRAM_FOLDER,
@@ -22,7 +22,7 @@ export const KEEP_OPTIONS: readonly OptionRow[] = [
 ];
 
 /** The values that the user has exempted from redaction with --keep or --keep-all. */
-export class Keep {
+export class KeepList {
 	private readonly found = new Set<string>();
 
 	constructor(
@@ -30,8 +30,8 @@ export class Keep {
 		readonly isAll = false
 	) {}
 
-	static from(options: Options): Keep {
-		return new Keep(options.all('keep'), options.has('keep-all'));
+	static from(options: Options): KeepList {
+		return new KeepList(options.all('keep'), options.has('keep-all'));
 	}
 
 	has(name: string): boolean {
@@ -51,13 +51,13 @@ const SWARM_KEYS = /SWM(?:TKN|KEY)-\d-[\w+/=-]{20,}/g;
 
 const NOT_IN_NAMES = /[^\p{L}\p{N}_./@[\]-]/u;
 
-interface Surroundings {
+interface RedactorOptions {
 	/**
 	 * The replacement for hidden values. It's the same everywhere, so that an app's password still matches its
 	 * database's.
 	 */
 	mask: string;
-	keep: Keep;
+	keep: KeepList;
 	/** Names and addresses of the swarm's objects, which are never hidden. */
 	names: ReadonlySet<string>;
 	/** Container paths of the service's mounts, secrets and configs. */
@@ -67,36 +67,36 @@ interface Surroundings {
 }
 
 /** Masks values, unless they're known to be harmless or the user has exempted them with --keep. */
-export class Rule {
+export class Redactor {
 	readonly mask: string;
 
-	constructor(private readonly around: Surroundings) {
-		this.mask = around.mask;
+	constructor(private readonly options: RedactorOptions) {
+		this.mask = options.mask;
 	}
 
 	/** Returns a copy that's scoped to one service or config. */
-	within(owner: string, paths: readonly string[] = []): Rule {
-		return new Rule({ ...this.around, owner, paths });
+	within(owner: string, paths: readonly string[] = []): Redactor {
+		return new Redactor({ ...this.options, owner, paths });
 	}
 
 	/** Returns a copy that ignores --keep and --keep-all. */
-	strict(): Rule {
-		return new Rule({ ...this.around, keep: new Keep() });
+	strict(): Redactor {
+		return new Redactor({ ...this.options, keep: new KeepList() });
 	}
 
 	/** True if the user has exempted the setting `name`, or the whole service or config. */
 	keeps(name = ''): boolean {
-		const { keep, owner = '' } = this.around;
+		const { keep, owner = '' } = this.options;
 		return [keep.has(name), keep.has(owner)].includes(true);
 	}
 
 	/** Masks only join tokens and unlock keys. They give access to the real swarm, so they're hidden even with --keep. */
-	kept(text: string): string {
+	maskSwarmKeys(text: string): string {
 		return text.replace(SWARM_KEYS, this.mask);
 	}
 
 	isName(word: string): boolean {
-		return this.around.names.has(word);
+		return this.options.names.has(word);
 	}
 
 	/** Redacts `NAME=value`, or a bare name. */
@@ -112,7 +112,7 @@ export class Rule {
 	 */
 	name(name: string): string {
 		const end = name.search(NOT_IN_NAMES);
-		return this.kept(end < 0 || this.keeps(name) ? name : `${name.slice(0, end)}:${this.mask}`);
+		return this.maskSwarmKeys(end < 0 || this.keeps(name) ? name : `${name.slice(0, end)}:${this.mask}`);
 	}
 
 	/**
@@ -120,7 +120,7 @@ export class Rule {
 	 * @param name the name of the variable, label or option, or '' if there is none
 	 */
 	value(name: string, value: string): string {
-		if (this.keeps(name)) return this.kept(value);
+		if (this.keeps(name)) return this.maskSwarmKeys(value);
 		if (this.isHarmless(name, value)) return value;
 		if (name === 'PATH')
 			return value.replace(/[^:]+/g, (folder) => (PROGRAM_FOLDER.test(folder) ? folder : this.path(folder)));
@@ -130,11 +130,11 @@ export class Rule {
 	/** True if `text` is a local or swarm address, such as 'db', 'tasks.db:5432' or ':80'. */
 	isAddress(text: string): boolean {
 		const host = text.replace(/:\d{1,5}$/, '');
-		return (host === '' && text !== '') || OWN_HOSTS.has(host) || this.isName(host.replace(/^tasks\./, ''));
+		return (host === '' && text !== '') || LOCAL_HOSTS.has(host) || this.isName(host.replace(/^tasks\./, ''));
 	}
 
 	isPath(path: string): boolean {
-		return PATHS.has(path) || this.around.paths?.includes(path) === true;
+		return PATHS.has(path) || this.options.paths?.includes(path) === true;
 	}
 
 	private isHarmless(name: string, value: string): boolean {
@@ -156,7 +156,7 @@ export class Rule {
 
 	/** Masks a path but keeps its mount point, so that a database still writes to its volume. */
 	private path(path: string): string {
-		const mounts = (this.around.paths ?? []).filter((mount) => path.startsWith(`${mount}/`));
+		const mounts = (this.options.paths ?? []).filter((mount) => path.startsWith(`${mount}/`));
 		return `${mounts.sort((a, b) => b.length - a.length)[0] ?? ''}/${this.mask}`;
 	}
 
@@ -169,6 +169,6 @@ export class Rule {
 		if (!SCHEME.test(scheme)) return undefined;
 		const { mask } = this;
 		if (!this.isAddress(host)) return `${scheme}://${mask}`;
-		return `${scheme}://${account ? `${mask}:${mask}@` : ''}${host}${PAGE.test(page) ? page : `/${mask}`}`;
+		return `${scheme}://${account ? `${mask}:${mask}@` : ''}${host}${SAFE_URL_PATH.test(page) ? page : `/${mask}`}`;
 	}
 }

@@ -1,7 +1,7 @@
 import type { ContainerSpec, Service } from '../../core/api/wire/service.ts';
 
 /** How an imported service behaved in the sandbox. */
-export interface Trouble {
+export interface Symptoms {
 	/** True if some replicas aren't running. */
 	isWaiting: boolean;
 	/** True if the program failed to start, or exited with an error. */
@@ -11,7 +11,7 @@ export interface Trouble {
 }
 
 /** Changes that make an imported service start in the sandbox. */
-export interface Help {
+export interface Workaround {
 	/** Replaces a redacted command with the image's default command, or with a command that does nothing. */
 	command?: 'image' | 'idle';
 	/** Disables the health check, which can't pass if the program was replaced or the check was redacted. */
@@ -22,24 +22,24 @@ const isJob = ({ Spec: { Mode } }: Service): boolean => Boolean(Mode.ReplicatedJ
 const idleCommand = (service: Service): string[] => (isJob(service) ? ['true'] : ['sleep', 'infinity']);
 
 /** Returns the next workaround to try, or undefined if the service is fine or none is left. */
-export function helpFor(
+export function nextWorkaround(
 	service: Service,
-	tried: Help = {},
-	trouble: Trouble,
+	tried: Workaround = {},
+	symptoms: Symptoms,
 	isCommandHidden: boolean
-): Help | undefined {
+): Workaround | undefined {
 	const { ContainerSpec: container, RestartPolicy: restart } = service.Spec.TaskTemplate;
 	const mayEnd = isJob(service) || (tried.command === undefined && (restart?.Condition ?? 'any') !== 'any');
 	const hasHealth = container?.Healthcheck !== undefined && container.Healthcheck.Test?.[0] !== 'NONE';
-	const mayBeUnhealthy = trouble.isWaiting && !tried.withoutHealth && (hasHealth || tried.command === 'idle');
+	const mayBeUnhealthy = symptoms.isWaiting && !tried.withoutHealth && (hasHealth || tried.command === 'idle');
 	// A clean exit may just mean that Docker stopped an unhealthy container, so don't blame the command in that case.
-	const isBroken = trouble.hasFailed || (trouble.hasEnded && !mayEnd && !mayBeUnhealthy);
+	const isBroken = symptoms.hasFailed || (symptoms.hasEnded && !mayEnd && !mayBeUnhealthy);
 	if (isBroken && isCommandHidden && tried.command !== 'idle')
 		return { ...tried, command: tried.command === undefined && !isJob(service) ? 'image' : 'idle' };
 	return mayBeUnhealthy ? { ...tried, withoutHealth: true } : undefined;
 }
 
-export function adapted(service: Service, { command, withoutHealth }: Help = {}): Service {
+export function applyWorkaround(service: Service, { command, withoutHealth }: Workaround = {}): Service {
 	const { Spec } = service;
 	const container: ContainerSpec = { ...Spec.TaskTemplate.ContainerSpec };
 	if (command) {
@@ -51,7 +51,7 @@ export function adapted(service: Service, { command, withoutHealth }: Help = {})
 	return { ...service, Spec: { ...Spec, TaskTemplate: { ...Spec.TaskTemplate, ContainerSpec: container } } };
 }
 
-export function helpNotes(service: Service, { command, withoutHealth }: Help): string[] {
+export function workaroundNotes(service: Service, { command, withoutHealth }: Workaround): string[] {
 	const { Name } = service.Spec;
 	const runs = command === 'idle' ? `"${idleCommand(service).join(' ')}"` : "its image's command";
 	return [

@@ -3,9 +3,9 @@ import type { Config } from '../../core/api/wire/config.ts';
 import type { Labels } from '../../core/api/wire/meta.ts';
 import type { Node } from '../../core/api/wire/node.ts';
 import type { ContainerSpec, HealthConfig, Mount, Service } from '../../core/api/wire/service.ts';
-import { hiddenLine, hiddenWords } from '../hiding/commands.ts';
+import { redactLine, redactArgv } from '../hiding/commands.ts';
 import { ACCOUNT, PATHS, PLACEHOLDER } from '../hiding/harmless.ts';
-import { Rule, type Keep } from '../hiding/rule.ts';
+import { Redactor, type KeepList } from '../hiding/rule.ts';
 import { routesOf } from './proxy-routes.ts';
 import type { SwarmState } from './read-swarm.ts';
 
@@ -13,7 +13,7 @@ export const HIDDEN = 'hidden';
 const STACK = 'com.docker.stack.namespace';
 const DNS_OPTION = /^(?:(?:ndots|timeout|attempts):\d{1,2}|rotate|edns0|use-vc|single-request(?:-reopen)?)$/;
 
-export interface HiddenState {
+export interface RedactedState {
 	/**
 	 * The redacted state. Only the fields that `rebuild` reads are redacted; others, such as volume options, may still
 	 * contain secrets.
@@ -25,20 +25,25 @@ export interface HiddenState {
 	changedCommands: ReadonlySet<string>;
 }
 
-export function hideState(state: SwarmState, keep: Keep): HiddenState {
-	const rule = new Rule({ mask: HIDDEN, keep, names: namesIn(state) });
-	const objects: Values[] = [];
-	const valuesOf = (what: string, own = rule): Values => objects[objects.push(new Values(what, own)) - 1]!;
-	const placing = placingLabels(state.services);
+export function redactState(state: SwarmState, keep: KeepList): RedactedState {
+	const redactor = new Redactor({ mask: HIDDEN, keep, names: namesIn(state) });
+	const objects: ObjectRedactor[] = [];
+	const valuesOf = (what: string, own = redactor): ObjectRedactor =>
+		objects[objects.push(new ObjectRedactor(what, own)) - 1]!;
+	const placing = placementKeys(state.services);
 	const sources: string[] = [];
 	const hidden: SwarmState = {
 		...state,
 		nodes: state.nodes.map((node) =>
-			hiddenNode(node, valuesOf(`node ${node.Description.Hostname ?? node.ID}`), placing)
+			redactNode(node, valuesOf(`node ${node.Description.Hostname ?? node.ID}`), placing)
 		),
 		services: state.services.map((service) => {
 			const { Name } = service.Spec;
-			return hiddenService(service, valuesOf(`service ${Name}`, rule.within(Name, pathsOf(service, state))), sources);
+			return redactService(
+				service,
+				valuesOf(`service ${Name}`, redactor.within(Name, pathsOf(service, state))),
+				sources
+			);
 		}),
 		networks: state.networks.map((network) => ({
 			...network,
@@ -49,7 +54,7 @@ export function hideState(state: SwarmState, keep: Keep): HiddenState {
 			Spec: { ...secret.Spec, Labels: valuesOf(`secret ${secret.Spec.Name}`).pairs('label', secret.Spec.Labels) }
 		})),
 		configs: state.configs.map((config) =>
-			hiddenConfig(config, valuesOf(`config ${config.Spec.Name}`, rule.within(config.Spec.Name)))
+			redactConfig(config, valuesOf(`config ${config.Spec.Name}`, redactor.within(config.Spec.Name)))
 		)
 	};
 	const commandOf = ({ Spec }: Service): string => {
@@ -66,12 +71,12 @@ export function hideState(state: SwarmState, keep: Keep): HiddenState {
 }
 
 /** Redacts the values of one swarm object, and records which values were kept. */
-class Values {
+class ObjectRedactor {
 	readonly kept: string[] = [];
 
 	constructor(
 		readonly what: string,
-		readonly rule: Rule
+		readonly redactor: Redactor
 	) {}
 
 	/**
@@ -79,8 +84,8 @@ class Values {
 	 * end up in logs.
 	 * @param name the name of the variable, label or option, or '' if there is none
 	 */
-	note(kind: string, name: string, shown: string, isAsked = this.rule.keeps(name)): string {
-		const setting = `${kind} ${this.rule.strict().name(name)}`.trimEnd();
+	note(kind: string, name: string, shown: string, isAsked = this.redactor.keeps(name)): string {
+		const setting = `${kind} ${this.redactor.strict().name(name)}`.trimEnd();
 		const text = /^[^\s,\p{Cc}]*$/u.test(shown) ? shown : JSON.stringify(shown);
 		if (isAsked) this.kept.push(`${setting} (as you asked)`);
 		else if (shown.replaceAll(HIDDEN, '').replace(/[/ ]/g, '') !== '' || shown === '/')
@@ -89,7 +94,7 @@ class Values {
 	}
 
 	pair(kind: string, name: string, value: string): string {
-		return this.note(kind, name, this.rule.value(name, value));
+		return this.note(kind, name, this.redactor.value(name, value));
 	}
 
 	/**
@@ -99,7 +104,7 @@ class Values {
 	pairs(kind: string, pairs: Labels | null | undefined, needed: (name: string) => boolean = () => false): Labels {
 		return Object.fromEntries(
 			Object.entries(pairs ?? {}).map(([name, value]) => [
-				this.rule.name(name),
+				this.redactor.name(name),
 				needed(name) ? this.note(kind, name, value) : this.pair(kind, name, value)
 			])
 		);
@@ -107,20 +112,22 @@ class Values {
 
 	/** Redacts a single setting. `name` determines which values count as harmless. */
 	single(kind: string, name: string, value: string): string {
-		return this.note(kind, '', this.rule.value(name, value), this.rule.keeps(name));
+		return this.note(kind, '', this.redactor.value(name, value), this.redactor.keeps(name));
 	}
 
 	/** Drops the values that aren't harmless. Used for settings where the mask wouldn't be a valid value. */
 	only(kind: string, values: readonly string[], isHarmless: (value: string) => boolean): string[] {
-		return values.filter((value) => this.rule.keeps() || isHarmless(value)).map((value) => this.note(kind, '', value));
+		return values
+			.filter((value) => this.redactor.keeps() || isHarmless(value))
+			.map((value) => this.note(kind, '', value));
 	}
 
 	/** Redacts a command by calling `hide`. The report gets a stricter version that ignores --keep. */
-	command<T extends string | string[]>(kind: string, hide: (rule: Rule) => T): T {
-		const shown = hide(this.rule);
-		const [text, strict] = [shown, hide(this.rule.strict())].map((one) => [one].flat().join(' '));
+	command<T extends string | string[]>(kind: string, hide: (redactor: Redactor) => T): T {
+		const shown = hide(this.redactor);
+		const [text, strict] = [shown, hide(this.redactor.strict())].map((one) => [one].flat().join(' '));
 		if (text !== '') this.note(kind, '', strict!);
-		if (text !== strict && !this.rule.keeps()) this.kept.push(`options in its ${kind} (as you asked)`);
+		if (text !== strict && !this.redactor.keeps()) this.kept.push(`options in its ${kind} (as you asked)`);
 		return shown;
 	}
 }
@@ -145,7 +152,7 @@ function namesIn({ nodes, services, networks }: SwarmState): Set<string> {
 }
 
 /** Returns the lowercased keys used in placement constraints and preferences, such as 'node.labels.zone'. */
-function placingLabels(services: readonly Service[]): Set<string> {
+function placementKeys(services: readonly Service[]): Set<string> {
 	return new Set(
 		services
 			.flatMap(({ Spec }) => {
@@ -168,7 +175,7 @@ function pathsOf({ Spec }: Service, { secrets }: SwarmState): string[] {
 	];
 }
 
-function hiddenNode(node: Node, values: Values, placing: ReadonlySet<string>): Node {
+function redactNode(node: Node, values: ObjectRedactor, placing: ReadonlySet<string>): Node {
 	const { Spec, Description } = node;
 	const { Engine } = Description;
 	const places = (kind: string) => (name: string) => placing.has(`${kind}.labels.${name.toLowerCase()}`);
@@ -186,7 +193,7 @@ function hiddenNode(node: Node, values: Values, placing: ReadonlySet<string>): N
  * Redacts a service.
  * @param sources the mount sources masked so far, so that services that share a source get the same placeholder
  */
-function hiddenService(service: Service, values: Values, sources: string[]): Service {
+function redactService(service: Service, values: ObjectRedactor, sources: string[]): Service {
 	const { Labels, TaskTemplate: task } = service.Spec;
 	const { ContainerSpec: container = {}, LogDriver: log } = task;
 	return {
@@ -197,8 +204,8 @@ function hiddenService(service: Service, values: Values, sources: string[]): Ser
 			TaskTemplate: {
 				...task,
 				ContainerSpec: {
-					...hiddenContainer(container, values),
-					Mounts: (container.Mounts ?? []).map((mount) => hiddenMount(mount, values, sources))
+					...redactContainer(container, values),
+					Mounts: (container.Mounts ?? []).map((mount) => redactMount(mount, values, sources))
 				},
 				...(log && { LogDriver: { ...log, Options: values.pairs('log option', log.Options) } })
 			}
@@ -206,33 +213,33 @@ function hiddenService(service: Service, values: Values, sources: string[]): Ser
 	};
 }
 
-function hiddenContainer(spec: ContainerSpec, values: Values): ContainerSpec {
+function redactContainer(spec: ContainerSpec, values: ObjectRedactor): ContainerSpec {
 	const { Env = [], Command, Args = [], Hostname, Dir, User, Groups = [], Hosts = [], DNSConfig = {} } = spec;
 	const isAccount = (text: string): boolean => text.split(':').every((part) => ACCOUNT.test(part));
 	const variables = Env.flatMap((variable) => {
 		const [name = '', ...value] = variable.split('=');
 		// Drop oddly named variables without a value. They may be the lines of a private key that was pasted into an env
 		// file.
-		if (value.join('') === '' && !/^[A-Z][A-Z\d_]*$/.test(name) && !values.rule.keeps(name)) return [];
-		const shown = values.rule.name(name);
+		if (value.join('') === '' && !/^[A-Z][A-Z\d_]*$/.test(name) && !values.redactor.keeps(name)) return [];
+		const shown = values.redactor.name(name);
 		return value.length === 0 ? shown : `${shown}=${values.pair('variable', name, value.join('='))}`;
 	});
-	const words = values.command('command', (rule) => hiddenWords([...(Command ?? []), ...Args], rule));
+	const words = values.command('command', (redactor) => redactArgv([...(Command ?? []), ...Args], redactor));
 	return {
 		...spec,
 		Labels: values.pairs('container label', spec.Labels),
 		Env: variables,
 		...(Command && { Command: words.slice(0, Command.length) }),
 		Args: words.slice(Command?.length ?? 0),
-		...(spec.Healthcheck && { Healthcheck: hiddenHealth(spec.Healthcheck, values) }),
-		...(Hostname && { Hostname: hiddenHostname(Hostname, values) }),
+		...(spec.Healthcheck && { Healthcheck: redactHealthcheck(spec.Healthcheck, values) }),
+		...(Hostname && { Hostname: redactHostname(Hostname, values) }),
 		...(Dir && { Dir: values.single('working directory', 'workdir', Dir).replace(/^[^/].*/s, `/${HIDDEN}`) }),
 		User: values.only('user', User ? [User] : [], isAccount)[0] ?? '',
 		Groups: values.only('group', Groups, isAccount),
 		// Each entry looks like '10.0.0.9 db db.local'.
 		Hosts: Hosts.flatMap((line) => {
 			const [address = '', ...hosts] = line.split(/\s+/);
-			const named = hosts.map((host) => (values.rule.keeps() || values.rule.isName(host) ? host : HIDDEN));
+			const named = hosts.map((host) => (values.redactor.keeps() || values.redactor.isName(host) ? host : HIDDEN));
 			return values.only('host', [[address, ...new Set(named)].join(' ')], () => isIP(address) > 0);
 		}),
 		DNSConfig: {
@@ -248,16 +255,16 @@ function hiddenContainer(spec: ContainerSpec, values: Values): ContainerSpec {
  * Redacts a hostname. A value with a slash is masked entirely, because a partly masked path or URL isn't a valid
  * hostname.
  */
-function hiddenHostname(hostname: string, values: Values): string {
-	const isHostname = !hostname.includes('/') || values.rule.keeps('hostname');
+function redactHostname(hostname: string, values: ObjectRedactor): string {
+	const isHostname = !hostname.includes('/') || values.redactor.keeps('hostname');
 	return isHostname ? values.single('hostname', 'hostname', hostname) : HIDDEN;
 }
 
-function hiddenHealth(health: HealthConfig, values: Values): HealthConfig {
+function redactHealthcheck(health: HealthConfig, values: ObjectRedactor): HealthConfig {
 	const [kind, ...words] = health.Test ?? [];
 	if (kind === undefined || kind === 'NONE') return health;
-	const test = values.command('health command', (rule) =>
-		kind === 'CMD' ? hiddenWords(words, rule) : [hiddenLine(words.join(' '), rule)]
+	const test = values.command('health command', (redactor) =>
+		kind === 'CMD' ? redactArgv(words, redactor) : [redactLine(words.join(' '), redactor)]
 	);
 	return { ...health, Test: [kind, ...test] };
 }
@@ -266,7 +273,7 @@ function hiddenHealth(health: HealthConfig, values: Values): HealthConfig {
  * Masks a mount's source, unless it's a plain volume name or a standard path. Some volume drivers take a full address
  * as the source.
  */
-function hiddenMount(mount: Mount, values: Values, sources: string[]): Mount {
+function redactMount(mount: Mount, values: ObjectRedactor, sources: string[]): Mount {
 	const { Type, Source = '' } = mount;
 	if (Source === '' || (Type !== 'bind' && /^\w[\w.-]*$/.test(Source.replace(PLACEHOLDER, 'x')))) return mount;
 	if (values.only('mount source', [Source], (path) => PATHS.has(path)).length > 0) return mount;
@@ -274,14 +281,14 @@ function hiddenMount(mount: Mount, values: Values, sources: string[]): Mount {
 	return { ...mount, Source: `${Type === 'bind' ? '/' : ''}${HIDDEN}-${number}` };
 }
 
-function hiddenConfig(config: Config, values: Values): Config {
+function redactConfig(config: Config, values: ObjectRedactor): Config {
 	const { Labels, Data = '' } = config.Spec;
-	const { rule } = values;
+	const { redactor } = values;
 	const text = Buffer.from(Data, 'base64').toString();
-	const routes = rule.keeps() ? undefined : routesOf(text, rule);
-	if (rule.keeps() || routes) values.note('contents', '', routes ?? '');
+	const routes = redactor.keeps() ? undefined : routesOf(text, redactor);
+	if (redactor.keeps() || routes) values.note('contents', '', routes ?? '');
 	// Replace the contents with a `#` comment. Most formats ignore it, so the program falls back to its defaults.
-	const shown = rule.keeps() ? rule.kept(text) : (routes ?? `# ${HIDDEN}\n`);
+	const shown = redactor.keeps() ? redactor.maskSwarmKeys(text) : (routes ?? `# ${HIDDEN}\n`);
 	return {
 		...config,
 		Spec: { ...config.Spec, Labels: values.pairs('label', Labels), Data: Buffer.from(shown).toString('base64') }

@@ -22,7 +22,7 @@ export interface Machines {
 
 /** Highest last octet of a machine's address. The registry uses 254, and 255 is the broadcast address. */
 const HIGHEST_HOST = 253;
-const LONGEST_NAME = 31;
+const MAX_NAME_LENGTH = 31;
 
 /**
  * Maps real nodes to simulated machines.
@@ -32,7 +32,7 @@ export function machinesOf(all: readonly Node[]): Machines {
 	const notes: string[] = [];
 	// Drop stale entries: a machine that left the swarm and rejoined is listed twice.
 	const current = all.filter(
-		(node) => node.Status.State !== 'down' || !all.some((other) => other !== node && isAhead(other, node))
+		(node) => node.Status.State !== 'down' || !all.some((other) => other !== node && supersedes(other, node))
 	);
 	const isManager = ({ ManagerStatus }: Node): boolean => ManagerStatus !== undefined;
 	const sorted = [...current].sort(
@@ -86,7 +86,7 @@ export function machinesOf(all: readonly Node[]): Machines {
 }
 
 /** True if `other` is a more recent entry for the same machine as `node`. */
-function isAhead(other: Node, node: Node): boolean {
+function supersedes(other: Node, node: Node): boolean {
 	const isSame = other.Description.Hostname === node.Description.Hostname;
 	return isSame && (other.Status.State !== 'down' || Date.parse(other.CreatedAt) > Date.parse(node.CreatedAt));
 }
@@ -97,10 +97,10 @@ function machineName(hostname: string, taken: ReadonlyMap<string, unknown>): str
 		.toLowerCase()
 		.replace(/\..*/, '')
 		.replace(/[^a-z0-9-]+/g, '-');
-	const name = (/^[a-z]/.test(plain) ? plain : `node-${plain}`).slice(0, LONGEST_NAME);
+	const name = (/^[a-z]/.test(plain) ? plain : `node-${plain}`).slice(0, MAX_NAME_LENGTH);
 	for (let i = 1; ; i++) {
 		const end = i === 1 ? '' : `-${i}`;
-		const free = `${name.slice(0, LONGEST_NAME - end.length)}${end}`;
+		const free = `${name.slice(0, MAX_NAME_LENGTH - end.length)}${end}`;
 		if (!taken.has(free)) return free;
 	}
 }

@@ -5,7 +5,7 @@ import type { Secret } from '../../core/api/wire/secret.ts';
 import type { Service } from '../../core/api/wire/service.ts';
 import type { SwarmSpec } from '../../core/api/wire/swarm.ts';
 import { InputError } from '../../site/input-error.ts';
-import { answerTo } from '../real/answers.ts';
+import { parseResponse } from '../real/answers.ts';
 import type { Endpoint } from '../real/endpoint.ts';
 import { ApiError, EngineClient, Refusal } from '../real/engine-client.ts';
 
@@ -25,7 +25,7 @@ export interface SwarmState {
 }
 
 /** Request timeout. A manager can take 20 seconds to report that there's no leader. */
-const ANSWER_MS = 25_000;
+const REQUEST_TIMEOUT_MS = 25_000;
 /** Networks that every Docker engine has. */
 const PREDEFINED = new Set(['bridge', 'host', 'none']);
 
@@ -38,7 +38,7 @@ export async function readSwarm(endpoints: readonly Endpoint[]): Promise<SwarmSt
 	for (const endpoint of endpoints) {
 		const client = new EngineClient(endpoint);
 		try {
-			const info = await client.get('/info', ANSWER_MS);
+			const info = await client.get('/info', REQUEST_TIMEOUT_MS);
 			if (info.Swarm.ControlAvailable) return await stateOf(client, info.Swarm.Cluster?.Spec ?? {});
 			const is =
 				info.Swarm.LocalNodeState === 'active' ? 'is a worker, and only managers know the swarm' : "isn't in a swarm";
@@ -54,10 +54,10 @@ export async function readSwarm(endpoints: readonly Endpoint[]): Promise<SwarmSt
 }
 
 async function stateOf(client: EngineClient, spec: SwarmSpec): Promise<SwarmState> {
-	const services = byAge(await client.get('/services', ANSWER_MS)).filter(
+	const services = byAge(await client.get('/services', REQUEST_TIMEOUT_MS)).filter(
 		({ Spec }) => Spec.TaskTemplate.ContainerSpec
 	);
-	const networks = await client.get('/networks', ANSWER_MS);
+	const networks = await client.get('/networks', REQUEST_TIMEOUT_MS);
 	const containers = services.map(({ Spec }) => Spec.TaskTemplate.ContainerSpec!);
 	const notes: string[] = [];
 	/**
@@ -66,13 +66,13 @@ async function stateOf(client: EngineClient, spec: SwarmSpec): Promise<SwarmStat
 	 */
 	const listOrUsed = async (path: '/secrets' | '/configs', used: readonly string[]): Promise<(Secret | Config)[]> => {
 		try {
-			return byAge<Secret | Config>(await client.get(path, ANSWER_MS));
+			return byAge<Secret | Config>(await client.get(path, REQUEST_TIMEOUT_MS));
 		} catch (error) {
 			if (!(error instanceof Refusal)) throw error;
 			notes.push(
 				`The manager refuses ${error.request}, so the sandbox only has the ${path.slice(1)} that services use.`
 			);
-			return answerTo(path, JSON.stringify([...new Set(used)].map((Name) => ({ Spec: { Name } }))));
+			return parseResponse(path, JSON.stringify([...new Set(used)].map((Name) => ({ Spec: { Name } }))));
 		}
 	};
 	const networkNames = new Map(networks.map(({ Id, Name }) => [Id, Name]));
@@ -80,7 +80,7 @@ async function stateOf(client: EngineClient, spec: SwarmSpec): Promise<SwarmStat
 		if (!networkNames.has(Target)) networkNames.set(Target, await nameOf(client, Target));
 	return {
 		spec,
-		nodes: byAge(await client.get('/nodes', ANSWER_MS)),
+		nodes: byAge(await client.get('/nodes', REQUEST_TIMEOUT_MS)),
 		services,
 		networks: networks
 			.filter(({ Name, Scope, Ingress }) => Scope === 'swarm' && !Ingress && !PREDEFINED.has(Name))
@@ -105,7 +105,7 @@ function byAge<T extends { CreatedAt: string }>(all: T[]): T[] {
 /** Looks up the name of a network that /networks didn't list. This happens when a service uses a node-local network. */
 async function nameOf(client: EngineClient, network: string): Promise<string> {
 	try {
-		const text = await client.text('GET', `/networks/${encodeURIComponent(network)}`, undefined, ANSWER_MS);
+		const text = await client.text('GET', `/networks/${encodeURIComponent(network)}`, undefined, REQUEST_TIMEOUT_MS);
 		return (JSON.parse(text) as Network).Name;
 	} catch (error) {
 		if (error instanceof ApiError) return network;

@@ -7,20 +7,20 @@ import { RECORDING_VERSION, type Recording } from '../../core/world/recording.ts
 import { World } from '../../common/eager-world.ts';
 import { runToEnd } from '../run-to-end.ts';
 import { shellQuote } from '../../core/formats/shell-quote.ts';
-import { adapted, helpFor, helpNotes, type Help, type Trouble } from './help.ts';
+import { applyWorkaround, nextWorkaround, workaroundNotes, type Workaround, type Symptoms } from './help.ts';
 import { pullable } from './images.ts';
 import type { Machines } from './machines.ts';
 import type { SwarmState } from './read-swarm.ts';
 import { serviceCommand, type SandboxNames } from './service-command.ts';
 
 /** How long to wait for the managers to notice that a machine is powered off. */
-const NOTICED_MS = 40_000;
+const NODE_DOWN_MS = 40_000;
 /** Maximum time to wait for services to start. */
 const START_MS = 120_000;
 /** How long to watch started services, to catch programs that exit soon afterwards. */
 const STEADY_MS = 10_000;
-const LOOK_MS = 1000;
-const USUAL_HISTORY = 5;
+const POLL_MS = 1000;
+const DEFAULT_TASK_HISTORY = 5;
 
 /** A recording of the commands that recreate a real swarm's state in the sandbox. */
 export interface Rebuilt {
@@ -40,18 +40,23 @@ export function rebuild(
 	changedCommands: ReadonlySet<string>
 ): Rebuilt {
 	const images = pullable(state.services.map(imageOf));
-	const helps = new Map<Service, Help>();
+	const workarounds = new Map<Service, Workaround>();
 	for (;;) {
-		const services = state.services.map((service) => adapted(service, helps.get(service)));
+		const services = state.services.map((service) => applyWorkaround(service, workarounds.get(service)));
 		const built = new Builder({ ...state, services }, machines, images.names, seed).build();
 		const more = state.services.flatMap((service) => {
 			const { Name } = service.Spec;
-			const help = helpFor(service, helps.get(service), built.troubles.get(Name)!, changedCommands.has(Name));
-			return help ? [[service, help] as const] : [];
+			const workaround = nextWorkaround(
+				service,
+				workarounds.get(service),
+				built.troubles.get(Name)!,
+				changedCommands.has(Name)
+			);
+			return workaround ? [[service, workaround] as const] : [];
 		});
-		for (const [service, help] of more) helps.set(service, help);
+		for (const [service, workaround] of more) workarounds.set(service, workaround);
 		if (more.length > 0) continue;
-		const helped = [...helps].flatMap(([service, help]) => helpNotes(service, help));
+		const helped = [...workarounds].flatMap(([service, workaround]) => workaroundNotes(service, workaround));
 		const waiting = [...built.waiting].map(
 			([name, { replicas, why }]) => `${name} has ${replicas} replicas running in the sandbox${why && `: ${why}`}.`
 		);
@@ -92,12 +97,12 @@ class Builder {
 
 	build(): Rebuilt & {
 		waiting: ReadonlyMap<string, { replicas: string; why: string }>;
-		troubles: ReadonlyMap<string, Trouble>;
+		troubles: ReadonlyMap<string, Symptoms>;
 	} {
 		const { spec, networks, networkNames, secrets, configs, services } = this.state;
 		this.prepareNodes();
-		const history = spec.Orchestration?.TaskHistoryRetentionLimit ?? USUAL_HISTORY;
-		if (history !== USUAL_HISTORY) this.run(`docker swarm update --task-history-limit ${history}`);
+		const history = spec.Orchestration?.TaskHistoryRetentionLimit ?? DEFAULT_TASK_HISTORY;
+		if (history !== DEFAULT_TASK_HISTORY) this.run(`docker swarm update --task-history-limit ${history}`);
 		for (const network of networks) this.run(networkCommand(network));
 		for (const { Spec } of secrets)
 			this.run(
@@ -118,14 +123,14 @@ class Builder {
 		for (const service of services) this.run(serviceCommand(service, names));
 		const waiting = this.settle();
 		const recording = this.world.recording();
-		return { recording, notes: this.notes, waiting, troubles: this.troubles(waiting) };
+		return { recording, notes: this.notes, waiting, troubles: this.observeSymptoms(waiting) };
 	}
 
 	/**
 	 * Reports how each service behaves. Runs the simulation a little longer first, because a crash-looping service can
 	 * briefly look healthy.
 	 */
-	private troubles(waiting: ReadonlyMap<string, unknown>): Map<string, Trouble> {
+	private observeSymptoms(waiting: ReadonlyMap<string, unknown>): Map<string, Symptoms> {
 		const { sim, view } = this.world;
 		sim.runUntil(sim.now + STEADY_MS);
 		const store = view.bestStore();
@@ -133,12 +138,12 @@ class Builder {
 		return new Map(
 			this.state.services.map(({ Spec: { Name } }) => {
 				const own = tasks.filter(({ serviceId }) => store?.services.get(serviceId)?.name === Name);
-				const trouble: Trouble = {
+				const symptoms: Symptoms = {
 					isWaiting: waiting.has(Name),
 					hasFailed: own.some(({ state, err }) => state === 'failed' && /non-zero exit \(\d+\)$|\bexec: /.test(err)),
 					hasEnded: own.some(({ state }) => state === 'complete')
 				};
-				return [Name, trouble];
+				return [Name, symptoms];
 			})
 		);
 	}
@@ -157,7 +162,7 @@ class Builder {
 			this.world.fault(`power off ${name}`);
 			isOff = true;
 		}
-		if (isOff) sim.runUntil(sim.now + NOTICED_MS);
+		if (isOff) sim.runUntil(sim.now + NODE_DOWN_MS);
 	}
 
 	/** Creates the source folders of bind mounts on each running machine. Tasks can't start without them. */
@@ -184,7 +189,7 @@ class Builder {
 				const [running, wanted] = replicas.split('/');
 				return running !== wanted;
 			});
-		do sim.runUntil(sim.now + LOOK_MS);
+		do sim.runUntil(sim.now + POLL_MS);
 		while (waiting().length > 0 && sim.now < end);
 		const tasks = [...(view.bestStore()?.tasks.values() ?? [])];
 		return new Map(

@@ -21,8 +21,8 @@ export interface SandboxNames {
 }
 
 /** Docker's defaults. Flags are only written for values that differ. */
-const USUAL_RESTART: RestartPolicy = { Condition: 'any', Delay: 5e9, MaxAttempts: 0, Window: 0 };
-const USUAL_UPDATE: UpdateConfig = {
+const DEFAULT_RESTART: RestartPolicy = { Condition: 'any', Delay: 5e9, MaxAttempts: 0, Window: 0 };
+const DEFAULT_UPDATE: UpdateConfig = {
 	Parallelism: 1,
 	Delay: 0,
 	FailureAction: 'pause',
@@ -30,7 +30,7 @@ const USUAL_UPDATE: UpdateConfig = {
 	MaxFailureRatio: 0,
 	Order: 'stop-first'
 };
-const USUAL_GRACE = 10e9;
+const DEFAULT_GRACE = 10e9;
 
 /** Returns the `docker service create` command that recreates a service. */
 export function serviceCommand({ Spec, Endpoint }: Service, names: SandboxNames): string {
@@ -87,8 +87,8 @@ class Flags {
 	}
 
 	/** Adds a duration flag, unless the value is undefined or the default. */
-	addTime(name: string, nanoseconds: number | undefined, usual = 0): void {
-		if (nanoseconds === undefined || nanoseconds === usual) return;
+	addTime(name: string, nanoseconds: number | undefined, defaultValue = 0): void {
+		if (nanoseconds === undefined || nanoseconds === defaultValue) return;
 		const unit = (
 			[
 				['s', 1e9],
@@ -130,7 +130,7 @@ function addContainer(flags: Flags, spec: ContainerSpec): void {
 	flags.set('tty', spec.TTY ?? false);
 	flags.set('read-only', spec.ReadOnly ?? false);
 	flags.add('stop-signal', spec.StopSignal);
-	flags.addTime('stop-grace-period', spec.StopGracePeriod, USUAL_GRACE);
+	flags.addTime('stop-grace-period', spec.StopGracePeriod, DEFAULT_GRACE);
 	for (const mount of spec.Mounts ?? []) flags.add('mount', mountText(mount));
 	for (const { File, SecretName } of spec.Secrets ?? []) flags.add('secret', fileText(SecretName, File));
 	for (const { File, ConfigName } of spec.Configs ?? []) flags.add('config', fileText(ConfigName, File));
@@ -177,9 +177,9 @@ function addTask(flags: Flags, task: TaskSpec, { machines }: SandboxNames): void
 	for (const { Spread } of task.Placement?.Preferences ?? [])
 		if (Spread) flags.add('placement-pref', `spread=${Spread.SpreadDescriptor}`);
 	flags.add('replicas-max-per-node', task.Placement?.MaxReplicas || undefined);
-	const restart = { ...USUAL_RESTART, ...task.RestartPolicy };
-	if (restart.Condition !== USUAL_RESTART.Condition) flags.add('restart-condition', restart.Condition);
-	flags.addTime('restart-delay', restart.Delay, USUAL_RESTART.Delay);
+	const restart = { ...DEFAULT_RESTART, ...task.RestartPolicy };
+	if (restart.Condition !== DEFAULT_RESTART.Condition) flags.add('restart-condition', restart.Condition);
+	flags.addTime('restart-delay', restart.Delay, DEFAULT_RESTART.Delay);
 	flags.add('restart-max-attempts', restart.MaxAttempts || undefined);
 	flags.addTime('restart-window', restart.Window);
 	flags.add('log-driver', task.LogDriver?.Name);
@@ -187,13 +187,13 @@ function addTask(flags: Flags, task: TaskSpec, { machines }: SandboxNames): void
 }
 
 function addUpdate(flags: Flags, kind: 'update' | 'rollback', given: UpdateConfig | undefined): void {
-	const config = { ...USUAL_UPDATE, ...given };
+	const config = { ...DEFAULT_UPDATE, ...given };
 	const unusual = <K extends keyof UpdateConfig>(key: K): UpdateConfig[K] | undefined =>
-		config[key] === USUAL_UPDATE[key] ? undefined : config[key];
+		config[key] === DEFAULT_UPDATE[key] ? undefined : config[key];
 	flags.add(`${kind}-parallelism`, unusual('Parallelism'));
 	flags.addTime(`${kind}-delay`, config.Delay);
 	flags.add(`${kind}-failure-action`, unusual('FailureAction'));
-	flags.addTime(`${kind}-monitor`, config.Monitor, USUAL_UPDATE.Monitor);
+	flags.addTime(`${kind}-monitor`, config.Monitor, DEFAULT_UPDATE.Monitor);
 	flags.add(`${kind}-max-failure-ratio`, unusual('MaxFailureRatio'));
 	flags.add(`${kind}-order`, unusual('Order'));
 }

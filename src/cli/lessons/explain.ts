@@ -8,7 +8,7 @@ import { formatAction } from '../../core/lesson/lesson-types.ts';
 import type { ActionResult } from '../../core/lesson/run/player.ts';
 import type { Snapshot } from '../../core/lesson/snapshot/snapshot.ts';
 
-const MOST = { lines: 8, characters: 240, items: 5 } as const;
+const LIMITS = { lines: 8, characters: 240, items: 5 } as const;
 const COMPARISONS: ReadonlySet<string> = new Set(['==', '!=', '<', '<=', '>', '>=', 'in']);
 const CURL_METER = /^ +(?:% Total|Dload) |--:--:-- +\w+$/;
 
@@ -17,14 +17,14 @@ type Read = (expression: string) => unknown;
 export const indented = (lines: readonly string[]): string[] => lines.map((line) => line.replace(/^/gm, '  '));
 
 const shortened = (text: string): string =>
-	text.length > MOST.characters ? `${text.slice(0, MOST.characters)}…` : text;
+	text.length > LIMITS.characters ? `${text.slice(0, LIMITS.characters)}…` : text;
 
 /** Returns the last few lines of a command's output. */
 export function outputOf({ stdout, stderr }: ActionResult['result']): string[] {
 	const lines = stripVTControlCharacters(`${stdout}\n${stderr}`)
 		.split(/[\r\n]+/)
 		.filter((line) => line.trim() !== '' && !CURL_METER.test(line));
-	return [...(lines.length > MOST.lines ? ['…'] : []), ...lines.slice(-MOST.lines).map(shortened)];
+	return [...(lines.length > LIMITS.lines ? ['…'] : []), ...lines.slice(-LIMITS.lines).map(shortened)];
 }
 
 /** Describes the failed commands and their output. If none failed, shows the last command's output instead. */
@@ -103,7 +103,7 @@ function valuesIn(node: ASTNode, read: Read): string[] {
 	const rows = [...new Set(items.map((item) => json(isMap(item) ? only(fields, item) : item)))];
 	return [
 		method === 'all' ? "It isn't true for:" : `\`${textOf(list)}\` has:`,
-		...indented([...(rows.length > MOST.items ? ['…'] : []), ...rows.slice(-MOST.items)])
+		...indented([...(rows.length > LIMITS.items ? ['…'] : []), ...rows.slice(-LIMITS.items)])
 	];
 }
 

@@ -10,7 +10,7 @@ import { valueControls, allSettings } from '../../core/lesson/figure/settings.ts
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { playNow } from '../../core/lesson/run/player.ts';
 import { falsePartsOf, indented, taskErrors } from './explain.ts';
-import { told } from './lint.ts';
+import { formatProblem } from './lint.ts';
 import type { LessonReport } from './report.ts';
 
 /**
@@ -21,18 +21,18 @@ import type { LessonReport } from './report.ts';
 export function testFigures(
 	lesson: Lesson,
 	report: LessonReport,
-	twins: readonly Lesson[] = [],
+	translations: readonly Lesson[] = [],
 	only?: readonly string[]
 ): void {
 	for (const figure of figuresOf(lesson)) {
-		if (!only || only.includes(figure.id)) new FigureTest(figure, lesson, twins, report).run();
+		if (!only || only.includes(figure.id)) new FigureTest(figure, lesson, translations, report).run();
 	}
 }
 
-const ordersOf = (names: readonly string[]): string[][] =>
+const permutations = (names: readonly string[]): string[][] =>
 	names.length === 0
 		? [[]]
-		: names.flatMap((name) => ordersOf(names.filter((one) => one !== name)).map((rest) => [name, ...rest]));
+		: names.flatMap((name) => permutations(names.filter((one) => one !== name)).map((rest) => [name, ...rest]));
 
 class FigureTest {
 	/** Maps each run's name to whether it reached the goal. */
@@ -42,12 +42,12 @@ class FigureTest {
 	 * Lines that already have a reported problem. Each is reported once, because other settings tend to fail the same
 	 * way.
 	 */
-	private readonly toldLines = new Set<string>();
+	private readonly reportedLines = new Set<string>();
 
 	constructor(
 		private readonly figure: Figure,
 		private readonly lesson: Lesson,
-		private readonly twins: readonly Lesson[],
+		private readonly translations: readonly Lesson[],
 		private readonly report: LessonReport
 	) {}
 
@@ -55,7 +55,7 @@ class FigureTest {
 		const { figure } = this;
 		const buttons = figure.controls.flatMap(({ kind, name }) => (kind === 'button' ? [name] : []));
 		try {
-			for (const setting of allSettings(figure)) for (const order of ordersOf(buttons)) this.play(setting, order);
+			for (const setting of allSettings(figure)) for (const order of permutations(buttons)) this.play(setting, order);
 		} catch (error) {
 			if (!(error instanceof ExpressionLimitError)) throw error;
 			return this.tell(figure.line, error.message);
@@ -95,15 +95,16 @@ class FigureTest {
 		for (const claim of figure.claims) if (isTrue(claim.when, figure, facts)) this.applied.add(claim);
 		for (const { line, problem, that } of mistakesOf(run, facts))
 			this.tell(line, [`${name}: ${problem}`, ...indented(that ? why(that) : [])].join('\n'));
-		for (const twin of this.twins) {
-			const translated = figuresOf(twin).find(({ id }) => id === figure.id)!;
-			for (const { line, problem } of resultMistakes(translated, facts)) this.tell(line, `${name}: ${problem}`, twin);
+		for (const translation of this.translations) {
+			const translated = figuresOf(translation).find(({ id }) => id === figure.id)!;
+			for (const { line, problem } of resultMistakes(translated, facts))
+				this.tell(line, `${name}: ${problem}`, translation);
 		}
 	}
 
 	private tell(line: number, problem: string, lesson = this.lesson): void {
-		const place = told(lesson, line, `figure \`${this.figure.id}\`: `);
-		if (!this.toldLines.has(place)) this.report.problems.push(place + problem);
-		this.toldLines.add(place);
+		const place = formatProblem(lesson, line, `figure \`${this.figure.id}\`: `);
+		if (!this.reportedLines.has(place)) this.report.problems.push(place + problem);
+		this.reportedLines.add(place);
 	}
 }

@@ -2,7 +2,7 @@
 import { findLineNumbers } from '../../core/lesson/files/find-lines.ts';
 import { formatAction, type Attempt, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
 import type { ActionResult } from '../../core/lesson/run/player.ts';
-import { told } from './lint.ts';
+import { formatProblem } from './lint.ts';
 import type { LessonPlay } from './play.ts';
 
 /** Reports file changes that a step shows, but that no `solution` or `wrong` block applies. */
@@ -15,7 +15,11 @@ export function unusedChanges(lesson: Lesson): string[] {
 			if (tried.some((action) => JSON.stringify(action) === made)) return [];
 			const line = `# change ${block.change.machine}:${block.change.path}`;
 			return [
-				told(lesson, block.line, `no \`solution\` or \`wrong\` block makes this change. Add the line \`${line}\`.`)
+				formatProblem(
+					lesson,
+					block.line,
+					`no \`solution\` or \`wrong\` block makes this change. Add the line \`${line}\`.`
+				)
 			];
 		});
 	});
@@ -26,7 +30,7 @@ export function failedDirectives(lesson: Lesson, { line }: Attempt, played: read
 	return played
 		.filter(({ action, result }) => (action.type === 'change' || action.type === 'wait') && result.code !== 0)
 		.map(({ action, result }) =>
-			told(lesson, line, `${action.type === 'wait' ? `\`${formatAction(action)}\`: ` : ''}${result.stderr}.`)
+			formatProblem(lesson, line, `${action.type === 'wait' ? `\`${formatAction(action)}\`: ` : ''}${result.stderr}.`)
 		);
 }
 
@@ -49,5 +53,6 @@ export function shownLines({ lesson, world }: LessonPlay, { blocks }: Step): () 
 			})
 		);
 	const before = problems();
-	return () => [...problems()].flatMap(([line, problem]) => (before.has(line) ? [told(lesson, line, problem)] : []));
+	return () =>
+		[...problems()].flatMap(([line, problem]) => (before.has(line) ? [formatProblem(lesson, line, problem)] : []));
 }

@@ -12,7 +12,7 @@ import type { Recording } from '../../core/world/recording.ts';
 import { textsIn } from '../../languages/all.ts';
 import { failedCommands, falseParts, indented } from './explain.ts';
 import { failedDirectives } from './files.ts';
-import { plain, told } from './lint.ts';
+import { htmlToText, formatProblem } from './lint.ts';
 import { LessonPlay } from './play.ts';
 import type { LessonReport } from './report.ts';
 
@@ -22,7 +22,7 @@ const SYMPTOM_MS = 30_000;
  * Matches commands that change shell state. That state would leak into later scripted commands, but not into the
  * learner's terminal.
  */
-const LASTING = /^(cd|export|source|\.|set) /;
+const CHANGES_SHELL_STATE = /^(cd|export|source|\.|set) /;
 
 export function lintIncident(lesson: Lesson): string[] {
 	const causes = lesson.incident?.causes ?? [];
@@ -33,7 +33,7 @@ export function lintIncident(lesson: Lesson): string[] {
 			...[lesson.id, lesson.title, lesson.summary, lesson.intro, report.id, report.title],
 			...lesson.steps[0]!.blocks.map((block) => (block.type === 'html' ? block.html : '')),
 			...checksOf(lesson.steps[0]!).map(({ goal }) => goal)
-		].map((text) => plain(text).toLowerCase());
+		].map((text) => htmlToText(text).toLowerCase());
 		const offstage = [...historyOf(variant).flat(), ...checksOf(report).flatMap(({ test = [] }) => test)];
 		return [
 			...spoilers
@@ -49,9 +49,9 @@ export function lintIncident(lesson: Lesson): string[] {
 				? ['it needs at least two hints, from where to look to the fix.']
 				: []),
 			...offstage
-				.filter((action) => action.type === 'command' && LASTING.test(action.text))
+				.filter((action) => action.type === 'command' && CHANGES_SHELL_STATE.test(action.text))
 				.map((action) => `\`${formatAction(action)}\` would affect later commands. Put the line in parentheses.`)
-		].map((problem) => told(lesson, step.line, `cause \`${step.id}\`: ${problem}`));
+		].map((problem) => formatProblem(lesson, step.line, `cause \`${step.id}\`: ${problem}`));
 	});
 	return [...new Set(problems)];
 }
@@ -66,20 +66,20 @@ export function testVariant(
 	written: Lesson,
 	seed: number,
 	report: LessonReport,
-	{ twins = [], isQuick = false }: { twins?: readonly Lesson[]; isQuick?: boolean }
+	{ twins: translations = [], isQuick = false }: { twins?: readonly Lesson[]; isQuick?: boolean }
 ): void {
 	const lesson = variantOf(written, seed);
 	const step = lesson.steps[0]!;
 	const cause = lesson.incident!.causes[0]!.step;
-	const tell = (line: number, problem: string): void =>
-		void report.problems.push(told(lesson, line, `variant ${seed} (${cause.id}): ${problem}`));
+	const addProblem = (line: number, problem: string): void =>
+		void report.problems.push(formatProblem(lesson, line, `variant ${seed} (${cause.id}): ${problem}`));
 	report.seeds++;
 	report.tally['CI-8']++;
 
 	const arrived = new LessonPlay(lesson);
 	for (const { action, result } of arrived.begin())
 		if (result.code !== 0)
-			return tell(
+			return addProblem(
 				cause.line,
 				`\`${formatAction(action)}\` fails in the history: ${lastLines(result.stdout + result.stderr)}`
 			);
@@ -87,12 +87,12 @@ export function testVariant(
 		const { now, before } = arrived.runner.snapshots();
 		return holds(lesson.incident!.symptom, now, before);
 	};
-	if (!arrived.until(hasSymptom, SYMPTOM_MS)) return tell(cause.line, "the `symptom` isn't there.");
+	if (!arrived.until(hasSymptom, SYMPTOM_MS)) return addProblem(cause.line, "the `symptom` isn't there.");
 	for (const { kind, name } of arrived.runner.keepTracker?.unknown ?? [])
-		tell(step.line, `\`keep\` lists \`${kind}: ${name}\`, which is missing or empty when the learner arrives.`);
+		addProblem(step.line, `\`keep\` lists \`${kind}: ${name}\`, which is missing or empty when the learner arrives.`);
 	const start = arrived.world.recording();
 	for (const { kind, name } of arrived.emptyClues())
-		tell(cause.line, `a clue for \`${kind}: ${name}\` shows nothing. Check its names, and its \`match\`.`);
+		addProblem(cause.line, `a clue for \`${kind}: ${name}\` shows nothing. Check its names, and its \`match\`.`);
 
 	const tryOut = (attempt: Attempt, play = new LessonPlay(lesson, start)): [FixReport, ActionResult[], Recording] => {
 		const played = play.attempt(attempt);
@@ -108,34 +108,35 @@ export function testVariant(
 		if (result.isFixed) {
 			const hasRemarks = !isQuick && (solution.remarks ?? lesson.incident!.remarks ?? play.runner.keepTracker);
 			const problem = hasRemarks && remarksProblem(solution, new LessonPlay(lesson, untested));
-			if (problem) tell(solution.line, problem);
+			if (problem) addProblem(solution.line, problem);
 			continue;
 		}
 		const { now, before } = play.runner.snapshots();
 		const tested = { ...now, test: result.test };
 		const parts = result.loss ? [] : indented(falseParts(checksOf(step)[result.passed]!.that, tested, before));
-		tell(solution.line, [`this fix doesn't pass. ${whyNot(lesson, result, played)}`, ...parts].join('\n'));
+		addProblem(solution.line, [`this fix doesn't pass. ${whyNot(lesson, result, played)}`, ...parts].join('\n'));
 	}
 	if (isQuick) return;
 
 	report.tally['CI-1']++;
-	if (tryOut({ actions: [], line: 0 })[0].isFixed) tell(cause.line, 'the tests pass if the learner does nothing.');
+	if (tryOut({ actions: [], line: 0 })[0].isFixed)
+		addProblem(cause.line, 'the tests pass if the learner does nothing.');
 	for (const [nth, { attempt }] of step.wrongs.entries()) {
-		report.tally['CI-4'] += 1 + twins.length;
+		report.tally['CI-4'] += 1 + translations.length;
 		const [result, played] = tryOut(attempt);
 		if (result.isFixed) {
-			tell(attempt.line, 'this `wrong` attempt passes, so the tests are too weak.');
+			addProblem(attempt.line, 'this `wrong` attempt passes, so the tests are too weak.');
 			continue;
 		}
-		for (const one of [lesson, ...twins.map((twin) => variantOf(twin, seed))]) {
+		for (const one of [lesson, ...translations.map((translation) => variantOf(translation, seed))]) {
 			const own = one.steps[0]!;
 			const {
 				says,
 				attempt: { line }
 			} = own.wrongs[nth]!;
-			if (sayOf(one, result).includes(says)) continue;
+			if (failureMessage(one, result).includes(says)) continue;
 			const problem = `this \`wrong\` attempt should show "${says}". ${whyNot(one, result, played)}`;
-			report.problems.push(told(one, line, `variant ${seed} (${cause.id}): ${problem}`));
+			report.problems.push(formatProblem(one, line, `variant ${seed} (${cause.id}): ${problem}`));
 		}
 	}
 }
@@ -152,13 +153,13 @@ function remarksProblem({ remarks = [] }: Attempt, play: LessonPlay): string | u
 	return found === written(remarks) ? undefined : `this fix gets ${found}, but its fence has ${written(remarks)}.`;
 }
 
-const sayOf = ({ steps, language }: Lesson, report: FixReport): string =>
-	plain(whyFixFailed(report, steps[0]!, textsIn(language).incident));
+const failureMessage = ({ steps, language }: Lesson, report: FixReport): string =>
+	htmlToText(whyFixFailed(report, steps[0]!, textsIn(language).incident));
 
 function whyNot(lesson: Lesson, report: FixReport, played: readonly ActionResult[]): string {
 	const { passed, test } = report;
 	return [
-		`The goal in line ${checksOf(lesson.steps[0]!)[passed]!.line} says: ${sayOf(lesson, report)}`,
+		`The goal in line ${checksOf(lesson.steps[0]!)[passed]!.line} says: ${failureMessage(lesson, report)}`,
 		`  test: ${JSON.stringify({ ...test, output: lastLines(test?.output ?? '') })}`,
 		...indented(failedCommands(played))
 	].join('\n');

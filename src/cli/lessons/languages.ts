@@ -1,6 +1,6 @@
 import { withoutText } from '../../core/lesson/parse/blocks.ts';
 import type { Lesson, Step } from '../../core/lesson/lesson-types.ts';
-import { told } from './lint.ts';
+import { formatProblem } from './lint.ts';
 
 /**
  * Checks that two translations of a lesson differ only in their prose. Returns any other differences as problems in
@@ -37,7 +37,7 @@ export function compareLanguages(a: Lesson, b: Lesson): string[] {
 	const head = firstDifference({ ...left, steps: 0 }, { ...right, steps: 0 }, a.language);
 	const problems = head
 		? [
-				told(
+				formatProblem(
 					b,
 					1,
 					`the front matter${a.incident ? ', the history and the symptom' : ''} must match ${a.language}.md: ${head}`
@@ -46,7 +46,7 @@ export function compareLanguages(a: Lesson, b: Lesson): string[] {
 		: [];
 	if (left.steps.length !== right.steps.length)
 		problems.push(
-			told(
+			formatProblem(
 				b,
 				1,
 				`this file has ${right.steps.length} steps (${ids(b)}), but ${a.language}.md has ${left.steps.length} (${ids(a)}).`
@@ -56,7 +56,7 @@ export function compareLanguages(a: Lesson, b: Lesson): string[] {
 		const what = firstDifference(left.steps[i], right.steps[i], a.language);
 		if (what)
 			problems.push(
-				told(
+				formatProblem(
 					b,
 					stepsOf(b)[i]!.line,
 					`only the text of step \`${stepsOf(b)[i]!.id}\` may differ from ${a.language}.md:${stepsOf(a)[i]!.line}, but ${what}`

@@ -10,7 +10,7 @@ const WORDS_PER_TURN = 50;
 const PACE = { wordsPerMinute: 150, challengeMinutes: 1 } as const;
 
 /** The size and estimated duration of a step. */
-export interface StepFigures {
+export interface StepStats {
 	step: string;
 	words: number;
 	/** Commands that no earlier step has shown. */
@@ -20,7 +20,7 @@ export interface StepFigures {
 }
 
 export interface Lint {
-	steps: StepFigures[];
+	steps: StepStats[];
 	problems: string[];
 }
 
@@ -32,30 +32,30 @@ export function lintLesson(lesson: Lesson, tally: Tally, unread: readonly number
 	const seen = new Set<string>();
 	const steps = lesson.steps.map((step) => effortOf(step, seen));
 	const problems = lesson.steps.flatMap((step, i) => {
-		const tell = (problem: string): string => told(lesson, step.line, `step \`${step.id}\`: ${problem}`);
+		const format = (problem: string): string => formatProblem(lesson, step.line, `step \`${step.id}\`: ${problem}`);
 		const isWhole = !unread.some((line) => line > step.line && line < (lesson.steps[i + 1]?.line ?? Infinity));
 		return [
-			...(lesson.isEssay ? notForEssays(step) : tooMuch(steps[i]!)),
-			...hintsOf(step, tally),
+			...(lesson.isEssay ? notForEssays(step) : sizeProblems(steps[i]!)),
+			...hintProblems(step, tally),
 			...(step !== lesson.steps.at(-1) && step.blocks.some(({ type }) => type === 'remember')
 				? ['`remember` is shown when the lesson ends. Move it to the last step.']
 				: []),
 			...turnProblems(step),
-			...linksOf(step, lesson, tally),
-			...(isWhole ? promisesOf(step, tally) : [])
-		].map(tell);
+			...linkProblems(step, lesson, tally),
+			...(isWhole ? consistencyProblems(step, tally) : [])
+		].map(format);
 	});
 	for (const { line, problem, isWarning } of lesson.misfits ?? [])
-		if (!isWarning) problems.push(told(lesson, line, problem));
+		if (!isWarning) problems.push(formatProblem(lesson, line, problem));
 	tally['CI-11']++;
 	if (lesson.source === '' && !lesson.isEssay)
 		problems.push(
-			told(lesson, 1, '`source` is empty. Give the URL of the article or talk that the lesson is based on.')
+			formatProblem(lesson, 1, '`source` is empty. Give the URL of the article or talk that the lesson is based on.')
 		);
 	const minutes = steps.reduce((sum, step) => sum + step.minutes, 0);
 	if (minutes > lesson.minutes && !lesson.isEssay)
 		problems.push(
-			told(
+			formatProblem(
 				lesson,
 				1,
 				`the lesson says \`minutes: ${lesson.minutes}\`, but reading it and running its commands takes about ${Math.ceil(minutes)} minutes.`
@@ -65,11 +65,11 @@ export function lintLesson(lesson: Lesson, tally: Tally, unread: readonly number
 }
 
 /** Prefixes a problem with the lesson's file name and a line number. */
-export function told({ id, language }: Lesson, line: number, problem: string): string {
+export function formatProblem({ id, language }: Lesson, line: number, problem: string): string {
 	return `${id}/${language}.md:${line}: ${problem}`;
 }
 
-function tooMuch({ words, fresh }: StepFigures): string[] {
+function sizeProblems({ words, fresh }: StepStats): string[] {
 	const problems: string[] = [];
 	if (words > WORDS_PER_STEP) problems.push(`it has ${words} words; the limit is ${WORDS_PER_STEP}.`);
 	if (fresh.length > COMMANDS_PER_STEP)
@@ -89,14 +89,14 @@ const isEssayLink = (href: string, lesson: Lesson): boolean =>
 	lesson.isEssay === true &&
 	(/^#(\/|legend-)/.test(href) || figuresOf(lesson).some(({ id }) => href === `#figure-${id}`));
 
-function hintsOf(step: Step, tally: Tally): string[] {
+function hintProblems(step: Step, tally: Tally): string[] {
 	const hints = step.blocks.flatMap((block) => (block.type === 'hint' ? [block.html] : []));
 	tally['CI-11'] += hints.length;
 	const commands = step.solutions.flatMap(({ actions }) =>
 		actions.flatMap((action) => (action.type === 'command' ? [action.text] : []))
 	);
 	return commands
-		.filter((text) => text.length > 8 && hints.some((html) => plain(html).includes(text)))
+		.filter((text) => text.length > 8 && hints.some((html) => htmlToText(html).includes(text)))
 		.map((text) => `a hint gives away the command \`${text}\`. Hints should only point in the right direction.`);
 }
 
@@ -106,19 +106,19 @@ function hintsOf(step: Step, tally: Tally): string[] {
  */
 function turnProblems({ blocks }: Step): string[] {
 	return blocks.flatMap((block, index) => {
-		const words = block.type === 'turn' ? wordsIn(plain(block.html)) : 0;
+		const words = block.type === 'turn' ? wordsIn(htmlToText(block.html)) : 0;
 		if (words > WORDS_PER_TURN) return `a \`turn\` has ${words} words; the limit is ${WORDS_PER_TURN}.`;
 		if (block.type !== 'command' || !block.turn) return [];
 		const { text } = block.command;
 		const above = blocks.slice(0, index).filter((one) => one.type === 'html' || one.type === 'turn');
-		return text.includes(' ') && above.some(({ html }) => plain(html).includes(text))
+		return text.includes(' ') && above.some(({ html }) => htmlToText(html).includes(text))
 			? `the text gives away the command \`${text}\`, which a \`turn\` asks for. Say what it should do instead.`
 			: [];
 	});
 }
 
 /** Links within a lesson must lead to one of its steps, and images need a description. The parser checks terms and marks. */
-function linksOf(step: Step, lesson: Lesson, tally: Tally): string[] {
+function linkProblems(step: Step, lesson: Lesson, tally: Tally): string[] {
 	const html = step.blocks.map((block) => ('html' in block && block.type !== 'checklist' ? block.html : '')).join('');
 	const links = [...html.matchAll(/<a [^>]*href="([^"]*)"/g)].map(([, href]) => href!);
 	const pictures = [...html.matchAll(/<img [^>]*>/g)].map(([picture]) => picture);
@@ -141,7 +141,7 @@ function linksOf(step: Step, lesson: Lesson, tally: Tally): string[] {
 }
 
 /** Checks that a step's predictions, commands, faults and solutions are consistent with each other. */
-function promisesOf(step: Step, tally: Tally): string[] {
+function consistencyProblems(step: Step, tally: Tally): string[] {
 	const problems: string[] = [];
 	const goals = checksOf(step).length;
 	for (const block of step.blocks) {
@@ -165,7 +165,7 @@ function promisesOf(step: Step, tally: Tally): string[] {
 	return problems;
 }
 
-function effortOf(step: Step, seen: Set<string>): StepFigures {
+function effortOf(step: Step, seen: Set<string>): StepStats {
 	const words = countWords(step);
 	const names = commandsOf(step).map(commandName);
 	const fresh = [...new Set(names)].filter((name) => !seen.has(name));
@@ -186,7 +186,7 @@ export function commandName({ text }: { text: string }): string {
 
 function countWords(step: Step): number {
 	const text = step.blocks
-		.map((block) => (block.type === 'html' || block.type === 'note' ? plain(block.html) : ''))
+		.map((block) => (block.type === 'html' || block.type === 'note' ? htmlToText(block.html) : ''))
 		.join(' ');
 	return wordsIn(text);
 }
@@ -199,7 +199,7 @@ export function wordsIn(text: string): number {
 }
 
 /** Converts HTML from our Markdown renderer to plain text. */
-export function plain(html: string): string {
+export function htmlToText(html: string): string {
 	return html
 		.replace(/<[^>]*>/g, '')
 		.replace(/&quot;/g, '"')

@@ -2,12 +2,12 @@ import { formatAction, solutionOf, type Lesson, type Step } from '../../core/les
 import { isReadOnlyCommand } from '../../core/lesson/script/read-only-commands.ts';
 import type { ActionResult } from '../../core/lesson/run/player.ts';
 import type { Recording } from '../../core/world/recording.ts';
-import { told } from './lint.ts';
+import { formatProblem } from './lint.ts';
 import { LessonPlay } from './play.ts';
 import type { LessonReport } from './report.ts';
 
 /** Selects the commands to omit, by their index within the lesson. */
-export type Mutated = (nth: number) => boolean;
+export type MutationFilter = (nth: number) => boolean;
 
 /**
  * Reruns a solution with one command or file change omitted at a time, and reports those that the goals don't need.
@@ -16,7 +16,7 @@ export type Mutated = (nth: number) => boolean;
  */
 export function needlessCommands(
 	{ lesson, step, entry, played }: { lesson: Lesson; step: Step; entry: Recording; played: readonly ActionResult[] },
-	mutated: Mutated,
+	mutated: MutationFilter,
 	report: LessonReport
 ): void {
 	const { actions, line } = step.solutions[0]!;
@@ -29,7 +29,11 @@ export function needlessCommands(
 		copy.attempt({ actions: actions.filter((_, j) => j !== i) });
 		if (!copy.untilDone()) return;
 		const harmless = (left.type === 'command' && isReadOnlyCommand(left.text)) || played[i]!.result.code !== 0;
-		const text = told(lesson, line, `step \`${step.id}\` reaches its goals without \`${formatAction(left)}\`.`);
+		const text = formatProblem(
+			lesson,
+			line,
+			`step \`${step.id}\` reaches its goals without \`${formatAction(left)}\`.`
+		);
 		if (harmless) report.needless.push(text);
 		else
 			report.problems.push(

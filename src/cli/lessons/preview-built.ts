@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { LessonError } from '../../core/lesson/lesson-error.ts';
 import { essayPageName } from '../../site/essay/page-name.ts';
-import { serveFolder, typeOf } from '../../site/file-server.ts';
+import { serveFolder, mimeTypeOf } from '../../site/file-server.ts';
 import { withPictures } from '../../site/lesson-files.ts';
 import { readLessons } from '../../site/read-lessons.ts';
 import { writeDrawnSite } from '../../site/write-site.ts';
-import { findLessons, lessonsWith, readEdited, SETTLING_MS } from '../../site/find-lessons.ts';
+import { findLessons, lessonsAffectedBy, readEdited, SAVE_DEBOUNCE_MS } from '../../site/find-lessons.ts';
 import type { Preview } from './preview.ts';
 
 /** Script injected into the preview page. It applies edited lessons, and shows lesson errors. */
@@ -44,7 +44,7 @@ export async function servePreview(folder: string, port: number): Promise<Previe
 	const isEssayPage = (path: string): boolean =>
 		path.endsWith('.html') &&
 		findLessons([folder]).essays.some(({ id, language }) => path === essayPageName(id, language));
-	const answer = (path: string, response: ServerResponse): boolean => {
+	const handle = (path: string, response: ServerResponse): boolean => {
 		if (path === 'preview-changes') {
 			response.writeHead(200, { 'content-type': 'text/event-stream' }).flushHeaders();
 			listening.add(response);
@@ -58,14 +58,14 @@ export async function servePreview(folder: string, port: number): Promise<Previe
 		}
 		if (path === 'index.html' || isEssayPage(path)) {
 			pageText(path).then(
-				(text) => response.setHeader('content-type', typeOf(path)).end(text),
-				(error: unknown) => response.writeHead(500, { 'content-type': typeOf('error.txt') }).end(String(error))
+				(text) => response.setHeader('content-type', mimeTypeOf(path)).end(text),
+				(error: unknown) => response.writeHead(500, { 'content-type': mimeTypeOf('error.txt') }).end(String(error))
 			);
 			return true;
 		}
 		const content = path === 'preview.js' ? SCRIPT : pictures.get(path);
 		if (content === undefined) return false;
-		response.setHeader('content-type', typeOf(path)).end(content);
+		response.setHeader('content-type', mimeTypeOf(path)).end(content);
 		return true;
 	};
 	/** Returns the message to send to open pages after a file has changed. */
@@ -74,9 +74,9 @@ export async function servePreview(folder: string, port: number): Promise<Previe
 		try {
 			const { files, essays, course } = findLessons([folder]);
 			// Parse edited essays only to report errors. If they're valid, the page reloads.
-			for (const essay of lessonsWith(path, essays)) readEdited(essay, course, path);
+			for (const essay of lessonsAffectedBy(path, essays)) readEdited(essay, course, path);
 			return {
-				lessons: lessonsWith(path, files).map((one) => withPictures(one, readEdited(one, course, path), pictures))
+				lessons: lessonsAffectedBy(path, files).map((one) => withPictures(one, readEdited(one, course, path), pictures))
 			};
 		} catch (error) {
 			if (error instanceof LessonError) return { problem: error.message };
@@ -84,17 +84,17 @@ export async function servePreview(folder: string, port: number): Promise<Previe
 		}
 	};
 	await pageText('index.html');
-	const { address, server } = await serveFolder(site, port, answer);
+	const { address, server } = await serveFolder(site, port, handle);
 	const waiting = new Map<string, NodeJS.Timeout>();
 	const watcher = watch(folder, { recursive: true }, (_, name) => {
 		if (name === null) return;
 		clearTimeout(waiting.get(name));
-		const tell = (): void => {
+		const notify = (): void => {
 			waiting.delete(name);
 			const data = JSON.stringify(changed(resolve(folder, name)));
 			for (const page of listening) page.write(`data: ${data}\n\n`);
 		};
-		waiting.set(name, setTimeout(tell, SETTLING_MS));
+		waiting.set(name, setTimeout(notify, SAVE_DEBOUNCE_MS));
 	});
 	return {
 		address,

@@ -23,7 +23,7 @@ import { formedShape, parseScript } from '../script.ts';
  * @throws InputError, LessonError
  */
 export function recordLesson(file: string): string {
-	const recording = recordingIn(file);
+	const recording = loadRecording(file);
 	return recordedLesson(recording, new World(recording), textsIn(SOURCE_LANGUAGE).authoring.recorded);
 }
 
@@ -31,7 +31,7 @@ export function recordLesson(file: string): string {
  * Loads a saved recording, or runs a script and records it.
  * @throws InputError, LessonError
  */
-export function recordingIn(file: string, text = readInput(file)): Recording {
+export function loadRecording(file: string, text = readInput(file)): Recording {
 	return text.trimStart().startsWith('{') ? savedRecording(text, file) : scriptRecording(text, file);
 }
 

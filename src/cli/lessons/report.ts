@@ -1,7 +1,7 @@
 import type { Outcome } from '../../core/lesson/figure/figure.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { CHECK_IDS, CHECKS, emptyTally, sumOf, type Tally } from './checks.ts';
-import type { StepFigures } from './lint.ts';
+import type { StepStats } from './lint.ts';
 
 /** What was checked for one lesson in one language, and the problems found. */
 export interface LessonReport {
@@ -32,7 +32,7 @@ export interface LessonReport {
 	warnings: string[];
 	/** Notes about read-only or failed commands that the solution doesn't need. They don't fail the lesson. */
 	needless: string[];
-	figures: StepFigures[];
+	figures: StepStats[];
 	/** The outcome of each figure, for each of its settings. */
 	results: ({ figure: string; setting: string; seconds: number } & Outcome)[];
 	/** The number of times that each check was run. */

@@ -8,12 +8,12 @@ import { testFigures } from './figures.ts';
 import { failedDirectives, shownLines, unusedChanges } from './files.ts';
 import { lintIncident, testVariant } from './incident.ts';
 import { compareLanguages } from './languages.ts';
-import { lintLesson, plain, told } from './lint.ts';
-import { needlessCommands, type Mutated } from './mutate.ts';
+import { lintLesson, htmlToText, formatProblem } from './lint.ts';
+import { needlessCommands, type MutationFilter } from './mutate.ts';
 import { regexOf } from '../../core/formats/regex/regex.ts';
 import { LessonPlay } from './play.ts';
 import { newReport, type LessonReport } from './report.ts';
-import { judgedRight, openQuestions } from './verdicts.ts';
+import { checkPredictions, checkUnanswered } from './verdicts.ts';
 import { warningsOf } from './warnings.ts';
 
 export interface LessonTestOptions {
@@ -22,7 +22,7 @@ export interface LessonTestOptions {
 	/** The lesson in other languages. They have the same commands and goals, so one run checks them all. */
 	twins?: readonly Lesson[];
 	/** Selects the commands to omit, one at a time, to test whether the solution needs them. */
-	mutate?: Mutated;
+	mutate?: MutationFilter;
 	/** True to skip wrong attempts and alternative solutions, which take most of the time. */
 	isQuick?: boolean;
 	/** If set, only the figures with these IDs are tested. */
@@ -34,7 +34,7 @@ export interface LessonTestOptions {
 /** Runs all checks on one lesson. See docs/lessons/testing.md. */
 export function testLesson(lesson: Lesson, options: LessonTestOptions): LessonReport {
 	const report = newReport(lesson);
-	read(lesson, report);
+	addLintResults(lesson, report);
 	testFigures(lesson, report, options.twins, options.figures);
 	const hasOnlyFigures =
 		report.results.length > 0 &&
@@ -53,9 +53,9 @@ export function testLesson(lesson: Lesson, options: LessonTestOptions): LessonRe
 	}
 	report.tally['CI-6']++;
 	if (report.commands === 0)
-		report.problems.push(told(lesson, 1, "the lesson has no commands, so there's nothing to test."));
+		report.problems.push(formatProblem(lesson, 1, "the lesson has no commands, so there's nothing to test."));
 	if (report.checks === 0)
-		report.problems.push(told(lesson, 1, "the lesson has no `check`, so there's no goal to test."));
+		report.problems.push(formatProblem(lesson, 1, "the lesson has no `check`, so there's no goal to test."));
 	return report;
 }
 
@@ -93,7 +93,7 @@ export function testLanguages(lessons: readonly Lesson[], options: LessonTestOpt
 		...others.map((other): LessonReport => {
 			const report: LessonReport = { ...newReport(other), ...countsOf(played) };
 			report.tally['CI-10'] += other.steps.length;
-			read(other, report);
+			addLintResults(other, report);
 			return report;
 		})
 	];
@@ -103,7 +103,7 @@ export function testLanguages(lessons: readonly Lesson[], options: LessonTestOpt
 export function lintLanguages(lessons: readonly Lesson[]): LessonReport[] {
 	return lessons.map((lesson, i) => {
 		const report = newReport(lesson);
-		read(lesson, report);
+		addLintResults(lesson, report);
 		if (i > 0) {
 			report.tally['CI-10'] += lesson.steps.length;
 			report.problems.push(...compareLanguages(lessons[0]!, lesson));
@@ -125,7 +125,7 @@ function countsOf({
 }
 
 /** Adds the lint results and step statistics to the report. */
-function read(lesson: Lesson, report: LessonReport): void {
+function addLintResults(lesson: Lesson, report: LessonReport): void {
 	const { steps, problems } = lintLesson(lesson, report.tally);
 	report.figures = steps;
 	report.words = steps.reduce((sum, { words }) => sum + words, 0);
@@ -141,7 +141,7 @@ function read(lesson: Lesson, report: LessonReport): void {
 function playThrough(
 	lesson: Lesson,
 	report: LessonReport,
-	{ twins = [], mutate, isQuick, begin }: LessonTestOptions
+	{ twins: translations = [], mutate, isQuick, begin }: LessonTestOptions
 ): boolean {
 	const play = begin?.(lesson) ?? new LessonPlay(lesson);
 	lesson.steps.forEach((step, index) => {
@@ -155,14 +155,19 @@ function playThrough(
 			report.tally['CI-9']++;
 			if (copy.world.sim.trace.hash() !== hash)
 				report.problems.push(
-					told(lesson, step.line, `jumping to step \`${step.id}\` doesn't give the same state as playing up to it.`)
+					formatProblem(
+						lesson,
+						step.line,
+						`jumping to step \`${step.id}\` doesn't give the same state as playing up to it.`
+					)
 				);
 			return copy;
 		};
 		const alternatives = step.solutions.slice(1);
 		report.wrongs += step.wrongs.length;
 		report.alternatives += alternatives.length;
-		for (const nth of isQuick ? [] : step.wrongs.keys()) wrongAttempt(jump(), { step, index, nth, twins }, report);
+		for (const nth of isQuick ? [] : step.wrongs.keys())
+			wrongAttempt(jump(), { step, index, nth, twins: translations }, report);
 		for (const alternative of isQuick ? [] : alternatives) {
 			report.tally['CI-3']++;
 			const copy = jump();
@@ -171,7 +176,11 @@ function playThrough(
 			report.problems.push(...failedDirectives(lesson, alternative, played));
 			if (!copy.untilDone('here'))
 				report.problems.push(
-					told(lesson, alternative.line, `this alternative solution leaves a goal open: ${open(copy, step, played)}`)
+					formatProblem(
+						lesson,
+						alternative.line,
+						`this alternative solution leaves a goal open: ${describeOpenGoals(copy, step, played)}`
+					)
 				);
 		}
 		// Test jumping to the last step, unless a wrong or alternative attempt has already done so.
@@ -197,26 +206,26 @@ function solve(play: LessonPlay, index: number, report: LessonReport): ActionRes
 	report.tally['CI-7']++;
 	if (!play.untilDone())
 		report.problems.push(
-			told(
+			formatProblem(
 				lesson,
 				step.solutions[0]!.line,
-				`the solution leaves a goal open${seedOf(play)}: ${open(play, step, played)}`
+				`the solution leaves a goal open${seedOf(play)}: ${describeOpenGoals(play, step, played)}`
 			)
 		);
-	judgedRight(play, report);
+	checkPredictions(play, report);
 	return played;
 }
 
 /** Reports goals that are already reached when their step begins, and questions that are already answered. */
 function openAtEntry(play: LessonPlay, index: number, report: LessonReport): void {
-	openQuestions(play, report);
+	checkUnanswered(play, report);
 	const { lesson, runner } = play;
 	const state = runner.state.steps[index]!;
 	checksOf(lesson.steps[index]!).forEach((check, i) => {
 		report.tally['CI-1']++;
 		if (state.checks[i]!.passed)
 			report.problems.push(
-				told(lesson, check.line, `this goal is already reached when the step begins${seedOf(play)}.`)
+				formatProblem(lesson, check.line, `this goal is already reached when the step begins${seedOf(play)}.`)
 			);
 	});
 }
@@ -228,17 +237,17 @@ const seedOf = ({ lesson, world }: LessonPlay): string => {
 
 function wrongAttempt(
 	copy: LessonPlay,
-	{ step, index, nth, twins }: { step: Step; index: number; nth: number; twins: readonly Lesson[] },
+	{ step, index, nth, twins: translations }: { step: Step; index: number; nth: number; twins: readonly Lesson[] },
 	report: LessonReport
 ): void {
 	const { lesson } = copy;
 	const wrong = step.wrongs[nth]!;
-	report.tally['CI-4'] += 1 + twins.length;
+	report.tally['CI-4'] += 1 + translations.length;
 	const printed = copy.attempt(wrong.attempt);
 	copy.world.sim.runUntil(copy.world.sim.now + 1000);
 	const state = copy.runner.state.steps[index]!;
 	const isForTest = checksOf(step).some(
-		({ test, else: reasons }) => test && reasons.some(({ say }) => plain(say).includes(wrong.says))
+		({ test, else: reasons }) => test && reasons.some(({ say }) => htmlToText(say).includes(wrong.says))
 	);
 	if (isForTest || state.testRound !== undefined) copy.untilDone('here');
 	const checks = copy.goals;
@@ -246,20 +255,23 @@ function wrongAttempt(
 	report.problems.push(...failedDirectives(lesson, wrong.attempt, printed));
 	if (state.done)
 		report.problems.push(
-			told(lesson, wrong.attempt.line, 'this `wrong` attempt reaches the goals, so the check is too weak.')
+			formatProblem(lesson, wrong.attempt.line, 'this `wrong` attempt reaches the goals, so the check is too weak.')
 		);
-	for (const twin of twins) report.problems.push(...twinSays(twin, { lesson, index, nth, printed, checks }));
-	report.problems.push(...saysNot(lesson, wrong, [...outputs(printed), ...checks.map((check) => plain(check.say))]));
+	for (const translation of translations)
+		report.problems.push(...translatedMessageProblems(translation, { lesson, index, nth, printed, checks }));
+	report.problems.push(
+		...messageProblems(lesson, wrong, [...outputs(printed), ...checks.map((check) => htmlToText(check.say))])
+	);
 }
 
 const outputs = (played: readonly ActionResult[]): string[] =>
 	played.map(({ result }) => result.stdout + result.stderr);
 
-function saysNot(lesson: Lesson, wrong: Step['wrongs'][number], texts: readonly string[]): string[] {
+function messageProblems(lesson: Lesson, wrong: Step['wrongs'][number], texts: readonly string[]): string[] {
 	const text = texts.join('\n');
 	if (text.includes(wrong.says)) return [];
 	return [
-		told(
+		formatProblem(
 			lesson,
 			wrong.attempt.line,
 			`this \`wrong\` attempt should show "${wrong.says}", but it shows: ${text.trim().slice(0, 300)}`
@@ -268,8 +280,8 @@ function saysNot(lesson: Lesson, wrong: Step['wrongs'][number], texts: readonly 
 }
 
 /** Checks that a wrong attempt shows the expected message in a translation, reusing the original's run. */
-function twinSays(
-	twin: Lesson,
+function translatedMessageProblems(
+	translation: Lesson,
 	{
 		lesson,
 		index,
@@ -284,13 +296,13 @@ function twinSays(
 		checks: readonly { say: string }[];
 	}
 ): string[] {
-	const step = twin.steps[index]!;
+	const step = translation.steps[index]!;
 	const own = checksOf(lesson.steps[index]!);
 	const says = checks.map(({ say }, i) => {
 		const reason = own[i]!.else.findIndex((row) => row.say === say);
-		return plain(checksOf(step)[i]!.else[reason]?.say ?? '');
+		return htmlToText(checksOf(step)[i]!.else[reason]?.say ?? '');
 	});
-	return saysNot(twin, step.wrongs[nth]!, [...outputs(printed), ...says]);
+	return messageProblems(translation, step.wrongs[nth]!, [...outputs(printed), ...says]);
 }
 
 function expectations(step: Step, played: readonly ActionResult[], lesson: Lesson, report: LessonReport): void {
@@ -303,7 +315,7 @@ function expectations(step: Step, played: readonly ActionResult[], lesson: Lesso
 		);
 		if (!run) {
 			report.problems.push(
-				told(
+				formatProblem(
 					lesson,
 					expect.line,
 					`this \`expect\` describes \`${command.text}\`, but the solution doesn't run that command.`
@@ -314,7 +326,7 @@ function expectations(step: Step, played: readonly ActionResult[], lesson: Lesso
 		const output = run.result.stdout + run.result.stderr;
 		if (!matches(output.trim(), expect.pattern)) {
 			report.problems.push(
-				told(
+				formatProblem(
 					lesson,
 					expect.line,
 					`the output of \`${command.text}\` doesn't match this \`expect\`: ${JSON.stringify(output.slice(0, 600))}`
@@ -341,11 +353,15 @@ export function playSeed(written: Lesson, seed: number, report: LessonReport): v
 }
 
 /** Lists the goals that weren't reached, followed by the reasons. */
-function open({ runner, goals: checks, failure }: LessonPlay, step: Step, played: readonly ActionResult[]): string {
+function describeOpenGoals(
+	{ runner, goals: checks, failure }: LessonPlay,
+	step: Step,
+	played: readonly ActionResult[]
+): string {
 	const { now: seen, before } = failure ?? runner.snapshots();
 	const now = { ...seen, ...(failure?.test && { test: failure.test }) };
 	const left = checksOf(step).flatMap((check, i) =>
-		checks[i]!.passed || (check.test && i !== failure?.goal) ? [] : [{ ...check, say: plain(checks[i]!.say) }]
+		checks[i]!.passed || (check.test && i !== failure?.goal) ? [] : [{ ...check, say: htmlToText(checks[i]!.say) }]
 	);
 	return [
 		left.map(({ line, that, say }) => `line ${line} \`${that}\`${say && ` (${say})`}`).join('; '),

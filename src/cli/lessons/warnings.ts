@@ -1,6 +1,6 @@
 import { patternProblemsIn } from '../../core/lesson/expressions/compile.ts';
 import { checksOf, predictionsOf, type Block, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
-import { plain, told } from './lint.ts';
+import { htmlToText, formatProblem } from './lint.ts';
 
 /** Patterns for text that mentions the diagram or the timeline, which are only visible if a step enables them. */
 const MENTIONS = {
@@ -8,7 +8,7 @@ const MENTIONS = {
 	timeline: /\btimeline\b|\bthe clock\b|时间轴|时钟/
 } as const;
 
-const ACTS: ReadonlySet<Block['type']> = new Set(['command', 'fault', 'experiment', 'checklist', 'download']);
+const ACTION_BLOCKS: ReadonlySet<Block['type']> = new Set(['command', 'fault', 'experiment', 'checklist', 'download']);
 const EXPLANATIONS: ReadonlySet<Block['type']> = new Set(['html', 'note', 'figure', 'simulation', 'quiz']);
 
 /** Returns warnings about things that may mislead learners. They're heuristics, so they don't fail the lesson. */
@@ -16,20 +16,20 @@ export function warningsOf(lesson: Lesson): string[] {
 	const outdated = (lesson.misfits ?? []).filter(({ isWarning }) => isWarning);
 	const guesses = lesson.steps.flatMap((step) =>
 		[
-			...toldEarly(step),
-			...(step.blocks.some(({ type }) => type === 'simulation') || lesson.isEssay ? [] : unseen(step)),
+			...spoilerWarnings(step),
+			...(step.blocks.some(({ type }) => type === 'simulation') || lesson.isEssay ? [] : hiddenPanelWarnings(step)),
 			...oddPatterns(step)
-		].map((warning) => told(lesson, step.line, `step \`${step.id}\`: ${warning}`))
+		].map((warning) => formatProblem(lesson, step.line, `step \`${step.id}\`: ${warning}`))
 	);
 	const ofLines = [...outdated, ...(lesson.warnings ?? [])];
-	return [...ofLines.map(({ line, problem }) => told(lesson, line, problem)), ...guesses];
+	return [...ofLines.map(({ line, problem }) => formatProblem(lesson, line, problem)), ...guesses];
 }
 
 /** Warns if text after a step's last command may reveal the answer to a prediction too early. */
-function toldEarly({ blocks, gates = [], challenge }: Step): string[] {
+function spoilerWarnings({ blocks, gates = [], challenge }: Step): string[] {
 	const asked = blocks.findIndex(({ type }) => type === 'predict');
 	if (asked < 0 || gates.some(({ from }) => from > asked)) return [];
-	const lastAct = blocks.findLastIndex(({ type }) => ACTS.has(type));
+	const lastAct = blocks.findLastIndex(({ type }) => ACTION_BLOCKS.has(type));
 	// Ignore text after a challenge's last goal, because the page already hides it.
 	const end = challenge ? blocks.findLastIndex(({ type }) => type === 'check') : blocks.length;
 	if (lastAct < asked || !blocks.slice(lastAct, end).some(({ type }) => EXPLANATIONS.has(type))) return [];
@@ -38,9 +38,9 @@ function toldEarly({ blocks, gates = [], challenge }: Step): string[] {
 	];
 }
 
-function unseen({ blocks, show = [] }: Step): string[] {
+function hiddenPanelWarnings({ blocks, show = [] }: Step): string[] {
 	const text = blocks
-		.map((block) => (block.type === 'html' || block.type === 'note' ? plain(block.html) : ''))
+		.map((block) => (block.type === 'html' || block.type === 'note' ? htmlToText(block.html) : ''))
 		.join(' ');
 	return (['diagram', 'timeline'] as const)
 		.filter((part) => MENTIONS[part].test(text) && !show.includes(part))

@@ -96,9 +96,9 @@ const servicesOf = (view: ClusterView): ServiceSummary[] => [...(view.bestStore(
  * message.
  */
 function errorOf(view: ClusterView, service: ServiceSummary): string | undefined {
-	const trouble = diagnoseService(view, service);
-	if (trouble && 'error' in trouble) return trouble.error;
-	if (trouble) return 'image' in trouble ? `No such image: ${trouble.image}` : 'its containers keep exiting';
+	const problem = diagnoseService(view, service);
+	if (problem && 'error' in problem) return problem.error;
+	if (problem) return 'image' in problem ? `No such image: ${problem.image}` : 'its containers keep exiting';
 	const tasks = [...view.bestStore()!.tasks.values()].filter(({ serviceId }) => serviceId === service.id);
 	if (service.mode === 'global' && tasks.length === 0) return 'no node is suitable for it';
 	// Also catch tasks that aren't restarted or never become healthy, which the check above misses.

@@ -8,7 +8,7 @@ export const POST_OPTIONS: readonly OptionRow[] = [
 	{ name: 'json', text: 'print one JSON object: {posts: [{file, machines, blocks, nodes, services, problems}]}' }
 ];
 
-const MOST_CHARACTERS = 5_000_000;
+const MAX_CHARACTERS = 5_000_000;
 
 /**
  * Runs `swarmlab post check`, which runs each post on a fresh simulated cluster.
@@ -16,7 +16,7 @@ const MOST_CHARACTERS = 5_000_000;
  */
 export function postCommand(argv: readonly string[]): number {
 	const options = parseOptions(argv, POST_OPTIONS);
-	const [verb, ...files] = options.words;
+	const [verb, ...files] = options.positionals;
 	if (verb !== 'check')
 		throw new UsageError(
 			`${verb === undefined ? 'a command is missing' : `unknown command ${verb}`}. Use: swarmlab post check FILE…`
@@ -41,9 +41,7 @@ function checkFile(file: string): PostReport {
 	if (/^https?:\/\//.test(file)) throw new InputError(`${file} isn't a file. Save the page first, and check that`);
 	const name = file === '-' ? 'standard input' : file;
 	const text = readInput(file === '-' ? 0 : file);
-	if (text.length > MOST_CHARACTERS)
-		throw new InputError(
-			`${name} has more than ${MOST_CHARACTERS / 1e6} million characters, which is Swarmlab's limit`
-		);
+	if (text.length > MAX_CHARACTERS)
+		throw new InputError(`${name} has more than ${MAX_CHARACTERS / 1e6} million characters, which is Swarmlab's limit`);
 	return reportOn(name, text);
 }

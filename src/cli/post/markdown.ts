@@ -6,7 +6,7 @@ import MarkdownIt, { type StateBlock } from 'markdown-it';
 export const SOURCE_LINE = 'data-source-line';
 
 /** Maximum length of a fence's info string that is parsed. */
-const LONGEST_INFO = 500;
+const MAX_INFO_LENGTH = 500;
 const FRONT_MATTER = /^(---|\+\+\+)[ \t]*\n[^]*?\n\1[ \t]*(?=\n|$)/;
 const FENCE = /^[ \t>]*(?:(?:[-*+]|\d+[.)]) +)?(`{3,}(?![^`]*`)|~{3,})(.*)$/;
 /** Fence for code blocks converted from template tags. It's long, so that fences inside the block don't close it. */
@@ -21,7 +21,7 @@ export function markdownToHtml(source: string, isMdx: boolean): string {
 	markdown.block.ruler.before('code', 'indented_fence', indentedFence);
 	rules['fence'] = rules['code_block'] = (tokens, i) => {
 		const { content, info, map, type } = tokens[i]!;
-		const { language, title, hint } = readInfo(info.trim().slice(0, LONGEST_INFO));
+		const { language, title, hint } = readInfo(info.trim().slice(0, MAX_INFO_LENGTH));
 		const line = String(map![0] + (type === 'fence' ? 2 : 1));
 		const attributes = Object.entries({ 'data-lang': language, title, 'data-swarmlab': hint, [SOURCE_LINE]: line });
 		const written = attributes.map(([name, value]) => (value ? ` ${name}="${escapeHtml(value)}"` : ''));

@@ -5,7 +5,7 @@ import { InputError } from '../../site/input-error.ts';
 import { markdownToHtml, SOURCE_LINE, withSourceLines } from './markdown.ts';
 
 /** Maximum nesting depth of elements. Browsers have the same limit. */
-const DEEPEST = 512;
+const MAX_DEPTH = 512;
 
 export const isPage = (file: string, text: string): boolean =>
 	/\.x?html?$/i.test(file) || /^\s*<(?:!doctype html|html)\b/i.test(text);
@@ -48,7 +48,8 @@ function documentOf(file: string, html: string): Document {
 	);
 	let level: Element[] = [document.body];
 	for (let depth = 0; level.length > 0; depth++) {
-		if (depth > DEEPEST) throw new InputError(`${file} nests more than ${DEEPEST} elements, which is Swarmlab's limit`);
+		if (depth > MAX_DEPTH)
+			throw new InputError(`${file} nests more than ${MAX_DEPTH} elements, which is Swarmlab's limit`);
 		level = level.flatMap((element) => [...element.children]);
 	}
 	for (const title of document.querySelectorAll('title')) title.remove();

@@ -30,8 +30,8 @@ export interface PostReport extends Omit<CheckedPost, 'blocks'> {
 	problems: Problem[];
 }
 
-const MOST_ACTIONS = 2000;
-const MOST_OUTPUT_LINES = 6;
+const MAX_ACTIONS = 2000;
+const MAX_OUTPUT_LINES = 6;
 const WIDTH = 100;
 
 const REASONS: Record<NonNullable<CheckedAction['reason']>, string> = {
@@ -59,8 +59,8 @@ export function reportOn(file: string, text: string): PostReport {
 	const { parts, lacksTag } = readPost(file, text);
 	const plan = planPost(parts);
 	const planned = plan.blocks.flatMap(({ setup, actions }) => [...setup, ...actions]);
-	if (planned.length > MOST_ACTIONS)
-		throw new InputError(`${file} has more than ${MOST_ACTIONS} commands, which is Swarmlab's limit`);
+	if (planned.length > MAX_ACTIONS)
+		throw new InputError(`${file} has more than ${MAX_ACTIONS} commands, which is Swarmlab's limit`);
 	const checked = checkPost(plan);
 	const byPart = new Map(checked.blocks.map((block) => [block.part, block]));
 	const keepsLines = !isPage(file, text);
@@ -112,7 +112,7 @@ function problemsOf({ actions, broken, mayFail, line }: ReportedBlock): Problem[
 	return [
 		...failed.map((action): Problem => {
 			const why = action.problem ?? (action.reason ? REASONS[action.reason] : `exit code ${action.code}`);
-			const output = action.output.split('\n').filter(Boolean).slice(-MOST_OUTPUT_LINES);
+			const output = action.output.split('\n').filter(Boolean).slice(-MAX_OUTPUT_LINES);
 			const message = [`${actionText(action)} fails (${why})`, ...output, ...action.notes].join('\n');
 			return { kind: action.isSetup ? 'setup' : 'command', line: action.line, message };
 		}),

@@ -11,7 +11,7 @@ import type { PostTerminals } from '../../post/play/play-action.ts';
 const COLUMNS = 400;
 const ROWS = 50;
 /** Characters of output to retain per command, since some commands print forever. */
-const MOST_PRINTED = 100_000;
+const MAX_OUTPUT_CHARS = 100_000;
 /**
  * Marks the start of a command's output. Shells send this sequence to turn bracketed paste off when a command starts.
  */
@@ -31,7 +31,7 @@ export class WorldTerminals implements PostTerminals {
 			terminal.resize(COLUMNS, ROWS);
 			terminal.onOutput((text) => {
 				const all = (this.printed.get(hostname) ?? '') + text;
-				this.printed.set(hostname, all.length > 2 * MOST_PRINTED ? all.slice(-MOST_PRINTED) : all);
+				this.printed.set(hostname, all.length > 2 * MAX_OUTPUT_CHARS ? all.slice(-MAX_OUTPUT_CHARS) : all);
 			});
 		}
 		world.sim.runUntil(world.sim.now);

@@ -9,7 +9,7 @@ import type { EventMessage, SystemInfo } from '../../core/api/wire/system.ts';
 import type { Task } from '../../core/api/wire/task.ts';
 
 /** Response types of the Docker API, by request path. */
-export interface Answers {
+export interface Responses {
 	'/info': SystemInfo;
 	'/events': EventMessage;
 	'/containers/json?all=1': ContainerSummary[];
@@ -33,7 +33,7 @@ const SERVICE_SPEC = { Name: '', Mode: {}, TaskTemplate: {} };
  * Default values for the response fields that we read without checking. In an array, the single element holds the
  * defaults for every entry.
  */
-const EMPTY: Readonly<Record<keyof Answers, unknown>> = {
+const DEFAULTS: Readonly<Record<keyof Responses, unknown>> = {
 	'/info': {
 		Name: '',
 		ServerVersion: '',
@@ -58,18 +58,18 @@ const EMPTY: Readonly<Record<keyof Answers, unknown>> = {
  * @param text the JSON body; omit it to get an empty response
  * @throws SyntaxError
  */
-export function answerTo<Path extends keyof Answers>(path: Path, text = 'null'): Answers[Path] {
+export function parseResponse<Path extends keyof Responses>(path: Path, text = 'null'): Responses[Path] {
 	const withoutNulls = (_: string, value: unknown): unknown =>
 		Array.isArray(value) ? value.filter((entry) => entry !== undefined) : (value ?? undefined);
-	return completed(JSON.parse(text, withoutNulls), EMPTY[path]) as Answers[Path];
+	return withDefaults(JSON.parse(text, withoutNulls), DEFAULTS[path]) as Responses[Path];
 }
 
-function completed(value: unknown, empty: unknown): unknown {
-	if (Array.isArray(empty)) return Array.isArray(value) ? value.map((entry) => completed(entry, empty[0])) : [];
+function withDefaults(value: unknown, empty: unknown): unknown {
+	if (Array.isArray(empty)) return Array.isArray(value) ? value.map((entry) => withDefaults(entry, empty[0])) : [];
 	if (typeof empty !== 'object' || empty === null) return value ?? empty;
 	const parts = empty as Record<string, unknown>;
 	const whole: Record<string, unknown> = { ...(typeof value === 'object' && value) };
 	for (const key of Object.keys(EACH in parts ? whole : parts))
-		whole[key] = completed(whole[key], parts[EACH] ?? parts[key]);
+		whole[key] = withDefaults(whole[key], parts[EACH] ?? parts[key]);
 	return whole;
 }

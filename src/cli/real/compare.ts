@@ -1,23 +1,23 @@
 import { usesFiles } from '../../core/lesson/files/start-files.ts';
 import { checksOf, formatAction, type Lesson } from '../../core/lesson/lesson-types.ts';
 import type { RunResult } from '../../core/world/world.ts';
-import { plain } from '../lessons/lint.ts';
+import { htmlToText } from '../lessons/lint.ts';
 import { LessonPlay } from '../lessons/play.ts';
 import { InputError } from '../../site/input-error.ts';
 import { parseAddress } from './address.ts';
 import { beyondApi } from './beyond.ts';
 import { connect, type ConnectOptions } from './connect.ts';
 import type { Endpoint } from './endpoint.ts';
-import type { FaultMaker } from './faults.ts';
+import type { FaultInjector } from './faults.ts';
 import { addressOf, assign, prepare } from './prepare.ts';
-import { RealPlay, realWords } from './real-play.ts';
+import { RealPlay, withRealNames } from './real-play.ts';
 
 /** The real machines to run lessons on, and what we may do to them. */
 export interface RealMachines {
 	/** Returns the engines to use. Called before each lesson. */
 	endpoints(lesson: Lesson): Promise<readonly Endpoint[]>;
 	connect?: ConnectOptions;
-	faults?: FaultMaker;
+	faults?: FaultInjector;
 	/** True if the machines may be wiped before each lesson. */
 	reset: boolean;
 }
@@ -52,7 +52,7 @@ export interface Comparison {
 	problem: string;
 }
 
-const LONGEST_OUTPUT = 400;
+const MAX_OUTPUT_LENGTH = 400;
 /** Matches curl's progress meter, which is noise in a report. */
 const CURL_PROGRESS = /^ *(?:% Total|Dload|\d+ .*--:--).*$/gm;
 
@@ -94,7 +94,7 @@ export async function compareLesson(
 			words.set(name, swarm.hostname(name));
 		}
 		real = new RealPlay(lesson, swarm, words, faults);
-		await real.files.prepare(reset, (text) => realWords(text, words));
+		await real.files.prepare(reset, (text) => withRealNames(text, words));
 		const simulated = new LessonPlay(lesson);
 		for (const index of lesson.steps.keys()) {
 			onStep(lesson.steps[index]!.id);
@@ -132,7 +132,7 @@ async function compareStep(
 	const { checks } = await real.untilDone();
 	comparison.commands += theirs.length;
 	for (const [i, played] of theirs.entries())
-		if (!isSameEnd(played.result, ours[i]!.result))
+		if (!isSameOutcome(played.result, ours[i]!.result))
 			add({
 				what: formatAction(played.action),
 				that: '',
@@ -141,15 +141,16 @@ async function compareStep(
 			});
 	for (const [i, check] of checksOf(step).entries()) {
 		if (check.test) {
-			(comparison.untested ??= []).push({ step: step.id, what: plain(check.goal) });
+			(comparison.untested ??= []).push({ step: step.id, what: htmlToText(check.goal) });
 			continue;
 		}
 		const expected = simulated.runner.state.steps[index]!.checks[i]!;
 		const found = checks[i]!;
 		comparison.reached += Number(found.passed);
 		comparison.simulated += Number(expected.passed);
-		const goal = { what: plain(check.goal), that: check.that };
-		const why = ({ passed, say }: typeof found): string => (passed ? 'reached' : `not reached. ${plain(say)}`.trim());
+		const goal = { what: htmlToText(check.goal), that: check.that };
+		const why = ({ passed, say }: typeof found): string =>
+			passed ? 'reached' : `not reached. ${htmlToText(say)}`.trim();
 		if (found.passed !== expected.passed) add({ ...goal, real: why(found), simulated: why(expected) });
 		else if (before[i])
 			add({ ...goal, real: 'already reached when the step begins', simulated: 'open until the solution' });
@@ -166,13 +167,13 @@ function countBeyond({ steps }: Lesson): Record<string, number> {
 }
 
 /** True if both commands succeeded or both failed. The exact exit codes may differ. */
-function isSameEnd(a: RunResult, b: RunResult): boolean {
+function isSameOutcome(a: RunResult, b: RunResult): boolean {
 	return (a.code === 0) === (b.code === 0);
 }
 
 function shown({ code, stdout, stderr }: RunResult): string {
 	const text = (stderr.replace(CURL_PROGRESS, '').trim() || stdout.trim()).replace(/\s*\n\s*/g, ' ↵ ');
-	return `exit code ${code}${text && `: ${text.length > LONGEST_OUTPUT ? `${text.slice(0, LONGEST_OUTPUT)}…` : text}`}`;
+	return `exit code ${code}${text && `: ${text.length > MAX_OUTPUT_LENGTH ? `${text.slice(0, MAX_OUTPUT_LENGTH)}…` : text}`}`;
 }
 
 /** Returns the reason why a lesson can't run on real engines, or '' if it can. */

@@ -11,13 +11,13 @@ import { InputError } from '../../site/input-error.ts';
 import { parseAddress } from './address.ts';
 import type { Endpoint } from './endpoint.ts';
 import { ApiError, EngineClient, ProxyError } from './engine-client.ts';
-import { FactTeller } from './facts.ts';
-import { Questions } from './questions.ts';
-import { RequestTeller } from './requests.ts';
+import { ChangeEmitter } from './facts.ts';
+import { EnginePoller } from './questions.ts';
+import { RequestTracer } from './requests.ts';
 import {
 	runLine,
 	shellAt,
-	type Ended,
+	type ShellResult,
 	type LineControl,
 	type ShellFor,
 	type ShellMemory,
@@ -47,15 +47,15 @@ export interface RealSwarm {
 	/** Subscribes to trace events. Returns a function that unsubscribes. */
 	listen(listener: (event: SeenEvent) => void): () => void;
 	/** Runs a command line in a shell on the machine, and records it in the trace. */
-	run(machine: string, line: string, options?: RunOptions): Promise<Ended>;
+	run(machine: string, line: string, options?: RunOptions): Promise<ShellResult>;
 	/** Returns the argv and environment that run a bash script on the machine, for callers that spawn their own shell. */
 	shell(machine: string, script: string): ReturnType<ShellFor>;
 	/** Records the start of a command line in the caller's own shell. Call the returned function with its exit code. */
-	began(machine: string, line: string): (code: number) => void;
+	commandStarted(machine: string, line: string): (code: number) => void;
 	/** Records that the caller's own shell has started a program. */
-	started(machine: string, program: ShellProgram): void;
+	programStarted(machine: string, program: ShellProgram): void;
 	/** Polls all engines now, without waiting for the next scheduled poll. */
-	look(): Promise<void>;
+	poll(): Promise<void>;
 	/** Emits an event that the API can't report, such as a fault that we caused. */
 	tell(event: TraceEvent): void;
 	/**
@@ -95,7 +95,7 @@ const PING_MS = 3000;
 /** Timeout of the ping that detects a daemon restart. A restart always takes longer than this. */
 const RESTART_MS = 500;
 /** Request timeout. A manager can take 20 seconds to report that there's no leader. */
-const ANSWER_MS = 25_000;
+const REQUEST_TIMEOUT_MS = 25_000;
 const COMMAND_MS = 600_000;
 
 /**
@@ -107,7 +107,7 @@ export async function connect(endpoints: readonly Endpoint[], options: ConnectOp
 		endpoints.map(async (endpoint) => {
 			const client = new EngineClient(endpoint);
 			try {
-				const info = await client.get('/info', ANSWER_MS);
+				const info = await client.get('/info', REQUEST_TIMEOUT_MS);
 				return { client, endpoint, info, name: endpoint.name || info.Name };
 			} catch (error) {
 				client.close();
@@ -130,13 +130,13 @@ export async function connect(endpoints: readonly Endpoint[], options: ConnectOp
 			...one,
 			isUp: true,
 			isManager: false,
-			questions: new Questions(one.client, ANSWER_MS),
+			questions: new EnginePoller(one.client, REQUEST_TIMEOUT_MS),
 			looking: undefined,
 			stop: () => {}
 		})),
 		options
 	);
-	await swarm.look();
+	await swarm.poll();
 	return swarm;
 }
 
@@ -148,7 +148,7 @@ interface Engine {
 	readonly client: EngineClient;
 	isUp: boolean;
 	isManager: boolean;
-	readonly questions: Questions;
+	readonly questions: EnginePoller;
 	looking: Promise<void> | undefined;
 	/** Closes the engine's event stream. */
 	stop(): void;
@@ -158,18 +158,18 @@ class Connection implements RealSwarm {
 	readonly sim = new Sim('real', Date.now());
 	readonly view = new ClusterView();
 	readonly machines: readonly RealMachine[];
-	private readonly facts = new FactTeller(this.sim);
+	private readonly facts = new ChangeEmitter(this.sim);
 	private readonly summaries = new Summaries(this.sim.epochMs, (id, hostname) => this.machineOf(id, hostname));
-	private readonly requests = new RequestTeller(this.sim, this.view);
+	private readonly requests = new RequestTracer(this.sim, this.view);
 	private readonly nodeNames = new Map<string, string>();
 	private readonly serviceIds = new Map<string, string>();
 	/** Exit callbacks of the running `docker exec` processes, by exec ID. */
 	private readonly execs = new Map<string, (code: number) => void>();
 	/** The container ports already reported to the current observer. */
-	private heard: { by: Observer | undefined; ports: Set<string> } = { by: undefined, ports: new Set() };
+	private reported: { by: Observer | undefined; ports: Set<string> } = { by: undefined, ports: new Set() };
 	private commands = 0;
 	private timer: NodeJS.Timeout | undefined;
-	private looking: Promise<void> | undefined;
+	private polling: Promise<void> | undefined;
 	private isClosed = false;
 
 	constructor(
@@ -179,14 +179,14 @@ class Connection implements RealSwarm {
 		this.machines = engines.map(({ name, endpoint }) => ({ name, host: endpoint.host }));
 		this.sim.trace.listen((event) => this.view.apply(event));
 		// Announce the machines in the given order, which determines their position in diagrams.
-		for (const engine of engines) this.tellEngine(engine, engine.info);
+		for (const engine of engines) this.emitEngine(engine, engine.info);
 		for (const engine of engines) this.follow(engine);
-		this.again();
+		this.schedulePoll();
 	}
 
 	get gaps(): string[] {
-		const heard = this.engines.filter(({ isUp }) => isUp);
-		return heard.flatMap(({ name, questions }) =>
+		const reachable = this.engines.filter(({ isUp }) => isUp);
+		return reachable.flatMap(({ name, questions }) =>
 			[...questions.gaps.values()].sort().map((request) => `${name}: ${request}`)
 		);
 	}
@@ -196,7 +196,7 @@ class Connection implements RealSwarm {
 	}
 
 	tell(event: TraceEvent): void {
-		this.now(() => this.sim.trace.emit(event));
+		this.atRealTime(() => this.sim.trace.emit(event));
 	}
 
 	request(machine: string, method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown): Promise<string> {
@@ -207,13 +207,13 @@ class Connection implements RealSwarm {
 		return this.engine(machine).info.Name;
 	}
 
-	async run(machine: string, line: string, options: RunOptions = {}): Promise<Ended> {
+	async run(machine: string, line: string, options: RunOptions = {}): Promise<ShellResult> {
 		this.engine(machine);
-		const end = this.began(machine, line);
+		const end = this.commandStarted(machine, line);
 		const ended = await runLine(machine, line, (name, script) => this.shell(name, script), {
 			patienceMs: COMMAND_MS,
 			...options,
-			onProgram: (program) => this.started(machine, program)
+			onProgram: (program) => this.programStarted(machine, program)
 		});
 		end(ended.code);
 		return ended;
@@ -223,26 +223,26 @@ class Connection implements RealSwarm {
 		return this.options.shell?.(machine, script) ?? shellAt(this.engine(machine).endpoint, script);
 	}
 
-	began(machine: string, line: string): (code: number) => void {
+	commandStarted(machine: string, line: string): (code: number) => void {
 		const id = ++this.commands;
 		this.tell({ type: 'command', where: machine, id, line });
 		const { now } = this.sim;
 		return (code) => this.tell({ type: 'command.end', where: machine, id, line, code, ms: this.sim.now - now });
 	}
 
-	started(machine: string, program: ShellProgram): void {
-		this.now(() => {
+	programStarted(machine: string, program: ShellProgram): void {
+		this.atRealTime(() => {
 			const end = this.sim.observer?.started({ machine, container: '', argv: program.argv, cwd: program.cwd });
-			void program.ended.then(({ code }) => this.now(() => end?.(code)));
-			this.requests.sent(machine, program, (run) => this.now(run));
+			void program.ended.then(({ code }) => this.atRealTime(() => end?.(code)));
+			this.requests.sent(machine, program, (run) => this.atRealTime(run));
 		});
 	}
 
-	async look(): Promise<void> {
+	async poll(): Promise<void> {
 		// Wait for any poll in progress and then start a new one, because the old poll may miss recent changes.
-		await this.looking;
-		this.looking ??= this.lookAround().finally(() => (this.looking = undefined));
-		await this.looking;
+		await this.polling;
+		this.polling ??= this.pollAll().finally(() => (this.polling = undefined));
+		await this.polling;
 	}
 
 	close(): void {
@@ -262,7 +262,7 @@ class Connection implements RealSwarm {
 	}
 
 	/** Advances the virtual clock to the real time, calls `run`, and processes any work that it triggers. */
-	private now(run: () => void): void {
+	private atRealTime(run: () => void): void {
 		const { sim, view } = this;
 		sim.runUntil(Math.max(sim.now, Date.now() - sim.epochMs));
 		view.now = sim.now;
@@ -271,48 +271,48 @@ class Connection implements RealSwarm {
 		sim.runUntil(sim.now);
 	}
 
-	private again(): void {
+	private schedulePoll(): void {
 		clearTimeout(this.timer);
 		if (this.isClosed) return;
-		this.timer = setTimeout(() => void this.look().finally(() => this.again()), this.options.everyMs ?? 1000);
+		this.timer = setTimeout(() => void this.poll().finally(() => this.schedulePoll()), this.options.everyMs ?? 1000);
 	}
 
-	private async lookAround(): Promise<void> {
-		await Promise.all(this.engines.map((engine) => this.lookAt(engine)));
-		await this.lookAtSwarm();
-		this.now(() => this.listening());
+	private async pollAll(): Promise<void> {
+		await Promise.all(this.engines.map((engine) => this.pollEngine(engine)));
+		await this.pollSwarm();
+		this.atRealTime(() => this.reportListening());
 	}
 
 	/** Polls one engine, waiting at most `PING_MS` so that a slow engine doesn't delay the others. */
-	private async lookAt(engine: Engine): Promise<void> {
-		engine.looking ??= this.askEngine(engine).finally(() => (engine.looking = undefined));
+	private async pollEngine(engine: Engine): Promise<void> {
+		engine.looking ??= this.queryEngine(engine).finally(() => (engine.looking = undefined));
 		await Promise.race([engine.looking, new Promise((resolve) => setTimeout(resolve, PING_MS))]);
 	}
 
-	private async askEngine(engine: Engine): Promise<void> {
+	private async queryEngine(engine: Engine): Promise<void> {
 		const { client, name, questions } = engine;
 		try {
 			await questions.unlessRefused('/_ping', client.text('GET', '/_ping', undefined, PING_MS));
 			const [info, containers] = await Promise.all([
-				questions.unlessRefused('/info', client.get('/info', ANSWER_MS)),
-				questions.orLast('/containers/json?all=1')
+				questions.unlessRefused('/info', client.get('/info', REQUEST_TIMEOUT_MS)),
+				questions.getOrLast('/containers/json?all=1')
 			]);
 			if (!info) return;
 			const isActive = info.Swarm.LocalNodeState === 'active';
 			const ingress = isActive && (await this.ingressOf(engine));
 			if (this.isClosed) return;
-			this.now(() => {
+			this.atRealTime(() => {
 				engine.isUp = true;
-				this.tellEngine(engine, info);
-				this.tellContainers(name, containers);
-				this.tellPorts(name, containers, ingress || undefined);
+				this.emitEngine(engine, info);
+				this.emitContainers(name, containers);
+				this.emitPorts(name, containers, ingress || undefined);
 			});
 		} catch (error) {
-			if (!this.isClosed && !(error instanceof ApiError)) this.now(() => this.tellSilence(engine));
+			if (!this.isClosed && !(error instanceof ApiError)) this.atRealTime(() => this.emitDown(engine));
 		}
 	}
 
-	private tellSilence(engine: Engine): void {
+	private emitDown(engine: Engine): void {
 		const { name } = engine;
 		const { address = '', logDriver = '', era = '', power = 'on' } = this.view.machines.get(name) ?? {};
 		engine.isUp = false;
@@ -322,14 +322,14 @@ class Connection implements RealSwarm {
 	/** Returns the engine's view of the ingress network, or undefined if it isn't available. */
 	private async ingressOf({ client }: Engine): Promise<Network | undefined> {
 		try {
-			return await client.get('/networks/ingress?verbose=true', ANSWER_MS);
+			return await client.get('/networks/ingress?verbose=true', REQUEST_TIMEOUT_MS);
 		} catch (error) {
 			if (error instanceof ApiError || error instanceof ProxyError) return undefined;
 			throw error;
 		}
 	}
 
-	private tellEngine(engine: Engine, info: SystemInfo): void {
+	private emitEngine(engine: Engine, info: SystemInfo): void {
 		const { name } = engine;
 		const { NodeID, NodeAddr, LocalNodeState, ControlAvailable } = info.Swarm;
 		const address = NodeAddr || this.view.machines.get(name)?.address || addressIn(engine.endpoint.host);
@@ -348,7 +348,7 @@ class Connection implements RealSwarm {
 		if (NodeID) this.nodeNames.set(NodeID, name);
 	}
 
-	private tellContainers(machine: string, containers: readonly ContainerSummary[]): void {
+	private emitContainers(machine: string, containers: readonly ContainerSummary[]): void {
 		const states = { restarting: 'exited', removing: 'exited', dead: 'exited' } as const;
 		this.facts.containersOf(
 			machine,
@@ -369,8 +369,8 @@ class Connection implements RealSwarm {
 		}
 	}
 
-	private tellPorts(machine: string, containers: readonly ContainerSummary[], ingress: Network | undefined): void {
-		type Port = Parameters<FactTeller['ports']>[1][number];
+	private emitPorts(machine: string, containers: readonly ContainerSummary[], ingress: Network | undefined): void {
+		type Port = Parameters<ChangeEmitter['ports']>[1][number];
 		const ports: Port[] = [];
 		for (const [service, { Ports, Tasks }] of Object.entries(ingress?.Services ?? {})) {
 			const serviceId = this.serviceIds.get(service) ?? '';
@@ -401,7 +401,7 @@ class Connection implements RealSwarm {
 	 * Reads the swarm's state from the first manager that responds. Tries the leader first, since the others forward
 	 * requests to it.
 	 */
-	private async lookAtSwarm(): Promise<void> {
+	private async pollSwarm(): Promise<void> {
 		const leader = this.view.leader()?.machine;
 		const managers = this.engines.filter(({ isUp, isManager }) => isUp && isManager);
 		const leaderless: Engine[] = [];
@@ -410,38 +410,38 @@ class Connection implements RealSwarm {
 				const objects = await this.objectsOf(manager);
 				if (this.isClosed) return;
 				if (!objects) continue;
-				this.now(() => this.tellSwarm(manager, objects));
+				this.atRealTime(() => this.emitSwarm(manager, objects));
 				return;
 			} catch {
 				// An error or timeout means that this manager has no leader. Try the next manager.
 				leaderless.push(manager);
 			}
 		}
-		if (!this.isClosed) this.now(() => leaderless.forEach(({ name }) => this.facts.leaderless(name)));
+		if (!this.isClosed) this.atRealTime(() => leaderless.forEach(({ name }) => this.facts.leaderless(name)));
 	}
 
 	/** Fetches all swarm objects, or returns undefined if listing nodes is refused. */
 	private async objectsOf({ questions }: Engine): Promise<SwarmObjects | undefined> {
-		const nodes = await questions.ask('/nodes');
+		const nodes = await questions.get('/nodes');
 		if (!nodes) return undefined;
 		const [swarm, services, tasks, networks, secrets, configs] = await Promise.all([
-			questions.orLast('/swarm'),
-			questions.orLast('/services'),
-			questions.orLast('/tasks'),
-			questions.orLast('/networks'),
-			questions.orLast('/secrets'),
-			questions.orLast('/configs')
+			questions.getOrLast('/swarm'),
+			questions.getOrLast('/services'),
+			questions.getOrLast('/tasks'),
+			questions.getOrLast('/networks'),
+			questions.getOrLast('/secrets'),
+			questions.getOrLast('/configs')
 		]);
 		const isLocked = swarm.Spec.EncryptionConfig?.AutoLockManagers === true;
-		const unlockKey = isLocked ? (await questions.orLast('/swarm/unlockkey')).UnlockKey : '';
+		const unlockKey = isLocked ? (await questions.getOrLast('/swarm/unlockkey')).UnlockKey : '';
 		return { swarm, unlockKey, nodes, services, tasks, networks, secrets, configs };
 	}
 
-	private tellSwarm(asked: Engine, objects: SwarmObjects): void {
+	private emitSwarm(asked: Engine, objects: SwarmObjects): void {
 		const { nodes, services, tasks } = objects;
 		const nameOf = ({ ID, Description }: Node): string => this.machineOf(ID, Description.Hostname ?? '');
 		for (const { ID, Spec } of services) this.serviceIds.set(Spec.Name, ID);
-		for (const node of nodes) if (!this.isConnected(nameOf(node))) this.tellNode(nameOf(node), node, objects);
+		for (const node of nodes) if (!this.isConnected(nameOf(node))) this.emitNode(nameOf(node), node, objects);
 		this.facts.managers(nodes, nameOf, (name) => this.view.machines.get(name)?.daemon === 'down');
 		const leader = nodes.find(({ ManagerStatus }) => ManagerStatus?.Leader);
 		const index = Math.max(0, ...[...nodes, ...services, ...tasks].map(({ Version }) => Version.Index));
@@ -449,7 +449,7 @@ class Connection implements RealSwarm {
 	}
 
 	/** Emits the state of a node that we aren't connected to, based on the managers' data. */
-	private tellNode(
+	private emitNode(
 		name: string,
 		{ ID, Status, ManagerStatus, Description }: Node,
 		{ services, tasks }: SwarmObjects
@@ -493,16 +493,16 @@ class Connection implements RealSwarm {
 	}
 
 	/** Reports every running task as listening on its ports, because the API doesn't expose whether it really is. */
-	private listening(): void {
+	private reportListening(): void {
 		const { observer } = this.sim;
 		const store = this.view.bestStore();
 		if (!observer || !store) return;
-		if (this.heard.by !== observer) this.heard = { by: observer, ports: new Set() };
+		if (this.reported.by !== observer) this.reported = { by: observer, ports: new Set() };
 		for (const { state, containerId, serviceId } of store.tasks.values())
 			for (const { target } of store.services.get(serviceId)?.ports ?? []) {
 				const port = `${containerId} ${target}`;
-				if (state !== 'running' || this.heard.ports.has(port)) continue;
-				this.heard.ports.add(port);
+				if (state !== 'running' || this.reported.ports.has(port)) continue;
+				this.reported.ports.add(port);
 				observer.listening(containerId, target);
 			}
 	}
@@ -518,7 +518,7 @@ class Connection implements RealSwarm {
 			engine.stop = () => clearTimeout(timer);
 		};
 		const accepted = setTimeout(() => engine.questions.gaps.delete('/events'), PING_MS).unref();
-		engine.stop = engine.client.events((event) => this.heardOf(engine, event), again);
+		engine.stop = engine.client.events((event) => this.onEngineEvent(engine, event), again);
 	}
 
 	/**
@@ -529,23 +529,23 @@ class Connection implements RealSwarm {
 		try {
 			await engine.client.text('GET', '/_ping', undefined, RESTART_MS);
 		} catch (error) {
-			if (!this.isClosed && !(error instanceof ApiError)) this.now(() => this.tellSilence(engine));
+			if (!this.isClosed && !(error instanceof ApiError)) this.atRealTime(() => this.emitDown(engine));
 		}
 	}
 
-	private heardOf(engine: Engine, { Type, Action, Actor }: EventMessage): void {
+	private onEngineEvent(engine: Engine, { Type, Action, Actor }: EventMessage): void {
 		if (Type !== 'container') return;
 		const { execID = '', exitCode } = Actor.Attributes;
 		const [action, ...words] = Action.split(' ');
 		if (action === 'exec_start:')
-			this.now(() => {
+			this.atRealTime(() => {
 				const end = this.sim.observer?.started({ machine: engine.name, container: Actor.ID, argv: words, cwd: '/' });
 				if (end) this.execs.set(execID, end);
 			});
 		else if (action === 'exec_die') {
-			this.now(() => this.execs.get(execID)?.(Number(exitCode)));
+			this.atRealTime(() => this.execs.get(execID)?.(Number(exitCode)));
 			this.execs.delete(execID);
-		} else if (action === 'die' || action === 'start') void this.lookAt(engine);
+		} else if (action === 'die' || action === 'start') void this.pollEngine(engine);
 	}
 }
 

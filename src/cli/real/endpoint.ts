@@ -43,7 +43,7 @@ export function hostEndpoint(
 	environment: Environment = process.env,
 	platform = process.platform
 ): Endpoint {
-	const { name, rest } = named(text);
+	const { name, rest } = splitName(text);
 	// Only assume tcp:// if there's a port. A bare word is probably a machine name whose `=HOST` was forgotten.
 	const scheme = rest.startsWith('/') ? 'unix://' : /^[^/@]*:\d+$/.test(rest) ? 'tcp://' : '';
 	return { name, ...engineAt(`${scheme}${rest}`, environment, platform) };
@@ -59,7 +59,7 @@ export function contextEndpoint(
 	environment: Environment = process.env,
 	platform = process.platform
 ): Endpoint {
-	const { name, rest: context } = named(text);
+	const { name, rest: context } = splitName(text);
 	if (context === 'default') return { name, ...engineAt(defaultHost(environment, platform), environment, platform) };
 	const id = createHash('sha256').update(context).digest('hex');
 	const contexts = join(configFolder(environment), 'contexts');
@@ -73,7 +73,7 @@ export function contextEndpoint(
 	const hasTls = (existsSync(folder) || isTrusting) && host.startsWith('tcp://');
 	return {
 		name: name || context,
-		host: checked(host, hasTls, platform),
+		host: normalizeHost(host, hasTls, platform),
 		...(hasTls && { tls: readTls(folder, !isTrusting) }),
 		env: { DOCKER_CONTEXT: context, DOCKER_CONFIG: configFolder(environment) }
 	};
@@ -106,7 +106,7 @@ function wantsTls(environment: Environment): boolean {
 
 function engineAt(given: string, environment: Environment, platform: NodeJS.Platform): Omit<Endpoint, 'name'> {
 	const hasTls = given.startsWith('tcp://') && wantsTls(environment);
-	const host = checked(given, hasTls, platform);
+	const host = normalizeHost(given, hasTls, platform);
 	if (!hasTls) return { host, env: { DOCKER_HOST: host } };
 	const isVerified = Boolean(environment['DOCKER_TLS_VERIFY']);
 	const folder = environment['DOCKER_CERT_PATH'] || configFolder(environment);
@@ -115,7 +115,7 @@ function engineAt(given: string, environment: Environment, platform: NodeJS.Plat
 }
 
 /** Validates an address. Adds the default port to tcp://, so that we and the docker client always use the same port. */
-function checked(host: string, hasTls: boolean, platform: NodeJS.Platform): string {
+function normalizeHost(host: string, hasTls: boolean, platform: NodeJS.Platform): string {
 	const address = parseAddress(host);
 	if (address.scheme === 'npipe' && platform !== 'win32')
 		throw new UsageError(`\`${host}\` is a named pipe, and those only exist on Windows`);
@@ -138,7 +138,7 @@ function readJson<T>(file: string): Partial<T> {
 	}
 }
 
-function named(text: string): { name: string; rest: string } {
+function splitName(text: string): { name: string; rest: string } {
 	const match = /^([a-zA-Z0-9][\w.-]*)=(.*)$/s.exec(text);
 	return match ? { name: match[1]!, rest: match[2]! } : { name: '', rest: text };
 }

@@ -12,7 +12,7 @@ import { Duplex } from 'node:stream';
 import type { EventMessage } from '../../core/api/wire/system.ts';
 import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import { parseAddress, sshArguments, type Address, type SshAddress } from './address.ts';
-import { answerTo, type Answers } from './answers.ts';
+import { parseResponse, type Responses } from './answers.ts';
 import type { Endpoint } from './endpoint.ts';
 
 const NOT_MODIFIED = 304;
@@ -38,9 +38,9 @@ export class Refusal extends ApiError {
 	constructor(
 		status: number,
 		readonly request: string,
-		said: string | undefined
+		message: string | undefined
 	) {
-		super(status, `it refuses ${request}${said === undefined ? '' : `: ${said}`}`);
+		super(status, `it refuses ${request}${message === undefined ? '' : `: ${message}`}`);
 	}
 }
 
@@ -73,10 +73,10 @@ export class EngineClient {
 	 * Sends a GET request, and parses the response.
 	 * @throws ApiError for an error response, or Error on timeout
 	 */
-	async get<Path extends keyof Answers>(path: Path, patienceMs: number): Promise<Answers[Path]> {
-		const text = await this.text('GET', path, undefined, patienceMs);
+	async get<Path extends keyof Responses>(path: Path, timeoutMs: number): Promise<Responses[Path]> {
+		const text = await this.text('GET', path, undefined, timeoutMs);
 		try {
-			return answerTo(path, text);
+			return parseResponse(path, text);
 		} catch {
 			throw new Refusal(200, requestText('GET', path, "200 OK, but it isn't JSON"), undefined);
 		}
@@ -86,9 +86,9 @@ export class EngineClient {
 	 * Sends a request, and returns the response body.
 	 * @throws ApiError for an error response, or Error on timeout
 	 */
-	text(method: 'GET' | 'POST' | 'DELETE', path: string, body: unknown, patienceMs: number): Promise<string> {
+	text(method: 'GET' | 'POST' | 'DELETE', path: string, body: unknown, timeoutMs: number): Promise<string> {
 		return new Promise((resolve, reject) => {
-			const timer = setTimeout(() => call.destroy(new Error(`no answer within ${patienceMs / 1000} s`)), patienceMs);
+			const timer = setTimeout(() => call.destroy(new Error(`no answer within ${timeoutMs / 1000} s`)), timeoutMs);
 			const fail = (error: Error): void => {
 				clearTimeout(timer);
 				reject(error);
@@ -110,7 +110,7 @@ export class EngineClient {
 				const isStale = call.reusedSocket && (error.code === 'ECONNRESET' || error.code === 'EPIPE');
 				if (!isStale || method !== 'GET' || this.isClosed) return fail(error);
 				clearTimeout(timer);
-				resolve(this.text(method, path, body, patienceMs));
+				resolve(this.text(method, path, body, timeoutMs));
 			});
 		});
 	}
@@ -196,10 +196,10 @@ const requestText = (method: string, path: string, outcome: string): string =>
  * Creates the error for a failed request.
  * @param message Docker's error message, or undefined if the response didn't come from Docker
  */
-function failure(method: string, path: string, status: number, said: string | undefined): Error {
+function failure(method: string, path: string, status: number, message: string | undefined): Error {
 	const request = requestText(method, path, statusText(status));
-	if (status < 500 || status === NOT_IMPLEMENTED) return new Refusal(status, request, said);
-	return said === undefined ? new ProxyError(status, request) : new ApiError(status, said);
+	if (status < 500 || status === NOT_IMPLEMENTED) return new Refusal(status, request, message);
+	return message === undefined ? new ProxyError(status, request) : new ApiError(status, message);
 }
 
 /** Extracts the message from Docker's JSON error. Returns undefined for other bodies, such as a proxy's HTML page. */
@@ -214,7 +214,7 @@ function messageIn(text: string): string | undefined {
 
 function eventIn(line: string): EventMessage | undefined {
 	try {
-		return answerTo('/events', line);
+		return parseResponse('/events', line);
 	} catch {
 		return undefined;
 	}
@@ -231,11 +231,11 @@ class SshAgent extends Agent {
 		const engine = path === '' ? [] : [singleQuoted(`--host=unix://${path}`)];
 		const child = spawn('ssh', [...sshArguments(this.address), 'docker', ...engine, 'system', 'dial-stdio']);
 		const line = new ProcessStream(child.stdin, child.stdout, () => child.kill());
-		let said = '';
-		child.stderr.on('data', (bytes: Buffer) => (said += bytes.toString()));
+		let message = '';
+		child.stderr.on('data', (bytes: Buffer) => (message += bytes.toString()));
 		child.on('error', (error) => line.destroy(error));
 		child.on('close', (code) =>
-			line.destroy(code ? new Error(said.trim() || `ssh ended with code ${code}`) : undefined)
+			line.destroy(code ? new Error(message.trim() || `ssh ended with code ${code}`) : undefined)
 		);
 		return line;
 	}

@@ -11,13 +11,13 @@ type Facts<Type extends TraceEvent['type']> = Omit<EventOf<Type>, 'type' | 'wher
  * Compares each poll of a real swarm with the previous one, and emits the changes as trace events. Raft messages,
  * terms, logs and causes are missing, because the API doesn't expose them.
  */
-export class FactTeller {
+export class ChangeEmitter {
 	/** The last event emitted for each key, as JSON. Used to skip duplicates. */
-	private readonly told = new Map<string, string>();
+	private readonly lastEmitted = new Map<string, string>();
 	private readonly containers = new Map<string, Map<string, string>>();
 	private known = emptySummary();
 	/** The manager whose store was last emitted, or '' if none. */
-	private teller = '';
+	private storeOwner = '';
 
 	constructor(private readonly sim: Sim) {}
 
@@ -28,13 +28,13 @@ export class FactTeller {
 		this.forgetRaft(where);
 		if (facts.power === 'on') return;
 		this.containers.delete(where);
-		this.told.delete(`ports ${where}`);
+		this.lastEmitted.delete(`ports ${where}`);
 	}
 
 	membership(where: string, facts: Facts<'engine.swarm'>): void {
 		if (!this.tell(`swarm ${where}`, { type: 'engine.swarm', where, ...facts }) || facts.manager) return;
 		this.forgetRaft(where);
-		if (this.teller === where && facts.state === 'inactive') this.teller = '';
+		if (this.storeOwner === where && facts.state === 'inactive') this.storeOwner = '';
 	}
 
 	ports(where: string, ports: Facts<'ingress.ports'>['ports']): void {
@@ -96,11 +96,11 @@ export class FactTeller {
 
 	/** Emits the changes in the swarm's objects. `where` is the leader's machine. */
 	store(where: string, now: Summary, index: number): void {
-		const before = this.teller === where ? this.known : emptySummary();
+		const before = this.storeOwner === where ? this.known : emptySummary();
 		const changes = differences(before, now);
 		const old = this.known;
 		this.known = now;
-		this.teller = where;
+		this.storeOwner = where;
 		if (changes.length > 0) this.emit({ type: 'store.apply', where, index, term: 0, label: '', leader: true, changes });
 		this.nodes(where, old, now);
 		this.services(where, old, now);
@@ -114,9 +114,9 @@ export class FactTeller {
 	}
 
 	private forgetRaft(where: string): void {
-		for (const key of this.told.keys())
+		for (const key of this.lastEmitted.keys())
 			if (key === `raft ${where}` || key === `voters ${where}` || key.startsWith(`peer ${where} `))
-				this.told.delete(key);
+				this.lastEmitted.delete(key);
 	}
 
 	private role(where: string, leader: string): void {
@@ -127,8 +127,8 @@ export class FactTeller {
 	/** Emits `event` unless it equals the last event with the same key. Returns true if it was emitted. */
 	private tell(key: string, event: TraceEvent): boolean {
 		const text = JSON.stringify(event);
-		if (this.told.get(key) === text) return false;
-		this.told.set(key, text);
+		if (this.lastEmitted.get(key) === text) return false;
+		this.lastEmitted.set(key, text);
 		this.emit(event);
 		return true;
 	}

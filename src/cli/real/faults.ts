@@ -8,12 +8,12 @@ import type { RealSwarm } from './connect.ts';
  * @param text the fault, such as `power off wrk1`, with the word `leader` already resolved to a name
  * @throws InputError if the fault can't be applied
  */
-export type FaultMaker = (fault: Fault, text: string) => Promise<void>;
+export type FaultInjector = (fault: Fault, text: string) => Promise<void>;
 
 /** Returns an injector that passes each fault to the user's program as arguments: `PROGRAM power off wrk1`. */
-export function faultProgram(program: string): FaultMaker {
+export function faultProgram(program: string): FaultInjector {
 	return async (_, text) => {
-		const { code, said } = await ran(program, text.split(/\s+/));
+		const { code, said } = await runProgram(program, text.split(/\s+/));
 		if (code !== 0) throw new InputError(`${program} ${text} ended with exit code ${code}: ${said.trim()}`);
 	};
 }
@@ -22,7 +22,7 @@ export function faultProgram(program: string): FaultMaker {
  * Injects a fault, and records it in the trace. Tasks are killed through Docker's API; all other faults need `inject`.
  * @throws InputError if the fault is invalid or can't be applied
  */
-export async function causeFault(swarm: RealSwarm, text: string, make: FaultMaker | undefined): Promise<void> {
+export async function causeFault(swarm: RealSwarm, text: string, inject: FaultInjector | undefined): Promise<void> {
 	const leader = swarm.view.leader()?.machine ?? '';
 	let fault: Fault;
 	try {
@@ -36,7 +36,7 @@ export async function causeFault(swarm: RealSwarm, text: string, make: FaultMake
 		throw new InputError(error.message);
 	}
 	if (fault.type === 'kill task') await killTask(swarm, fault.task);
-	else if (make) await make(fault, text.replace(/\bleader\b/, leader));
+	else if (inject) await inject(fault, text.replace(/\bleader\b/, leader));
 	else throw new InputError(`nobody here can do this: ${text}. Do it yourself, or start with --faults PROGRAM`);
 	swarm.tell({ type: 'fault', text, ...(/\bleader\b/.test(text) && { leader }) });
 }
@@ -52,7 +52,7 @@ async function killTask(swarm: RealSwarm, name: string): Promise<void> {
 }
 
 /** Runs a program without a shell. */
-export function ran(
+export function runProgram(
 	program: string,
 	argv: readonly string[],
 	env: NodeJS.ProcessEnv = process.env

@@ -8,9 +8,9 @@ import { isSameLocation, locationKey, type FileLocation } from '../../core/world
 import { InputError } from '../../site/input-error.ts';
 import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import type { RealSwarm } from './connect.ts';
-import { environmentFor, type Ended } from './shell.ts';
+import { environmentFor, type ShellResult } from './shell.ts';
 
-const PATIENCE_MS = 20_000;
+const TIMEOUT_MS = 20_000;
 
 function writtenBy({ cluster, steps }: Lesson): FileLocation[] {
 	const actions = steps.flatMap(({ solutions }) => solutions.flatMap((solution) => solution.actions));
@@ -64,13 +64,13 @@ export class RealFiles implements Disks {
 				throw new InputError(
 					`${place.machine} already has a file ${path}. Remove it, or use --reset, which gives it another name`
 				);
-			await this.need(place, `mv ${singleQuoted(path)} ${singleQuoted(`${path}.before-${Date.now()}`)}`);
+			await this.runOrThrow(place, `mv ${singleQuoted(path)} ${singleQuoted(`${path}.before-${Date.now()}`)}`);
 		}
 		for (const file of files) {
-			await this.need(file, this.writing(file), file.text);
-			if (file.executable) await this.need(file, `chmod +x ${singleQuoted(this.pathOn(file))}`);
+			await this.runOrThrow(file, this.writeCommand(file), file.text);
+			if (file.executable) await this.runOrThrow(file, `chmod +x ${singleQuoted(this.pathOn(file))}`);
 		}
-		await this.look();
+		await this.refresh();
 	}
 
 	async read(place: FileLocation): Promise<string | undefined> {
@@ -80,12 +80,12 @@ export class RealFiles implements Disks {
 
 	/** Writes a file. Returns an error message, or undefined on success. */
 	async write(place: FileLocation, text: string): Promise<string | undefined> {
-		const { code, stderr } = await this.script(place.machine, this.writing(place), text);
+		const { code, stderr } = await this.script(place.machine, this.writeCommand(place), text);
 		return code === 0 ? undefined : stderr.trim() || `exit code ${code}`;
 	}
 
 	/** Reloads the files that goals read. */
-	async look(): Promise<void> {
+	async refresh(): Promise<void> {
 		const places = new Map((this.lesson.goalFiles ?? []).map(([, place]) => [locationKey(place), place]));
 		for (const [key, place] of places) {
 			// Keep the cached contents while a machine is powered off.
@@ -94,20 +94,20 @@ export class RealFiles implements Disks {
 		for (const listener of this.listeners) listener();
 	}
 
-	private writing(place: FileLocation): string {
+	private writeCommand(place: FileLocation): string {
 		const path = this.pathOn(place);
 		return `mkdir -p ${singleQuoted(dirname(path))} && cat > ${singleQuoted(path)}`;
 	}
 
-	private async need(place: FileLocation, script: string, input?: string): Promise<void> {
+	private async runOrThrow(place: FileLocation, script: string, input?: string): Promise<void> {
 		const { code, stderr } = await this.script(place.machine, script, input);
 		if (code !== 0) throw new InputError(`can't save ${this.pathOn(place)} on ${place.machine}: ${stderr.trim()}`);
 	}
 
 	/** Runs a script without recording it in the trace, so that it can't satisfy a goal. */
-	private script(machine: string, script: string, input = ''): Promise<Ended> {
+	private script(machine: string, script: string, input = ''): Promise<ShellResult> {
 		const { argv, env } = this.swarm.shell(machine, script);
-		const child = spawn(argv[0]!, argv.slice(1), { env: environmentFor(env), timeout: PATIENCE_MS });
+		const child = spawn(argv[0]!, argv.slice(1), { env: environmentFor(env), timeout: TIMEOUT_MS });
 		const ended = { stdout: '', stderr: '' };
 		child.stdout.setEncoding('utf8').on('data', (text: string) => (ended.stdout += text));
 		child.stderr.setEncoding('utf8').on('data', (text: string) => (ended.stderr += text));

@@ -8,7 +8,7 @@ import { inProject } from '../../site/own-files.ts';
 import { InputError } from '../../site/input-error.ts';
 import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import { hostEndpoint, type Endpoint } from './endpoint.ts';
-import { ran } from './faults.ts';
+import { runProgram } from './faults.ts';
 import type { ShellFor } from './shell.ts';
 
 /** The laboratory's machines. Their addresses are 10.0.0.1 to 10.0.0.6. */
@@ -215,7 +215,7 @@ export class Lab {
 			'docker rmi httpd:latest httpd:2.4.16'
 		];
 		await this.sh('mgr1', lines.join('; '));
-		if (existsSync(join(this.folder, 'registry.pid'))) await ran(this.script, [this.name, 'regdown']);
+		if (existsSync(join(this.folder, 'registry.pid'))) await runProgram(this.script, [this.name, 'regdown']);
 		// Back up the original bundle, because other labs need it to start.
 		renameSync(bundle, `${bundle}.original`);
 		try {
@@ -240,12 +240,12 @@ export class Lab {
 	}
 
 	private async sh(node: string, line: string): Promise<void> {
-		const { code, said } = await ran(this.script, [this.name, 'sh', node, line]);
+		const { code, said } = await runProgram(this.script, [this.name, 'sh', node, line]);
 		if (code !== 0 && said.trim() !== '') throw new InputError(`${node}$ ${line}: ${said.trim()}`);
 	}
 
 	private async lab(...argv: string[]): Promise<void> {
-		const { code, said } = await ran(this.script, [this.name, ...argv]);
+		const { code, said } = await runProgram(this.script, [this.name, ...argv]);
 		if (code !== 0) throw new InputError(`lab.sh ${argv.join(' ')} ended with exit code ${code}: ${said.trim()}`);
 	}
 }

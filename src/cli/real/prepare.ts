@@ -48,10 +48,10 @@ export async function prepare(swarm: RealSwarm, shape: ClusterShape, reset: bool
 	}
 	// Wait for Docker's network agent to release its port. Otherwise, overlay networks wouldn't work in the new swarm.
 	if (hasLeft) await sleep(REST_MS);
-	await swarm.look();
+	await swarm.poll();
 	await provideImages(swarm, shape.images ?? []);
 	if (shape.formed) await form(swarm, shape);
-	await swarm.look();
+	await swarm.poll();
 }
 
 async function form(swarm: RealSwarm, { machines }: ClusterShape): Promise<void> {

@@ -1,24 +1,24 @@
-import { answerTo, type Answers } from './answers.ts';
+import { parseResponse, type Responses } from './answers.ts';
 import { ProxyError, Refusal, type EngineClient } from './engine-client.ts';
 
 /** Polls an engine's API, tolerating requests that the engine or a proxy refuses. */
-export class Questions {
+export class EnginePoller {
 	/** Descriptions of the requests whose last attempt was refused, by path. Example: 'GET /secrets (403 Forbidden)'. */
 	readonly gaps = new Map<string, string>();
-	private readonly last: Partial<Answers> = {};
+	private readonly last: Partial<Responses> = {};
 
 	constructor(
 		private readonly client: EngineClient,
-		private readonly patienceMs: number
+		private readonly timeoutMs: number
 	) {}
 
 	/**
 	 * Awaits a response, and returns undefined if the request was refused. Proxy errors are thrown, because they may mean
 	 * that the engine is down.
 	 */
-	async unlessRefused<T>(path: string, answer: Promise<T>): Promise<T | undefined> {
+	async unlessRefused<T>(path: string, response: Promise<T>): Promise<T | undefined> {
 		try {
-			const value = await answer;
+			const value = await response;
 			this.gaps.delete(path);
 			return value;
 		} catch (error) {
@@ -29,9 +29,9 @@ export class Questions {
 	}
 
 	/** Sends a GET request. Returns undefined if it's refused, or if a proxy reports an error. */
-	async ask<Path extends keyof Answers>(path: Path): Promise<Answers[Path] | undefined> {
+	async get<Path extends keyof Responses>(path: Path): Promise<Responses[Path] | undefined> {
 		try {
-			return await this.unlessRefused(path, this.client.get(path, this.patienceMs));
+			return await this.unlessRefused(path, this.client.get(path, this.timeoutMs));
 		} catch (error) {
 			if (error instanceof ProxyError) return void this.gaps.set(path, error.request);
 			throw error;
@@ -42,9 +42,9 @@ export class Questions {
 	 * Like `get`, but falls back to the last response, or an empty one. A refused request doesn't mean that the objects
 	 * were deleted.
 	 */
-	async orLast<Path extends keyof Answers>(path: Path): Promise<Answers[Path]> {
-		const answer: Answers[Path] = (await this.ask(path)) ?? this.last[path] ?? answerTo(path);
-		this.last[path] = answer;
-		return answer;
+	async getOrLast<Path extends keyof Responses>(path: Path): Promise<Responses[Path]> {
+		const response: Responses[Path] = (await this.get(path)) ?? this.last[path] ?? parseResponse(path);
+		this.last[path] = response;
+		return response;
 	}
 }

@@ -15,14 +15,14 @@ import { conditionOn } from '../../core/lesson/script/condition.ts';
 import type { RunResult } from '../../core/world/world.ts';
 import { InputError } from '../../site/input-error.ts';
 import type { RealSwarm } from './connect.ts';
-import { causeFault, type FaultMaker } from './faults.ts';
+import { causeFault, type FaultInjector } from './faults.ts';
 import { RealFiles } from './files.ts';
 import type { ShellMemory } from './shell.ts';
 import { RealVisitors } from './visitors.ts';
 
 /** We stop waiting for a goal if nothing changes for this long, unless a rolling update is in progress. */
 const QUIET_MS = 25_000;
-const LOOK_MS = 1000;
+const POLL_MS = 1000;
 
 /** Runs a lesson on real machines. */
 export class RealPlay implements Machines {
@@ -36,8 +36,8 @@ export class RealPlay implements Machines {
 		readonly lesson: Lesson,
 		readonly swarm: RealSwarm,
 		/** Maps the lesson's machine names and addresses to the real ones. */
-		private readonly words: ReadonlyMap<string, string>,
-		private readonly faults: FaultMaker | undefined
+		private readonly realNames: ReadonlyMap<string, string>,
+		private readonly faults: FaultInjector | undefined
 	) {
 		this.files = new RealFiles(swarm, lesson);
 		this.visitors = new RealVisitors(swarm);
@@ -61,14 +61,16 @@ export class RealPlay implements Machines {
 	}
 
 	async enter(index: number): Promise<void> {
-		await this.look();
+		await this.refresh();
 		this.runner.enter(index);
-		await this.swarm.look();
+		await this.swarm.poll();
 	}
 
 	async attempt({ actions }: Attempt): Promise<ActionResult[]> {
 		const real = actions.map((action) =>
-			action.type === 'change' ? { ...action, lines: action.lines.map((line) => realWords(line, this.words)) } : action
+			action.type === 'change'
+				? { ...action, lines: action.lines.map((line) => withRealNames(line, this.realNames)) }
+				: action
 		);
 		return (await playInRealTime(playActions(real, this)))!;
 	}
@@ -85,7 +87,7 @@ export class RealPlay implements Machines {
 	}
 
 	*prepare(): Play {
-		yield this.swarm.look();
+		yield this.swarm.poll();
 	}
 
 	*run({ node, text, typed }: LessonCommand): Play<RunResult> {
@@ -94,9 +96,9 @@ export class RealPlay implements Machines {
 		const memory = this.memories.get(node) ?? { script: '' };
 		this.memories.set(node, memory);
 		const result = yield* awaited(
-			this.swarm.run(node, realWords(text, this.words), { memory, ...(typed && { typed }) })
+			this.swarm.run(node, withRealNames(text, this.realNames), { memory, ...(typed && { typed }) })
 		);
-		yield this.look();
+		yield this.refresh();
 		return result;
 	}
 
@@ -108,7 +110,7 @@ export class RealPlay implements Machines {
 				return error.message;
 			}
 		);
-		return yield* awaited(problem.finally(() => this.swarm.look()));
+		return yield* awaited(problem.finally(() => this.swarm.poll()));
 	}
 
 	*readFile(machine: string, path: string): Play<string | undefined> {
@@ -116,7 +118,7 @@ export class RealPlay implements Machines {
 	}
 
 	*writeFile(machine: string, path: string, text: string): Play<string | undefined> {
-		return yield* awaited(this.files.write({ machine, path }, text).finally(() => this.look()));
+		return yield* awaited(this.files.write({ machine, path }, text).finally(() => this.refresh()));
 	}
 
 	*wait(ms: number): Play {
@@ -124,7 +126,7 @@ export class RealPlay implements Machines {
 	}
 
 	*condition(expression: string): Play<() => boolean> {
-		yield this.look();
+		yield this.refresh();
 		return conditionOn(this.cluster, expression);
 	}
 
@@ -132,14 +134,14 @@ export class RealPlay implements Machines {
 		const end = Date.now() + ms;
 		this.changedAt = Date.now();
 		while (!isDone() && Date.now() < end && (this.isUpdating() || Date.now() - this.changedAt < QUIET_MS)) {
-			yield this.look();
-			yield sleep(LOOK_MS);
+			yield this.refresh();
+			yield sleep(POLL_MS);
 		}
 	}
 
-	private async look(): Promise<void> {
-		await this.files.look();
-		await this.swarm.look();
+	private async refresh(): Promise<void> {
+		await this.files.refresh();
+		await this.swarm.poll();
 	}
 
 	private isUpdating(): boolean {
@@ -152,7 +154,7 @@ export class RealPlay implements Machines {
  * Replaces the lesson's machine names and addresses with the real ones. Names without digits, such as `manager`, are
  * only replaced where a node is expected.
  */
-export function realWords(text: string, words: ReadonlyMap<string, string>): string {
+export function withRealNames(text: string, words: ReadonlyMap<string, string>): string {
 	let line = text;
 	for (const [word, real] of words) {
 		if (word === real) continue;

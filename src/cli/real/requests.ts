@@ -13,7 +13,7 @@ const REFUSED = 7;
  * Emits ingress events for the curl and wget requests made in our shells, since Docker doesn't report requests. We
  * can't tell which task served a request.
  */
-export class RequestTeller {
+export class RequestTracer {
 	private count = 0;
 
 	constructor(
@@ -25,24 +25,28 @@ export class RequestTeller {
 	 * Records the requests of a program, if it's curl or wget.
 	 * @param atRealTime runs a callback after advancing the virtual clock to the real time
 	 */
-	sent(client: string, { argv, ended }: ShellProgram, tell: (run: () => void) => void): void {
+	sent(client: string, { argv, ended }: ShellProgram, atRealTime: (run: () => void) => void): void {
 		const program = argv[0]?.replace(/.*\//, '') ?? '';
 		if (program !== 'curl' && program !== 'wget') return;
-		const asked = addressesIn(argv.slice(1)).flatMap(({ host, port }) => {
+		const requests = addressesIn(argv.slice(1)).flatMap(({ host, port }) => {
 			const machine = this.machineAt(host, client);
-			return machine === undefined ? [] : [this.ask(client, machine, host, port)];
+			return machine === undefined ? [] : [this.emitRequest(client, machine, host, port)];
 		});
 		void ended.then(({ code, statuses }) =>
-			tell(() => {
-				asked.forEach((request, i) => {
-					const isLast = i === asked.length - 1;
-					this.answer(request, program === 'curl' ? statuses[i] : code === 0 ? 200 : undefined, isLast ? code : 0);
+			atRealTime(() => {
+				requests.forEach((request, i) => {
+					const isLast = i === requests.length - 1;
+					this.emitResponse(
+						request,
+						program === 'curl' ? statuses[i] : code === 0 ? 200 : undefined,
+						isLast ? code : 0
+					);
 				});
 			})
 		);
 	}
 
-	private ask(client: string, to: string, address: string, port: number): Asked {
+	private emitRequest(client: string, to: string, address: string, port: number): PendingRequest {
 		const n = ++this.count;
 		const { trace, now } = this.sim;
 		trace.emit({ type: 'ingress.request', n, client, to, address, port });
@@ -51,7 +55,7 @@ export class RequestTeller {
 		return { n, to, port, at: now };
 	}
 
-	private answer({ n, to, port, at }: Asked, status: number | undefined, code: number): void {
+	private emitResponse({ n, to, port, at }: PendingRequest, status: number | undefined, code: number): void {
 		const { trace, now } = this.sim;
 		if (status === undefined)
 			trace.emit({ type: 'ingress.fail', n, where: to, port, why: code === REFUSED ? 'refused' : 'timeout' });
@@ -64,7 +68,7 @@ export class RequestTeller {
 	}
 }
 
-interface Asked {
+interface PendingRequest {
 	n: number;
 	to: string;
 	port: number;

@@ -3,7 +3,7 @@ import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import { parseAddress, sshArguments } from './address.ts';
 import type { Endpoint } from './endpoint.ts';
 
-export interface Ended {
+export interface ShellResult {
 	code: number;
 	stdout: string;
 	stderr: string;
@@ -107,7 +107,7 @@ trap 'PATH=\${PATH#"$__swarmlab:"}; printf "\\036M 0 %s\\n" "$(__remember | base
  * Wraps a command line in a script that logs the programs it runs. Each word that names a program gets a shim on PATH.
  * Shell scripts are called by path, so they're wrapped in functions instead, and docker and curl get shims for them.
  */
-function recorded(line: string, memory: ShellMemory | undefined): string {
+function withProgramLog(line: string, memory: ShellMemory | undefined): string {
 	const scripts = [...new Set(line.match(/(?<![^\s;&|(])[\w.][\w.-]*(?:\/[\w.-]+)+\.sh\b/g) ?? [])];
 	const words = [
 		...new Set([...(line.match(/[A-Za-z][\w.+-]*/g) ?? []), ...(scripts.length > 0 ? ['docker', 'curl'] : [])])
@@ -158,10 +158,10 @@ export function runLine(
 		onStart?: (control: LineControl) => void;
 		onOutput?: (text: string) => void;
 	}
-): Promise<Ended> {
-	const { argv, env } = shell(machine, recorded(line, options.memory));
+): Promise<ShellResult> {
+	const { argv, env } = shell(machine, withProgramLog(line, options.memory));
 	const child = spawn(argv[0]!, argv.slice(1), { stdio: ['pipe', 'pipe', 'pipe'], env: environmentFor(env) });
-	const records = new Records(options.onProgram, (kind, value) => {
+	const records = new RecordParser(options.onProgram, (kind, value) => {
 		if (kind === 'M' && options.memory) options.memory.script = Buffer.from(value, 'base64').toString();
 	});
 	let stdout = '';
@@ -171,9 +171,9 @@ export function runLine(
 		else stdout += text;
 	});
 	child.stderr.setEncoding('utf8').on('data', (text: string) => {
-		const said = records.take(text);
-		if (options.onOutput) options.onOutput(said);
-		else stderr += said;
+		const output = records.take(text);
+		if (options.onOutput) options.onOutput(output);
+		else stderr += output;
 	});
 	child.stdin.on('error', () => {});
 	const signal = (name: string): void => {
@@ -193,9 +193,9 @@ export function runLine(
 		options.onStart({ write: (text) => child.stdin.write(text), end: () => child.stdin.end(), signal });
 	else void type();
 	return new Promise((resolve, reject) => {
-		let isLate = false;
+		let hasTimedOut = false;
 		const stop = (): void => {
-			isLate = true;
+			hasTimedOut = true;
 			signal('KILL');
 		};
 		const timer = Number.isFinite(options.patienceMs) ? setTimeout(stop, options.patienceMs) : undefined;
@@ -213,8 +213,8 @@ export function runLine(
 			child.on('close', () => {
 				clearTimeout(end);
 				records.end();
-				if (isLate) stderr += `swarmlab: stopped after ${options.patienceMs / 1000} s\n`;
-				resolve({ code: isLate ? -1 : (code ?? 137), stdout, stderr });
+				if (hasTimedOut) stderr += `swarmlab: stopped after ${options.patienceMs / 1000} s\n`;
+				resolve({ code: hasTimedOut ? -1 : (code ?? 137), stdout, stderr });
 			});
 		});
 	});
@@ -230,7 +230,7 @@ export function environmentFor(env: ReturnType<ShellFor>['env']): NodeJS.Process
 }
 
 /** Parses and removes the log records that our wrapper scripts mix into a shell's output. */
-export class Records {
+export class RecordParser {
 	/** The command's process group ID, or '' until it has started. */
 	group = '';
 	private rest = '';

@@ -43,7 +43,7 @@ export function shapeIn(steps: readonly ScriptStep[]): ClusterShape | undefined 
  * @param name the script's name, for messages
  * @throws UsageError
  */
-export function playFirst(world: World, steps: readonly ScriptStep[], name: string): void {
+export function runSetupScript(world: World, steps: readonly ScriptStep[], name: string): void {
 	for (const step of steps) {
 		const fail = (problem: string): never => {
 			throw new UsageError(`${name}:${step.line}: ${problem}`);

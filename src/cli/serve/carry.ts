@@ -2,12 +2,12 @@ import type { ApiStream } from '../../core/api/wire/http.ts';
 import { park, WaitQueue, type Process } from '../../core/sim/process.ts';
 import type { Sim } from '../../core/sim/sim.ts';
 import { Pipe } from '../../core/sim/stream.ts';
-import type { Pace } from './node-server.ts';
+import type { ClockDriver } from './node-server.ts';
 import { TextReader } from './text-bytes.ts';
 import { frame } from './wire-format.ts';
 
 /** A client's connection after the response's headers have been sent. */
-export interface Outside {
+export interface ClientConnection {
 	/** @returns false if the client can't keep up and we have to wait for it */
 	write(bytes: Buffer): boolean;
 	end(): void;
@@ -19,13 +19,13 @@ export interface Outside {
 }
 
 /** Passes a stream between the engine and a connection, in both directions, until the engine ends it. */
-export function* carry(stream: ApiStream, outside: Outside, pace: Pace, sim: Sim): Process<void> {
+export function* relayStream(stream: ApiStream, client: ClientConnection, pace: ClockDriver, sim: Sim): Process<void> {
 	const drained = new WaitQueue();
 	const input = new Pipe();
 	const reader = new TextReader();
-	outside.onDrain(() => pace.enter(() => drained.notifyAll()));
-	outside.onInput((bytes) => pace.enter(() => void input.push(reader.read(bytes))));
-	outside.onInputEnd(() =>
+	client.onDrain(() => pace.enter(() => drained.notifyAll()));
+	client.onInput((bytes) => pace.enter(() => void input.push(reader.read(bytes))));
+	client.onInputEnd(() =>
 		pace.enter(() => {
 			input.push(reader.end());
 			input.writer.close();
@@ -36,11 +36,11 @@ export function* carry(stream: ApiStream, outside: Outside, pace: Pace, sim: Sim
 		for (;;) {
 			const chunk = yield* stream.read();
 			if (!chunk) break;
-			const goesOn = outside.write(frame(chunk));
+			const goesOn = client.write(frame(chunk));
 			pace.wrote?.();
 			if (!goesOn) yield* park(drained);
 		}
-		outside.end();
+		client.end();
 		pace.wrote?.();
 	} finally {
 		stream.close();

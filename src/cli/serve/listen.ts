@@ -3,21 +3,21 @@ import { connect, type Server } from 'node:net';
 import { InputError } from '../../site/input-error.ts';
 
 /** Maximum length of a socket path, in bytes. Some Node versions silently truncate longer paths. */
-const LONGEST_PATH = process.platform === 'linux' ? 107 : 103;
+const MAX_PATH_BYTES = process.platform === 'linux' ? 107 : 103;
 
 /**
  * Listens on a Unix socket, or on a port of 127.0.0.1. Replaces a stale socket file, but never one that's in use.
  * @throws InputError
  */
 export async function listen(server: Server, where: string | number): Promise<void> {
-	if (typeof where === 'string' && Buffer.byteLength(where) > LONGEST_PATH)
+	if (typeof where === 'string' && Buffer.byteLength(where) > MAX_PATH_BYTES)
 		throw new InputError(
-			`the path of a socket can't be longer than ${LONGEST_PATH} bytes, but ${where} has ${Buffer.byteLength(where)}. Choose a shorter folder with --dir.`
+			`the path of a socket can't be longer than ${MAX_PATH_BYTES} bytes, but ${where} has ${Buffer.byteLength(where)}. Choose a shorter folder with --dir.`
 		);
 	try {
 		await attempt(server, where);
 	} catch (error) {
-		if (codeOf(error) !== 'EADDRINUSE' || typeof where === 'number' || !(await isLeftBehind(where)))
+		if (codeOf(error) !== 'EADDRINUSE' || typeof where === 'number' || !(await isStaleSocket(where)))
 			throw new InputError(reason(codeOf(error), where, error));
 		rmSync(where, { force: true });
 		await attempt(server, where).catch((again: unknown) => {
@@ -39,7 +39,7 @@ function attempt(server: Server, where: string | number): Promise<void> {
 }
 
 /** True if `path` is a socket with no server listening on it. */
-async function isLeftBehind(path: string): Promise<boolean> {
+async function isStaleSocket(path: string): Promise<boolean> {
 	if (!lstatSync(path, { throwIfNoEntry: false })?.isSocket()) return false;
 	return new Promise((resolve) => {
 		const client = connect(path);

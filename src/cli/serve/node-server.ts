@@ -3,15 +3,15 @@ import type { Duplex } from 'node:stream';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../../core/api/wire/http.ts';
 import type { Process } from '../../core/sim/process.ts';
 import type { World } from '../../core/world/world.ts';
-import { carry, type Outside } from './carry.ts';
+import { relayStream, type ClientConnection } from './carry.ts';
 import { listen } from './listen.ts';
 import { toText } from './text-bytes.ts';
 import { bodyBytes } from './wire-format.ts';
 
 /** Drives the simulation's clock in response to real I/O. */
-export interface Pace {
+export interface ClockDriver {
 	/** Runs the callback inside the simulation at the current time, and processes any work that it triggers. */
-	enter(come: () => void): void;
+	enter(callback: () => void): void;
 	/** Called after data was sent to a client. */
 	wrote?(): void;
 	/** Called when part of a request body arrives. */
@@ -26,7 +26,7 @@ export class NodeServer {
 	constructor(
 		private readonly world: World,
 		private readonly handler: ApiHandler,
-		private readonly pace: Pace,
+		private readonly pace: ClockDriver,
 		/** Path of a unix socket, or a port on 127.0.0.1; 0 picks a free port. */
 		private where: string | number
 	) {}
@@ -46,7 +46,7 @@ export class NodeServer {
 			socket.on('drain', () => this.pace.wrote?.());
 			socket.on('error', () => socket.destroy());
 		});
-		server.on('request', (request: IncomingMessage, response: ServerResponse) => this.answer(request, response));
+		server.on('request', (request: IncomingMessage, response: ServerResponse) => this.onRequest(request, response));
 		server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) =>
 			this.upgrade(request, socket, head)
 		);
@@ -84,12 +84,12 @@ export class NodeServer {
 		for (const connection of this.connections) connection.destroy();
 	}
 
-	private answer(request: IncomingMessage, response: ServerResponse): void {
+	private onRequest(request: IncomingMessage, response: ServerResponse): void {
 		const parts: Buffer[] = [];
 		const hasStdin = isAttach(request);
 		const start = (): void => {
-			const outside = plainConnection(request, response);
-			this.handle(request, Buffer.concat(parts), outside, (answer) => {
+			const client = plainConnection(request, response);
+			this.handle(request, Buffer.concat(parts), client, (answer) => {
 				if (answer.status === 0) return void request.socket.destroy();
 				const { headers } = answer;
 				response.sendDate = false;
@@ -128,8 +128,8 @@ export class NodeServer {
 		const start = (): void => {
 			socket.off('data', more);
 			socket.pause();
-			const outside = upgradedConnection(socket, received.subarray(wanted));
-			this.handle(request, received.subarray(0, wanted), outside, (answer) => {
+			const client = upgradedConnection(socket, received.subarray(wanted));
+			this.handle(request, received.subarray(0, wanted), client, (answer) => {
 				if (answer.status === 0) return void socket.destroy();
 				const headers: Record<string, string> = { ...answer.headers, Date: this.date() };
 				const isStream = answer.stream !== undefined;
@@ -151,7 +151,12 @@ export class NodeServer {
 	}
 
 	/** Runs the request in a process of the simulation, then passes the response's stream in both directions. */
-	private handle(request: IncomingMessage, body: Buffer, outside: Outside, head: (answer: ApiResponse) => void): void {
+	private handle(
+		request: IncomingMessage,
+		body: Buffer,
+		client: ClientConnection,
+		head: (answer: ApiResponse) => void
+	): void {
 		const { handler, world, pace } = this;
 		const headers: Record<string, string> = {};
 		for (const [name, value] of Object.entries(request.headers)) if (typeof value === 'string') headers[name] = value;
@@ -164,12 +169,12 @@ export class NodeServer {
 		const run = function* (): Process {
 			const answer = yield* handler(message);
 			head(answer);
-			if (answer.stream) yield* carry(answer.stream, outside, pace, world.sim);
+			if (answer.stream) yield* relayStream(answer.stream, client, pace, world.sim);
 			return 0;
 		};
 		pace.enter(() => {
 			const proc = world.sim.root.spawn(run(), { name: `${message.method} ${message.path}` });
-			outside.onGone(() => pace.enter(() => proc.kill('SIGKILL')));
+			client.onGone(() => pace.enter(() => proc.kill('SIGKILL')));
 		});
 	}
 
@@ -187,7 +192,7 @@ function reason(status: number): string {
 	return { 400: 'Bad Request', 404: 'Not Found', 409: 'Conflict', 500: 'Internal Server Error' }[status] ?? 'OK';
 }
 
-function plainConnection(request: IncomingMessage, response: ServerResponse): Outside {
+function plainConnection(request: IncomingMessage, response: ServerResponse): ClientConnection {
 	return {
 		write: (bytes) => response.write(bytes),
 		end: () => response.end(),
@@ -205,7 +210,7 @@ function plainConnection(request: IncomingMessage, response: ServerResponse): Ou
 	};
 }
 
-function upgradedConnection(socket: Duplex, first: Buffer): Outside {
+function upgradedConnection(socket: Duplex, first: Buffer): ClientConnection {
 	let isOver = false;
 	return {
 		write: (bytes) => socket.write(bytes),

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { dialTcp } from '../../core/api/tcp/client.ts';
 import type { ApiHandler } from '../../core/api/wire/http.ts';
 import type { World } from '../../core/world/world.ts';
-import { NodeServer, type Pace } from './node-server.ts';
+import { NodeServer, type ClockDriver } from './node-server.ts';
 
 /** A machine's name and the address of its engine. */
 export interface ServedNode {
@@ -33,7 +33,7 @@ export class ServedWorld {
 	private readonly published: { name: string; server: NodeServer }[] = [];
 	private readonly stopListening: () => void;
 
-	constructor(world: World, pace: Pace, dir: string, options: ServingOptions = {}) {
+	constructor(world: World, pace: ClockDriver, dir: string, options: ServingOptions = {}) {
 		for (const { machine, port, outside } of options.publish ?? []) {
 			const handler = dialTcp({ net: world.net, from: machine, address: { host: machine, port } });
 			this.published.push({ name: `${machine}:${port}`, server: new NodeServer(world, handler, pace, outside) });

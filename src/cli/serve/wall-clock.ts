@@ -1,15 +1,15 @@
 import type { World } from '../../core/world/world.ts';
-import type { Pace } from './node-server.ts';
+import type { ClockDriver } from './node-server.ts';
 
 /** Maximum time between clock updates, so that we soon notice a suspend or a clock change. */
-const LONGEST_MS = 1000;
+const MAX_SLEEP_MS = 1000;
 
 /** Keeps virtual time in step with real time, or makes it run faster. */
-export class WallClock implements Pace {
+export class WallClock implements ClockDriver {
 	private readonly startedAt = performance.now();
 	private readonly from: number;
 	private timer: NodeJS.Timeout | undefined;
-	private isLiving = false;
+	private isAdvancing = false;
 
 	/** @param speed virtual milliseconds per real millisecond */
 	constructor(
@@ -19,26 +19,26 @@ export class WallClock implements Pace {
 		this.from = world.sim.now;
 	}
 
-	enter(come: () => void): void {
-		if (this.isLiving) return come();
+	enter(callback: () => void): void {
+		if (this.isAdvancing) return callback();
 		this.catchUp();
 		this.world.sim.trace.cause = 0;
-		come();
+		callback();
 		this.catchUp();
 	}
 
 	/** Advances the simulation to the current real time, and sets a timer for its next event. */
 	catchUp(): void {
 		const { sim } = this.world;
-		this.isLiving = true;
+		this.isAdvancing = true;
 		try {
 			sim.runUntil(this.from + Math.floor(this.sinceStart()));
 		} finally {
-			this.isLiving = false;
+			this.isAdvancing = false;
 		}
 		clearTimeout(this.timer);
 		const wait = ((sim.nextAt() ?? Infinity) - this.from - this.sinceStart()) / this.speed;
-		this.timer = setTimeout(() => this.catchUp(), Math.min(Math.max(wait, 1), LONGEST_MS));
+		this.timer = setTimeout(() => this.catchUp(), Math.min(Math.max(wait, 1), MAX_SLEEP_MS));
 	}
 
 	/** Returns the elapsed real time, scaled to virtual milliseconds. */

@@ -13,7 +13,7 @@ export interface UsedCommand extends Omit<SheetCommand, 'at' | 'flags'> {
 	flags: Omit<SheetFlag, 'at'>[];
 }
 
-const TODAY = treeOf(COMMAND_TREE.commands, ERA_IDS.at(-1)!);
+const LATEST_TREE = treeOf(COMMAND_TREE.commands, ERA_IDS.at(-1)!);
 
 /** Maps each cheat sheet topic to Docker's command groups, in display order. */
 export const TOPICS: Readonly<Record<Topic, readonly string[]>> = {
@@ -37,7 +37,7 @@ const UNLISTED = new Set(
 const RUNNERS = new Set(['env', 'ssh', 'sudo', 'time', 'timeout', 'watch', 'xargs']);
 const SHELLS = new Set(['sh', 'bash']);
 /** Maximum length of an example in characters, to keep entries compact. */
-const LONGEST_EXAMPLE = 44;
+const MAX_EXAMPLE_LENGTH = 44;
 
 /** Extracts the commands from a command line or script. Skips commands that the latest Docker version would reject. */
 export const commandsIn = (text: string): UsedCommand[] => readShell(text).commands.flatMap(used);
@@ -55,11 +55,11 @@ function used([program = '', ...words]: readonly string[]): UsedCommand[] {
 }
 
 function usedDocker(all: readonly string[]): UsedCommand[] {
-	const words = parsed(TODAY.root.flags, all, false)?.args ?? [];
+	const words = parsed(LATEST_TREE.root.flags, all, false)?.args ?? [];
 	if (words[0] === 'compose') return usedCompose(words.slice(1));
 	for (const typed of [words.slice(0, 2), words.slice(0, 1)]) {
 		const path = typed.join(' ');
-		const command = TODAY.commands.find((one) =>
+		const command = LATEST_TREE.commands.find((one) =>
 			[one.path, ...(one.also ?? []), ...(one.aliases ?? [])].includes(path)
 		);
 		if (!command) continue;
@@ -130,8 +130,8 @@ function flagsOf(flags: readonly Flag[], { values }: ParsedArguments, words: rea
 
 function example(words: readonly string[]): string {
 	const shown = words.map((word) => (/[$`']/.test(word) ? UNKNOWN : quoted(word)));
-	if (shown.join(' ').length <= LONGEST_EXAMPLE) return shown.join(' ');
-	while ([...shown, UNKNOWN].join(' ').length > LONGEST_EXAMPLE) shown.pop();
+	if (shown.join(' ').length <= MAX_EXAMPLE_LENGTH) return shown.join(' ');
+	while ([...shown, UNKNOWN].join(' ').length > MAX_EXAMPLE_LENGTH) shown.pop();
 	return [...shown, UNKNOWN].join(' ');
 }
 

@@ -19,8 +19,8 @@ export const NAME = 'NAME';
 export const ITEM = '-';
 
 const SCHEMA = composeSchema(Infinity);
-const LONGEST_EXAMPLE = 48;
-const MOST_LINES = 3;
+const MAX_EXAMPLE_LENGTH = 48;
+const MAX_LINES = 3;
 const SEVERAL_LINES = ['labels', 'driver_opts', 'options'];
 
 /** Returns the valid Compose keys in a YAML text, parents first. Returns [] if it isn't a stack file. */
@@ -83,11 +83,11 @@ function linesOf(value: unknown): string[] {
 	const all = Array.isArray(value)
 		? value.map((item) => `- ${text(item)}`)
 		: Object.entries(isMap(value) ? value : {}).map(([key, one]) => `${key}: ${text(one)}`);
-	return all.slice(0, MOST_LINES);
+	return all.slice(0, MAX_LINES);
 }
 
 function exampleOf(value: unknown, schema: Schema): Omit<UsedKey, 'path'> {
-	const short = (text: string): string => (text.length > LONGEST_EXAMPLE || text.includes('\n') ? UNKNOWN : text);
+	const short = (text: string): string => (text.length > MAX_EXAMPLE_LENGTH || text.includes('\n') ? UNKNOWN : text);
 	if (typeof value === 'string') {
 		const isText = formsOf(schema).every(({ types }) => !types?.some((type) => /boolean|integer|number/.test(type)));
 		const isMistakable = /^[\d.]+$|^(true|false|no)$/.test(value) && isText;

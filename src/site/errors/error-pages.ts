@@ -4,9 +4,9 @@ import ErrorsPage from '../../app/errors/ErrorsPage.svelte';
 import type { ErrorEntry } from '../../core/lesson/errors/entry.ts';
 import type * as Words from '../../languages/en/errors.ts';
 import { LANGUAGES, type Language } from '../../core/locale/languages.ts';
-import { atAddress } from '../essay/address.ts';
+import { withSiteUrl } from '../essay/address.ts';
 import { staticHead } from '../static-head.ts';
-import { rendered, styleElement } from '../stills/rendered.ts';
+import { renderComponent, styleElement } from '../stills/rendered.ts';
 
 /**
  * Returns the error reference in each language, as HTML and as JSON for the app, by file name.
@@ -23,7 +23,7 @@ export async function errorPages(
 	for (const { language, page } of pages) {
 		const { errors: words } = (await import(`../../languages/${language}/errors.ts`)) as typeof Words;
 		const data: ErrorData = { entries: entriesIn(language), words };
-		const { html, styles } = rendered(ErrorsPage, { ...data, language });
+		const { html, styles } = renderComponent(ErrorsPage, { ...data, language });
 		const text = `<!doctype html>
 <html lang="${language}" data-errors>
 <head>
@@ -35,7 +35,7 @@ ${html.replace(/<!--.*?-->/g, '')}
 </body>
 </html>
 `;
-		files.set(page, atAddress(text, address)).set(errorsFile(language), JSON.stringify(data));
+		files.set(page, withSiteUrl(text, address)).set(errorsFile(language), JSON.stringify(data));
 	}
 	return files;
 }

@@ -4,5 +4,5 @@ const OWN_ADDRESS = /(?<=<link rel="(?:canonical|alternate" hreflang="[\w-]+)" h
  * Makes a page's canonical and hreflang links absolute, as search engines require.
  * @param address the site's URL, if known
  */
-export const atAddress = (page: string, address = '.'): string =>
+export const withSiteUrl = (page: string, address = '.'): string =>
 	page.replace(OWN_ADDRESS, () => address.replaceAll('"', '%22').replace(/\/*$/, '/'));

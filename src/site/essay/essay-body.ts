@@ -6,7 +6,7 @@ import { figuresOf } from '../../core/lesson/figure/figure.ts';
 import type { Block, Lesson } from '../../core/lesson/lesson-types.ts';
 import type * as Words from '../../languages/en/essay.ts';
 import { figureHtml } from '../stills/figure-html.ts';
-import { rendered, type Rendered } from '../stills/rendered.ts';
+import { renderComponent, type Rendered } from '../stills/rendered.ts';
 import { proseHtml, type ProseParts } from './prose.ts';
 
 /**
@@ -26,7 +26,7 @@ export async function essayBody(
 		return part.html;
 	};
 	const prose: ProseParts = {
-		mark: (kind) => use(rendered(LegendMark, { kind })),
+		mark: (kind) => use(renderComponent(LegendMark, { kind })),
 		offer(id) {
 			const lesson = lessons.find((one) => one.id === id);
 			return lesson && words.lesson(lesson.minutes);
@@ -50,7 +50,7 @@ export async function essayBody(
 		parts,
 		translations
 	};
-	return { html: use(rendered(Essay, { essay: shown, words })), styles };
+	return { html: use(renderComponent(Essay, { essay: shown, words })), styles };
 }
 
 function textOf(block: Block): string {

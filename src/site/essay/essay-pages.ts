@@ -4,7 +4,7 @@ import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { staticHead } from '../static-head.ts';
 import { withDataLast } from '../stills/figure-html.ts';
 import { styleElement } from '../stills/rendered.ts';
-import { atAddress } from './address.ts';
+import { withSiteUrl } from './address.ts';
 import { essayBody } from './essay-body.ts';
 import { essayPageName } from './page-name.ts';
 
@@ -23,7 +23,10 @@ export async function essayPages(essays: readonly Lesson[], site: EssaySite): Pr
 	const pages = new Map<string, string>();
 	for (const essay of essays) {
 		const versions = essays.filter(({ id }) => id === essay.id);
-		pages.set(essayPageName(essay.id, essay.language), atAddress(await essayPage(essay, versions, site), site.address));
+		pages.set(
+			essayPageName(essay.id, essay.language),
+			withSiteUrl(await essayPage(essay, versions, site), site.address)
+		);
 	}
 	return pages;
 }

@@ -5,9 +5,9 @@ import StaticHeader from '../../app/ui/widgets/StaticHeader.svelte';
 import { examplePostPage } from '../../common/example-post.ts';
 import type * as Words from '../../languages/en/errors.ts';
 import { LANGUAGES } from '../../core/locale/languages.ts';
-import { atAddress } from '../essay/address.ts';
+import { withSiteUrl } from '../essay/address.ts';
 import { staticHead } from '../static-head.ts';
-import { rendered, styleElement } from '../stills/rendered.ts';
+import { renderComponent, styleElement } from '../stills/rendered.ts';
 
 /**
  * Renders the example blog post in each language, by file name. Like a real blog, it gets its Run buttons from
@@ -24,7 +24,7 @@ export async function examplePages(sources: string, index: string, address?: str
 		const { errors: words } = (await import(`../../languages/${language}/errors.ts`)) as typeof Words;
 		const markdown = read(`languages/${language}/example-post.md`);
 		const [title = '', summary = ''] = markdown.replace(/^# /, '').split(/(?:\r?\n){2}/);
-		const header = rendered(StaticHeader, { language, pageIn: examplePostPage, dark: words.dark });
+		const header = renderComponent(StaticHeader, { language, pageIn: examplePostPage, dark: words.dark });
 		const text = `<!doctype html>
 <html lang="${language}" data-example>
 <head>
@@ -39,7 +39,7 @@ ${new MarkdownIt({ html: true }).render(markdown)}</article></main>
 </body>
 </html>
 `;
-		files.set(page, atAddress(text, address));
+		files.set(page, withSiteUrl(text, address));
 	}
 	return files;
 }

@@ -4,7 +4,7 @@ import type { FigureData } from '../../app/essay/hydrate-figure.ts';
 import { escapeText } from '../../core/formats/html.ts';
 import type { Figure } from '../../core/lesson/figure/figure.ts';
 import type { Language } from '../../core/locale/languages.ts';
-import { rendered, type Rendered } from './rendered.ts';
+import { renderComponent, type Rendered } from './rendered.ts';
 import { stillOf } from './still.ts';
 
 /**
@@ -13,7 +13,7 @@ import { stillOf } from './still.ts';
  */
 export async function figureHtml(figure: Figure, language: Language, name: string): Promise<Rendered> {
 	const [{ still, styles }, words] = await Promise.all([stillOf(figure, language), FIGURE_TEXTS[language].request()]);
-	const widget = rendered(Widget, { figure, language, words, still, name }, figure.id);
+	const widget = renderComponent(Widget, { figure, language, words, still, name }, figure.id);
 	const data: FigureData = { figure: { ...figure, claims: [] }, language, name, outcome: still.outcome };
 	const json = JSON.stringify(data).replaceAll('<', '\\u003c');
 	const id = `props:${escapeText(figure.id)}`;

@@ -5,7 +5,7 @@ import type { Figure } from '../../core/lesson/figure/figure.ts';
 import type { Block, Lesson } from '../../core/lesson/lesson-types.ts';
 import { LANGUAGES } from '../../core/locale/languages.ts';
 import { withoutComments } from './only-picture.ts';
-import { rendered, styleElement } from './rendered.ts';
+import { renderComponent, styleElement } from './rendered.ts';
 import { stillOf } from './still.ts';
 
 /**
@@ -32,7 +32,11 @@ async function earlyHtml(figure: Figure, lesson: Lesson): Promise<FigureBlock['e
 		const idPrefix = `${language}-${figure.id}`;
 		const { still, styles } = await stillOf(figure, lesson.language, idPrefix);
 		const words = await FIGURE_TEXTS[language].request();
-		const widget = rendered(Widget, { figure, language, words, still, name: `${lesson.id}/${figure.id}` }, idPrefix);
+		const widget = renderComponent(
+			Widget,
+			{ figure, language, words, still, name: `${lesson.id}/${figure.id}` },
+			idPrefix
+		);
 		early[language] = styleElement([...widget.styles, ...styles]) + withoutComments(widget.html);
 	}
 	return early;

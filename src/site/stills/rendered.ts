@@ -11,7 +11,7 @@ export interface Rendered {
  * Renders a Svelte component to HTML.
  * @param idPrefix makes the component's IDs unique within a page
  */
-export function rendered<Props extends object>(
+export function renderComponent<Props extends object>(
 	component: Component<Props>,
 	props: NoInfer<Props>,
 	idPrefix = ''

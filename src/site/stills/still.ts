@@ -14,35 +14,35 @@ import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
 import type { Language } from '../../core/locale/languages.ts';
 import { onlyPicture, withoutComments } from './only-picture.ts';
-import { rendered } from './rendered.ts';
+import { renderComponent } from './rendered.ts';
 import { widestText } from './widest-text.ts';
 
 measureWith(widestText);
 
-interface Ending {
+interface FinalState {
 	cluster: ClusterView;
 	now: number;
 	facts: ReturnType<FigureRun['facts']>;
 }
 
-const endings = new Map<string, Ending>();
+const finalStates = new Map<string, FinalState>();
 
 /** Simulates a figure, and returns its final state. The result is cached and shared between translations. */
-function endingOf(figure: Figure): Ending {
+function finalStateOf(figure: Figure): FinalState {
 	const { id, era, seed, supplies, missingImages } = figure;
 	const setting = startSetting(figure);
 	const what = [id, era, seed, supplies, missingImages, setting, scriptOf(figure, setting)];
 	const key = JSON.stringify(what, (name, value: unknown) => (name === 'line' ? undefined : value));
-	if (!endings.has(key)) {
+	if (!finalStates.has(key)) {
 		const run = playFigure(figure);
-		endings.set(key, { cluster: run.world.view, now: run.world.sim.now, facts: run.facts() });
+		finalStates.set(key, { cluster: run.world.view, now: run.world.sim.now, facts: run.facts() });
 	}
-	return endings.get(key)!;
+	return finalStates.get(key)!;
 }
 
 /** Simulates the lessons' figures in advance, to fill the cache for `stillOf`. */
 export function playFigures(lessons: readonly Lesson[]): void {
-	for (const lesson of lessons) figuresOf(lesson).forEach(endingOf);
+	for (const lesson of lessons) figuresOf(lesson).forEach(finalStateOf);
 }
 
 /** Simulates a figure with its default setting, and renders the final state as a still image. */
@@ -52,12 +52,12 @@ export async function stillOf(
 	idPrefix = figure.id
 ): Promise<{ still: Still; styles: string[] }> {
 	await Promise.all([loadPicture(figure, language), GRID.request()]);
-	const { cluster, now, facts } = endingOf(figure);
+	const { cluster, now, facts } = finalStateOf(figure);
 	const { machines } = scriptOf(figure, startSetting(figure)).cluster;
 	const styles: string[] = [];
 	const draw = (form: keyof StillPicture, width: number): string => {
 		const props = { figure, cluster, machines, now, language, width, asText: form === 'text' };
-		const picture = rendered(Picture, props, `${idPrefix}-${form}`);
+		const picture = renderComponent(Picture, props, `${idPrefix}-${form}`);
 		styles.push(...picture.styles);
 		return withoutComments(picture.html);
 	};

@@ -8,13 +8,13 @@ const EMS: readonly (readonly [RegExp, number])[] = [
 	[/[mW%…\u2e80-\uffef]/, 1],
 	[/[A-Z]/, 0.71]
 ];
-const USUAL = 0.63;
+const DEFAULT_EM = 0.63;
 const BOLD = 1.13;
 
 /** Estimates a text's width in pixels. Assumes a wide font, because the reader's font isn't known at build time. */
 export function widestText(text: string, px: number, weight: number): number {
 	const ems = Array.from(text, (sign) => {
-		const em = EMS.find(([signs]) => signs.test(sign))?.[1] ?? USUAL;
+		const em = EMS.find(([signs]) => signs.test(sign))?.[1] ?? DEFAULT_EM;
 		return weight > 500 && em < 1 ? em * BOLD : em;
 	});
 	return ems.reduce((sum, em) => sum + em, 0) * px;

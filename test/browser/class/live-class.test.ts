@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Page } from 'playwright';
 import { expect, it, onTestFinished } from 'vitest';
-import { NEVER_CHANGES } from '../../../src/common/site-files.ts';
+import { IMMUTABLE_FILE } from '../../../src/common/site-files.ts';
 import { signedFile } from '../../../src/classroom/progress/checksum.ts';
 import { findHeadlessChromium } from '../../harness/install/chromium.ts';
 import { classTexts as t } from '../../../src/languages/en/class.ts';
@@ -70,7 +70,7 @@ it('a teacher follows two learners over plain http, brings them to a step, and l
 
 	// Ana opens her first lesson while the server is gone.
 	const files = Object.keys((await (await fetch(new URL('/files.json', server.base))).json()) as object);
-	await expect.poll(() => files.filter((name) => NEVER_CHANGES.test(name) && !loaded.has(name))).toEqual([]);
+	await expect.poll(() => files.filter((name) => IMMUTABLE_FILE.test(name) && !loaded.has(name))).toEqual([]);
 	await server.stop('SIGKILL');
 	await ana.evaluate(() => (location.hash = '#/lesson/first-swarm'));
 	await enterTerminal(ana, 'mgr1');

@@ -11,7 +11,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { offline } from '../../../src/languages/en/offline.ts';
 import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
 import { writeFileList } from '../../../src/site/file-list.ts';
-import { serveFolder, typeOf } from '../../../src/site/file-server.ts';
+import { serveFolder, mimeTypeOf } from '../../../src/site/file-server.ts';
 import { DIST, enterTerminal, OUTPUT, prompted, shows, typeLine } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
 import { chooseLanguage, fromMenu } from '../support/workspace.ts';
@@ -88,7 +88,7 @@ async function connect(): Promise<void> {
 function sendChanged(path: string, response: ServerResponse): boolean {
 	const file = join(host, path);
 	const content = existsSync(file) && extname(file) !== '' ? changed(path, readFileSync(file)) : undefined;
-	if (content !== undefined) response.setHeader('content-type', typeOf(path)).end(content);
+	if (content !== undefined) response.setHeader('content-type', mimeTypeOf(path)).end(content);
 	return content !== undefined;
 }
 

@@ -19,9 +19,9 @@ import { signedFile } from '../../../src/classroom/progress/checksum.ts';
 import { writePlan } from '../../../src/classroom/class-plan.ts';
 import { ClassFile } from '../../../src/cli/class/class-file.ts';
 import { Classroom } from '../../../src/cli/class/classroom.ts';
-import { MOST } from '../../../src/cli/class/limits.ts';
-import { reachOf } from '../../../src/cli/class/reach.ts';
-import { classRequests } from '../../../src/cli/class/server.ts';
+import { LIMITS } from '../../../src/cli/class/limits.ts';
+import { chooseAddress } from '../../../src/cli/class/reach.ts';
+import { createClassHandler } from '../../../src/cli/class/server.ts';
 import { listen } from '../../../src/site/file-server.ts';
 import { swarmlab } from '../swarmlab.ts';
 
@@ -41,7 +41,9 @@ beforeEach(async () => {
 	folder = mkdtempSync(join(tmpdir(), 'swarmlab-class-test-'));
 	path = join(folder, 'class.jsonl');
 	room = new Classroom(new ClassFile(path), new Map([['one', ['a', 'b']]]));
-	server = createServer(classRequests(room, { send: (_path, _request, response) => void response.end() }, '127.0.0.1'));
+	server = createServer(
+		createClassHandler(room, { send: (_path, _request, response) => void response.end() }, '127.0.0.1')
+	);
 	base = `http://127.0.0.1:${await listen(server, 0, '127.0.0.1')}/live/${room.file.head.id}/`;
 });
 afterEach(() => {
@@ -77,18 +79,18 @@ it('only the teacher reads results and leads the class, and only from its own pa
 it('limits forms, sizes, rates and seats', async () => {
 	for (const body of [null, [], work(' '), work('x'.repeat(61)), work('Ana', { done: 1 })])
 		expect(await status('work', KEY, body)).toBe(400);
-	expect(await status('work', KEY, work('Ana', { step: 'x'.repeat(MOST.bytes) }))).toBe(413);
+	expect(await status('work', KEY, work('Ana', { step: 'x'.repeat(LIMITS.bytes) }))).toBe(413);
 	expect(room.file.seats.size).toBe(0);
 	for (let i = 0; i < 30; i++) await status('news', KEY);
 	expect([await status('news', KEY), await status('news', 'b'.repeat(32))]).toEqual([429, 200]);
 	vi.advanceTimersByTime(4000);
 	expect(await status('news', KEY)).toBe(200);
 	for (const address of ['first', 'second']) {
-		for (let i = 0; i < MOST.learnersOfAddress; i++) room.takeWork(address + i, address, work('Ana'));
-		expect(() => room.takeWork('new', address, work('Ana'))).toThrow('full');
+		for (let i = 0; i < LIMITS.learnersOfAddress; i++) room.saveWork(address + i, address, work('Ana'));
+		expect(() => room.saveWork('new', address, work('Ana'))).toThrow('full');
 	}
 	expect(await status('work', KEY, work('Ana'))).toBe(409);
-	room.takeWork('first0', 'first', work('Ana Lima'));
+	room.saveWork('first0', 'first', work('Ana Lima'));
 	expect(keptNames()[0]).toBe('Ana Lima');
 });
 
@@ -103,18 +105,18 @@ it('a page sends its work again if the server could not save it, or has an older
 	mkdirSync(folder);
 	await tick();
 	expect(keptNames()).toEqual(['New']);
-	room.takeWork(KEY, '', work('Old'));
+	room.saveWork(KEY, '', work('Old'));
 	await tick();
 	await tick();
 	expect(keptNames()).toEqual(['New']);
 });
 
 it('the file stays small, survives half a line, and keeps lessons that are not served today', () => {
-	for (let i = 0; i < 100; i++) room.takeWork(KEY, '', work(`Ana ${i}`, { step: 'x'.repeat(50_000) }));
+	for (let i = 0; i < 100; i++) room.saveWork(KEY, '', work(`Ana ${i}`, { step: 'x'.repeat(50_000) }));
 	expect(statSync(path).size).toBeLessThan(1_200_000);
 	appendFileSync(path, '{"seat":"ab');
 	expect(keptNames()).toEqual(['Ana 99']);
-	new Classroom(new ClassFile(path), new Map()).takeWork(KEY, '', { ...work('Ana'), lessons: {} });
+	new Classroom(new ClassFile(path), new Map()).saveWork(KEY, '', { ...work('Ana'), lessons: {} });
 	expect([...new ClassFile(path).seats.values()]).toMatchObject([{ work: { name: 'Ana', lessons: { one: {} } } }]);
 });
 
@@ -124,13 +126,13 @@ const fileFor = (title: string, step = 'a', name = 'Ana'): string =>
 function keptFiles(): string[] {
 	const file = new ClassFile(path);
 	return [...file.seats.values()].flatMap(({ handIns = {} }) =>
-		Object.values(handIns).map(({ id }) => file.handedIn(id))
+		Object.values(handIns).map(({ id }) => file.readHandIn(id))
 	);
 }
 
 it("keeps a learner's last hand-in for each assignment, as it was sent", async () => {
-	room.takeWork(KEY, '', work('Ana'));
-	const long = 'x'.repeat(MOST.bytes);
+	room.saveWork(KEY, '', work('Ana'));
+	const long = 'x'.repeat(LIMITS.bytes);
 	for (const [title, step] of [
 		['1', 'a'],
 		['1', long],
@@ -140,27 +142,31 @@ it("keeps a learner's last hand-in for each assignment, as it was sent", async (
 		room.setPlan(week(title));
 		expect(await handIn(base, KEY, fileFor(title, step))).toBeUndefined();
 	}
-	room.takeWork(KEY, '', work('Ana', { done: ['a'] }));
+	room.saveWork(KEY, '', work('Ana', { done: ['a'] }));
 	expect(keptFiles()).toEqual([fileFor('1', long), fileFor('2')]);
 	expect(readdirSync(`${path}.hand-ins`)).toHaveLength(2);
 	writeFileSync(join(folder, 'other.json'), '{}');
-	expect(room.file.handedIn('../other')).toBe('');
+	expect(room.file.readHandIn('../other')).toBe('');
 });
 
 it("never confirms a hand-in that it hasn't kept", async () => {
 	room.setPlan(week('1'));
 	expect(await handIn(base, KEY, fileFor('1'))).toBe('refused');
-	room.takeWork(KEY, '', work('Ana'));
+	room.saveWork(KEY, '', work('Ana'));
 	for (const body of [null, {}, JSON.parse(fileFor('1', 'a', 'Ben'))])
 		expect(await status('hand-in', KEY, body)).toBe(400);
 	expect(await handIn(base, KEY, fileFor('2'))).toBe('changed');
-	expect(await handIn(base, KEY, fileFor('1', 'x'.repeat(MOST.handInBytes)))).toBe('large');
+	expect(await handIn(base, KEY, fileFor('1', 'x'.repeat(LIMITS.handInBytes)))).toBe('large');
 	vi.spyOn(process.stderr, 'write').mockReturnValue(true);
 	writeFileSync(`${path}.hand-ins`, 'in the way');
 	expect(await handIn(base, KEY, fileFor('1'))).toBe('unsaved');
 	expect(keptFiles()).toEqual([]);
 	const [seat] = room.file.seats.values();
-	room.file.put({ ...seat!, seat: 'other', handIns: { earlier: { id: '0', savedAt: 0, bytes: MOST.allHandInBytes } } });
+	room.file.put({
+		...seat!,
+		seat: 'other',
+		handIns: { earlier: { id: '0', savedAt: 0, bytes: LIMITS.allHandInBytes } }
+	});
 	expect(await handIn(base, KEY, fileFor('1'))).toBe('large');
 });
 
@@ -196,12 +202,12 @@ it('learners are stuck after five minutes or ten commands, but not after a break
 		const [group] = groupByStep(changed, [{ id: 'one', title: '', steps: [{ id: 'a', title: '' }] }], now);
 		return group!.people.map(({ name, state }) => `${name} ${state}`);
 	};
-	room.takeWork('a', '', work('Ana'));
-	room.takeWork('b', '', work('Ben', { tries: { a: 10 } }));
-	room.takeWork('c', '', work('Cleo', { done: ['a'] }));
+	room.saveWork('a', '', work('Ana'));
+	room.saveWork('b', '', work('Ben', { tries: { a: 10 } }));
+	room.saveWork('c', '', work('Cleo', { done: ['a'] }));
 	expect(states()).toEqual(['Ben stuck', 'Ana working', 'Cleo done']);
 	vi.advanceTimersByTime(5 * 60_000);
-	room.takeWork('a', '', work('Ana', { tries: { a: 1 } }));
+	room.saveWork('a', '', work('Ana', { tries: { a: 1 } }));
 	expect(states()).toEqual(['Ana stuck', 'Ben stuck', 'Cleo done']);
 	expect(room.results('').away).toHaveLength(2);
 	vi.advanceTimersByTime(60 * 60_000);
@@ -216,8 +222,12 @@ it("only listens beyond this computer with --lan, and prefers the room's network
 		docker0: device('172.17.0.1'),
 		wlan0: device('192.168.1.20')
 	});
-	for (const name of ['', '192.168.1.20']) expect(reachOf(false, name, interfaces).host).toBe('127.0.0.1');
-	expect(reachOf(true, '', interfaces)).toEqual({ host: '0.0.0.0', name: '192.168.1.20', others: ['172.17.0.1'] });
-	expect(() => reachOf(true, '', () => ({}))).toThrow("isn't in a network");
-	expect(() => reachOf(true, 'http://laptop', interfaces)).toThrow('--address needs');
+	for (const name of ['', '192.168.1.20']) expect(chooseAddress(false, name, interfaces).host).toBe('127.0.0.1');
+	expect(chooseAddress(true, '', interfaces)).toEqual({
+		host: '0.0.0.0',
+		name: '192.168.1.20',
+		others: ['172.17.0.1']
+	});
+	expect(() => chooseAddress(true, '', () => ({}))).toThrow("isn't in a network");
+	expect(() => chooseAddress(true, 'http://laptop', interfaces)).toThrow('--address needs');
 });

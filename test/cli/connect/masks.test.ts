@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { fromText, type FromServer } from '../../../src/common/connect-protocol.ts';
+import { decodeMessage, type FromServer } from '../../../src/common/connect-protocol.ts';
 import { Masks } from '../../../src/cli/connect/masks.ts';
-import { hiddenWords } from '../../../src/cli/hiding/commands.ts';
-import { Keep, Rule } from '../../../src/cli/hiding/rule.ts';
+import { redactArgv } from '../../../src/cli/hiding/commands.ts';
+import { KeepList, Redactor } from '../../../src/cli/hiding/rule.ts';
 import { runToEnd } from '../../../src/cli/run-to-end.ts';
 import { formedShape } from '../../../src/cli/script.ts';
 import { isSameCommand } from '../../../src/core/lesson/script/placeholders.ts';
@@ -20,13 +20,13 @@ const swarm = store.swarm!;
 const container = [...store.tasks.values()][0]!.containerId.slice(0, 12);
 
 /** An event as the page gets it. */
-function told<T extends object>(event: T, keep = new Keep(), lesson?: Lesson): T {
+function told<T extends object>(event: T, keep = new KeepList(), lesson?: Lesson): T {
 	const message: FromServer = { type: 'frame', now: 0, events: [event as SeenEvent] };
-	return (fromText(new Masks(world.view, keep).line(message, lesson)) as { events: T[] }).events[0]!;
+	return (decodeMessage(new Masks(world.view, keep).line(message, lesson)) as { events: T[] }).events[0]!;
 }
 
 test('the page can type secrets that it never gets', () => {
-	for (const keep of [new Keep(), new Keep([], true)]) {
+	for (const keep of [new KeepList(), new KeepList([], true)]) {
 		const shown = told(swarm, keep);
 		expect(shown.workerToken).toBe('SWMTKN-1-•••-worker');
 		for (const name of ['workerToken', 'managerToken', 'unlockKey'] as const) {
@@ -72,14 +72,14 @@ test.each([
 
 test('commands within commands end somewhere', () => {
 	const words = 'docker run a '.repeat(20_000).split(' ');
-	const rule = new Rule({ mask: '•••', keep: new Keep(), names: new Set() });
-	expect(hiddenWords(words, rule)).toEqual(words.map(() => '•••'));
+	const rule = new Redactor({ mask: '•••', keep: new KeepList(), names: new Set() });
+	expect(redactArgv(words, rule)).toEqual(words.map(() => '•••'));
 });
 
 test('--keep shows the values that it names', () => {
 	const line = 'docker run -e COLOR=blue -e DB_PASS=s3cret redis redis-server --dir here --requirepass s3cret';
-	expect(told({ line }, new Keep(['COLOR', 'dir'])).line).toBe(line.replaceAll('s3cret', '•••'));
-	expect(told({ line }, new Keep([], true)).line).toBe(line);
+	expect(told({ line }, new KeepList(['COLOR', 'dir'])).line).toBe(line.replaceAll('s3cret', '•••'));
+	expect(told({ line }, new KeepList([], true)).line).toBe(line);
 });
 
 test("errors keep Docker's own words, and lose what they quote", () => {
@@ -92,7 +92,7 @@ test("errors keep Docker's own words, and lose what they quote", () => {
 		expect(told({ ...task, err })).toEqual({ ...task, err });
 	const err = 'failed to mount local volume: mount //nas/x:/data, data: password=s3cret: permission denied';
 	expect(told({ ...task, err }).err).toBe('failed to mount local volume: •••: permission denied');
-	expect(told({ ...task, err }, new Keep(['web'])).err).toBe(err);
+	expect(told({ ...task, err }, new KeepList(['web'])).err).toBe(err);
 });
 
 test('the page still recognises the commands of the open lesson', () => {
@@ -105,7 +105,7 @@ test('the page still recognises the commands of the open lesson', () => {
 			const line = text
 				.replace(/\{\{\w+-token\}\}/, swarm.workerToken)
 				.replace(/\{\{(?:task|container) .*?\}\}/g, container);
-			expect(isSameCommand(told({ line }, new Keep(), lesson).line, text), text).toBe(true);
+			expect(isSameCommand(told({ line }, new KeepList(), lesson).line, text), text).toBe(true);
 			count++;
 		}
 	console.log(`${count} commands`);

@@ -1,5 +1,10 @@
 import { request } from 'node:http';
-import { fromText, type Act, type Done, type FromServer } from '../../../src/common/connect-protocol.ts';
+import {
+	decodeMessage,
+	type ClientAction,
+	type ActionResponse,
+	type FromServer
+} from '../../../src/common/connect-protocol.ts';
 
 /** Any request, also one that no browser would send. */
 export function ask(
@@ -38,7 +43,7 @@ export class TestTab {
 				this.text += part;
 				const lines = (rest + part).split('\n');
 				rest = lines.pop()!;
-				for (const line of lines) this.hear(fromText(line) as FromServer);
+				for (const line of lines) this.hear(decodeMessage(line) as FromServer);
 			});
 			response.on('close', () => (this.isOver = true));
 			response.on('error', () => {});
@@ -47,14 +52,14 @@ export class TestTab {
 		this.call.end();
 	}
 
-	async act(...acts: Act[]): Promise<Done> {
+	async act(...acts: ClientAction[]): Promise<ActionResponse> {
 		const origin = new URL(this.address).origin;
 		const body = JSON.stringify(acts);
 		const { text } = await ask(`${this.address}do?tab=${this.name}`, { method: 'POST', headers: { origin }, body });
-		return JSON.parse(text) as Done;
+		return JSON.parse(text) as ActionResponse;
 	}
 
-	type(machine: string, text: string): Promise<Done> {
+	type(machine: string, text: string): Promise<ActionResponse> {
 		return this.act({ type: 'input', machine, text });
 	}
 

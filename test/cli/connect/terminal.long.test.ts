@@ -49,7 +49,7 @@ SHELL=/bin/bash exec "$real" -qefc "exec $(printf '%q ' "$@")" "$file"`
 async function run(line: string): Promise<string> {
 	const [from, count] = [terminal.text.length, swarm.view.commands.length];
 	terminal.input(`${line}\r`);
-	await expect.poll(() => terminal.isOver || swarm.view.commands[count]?.code !== undefined).toBe(true);
+	await expect.poll(() => terminal.hasExited || swarm.view.commands[count]?.code !== undefined).toBe(true);
 	return terminal.text.slice(from);
 }
 
@@ -78,7 +78,7 @@ test.each([
 	terminal.resize(120, 30);
 	await expect.poll(() => run('stty size')).toContain('30 120\r\n');
 	terminal.input('exit\r');
-	await expect.poll(() => terminal.isOver).toBe(true);
+	await expect.poll(() => terminal.hasExited).toBe(true);
 });
 
 test("a terminal talks to its machine's engine, whichever one ~/.bashrc chooses", async () => {
@@ -92,13 +92,13 @@ test("a terminal talks to its machine's engine, whichever one ~/.bashrc chooses"
 test("with a `script` that we can't use, each line runs in a shell of its own", async () => {
 	replace('script', 'exit 1');
 	terminal.input('');
-	await expect.poll(() => terminal.isOver || terminal.text.endsWith('mgr1$ ')).toBe(true);
+	await expect.poll(() => terminal.hasExited || terminal.text.endsWith('mgr1$ ')).toBe(true);
 	expect(await run('echo $((6 * 7))')).toContain('42\r\n');
 });
 
 test('without bash, the terminal says what to install', async () => {
 	vi.stubEnv('PATH', engine.dir);
 	terminal.input('');
-	await expect.poll(() => terminal.isOver).toBe(true);
+	await expect.poll(() => terminal.hasExited).toBe(true);
 	expect(terminal.text).toMatch(/needs the program "bash"/);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { toText } from '../../../src/common/connect-protocol.ts';
+import { encodeMessage } from '../../../src/common/connect-protocol.ts';
 import { Summaries, type SwarmObjects } from '../../../src/cli/real/summaries.ts';
 import { runToEnd } from '../../../src/cli/run-to-end.ts';
 import type { ServiceSummary } from '../../../src/core/trace-events.ts';
@@ -19,7 +19,7 @@ test('the page learns the links of a real swarm, but no variable, label or path'
 	) as SwarmObjects['services'];
 	const swarm = { ID: 'swarm', Spec: {} } as SwarmObjects['swarm'];
 	const objects = { swarm, unlockKey: '', nodes: [], services, tasks: [], networks: [], secrets: [], configs: [] };
-	const sent = toText([...new Summaries(0, (id) => id).of(objects).service]);
+	const sent = encodeMessage([...new Summaries(0, (id) => id).of(objects).service]);
 	expect(sent).not.toMatch(/private|6543/);
 	world.view.bestStore()!.services = new Map(JSON.parse(sent) as [string, ServiceSummary][]);
 	const { links, boxes } = appView(world.view);

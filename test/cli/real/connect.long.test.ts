@@ -46,7 +46,7 @@ function revealed({ machines, swarm: { term, ...rest }, nodes, services, secrets
 async function expectSameFacts(): Promise<void> {
 	await vi.waitFor(
 		async () => {
-			await swarm.look();
+			await swarm.poll();
 			expect(revealed(takeSnapshot(swarm.view))).toEqual(revealed(takeSnapshot(engines.world.view)));
 		},
 		{ timeout: 90_000, interval: 50 }

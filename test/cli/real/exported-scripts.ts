@@ -8,7 +8,7 @@ import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { checksOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { LessonRunner } from '../../../src/core/lesson/run/runner.ts';
-import { plain } from '../../../src/cli/lessons/lint.ts';
+import { htmlToText } from '../../../src/cli/lessons/lint.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { main } from '../../../src/cli/main.ts';
 import { connect, type RealSwarm } from '../../../src/cli/real/connect.ts';
@@ -110,7 +110,7 @@ printf %s "${words}" | curl -s --unix-socket '${join(this.folder, 'socket')}' --
 				continue;
 			}
 			// Whatever isn't reached by now is missing.
-			await this.swarm.look();
+			await this.swarm.poll();
 			this.runner.enter(this.runner.lesson.steps.findIndex(({ id }) => step!.startsWith(`${id}: `)));
 		}
 	}
@@ -132,7 +132,7 @@ async function play(path: string, lab: Lab): Promise<boolean> {
 		const began = Date.now();
 		const code = await run.play(script);
 		const seconds = Math.round((Date.now() - began) / 1000);
-		await swarm.look();
+		await swarm.poll();
 		const left = [...swarm.view.machines.values()].filter((machine) => machine.swarm !== 'inactive');
 		const goals = lesson.steps.flatMap((step, i) =>
 			checksOf(step).map(({ goal }, n) => ({ step: step.id, goal, ...runner.state.steps[i]!.checks[n]! }))
@@ -140,7 +140,7 @@ async function play(path: string, lab: Lab): Promise<boolean> {
 		const missing = goals.filter(({ passed }) => !passed);
 		const lines = [
 			`${lesson.id}: the script has reached ${goals.length - missing.length} of ${goals.length} goals on a fresh swarm (${run.commands} commands, ${seconds} s)`,
-			...missing.map(({ step, goal, say }) => `  not reached: ${step}: ${plain(goal)}. ${plain(say)}`),
+			...missing.map(({ step, goal, say }) => `  not reached: ${step}: ${htmlToText(goal)}. ${htmlToText(say)}`),
 			...(code === 0 ? [] : [`  it ended with exit code ${code}`]),
 			...left.map(({ name }) => `  ${name} is still in a swarm`)
 		];

@@ -54,7 +54,7 @@ test('any list or object may be null', async () => {
 		engine.answers = JSON.parse(JSON.stringify(swarmAnswers())) as Record<string, unknown>;
 		const holder = way.slice(0, -1).reduce((part, key) => part[key] as Record<string, unknown>, engine.answers);
 		holder[way.at(-1)!] = null;
-		await swarm.look();
+		await swarm.poll();
 		expect({ ...seen(swarm), states, gaps: swarm.gaps }, way.join(' ')).toEqual({ ...HEALTHY, states: [], gaps: [] });
 		await expect(readSwarm([hostEndpoint(engine.host)]), way.join(' ')).resolves.toBeDefined();
 		count++;
@@ -91,7 +91,7 @@ test.each(['/secrets', '/configs', '/networks', '/swarm', '/swarm/unlockkey', '/
 		expect(Object.keys(takeSnapshot(swarm.view).services)).toContain('web');
 		expect(swarm.gaps).toEqual([`mgr1: GET ${path} (403 Forbidden)`]);
 		engine.answers = swarmAnswers();
-		await swarm.look();
+		await swarm.poll();
 		expect(swarm.gaps).toEqual([]);
 	}
 );
@@ -106,7 +106,7 @@ test.each(['/secrets', '/tasks', '/containers/json'])(
 		};
 		const before = known();
 		engine.answers[path] = html(502);
-		await swarm.look();
+		await swarm.poll();
 		expect({ ...seen(swarm), states, known: known() }).toEqual({ ...HEALTHY, states: [], known: before });
 		expect(swarm.gaps).toEqual([`mgr1: GET ${path} (502 Bad Gateway)`]);
 	}
@@ -123,7 +123,7 @@ test('a machine stays up if its proxy closes a connection just as we use it agai
 	};
 	engine.answers = Object.fromEntries(Object.entries(engine.answers).map(([path, answer]) => [path, once(answer)]));
 	const { swarm, states } = await watch();
-	await swarm.look();
+	await swarm.poll();
 	expect({ ...seen(swarm), states }).toEqual({ ...HEALTHY, states: [] });
 	expect(closed).toBeGreaterThan(0);
 });
@@ -131,18 +131,18 @@ test('a machine stays up if its proxy closes a connection just as we use it agai
 test('only a manager that says so has no leader', async () => {
 	const { swarm } = await watch();
 	engine.answers['/nodes'] = html(403);
-	await swarm.look();
+	await swarm.poll();
 	expect({ ...seen(swarm), gaps: swarm.gaps }).toEqual({ ...HEALTHY, gaps: ['mgr1: GET /nodes (403 Forbidden)'] });
 	engine.answers['/nodes'] = (response: ServerResponse) =>
 		response.writeHead(500).end('{"message":"rpc error: code = Unknown desc = The swarm does not have a leader."}');
-	await swarm.look();
+	await swarm.poll();
 	expect({ ...seen(swarm), gaps: swarm.gaps }).toEqual({ up: true, leader: '', gaps: [] });
 });
 
 test("a machine is down while its proxy can't reach the engine", async () => {
 	const { swarm } = await watch();
 	engine.answers = Object.fromEntries(Object.keys(engine.answers).map((path) => [path, html(502)]));
-	await swarm.look();
+	await swarm.poll();
 	expect(seen(swarm)).toMatchObject({ up: false });
 	for (const status of [502, 403, 302, 200]) {
 		engine.answers['/info'] = html(status);

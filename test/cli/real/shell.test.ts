@@ -2,13 +2,13 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { runLine, type Ended, type ShellMemory, type ShellProgram } from '../../../src/cli/real/shell.ts';
+import { runLine, type ShellResult, type ShellMemory, type ShellProgram } from '../../../src/cli/real/shell.ts';
 import { singleQuoted } from '../../../src/core/formats/shell-quote.ts';
 
 const home = realpathSync(mkdtempSync(join(tmpdir(), 'swarmlab-home-')));
 afterAll(() => rmSync(home, { recursive: true }));
 
-function run(line: string, memory: ShellMemory, programs: ShellProgram[] = []): Promise<Ended> {
+function run(line: string, memory: ShellMemory, programs: ShellProgram[] = []): Promise<ShellResult> {
 	const start = `cd ${singleQuoted(home)}; PATH=$PWD/bin:$PATH`;
 	return runLine('mgr1', line, (_, script) => ({ argv: ['bash', '-c', `${start}\n${script}`] }), {
 		memory,

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { World } from '../../../src/core/world/world.ts';
-import type { Pace } from '../../../src/cli/serve/node-server.ts';
+import type { ClockDriver } from '../../../src/cli/serve/node-server.ts';
 import { ServedWorld } from '../../../src/cli/serve/served-world.ts';
 import { toText } from '../../../src/cli/serve/text-bytes.ts';
 import { Driver } from './driver.ts';
@@ -19,7 +19,7 @@ const SHELL = `[ -f "$KEPT" ] && . "$KEPT" 2>/dev/null; eval "$1"; code=$?; [ -n
  * The real docker client, in a real bash, connected to simulated engines. Virtual time only moves while every program on
  * the line is waiting. It stops when something is written to one of them, or when the first timeout expires.
  */
-export class RealSide implements Side, Pace {
+export class RealSide implements Side, ClockDriver {
 	private readonly driver = new Driver();
 	private readonly dir = mkdtempSync(join(tmpdir(), 'swl-'));
 	private readonly served: ServedWorld;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { missedPredictions } from '../../../src/app/course/lesson/ending/missed.ts';
 import { answerKey } from '../../../src/classroom/progress/progress.ts';
-import { plain } from '../../../src/cli/lessons/lint.ts';
+import { htmlToText } from '../../../src/cli/lessons/lint.ts';
 import { historyOf } from '../../../src/core/lesson/incident/automatic-actions.ts';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import { predictionsOf, type Action, type Lesson, type Step } from '../../../src/core/lesson/lesson-types.ts';
@@ -38,7 +38,7 @@ function shownIn(lesson: Lesson): string[] {
 	const text = lesson.steps.flatMap(({ blocks }) =>
 		blocks.map((block) => ('html' in block && block.type !== 'hint' ? block.html : ''))
 	);
-	const code = [...text.join('').matchAll(/<code>(.*?)<\/code>/g)].map(([, one]) => plain(one!));
+	const code = [...text.join('').matchAll(/<code>(.*?)<\/code>/g)].map(([, one]) => htmlToText(one!));
 	return [
 		...namesOf(code.filter((one) => one.startsWith('docker ')).flatMap(commandsIn)),
 		...taughtBy(lesson).flatMap(({ commands, keys, keysInUse }) => [
@@ -137,7 +137,7 @@ test.each(LANGUAGES)("in %s, neither its length nor its place tells an incident'
 			choices.map((one) => one.id),
 			id
 		).toEqual(english(id).incident!.diagnoses!.map((one) => one.id));
-		const lengths = choices.map(({ html }) => plain(html).length);
+		const lengths = choices.map(({ html }) => htmlToText(html).length);
 		for (const [seed, { step }] of incident.causes.entries()) {
 			causes++;
 			const right = choices.findIndex((one) => one.id === step.id);

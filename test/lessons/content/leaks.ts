@@ -1,5 +1,5 @@
 import type { Block, Lesson, Prediction, Step } from '../../../src/core/lesson/lesson-types.ts';
-import { plain } from '../../../src/cli/lessons/lint.ts';
+import { htmlToText } from '../../../src/cli/lessons/lint.ts';
 
 /** Words that say nothing about an answer. */
 const EMPTY = new Set(
@@ -59,13 +59,13 @@ function textOf(block: Block): string {
 	switch (block.type) {
 		case 'html':
 		case 'note':
-			return plain(block.html.replace(/<\/(?:p|li|td|tr|h\d)>/g, '\n'));
+			return htmlToText(block.html.replace(/<\/(?:p|li|td|tr|h\d)>/g, '\n'));
 		case 'command':
 			return block.command.text;
 		case 'output':
 			return block.text;
 		case 'check':
-			return plain(block.check.goal);
+			return htmlToText(block.check.goal);
 		case 'figure':
 			return [block.caption, ...block.rows.flatMap(({ label, flow }) => [label, flow.flat().join(' ')])].join('\n');
 		case 'experiment':
@@ -78,7 +78,7 @@ function textOf(block: Block): string {
 			return '';
 		// Of any other block, learners may have read everything.
 		default:
-			return textsIn(block).map(plain).join('\n');
+			return textsIn(block).map(htmlToText).join('\n');
 	}
 }
 
@@ -101,7 +101,7 @@ function visibleAt(lesson: Lesson, index: number, prediction: Prediction, moment
 	return [
 		lesson.title,
 		lesson.summary,
-		plain(index === 0 ? lesson.intro : ''),
+		htmlToText(index === 0 ? lesson.intro : ''),
 		...lesson.steps.map(({ title }) => title),
 		...shown.map(textOf)
 	].flatMap(sentences);
@@ -120,15 +120,15 @@ export interface Leak {
  */
 export function leaksOf(lesson: Lesson, index: number, prediction: Prediction, moment: Moment = 'asked'): Leak[] {
 	const { language } = lesson;
-	const asked = words(plain(prediction.ask), language);
+	const asked = words(htmlToText(prediction.ask), language);
 	const right = prediction.choices.find((choice) => choice.right)!;
 	const wrong = new Set(
-		prediction.choices.flatMap((choice) => (choice.right ? [] : [...words(plain(choice.html), language)]))
+		prediction.choices.flatMap((choice) => (choice.right ? [] : [...words(htmlToText(choice.html), language)]))
 	);
 	const without = (text: string, known: ReadonlySet<string>): string[] =>
 		[...words(text, language)].filter((word) => !known.has(word));
-	const answer = without(plain(right.html), new Set([...asked, ...wrong]));
-	const reasons = sentences(plain(right.because)).map((one) => without(one, asked));
+	const answer = without(htmlToText(right.html), new Set([...asked, ...wrong]));
+	const reasons = sentences(htmlToText(right.because)).map((one) => without(one, asked));
 	return visibleAt(lesson, index, prediction, moment).flatMap((sentence): Leak[] => {
 		const said = words(sentence, language);
 		const inCommon = (keys: readonly string[]): string[] => keys.filter((word) => said.has(word));

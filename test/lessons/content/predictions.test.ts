@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { predictionsOf, type Lesson, type Prediction } from '../../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES } from '../../../src/core/locale/languages.ts';
-import { plain } from '../../../src/cli/lessons/lint.ts';
+import { htmlToText } from '../../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { warningsOf } from '../../../src/cli/lessons/warnings.ts';
 import { leaksOf } from './leaks.ts';
@@ -21,7 +21,7 @@ const questions: Question[] = lessons.flatMap((lesson) =>
 	lesson.steps.flatMap((step, index) => predictionsOf(step).map((prediction) => ({ lesson, index, prediction })))
 );
 const nameOf = ({ lesson, index, prediction }: Question): string =>
-	`${lesson.id}/${lesson.language} ${lesson.steps[index]!.id}: ${plain(prediction.ask)}`;
+	`${lesson.id}/${lesson.language} ${lesson.steps[index]!.id}: ${htmlToText(prediction.ask)}`;
 
 // Whether the answers are judged rightly is checked while the lessons are played: CI-13 in ../lessons.test.ts.
 describe('predictions stay open until the learner has answered', () => {

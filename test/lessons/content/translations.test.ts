@@ -6,7 +6,7 @@ import { readAll } from '../../../src/cli/lessons/read-all.ts';
 import { lintLanguages } from '../../../src/cli/lessons/test.ts';
 import { startTranslations } from '../../../src/cli/lessons/translate.ts';
 import { checksOf, commandsOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
-import { findLessons, lessonsWith, readEdited, readOriginal } from '../../../src/site/find-lessons.ts';
+import { findLessons, lessonsAffectedBy, readEdited, readOriginal } from '../../../src/site/find-lessons.ts';
 import { courseLesson } from '../course.ts';
 
 const ORIGINAL = `---
@@ -191,8 +191,8 @@ describe('a translation that only has words', () => {
 	it('is previewed again with its original, and only interrupts whoever saves the translation', () => {
 		const { files, course } = findLessons([folderWith(zh('[console]', ''))]);
 		const [original, translation] = [files[0]!, files[1]!];
-		expect(lessonsWith(original.path, files)).toEqual(files);
-		expect(lessonsWith(translation.path, files)).toEqual([translation]);
+		expect(lessonsAffectedBy(original.path, files)).toEqual(files);
+		expect(lessonsAffectedBy(translation.path, files)).toEqual([translation]);
 		expect(readEdited(translation, course, original.path).steps).toHaveLength(1);
 		expect(() => readEdited(translation, course, translation.path)).toThrow("doesn't fit");
 	});

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { huntMutants } from '../../../src/cli/lessons/mutants/hunt.ts';
+import { testMutants } from '../../../src/cli/lessons/mutants/hunt.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 
 const FRONT = [
@@ -17,7 +17,7 @@ const SOLUTION = [
 function survivorsOf(...checks: string[][]): string[] {
 	const fences = checks.flatMap((lines) => ['```check', 'goal: G', 'within: 10s', ...lines, '```']);
 	const text = ['---', ...FRONT, '---', '## A {#a .challenge}', ...fences, '```solution', ...SOLUTION, '```', ''];
-	const { mutants, survivors } = huntMutants(parseLesson(text.join('\n'), 'a', 'en', 'en.md', { chapter: '' }));
+	const { mutants, survivors } = testMutants(parseLesson(text.join('\n'), 'a', 'en', 'en.md', { chapter: '' }));
 	console.log(`${survivors.length} of ${mutants} mutants have survived`);
 	return [...new Set(survivors.map((line) => /^a\/en\.md:\d+: step `a`, ([a-z ]+):/.exec(line)![1]!))];
 }

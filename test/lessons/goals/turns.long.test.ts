@@ -1,6 +1,6 @@
 // "Ship your app" and "Go live" show a command once, and ask for it in words the next time.
 import { expect, test } from 'vitest';
-import { plain } from '../../../src/cli/lessons/lint.ts';
+import { htmlToText } from '../../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { applyChange } from '../../../src/core/lesson/files/apply-change.ts';
 import type { FileChange } from '../../../src/core/lesson/files/change.ts';
@@ -59,7 +59,7 @@ function vocabularyOf(block: Block): string[] {
 		return keysOf(block.change.lines.filter((line) => line.startsWith('+')).join('\n'));
 	if (block.type === 'output') return keysOf(block.text);
 	if (block.type !== 'html' && block.type !== 'turn') return [];
-	const quoted = (block.html.match(/<code>.*?<\/code>/g) ?? []).map(plain);
+	const quoted = (block.html.match(/<code>.*?<\/code>/g) ?? []).map(htmlToText);
 	return quoted.flatMap((code) => [code.split(/[ :]/)[0]!, ...commandWords(code)]);
 }
 

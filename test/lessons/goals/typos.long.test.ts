@@ -3,7 +3,7 @@
 // after other mistakes. `LESSON=id,id` plays only some lessons.
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { plain } from '../../../src/cli/lessons/lint.ts';
+import { htmlToText } from '../../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { commandsOf, type Action, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { seemsDone } from '../../../src/core/lesson/run/step-state.ts';
@@ -49,7 +49,7 @@ function problemOf(play: LessonPlay, actions: readonly Action[]): string | undef
 		if (!stuck) tally.harmless++;
 		return stuck && `the step counts as done, but \`${stuck}\` can't be completed`;
 	}
-	const said = plain(steps[current]!.checks.find(({ passed }) => !passed)!.say);
+	const said = htmlToText(steps[current]!.checks.find(({ passed }) => !passed)!.say);
 	if (!WAY_ON.test(said)) return `the learner only reads "${said}"`;
 	tally.explained++;
 	return undefined;
@@ -100,7 +100,7 @@ function playTo(lesson: Lesson, id: string): LessonPlay {
 /** Plays or checks one line of wrong-turns.txt. */
 function follow(play: LessonPlay, line: string): void {
 	const { current, steps } = play.runner.state;
-	const said = steps[current]!.checks.map(({ say }) => plain(say)).join('\n');
+	const said = steps[current]!.checks.map(({ say }) => htmlToText(say)).join('\n');
 	const [first = '', ...words] = line.replace(/^# /, '').split(' ');
 	const text = words.join(' ');
 	const act = (action: Action): void => {

@@ -1,4 +1,4 @@
-import { NEVER_CHANGES } from '../../../common/site-files.ts';
+import { IMMUTABLE_FILE } from '../../../common/site-files.ts';
 
 const RETRY_MS = 5000;
 const TIMEOUT_MS = 60_000;
@@ -9,7 +9,7 @@ const TIMEOUT_MS = 60_000;
  */
 export async function preload(): Promise<void> {
 	const list = await fetchWithRetry('files.json', (response) => response.json() as Promise<object>);
-	for (const name of Object.keys(list).filter((name) => NEVER_CHANGES.test(name)))
+	for (const name of Object.keys(list).filter((name) => IMMUTABLE_FILE.test(name)))
 		await fetchWithRetry(name, (response) => response.arrayBuffer());
 }
 

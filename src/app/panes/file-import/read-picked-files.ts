@@ -1,4 +1,4 @@
-import { NotTextError, textIn } from '../../../common/text-in.ts';
+import { NotTextError, decodeText } from '../../../common/text-in.ts';
 import type { FileImportTexts } from '../../../languages/en/page/file-import.ts';
 import { filesOf } from '../../ui/dom/folders.ts';
 import type { PickedFiles } from './pick-files.ts';
@@ -58,7 +58,7 @@ export async function readPickedFiles(
 async function textOf(file: File, t: FileImportTexts): Promise<string | { problem: string }> {
 	if (file.size > MAX_BYTES) return { problem: t.large(file.name) };
 	try {
-		return textIn(new Uint8Array(await file.arrayBuffer()), t.encodings);
+		return decodeText(new Uint8Array(await file.arrayBuffer()), t.encodings);
 	} catch (error) {
 		return { problem: error instanceof NotTextError ? t.binary(file.name) : t.unreadable(file.name) };
 	}

@@ -16,7 +16,7 @@ import { AppState } from '../../page/state/app-state.svelte.ts';
 import { LessonNavigator } from '../../page/state/lesson-navigator.svelte.ts';
 import { escapeText } from '../../../core/formats/html.ts';
 import { ServerConnection } from './server-connection.svelte.ts';
-import type { FromServer, Whole } from '../../../common/connect-protocol.ts';
+import type { FromServer, ServerState } from '../../../common/connect-protocol.ts';
 import { RealSource, statusAt } from './real-source.ts';
 import { textsIn } from './texts.ts';
 
@@ -106,7 +106,7 @@ export class ConnectState extends AppState {
 		mayBreak,
 		missing,
 		output = {}
-	}: Whole): Promise<void> {
+	}: ServerState): Promise<void> {
 		const recording: Recording = {
 			version: 1,
 			seed: 0,

@@ -1,4 +1,9 @@
-import { fromText, type Act, type Done, type FromServer } from '../../../common/connect-protocol.ts';
+import {
+	decodeMessage,
+	type ClientAction,
+	type ActionResponse,
+	type FromServer
+} from '../../../common/connect-protocol.ts';
 
 /** Delay before reconnecting to the server, in ms. */
 const RETRY_MS = 2000;
@@ -8,7 +13,7 @@ export class ServerConnection {
 	/** The connection state, or undefined until the first connection attempt finishes. */
 	state = $state<'live' | 'lost' | 'replaced' | undefined>();
 	private readonly tab = [...crypto.getRandomValues(new Uint32Array(2))].map((n) => n.toString(36)).join('');
-	private queue: Act[] = [];
+	private queue: ClientAction[] = [];
 	private isSending = false;
 	private isReading = false;
 
@@ -44,17 +49,17 @@ export class ServerConnection {
 	/**
 	 * Queues an action for the server, preserving the order of actions. Input is deliberately dropped while disconnected.
 	 */
-	send(action: Act): void {
+	send(action: ClientAction): void {
 		if (this.state !== 'live') return;
 		this.queue.push(action);
 		if (!this.isSending) void this.flush();
 	}
 
 	/** Sends a single action immediately. The result contains an error message if the action failed. */
-	async do(action: Act): Promise<Done> {
+	async do(action: ClientAction): Promise<ActionResponse> {
 		try {
 			const response = await fetch(`./do?tab=${this.tab}`, { method: 'POST', body: JSON.stringify([action]) });
-			return (await response.json()) as Done;
+			return (await response.json()) as ActionResponse;
 		} catch (error) {
 			return { error: String(error) };
 		}
@@ -82,7 +87,7 @@ export class ServerConnection {
 			const lines = (rest + value).split('\n');
 			rest = lines.pop()!;
 			for (const line of lines) {
-				const message = fromText(line) as FromServer;
+				const message = decodeMessage(line) as FromServer;
 				if (message.type === 'replaced') this.state = 'replaced';
 				else await this.onMessage(message);
 			}

@@ -6,31 +6,31 @@ import { isReadOnlyCommand } from '../../../core/lesson/script/read-only-command
 import type { ActionResult } from '../../../core/lesson/run/player.ts';
 import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 import { seemsDone } from '../../../core/lesson/run/step-state.ts';
-import { told } from '../lint.ts';
+import { formatProblem } from '../lint.ts';
 import { LessonPlay } from '../play.ts';
 import { brokenAgain, emptyResults, hollowed } from './damage.ts';
-import { someOf, type Mutant, type Solved } from './mutant.ts';
+import { sampleEvenly, type Mutant, type Solved } from './mutant.ts';
 import { leftOut, otherOrders, wrongMachines, wrongValues } from './slips.ts';
 
 /**
  * Maximum number of mutants of each kind. Challenges and incidents get more, because learners write their own commands
  * there.
  */
-const MOST = { step: 1, challenge: 3 } as const;
+const MAX_MUTANTS = { step: 1, challenge: 3 } as const;
 /** Virtual time allowed for a fix or damage to take effect. */
 const EFFECT_MS = 20_000;
 /** A mutant's command times out after the whole solution's duration plus this margin. */
-const PATIENCE_MS = 90_000;
+const TIMEOUT_MARGIN_MS = 90_000;
 
-export interface Hunt {
+export interface MutationResult {
 	mutants: number;
 	/** Descriptions of the mutants that reached the goals, with file and line. */
 	survivors: string[];
 }
 
 /** Tests a lesson's goals against mutated solutions. The unmodified solutions must already pass. */
-export function huntMutants(lesson: Lesson, isWanted: (step: string) => boolean = () => true): Hunt {
-	const hunt: Hunt = { mutants: 0, survivors: [] };
+export function testMutants(lesson: Lesson, isWanted: (step: string) => boolean = () => true): MutationResult {
+	const totals: MutationResult = { mutants: 0, survivors: [] };
 	if (lesson.incident) {
 		for (const nth of lesson.incident.causes.keys()) {
 			const play = new LessonPlay(variantOf(lesson, nth + 1));
@@ -38,18 +38,18 @@ export function huntMutants(lesson: Lesson, isWanted: (step: string) => boolean 
 			if (!isWanted(id)) continue;
 			play.begin();
 			pass(play);
-			huntStep(play, `cause \`${id}\``, hunt);
+			testStepMutants(play, `cause \`${id}\``, totals);
 		}
-		return hunt;
+		return totals;
 	}
 	const play = new LessonPlay(lesson);
 	for (const [index, step] of lesson.steps.entries()) {
 		play.enter(index);
-		if (isWanted(step.id) && checksOf(step).length > 0) huntStep(play, `step \`${step.id}\``, hunt);
+		if (isWanted(step.id) && checksOf(step).length > 0) testStepMutants(play, `step \`${step.id}\``, totals);
 		else play.attempt({ actions: [...solutionOf(step)] });
 		play.untilDone();
 	}
-	return hunt;
+	return totals;
 }
 
 const pass = (play: LessonPlay): unknown => play.attempt({ actions: [{ type: 'wait', ms: EFFECT_MS }] });
@@ -62,7 +62,7 @@ function takeEffect(play: LessonPlay): void {
 }
 
 /** Runs the current step's solution in `play`, and each mutant in a separate simulation. */
-function huntStep(play: LessonPlay, name: string, hunt: Hunt): void {
+function testStepMutants(play: LessonPlay, name: string, totals: MutationResult): void {
 	const { lesson, runner } = play;
 	const { actions, line } = runner.step.solutions[0]!;
 	const entry = play.world.recording();
@@ -76,7 +76,7 @@ function huntStep(play: LessonPlay, name: string, hunt: Hunt): void {
 			: i
 	);
 	// Set a timeout, because a deploy that waits for a broken service never ends.
-	const limitMs = Math.round((after.clock - before.clock) * 1000) + PATIENCE_MS;
+	const limitMs = Math.round((after.clock - before.clock) * 1000) + TIMEOUT_MARGIN_MS;
 	for (const mutant of mutantsOf({ actions, effective, before, after }, !!lesson.incident, runner.step.challenge)) {
 		const copy = new LessonPlay(lesson, entry, limitMs);
 		const own = playMutant(copy, mutant);
@@ -87,8 +87,8 @@ function huntStep(play: LessonPlay, name: string, hunt: Hunt): void {
 			// Swapping two independent commands isn't a wrong solution, so skip it.
 			if (isAlike && !runner.step.challenge && !lesson.incident) continue;
 		}
-		hunt.mutants++;
-		if (isAccepted(copy)) hunt.survivors.push(told(lesson, line, `${name}, ${mutant.kind}: ${mutant.what}`));
+		totals.mutants++;
+		if (isAccepted(copy)) totals.survivors.push(formatProblem(lesson, line, `${name}, ${mutant.kind}: ${mutant.what}`));
 	}
 }
 
@@ -98,7 +98,7 @@ function mutantsOf(solved: Solved, isIncident: boolean, isChallenge: boolean): M
 	// Only omit commands for incidents. For ordinary lessons, mutate.ts already tests that.
 	if (isIncident && solved.effective.length > 1) kinds.push(leftOut(solved));
 	if (isOwnWork) kinds.push(hollowed(solved, isIncident));
-	return kinds.flatMap((all) => someOf(all, isOwnWork ? MOST.challenge : MOST.step));
+	return kinds.flatMap((all) => sampleEvenly(all, isOwnWork ? MAX_MUTANTS.challenge : MAX_MUTANTS.step));
 }
 
 /**

@@ -24,7 +24,7 @@ export interface Solved {
  * Picks up to `max` evenly spaced items. Always includes the last item, because a solution's last action usually
  * matters most.
  */
-export function someOf<T>(items: readonly T[], most: number): T[] {
-	const count = Math.min(most, items.length);
+export function sampleEvenly<T>(items: readonly T[], max: number): T[] {
+	const count = Math.min(max, items.length);
 	return Array.from({ length: count }, (_, i) => items[Math.ceil(((i + 1) * items.length) / count) - 1]!);
 }

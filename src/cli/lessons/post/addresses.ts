@@ -3,11 +3,11 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { unescape } from 'node:querystring';
 import { isPicture } from '../../../core/lesson/parse/links.ts';
 import { readInput } from '../../read-input.ts';
-import type { Addresses } from './inline.ts';
-import type { Tell } from './pieces.ts';
+import type { UrlResolver } from './inline.ts';
+import type { Warn } from './pieces.ts';
 
 /** Resolves a blog post's links to absolute URLs, and finds its pictures and stack files on disk. */
-export class PostAddresses implements Addresses {
+export class PostUrls implements UrlResolver {
 	/** Maps each picture's source path to its file name in the lesson's folder. */
 	readonly pictures = new Map<string, string>();
 
@@ -15,7 +15,7 @@ export class PostAddresses implements Addresses {
 	constructor(
 		private readonly post: string,
 		private readonly source: string,
-		private readonly tell: Tell
+		private readonly tell: Warn
 	) {}
 
 	link(address: string, line: number): string | undefined {

@@ -4,26 +4,26 @@ import { mentions } from '../../../post/plain-text.ts';
 import { NEW_IMAGE, otherImage } from './new-image.ts';
 import type { Piece } from './pieces.ts';
 
-const THING = '(?:service|node|container|stack|worker|task|network|image|host|machine)';
-const BLANK = new RegExp(
+const OBJECT_NOUN = '(?:service|node|container|stack|worker|task|network|image|host|machine)';
+const PLACEHOLDER = new RegExp(
 	[
 		String.raw`<\p{L}[\p{L}\d _/:|.-]*(?<! )>`,
 		String.raw`(?<=[ =])(?:\[\p{L}[\p{L}\d _-]*\]|\{\p{L}[\p{L}\d _-]*\})`,
-		String.raw`(?<=[ =])(?:[\w-]*your[\w-]*(?:id|name|${THING})(?:[_-]here)?|[\w-]+[_-]here|worker_node|${THING}[_-]?(?:[iI][dD]|(?<!host)[nN]ame)|${THING.toUpperCase()}(?:[_-]?(?:ID|NAME))?|\p{Script=Han}+(?:ID|id)?)(?= |$|=[\d<\p{Script=Han}])`
+		String.raw`(?<=[ =])(?:[\w-]*your[\w-]*(?:id|name|${OBJECT_NOUN})(?:[_-]here)?|[\w-]+[_-]here|worker_node|${OBJECT_NOUN}[_-]?(?:[iI][dD]|(?<!host)[nN]ame)|${OBJECT_NOUN.toUpperCase()}(?:[_-]?(?:ID|NAME))?|\p{Script=Han}+(?:ID|id)?)(?= |$|=[\d<\p{Script=Han}])`
 	].join('|'),
 	'gu'
 );
-const VARIABLE = new RegExp(String.raw`(?<= )\$\{?(${THING}_?(?:id|name)?)\}?(?= |=|$)`, 'gi');
+const VARIABLE = new RegExp(String.raw`(?<= )\$\{?(${OBJECT_NOUN}_?(?:id|name)?)\}?(?= |=|$)`, 'gi');
 const OPTIONAL = / \[--?[a-z-]+\]/g;
 /** Matches heredocs, quoted strings and comments, where placeholders are ignored. */
 const LITERAL = /(<<[^]*|"[^"]*"|'[^']*'|\s#.*)/;
 
-export const blanksIn = (text: string): string[] =>
-	text.split(LITERAL).flatMap((part, i) => (i % 2 ? [] : (part.match(BLANK) ?? [])));
-export const hasBlank = (text: string): boolean => blanksIn(text).length > 0;
+export const placeholdersIn = (text: string): string[] =>
+	text.split(LITERAL).flatMap((part, i) => (i % 2 ? [] : (part.match(PLACEHOLDER) ?? [])));
+export const hasPlaceholder = (text: string): boolean => placeholdersIn(text).length > 0;
 
 /** The context of a command: the swarm's state and the surrounding parts of the post. */
-export interface Scene {
+export interface CommandContext {
 	now: Snapshot;
 	/** The text that introduces the command. */
 	lead: string;
@@ -39,25 +39,30 @@ export interface Scene {
  * Replaces a command's placeholders with values from the swarm's current state. Placeholders with no suitable value are
  * kept.
  */
-export function filled(command: Piece<'command'>, scene: Scene): Piece<'command'> {
+export function fillPlaceholders(command: Piece<'command'>, context: CommandContext): Piece<'command'> {
 	if (!/^(?:sudo +)?docker /.test(command.text)) return command;
-	const fill = (blank: string, at: number, part: string): string => {
+	const fill = (placeholder: string, at: number, part: string): string => {
 		// Keep a placeholder like `your_stack_name` if the post creates an object with it, since it's a valid name.
 		const isName =
-			/^\w/.test(blank) &&
-			!/image/i.test(blank) &&
-			[command, ...scene.earlier].some(({ text }) => / (?:create|deploy|run) /.test(text) && text.includes(blank));
-		return (isName ? undefined : valueFor(blank, part.slice(0, at), command, scene)) ?? blank;
+			/^\w/.test(placeholder) &&
+			!/image/i.test(placeholder) &&
+			[command, ...context.earlier].some(
+				({ text }) => / (?:create|deploy|run) /.test(text) && text.includes(placeholder)
+			);
+		return (isName ? undefined : valueFor(placeholder, part.slice(0, at), command, context)) ?? placeholder;
 	};
-	const isSet = (name: string): boolean => scene.earlier.some(({ text }) => text.includes(`${name}=`));
+	const isSet = (name: string): boolean => context.earlier.some(({ text }) => text.includes(`${name}=`));
 	const text = command.text
 		.replace(/\$\{([A-Z]+(?:-[A-Z]+)+)\}/g, '<$1>')
 		.replace(VARIABLE, (whole, name: string) => (isSet(name) ? whole : `<${name}>`))
 		.split(LITERAL)
-		.map((part, i) => (i % 2 ? part : part.replace(OPTIONAL, '').replace(BLANK, fill)))
+		.map((part, i) => (i % 2 ? part : part.replace(OPTIONAL, '').replace(PLACEHOLDER, fill)))
 		.join('');
-	const withImage = text.replace(NEW_IMAGE, (image) => (hasBlank(` ${image}`) && otherImage(text, scene.now)) || image);
-	return { ...command, text: withServiceName(withPassword(withImage), scene) };
+	const withImage = text.replace(
+		NEW_IMAGE,
+		(image) => (hasPlaceholder(` ${image}`) && otherImage(text, context.now)) || image
+	);
+	return { ...command, text: withServiceName(withPassword(withImage), context) };
 }
 
 /** Adds a password to a database service. These images don't start without one, but posts often omit it. */
@@ -73,49 +78,57 @@ function withPassword(text: string): string {
  * Adds --name to an unnamed service. Otherwise Docker would pick a random name, which goals and later commands couldn't
  * refer to.
  */
-function withServiceName(text: string, { now, earlier, later }: Scene): string {
+function withServiceName(text: string, { now, earlier, later }: CommandContext): string {
 	if (!/docker service create\s(?![^]*--(?:name|help))/.test(text)) return text;
 	const madeUp = later
 		.map((one) => /service (?!create).* ([a-z]+_[a-z]+)\b/.exec(one.text)?.[1])
-		.find((name) => name && !hasBlank(` ${name}`) && !(name in now.services));
+		.find((name) => name && !hasPlaceholder(` ${name}`) && !(name in now.services));
 	const count = earlier.filter((one) => one.text.includes('service create')).length;
 	return text.replace('service create', `$& --name ${madeUp ?? `service${count + 1}`}`);
 }
 
-function valueFor(blank: string, left: string, command: Piece<'command'>, scene: Scene): string | undefined {
+function valueFor(
+	placeholder: string,
+	left: string,
+	command: Piece<'command'>,
+	context: CommandContext
+): string | undefined {
 	// If every `service create` in the post has placeholders, fill in defaults for the first, so that the lesson has a
 	// service.
 	if (
 		/service create/.test(left) &&
-		Object.keys(scene.now.services).length === 0 &&
-		scene.later.every(({ text }) => !text.includes('service create') || hasBlank(text))
+		Object.keys(context.now.services).length === 0 &&
+		context.later.every(({ text }) => !text.includes('service create') || hasPlaceholder(text))
 	) {
 		if (/--name[ =]$/.test(left)) return 'web';
-		if (/image|镜像/i.test(blank)) return 'nginx';
-		if (/tag/i.test(blank)) return 'latest';
-		if (/port|端口/i.test(blank)) return '80';
+		if (/image|镜像/i.test(placeholder)) return 'nginx';
+		if (/tag/i.test(placeholder)) return 'latest';
+		if (/port|端口/i.test(placeholder)) return '80';
 	}
 	if (/(?:--replicas[ =]|scale \S.*=)$/.test(left)) return '3';
 	if (/-parallelism[ =]$/.test(left)) return '2';
 	if (/-delay[ =]$/.test(left)) return '10s';
-	if (/--network[ =]$/.test(left)) return likeliest('network', command, scene);
+	if (/--network[ =]$/.test(left)) return guessObject('network', command, context);
 	if (/(?:--(?:image|label-\w+|env\S*|publish\S*|availability|role|format|filter)|-[cpe])[ =]\S*$/.test(left))
 		return undefined;
-	if (/stack deploy /.test(left)) return likeliest('stack', command, scene) ?? 'demo';
-	if (/ (?:create|run) /.test(left) || /task|command|option/i.test(blank)) return undefined;
+	if (/stack deploy /.test(left)) return guessObject('stack', command, context) ?? 'demo';
+	if (/ (?:create|run) /.test(left) || /task|command|option/i.test(placeholder)) return undefined;
 	const kind = /docker +(service|node|stack|network|secret|config) +\w/.exec(left)?.[1];
 	const isContainer = /docker +(?:container +)?(?:exec|logs|inspect|stop|kill|rm|top|restart) /.test(left);
-	return likeliest(kind ?? (isContainer ? 'container' : ''), command, { ...scene, lead: `${blank} ${scene.lead}` });
+	return guessObject(kind ?? (isContainer ? 'container' : ''), command, {
+		...context,
+		lead: `${placeholder} ${context.lead}`
+	});
 }
 
 /**
  * Guesses which object of the given kind a command refers to. Prefers an object named in the text above, then the most
  * recently used.
  */
-export function likeliest(
+export function guessObject(
 	kind: string,
 	command: Piece<'command'>,
-	{ now, lead, earlier, later }: Scene
+	{ now, lead, earlier, later }: CommandContext
 ): string | undefined {
 	const rank = (name: string): number =>
 		mentions(lead, name) ? earlier.length : earlier.findLastIndex(({ text }) => mentions(text, name));

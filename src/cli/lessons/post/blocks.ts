@@ -1,6 +1,6 @@
 import MarkdownIt, { type Env, type Token } from 'markdown-it';
-import { inlineMarkdown, withoutHtml, type Addresses } from './inline.ts';
-import { sample, type Piece, type Tell } from './pieces.ts';
+import { inlineMarkdown, withoutHtml, type UrlResolver } from './inline.ts';
+import { sample, type Piece, type Warn } from './pieces.ts';
 import { withoutTabs } from './tabs.ts';
 import { splitParagraph } from './unfenced.ts';
 import { shortParagraphs, shortTables } from './long-text.ts';
@@ -14,8 +14,8 @@ const DECORATION =
  * require.
  * @param htmlAt the line offset, when parsing Markdown that was converted from an HTML block
  */
-export function readBlocks(body: string, addresses: Addresses, tell: Tell, env: Env = {}, htmlAt?: number): Piece[] {
-	const tokens = new MarkdownIt({ html: htmlAt === undefined }).parse(withoutTemplates(withoutTabs(body, tell)), env);
+export function readBlocks(body: string, addresses: UrlResolver, warn: Warn, env: Env = {}, htmlAt?: number): Piece[] {
+	const tokens = new MarkdownIt({ html: htmlAt === undefined }).parse(withoutTemplates(withoutTabs(body, warn)), env);
 	const pieces: Piece[] = [];
 	const nesting = new Nesting();
 	let rows: string[][] | undefined;
@@ -23,7 +23,7 @@ export function readBlocks(body: string, addresses: Addresses, tell: Tell, env: 
 	const paragraph = (content: string, isTight: boolean): Piece[] =>
 		splitParagraph(content).flatMap(({ isCode, text, offset }) => {
 			if (isCode) {
-				tell(line + offset, "this is taken for a command, although it isn't in a fence.");
+				warn(line + offset, "this is taken for a command, although it isn't in a fence.");
 				nesting.interrupt();
 				return sample(text, line + offset, 'sh');
 			}
@@ -41,7 +41,7 @@ export function readBlocks(body: string, addresses: Addresses, tell: Tell, env: 
 		if (type === 'fence' || type === 'code_block') {
 			if (content.trim())
 				pieces.push(sample(content.replace(/[ \t]+$/gm, '').trimEnd(), line + Number(type === 'fence'), info.trim()));
-		} else if (type === 'html_block') pieces.push(...readBlocks(fromHtml(content), addresses, tell, env, line - 1));
+		} else if (type === 'html_block') pieces.push(...readBlocks(fromHtml(content), addresses, warn, env, line - 1));
 		else if (type === 'tr_open') (rows ??= []).push([]);
 		else if (type === 'table_close') {
 			for (const text of shortTables(rows!)) pieces.push({ type: 'prose', text, line });
@@ -52,7 +52,7 @@ export function readBlocks(body: string, addresses: Addresses, tell: Tell, env: 
 			else if (tag !== 'p') {
 				const text = inlineMarkdown(content, line, addresses, env);
 				if (text) pieces.push({ type: 'heading', depth: Number(tag[1]), text, line });
-			} else if (DECORATION.test(content)) tell(line, 'badges and tables of contents are left out.');
+			} else if (DECORATION.test(content)) warn(line, 'badges and tables of contents are left out.');
 			else pieces.push(...paragraph(content, hidden));
 		}
 	}

@@ -2,7 +2,7 @@
 import { DEFAULT_NETWORK, MANAGERS_MAX } from '../../../core/world/cluster-shape.ts';
 import { INIT, JOIN, NEEDS_MANAGER } from '../../../post/swarm-commands.ts';
 import { machinesIn, withOneName, withoutSharedPrompts, type Machines } from './machines.ts';
-import { commandsIn, type Piece, type Tell } from './pieces.ts';
+import { commandsIn, type Piece, type Warn } from './pieces.ts';
 import { Placement, withLogins } from './placement.ts';
 
 export interface PostCluster {
@@ -18,12 +18,12 @@ export interface PostCluster {
 
 const IP = String.raw`\d+\.\d+\.\d+\.\d+`;
 
-export function readCluster(written: readonly Piece[], tell: Tell): PostCluster {
-	const pieces = withOneName(withLogins(withoutSharedPrompts(withInit(written, tell)), tell), tell);
+export function readCluster(written: readonly Piece[], warn: Warn): PostCluster {
+	const pieces = withOneName(withLogins(withoutSharedPrompts(withInit(written, warn)), warn), warn);
 	const init = commandsIn(pieces).find(({ text }) => INIT.test(text));
 	const found = machinesIn(pieces);
 	const { names, managers } = found;
-	const placed = new Placement(pieces, found, tell).placed();
+	const placed = new Placement(pieces, found, warn).placed();
 	const isAlone = names.length === 1;
 	if (isAlone && !init) names.push(...['wrk1', 'wrk2'].filter((name) => name !== names[0]));
 
@@ -40,13 +40,13 @@ export function readCluster(written: readonly Piece[], tell: Tell): PostCluster 
 }
 
 /** Inserts `docker swarm init` if the post joins a swarm without showing the command that created it. */
-function withInit(pieces: readonly Piece[], tell: Tell): readonly Piece[] {
+function withInit(pieces: readonly Piece[], warn: Warn): readonly Piece[] {
 	const commands = commandsIn(pieces);
 	const first = commands.find(({ text }) => text.includes('docker swarm ') || NEEDS_MANAGER.test(text));
 	if (!first || !JOIN.test(first.text) || commands.some(({ text }) => INIT.test(text))) return pieces;
 	const above = pieces.slice(0, pieces.indexOf(first));
 	const at = above.findLastIndex(({ text }) => INIT.test(text)) + 1 || above.length;
-	tell(first.line, 'the post has no command that forms the swarm, so the lesson adds `docker swarm init`.');
+	warn(first.line, 'the post has no command that forms the swarm, so the lesson adds `docker swarm init`.');
 	return pieces.toSpliced(at, 0, {
 		type: 'command',
 		node: '',

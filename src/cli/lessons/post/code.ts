@@ -13,16 +13,16 @@ import {
 import { startsWithInnerPrompt } from '../../../post/prompts.ts';
 import { MANAGES_MACHINES } from '../../../post/swarm-commands.ts';
 import { plainText } from './long-text.ts';
-import { commandsIn, named, sample, type Piece, type Tell } from './pieces.ts';
-import { withPlainMarks, withWholeLines } from './slips.ts';
+import { commandsIn, quoteCommand, sample, type Piece, type Warn } from './pieces.ts';
+import { withAsciiPunctuation, withContinuations } from './slips.ts';
 import { readTranscript } from './transcript.ts';
 
 export const languageIn = (info: string): string => /^\{?\.?([\w-]*)/.exec(info)![1]!.toLowerCase();
 
 /** Reads a stack file from the post's folder, or returns undefined if it's missing. */
-type Beside = (name: string) => string | undefined;
+type StackFileReader = (name: string) => string | undefined;
 
-export function readCode(blocks: readonly Piece[], beside: Beside, tell: Tell): Piece[] {
+export function readCode(blocks: readonly Piece[], readStackFile: StackFileReader, warn: Warn): Piece[] {
 	const pieces: Piece[] = [];
 	for (const code of blocks) {
 		if (code.type !== 'code') {
@@ -33,7 +33,7 @@ export function readCode(blocks: readonly Piece[], beside: Beside, tell: Tell): 
 		const isSession = isShell(code.text, language);
 		const shell = commandsIn(pieces).findLast(({ text }) => /docker (?:container )?exec -(?:it|ti) .*sh$/.test(text));
 		if (shell && startsWithInnerPrompt(code.text)) {
-			tell(code.line, `this seems to be typed in a container, so the lesson runs ${named(shell.text)} again.`);
+			warn(code.line, `this seems to be typed in a container, so the lesson runs ${quoteCommand(shell.text)} again.`);
 			pieces.push(...readTranscript(code, shell));
 			continue;
 		}
@@ -50,18 +50,18 @@ export function readCode(blocks: readonly Piece[], beside: Beside, tell: Tell): 
 		);
 		if (name === undefined) {
 			if (!isSession && /^(?:\S*[$#>] *)?(?:sudo )?docker [a-z]/m.test(code.text))
-				tell(
+				warn(
 					code.line,
 					'this code is only shown as text. If it has commands, put them in a `console` fence, each after `$ `.'
 				);
-			pieces.push(...(isSession ? commandsOf(code, tell) : [code]));
+			pieces.push(...(isSession ? commandsOf(code, warn) : [code]));
 			continue;
 		}
 		if (edited) pieces[last] = sample(pieces[last]!.text, pieces[last]!.line, 'bash');
 		const mode = language === 'diff' ? 'diff' : asksToAppend(lead) ? 'addition' : 'whole';
 		pieces.push({ type: 'file', node: '', name, mode, text: code.text, line: code.line });
 	}
-	const all = withFilesBeside(withStackFiles(pieces, tell), beside, tell);
+	const all = withFilesBeside(withStackFiles(pieces, warn), readStackFile, warn);
 	// A prompt that manages virtual machines belongs to the author's computer, so don't treat it as a swarm node.
 	const hosts = commandsIn(all)
 		.filter(({ text }) => MANAGES_MACHINES.test(text))
@@ -69,24 +69,24 @@ export function readCode(blocks: readonly Piece[], beside: Beside, tell: Tell): 
 	for (const command of commandsIn(all)) if (hosts.includes(command.node)) command.node = '';
 	for (const piece of all)
 		if (piece.type === 'file' && blocks.some(({ text }) => text === piece.text))
-			tell(piece.line, `this code is taken for the file ${piece.name}.`);
+			warn(piece.line, `this code is taken for the file ${piece.name}.`);
 	return all;
 }
 
-function commandsOf(code: Piece<'code'>, tell: Tell): Piece[] {
+function commandsOf(code: Piece<'code'>, warn: Warn): Piece[] {
 	const terminal = Number(/^term([1-9])$/.exec(languageIn(code.info))?.[1] ?? 0);
-	return readTranscript({ ...code, text: withWholeLines(code, tell) }).map((piece): Piece => {
+	return readTranscript({ ...code, text: withContinuations(code, warn) }).map((piece): Piece => {
 		if (piece.type !== 'command') return piece;
 		const name = editedFile(piece.text);
 		if (name && !name.startsWith('/etc/') && /^(?:services:|FROM |<|\w+ \{)/m.test(piece.output)) {
-			tell(piece.line, `the lines below this are taken for the file ${name}.`);
+			warn(piece.line, `the lines below this are taken for the file ${name}.`);
 			return { type: 'file', node: '', name, mode: 'whole', text: piece.output.trim(), line: piece.line };
 		}
-		const text = withPlainMarks(piece.text);
+		const text = withAsciiPunctuation(piece.text);
 		if (text.replace(/ +/g, ' ') !== piece.text.replace(/ +/g, ' '))
-			tell(
+			warn(
 				piece.line,
-				`a shell wouldn't understand this line's dashes, quotes or comment, so it's read as ${named(text)}.`
+				`a shell wouldn't understand this line's dashes, quotes or comment, so it's read as ${quoteCommand(text)}.`
 			);
 		return { ...piece, text, fence: code.line, terminal };
 	});
@@ -105,14 +105,14 @@ function ownName({ info, text }: Piece<'code'>): string | undefined {
 }
 
 /** Turns unnamed Compose files and Dockerfiles into files, taking the name from the command that uses them. */
-function withStackFiles(pieces: Piece[], tell: Tell): Piece[] {
+function withStackFiles(pieces: Piece[], warn: Warn): Piece[] {
 	for (const command of commandsIn(pieces)) {
 		command.text = command.text.replace(/(?<=\bstack \w+ .*(?:-c|--compose-file)[ =])<[^>]*>(?:\.ya?ml)?/, (blank) => {
 			const files = pieces
 				.filter((one) => one.type === 'file')
 				.filter(({ name, line }) => line < command.line && /\.ya?ml$/.test(name));
 			const name = files.at(-1)?.name ?? 'stack.yml';
-			tell(command.line, `${blank} is taken for ${name}.`);
+			warn(command.line, `${blank} is taken for ${name}.`);
 			return name;
 		});
 		const stack = deployedFile(command.text);
@@ -144,7 +144,7 @@ function isMade(path: string, above: readonly Piece[]): boolean {
 }
 
 /** Adds the stack files that the post deploys but doesn't show, reading them from the post's folder. */
-function withFilesBeside(pieces: readonly Piece[], beside: Beside, tell: Tell): Piece[] {
+function withFilesBeside(pieces: readonly Piece[], readStackFile: StackFileReader, warn: Warn): Piece[] {
 	const all: Piece[] = [];
 	for (const piece of pieces) {
 		const { type, line } = piece;
@@ -153,9 +153,9 @@ function withFilesBeside(pieces: readonly Piece[], beside: Beside, tell: Tell): 
 				? piece.text.match(/(?<=\s(?:-c|--compose-file)[ =]+["']?)[\w./~-]+\.ya?ml/g)
 				: null;
 		for (const name of names?.filter((one) => !isMade(one, all)) ?? []) {
-			const text = beside(posix.normalize(name)) ?? beside(posix.basename(name));
+			const text = readStackFile(posix.normalize(name)) ?? readStackFile(posix.basename(name));
 			if (text) all.push({ type: 'file', node: '', name, mode: 'whole', text, line });
-			tell(
+			warn(
 				line,
 				text
 					? `the post doesn't show ${name}, so the lesson has the file from the post's folder.`

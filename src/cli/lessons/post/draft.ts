@@ -10,30 +10,30 @@ import { emptyTally } from '../checks.ts';
 import { lintLesson } from '../lint.ts';
 import { LessonPlay } from '../play.ts';
 import { readCluster } from './cluster.ts';
-import type { Front } from './front.ts';
+import type { FrontMatter } from './front.ts';
 import { withoutIdleCommands } from './not-to-run.ts';
 import { withOwnValues } from './pasted.ts';
-import type { Piece, Tell } from './pieces.ts';
+import type { Piece, Warn } from './pieces.ts';
 import { withOutages } from './placement.ts';
 import { rehearse, type Rehearsal } from './rehearsal.ts';
-import { inSteps, type DraftStep } from './steps.ts';
+import { splitIntoSteps, type DraftStep } from './steps.ts';
 
 /** Runs a post's commands, and generates a lesson. Only keeps the goals that are reached with every seed. */
 export function draftOf(
-	front: Front,
+	front: FrontMatter,
 	written: readonly Piece[],
 	file: LessonFile,
 	seeds: number,
-	tell: Tell
+	warn: Warn
 ): { text: string; lesson: Lesson } {
 	const texts = textsIn(file.language).authoring;
 	const read = (text: string): Lesson => parseLesson(text, file.id, file.language, file.shown, { chapter: '' });
 	const settings = { ...front, minutes: 1, era: DEFAULT_ERA };
-	const found = readCluster(withoutIdleCommands(withOutages(written, tell), texts.post, tell), tell);
-	const pieces = withOwnValues(found, tell);
+	const found = readCluster(withoutIdleCommands(withOutages(written, warn), texts.post, warn), warn);
+	const pieces = withOwnValues(found, warn);
 	for (const [name, ours] of found.renamed)
 		if (name !== ours)
-			tell(
+			warn(
 				written.find((one) => JSON.stringify(one).includes(name))?.line ?? 1,
 				`${name} is ${ours} in the lesson's commands.`
 			);
@@ -44,13 +44,13 @@ export function draftOf(
 		const stage = read(
 			skeleton({ ...settings, cluster, steps: [{ id: 'all', title: 'All', prose: '', actions: [] }] })
 		);
-		const rehearsal = rehearse(stage, pieces, tell);
+		const rehearsal = rehearse(stage, pieces, warn);
 		if (!best || rehearsal.failures < best.rehearsal.failures) best = { cluster, rehearsal };
 	}
 	const { cluster, rehearsal } = best!;
-	for (const finding of rehearsal.findings) tell(...finding);
+	for (const finding of rehearsal.findings) warn(...finding);
 
-	const { intro, steps } = inSteps(rehearsal.pieces, front.title, texts);
+	const { intro, steps } = splitIntoSteps(rehearsal.pieces, front.title, texts);
 	const withChecks = (step: DraftStep): SkeletonStep => ({
 		...step,
 		checks: goalsOf(step).map((goal) => ({ ...goal, notYet: texts.post.notYet }))
@@ -64,18 +64,18 @@ export function draftOf(
 	for (;;) {
 		const text = write(minutes);
 		const lesson = read(text);
-		const unsure = unsureGoal(lesson, seeds);
-		if (!unsure) return { text, lesson };
-		const step = steps[unsure.step]!;
-		const [{ goal }] = goalsOf(step).splice(unsure.goal, 1) as [Suggestion];
-		tell(step.line, `the goal "${goal}" is left out, because it depends on timing or on where Swarm puts a task.`);
+		const flaky = findFlakyGoal(lesson, seeds);
+		if (!flaky) return { text, lesson };
+		const step = steps[flaky.step]!;
+		const [{ goal }] = goalsOf(step).splice(flaky.goal, 1) as [Suggestion];
+		warn(step.line, `the goal "${goal}" is left out, because it depends on timing or on where Swarm puts a task.`);
 	}
 }
 
 const goalsOf = ({ goals, runs }: DraftStep): Suggestion[] => (goals.length > 0 ? goals : runs);
 
 /** Returns the first goal that, with some seed, passes before the solution runs or never passes. */
-function unsureGoal(lesson: Lesson, seeds: number): { step: number; goal: number } | undefined {
+function findFlakyGoal(lesson: Lesson, seeds: number): { step: number; goal: number } | undefined {
 	for (let seed = 1; seed <= Math.max(1, seeds); seed++) {
 		const play = new LessonPlay(lesson, lessonRecording(lesson, seed));
 		for (const [step, state] of play.runner.state.steps.entries()) {

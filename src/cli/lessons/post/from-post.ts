@@ -11,17 +11,17 @@ import { sentencesOf } from '../../../post/plain-text.ts';
 import { counted } from '../report.ts';
 import { testLesson } from '../test.ts';
 import { shellQuote } from '../../../core/formats/shell-quote.ts';
-import { PostAddresses } from './addresses.ts';
+import { PostUrls } from './addresses.ts';
 import { readBlocks } from './blocks.ts';
 import { readCode } from './code.ts';
 import { draftOf } from './draft.ts';
-import { readFront, type Front } from './front.ts';
+import { readFrontMatter, type FrontMatter } from './front.ts';
 import { plainText } from './long-text.ts';
-import { commandsIn, type Piece, type Tell } from './pieces.ts';
+import { commandsIn, type Piece, type Warn } from './pieces.ts';
 import { slugOf, titleOf } from './steps.ts';
 import { withInlineCommands } from './unfenced.ts';
 
-const MOST = { characters: 200_000, commands: 200 } as const;
+const LIMITS = { characters: 200_000, commands: 200 } as const;
 
 /**
  * Runs `swarmlab lesson from`, which turns a blog post into a lesson.
@@ -31,24 +31,24 @@ const MOST = { characters: 200_000, commands: 200 } as const;
  */
 export function lessonFromPost(post: string, out: string, seeds: number): string {
 	const text = readInput(post);
-	refuseBeyond(post, text.length, 'characters');
+	checkLimit(post, text.length, 'characters');
 	const findings = new Map<string, number>();
-	const tell: Tell = (line, finding) => void findings.set(`${post}:${line}: ${finding}\n`, line);
-	const { body, ...given } = readFront(withPlainSpaces(stripVTControlCharacters(text)));
-	const addresses = new PostAddresses(post, given.source, tell);
+	const warn: Warn = (line, finding) => void findings.set(`${post}:${line}: ${finding}\n`, line);
+	const { body, ...given } = readFrontMatter(withPlainSpaces(stripVTControlCharacters(text)));
+	const addresses = new PostUrls(post, given.source, warn);
 	const { front, pieces } = withTitle(
 		given,
-		readCode(withInlineCommands(readBlocks(body, addresses, tell), tell), (name) => addresses.stackFile(name), tell),
+		readCode(withInlineCommands(readBlocks(body, addresses, warn), warn), (name) => addresses.stackFile(name), warn),
 		post
 	);
-	if (!given.summary) tell(1, `the post has no summary, so the lesson's is "${front.summary}"`);
+	if (!given.summary) warn(1, `the post has no summary, so the lesson's is "${front.summary}"`);
 	if (commandsIn(pieces).length === 0)
 		throw new LessonError(
 			post,
 			1,
 			'this post has no commands. Put them in a `console`, `sh`, `bash` or `shell-session` fence.'
 		);
-	refuseBeyond(post, commandsIn(pieces).length, 'commands');
+	checkLimit(post, commandsIn(pieces).length, 'commands');
 
 	const folder = out || join('lessons', slugOf(nameOf(post)) || 'post');
 	const language = languageOfText(
@@ -56,7 +56,7 @@ export function lessonFromPost(post: string, out: string, seeds: number): string
 	);
 	const path = join(folder, `${language}.md`);
 	checkFree(folder, addresses.pictures);
-	const draft = draftOf(front, pieces, { id: basename(resolve(folder)), language, path, shown: path }, seeds, tell);
+	const draft = draftOf(front, pieces, { id: basename(resolve(folder)), language, path, shown: path }, seeds, warn);
 	const { steps, cluster } = draft.lesson;
 	const listed = [...findings]
 		.sort(([, a], [, b]) => a - b)
@@ -88,10 +88,10 @@ export function lessonFromPost(post: string, out: string, seeds: number): string
 	);
 }
 
-function refuseBeyond(post: string, count: number, unit: keyof typeof MOST): void {
-	if (count > MOST[unit])
+function checkLimit(post: string, count: number, unit: keyof typeof LIMITS): void {
+	if (count > LIMITS[unit])
 		throw new InputError(
-			`${post} has more than ${MOST[unit].toLocaleString('en')} ${unit}, which is Swarmlab's limit. Split it into several posts.`
+			`${post} has more than ${LIMITS[unit].toLocaleString('en')} ${unit}, which is Swarmlab's limit. Split it into several posts.`
 		);
 }
 
@@ -101,7 +101,7 @@ const nameOf = (post: string): string =>
 /**
  * Fills in a missing title or summary from the post's text. Removes the title heading, so that it doesn't start a step.
  */
-function withTitle(given: Front, all: readonly Piece[], post: string): { front: Front; pieces: Piece[] } {
+function withTitle(given: FrontMatter, all: readonly Piece[], post: string): { front: FrontMatter; pieces: Piece[] } {
 	const [first, ...others] = all.filter((piece) => piece.type === 'heading');
 	const isTop = first && first === all[0] && (others.every(({ depth }) => depth > first.depth) || first.depth === 1);
 	const title =

@@ -10,14 +10,14 @@ const FORMS: readonly [RegExp, (text: string) => unknown][] = [
 ];
 
 /** A post's metadata. Missing fields are ''. */
-export interface Front {
+export interface FrontMatter {
 	title: string;
 	summary: string;
 	source: string;
 }
 
 /** Parses a post's front matter. In the returned body it's replaced by blank lines, to preserve line numbers. */
-export function readFront(text: string): Front & { body: string } {
+export function readFrontMatter(text: string): FrontMatter & { body: string } {
 	const [pattern, parse = load] = FORMS.find(([one]) => one.test(text)) ?? [];
 	const [whole = '', inside = ''] = pattern?.exec(text) ?? [];
 	const settings = settingsIn(inside, parse);

@@ -7,21 +7,22 @@ import {
 	type GoalTexts,
 	type Suggestion
 } from '../../../core/lesson/draft/suggest.ts';
-import type { Act } from './rehearsal.ts';
+import type { RehearsedAction } from './rehearsal.ts';
 
 /** Suggests goals based on how the commands changed the swarm. */
-export function changesOf(acts: readonly Act[], texts: GoalTexts): Suggestion[] {
-	if (acts.length === 0) return [];
-	const [{ before }, { after, broken }] = [acts[0]!, acts.at(-1)!];
+export function stateGoals(actions: readonly RehearsedAction[], texts: GoalTexts): Suggestion[] {
+	if (actions.length === 0) return [];
+	const [{ before }, { after, broken }] = [actions[0]!, actions.at(-1)!];
 	const isNewSwarm = after.swarm.active && after.swarm.id !== before.swarm.id;
 	// Exclude goals from failed commands, and a stack's networks, secrets and configs, which exist even if no service
 	// starts.
-	const leftovers = acts.flatMap((act) =>
-		suggestGoals(act.before, act.after, texts)
+	const leftovers = actions.flatMap((action) =>
+		suggestGoals(action.before, action.after, texts)
 			.map(({ that }) => that)
 			.filter(
 				(that) =>
-					act.hasFailed || (that.startsWith("'") && act.programs.some(({ name }) => name === 'docker stack deploy'))
+					action.hasFailed ||
+					(that.startsWith("'") && action.programs.some(({ name }) => name === 'docker stack deploy'))
 			)
 	);
 	return suggestGoals(before, after, texts)
@@ -44,9 +45,9 @@ export function changesOf(acts: readonly Act[], texts: GoalTexts): Suggestion[] 
 /**
  * Suggests goals that check which commands ran and which files were saved. Used for steps that don't change the swarm.
  */
-export function deedsOf(acts: readonly Act[], texts: GoalTexts): Suggestion[] {
-	if (acts.some((act) => act.hasBroken)) return [];
-	const good = acts.filter(({ hasFailed }) => !hasFailed);
+export function actionGoals(actions: readonly RehearsedAction[], texts: GoalTexts): Suggestion[] {
+	if (actions.some((action) => action.hasBroken)) return [];
+	const good = actions.filter(({ hasFailed }) => !hasFailed);
 	const runs = suggestRuns(
 		good.map(({ programs }) => programs),
 		texts
@@ -57,7 +58,7 @@ export function deedsOf(acts: readonly Act[], texts: GoalTexts): Suggestion[] {
 		.flatMap(({ goal, that }) => {
 			if (!/stack deploy|service (?:create|update|scale|rollback)/.test(that)) return { goal, that };
 			// These commands can succeed without any task starting, so also require the services to converge.
-			const { after } = acts.at(-1)!;
+			const { after } = actions.at(-1)!;
 			const all = 'services.all(s, converged(s))';
 			return holds(all, after, after) ? { goal, that: `${that} && ${all}` } : [];
 		});

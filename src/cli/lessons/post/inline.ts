@@ -2,7 +2,7 @@ import MarkdownIt, { type Env, type Token } from 'markdown-it';
 import { checkEmphasis } from '../../../core/lesson/parse/emphasis.ts';
 
 /** Maps a post's link and picture URLs to URLs for the lesson. Returns undefined for a URL that wouldn't work there. */
-export interface Addresses {
+export interface UrlResolver {
 	link(address: string, line: number): string | undefined;
 	picture(address: string, line: number): string | undefined;
 }
@@ -46,7 +46,7 @@ const outsideCode = (text: string, change: (part: string) => string): string =>
 		.join('');
 
 /** Converts a paragraph to a single line in the Markdown subset that lessons allow. */
-export function inlineMarkdown(source: string, line: number, addresses: Addresses, env: Env): string {
+export function inlineMarkdown(source: string, line: number, addresses: UrlResolver, env: Env): string {
 	// Move Chinese punctuation out of bold text. Many blogs render `**注意：**先` as bold, but CommonMark doesn't.
 	const mended = outsideCode(withoutHtml(source), (part) =>
 		part

@@ -1,7 +1,7 @@
 // Guesses whether a post expects a command to fail, or only mentions it in passing.
 import { mentions, sentencesOf } from '../../../post/plain-text.ts';
 import { INIT, JOIN, NEEDS_MANAGER } from '../../../post/swarm-commands.ts';
-import { type Scene } from './blanks.ts';
+import { type CommandContext } from './blanks.ts';
 import { type Piece } from './pieces.ts';
 
 type Command = Piece<'command'>;
@@ -30,7 +30,7 @@ export function isMeantToFail({ output }: Command, lead: string, below: Piece | 
  * True if the command would break up a swarm that the post goes on to use. Posts often mention `swarm leave --force` in
  * passing.
  */
-export function endsSwarmEarly({ text, node }: Command, { now, later }: Scene): boolean {
+export function endsSwarmEarly({ text, node }: Command, { now, later }: CommandContext): boolean {
 	if (
 		!/swarm leave.* (?:-f|--force)/.test(text) ||
 		!now.machines[node]!.manager ||
@@ -45,7 +45,7 @@ export function endsSwarmEarly({ text, node }: Command, { now, later }: Scene): 
  * True if the command removes a worker that the post still needs: either a later command manages it, or it's the only
  * worker and nothing is deployed yet.
  */
-export function leavesEarly({ text, node }: Command, { now, earlier, later }: Scene): boolean {
+export function leavesEarly({ text, node }: Command, { now, earlier, later }: CommandContext): boolean {
 	if (!text.includes('swarm leave') || now.nodes[node]?.role !== 'worker') return false;
 	const deploys = (one: Command): boolean => /service create|stack deploy/.test(one.text);
 	const ends = later.findIndex((one) => JOIN.test(one.text) || INIT.test(one.text) || one.text.includes('node rm'));

@@ -1,12 +1,12 @@
 // Splits text that's too long for one lesson step.
 import { lessonMarkdown } from '../../../core/lesson/parse/links.ts';
 import { sentencesOf } from '../../../post/plain-text.ts';
-import { plain, WORDS_PER_STEP, wordsIn } from '../lint.ts';
+import { htmlToText, WORDS_PER_STEP, wordsIn } from '../lint.ts';
 
 const markdown = lessonMarkdown();
 
-export const plainText = (text: string): string => plain(markdown.render(text)).trim();
-export const plainLine = (text: string): string => plain(markdown.renderInline(text)).trim();
+export const plainText = (text: string): string => htmlToText(markdown.render(text)).trim();
+export const plainLine = (text: string): string => htmlToText(markdown.renderInline(text)).trim();
 
 export const fitsStep = (text: string): boolean => wordsIn(plainText(text)) <= WORDS_PER_STEP;
 

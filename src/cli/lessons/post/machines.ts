@@ -10,8 +10,8 @@ import {
 	TASK_ROW
 } from '../../../post/machine-facts.ts';
 import { INIT, JOIN, NEEDS_MANAGER } from '../../../post/swarm-commands.ts';
-import { hasBlank } from './blanks.ts';
-import { commandsIn, type Piece, type Tell } from './pieces.ts';
+import { hasPlaceholder } from './blanks.ts';
+import { commandsIn, type Piece, type Warn } from './pieces.ts';
 
 export interface Machines {
 	/** Machine names. The first is a manager. */
@@ -43,7 +43,7 @@ export function withoutSharedPrompts(pieces: readonly Piece[]): Piece[] {
 }
 
 /** If a machine's name in `docker node ls` differs from its prompt, uses the name from the prompt throughout. */
-export function withOneName(pieces: readonly Piece[], tell: Tell): Piece[] {
+export function withOneName(pieces: readonly Piece[], warn: Warn): Piece[] {
 	const rows = [...codeIn(pieces).matchAll(NODE_ROW)].sort(
 		(a, b) => Number(b[2] === 'Leader') - Number(a[2] === 'Leader')
 	);
@@ -54,14 +54,14 @@ export function withOneName(pieces: readonly Piece[], tell: Tell): Piece[] {
 		.filter((name) => !commandsIn(pieces).some(({ node }) => node === name))
 		.slice(0, unlisted.length);
 	for (const [i, name] of others.entries())
-		tell(
+		warn(
 			members.find(({ node }) => node === unlisted[i])!.line,
 			`${name} seems to be another name for ${unlisted[i]!}, which the lesson uses.`
 		);
 	const rename = (text: string): string => text.replace(/[\w-]+/g, (word) => unlisted[others.indexOf(word)] ?? word);
 	const nodeOf = ({ node, line }: Piece<'command'>): string => {
 		if (listed.length < 2 || [...listed, ...unlisted, ''].includes(node)) return node;
-		tell(line, `${node} isn't among the post's nodes, so this runs on the manager.`);
+		warn(line, `${node} isn't among the post's nodes, so this runs on the manager.`);
 		return '';
 	};
 	return pieces.map((one) =>
@@ -76,7 +76,8 @@ export function withOneName(pieces: readonly Piece[], tell: Tell): Piece[] {
 export function machinesIn(pieces: readonly Piece[]): Machines {
 	const commands = commandsIn(pieces);
 	const code = codeIn(pieces);
-	const found = (pattern: RegExp): string[] => namesMatching(pattern, code).filter((name) => !hasBlank(` ${name}`));
+	const found = (pattern: RegExp): string[] =>
+		namesMatching(pattern, code).filter((name) => !hasPlaceholder(` ${name}`));
 	const rows = [...code.matchAll(NODE_ROW)];
 	const sure = [...commands.map(({ node }) => node), ...found(NODE_ROW)].filter(Boolean);
 	const operands = found(NODE_OPERAND).filter((name) => !rows.some(([row]) => row.startsWith(name)));

@@ -19,5 +19,5 @@ export function otherImage(command: string, { services }: Snapshot): string | un
 }
 
 /** True if an image name, or the text around it, suggests that the update is meant to fail. */
-export const isTrap = (text: string): boolean =>
+export const suggestsFailure = (text: string): boolean =>
 	/bad|broken|exist|invalid|wrong|fail|fake|bogus|missing|nosuch|typo|roll(?:ing)? ?back|回滚|不存在/i.test(text);

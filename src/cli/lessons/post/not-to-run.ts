@@ -2,8 +2,8 @@
 import type { Authoring } from '../../../languages/en/authoring.ts';
 import { INIT, JOIN } from '../../../post/swarm-commands.ts';
 import { commandName } from '../lint.ts';
-import { hasBlank } from './blanks.ts';
-import { asSample, commandsIn, leadOf, named, type Piece, type Tell } from './pieces.ts';
+import { hasPlaceholder } from './blanks.ts';
+import { asSample, commandsIn, leadOf, quoteCommand, type Piece, type Warn } from './pieces.ts';
 
 const INSTALLS =
 	/\b(?:apt(?:-get)?|yum|dnf|apk|snap|brew|zypper|pacman|amazon-linux-extras)\b[^]*\b(?:docker|containerd)|(?:get|download)\.docker\.com|get-docker\.sh|docker\/(?:compose|machine)\/releases|bin\/docker-|docker-machine-|install.* virtualbox/;
@@ -26,7 +26,7 @@ type Command = Piece<'command'>;
  * Converts commands that shouldn't run to plain text: machine setup, syntax summaries, alternatives, and output that
  * looks like a command.
  */
-export function withoutIdleCommands(pieces: readonly Piece[], texts: Authoring['post'], tell: Tell): Piece[] {
+export function withoutIdleCommands(pieces: readonly Piece[], texts: Authoring['post'], warn: Warn): Piece[] {
 	const commands = commandsIn(pieces);
 	const setup = setupIn(pieces);
 	const reasons = new Map<Piece, string>();
@@ -44,7 +44,7 @@ export function withoutIdleCommands(pieces: readonly Piece[], texts: Authoring['
 	return pieces.flatMap((piece, i): Piece[] => {
 		if (piece.type === 'heading') isSaid = false;
 		if (piece.type !== 'command' || !reasons.has(piece)) return [piece];
-		tell(piece.line, `${named(piece.text)} is only shown as text: ${reasons.get(piece)!}.`);
+		warn(piece.line, `${quoteCommand(piece.text)} is only shown as text: ${reasons.get(piece)!}.`);
 		const goesOn = pieces
 			.slice(i + 1)
 			.some((next) => next.type === 'command' && setup.has(next) && next.fence === piece.fence);
@@ -106,7 +106,7 @@ function whyNot(command: Command, later: readonly Command[], pieces: readonly Pi
 	}
 	if (next && commandName(next) === commandName(command)) {
 		const isExample = !JOIN.test(text) || /example|例/i.test(leadOf(pieces, pieces.indexOf(next)));
-		if (hasBlank(text) && !hasBlank(next.text) && isExample) return 'an example with values follows';
+		if (hasPlaceholder(text) && !hasPlaceholder(next.text) && isExample) return 'an example with values follows';
 		if (next.text === text && !node && !output && next.output && !JOIN.test(text))
 			return 'it follows again, with its output';
 	}
@@ -114,7 +114,7 @@ function whyNot(command: Command, later: readonly Command[], pieces: readonly Pi
 	if (
 		isOther &&
 		previous &&
-		!hasBlank(previous.text) &&
+		!hasPlaceholder(previous.text) &&
 		commandName(previous) === commandName(command) &&
 		/init|create|deploy/.test(text)
 	)

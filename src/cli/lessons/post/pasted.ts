@@ -2,7 +2,7 @@
 import { MANAGER } from '../../../post/machine-facts.ts';
 import { ADDRESS_PLACEHOLDER } from '../../../post/values.ts';
 import type { PostCluster } from './cluster.ts';
-import { commandsIn, named, type Piece, type Tell } from './pieces.ts';
+import { commandsIn, quoteCommand, type Piece, type Warn } from './pieces.ts';
 import { withFilledImages } from './stand-ins.ts';
 
 /** Matches an image name without a namespace or registry. */
@@ -17,7 +17,7 @@ const PEER =
 const MADE_UP = /^(?:my(?!sql)|your)/;
 
 /** Replaces the author's hostnames, addresses, tokens and IDs with the lesson's values or placeholders. */
-export function withOwnValues({ pieces, machines, renamed }: PostCluster, tell: Tell): Piece[] {
+export function withOwnValues({ pieces, machines, renamed }: PostCluster, warn: Warn): Piece[] {
 	const [manager = ''] = machines.values();
 	const rename = (text: string): string =>
 		text.replace(/(?<![\w.-]|role ?[=!]* ?|join-token )\w[\w.-]*/g, (word) => renamed.get(word) ?? word);
@@ -28,10 +28,10 @@ export function withOwnValues({ pieces, machines, renamed }: PostCluster, tell: 
 	const tagged = commandsIn(pieces).map(({ text }) => /\bbuild .*?(?:-t|--tag)[ =]([\w-]+)(?![\w./-])/.exec(text)?.[1]);
 	const isSet = (name: string): boolean => commandsIn(pieces).some(({ text }) => text.includes(`${name}=`));
 	const withImages = (piece: Piece): string =>
-		withFilledImages(piece, isSet, tell).replace(BARE_IMAGE, (name) => {
+		withFilledImages(piece, isSet, warn).replace(BARE_IMAGE, (name) => {
 			if (!MADE_UP.test(name) && !tagged.includes(name)) return name;
 			if (built.some((one) => one.text.includes(name))) return name;
-			tell(
+			warn(
 				piece.line,
 				`the post doesn't show how to build the image ${name}, so the lesson uses a stand-in, acme/${name}.`
 			);
@@ -59,12 +59,13 @@ export function withOwnValues({ pieces, machines, renamed }: PostCluster, tell: 
 			.replace(/(?<=-addr[ =])(?:eth|en|wl)\w*\d\b/g, 'eth0')
 			.replace(/SWMKEY-[\w+/-]+/g, '{{unlock-key}}');
 		if (piece.role) text = joining(text, `{{${piece.role}-token}}`, `${manager}:2377`);
-		if (text !== piece.text && piece.fence) tell(piece.line, `with the lesson's own values, this is ${named(text)}.`);
+		if (text !== piece.text && piece.fence)
+			warn(piece.line, `with the lesson's own values, this is ${quoteCommand(text)}.`);
 		const inside = (command: string): string =>
 			command.replace(PEER, (peer, pasted?: string, blank?: string) => {
 				const service = pasted ?? blank ?? [...printed.matchAll(TASK_ADDRESS)].findLast((row) => row[2] === peer)?.[1];
 				if (service)
-					tell(
+					warn(
 						piece.line,
 						`a task's ${(pasted ?? blank) ? 'name' : 'address'} differs between swarms, so ${peer} is tasks.${service} here.`
 					);

@@ -28,7 +28,7 @@ export type Piece<Type extends keyof Pieces = keyof Pieces> = {
 }[Type];
 
 /** Reports a warning to the author about a line of the post. */
-export type Tell = (line: number, finding: string) => void;
+export type Warn = (line: number, finding: string) => void;
 
 export const sample = (text: string, line: number, info = 'text'): Piece => ({ type: 'code', info, text, line });
 
@@ -36,7 +36,8 @@ export const commandsIn = (pieces: readonly Piece[]): Piece<'command'>[] =>
 	pieces.filter((piece) => piece.type === 'command');
 
 /** Formats a command for use in a message: on one line, in backticks. */
-export const named = (command: string): string => `\`${command.replace(/\s*\\\n\s*/g, ' ').replace(/\n[^]*/, ' …')}\``;
+export const quoteCommand = (command: string): string =>
+	`\`${command.replace(/\s*\\\n\s*/g, ' ').replace(/\n[^]*/, ' …')}\``;
 
 export const asSample = ({ text, typed = [], output, line }: Piece<'command'>): Piece<'code'> => ({
 	type: 'code',

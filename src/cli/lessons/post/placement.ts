@@ -3,7 +3,7 @@ import { countedWorkers, MANAGER, roleIn } from '../../../post/machine-facts.ts'
 import { mentions, sentencesOf } from '../../../post/plain-text.ts';
 import { INIT, JOIN, LOGIN, MACHINE_ENV, NEEDS_MANAGER, OTHER_LOGIN } from '../../../post/swarm-commands.ts';
 import { proseIn, type Machines } from './machines.ts';
-import { asSample, commandsIn, leadOf, named, sample, type Piece, type Tell } from './pieces.ts';
+import { asSample, commandsIn, leadOf, quoteCommand, sample, type Piece, type Warn } from './pieces.ts';
 
 type Command = Piece<'command'>;
 type Role = NonNullable<Command['role']>;
@@ -14,7 +14,7 @@ const SEVERAL = /\b(?:each|every|both|all|workers|nodes|others|managers)\b|每|�
 const ON_WORKER = /\b(?:on|from|in|into) (?:(?:a|the|each|that|any|your|one of|all) )*worker|[在到] ?(?:工作|worker)/i;
 
 /** Rewrites commands that stop or restart a VM as commands that stop or start Docker on that machine. */
-export function withOutages(pieces: readonly Piece[], tell: Tell): Piece[] {
+export function withOutages(pieces: readonly Piece[], warn: Warn): Piece[] {
 	const stopped = new Set<string>();
 	return pieces.map((piece) => {
 		const [, verb, node] =
@@ -23,7 +23,7 @@ export function withOutages(pieces: readonly Piece[], tell: Tell): Piece[] {
 		if (piece.type !== 'command' || !node || (starts && !stopped.has(node))) return piece;
 		stopped.add(node);
 		const text = starts ? 'systemctl start docker' : 'systemctl stop docker.socket docker';
-		tell(piece.line, `the lesson runs ${named(text)} on ${node} in place of ${named(piece.text)}.`);
+		warn(piece.line, `the lesson runs ${quoteCommand(text)} on ${node} in place of ${quoteCommand(piece.text)}.`);
 		return { ...piece, node, text, output: '' };
 	});
 }
@@ -32,7 +32,7 @@ export function withOutages(pieces: readonly Piece[], tell: Tell): Piece[] {
  * Turns login commands such as `ssh` into text, and assigns the commands that follow to that machine. Learners already
  * have a root shell everywhere.
  */
-export function withLogins(pieces: readonly Piece[], tell: Tell): Piece[] {
+export function withLogins(pieces: readonly Piece[], warn: Warn): Piece[] {
 	let current = '';
 	let founder: string | undefined;
 	return pieces.map((piece) => {
@@ -48,7 +48,7 @@ export function withLogins(pieces: readonly Piece[], tell: Tell): Piece[] {
 		if (NEEDS_MANAGER.test(piece.text) && !MANAGER.test(current)) current = founder ?? current;
 		if (node || OTHER_LOGIN.test(piece.text)) current = node;
 		else if (!/^(?:sudo (?:-[is]|su)|su)(?: -)?$/.test(piece.text)) return { ...piece, node: piece.node || current };
-		tell(piece.line, `${named(piece.text)} isn't needed: learners have a root shell on each machine.`);
+		warn(piece.line, `${quoteCommand(piece.text)} isn't needed: learners have a root shell on each machine.`);
 		return sample(piece.text, piece.line, 'bash');
 	});
 }
@@ -63,7 +63,7 @@ export class Placement {
 	constructor(
 		private readonly pieces: readonly Piece[],
 		private readonly machines: Machines,
-		private readonly tell: Tell
+		private readonly tell: Warn
 	) {
 		this.first = machines.names[0]!;
 		this.isNamed = machines.names.length > 1;
@@ -114,11 +114,11 @@ export class Placement {
 		const role = JOIN.test(text) ? this.joinRole(command, at, lead) : undefined;
 		const node = known ?? (role ? this.newcomer(role, lead) : this.guess(text, lead, at));
 		if (node === undefined) {
-			this.tell(command.line, `${named(text)} is only shown as text: all of the post's ${role!}s have joined.`);
+			this.tell(command.line, `${quoteCommand(text)} is only shown as text: all of the post's ${role!}s have joined.`);
 			return asSample(command);
 		}
 		if (!command.node && node !== this.first)
-			this.tell(command.line, `${named(text)} seems to be meant for ${node}, so it runs there.`);
+			this.tell(command.line, `${quoteCommand(text)} seems to be meant for ${node}, so it runs there.`);
 		if (text.includes('swarm leave')) this.left.add(node);
 		if (!role) return { ...command, node };
 		if (!this.left.delete(node)) this.joined.add(node);

@@ -17,14 +17,14 @@ import type { Recording } from '../../../core/world/recording.ts';
 import type { RunResult } from '../../../core/world/run-queue.ts';
 import { indented, outputOf, taskErrors } from '../explain.ts';
 import { LessonPlay } from '../play.ts';
-import { blanksIn, filled, type Scene } from './blanks.ts';
-import { asSample, commandsIn, leadOf, named, type Piece, type Tell } from './pieces.ts';
+import { placeholdersIn, fillPlaceholders, type CommandContext } from './blanks.ts';
+import { asSample, commandsIn, leadOf, quoteCommand, type Piece, type Warn } from './pieces.ts';
 import { endsSwarmEarly, isMeantToFail, leavesEarly } from './intent.ts';
-import { lacksOf, repairOf } from './repairs.ts';
+import { missingPrerequisites, repairOf } from './repairs.ts';
 import { missingImages, withStandIns } from './stand-ins.ts';
 
 /** The result of running one of the post's commands, or saving one of its files. */
-export interface Act {
+export interface RehearsedAction {
 	type: 'act';
 	line: number;
 	parts: SkeletonPart[];
@@ -49,7 +49,7 @@ class Failure extends LessonError {
 	}
 }
 
-export type Rehearsed = Piece<'heading' | 'prose' | 'code'> | Act;
+export type Rehearsed = Piece<'heading' | 'prose' | 'code'> | RehearsedAction;
 
 const NOT_SIMULATED =
 	/swarmlab (?:does not|doesn't) simulate|command not found|docker: unknown command|Unknown command verb/i;
@@ -59,9 +59,9 @@ const PINGS = /^(?:sudo +)?(?:docker exec .* )?ping +[\w.-]+$/;
 const NO_DOWNLOADS = "Swarmlab can't download from the internet. Show the files' text in the post.";
 const SLOW = /service (?:update|rollback)|stack deploy|\b(?:build|pull|compose|health)\b|^(?:for|sleep) /;
 /** Timeouts after which a command is assumed to run forever. */
-const PATIENCE_MS = { usual: 60_000, slow: 300_000 } as const;
+const TIMEOUT_MS = { usual: 60_000, slow: 300_000 } as const;
 /** Maximum number of repairs in a row for one command, since each repair can reveal another error. */
-const MOST_REPAIRS = 6;
+const MAX_REPAIRS = 6;
 const WITH_TERMINAL = /(\bdocker (?:container )?(?:exec|run)(?!.* -d )(?: .*?)?) -(?:it|ti|i -t|t -i)(?= )/s;
 const INTERACTIVE =
 	/[ /](?:sh|bash|ash|alpine|busybox|ubuntu|debian|redis-cli|psql|mysql)(?::\S+)?(?: -[^ce]\S*(?: [^-]\S*)?)*$/;
@@ -72,11 +72,11 @@ const SETTLING = { firstMs: 500, mostMs: 120_000, marginMs: 10_000 } as const;
  * Runs a post's commands to find out which work and what they change. Starts over whenever an image has to be replaced
  * with a stand-in image.
  */
-export function rehearse(stage: Lesson, pieces: readonly Piece[], tell: Tell): Rehearsal {
+export function rehearse(stage: Lesson, pieces: readonly Piece[], warn: Warn): Rehearsal {
 	const rehearsal = new Rehearsal(stage);
 	for (const at of pieces.keys()) {
-		const revised = withStandIns(pieces, rehearsal.add(pieces, at), tell);
-		if (revised.some((piece, i) => piece !== pieces[i])) return rehearse(stage, revised, tell);
+		const revised = withStandIns(pieces, rehearsal.add(pieces, at), warn);
+		if (revised.some((piece, i) => piece !== pieces[i])) return rehearse(stage, revised, warn);
 	}
 	return rehearsal;
 }
@@ -134,11 +134,11 @@ export class Rehearsal {
 	private rehearse(piece: Piece<'command' | 'file'>, all: readonly Piece[], at: number): Rehearsed[] {
 		const { line, text } = piece;
 		const start = this.play.world.recording();
-		const [told, done] = [this.findings.length, this.done.length];
+		const [findingCount, done] = [this.findings.length, this.done.length];
 		this.isDirty = false;
 		try {
-			if (piece.type === 'file') return [this.act(piece, false)];
-			const scene = {
+			if (piece.type === 'file') return [this.perform(piece, false)];
+			const context = {
 				now: this.now,
 				lead: leadOf(all, at),
 				earlier: this.done,
@@ -146,16 +146,17 @@ export class Rehearsal {
 				saved: this.saved,
 				later: commandsIn(all.slice(at + 1))
 			};
-			if (endsSwarmEarly(piece, scene)) this.mistakes.fail(line, 'it would end the swarm, which later commands need.');
-			if (leavesEarly(piece, scene)) this.mistakes.fail(line, `later commands need ${piece.node} in the swarm.`);
-			const command = filled(piece, scene);
+			if (endsSwarmEarly(piece, context))
+				this.mistakes.fail(line, 'it would end the swarm, which later commands need.');
+			if (leavesEarly(piece, context)) this.mistakes.fail(line, `later commands need ${piece.node} in the swarm.`);
+			const command = fillPlaceholders(piece, context);
 			if (command.text !== text)
-				this.findings.push([line, `with its blanks filled in, this is ${named(command.text)}.`]);
-			return this.repaired(
+				this.findings.push([line, `with its blanks filled in, this is ${quoteCommand(command.text)}.`]);
+			return this.runWithRepairs(
 				command,
-				scene,
-				command.text === text && isMeantToFail(piece, scene.lead, all[at + 1]),
-				MOST_REPAIRS
+				context,
+				command.text === text && isMeantToFail(piece, context.lead, all[at + 1]),
+				MAX_REPAIRS
 			);
 		} catch (error) {
 			if (!(error instanceof LessonError)) throw error;
@@ -163,38 +164,45 @@ export class Rehearsal {
 			if (error instanceof Failure) this.failures++;
 			this.done.length = done;
 			if (piece.type === 'command') this.skipped.push(piece);
-			this.findings.length = told;
+			this.findings.length = findingCount;
 			this.findings.push([
 				line,
-				`${named(piece.type === 'file' ? piece.name : text)} is only shown as text: ${error.problem}`
+				`${quoteCommand(piece.type === 'file' ? piece.name : text)} is only shown as text: ${error.problem}`
 			]);
 			return [piece.type === 'file' ? { type: 'code', info: 'text', text, line } : asSample(piece)];
 		}
 	}
 
-	private repaired(command: Piece<'command'>, scene: Scene, mayFail: boolean, tries: number): Act[] {
+	private runWithRepairs(
+		command: Piece<'command'>,
+		context: CommandContext,
+		mayFail: boolean,
+		tries: number
+	): RehearsedAction[] {
 		const start = this.play.world.recording();
-		const [told, failures] = [this.findings.length, this.failures];
+		const [findingCount, failures] = [this.findings.length, this.failures];
 		try {
-			const act = this.act(command, mayFail);
-			const lack = act.hasBroken && !mayFail && tries > 0 && lacksOf(act.after, scene.later);
-			if (!lack || repairOf(command, lack, { ...scene, now: act.before }).length === 0) return [act];
-			this.findings.length = told;
+			const act = this.perform(command, mayFail);
+			const lack = act.hasBroken && !mayFail && tries > 0 && missingPrerequisites(act.after, context.later);
+			if (!lack || repairOf(command, lack, { ...context, now: act.before }).length === 0) return [act];
+			this.findings.length = findingCount;
 			this.failures = failures;
 			this.done.pop();
 			throw new Failure(command.line, ["its tasks don't start.", ...indented(lack.split('\n'))].join('\n'), lack);
 		} catch (error) {
 			if (!(error instanceof Failure) || tries === 0) throw error;
 			this.rewind(start);
-			const repair = repairOf(command, error.output, { ...scene, now: this.now }).map((one) => filled(one, scene));
+			const repair = repairOf(command, error.output, { ...context, now: this.now }).map((one) =>
+				fillPlaceholders(one, context)
+			);
 			const [first] = repair;
 			if (!first) throw error;
 			const nodes = new Set(repair.filter(({ text }) => text === first.text).map(({ node }) => node));
 			this.findings.push([
 				command.line,
-				`the lesson runs ${named(first.text)} on ${[...nodes].join(', ')} ${repair.length > 1 ? 'before' : 'in place of'} ${named(command.text)}, because ${error.problem}`
+				`the lesson runs ${quoteCommand(first.text)} on ${[...nodes].join(', ')} ${repair.length > 1 ? 'before' : 'in place of'} ${quoteCommand(command.text)}, because ${error.problem}`
 			]);
-			return repair.flatMap((one) => this.repaired(one, scene, false, tries - 1));
+			return repair.flatMap((one) => this.runWithRepairs(one, context, false, tries - 1));
 		}
 	}
 
@@ -202,7 +210,7 @@ export class Rehearsal {
 	 * Runs a command or saves a file, and waits for the swarm to settle.
 	 * @throws LessonError if the piece can't be used in a lesson
 	 */
-	private act(piece: Piece<'command' | 'file'>, mayFail: boolean): Act {
+	private perform(piece: Piece<'command' | 'file'>, mayFail: boolean): RehearsedAction {
 		const { line } = piece;
 		const before = this.now;
 		const stuck = new Set(this.stuck.values());
@@ -244,9 +252,8 @@ export class Rehearsal {
 	private run(action: Action): RunResult {
 		if (action.type === 'command') new ScriptFences(undefined, this.mistakes).console(linesOf(action), 1);
 		const isSlow = action.type === 'command' && SLOW.test(action.text);
-		return playNow(
-			playActions([action], new WorldMachines(this.play.world, PATIENCE_MS[isSlow ? 'slow' : 'usual']))
-		)[0]!.result;
+		return playNow(playActions([action], new WorldMachines(this.play.world, TIMEOUT_MS[isSlow ? 'slow' : 'usual'])))[0]!
+			.result;
 	}
 
 	/**
@@ -259,7 +266,7 @@ export class Rehearsal {
 	): { parts: SkeletonPart[]; hasFailed?: boolean } {
 		const start = this.play.world.recording();
 		const refuse = (problem: string): never => this.mistakes.fail(line, problem);
-		const blank = blanksIn(text).find((one) => /^[<[]/.test(one));
+		const blank = placeholdersIn(text).find((one) => /^[<[]/.test(one));
 		if (blank) refuse(`it needs a value in place of ${blank}.`);
 		if (/^git clone /.test(text)) refuse(NO_DOWNLOADS);
 		if (INSTALLER.test(text)) refuse("Swarmlab doesn't simulate installers.");
@@ -273,7 +280,7 @@ export class Rehearsal {
 			return { parts: this.save({ type: 'file', node, name, mode: 'whole', text: output.trimEnd(), line }) };
 		}
 
-		for (const form of formsOf({ node, text, ...(typed && { typed }) })) {
+		for (const form of variantsOf({ node, text, ...(typed && { typed }) })) {
 			this.rewind(start);
 			const action: Action = { type: 'command', ...form };
 			const result = this.run(action);
@@ -297,11 +304,12 @@ export class Rehearsal {
 			if (hasFailed)
 				this.findings.push([
 					line,
-					`${named(text)} ${fails}. The post seems to expect that, so it stays, without a goal.${printed}`
+					`${quoteCommand(text)} ${fails}. The post seems to expect that, so it stays, without a goal.${printed}`
 				]);
 			if (isStopped)
-				this.findings.push([line, `${named(text)} doesn't end by itself, so the lesson stops it with Ctrl-C.`]);
-			if (form.text !== text) this.findings.push([line, `so that it ends by itself, this is ${named(form.text)}.`]);
+				this.findings.push([line, `${quoteCommand(text)} doesn't end by itself, so the lesson stops it with Ctrl-C.`]);
+			if (form.text !== text)
+				this.findings.push([line, `so that it ends by itself, this is ${quoteCommand(form.text)}.`]);
 			if (/\b(?:cd|pushd|popd)\b/.test(text))
 				this.folders.set(node, this.run({ type: 'command', node, text: 'pwd' }).stdout.trim());
 			return {
@@ -411,7 +419,7 @@ const isSteady = (service: string, now: Snapshot): boolean => holds(`runningFor(
 /**
  * Returns variants of a command to try until one terminates. Lesson commands only get a TTY if they have typed input.
  */
-function formsOf({ node, text, typed = [] }: LessonCommand): LessonCommand[] {
+function variantsOf({ node, text, typed = [] }: LessonCommand): LessonCommand[] {
 	const typing = (...keys: string[]): LessonCommand => ({ node, text, typed: [...typed, ...keys] });
 	if (PINGS.test(typed.at(-1) ?? text)) return [typed.length > 0 ? typing('^C', 'exit') : typing('^C'), typing('^C')];
 	if (typed.length > 0 && WITH_TERMINAL.test(text) && !typed.includes('exit')) return [typing('exit'), typing('^C')];

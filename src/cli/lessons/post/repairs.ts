@@ -4,13 +4,13 @@ import { nearestWord } from '../../../core/lesson/lesson-error.ts';
 import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 import { mentions } from '../../../post/plain-text.ts';
 import { INIT } from '../../../post/swarm-commands.ts';
-import { likeliest, type Scene } from './blanks.ts';
-import { isTrap, NEW_IMAGE, otherImage, withoutTag } from './new-image.ts';
+import { guessObject, type CommandContext } from './blanks.ts';
+import { suggestsFailure, NEW_IMAGE, otherImage, withoutTag } from './new-image.ts';
 import { type Piece } from './pieces.ts';
 
 type Command = Piece<'command'>;
 /** Returns the commands to run instead of a failed command, or [] if the repair doesn't apply. */
-type Repair = (command: Command, error: string, scene: Scene) => Command[];
+type Repair = (command: Command, error: string, context: CommandContext) => Command[];
 
 /**
  * Matches the error for a missing bind mount folder. Names with an extension are skipped, because they're probably
@@ -28,7 +28,17 @@ const COMMON_FLAGS =
 	);
 
 export const repairOf: Repair = (...failure) =>
-	[spelling, membership, place, image, tools, files, objects, conflicts, names]
+	[
+		fixSpelling,
+		fixMembership,
+		switchMachine,
+		fixImage,
+		installTool,
+		supplyFiles,
+		createObjects,
+		removeConflict,
+		fixName
+	]
 		.map((repair) => repair(...failure))
 		.find((commands) => commands.length > 0) ?? [];
 
@@ -36,7 +46,7 @@ export const repairOf: Repair = (...failure) =>
  * Lists the missing node labels and folders that stop tasks from starting, one per line.
  * @param later the post's remaining commands; labels that they add are ignored
  */
-export function lacksOf({ services, nodes, tasks }: Snapshot, later: readonly Command[]): string {
+export function missingPrerequisites({ services, nodes, tasks }: Snapshot, later: readonly Command[]): string {
 	const waiting = Object.entries(services).filter(([, { running, desired }]) => running < desired);
 	const labels = waiting
 		.flatMap(([, { constraints = [] }]) => constraints)
@@ -72,7 +82,7 @@ function replacing(command: Command, old: string | RegExp, value: string | undef
 }
 
 /** Fixes typos, and syntax from the Docker 1.12 release candidates. */
-const spelling: Repair = (command, error) => {
+const fixSpelling: Repair = (command, error) => {
 	if (/unknown command/.test(error))
 		return [
 			...replacing(command, /docker (service|node|stack|secret|network)s /, 'docker $1 '),
@@ -87,7 +97,7 @@ const spelling: Repair = (command, error) => {
 	return flag && meant ? replacing(command, ` ${flag}`, ` --${meant}`) : [];
 };
 
-const membership: Repair = (command, error, { now, earlier }) => {
+const fixMembership: Repair = (command, error, { now, earlier }) => {
 	const { text, role, node } = command;
 	const { active, leader } = now.swarm;
 	const init = earlier.findLast((one) => INIT.test(one.text));
@@ -111,7 +121,7 @@ const membership: Repair = (command, error, { now, earlier }) => {
 	return [];
 };
 
-const place: Repair = (command, error, { now }) => {
+const switchMachine: Repair = (command, error, { now }) => {
 	const on = (node: string | undefined): Command[] => (node && node !== command.node ? [{ ...command, node }] : []);
 	const machines = Object.entries(now.machines);
 	if (/not a swarm manager/.test(error)) return on(now.swarm.leader);
@@ -128,18 +138,18 @@ const place: Repair = (command, error, { now }) => {
 		: [];
 };
 
-const image: Repair = (command, error, { now, lead, later }) => {
+const fixImage: Repair = (command, error, { now, lead, later }) => {
 	const wanted = NEW_IMAGE.exec(command.text)?.[0];
 	if (!wanted || !error.includes('could not be accessed')) return [];
 	const other = otherImage(command.text, now);
-	const isMeant = isTrap([lead, command.text, ...later.slice(0, 3).map(({ text }) => text)].join());
+	const isMeant = suggestsFailure([lead, command.text, ...later.slice(0, 3).map(({ text }) => text)].join());
 	return wanted.includes('new') || (!isMeant && withoutTag(wanted) === withoutTag(other ?? ''))
 		? replacing(command, NEW_IMAGE, other)
 		: [];
 };
 
 /** Installs a missing tool in the container. Older images included more tools, so old posts assume them. */
-const tools: Repair = (command, error) => {
+const installTool: Repair = (command, error) => {
 	const tool = /(\w+)(?:": executable file|: command|:) not found/.exec(error)?.[1] ?? '';
 	const container = /docker (?:container )?exec(?: +-[it]+)* +(\{\{.*?\}\}|\$\(.*?\)|\w\S*)/.exec(command.text)?.[1];
 	const name = PACKAGES.get(tool);
@@ -148,7 +158,7 @@ const tools: Repair = (command, error) => {
 		: [];
 };
 
-const files: Repair = (command, error, { now, saved, earlier, later }) => {
+const supplyFiles: Repair = (command, error, { now, saved, earlier, later }) => {
 	const { text, node } = command;
 	const folders = [...error.matchAll(MISSING_FOLDER)].map(([, folder]) => folder).join(' ');
 	if (folders) return [...Object.keys(now.nodes).map((one) => added(command, `mkdir -p ${folders}`, one)), command];
@@ -178,7 +188,7 @@ const files: Repair = (command, error, { now, saved, earlier, later }) => {
 		: [];
 };
 
-const objects: Repair = (command, error, { now }) => {
+const createObjects: Repair = (command, error, { now }) => {
 	const nodes = Object.entries(now.nodes).filter(
 		([, { state, availability }]) => state === 'ready' && availability === 'active'
 	);
@@ -198,7 +208,7 @@ const objects: Repair = (command, error, { now }) => {
 		: [];
 };
 
-const conflicts: Repair = (command, error, { now, later }) => {
+const removeConflict: Repair = (command, error, { now, later }) => {
 	const container = /container name "\/(\S+)" is already in use/.exec(error)?.[1];
 	if (container) return after(`docker rm -f ${container}`, command);
 	const name = /service (\S+) already exists|already in use by service '([^']+)'/.exec(error)?.slice(1).find(Boolean);
@@ -207,8 +217,8 @@ const conflicts: Repair = (command, error, { now, later }) => {
 	return CREATES.test(command.text) || !mentions(command.text, name) ? after(`docker service rm ${name}`, command) : [];
 };
 
-const names: Repair = (command, error, scene) => {
-	const { now, earlier, later, skipped } = scene;
+const fixName: Repair = (command, error, context) => {
+	const { now, earlier, later, skipped } = context;
 	const missing =
 		/no such (?:task or )?(service|node|container|object):? ([\w.-]+)|(service|node) ([\w.-]+) not found|nothing found in (stack): ([\w-]+)/i.exec(
 			error
@@ -238,8 +248,9 @@ const names: Repair = (command, error, scene) => {
 			: [];
 	}
 	if (/^(?=.*\d)(?:[a-z\d]{12,}|[a-f\d]{3,})$/.test(name))
-		return instead(likeliest(kind.toLowerCase().replace('object', 'container'), command, scene));
-	if (kind === 'node') return instead(nearestWord(name, Object.keys(now.nodes), 2) ?? likeliest(kind, command, scene));
+		return instead(guessObject(kind.toLowerCase().replace('object', 'container'), command, context));
+	if (kind === 'node')
+		return instead(nearestWord(name, Object.keys(now.nodes), 2) ?? guessObject(kind, command, context));
 	// Don't substitute another service if a skipped or later command creates this one.
 	if (kind !== 'service' || [...skipped, ...later].some(creates)) return [];
 	const services = Object.keys(now.services);
@@ -248,6 +259,6 @@ const names: Repair = (command, error, scene) => {
 		similar ??
 			(/ rm |--image|-rm /.test(command.text) || Object.values(now.services).some(({ stack }) => stack)
 				? undefined
-				: likeliest(kind, command, scene))
+				: guessObject(kind, command, context))
 	);
 };

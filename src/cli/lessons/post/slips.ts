@@ -1,12 +1,12 @@
 // Fixes formatting in a post's commands that a shell wouldn't accept.
-import type { Piece, Tell } from './pieces.ts';
+import type { Piece, Warn } from './pieces.ts';
 
 /** Matches the start of a trailing comment that lacks a `#`, or the space before it. */
 const REMARK =
 	/(?<=^[^()]*\w)(?: +(?=\([^()]*\)$)| *(?=（)|#(?=\p{Script=Han})| {3,}(?=\p{Script=Han}))|(?<=^(?:sudo )?docker \w+ ls)[ ：]+(?=\p{Script=Han})/u;
 
 /** Replaces typographic quotes and dashes with ASCII, and improvised comment markers with `#`. */
-export const withPlainMarks = (command: string): string =>
+export const withAsciiPunctuation = (command: string): string =>
 	command
 		.split(/(<<[^]*|"[^"]*"|'[^']*'|\s#.*)/)
 		.map((part, i) =>
@@ -24,7 +24,7 @@ export const withPlainMarks = (command: string): string =>
 		.join('');
 
 /** Fixes the line continuations of multi-line commands, preserving line numbers. */
-export function withWholeLines({ text, line }: Piece<'code'>, tell: Tell): string {
+export function withContinuations({ text, line }: Piece<'code'>, warn: Warn): string {
 	// Rejoin a join token that a narrow terminal has wrapped.
 	const lines = text.replace(/(SWMTKN-[\w-]+)\n *([a-z\d-]+)(?= +(?:\\|[\d.]+:2377))/g, '$1$2 \\\n').split('\n');
 	let isOpen = false;
@@ -43,7 +43,7 @@ export function withWholeLines({ text, line }: Piece<'code'>, tell: Tell): strin
 			if (isOpen && /^\s*(?:#.*)?$/.test(written)) mended = '\\';
 			else if (!/\\$| #.* #/.test(mended) && (isOption || isLast)) mended = `${mended.replace(/(?<=\w) +# .*/, '')} \\`;
 			isOpen = mended.endsWith('\\');
-			if (mended !== written) tell(line + i, 'the command seems to go on below, so this line ends with a backslash.');
+			if (mended !== written) warn(line + i, 'the command seems to go on below, so this line ends with a backslash.');
 			return mended;
 		})
 		.join('\n');

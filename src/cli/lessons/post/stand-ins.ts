@@ -1,7 +1,7 @@
 // Substitutes stand-in images for images that can't be pulled: private, locally built or made up.
 import { FACTS } from '../../../core/images/catalog/facts.ts';
-import { isTrap, withoutTag } from './new-image.ts';
-import type { Piece, Tell } from './pieces.ts';
+import { suggestsFailure, withoutTag } from './new-image.ts';
+import type { Piece, Warn } from './pieces.ts';
 
 const UNKNOWN = /No such image: ([^\s@]+)/g;
 /** Matches possible image names in a stack file, after `--image`, or in `service create`, `run` and `pull`. */
@@ -12,18 +12,18 @@ const TEMPLATE = /\$?\{\{[^{}]*\}\}|<[^<>]+>|\$\{(\w+)\}|\$(\w+)/g;
 
 /** Extracts the images from "No such image" errors, except images whose name suggests a deliberate failure. */
 export const missingImages = (errors: string): string[] =>
-	[...errors.matchAll(UNKNOWN)].map(([, image]) => image!).filter((image) => !isTrap(image));
+	[...errors.matchAll(UNKNOWN)].map(([, image]) => image!).filter((image) => !suggestsFailure(image));
 
 /**
  * Replaces the missing images with stand-in images. Unchanged pieces keep their identity, so callers can compare with
  * `===`.
  */
-export function withStandIns(pieces: readonly Piece[], missing: readonly string[], tell: Tell): Piece[] {
+export function withStandIns(pieces: readonly Piece[], missing: readonly string[], warn: Warn): Piece[] {
 	if (missing.length === 0) return [...pieces];
 	const official = FACTS.official.split(' ');
 	const instead = (image: string): string => {
 		const repository = withoutTag(image);
-		if (isTrap(image) || !missing.some((one) => withoutTag(one) === repository)) return image;
+		if (suggestsFailure(image) || !missing.some((one) => withoutTag(one) === repository)) return image;
 		if (official.includes(repository)) return missing.includes(image) ? repository : image;
 		return image.replace(/^(?:.*\/)?/, official.includes(repository.replace(/.*\//, '')) ? '' : 'acme/');
 	};
@@ -31,7 +31,7 @@ export function withStandIns(pieces: readonly Piece[], missing: readonly string[
 		if (!('node' in piece)) return piece;
 		const text = piece.text.replace(IMAGE, (image) => {
 			const other = instead(image);
-			if (other !== image) tell(piece.line, `the lesson's nodes can't pull ${image}, so it uses a stand-in, ${other}.`);
+			if (other !== image) warn(piece.line, `the lesson's nodes can't pull ${image}, so it uses a stand-in, ${other}.`);
 			return other;
 		});
 		return text === piece.text ? piece : { ...piece, text };
@@ -42,7 +42,7 @@ export function withStandIns(pieces: readonly Piece[], missing: readonly string[
  * Replaces placeholders in image names with default values.
  * @param isSet returns true if the post assigns the variable, in which case it's kept
  */
-export function withFilledImages({ text, line }: Piece, isSet: (name: string) => boolean, tell: Tell): string {
+export function withFilledImages({ text, line }: Piece, isSet: (name: string) => boolean, warn: Warn): string {
 	return text
 		.replace(/(?<=^ *image: *["']?)[^\s"'][^"'#\n]*/gm, fill)
 		.replace(/(?<=service (?:create|update)\s[^]*\s)(?:<[^<>]+>|\$\{?\w+\}?)(?::\d+)?\/[\w/:.<>-]+/g, fill);
@@ -57,7 +57,7 @@ export function withFilledImages({ text, line }: Piece, isSet: (name: string) =>
 				return /:[^/]*$/.test(image.slice(0, at)) ? 'latest' : 'app';
 			}
 		);
-		if (filled !== image) tell(line, `the image ${image.trim()} has blanks, so it's ${filled.trim()} in the lesson.`);
+		if (filled !== image) warn(line, `the image ${image.trim()} has blanks, so it's ${filled.trim()} in the lesson.`);
 		return filled;
 	}
 }

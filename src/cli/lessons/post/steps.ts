@@ -5,9 +5,9 @@ import type { Suggestion } from '../../../core/lesson/draft/suggest.ts';
 import type { Authoring } from '../../../languages/en/authoring.ts';
 import { commandName, COMMANDS_PER_STEP } from '../lint.ts';
 import { languageIn } from './code.ts';
-import { changesOf, deedsOf } from './goals.ts';
+import { stateGoals, actionGoals } from './goals.ts';
 import { fitsStep, plainLine } from './long-text.ts';
-import type { Act, Rehearsed } from './rehearsal.ts';
+import type { RehearsedAction, Rehearsed } from './rehearsal.ts';
 
 export interface DraftStep extends Omit<SkeletonStep, 'checks'> {
 	/** The step's line number in the post. */
@@ -42,7 +42,7 @@ interface Section {
  * Splits a post into an introduction and steps. Each heading with commands or files starts a step, and long sections
  * are split further.
  */
-export function inSteps(
+export function splitIntoSteps(
 	pieces: readonly Rehearsed[],
 	title: string,
 	texts: Authoring
@@ -61,20 +61,20 @@ export function inSteps(
 	);
 	const steps: DraftStep[] = [];
 	let nth = 0;
-	for (const [i, section] of packed(all).entries()) {
+	for (const [i, section] of mergeTextSections(all).entries()) {
 		const slug = slugOf(section.title) || `step-${i + 1}`;
 		let id = slug;
 		for (let n = 2; steps.some((step) => step.id === id); n++) id = `${slug}-${n}`;
 		nth = steps[i - nth]?.title === section.title ? nth + 1 : 1;
-		const acts = actsIn(section.pieces);
+		const actions = actionsIn(section.pieces);
 		steps.push({
 			id,
 			title: nth === 1 ? section.title : texts.post.part(section.title, nth),
 			prose: '',
 			actions: partsOf(section.pieces),
-			line: (acts[0] ?? section.pieces[0]!).line,
-			goals: changesOf(acts, texts.recorded.goals),
-			runs: deedsOf(acts, texts.recorded.goals)
+			line: (actions[0] ?? section.pieces[0]!).line,
+			goals: stateGoals(actions, texts.recorded.goals),
+			runs: actionGoals(actions, texts.recorded.goals)
 		});
 	}
 	return { intro: proseOf(opening.flatMap(withHeading)), steps };
@@ -99,8 +99,8 @@ const withHeading = ({ title, isUnheaded, pieces }: Section): Rehearsed[] =>
 		: [{ type: 'prose', text: `**${title.replace(/[*`[\]\\]/g, '')}**`, line: pieces[0]!.line }, ...pieces];
 
 /** Merges text-only sections into neighbouring steps where they fit. The post's closing text stays a separate step. */
-function packed(sections: readonly Section[]): Section[] {
-	const isIdle = ({ pieces }: Section): boolean => actsIn(pieces).length === 0;
+function mergeTextSections(sections: readonly Section[]): Section[] {
+	const isIdle = ({ pieces }: Section): boolean => actionsIn(pieces).length === 0;
 	const ending = sections.findLastIndex((one) => !isIdle(one)) + 1;
 	const steps: Section[] = [];
 	for (const [i, section] of sections.entries()) {
@@ -160,7 +160,7 @@ function leadIn(pieces: readonly Rehearsed[]): number {
 	return pieces[at]?.type === 'act' ? at + 1 : at;
 }
 
-const actsIn = (pieces: readonly Rehearsed[]): Act[] => pieces.filter((piece) => piece.type === 'act');
+const actionsIn = (pieces: readonly Rehearsed[]): RehearsedAction[] => pieces.filter((piece) => piece.type === 'act');
 
 const proseOf = (pieces: readonly Rehearsed[]): string =>
 	pieces
@@ -169,7 +169,7 @@ const proseOf = (pieces: readonly Rehearsed[]): string =>
 		.trim();
 
 const goalsOf = (pieces: readonly Rehearsed[], { recorded }: Authoring): Suggestion[] =>
-	changesOf(actsIn(pieces), recorded.goals);
+	stateGoals(actionsIn(pieces), recorded.goals);
 
 /** Merges code samples on adjacent lines of the post back into one block. */
 function withWholeSamples(pieces: readonly Rehearsed[]): Rehearsed[] {

@@ -1,7 +1,7 @@
 // Finds commands in a post's paragraphs and lists, outside code blocks.
 import { isKnownCommand } from '../../../post/line-kinds.ts';
 import { commandName } from '../lint.ts';
-import { sample, type Piece, type Tell } from './pieces.ts';
+import { sample, type Piece, type Warn } from './pieces.ts';
 
 const DOCKER =
 	/^(?:sudo +)?docker(?:-compose|-machine| +(?:swarm|service|node|stack|network|secret|config|volume|container|image|compose)) +[a-z-]+\b(?<! (?:mode|and|or|has|can|lets|uses|cluster|commands?))|^(?:sudo +)?docker +(?:ps|info|run|exec|build|pull|push|images|inspect|logs|rm|stop|kill|version)\b/;
@@ -39,7 +39,7 @@ const ASKS =
  * Extracts docker commands from inline code. If the post mostly uses code blocks, only extracts commands that the text
  * tells the reader to run.
  */
-export function withInlineCommands(pieces: readonly Piece[], tell: Tell): Piece[] {
+export function withInlineCommands(pieces: readonly Piece[], warn: Warn): Piece[] {
 	const fenced = pieces.flatMap(({ type, text }) => (type === 'code' ? text : [])).join('\n');
 	const all = pieces.map(({ type, text }, i) => {
 		const below = pieces.slice(i).find((one) => one.type !== 'prose')?.text ?? '';
@@ -56,7 +56,7 @@ export function withInlineCommands(pieces: readonly Piece[], tell: Tell): Piece[
 	const inline = all.map((some) => some.flatMap(({ code, isAsked }) => (isUsual || isAsked ? code : [])));
 	return pieces.flatMap((piece, i) => {
 		if (inline[i]!.length === 0) return [piece];
-		tell(piece.line, 'the code in this sentence is taken for a command.');
+		warn(piece.line, 'the code in this sentence is taken for a command.');
 		const text =
 			inline[i]!.length === 1 ? piece.text.replace(/(?<=[:：]) *(`+)[^`]*docker[^`]+\1\.?$/, '') : piece.text;
 		return [{ ...piece, text }, ...inline[i]!.map((code) => sample(code, piece.line, 'sh'))];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { stackCommand } from '../../../../src/app/panes/file-import/stack-command.ts';
-import { NotTextError, textIn } from '../../../../src/common/text-in.ts';
+import { NotTextError, decodeText } from '../../../../src/common/text-in.ts';
 import { textsIn } from '../../../../src/languages/all.ts';
 
 const STACK = 'services:\n  web:\n    image: nginx\n';
@@ -19,19 +19,19 @@ describe('the text of a file', () => {
 		['UTF-16, big end first', UTF16(text, true)],
 		['Windows-1252', Buffer.from(text.replaceAll('\n', '\r\n'), 'latin1')]
 	])('is the same in %s', (_, bytes) => {
-		expect(textIn(bytes, textsIn('en').page.givenFiles.encodings)).toBe(text);
+		expect(decodeText(bytes, textsIn('en').page.givenFiles.encodings)).toBe(text);
 	});
 
 	it.each(['en', 'zh-CN'] as const)('can be in an old Chinese or Western encoding, on a page in %s', (language) => {
 		const { encodings } = textsIn(language).page.givenFiles;
-		expect(textIn(Uint8Array.of(0x23, 0xbc, 0xaf, 0xc8, 0xba, 0x0d, 0x0a), encodings)).toBe('#集群\n');
+		expect(decodeText(Uint8Array.of(0x23, 0xbc, 0xaf, 0xc8, 0xba, 0x0d, 0x0a), encodings)).toBe('#集群\n');
 		for (const western of ['# Grüße\n', '# réseau\n', '# configuração\n'])
-			expect(textIn(Buffer.from(western, 'latin1'), encodings)).toBe(western);
+			expect(decodeText(Buffer.from(western, 'latin1'), encodings)).toBe(western);
 	});
 
 	it("isn't made up for pictures", () => {
 		expect(() =>
-			textIn(
+			decodeText(
 				Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0, 0, 13),
 				textsIn('en').page.givenFiles.encodings
 			)
