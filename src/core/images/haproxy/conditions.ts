@@ -64,7 +64,7 @@ export class Acls {
 	private readonly named = new Map<string, Condition[]>();
 
 	/** @param onUnsupported called for each ACL that isn't simulated. Those ACLs never match. */
-	constructor(private readonly missing: (what: string) => void) {}
+	constructor(private readonly onUnsupported: (what: string) => void) {}
 
 	define(name: string, words: readonly string[]): void {
 		this.named.set(name, [...(this.named.get(name) ?? []), this.acl(words)]);
@@ -127,7 +127,7 @@ export class Acls {
 	}
 
 	private never(what: string): Condition {
-		this.missing(`ACL ${what}`);
+		this.onUnsupported(`ACL ${what}`);
 		return () => false;
 	}
 }

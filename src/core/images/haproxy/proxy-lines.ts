@@ -31,9 +31,9 @@ export class ProxyReader {
 	/** @param onUnsupported called for each feature that isn't simulated */
 	constructor(
 		private readonly section: ProxySection,
-		private readonly missing: (what: string) => void
+		private readonly onUnsupported: (what: string) => void
 	) {
-		this.acls = new Acls(missing);
+		this.acls = new Acls(onUnsupported);
 	}
 
 	/**
@@ -45,7 +45,7 @@ export class ProxyReader {
 		const [first = '', second = ''] = args;
 		if (!PROXY.has(keyword))
 			throw new LineError(`unknown keyword '${keyword}' in '${section.kind}' section${suggestion(keyword, PROXY)}`);
-		if (!WITHOUT_NOTE.proxy.has(keyword)) this.missing(`keyword ${keyword}`);
+		if (!WITHOUT_NOTE.proxy.has(keyword)) this.onUnsupported(`keyword ${keyword}`);
 		switch (keyword) {
 			case 'acl':
 				return this.acls.define(first, args.slice(1));
@@ -55,7 +55,7 @@ export class ProxyReader {
 				return this.bind(first, args.slice(1), place);
 			case 'cookie':
 				if (args.includes('insert')) section.cookie = first;
-				else this.missing('cookie without insert');
+				else this.onUnsupported('cookie without insert');
 				return;
 			case 'default_backend':
 				section.defaultBackend = first;
@@ -109,7 +109,7 @@ export class ProxyReader {
 			case 'timeout':
 				return this.timeout(first, second);
 			case 'use_backend':
-				if (first.includes('%')) return this.missing('use_backend with a computed name');
+				if (first.includes('%')) return this.onUnsupported('use_backend with a computed name');
 				section.switches.push(this.conditional(args, 'switching rule'));
 		}
 	}
@@ -118,7 +118,7 @@ export class ProxyReader {
 		const balance = name === 'static-rr' ? 'roundrobin' : BALANCES.find((known) => known === name);
 		if (balance) this.section.balance = balance;
 		else if (/^(uri$|url_param$|hdr\(|rdp-cookie|random|hash$|sticky$|log-hash$)/.test(name))
-			this.missing(`balance ${name}`);
+			this.onUnsupported(`balance ${name}`);
 		else
 			throw new LineError(
 				"balance only supports 'roundrobin', 'static-rr', 'leastconn', 'source', 'uri', 'url_param', 'hdr(name)' and 'rdp-cookie(name)' options."
@@ -132,12 +132,12 @@ export class ProxyReader {
 			if (!address.includes(':') && !/[/@]/.test(address))
 				throw new LineError(`'bind' : missing port specification in '${address}'`);
 			if (host === undefined || host.startsWith('quic')) {
-				this.missing(`bind ${address}`);
+				this.onUnsupported(`bind ${address}`);
 				continue;
 			}
 			const port = Number(digits);
 			if (port < 1 || port > 65535) throw new LineError(`'bind' : invalid port '${digits}'`);
-			if (!/^(\*|0\.0\.0\.0|::|\[::\])?$/.test(host)) this.missing(`bind to the single address ${host}`);
+			if (!/^(\*|0\.0\.0\.0|::|\[::\])?$/.test(host)) this.onUnsupported(`bind to the single address ${host}`);
 			if (!this.section.binds.includes(port)) this.section.binds.push(port);
 			if (options.includes('ssl'))
 				this.section.tls.set(port, {
@@ -153,15 +153,16 @@ export class ProxyReader {
 		for (let at = 0; at < options.length; at += SWITCHES.test(options[at]!) ? 1 : 2) {
 			const option = options[at]!;
 			if (!known.has(option)) throw new LineError(`${start}unknown keyword '${option}'${suggestion(option, known)}`);
-			if (!WITHOUT_NOTE[kind].has(option)) this.missing(`${kind} option ${option}`);
+			if (!WITHOUT_NOTE[kind].has(option)) this.onUnsupported(`${kind} option ${option}`);
 		}
 	}
 
 	private option(name: string, args: string[]): void {
 		const { section } = this;
 		if (!OPTIONS.has(name)) throw new LineError(`unknown option '${name}'${suggestion(name, OPTIONS)}`);
-		if (!WITHOUT_NOTE.option.has(name)) this.missing(`option ${name}`);
-		if (name === 'forwardfor' && args.length > 0 && args[0] !== 'except') this.missing(`option forwardfor ${args[0]}`);
+		if (!WITHOUT_NOTE.option.has(name)) this.onUnsupported(`option ${name}`);
+		if (name === 'forwardfor' && args.length > 0 && args[0] !== 'except')
+			this.onUnsupported(`option forwardfor ${args[0]}`);
 		section.options = [...section.options, name];
 		if (name !== 'httpchk' || args.length === 0) return;
 		const [method = '', path = ''] = args.length === 1 ? ['OPTIONS', ...args] : args;
@@ -172,7 +173,7 @@ export class ProxyReader {
 		const check = this.section.httpCheck;
 		if (command === 'expect' && ['status', 'string'].includes(args[0] ?? ''))
 			this.section.httpCheck = { ...check, expected: args };
-		else if (command !== 'send') this.missing(`http-check ${command} ${args[0] ?? ''}`.trim());
+		else if (command !== 'send') this.onUnsupported(`http-check ${command} ${args[0] ?? ''}`.trim());
 		else {
 			const headers = args.flatMap((word, at): Header[] =>
 				word === 'hdr' ? [[args[at + 1] ?? '', args[at + 2] ?? '']] : []
@@ -203,7 +204,7 @@ export class ProxyReader {
 			) ?? [];
 		const hasFile = action === 'return' && rule.args.some((word) => /file/.test(word));
 		if (simulated.includes(action) && unknown === undefined && !hasFile) rules.push(rule);
-		else this.missing(`${keyword} ${action}${unknown ? ` with ${unknown}` : ''}${hasFile ? ' with a file' : ''}`);
+		else this.onUnsupported(`${keyword} ${action}${unknown ? ` with ${unknown}` : ''}${hasFile ? ' with a file' : ''}`);
 	}
 
 	private conditional(words: string[], what: string): Rule {
@@ -238,7 +239,7 @@ export class ProxyReader {
 		const start = `[${place}] : 'server ${proxy}/${names[0]}' : `;
 		this.checkOptions(own, 'server', start);
 		const [, host, port = '0'] = /^(?:ipv4@)?([\w.-]+)(?::(\d+))?$/.exec(address) ?? [];
-		if (host === undefined && /^[/\w]+@|^\/|:[+-]|::/.test(address)) return this.missing(`server at ${address}`);
+		if (host === undefined && /^[/\w]+@|^\/|:[+-]|::/.test(address)) return this.onUnsupported(`server at ${address}`);
 		if (host === undefined) throw new LineError(`${start}invalid address: '${address}'`);
 		const options = [...serverDefaults, ...own];
 		const number = (key: string, fallback: number): number => parseInt(valueAfter(options, key) ?? '') || fallback;
@@ -268,7 +269,7 @@ export class ProxyReader {
 		const { section } = this;
 		section.statsUri = setting === 'uri' ? value : section.statsUri || '/haproxy?stats';
 		if (setting === 'auth') section.statsUsers = [...section.statsUsers, value];
-		if (['admin', 'http-request', 'refresh', 'scope'].includes(setting)) this.missing(`stats ${setting}`);
+		if (['admin', 'http-request', 'refresh', 'scope'].includes(setting)) this.onUnsupported(`stats ${setting}`);
 	}
 
 	private timeout(name: string, value: string): void {

@@ -139,7 +139,7 @@ function* runRepl(world: ContainerSys, shell: MongoShell, isQuiet: boolean, isOl
 		} catch (error) {
 			if (error instanceof Quit) return error.code;
 			if (!(error instanceof ShellError)) throw error;
-			hitUnsimulated ||= error.isOurs;
+			hitUnsimulated ||= error.isUnsimulated;
 			yield* world.stderr.write(`${error.message}\n`);
 		}
 	}

@@ -20,7 +20,7 @@ export class ShellError extends Error {
 	override name = 'ShellError';
 	constructor(
 		message: string,
-		readonly isOurs = false
+		readonly isUnsimulated = false
 	) {
 		super(message);
 	}
@@ -36,7 +36,7 @@ const UNSIMULATED_METHODS =
 export class MongoShell {
 	constructor(
 		private readonly link: DatabaseConnection,
-		private readonly who: Pick<MongoRequest, 'user' | 'password'>,
+		private readonly credentials: Pick<MongoRequest, 'user' | 'password'>,
 		public database: string,
 		private readonly program: { version: string; isOld: boolean }
 	) {}
@@ -83,7 +83,7 @@ export class MongoShell {
 	private *send(request: Partial<MongoRequest> & Pick<MongoRequest, 'command'>): Process<Value> {
 		const unknown = request.filter && unknownOperator(request.filter);
 		if (unknown) throw unsimulated(unknown);
-		const reply = yield* this.link.request<Reply>({ database: this.database, ...this.who, ...request });
+		const reply = yield* this.link.request<Reply>({ database: this.database, ...this.credentials, ...request });
 		if (!reply) throw new ShellError('MongoNetworkError: connection closed');
 		if (reply.gap !== undefined) throw unsimulated(reply.gap);
 		if (reply.error !== undefined) throw new ShellError(`MongoServerError: ${reply.error}`);

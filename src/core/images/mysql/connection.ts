@@ -35,10 +35,10 @@ export class MysqlConnection {
 
 	private constructor(
 		private readonly link: DatabaseConnection,
-		private readonly who: MysqlRequest,
+		private readonly login: MysqlRequest,
 		readonly version: string
 	) {
-		this.database = who.database;
+		this.database = login.database;
 	}
 
 	static *open(
@@ -115,13 +115,13 @@ export class MysqlConnection {
 	}
 
 	*query(query: string): Process<Reply | undefined> {
-		const { database: _, ...login } = this.who;
+		const { database: _, ...login } = this.login;
 		const reply = yield* this.link.request<Reply>({
 			...login,
 			...(this.database === undefined ? {} : { database: this.database }),
 			query
 		});
-		if (reply?.password !== undefined) this.who.password = reply.password;
+		if (reply?.password !== undefined) this.login.password = reply.password;
 		if (reply?.answer?.use !== undefined) this.database = reply.answer.use || undefined;
 		return reply;
 	}

@@ -16,13 +16,13 @@ export class RegistryLog {
 		private readonly world: ContainerSys,
 		private readonly settings: Settings,
 		/** The fields appended to a message that doesn't specify its own. */
-		private readonly own: Readonly<Record<string, string>>
+		private readonly defaultFields: Readonly<Record<string, string>>
 	) {
 		const level = settings.get('log.level');
 		this.shownLevels = level === 'error' ? 2 : level === 'warn' ? 3 : LEVELS.length;
 	}
 
-	*write(level: (typeof LEVELS)[number], message: string, fields = this.own): Process<void> {
+	*write(level: (typeof LEVELS)[number], message: string, fields = this.defaultFields): Process<void> {
 		if (LEVELS.indexOf(level) >= this.shownLevels) return;
 		const all = { time: rfc3339Nano(this.world.machine.sim.wallMs), level, msg: message, ...fields };
 		const pairs = Object.entries(all).map(

@@ -54,7 +54,7 @@ export class DatabaseError extends Error {
 export class Database {
 	private constructor(
 		private readonly link: DatabaseConnection,
-		private readonly who: MysqlRequest,
+		private readonly login: MysqlRequest,
 		private readonly prefix: string
 	) {}
 
@@ -118,7 +118,7 @@ export class Database {
 	}
 
 	private *query(query: string): Process<Row[]> {
-		const reply = yield* withTimeout(TIMEOUT_MS, this.link.request<Reply>({ ...this.who, query }));
+		const reply = yield* withTimeout(TIMEOUT_MS, this.link.request<Reply>({ ...this.login, query }));
 		if (reply?.error) throw new DatabaseError(reply.error.code ?? 0, reply.error.message);
 		// The connection was lost or timed out, or the server isn't MySQL.
 		if (!reply?.answer) throw new DatabaseError(2006, 'MySQL server has gone away');
