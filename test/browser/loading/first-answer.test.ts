@@ -46,7 +46,7 @@ it('requests nothing else while the first command waits for its code', async () 
 	await expect
 		.poll(requested)
 		.toEqual([
-			'Beyond',
+			'OverflowControls',
 			'index',
 			'live-screens',
 			'rolldown-runtime',

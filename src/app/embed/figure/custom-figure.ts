@@ -5,7 +5,7 @@ import type { Language } from '../../../core/locale/languages.ts';
 import { FIGURE_TEXTS } from '../../course/figure/lazy.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { frameUrl } from '../frame-url.ts';
-import OwnFigure from './CustomFigure.svelte';
+import CustomFigure from './CustomFigure.svelte';
 import Problems from './Problems.svelte';
 import { parseCustomFigure, formatErrors, type FigureErrors } from './parse-custom-figure.ts';
 
@@ -36,7 +36,7 @@ export async function showCustomFigure(
 		if (refusal) onmistake(messageOf(refusal));
 		return refusal;
 	};
-	mount(OwnFigure, { target, props: { figure: read.figure, language, words, judge } });
+	mount(CustomFigure, { target, props: { figure: read.figure, language, words, judge } });
 }
 
 const messageOf = ({ title, problems }: FigureErrors): string =>

@@ -125,11 +125,11 @@ export class ButtonBar {
 	draw(): void {
 		const { host, box, find } = this.#widget;
 		const { appearance, current } = this.#owner;
-		const { texts: words } = appearance;
+		const { texts } = appearance;
 		const { actions, isRepeat } = this;
 		const file = fileOf(actions);
-		const where = words.list(machinesOf(actions));
-		const [state, status] = describeRun(this.run, this.block.mayFail, words);
+		const where = texts.list(machinesOf(actions));
+		const [state, status] = describeRun(this.run, this.block.mayFail, texts);
 		const fill = (selector: string, picture: keyof typeof ICONS, text: string): void => {
 			find(`${selector} path`).setAttribute('d', ICONS[picture]);
 			setText(find(`${selector} .label`), text);
@@ -137,15 +137,15 @@ export class ButtonBar {
 		};
 		applyAppearance(box, appearance);
 		host.dataset['state'] = state;
-		if (isRepeat && !this.isBusy) fill('.run', 'again', file ? words.saveAgain : words.runAgain);
-		else fill('.run', file ? 'save' : 'run', file ? words.save(file) : words.run(where));
-		fill('.machine', 'choose', file ? words.on(where) : '');
+		if (isRepeat && !this.isBusy) fill('.run', 'again', file ? texts.saveAgain : texts.runAgain);
+		else fill('.run', file ? 'save' : 'run', file ? texts.save(file) : texts.run(where));
+		fill('.machine', 'choose', file ? texts.on(where) : '');
 		fill('.status', state, status);
 		find('.run').ariaDisabled = String(this.isBusy);
 		for (const part of ['.run', '.machine']) find(part).classList.toggle('primary', !isRepeat);
 		find('.status').hidden = !status;
 		find('.outline').hidden = find('.to-panel').hidden = current !== this || !this.run;
-		find('.to-panel').title = find('.to-panel').ariaLabel = words.toPanel;
+		find('.to-panel').title = find('.to-panel').ariaLabel = texts.toPanel;
 		this.#drawMachines();
 	}
 
@@ -191,11 +191,11 @@ export class ButtonBar {
 	/** Asks whether to run the earlier blocks first. `onAnswer` isn't called if the reader dismisses the popover. */
 	offer(count: number, onAnswer: (runsEarlier: boolean) => void): void {
 		const { find } = this.#widget;
-		const { texts: words } = this.#owner.appearance;
+		const { texts } = this.#owner.appearance;
 		const offer = find('.offer');
-		setText(find('#question'), words.offer(count));
-		setText(find('.earlier'), words.runEarlier(count));
-		setText(find('.only'), words.onlyThis);
+		setText(find('#question'), texts.offer(count));
+		setText(find('.earlier'), texts.runEarlier(count));
+		setText(find('.only'), texts.onlyThis);
 		for (const answer of ['.earlier', '.only'])
 			find(answer).onclick = () => {
 				offer.hidePopover();

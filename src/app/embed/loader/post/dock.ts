@@ -55,17 +55,17 @@ export class Dock {
 	draw(): void {
 		const { host, box, find } = this.#widget;
 		const { appearance, lab, current } = this.#owner;
-		const { texts: words } = appearance;
+		const { texts } = appearance;
 		const isOpen = !!this.#placement;
 		applyAppearance(box, appearance);
 		host.toggleAttribute('data-open', isOpen);
 		find('.dock').inert = !isOpen;
-		find('.dock').ariaLabel = words.panel;
+		find('.dock').ariaLabel = texts.panel;
 		find('.show').hidden = isOpen;
-		setText(find('.show span'), words.show);
-		setText(find('.hide'), words.hide);
+		setText(find('.show span'), texts.show);
+		setText(find('.hide'), texts.hide);
 		for (const button of box.querySelectorAll<HTMLElement>('.to-post')) {
-			setText(button, words.toPost);
+			setText(button, texts.toPost);
 			button.hidden = !current;
 		}
 		this.#sight.disconnect();
@@ -81,7 +81,7 @@ export class Dock {
 		}
 		lab.follow(appearance);
 		cover.hidden = state === 'ready';
-		if (state !== 'ready') setText(find('.cover p'), state === 'loading' ? words.loading : words[state](site.origin));
+		if (state !== 'ready') setText(find('.cover p'), state === 'loading' ? texts.loading : texts[state](site.origin));
 		else if (hadFocus) lab.frame?.focus();
 	}
 

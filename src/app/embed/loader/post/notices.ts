@@ -21,13 +21,13 @@ export class Notices {
 
 	draw({ source, blocks, problems, unmatchedSelector }: FoundPost, appearance: Appearance): void {
 		const { host, box, find } = this.#widget;
-		const { texts: words, language } = appearance;
+		const { texts, language } = appearance;
 		const hints = HINTS[`../../../../languages/${language}/post-hints.ts`]!;
 		// Only warn about a post without commands if the source is a <swarm-lab> (which has a shadow root). A <script> may
 		// be included on every page of a site.
 		const emptyTag = blocks.length === 0 ? source.shadowRoot : null;
 		const lines = problems.map(({ kind, hint }) => hints[kind](hint));
-		if (emptyTag) lines.unshift(unmatchedSelector ? words.noContainer(unmatchedSelector) : words.noCode);
+		if (emptyTag) lines.unshift(unmatchedSelector ? texts.noContainer(unmatchedSelector) : texts.noCode);
 		if (lines.length === 0 || this.#isClosed) return this.remove();
 		applyAppearance(box, appearance);
 		const list = find('[role=alert]');
@@ -35,7 +35,7 @@ export class Notices {
 		// If the post has runnable blocks, float the notice so that it doesn't shift the text.
 		find('.notice').classList.toggle('floating', !emptyTag);
 		find('.answers').hidden = !!emptyTag;
-		setText(find('button'), words.close);
+		setText(find('button'), texts.close);
 		find('button').onclick = () => {
 			this.#isClosed = true;
 			this.remove();

@@ -79,10 +79,10 @@ export class PanelLab {
 			else this.#queued.push(call);
 		});
 
-	follow({ language, theme, texts: words }: Appearance): void {
+	follow({ language, theme, texts }: Appearance): void {
 		if (this.element.lang !== language) this.element.lang = language;
 		this.element.setAttribute('theme', theme);
-		if (this.frame) this.frame.title = words.panel;
+		if (this.frame) this.frame.title = texts.panel;
 	}
 
 	remove(): void {

@@ -25,7 +25,7 @@ export class Viewport {
 	/** The row to keep at the top until the learner scrolls. Infinity means scroll to the bottom. */
 	private wantedRow: number | undefined;
 	private tries = 0;
-	private readonly watchers = new Set<(sight: ViewportState) => void>();
+	private readonly watchers = new Set<(state: ViewportState) => void>();
 
 	constructor(private readonly terminal: Terminal) {
 		terminal.onRender(() => {
@@ -44,9 +44,9 @@ export class Viewport {
 		// text.
 		element.addEventListener('pointerdown', ({ pointerType, clientY }) => {
 			if (pointerType !== 'mouse' || !this.isAtResult) return;
-			const { pinned: kept, pinnedAroundTable: keptAroundTable } = this.wideRows(this.scrollContainer!);
+			const { pinned, pinnedAroundTable } = this.wideRows(this.scrollContainer!);
 			const row = Math.floor((clientY - element.getBoundingClientRect().top) / this.cell.height);
-			if (kept[row] === keptAroundTable[row]) return;
+			if (pinned[row] === pinnedAroundTable[row]) return;
 			this.quotes = undefined;
 			this.followCursor();
 		});
@@ -145,7 +145,7 @@ export class Viewport {
 	}
 
 	/** Calls `watcher` now and after every render or scroll. Returns an unsubscribe function. */
-	watch(container: HTMLElement, watcher: (sight: ViewportState) => void): () => void {
+	watch(container: HTMLElement, watcher: (state: ViewportState) => void): () => void {
 		const notify = (): void => this.notify();
 		container.addEventListener('scroll', notify);
 		this.watchers.add(watcher);
@@ -161,8 +161,8 @@ export class Viewport {
 
 	notify(): void {
 		if (this.watchers.size === 0 || !this.terminal.element) return;
-		const { state: sight } = this;
-		for (const watcher of this.watchers) watcher(sight);
+		const { state } = this;
+		for (const watcher of this.watchers) watcher(state);
 	}
 
 	private get state(): ViewportState {

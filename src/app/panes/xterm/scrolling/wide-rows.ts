@@ -56,9 +56,9 @@ export class WideRows {
 
 	/** Like `pinned`, but lines outside the last table are pinned in full, so that the prompt stays readable. */
 	get pinnedAroundTable(): string[] {
-		const { pinned: kept, lastTable } = this;
+		const { pinned, lastTable } = this;
 		return this.rows.map(({ text, table }, i) =>
-			table === lastTable || !text ? kept[i]! : text.padEnd(this.span.width + OVERLAP)
+			table === lastTable || !text ? pinned[i]! : text.padEnd(this.span.width + OVERLAP)
 		);
 	}
 
