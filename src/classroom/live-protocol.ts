@@ -1,12 +1,13 @@
-// What pages and `swarmlab class` say to each other. All paths begin with live/CLASS/, and keys are sent as bearer tokens.
+// The HTTP API between pages and `swarmlab class`. Paths are relative to live/CLASS/, and keys are sent as bearer tokens.
 //
-//   GET news               News      for anybody
-//   PUT work     Work      News      with a learner's key, which alone says whose work it is
-//   PUT hand-in  file      News      with a learner's key: their progress file for the class's assignment
-//   GET hand-in?id=        HandedIn  with the teacher's key
-//   GET results?after=     Results   with the teacher's key
-//   PUT plan     string    News      with the teacher's key
-//   PUT offer    Step      News      with the teacher's key
+//   Request              Body           Response     Key
+//   GET news                            ClassStatus  none
+//   PUT work             Work           ClassStatus  learner (the key alone identifies the learner)
+//   PUT hand-in          progress file  ClassStatus  learner
+//   GET hand-in?id=                     HandedIn     teacher
+//   GET results?after=                  Results      teacher
+//   PUT plan             string         ClassStatus  teacher
+//   PUT offer            Step           ClassStatus  teacher
 import type { Progress } from './progress/progress.ts';
 
 export interface Step {
