@@ -3,7 +3,7 @@ import { buildPlugin } from '../core/docker/build-plugin/lazy.ts';
 import { composePlugin } from '../core/docker/compose-plugin/lazy.ts';
 import { allCommands, dockerClient, firstLists, oldClient } from '../core/docker/lazy.ts';
 import { builder } from '../core/engine/build/lazy.ts';
-import { containerCode, daemonApi } from '../core/engine/daemon/lazy.ts';
+import { containerModule, daemonApi } from '../core/engine/daemon/lazy.ts';
 import { publicImages, registrySession } from '../core/engine/registry/lazy.ts';
 import { APPLICATIONS } from '../core/images/table.ts';
 import { shellParser } from '../core/shell/interpreter/parse.ts';
@@ -15,14 +15,14 @@ import { viewersModule } from '../core/programs/viewers/lazy.ts';
 import type { LazyModule } from '../core/sim/lazy.ts';
 import { serviceControl } from '../core/swarm/manager/controlapi/lazy.ts';
 import { swarmMode } from '../core/swarm/membership/lazy-swarm.ts';
-import { diagnosticsCode } from '../core/linux/diagnostics/lazy.ts';
-import { firewallCode } from '../core/linux/firewall/lazy.ts';
-import { hostingCode } from '../core/world/hosting/lazy.ts';
-import { nfsCode } from '../core/linux/nfs/lazy.ts';
-import { outsideCode } from '../core/world/outside/lazy.ts';
-import { packageCode } from '../core/linux/packages/lazy.ts';
-import { drillCode } from '../core/world/swarmlab-program.ts';
-import { systemdCode } from '../core/linux/systemd/machine-systemd.ts';
+import { diagnosticsModule } from '../core/linux/diagnostics/lazy.ts';
+import { firewallModule } from '../core/linux/firewall/lazy.ts';
+import { hostingModule } from '../core/world/hosting/lazy.ts';
+import { nfsModule } from '../core/linux/nfs/lazy.ts';
+import { outsideModule } from '../core/world/outside/lazy.ts';
+import { packageModule } from '../core/linux/packages/lazy.ts';
+import { drillModule } from '../core/world/swarmlab-program.ts';
+import { systemdModule } from '../core/linux/systemd/machine-systemd.ts';
 
 /** Pairs a lazy module with its import, so that the compiler checks that their types match. */
 const entry = <Exports extends object>(
@@ -41,7 +41,7 @@ export const LAZY_MODULES: ReadonlyMap<LazyModule, () => Promise<object>> = new 
 	entry(daemonApi, () => import('../core/engine/daemon/api.ts')),
 	entry(firstLists, () => import('../core/docker/commands/first-lists.ts')),
 	entry(serviceControl, () => import('../core/swarm/manager/controlapi/control-services.ts')),
-	entry(containerCode, () => import('../core/engine/container-code.ts')),
+	entry(containerModule, () => import('../core/engine/container-code.ts')),
 	entry(allCommands, () => import('../core/docker/commands/tree.ts')),
 	entry(allPrograms, () => import('../core/programs/all-programs.ts')),
 	entry(publicImages, () => import('../core/images/catalog/catalog.ts')),
@@ -53,16 +53,16 @@ export const LAZY_MODULES: ReadonlyMap<LazyModule, () => Promise<object>> = new 
 	entry(toolsModule, () => import('../core/programs/tools/more-tools.ts')),
 	entry(socketPathsModule, () => import('../core/programs/tools/more-tools.ts')),
 	entry(jqModule, () => import('../core/programs/jq/jq.ts')),
-	entry(diagnosticsCode, () => import('../core/linux/diagnostics/diagnostics.ts')),
-	entry(packageCode, () => import('../core/linux/packages/package-programs.ts')),
-	entry(systemdCode, () => import('../core/linux/systemd/systemctl.ts')),
+	entry(diagnosticsModule, () => import('../core/linux/diagnostics/diagnostics.ts')),
+	entry(packageModule, () => import('../core/linux/packages/package-programs.ts')),
+	entry(systemdModule, () => import('../core/linux/systemd/systemctl.ts')),
 	entry(viewersModule, () => import('../core/programs/viewers/viewers.ts')),
-	entry(nfsCode, () => import('../core/linux/nfs/nfs-programs.ts')),
-	entry(firewallCode, () => import('../core/linux/firewall/firewall-programs.ts')),
+	entry(nfsModule, () => import('../core/linux/nfs/nfs-programs.ts')),
+	entry(firewallModule, () => import('../core/linux/firewall/firewall-programs.ts')),
 	entry(buildPlugin, () => import('../core/docker/build-plugin/build-command.ts')),
-	entry(hostingCode, () => import('../core/world/hosting/hosted-net.ts')),
-	entry(outsideCode, () => import('../core/world/outside/outside.ts')),
-	entry(drillCode, () => import('../core/drill/command.ts')),
+	entry(hostingModule, () => import('../core/world/hosting/hosted-net.ts')),
+	entry(outsideModule, () => import('../core/world/outside/outside.ts')),
+	entry(drillModule, () => import('../core/drill/command.ts')),
 	entry(APPLICATIONS.haproxy.code, () => import('../core/images/haproxy/haproxy-programs.ts')),
 	entry(APPLICATIONS.httpd.code, () => import('../core/images/httpd/httpd-programs.ts')),
 	entry(APPLICATIONS.mongo.code, () => import('../core/images/mongo/mongo-programs.ts')),

@@ -12,7 +12,7 @@ const CLASS_TEXTS = byLanguage(
  * forms stay mounted and keep their input.
  */
 export const classTextsFor = (language: Language): ClassTexts | undefined =>
-	(CLASS_TEXTS[language].now ?? Object.values(CLASS_TEXTS).find(({ loaded }) => loaded)?.loaded)?.classTexts;
+	(CLASS_TEXTS[language].current ?? Object.values(CLASS_TEXTS).find(({ loaded }) => loaded)?.loaded)?.classTexts;
 
 export const requestTexts = async (language: Language): Promise<ClassTexts> =>
 	(await CLASS_TEXTS[language].request()).classTexts;

@@ -133,7 +133,7 @@
 	</Header>
 	{@render notes()}
 	{#if isDrill}
-		{@const drill = DRILL_PAGE.now}
+		{@const drill = DRILL_PAGE.current}
 		{#if drill}<drill.default />{/if}
 	{:else}
 		<main>
@@ -157,8 +157,8 @@
 </div>
 
 {#if workspace.keysOpen}
-	{@const keys = KEYS_PANEL.now}
-	{@const words = KEYS_TEXTS[settings.language].now}
+	{@const keys = KEYS_PANEL.current}
+	{@const words = KEYS_TEXTS[settings.language].current}
 	{#if keys && words}<keys.default t={words.keys} />{/if}
 {/if}
 

@@ -7,7 +7,7 @@
 	import Icon from '../ui/icons/Icon.svelte';
 	import { useApp } from '../page/state/app-state.svelte.ts';
 	import type { EmbedState } from './embed-state.svelte.ts';
-	import { LINK_MAKER } from '../work/links/lazy.ts';
+	import { LINK_BUILDER } from '../work/links/lazy.ts';
 	import { SHARE_TEXTS } from '../work/links/texts.ts';
 	import { EMBED_TEXTS } from '../page/settings/embed-texts.ts';
 
@@ -17,7 +17,7 @@
 
 	async function copy(): Promise<void> {
 		const session = app.session!;
-		const { linkTo, MAX_LINK_LENGTH } = await LINK_MAKER.request();
+		const { linkTo, MAX_LINK_LENGTH } = await LINK_BUILDER.request();
 		const texts = SHARE_TEXTS[settings.language];
 		const number = new Intl.NumberFormat(settings.language);
 		const moment = await session.call('moment');

@@ -2,7 +2,7 @@ import { checksOf } from '../../core/lesson/lesson-types.ts';
 import { isSignificant } from '../simulation/session/event-log.ts';
 import { triesOf } from '../simulation/session/tries.ts';
 import { preferredLanguage } from '../../core/locale/languages.ts';
-import { LINK_MAKER } from '../work/links/lazy.ts';
+import { LINK_BUILDER } from '../work/links/lazy.ts';
 import { Lazy } from '../ui/loading/lazy.svelte.ts';
 import type { EmbedState } from './embed-state.svelte.ts';
 import { machineNamed } from './machine-names.ts';
@@ -176,7 +176,7 @@ function seek(app: EmbedState, by: number): Promise<void> {
 /** Returns a link that reproduces the current session. */
 async function share({ session }: EmbedState): Promise<string> {
 	if (!session) throw new Error('swarm-lab: no machines are running');
-	const { linkTo } = await LINK_MAKER.request();
+	const { linkTo } = await LINK_BUILDER.request();
 	return linkTo(session, await session.call('moment'), '');
 }
 

@@ -15,7 +15,7 @@
 
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
-	let errors = $derived(ERRORS[settings.language].now);
+	let errors = $derived(ERRORS[settings.language].current);
 	let entry = $derived(errors?.entries.find(({ id }) => id === session.errorEntry));
 	/** The commands that were run in advance to reproduce the error. */
 	let history = $derived(

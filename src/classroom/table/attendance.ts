@@ -1,8 +1,8 @@
 import { normalizeName } from '../../core/grading/assignment.ts';
-import { isSamePerson, wordsOf } from '../../core/grading/names.ts';
+import { isSamePerson, splitName } from '../../core/grading/names.ts';
 
 /** Normalises a name so that word order and accents don't matter. */
-const looseName = (name: string): string => wordsOf(name).sort().join(' ') || name;
+const looseName = (name: string): string => splitName(name).sort().join(' ') || name;
 
 const hanIn = (name: string): string => name.replace(/\P{sc=Han}/gu, '');
 

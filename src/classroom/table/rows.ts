@@ -1,7 +1,7 @@
 // Groups uploaded files by learner, and chooses which file to grade.
 import { assignmentKey, normalizeName, type Assignment } from '../../core/grading/assignment.ts';
 import { isForAssignment } from '../../core/grading/marks.ts';
-import { isSamePerson, wordsOf } from '../../core/grading/names.ts';
+import { isSamePerson, splitName } from '../../core/grading/names.ts';
 import { accountKey, accountsOf, type Account } from '../uploads/accounts.ts';
 import type { Correction, Decision, Decisions } from './decisions.ts';
 import { hashesOf, reportKey } from '../uploads/report-keys.ts';
@@ -111,7 +111,7 @@ function matchKeysOf(report: Report): string[] {
 	return [
 		...own.map((link) => `under ${name} ${link}`),
 		// Student numbers can be mistyped, so part of the name must match too.
-		...(number ? [name, ...wordsOf(name).slice(0, 5)].map((word) => `number ${normalizeName(number)} ${word}`) : []),
+		...(number ? [name, ...splitName(name).slice(0, 5)].map((word) => `number ${normalizeName(number)} ${word}`) : []),
 		// The ID alone isn't enough for assignments and live classes, because a copied file keeps its original ID.
 		...(id && !assignment && !seat ? [`browser ${id}`] : [])
 	];

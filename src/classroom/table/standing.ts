@@ -28,7 +28,7 @@ export interface Standing {
 	at: StepPosition | undefined;
 	/** True if the learner has completed or skipped the current step, but hasn't moved on. */
 	isThrough: boolean;
-	hasBegun: boolean;
+	hasStarted: boolean;
 	done: number;
 	/** The number of steps whose solution was revealed, including unfinished steps. */
 	assisted: number;
@@ -67,7 +67,7 @@ export function standingOf(report: Report, lessons: readonly ClassLesson[]): Sta
 		lessons: lessons.map(({ steps }, i) => progress[i] && steps.map(({ id }) => stateOf(id, progress[i]!))),
 		at,
 		isThrough: step !== undefined && [...(here?.done ?? []), ...(here?.skipped ?? [])].includes(step),
-		hasBegun: seen !== undefined || progress.some(Boolean),
+		hasStarted: seen !== undefined || progress.some(Boolean),
 		done: count(({ done }) => done),
 		assisted: count(({ assisted }) => assisted),
 		skipped: count(({ skipped }) => skipped),

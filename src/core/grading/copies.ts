@@ -1,6 +1,6 @@
 // Detects copied work by comparing all submissions of a class.
 import { assignedSeed, normalizeName, type Assignment } from './assignment.ts';
-import { isSameName, nameSimilarity, wordsOf, type NameSimilarity } from './names.ts';
+import { isSameName, nameSimilarity, splitName, type NameSimilarity } from './names.ts';
 import type { Finding, Submission } from './submission.ts';
 
 /**
@@ -88,7 +88,7 @@ class Comparison {
 		return this.namedIn(one).find((other) =>
 			hasSameName(one, other) && other.id
 				? other.id === one.id
-				: isUnrelated && wordsOf(one.name).length > 1 && this.lacksOwnFile(other)
+				: isUnrelated && splitName(one.name).length > 1 && this.lacksOwnFile(other)
 		);
 	}
 
@@ -133,7 +133,7 @@ const areTwoNumbers = ({ number: one }: Submission, { number: other }: Submissio
 const isOther = (one: Submission, other: Submission): boolean =>
 	one !== other && (!one.account || one.account.id !== other.account?.id);
 
-const lettersOf = (name: string): string => [...wordsOf(name).join('')].sort().join('');
+const lettersOf = (name: string): string => [...splitName(name).join('')].sort().join('');
 const labelsOf = ({ name, number }: Submission): string[] =>
 	[name && `name ${normalizeName(name)}`, number ? `number ${number}` : ''].filter(Boolean);
 

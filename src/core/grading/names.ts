@@ -7,7 +7,7 @@ const LETTERS: Readonly<Record<string, string>> = { ß: 'ss', ø: 'o', æ: 'ae',
 const MAX_NAME_LENGTH = 200;
 
 /** Splits a name into lowercase words without accents. Each Chinese character counts as a word. */
-export function wordsOf(name: string): string[] {
+export function splitName(name: string): string[] {
 	const bare = normalizeName(name.slice(0, MAX_NAME_LENGTH))
 		.normalize('NFD')
 		.replace(/[\p{M}'’]/gu, '')
@@ -43,13 +43,13 @@ export function nameSimilarity(typed: string, listed: string): NameSimilarity {
 	if (isSamePerson(typed, listed)) return 'same';
 	// Drop the "e" after a, o and u, so that Mueller matches Müller.
 	const [own = [], other = []] = [typed, listed].map((name) =>
-		wordsOf(name).map((word) => word.replace(/(?<=[aou])e/g, ''))
+		splitName(name).map((word) => word.replace(/(?<=[aou])e/g, ''))
 	);
 	if (![own, other].every((words) => /^[a-z]+$/.test(words.join('')))) return 'unknown';
 	return own.some((word) => word.length > 1 && other.join(' ').includes(word)) ? 'related' : 'unrelated';
 }
 
 function byLength(one: string, other: string): [string[], string[]] {
-	const [a, b] = [wordsOf(one), wordsOf(other)];
+	const [a, b] = [splitName(one), splitName(other)];
 	return a.length <= b.length ? [a, b] : [b, a];
 }

@@ -3,7 +3,7 @@ import type { Files } from '../sim/fs/files.ts';
 import type { Sim } from '../sim/sim.ts';
 import type { Process } from '../sim/process.ts';
 import type { DaemonLog } from './diagnostics/daemon-log.ts';
-import { diagnosticsCode } from './diagnostics/lazy.ts';
+import { diagnosticsModule } from './diagnostics/lazy.ts';
 import type { SystemdStyle } from './systemd/systemd-style.ts';
 
 /** One line of a machine's journal. */
@@ -52,13 +52,13 @@ export class Journal {
 
 	/** Returns all entries from the virtual time `since` onwards, including dockerd's. */
 	*read(since = -Infinity): Process<JournalEntry[]> {
-		const code = yield* diagnosticsCode.load();
+		const code = yield* diagnosticsModule.load();
 		return (this.daemonLog ??= new code.DaemonLog(this.sim, this)).entries(since);
 	}
 
 	/** Generates dockerd's log lines for all trace events so far. Call this before discarding those events. */
 	catchUp(): void {
-		(this.daemonLog ??= new diagnosticsCode.loaded.DaemonLog(this.sim, this)).readTrace();
+		(this.daemonLog ??= new diagnosticsModule.loaded.DaemonLog(this.sim, this)).readTrace();
 	}
 
 	write(entry: Omit<JournalEntry, 'ms' | 't' | 'after' | 'fields'> & { fields?: JournalEntry['fields'] }): void {

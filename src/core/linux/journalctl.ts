@@ -1,6 +1,6 @@
 import { SHORT_WEEKDAYS } from '../formats/calendar.ts';
 import type { Program } from '../sim/sys.ts';
-import { diagnosticsCode } from './diagnostics/lazy.ts';
+import { diagnosticsModule } from './diagnostics/lazy.ts';
 import type { Journal } from './journal.ts';
 import type { SystemdStyle } from './systemd/systemd-style.ts';
 
@@ -8,7 +8,7 @@ export function journalctlProgram(journal: Journal, style: SystemdStyle): Progra
 	return {
 		name: 'journalctl',
 		*run(sys) {
-			return yield* (yield* diagnosticsCode.load()).journalctl(journal, style).run(sys);
+			return yield* (yield* diagnosticsModule.load()).journalctl(journal, style).run(sys);
 		}
 	};
 }

@@ -1,4 +1,4 @@
-import { containerCode } from '../engine/daemon/lazy.ts';
+import { containerModule } from '../engine/daemon/lazy.ts';
 import type { Engine } from '../engine/engine.ts';
 import { numberToIp, parseSubnet } from '../sim/net/ip-address.ts';
 import { bridgeName, macOf } from '../engine/networks/interfaces.ts';
@@ -13,7 +13,7 @@ import { runningProc, type Process } from '../sim/process.ts';
 import type { Scope } from '../sim/scope.ts';
 import type { Kernel, KernelProcess, MachineApi, NetworkInterface, Socket, Usage } from '../sim/sys.ts';
 import { processesOf } from '../shell/process/processes.ts';
-import { diagnosticsCode } from './diagnostics/lazy.ts';
+import { diagnosticsModule } from './diagnostics/lazy.ts';
 import type { DockerUnit } from './systemd/docker-unit.ts';
 
 /** The machine state that the kernel and the diagnostic tools need. */
@@ -108,7 +108,7 @@ export class MachineKernel implements Kernel {
 				);
 		}
 		// Published UDP ports have no simulated listener, so read them from the container list.
-		yield* containerCode.load();
+		yield* containerModule.load();
 		const containers = engine.backend?.containers;
 		for (const { Ports } of containers ? yield* containers.list({ all: false, size: false, filters: {} }) : []) {
 			for (const { PublicPort, Type } of Ports ?? [])
@@ -118,7 +118,7 @@ export class MachineKernel implements Kernel {
 	}
 
 	*processes(): Process<KernelProcess[]> {
-		return (yield* diagnosticsCode.load()).machineProcesses(this.machine, yield* this.sockets());
+		return (yield* diagnosticsModule.load()).machineProcesses(this.machine, yield* this.sockets());
 	}
 
 	upMs(): number {

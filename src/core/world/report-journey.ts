@@ -73,7 +73,7 @@ export function reportJourney(journey: Journey, net: Net, view: ClusterView): vo
 	if (idle) event.idleService = idle;
 	event.status = status;
 	event.text = status > 0 ? summarizeResponse(answer) : '';
-	event.ms = net.sim.now - journey.begunAt;
+	event.ms = net.sim.now - journey.startedAt;
 	journey.report = event;
 	net.sim.trace.emit(event);
 }

@@ -14,7 +14,7 @@ import { Uplink } from '../sim/net/uplink.ts';
 import { ClusterView } from '../view/cluster.ts';
 import { IMAGES } from '../images/table.ts';
 import { addressOf, isHosted, OUTSIDE_NETWORK, joinsAtStart } from './cluster-shape.ts';
-import { hostingCode } from './hosting/lazy.ts';
+import { hostingModule } from './hosting/lazy.ts';
 import { formSwarm } from './form-swarm.ts';
 import { FaultError, parseFault, type Fault } from './fault.ts';
 import { DEFAULT_SLOWNESS } from './fault-limits.ts';
@@ -25,7 +25,7 @@ import { reportJourney } from './report-journey.ts';
 import { RunQueue, type RunResult } from './run-queue.ts';
 import { watchForDataLeftBehind } from './empty-volumes.ts';
 import { Machine } from './machine.ts';
-import { outsideCode } from './outside/lazy.ts';
+import { outsideModule } from './outside/lazy.ts';
 import type { ExternalClients } from './outside/outside.ts';
 import type { PageRequest, PageResult } from './outside/page.ts';
 import type { VisitorsRequest } from './outside/visitors-args.ts';
@@ -90,7 +90,7 @@ export class World {
 		this.sim.trace.listen((event) => this.view.apply(event));
 		watchForDataLeftBehind(this.sim, this.view);
 		this.net = isHosted(from.cluster)
-			? new hostingCode.loaded.HostedNet(this.sim, from.cluster, this.byName, this.view)
+			? new hostingModule.loaded.HostedNet(this.sim, from.cluster, this.byName, this.view)
 			: new Net(this.sim);
 		this.sim.trace.reportJourney = (journey) => reportJourney(journey, this.net, this.view);
 		this.net.faults.onChange.add(() => {
@@ -341,7 +341,7 @@ export class World {
 	}
 
 	private *loadOutside(): Process<ExternalClients> {
-		const code = yield* outsideCode.load();
+		const code = yield* outsideModule.load();
 		const { machines, network } = this.from.cluster;
 		return (this.outside ??= new code.ExternalClients(
 			this.net,
@@ -365,7 +365,7 @@ export class World {
 			name: 'visitors',
 			*run(sys) {
 				const { visitors } = yield* world.loadOutside();
-				return yield* outsideCode.loaded.visitorsCommand(sys, visitors);
+				return yield* outsideModule.loaded.visitorsCommand(sys, visitors);
 			}
 		};
 	}

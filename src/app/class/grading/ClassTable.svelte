@@ -96,7 +96,7 @@
 		sorted = { by, up: sorted.by === by ? !sorted.up : by === 'learner' };
 	}
 
-	function positionText({ at, hasBegun, report, lessons: states }: Standing): string {
+	function positionText({ at, hasStarted: hasBegun, report, lessons: states }: Standing): string {
 		if (report.state === 'damaged' || report.state === 'missing') return '';
 		if (!hasBegun) return t.notStarted;
 		if (at) return t.where(lessons[at.lesson]!.title, at.step + 1);

@@ -15,7 +15,7 @@
 	const { settings, saving } = app;
 	let t = $derived({ ...settings.t.learner, ...classTextsFor(settings.language)!.code });
 	let dialog: HTMLDialogElement;
-	let steps = $derived(stepIdsOf(COURSE_TITLES.now?.course ?? []));
+	let steps = $derived(stepIdsOf(COURSE_TITLES.current?.course ?? []));
 	let progress = $derived(saving.allProgress.all());
 	let code = $derived(Object.keys(progress).length > 0 ? writeCode(progress, signatureOf(app), steps) : '');
 	let isCopied = $state(false);

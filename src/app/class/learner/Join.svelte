@@ -31,7 +31,7 @@
 	let nameless = $derived(link === 'learners' ? known.find(({ learner }) => !learner) : undefined);
 	/** Number of lessons with anonymous progress in this browser, which the joining learner can claim. */
 	let anonymousLessons = $derived(isSwitch || course.learner ? 0 : Object.keys(saving.allProgress.all()).length);
-	let lessons = $derived(plan && plan.lessons.length > 0 ? courseOf(COURSE_TITLES.now?.course ?? [], plan) : []);
+	let lessons = $derived(plan && plan.lessons.length > 0 ? courseOf(COURSE_TITLES.current?.course ?? [], plan) : []);
 	let ids = $derived(course.lessons.map(({ id }) => id));
 	let cut = $derived(isSwitch ? undefined : detectTruncation(link, ids));
 	let unknown = $derived(isSwitch ? [] : (plan?.lessons ?? []).filter((id) => !ids.includes(id)));

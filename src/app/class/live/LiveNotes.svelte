@@ -24,7 +24,7 @@
 	let isLearner = $derived(liveLearner.key !== '' || teaching.secret === '');
 	let offered = $derived.by(() => {
 		const { offer } = liveLearner;
-		const entry = COURSE_TITLES.now?.course.find(({ id }) => id === offer?.lesson);
+		const entry = COURSE_TITLES.current?.course.find(({ id }) => id === offer?.lesson);
 		if (!offer || !entry) return undefined;
 		const { title, steps } = headOf(entry, settings.language);
 		return { ...offer, title, stepTitle: steps.find(({ id }) => id === offer.step)?.title ?? title };

@@ -8,7 +8,7 @@
 
 	const settings = useSettings();
 	const texts = useTexts();
-	let plans = $derived(READY_PLANS.now?.[settings.language] ?? []);
+	let plans = $derived(READY_PLANS.current?.[settings.language] ?? []);
 </script>
 
 {#if plans.length > 0}

@@ -83,7 +83,7 @@ function timeSpan(ms: number): string {
 }
 
 class ScormReporter {
-	private readonly begunAt = Date.now();
+	private readonly startedAt = Date.now();
 	private readonly sentValues = new Map<string, string>();
 	/** True if the last `LMSCommit` failed. */
 	private isUnsent = false;
@@ -104,7 +104,7 @@ class ScormReporter {
 		});
 		addEventListener('pagehide', () => {
 			this.report(app);
-			this.set('cmi.core.session_time', timeSpan(Date.now() - this.begunAt));
+			this.set('cmi.core.session_time', timeSpan(Date.now() - this.startedAt));
 			this.api.LMSFinish('');
 		});
 	}

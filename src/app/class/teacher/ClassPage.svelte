@@ -46,8 +46,8 @@
 	$effect(() => untrack(() => notices.leaveStep()));
 	const texts = useTexts();
 	let t = $derived(texts());
-	let course = $derived(COURSE_TITLES.now?.course ?? []);
-	let readyPlan = $derived(READY_PLANS.now?.[settings.language].find(({ id }) => id === planId));
+	let course = $derived(COURSE_TITLES.current?.course ?? []);
+	let readyPlan = $derived(READY_PLANS.current?.[settings.language].find(({ id }) => id === planId));
 	let steps = $derived(stepIdsOf(course));
 	let lessons = $derived<ClassLesson[]>(
 		course.map(({ id, languages }) => {
@@ -266,7 +266,7 @@
 			{:else if panel === 'step'}
 				<TeachStep {course} />
 			{:else}
-				{@const editor = NAME_EDITOR.now}
+				{@const editor = NAME_EDITOR.current}
 				{#if editor}<editor.default
 						names={roster.names}
 						file={sheet}

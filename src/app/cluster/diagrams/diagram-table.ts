@@ -130,5 +130,5 @@ export const DIAGRAMS: Readonly<Record<DiagramName, DiagramRow>> = {
  */
 export function diagramModule(name: DiagramName): DiagramModule | undefined {
 	const { parts } = DIAGRAMS[name];
-	return parts instanceof Lazy ? parts.now : parts;
+	return parts instanceof Lazy ? parts.current : parts;
 }

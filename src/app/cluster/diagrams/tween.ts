@@ -15,12 +15,12 @@ interface Tween {
 
 /** Starts an animation that lasts `ms` milliseconds. Returns a function that cancels it. */
 export function tween({ delay = 0, ms, ease, step, onstart, onend }: Tween): () => void {
-	let hasBegun = false;
+	let hasStarted = false;
 	const running = timer((elapsed) => {
 		const isOver = elapsed >= ms;
 		if (isOver) running.stop();
-		if (!hasBegun) onstart?.();
-		hasBegun = true;
+		if (!hasStarted) onstart?.();
+		hasStarted = true;
 		step(isOver ? 1 : ease(elapsed / ms));
 		if (isOver) onend?.();
 	}, delay);

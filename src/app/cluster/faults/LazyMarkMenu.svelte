@@ -6,7 +6,7 @@
 	type Props = Omit<MenuProps, 'canBreak'> & Partial<MenuProps>;
 
 	let { session, machine, mark, canBreak = true, onclose }: Props = $props();
-	let menu = $derived(MARK_MENU.now);
+	let menu = $derived(MARK_MENU.current);
 </script>
 
 {#if menu}<menu.default {session} {machine} {mark} {canBreak} {onclose} />{/if}

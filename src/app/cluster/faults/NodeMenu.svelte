@@ -139,7 +139,7 @@
 {#if isSplitting}
 	<SplitDialog {session} side={[machine]} isChosen onclose={close} />
 {:else if valued}
-	{#if FAULT_TOOLS.now}<FAULT_TOOLS.now.ValueDialog {session} fault={valued} onclose={close} />{/if}
+	{#if FAULT_TOOLS.current}<FAULT_TOOLS.current.ValueDialog {session} fault={valued} onclose={close} />{/if}
 {:else}
 	<MenuFrame mark={anchor} label={page === 'machine' ? t.menu(machine) : title} {page} {onkey} {onclose}>
 		{#if hasWayBack}

@@ -94,7 +94,7 @@
 		instead.
 	-->
 	{#if settings.asText && !compact}
-		{@const text = TIMELINE_TEXT.now}
+		{@const text = TIMELINE_TEXT.current}
 		{#if text}<text.default {session} />{/if}
 	{:else}<Timeline {session} {compact} />{/if}
 	{#if isPast}

@@ -85,7 +85,7 @@
 	{@render branches()}
 {/if}
 {#if isOpen}
-	{@const part = BRANCHES.now}
+	{@const part = BRANCHES.current}
 	{#if part}<part.default {session} onclose={() => (isOpen = false)} />{/if}
 {/if}
 

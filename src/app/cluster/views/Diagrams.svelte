@@ -69,7 +69,7 @@
 		const { cluster, version, beats } = session.facts;
 		if (session.machines.length === 0) return undefined;
 		if (session.isCauseHidden)
-			return VIEWPOINTS.now && { cluster: VIEWPOINTS.now.incidentView(cluster, viewer), version, beats };
+			return VIEWPOINTS.current && { cluster: VIEWPOINTS.current.incidentView(cluster, viewer), version, beats };
 		return { cluster: (viewer && VIEWPOINTS.loaded?.managerView(cluster, viewer)) || cluster, version, beats };
 	});
 
@@ -171,10 +171,10 @@
 	<div use:head.observe>
 		{#if hasBar}
 			<DiagramBar {session} oncut={() => (cutting = { start: undefined })}>
-				{#if hasFaults && FAULT_TOOLS.now}<FAULT_TOOLS.now.BrokenButton {session} />{/if}
+				{#if hasFaults && FAULT_TOOLS.current}<FAULT_TOOLS.current.BrokenButton {session} />{/if}
 			</DiagramBar>
 		{/if}
-		{#if viewer && VIEWPOINTS.now}<VIEWPOINTS.now.ViewerNote {session} {viewer} />{/if}
+		{#if viewer && VIEWPOINTS.current}<VIEWPOINTS.current.ViewerNote {session} {viewer} />{/if}
 	</div>
 	<div
 		class="area"
@@ -213,11 +213,11 @@
 							{drawn}
 							{onmenu}
 						/>
-						{#if settings.asText && hasFaults && FAULT_TOOLS.now}
-							<div class="broken page-sized"><FAULT_TOOLS.now.BrokenList {session} /></div>
+						{#if settings.asText && hasFaults && FAULT_TOOLS.current}
+							<div class="broken page-sized"><FAULT_TOOLS.current.BrokenList {session} /></div>
 						{/if}
 						{#if settings.asText && (settings.touch || settings.layout === 'sheet') && workspace.isOpen('timeline')}
-							{@const text = TIMELINE_TEXT.now}
+							{@const text = TIMELINE_TEXT.current}
 							{#if text}<text.default {session} />{/if}
 						{/if}
 					{/if}
@@ -228,7 +228,7 @@
 		{#if hasPeeks}<SideDiagrams {session} {drawn} />{/if}
 	</div>
 	<div use:foot.observe>
-		{#if isDebrief && hasBar && !viewer && drawing && INCIDENT.now}<INCIDENT.now.Clues
+		{#if isDebrief && hasBar && !viewer && drawing && INCIDENT.current}<INCIDENT.current.Clues
 				{session}
 				diagram={drawing}
 			/>{/if}
@@ -243,8 +243,8 @@
 		onclose={() => (menu = undefined)}
 	/>
 {/if}
-{#if cutting && drawing && FAULT_TOOLS.now}
-	<FAULT_TOOLS.now.CutTool {session} {drawing} start={cutting.start} onclose={() => (cutting = undefined)} />
+{#if cutting && drawing && FAULT_TOOLS.current}
+	<FAULT_TOOLS.current.CutTool {session} {drawing} start={cutting.start} onclose={() => (cutting = undefined)} />
 {/if}
 
 <style>

@@ -18,7 +18,7 @@
 	{#snippet trigger(opens)}
 		<button class="more" {@attach opens}>{t.more}<Icon name="chevron-down" size={14} /></button>
 	{/snippet}
-	{@const rows = MORE_ROWS.now}
+	{@const rows = MORE_ROWS.current}
 	{#if rows}<rows.default {session} {oncut} />{/if}
 </Popover>
 

@@ -22,6 +22,6 @@ export function viewsFor(session: Session | undefined, language: Language): Clus
 	if (!session || (!CLUSTER_VIEWS.loaded && session.phase !== 'live' && !session.stopped)) return undefined;
 	const stage = firstCommand.stageIn(session.facts);
 	if (stage === 'loading') return undefined;
-	const [views, texts] = [CLUSTER_VIEWS.now, LAZY_CLUSTER_TEXTS[language].now];
+	const [views, texts] = [CLUSTER_VIEWS.current, LAZY_CLUSTER_TEXTS[language].current];
 	return stage === 'over' ? texts && views : undefined;
 }

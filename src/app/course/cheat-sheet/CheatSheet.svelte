@@ -17,7 +17,7 @@
 
 	let { route }: Props = $props();
 	const settings = useSettings();
-	let loaded = $derived(SHEETS[settings.language].now);
+	let loaded = $derived(SHEETS[settings.language].current);
 	let main: HTMLElement;
 
 	const PAPER = `<style>@page { margin: 10mm; }</style>`;

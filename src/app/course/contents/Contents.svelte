@@ -22,7 +22,7 @@
 	import { stagesOf, type StageView } from './stages.ts';
 
 	const { settings, workspace, course, saving, lessons, views } = useApp();
-	let classwork = $derived(course.assignment && views.classwork.now);
+	let classwork = $derived(course.assignment && views.classwork.current);
 	let t = $derived(settings.t.contents);
 	let states = $derived(settings.t.step.state);
 	let saved = $derived(saving.allProgress.all());
@@ -96,7 +96,7 @@
 						</li>
 					{/each}
 					{#if row.difficulty}
-						<li class="difficulty">{INCIDENT_TEXTS[settings.language].now?.incident.difficulty(row.difficulty)}</li>
+						<li class="difficulty">{INCIDENT_TEXTS[settings.language].current?.incident.difficulty(row.difficulty)}</li>
 					{/if}
 				</ol>
 				<span class="minutes">{settings.t.top.minutes(row.minutes)}</span>

@@ -37,7 +37,7 @@
 	let now = $state(Date.now());
 	let review = $derived(chooseReview(app.course.entries, works, now));
 	let sandbox = $derived(saving.worlds.of('')[0]);
-	let classwork = $derived(app.course.assignment && app.views.classwork.now);
+	let classwork = $derived(app.course.assignment && app.views.classwork.current);
 </script>
 
 <svelte:document onvisibilitychange={() => (now = Date.now())} />

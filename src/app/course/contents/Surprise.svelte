@@ -7,7 +7,7 @@
 	let { rows }: { rows: readonly LessonRow[] } = $props();
 	const app = useApp();
 	let incidents = $derived(rows.filter(({ difficulty }) => difficulty));
-	let t = $derived(incidents.length > 1 ? INCIDENT_TEXTS[app.settings.language].now?.incident : undefined);
+	let t = $derived(incidents.length > 1 ? INCIDENT_TEXTS[app.settings.language].current?.incident : undefined);
 
 	function open(): void {
 		const open = incidents.filter(({ state }) => state !== 'done');

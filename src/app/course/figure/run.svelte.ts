@@ -32,7 +32,7 @@ export class Run {
 		listener: RunListener
 	) {
 		this.machines = scriptOf(figure, setting).cluster.machines.map(({ name, role }) => ({ name, role, address: '' }));
-		let hasBegun = false;
+		let hasStarted = false;
 		this.playback = new FigurePlayback(
 			figure,
 			setting,
@@ -44,8 +44,8 @@ export class Run {
 					this.speed = this.playback.speed;
 					this.progress = this.playback.progress;
 					this.seconds = Math.max(0, Math.floor((now - this.playback.from) / 1000));
-					if (!hasBegun) listener.begin();
-					hasBegun = true;
+					if (!hasStarted) listener.begin();
+					hasStarted = true;
 				},
 				end: (outcome, commands) => {
 					this.facts.flush();

@@ -32,15 +32,15 @@
 	let t = $derived(settings.t.step);
 	let lesson = $derived(lessonNav.lesson!);
 	let step = $derived(guide.step);
-	let incident = $derived(lesson.incident && INCIDENT.now);
+	let incident = $derived(lesson.incident && INCIDENT.current);
 	let classwork = $derived(
 		!frame &&
 			!lessonNav.isPractice &&
 			lessonNav.isSimulated &&
 			course.seedOf(lesson.id) !== undefined &&
-			views.classwork.now
+			views.classwork.current
 	);
-	let ending = $derived((lessonNav.isPractice || (!lesson.incident && step === lesson.steps.at(-1))) && ENDING.now);
+	let ending = $derived((lessonNav.isPractice || (!lesson.incident && step === lesson.steps.at(-1))) && ENDING.current);
 	let closingBlocks = $derived(ending ? ending.closingBlocksOf(step) : []);
 	let isAtEnd = $derived(
 		incident ? session.phase === 'live' && !session.isCauseHidden : step === lesson.steps.at(-1) && guide.isDone
@@ -65,7 +65,7 @@
 
 	// Preload the components of all blocks in the step, so that hidden blocks appear without delay.
 	$effect(() => {
-		for (const part of lazyModulesFor([step])) void part.now;
+		for (const part of lazyModulesFor([step])) void part.current;
 	});
 
 	let hints = $derived(step.blocks.flatMap((block) => (block.type === 'hint' ? [block.html] : [])));
@@ -111,12 +111,12 @@
 	$effect(() => {
 		void size?.height;
 		const question = pane && ended > 0 && voice.isEnabled ? clippedQuestion(pane.querySelector('.scroll')!) : undefined;
-		if (question && !untrack(() => guide.nextAct && !guide.isAsked)) bringIntoView(question);
+		if (question && !untrack(() => guide.nextAction && !guide.isAsked)) bringIntoView(question);
 	});
 
 	// In the compact layout, scroll to the next action after each command.
 	$effect(() => {
-		if (!pane || guide.lastAct < 0 || !voice.isEnabled || !untrack(() => isCompact)) return;
+		if (!pane || guide.lastAction < 0 || !voice.isEnabled || !untrack(() => isCompact)) return;
 		const next = nextAction(pane);
 		if (!next || !isBelow(next, pane.querySelector('.scroll')!)) return;
 		bringIntoView(pane.querySelector('[data-ahead]:not(:empty)') ?? next);
@@ -208,7 +208,7 @@
 		{#if incident}<incident.Debrief {session} />
 		{:else if ending && (guide.isOver || frame?.isWatched)}<ending.Ending {session} {lesson} {voice} />{/if}
 		{#if (hintsShown > 0 || linesShown > 0) && (!incident || session.isUnsolved)}
-			{@const extras = LESSON_EXTRAS.now}
+			{@const extras = LESSON_EXTRAS.current}
 			{#if extras}
 				<extras.Hints
 					{session}

@@ -34,7 +34,7 @@
 		step.blocks
 			.map((block, i) => {
 				const below = block.type === 'predict' ? session.notes.verdictsBelow[`${step.id}/${i}`] : undefined;
-				return { block, i, place: below !== undefined && below <= guide.lastAct ? below + 0.5 : i };
+				return { block, i, place: below !== undefined && below <= guide.lastAction ? below + 0.5 : i };
 			})
 			.sort((a, b) => a.place - b.place)
 	);
@@ -55,8 +55,8 @@
 	{#if open.includes(block)}
 		<div
 			class="block"
-			data-ahead={place > guide.lastAct ? '' : undefined}
-			data-next={i === guide.nextAct?.index ? nameOf(block) : undefined}
+			data-ahead={place > guide.lastAction ? '' : undefined}
+			data-next={i === guide.nextAction?.index ? nameOf(block) : undefined}
 			{@attach appear}
 		>
 			{#if Look}<Look

@@ -37,22 +37,22 @@ interface LazyBlockComponent<Type extends Block['type']> {
 const COMPONENTS: { readonly [Type in Block['type']]: BlockComponent<Type> | LazyBlockComponent<Type> | undefined } = {
 	html: Text,
 	command: Command,
-	output: { module: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Output },
+	output: { module: LESSON_EXTRAS, late: () => LESSON_EXTRAS.current?.Output },
 	check: undefined,
-	predict: { module: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Predict },
+	predict: { module: LESSON_EXTRAS, late: () => LESSON_EXTRAS.current?.Predict },
 	fault: Fault,
 	hint: undefined,
 	note: Text,
 	remember: undefined,
-	figure: { module: LESSON_EXTRAS, late: () => LESSON_EXTRAS.now?.Figure },
-	experiment: { module: EXPERIMENT, late: () => EXPERIMENT.now?.default },
-	simulation: { module: SIMULATION, late: () => SIMULATION.now?.Simulation },
-	quiz: { module: QUIZ, late: () => QUIZ.now?.default },
-	checklist: { module: FILE_CARDS, late: () => FILE_CARDS.now?.Checklist },
-	turn: { module: FILE_CARDS, late: () => FILE_CARDS.now?.Turn },
-	download: { module: FILE_CARDS, late: () => FILE_CARDS.now?.Download },
-	file: { module: FILE_CARDS, late: () => FILE_CARDS.now?.File },
-	change: { module: FILE_CARDS, late: () => FILE_CARDS.now?.File }
+	figure: { module: LESSON_EXTRAS, late: () => LESSON_EXTRAS.current?.Figure },
+	experiment: { module: EXPERIMENT, late: () => EXPERIMENT.current?.default },
+	simulation: { module: SIMULATION, late: () => SIMULATION.current?.Simulation },
+	quiz: { module: QUIZ, late: () => QUIZ.current?.default },
+	checklist: { module: FILE_CARDS, late: () => FILE_CARDS.current?.Checklist },
+	turn: { module: FILE_CARDS, late: () => FILE_CARDS.current?.Turn },
+	download: { module: FILE_CARDS, late: () => FILE_CARDS.current?.Download },
+	file: { module: FILE_CARDS, late: () => FILE_CARDS.current?.File },
+	change: { module: FILE_CARDS, late: () => FILE_CARDS.current?.File }
 };
 
 /** Returns the component for a block, or undefined if there is none or it's still loading. */

@@ -46,7 +46,7 @@
 	let session = $derived(app.session);
 	let hasLesson = $derived(router.route.page === 'lesson' && lessonNav.lesson !== undefined);
 	let views = $derived(viewsFor(session, settings.language));
-	let start = $derived(router.route.page === 'start' ? SANDBOX_START.now : undefined);
+	let start = $derived(router.route.page === 'start' ? SANDBOX_START.current : undefined);
 	// Rendering is spread over several tasks, in this order: top bar, terminal pane, lesson, diagrams, time bar.
 	const belowBar = deferredFlag();
 	// When the user navigates here from another page, the lesson renders immediately, because it receives the focus.
@@ -62,7 +62,7 @@
 
 	// Preload the modules that the learner is likely to need next.
 	$effect(() => {
-		if (views) void MENUS.now;
+		if (views) void MENUS.current;
 		if (views && !desktop) SMALL_SCREEN.request().catch(() => {});
 	});
 
@@ -95,7 +95,7 @@
 <svelte:window onkeydown={onkey} onbeforeprint={print(true)} onafterprint={print(false)} />
 
 {#snippet lesson()}
-	{@const Text = session?.errorEntry ? ERROR_EXAMPLE.now?.default : Lesson}
+	{@const Text = session?.errorEntry ? ERROR_EXAMPLE.current?.default : Lesson}
 	{#if session && Text && lessonText.isDue}<Text {session} />{/if}
 {/snippet}
 
@@ -106,16 +106,16 @@
 	<Stopped {app} />
 	<NoticeBar {hasLesson} />
 	{#if router.route.page === 'home' || router.route.page === 'contents'}
-		{@const pages = COURSE_TITLES.now && COURSE_PAGES.now}
+		{@const pages = COURSE_TITLES.current && COURSE_PAGES.current}
 		{#if pages && router.route.page === 'home'}<pages.Home />{:else if pages}<pages.Contents />{/if}
 	{:else if router.route.page === 'class'}
-		{@const pages = COURSE_TITLES.now && CLASS_PAGES.now}
+		{@const pages = COURSE_TITLES.current && CLASS_PAGES.current}
 		{#if pages}<pages.default link={router.route.link} />{/if}
 	{:else if router.route.page === 'drill'}
-		{@const drill = DRILL_PAGE.now}
+		{@const drill = DRILL_PAGE.current}
 		{#if drill}<drill.default />{/if}
 	{:else if router.route.page === 'cheat-sheet'}
-		{@const sheet = CHEAT_SHEET.now}
+		{@const sheet = CHEAT_SHEET.current}
 		{#if sheet}<sheet.default route={router.route} />{/if}
 	{:else if start || (session && belowBar.isDue)}
 		<main aria-busy={(!start && !lessonText.isDue) || undefined}>
@@ -130,12 +130,12 @@
 </div>
 
 {#if printing && lessonNav.lesson && session && hasLesson && views}
-	{@const paper = PRINT.now}
+	{@const paper = PRINT.current}
 	{#if paper}<paper.PrintLesson lesson={lessonNav.lesson} {session} />{/if}
 {/if}
 {#if workspace.keysOpen}
-	{@const keys = KEYS_PANEL.now}
-	{@const texts = KEYS_TEXTS[settings.language].now}
+	{@const keys = KEYS_PANEL.current}
+	{@const texts = KEYS_TEXTS[settings.language].current}
 	{#if keys && texts}<keys.default t={texts.keys} />{/if}
 {/if}
 {#if workspace.search}<workspace.search.Dialog typed={workspace.search.typed} />{/if}

@@ -7,8 +7,8 @@
 	let { hasLesson }: { hasLesson: boolean } = $props();
 	const { settings, notices, lessons, lessonNav, course, views } = useApp();
 	let t = $derived(settings.t);
-	let live = $derived(liveClass && LIVE.now);
-	let classwork = $derived(course.assignment && lessonNav.isSimulated && views.classwork.now);
+	let live = $derived(liveClass && LIVE.current);
+	let classwork = $derived(course.assignment && lessonNav.isSimulated && views.classwork.current);
 </script>
 
 {#if live}<live.LiveNotes />{/if}

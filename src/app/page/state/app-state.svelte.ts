@@ -97,7 +97,7 @@ export class AppState implements AppContext {
 			$effect(() => {
 				const { lessonNav } = this;
 				if (lessonNav.lesson && (lessonNav.guide.hasTests || lessonNav.guide.step.isSetup))
-					FOLLOW_STEP.now?.followStep(lessonNav);
+					FOLLOW_STEP.current?.followStep(lessonNav);
 			});
 		});
 	}

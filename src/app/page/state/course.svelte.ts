@@ -33,7 +33,7 @@ export class Course {
 	 * The lessons of the learner's class, or all lessons if there's no class. Empty until the course index has loaded.
 	 */
 	get entries(): readonly CourseEntry[] {
-		return courseOf(COURSE_TITLES.now?.course ?? [], classOf(this.learner));
+		return courseOf(COURSE_TITLES.current?.course ?? [], classOf(this.learner));
 	}
 
 	/** Returns a lesson's steps, which are the same in every language. Empty until the course index has loaded. */

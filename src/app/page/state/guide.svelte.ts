@@ -113,10 +113,10 @@ export class Guide {
 		)
 	);
 	/** The block index of the last command or fault that has run, or -1 if none has. */
-	readonly lastAct = $derived(this.completedActions.at(-1) ?? -1);
+	readonly lastAction = $derived(this.completedActions.at(-1) ?? -1);
 	/** The next visible command or fault block after the last one that has run. */
-	readonly nextAct = $derived.by(() => {
-		const last = this.lastAct;
+	readonly nextAction = $derived.by(() => {
+		const last = this.lastAction;
 		const index = this.step.blocks.findIndex(
 			(block, i) => i > last && (block.type === 'command' || block.type === 'fault') && this.open.includes(block)
 		);
@@ -130,14 +130,14 @@ export class Guide {
 		const { position } = this;
 		if (!this.isDone || !position.isSimulated || this.lesson.incident)
 			return { undone: [], actions: [], running: undefined };
-		return LEFT_OVER.now?.leftOver(this.lesson, position.step, this.facts);
+		return LEFT_OVER.current?.leftOver(this.lesson, position.step, this.facts);
 	});
 	/** The indexes of goals that were reached but no longer hold. */
 	readonly undone = $derived<readonly number[]>(this.leftOver?.undone ?? []);
 	/** Faults that the learner must run to repair the cluster, excluding those that a visible block already offers. */
 	readonly repairs = $derived.by(() => {
 		const faults = this.faults.map(({ text }) => text);
-		const beforeQuestion = this.isAsked ? (LEFT_OVER.now?.missingRepairs(this.step, faults) ?? []) : [];
+		const beforeQuestion = this.isAsked ? (LEFT_OVER.current?.missingRepairs(this.step, faults) ?? []) : [];
 		const actions = this.isAsked || this.canUnfold ? [] : (this.leftOver?.actions ?? []);
 		const left = actions.flatMap((action) => (action.type === 'fault' ? [action.text] : []));
 		return [...new Set([...beforeQuestion, ...left])].filter(
@@ -175,7 +175,7 @@ export class Guide {
 	);
 
 	private readonly waitsUntil = $derived.by(() =>
-		this.isTried ? (LEFT_OVER.now?.waitsUntil(this.step, this.position.step, this.facts) ?? 0) : 0
+		this.isTried ? (LEFT_OVER.current?.waitsUntil(this.step, this.position.step, this.facts) ?? 0) : 0
 	);
 
 	/** Resets the per-step state. Call this whenever the learner enters a step. */
@@ -227,7 +227,7 @@ export class Guide {
 
 	/** Returns what the learner must do to reveal the step's hidden text. */
 	private todoBeforeMore(awaited: GateCondition): Todo {
-		const block = awaited.type === 'result' ? this.step.blocks[awaited.block] : this.nextAct?.block;
+		const block = awaited.type === 'result' ? this.step.blocks[awaited.block] : this.nextAction?.block;
 		const running = this.commands.find(({ code }) => code === undefined);
 		if (running) return { kind: 'running', command: running };
 		if (block?.type === 'command') return { kind: 'run', action: { type: 'command', ...block.command } };

@@ -155,6 +155,6 @@ export class Saving {
 		});
 		if (this.progress.done.includes(ids.at(-1)!)) askToPersist();
 		if (this.course.seedOf(lesson.id) !== undefined && !this.lessonAutosaver?.isShared)
-			ATTEMPTS.now?.saveSessionAttempt(this.worlds, session, (id) => this.course.seedOf(id));
+			ATTEMPTS.current?.saveSessionAttempt(this.worlds, session, (id) => this.course.seedOf(id));
 	}
 }

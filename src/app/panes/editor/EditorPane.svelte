@@ -18,7 +18,7 @@
 	const settings = useSettings();
 	/** Keep showing the previous language's strings until the new ones have loaded. */
 	let last: EditorTexts | undefined;
-	let texts = $derived.by(() => (last = EDITOR_TEXTS[settings.language].now?.editor ?? last));
+	let texts = $derived.by(() => (last = EDITOR_TEXTS[settings.language].current?.editor ?? last));
 	provideEditorTexts(() => texts!);
 </script>
 

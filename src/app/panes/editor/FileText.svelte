@@ -48,7 +48,7 @@
 	let checked = $state.raw<{ text: string; problems: Problem[]; isStack: boolean }>();
 
 	let isVi = $derived(file.vi !== undefined);
-	let vim = $derived(isVi ? VIM.now : undefined);
+	let vim = $derived(isVi ? VIM.current : undefined);
 	let vimKeys = $derived(vim?.vimKeys({ files: session.files, file, quit: () => void quitVi() }));
 
 	async function quitVi(): Promise<void> {

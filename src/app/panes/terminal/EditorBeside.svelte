@@ -19,7 +19,7 @@
 	let share = $state(loadValue('editor-share', isShare) ?? DEFAULT_SHARE);
 	let minWidth = $derived(MIN_WIDTH * settings.scale);
 	let width = $derived(Math.round(Math.min(room - minWidth, Math.max(minWidth, room * share))));
-	let Editor = $derived(EDITOR_PANE.now?.default);
+	let Editor = $derived(EDITOR_PANE.current?.default);
 
 	function setShare(wanted: number): void {
 		share = wanted;

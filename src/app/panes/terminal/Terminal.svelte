@@ -17,7 +17,7 @@
 	let place: HTMLElement;
 	// Check the font synchronously, so that the terminal opens without delay if the font is cached.
 	let hasFont = $state(hasTerminalFont());
-	let ready = $derived(hasFont && TERMINAL.now !== undefined);
+	let ready = $derived(hasFont && TERMINAL.current !== undefined);
 
 	if (!hasTerminalFont()) void loadTerminalFont().then(() => (hasFont = true));
 
@@ -93,8 +93,8 @@
 					>{:else}{part}{/if}{/each}
 		</p>
 	{/if}
-	{#if sight && box && OVERFLOW_CONTROLS.now}
-		<OVERFLOW_CONTROLS.now.default
+	{#if sight && box && OVERFLOW_CONTROLS.current}
+		<OVERFLOW_CONTROLS.current.default
 			{sight}
 			room={box.width - (hasReminder ? (reminderBox?.width ?? 0) + 24 : 0)}
 			{hasFocus}

@@ -57,7 +57,7 @@
 	$effect(() => {
 		if (session.phase === 'starting') preview = session.preview;
 	});
-	let CatchingUp = $derived(preview && !session.stopped ? CATCHING_UP.now?.default : undefined);
+	let CatchingUp = $derived(preview && !session.stopped ? CATCHING_UP.current?.default : undefined);
 
 	let box = $state.raw<DOMRectReadOnly | undefined>();
 	let editor = $derived.by((): 'closed' | 'beside' | 'instead' | undefined => {
@@ -80,9 +80,9 @@
 	let hasTerminals = $derived(session.phase === 'live' && !terminals.pane && editor !== 'instead');
 
 	let isSandbox = $derived(router.route.page === 'sandbox' && hasFiles && !isEmbedded);
-	let Suggestions = $derived(isSandbox && hasTerminals ? SUGGESTIONS.now?.default : undefined);
+	let Suggestions = $derived(isSandbox && hasTerminals ? SUGGESTIONS.current?.default : undefined);
 
-	let small = $derived(touch ? SMALL_SCREEN.now : undefined);
+	let small = $derived(touch ? SMALL_SCREEN.current : undefined);
 	let phoneInput = $state<{ focus: () => void }>();
 	function leadToInput({ target }: MouseEvent): void {
 		if ((target as Element).closest('button, a')) return;
@@ -109,12 +109,12 @@
 			{#if session.phase === 'starting' && !early}
 				{#if !CatchingUp}<Starting {session} />{/if}
 			{:else if editor === 'instead'}
-				{@const Editor = EDITOR_PANE.now?.default}
+				{@const Editor = EDITOR_PANE.current?.default}
 				<div class="instead">
 					{#if Editor}<Editor {session} isAlone />{/if}
 				</div>
 			{:else if terminals.pane}
-				{@const Pane = PANES[terminals.pane].now?.default}
+				{@const Pane = PANES[terminals.pane].current?.default}
 				{#if Pane}<Pane {session} />{/if}
 			{:else}
 				{#each early ? [early] : columns as machine (machine)}

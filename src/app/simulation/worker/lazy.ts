@@ -1,7 +1,7 @@
 import { LAZY_MODULES } from '../../../common/lazy-modules.ts';
 import { classicSoftware } from '../../../core/classic/lazy.ts';
 import { allCommands, dockerClient, firstLists, oldClient } from '../../../core/docker/lazy.ts';
-import { containerCode, daemonApi } from '../../../core/engine/daemon/lazy.ts';
+import { containerModule, daemonApi } from '../../../core/engine/daemon/lazy.ts';
 import { publicImages } from '../../../core/engine/registry/lazy.ts';
 import { eraOf } from '../../../core/era/eras.ts';
 import { shellParser } from '../../../core/shell/interpreter/parse.ts';
@@ -10,19 +10,19 @@ import type { LazyModule } from '../../../core/sim/lazy.ts';
 import { serviceControl } from '../../../core/swarm/manager/controlapi/lazy.ts';
 import { swarmMode } from '../../../core/swarm/membership/lazy-swarm.ts';
 import { isHosted } from '../../../core/world/cluster-shape.ts';
-import { firewallCode } from '../../../core/linux/firewall/lazy.ts';
-import { hostingCode } from '../../../core/world/hosting/lazy.ts';
-import { nfsCode } from '../../../core/linux/nfs/lazy.ts';
+import { firewallModule } from '../../../core/linux/firewall/lazy.ts';
+import { hostingModule } from '../../../core/world/hosting/lazy.ts';
+import { nfsModule } from '../../../core/linux/nfs/lazy.ts';
 import type { Recording } from '../../../core/world/recording.ts';
-import { drillCode } from '../../../core/world/swarmlab-program.ts';
-import { startsWithUnits, systemdCode } from '../../../core/linux/systemd/machine-systemd.ts';
+import { drillModule } from '../../../core/world/swarmlab-program.ts';
+import { startsWithUnits, systemdModule } from '../../../core/linux/systemd/machine-systemd.ts';
 import { withRetry } from '../../ui/loading/retry.ts';
 
 export const FIRST_COMMAND: readonly LazyModule[] = [shellParser, dockerClient, daemonApi, swarmMode];
 
 async function importAndProvide(module: LazyModule): Promise<void> {
 	// The drill creates its own worlds, which can't pause for a missing module.
-	if (module === drillCode) await loadAllButDrill();
+	if (module === drillModule) await loadAllButDrill();
 	// The first command's modules download in parallel and are provided together, so a parsed line can use all of them.
 	const group = FIRST_COMMAND.includes(module) ? FIRST_COMMAND : [module];
 	const imported = await Promise.all(group.map((member) => LAZY_MODULES.get(member)!()));
@@ -45,15 +45,15 @@ export function modulesOf({
 	return {
 		start: [
 			...(hasClassic ? [classicSoftware] : []),
-			...(isHosted(cluster) ? [hostingCode] : []),
-			...(startsWithUnits(cluster) ? [systemdCode] : []),
-			...(hasFile(/^\/etc\/(exports|fstab)/) ? [nfsCode] : []),
-			...(hasFile(/^\/etc\/(ufw|iptables)\b/) ? [firewallCode] : []),
+			...(isHosted(cluster) ? [hostingModule] : []),
+			...(startsWithUnits(cluster) ? [systemdModule] : []),
+			...(hasFile(/^\/etc\/(exports|fstab)/) ? [nfsModule] : []),
+			...(hasFile(/^\/etc\/(ufw|iptables)\b/) ? [firewallModule] : []),
 			...(cluster.formed ? FIRST_COMMAND : [])
 		],
 		first: [...FIRST_COMMAND, ...(eraOf(client).commandLine === 'mflag' ? [oldClient] : [])],
 		next: [firstLists],
-		rest: [allCommands, containerCode, serviceControl, allPrograms, publicImages]
+		rest: [allCommands, containerModule, serviceControl, allPrograms, publicImages]
 	};
 }
 
@@ -66,4 +66,4 @@ export async function loadModules(modules: readonly LazyModule[]): Promise<void>
 }
 
 export const loadAllButDrill = (): Promise<void> =>
-	loadModules([...LAZY_MODULES.keys()].filter((module) => module !== drillCode));
+	loadModules([...LAZY_MODULES.keys()].filter((module) => module !== drillModule));

@@ -37,7 +37,7 @@ export class StandbyPool {
 	private placedAt: { steps: number; inputs: number } | undefined;
 	private hasFailed = false;
 	/** The virtual time at which a new world starts. It can be above 0, because forming a swarm takes a few seconds. */
-	private begunAt = 0;
+	private startedAt = 0;
 	private cancel: (() => void) | undefined;
 
 	/**
@@ -186,12 +186,12 @@ export class StandbyPool {
 
 	/** Returns the latest standby world that hasn't passed `t`. */
 	private before(t: number, among = this.worlds): StandbyWorld | undefined {
-		return among.filter((one) => timeOf(one) <= Math.max(t, this.begunAt)).sort((a, b) => timeOf(b) - timeOf(a))[0];
+		return among.filter((one) => timeOf(one) <= Math.max(t, this.startedAt)).sort((a, b) => timeOf(b) - timeOf(a))[0];
 	}
 
 	private add(): StandbyWorld {
 		const standby = { instance: this.createWorld(), inputCount: 0 };
-		this.begunAt = timeOf(standby);
+		this.startedAt = timeOf(standby);
 		this.worlds = [...this.worlds.slice(0, MAX_WORLDS - 1), standby];
 		return standby;
 	}

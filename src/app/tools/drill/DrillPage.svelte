@@ -21,7 +21,7 @@
 	 * lose its undo history.
 	 */
 	let last: ReportTexts | undefined;
-	let texts = $derived((last = REPORT_TEXTS[settings.language].now ?? last));
+	let texts = $derived((last = REPORT_TEXTS[settings.language].current ?? last));
 	let { state: now, report, progress } = $derived(drillState);
 	let trial = $derived(progress?.trial);
 

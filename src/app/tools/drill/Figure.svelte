@@ -19,7 +19,7 @@
 	const settings = useSettings();
 	const titleId = $props.id();
 	let asText = $derived(settings.asText);
-	let picture = $derived(PICTURE.now);
+	let picture = $derived(PICTURE.current);
 </script>
 
 <figure data-picture={name} aria-labelledby={titleId}>

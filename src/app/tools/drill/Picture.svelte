@@ -12,7 +12,7 @@
 	const ignore = (): void => {};
 </script>
 
-{#if printable && LAZY_CLUSTER_TEXTS[language].now}
+{#if printable && LAZY_CLUSTER_TEXTS[language].current}
 	<DrawingOrText
 		form={asText ? 'text' : 'full'}
 		narrow={settings.layout === 'phone'}

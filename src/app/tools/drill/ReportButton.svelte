@@ -17,7 +17,7 @@
 	let { session, command }: { session: Session; command: CommandView } = $props();
 	const app = useApp();
 	const titleId = $props.id();
-	let texts = $derived(REPORT_TEXTS[app.settings.language].now);
+	let texts = $derived(REPORT_TEXTS[app.settings.language].current);
 	let drilled = $state.raw<DrillResult>();
 	/** The stack file's current content, or undefined while the dialog is closed. */
 	let text = $state<string>();

@@ -13,7 +13,7 @@ export class Lazy<Module extends object> {
 	 * Returns the module, or undefined if it hasn't loaded yet. In that case, loading starts in the next task, and Svelte
 	 * updates the caller when it's done.
 	 */
-	get now(): Module | undefined {
+	get current(): Module | undefined {
 		if (!this.loaded && !this.isScheduled) {
 			this.isScheduled = true;
 			setTimeout(() => {

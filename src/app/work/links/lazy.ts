@@ -1,3 +1,3 @@
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
-export const LINK_MAKER = new Lazy(() => import('./make-link.ts'));
+export const LINK_BUILDER = new Lazy(() => import('./make-link.ts'));

@@ -5,7 +5,7 @@ import { groupBy } from '../../view/group-by.ts';
 import { rolloutView, type Rollout, type RolloutViewModel } from '../../view/rollout/rollout.ts';
 import { withoutStack } from '../../view/stacks.ts';
 import { World } from '../../world/world.ts';
-import { wordsOf } from '../redaction/masks.ts';
+import { splitWords } from '../redaction/masks.ts';
 import { userValuesIn } from '../redaction/user-values.ts';
 import type { Run } from '../report.ts';
 
@@ -20,7 +20,7 @@ const SAFE_WORDS = 'stack default latest host udp stand in port';
  */
 function redactorFor({ recording }: Run, stackText: string): Redact {
 	if (userValuesIn(recording) === '') return (text) => text;
-	const open = new Set(wordsOf(`${stackText} ${SAFE_WORDS}`));
+	const open = new Set(splitWords(`${stackText} ${SAFE_WORDS}`));
 	return (text) =>
 		text
 			.replace(/[\p{L}\p{N}]+/gu, (word) => (open.has(word.toLowerCase()) ? word : '*'))

@@ -10,7 +10,7 @@ const MIN_WORD_LENGTH = 3;
  */
 const FRAGMENT_LENGTH = 8;
 
-export const wordsOf = (text: string): string[] => text.toLowerCase().match(WORD) ?? [];
+export const splitWords = (text: string): string[] => text.toLowerCase().match(WORD) ?? [];
 
 const fragmentsOf = (text: string): string[] =>
 	Array.from({ length: text.length - FRAGMENT_LENGTH + 1 }, (_, i) => text.slice(i, i + FRAGMENT_LENGTH));
@@ -31,7 +31,7 @@ export class Masks {
 	 * Registers a value to be masked.
 	 * @param words the words of the value that are also masked when they appear on their own
 	 */
-	add(name: string, value: string, words = wordsOf(value)): void {
+	add(name: string, value: string, words = splitWords(value)): void {
 		for (const line of [value, ...value.split('\n')].map((text) => text.trim()))
 			for (const form of [line, goQuote(line).slice(1, -1)])
 				if (line.length > 1 && !this.wholes.has(form)) this.wholes.set(form, name);

@@ -1,4 +1,4 @@
-import { Masks, wordsOf } from './masks.ts';
+import { Masks, splitWords } from './masks.ts';
 import type { Assumption, Cause, Finding, AssumptionKind, Report } from '../report.ts';
 
 const MAX_DETAIL_LENGTH = 240;
@@ -57,7 +57,7 @@ export class Redactor {
 	private readonly cleaned = new WeakSet<Finding | Assumption>();
 
 	constructor(private readonly stackText: string) {
-		this.open = new Set(wordsOf(stackText));
+		this.open = new Set(splitWords(stackText));
 		this.inNames = new Masks(new Set(this.open));
 		this.inDetails = new Masks(this.open);
 	}
@@ -90,11 +90,11 @@ export class Redactor {
 		const file = this.source(path);
 		for (const line of text.split('\n')) {
 			for (const [, host] of line.matchAll(UPSTREAM))
-				for (const word of wordsOf(`${host!} ${UPSTREAM_ERROR}`)) this.open.add(word);
+				for (const word of splitWords(`${host!} ${UPSTREAM_ERROR}`)) this.open.add(word);
 			const values = /^\s*#/.test(line)
 				? line.replace(/\b[A-Z]?[a-z]+\b/g, '')
 				: line.replace(/^\s*[a-z_-]+[ \t=]/, '');
-			this.inDetails.add(file, line, wordsOf(values));
+			this.inDetails.add(file, line, splitWords(values));
 		}
 	}
 

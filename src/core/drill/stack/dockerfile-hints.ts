@@ -6,7 +6,7 @@ import { isMap, type Yaml } from '../../docker/compose/yaml/read.ts';
 import { parseDockerfile, type Dockerfile, type Instruction } from '../../engine/build/dockerfile.ts';
 import { completeConfig } from '../../engine/images/content.ts';
 import { applyChange } from '../../engine/images/dockerfile-change.ts';
-import { expand, variablesOf, wordsOf, type Variables } from '../../engine/images/dockerfile-words.ts';
+import { expand, variablesOf, splitWords, type Variables } from '../../engine/images/dockerfile-words.ts';
 import { DEFAULT_ERA } from '../../era/era.ts';
 import { absolutePath } from '../../sim/fs/paths.ts';
 import type { Hints } from './hints.ts';
@@ -46,7 +46,7 @@ interface Image {
 function imagesOf({ args: first, stages }: Dockerfile, given: Variables): Image[] {
 	const globals = new Map<string, string>();
 	const declare = ({ rest }: Instruction, args: Map<string, string>, variables: Variables): void => {
-		for (const word of wordsOf(rest)) {
+		for (const word of splitWords(rest)) {
 			const [name = '', own] = word.split(/=(.*)/s);
 			const value =
 				given.get(name) ?? (own === undefined ? globals.get(name) : unlessRefused(() => expand(own, variables)));

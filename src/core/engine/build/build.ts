@@ -9,7 +9,7 @@ import type { Containers } from '../containers/containers.ts';
 import { rootFiles } from '../containers/filesystem/rootfs.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { completeConfig, imageConfig } from '../images/content.ts';
-import { expand, variablesOf, wordsOf, type Variables } from '../images/dockerfile-words.ts';
+import { expand, variablesOf, splitWords, type Variables } from '../images/dockerfile-words.ts';
 import type { Images } from '../images/images.ts';
 import { makeImage, type NewImageOptions } from '../images/make-image.ts';
 import { platformOf, platformOfMachine, platformText } from '../images/platform.ts';
@@ -133,7 +133,7 @@ export function declaredArgs(
 	variables: Variables,
 	globals: Variables
 ): [name: string, value: string | undefined][] {
-	return wordsOf(rest).map((word) => {
+	return splitWords(rest).map((word) => {
 		const name = word.split('=', 1)[0]!;
 		const own = word.includes('=') ? expand(word.slice(name.length + 1), variables) : undefined;
 		return [name, options.args.get(name) ?? own ?? globals.get(name)];

@@ -2,7 +2,7 @@ import type { JsonMessage } from '../../api/wire/image.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { TarEntry } from '../../formats/tar.ts';
 import { historyOf } from '../images/content.ts';
-import { expand, variablesOf, wordsOf, type Variables } from '../images/dockerfile-words.ts';
+import { expand, variablesOf, splitWords, type Variables } from '../images/dockerfile-words.ts';
 import type { StoredImage } from '../images/images.ts';
 import { familiarReference, parseReference } from '../images/reference.ts';
 import { loginFor } from '../registry/credentials.ts';
@@ -54,7 +54,7 @@ export class ClassicBuilder {
 		for (const stage of stages) yield* this.buildStage(stage);
 		const declared = [...dockerfile.args, ...stages.flatMap(({ instructions }) => instructions)]
 			.filter(({ name }) => name === 'ARG')
-			.flatMap(({ rest }) => wordsOf(rest).map((word) => word.split('=', 1)[0]));
+			.flatMap(({ rest }) => splitWords(rest).map((word) => word.split('=', 1)[0]));
 		const unused = [...build.options.args.keys()].filter((name) => !declared.includes(name) && !/_proxy$/i.test(name));
 		if (unused.length > 0)
 			this.print(`[Warning] One or more build-args [${unused.sort().join(' ')}] were not consumed\n`);

@@ -2,7 +2,7 @@ import { DockerfileParser, Run, Copy, type Instruction as Parsed } from 'dockerf
 import { bytesOf } from '../../sim/utf8.ts';
 import { ApiError } from '../../api/error.ts';
 import { entryOf } from '../../sim/table.ts';
-import { jsonList, wordsOf } from '../images/dockerfile-words.ts';
+import { jsonList, splitWords } from '../images/dockerfile-words.ts';
 
 export interface Instruction {
 	/** The instruction's keyword, in upper case. */
@@ -165,7 +165,7 @@ function instructionOf(parsed: Parsed, lines: readonly string[], escape: string)
 	let rest = text.slice(word.length).trimStart();
 	const flags: [string, string][] = [];
 	while (name !== 'HEALTHCHECK' && /^--\S/.test(rest)) {
-		const flag = wordsOf(rest)[0]!;
+		const flag = splitWords(rest)[0]!;
 		const [key = '', ...value] = flag.slice(2).split('=');
 		flags.push([key, value.join('=')]);
 		rest = rest.slice(flag.length).trimStart();

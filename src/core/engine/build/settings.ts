@@ -1,7 +1,7 @@
 import { goQuote } from '../../formats/go-quote.ts';
 import { formatDuration } from '../../formats/go-duration.ts';
 import { applyChange, pairsOf } from '../images/dockerfile-change.ts';
-import { expand, jsonList, wordsOf, type Variables } from '../images/dockerfile-words.ts';
+import { expand, jsonList, splitWords, type Variables } from '../images/dockerfile-words.ts';
 import { declaredArgs, type Build, type StageState } from './build.ts';
 import type { Instruction } from './dockerfile.ts';
 
@@ -35,7 +35,7 @@ export function applySetting(build: Build, state: StageState, instruction: Instr
 /** Formats an instruction's arguments for `docker history`, using Go's notation for lists and maps. */
 function summaryOf(build: Build, { config }: StageState, { name, rest }: Instruction, variables: Variables): string {
 	const quoted = (words: readonly string[] | null | undefined): string => `[${(words ?? []).map(goQuote).join(' ')}]`;
-	const words = (): string[] => (jsonList(rest) ?? wordsOf(rest)).map((word) => expand(word, variables));
+	const words = (): string[] => (jsonList(rest) ?? splitWords(rest)).map((word) => expand(word, variables));
 	switch (name) {
 		case 'CMD':
 			return quoted(config.Cmd);

@@ -1,4 +1,4 @@
-import { jsonList, wordsOf } from '../images/dockerfile-words.ts';
+import { jsonList, splitWords } from '../images/dockerfile-words.ts';
 import type { Instruction, Stage } from './dockerfile.ts';
 
 const SECRET = /(_|^)(apikey|auth|credentials?|key|password|pword|passwd|secret|token)(_|$)/i;
@@ -18,7 +18,7 @@ export function warningsOf(stages: readonly Stage[]): string[] {
 }
 
 function* check({ name, text, rest }: Instruction, hasShell: boolean): Iterable<string> {
-	const words = wordsOf(rest);
+	const words = splitWords(rest);
 	const isOldForm = !words[0]?.includes('=');
 	const [keyword, as] = [text.slice(0, name.length), words[1] ?? ''];
 	if (name === 'FROM' && as !== '' && as !== (keyword === name ? 'AS' : 'as'))

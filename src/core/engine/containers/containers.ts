@@ -9,7 +9,7 @@ import type { Images } from '../images/images.ts';
 import type { Networks } from '../networks/networks.ts';
 import type { PublishedPorts } from '../networks/published-ports.ts';
 import type { Volumes } from '../volumes/volumes.ts';
-import { containerCode } from '../daemon/lazy.ts';
+import { containerModule } from '../daemon/lazy.ts';
 import type { ContainerLifecycle } from './lifecycle.ts';
 import type { TaskExtras } from './create.ts';
 import type { ContainerNetworking, NetworkAttacher } from './networking.ts';
@@ -43,7 +43,7 @@ export class Containers {
 
 	private get delegates(): { lives: ContainerLifecycle; networking: ContainerNetworking } {
 		if (!this.cachedDelegates) {
-			const { ContainerLifecycle: ContainerLives, ContainerNetworking } = containerCode.loaded;
+			const { ContainerLifecycle: ContainerLives, ContainerNetworking } = containerModule.loaded;
 			const networking = new ContainerNetworking(this.context, this.networks, this.ports, this);
 			this.cachedDelegates = { lives: new ContainerLives(this, networking), networking };
 		}

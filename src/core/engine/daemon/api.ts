@@ -11,7 +11,7 @@ import type { Images } from '../images/images.ts';
 import type { ImageFactory } from '../images/image-factory.ts';
 import type { Networks } from '../networks/networks.ts';
 import type { Volumes } from '../volumes/volumes.ts';
-import { containerCode } from './lazy.ts';
+import { containerModule } from './lazy.ts';
 import { configuredEra, createSystem } from './system.ts';
 
 /** The API of a running daemon. */
@@ -29,7 +29,7 @@ export function createDaemonApi(
 	const { era, rng, scope, sim, where } = context;
 	let api: ContainerApi | undefined;
 	let imageFactory: ImageFactory | undefined;
-	const requests = (): ContainerApi => (api ??= new containerCode.loaded.ContainerApi(containers));
+	const requests = (): ContainerApi => (api ??= new containerModule.loaded.ContainerApi(containers));
 	const backend: Backend = {
 		system: createSystem(context, daemonId, { containers, images, volumes, requests }),
 		get containers() {
@@ -37,7 +37,7 @@ export function createDaemonApi(
 		},
 		images,
 		get imageCreation() {
-			return (imageFactory ??= new containerCode.loaded.ImageFactory(context, containers, images));
+			return (imageFactory ??= new containerModule.loaded.ImageFactory(context, containers, images));
 		},
 		networks,
 		volumes,
@@ -51,6 +51,6 @@ export function createDaemonApi(
 	};
 	return {
 		backend,
-		handler: createApi({ backend, era: configuredEra(context), sim, where, scope, all: containerCode })
+		handler: createApi({ backend, era: configuredEra(context), sim, where, scope, all: containerModule })
 	};
 }

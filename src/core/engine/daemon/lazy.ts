@@ -9,4 +9,4 @@ export const daemonApi = new LazyModule<{ createDaemonApi: typeof createDaemonAp
  * The lazy module that pulls images and runs containers. Tasks and non-swarm API routes load it first, so it's always
  * available once a container exists.
  */
-export const containerCode = new LazyModule<typeof code>("Docker's containers");
+export const containerModule = new LazyModule<typeof code>("Docker's containers");

@@ -5,7 +5,7 @@ import type { DiskUsage } from '../../api/wire/system.ts';
 import type { Era } from '../../era/era.ts';
 import type { Containers } from '../containers/containers.ts';
 import type { ContainerApi } from '../containers/api.ts';
-import { containerCode } from './lazy.ts';
+import { containerModule } from './lazy.ts';
 import { sessionWith } from '../registry/find.ts';
 import { connectionErrorMessage, timeoutOf } from '../registry/registry.ts';
 import { draw, TIMING } from '../timings.ts';
@@ -48,7 +48,7 @@ export function createSystem(
 			return context.events.stream(context.scope, options);
 		},
 		*diskUsage(): Process<DiskUsage> {
-			yield* containerCode.load();
+			yield* containerModule.load();
 			const shown = requests();
 			return {
 				LayersSize: images.layersSize(),

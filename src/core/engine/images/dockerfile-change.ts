@@ -6,7 +6,7 @@ import type { HealthConfig } from '../../api/wire/service.ts';
 import { capabilitiesOf } from '../../era/capabilities.ts';
 import type { EraId } from '../../era/era.ts';
 import { absolutePath } from '../../sim/fs/paths.ts';
-import { expand, jsonList, variablesOf, wordsOf, type Variables } from './dockerfile-words.ts';
+import { expand, jsonList, variablesOf, splitWords, type Variables } from './dockerfile-words.ts';
 
 /**
  * A Dockerfile instruction that only changes the image config. Used by builds, and by `--change` in `docker commit` and
@@ -47,7 +47,7 @@ const INSTRUCTIONS: Readonly<Record<string, (change: Change) => void>> = {
 		change.config.Labels = sortKeys({ ...change.config.Labels, ...Object.fromEntries(pairsOf(change)) });
 	},
 	EXPOSE({ config, rest, era, variables }) {
-		const words = wordsOf(rest).flatMap((word) => wordsOf(expand(word, variables)));
+		const words = splitWords(rest).flatMap((word) => splitWords(expand(word, variables)));
 		if (words.length === 0) throw invalidParameter('EXPOSE requires at least one argument');
 		const ports = words
 			.flatMap((word) => portsOf(word, era))
@@ -61,7 +61,7 @@ const INSTRUCTIONS: Readonly<Record<string, (change: Change) => void>> = {
 		change.config.WorkingDir = absolutePath(change.config.WorkingDir || '/', oneArgument(change));
 	},
 	VOLUME({ config, rest, variables }) {
-		const paths = jsonList(rest) ?? wordsOf(rest);
+		const paths = jsonList(rest) ?? splitWords(rest);
 		if (paths.length === 0) throw invalidParameter('VOLUME requires at least one argument');
 		const volumes = paths.map((path): [string, Record<string, never>] => [expand(path, variables), {}]);
 		config.Volumes = sortKeys({ ...config.Volumes, ...Object.fromEntries(volumes) });
@@ -160,7 +160,7 @@ export function pairsOf({
 	rest,
 	variables
 }: Pick<Change, 'name' | 'rest' | 'variables'>): [key: string, value: string][] {
-	const words = wordsOf(rest);
+	const words = splitWords(rest);
 	if (words.length === 0) throw invalidParameter(`${name} requires at least one argument`);
 	let pairs: [string, string][];
 	if (!words[0]!.includes('=')) {

@@ -18,7 +18,7 @@ export function variablesOf(env: readonly string[] | null): Map<string, string> 
 }
 
 /** Splits Dockerfile text at whitespace that isn't quoted or escaped. */
-export function wordsOf(text: string): string[] {
+export function splitWords(text: string): string[] {
 	return text.match(/(?:\\.|'[^']*'|"(?:\\.|[^"\\])*"|\S)+/gs) ?? [];
 }
 

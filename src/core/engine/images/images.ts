@@ -23,7 +23,7 @@ import { buildCacheRecords, pruneBuildCache, type CachedStep } from './build-cac
 import { contentOf, diffIdsOf, imageConfig, type ImageContent } from './content.ts';
 import { contentOnDisk } from './containerd-store.ts';
 import { imageNames } from './image-names.ts';
-import { containerCode } from '../daemon/lazy.ts';
+import { containerModule } from '../daemon/lazy.ts';
 import {
 	canonicalName,
 	familiarName,
@@ -89,7 +89,7 @@ export class Images implements ImageBackend {
 	) {}
 
 	private get pulls(): ImagePulls {
-		return (this.cachedPulls ??= new containerCode.loaded.ImagePulls(this.context, this.disk, this));
+		return (this.cachedPulls ??= new containerModule.loaded.ImagePulls(this.context, this.disk, this));
 	}
 
 	get era(): Era {
@@ -171,7 +171,7 @@ export class Images implements ImageBackend {
 
 	*distribution(name: string, auth?: string): Process<DistributionInspect> {
 		// Service creation also calls this method, possibly before the container code has been loaded.
-		yield* containerCode.load();
+		yield* containerModule.load();
 		return yield* this.pulls.distribution(name, auth);
 	}
 
@@ -200,7 +200,7 @@ export class Images implements ImageBackend {
 		};
 		const push = function* (): Process {
 			const hasOtherTags = known.length > 0;
-			const fault = yield* containerCode.loaded.pushImage(
+			const fault = yield* containerModule.loaded.pushImage(
 				context,
 				reference,
 				{ tags, hasOtherTags },
@@ -277,7 +277,7 @@ export class Images implements ImageBackend {
 		const image = this.get(name);
 		this.requirePlatform(image, name, readPlatform(options.platform));
 		yield* sleep(draw(this.context.rng, TIMING.record));
-		return containerCode.loaded.removeImage(this, this.disk, image, name, options);
+		return containerModule.loaded.removeImage(this, this.disk, image, name, options);
 	}
 
 	*prune(filters: Filters): Process<ImagePruneResponse> {
@@ -285,7 +285,7 @@ export class Images implements ImageBackend {
 		validateFilters(era, filters, ['dangling', 'label', 'label!', 'until']);
 		const isDangling = booleanFilter(era, filters, 'dangling') ?? true;
 		const matches = pruneFilter(era, filters, sim.wallMs);
-		return containerCode.loaded.pruneImages(this, this.disk, isDangling, (image) =>
+		return containerModule.loaded.pruneImages(this, this.disk, isDangling, (image) =>
 			matches(imageConfig(image.source).Labels, image.source.createdMs)
 		);
 	}

@@ -38,7 +38,7 @@ export function destinationOf({
 export class RoundRobin {
 	private backends: Backend[] = [];
 	private next = 0;
-	private hasBegun = false;
+	private hasStarted = false;
 
 	constructor(private readonly rng: Rng) {}
 
@@ -65,7 +65,7 @@ export class RoundRobin {
 		for (const backend of wanted)
 			if (!known.has(backend.taskId)) kept.splice(this.rng.int(kept.length + 1), 0, backend);
 		// The first request always goes to the head of the list, so there is no position to preserve yet.
-		if (!this.hasBegun) return this.order.join() !== before;
+		if (!this.hasStarted) return this.order.join() !== before;
 		const id = turn !== undefined && byId.has(turn) ? turn : after?.taskId;
 		this.next = Math.max(
 			0,
@@ -78,7 +78,7 @@ export class RoundRobin {
 		const backend = this.backends[this.next];
 		if (!backend) return undefined;
 		const index = this.next;
-		this.hasBegun = true;
+		this.hasStarted = true;
 		this.next = (this.next + 1) % this.backends.length;
 		return { backend, index };
 	}

@@ -7,7 +7,7 @@ import type { Sim } from '../../sim/sim.ts';
 import type { ContainerRoutes } from './container-net.ts';
 import type { CommandTable } from '../engine-context.ts';
 import type { MachineMemory } from './memory.ts';
-import { containerCode } from '../daemon/lazy.ts';
+import { containerModule } from '../daemon/lazy.ts';
 import type { ContainerInstance, RuntimeSpec, Output } from './container-instance.ts';
 
 /**
@@ -34,7 +34,7 @@ export class Runtime {
 	/** @throws NoExecutableError */
 	start(spec: RuntimeSpec, routes: ContainerRoutes, output: Output): ContainerInstance {
 		invariant(this.instances.get(spec.id)?.isOver ?? true, 'a container that runs already', spec.id);
-		const instance = new containerCode.loaded.ContainerInstance(
+		const instance = new containerModule.loaded.ContainerInstance(
 			this,
 			spec,
 			this.scope.child(spec.id.slice(0, 12)),

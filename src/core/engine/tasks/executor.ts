@@ -7,7 +7,7 @@ import type { EngineContext } from '../engine-context.ts';
 import type { Gossip } from '../networks/gossip.ts';
 import { GATEWAY_BRIDGE, type EngineNetwork, type Networks } from '../networks/networks.ts';
 import type { Attachments } from './attachment.ts';
-import { containerCode } from '../daemon/lazy.ts';
+import { containerModule } from '../daemon/lazy.ts';
 import { describeMachine } from './describe.ts';
 
 /** Polling interval and timeout while a task waits for its node's overlay addresses. */
@@ -71,11 +71,11 @@ export class EngineExecutor implements Executor {
 	}
 
 	*load(): Process<void> {
-		yield* containerCode.load();
+		yield* containerModule.load();
 	}
 
 	controller(task: Task): Controller {
-		return containerCode.loaded.controllerOf(this, task);
+		return containerModule.loaded.controllerOf(this, task);
 	}
 
 	removeStale(taskIds: ReadonlySet<string>): void {

@@ -6,7 +6,7 @@ import type { Application } from '../application.ts';
 import { DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
 import type * as Code from './haproxy-programs.ts';
 
-const haproxyCode = new LazyModule<typeof Code>('HAProxy');
+const haproxyModule = new LazyModule<typeof Code>('HAProxy');
 
 const HAPROXY_PROGRAMS: Readonly<Record<string, ContainerProgram>> = {
 	'docker-entrypoint.sh': {
@@ -20,13 +20,13 @@ const HAPROXY_PROGRAMS: Readonly<Record<string, ContainerProgram>> = {
 	},
 	haproxy: lazyProgram(
 		{ name: 'haproxy', handles: ['SIGTERM', 'SIGINT', 'SIGUSR1', 'SIGUSR2', 'SIGHUP'] },
-		haproxyCode,
+		haproxyModule,
 		(code, world) => code.runHaproxy(world)
 	)
 };
 
 export const HAPROXY: Application<typeof Code> = {
-	code: haproxyCode,
+	code: haproxyModule,
 	images: [
 		{
 			name: 'haproxy',

@@ -6,11 +6,11 @@ import { ALPINE, DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
 import type * as Code from './httpd-programs.ts';
 import { HTTPD_FILES } from './files.ts';
 
-const httpdCode = new LazyModule<typeof Code>('Apache httpd');
+const httpdModule = new LazyModule<typeof Code>('Apache httpd');
 
 const httpd = lazyProgram(
 	{ name: 'httpd-foreground', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH', 'SIGHUP', 'SIGUSR1'] },
-	httpdCode,
+	httpdModule,
 	(code, world) => code.runHttpd(world)
 );
 
@@ -49,4 +49,4 @@ function httpdImages(): ImageSource[] {
 	];
 }
 
-export const HTTPD: Application<typeof Code> = { code: httpdCode, images: httpdImages() };
+export const HTTPD: Application<typeof Code> = { code: httpdModule, images: httpdImages() };

@@ -8,7 +8,7 @@ import { unsimulated } from '../common/unsimulated.ts';
 import { versionNumber, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
 import type * as Code from './mongo-programs.ts';
 
-const mongoCode = new LazyModule<typeof Code>('MongoDB');
+const mongoModule = new LazyModule<typeof Code>('MongoDB');
 
 const UNSIMULATED_TOOLS =
 	'mongodump mongorestore mongoexport mongoimport mongostat mongotop mongofiles bsondump mongos';
@@ -17,7 +17,7 @@ function equip(image: ImageSource, service: MainProgram): ImageSource {
 	const version = versionNumber(service);
 	const major = Number.parseInt(version);
 	const shell = (isOld: boolean): ContainerProgram =>
-		lazyProgram({ name: 'mongosh', handles: [] }, mongoCode, (code, world) =>
+		lazyProgram({ name: 'mongosh', handles: [] }, mongoModule, (code, world) =>
 			code.runMongosh(world, version, { isOld })
 		);
 	return withPrograms(image, {
@@ -25,10 +25,10 @@ function equip(image: ImageSource, service: MainProgram): ImageSource {
 		// `mongosh` was added in version 5, and the legacy `mongo` shell was removed in version 6.
 		...(major < 6 && { mongo: shell(true) }),
 		...(major >= 5 && { mongosh: shell(false) }),
-		[service.name]: lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, mongoCode, (code, world) =>
+		[service.name]: lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, mongoModule, (code, world) =>
 			code.runServer(world, service, code.mongoServer)
 		)
 	});
 }
 
-export const MONGO: Application<typeof Code> = { code: mongoCode, catalog: { names: ['mongo'], equip } };
+export const MONGO: Application<typeof Code> = { code: mongoModule, catalog: { names: ['mongo'], equip } };

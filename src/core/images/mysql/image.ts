@@ -7,7 +7,7 @@ import { unsimulated } from '../common/unsimulated.ts';
 import { versionNumber, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
 import type * as Code from './mysql-programs.ts';
 
-const mysqlCode = new LazyModule<typeof Code>('MySQL and MariaDB');
+const mysqlModule = new LazyModule<typeof Code>('MySQL and MariaDB');
 
 const MYSQL_TOOLS = 'mysqldump mysqlcheck mysqlimport mysqlslap mysqlbinlog mysql_upgrade';
 const MARIA_TOOLS =
@@ -20,15 +20,19 @@ function equip(image: ImageSource, service: MainProgram): ImageSource {
 	const isMaria = (service.facts.like ?? service.facts.name) === 'mariadb';
 	const facts = { isMaria, version };
 	const hasOldNames = Number.parseInt(version) < NO_MYSQL_NAMES_SINCE;
-	const client = lazyProgram({ name: 'mysql', handles: [] }, mysqlCode, (code, world) => code.runClient(world, facts));
-	const admin = lazyProgram({ name: 'mysqladmin', handles: [] }, mysqlCode, (code, world) =>
+	const client = lazyProgram({ name: 'mysql', handles: [] }, mysqlModule, (code, world) =>
+		code.runClient(world, facts)
+	);
+	const admin = lazyProgram({ name: 'mysqladmin', handles: [] }, mysqlModule, (code, world) =>
 		code.runAdmin(world, facts)
 	);
-	const show = lazyProgram({ name: 'mysqlshow', handles: [] }, mysqlCode, (code, world) => code.runShow(world, facts));
-	const health = lazyProgram({ name: 'healthcheck.sh', handles: [] }, mysqlCode, (code, world) =>
+	const show = lazyProgram({ name: 'mysqlshow', handles: [] }, mysqlModule, (code, world) =>
+		code.runShow(world, facts)
+	);
+	const health = lazyProgram({ name: 'healthcheck.sh', handles: [] }, mysqlModule, (code, world) =>
 		code.runHealthcheck(world)
 	);
-	const server = lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, mysqlCode, (code, world) =>
+	const server = lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, mysqlModule, (code, world) =>
 		code.runServer(world, service, isMaria ? code.mariaServer : code.mysqlServer)
 	);
 	return withPrograms(image, {
@@ -50,4 +54,4 @@ function equip(image: ImageSource, service: MainProgram): ImageSource {
 	});
 }
 
-export const MYSQL: Application<typeof Code> = { code: mysqlCode, catalog: { names: ['mysql', 'mariadb'], equip } };
+export const MYSQL: Application<typeof Code> = { code: mysqlModule, catalog: { names: ['mysql', 'mariadb'], equip } };

@@ -6,16 +6,16 @@ import type { Application } from '../application.ts';
 import { ALPINE, DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
 import type * as Code from './nginx-programs.ts';
 
-const nginxCode = new LazyModule<typeof Code>('nginx');
+const nginxModule = new LazyModule<typeof Code>('nginx');
 
 const nginx = lazyProgram(
 	{ name: 'nginx', handles: ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGUSR1', 'SIGWINCH'] },
-	nginxCode,
+	nginxModule,
 	(code, world) => code.runNginx(world)
 );
 
 const NGINX_PROGRAMS: Readonly<Record<string, ContainerProgram>> = {
-	'docker-entrypoint.sh': lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, nginxCode, (code, world) =>
+	'docker-entrypoint.sh': lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, nginxModule, (code, world) =>
 		code.runEntrypoint(world)
 	),
 	nginx,
@@ -173,4 +173,4 @@ function nginxImages(): ImageSource[] {
 	];
 }
 
-export const NGINX: Application<typeof Code> = { code: nginxCode, images: nginxImages() };
+export const NGINX: Application<typeof Code> = { code: nginxModule, images: nginxImages() };

@@ -7,7 +7,7 @@ import { unsimulated } from '../common/unsimulated.ts';
 import { versionNumber, SERVER_SIGNALS, withPrograms } from '../common/databases/image.ts';
 import type * as Code from './postgres-programs.ts';
 
-const postgresCode = new LazyModule<typeof Code>('PostgreSQL');
+const postgresModule = new LazyModule<typeof Code>('PostgreSQL');
 
 const UNSIMULATED_TOOLS =
 	'clusterdb createuser dropuser initdb pg_basebackup pg_controldata pg_ctl pg_dump pg_dumpall pg_restore pgbench reindexdb vacuumdb';
@@ -23,17 +23,19 @@ function equip(image: ImageSource, given: MainProgram): ImageSource {
 	const version = versionNumber(service);
 	return withPrograms(image, {
 		...unsimulated(UNSIMULATED_TOOLS),
-		psql: lazyProgram({ name: 'psql', handles: [] }, postgresCode, (code, world) => code.runPsql(world, version)),
-		pg_isready: lazyProgram({ name: 'pg_isready', handles: [] }, postgresCode, (code, world) => code.runIsReady(world)),
-		createdb: lazyProgram({ name: 'createdb', handles: [] }, postgresCode, (code, world) => code.runCreatedb(world)),
-		dropdb: lazyProgram({ name: 'dropdb', handles: [] }, postgresCode, (code, world) => code.runDropdb(world)),
-		[service.name]: lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, postgresCode, (code, world) =>
+		psql: lazyProgram({ name: 'psql', handles: [] }, postgresModule, (code, world) => code.runPsql(world, version)),
+		pg_isready: lazyProgram({ name: 'pg_isready', handles: [] }, postgresModule, (code, world) =>
+			code.runIsReady(world)
+		),
+		createdb: lazyProgram({ name: 'createdb', handles: [] }, postgresModule, (code, world) => code.runCreatedb(world)),
+		dropdb: lazyProgram({ name: 'dropdb', handles: [] }, postgresModule, (code, world) => code.runDropdb(world)),
+		[service.name]: lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, postgresModule, (code, world) =>
 			code.runServer(world, service, code.postgresServer)
 		)
 	});
 }
 
 export const POSTGRES: Application<typeof Code> = {
-	code: postgresCode,
+	code: postgresModule,
 	catalog: { names: ['postgres', ATSEA], equip }
 };

@@ -6,12 +6,12 @@ import { unsimulated } from '../common/unsimulated.ts';
 import { withPrograms } from '../common/databases/image.ts';
 import type * as Code from './rabbitmq-programs.ts';
 
-const rabbitmqCode = new LazyModule<typeof Code>("RabbitMQ's tools");
+const rabbitmqModule = new LazyModule<typeof Code>("RabbitMQ's tools");
 
 const UNSIMULATED_TOOLS = 'rabbitmq-plugins rabbitmq-queues rabbitmq-streams rabbitmq-upgrade';
 
 function equip(image: ImageSource): ImageSource {
-	const control = lazyProgram({ name: 'rabbitmqctl', handles: [] }, rabbitmqCode, (code, world) =>
+	const control = lazyProgram({ name: 'rabbitmqctl', handles: [] }, rabbitmqModule, (code, world) =>
 		code.runControl(world)
 	);
 	return withPrograms(image, {
@@ -22,6 +22,6 @@ function equip(image: ImageSource): ImageSource {
 }
 
 export const RABBITMQ: Application<typeof Code> = {
-	code: rabbitmqCode,
+	code: rabbitmqModule,
 	catalog: { names: ['rabbitmq'], equip, hasOnlyTools: true }
 };

@@ -6,24 +6,24 @@ import type { Application } from '../application.ts';
 import { ALPINE, DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
 import type * as Code from './redis-programs.ts';
 
-const redisCode = new LazyModule<typeof Code>('Redis');
+const redisModule = new LazyModule<typeof Code>('Redis');
 
-const redisServer = lazyProgram({ name: 'redis-server', handles: ['SIGTERM', 'SIGINT'] }, redisCode, (code, world) =>
+const redisServer = lazyProgram({ name: 'redis-server', handles: ['SIGTERM', 'SIGINT'] }, redisModule, (code, world) =>
 	code.runRedis(world)
 );
-const redisEntrypoint = lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, redisCode, (code, world) =>
+const redisEntrypoint = lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, redisModule, (code, world) =>
 	code.runEntrypoint(world)
 );
-export const redisCli = lazyProgram({ name: 'redis-cli', handles: [] }, redisCode, (code, world) =>
+export const redisCli = lazyProgram({ name: 'redis-cli', handles: [] }, redisModule, (code, world) =>
 	code.runRedisCli(world)
 );
-export const vendorServer = lazyProgram(redisServer, redisCode, (code, world) => code.runVendorRedis(world));
+export const vendorServer = lazyProgram(redisServer, redisModule, (code, world) => code.runVendorRedis(world));
 
 /** The `redis-cli` command that is installed on every simulated machine. */
 export const redisCliProgram: Program = {
 	name: 'redis-cli',
 	*run(sys) {
-		return yield* (yield* redisCode.load()).runRedisCli(sys);
+		return yield* (yield* redisModule.load()).runRedisCli(sys);
 	}
 };
 
@@ -39,7 +39,7 @@ function redisConfig(version: string): ImageSource['config'] {
 }
 
 export const REDIS: Application<typeof Code> = {
-	code: redisCode,
+	code: redisModule,
 	images: [
 		{
 			name: 'redis',

@@ -5,7 +5,7 @@ import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './registry-programs.ts';
 
-const registryCode = new LazyModule<typeof Code>('the registry');
+const registryModule = new LazyModule<typeof Code>('the registry');
 
 /** Returns the image's default config.yml. Version 3 enables deletion. */
 const config = (isOld: boolean): string => `version: 0.1
@@ -36,7 +36,7 @@ const entrypoint: ContainerProgram = {
 
 function equip(image: ImageSource): ImageSource {
 	const version = image.content;
-	const registry = lazyProgram({ name: 'registry', handles: ['SIGTERM', 'SIGINT'] }, registryCode, (code, world) =>
+	const registry = lazyProgram({ name: 'registry', handles: ['SIGTERM', 'SIGINT'] }, registryModule, (code, world) =>
 		code.runRegistry(world, version)
 	);
 	return {
@@ -46,4 +46,4 @@ function equip(image: ImageSource): ImageSource {
 	};
 }
 
-export const REGISTRY: Application<typeof Code> = { code: registryCode, catalog: { names: ['registry'], equip } };
+export const REGISTRY: Application<typeof Code> = { code: registryModule, catalog: { names: ['registry'], equip } };

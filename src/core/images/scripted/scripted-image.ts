@@ -7,7 +7,7 @@ import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './scripted-programs.ts';
 
-const scriptedCode = new LazyModule<typeof Code>("the lesson's images");
+const scriptedModule = new LazyModule<typeof Code>("the lesson's images");
 
 /**
  * An image defined by a lesson's images.yaml (see docs/lessons/images.md). It's plain data, so that it can be stored in
@@ -107,7 +107,7 @@ export function scriptedImage(image: ScriptedImage, createdMs: number): ImageSou
 	const unpacked = Math.round(image.sizeMb * 1_000_000);
 	const program = lazyProgram(
 		{ name: PROGRAM, handles: image.stopping?.signals ?? ['SIGTERM', 'SIGINT'] },
-		scriptedCode,
+		scriptedModule,
 		(code, world) => code.runScripted(image, world)
 	);
 	return {
@@ -140,4 +140,4 @@ function layersOf(unpacked: number): ImageLayer[] {
 	return hasBase ? [BASE, app] : [app];
 }
 
-export const SCRIPTED: Application<typeof Code> = { code: scriptedCode };
+export const SCRIPTED: Application<typeof Code> = { code: scriptedModule };

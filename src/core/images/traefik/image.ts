@@ -5,7 +5,7 @@ import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './traefik-programs.ts';
 
-const traefikCode = new LazyModule<typeof Code>('Traefik');
+const traefikModule = new LazyModule<typeof Code>('Traefik');
 
 function equip(image: ImageSource): ImageSource {
 	const plain = image.programs.traefik;
@@ -22,10 +22,10 @@ function equip(image: ImageSource): ImageSource {
 					return plain.main(world);
 				}
 			}
-		: lazyProgram({ name: 'traefik', handles: ['SIGTERM', 'SIGINT'] }, traefikCode, (code, world) =>
+		: lazyProgram({ name: 'traefik', handles: ['SIGTERM', 'SIGINT'] }, traefikModule, (code, world) =>
 				code.runTraefik(world, version)
 			);
 	return { ...image, programs: { ...image.programs, traefik } };
 }
 
-export const TRAEFIK: Application<typeof Code> = { code: traefikCode, catalog: { names: ['traefik'], equip } };
+export const TRAEFIK: Application<typeof Code> = { code: traefikModule, catalog: { names: ['traefik'], equip } };

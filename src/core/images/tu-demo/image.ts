@@ -6,15 +6,15 @@ import type { Application } from '../application.ts';
 import { layers, PLATFORMS } from '../common/layers.ts';
 import type * as Code from './tu-demo-programs.ts';
 
-const tuDemoCode = new LazyModule<typeof Code>('tu-demo');
+const tuDemoModule = new LazyModule<typeof Code>('tu-demo');
 
 const tuDemo = (version: 'v1' | 'v2'): ContainerProgram =>
-	lazyProgram({ name: 'tu-demo', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH'] }, tuDemoCode, (code, world) =>
+	lazyProgram({ name: 'tu-demo', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH'] }, tuDemoModule, (code, world) =>
 		code.runTuDemo(world, version)
 	);
 
 export const TU_DEMO: Application<typeof Code> = {
-	code: tuDemoCode,
+	code: tuDemoModule,
 	images: (['v1', 'v2'] as const).map((version): ImageSource => ({
 		name: 'nigelpoulton/tu-demo',
 		tags: version === 'v1' ? ['v1', 'latest'] : ['v2'],

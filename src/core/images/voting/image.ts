@@ -5,7 +5,7 @@ import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './voting-programs.ts';
 
-const votingCode = new LazyModule<typeof Code>('the voting app');
+const votingModule = new LazyModule<typeof Code>('the voting app');
 
 const OWNERS = ['dockersamples', 'bretfisher'];
 /**
@@ -22,7 +22,7 @@ const SERVICES = new Map<string, readonly [program: string, code: string, handle
 function equip(image: ImageSource): ImageSource {
 	const part = image.name.replace(/.*_/, '');
 	const [program, code, handles] = SERVICES.get(part)!;
-	const main = lazyProgram({ name: program, handles }, votingCode, function* (app, world) {
+	const main = lazyProgram({ name: program, handles }, votingModule, function* (app, world) {
 		if (!world.argv.includes(code)) {
 			yield* world.stderr.write(`swarmlab does not simulate ${world.argv.join(' ')}\n`);
 			return 1;
@@ -37,7 +37,7 @@ function equip(image: ImageSource): ImageSource {
 }
 
 export const VOTING: Application<typeof Code> = {
-	code: votingCode,
+	code: votingModule,
 	catalog: {
 		names: OWNERS.flatMap((owner) => [...SERVICES.keys()].map((part) => `${owner}/examplevotingapp_${part}`)),
 		equip

@@ -5,18 +5,18 @@ import type { Application } from '../application.ts';
 import { layers, PLATFORMS } from '../common/layers.ts';
 import type * as Code from './whoami-programs.ts';
 
-const whoamiCode = new LazyModule<typeof Code>('whoami');
+const whoamiModule = new LazyModule<typeof Code>('whoami');
 
 const SIGNALS = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT'] as const;
-const rpiWhoami = lazyProgram({ name: 'http', handles: SIGNALS }, whoamiCode, (code, world) =>
+const rpiWhoami = lazyProgram({ name: 'http', handles: SIGNALS }, whoamiModule, (code, world) =>
 	code.runRpiWhoami(world)
 );
-const traefikWhoami = lazyProgram({ name: 'whoami', handles: SIGNALS }, whoamiCode, (code, world) =>
+const traefikWhoami = lazyProgram({ name: 'whoami', handles: SIGNALS }, whoamiModule, (code, world) =>
 	code.runTraefikWhoami(world)
 );
 
 export const WHOAMI: Application<typeof Code> = {
-	code: whoamiCode,
+	code: whoamiModule,
 	images: [
 		{
 			name: 'hypriot/rpi-whoami',

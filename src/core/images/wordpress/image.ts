@@ -6,7 +6,7 @@ import { LazyModule } from '../../sim/lazy.ts';
 import type { Application } from '../application.ts';
 import type * as Code from './wordpress-programs.ts';
 
-const wordpressCode = new LazyModule<typeof Code>('WordPress');
+const wordpressModule = new LazyModule<typeof Code>('WordPress');
 
 /** The WordPress version assumed for tags without a version number. */
 const LATEST = '7.1.0';
@@ -14,7 +14,7 @@ const LATEST = '7.1.0';
 /** Adds the programs for the image's variant: Apache, `fpm` or `cli`. */
 function equip(image: ImageSource): ImageSource {
 	const version = /^\d+(\.\d+)*/.exec(image.content)?.[0] ?? LATEST;
-	const entrypoint = lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, wordpressCode, (code, world) =>
+	const entrypoint = lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, wordpressModule, (code, world) =>
 		code.runEntrypoint(world, version)
 	);
 	const shared = { ...unsimulated('php docker-php-ext-install'), 'docker-entrypoint.sh': entrypoint };
@@ -25,7 +25,7 @@ function equip(image: ImageSource): ImageSource {
 	if (image.content.includes('fpm')) {
 		const fpm = lazyProgram(
 			{ name: 'php-fpm', handles: ['SIGTERM', 'SIGINT', 'SIGQUIT'] },
-			wordpressCode,
+			wordpressModule,
 			(code, world) => code.runFpm(world)
 		);
 		return {
@@ -37,11 +37,11 @@ function equip(image: ImageSource): ImageSource {
 	}
 	const apache: ContainerProgram = lazyProgram(
 		{ name: 'apache2', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH', 'SIGHUP', 'SIGUSR1'] },
-		wordpressCode,
+		wordpressModule,
 		(code, world) => code.runApache(world)
 	);
 	const control = unsimulated('apachectl apache2ctl a2enmod a2ensite');
 	return { ...image, programs: { ...shared, ...control, 'apache2-foreground': apache, apache2: apache }, ...owned };
 }
 
-export const WORDPRESS: Application<typeof Code> = { code: wordpressCode, catalog: { names: ['wordpress'], equip } };
+export const WORDPRESS: Application<typeof Code> = { code: wordpressModule, catalog: { names: ['wordpress'], equip } };

@@ -1,5 +1,5 @@
 import type { ErrorEntry } from './entry.ts';
-import { wordsOfMessage, wordsOfText, type MessageWord, type TextWord } from './tokenize.ts';
+import { tokenizeMessage, tokenizeText, type MessageWord, type TextWord } from './tokenize.ts';
 
 export type Matchable = Pick<ErrorEntry, 'id' | 'messages' | 'priority'> & { text: { title: string } };
 
@@ -40,7 +40,7 @@ export class ErrorMatcher<Entry extends Matchable> {
 
 	constructor(entries: readonly Entry[]) {
 		this.wordings = entries.flatMap((entry) =>
-			entry.messages.map((message) => ({ entry, message, words: wordsOfMessage(message) }))
+			entry.messages.map((message) => ({ entry, message, words: tokenizeMessage(message) }))
 		);
 	}
 
@@ -58,7 +58,7 @@ export class ErrorMatcher<Entry extends Matchable> {
 
 	private quotedIn(pasted: string, mustBeWhole: boolean): ErrorMatch<Entry>[] {
 		const half = MAX_CHARACTERS / 2;
-		const text = wordsOfText(
+		const text = tokenizeText(
 			pasted.length > MAX_CHARACTERS ? `${pasted.slice(0, half)}\n${pasted.slice(-half)}` : pasted
 		);
 		return this.wordings
@@ -73,7 +73,7 @@ export class ErrorMatcher<Entry extends Matchable> {
 	}
 
 	private withKeywords(typed: string): ErrorMatch<Entry>[] {
-		const keywords = wordsOfText(typed.slice(0, MAX_CHARACTERS)).filter(({ text }) => !STOP_WORDS.has(text));
+		const keywords = tokenizeText(typed.slice(0, MAX_CHARACTERS)).filter(({ text }) => !STOP_WORDS.has(text));
 		const chinese = typed.match(/\p{Script=Han}+/gu) ?? [];
 		if (keywords.length + chinese.length === 0) return [];
 		return this.wordings
@@ -84,7 +84,7 @@ export class ErrorMatcher<Entry extends Matchable> {
 					},
 					words
 				}) => {
-					const own = [...words, ...wordsOfText(title)];
+					const own = [...words, ...tokenizeText(title)];
 					const hasWord = (keyword: TextWord): boolean => own.some(({ text }) => text.startsWith(keyword.text));
 					return keywords.every(hasWord) && chinese.every((part) => title.includes(part));
 				}

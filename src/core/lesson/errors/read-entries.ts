@@ -7,7 +7,7 @@ import { isMap } from '../yaml/read-yaml.ts';
 import { ScriptFences } from '../script/script-fences.ts';
 import { YamlBlock } from '../yaml/yaml-block.ts';
 import type { ErrorEntry, ErrorExample, ErrorTopic } from './entry.ts';
-import { wordsOfMessage } from './tokenize.ts';
+import { tokenizeMessage } from './tokenize.ts';
 
 const EXAMPLE_KEYS = ['cluster', 'setup', 'probe', 'fix', 'retry', 'works'];
 const KEYS = ['id', 'messages', 'priority', 'source', 'first', ...EXAMPLE_KEYS, ...LANGUAGES];
@@ -57,7 +57,7 @@ class EntryBlock extends YamlBlock {
 
 	private messages(): string[] {
 		const messages = this.need('messages', "Docker's words, with one wording on each line").trim().split('\n');
-		const short = messages.findIndex((message) => wordsOfMessage(message).length < 2);
+		const short = messages.findIndex((message) => tokenizeMessage(message).length < 2);
 		if (short >= 0)
 			this.mistakes.fail(
 				this.node('messages').textLine + short,

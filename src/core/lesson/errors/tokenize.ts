@@ -35,7 +35,7 @@ export interface MessageWord {
 	gap: number;
 }
 
-export function wordsOfText(text: string): TextWord[] {
+export function tokenizeText(text: string): TextWord[] {
 	const plain = text
 		.toLowerCase()
 		.replace(ESCAPES, '')
@@ -52,7 +52,7 @@ export function wordsOfText(text: string): TextWord[] {
 	return words;
 }
 
-export function wordsOfMessage(message: string): MessageWord[] {
+export function tokenizeMessage(message: string): MessageWord[] {
 	const words: MessageWord[] = [];
 	let gap = 0;
 	for (const [i, piece] of message.split(VARIABLE).entries()) {
@@ -60,7 +60,7 @@ export function wordsOfMessage(message: string): MessageWord[] {
 			gap += /^<\w/.test(piece) ? 1 : LONGEST_GAP;
 			continue;
 		}
-		for (const { text } of wordsOfText(piece)) {
+		for (const { text } of tokenizeText(piece)) {
 			words.push({ text, gap });
 			gap = 0;
 		}

@@ -11,7 +11,7 @@ export const RULES_MAX = 1000;
 const RECENT_MAX = 100;
 
 /** Splits a line of `iptables -S` output into arguments, respecting double quotes. */
-export function wordsOf(line: string): string[] {
+export function splitRule(line: string): string[] {
 	return [...line.matchAll(/"((?:\\.|[^"\\])*)"|\S+/g)].map(
 		([word, quoted]) => quoted?.replace(/\\(.)/g, '$1') ?? word
 	);
@@ -41,7 +41,7 @@ export class FilterTable implements RuleContext {
 	}
 
 	read(lines: readonly string[]): ParsedRule[] {
-		return lines.flatMap((line) => readRule(wordsOf(line), this));
+		return lines.flatMap((line) => readRule(splitRule(line), this));
 	}
 
 	setPolicy(name: string, target: string): void {

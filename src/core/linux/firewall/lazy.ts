@@ -17,13 +17,13 @@ export interface FirewallMachine extends MachineApi {
 const PROGRAMS = ['iptables', 'iptables-restore', 'iptables-save', 'netfilter-persistent', 'ufw'] as const;
 export type FirewallProgram = (typeof PROGRAMS)[number];
 
-export const firewallCode = new LazyModule<typeof Code>('firewall');
+export const firewallModule = new LazyModule<typeof Code>('firewall');
 
 export function firewallPrograms(machine: FirewallMachine): Program[] {
 	return PROGRAMS.map((name) => ({
 		name,
 		*run(sys) {
-			return yield* (yield* firewallCode.load()).run(machine, name, sys);
+			return yield* (yield* firewallModule.load()).run(machine, name, sys);
 		}
 	}));
 }
@@ -32,7 +32,7 @@ export function firewallPrograms(machine: FirewallMachine): Program[] {
 export function bootFirewall(machine: FirewallMachine): void {
 	const { host, files, runningScope } = machine;
 	const boot = function* (): Process {
-		(yield* firewallCode.load()).boot(machine);
+		(yield* firewallModule.load()).boot(machine);
 		return 0;
 	};
 	if (host.firewall.refresh || files.exists('/etc/ufw') || files.exists('/etc/iptables'))

@@ -1,7 +1,7 @@
 import { iptables, requireFilterTable } from './iptables.ts';
 import { appendLines, chainNames } from './print-rules.ts';
 import { FirewallError, TRY_HELP, unsimulated, VERSION } from './errors.ts';
-import { RULES_MAX, wordsOf, type FilterTable } from './filter-table.ts';
+import { RULES_MAX, splitRule, type FilterTable } from './filter-table.ts';
 
 /** Returns the output lines of iptables-save. */
 export function save({ chains, machine }: FilterTable): string[] {
@@ -45,7 +45,7 @@ export function restore(table: FilterTable, text: string, noFlush: boolean): voi
 	table.atomically(() => {
 		for (const [i, line] of lines.entries()) {
 			try {
-				take(wordsOf(line));
+				take(splitRule(line));
 			} catch (error) {
 				if (!(error instanceof FirewallError)) throw error;
 				if (error.code !== 2) throw new FirewallError(`iptables-restore: line ${i + 1} failed`);

@@ -4,7 +4,7 @@ import type { Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { MachineApi, Program, Sys } from '../../sim/sys.ts';
 import type { Journal } from '../journal.ts';
-import { nfsCode } from './lazy.ts';
+import { nfsModule } from './lazy.ts';
 import type { NfsService } from './service.ts';
 
 export interface NfsMachine extends MachineApi {
@@ -39,7 +39,7 @@ export class MachineNfs {
 
 	/** Mounts the /etc/fstab entries needed to access `path`. Returns true if all of them are mounted. */
 	*mountFor(path: string): Process<boolean> {
-		return yield* (yield* nfsCode.load()).mountFor(this.machine, path);
+		return yield* (yield* nfsModule.load()).mountFor(this.machine, path);
 	}
 
 	/** Applies /etc/exports and /etc/fstab at boot. */
@@ -59,17 +59,17 @@ export class MachineNfs {
 
 	private *start(): Process<number> {
 		(yield* this.load()).boot();
-		yield* nfsCode.loaded.mountAtBoot(this.machine);
+		yield* nfsModule.loaded.mountAtBoot(this.machine);
 		return 0;
 	}
 
 	private *run(name: NfsProgramName, sys: Sys): Process<number> {
 		const service = yield* this.load();
-		return yield* nfsCode.loaded.nfsPrograms(this.machine, service)[name].run(sys);
+		return yield* nfsModule.loaded.nfsPrograms(this.machine, service)[name].run(sys);
 	}
 
 	private *load(): Process<NfsService> {
-		const code = yield* nfsCode.load();
+		const code = yield* nfsModule.load();
 		return (this.service ??= new code.NfsService(this.machine));
 	}
 }

@@ -8,7 +8,7 @@ import { conflictsOf, NEVER_INSTALLED } from './docker-packages.ts';
 import { configureDocker } from './maintainer-scripts.ts';
 import { matches } from '../../shell/expansion/pattern.ts';
 import { fetchLists, readSources } from './sources.ts';
-import { firewallCode } from '../firewall/lazy.ts';
+import { firewallModule } from '../firewall/lazy.ts';
 
 /** Extends the basic apt with support for installing, upgrading and removing Docker. */
 export class MachineApt extends Apt {
@@ -61,7 +61,7 @@ export class MachineApt extends Apt {
 	}
 
 	protected override *configure(name: string): Process<void> {
-		if (name === 'ufw' || name === 'iptables-persistent') (yield* firewallCode.load()).configure(this.machine, name);
+		if (name === 'ufw' || name === 'iptables-persistent') (yield* firewallModule.load()).configure(this.machine, name);
 		yield* configureDocker(this.sys, this.machine, name, this.catalog);
 	}
 

@@ -106,11 +106,11 @@ function* logicalLines(text: string): Iterable<[number: number, line: string]> {
 }
 
 /** Splits text at unquoted whitespace, and removes the quotes. */
-export function wordsOf(text: string): string[] {
+export function splitQuoted(text: string): string[] {
 	return (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) => word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'));
 }
 
 /** Returns the items of a space-separated list setting. */
 export function listOf({ settings }: UnitDefinition, key: string): string[] {
-	return (settings.get(key) ?? []).flatMap(wordsOf);
+	return (settings.get(key) ?? []).flatMap(splitQuoted);
 }

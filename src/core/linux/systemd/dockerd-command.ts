@@ -5,7 +5,7 @@ import type { EraId } from '../../era/era.ts';
 import { entryOf } from '../../sim/table.ts';
 import type { Launch } from './docker-unit.ts';
 import type { LinuxMachine } from '../linux-machine.ts';
-import { listOf, wordsOf, type UnitDefinition } from './definition.ts';
+import { listOf, splitQuoted, type UnitDefinition } from './definition.ts';
 import { textAt } from './settings-files.ts';
 
 const SHORT: Readonly<Record<string, string>> = {
@@ -30,11 +30,11 @@ export function launchOf(definition: UnitDefinition, { files, sim, era }: LinuxM
 		if (text === undefined && !path.startsWith('-'))
 			return { line: written, fault: 'docker.service: Failed to load environment files: No such file or directory' };
 		for (const [, name, value] of (text ?? '').matchAll(/^[ \t]*(\w+)=(.*)/gm))
-			variables.set(name!, wordsOf(value!).join(' '));
+			variables.set(name!, splitQuoted(value!).join(' '));
 	}
-	const words = wordsOf(written).flatMap((word) =>
+	const words = splitQuoted(written).flatMap((word) =>
 		/^\$\w+$/.test(word)
-			? wordsOf(variables.get(word.slice(1)) ?? '')
+			? splitQuoted(variables.get(word.slice(1)) ?? '')
 			: [word.replace(/\$\{(\w+)\}/g, (_, name: string) => variables.get(name) ?? '')]
 	);
 	const minApi = variables.get('DOCKER_MIN_API_VERSION');

@@ -6,12 +6,12 @@ import type { UnitManager } from './manager.ts';
 import type * as Code from './systemctl.ts';
 import { linkOf, ADMIN_FOLDER, UNIT_FOLDER, unitFiles } from './unit-files.ts';
 
-export const systemdCode = new LazyModule<typeof Code>('systemd');
+export const systemdModule = new LazyModule<typeof Code>('systemd');
 
 const NAMES = ['hostnamectl', 'init', 'service', 'systemctl', 'telinit'] as const;
 
 /**
- * True if a cluster's initial files include systemd units. If so, `systemdCode` must be loaded before the cluster is
+ * True if a cluster's initial files include systemd units. If so, `systemdModule` must be loaded before the cluster is
  * created.
  */
 export const startsWithUnits = ({ files = [] }: { files?: readonly { path: string }[] }): boolean =>
@@ -30,13 +30,13 @@ export class MachineSystemd {
 			name,
 			run: (sys) => this.run(sys, name),
 			*complete(_machine, words) {
-				return (yield* systemdCode.load()).completions(words);
+				return (yield* systemdModule.load()).completions(words);
 			}
 		}));
 	}
 
 	*run(sys: Sys, name: (typeof NAMES)[number] = 'systemctl'): Process<number> {
-		const code = yield* systemdCode.load();
+		const code = yield* systemdModule.load();
 		return yield* code[name](this.loaded(), name).run(sys);
 	}
 
@@ -57,13 +57,13 @@ export class MachineSystemd {
 	}
 
 	private *loadAndBoot(): Process<number> {
-		yield* systemdCode.load();
+		yield* systemdModule.load();
 		this.loaded().boot();
 		return 0;
 	}
 
 	private loaded(): UnitManager {
-		return (this.manager ??= new systemdCode.loaded.UnitManager(this.machine));
+		return (this.manager ??= new systemdModule.loaded.UnitManager(this.machine));
 	}
 
 	private hasDefaultUnits(): boolean {

@@ -1,7 +1,7 @@
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import type { LinuxMachine } from '../linux-machine.ts';
-import { firewallCode } from '../firewall/lazy.ts';
+import { firewallModule } from '../firewall/lazy.ts';
 
 /** A unit that has no unit file and implements the systemctl commands in `OTHER_VERBS` itself. */
 interface OtherUnit {
@@ -15,7 +15,7 @@ export const OTHER_UNITS: readonly OtherUnit[] = [
 	...(['ufw', 'netfilter-persistent'] as const).map((name): OtherUnit => ({
 		names: [`${name}.service`],
 		*control(machine, sys, verb) {
-			return yield* (yield* firewallCode.load()).control(machine, name, sys, verb);
+			return yield* (yield* firewallModule.load()).control(machine, name, sys, verb);
 		}
 	})),
 	{

@@ -77,7 +77,7 @@ export class Journey {
 	readonly legs: Leg[] = [];
 	/** Names that were resolved by public DNS, because no Docker network had them. */
 	readonly publicNames: string[] = [];
-	readonly begunAt: number;
+	readonly startedAt: number;
 	isOver = false;
 	/** The last report about this journey that was emitted to the trace. */
 	report: JourneyReport | undefined;
@@ -89,7 +89,7 @@ export class Journey {
 		readonly by: JourneyReport['by'],
 		readonly url = ''
 	) {
-		this.begunAt = sim.now;
+		this.startedAt = sim.now;
 	}
 
 	end(): void {

@@ -11,7 +11,7 @@ export interface HeartbeatLane {
 }
 
 /** Allowance for network latency before a heartbeat counts as missed. */
-const LATE_MS = 250;
+const GRACE_MS = 250;
 
 export function heartbeatLanes(view: ClusterView, now: number): HeartbeatLane[] {
 	return [...view.machines.values()].flatMap(({ name: machine, nodeId }) => {
@@ -20,7 +20,7 @@ export function heartbeatLanes(view: ClusterView, now: number): HeartbeatLane[] 
 		if (!node || !beats) return [];
 		const { t, dueMs } = beats.at(-1)!;
 		const downAt = node.state === 'down' ? view.nodeStateAt.get(nodeId) : undefined;
-		const missed = [1, 2, 3].map((nth) => t + nth * dueMs).filter((due) => due <= (downAt ?? now - LATE_MS));
+		const missed = [1, 2, 3].map((nth) => t + nth * dueMs).filter((due) => due <= (downAt ?? now - GRACE_MS));
 		return { machine, received: beats.map((beat) => beat.t), missed, downAt };
 	});
 }

@@ -26,7 +26,7 @@ export const lastAction = ({ commands }: ClusterView): CommandView | undefined =
 export function currentRequest(view: ClusterView): Extract<SeenEvent, { type: 'journey' }> | undefined {
 	const action = lastAction(view);
 	const line = action?.line ?? '';
-	const begunAt = ({ t, ms }: JourneyView): number => t - ms;
+	const startedAt = ({ t, ms }: JourneyView): number => t - ms;
 	const isDuring = (t: number): boolean => action !== undefined && (action.code === undefined || t <= action.endedAt);
 	// Filter out requests from health checks, certificate authorities and Docker itself.
 	const isOwn = (one: JourneyView): boolean =>
@@ -34,14 +34,14 @@ export function currentRequest(view: ClusterView): Extract<SeenEvent, { type: 'j
 		one.from.kind === 'machine' ||
 		(one.from.kind === 'container' &&
 			ENTERS_CONTAINER.test(line) &&
-			isDuring(begunAt(one)) &&
+			isDuring(startedAt(one)) &&
 			(line.includes(one.host) || !/^(localhost|127\.)/.test(one.host)));
 	const unfollowed = view.requests.findLast(
 		({ isFollowed, client, at }) =>
 			!isFollowed && client === action?.machine && isDuring(at) && !/\bdocker\b|\.sh\b/.test(line)
 	);
 	const request = [...view.journeys.recent.filter(isOwn), ...(unfollowed ? [asJourney(unfollowed)] : [])]
-		.sort((a, b) => begunAt(a) - begunAt(b))
+		.sort((a, b) => startedAt(a) - startedAt(b))
 		.at(-1);
 	if (
 		!request ||

@@ -17,7 +17,7 @@ const QUIET_MS = 12_000;
 /** Maximum time for which a task that's still starting extends an episode. */
 const MAX_STARTING_MS = 120_000;
 /** Allowance for network latency before a heartbeat counts as missed. */
-const LATE_MS = 1000;
+const GRACE_MS = 1000;
 
 /** Returns true if the task ended unexpectedly. A job's successful exit doesn't count. */
 export function hasDied({ end, task }: TaskHistory): boolean {
@@ -44,7 +44,7 @@ export function waitsOf(rollouts: Rollouts, history: TaskHistory, now: number): 
 	const { nextCheck, checks, end } = history;
 	const since = silentSince(rollouts, history);
 	const until = rollouts.heartbeats.get(history.task.nodeId)?.until ?? 0;
-	if (until > now && since + (end?.why === 'power' ? 0 : LATE_MS) <= now)
+	if (until > now && since + (end?.why === 'power' ? 0 : GRACE_MS) <= now)
 		waits.push(waitOf('unnoticed', since, until - since));
 	const isChecked = !end && history.fate !== 'unhealthy' && phaseOf(history) !== 'stopping';
 	if (nextCheck && nextCheck.to > now && isChecked && checks.at(-1)?.result !== 'passed') waits.push(nextCheck);

@@ -1,4 +1,4 @@
 import { LazyModule } from '../../sim/lazy.ts';
 import type * as Code from './outside.ts';
 
-export const outsideCode = new LazyModule<typeof Code>('the browser and the visitors');
+export const outsideModule = new LazyModule<typeof Code>('the browser and the visitors');

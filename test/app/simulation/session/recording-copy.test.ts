@@ -7,7 +7,7 @@ import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
 import { loadWorldFactory } from '../../../../src/app/simulation/worker/world-factory.ts';
 import { loadModule } from '../../../../src/app/simulation/worker/lazy.ts';
 import type { FromWorker } from '../../../../src/app/simulation/worker/protocol.ts';
-import { outsideCode } from '../../../../src/core/world/outside/lazy.ts';
+import { outsideModule } from '../../../../src/core/world/outside/lazy.ts';
 import { readRecording, type Input, type Recording } from '../../../../src/core/world/recording.ts';
 
 const EMPTY = sandboxRecording({ managers: 1, workers: 1, formed: true, era: '28.2', seed: 7 });
@@ -33,7 +33,7 @@ async function listening(recording: Recording) {
 
 it('has every kind of input as soon as the simulation has taken it', async () => {
 	// Otherwise, the world stands still at the first page until the browser's code is there.
-	await loadModule(outsideCode);
+	await loadModule(outsideModule);
 	const { driver, page } = await listening({ ...EMPTY, inputs: [key(20_000, 'echo before\r')], end: 21_000 });
 	const acts = [
 		() => driver.receive({ type: 'input', machine: 'mgr1', text: 'hostname\r' }),

@@ -16,7 +16,7 @@
 </script>
 
 {#if form === 'text'}
-	{@const text = TEXT_VIEW.now}
+	{@const text = TEXT_VIEW.current}
 	{#if text}<text.default content={textAlternative()} onfocus={onpick} />{/if}
 {:else}
 	{@render drawn(form === 'peek' || form === 'low' ? 'peek' : narrow ? 'phone' : 'focus')}

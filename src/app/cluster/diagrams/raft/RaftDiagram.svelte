@@ -55,7 +55,7 @@
 	let t = $derived(texts.raft);
 	let moves = $derived(motion.canAnimate(speed));
 	let peek = $derived(size === 'peek');
-	let details = $derived(!peek && (log || beliefs) ? RAFT_DETAILS.now : undefined);
+	let details = $derived(!peek && (log || beliefs) ? RAFT_DETAILS.current : undefined);
 	let sentence = $derived(raftText(view, language).sentence);
 	let hasBeliefs = $derived(!peek && beliefs && view.managers.length > 0 && view.seenBy === '');
 	let layout = $derived(

@@ -34,7 +34,8 @@
 		const model = replicasView(cluster, shapesOf(machines));
 		// Hide the images when showing a manager's view of the cluster, because managers don't track which images each node
 		// has.
-		const details = images && cluster.seenBy === '' && (form === 'full' || form === 'text') ? IMAGES.now : undefined;
+		const details =
+			images && cluster.seenBy === '' && (form === 'full' || form === 'text') ? IMAGES.current : undefined;
 		return details ? { ...model, images: details.imagesView(cluster) } : model;
 	});
 </script>

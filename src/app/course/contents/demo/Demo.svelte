@@ -41,7 +41,7 @@
 
 	// Stop the demo's worker on unmount, so that it doesn't compete with a lesson for the CPU.
 	$effect(() => {
-		const part = isDue ? DIAGRAM.now : undefined;
+		const part = isDue ? DIAGRAM.current : undefined;
 		if (!part) return;
 		const own = untrack(() => new part.DemoSwarm());
 		swarm = own;
@@ -82,7 +82,7 @@
 		</button>
 	</div>
 	<div class="picture">
-		{#if swarm && isReady && DIAGRAM.loaded && LAZY_CLUSTER_TEXTS[settings.language].now}
+		{#if swarm && isReady && DIAGRAM.loaded && LAZY_CLUSTER_TEXTS[settings.language].current}
 			<DIAGRAM.loaded.default {swarm} {playing} {asText} />
 		{:else if mayLoad || isDue}
 			<p>{settings.t.terminal.starting(3)}</p>

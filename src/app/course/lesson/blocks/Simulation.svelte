@@ -12,7 +12,7 @@
 	const { settings, lessonNav, course } = useApp();
 	let { figure, still } = $derived(block);
 	let { language } = $derived(settings);
-	let words = $derived(FIGURE_TEXTS[language].now);
+	let words = $derived(FIGURE_TEXTS[language].current);
 	/**
 	 * The lesson's catalog entry, or undefined for a remote lesson. Only figures in this site's lessons can be embedded.
 	 */

@@ -207,7 +207,7 @@
 	</button>
 	<div role="status">
 		{#if wasClickedWhileBusy && running !== undefined}
-			{@const extras = LESSON_EXTRAS.now}
+			{@const extras = LESSON_EXTRAS.current}
 			{#if extras}<extras.Busy {session} machine={node} line={running} isSame={isOwnRun} {isQueued} />{/if}
 		{/if}
 	</div>

@@ -36,7 +36,7 @@
 	const isSolved = (id: string): boolean => (saving.allProgress.of(id)?.done.length ?? 0) > 0;
 	let incident = $derived.by(() => {
 		if (isEmbedded || !lessonNav.isSimulated) return undefined;
-		const ids = COURSE_TITLES.now?.course.find(({ id }) => id === lesson.id)?.incidents ?? [];
+		const ids = COURSE_TITLES.current?.course.find(({ id }) => id === lesson.id)?.incidents ?? [];
 		const chosen = ids.find((id) => !isSolved(id)) ?? ids[0];
 		return lessons.find(({ id }) => id === chosen);
 	});

@@ -6,7 +6,7 @@
 	let { terms }: { terms: Term[] } = $props();
 	let shown = $state.raw<{ term: Term; anchor: HTMLElement } | undefined>();
 	let isListOpen = $state(false);
-	let extras = $derived(shown || isListOpen ? LESSON_EXTRAS.now : undefined);
+	let extras = $derived(shown || isListOpen ? LESSON_EXTRAS.current : undefined);
 
 	export function toggle(anchor: HTMLElement): void {
 		const term = terms.find(({ id }) => id === anchor.dataset['term']);

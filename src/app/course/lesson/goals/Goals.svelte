@@ -26,7 +26,7 @@
 	let isLast = $derived(lessonNav.step === (lessonNav.lesson?.steps.length ?? 0) - 1);
 
 	let isCopy = $derived(session.facts.isCopy);
-	let testing = $derived(guide.hasTests || isCopy ? TESTING.now : undefined);
+	let testing = $derived(guide.hasTests || isCopy ? TESTING.current : undefined);
 	let failed = $derived(testing?.stepTestOf(session).failedGoal ?? -1);
 
 	const isReached = (index: number): boolean =>

@@ -75,7 +75,7 @@
 						{@const { node, text, typed } = action}
 						<Command {session} id={`${step}/solution/${i}`} {node} {text} typedLines={typed} run={runs[i]} />
 					{:else}
-						{@const cards = FILE_CARDS.now}
+						{@const cards = FILE_CARDS.current}
 						{#if cards}<cards.FileChangeCard {session} change={action} />{/if}
 					{/if}
 				</div>

@@ -96,7 +96,7 @@
 </nav>
 {#if jump !== undefined}
 	{@const index = jump}
-	{@const extras = LESSON_EXTRAS.now}
+	{@const extras = LESSON_EXTRAS.current}
 	{@const cost = app.views.classwork.loaded?.playCost(app, lesson, lesson.steps.slice(0, index))}
 	{#if extras}
 		<extras.Dialog

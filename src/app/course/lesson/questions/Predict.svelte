@@ -76,7 +76,7 @@
 	$effect(() => {
 		const isJudged = verdict !== undefined;
 		if (isJudged && isAwaited) {
-			const lastAct = untrack(() => lessonNav.guide.lastAct);
+			const lastAct = untrack(() => lessonNav.guide.lastAction);
 			if (lastAct > step.blocks.indexOf(block)) session.notes.verdictsBelow[id] = lastAct;
 			else bringIntoView(box);
 		}

@@ -10,7 +10,7 @@
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
 	let text = $derived.by(() => {
-		const words = TESTING_TEXTS[settings.language].now?.testing.activities;
+		const words = TESTING_TEXTS[settings.language].current?.testing.activities;
 		const activity = session.playback.status.testing;
 		return activity && words?.[activity.kind](new Intl.ListFormat(settings.language).format(activity.machines));
 	});

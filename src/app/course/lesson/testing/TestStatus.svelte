@@ -14,7 +14,7 @@
 	let { session, isFolded }: { session: Session; isFolded: boolean } = $props();
 	const { settings, lessonNav, workspace } = useApp();
 	const { guide } = lessonNav;
-	let t = $derived(TESTING_TEXTS[settings.language].now?.testing);
+	let t = $derived(TESTING_TEXTS[settings.language].current?.testing);
 	let test = $derived(stepTestOf(session));
 	let checks = $derived(checksOf(guide.step));
 	let tested = $derived(checks.filter((check) => check.test));

@@ -41,7 +41,7 @@
 	);
 	let isDone = $derived(change ? file.isThere || isTurnTaken(change, stepState) : doneCommands === commands.length);
 	let isNext = $derived(
-		change ? !isDone && first > guide.lastAct : cards.some((card) => card === guide.nextAct?.block)
+		change ? !isDone && first > guide.lastAction : cards.some((card) => card === guide.nextAction?.block)
 	);
 </script>
 

@@ -70,7 +70,7 @@
 	{#if session.preview && !session.stopped}
 		<CatchUpBar {session} />
 	{:else if peek === 'terminal'}
-		{@const small = SMALL_SCREEN.now}
+		{@const small = SMALL_SCREEN.current}
 		<div class="terminal" class:low={isShrunk}>
 			{#if small}<small.TerminalPeek
 					{session}

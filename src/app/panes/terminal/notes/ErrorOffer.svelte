@@ -29,7 +29,7 @@
 		const hang = session.playback.status.waits?.hangs[machine];
 		return hang && 'error' in hang ? hang.error : '';
 	});
-	let errors = $derived(printed ? ERRORS[settings.language].now : undefined);
+	let errors = $derived(printed ? ERRORS[settings.language].current : undefined);
 	let entry = $derived(errors?.matcher.printedIn(withUntruncatedErrors(printed, session.facts.cluster)));
 </script>
 

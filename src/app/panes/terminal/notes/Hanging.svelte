@@ -10,7 +10,7 @@
 		const isStill = !session.playback.isRunning && !session.facts.pastView && !session.stopped;
 		return isStill ? session.terminals.running(machine)?.line : undefined;
 	});
-	let notes = $derived(hang || paused ? WAITING_NOTES.now : undefined);
+	let notes = $derived(hang || paused ? WAITING_NOTES.current : undefined);
 </script>
 
 <div class="hanging" role="status">

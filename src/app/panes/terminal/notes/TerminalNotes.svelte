@@ -31,7 +31,7 @@
 	/** Only load this component once a command has finished or is hanging. */
 	let ErrorOffer = $derived(
 		!isEmbedded && (terminals.lastPrinted[machine] ?? session.playback.status.waits?.hangs[machine])
-			? ERROR_OFFER.now?.default
+			? ERROR_OFFER.current?.default
 			: undefined
 	);
 
@@ -47,8 +47,8 @@
 <Hanging {session} {machine} />
 {#if condition}
 	<p class="condition"><MachineGlyph {mark} size={15} />{machine}, {condition}</p>
-{:else if drill && DRILL_REPORT.now}
-	<DRILL_REPORT.now.default {session} command={drill} />
+{:else if drill && DRILL_REPORT.current}
+	<DRILL_REPORT.current.default {session} command={drill} />
 {:else if offer}
 	<button class="button small insert" onclick={insertToken}
 		>{offer.label}<span class="key" aria-hidden="true">F2</span></button

@@ -5,7 +5,7 @@ import type { OtherEditions } from '../../../../core/grading/choose-edition.ts';
 import { replayAttempts } from '../../../../core/grading/replay.ts';
 import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
 import type { Play } from '../../../../core/lesson/run/player.ts';
-import { drillCode } from '../../../../core/world/swarmlab-program.ts';
+import { drillModule } from '../../../../core/world/swarmlab-program.ts';
 import { World } from '../../../../core/world/world.ts';
 
 let unfinished: Play<ReplayResult> | undefined;
@@ -34,6 +34,6 @@ export function continueReplay(
 	}
 	// Discard a replay that needed the drill module before it was loaded. `runTool` loads the module and restarts the
 	// replay.
-	if (drillCode.isLoaded || !drillCode.wasAwaited) unfinished = play;
+	if (drillModule.isLoaded || !drillModule.wasAwaited) unfinished = play;
 	return undefined;
 }

@@ -13,7 +13,7 @@ import { playNow } from '../../../../core/lesson/run/player.ts';
 import { recordedLesson } from '../../../../core/lesson/draft/record.ts';
 import { WorldMachines } from '../../../../core/lesson/run/world-machines.ts';
 import type { Recording } from '../../../../core/world/recording.ts';
-import { drillCode } from '../../../../core/world/swarmlab-program.ts';
+import { drillModule } from '../../../../core/world/swarmlab-program.ts';
 import { World } from '../../../../core/world/world.ts';
 import type { Authoring } from '../../../../languages/en/authoring.ts';
 import type { Language } from '../../../../core/locale/languages.ts';
@@ -98,10 +98,10 @@ export type Tools = typeof TOOLS;
 export async function runTool(name: keyof Tools, args: readonly unknown[]): Promise<unknown> {
 	await loadAllButDrill();
 	const run = async (): Promise<unknown> => await Reflect.apply(TOOLS[name], undefined, args);
-	if (drillCode.isLoaded) return run();
+	if (drillModule.isLoaded) return run();
 	const first = run();
 	await first.catch(() => {});
-	if (!drillCode.wasAwaited) return first;
-	await loadModule(drillCode);
+	if (!drillModule.wasAwaited) return first;
+	await loadModule(drillModule);
 	return run();
 }

@@ -8,7 +8,7 @@
 	import { SIMULATION } from '../../lazy.ts';
 
 	let { block }: { block: FigureBlock } = $props();
-	let Simulation = $derived(block.still && SIMULATION.now?.Simulation);
+	let Simulation = $derived(block.still && SIMULATION.current?.Simulation);
 </script>
 
 {#if Simulation}<Simulation {block} />{:else}<p><Coded text={block.figure.caption} /></p>{/if}
