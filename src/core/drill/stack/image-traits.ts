@@ -3,7 +3,7 @@ import { familiarName, parseReference, type ImageReference } from '../../engine/
 import { applicationOf, IMAGES } from '../../images/table.ts';
 import { findPublicImage } from '../../images/catalog/catalog.ts';
 import { FACTS, type ImageFacts } from '../../images/catalog/facts.ts';
-import { redisVariant, derivedFacts } from '../../images/catalog/relatives.ts';
+import { redisVariant, derivedFacts } from '../../images/catalog/derived-images.ts';
 import { nearestWord } from '../../lesson/lesson-error.ts';
 
 /** What Swarmlab knows about an image. */

@@ -5,7 +5,7 @@ import type { ImageSource } from '../../engine/images/source.ts';
 import type { ContainerProgram, ContainerSys } from '../../engine/runtime/program.ts';
 import { isOlder } from '../../era/api-version.ts';
 import { StartupError, genericStartupError } from '../common/databases/startup.ts';
-import { baseName } from './factual-image.ts';
+import { baseName } from './image-from-facts.ts';
 import { isLauncher } from './launcher.ts';
 
 /** The Linux capabilities that an image uses when it starts as root. */

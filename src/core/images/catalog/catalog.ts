@@ -3,9 +3,9 @@ import type { ImageSource } from '../../engine/images/source.ts';
 import { familiarName, stableHex, type ImageReference } from '../../engine/images/reference.ts';
 import { withCapabilityChecks } from './capabilities.ts';
 import { FACTS } from './facts.ts';
-import { imageFromFacts } from './factual-image.ts';
+import { imageFromFacts } from './image-from-facts.ts';
 import { NETSHOOT, netshoot } from './netshoot.ts';
-import { redisVariant, derivedFacts } from './relatives.ts';
+import { redisVariant, derivedFacts } from './derived-images.ts';
 import { standIn } from './stand-in.ts';
 
 const BY_NAME = new Map(FACTS.images.map((facts) => [facts.name, facts]));

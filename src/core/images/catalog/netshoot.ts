@@ -3,7 +3,7 @@ import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { installedProgram } from '../../sim/fs/installed-program.ts';
 import { ALPINE, layers, PLATFORMS } from '../common/layers.ts';
 import { unsimulated } from '../common/unsimulated.ts';
-import type { ImageRelease } from './factual-image.ts';
+import type { ImageRelease } from './image-from-facts.ts';
 
 export const NETSHOOT = 'nicolaka/netshoot';
 

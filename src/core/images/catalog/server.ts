@@ -5,10 +5,10 @@ import { serveHttp } from '../../formats/http/server.ts';
 import { listen } from '../../engine/runtime/listen.ts';
 import type { ImageFacts, RuntimeFacts } from './facts.ts';
 import { genericStartupError } from '../common/databases/startup.ts';
-import { noteLimitations, infoCommandOf } from './left-out.ts';
-import { unmetRequirement } from './needs.ts';
+import { noteLimitations, infoCommandOf } from './limitations.ts';
+import { unmetRequirement } from './requirements.ts';
 import { placeholderResponse } from './pages.ts';
-import { waitForDependencies } from './waits-for.ts';
+import { waitForDependencies } from './dependencies.ts';
 
 /** Describes the main program of a catalog image. */
 export interface MainProgram {

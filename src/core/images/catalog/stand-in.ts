@@ -3,7 +3,7 @@ import { type ImageSource, PATH } from '../../engine/images/source.ts';
 import type { ContainerProgram } from '../../engine/runtime/program.ts';
 import { DEBIAN, layers, PLATFORMS } from '../common/layers.ts';
 import { serveStandIn } from '../../engine/runtime/serve-stand-in.ts';
-import type { ImageRelease } from './factual-image.ts';
+import type { ImageRelease } from './image-from-facts.ts';
 
 const PROGRAM = 'stand-in';
 /** Matches images that contain a single command-line tool instead of a server. */

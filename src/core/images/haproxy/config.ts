@@ -1,5 +1,5 @@
 import { spend } from '../../sim/process.ts';
-import { DOCKER_DNS } from '../common/proxy/names.ts';
+import { DOCKER_DNS } from '../common/proxy/dns.ts';
 import { LineError } from './conditions.ts';
 import { GLOBAL, GLOBAL_FAMILY, OTHER_SECTIONS, RESOLVERS, suggestion } from './keywords.ts';
 import { ProxyReader } from './proxy-lines.ts';

@@ -9,7 +9,7 @@ import {
 	type Failure,
 	type Upstream
 } from '../common/proxy/forward.ts';
-import { resolveHost, queryNameServer } from '../common/proxy/names.ts';
+import { resolveHost, queryNameServer } from '../common/proxy/dns.ts';
 import { RoundRobin } from '../common/proxy/round-robin.ts';
 import { alert } from './alerts.ts';
 import type { ProxySection, ProxyServer, Resolvers } from './sections.ts';

@@ -1,7 +1,7 @@
 import { SqlError } from '../common/sql/error.ts';
 import { tokenize } from '../common/sql/tokens.ts';
 import type { Release } from './versions.ts';
-import type { MysqlError } from './words.ts';
+import type { MysqlError } from './errors.ts';
 
 export interface Account {
 	user: string;

@@ -19,7 +19,7 @@ import {
 	nameOf,
 	type Account
 } from './accounts.ts';
-import { describeProblem, type MysqlError } from './words.ts';
+import { describeProblem, type MysqlError } from './errors.ts';
 
 interface Cluster {
 	accounts: Account[];

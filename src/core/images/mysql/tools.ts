@@ -1,7 +1,7 @@
 import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { socketPort } from '../common/databases/wire.ts';
 import { quoted } from '../common/sql/tokens.ts';
-import { canConnect } from '../catalog/waits-for.ts';
+import { canConnect } from '../catalog/dependencies.ts';
 import type { Process } from '../../sim/process.ts';
 import { getopt, type OptionTable } from '../../formats/getopt.ts';
 import { warnAboutPassword, type ClientInfo } from './client.ts';

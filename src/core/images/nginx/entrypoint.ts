@@ -4,7 +4,7 @@ import { requireMemory } from '../../sim/limits/limits.ts';
 import { spend, waitFor, type Process } from '../../sim/process.ts';
 import { regexIfValid } from '../../formats/regex/regex.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { DOCKER_DNS } from '../common/proxy/names.ts';
+import { DOCKER_DNS } from '../common/proxy/dns.ts';
 import { singleQuoted } from '../../formats/shell-quote.ts';
 
 const HOOKS = '/docker-entrypoint.d';

@@ -1,7 +1,7 @@
 import { ipToNumber, isIpAddress } from '../../sim/net/ip-address.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { resolveHost, queryNameServer } from '../common/proxy/names.ts';
+import { resolveHost, queryNameServer } from '../common/proxy/dns.ts';
 import { RoundRobin } from '../common/proxy/round-robin.ts';
 import { parameter, parseMs, Settings } from './settings.ts';
 import { ConfigError, type Directive } from './syntax.ts';

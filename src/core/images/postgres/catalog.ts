@@ -2,7 +2,7 @@ import { sizeText, type Table } from '../common/sql/database.ts';
 import type { Column } from '../common/sql/statement.ts';
 import type { ResultTable } from './layout.ts';
 import type { Reply } from './server.ts';
-import { TYPE_NAMES } from './words.ts';
+import { TYPE_NAMES } from './errors.ts';
 
 type Catalog = NonNullable<Reply['catalog']>;
 

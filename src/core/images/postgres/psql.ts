@@ -9,7 +9,7 @@ import { getopt, type Options, type OptionTable } from '../../formats/getopt.ts'
 import { listing } from './catalog.ts';
 import { PostgresConnection, targetOf, type Target } from './connection.ts';
 import { formatTable, type Format } from './layout.ts';
-import type { PostgresError } from './words.ts';
+import type { PostgresError } from './errors.ts';
 
 const OPTIONS: OptionTable = {
 	short: 'c:f:d:h:p:U:v:F:lqtAxXwW1bVaeEsSnL:o:P:R:T:H?z0',

@@ -11,7 +11,7 @@ import { execute, isReadOnly, type QueryResult, type Client, type Databases } fr
 import { SqlError } from '../common/sql/error.ts';
 import { parse } from '../common/sql/parse.ts';
 import { tokenize } from '../common/sql/tokens.ts';
-import { describeProblem, type PostgresError } from './words.ts';
+import { describeProblem, type PostgresError } from './errors.ts';
 
 interface Cluster {
 	/** Passwords by role name. All roles are superusers. */

@@ -1,6 +1,6 @@
 import type { Process } from '../../sim/process.ts';
 import type { ContainerProgram, ContainerSys } from '../../engine/runtime/program.ts';
-import { canConnect } from '../catalog/waits-for.ts';
+import { canConnect } from '../catalog/dependencies.ts';
 import { getopt, type OptionTable } from '../../formats/getopt.ts';
 import { formatAddress, PostgresConnection, targetOf } from './connection.ts';
 import { askPassword } from './psql.ts';

@@ -1,7 +1,7 @@
 import type { Process } from '../../sim/process.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { Store } from '../common/databases/store.ts';
-import { canConnect } from '../catalog/waits-for.ts';
+import { canConnect } from '../catalog/dependencies.ts';
 import { getopt } from '../../formats/getopt.ts';
 
 const PORT = 5672;

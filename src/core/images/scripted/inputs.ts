@@ -4,7 +4,7 @@ import { sendHttpRequest, dial } from '../../formats/http/client.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { withTimeout } from '../common/within.ts';
+import { withTimeout } from '../common/timeout.ts';
 import type { ScriptedCall, ScriptedFile, ScriptedInput, ScriptedSetting } from './scripted-image.ts';
 
 /** Values for `{name}` placeholders, by name. */

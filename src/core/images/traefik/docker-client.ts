@@ -2,7 +2,7 @@ import { parseAddress } from '../../api/tcp/address.ts';
 import { dialSocket, dialTcp } from '../../api/tcp/client.ts';
 import type { ApiHandler, ApiResponse } from '../../api/wire/http.ts';
 import type { Process } from '../../sim/process.ts';
-import { DOCKER_DNS } from '../common/proxy/names.ts';
+import { DOCKER_DNS } from '../common/proxy/dns.ts';
 import { TraefikError } from './configuration.ts';
 import type { Instance } from './instance.ts';
 

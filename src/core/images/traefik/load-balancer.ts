@@ -13,7 +13,7 @@ import {
 	withoutHeaders,
 	type Upstream
 } from '../common/proxy/forward.ts';
-import { resolveHost } from '../common/proxy/names.ts';
+import { resolveHost } from '../common/proxy/dns.ts';
 import { RoundRobin } from '../common/proxy/round-robin.ts';
 import { headerOf, type Header } from '../../formats/http/message.ts';
 import type { Cookie, HealthCheck, LoadBalancer } from './configuration.ts';

@@ -17,7 +17,7 @@ import { ListenError } from '../../engine/runtime/program.ts';
 import { Client } from '../common/proxy/client.ts';
 import { withoutHeaders } from '../common/proxy/forward.ts';
 import { OpenRequests } from '../common/open-requests.ts';
-import { withTimeout } from '../common/within.ts';
+import { withTimeout } from '../common/timeout.ts';
 import { headerOf, parseHeader, type Header } from '../../formats/http/message.ts';
 import { createResolvers, type Resolver } from './acme/resolver.ts';
 import { CHALLENGE_PROTOCOL } from './acme/validation.ts';

@@ -6,9 +6,9 @@ import type { ContainerSys } from '../../engine/runtime/program.ts';
 import { escapeHtml } from '../../formats/html.ts';
 import { httpDate, serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import { DOCKER_DNS } from '../common/proxy/names.ts';
+import { DOCKER_DNS } from '../common/proxy/dns.ts';
 import { splitTarget } from '../common/web-form.ts';
-import { withTimeout } from '../common/within.ts';
+import { withTimeout } from '../common/timeout.ts';
 import { emptyPage, swarmPage } from './page.ts';
 
 const PORT = 8080;

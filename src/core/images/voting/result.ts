@@ -3,8 +3,8 @@ import type { PostgresConnection } from '../postgres/connection.ts';
 import { serveHttp, type HttpRequest, type HttpResponse } from '../../formats/http/server.ts';
 import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import { splitTarget } from '../common/web-form.ts';
-import { withTimeout } from '../common/within.ts';
-import { MB, openDatabase, RETRY_MS, STARTUP_MS, waitForDatabase } from './neighbours.ts';
+import { withTimeout } from '../common/timeout.ts';
+import { MB, openDatabase, RETRY_MS, STARTUP_MS, waitForDatabase } from './connections.ts';
 import { page } from './page.ts';
 
 const MEMORY_MB = 30;

@@ -7,7 +7,7 @@ import { noteIgnored } from '../common/ignored.ts';
 import { OpenRequests } from '../common/open-requests.ts';
 import { ListenError, type ContainerSys } from '../../engine/runtime/program.ts';
 import { parseCookies, urlEncode, parseForm, splitTarget } from '../common/web-form.ts';
-import { MB, QUEUE, REDIS, REDIS_PORT, RedisConnection, STARTUP_MS } from './neighbours.ts';
+import { MB, QUEUE, REDIS, REDIS_PORT, RedisConnection, STARTUP_MS } from './connections.ts';
 import { page } from './page.ts';
 
 /** The estimated memory use of Gunicorn with four workers. */

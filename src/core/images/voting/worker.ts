@@ -3,8 +3,8 @@ import { sleep, type Process } from '../../sim/process.ts';
 import type { PostgresConnection } from '../postgres/connection.ts';
 import { quoted } from '../common/sql/tokens.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { withTimeout } from '../common/within.ts';
-import { MB, QUEUE, REDIS, RedisConnection, RETRY_MS, STARTUP_MS, waitForDatabase } from './neighbours.ts';
+import { withTimeout } from '../common/timeout.ts';
+import { MB, QUEUE, REDIS, RedisConnection, RETRY_MS, STARTUP_MS, waitForDatabase } from './connections.ts';
 
 const MEMORY_MB = 30;
 /** The worker's delay between processing two votes. */

@@ -5,7 +5,7 @@ import { urlEncode } from '../common/web-form.ts';
 import type { Row } from './database.ts';
 import { signature, currentUser } from './login.ts';
 import { field, form, heading, hidden, link, notSimulated, page, paragraph, redirect } from './pages.ts';
-import type { SiteContext } from './visit.ts';
+import type { SiteContext } from './context.ts';
 
 const AUTO_DRAFT = 'auto-draft';
 

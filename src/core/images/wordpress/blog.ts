@@ -5,7 +5,7 @@ import { splitTarget } from '../common/web-form.ts';
 import type { Row } from './database.ts';
 import { VERSION_FILE } from './entrypoint.ts';
 import { heading, link, notSimulated, page, paragraph, redirect } from './pages.ts';
-import type { SiteContext } from './visit.ts';
+import type { SiteContext } from './context.ts';
 
 const POSTS_PER_PAGE = 10;
 const UNSIMULATED_VIEWS = ['rest_route', 'feed', 's', 'cat', 'author', 'paged'];

@@ -4,7 +4,7 @@ import { sourceAddressFor } from '../mysql/connection.ts';
 import type { MysqlRequest, Reply } from '../mysql/server.ts';
 import { quoted } from '../common/sql/tokens.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
-import { withTimeout } from '../common/within.ts';
+import { withTimeout } from '../common/timeout.ts';
 
 export type Row = Record<string, string>;
 type Table = keyof typeof TABLES;

@@ -4,7 +4,7 @@ import { KEYS, plainConfig } from './config.ts';
 import { Database, DatabaseError } from './database.ts';
 import { hashPassword } from './login.ts';
 import { field, form, heading, link, message, page, paragraph } from './pages.ts';
-import type { SiteContext, RequestContext } from './visit.ts';
+import type { SiteContext, RequestContext } from './context.ts';
 
 const TITLE = 'WordPress › Installation';
 const SETUP_TITLE = 'WordPress › Setup Configuration File';

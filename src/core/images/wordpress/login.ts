@@ -5,7 +5,7 @@ import { parseCookies, urlEncode } from '../common/web-form.ts';
 import { KEYS } from './config.ts';
 import type { Row } from './database.ts';
 import { field, form, heading, hidden, link, message, page, redirect } from './pages.ts';
-import type { SiteContext } from './visit.ts';
+import type { SiteContext } from './context.ts';
 
 const TEST_COOKIE = 'wordpress_test_cookie';
 const SESSION_SECONDS = 2 * 86_400;

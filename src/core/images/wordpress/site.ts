@@ -8,7 +8,7 @@ import { Database, DatabaseError } from './database.ts';
 import { install, setUpConfig } from './install.ts';
 import { logIn } from './login.ts';
 import { heading, notSimulated, page, paragraph, redirect } from './pages.ts';
-import type { ScriptContext, SiteContext, RequestContext } from './visit.ts';
+import type { ScriptContext, SiteContext, RequestContext } from './context.ts';
 
 const INSTALL = '/wp-admin/install.php';
 const SETUP = '/wp-admin/setup-config.php';

@@ -5,7 +5,7 @@ import { CURVES, newEcKey, newRsaKey } from '../../../formats/tls/write-key.ts';
 import { sleep, type Process } from '../../../sim/process.ts';
 import type { Rng } from '../../../sim/rng.ts';
 import { connectTo } from '../../common/proxy/forward.ts';
-import { resolveHost, DOCKER_DNS } from '../../common/proxy/names.ts';
+import { resolveHost, DOCKER_DNS } from '../../common/proxy/dns.ts';
 import { TraefikError, type AcmeSettings } from '../configuration.ts';
 import type { Instance } from '../instance.ts';
 import type { Authority } from './authority.ts';

@@ -7,7 +7,7 @@ import type { Net } from '../../../sim/net/net.ts';
 import { NetError, type Connection } from '../../../sim/net/connection.ts';
 import type { Process } from '../../../sim/process.ts';
 import { isPublicAddress } from '../../../sim/net/uplink.ts';
-import { withTimeout } from '../../common/within.ts';
+import { withTimeout } from '../../common/timeout.ts';
 
 export const CHALLENGE_PATH = '/.well-known/acme-challenge/';
 export const CHALLENGE_PROTOCOL = 'acme-tls/1';

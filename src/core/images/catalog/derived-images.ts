@@ -3,7 +3,7 @@ import type { ImageSource } from '../../engine/images/source.ts';
 import { redisCli, vendorServer } from '../redis/image.ts';
 import { IMAGES } from '../table.ts';
 import type { ImageFacts } from './facts.ts';
-import type { ImageRelease } from './factual-image.ts';
+import type { ImageRelease } from './image-from-facts.ts';
 
 /** A third-party image that contains the same application as an image in facts.json. */
 interface DerivedImage {

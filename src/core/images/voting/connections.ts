@@ -5,7 +5,7 @@ import { PostgresConnection } from '../postgres/connection.ts';
 import type { ContainerSys } from '../../engine/runtime/program.ts';
 import type { Reply } from '../redis/commands.ts';
 import { encodeCommand, parseReply } from '../redis/protocol.ts';
-import { withTimeout } from '../common/within.ts';
+import { withTimeout } from '../common/timeout.ts';
 
 /** The real app hard-codes these host names and credentials. */
 export const REDIS = 'redis';
