@@ -9,7 +9,7 @@ import { byLanguage, type Language } from '../core/locale/languages.ts';
 import { lessonPageStyles } from '../site/built-page.ts';
 import { readErrors } from '../site/errors/read-errors.ts';
 import { lessonFiles, type LessonFiles } from '../site/lesson-files.ts';
-import { inProject } from '../site/own-files.ts';
+import { inProject } from '../site/project-paths.ts';
 import { readLessons } from '../site/read-lessons.ts';
 import { loadDrawing } from '../site/stills/load-drawing.ts';
 import { lessonsWithStills } from '../site/stills/with-stills.ts';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import type { Plugin } from 'vite';
-import { bundleScript } from './bundled.ts';
+import { bundleScript } from './bundle-script.ts';
 
 const SCRIPT = 'app/panes/xterm/early/early-script.ts';
 const WORKER_START = /<script type="module" async[^>]*><\/script>/g;

@@ -6,7 +6,7 @@ import { readErrors } from '../site/errors/read-errors.ts';
 import { mimeTypeOf } from '../site/file-server.ts';
 import { readLessons } from '../site/read-lessons.ts';
 import { loadDrawing } from '../site/stills/load-drawing.ts';
-import { bundleScript } from './bundled.ts';
+import { bundleScript } from './bundle-script.ts';
 
 const SCRIPTS = new Map([
 	['essay.js', 'app/essay/early/early-script.ts'],

@@ -11,7 +11,7 @@ import { World } from '../common/eager-world.ts';
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow } from './arguments.ts';
 import { parseEra, UsageError } from './usage-error.ts';
-import { formatInternalError } from './bug-line.ts';
+import { formatInternalError } from './internal-error.ts';
 import { loadRecording } from './lessons/record.ts';
 import { readInput } from './read-input.ts';
 import { playStep } from './play-script.ts';

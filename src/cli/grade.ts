@@ -13,7 +13,7 @@ import { parseOptions, type OptionRow, type Options } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
 import { Course } from './grade/course.ts';
 import { gradescopeFailure, gradescopeResults, gradescopeUngraded, readUploader } from './grade/gradescope.ts';
-import { readSubmissions } from './grade/handed-in.ts';
+import { readSubmissions } from './grade/submissions.ts';
 import { marksText, printable } from './grade/marks-text.ts';
 import { replayAll } from './grade/replays.ts';
 import { fileError } from './read-input.ts';

@@ -2,8 +2,8 @@ import { closeSync, constants, fchmodSync, fstatSync, ftruncateSync, openSync, w
 import { InputError } from '../site/input-error.ts';
 import { parseOptions, type OptionRow } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
-import { KeepList, KEEP_OPTIONS } from './hiding/rule.ts';
-import { HIDDEN, redactState } from './import/hide-state.ts';
+import { KeepList, KEEP_OPTIONS } from './redaction/redactor.ts';
+import { HIDDEN, redactState } from './import/redact-state.ts';
 import { machinesOf } from './import/machines.ts';
 import { readSwarm } from './import/read-swarm.ts';
 import { rebuild } from './import/rebuild.ts';

@@ -4,7 +4,7 @@ import { LessonError } from '../core/lesson/lesson-error.ts';
 import { parseOptions, type OptionRow, type Options } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
 import { languageOfName, LESSON_FILES } from '../site/find-lessons.ts';
-import { testMutants } from './lessons/mutants/hunt.ts';
+import { testMutants } from './lessons/mutants/test-mutants.ts';
 import { newLesson } from './lessons/new.ts';
 import { lessonFromPost } from './lessons/post/from-post.ts';
 import { preview } from './lessons/preview.ts';

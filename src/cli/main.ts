@@ -3,7 +3,7 @@ import { loadLanguages } from '../languages/all.ts';
 import { InputError } from '../site/input-error.ts';
 import type { OptionRow } from './arguments.ts';
 import { UsageError } from './usage-error.ts';
-import { formatInternalError } from './bug-line.ts';
+import { formatInternalError } from './internal-error.ts';
 import { isInProject } from './project.ts';
 
 interface Command {

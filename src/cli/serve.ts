@@ -10,7 +10,7 @@ import { parseOptions, type OptionRow } from './arguments.ts';
 import { parseEra } from './usage-error.ts';
 import { readInput } from './read-input.ts';
 import { formedShape, parseScript } from './script.ts';
-import { runSetupScript, publishedPorts, shapeIn } from './serve/before.ts';
+import { runSetupScript, publishedPorts, shapeIn } from './serve/setup.ts';
 import { ServedWorld, type ServedNode } from './serve/served-world.ts';
 import { WallClock } from './serve/wall-clock.ts';
 

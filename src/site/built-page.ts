@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { filesIn } from './file-list.ts';
 import { InputError } from './input-error.ts';
-import { inPackage, inProject } from './own-files.ts';
+import { inPackage, inProject } from './project-paths.ts';
 import { unpackFiles } from './packed-page.ts';
 
 const PACKED = inPackage('page.br');

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { editionName, type ArchivedEdition } from '../core/grading/edition.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
-import { inPackage, inProject } from './own-files.ts';
+import { inPackage, inProject } from './project-paths.ts';
 import { unpackFiles } from './packed-page.ts';
 
 let files: Map<string, Uint8Array> | undefined;

@@ -7,7 +7,7 @@ import type { Lesson } from '../core/lesson/lesson-types.ts';
 import type * as Words from '../languages/en/figure-frame.ts';
 import { LANGUAGES, type Language } from '../core/locale/languages.ts';
 import { figureHtml } from './stills/figure-html.ts';
-import { styleElement, type Rendered } from './stills/rendered.ts';
+import { styleElement, type Rendered } from './stills/render-component.ts';
 
 const LIST_START = 'document.currentScript.figures=';
 const SHARED =

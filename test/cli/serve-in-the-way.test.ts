@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { publishedPorts } from '../../src/cli/serve/before.ts';
+import { publishedPorts } from '../../src/cli/serve/setup.ts';
 import { startServing } from '../../src/cli/serve.ts';
 import { swarmlab } from './swarmlab.ts';
 

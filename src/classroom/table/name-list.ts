@@ -1,6 +1,6 @@
 // Extracts learners' names from a roster exported by a spreadsheet or learning platform.
 import { dsvFormat } from 'd3';
-import { NotTextError, decodeText } from '../../common/text-in.ts';
+import { NotTextError, decodeText } from '../../common/decode-text.ts';
 
 const LIMITS = { bytes: 1_000_000, rows: 2000, columns: 30 };
 

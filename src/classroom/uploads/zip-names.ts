@@ -1,4 +1,4 @@
-import { decodeText } from '../../common/text-in.ts';
+import { decodeText } from '../../common/decode-text.ts';
 
 /**
  * The upper half of code page 850, which Western versions of Windows use for file names in zips. TextDecoder doesn't

@@ -13,8 +13,8 @@ import { UsageError } from '../usage-error.ts';
 import { ClassFile } from './class-file.ts';
 import { Classroom } from './classroom.ts';
 import { LIMITS } from './limits.ts';
-import { chooseAddress, type ServerAddress } from './reach.ts';
-import { ClassSite } from './room-site.ts';
+import { chooseAddress, type ServerAddress } from './server-address.ts';
+import { ClassSite } from './class-site.ts';
 import { createClassHandler } from './server.ts';
 
 const FILE = 'swarmlab-class.jsonl';

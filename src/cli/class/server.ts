@@ -3,11 +3,11 @@ import { isIPv4 } from 'node:net';
 import { json } from 'node:stream/consumers';
 import type { HandedIn, ClassStatus, Results } from '../../classroom/live-protocol.ts';
 import { pathOf } from '../../site/file-server.ts';
-import { formatInternalError } from '../bug-line.ts';
+import { formatInternalError } from '../internal-error.ts';
 import { isSameToken } from '../connect/guard.ts';
 import type { Classroom } from './classroom.ts';
 import { LIMITS, RateLimiter, HttpError } from './limits.ts';
-import type { ClassSite } from './room-site.ts';
+import type { ClassSite } from './class-site.ts';
 
 const LEARNER_KEY = /^[0-9a-f]{32}$/;
 

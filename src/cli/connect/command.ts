@@ -1,6 +1,6 @@
 import { LessonError } from '../../core/lesson/lesson-error.ts';
 import { parseOptions, type OptionRow } from '../arguments.ts';
-import { KeepList, KEEP_OPTIONS } from '../hiding/rule.ts';
+import { KeepList, KEEP_OPTIONS } from '../redaction/redactor.ts';
 import { connect, type ConnectOptions } from '../real/connect.ts';
 import { contextEndpoint, currentContext, hostEndpoint, type Endpoint } from '../real/endpoint.ts';
 import { faultProgram } from '../real/faults.ts';

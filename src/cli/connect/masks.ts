@@ -3,9 +3,9 @@ import { isSameCommand } from '../../core/lesson/script/placeholders.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ClusterSummary } from '../../core/trace-events.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
-import { redactLine } from '../hiding/commands.ts';
-import { redactMessage } from '../hiding/messages.ts';
-import { Redactor, type KeepList } from '../hiding/rule.ts';
+import { redactLine } from '../redaction/commands.ts';
+import { redactMessage } from '../redaction/messages.ts';
+import { Redactor, type KeepList } from '../redaction/redactor.ts';
 
 const HIDDEN = '•••';
 /**

@@ -5,7 +5,7 @@ import type { Secret } from '../../core/api/wire/secret.ts';
 import type { Service } from '../../core/api/wire/service.ts';
 import type { SwarmSpec } from '../../core/api/wire/swarm.ts';
 import { InputError } from '../../site/input-error.ts';
-import { parseResponse } from '../real/answers.ts';
+import { parseResponse } from '../real/responses.ts';
 import type { Endpoint } from '../real/endpoint.ts';
 import { ApiError, EngineClient, Refusal } from '../real/engine-client.ts';
 

@@ -7,7 +7,7 @@ import { RECORDING_VERSION, type Recording } from '../../core/world/recording.ts
 import { World } from '../../common/eager-world.ts';
 import { runToEnd } from '../run-to-end.ts';
 import { shellQuote } from '../../core/formats/shell-quote.ts';
-import { applyWorkaround, nextWorkaround, workaroundNotes, type Workaround, type Symptoms } from './help.ts';
+import { applyWorkaround, nextWorkaround, workaroundNotes, type Workaround, type Symptoms } from './workarounds.ts';
 import { pullable } from './images.ts';
 import type { Machines } from './machines.ts';
 import type { SwarmState } from './read-swarm.ts';

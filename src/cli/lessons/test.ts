@@ -13,7 +13,7 @@ import { needlessCommands, type MutationFilter } from './mutate.ts';
 import { regexOf } from '../../core/formats/regex/regex.ts';
 import { LessonPlay } from './play.ts';
 import { newReport, type LessonReport } from './report.ts';
-import { checkPredictions, checkUnanswered } from './verdicts.ts';
+import { checkPredictions, checkUnanswered } from './predictions.ts';
 import { warningsOf } from './warnings.ts';
 
 export interface LessonTestOptions {

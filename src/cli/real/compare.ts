@@ -5,7 +5,7 @@ import { htmlToText } from '../lessons/lint.ts';
 import { LessonPlay } from '../lessons/play.ts';
 import { InputError } from '../../site/input-error.ts';
 import { parseAddress } from './address.ts';
-import { beyondApi } from './beyond.ts';
+import { beyondApi } from './beyond-api.ts';
 import { connect, type ConnectOptions } from './connect.ts';
 import type { Endpoint } from './endpoint.ts';
 import type { FaultInjector } from './faults.ts';

@@ -11,8 +11,8 @@ import { InputError } from '../../site/input-error.ts';
 import { parseAddress } from './address.ts';
 import type { Endpoint } from './endpoint.ts';
 import { ApiError, EngineClient, ProxyError } from './engine-client.ts';
-import { ChangeEmitter } from './facts.ts';
-import { EnginePoller } from './questions.ts';
+import { ChangeEmitter } from './change-emitter.ts';
+import { EnginePoller } from './engine-poller.ts';
 import { RequestTracer } from './requests.ts';
 import {
 	runLine,

@@ -12,7 +12,7 @@ import { Duplex } from 'node:stream';
 import type { EventMessage } from '../../core/api/wire/system.ts';
 import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import { parseAddress, sshArguments, type Address, type SshAddress } from './address.ts';
-import { parseResponse, type Responses } from './answers.ts';
+import { parseResponse, type Responses } from './responses.ts';
 import type { Endpoint } from './endpoint.ts';
 
 const NOT_MODIFIED = 304;

@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterShape } from '../../core/world/cluster-shape.ts';
 import type { Fault } from '../../core/world/fault.ts';
-import { inProject } from '../../site/own-files.ts';
+import { inProject } from '../../site/project-paths.ts';
 import { InputError } from '../../site/input-error.ts';
 import { singleQuoted } from '../../core/formats/shell-quote.ts';
 import { hostEndpoint, type Endpoint } from './endpoint.ts';

@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../../core/api/wire/http.ts';
 import type { Process } from '../../core/sim/process.ts';
 import type { World } from '../../core/world/world.ts';
-import { relayStream, type ClientConnection } from './carry.ts';
+import { relayStream, type ClientConnection } from './relay-stream.ts';
 import { listen } from './listen.ts';
 import { toText } from './text-bytes.ts';
 import { bodyBytes } from './wire-format.ts';

@@ -6,7 +6,7 @@ import type * as Words from '../../languages/en/errors.ts';
 import { LANGUAGES, type Language } from '../../core/locale/languages.ts';
 import { withSiteUrl } from '../essay/address.ts';
 import { staticHead } from '../static-head.ts';
-import { renderComponent, styleElement } from '../stills/rendered.ts';
+import { renderComponent, styleElement } from '../stills/render-component.ts';
 
 /**
  * Returns the error reference in each language, as HTML and as JSON for the app, by file name.

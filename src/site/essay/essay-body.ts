@@ -6,7 +6,7 @@ import { figuresOf } from '../../core/lesson/figure/figure.ts';
 import type { Block, Lesson } from '../../core/lesson/lesson-types.ts';
 import type * as Words from '../../languages/en/essay.ts';
 import { figureHtml } from '../stills/figure-html.ts';
-import { renderComponent, type Rendered } from '../stills/rendered.ts';
+import { renderComponent, type Rendered } from '../stills/render-component.ts';
 import { proseHtml, type ProseParts } from './prose.ts';
 
 /**

@@ -3,7 +3,7 @@ import { escapeText } from '../../core/formats/html.ts';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { staticHead } from '../static-head.ts';
 import { withDataLast } from '../stills/figure-html.ts';
-import { styleElement } from '../stills/rendered.ts';
+import { styleElement } from '../stills/render-component.ts';
 import { withSiteUrl } from './address.ts';
 import { essayBody } from './essay-body.ts';
 import { essayPageName } from './page-name.ts';

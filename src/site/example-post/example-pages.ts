@@ -7,7 +7,7 @@ import type * as Words from '../../languages/en/errors.ts';
 import { LANGUAGES } from '../../core/locale/languages.ts';
 import { withSiteUrl } from '../essay/address.ts';
 import { staticHead } from '../static-head.ts';
-import { renderComponent, styleElement } from '../stills/rendered.ts';
+import { renderComponent, styleElement } from '../stills/render-component.ts';
 
 /**
  * Renders the example blog post in each language, by file name. Like a real blog, it gets its Run buttons from

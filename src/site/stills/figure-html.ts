@@ -4,7 +4,7 @@ import type { FigureData } from '../../app/essay/hydrate-figure.ts';
 import { escapeText } from '../../core/formats/html.ts';
 import type { Figure } from '../../core/lesson/figure/figure.ts';
 import type { Language } from '../../core/locale/languages.ts';
-import { renderComponent, type Rendered } from './rendered.ts';
+import { renderComponent, type Rendered } from './render-component.ts';
 import { stillOf } from './still.ts';
 
 /**

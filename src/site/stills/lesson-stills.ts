@@ -5,7 +5,7 @@ import type { Figure } from '../../core/lesson/figure/figure.ts';
 import type { Block, Lesson } from '../../core/lesson/lesson-types.ts';
 import { LANGUAGES } from '../../core/locale/languages.ts';
 import { withoutComments } from './only-picture.ts';
-import { renderComponent, styleElement } from './rendered.ts';
+import { renderComponent, styleElement } from './render-component.ts';
 import { stillOf } from './still.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { inPackage, inProject } from '../own-files.ts';
+import { inPackage, inProject } from '../project-paths.ts';
 import type * as Drawing from './drawing.ts';
 
 /**

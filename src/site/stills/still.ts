@@ -14,7 +14,7 @@ import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import type { ClusterView } from '../../core/view/cluster.ts';
 import type { Language } from '../../core/locale/languages.ts';
 import { onlyPicture, withoutComments } from './only-picture.ts';
-import { renderComponent } from './rendered.ts';
+import { renderComponent } from './render-component.ts';
 import { widestText } from './widest-text.ts';
 
 measureWith(widestText);

@@ -20,7 +20,7 @@ import { writePlan } from '../../../src/classroom/class-plan.ts';
 import { ClassFile } from '../../../src/cli/class/class-file.ts';
 import { Classroom } from '../../../src/cli/class/classroom.ts';
 import { LIMITS } from '../../../src/cli/class/limits.ts';
-import { chooseAddress } from '../../../src/cli/class/reach.ts';
+import { chooseAddress } from '../../../src/cli/class/server-address.ts';
 import { createClassHandler } from '../../../src/cli/class/server.ts';
 import { listen } from '../../../src/site/file-server.ts';
 import { swarmlab } from '../swarmlab.ts';

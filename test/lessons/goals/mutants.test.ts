@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { testMutants } from '../../../src/cli/lessons/mutants/hunt.ts';
+import { testMutants } from '../../../src/cli/lessons/mutants/test-mutants.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 
 const FRONT = [

@@ -1,4 +1,4 @@
-import { NotTextError, decodeText } from '../../../common/text-in.ts';
+import { NotTextError, decodeText } from '../../../common/decode-text.ts';
 import type { FileImportTexts } from '../../../languages/en/page/file-import.ts';
 import { filesOf } from '../../ui/dom/folders.ts';
 import type { PickedFiles } from './pick-files.ts';

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { formatAction, type Action } from '../../../core/lesson/lesson-types.ts';
 import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 import type { Mutant, Solved } from './mutant.ts';
-import { rewritten } from './slips.ts';
+import { rewritten } from './edits.ts';
 
 /**
  * Patterns for commands that create an object, each with a replacement that creates an empty object of the same name.

@@ -14,7 +14,7 @@ import { startsWithInnerPrompt } from '../../../post/prompts.ts';
 import { MANAGES_MACHINES } from '../../../post/swarm-commands.ts';
 import { plainText } from './long-text.ts';
 import { commandsIn, quoteCommand, sample, type Piece, type Warn } from './pieces.ts';
-import { withAsciiPunctuation, withContinuations } from './slips.ts';
+import { withAsciiPunctuation, withContinuations } from './formatting.ts';
 import { readTranscript } from './transcript.ts';
 
 export const languageIn = (info: string): string => /^\{?\.?([\w-]*)/.exec(info)![1]!.toLowerCase();

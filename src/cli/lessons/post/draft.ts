@@ -10,7 +10,7 @@ import { emptyTally } from '../checks.ts';
 import { lintLesson } from '../lint.ts';
 import { LessonPlay } from '../play.ts';
 import { readCluster } from './cluster.ts';
-import type { FrontMatter } from './front.ts';
+import type { FrontMatter } from './front-matter.ts';
 import { withoutIdleCommands } from './not-to-run.ts';
 import { withOwnValues } from './pasted.ts';
 import type { Piece, Warn } from './pieces.ts';

@@ -1,7 +1,7 @@
 // Guesses whether a post expects a command to fail, or only mentions it in passing.
 import { mentions, sentencesOf } from '../../../post/plain-text.ts';
 import { INIT, JOIN, NEEDS_MANAGER } from '../../../post/swarm-commands.ts';
-import { type CommandContext } from './blanks.ts';
+import { type CommandContext } from './placeholders.ts';
 import { type Piece } from './pieces.ts';
 
 type Command = Piece<'command'>;

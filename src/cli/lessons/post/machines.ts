@@ -10,7 +10,7 @@ import {
 	TASK_ROW
 } from '../../../post/machine-facts.ts';
 import { INIT, JOIN, NEEDS_MANAGER } from '../../../post/swarm-commands.ts';
-import { hasPlaceholder } from './blanks.ts';
+import { hasPlaceholder } from './placeholders.ts';
 import { commandsIn, type Piece, type Warn } from './pieces.ts';
 
 export interface Machines {

@@ -2,7 +2,7 @@
 import type { Authoring } from '../../../languages/en/authoring.ts';
 import { INIT, JOIN } from '../../../post/swarm-commands.ts';
 import { commandName } from '../lint.ts';
-import { hasPlaceholder } from './blanks.ts';
+import { hasPlaceholder } from './placeholders.ts';
 import { asSample, commandsIn, leadOf, quoteCommand, type Piece, type Warn } from './pieces.ts';
 
 const INSTALLS =

@@ -17,7 +17,7 @@ import type { Recording } from '../../../core/world/recording.ts';
 import type { RunResult } from '../../../core/world/run-queue.ts';
 import { indented, outputOf, taskErrors } from '../explain.ts';
 import { LessonPlay } from '../play.ts';
-import { placeholdersIn, fillPlaceholders, type CommandContext } from './blanks.ts';
+import { placeholdersIn, fillPlaceholders, type CommandContext } from './placeholders.ts';
 import { asSample, commandsIn, leadOf, quoteCommand, type Piece, type Warn } from './pieces.ts';
 import { endsSwarmEarly, isMeantToFail, leavesEarly } from './intent.ts';
 import { missingPrerequisites, repairOf } from './repairs.ts';

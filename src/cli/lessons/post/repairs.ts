@@ -4,7 +4,7 @@ import { nearestWord } from '../../../core/lesson/lesson-error.ts';
 import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 import { mentions } from '../../../post/plain-text.ts';
 import { INIT } from '../../../post/swarm-commands.ts';
-import { guessObject, type CommandContext } from './blanks.ts';
+import { guessObject, type CommandContext } from './placeholders.ts';
 import { suggestsFailure, NEW_IMAGE, otherImage, withoutTag } from './new-image.ts';
 import { type Piece } from './pieces.ts';
 

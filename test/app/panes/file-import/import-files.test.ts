@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { stackCommand } from '../../../../src/app/panes/file-import/stack-command.ts';
-import { NotTextError, decodeText } from '../../../../src/common/text-in.ts';
+import { NotTextError, decodeText } from '../../../../src/common/decode-text.ts';
 import { textsIn } from '../../../../src/languages/all.ts';
 
 const STACK = 'services:\n  web:\n    image: nginx\n';

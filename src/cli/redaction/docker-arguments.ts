@@ -1,6 +1,6 @@
 import type { Command, Flag, FlagType } from '../../core/docker/command.ts';
 import { COMMAND_TREE } from '../../core/docker/commands/tree.ts';
-import type { Redactor } from './rule.ts';
+import type { Redactor } from './redactor.ts';
 
 const COMMANDS: ReadonlyMap<string, Command> = new Map(
 	COMMAND_TREE.commands.flatMap((command) =>

@@ -1,4 +1,4 @@
-import type { Redactor } from './rule.ts';
+import type { Redactor } from './redactor.ts';
 
 const REFUSAL = String.raw`(?:\d+ nodes? not available for new tasks|max replicas per node limit exceed|(?:insufficient resources|missing plugin|scheduling constraints not satisfied|unsupported platform|host-mode port already in use|cannot fulfill requested CSI volume mounts) on \d+ nodes?)`;
 

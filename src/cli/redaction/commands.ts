@@ -1,5 +1,5 @@
 import { shellQuote } from '../../core/formats/shell-quote.ts';
-import { redactDockerArguments } from './docker-words.ts';
+import { redactDockerArguments } from './docker-arguments.ts';
 import {
 	AMOUNT,
 	GO_OPTIONS,
@@ -13,7 +13,7 @@ import {
 	VERBS,
 	WRAPPERS
 } from './harmless.ts';
-import type { Redactor } from './rule.ts';
+import type { Redactor } from './redactor.ts';
 
 /**
  * Matches long options made of words, such as '--providers.docker.swarmMode', but not possible secrets such as

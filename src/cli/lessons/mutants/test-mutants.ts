@@ -10,7 +10,7 @@ import { formatProblem } from '../lint.ts';
 import { LessonPlay } from '../play.ts';
 import { brokenAgain, emptyResults, hollowed } from './damage.ts';
 import { sampleEvenly, type Mutant, type Solved } from './mutant.ts';
-import { leftOut, otherOrders, wrongMachines, wrongValues } from './slips.ts';
+import { leftOut, otherOrders, wrongMachines, wrongValues } from './edits.ts';
 
 /**
  * Maximum number of mutants of each kind. Challenges and incidents get more, because learners write their own commands

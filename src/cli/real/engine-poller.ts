@@ -1,4 +1,4 @@
-import { parseResponse, type Responses } from './answers.ts';
+import { parseResponse, type Responses } from './responses.ts';
 import { ProxyError, Refusal, type EngineClient } from './engine-client.ts';
 
 /** Polls an engine's API, tolerating requests that the engine or a proxy refuses. */
