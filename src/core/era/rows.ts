@@ -52,8 +52,8 @@ export interface ErrorRewrite extends VersionRange {
 }
 
 /**
- * Rewrites an error message for Docker version `era`. Rules are applied in sequence, so list those for newer versions
- * first.
+ * Rewrites an error message for Docker version `era`. Rules are applied in sequence, so each rule must match the
+ * output of the earlier ones.
  */
 export function rewriteError(era: EraId, text: string, messages: readonly ErrorRewrite[]): string {
 	return messages
