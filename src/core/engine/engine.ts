@@ -212,18 +212,11 @@ export class Engine {
 	reload(): string | undefined {
 		const { config, era, host, registryClient, sim } = this.daemon!.context;
 		try {
-			const {
-				debug,
-				labels,
-				liveRestore,
-				insecureRegistries,
-				registryMirrors,
-				ignoredKeys: unread
-			} = this.readConfig(era);
+			const { debug, labels, liveRestore, insecureRegistries, registryMirrors, ignoredKeys } = this.readConfig(era);
 			Object.assign(config, { debug, labels, liveRestore, insecureRegistries, registryMirrors });
 			Object.assign(registryClient, { insecure: insecureRegistries });
 			host.onDescriptionChange?.();
-			for (const key of unread) sim.notes.ignored(`the setting ${key} in daemon.json`);
+			for (const key of ignoredKeys) sim.notes.ignored(`the setting ${key} in daemon.json`);
 			return undefined;
 		} catch (error) {
 			if (error instanceof DaemonConfigError) return error.message;

@@ -132,7 +132,7 @@ export function* runCommand(
 	const skipped = new SkippedCommands(state.image, context.commands);
 	const image = skipped.imageFor(state.files());
 	const temporary = images.addTemporary(build.dialect.isBuildKit ? withoutVolumes(image) : image);
-	build.scope.onEnd(temporary.takeBack);
+	build.scope.onEnd(temporary.release);
 	const container = yield* containers.create('', {
 		Image: temporary.id,
 		Entrypoint: command.argv.slice(0, 1),

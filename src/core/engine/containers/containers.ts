@@ -29,7 +29,7 @@ export class Containers {
 	});
 	/** Attaches standalone containers to swarm networks. Set by the engine at startup. */
 	attacher: NetworkAttacher | undefined;
-	private cachedDelegates: { lives: ContainerLifecycle; networking: ContainerNetworking } | undefined;
+	private cachedDelegates: { lifecycle: ContainerLifecycle; networking: ContainerNetworking } | undefined;
 
 	constructor(
 		readonly context: EngineContext,
@@ -41,17 +41,17 @@ export class Containers {
 		private readonly ports: PublishedPorts
 	) {}
 
-	private get delegates(): { lives: ContainerLifecycle; networking: ContainerNetworking } {
+	private get delegates(): { lifecycle: ContainerLifecycle; networking: ContainerNetworking } {
 		if (!this.cachedDelegates) {
-			const { ContainerLifecycle: ContainerLives, ContainerNetworking } = containerModule.loaded;
+			const { ContainerLifecycle, ContainerNetworking } = containerModule.loaded;
 			const networking = new ContainerNetworking(this.context, this.networks, this.ports, this);
-			this.cachedDelegates = { lives: new ContainerLives(this, networking), networking };
+			this.cachedDelegates = { lifecycle: new ContainerLifecycle(this, networking), networking };
 		}
 		return this.cachedDelegates;
 	}
 
 	private get lifecycle(): ContainerLifecycle {
-		return this.delegates.lives;
+		return this.delegates.lifecycle;
 	}
 
 	get networking(): ContainerNetworking {

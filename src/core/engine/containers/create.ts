@@ -34,9 +34,9 @@ export interface TaskExtras {
 export function newContainer(
 	{
 		containers,
-		refuseTakenName,
+		checkNameAvailable,
 		image
-	}: { containers: Containers; refuseTakenName: (name: string) => void; image: StoredImage },
+	}: { containers: Containers; checkNameAvailable: (name: string) => void; image: StoredImage },
 	name: string,
 	request: ContainerCreateRequest,
 	extras?: TaskExtras
@@ -47,7 +47,7 @@ export function newContainer(
 		name === ''
 			? newContainerName(context.rng, (taken) => containers.find(taken) !== undefined)
 			: name.replace(/^\//, '');
-	refuseTakenName(chosen);
+	checkNameAvailable(chosen);
 	const config = mergeConfig(id, context.where, request, image);
 	const argv = [...(config.Entrypoint ?? []), ...(config.Cmd ?? [])];
 	if (argv.length === 0) throw new ApiError('invalid', 'No command specified');

@@ -12,7 +12,7 @@ import type { ContainerRecord } from './record.ts';
 export function joinNetwork(
 	containers: Containers,
 	record: ContainerRecord
-): { life: ContainerInstance; routes: ContainerRoutes } | undefined {
+): { instance: ContainerInstance; routes: ContainerRoutes } | undefined {
 	const term = /^container:(.+)/.exec(record.hostConfig.NetworkMode ?? '')?.[1];
 	if (term === undefined) return undefined;
 	const other = containers.get(term);
@@ -27,7 +27,7 @@ export function joinNetwork(
 	// The network stops working once the other container exits. Restarting that container doesn't help, because it gets a
 	// new namespace.
 	return {
-		life: instance,
+		instance,
 		routes: {
 			...routes,
 			resolve: (name) => (instance.isOver ? [] : routes.resolve(name)),

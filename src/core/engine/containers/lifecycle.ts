@@ -89,7 +89,7 @@ export class ContainerLifecycle {
 		yield* sleep(draw(context.rng, TIMING.create));
 		checkDiskSpace(context, 'mkdir', 'overlay2/@-init');
 		const record = newContainer(
-			{ containers: this.containers, refuseTakenName: (taken) => this.checkNameAvailable(taken), image },
+			{ containers: this.containers, checkNameAvailable: (taken) => this.checkNameAvailable(taken), image },
 			name,
 			request,
 			extras
@@ -324,7 +324,7 @@ export class ContainerLifecycle {
 		const image = this.containers.images.find(record.imageId);
 		if (!image) throw new ApiError('notFound', `No such image: ${record.imageId}`);
 		const planned = record.networks.map((endpointConfig) => ({
-			wish: endpointConfig,
+			endpointConfig,
 			network: this.networking.requiredNetwork(endpointConfig)
 		}));
 		const joined = joinNetwork(this.containers, record);
@@ -332,7 +332,7 @@ export class ContainerLifecycle {
 		record.log.open(openLog(context, record), canReadLogs(record, context.era));
 		checkDevices(record.hostConfig, context.files);
 		const user = this.userOf(record, mounted.files);
-		const hostNetwork = joined?.life.spec.hostNetwork ?? planned.some(({ network }) => network.driver === 'host');
+		const hostNetwork = joined?.instance.spec.hostNetwork ?? planned.some(({ network }) => network.driver === 'host');
 		const watchers = this.watchersOf(record.id);
 		const { sim, scope } = context;
 		const isExplicitMount = (target: string): boolean => mountRequestAt(record.hostConfig, target) !== undefined;
@@ -350,7 +350,7 @@ export class ContainerLifecycle {
 				openStdin: record.config.OpenStdin,
 				init: record.hostConfig.Init === true,
 				hostNetwork,
-				networkOf: joined?.life,
+				networkOf: joined?.instance,
 				published: publishedPorts(record),
 				isPrivileged: record.hostConfig.Privileged === true,
 				lacks: (capability) => lacksCapability(capability, record.hostConfig),
@@ -375,7 +375,7 @@ export class ContainerLifecycle {
 		const run: Run = { instance, released: new Deferred<void>(), isStopping: false, lastDelayMs };
 		this.runs.set(record.id, run);
 		this.launched.notifyAll();
-		for (const { wish: endpointConfig, network } of planned)
+		for (const { endpointConfig, network } of planned)
 			this.networking.attach(record, instance, endpointConfig, network);
 		if (planned.some(({ network }) => network.driver === 'overlay')) this.networking.attachGateway(record, instance);
 		this.networking.publishPorts(record, instance);

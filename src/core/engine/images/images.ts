@@ -310,10 +310,10 @@ export class Images implements ImageBackend {
 	}
 
 	/** Registers a temporary image, so that a build step can create a container from it. */
-	addTemporary(source: ImageSource): { id: string; takeBack: () => void } {
+	addTemporary(source: ImageSource): { id: string; release: () => void } {
 		const id = `sha256:${this.context.rng.hex(64)}`;
 		this.temporary.set(id, { id, source, tags: [], digests: [], pulledMs: this.context.sim.wallMs });
-		return { id, takeBack: () => void this.temporary.delete(id) };
+		return { id, release: () => void this.temporary.delete(id) };
 	}
 
 	all(): StoredImage[] {

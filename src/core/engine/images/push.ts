@@ -58,7 +58,7 @@ export function* pushImage(
 		const destination = session?.destination(reference) ?? (yield* externalTarget(context, reference, credentials));
 		for (const pushed of tags) {
 			const speed = session ? LOCAL_UPLOAD_SPEED : UPLOAD_SPEED;
-			const digest = yield* pushTag(context, reference, pushed, { destination, speed, tell: onProgress });
+			const digest = yield* pushTag(context, reference, pushed, { destination, speed, onProgress });
 			const image = { repository: familiarName(reference), tag: pushed.tag, digest };
 			context.sim.trace.emit({
 				type: 'image.transfer',
@@ -84,8 +84,8 @@ function* pushTag(
 	{
 		destination,
 		speed,
-		tell: onProgress
-	}: { destination: PushTarget; speed: number; tell: (message: JsonMessage) => void }
+		onProgress
+	}: { destination: PushTarget; speed: number; onProgress: (message: JsonMessage) => void }
 ): Process<string> {
 	// Push only the platform that is stored locally.
 	const source = { ...image.source, platforms: [platform] };

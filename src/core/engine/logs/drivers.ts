@@ -5,13 +5,13 @@ interface LogDriver {
 	/** True if `docker logs` can read directly from this driver. */
 	readonly isReadable?: true;
 	/** A required option, and the error message if it's missing. */
-	readonly needs?: { option: string; says: string };
+	readonly needs?: { option: string; message: string };
 	/** Overrides the default error message for an unknown option. */
 	readonly unknown?: (option: string) => string;
 	/** Validates option values when a container is created. Returns an error message if they're invalid. */
-	readonly fault?: (options: Readonly<Record<string, string>>) => string | undefined;
+	readonly validate?: (options: Readonly<Record<string, string>>) => string | undefined;
 	/** Returns an error message if the driver can't start, for example because its server is unreachable. */
-	readonly startFault?: (options: Readonly<Record<string, string>>) => string | undefined;
+	readonly startError?: (options: Readonly<Record<string, string>>) => string | undefined;
 }
 
 const EXTRA = ['labels', 'labels-regex', 'env', 'env-regex'];
@@ -26,7 +26,7 @@ export const LOG_DRIVERS: ReadonlyMap<string, LogDriver> = new Map<string, LogDr
 		{
 			options: ['max-file', 'max-size', 'compress', 'tag', ...EXTRA],
 			isReadable: true,
-			startFault: validateFileOptions
+			startError: validateFileOptions
 		}
 	],
 	[
@@ -35,7 +35,7 @@ export const LOG_DRIVERS: ReadonlyMap<string, LogDriver> = new Map<string, LogDr
 			options: ['max-file', 'max-size', 'compress'],
 			isReadable: true,
 			unknown: (option) => `unknown log opt '${option}' for log driver local`,
-			startFault: validateFileOptions
+			startError: validateFileOptions
 		}
 	],
 	['journald', { options: ['tag', ...EXTRA], isReadable: true }],
@@ -47,7 +47,7 @@ export const LOG_DRIVERS: ReadonlyMap<string, LogDriver> = new Map<string, LogDr
 				...['syslog-tls-ca-cert', 'syslog-tls-cert', 'syslog-tls-key', 'syslog-tls-skip-verify'],
 				...EXTRA
 			],
-			fault: validateSyslogOptions
+			validate: validateSyslogOptions
 		}
 	],
 	[
@@ -57,8 +57,8 @@ export const LOG_DRIVERS: ReadonlyMap<string, LogDriver> = new Map<string, LogDr
 				...['gelf-address', 'gelf-compression-type', 'gelf-compression-level'],
 				...['gelf-tcp-max-reconnect', 'gelf-tcp-reconnect-delay', 'tag', ...EXTRA]
 			],
-			needs: { option: 'gelf-address', says: 'gelf-address is a required parameter' },
-			fault: ({ 'gelf-address': address = '' }) =>
+			needs: { option: 'gelf-address', message: 'gelf-address is a required parameter' },
+			validate: ({ 'gelf-address': address = '' }) =>
 				address.includes('://') ? undefined : `gelf-address should be in form proto://address, got ${address}`
 		}
 	],
@@ -70,7 +70,7 @@ export const LOG_DRIVERS: ReadonlyMap<string, LogDriver> = new Map<string, LogDr
 				...['fluentd-retry-wait', 'fluentd-max-retries', 'fluentd-sub-second-precision', 'fluentd-request-ack'],
 				...['tag', ...EXTRA]
 			],
-			startFault: ({ 'fluentd-address': address = '127.0.0.1:24224' }) =>
+			startError: ({ 'fluentd-address': address = '127.0.0.1:24224' }) =>
 				`dial tcp ${address.replace(/^tcp:\/\//, '')}: connect: connection refused`
 		}
 	],
@@ -82,7 +82,7 @@ export const LOG_DRIVERS: ReadonlyMap<string, LogDriver> = new Map<string, LogDr
 				...['splunk-caname', 'splunk-insecureskipverify', 'splunk-format', 'splunk-verify-connection'],
 				...['splunk-gzip', 'splunk-gzip-level', 'splunk-index-acknowledgment', 'tag', ...EXTRA]
 			],
-			startFault: (options) =>
+			startError: (options) =>
 				options['splunk-url'] === undefined
 					? 'splunk: splunk-url is expected'
 					: options['splunk-token'] === undefined
@@ -97,7 +97,7 @@ export const LOG_DRIVERS: ReadonlyMap<string, LogDriver> = new Map<string, LogDr
 				...['awslogs-region', 'awslogs-endpoint', 'awslogs-group', 'awslogs-create-group', 'awslogs-stream'],
 				...['awslogs-datetime-format', 'awslogs-multiline-pattern', 'awslogs-credentials-endpoint', 'tag']
 			],
-			needs: { option: 'awslogs-group', says: "must specify a value for log opt 'awslogs-group'" }
+			needs: { option: 'awslogs-group', message: "must specify a value for log opt 'awslogs-group'" }
 		}
 	],
 	[
@@ -105,7 +105,7 @@ export const LOG_DRIVERS: ReadonlyMap<string, LogDriver> = new Map<string, LogDr
 		{
 			options: ['gcp-project', 'gcp-log-cmd', 'gcp-meta-zone', 'gcp-meta-name', 'gcp-meta-id', ...EXTRA],
 			unknown: (option) => `"${option}" is not a valid option for the gcplogs driver`,
-			startFault: ({ 'gcp-project': project }) =>
+			startError: ({ 'gcp-project': project }) =>
 				project === undefined
 					? "No project was specified and couldn't read project from the metadata server. Please specify a project"
 					: undefined
@@ -115,7 +115,7 @@ export const LOG_DRIVERS: ReadonlyMap<string, LogDriver> = new Map<string, LogDr
 		'logentries',
 		{
 			options: ['logentries-token', 'line-only', 'tag', ...EXTRA],
-			needs: { option: 'logentries-token', says: 'Missing logentries token' }
+			needs: { option: 'logentries-token', message: 'Missing logentries token' }
 		}
 	]
 ]);

@@ -23,7 +23,7 @@ export function openLog(context: EngineContext, record: ContainerRecord): OpenLo
 	const { Type: name = 'json-file', Config } = record.hostConfig.LogConfig ?? {};
 	const options = Config ?? {};
 	const driver = LOG_DRIVERS.get(name);
-	const fault = driver?.startFault?.(options) ?? (name === 'syslog' ? syslogDialError(context, options) : undefined);
+	const fault = driver?.startError?.(options) ?? (name === 'syslog' ? syslogDialError(context, options) : undefined);
 	const tag = tagOf(record, context.where, options['tag'] ?? '');
 	const problem = fault ?? tag.fault;
 	if (problem !== undefined && name !== 'none')

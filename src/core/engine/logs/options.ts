@@ -24,7 +24,7 @@ export function validateLogOptions(name: string, options: Readonly<Record<string
 	}
 	const driver = LOG_DRIVERS.get(name);
 	if (!driver) throw new LogOptionError(`error looking up logging plugin ${name}: plugin "${name}" not found`);
-	const lacking = driver.needs && !(driver.needs.option in options) ? driver.needs.says : undefined;
+	const lacking = driver.needs && !(driver.needs.option in options) ? driver.needs.message : undefined;
 	if (lacking !== undefined) throw new LogOptionError(lacking);
 	const known = [...driver.options, ...BUILT_IN, ...CACHE];
 	const unknown = Object.keys(options)
@@ -32,6 +32,6 @@ export function validateLogOptions(name: string, options: Readonly<Record<string
 		.find((key) => !known.includes(key));
 	if (unknown !== undefined)
 		throw new LogOptionError(driver.unknown?.(unknown) ?? `unknown log opt '${unknown}' for ${name} log driver`);
-	const fault = driver.fault?.(options);
+	const fault = driver.validate?.(options);
 	if (fault !== undefined) throw new LogOptionError(fault);
 }

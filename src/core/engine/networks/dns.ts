@@ -29,7 +29,7 @@ export function resolveName(query: string, record: ContainerRecord, sources: Nam
 		if (entry.startsWith(`${query}:`)) return [entry.slice(query.length + 1)];
 	}
 	const name = query.toLowerCase().replace(/\.$/, '');
-	for (const { wish: config, network } of networksOf(record, sources)) {
+	for (const { config, network } of networksOf(record, sources)) {
 		// On the default bridge, only legacy `--link` names resolve.
 		const isDefaultBridge = network.name === 'bridge';
 		const linked = linkedName(query, isDefaultBridge ? record.hostConfig.Links : config.links)?.toLowerCase();
@@ -71,10 +71,10 @@ export function containerAt(address: string, networkId: string, containers: Cont
 function networksOf(
 	record: ContainerRecord,
 	{ networks }: NameSources
-): { wish: EndpointConfig; network: EngineNetwork }[] {
+): { config: EndpointConfig; network: EngineNetwork }[] {
 	return record.networks.flatMap((config) => {
 		const network = config.networkId === undefined ? undefined : networks.lookup(config.networkId);
-		return network && !network.ingress ? [{ wish: config, network }] : [];
+		return network && !network.ingress ? [{ config, network }] : [];
 	});
 }
 

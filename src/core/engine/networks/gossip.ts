@@ -72,7 +72,7 @@ export class Gossip {
 	onChange: () => void = () => {};
 	private readonly own = new Map<string, KnownEndpoint>();
 	private ownTable: OwnerTable;
-	private readonly others = new Map<string, OwnerTable & { heardMs: number; isSilent: boolean }>();
+	private readonly others = new Map<string, OwnerTable & { lastSeenMs: number; isSilent: boolean }>();
 	private peers: string[] = [];
 	private isHeartbeatScheduled = false;
 	/** The peer state last reported to the daemon's log, or '' outside a swarm. */
@@ -206,7 +206,7 @@ export class Gossip {
 		}
 		let changed = false;
 		for (const table of this.others.values()) {
-			if (table.isSilent || table.records.length === 0 || this.sim.now - table.heardMs < PEER_TIMEOUT_MS) continue;
+			if (table.isSilent || table.records.length === 0 || this.sim.now - table.lastSeenMs < PEER_TIMEOUT_MS) continue;
 			table.isSilent = true;
 			this.reportDropped(table.owner);
 			changed = true;
@@ -247,7 +247,7 @@ export class Gossip {
 		const known = this.others.get(from);
 		if (message.type === 'alive') {
 			if (known && compareVersions(known.version, message.version) === 0) {
-				known.heardMs = this.sim.now;
+				known.lastSeenMs = this.sim.now;
 				if (!known.isSilent) return;
 				known.isSilent = false;
 				this.onChange();
@@ -264,7 +264,7 @@ export class Gossip {
 		const { table } = message;
 		if (known && compareVersions(known.version, table.version) > 0) return;
 		if (known && known.version[0] !== table.version[0]) this.reportDropped(from);
-		this.others.set(from, { ...table, heardMs: this.sim.now, isSilent: false });
+		this.others.set(from, { ...table, lastSeenMs: this.sim.now, isSilent: false });
 		this.scheduleHeartbeat();
 		this.onChange();
 	}

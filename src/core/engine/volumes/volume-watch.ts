@@ -18,9 +18,9 @@ interface Watched {
 	 * True if the volume appears in the trace. Volumes that only the image declares are skipped until they contain a
 	 * database.
 	 */
-	isWorthTelling: boolean;
+	isReported: boolean;
 	/** The last reported content, as JSON. */
-	told: string;
+	lastReported: string;
 }
 
 /**
@@ -48,7 +48,7 @@ export class VolumeWatch {
 	removed(name: string): void {
 		const watched = this.watched.get(name);
 		this.watched.delete(name);
-		if (watched?.told) this.sim.trace.emit({ type: 'volume', where: this.where, name, kind: watched.kind });
+		if (watched?.lastReported) this.sim.trace.emit({ type: 'volume', where: this.where, name, kind: watched.kind });
 	}
 
 	/** Records that an image's files have been copied into a new volume. */
@@ -78,7 +78,7 @@ export class VolumeWatch {
 			// possible, so keep the inode.
 			const directory = this.at(name) === mount.root ? () => this.at(name) : () => mount.root;
 			const watched = isPlain ? known : this.add(name, kind, directory);
-			watched.isWorthTelling ||= isExplicitMount(Destination);
+			watched.isReported ||= isExplicitMount(Destination);
 			this.follow(mount.root.filesystem);
 			this.report(name, watched);
 			return [{ name, target }];
@@ -87,8 +87,8 @@ export class VolumeWatch {
 
 	private add(name: string, kind: VolumeKind, directory: Watched['directory']): Watched {
 		const before = this.watched.get(name);
-		const told = before?.kind === kind ? before.told : '';
-		const watched = { kind, directory, isWorthTelling: kind !== 'anonymous', told };
+		const lastReported = before?.kind === kind ? before.lastReported : '';
+		const watched = { kind, directory, isReported: kind !== 'anonymous', lastReported };
 		this.watched.set(name, watched);
 		this.follow(this.files.filesystem);
 		return watched;
@@ -111,10 +111,10 @@ export class VolumeWatch {
 
 	private report(name: string, watched: Watched): void {
 		const content = contentOf(watched.directory());
-		watched.isWorthTelling ||= content.unit !== 'files';
+		watched.isReported ||= content.unit !== 'files';
 		const text = JSON.stringify(content);
-		if (!watched.isWorthTelling || text === watched.told) return;
-		watched.told = text;
+		if (!watched.isReported || text === watched.lastReported) return;
+		watched.lastReported = text;
 		this.sim.trace.emit({ type: 'volume', where: this.where, name, kind: watched.kind, content });
 	}
 
