@@ -8,7 +8,7 @@ import type { ClusterOptions } from './cluster.ts';
 import { ACCEPTED_FILTERS, fileFilter } from './filters.ts';
 import { inIndexOrder, lookUp } from './lookup.ts';
 
-/** Source: moby daemon/cluster/secrets.go. */
+/** Source: moby daemon/cluster/secrets.go and configs.go. */
 export function* listSecrets(options: ClusterOptions, filters: Filters): Process<Secret[]> {
 	validateFilters(options.era, filters, ACCEPTED_FILTERS.secrets);
 	const found = (yield* options.swarm.control().list('secret')).filter(fileFilter(filters, 'secret'));

@@ -1,4 +1,4 @@
-/** Media types in the containerd image store, the default since Docker 29. Source: moby daemon/containerd. */
+/** API output of the containerd image store, the default since Docker 29. Source: moby daemon/containerd. */
 import { ApiError } from '../../api/error.ts';
 import type { Descriptor, ImageInspect, ImageSummary, ManifestSummary } from '../../api/wire/image.ts';
 import type { Era } from '../../era/era.ts';
