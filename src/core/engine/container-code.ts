@@ -1,4 +1,4 @@
-// Entry point of the lazy module `containerCode` (see daemon/lazy.ts).
+// Entry point of the lazy module `containerModule` (see daemon/lazy.ts).
 export { ContainerApi } from './containers/api.ts';
 export { ContainerLifecycle } from './containers/lifecycle.ts';
 export { ContainerNetworking } from './containers/networking.ts';
