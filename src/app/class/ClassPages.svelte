@@ -11,8 +11,8 @@
 
 	let { link }: { /** The part of the URL after `#/class/`. */ link: string | undefined } = $props();
 	const settings = useSettings();
-	let words = $derived(classTextsFor(settings.language));
-	provideTexts(() => words!);
+	let texts = $derived(classTextsFor(settings.language));
+	provideTexts(() => texts!);
 	/** True while the URL contains the teacher's secret. `LiveNotes` removes the secret on load. */
 	let isSecret = $derived(liveClass && link?.startsWith('teacher='));
 	let planId = $derived(link?.startsWith(PLAN_PREFIX) ? link.slice(PLAN_PREFIX.length) : undefined);
@@ -26,6 +26,6 @@
 	});
 </script>
 
-{#if words && !isSecret}
+{#if texts && !isSecret}
 	{#if classLink}<Join link={classLink} />{:else if roster.isRestored}<ClassPage {planId} />{/if}
 {/if}

@@ -31,9 +31,9 @@ export async function openVariant(
 	language: Language,
 	seed = openedSeeds(written.id).at(-1) ?? randomSeed()
 ): Promise<Lesson> {
-	const { incident: words } = await INCIDENT_TEXTS[language].request();
+	const { incident: texts } = await INCIDENT_TEXTS[language].request();
 	seeds.set(written.id, [...openedSeeds(written.id), seed]);
 	const lesson = variantOf(written, seed);
-	const title = words.surprise;
+	const title = texts.surprise;
 	return written.id === surprise ? { ...lesson, title, steps: [{ ...lesson.steps[0]!, title }] } : lesson;
 }

@@ -134,9 +134,9 @@
 			<a class="button ghost" href={errorsPage(settings.language)}><Icon name="question" />{settings.t.top.errors}</a>
 			<a class="button ghost" href="#/drill"><Icon name="bolt" />{settings.t.top.drill}</a>
 			{#if app.course.learner}
-				{@const words = settings.t.learner}
+				{@const texts = settings.t.learner}
 				<a class="button ghost" href="#/class/learners"
-					><Icon name="again" />{words.as(app.course.learner.name, '')} {words.switch}</a
+					><Icon name="again" />{texts.as(app.course.learner.name, '')} {texts.switch}</a
 				>
 			{/if}
 		</p>

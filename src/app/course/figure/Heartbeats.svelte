@@ -17,7 +17,7 @@
 	const SECONDS = 40;
 	const ROW = 20;
 	const MARGIN = 14;
-	let words = $derived(CLUSTER_TEXTS[language].replicas.heartbeats);
+	let texts = $derived(CLUSTER_TEXTS[language].replicas.heartbeats);
 	let lanes = $derived(heartbeatLanes(cluster, now));
 	let left = $derived(MARGIN + 10 + 7.3 * Math.max(0, ...lanes.map(({ machine }) => machine.length)));
 	/** The x coordinate of the current time. It leaves space on the right for the "Down" label. */
@@ -25,7 +25,7 @@
 	let sentence = $derived(
 		lanes
 			.map(({ machine, received, missed }) =>
-				words.lane(machine, Math.round((now - received.at(-1)!) / 1000), missed.length)
+				texts.lane(machine, Math.round((now - received.at(-1)!) / 1000), missed.length)
 			)
 			.join(CLUSTER_TEXTS[language].space)
 	);
@@ -38,7 +38,7 @@
 	<p>{sentence}</p>
 {:else}
 	<svg {width} {height} viewBox="0 0 {width} {height}" role="img" aria-label={sentence}>
-		<text x={MARGIN} y="12">{words.title(SECONDS)}</text>
+		<text x={MARGIN} y="12">{texts.title(SECONDS)}</text>
 		{#each lanes as { machine, received, missed, downAt }, i (machine)}
 			<g transform="translate(0 {(i + 1.5) * ROW})">
 				<text class="name" x={MARGIN} y="4">{machine}</text>

@@ -28,7 +28,7 @@
 	let { session, frame }: { session: Session; frame?: EmbedFrame } = $props();
 	const { settings, workspace, lessonNav, saving, lessons, course, views } = useApp();
 	const { guide } = lessonNav;
-	const voice = new Announcer();
+	const announcer = new Announcer();
 	let t = $derived(settings.t.step);
 	let lesson = $derived(lessonNav.lesson!);
 	let step = $derived(guide.step);
@@ -86,7 +86,7 @@
 		if (!last) return;
 		bringIntoView(last);
 		bringIntoView(last.parentElement!.lastElementChild!);
-		voice.announceElement(last);
+		announcer.announceElement(last);
 	}
 	// Reveals the next hint. It never reveals the solution, which is only offered next to a warning about its cost.
 	const nextHint = (): void => void (guide.isAsked || hints.length === 0 || revealNext('hints', hints.length));
@@ -110,13 +110,14 @@
 	let ended = $derived([...guide.runs.values()].filter(({ code }) => code !== undefined).length);
 	$effect(() => {
 		void size?.height;
-		const question = pane && ended > 0 && voice.isEnabled ? clippedQuestion(pane.querySelector('.scroll')!) : undefined;
+		const question =
+			pane && ended > 0 && announcer.isEnabled ? clippedQuestion(pane.querySelector('.scroll')!) : undefined;
 		if (question && !untrack(() => guide.nextAction && !guide.isAsked)) bringIntoView(question);
 	});
 
 	// In the compact layout, scroll to the next action after each command.
 	$effect(() => {
-		if (!pane || guide.lastAction < 0 || !voice.isEnabled || !untrack(() => isCompact)) return;
+		if (!pane || guide.lastAction < 0 || !announcer.isEnabled || !untrack(() => isCompact)) return;
 		const next = nextAction(pane);
 		if (!next || !isBelow(next, pane.querySelector('.scroll')!)) return;
 		bringIntoView(pane.querySelector('[data-ahead]:not(:empty)') ?? next);
@@ -150,7 +151,7 @@
 		workspace.showDiagram(diagram);
 		session.selection.highlightBriefly(things);
 		nothingThere = things.length === 0;
-		if (nothingThere) voice.announce(settings.t.hint.nothingThere);
+		if (nothingThere) announcer.announce(settings.t.hint.nothingThere);
 	}
 
 	let nothingThere = $state(false);
@@ -174,7 +175,7 @@
 	bind:contentRect={size}
 	{@attach highlightFromText(session)}
 >
-	<LiveRegion {session} {voice} />
+	<LiveRegion {session} {announcer} />
 	<StepScroller {session} here={`${lesson.id}/${step.id}`} onclick={handleClick}>
 		{#if ending && lessonNav.isPractice}<ending.PracticeNote />{/if}
 		{#if incident}<incident.Head />
@@ -200,13 +201,13 @@
 			{#if lessonNav.step === 0 && lesson.intro}<Prose html={lesson.intro} />{/if}
 			<StepBlocks
 				{session}
-				{voice}
+				{announcer}
 				open={(frame?.isWatched ? step.blocks : guide.open).filter((block) => !closingBlocks.includes(block))}
 			/>
 		</article>
 		{#if guide.canUnfold && !frame?.isWatched}<button class="unfold jump" onclick={unfold}>{t.unfold}</button>{/if}
 		{#if incident}<incident.Debrief {session} />
-		{:else if ending && (guide.isOver || frame?.isWatched)}<ending.Ending {session} {lesson} {voice} />{/if}
+		{:else if ending && (guide.isOver || frame?.isWatched)}<ending.Ending {session} {lesson} {announcer} />{/if}
 		{#if (hintsShown > 0 || linesShown > 0) && (!incident || session.isUnsolved)}
 			{@const extras = LESSON_EXTRAS.current}
 			{#if extras}

@@ -9,7 +9,7 @@
 	import { todoText } from './goals/todo-text.ts';
 	import { textContentOf, type Announcer } from './announcer.svelte.ts';
 
-	let { session, voice }: { session: Session; voice: Announcer } = $props();
+	let { session, announcer }: { session: Session; announcer: Announcer } = $props();
 	const { settings, lessonNav } = useApp();
 	const { guide } = lessonNav;
 	let t = $derived(settings.t);
@@ -22,9 +22,9 @@
 	let isReady = $derived(session.phase === 'live' && guide.state?.visited === true && !lessonNav.isSkipping);
 	$effect.pre(() => {
 		void here;
-		voice.reset();
+		announcer.reset();
 		if (!isReady) return;
-		const timer = setTimeout(() => (voice.isEnabled = true), 100);
+		const timer = setTimeout(() => (announcer.isEnabled = true), 100);
 		return () => clearTimeout(timer);
 	});
 
@@ -33,7 +33,7 @@
 		let before: Record<string, string> = {};
 		$effect(() => {
 			const now = lines();
-			for (const [key, line] of Object.entries(now)) if (!(key in before)) voice.announce(line);
+			for (const [key, line] of Object.entries(now)) if (!(key in before)) announcer.announce(line);
 			before = now;
 		});
 	}
@@ -68,7 +68,7 @@
 		if (text === '' || key === lastMissing) return;
 		const timer = setTimeout(() => {
 			lastMissing = key;
-			voice.announce(text);
+			announcer.announce(text);
 		}, DEBOUNCE_MS);
 		return () => clearTimeout(timer);
 	});
@@ -82,7 +82,7 @@
 
 <div hidden>
 	<div id="lesson-news" class="visually-hidden" aria-live="polite" {@attach moveToBody}>
-		{#each voice.lines as line (line)}<p>{line.text}</p>{/each}
+		{#each announcer.lines as line (line)}<p>{line.text}</p>{/each}
 	</div>
 </div>
 

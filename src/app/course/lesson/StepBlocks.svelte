@@ -13,10 +13,10 @@
 		session: Session;
 		/** The blocks to show. The remaining blocks are hidden because they would reveal a result. */
 		open: readonly Block[];
-		voice: Announcer;
+		announcer: Announcer;
 	}
 
-	let { session, open, voice }: Props = $props();
+	let { session, open, announcer }: Props = $props();
 	const { guide } = useApp().lessonNav;
 	let { step, since } = $derived(guide);
 
@@ -43,14 +43,14 @@
 		block.type === 'command' ? block.command.text.replace(/\{\{.*/s, '…') : block.type === 'fault' ? block.text : '';
 
 	function appear(element: HTMLElement): void {
-		if (!voice.isEnabled) return;
+		if (!announcer.isEnabled) return;
 		showNew(element);
-		voice.announceElement(element);
+		announcer.announceElement(element);
 	}
 </script>
 
 {#snippet placedBlock(block: Block, i: number, place: number = i)}
-	{@const Look = componentOf(block)}
+	{@const BlockView = componentOf(block)}
 	<!-- Render the wrapper even while its component is loading, so that the block isn't later announced as new. -->
 	{#if open.includes(block)}
 		<div
@@ -59,7 +59,7 @@
 			data-next={i === guide.nextAction?.index ? nameOf(block) : undefined}
 			{@attach appear}
 		>
-			{#if Look}<Look
+			{#if BlockView}<BlockView
 					{session}
 					{step}
 					{block}

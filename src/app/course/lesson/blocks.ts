@@ -27,7 +27,7 @@ type BlockComponent<Type extends Block['type']> = Component<BlockProps<Type>>;
 
 interface LazyBlockComponent<Type extends Block['type']> {
 	module: Lazy<object>;
-	late: () => BlockComponent<Type> | undefined;
+	getComponent: () => BlockComponent<Type> | undefined;
 }
 
 /**
@@ -37,28 +37,28 @@ interface LazyBlockComponent<Type extends Block['type']> {
 const COMPONENTS: { readonly [Type in Block['type']]: BlockComponent<Type> | LazyBlockComponent<Type> | undefined } = {
 	html: Text,
 	command: Command,
-	output: { module: LESSON_EXTRAS, late: () => LESSON_EXTRAS.current?.Output },
+	output: { module: LESSON_EXTRAS, getComponent: () => LESSON_EXTRAS.current?.Output },
 	check: undefined,
-	predict: { module: LESSON_EXTRAS, late: () => LESSON_EXTRAS.current?.Predict },
+	predict: { module: LESSON_EXTRAS, getComponent: () => LESSON_EXTRAS.current?.Predict },
 	fault: Fault,
 	hint: undefined,
 	note: Text,
 	remember: undefined,
-	figure: { module: LESSON_EXTRAS, late: () => LESSON_EXTRAS.current?.Figure },
-	experiment: { module: EXPERIMENT, late: () => EXPERIMENT.current?.default },
-	simulation: { module: SIMULATION, late: () => SIMULATION.current?.Simulation },
-	quiz: { module: QUIZ, late: () => QUIZ.current?.default },
-	checklist: { module: FILE_CARDS, late: () => FILE_CARDS.current?.Checklist },
-	turn: { module: FILE_CARDS, late: () => FILE_CARDS.current?.Turn },
-	download: { module: FILE_CARDS, late: () => FILE_CARDS.current?.Download },
-	file: { module: FILE_CARDS, late: () => FILE_CARDS.current?.File },
-	change: { module: FILE_CARDS, late: () => FILE_CARDS.current?.File }
+	figure: { module: LESSON_EXTRAS, getComponent: () => LESSON_EXTRAS.current?.Figure },
+	experiment: { module: EXPERIMENT, getComponent: () => EXPERIMENT.current?.default },
+	simulation: { module: SIMULATION, getComponent: () => SIMULATION.current?.Simulation },
+	quiz: { module: QUIZ, getComponent: () => QUIZ.current?.default },
+	checklist: { module: FILE_CARDS, getComponent: () => FILE_CARDS.current?.Checklist },
+	turn: { module: FILE_CARDS, getComponent: () => FILE_CARDS.current?.Turn },
+	download: { module: FILE_CARDS, getComponent: () => FILE_CARDS.current?.Download },
+	file: { module: FILE_CARDS, getComponent: () => FILE_CARDS.current?.File },
+	change: { module: FILE_CARDS, getComponent: () => FILE_CARDS.current?.File }
 };
 
 /** Returns the component for a block, or undefined if there is none or it's still loading. */
 export function componentOf({ type }: Block): BlockComponent<Block['type']> | undefined {
 	const entry = COMPONENTS[type];
-	return (entry && 'late' in entry ? entry.late() : entry) as BlockComponent<Block['type']> | undefined;
+	return (entry && 'getComponent' in entry ? entry.getComponent() : entry) as BlockComponent<Block['type']> | undefined;
 }
 
 /** Returns the lazy modules needed to render the given steps. */
@@ -66,6 +66,6 @@ export const lazyModulesFor = (steps: readonly Step[]): Lazy<object>[] =>
 	steps.flatMap(({ blocks }) =>
 		blocks.flatMap(({ type }) => {
 			const entry = COMPONENTS[type];
-			return entry && 'late' in entry ? [entry.module] : [];
+			return entry && 'getComponent' in entry ? [entry.module] : [];
 		})
 	);

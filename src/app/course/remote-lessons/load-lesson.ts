@@ -32,8 +32,8 @@ const MAX_BYTES = 2_000_000;
 const SCRIPTS = ['Hangul', 'Han', 'Cyrillic', 'Arabic'].map((name) => new RegExp(`\\p{Script=${name}}`, 'u'));
 
 /** A localised error for a remote lesson that can't be opened. The message is '' if the learner cancelled. */
-class FromError extends Error {
-	override name = 'FromError';
+class RemoteLessonError extends Error {
+	override name = 'RemoteLessonError';
 }
 
 /**
@@ -50,7 +50,7 @@ export async function loadRemoteLesson(
 	try {
 		return await loadOnce(lesson, language);
 	} catch (error) {
-		if (!(error instanceof FromError)) throw error;
+		if (!(error instanceof RemoteLessonError)) throw error;
 		onRefused(error.message ? { title: textsIn(language).failed, text: error.message } : undefined);
 		return undefined;
 	}
@@ -69,14 +69,14 @@ function loadOnce(lesson: string, language: Language): Promise<Lesson> {
 async function load(lesson: string, language: Language): Promise<Lesson> {
 	const t = textsIn(language);
 	const { host } = new URL(lesson);
-	if (!(await requestConsent(lesson, t.ask(host), t.about(lesson), t))) throw new FromError('');
+	if (!(await requestConsent(lesson, t.ask(host), t.about(lesson), t))) throw new RemoteLessonError('');
 	let missing = '';
 	for (const one of translationUrl(lesson, language) ? new Set([language, ...LANGUAGES]) : [undefined]) {
 		const address = one ? translationUrl(lesson, one)! : lesson;
 		const response = await request(address, lesson, t);
 		missing = t.missing(new URL(response.address).host, response.status);
 		if (response.status !== 200) continue;
-		if (response.bytes.byteLength > MAX_BYTES) throw new FromError(t.tooLarge);
+		if (response.bytes.byteLength > MAX_BYTES) throw new RemoteLessonError(t.tooLarge);
 		try {
 			const text = decodeTextFile(new Uint8Array(response.bytes));
 			const read = await parseRemoteLesson(
@@ -88,12 +88,12 @@ async function load(lesson: string, language: Language): Promise<Lesson> {
 			const shown = await withFilesFrom(await withPictures(read, response.address), response.address);
 			return { ...shown, intro: t.source(linkTo(response.address)) + shown.intro };
 		} catch (error) {
-			if (error instanceof EncodingError) throw new FromError(t.broken(`${error.line}: ${error.message}`));
-			if (error instanceof LessonError) throw new FromError(t.broken(error.message));
+			if (error instanceof EncodingError) throw new RemoteLessonError(t.broken(`${error.line}: ${error.message}`));
+			if (error instanceof LessonError) throw new RemoteLessonError(t.broken(error.message));
 			throw error;
 		}
 	}
-	throw new FromError(missing);
+	throw new RemoteLessonError(missing);
 }
 
 /**
@@ -108,7 +108,7 @@ async function fetchSibling(
 	const { href, origin } = new URL(name, lesson);
 	const response = await fetchRemote(href, origin).catch(() => undefined);
 	if (typeof response !== 'object' || response.status !== 200) return undefined;
-	if (response.bytes.byteLength > MAX_BYTES) throw new FromError(t.tooLarge);
+	if (response.bytes.byteLength > MAX_BYTES) throw new RemoteLessonError(t.tooLarge);
 	try {
 		const text = decodeTextFile(new Uint8Array(response.bytes));
 		// Treat HTML as a missing file, because some servers return their home page instead of a 404.
@@ -125,19 +125,19 @@ async function fetchSibling(
 async function request(address: string, lesson: string, t: RemoteLessonTexts): Promise<RemoteResponse> {
 	const { host, origin, protocol } = new URL(address);
 	const unreachable = (): never => {
-		throw new FromError(t.unreachable(host));
+		throw new RemoteLessonError(t.unreachable(host));
 	};
 	const known = savedConsents().flatMap((one) => (one.startsWith(`${lesson} `) ? one.slice(lesson.length + 1) : []));
 	const response = await fetchRemote(address, [origin, ...known].join(' ')).catch(unreachable);
 	if (response !== 'elsewhere') return response;
 	if (!(await showConfirmDialog({ title: t.askOnward(host), text: t.aboutOnward(host), yes: t.follow, no: t.cancel })))
-		throw new FromError('');
+		throw new RemoteLessonError('');
 	// HTTPS may only redirect to HTTPS, so that a public site can't reach an HTTP server on the learner's computer.
 	const moved = await fetchRemote(address, protocol === 'https:' ? 'https:' : '*').catch(unreachable);
 	if (moved === 'elsewhere') return unreachable();
 	const site = new URL(moved.address);
 	if (!(await requestConsent(`${lesson} ${site.origin}`, t.ask(site.host), t.answered(host, moved.address), t)))
-		throw new FromError('');
+		throw new RemoteLessonError('');
 	return moved;
 }
 

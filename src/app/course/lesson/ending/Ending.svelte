@@ -19,7 +19,7 @@
 	import { closingBlocksOf, shownAfterGoals } from './closing-blocks.ts';
 	import { missedPredictions } from './missed.ts';
 
-	let { session, lesson, voice }: { session: Session; lesson: Lesson; voice: Announcer } = $props();
+	let { session, lesson, announcer }: { session: Session; lesson: Lesson; announcer: Announcer } = $props();
 	const { settings, saving, lessonNav, workspace } = useApp();
 	let t = $derived(PRACTICE_TEXTS[settings.language]);
 	let remember = $derived(
@@ -56,7 +56,7 @@
 
 	function appear(section: HTMLElement): void {
 		untrack(() => {
-			if (checksOf(step).length > 0 && voice.isEnabled) voice.announceElement(section);
+			if (checksOf(step).length > 0 && announcer.isEnabled) announcer.announceElement(section);
 			// Close the diagram on phones, where it would leave space for only two lines of text.
 			if (step.challenge && settings.layout === 'phone') workspace.companion = undefined;
 		});
@@ -96,25 +96,25 @@
 		</div>
 		{#if missed.length > 0}<h2>{t.missed(missed.length)}</h2>{/if}
 		{#each missed as { key, step: { title }, ask, said, outcome } (key)}
-			{@const words = settings.t.predict}
+			{@const texts = settings.t.predict}
 			<div class="missed">
 				<p lang={lesson.language}><small>{title}</small>{@html ask}</p>
 				<dl>
-					<dt>{words.youSaid}</dt>
+					<dt>{texts.youSaid}</dt>
 					<dd lang={lesson.language}>{@html said.html}</dd>
-					<dt>{words.happened}</dt>
+					<dt>{texts.happened}</dt>
 					<dd lang={lesson.language}>{@html outcome.html}</dd>
 					{#if outcome.because}
-						<dt>{words.why}</dt>
+						<dt>{texts.why}</dt>
 						<dd lang={lesson.language}>{@html outcome.because}</dd>
 					{/if}
 				</dl>
 			</div>
 		{/each}
 		{#each closingBlocks as block, i (i)}
-			{@const Look = componentOf(block)}
+			{@const BlockView = componentOf(block)}
 			<div lang={lesson.language}>
-				{#if Look}<Look {session} {step} {block} id="ending/{i}" since={0} run={undefined} />{/if}
+				{#if BlockView}<BlockView {session} {step} {block} id="ending/{i}" since={0} run={undefined} />{/if}
 			</div>
 		{/each}
 	</section>

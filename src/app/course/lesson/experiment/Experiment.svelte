@@ -42,7 +42,7 @@
 	let all = $derived(runsOfExperiment(measure, parameter).length);
 	let done = $derived(runner.readings.length);
 	let running = $derived(runner.state === 'running');
-	let words = $derived({ ...kind, place: (x: number) => kind.place(x, parameter) });
+	let texts = $derived({ ...kind, place: (x: number) => kind.place(x, parameter) });
 	let statusText = $derived.by(() => {
 		if (runner.state === 'running') return t.progress(done, all);
 		if (runner.state === 'stopped') return t.stopped(done, all);
@@ -95,7 +95,7 @@
 		</div>
 	{/snippet}
 	<div class="readings">
-		<div bind:this={picture}><ExperimentPlot {summary} {words} label="{caption} {statusText}" /></div>
+		<div bind:this={picture}><ExperimentPlot {summary} {texts} label="{caption} {statusText}" /></div>
 		{#if done > 0}<SaveFigure
 				{picture}
 				{caption}
@@ -115,7 +115,7 @@
 				<tbody>
 					{#each summary.places as { x, spreads, worlds } (x)}
 						<tr>
-							<th scope="row">{words.place(x)}</th>
+							<th scope="row">{texts.place(x)}</th>
 							{#each kind.series as name, i (name)}<td>{spreads[i] ? cell(spreads[i]) : '–'}</td>{/each}
 							<td>{worlds}</td>
 						</tr>

@@ -13,23 +13,23 @@
 		place: (x: number) => string;
 	}
 
-	let { summary, words, label }: { summary: Summary; words: PlotTexts; label: string } = $props();
+	let { summary, texts, label }: { summary: Summary; texts: PlotTexts; label: string } = $props();
 
 	const HEIGHT = 236;
 	let width = $state(360);
 	let layout = $derived(plotLayout(summary, Math.max(240, width), HEIGHT));
-	let isPaired = $derived(words.series.length > 1);
+	let isPaired = $derived(texts.series.length > 1);
 </script>
 
 <div class="plot" bind:clientWidth={width}>
 	<svg viewBox="0 0 {layout.width} {HEIGHT}" role="img" aria-label={label}>
-		<text class="title" x="0" y="12">{words.y}</text>
+		<text class="title" x="0" y="12">{texts.y}</text>
 		{#each layout.ys as { value, at } (value)}
 			<line class="grid" x1={layout.inner.left} x2={layout.inner.right} y1={at} y2={at} />
 			<text class="tick y" x={layout.inner.left - 8} y={at}>{value}</text>
 		{/each}
 		{#each layout.xs as { x, at } (x)}
-			<text class="tick x" x={at} y={layout.inner.bottom + 16}>{words.place(x)}</text>
+			<text class="tick x" x={at} y={layout.inner.bottom + 16}>{texts.place(x)}</text>
 		{/each}
 		<line
 			class="axis"
@@ -38,7 +38,7 @@
 			y1={layout.inner.bottom}
 			y2={layout.inner.bottom}
 		/>
-		<text class="title end" x={layout.inner.right} y={HEIGHT - 6}>{words.x}</text>
+		<text class="title end" x={layout.inner.right} y={HEIGHT - 6}>{texts.x}</text>
 		{#if !isPaired}<path class="through" d={layout.lines[0] ?? ''} />{/if}
 		{#each layout.marks as mark (`${mark.x}/${mark.series}`)}
 			<line class="range s{mark.series}" x1={mark.at.x} x2={mark.at.x} y1={mark.from} y2={mark.to} />
@@ -51,7 +51,7 @@
 	</svg>
 	{#if isPaired}
 		<p class="kinds">
-			{#each words.series as name, i (name)}
+			{#each texts.series as name, i (name)}
 				<span
 					><svg width="12" height="12" viewBox="0 0 12 12" aria-hidden="true"
 						>{#if i === 0}<circle class="mark s0" cx="6" cy="6" r="5" />{:else}<rect

@@ -4,13 +4,13 @@
 	import type { ActionRow } from './debrief-data.ts';
 	import { incidentTexts } from './texts.ts';
 
-	let { deeds }: { deeds: readonly ActionRow[] } = $props();
+	let { rows }: { rows: readonly ActionRow[] } = $props();
 	const settings = useSettings();
 	let t = $derived(incidentTexts(settings));
 </script>
 
 <ol>
-	{#each deeds as { machine, line, file, diff = [], code }, i (i)}
+	{#each rows as { machine, line, file, diff = [], code }, i (i)}
 		<li>
 			{#if machine}<span class="machine">{machine}{file ? ':' : '$'}</span>{/if}
 			{file ? t.edit(file) : line}

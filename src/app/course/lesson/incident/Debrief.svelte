@@ -101,13 +101,13 @@
 		{/if}
 		{#if mistake?.type === 'line'}
 			<p>{t.mistakeIn(mistake.path, mistake.machine)}</p>
-			<ActionList deeds={[{ machine: '', line: mistake.text }]} />
+			<ActionList rows={[{ machine: '', line: mistake.text }]} />
 		{:else if mistake}
 			<p>{t.mistake}</p>
-			<ActionList deeds={actionRowsOf([mistake], lesson)} />
+			<ActionList rows={actionRowsOf([mistake], lesson)} />
 		{/if}
 		<p>{(mistake ? t.trigger : t.cause)(formatClock(causeAt))}</p>
-		<ActionList deeds={actionRowsOf(cause.history.slice(cause.turn), lesson)} />
+		<ActionList rows={actionRowsOf(cause.history.slice(cause.turn), lesson)} />
 		<p class="rewinds">
 			<button class="button small" onclick={() => rewind(causeAt)}><Icon name="step-back" size={14} />{t.rewind}</button
 			>
@@ -119,9 +119,9 @@
 
 		<div class="routes" role="group" aria-label={t.commands}>
 			<h3>{t.yours(own.length)}</h3>
-			{#if own.length > 0}<ActionList deeds={own} />{:else}<p>{t.none}</p>{/if}
+			{#if own.length > 0}<ActionList rows={own} />{:else}<p>{t.none}</p>{/if}
 			<h3>{t.route(route.length)}</h3>
-			<ActionList deeds={route} />
+			<ActionList rows={route} />
 		</div>
 
 		{#if visitors.length > 0}<h3>{t.visitors}</h3>{/if}

@@ -29,6 +29,6 @@ export async function tryAnother({ lessonNav, saving, lessons, notices, router, 
 	const seed = seedOfOtherCause(lesson, randomSeed(), [...stored.reverse(), ...openedSeeds(lesson.id), lesson.seed]);
 	await router.follow({ page: 'lesson', lesson: lesson.id, step: String(seed) });
 	if (!left || !saving.worlds.get(left.id)) return;
-	const { back, ...words } = incidentTexts(settings).left;
-	notices.note = { tone: 'plain', ...words, action: { text: back, run: () => lessons.switchTo(left.id) } };
+	const { back, ...texts } = incidentTexts(settings).left;
+	notices.note = { tone: 'plain', ...texts, action: { text: back, run: () => lessons.switchTo(left.id) } };
 }

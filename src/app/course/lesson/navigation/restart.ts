@@ -8,12 +8,12 @@ export async function restartAt(app: AppState, index: number): Promise<void> {
 		? rewindStep(app)
 		: lessonNav.restart(index));
 	if (!goBack) return;
-	const { back, ...words } = settings.t.step.kept;
+	const { back, ...texts } = settings.t.step.kept;
 	const run = (): void => {
 		notices.note = undefined;
 		void goBack();
 	};
-	notices.note = { tone: 'plain', ...words, isAboutStep: true, action: { text: back, run } };
+	notices.note = { tone: 'plain', ...texts, isAboutStep: true, action: { text: back, run } };
 }
 
 /**

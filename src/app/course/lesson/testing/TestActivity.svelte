@@ -10,9 +10,9 @@
 	let { session }: { session: Session } = $props();
 	const settings = useSettings();
 	let text = $derived.by(() => {
-		const words = TESTING_TEXTS[settings.language].current?.testing.activities;
+		const texts = TESTING_TEXTS[settings.language].current?.testing.activities;
 		const activity = session.playback.status.testing;
-		return activity && words?.[activity.kind](new Intl.ListFormat(settings.language).format(activity.machines));
+		return activity && texts?.[activity.kind](new Intl.ListFormat(settings.language).format(activity.machines));
 	});
 </script>
 
