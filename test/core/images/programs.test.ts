@@ -140,7 +140,7 @@ describe('redis commands', () => {
 		onSet: () => {},
 		shutDown: () => {}
 	});
-	const session = { database: 0, isKnown: true };
+	const session = { database: 0, isAuthenticated: true };
 	it.each(cases)('%s', (line, reply) => {
 		expect(database.run(line.split(' '), session)).toEqual(reply);
 	});

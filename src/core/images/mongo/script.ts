@@ -12,7 +12,7 @@ export type Expression =
 
 /** Thrown when a script uses JavaScript syntax that the parser doesn't support. */
 export class UnsupportedSyntaxError extends Error {
-	override name = 'UnreadableScript';
+	override name = 'UnsupportedSyntaxError';
 }
 
 const TOKEN =

@@ -23,7 +23,7 @@ export type Keys = Record<string, Record<string, Entry>>;
 export interface Session {
 	/** The database number chosen with SELECT. */
 	database: number;
-	isKnown: boolean;
+	isAuthenticated: boolean;
 }
 
 /** The server state and callbacks used by commands such as INFO, CONFIG and SAVE. */
@@ -80,7 +80,7 @@ const READ_ONLY_COMMANDS =
 
 /** Thrown when a command fails. The message is sent to the client as an error reply. */
 class CommandError extends Error {
-	override name = 'Refusal';
+	override name = 'CommandError';
 }
 
 /** Creates an in-memory Redis database that supports strings, lists, hashes, sets and key expiry. */
@@ -104,7 +104,7 @@ export function createDatabase(server: ServerContext, keys: Keys = {}): Database
 			}
 			if (args.length < arity[0] || args.length > arity[1])
 				throw new CommandError(`ERR wrong number of arguments for '${name.toLowerCase()}' command`);
-			if (!session.isKnown && !['AUTH', 'HELLO'].includes(name))
+			if (!session.isAuthenticated && !['AUTH', 'HELLO'].includes(name))
 				throw new CommandError('NOAUTH Authentication required.');
 			const reply = execute(name, args, session);
 			const poppedNothing = /POP$|MOVE$/.test(name) && reply.type === 'bulk' && reply.text === undefined;
@@ -392,7 +392,7 @@ export function createDatabase(server: ServerContext, keys: Keys = {}): Database
 		const user = args.length === 2 ? args[0] : 'default';
 		if (user !== 'default' || (password !== '' && args.at(-1) !== password))
 			throw new CommandError('WRONGPASS invalid username-password pair or user is disabled.');
-		session.isKnown = true;
+		session.isAuthenticated = true;
 		return OK;
 	}
 

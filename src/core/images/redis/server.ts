@@ -212,7 +212,7 @@ function* serve(
 	{ sim, changed }: { sim: Sim; changed: WaitQueue },
 	onChange: () => void
 ): Process {
-	const session: Session = { database: 0, isKnown: config.get('requirepass') === '' };
+	const session: Session = { database: 0, isAuthenticated: config.get('requirepass') === '' };
 	const input = lineBuffered(connection);
 	let buffer = '';
 	for (;;) {

@@ -44,7 +44,7 @@ export interface OpenDatabase {
 
 /** Thrown when a server fails to start. The message is printed to stderr, and `code` is the exit code. */
 export class StartupError extends Error {
-	override name = 'Refusal';
+	override name = 'StartupError';
 	constructor(
 		lines: readonly string[],
 		readonly code = 1
