@@ -3,7 +3,7 @@ import { ClusterView, type SeenEvent } from '../../src/core/view/cluster.ts';
 import type { TaskStateName } from '../../src/core/trace-events.ts';
 import { Story } from './story.ts';
 
-/** Situations that the diagrams must be able to show. Drawn in the gallery, and each under test against its text twin. */
+/** Situations that the diagrams must be able to show. Drawn in the gallery, and each under test against its text alternative. */
 export interface Case {
 	name: string;
 	/** What one should see. */

@@ -10,7 +10,7 @@ import { byTier } from '../../tiers.ts';
 
 /**
  * A learner without a mouse goes through the whole Pi lesson: predictions, commands, Next. Every goal must be reached, and
- * every diagram must show what the text says it shows, in the picture and in its text twin.
+ * every diagram must show what the text says it shows, in the picture and in its text alternative.
  */
 const site = useSite();
 const { files, course } = guidedLessons();
@@ -29,7 +29,7 @@ class PiLearner extends Learner {
 
 	/** The text version of a diagram. */
 	async text(name: DiagramKey): Promise<string> {
-		return (await this.twins([name]))[name].text;
+		return (await this.textAlternatives([name]))[name].text;
 	}
 
 	/** The output of the last command in a machine's terminal. */
@@ -49,9 +49,9 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 	async join(learner) {
 		await learner.look('replicas');
 		await expect.poll(() => learner.marks('[data-mark^="node "]', 'data-machine')).toEqual(['pi6', 'pi1']);
-		const twin = await learner.text('replicas');
-		expect(twin).toMatch(/pi6 Ready, Leader 192\.168\.178\.24/);
-		expect(twin).toMatch(/pi1 Ready 192\.168\.178\.19/);
+		const alternative = await learner.text('replicas');
+		expect(alternative).toMatch(/pi6 Ready, Leader 192\.168\.178\.24/);
+		expect(alternative).toMatch(/pi1 Ready 192\.168\.178\.19/);
 	},
 	async info(learner) {
 		// An error that belongs here, in the words of that Docker.
@@ -73,8 +73,8 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 		const other = runs === 'pi6' ? 'pi1' : 'pi6';
 		await learner.look('ingress');
 		// The picture: a way from the node without a task over the overlay to the one with it.
-		const twin = await learner.text('ingress');
-		expect(twin).toMatch(new RegExp(`\\d ${other}:80 .*whoami\\.1`));
+		const alternative = await learner.text('ingress');
+		expect(alternative).toMatch(new RegExp(`\\d ${other}:80 .*whoami\\.1`));
 		expect(await learner.marks('[data-task]', 'data-machine')).toEqual([runs]);
 		expect(await learner.marks('[data-port]', 'data-machine')).toContain(other);
 	},

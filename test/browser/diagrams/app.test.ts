@@ -31,7 +31,7 @@ it('shows with the key 6 where requests fail, folds a stack by keyboard, and say
 
 	await page.locator('#lesson h1').focus();
 	await page.keyboard.press('Alt+x');
-	expect(await page.locator('.focus .twin').textContent()).toContain('From shop_blog to shop_db: Login refused');
+	expect(await page.locator('.focus .text-view').textContent()).toContain('From shop_blog to shop_db: Login refused');
 });
 
 it.each(['app', 'ingress'] as const)('%s goes on counting while all visitors are served', async (name) => {

@@ -62,7 +62,7 @@ it('shows an election, an arrow for each message, and the same as text', async (
 
 	await page.locator('#lesson h1').focus();
 	await page.keyboard.press('Alt+x');
-	const rows = await page.locator('.focus .twin tbody tr').allInnerTexts();
+	const rows = await page.locator('.focus .text-view tbody tr').allInnerTexts();
 	expect(rows).toHaveLength(requests.length);
 	for (const row of rows) expect(row).toMatch(/^00:\d\d\.\d{3}\s+mgr\d\s+mgr\d\s+vote request\s+(arrived|lost)/);
 	await site.picture(page, 'messages-text');

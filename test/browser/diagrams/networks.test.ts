@@ -17,7 +17,7 @@ it('shows the overlay networks with the key 5: as a picture, with the arrow keys
 	expect(await page.evaluate(() => document.activeElement?.getAttribute('data-mark'))).toMatch(/^(service|task) /);
 	await page.locator('#lesson h1').focus();
 	await page.keyboard.press('Alt+x');
-	const text = await page.locator('.focus .twin').textContent();
+	const text = await page.locator('.focus .text-view').textContent();
 	for (const address of addresses) expect(text).toContain(address);
 	await site.picture(page, 'networks-text');
 	await page.keyboard.press('Alt+x');

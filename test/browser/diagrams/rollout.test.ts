@@ -39,7 +39,7 @@ it('shows an update over time with the key 7, and takes the time machine to its 
 	await page.waitForSelector('button[title$="(End)"]', { state: 'detached' });
 	await page.locator('#lesson h1').focus();
 	await page.keyboard.press('Alt+x');
-	await expect.poll(() => page.locator('.focus .twin').textContent()).toContain('bank.1');
+	await expect.poll(() => page.locator('.focus .text-view').textContent()).toContain('bank.1');
 });
 
 it("prints an earlier step's update with its health checks and its served visitors", async () => {

@@ -1,5 +1,5 @@
 # What the diagrams must say at the end of a step, because its text says so. By lesson, step and diagram: patterns; each
-# must match a line of the text twin, which is its sentence or a row with its cells parted by " | ". A word in ⟨⟩ stands
+# must match a line of the text alternative, which is its sentence or a row with its cells parted by " | ". A word in ⟨⟩ stands
 # in the language of the play. Running tasks, nodes with their states, the leader and open ports are asked of every step
 # without being named here.
 words:

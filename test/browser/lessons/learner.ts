@@ -22,7 +22,7 @@ interface GoalSeen {
 }
 
 /** A diagram as text: its sentence, and the cells of all its rows. */
-export interface Twin {
+export interface TextAlternative {
 	sentence: string;
 	rows: string[][];
 	/** All of it in one line, for patterns. */
@@ -228,30 +228,30 @@ export class Learner {
 	}
 
 	/** Diagrams as text; the picture of the one that was in focus comes back. */
-	async twins<Name extends DiagramKey>(names: readonly Name[]): Promise<Record<Name, Twin>> {
+	async textAlternatives<Name extends DiagramKey>(names: readonly Name[]): Promise<Record<Name, TextAlternative>> {
 		const { page } = this;
 		await this.outOfTerminal();
 		const before = await page.locator('[role=tab][data-name][aria-selected=true]').getAttribute('data-name');
 		await page.keyboard.press('Alt+x');
-		await page.waitForSelector('.focus .twin');
-		const twins = {} as Record<Name, Twin>;
+		await page.waitForSelector('.focus .text-view');
+		const alternatives = {} as Record<Name, TextAlternative>;
 		for (const name of names) {
 			await this.look(name);
-			twins[name] = await page.locator('.focus .twin').evaluate((twin) => {
+			alternatives[name] = await page.locator('.focus .text-view').evaluate((alternative) => {
 				const plain = (text: string): string => text.replace(/\s+/g, ' ').trim();
 				return {
-					sentence: plain(twin.querySelector('.sentence')?.textContent ?? ''),
-					rows: [...twin.querySelectorAll('tbody tr')].map((row) =>
+					sentence: plain(alternative.querySelector('.sentence')?.textContent ?? ''),
+					rows: [...alternative.querySelectorAll('tbody tr')].map((row) =>
 						[...row.children].map((cell) => plain(cell.textContent))
 					),
-					text: plain((twin as HTMLElement).innerText)
+					text: plain((alternative as HTMLElement).innerText)
 				};
 			});
 		}
 		await page.keyboard.press('Alt+x');
-		await page.waitForSelector('.focus .twin', { state: 'detached' });
+		await page.waitForSelector('.focus .text-view', { state: 'detached' });
 		await this.look(before as DiagramKey);
-		return twins;
+		return alternatives;
 	}
 
 	/** An attribute of each mark of the picture. */

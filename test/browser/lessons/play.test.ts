@@ -8,7 +8,7 @@ import { SAMPLES } from '../../tiers.ts';
 import { isChosen } from '../../lessons/chosen.ts';
 import { Learner } from './learner.ts';
 import { solve } from './solve.ts';
-import { diagramsTell, inLanguage, type Claims } from './told.ts';
+import { expectDiagramClaims, inLanguage, type Claims } from './diagram-claims.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
 import { courseLesson } from '../../lessons/course.ts';
 
@@ -118,7 +118,7 @@ async function play(lesson: Lesson, context: TestContext): Promise<void> {
 			await learner.until(() => expect.poll(told, { message: `${step.id}: answers are told` }).toBe(questions.length));
 		}
 		const claimed = inLanguage(claims[lesson.id]?.[step.id] ?? {}, words, lesson.language);
-		const lines = await diagramsTell(learner, claimed, `${lesson.id}#${step.id}`, expect);
+		const lines = await expectDiagramClaims(learner, claimed, `${lesson.id}#${step.id}`, expect);
 
 		await learner.toLesson();
 		const number = String(index + 1).padStart(2, '0');

@@ -73,7 +73,7 @@ describe('a real swarm in the page', () => {
 		await page.locator('#terminal .xterm-helper-textarea').focus();
 		await page.keyboard.type('docker service create -d --name web --replicas 2 nginx\n');
 		await other.getByRole('button', { name: 'Show as text' }).click();
-		const tasks = other.locator('.twin [role=region]').first();
+		const tasks = other.locator('.text-view [role=region]').first();
 		await expect.poll(() => tasks.textContent()).toMatch(/web\.1.*Running.*web\.2.*Running/);
 		await other.locator('[role=radio][lang="zh-CN"]').click();
 		await expect.poll(() => other.locator('.real').textContent()).toContain('这是真实的集群');

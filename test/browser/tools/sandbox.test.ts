@@ -64,10 +64,10 @@ async function byMenuAndKeys(page: Page, machine: string, key: string): Promise<
 }
 
 /** Text of the diagram in focus as table and sentence; the picture comes back afterwards. */
-async function twin(page: Page): Promise<string> {
+async function textAlternative(page: Page): Promise<string> {
 	const button = page.getByRole('button', { name: en.diagram.asText });
 	await button.click();
-	await page.locator('.focus .twin').waitFor();
+	await page.locator('.focus .text-view').waitFor();
 	const text = (await page.locator('.focus').innerText()).replace(/\s+/g, ' ');
 	await button.click();
 	return text;
@@ -159,7 +159,7 @@ describe('three managers and two workers', () => {
 		const [leader] = await withRole(page, 'leader');
 		expect(leader).toBe('mgr1');
 		const term = Number(await page.locator('.focus [data-role=leader]').getAttribute('data-term'));
-		expect(await twin(page)).toContain(`mgr1 is the leader in term ${term}`);
+		expect(await textAlternative(page)).toContain(`mgr1 is the leader in term ${term}`);
 		await byMenuAndKeys(page, 'mgr1', 's');
 		await expect
 			.poll(() => page.locator('[role=tab][data-machine=mgr1]').getAttribute('aria-label'))
@@ -169,7 +169,7 @@ describe('three managers and two workers', () => {
 		const nextTerm = Number(await page.locator('.focus [data-role=leader]').getAttribute('data-term'));
 		expect(nextTerm).toBeGreaterThan(term);
 		expect(await withRole(page, 'stopped')).toEqual(['mgr1']);
-		expect(await twin(page)).toContain(`${next} is the leader in term ${nextTerm}`);
+		expect(await textAlternative(page)).toContain(`${next} is the leader in term ${nextTerm}`);
 		// The band of terms in the time bar, and the sentence that says why.
 		await openExtra(page, 'timeline');
 		await expect
@@ -209,7 +209,9 @@ describe('three managers and two workers', () => {
 		await expect.poll(() => withRole(page, 'leader')).toEqual([]);
 		await saysThatTheQuorumIsLost(page, 'mgr3');
 		expect(await withRole(page, 'leader')).toEqual([]);
-		expect(await twin(page)).toMatch(/There's no leader.*can't be changed until at least 2 of its 3 managers are back/);
+		expect(await textAlternative(page)).toMatch(
+			/There's no leader.*can't be changed until at least 2 of its 3 managers are back/
+		);
 		await expect.poll(() => page.locator('.page ~ [role=alert]').textContent()).toBe(en.live.noLeader);
 		await typeIn(page, 'wrk1', 'curl -s wrk2:8080 | head -1');
 		await shows(page, 'wrk1', '<!DOCTYPE html>');
@@ -229,7 +231,7 @@ describe('three managers and two workers', () => {
 		// The old leader doesn't step down until it has been cut off for a while.
 		await expect.poll(() => withRole(page, 'leader')).toEqual([expect.stringMatching(/^mgr[23]$/)]);
 		await site.picture(page, 'sandbox-partition');
-		expect(await twin(page)).toMatch(/minority/i);
+		expect(await textAlternative(page)).toMatch(/minority/i);
 		await saysThatTheQuorumIsLost(page, 'mgr1');
 		await typeIn(page, 'wrk1', 'fault heal');
 		await page.waitForSelector('.focus [data-side]', { state: 'detached' });

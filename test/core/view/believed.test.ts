@@ -55,7 +55,7 @@ describe('a cut network: mgr1 alone, mgr3 leads the majority in term 5', () => {
 		expect(open('mgr3')).not.toContain('mgr1');
 	});
 
-	it('the text twin says whose belief it is, in both languages', () => {
+	it('the text alternative says whose belief it is, in both languages', () => {
 		const seen = raftView(managerView(view, 'mgr1'), shape);
 		expect(raftText(seen, 'en').sentence).toMatch(/^As far as mgr1 knows, there's no leader at the moment\./);
 		expect(raftText(seen, 'zh-CN').sentence).toMatch(/^据 mgr1 所知，目前没有领导者。/);

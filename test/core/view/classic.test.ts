@@ -111,17 +111,19 @@ describe('the pictures of classic Swarm', () => {
 	});
 
 	test.each(['en', 'zh-CN'] as const)('as text (%s) they say the same', (language) => {
-		const twins = [
+		const alternatives = [
 			classicText(classicViewModel(cluster, now()), language),
 			scheduleText(scheduleViewModel(classic), language),
 			discoveryText(discoveryViewModel(classic, now()), language)
 		];
-		const cells = twins.flatMap(({ tables }) => tables.flatMap(({ rows }) => rows.map((row) => row.cells.join(' '))));
-		for (const { sentence } of twins) expect(sentence).not.toBe('');
-		expect(twins.map(({ tables }) => tables.length)).toEqual([3, 2, 5]);
+		const cells = alternatives.flatMap(({ tables }) =>
+			tables.flatMap(({ rows }) => rows.map((row) => row.cells.join(' ')))
+		);
+		for (const { sentence } of alternatives) expect(sentence).not.toBe('');
+		expect(alternatives.map(({ tables }) => tables.length)).toEqual([3, 2, 5]);
 		expect(cells.some((row) => row.startsWith('node-0 ←'))).toBe(true);
 		expect(cells.some((row) => row.includes('/c/docker/swarm/nodes/192.168.0.42:2375'))).toBe(true);
-		for (const { tables } of twins)
+		for (const { tables } of alternatives)
 			for (const { head, rows } of tables) for (const row of rows) expect(row.cells.length).toBe(head.length);
 	});
 });

@@ -55,8 +55,12 @@ it('every mark and every row has a key of its own, all through a lesson in which
 			...raft.managers.map(({ machine }) => machine),
 			...raft.workers.map(({ mark }) => mark.machine)
 		]);
-		const twins: TextAlternative[] = [replicasText(replicas, 'en'), ingressText(ingress, 'en'), raftText(raft, 'en')];
-		for (const { caption, rows } of twins.flatMap(({ tables }) => tables))
+		const alternatives: TextAlternative[] = [
+			replicasText(replicas, 'en'),
+			ingressText(ingress, 'en'),
+			raftText(raft, 'en')
+		];
+		for (const { caption, rows } of alternatives.flatMap(({ tables }) => tables))
 			unique(
 				`${step.id}: ${caption}`,
 				rows.map(({ key }) => key)

@@ -75,11 +75,11 @@ test('the filter chooses by topic, answers and machine', () => {
 
 test('the text version lists them, newest first', () => {
 	const story = Story.swarm(3, 0).do('docker service create -d --name web nginx', 5);
-	const twin = messagesText(view(story, only('entries')), 'en');
-	expect(twin.sentence).toMatch(
+	const alternative = messagesText(view(story, only('entries')), 'en');
+	expect(alternative.sentence).toMatch(
 		/^mgr1 is the leader\. In the last ten seconds, the managers sent each other \d+ messages\.$/
 	);
-	const rows = twin.tables[0]!.rows.map(({ cells }) => cells);
+	const rows = alternative.tables[0]!.rows.map(({ cells }) => cells);
 	expect(rows[0]![0]).toMatch(/^00:\d\d\.\d{3}$/);
 	expect(rows.map(([time]) => time)).toEqual(
 		rows

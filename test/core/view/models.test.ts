@@ -214,7 +214,7 @@ describe('words', () => {
 		let said = 0;
 		for (const one of CASES) {
 			const view = viewOf(one.build());
-			const twins = (['en', 'zh-CN'] as const).map((language) => [
+			const alternatives = (['en', 'zh-CN'] as const).map((language) => [
 				raftText(
 					raftView(view, () => 'manager'),
 					language
@@ -228,10 +228,10 @@ describe('words', () => {
 					language
 				)
 			]);
-			for (const [i, english] of twins[0]!.entries()) {
-				const chinese = twins[1]![i]!;
-				for (const twin of [english, chinese]) {
-					const text = JSON.stringify(twin);
+			for (const [i, english] of alternatives[0]!.entries()) {
+				const chinese = alternatives[1]![i]!;
+				for (const alternative of [english, chinese]) {
+					const text = JSON.stringify(alternative);
 					expect(text, one.name).not.toMatch(/undefined|NaN|\[object/);
 					said++;
 				}
@@ -242,7 +242,7 @@ describe('words', () => {
 				);
 			}
 		}
-		console.log(`${said} text twins of ${CASES.length} cases`);
+		console.log(`${said} text alternatives of ${CASES.length} cases`);
 		expect(said).toBeGreaterThan(50);
 	});
 });

@@ -8,7 +8,7 @@ import { replicasText } from '../../../src/languages/narration/text-alternative.
 import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';
-const twin = ({ world }: Story, language: 'en' | 'zh-CN' = 'en') =>
+const textAlternative = ({ world }: Story, language: 'en' | 'zh-CN' = 'en') =>
 	replicasText(replicasView(world.view, shapeOf), language);
 const ingress = ({ world }: Story) => ingressView(world.view, shapeOf);
 
@@ -16,7 +16,7 @@ test('a slot that was scaled away and back replaces nothing', () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 3 nginx');
 	for (const slot of [1, 2, 3]) story.do(`fault kill task web.${slot}`, 15);
 	const replacing = (): number =>
-		twin(story).tables[0]!.rows.filter(
+		textAlternative(story).tables[0]!.rows.filter(
 			({ cells }) => cells[2] === 'Running' && cells.at(-1)!.startsWith('replaces the task that failed')
 		).length;
 	expect(replacing()).toBe(3);
@@ -27,10 +27,10 @@ test('a slot that was scaled away and back replaces nothing', () => {
 test('a machine that left and came back is one node that runs, and an old one', () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 2 nginx');
 	story.do('wrk1$ docker swarm leave', 30);
-	expect(twin(story).sentence).toContain('wrk1 is marked Down.');
+	expect(textAlternative(story).sentence).toContain('wrk1 is marked Down.');
 	story.do('wrk1$ docker swarm join --token {{worker-token}} 10.0.0.1:2377', 10);
-	expect(twin(story).sentence).toContain('The swarm still lists the old node of wrk1 as Down.');
-	expect(twin(story, 'zh-CN').sentence).toContain('集群仍然列出 wrk1 以前的节点，状态为 Down。');
+	expect(textAlternative(story).sentence).toContain('The swarm still lists the old node of wrk1 as Down.');
+	expect(textAlternative(story, 'zh-CN').sentence).toContain('集群仍然列出 wrk1 以前的节点，状态为 Down。');
 });
 
 test('an earlier request is told as the past once other tasks could answer', () => {

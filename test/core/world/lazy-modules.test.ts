@@ -1,4 +1,4 @@
-// The page loads parts of the simulation when they're needed. A run mustn't show that they came late.
+// The page loads the simulation's lazy modules on demand. Loading them must not affect the run.
 import { expect, test, vi } from 'vitest';
 import { FIRST_COMMAND, modulesOf } from '../../../src/app/simulation/worker/lazy.ts';
 import type { EraId } from '../../../src/core/era/era.ts';
@@ -23,9 +23,9 @@ const startOf = (era: EraId): Recording => ({
 });
 
 /**
- * Types lines into a world whose parts only come when it waits for them, and replays its recording with all of them there.
+ * Types lines into a world that loads lazy modules on demand, then replays its recording with all modules loaded.
  * @param meanwhile typed on the other machine whenever the world stands still
- * @returns names of the parts in the order they were awaited
+ * @returns names of the lazy modules in the order they were awaited
  */
 function live(start: Recording, lines: readonly string[], meanwhile = ''): string[] {
 	const { first, next, rest } = modulesOf(start);
@@ -45,11 +45,12 @@ function live(start: Recording, lines: readonly string[], meanwhile = ''): strin
 		for (const line of lines) {
 			world.terminal('mgr1').input(`${line}\r`);
 			for (const end = sim.now + 30_000; !sim.runUntil(end);) {
-				const { now, pendingModule: part } = sim;
+				const { now, pendingModule } = sim;
 				if (meanwhile) world.terminal('wrk1').input(meanwhile);
 				expect([sim.runUntil(end), sim.step(), sim.now]).toEqual([false, false, now]);
-				awaited.push(part!.name);
-				for (const one of FIRST_COMMAND.includes(part!) ? FIRST_COMMAND : [part!]) missing.delete(one);
+				awaited.push(pendingModule!.name);
+				for (const one of FIRST_COMMAND.includes(pendingModule!) ? FIRST_COMMAND : [pendingModule!])
+					missing.delete(one);
 			}
 		}
 	} finally {
@@ -124,7 +125,7 @@ test.each([
 	expect(live(startOf('28.2'), [line]).length).toBeGreaterThan(0);
 });
 
-test('a world whose driver loads nothing says which part is missing, instead of standing still', () => {
+test('a world whose driver loads nothing says which lazy module is missing, instead of standing still', () => {
 	const { sim } = new World(startOf('28.2'));
 	const needs = function* () {
 		yield* new LazyModule('a table').load();
@@ -134,7 +135,7 @@ test('a world whose driver loads nothing says which part is missing, instead of 
 	expect(() => sim.runUntil(10)).toThrow('a table');
 });
 
-test("a solution's command runs to its end, although its parts come late", () => {
+test("a solution's command runs to its end, although its lazy modules have to load first", () => {
 	const start = startOf('28.2');
 	const { first, next, rest } = modulesOf(start);
 	const missing = new Set([...first, ...next, ...rest]);
@@ -156,7 +157,7 @@ test("a solution's command runs to its end, although its parts come late", () =>
 	}
 });
 
-test('a world can be made with the parts that the page loads for its start', () => {
+test('a world can be made with the lazy modules that the page loads for its start', () => {
 	const { files } = findLessons(['lessons']);
 	const ofLessons = files
 		.filter(({ language }) => language === 'en')

@@ -4,7 +4,7 @@ import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts'
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { reviveView } from '../../../src/core/view/revive.ts';
 import type { Claims } from './claims.ts';
-import { twinsOf } from './twins.ts';
+import { textAlternativesOf } from './text-alternatives.ts';
 
 const SKIP_MS = 15_000;
 
@@ -18,9 +18,9 @@ export const claims: Claims = ({ sim, view }, compare) => {
 		for (const event of structuredClone(collapse.thin(events.splice(0)))) page.apply(event);
 		// The last event may have been a heartbeat.
 		page.now = view.now;
-		const watched = twinsOf(view, sim.now);
+		const watched = textAlternativesOf(view, sim.now);
 		for (const [kind, other] of Object.entries({ skips: page, undos: reviveView(structuredClone(view)) })) {
-			const shown = twinsOf(other, sim.now);
+			const shown = textAlternativesOf(other, sim.now);
 			const at = watched.findIndex((line, i) => line !== shown[i]);
 			compare(kind, kind, [shown.length, shown[at]], [watched.length, watched[at]]);
 		}

@@ -65,7 +65,9 @@
 	/* Hide the managers' Raft logs, terms and votes, because Docker's API doesn't expose them. */
 	.managers :global(.log),
 	.managers
-		:global(.twin .table:nth-of-type(1) :is(th, td):is(:nth-child(3), :nth-child(4), :nth-child(5), :nth-child(7))) {
+		:global(
+			.text-view .table:nth-of-type(1) :is(th, td):is(:nth-child(3), :nth-child(4), :nth-child(5), :nth-child(7))
+		) {
 		display: none;
 	}
 </style>

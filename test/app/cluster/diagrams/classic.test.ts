@@ -9,7 +9,7 @@ import { scheduleViewModel } from '../../../../src/core/view/classic/schedule.ts
 import { classicText, discoveryText, scheduleText } from '../../../../src/languages/narration/classic-text.ts';
 import { ClassicWorld } from '../../../harness/vectors/classic/world.ts';
 
-/** Pictures of classic Swarm against their text twins, mark by mark, while a cluster grows from nothing. */
+/** Pictures of classic Swarm against their text alternatives, mark by mark, while a cluster grows from nothing. */
 
 const all = (html: string, attribute: string): string[] =>
 	[...html.matchAll(new RegExp(` ${attribute}="([^"]*)"`, 'g'))].map((m) => m[1]!);
@@ -74,10 +74,10 @@ describe.each(LANGUAGES)('in %s', (language) => {
 						: []
 				);
 				expect(all(bodies[0], 'data-flight'), name).toEqual(swarm.flights.map(({ number }) => String(number)));
-				const twins = [classicText(swarm, language), scheduleText(schedule, language)];
-				expect(unescape(bodies[0]), name).toContain(twins[0]!.sentence);
+				const alternatives = [classicText(swarm, language), scheduleText(schedule, language)];
+				expect(unescape(bodies[0]), name).toContain(alternatives[0]!.sentence);
 				if (schedule.decision) {
-					expect(unescape(bodies[1]), name).toContain(twins[1]!.sentence);
+					expect(unescape(bodies[1]), name).toContain(alternatives[1]!.sentence);
 					expect(all(bodies[1], 'data-passed').map(Number), name).toEqual(
 						schedule.decision.rows.map(({ passed }) => passed)
 					);

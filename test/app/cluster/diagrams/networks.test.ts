@@ -23,11 +23,11 @@ describe.each(['en', 'zh-CN'] as const)('the Networks diagram in %s', (language)
 		['whole', whole],
 		['split', split]
 	])('has a box with its address for each row of the text version (%s)', (_name, view) => {
-		const twin = networksText(view, language);
+		const alternative = networksText(view, language);
 		for (const size of ['focus', 'phone'] as const) {
 			const { body } = render(NetworksDiagram, { props: { ...given, view, size, language } });
-			expect(all(body, 'data-network')).toEqual(twin.tables[0]!.rows.map(({ cells }) => cells[0]));
-			expect(all(body, 'data-address')).toEqual(twin.tables[2]!.rows.map(({ cells }) => cells[2]));
+			expect(all(body, 'data-network')).toEqual(alternative.tables[0]!.rows.map(({ cells }) => cells[0]));
+			expect(all(body, 'data-address')).toEqual(alternative.tables[2]!.rows.map(({ cells }) => cells[2]));
 			expect(all(body, 'data-address').length).toBeGreaterThan(5);
 			expect(body).not.toMatch(/NaN|undefined/);
 		}

@@ -28,13 +28,13 @@ beforeAll(async () => {
 });
 
 describe.each(LANGUAGES)('in %s', (language) => {
-	it('Raft: as many managers, entries and messages as the text twin has rows, with the same roles and terms', () => {
+	it('Raft: as many managers, entries and messages as the text alternative has rows, with the same roles and terms', () => {
 		let marks = 0;
 		for (const one of cases('raft')) {
 			const cluster = viewOf(one.build());
 			// There's always room for three entries.
 			const view = raftView(cluster, () => 'manager', { count: 3 });
-			const twin = raftText(view, language);
+			const alternative = raftText(view, language);
 			const { body } = render(RaftDiagram, {
 				props: { ...given, view, now: cluster.now, size: 'focus', language, log: true }
 			});
@@ -43,7 +43,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 				continue;
 			}
 			const drawn = all(body, 'data-mark');
-			const rows = twin.tables[0]!.rows;
+			const rows = alternative.tables[0]!.rows;
 			expect(
 				drawn.filter((mark) => mark.startsWith('manager ')),
 				one.name
@@ -61,27 +61,27 @@ describe.each(LANGUAGES)('in %s', (language) => {
 				all(body, 'data-reachable').filter((reachable) => reachable === 'true'),
 				one.name
 			).toHaveLength(view.quorum.reachable);
-			expect(unescape(body), one.name).toContain(twin.sentence);
+			expect(unescape(body), one.name).toContain(alternative.sentence);
 			marks += drawn.length;
 		}
 		console.log(`${marks} marks in ${cases('raft').length} Raft cases`);
 		expect(marks).toBeGreaterThan(50);
 	});
 
-	it('replicas: a box for each row of the text twin that is not folded, in the same state', () => {
+	it('replicas: a box for each row of the text alternative that is not folded, in the same state', () => {
 		let marks = 0;
 		const examples = [...cases('replicas'), ...LARGE_CASES];
 		for (const one of examples) {
 			const cluster = viewOf(one.build());
 			const view = replicasView(cluster, () => 'worker');
-			const twin = replicasText(view, language);
+			const alternative = replicasText(view, language);
 			for (const size of SIZES) {
 				const { body } = render(ReplicasDiagram, { props: { ...given, view, now: cluster.now, size, language } });
 				const folded = new Set(view.columns.flatMap(({ history }) => history.map(({ id }) => id)));
 				const waiting = new Set(size === 'peek' ? view.waiting.map(({ id }) => id) : []);
 				const rows =
 					view.columns.some(({ tasks, history }) => tasks.length + history.length > 0) || view.waiting.length > 0
-						? twin.tables[0]!.rows
+						? alternative.tables[0]!.rows
 						: [];
 				const wanted = rows.map(({ key }) => key).filter((key) => !folded.has(key) && !waiting.has(key));
 				expect(all(body, 'data-task').sort(), `${one.name}, ${size}`).toEqual(wanted.sort());
@@ -89,7 +89,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 					all(body, 'data-mark').filter((mark) => mark.startsWith('node ')),
 					one.name
 				).toHaveLength(view.columns.length);
-				expect(unescape(body), one.name).toContain(twin.sentence);
+				expect(unescape(body), one.name).toContain(alternative.sentence);
 				marks += wanted.length;
 			}
 		}
@@ -97,12 +97,12 @@ describe.each(LANGUAGES)('in %s', (language) => {
 		expect(marks).toBeGreaterThan(6000);
 	});
 
-	it('ingress: a tab on every node whose port the text twin calls open, and the hops of the request', () => {
+	it('ingress: a tab on every node whose port the text alternative calls open, and the hops of the request', () => {
 		let tabs = 0;
 		for (const one of cases('ingress')) {
 			const cluster = viewOf(one.build());
 			const view = ingressView(cluster, () => 'worker');
-			const twin = ingressText(view, language);
+			const alternative = ingressText(view, language);
 			const { body } = render(IngressDiagram, { props: { ...given, view, now: cluster.now, size: 'focus', language } });
 			if (view.ports.length === 0) {
 				expect(body).not.toContain('data-port');
@@ -111,7 +111,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 			const open = view.ports.flatMap(({ nodes }) => nodes).filter(({ state }) => state === 'open' || state === 'host');
 			expect(all(body, 'data-port'), one.name).toHaveLength(open.length);
 			expect(all(body, 'data-hop'), one.name).toHaveLength(view.flight?.path.length ?? 0);
-			expect(unescape(body), one.name).toContain(twin.sentence);
+			expect(unescape(body), one.name).toContain(alternative.sentence);
 			tabs += open.length;
 		}
 		console.log(`${tabs} open ports in ${cases('ingress').length} cases`);

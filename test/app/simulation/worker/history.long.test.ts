@@ -9,7 +9,7 @@ import { ClusterView, type SeenEvent } from '../../../../src/core/view/cluster.t
 import { reviveView } from '../../../../src/core/view/revive.ts';
 import { readLesson } from '../../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
-import { twinsOf } from '../../../lessons/claims/twins.ts';
+import { textAlternativesOf } from '../../../lessons/claims/text-alternatives.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
 import { byTier } from '../../../tiers.ts';
 
@@ -31,7 +31,7 @@ interface Moment {
 	t: number;
 	hash: string;
 	texts: Record<string, string>;
-	twins: string[];
+	alternatives: string[];
 	steps: string;
 }
 
@@ -57,7 +57,7 @@ function live(lesson: Lesson, rng: Rng): { play: LessonPlay; moments: Moment[] }
 				t: sim.now,
 				hash: sim.trace.hash(),
 				texts: Object.fromEntries(texts),
-				twins: twinsOf(view, sim.now),
+				alternatives: textAlternativesOf(view, sim.now),
 				steps: JSON.stringify(runner.state)
 			};
 		// What's typed next belongs to a later millisecond.
@@ -97,13 +97,13 @@ async function replayed(play: LessonPlay, lesson: Lesson): Promise<Driver> {
 	driver.pause();
 	const { view, sim } = play.world;
 	await expect.poll(() => page.now).toBe(view.now);
-	expect(twinsOf(page, sim.now)).toEqual(twinsOf(view, sim.now));
+	expect(textAlternativesOf(page, sim.now)).toEqual(textAlternativesOf(view, sim.now));
 	return driver;
 }
 
 function compare(past: PastState, view: ClusterView, moment: Moment, where: string): void {
 	expect(JSON.stringify(past.lesson), where).toBe(moment.steps);
-	expect(twinsOf(view, moment.t), where).toEqual(moment.twins);
+	expect(textAlternativesOf(view, moment.t), where).toEqual(moment.alternatives);
 	// Where the swarm isn't formed yet, the first prompt came before anybody listened.
 	for (const [machine, text] of Object.entries(moment.texts))
 		expect(past.output[machine]!.endsWith(text), `${machine}, ${where}`).toBe(true);

@@ -6,7 +6,7 @@ import { thrown } from '../findings.ts';
 import { AgreedStore } from './agreed-store.ts';
 import { listenToAnswers } from './api-answers.ts';
 import { Findings } from './invariants.ts';
-import { promisesAreKept } from './kept-promises.ts';
+import { writesAreDurable } from './durable-writes.ts';
 import { placementIsRight } from './placement.ts';
 import { electionsAreFair, logsAgree, promisesAreOnDisk, storesAgree } from './raft-rules.ts';
 import { reasonsAreTrue } from './reasons.ts';
@@ -25,7 +25,7 @@ const RULES: readonly CreateRule[] = [
 	placementIsRight,
 	slotsRunOnce,
 	settles,
-	promisesAreKept,
+	writesAreDurable,
 	reasonsAreTrue
 ];
 

@@ -6,7 +6,7 @@
 	let { content, onfocus }: { content: TextAlternative; onfocus: (seq: number | undefined) => void } = $props();
 </script>
 
-<div class="twin page-sized">
+<div class="text-view page-sized">
 	<p class="sentence">{content.sentence}</p>
 	{#each content.tables as table (table.caption)}
 		<!-- The wrapper is focusable so that keyboard users can scroll a wide table sideways. -->
@@ -26,7 +26,7 @@
 </div>
 
 <style>
-	.twin {
+	.text-view {
 		min-height: 100%;
 		padding: 0.875rem 1rem 1.25rem;
 		background: var(--panel);

@@ -5,7 +5,7 @@
 
 	let { of }: { of: DiagramSnapshot } = $props();
 	const settings = useSettings();
-	let { Drawing: Drawn, textAlternative: twin } = $derived(of.paper);
+	let { Drawing: Drawn, textAlternative } = $derived(of.paper);
 </script>
 
 <figure>
@@ -21,7 +21,7 @@
 			onmenu={() => {}}
 		/>
 	</div>
-	<figcaption>{twin(of.view, settings.language).sentence}</figcaption>
+	<figcaption>{textAlternative(of.view, settings.language).sentence}</figcaption>
 </figure>
 
 <style>

@@ -118,7 +118,7 @@ const LATE_MS = 30_000;
  * What a client was told has been done is still so after any crash of a minority. If somebody changes the same thing at the
  * same time, either may come last.
  */
-export const promisesAreKept: CreateRule = ({ agreed, findings }) => {
+export const writesAreDurable: CreateRule = ({ agreed, findings }) => {
 	const orders = new Map<string, Order[]>();
 	const running = new Map<number, { fact: string; order: Order }[]>();
 	const addOrder = (fact: string, order: Order): void => {

@@ -1,7 +1,7 @@
 import type { ExpectStatic } from 'vitest';
 import type { Snapshot } from '../../../src/core/lesson/snapshot/snapshot.ts';
 import type { Language } from '../../../src/core/locale/languages.ts';
-import type { DiagramKey, Learner, Twin } from './learner.ts';
+import type { DiagramKey, Learner, TextAlternative } from './learner.ts';
 
 /** Patterns that a line (the sentence, or a row with its cells parted by " | ") must match. */
 type Claimed = Partial<Record<DiagramKey, string[]>>;
@@ -21,14 +21,14 @@ export function inLanguage(claimed: Claimed, words: Claims['words'], language: L
 	return Object.fromEntries(Object.entries(claimed).map(([diagram, patterns]) => [diagram, patterns.map(said)]));
 }
 
-const linesOf = ({ sentence, rows }: Twin): string[] => [sentence, ...rows.map((row) => row.join(' | '))];
+const linesOf = ({ sentence, rows }: TextAlternative): string[] => [sentence, ...rows.map((row) => row.join(' | '))];
 
 /**
  * The diagrams say what Docker would answer (tasks with their nodes, nodes with their state, the leader, open ports), and
  * what the step's text says of them.
  * @returns how many lines were demanded
  */
-export async function diagramsTell(
+export async function expectDiagramClaims(
 	learner: Learner,
 	claims: Claimed,
 	where: string,
@@ -51,10 +51,10 @@ export async function diagramsTell(
 	const names = (Object.keys(wanted) as DiagramKey[]).filter(
 		(name) => wanted[name].length > 0 || claims[name] !== undefined
 	);
-	const twins = await learner.twins(names);
+	const alternatives = await learner.textAlternatives(names);
 	let count = 0;
 	for (const name of names) {
-		const lines = linesOf(twins[name]);
+		const lines = linesOf(alternatives[name]);
 		const demands = [...wanted[name], ...(claims[name] ?? []).map((pattern) => new RegExp(pattern, 'u'))];
 		const missing = demands.filter((demand) => !lines.some((line) => demand.test(line)));
 		expect(missing.map(String), `${where}, ${name}:\n${lines.join('\n')}`).toEqual([]);

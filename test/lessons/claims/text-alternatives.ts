@@ -12,15 +12,15 @@ import { raftText, replicasText } from '../../../src/languages/narration/text-al
 const shapeOf = (): 'worker' => 'worker';
 
 /** What the diagrams say as text, a line for each sentence and row. */
-export function twinsOf(view: ClusterView, now: number): string[] {
-	const twins = {
+export function textAlternativesOf(view: ClusterView, now: number): string[] {
+	const alternatives = {
 		replicas: replicasText(replicasView(view, shapeOf), 'en'),
 		raft: raftText(raftView(view, shapeOf), 'en'),
 		ingress: ingressText(ingressView(view, shapeOf), 'en'),
 		app: appText(appView(view), 'en'),
 		rollout: rolloutText(rolloutView(view, now), 'en')
 	};
-	return Object.entries(twins).flatMap(([name, { sentence, tables }]) =>
+	return Object.entries(alternatives).flatMap(([name, { sentence, tables }]) =>
 		[sentence, ...tables.flatMap(({ rows }) => rows)].map((line) => `${name}: ${JSON.stringify(line)}`)
 	);
 }
