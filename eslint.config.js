@@ -96,7 +96,7 @@ export default tseslint.config(
 		rules: { 'compat/compat': 'error' }
 	},
 	{
-		// main.ts chooses which page to start, and the worker has late parts of its own (core/sim/lazy.ts).
+		// main.ts chooses which page to start, and the worker has lazy modules of its own (core/sim/lazy.ts).
 		files: ['src/app/**/*.{ts,svelte}'],
 		ignores: ['src/app/main.ts', 'src/app/simulation/worker/**'],
 		rules: {
@@ -104,8 +104,8 @@ export default tseslint.config(
 				'error',
 				{
 					selector:
-						'ImportExpression:not(NewExpression[callee.name="Late"] *, CallExpression[callee.name="unprinted"] *)',
-					message: 'Load it as a Late (app/ui/loading/lazy.svelte.ts), which tries again and says if it fails.'
+						'ImportExpression:not(NewExpression[callee.name="Lazy"] *, CallExpression[callee.name="screenOnly"] *)',
+					message: 'Load it as a Lazy (app/ui/loading/lazy.svelte.ts), which tries again and says if it fails.'
 				}
 			]
 		}

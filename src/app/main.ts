@@ -51,11 +51,11 @@ function startDeferred(): void {
 function startApp(): AppState {
 	Reflect.deleteProperty(window, 'swarmlab');
 	const app = new AppState(VIEWS);
-	const begun = app.begin(() => {
+	const started = app.begin(() => {
 		const container = document.getElementById('app')!;
 		replaceSkeleton(container, app, () => mount(App, { target: container, props: { app } }));
 	});
-	begun.catch((error: unknown) => {
+	started.catch((error: unknown) => {
 		app.notices.note ??= {
 			tone: 'bad',
 			title: app.settings.t.notStarted.title,
@@ -65,8 +65,8 @@ function startApp(): AppState {
 	});
 	reportLoadFailures(app);
 	keepFocus();
-	exposePageApi(app, begun);
-	begun.then(
+	exposePageApi(app, started);
+	started.then(
 		() => scheduleCaching(app),
 		() => {}
 	);

@@ -21,10 +21,11 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 		}
 		return wanted;
 	};
-	let moved: { begun: Session['begun']; addresses: AddressTranslator } | undefined;
+	let moved: { initial: Session['initial']; addresses: AddressTranslator } | undefined;
 	const addresses = (): AddressTranslator => {
-		const { begun, shape } = session();
-		if (!moved || moved.begun !== begun) moved = { begun, addresses: new AddressTranslator(shape, begun?.lesson) };
+		const { initial, shape } = session();
+		if (!moved || moved.initial !== initial)
+			moved = { initial, addresses: new AddressTranslator(shape, initial?.lesson) };
 		return moved.addresses;
 	};
 	const isHome = (): boolean => app.router.route.page === 'home';
@@ -84,8 +85,8 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 			await inWorld(() => {});
 			if (app.router.route.page === 'lesson') await app.lessonNav.playTo(0);
 			else {
-				const begun = session().begun?.recording;
-				if (begun) await session().start((await RECORDINGS.request()).beginningOf(begun));
+				const initial = session().initial?.recording;
+				if (initial) await session().start((await RECORDINGS.request()).beginningOf(initial));
 			}
 		},
 		snapshot: () => inWorld(() => session().call('snapshot')),

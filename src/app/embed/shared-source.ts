@@ -139,7 +139,7 @@ function hostSource(peers: Peers, source: Source, isResumed: boolean): Source {
 		}
 		// Shared clusters don't support undo or branches, because guests would keep the discarded events. A branch request
 		// returns to the present instead.
-		if (name === 'lastAct') return undefined;
+		if (name === 'lastAction') return undefined;
 		if (name !== 'branch') return forwardCall(source, name, given);
 		return source.call('look', { at: Infinity, machines: (machines ?? []).map((machine) => machine.name) });
 	}

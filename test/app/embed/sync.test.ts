@@ -25,10 +25,10 @@ it('waits for a slow host, and keeps the cluster when the host is removed', asyn
 	const host = await startLab(peers[0]);
 	const [, last] = await waiting;
 	await last.run('boss', 'echo kept > note');
-	const { begun } = last;
+	const { initial } = last;
 	host.close();
 	peers[0].leave();
-	await expect.poll(() => last.begun !== begun && last.phase).toBe('live');
+	await expect.poll(() => last.initial !== initial && last.phase).toBe('live');
 	expect((await last.run('boss', 'cat note')).stdout).toBe('kept\n');
 });
 

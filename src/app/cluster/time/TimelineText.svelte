@@ -16,7 +16,7 @@
 	let shown = $state(PAGE);
 	let rows = $derived.by(() => {
 		// Rebuild the rows when the session starts a new simulation.
-		void session.begun;
+		void session.initial;
 		return new TimelineRows(explainerFor(session.facts.past), settings.language);
 	});
 	let table = $derived.by(() => {

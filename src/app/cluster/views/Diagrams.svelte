@@ -45,7 +45,7 @@
 		return !session.isCauseHidden && isBroken(session.facts.cluster);
 	});
 	let isDebrief = $derived(
-		session.phase === 'live' && session.begun?.lesson?.incident !== undefined && !session.isCauseHidden
+		session.phase === 'live' && session.initial?.lesson?.incident !== undefined && !session.isCauseHidden
 	);
 
 	let menu = $state.raw<{ machine: string; mark: Element } | undefined>();

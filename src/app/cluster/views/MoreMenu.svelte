@@ -14,7 +14,7 @@
 	const MORE_ROWS = new Lazy(() => import('./MoreRows.svelte'));
 </script>
 
-<Popover bind:open label={t.moreTitle} part={MORE_ROWS} closesOnChoice>
+<Popover bind:open label={t.moreTitle} lazy={MORE_ROWS} closesOnChoice>
 	{#snippet trigger(opens)}
 		<button class="more" {@attach opens}>{t.more}<Icon name="chevron-down" size={14} /></button>
 	{/snippet}

@@ -9,12 +9,12 @@ const hurried = new WeakSet<CommandView>();
  * Fast-forwards until a lesson's setup command ends. If `isLast` is true, continues until the step's goals are reached.
  */
 export async function hurrySetup(session: Session, command: CommandView, isLast: boolean): Promise<void> {
-	const { begun, facts, playback, time } = session;
+	const { initial, facts, playback, time } = session;
 	if (hurried.has(command) || session.phase !== 'live') return;
 	hurried.add(command);
 	const step = facts.presentLesson?.current ?? -1;
 	const isWanted = (): boolean =>
-		session.begun === begun && facts.presentLesson?.current === step && playback.isPlaying && !time.isInPast;
+		session.initial === initial && facts.presentLesson?.current === step && playback.isPlaying && !time.isInPast;
 	const isWaiting = (): boolean =>
 		command.code === undefined || (command.code === 0 && isLast && !facts.presentLesson?.steps[step]?.done);
 	while (!session.stopped && isWanted() && isWaiting() && playback.status.now < command.at + TIMEOUT_MS) {

@@ -13,7 +13,7 @@ const LEAD_IN_MS = 10_000;
 type Failure = TestFailure & { copy: Recording };
 
 interface TestRun {
-	begun: Session['begun'];
+	initial: Session['initial'];
 	round: number;
 	/** Number of file saves when the test started. Any save invalidates the result, because a test can read any file. */
 	saveCount: number;
@@ -56,7 +56,7 @@ class StepTest {
 
 	async run(): Promise<void> {
 		const { session, round } = this;
-		const { begun } = session;
+		const { initial } = session;
 		const { saveCount } = session.files;
 		if (round === undefined || this.isRunning) return;
 		this.isRunning = true;
@@ -64,14 +64,14 @@ class StepTest {
 			const result = await session.call('testStep', round);
 			// Discard the result if the session restarted or an undo is in progress, because the tested cluster is being
 			// replaced.
-			if (session.begun !== begun || session.time.isChanging) return;
+			if (session.initial !== initial || session.time.isChanging) return;
 			if (session.files.saveCount !== saveCount) return;
 			if (result === 'passed' && (await session.call('markTest', 'passed', round))) session.changed();
-			this.last = { begun, round, saveCount, result: result === 'passed' ? undefined : result };
+			this.last = { initial, round, saveCount, result: result === 'passed' ? undefined : result };
 		} catch (error) {
-			if (session.begun !== begun || session.time.isChanging) return;
+			if (session.initial !== initial || session.time.isChanging) return;
 			if (!session.stopped) console.error(error);
-			this.last = { begun, round, saveCount, result: 'crashed' };
+			this.last = { initial, round, saveCount, result: 'crashed' };
 		} finally {
 			this.isRunning = false;
 		}
@@ -130,7 +130,7 @@ class StepTest {
 			...(look && { preview: { ...session.terminals.preview(), step: look } }),
 			...(branches && { branches })
 		};
-		await session.start(recording, { lesson: session.begun!.lesson!, desk });
+		await session.start(recording, { lesson: session.initial!.lesson!, desk });
 		session.enterStep(step);
 	}
 
@@ -143,7 +143,9 @@ class StepTest {
 
 	private get isCurrent(): boolean {
 		const { last, session } = this;
-		return last?.begun === session.begun && last?.round === this.round && last?.saveCount === session.files.saveCount;
+		return (
+			last?.initial === session.initial && last?.round === this.round && last?.saveCount === session.files.saveCount
+		);
 	}
 }
 

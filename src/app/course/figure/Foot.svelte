@@ -74,7 +74,7 @@
 		>
 			<span class="roomy"><Icon name="terminal" size={14} /></span>{words.open}
 		</button>
-		<Popover bind:open={isMenuOpen} label={menuName} side="above" align="end" part={SHARING} closesOnChoice>
+		<Popover bind:open={isMenuOpen} label={menuName} side="above" align="end" lazy={SHARING} closesOnChoice>
 			{#snippet trigger(opens)}
 				<button type="button" class="button ghost" aria-label={menuName} {@attach opens}>
 					<Icon name="share" size={14} /><span class="roomy">{menuName}</span>

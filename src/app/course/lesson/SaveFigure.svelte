@@ -26,7 +26,7 @@
 </script>
 
 <div class="save">
-	<Popover bind:open label={t.picture} side="above" align="end" part={SHARING} closesOnChoice>
+	<Popover bind:open label={t.picture} side="above" align="end" lazy={SHARING} closesOnChoice>
 		{#snippet trigger(opens)}
 			<button class="icon-button" aria-label={t.picture} title={t.picture} {@attach opens}
 				><Icon name="save" size={14} /></button

@@ -24,8 +24,8 @@ export function playBlock(app: EmbedState, lab: Lab, call: Record<string, unknow
 }
 
 export async function playCode(app: EmbedState, lab: Lab, code: string): Promise<void> {
-	const { shape, begun, machines, terminals } = lab.session;
-	const addresses = new AddressTranslator(shape, begun?.lesson);
+	const { shape, initial, machines, terminals } = lab.session;
+	const addresses = new AddressTranslator(shape, initial?.lesson);
 	const actions = actionsIn(code, machines, terminals.shown).map((action) => ({
 		...action,
 		text: addresses.command(action.text)

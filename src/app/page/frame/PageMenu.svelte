@@ -31,17 +31,17 @@
 	let themes = $derived((['system', 'light', 'dark'] as const).map((value) => ({ value, text: t.theme[value] })));
 	let chip = $derived.by(() => {
 		const { session } = app;
-		const begun = session?.begun?.recording;
-		if (!session || !begun) return '';
+		const initial = session?.initial?.recording;
+		if (!session || !initial) return '';
 		void session.facts.version;
-		const { machines, formed } = begun.cluster;
+		const { machines, formed } = initial.cluster;
 		// Use each machine's current role, since roles can change. A machine that is still starting has its configured
 		// role.
 		const marks = machines.map(({ name, role }) => markOfMachine(session.facts.cluster, name, role));
 		const managers = marks.filter(({ shape }) => shape === 'manager').length;
 		return formed && (session.facts.cluster.machines.size === 0 || marks.every(({ state }) => state !== 'none'))
-			? t.cluster(managers, machines.length - managers, begun.era, begun.seed)
-			: t.machines(machines.length, begun.era, begun.seed);
+			? t.cluster(managers, machines.length - managers, initial.era, initial.seed)
+			: t.machines(machines.length, initial.era, initial.seed);
 	});
 </script>
 

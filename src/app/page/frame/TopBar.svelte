@@ -45,7 +45,7 @@
 		<strong class="phone-title">{title}</strong>
 	{:else}
 		<span class="rule" aria-hidden="true"></span>
-		<Popover bind:open={titleOpen} label={t.contents} part={MENUS} closesOnChoice>
+		<Popover bind:open={titleOpen} label={t.contents} lazy={MENUS} closesOnChoice>
 			{#snippet trigger(opens)}
 				<button class="title" {@attach opens}>
 					{#if router.route.page === 'lesson' && chapter && settings.layout !== 'sheet'}
@@ -82,7 +82,7 @@
 				>
 			{/each}
 		{/if}
-		<Popover bind:open={menuOpen} label={t.more} align="end" role="dialog" part={MENUS} closesOnChoice>
+		<Popover bind:open={menuOpen} label={t.more} align="end" role="dialog" lazy={MENUS} closesOnChoice>
 			{#snippet trigger(opens)}
 				{#if phone}
 					<button class="icon-button" aria-label={t.more} data-menu {@attach opens}

@@ -56,8 +56,10 @@ export class LessonNavigator {
 	/** The running cluster's Docker version if it differs from the lesson's, otherwise undefined. */
 	get otherEra(): EraId | undefined {
 		const { lesson } = this;
-		const begun = this.session?.begun?.recording;
-		return this.isSimulated && begun?.lesson === lesson?.id && begun?.era !== lesson?.era ? begun?.era : undefined;
+		const initial = this.session?.initial?.recording;
+		return this.isSimulated && initial?.lesson === lesson?.id && initial?.era !== lesson?.era
+			? initial?.era
+			: undefined;
 	}
 
 	/**
@@ -133,7 +135,7 @@ export class LessonNavigator {
 		const { time, notes } = session;
 		const { branches } = time;
 		// Branches must share a seed, so a shared session with a different seed can't be preserved.
-		const isKept = this.isSimulated && session.isTouched && session.begun?.recording.seed === lesson.seed;
+		const isKept = this.isSimulated && session.isTouched && session.initial?.recording.seed === lesson.seed;
 		const present = isKept ? await time.present() : undefined;
 		const { current, others } = branches;
 		const savedNotes = notes.serialize();
@@ -160,7 +162,7 @@ export class LessonNavigator {
 		this.step = this.targetStep = index;
 		for (const step of lesson.steps.slice(0, index)) session.notes.played[step.id] = true;
 		await session.start({ ...lessonRecording(lesson), era }, { lesson, step: index });
-		if (this.lesson?.id !== lesson.id || session.begun?.recording.lesson !== lesson.id) return;
+		if (this.lesson?.id !== lesson.id || session.initial?.recording.lesson !== lesson.id) return;
 		this.showStep(index, 'replace');
 		if (index > 0) await (await AUTOPLAY.request()).restoreEnvironment(session, lesson, index);
 		if (this.targetStep !== this.step) await this.goToStep(this.targetStep);

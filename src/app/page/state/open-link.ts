@@ -88,7 +88,7 @@ async function open(
 	app.notices.note = note || hasOwn ? { tone: 'plain', title: note ? t.says : t.yours, text, ...back } : undefined;
 	await opened;
 	const { session } = app;
-	if (!end || session?.begun?.recording !== beginning || session.stopped) return;
+	if (!end || session?.initial?.recording !== beginning || session.stopped) return;
 	if (diagram) app.workspace.focus = diagram;
 	// If the link's last step is unfinished, the learner can still earn credit for it.
 	const last = steps.at(-1);

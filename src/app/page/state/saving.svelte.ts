@@ -123,7 +123,7 @@ export class Saving {
 			};
 			return {
 				...own,
-				isProject: !!session.begun?.lesson?.project,
+				isProject: !!session.initial?.lesson?.project,
 				desk: { ...own.desk, focus: workspace.focus, step, preview }
 			};
 		};

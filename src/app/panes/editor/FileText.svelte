@@ -70,7 +70,7 @@
 	});
 
 	$effect(() => {
-		const { era, client = era } = session.begun!.recording;
+		const { era, client = era } = session.initial!.recording;
 		editor?.configure({
 			kind,
 			label: t.textOf(file.path, file.machine),

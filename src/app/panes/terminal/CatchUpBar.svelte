@@ -8,7 +8,7 @@
 </script>
 
 <label>
-	<progress value={session.playback.status.now} max={session.begun?.recording.end}></progress>
+	<progress value={session.playback.status.now} max={session.initial?.recording.end}></progress>
 	{settings.t.terminal.catchingUp}
 </label>
 

@@ -45,11 +45,11 @@
 	 * Set while a new sandbox shows the placeholder prompt. Embeds don't use the placeholder, because they may be
 	 * read-only.
 	 */
-	let prompted = $state.raw<Session['begun']>();
+	let prompted = $state.raw<Session['initial']>();
 	$effect(() => {
-		const { begun } = session;
-		const isNewSandbox = begun && !begun.lesson && begun.recording.inputs.length === 0;
-		if (session.phase === 'starting' && !touch && !isEmbedded && isNewSandbox) prompted = begun;
+		const { initial } = session;
+		const isNewSandbox = initial && !initial.lesson && initial.recording.inputs.length === 0;
+		if (session.phase === 'starting' && !touch && !isEmbedded && isNewSandbox) prompted = initial;
 	});
 
 	/** The saved terminal text, retained until the live terminals accept input. */
@@ -73,7 +73,7 @@
 			: terminals.columns.machines
 	);
 	/** The machine with the placeholder prompt. Its real terminal opens underneath while the worker loads. */
-	let early = $derived(session.phase === 'starting' && session.begun?.lesson && !session.stopped && earlyMachine());
+	let early = $derived(session.phase === 'starting' && session.initial?.lesson && !session.stopped && earlyMachine());
 	let label = $derived(
 		editor === 'instead' ? t.editor.tab : terminals.pane ? t.panes[terminals.pane] : t.terminal.label(terminals.shown)
 	);
@@ -126,7 +126,7 @@
 			{#if CatchingUp && preview}
 				<CatchingUp {session} {preview} machines={columns} {hasTerminals} onend={() => (preview = undefined)} />
 			{/if}
-			{#if prompted && prompted === session.begun && !session.stopped}
+			{#if prompted && prompted === session.initial && !session.stopped}
 				{@const [first] = prompted.recording.cluster.machines}
 				<FirstPrompt machine={first!.name} onend={() => (prompted = undefined)} />
 			{/if}

@@ -104,20 +104,22 @@ export class Session {
 	/** The UI snapshot to show while a saved session is being replayed. */
 	preview = $state.raw<Preview | undefined>();
 	/** The recording and lesson that the simulation was started with. */
-	begun = $state.raw<{ recording: Recording; lesson?: Lesson } | undefined>();
+	initial = $state.raw<{ recording: Recording; lesson?: Lesson } | undefined>();
 	/** If this session demonstrates an error, the ID of that error's entry. */
 	errorEntry = $state<string>();
 	/** The cluster's initial configuration. */
-	readonly shape = $derived<ClusterShape | undefined>(this.begun?.recording.cluster);
+	readonly shape = $derived<ClusterShape | undefined>(this.initial?.recording.cluster);
 	/** True during an incident that the learner has neither fixed nor given up on. */
 	readonly isUnsolved = $derived.by(() => {
 		const { fixed, debrief } = this.facts.presentLesson?.moments ?? {};
-		return this.begun?.lesson?.incident !== undefined && (fixed ?? debrief) === undefined;
+		return this.initial?.lesson?.incident !== undefined && (fixed ?? debrief) === undefined;
 	});
 	/** True while the UI must not reveal an incident's cause. */
 	readonly isCauseHidden = $derived.by(() => this.isUnsolved || Object.values(this.notes.diagnosis).includes('asked'));
 	/** The virtual time at which the learner takes over in an incident, or 0 in other lessons. */
-	readonly arrival = $derived(this.begun?.lesson?.incident ? (this.facts.presentLesson?.steps[0]?.enteredAt ?? 0) : 0);
+	readonly arrival = $derived(
+		this.initial?.lesson?.incident ? (this.facts.presentLesson?.steps[0]?.enteredAt ?? 0) : 0
+	);
 	/** True once the learner has done anything in this session. */
 	isTouched = false;
 	/** Called after a change that needs to be saved. */
@@ -210,9 +212,9 @@ export class Session {
 		const isPlaying = desk?.playing ?? options.playing ?? true;
 		const isReplay = (this.isTouched = recording.inputs.length > 0);
 		// A different lesson starts at its first machine and at normal speed, because timing is part of what lessons teach.
-		const isSameLesson = this.begun?.lesson?.id === lesson?.id;
+		const isSameLesson = this.initial?.lesson?.id === lesson?.id;
 		const pace = playback.begin(isPlaying, desk?.speed ?? (isSameLesson ? playback.speed : 1), isReplay);
-		this.begun = { recording, ...(lesson && { lesson }) };
+		this.initial = { recording, ...(lesson && { lesson }) };
 		const recorded = (this.recorded = new RecordingCopy(recording));
 		this.preview = isReplay ? desk?.preview : undefined;
 		if (this.preview) terminals.open(namesOf(recording.cluster.machines), desk?.columns);
@@ -224,7 +226,7 @@ export class Session {
 			return;
 		}
 		this.onRisk();
-		const machines = await this.call('start', { ...this.begun, ...(step !== undefined && { step }), ...pace });
+		const machines = await this.call('start', { ...this.initial, ...(step !== undefined && { step }), ...pace });
 		if (generation !== this.generation) return;
 		if (this.stopped?.cause === 'neighbour') return this.start(recording, options);
 		if (machines.length === 0) return;
@@ -255,7 +257,7 @@ export class Session {
 
 	/** Replays another recording of this session, keeping the UI state and the current step. */
 	async restart(recording: Recording, clicks: Record<string, string>): Promise<void> {
-		const lesson = this.begun?.lesson;
+		const lesson = this.initial?.lesson;
 		const step = this.step ?? this.facts.presentLesson?.current ?? -1;
 		await this.start(recording, { desk: uiStateOf(this), ...(lesson && { lesson }) });
 		this.notes.clicks = clicks;
@@ -267,13 +269,13 @@ export class Session {
 	 * @param recording the recording to replay, by default the full one
 	 */
 	async recover(recording?: Recording): Promise<void> {
-		const { begun, options, stopped } = this;
-		if (!begun || !stopped) return;
+		const { initial, options, stopped } = this;
+		if (!initial || !stopped) return;
 		// If the simulation stopped while starting, repeat the original start, including its autoplayed steps.
 		const isRepeated = !recording && this.phase === 'starting';
-		const from = recording ?? (isRepeated ? begun.recording : stopped.recording);
+		const from = recording ?? (isRepeated ? initial.recording : stopped.recording);
 		await this.start(from, {
-			...(begun.lesson && { lesson: begun.lesson }),
+			...(initial.lesson && { lesson: initial.lesson }),
 			...(isRepeated && options.step !== undefined && { step: options.step }),
 			desk: this.uiState(from)
 		});
@@ -288,9 +290,9 @@ export class Session {
 
 	/** Returns the data needed to resume this session later, or undefined if there's nothing worth saving. */
 	serialize(): { recording: Recording; desk: SessionUiState } | undefined {
-		const { begun, recorded, stopped } = this;
+		const { initial, recorded, stopped } = this;
 		// Don't save a lesson that was only opened.
-		if (!recorded || (!this.isTouched && (begun?.lesson || this.phase === 'starting'))) return undefined;
+		if (!recorded || (!this.isTouched && (initial?.lesson || this.phase === 'starting'))) return undefined;
 		const outcome = this.phase === 'live' && outcomeOf(this.facts.present.cluster);
 		const recording = stopped?.recording ?? {
 			...recorded.withTyped(this.playback.status.now),
@@ -321,7 +323,7 @@ export class Session {
 		const { facts, playback } = this;
 		const step = (this.step ??= facts.presentLesson?.current) ?? -1;
 		this.generation++;
-		this.begun = { ...this.begun!, recording };
+		this.initial = { ...this.initial!, recording };
 		this.recorded = new RecordingCopy(recording);
 		this.recorded.update(recording);
 		this.files.hasSaved = recording.inputs.some(isFileInput);
@@ -513,7 +515,7 @@ export class Session {
 		this.playback.tick();
 		for (const one of printed) this.terminals.lastPrinted[one.machine] = one;
 		// Collect command output for the print view, which only lessons have.
-		if (this.begun?.lesson) for (const one of printed) void this.terminals.storeOutput(one);
+		if (this.initial?.lesson) for (const one of printed) void this.terminals.storeOutput(one);
 	}
 
 	/** Resets all per-simulation state, and returns the new generation number. */

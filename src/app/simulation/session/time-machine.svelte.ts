@@ -213,11 +213,11 @@ export class TimeMachine {
 		if (saving) await saving;
 		return this.enqueue(async () => {
 			const { session } = this;
-			const { begun } = session;
+			const { initial } = session;
 			if (session.stopped) return false;
 			await this.seekNow(Infinity);
-			const action = await this.source.call('lastAct');
-			if (!action || session.begun !== begun) return false;
+			const action = await this.source.call('lastAction');
+			if (!action || session.initial !== initial) return false;
 			// Display the earlier state immediately, because replaying the simulation up to it takes a while.
 			await this.seekNow(action.t - 1);
 			const left = await this.branchAt(action.t - 1, action.before);

@@ -140,7 +140,7 @@ export class FigurePlayback {
 		try {
 			if (!this.isClosed()) await callFigures('begin', id, figure, { ...setting }, presses);
 			while (!this.isClosed()) {
-				const batch = await callFigures('goOn', id);
+				const batch = await callFigures('resume', id);
 				if (!batch || this.isClosed()) continue;
 				const { events, now, ending } = batch;
 				this.buffered = this.buffered.concat(events);
@@ -182,10 +182,10 @@ export class FigurePlayback {
 			return;
 		}
 		if (this.state === 'paused') return;
-		const begun = performance.now();
+		const started = performance.now();
 		this.timer ??= setTimeout(() => {
 			this.timer = undefined;
-			const ms = Math.min(MAX_LAG_MS, performance.now() - begun) * this.speed;
+			const ms = Math.min(MAX_LAG_MS, performance.now() - started) * this.speed;
 			// Schedule the next frame before rendering this one, so that rendering time counts as elapsed time.
 			this.show();
 			if (this.state === 'playing' && !this.hasEnded && !this.isSkipped()) this.goTo(this.now + ms);

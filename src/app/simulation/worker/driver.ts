@@ -122,7 +122,7 @@ export class Driver {
 	}
 
 	/** Returns the last command, fault or file edit, for Undo. */
-	lastAct(): UndoableAction | undefined {
+	lastAction(): UndoableAction | undefined {
 		return lastUndoableAction(this.recording(), this.pacer.requireWorld().view.commands);
 	}
 

@@ -18,12 +18,12 @@ async function inSlices(
 ): Promise<void> {
 	let reportedAt = -Infinity;
 	while (generation === pacer.generation) {
-		const begun = host.clock();
+		const started = host.clock();
 		// Start the timer before the slice, so that the browser's minimum delay of 4 ms overlaps with the work.
 		const yielded = pacer.yieldToEventLoop();
-		if (pacer.guard(() => slice(() => host.clock() - begun >= REPLAY_SLICE_MS)) !== false) return;
-		if (begun - reportedAt >= PROGRESS_MS) {
-			reportedAt = begun;
+		if (pacer.guard(() => slice(() => host.clock() - started >= REPLAY_SLICE_MS)) !== false) return;
+		if (started - reportedAt >= PROGRESS_MS) {
+			reportedAt = started;
 			pacer.frames.flush(false);
 		}
 		await yielded;

@@ -60,8 +60,8 @@ async function worldOf(recording: Recording): Promise<World> {
 
 /** Runs `play` for one time slice, and returns true if it has finished. */
 async function slice(play: Play, { sim }: World): Promise<boolean> {
-	const begun = performance.now();
-	while (performance.now() - begun < SLICE_MS) {
+	const started = performance.now();
+	while (performance.now() - started < SLICE_MS) {
 		if (play.next().done) return true;
 		if (sim.pendingModule) await loadModule(sim.pendingModule);
 	}
@@ -100,7 +100,7 @@ export class Figures {
 	}
 
 	/** Simulates one time slice and returns its events, or undefined if the setup is still running. */
-	async goOn(id: number): Promise<EventBatch | undefined> {
+	async resume(id: number): Promise<EventBatch | undefined> {
 		const state = this.runs.get(id)!;
 		const { run, lead, act } = state;
 		const isOver = await slice(lead ?? act!, run.world);

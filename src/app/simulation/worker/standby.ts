@@ -205,9 +205,9 @@ export class StandbyPool {
 	/** Runs a standby world for up to `ms` of real time, and returns true if it has reached `t`. */
 	private run(standby: StandbyWorld, t: number, ms: number): boolean {
 		const { sim } = standby.instance.world;
-		const begun = this.host.clock();
+		const started = this.host.clock();
 		this.scheduleInputs(standby, t);
-		const hasArrived = sim.now > t || sim.runUntil(t, () => this.host.clock() - begun >= ms);
+		const hasArrived = sim.now > t || sim.runUntil(t, () => this.host.clock() - started >= ms);
 		const main = this.mainWorld();
 		if (main) sim.trace.share(main.world.sim.trace);
 		return hasArrived;

@@ -144,7 +144,7 @@ export class ConnectState extends AppState {
 			await LESSON_EXTRAS.request();
 			// Also load the lesson in the source language, because the server's goal results refer to that version.
 			this.sourceLesson = await this.course.loadAsWritten(id, SOURCE_LANGUAGE);
-			session.begun = { ...session.begun!, ...(this.sourceLesson && { lesson: this.sourceLesson }) };
+			session.initial = { ...session.initial!, ...(this.sourceLesson && { lesson: this.sourceLesson }) };
 			if (this.lessonNav.lesson?.id !== id) {
 				this.workspace.area = 'lesson';
 				this.workspace.focus = DIAGRAMS.find((name) => lesson.view.includes(name)) ?? this.workspace.focus;

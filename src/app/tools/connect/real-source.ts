@@ -10,7 +10,15 @@ export const statusAt = (now: number): Status => ({ now, playing: true, speed: 1
 /**
  * Calls that do nothing on a real swarm. Real time can't be paused or undone, and the page handles step changes itself.
  */
-const IGNORED: readonly CallName[] = ['play', 'pause', 'setSpeed', 'setAttended', 'stepEvent', 'enterStep', 'lastAct'];
+const IGNORED: readonly CallName[] = [
+	'play',
+	'pause',
+	'setSpeed',
+	'setAttended',
+	'stepEvent',
+	'enterStep',
+	'lastAction'
+];
 
 /** A session source that is backed by a real swarm instead of the simulation. */
 export class RealSource implements Source {

@@ -18,7 +18,7 @@
 	let isWanted = $derived.by(() => {
 		void session.facts.version;
 		const { cluster } = session.facts;
-		const era = session.begun?.recording.era;
+		const era = session.initial?.recording.era;
 		return era !== undefined && hasStacks(era) && cluster.managers().length > 0 && cluster.commands.length === 0;
 	});
 

@@ -34,10 +34,10 @@ export class RedrawThrottle {
 
 	private async measure(): Promise<void> {
 		this.timer = undefined;
-		const begun = performance.now();
+		const started = performance.now();
 		this.draw();
 		await tick();
-		const took = performance.now() - begun;
+		const took = performance.now() - started;
 		this.nextAt = took < LONG_MS ? 0 : performance.now() + took;
 	}
 }

@@ -15,7 +15,7 @@
 		align?: 'start' | 'end';
 		role?: 'menu' | 'dialog';
 		/** A lazy module to load before opening, so that the popover has content to focus. */
-		part?: Lazy<object>;
+		lazy?: Lazy<object>;
 		/** If true, clicking a row closes the popover. */
 		closesOnChoice?: boolean;
 		/** Renders the trigger button. Receives the attachment that makes the button toggle the popover. */
@@ -29,7 +29,7 @@
 		side = 'below',
 		align = 'start',
 		role = 'menu',
-		part,
+		lazy,
 		closesOnChoice = false,
 		trigger,
 		children
@@ -75,8 +75,8 @@
 	};
 
 	async function toggle(): Promise<void> {
-		if (open || !part) open = !open;
-		else if (await part.request().catch(() => undefined)) open = true;
+		if (open || !lazy) open = !open;
+		else if (await lazy.request().catch(() => undefined)) open = true;
 	}
 
 	function close(): void {

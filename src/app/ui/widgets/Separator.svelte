@@ -16,7 +16,7 @@
 	let { orientation, value, min, max, label, after = false, onchange, onreset }: Props = $props();
 	const KEY_STEP = 16;
 	let from = 0;
-	let begun = 0;
+	let startValue = 0;
 	let dragging = $state(false);
 
 	const clamp = (size: number): number => Math.round(Math.min(max, Math.max(min, size)));
@@ -26,14 +26,14 @@
 		if (event.button !== 0) return;
 		(event.currentTarget as HTMLElement).setPointerCapture(event.pointerId);
 		from = position(event);
-		begun = value;
+		startValue = value;
 		dragging = true;
 	}
 
 	function move(event: PointerEvent): void {
 		if (!dragging) return;
 		const distance = position(event) - from;
-		onchange(clamp(begun + (after ? -distance : distance)));
+		onchange(clamp(startValue + (after ? -distance : distance)));
 	}
 
 	function key(event: KeyboardEvent): void {

@@ -49,7 +49,7 @@ async function addressOf(
 	{ note, openAt, hasBranches }: { note: string; openAt: SharedMoment | undefined; hasBranches: boolean }
 ): Promise<string> {
 	const { terminals } = session;
-	const lesson = session.begun?.lesson;
+	const lesson = session.initial?.lesson;
 	const isAtPrompt = promptsOf(session.facts.present.cluster);
 	const isQuiet = quietTimesOf(session.facts.present.cluster, session.facts.past.events);
 	const inputs = {

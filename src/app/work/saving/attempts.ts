@@ -35,8 +35,8 @@ export function saveSessionAttempt(
 	session: Session,
 	assigned: (lesson: string) => number | undefined
 ): void {
-	const { begun, facts, notes, phase, playback } = session;
-	const { lesson } = begun ?? {};
+	const { initial, facts, notes, phase, playback } = session;
+	const { lesson } = initial ?? {};
 	const seed = lesson && assigned(lesson.id);
 	const state = facts.presentLesson;
 	if (!lesson || seed === undefined || !state || phase !== 'live' || playback.status.replaying) return;

@@ -8,7 +8,7 @@
 
 	let { app }: { app: AppState } = $props();
 	let t = $derived(app.settings.t.recording);
-	let recording = $derived(app.session?.begun?.recording);
+	let recording = $derived(app.session?.initial?.recording);
 	let names = $derived(recording ? userValuesIn(recording) : '');
 </script>
 

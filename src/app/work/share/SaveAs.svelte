@@ -30,7 +30,7 @@
 	let forms = $derived<ExportFormat[]>(session.shape?.classic === undefined ? ['sh', 'md', 'cast'] : ['md', 'cast']);
 	let Diagram = $derived(viewsFor(app.session, settings.language)?.diagramComponent(workspace.focus));
 	let diagramName = $derived(settings.t.diagramNames[workspace.focus][0]);
-	let fileName = $derived(session.begun?.lesson?.id ?? 'swarmlab');
+	let fileName = $derived(session.initial?.lesson?.id ?? 'swarmlab');
 
 	/** @param make saves a file, and returns its name */
 	async function save(make: () => Promise<string>): Promise<void> {
@@ -52,7 +52,7 @@
 		const recording = await session.recording();
 		const end = session.facts.pastView?.t ?? recording.end;
 		const inView = { ...recording, inputs: recording.inputs.filter((input) => input.t <= end), end };
-		const lesson = session.begun?.lesson;
+		const lesson = session.initial?.lesson;
 		const titles = lesson ? titlesOf(lesson, plain) : { title: 'Swarmlab', summary: '', steps: {} };
 		const name = `${fileName}.${form}`;
 		download(await useTool('exported', inView, form, titles), name, 'text/plain');

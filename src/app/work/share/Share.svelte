@@ -10,7 +10,7 @@
 	let menu = $derived(SHARE_MENU.loaded);
 </script>
 
-<Popover bind:open label={settings.t.top.share} align="end" role="dialog" part={SHARE_MENU}>
+<Popover bind:open label={settings.t.top.share} align="end" role="dialog" lazy={SHARE_MENU}>
 	{#snippet trigger(opens)}
 		{#if settings.touch}
 			<button class="icon-button" aria-label={settings.t.top.share} {@attach opens}

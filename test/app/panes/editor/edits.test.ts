@@ -194,7 +194,7 @@ describe('the worker', () => {
 	it('undoes all changes since the last command at once, and goes on from there', async () => {
 		const driver = await started(INPUTS);
 		const undo = async (): Promise<string> => {
-			const act = driver.lastAct()!;
+			const act = driver.lastAction()!;
 			await driver.branch(act.t - 1, act.before);
 			return textAt(driver);
 		};

@@ -102,7 +102,7 @@ it('goes on without motion, even if the worker has forgotten the world', async (
 it('tells of a failure, and of nothing once it has been closed', async () => {
 	const closed = watch();
 	closed.playback.close();
-	vi.spyOn(worker, 'goOn').mockRejectedValue(new Error('broken'));
+	vi.spyOn(worker, 'resume').mockRejectedValue(new Error('broken'));
 	const { seen } = watch();
 	await vi.advanceTimersByTimeAsync(20_000);
 	expect([seen.ends, closed.seen.ends, closed.seen.now]).toEqual([['failed: broken'], [], 0]);

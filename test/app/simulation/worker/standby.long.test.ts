@@ -38,7 +38,7 @@ async function quietSession(isSmallDevice = false): Promise<Desk> {
 async function undo(desk: Desk): Promise<number> {
 	desk.driver.pause();
 	const { steps } = desk;
-	const act = desk.driver.lastAct()!;
+	const act = desk.driver.lastAction()!;
 	await desk.answer(desk.driver.branch(act.t - 1, act.before));
 	return desk.steps - steps;
 }

@@ -46,7 +46,7 @@ it.each([BEGINNING, BEGINNING + 500])('takes back one thing after the other at %
 	];
 	const { driver } = await replayed(inputs);
 	for (let left = inputs.length - 1; left >= 0; left--) {
-		const act = driver.lastAct()!;
+		const act = driver.lastAction()!;
 		const past = await driver.branch(act.t - 1, act.before);
 		const recording = driver.recording();
 		expect(recording.inputs).toEqual(inputs.slice(0, left));
@@ -57,7 +57,7 @@ it.each([BEGINNING, BEGINNING + 500])('takes back one thing after the other at %
 			['echo one', 'echo two'].slice(0, Math.ceil(left / 2))
 		);
 	}
-	expect(driver.lastAct()).toBeUndefined();
+	expect(driver.lastAction()).toBeUndefined();
 });
 
 it("tells the page that an `undo` at the end of a recording was replayed, so that it isn't done again", async () => {

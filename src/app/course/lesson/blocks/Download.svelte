@@ -18,7 +18,7 @@
 		if (status === 'packing') return;
 		status = 'packing';
 		try {
-			const { title } = session.begun!.lesson!;
+			const { title } = session.initial!.lesson!;
 			const { markdown } = block;
 			const { name, zip } = await useTool(
 				'zippedFolder',

@@ -10,13 +10,13 @@ const sayOf = (result: CheckResult | undefined): string => (result && !result.wa
  * in the language that it was started with.
  */
 export function reasonFor(
-	{ facts, begun }: Pick<Session, 'facts' | 'begun'>,
+	{ facts, initial }: Pick<Session, 'facts' | 'initial'>,
 	lesson: Lesson,
 	step: number,
 	check: number,
 	said = sayOf(facts.lessonState?.steps[step]?.checks[check])
 ): string {
-	const spoken = begun?.lesson;
+	const spoken = initial?.lesson;
 	if (said === '' || !spoken || spoken.language === lesson.language) return said;
 	const reasonsIn = ({ steps }: Lesson) => (steps[step] && checksOf(steps[step])[check]?.else) ?? [];
 	return reasonsIn(lesson)[reasonsIn(spoken).findIndex(({ say }) => say === said)]?.say ?? said;

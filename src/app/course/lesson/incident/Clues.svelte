@@ -22,12 +22,12 @@
 	let t = $derived(incidentTexts(settings));
 
 	let readings = $state.raw<ClueValue[] | 'failed'>();
-	untrack(async () => useTool('readClueValues', session.begun!.lesson!, await session.recording())).then(
+	untrack(async () => useTool('readClueValues', session.initial!.lesson!, await session.recording())).then(
 		(found) => (readings = found),
 		() => (readings = 'failed')
 	);
 	let earlier = $derived.by(() => {
-		const lesson = session.begun?.lesson;
+		const lesson = session.initial?.lesson;
 		return lesson?.incident ? actionRowsOf(eventsOf(lesson), lesson) : [];
 	});
 	let moments = $derived(session.facts.presentLesson?.moments);

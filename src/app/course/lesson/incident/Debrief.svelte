@@ -97,7 +97,7 @@
 		{/each}
 		<!-- Remount the remarks after each test, because they describe the most recent passing fix. -->
 		{#if fixedAt !== undefined && canHaveRisks && !test.isRunning && !test.failure}
-			{#key session.begun}<Remarks {session} {lesson} isNews={test.isRepeat && !!test.report} />{/key}
+			{#key session.initial}<Remarks {session} {lesson} isNews={test.isRepeat && !!test.report} />{/key}
 		{/if}
 		{#if mistake?.type === 'line'}
 			<p>{t.mistakeIn(mistake.path, mistake.machine)}</p>

@@ -24,7 +24,7 @@
 	let { session, lesson, isNews }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(incidentTexts(settings));
-	const found = untrack(async () => useTool('findRisks', session.begun!.lesson!, await session.recording()));
+	const found = untrack(async () => useTool('findRisks', session.initial!.lesson!, await session.recording()));
 
 	function appear(box: HTMLElement): void {
 		const show = (): void => bringIntoView(box);

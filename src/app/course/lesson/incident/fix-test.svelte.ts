@@ -7,13 +7,13 @@ class FixTest {
 	isRunning = $state(false);
 	/** True if the incident had already been fixed when the last test started. */
 	isRepeat = $state(false);
-	private last = $state.raw<{ begun: Session['begun']; report: FixReport | 'crashed' }>();
+	private last = $state.raw<{ initial: Session['initial']; report: FixReport | 'crashed' }>();
 
 	constructor(private readonly session: Session) {}
 
 	/** The result of the last test, or undefined after an undo or a restart. */
 	get report(): FixReport | 'crashed' | undefined {
-		return this.last?.begun === this.session.begun ? this.last?.report : undefined;
+		return this.last?.initial === this.session.initial ? this.last?.report : undefined;
 	}
 
 	get failure(): FixReport | undefined {
@@ -28,33 +28,33 @@ class FixTest {
 		this.isRepeat = session.facts.presentLesson?.moments?.fixed !== undefined;
 		this.last = undefined;
 		await session.time.toNow();
-		const { begun } = session;
+		const { initial } = session;
 		const wasPlaying = session.playback.status.playing;
 		try {
-			const report = await this.test(begun);
-			if (report) this.last = { begun, report };
+			const report = await this.test(initial);
+			if (report) this.last = { initial, report };
 		} catch (error) {
 			// An undo or a restart aborts the test, which doesn't count as a crash.
-			if (session.begun === begun && !session.time.isChanging) {
+			if (session.initial === initial && !session.time.isChanging) {
 				console.error(error);
-				this.last = { begun, report: 'crashed' };
+				this.last = { initial, report: 'crashed' };
 			}
 		}
 		this.isRunning = false;
-		if (wasPlaying && session.begun === begun) session.playback.play();
+		if (wasPlaying && session.initial === initial) session.playback.play();
 	}
 
 	/**
 	 * Tests the fix and records a pass. Repeats the test if the cluster changed meanwhile, because grading must reproduce
 	 * the result at the recorded time.
 	 */
-	private async test(begun: Session['begun']): Promise<FixReport | undefined> {
+	private async test(initial: Session['initial']): Promise<FixReport | undefined> {
 		const { session } = this;
-		while (session.begun === begun) {
+		while (session.initial === initial) {
 			await session.files.save();
 			session.playback.pause();
 			const { report, tested } = await session.call('testFix');
-			if (session.begun !== begun) break;
+			if (session.initial !== initial) break;
 			if (!report.isFixed) return report;
 			askCause(session);
 			if (!(await session.call('markFixed', tested))) continue;

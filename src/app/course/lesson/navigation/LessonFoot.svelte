@@ -116,7 +116,7 @@
 		{:else if incident && guide.isDone && !session.isCauseHidden}
 			<incident.FixButton {session} isRepeat />
 		{/if}
-		<Popover bind:open={isStuckOpen} label={t.stuck.title} side="above" part={LESSON_EXTRAS}>
+		<Popover bind:open={isStuckOpen} label={t.stuck.title} side="above" lazy={LESSON_EXTRAS}>
 			{#snippet trigger(opens)}
 				<button class="button ghost stuck" {@attach opens}>{t.stuck.title}<Icon name="chevron-down" size={14} /></button
 				>

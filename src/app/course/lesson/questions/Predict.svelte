@@ -20,7 +20,7 @@
 	let { ask, choices } = $derived(block);
 	const { settings, lessonNav } = useApp();
 	let key = $derived(answerKey(step, block));
-	let order = $derived(shownOrder(block, session.begun?.lesson, key));
+	let order = $derived(shownOrder(block, session.initial?.lesson, key));
 	let answer = $derived(session.notes.answers[key]);
 	let isRevealed = $derived(answer === undefined && isResultRevealed(session, step, block));
 	/** The actual outcome, or undefined until it's known. */
@@ -76,8 +76,8 @@
 	$effect(() => {
 		const isJudged = verdict !== undefined;
 		if (isJudged && isAwaited) {
-			const lastAct = untrack(() => lessonNav.guide.lastAction);
-			if (lastAct > step.blocks.indexOf(block)) session.notes.verdictsBelow[id] = lastAct;
+			const lastAction = untrack(() => lessonNav.guide.lastAction);
+			if (lastAction > step.blocks.indexOf(block)) session.notes.verdictsBelow[id] = lastAction;
 			else bringIntoView(box);
 		}
 		isAwaited = !isJudged && answer !== undefined && session.phase === 'live';

@@ -15,7 +15,7 @@
 	const { settings, saving } = useApp();
 	let t = $derived(settings.t.quiz);
 	let key = $derived(answerKey(step, block));
-	let order = $derived(shownOrder(block, session.begun?.lesson, key));
+	let order = $derived(shownOrder(block, session.initial?.lesson, key));
 	let chosen = $derived(session.notes.answers[key]?.choice);
 	let choice = $derived(chosen === undefined ? undefined : block.choices[chosen]);
 

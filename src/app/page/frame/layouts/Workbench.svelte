@@ -36,7 +36,7 @@
 	let highest = $derived(shared - (BAR + MIN_DIAGRAM_HEIGHT) * settings.scale);
 	let chosen = $derived(workspace.enlarged ? undefined : settings.terminalHeight);
 	/** Halve the terminal's minimum height during an incident's debrief, where the diagram matters more. */
-	let terminalShare = $derived(session.begun?.lesson?.incident && !session.isCauseHidden ? 0.5 : 1);
+	let terminalShare = $derived(session.initial?.lesson?.incident && !session.isCauseHidden ? 0.5 : 1);
 	/** The diagram's maximum height in pixels, or undefined if it fills the remaining space. */
 	let room = $derived(
 		workspace.enlarged || chosen

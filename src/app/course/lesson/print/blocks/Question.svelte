@@ -9,7 +9,7 @@
 	let { session, step, block }: { session: Session; step: Step; block: BlockOf<'predict'> | BlockOf<'quiz'> } =
 		$props();
 	const settings = useSettings();
-	let order = $derived(shownOrder(block, session.begun?.lesson, answerKey(step, block)));
+	let order = $derived(shownOrder(block, session.initial?.lesson, answerKey(step, block)));
 </script>
 
 <div>
