@@ -17,7 +17,7 @@ interface CommandRow {
 	use: string;
 	text: string;
 	/** True if the command needs the translated UI texts to be loaded. */
-	speaks?: true;
+	needsTexts?: true;
 	/** Loads the command on demand. This speeds up startup, and keeps the test harness out of users' commands. */
 	load(): Promise<Command>;
 }
@@ -40,13 +40,13 @@ const COMMANDS: Record<string, CommandRow> = {
 		load: () => import('./serve.ts').then((m) => ({ options: m.SERVE_OPTIONS, run: m.serve }))
 	},
 	connect: {
-		speaks: true,
+		needsTexts: true,
 		use: '[LESSONS…]',
 		text: 'Show a real swarm in the page, with terminals on its machines and lessons beside them',
 		load: () => import('./connect/command.ts').then((m) => ({ options: m.CONNECT_OPTIONS, run: m.connectCommand }))
 	},
 	lesson: {
-		speaks: true,
+		needsTexts: true,
 		use: 'COMMAND …',
 		text: 'Write, check and preview lessons',
 		load: () => import('./lesson.ts').then((m) => ({ options: m.LESSON_OPTIONS, forms: m.LESSON_FORMS, run: m.lesson }))
@@ -57,7 +57,7 @@ const COMMANDS: Record<string, CommandRow> = {
 		load: () => import('./post/command.ts').then((m) => ({ options: m.POST_OPTIONS, run: m.postCommand }))
 	},
 	export: {
-		speaks: true,
+		needsTexts: true,
 		use: 'LESSON|FILE',
 		text: 'Save the commands of a lesson or a recording: as a script for real machines, as Markdown or for asciinema',
 		load: () => import('./export.ts').then((m) => ({ options: m.EXPORT_OPTIONS, run: m.exportLesson }))
@@ -68,19 +68,19 @@ const COMMANDS: Record<string, CommandRow> = {
 		load: () => import('./import.ts').then((m) => ({ options: m.IMPORT_OPTIONS, run: m.importSwarm }))
 	},
 	class: {
-		speaks: true,
+		needsTexts: true,
 		use: '[LESSONS…]',
 		text: 'Serve the site to a classroom, and see live how everybody is doing',
 		load: () => import('./class/command.ts').then((m) => ({ options: m.CLASS_OPTIONS, run: m.classCommand }))
 	},
 	grade: {
-		speaks: true,
+		needsTexts: true,
 		use: 'FILES…',
 		text: 'Replay what learners have handed in, and work out their marks',
 		load: () => import('./grade.ts').then((m) => ({ options: m.GRADE_OPTIONS, run: m.grade }))
 	},
 	site: {
-		speaks: true,
+		needsTexts: true,
 		use: '[LESSONS…]',
 		text: "Write a site that works on any web server, with your own lessons or with Swarmlab's course",
 		load: () => import('./site.ts').then((m) => ({ options: m.SITE_OPTIONS, run: m.site }))
@@ -101,7 +101,7 @@ const PROJECT_COMMANDS: Record<string, CommandRow> = {
 		load: () => import('../../test/harness/replay.ts').then((m) => ({ options: m.REPLAY_OPTIONS, run: m.replay }))
 	},
 	fuzz: {
-		speaks: true,
+		needsTexts: true,
 		use: 'commands|requests|cluster',
 		text: 'Try random input, or random clusters with faults, and look for crashes, hangs, garbage output and broken promises',
 		load: () =>
@@ -151,7 +151,7 @@ export async function main(argv: readonly string[]): Promise<number> {
 		(known ? process.stdout : process.stderr).write(row ? help(name, row, await row.load()) : usage());
 		return known ? 0 : 2;
 	}
-	const [{ run }] = await Promise.all([row.load(), row.speaks && loadLanguages()]);
+	const [{ run }] = await Promise.all([row.load(), row.needsTexts && loadLanguages()]);
 	try {
 		return await run(rest);
 	} catch (error) {

@@ -18,7 +18,7 @@ export const LIMITS = {
 
 /** Rejects a request with an HTTP status code. */
 export class HttpError extends Error {
-	override name = 'Refusal';
+	override name = 'HttpError';
 	constructor(
 		readonly status: number,
 		message: string

@@ -71,7 +71,7 @@ export class LineMode {
 		this.isRunning = true;
 		try {
 			await this.swarm.run(this.machine, line, {
-				patienceMs: Infinity,
+				timeoutMs: Infinity,
 				onStart: (program) => (this.program = program),
 				onOutput: (text) => this.print(text.replace(/\r?\n/g, '\r\n'))
 			});

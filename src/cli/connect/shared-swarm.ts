@@ -53,7 +53,7 @@ export class SharedSwarm {
 				name,
 				new Terminal(name, swarm, {
 					output: (text) => this.print(name, text),
-					ended: () => this.tell({ type: 'ended', machine: name })
+					ended: () => this.broadcast({ type: 'ended', machine: name })
 				})
 			])
 		);
@@ -181,7 +181,7 @@ export class SharedSwarm {
 
 	private sendSnapshot(): void {
 		this.flushEvents();
-		this.tell({ type: 'whole', ...this.snapshot() });
+		this.broadcast({ type: 'whole', ...this.snapshot() });
 	}
 
 	private flushEvents(): void {
@@ -190,14 +190,14 @@ export class SharedSwarm {
 		const { events, runner, swarm } = this;
 		this.events = [];
 		const { gaps } = swarm;
-		if (gaps.join() !== this.sentGaps) this.tell({ type: 'gaps', gaps });
+		if (gaps.join() !== this.sentGaps) this.broadcast({ type: 'gaps', gaps });
 		this.sentGaps = gaps.join();
 		if (this.tabs.size === 0) return;
 		const now = Math.max(swarm.sim.now, Date.now() - swarm.sim.epochMs);
-		this.tell({ type: 'frame', now, events, ...(runner && { lesson: runner.state }) });
+		this.broadcast({ type: 'frame', now, events, ...(runner && { lesson: runner.state }) });
 	}
 
-	private tell(message: FromServer): void {
+	private broadcast(message: FromServer): void {
 		if (this.tabs.size === 0) return;
 		const line = this.line(message);
 		for (const tab of this.tabs.keys()) tab.send(line);

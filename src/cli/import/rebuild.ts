@@ -49,7 +49,7 @@ export function rebuild(
 			const workaround = nextWorkaround(
 				service,
 				workarounds.get(service),
-				built.troubles.get(Name)!,
+				built.symptoms.get(Name)!,
 				changedCommands.has(Name)
 			);
 			return workaround ? [[service, workaround] as const] : [];
@@ -97,7 +97,7 @@ class Builder {
 
 	build(): Rebuilt & {
 		waiting: ReadonlyMap<string, { replicas: string; why: string }>;
-		troubles: ReadonlyMap<string, Symptoms>;
+		symptoms: ReadonlyMap<string, Symptoms>;
 	} {
 		const { spec, networks, networkNames, secrets, configs, services } = this.state;
 		this.prepareNodes();
@@ -123,7 +123,7 @@ class Builder {
 		for (const service of services) this.run(serviceCommand(service, names));
 		const waiting = this.settle();
 		const recording = this.world.recording();
-		return { recording, notes: this.notes, waiting, troubles: this.observeSymptoms(waiting) };
+		return { recording, notes: this.notes, waiting, symptoms: this.observeSymptoms(waiting) };
 	}
 
 	/**

@@ -58,15 +58,18 @@ class FigureTest {
 			for (const setting of allSettings(figure)) for (const order of permutations(buttons)) this.play(setting, order);
 		} catch (error) {
 			if (!(error instanceof ExpressionLimitError)) throw error;
-			return this.tell(figure.line, error.message);
+			return this.addProblem(figure.line, error.message);
 		}
 		for (const claim of figure.claims)
 			if (!this.applied.has(claim))
-				this.tell(claim.line, `this claim is never checked, because \`${claim.when!}\` is false for every setting.`);
+				this.addProblem(
+					claim.line,
+					`this claim is never checked, because \`${claim.when!}\` is false for every setting.`
+				);
 		const reached = [...this.runs.values()];
-		if (figure.goal && !reached.includes(true)) this.tell(figure.line, 'no setting reaches its goal.');
+		if (figure.goal && !reached.includes(true)) this.addProblem(figure.line, 'no setting reaches its goal.');
 		else if (figure.goal && !reached.includes(false))
-			this.tell(figure.line, "every setting reaches its goal, so there's nothing to find out.");
+			this.addProblem(figure.line, "every setting reaches its goal, so there's nothing to find out.");
 	}
 
 	private play(setting: Setting, buttons: readonly string[]): void {
@@ -94,15 +97,15 @@ class FigureTest {
 		];
 		for (const claim of figure.claims) if (isTrue(claim.when, figure, facts)) this.applied.add(claim);
 		for (const { line, problem, that } of mistakesOf(run, facts))
-			this.tell(line, [`${name}: ${problem}`, ...indented(that ? why(that) : [])].join('\n'));
+			this.addProblem(line, [`${name}: ${problem}`, ...indented(that ? why(that) : [])].join('\n'));
 		for (const translation of this.translations) {
 			const translated = figuresOf(translation).find(({ id }) => id === figure.id)!;
 			for (const { line, problem } of resultMistakes(translated, facts))
-				this.tell(line, `${name}: ${problem}`, translation);
+				this.addProblem(line, `${name}: ${problem}`, translation);
 		}
 	}
 
-	private tell(line: number, problem: string, lesson = this.lesson): void {
+	private addProblem(line: number, problem: string, lesson = this.lesson): void {
 		const place = formatProblem(lesson, line, `figure \`${this.figure.id}\`: `);
 		if (!this.reportedLines.has(place)) this.report.problems.push(place + problem);
 		this.reportedLines.add(place);

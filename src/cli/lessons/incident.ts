@@ -66,7 +66,7 @@ export function testVariant(
 	written: Lesson,
 	seed: number,
 	report: LessonReport,
-	{ twins: translations = [], isQuick = false }: { twins?: readonly Lesson[]; isQuick?: boolean }
+	{ translations = [], isQuick = false }: { translations?: readonly Lesson[]; isQuick?: boolean }
 ): void {
 	const lesson = variantOf(written, seed);
 	const step = lesson.steps[0]!;

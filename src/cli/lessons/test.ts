@@ -20,7 +20,7 @@ export interface LessonTestOptions {
 	/** How many seeds to run the solutions with. */
 	seeds: number;
 	/** The lesson in other languages. They have the same commands and goals, so one run checks them all. */
-	twins?: readonly Lesson[];
+	translations?: readonly Lesson[];
 	/** Selects the commands to omit, one at a time, to test whether the solution needs them. */
 	mutate?: MutationFilter;
 	/** True to skip wrong attempts and alternative solutions, which take most of the time. */
@@ -35,7 +35,7 @@ export interface LessonTestOptions {
 export function testLesson(lesson: Lesson, options: LessonTestOptions): LessonReport {
 	const report = newReport(lesson);
 	addLintResults(lesson, report);
-	testFigures(lesson, report, options.twins, options.figures);
+	testFigures(lesson, report, options.translations, options.figures);
 	const hasOnlyFigures =
 		report.results.length > 0 &&
 		!lesson.incident &&
@@ -87,7 +87,7 @@ export function testLanguages(lessons: readonly Lesson[], options: LessonTestOpt
 		reports.at(-1)!.problems.push(...problems);
 		return reports;
 	}
-	const played = testLesson(first, { ...options, twins: others });
+	const played = testLesson(first, { ...options, translations: others });
 	return [
 		played,
 		...others.map((other): LessonReport => {
@@ -141,7 +141,7 @@ function addLintResults(lesson: Lesson, report: LessonReport): void {
 function playThrough(
 	lesson: Lesson,
 	report: LessonReport,
-	{ twins: translations = [], mutate, isQuick, begin }: LessonTestOptions
+	{ translations = [], mutate, isQuick, begin }: LessonTestOptions
 ): boolean {
 	const play = begin?.(lesson) ?? new LessonPlay(lesson);
 	lesson.steps.forEach((step, index) => {
@@ -167,7 +167,7 @@ function playThrough(
 		report.wrongs += step.wrongs.length;
 		report.alternatives += alternatives.length;
 		for (const nth of isQuick ? [] : step.wrongs.keys())
-			wrongAttempt(jump(), { step, index, nth, twins: translations }, report);
+			wrongAttempt(jump(), { step, index, nth, translations }, report);
 		for (const alternative of isQuick ? [] : alternatives) {
 			report.tally['CI-3']++;
 			const copy = jump();
@@ -237,7 +237,7 @@ const seedOf = ({ lesson, world }: LessonPlay): string => {
 
 function wrongAttempt(
 	copy: LessonPlay,
-	{ step, index, nth, twins: translations }: { step: Step; index: number; nth: number; twins: readonly Lesson[] },
+	{ step, index, nth, translations }: { step: Step; index: number; nth: number; translations: readonly Lesson[] },
 	report: LessonReport
 ): void {
 	const { lesson } = copy;

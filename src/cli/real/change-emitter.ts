@@ -22,7 +22,7 @@ export class ChangeEmitter {
 	constructor(private readonly sim: Sim) {}
 
 	machine(where: string, facts: Facts<'machine'>): void {
-		const isNew = this.tell(`machine ${where}`, { type: 'machine', where, ...facts });
+		const isNew = this.emitIfChanged(`machine ${where}`, { type: 'machine', where, ...facts });
 		if (!isNew || (facts.daemon === 'up' && facts.power === 'on')) return;
 		// The daemon is down, so forget its Raft state. It's then emitted again when the daemon returns.
 		this.forgetRaft(where);
@@ -32,21 +32,21 @@ export class ChangeEmitter {
 	}
 
 	membership(where: string, facts: Facts<'engine.swarm'>): void {
-		if (!this.tell(`swarm ${where}`, { type: 'engine.swarm', where, ...facts }) || facts.manager) return;
+		if (!this.emitIfChanged(`swarm ${where}`, { type: 'engine.swarm', where, ...facts }) || facts.manager) return;
 		this.forgetRaft(where);
 		if (this.storeOwner === where && facts.state === 'inactive') this.storeOwner = '';
 	}
 
 	ports(where: string, ports: Facts<'ingress.ports'>['ports']): void {
-		this.tell(`ports ${where}`, { type: 'ingress.ports', where, ports });
+		this.emitIfChanged(`ports ${where}`, { type: 'ingress.ports', where, ports });
 	}
 
 	backends(where: string, facts: Facts<'ingress.backends'>): void {
-		this.tell(`backends ${where} ${facts.serviceId}`, { type: 'ingress.backends', where, ...facts });
+		this.emitIfChanged(`backends ${where} ${facts.serviceId}`, { type: 'ingress.backends', where, ...facts });
 	}
 
 	health(where: string, facts: Facts<'health'>): void {
-		this.tell(`health ${facts.id}`, { type: 'health', where, ...facts });
+		this.emitIfChanged(`health ${facts.id}`, { type: 'health', where, ...facts });
 	}
 
 	/** Takes the full list of a machine's containers, and emits the changes. */
@@ -76,12 +76,12 @@ export class ChangeEmitter {
 		for (const name of [...voters.filter((one) => one !== leader), leader]) {
 			if (name === '' || isDown(name)) continue;
 			this.role(name, leader);
-			this.tell(`voters ${name}`, { type: 'raft.members', where: name, voters });
+			this.emitIfChanged(`voters ${name}`, { type: 'raft.members', where: name, voters });
 		}
 		if (leader === '' || isDown(leader)) return;
 		for (const { node, name } of managers)
 			if (name !== leader)
-				this.tell(`peer ${leader} ${name}`, {
+				this.emitIfChanged(`peer ${leader} ${name}`, {
 					type: 'raft.peer',
 					where: leader,
 					peer: name,
@@ -121,11 +121,11 @@ export class ChangeEmitter {
 
 	private role(where: string, leader: string): void {
 		const role = where === leader ? 'leader' : 'follower';
-		this.tell(`raft ${where}`, { type: 'raft.role', where, role, term: 0, leader, why: '' });
+		this.emitIfChanged(`raft ${where}`, { type: 'raft.role', where, role, term: 0, leader, why: '' });
 	}
 
 	/** Emits `event` unless it equals the last event with the same key. Returns true if it was emitted. */
-	private tell(key: string, event: TraceEvent): boolean {
+	private emitIfChanged(key: string, event: TraceEvent): boolean {
 		const text = JSON.stringify(event);
 		if (this.lastEmitted.get(key) === text) return false;
 		this.lastEmitted.set(key, text);

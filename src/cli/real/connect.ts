@@ -57,7 +57,7 @@ export interface RealSwarm {
 	/** Polls all engines now, without waiting for the next scheduled poll. */
 	poll(): Promise<void>;
 	/** Emits an event that the API can't report, such as a fault that we caused. */
-	tell(event: TraceEvent): void;
+	emit(event: TraceEvent): void;
 	/**
 	 * Sends an API request to the machine's engine, and returns the response body.
 	 * @throws ApiError
@@ -75,7 +75,7 @@ export interface RunOptions {
 	/** Pass the same object to several calls to preserve the working directory and variables between them. */
 	memory?: ShellMemory;
 	/** The command is stopped after this time (default: ten minutes). */
-	patienceMs?: number;
+	timeoutMs?: number;
 	/** Receives a handle for sending input and signals to the running program. An alternative to `typed`. */
 	onStart?: (control: LineControl) => void;
 	/** Called with each chunk of output. */
@@ -130,8 +130,8 @@ export async function connect(endpoints: readonly Endpoint[], options: ConnectOp
 			...one,
 			isUp: true,
 			isManager: false,
-			questions: new EnginePoller(one.client, REQUEST_TIMEOUT_MS),
-			looking: undefined,
+			poller: new EnginePoller(one.client, REQUEST_TIMEOUT_MS),
+			polling: undefined,
 			stop: () => {}
 		})),
 		options
@@ -148,8 +148,8 @@ interface Engine {
 	readonly client: EngineClient;
 	isUp: boolean;
 	isManager: boolean;
-	readonly questions: EnginePoller;
-	looking: Promise<void> | undefined;
+	readonly poller: EnginePoller;
+	polling: Promise<void> | undefined;
 	/** Closes the engine's event stream. */
 	stop(): void;
 }
@@ -186,8 +186,8 @@ class Connection implements RealSwarm {
 
 	get gaps(): string[] {
 		const reachable = this.engines.filter(({ isUp }) => isUp);
-		return reachable.flatMap(({ name, questions }) =>
-			[...questions.gaps.values()].sort().map((request) => `${name}: ${request}`)
+		return reachable.flatMap(({ name, poller }) =>
+			[...poller.gaps.values()].sort().map((request) => `${name}: ${request}`)
 		);
 	}
 
@@ -195,7 +195,7 @@ class Connection implements RealSwarm {
 		return this.sim.trace.listen(listener);
 	}
 
-	tell(event: TraceEvent): void {
+	emit(event: TraceEvent): void {
 		this.atRealTime(() => this.sim.trace.emit(event));
 	}
 
@@ -211,7 +211,7 @@ class Connection implements RealSwarm {
 		this.engine(machine);
 		const end = this.commandStarted(machine, line);
 		const ended = await runLine(machine, line, (name, script) => this.shell(name, script), {
-			patienceMs: COMMAND_MS,
+			timeoutMs: COMMAND_MS,
 			...options,
 			onProgram: (program) => this.programStarted(machine, program)
 		});
@@ -225,9 +225,9 @@ class Connection implements RealSwarm {
 
 	commandStarted(machine: string, line: string): (code: number) => void {
 		const id = ++this.commands;
-		this.tell({ type: 'command', where: machine, id, line });
+		this.emit({ type: 'command', where: machine, id, line });
 		const { now } = this.sim;
-		return (code) => this.tell({ type: 'command.end', where: machine, id, line, code, ms: this.sim.now - now });
+		return (code) => this.emit({ type: 'command.end', where: machine, id, line, code, ms: this.sim.now - now });
 	}
 
 	programStarted(machine: string, program: ShellProgram): void {
@@ -285,17 +285,17 @@ class Connection implements RealSwarm {
 
 	/** Polls one engine, waiting at most `PING_MS` so that a slow engine doesn't delay the others. */
 	private async pollEngine(engine: Engine): Promise<void> {
-		engine.looking ??= this.queryEngine(engine).finally(() => (engine.looking = undefined));
-		await Promise.race([engine.looking, new Promise((resolve) => setTimeout(resolve, PING_MS))]);
+		engine.polling ??= this.queryEngine(engine).finally(() => (engine.polling = undefined));
+		await Promise.race([engine.polling, new Promise((resolve) => setTimeout(resolve, PING_MS))]);
 	}
 
 	private async queryEngine(engine: Engine): Promise<void> {
-		const { client, name, questions } = engine;
+		const { client, name, poller } = engine;
 		try {
-			await questions.unlessRefused('/_ping', client.text('GET', '/_ping', undefined, PING_MS));
+			await poller.unlessRefused('/_ping', client.text('GET', '/_ping', undefined, PING_MS));
 			const [info, containers] = await Promise.all([
-				questions.unlessRefused('/info', client.get('/info', REQUEST_TIMEOUT_MS)),
-				questions.getOrLast('/containers/json?all=1')
+				poller.unlessRefused('/info', client.get('/info', REQUEST_TIMEOUT_MS)),
+				poller.getOrLast('/containers/json?all=1')
 			]);
 			if (!info) return;
 			const isActive = info.Swarm.LocalNodeState === 'active';
@@ -343,7 +343,7 @@ class Connection implements RealSwarm {
 		});
 		this.facts.membership(name, { state: LocalNodeState, nodeId: NodeID, manager: ControlAvailable });
 		// Forget a demoted manager's refused requests, because we no longer send it swarm requests.
-		if (engine.isManager && !ControlAvailable) engine.questions.gaps.clear();
+		if (engine.isManager && !ControlAvailable) engine.poller.gaps.clear();
 		engine.isManager = ControlAvailable;
 		if (NodeID) this.nodeNames.set(NodeID, name);
 	}
@@ -421,19 +421,19 @@ class Connection implements RealSwarm {
 	}
 
 	/** Fetches all swarm objects, or returns undefined if listing nodes is refused. */
-	private async objectsOf({ questions }: Engine): Promise<SwarmObjects | undefined> {
-		const nodes = await questions.get('/nodes');
+	private async objectsOf({ poller }: Engine): Promise<SwarmObjects | undefined> {
+		const nodes = await poller.get('/nodes');
 		if (!nodes) return undefined;
 		const [swarm, services, tasks, networks, secrets, configs] = await Promise.all([
-			questions.getOrLast('/swarm'),
-			questions.getOrLast('/services'),
-			questions.getOrLast('/tasks'),
-			questions.getOrLast('/networks'),
-			questions.getOrLast('/secrets'),
-			questions.getOrLast('/configs')
+			poller.getOrLast('/swarm'),
+			poller.getOrLast('/services'),
+			poller.getOrLast('/tasks'),
+			poller.getOrLast('/networks'),
+			poller.getOrLast('/secrets'),
+			poller.getOrLast('/configs')
 		]);
 		const isLocked = swarm.Spec.EncryptionConfig?.AutoLockManagers === true;
-		const unlockKey = isLocked ? (await questions.getOrLast('/swarm/unlockkey')).UnlockKey : '';
+		const unlockKey = isLocked ? (await poller.getOrLast('/swarm/unlockkey')).UnlockKey : '';
 		return { swarm, unlockKey, nodes, services, tasks, networks, secrets, configs };
 	}
 
@@ -512,12 +512,12 @@ class Connection implements RealSwarm {
 		if (this.isClosed) return;
 		const again = (refusal: string | undefined): void => {
 			clearTimeout(accepted);
-			if (refusal !== undefined) engine.questions.gaps.set('/events', refusal);
+			if (refusal !== undefined) engine.poller.gaps.set('/events', refusal);
 			else if (engine.isUp) void this.checkForRestart(engine);
 			const timer = setTimeout(() => this.follow(engine), this.options.everyMs ?? 1000);
 			engine.stop = () => clearTimeout(timer);
 		};
-		const accepted = setTimeout(() => engine.questions.gaps.delete('/events'), PING_MS).unref();
+		const accepted = setTimeout(() => engine.poller.gaps.delete('/events'), PING_MS).unref();
 		engine.stop = engine.client.events((event) => this.onEngineEvent(engine, event), again);
 	}
 

@@ -13,8 +13,8 @@ export type FaultInjector = (fault: Fault, text: string) => Promise<void>;
 /** Returns an injector that passes each fault to the user's program as arguments: `PROGRAM power off wrk1`. */
 export function faultProgram(program: string): FaultInjector {
 	return async (_, text) => {
-		const { code, said } = await runProgram(program, text.split(/\s+/));
-		if (code !== 0) throw new InputError(`${program} ${text} ended with exit code ${code}: ${said.trim()}`);
+		const { code, output } = await runProgram(program, text.split(/\s+/));
+		if (code !== 0) throw new InputError(`${program} ${text} ended with exit code ${code}: ${output.trim()}`);
 	};
 }
 
@@ -38,7 +38,7 @@ export async function causeFault(swarm: RealSwarm, text: string, inject: FaultIn
 	if (fault.type === 'kill task') await killTask(swarm, fault.task);
 	else if (inject) await inject(fault, text.replace(/\bleader\b/, leader));
 	else throw new InputError(`nobody here can do this: ${text}. Do it yourself, or start with --faults PROGRAM`);
-	swarm.tell({ type: 'fault', text, ...(/\bleader\b/.test(text) && { leader }) });
+	swarm.emit({ type: 'fault', text, ...(/\bleader\b/.test(text) && { leader }) });
 }
 
 async function killTask(swarm: RealSwarm, name: string): Promise<void> {
@@ -56,14 +56,14 @@ export function runProgram(
 	program: string,
 	argv: readonly string[],
 	env: NodeJS.ProcessEnv = process.env
-): Promise<{ code: number; said: string }> {
+): Promise<{ code: number; output: string }> {
 	return new Promise((resolve, reject) => {
 		const child = spawn(program, argv, { stdio: ['ignore', 'pipe', 'pipe'], env });
-		let said = '';
-		child.stdout.on('data', (bytes: Buffer) => (said += bytes.toString()));
-		child.stderr.on('data', (bytes: Buffer) => (said += bytes.toString()));
+		let output = '';
+		child.stdout.on('data', (bytes: Buffer) => (output += bytes.toString()));
+		child.stderr.on('data', (bytes: Buffer) => (output += bytes.toString()));
 		child.on('error', (error) => reject(new InputError(`can't run ${program}: ${error.message}`)));
 		// Use 'exit' instead of 'close', because the program's children may keep the pipes open.
-		child.on('exit', (code) => setTimeout(() => resolve({ code: code ?? 137, said }), 50));
+		child.on('exit', (code) => setTimeout(() => resolve({ code: code ?? 137, output }), 50));
 	});
 }

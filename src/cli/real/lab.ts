@@ -240,12 +240,12 @@ export class Lab {
 	}
 
 	private async sh(node: string, line: string): Promise<void> {
-		const { code, said } = await runProgram(this.script, [this.name, 'sh', node, line]);
-		if (code !== 0 && said.trim() !== '') throw new InputError(`${node}$ ${line}: ${said.trim()}`);
+		const { code, output } = await runProgram(this.script, [this.name, 'sh', node, line]);
+		if (code !== 0 && output.trim() !== '') throw new InputError(`${node}$ ${line}: ${output.trim()}`);
 	}
 
 	private async lab(...argv: string[]): Promise<void> {
-		const { code, said } = await runProgram(this.script, [this.name, ...argv]);
-		if (code !== 0) throw new InputError(`lab.sh ${argv.join(' ')} ended with exit code ${code}: ${said.trim()}`);
+		const { code, output } = await runProgram(this.script, [this.name, ...argv]);
+		if (code !== 0) throw new InputError(`lab.sh ${argv.join(' ')} ended with exit code ${code}: ${output.trim()}`);
 	}
 }

@@ -153,7 +153,7 @@ export function runLine(
 	options: {
 		typed?: readonly string[];
 		memory?: ShellMemory;
-		patienceMs: number;
+		timeoutMs: number;
 		onProgram: (program: ShellProgram) => void;
 		onStart?: (control: LineControl) => void;
 		onOutput?: (text: string) => void;
@@ -198,7 +198,7 @@ export function runLine(
 			hasTimedOut = true;
 			signal('KILL');
 		};
-		const timer = Number.isFinite(options.patienceMs) ? setTimeout(stop, options.patienceMs) : undefined;
+		const timer = Number.isFinite(options.timeoutMs) ? setTimeout(stop, options.timeoutMs) : undefined;
 		child.on('error', (error) => {
 			clearTimeout(timer);
 			reject(error);
@@ -213,7 +213,7 @@ export function runLine(
 			child.on('close', () => {
 				clearTimeout(end);
 				records.end();
-				if (hasTimedOut) stderr += `swarmlab: stopped after ${options.patienceMs / 1000} s\n`;
+				if (hasTimedOut) stderr += `swarmlab: stopped after ${options.timeoutMs / 1000} s\n`;
 				resolve({ code: hasTimedOut ? -1 : (code ?? 137), stdout, stderr });
 			});
 		});

@@ -17,7 +17,7 @@ const GATEWAY_TIMEOUT = 504;
 export class RealVisitors {
 	private readonly stops = new Map<string, () => void>();
 
-	constructor(private readonly swarm: Pick<RealSwarm, 'sim' | 'view' | 'shell' | 'tell'>) {}
+	constructor(private readonly swarm: Pick<RealSwarm, 'sim' | 'view' | 'shell' | 'emit'>) {}
 
 	follow(order: VisitorsRequest): void {
 		for (const [site, stop] of this.stops) if (site === (order.site ?? site)) stop();
@@ -27,12 +27,12 @@ export class RealVisitors {
 	private start(stream: VisitorStream): void {
 		const { swarm } = this;
 		const { site, everyMs } = stream;
-		swarm.tell({ type: 'visitors', site, everyMs });
+		swarm.emit({ type: 'visitors', site, everyMs });
 		const count = new VisitCounter(swarm.sim.now);
-		const tell = (line: string): void => {
+		const onLine = (line: string): void => {
 			if (this.stops.get(site) !== stop) return;
 			const visit = visitOf(line, stream);
-			swarm.tell({ type: 'visit', site, ...visit, ...count.add(!visit.failure, swarm.sim.now, visit.ms) });
+			swarm.emit({ type: 'visit', site, ...visit, ...count.add(!visit.failure, swarm.sim.now, visit.ms) });
 		};
 		let shell: ChildProcessWithoutNullStreams | undefined;
 		let turn = 0;
@@ -41,14 +41,14 @@ export class RealVisitors {
 			if (!up[0]) return;
 			const open = up.filter(({ ports }) => ports.some(({ port }) => port === stream.url.port));
 			const via = swarm.view.machines.get(stream.url.host) ?? open[turn++ % open.length] ?? up[0];
-			shell ??= this.open(up[0].name, scriptFor(stream), tell).on('close', () => (shell = undefined));
+			shell ??= this.open(up[0].name, scriptFor(stream), onLine).on('close', () => (shell = undefined));
 			shell.stdin.write(`${via.name} ${via.address}\n`);
 		}, everyMs);
 		const stop = (): void => {
 			clearInterval(timer);
 			shell?.stdin.end();
 			this.stops.delete(site);
-			swarm.tell({ type: 'visitors', site, everyMs: 0 });
+			swarm.emit({ type: 'visitors', site, everyMs: 0 });
 		};
 		this.stops.set(site, stop);
 	}

@@ -106,7 +106,7 @@ printf %s "${words}" | curl -s --unix-socket '${join(this.folder, 'socket')}' --
 			this.read = marks.lastIndex;
 			const [, step, fault] = mark;
 			if (fault !== undefined) {
-				this.swarm.tell({ type: 'fault', text: fault });
+				this.swarm.emit({ type: 'fault', text: fault });
 				continue;
 			}
 			// Whatever isn't reached by now is missing.

@@ -12,7 +12,7 @@ function run(line: string, memory: ShellMemory, programs: ShellProgram[] = []): 
 	const start = `cd ${singleQuoted(home)}; PATH=$PWD/bin:$PATH`;
 	return runLine('mgr1', line, (_, script) => ({ argv: ['bash', '-c', `${start}\n${script}`] }), {
 		memory,
-		patienceMs: 20_000,
+		timeoutMs: 20_000,
 		onProgram: (program) => programs.push(program)
 	});
 }

@@ -22,7 +22,7 @@ test.each(['PORT/menu', 'http://shop.test:PORT/menu'])('visitors of %s tell what
 		sim: { now: 0 },
 		view: { machines: new Map([['mgr1', { name: 'mgr1', address: '127.0.0.1', daemon: 'up', ports: [{ port }] }]]) },
 		shell: (_: string, script: string) => ({ argv: ['bash', '-c', script] }),
-		tell: (event: TraceEvent) => events.push(event)
+		emit: (event: TraceEvent) => events.push(event)
 	} as unknown as RealSwarm);
 	const stop = (): void => visitors.follow({ type: 'off', site: undefined });
 	onTestFinished(() => {

@@ -63,7 +63,7 @@ export class Placement {
 	constructor(
 		private readonly pieces: readonly Piece[],
 		private readonly machines: Machines,
-		private readonly tell: Warn
+		private readonly warn: Warn
 	) {
 		this.first = machines.names[0]!;
 		this.isNamed = machines.names.length > 1;
@@ -114,11 +114,11 @@ export class Placement {
 		const role = JOIN.test(text) ? this.joinRole(command, at, lead) : undefined;
 		const node = known ?? (role ? this.newcomer(role, lead) : this.guess(text, lead, at));
 		if (node === undefined) {
-			this.tell(command.line, `${quoteCommand(text)} is only shown as text: all of the post's ${role!}s have joined.`);
+			this.warn(command.line, `${quoteCommand(text)} is only shown as text: all of the post's ${role!}s have joined.`);
 			return asSample(command);
 		}
 		if (!command.node && node !== this.first)
-			this.tell(command.line, `${quoteCommand(text)} seems to be meant for ${node}, so it runs there.`);
+			this.warn(command.line, `${quoteCommand(text)} seems to be meant for ${node}, so it runs there.`);
 		if (text.includes('swarm leave')) this.left.add(node);
 		if (!role) return { ...command, node };
 		if (!this.left.delete(node)) this.joined.add(node);
@@ -224,7 +224,7 @@ export class Placement {
 							: type === 'prose' && (i === 0 || i < between.length - 1) && /\b(?:join|paste)\b|加入/i.test(text)
 					) + 1;
 			placed.splice(at, 0, { type: 'command', node, role, text: 'docker swarm join', output: '', line: above.line });
-			this.tell(above.line, `the post has no command with which ${node} could join, so the lesson adds it.`);
+			this.warn(above.line, `the post has no command with which ${node} could join, so the lesson adds it.`);
 		}
 	}
 }

@@ -15,12 +15,12 @@ export class PostUrls implements UrlResolver {
 	constructor(
 		private readonly post: string,
 		private readonly source: string,
-		private readonly tell: Warn
+		private readonly warn: Warn
 	) {}
 
 	link(address: string, line: number): string | undefined {
 		const url = this.complete(address);
-		if (!url) this.tell(line, `the link to ${unescape(address)} wouldn't work in a lesson, so only its text is kept.`);
+		if (!url) this.warn(line, `the link to ${unescape(address)} wouldn't work in a lesson, so only its text is kept.`);
 		return url;
 	}
 
@@ -34,7 +34,7 @@ export class PostUrls implements UrlResolver {
 		}
 		const url = this.complete(address);
 		const instead = url ? 'links to it' : 'only has its description';
-		this.tell(
+		this.warn(
 			line,
 			`the picture ${unescape(address).slice(0, 200)} isn't among the post's files, so the lesson ${instead}.`
 		);
