@@ -82,7 +82,7 @@ const appRules = APP.flatMap((folders, layer) =>
 	}))
 );
 
-// What the other folders of src may import, besides themselves.
+// Maps each top-level folder of src to the other folders that it may import.
 const TOP = {
 	core: [],
 	languages: ['core'],
@@ -98,7 +98,7 @@ const TOP = {
 const topRules = Object.entries(TOP).map(([folder, allowed]) => ({
 	name: `${folder} imports only ${['itself', ...allowed].join(', ')}`,
 	severity: 'error',
-	// In a clone, `lesson preview` is Vite with the build's plugins.
+	// preview-sources.ts is exempt, because it runs Vite with the build's plugins.
 	from: { path: `^src/${folder}/`, pathNot: 'preview-sources\\.ts$' },
 	to: { path: '^src/', pathNot: `^src/(${[folder, ...allowed].join('|')})/` }
 }));
@@ -145,7 +145,7 @@ module.exports = {
 		{
 			name: 'what users run knows no tests',
 			severity: 'error',
-			// The gallery is for developers, and draws the tests' cases.
+			// The gallery is exempt, because it's a developer tool that renders test cases.
 			from: { path: '^src/', pathNot: ['^src/cli/main\\.ts$', '^src/app/cluster/gallery/'] },
 			to: { path: '^test/' }
 		},

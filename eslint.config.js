@@ -2,7 +2,7 @@ import compat from 'eslint-plugin-compat';
 import svelte from 'eslint-plugin-svelte';
 import tseslint from 'typescript-eslint';
 
-// What would make a run depend on something else than its seed and inputs; the message names the replacement.
+// APIs that would make the simulation nondeterministic. Each message names the replacement.
 const outsideWorld = [
 	{ object: 'Math', property: 'random', message: 'Take dice from the sim: rng.fork(name).' },
 	{ object: 'Date', property: 'now', message: 'Take the time from the sim: sim.now or sim.wallMs.' },
@@ -41,13 +41,13 @@ export default tseslint.config(
 				{ considerDefaultExhaustiveForUnions: true, requireDefaultForNonUnion: false }
 			],
 			'@typescript-eslint/consistent-type-imports': 'error',
-			// A process is a generator: one that asks for nothing yields nothing.
+			// Simulated processes must be generators, even if they never yield.
 			'require-yield': 'off',
-			// A generator function has no `this` of its own to bind; processes of a class keep it in a name.
+			// There are no arrow generators, so a generator nested in a method needs an alias for `this`.
 			'@typescript-eslint/no-this-alias': 'off',
-			// Interfaces of plain objects are written with methods; none of them uses `this`.
+			// Our interfaces use method syntax for plain functions that don't use `this`.
 			'@typescript-eslint/unbound-method': 'off',
-			// Leaving a loop or a function of the simulated shell is thrown, as a jump; the values of JSON are printed as they come.
+			// The simulated shell throws non-errors for `break` and `return`, and JSON values are stringified as they are.
 			'@typescript-eslint/only-throw-error': 'off',
 			'@typescript-eslint/no-base-to-string': 'off',
 			'@typescript-eslint/no-redundant-type-constituents': 'off'
@@ -56,15 +56,15 @@ export default tseslint.config(
 	{
 		files: ['**/*.svelte', '**/*.svelte.ts'],
 		rules: {
-			// What a template's loop hands out has no type here; svelte-check, which knows it, checks those.
+			// ESLint can't infer the types of loop variables in templates. svelte-check covers them.
 			'@typescript-eslint/no-unsafe-argument': 'off',
 			'@typescript-eslint/no-unsafe-assignment': 'off',
 			'@typescript-eslint/no-unsafe-call': 'off',
 			'@typescript-eslint/no-unsafe-member-access': 'off',
 			'@typescript-eslint/no-unsafe-return': 'off',
-			// The HTML of lessons is made from Markdown at build time, with raw HTML off and links checked (core/lesson/parse/parse.ts).
+			// Lesson HTML is safe: it's rendered from Markdown with raw HTML disabled and links checked (core/lesson/parse/parse.ts).
 			'svelte/no-at-html-tags': 'off',
-			// A map that lives within one computation needs no reactivity.
+			// Maps that are local to one computation don't need to be reactive.
 			'svelte/prefer-svelte-reactivity': 'off',
 			'svelte/no-useless-mustaches': 'off'
 		}
@@ -78,7 +78,7 @@ export default tseslint.config(
 		extends: [process.env.FULL === '1' ? {} : tseslint.configs.disableTypeChecked]
 	},
 	{
-		// Tests read recorded JSON, whose shape is what they test.
+		// Tests read untyped JSON recordings, and check their shape themselves.
 		files: ['test/**/*.ts'],
 		rules: {
 			'@typescript-eslint/no-unsafe-argument': 'off',
@@ -89,14 +89,14 @@ export default tseslint.config(
 		}
 	},
 	{
-		// What runs in browsers only uses what those in package.json's browserslist have.
+		// Browser code may only use APIs that the browserslist in package.json supports.
 		files: ['src/app/**/*.{ts,svelte}', 'src/{core,classroom,common,post}/**/*.ts'],
 		plugins: { compat },
 		settings: { lintAllEsApis: true },
 		rules: { 'compat/compat': 'error' }
 	},
 	{
-		// main.ts chooses which page to start, and the worker has lazy modules of its own (core/sim/lazy.ts).
+		// main.ts is exempt because it chooses the page to start, and the worker because it has its own lazy modules (core/sim/lazy.ts).
 		files: ['src/app/**/*.{ts,svelte}'],
 		ignores: ['src/app/main.ts', 'src/app/simulation/worker/**'],
 		rules: {

@@ -13,12 +13,12 @@ import { serviceWorker } from './src/build/service-worker.ts';
 import { startTexts } from './src/build/start-texts.ts';
 import { staticPages } from './src/build/static-pages.ts';
 
-/** Files of a bundle. Each has the modules that match and all that they import, except for what a file before it has. */
+/** Defines named chunks. Each gets the matching modules and their imports, unless an earlier chunk already has them. */
 const chunks = (files: Readonly<Record<string, RegExp>>) => ({
 	groups: Object.entries(files).map(([name, test]) => ({ name, test }))
 });
 
-/** All languages have files with the same names, so those begin with the language: texts-zh-CN-page. */
+/** Returns a chunk name prefix such as `texts-zh-CN-`, because all languages use the same file names. */
 function languageOf(module: string | null): string {
 	const [, tag] = /\/languages\/([^/]+)\/[^/]+$/.exec(module ?? '') ?? [];
 	return tag === undefined ? '' : `texts-${tag}-`;
@@ -57,13 +57,13 @@ export default defineConfig({
 					'first-client': /core\/docker\/main\.ts/,
 					'first-swarm': /membership\/membership\.ts/,
 					'first-api': /daemon\/api\.ts/,
-					// `docker swarm init` doesn't wait for this one.
+					// A separate chunk, so that `docker swarm init` doesn't wait for the list commands.
 					lists: /commands\/first-lists\.ts/,
-					// These come in the background. What applications share with them then costs no request of its own.
+					// These chunks load in the background. They include code shared with stand-in images, which saves requests.
 					containers: /engine\/container-code\.ts|controlapi\/control-services\.ts/,
 					'all-programs': /programs\/all-programs\.ts/,
 					catalog: /catalog\/catalog\.ts/,
-					// The client of 1.12 only needs these.
+					// Split from the other commands, because the Docker 1.12 client only needs `service` and `node`.
 					services: /docker\/commands\/(service|node)\//,
 					tree: /docker\/commands\/tree\.ts/
 				})
@@ -75,23 +75,23 @@ export default defineConfig({
 		emptyOutDir: true,
 		sourcemap: true,
 		target: supportedBrowsers(),
-		// All of these browsers know it.
+		// All supported browsers have modulepreload.
 		modulePreload: { polyfill: false },
 		rolldownOptions: {
-			// Svelte and the worker are plugins, so they always take most of the time.
+			// Don't warn about slow plugins. Compiling Svelte and the worker always takes most of the time.
 			checks: { pluginTimings: false },
 			output: {
 				chunkFileNames: ({ facadeModuleId }) => `assets/${languageOf(facadeModuleId)}[name]-[hash].js`,
 				codeSplitting: chunks({
 					spare: /worker-client\/spare\.ts/,
-					// With small modules that several parts use, which would each cost a request.
+					// Includes small shared modules, which would otherwise each cost a request.
 					index: /app\/main\.ts|copy-text\.ts|widgets\/Dialog\.svelte|sandbox\/(example-names|open-stack)\.ts/,
-					// The sandbox's form and the swarm on the start page share it.
+					// Shared by the sandbox's form and the start page.
 					shapes: /sandbox\/start-shape\.ts/,
-					// Helpers that all languages use. In the diagrams' file, one failed request could keep the texts from ever loading.
+					// Text helpers for all languages. Kept out of the diagrams' chunk, so that texts still load if that chunk fails.
 					phrases: /core\/view\/text\/|narration\/cluster-texts\.ts/,
 					'cluster-views': /views\/cluster-views\.ts/,
-					// Vim's keys use CodeMirror, too, which would otherwise get a file without a name of its own.
+					// Keeps CodeMirror in a named chunk. It would otherwise be split off, because the Vim keymap also imports it.
 					'text-editor': /editor\/text-editor\.ts/,
 					// Includes the advice that the editor shares with the drill, which would otherwise cost a separate request.
 					'texts-en-editor': /languages\/en\/editor\.ts/

@@ -1,4 +1,4 @@
-// Apart from vite.config.ts, whose plugins import most of the simulation: every run of a test would have to bundle it first.
+// Separate from vite.config.ts, whose plugins import most of the simulation and would slow down every test run.
 import { resolve } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
@@ -7,7 +7,7 @@ import { nativeModules } from './test/native-modules.ts';
 import { REPORTING } from './test/run-log.ts';
 import { LongestFirst } from './test/slowest.ts';
 
-/** `npm test` leaves these to `.ci/run`: they take long or need other programs, or they read ../shared. */
+/** Tests that `npm test` skips and `.ci/run` runs. They're slow, need other programs, or read ../shared. */
 const LONG = 'test/**/*.long.test.ts';
 const SHARED = 'test/**/*.shared.test.ts';
 const CLIENT_28 = 'test/harness/conformance-28.long.test.ts';
@@ -18,25 +18,25 @@ export default defineConfig({
 	plugins: [native, svelte({ configFile: false })],
 	test: {
 		...REPORTING,
-		// Only ends tests that hang: a busy machine can be many times slower.
+		// The timeout is only meant to catch hangs. It's long because a busy machine can be many times slower.
 		testTimeout: 600_000,
-		// What the page comes to show is waited for, however busy the processors are.
+		// Poll for a long time, so that browser tests also pass on a busy machine.
 		expect: { poll: { timeout: 90_000, interval: 50 } },
-		// Vitest would leave one processor to itself, of two.
+		// Use all cores. By default Vitest reserves one, which is half of a two-core machine.
 		maxWorkers: '100%',
-		// Each process loads the simulation once. A test that changes a global or a module's state has to put it back.
+		// Load the simulation only once per process. Tests must restore any global or module state that they change.
 		isolate: false,
 		execArgv: ['--require', resolve('test/optimize-later.cjs')],
-		// Most of a short run would go into compiling the simulation again.
+		// Cache compiled modules, because compiling the simulation would dominate short runs.
 		experimental: { fsModuleCache: true },
 		sequence: { sequencer: LongestFirst },
 
-		// For programs that were written for the package.
+		// Lets test programs import the package by its name.
 		alias: { swarmlab: resolve('src/cli/create-world.ts') },
 		globalSetup: 'test/api-answers/global.ts',
 		setupFiles: ['test/api-answers/setup.ts', 'test/languages/setup.ts'],
 		projects: [
-			// The lesson in Chromium leaves a core idle, so `npm test` runs it next to the quick tests.
+			// The browser test leaves a core idle, so `npm test` runs it in parallel with the quick tests.
 			{ plugins: [native], test: { ...IN_BROWSER, name: 'page', include: MAIN_PATHS, maxWorkers: '100%' } },
 			{
 				extends: true,
