@@ -15,7 +15,7 @@ export interface ClockDriver {
 	/** Called after data was sent to a client. */
 	wrote?(): void;
 	/** Called when part of a request body arrives. */
-	heard?(): void;
+	received?(): void;
 }
 
 /** Serves one machine's Docker API on a socket. Like dockerd, it only listens while the daemon is up. */
@@ -115,7 +115,7 @@ export class NodeServer {
 		if (hasStdin) return start();
 		request.on('data', (bytes: Buffer) => {
 			parts.push(bytes);
-			this.pace.heard?.();
+			this.pace.received?.();
 		});
 		request.on('end', start);
 	}

@@ -46,7 +46,7 @@ export class RealSide implements Side, ClockDriver {
 	}
 
 	/** A client that sends a lot waits for buffer space, so it has to check again. */
-	heard(): void {
+	received(): void {
 		this.hasWritten = true;
 	}
 
