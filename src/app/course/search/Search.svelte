@@ -5,7 +5,6 @@
 <script module lang="ts">
 	import type { Language } from '../../../core/locale/languages.ts';
 	import type { Search as Finder } from './search.ts';
-	import { SEARCH_TEXTS } from './texts.ts';
 
 	/** Caches the search index for each language, so that the dialog reopens instantly. */
 	const loaded = new Map<Language, Finder>();
