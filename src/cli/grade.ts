@@ -78,8 +78,8 @@ async function gradeWith(options: Options): Promise<number> {
 	if (isForOne && people > 1)
 		throw new InputError(`Gradescope's results are for one learner, and these files are from ${people}`);
 	const newest = rows.map(({ report }) => report);
-	const begun = course.ids.filter((id) => newest.some((report) => report.lessons[id]));
-	const lessons = (assignment?.lessons ?? begun).map((id) => course.lesson(id));
+	const started = course.ids.filter((id) => newest.some((report) => report.lessons[id]));
+	const lessons = (assignment?.lessons ?? started).map((id) => course.lesson(id));
 	const replays = assignment ? replaysOf(assignment, lessons, newest) : [];
 	const interruption = new AbortController();
 	const interrupt = (): void => interruption.abort();

@@ -219,8 +219,8 @@ export class SharedSwarm {
 
 	/** Pauses a machine's output while the slowest tab is too far behind, and resumes it otherwise. */
 	private applyBackpressure(machine: string): void {
-		const most = Math.max(0, ...[...this.tabs.values()].map((undrawn) => undrawn.get(machine) ?? 0));
-		this.terminals.get(machine)?.setPaused(most > MAX_UNRENDERED);
+		const max = Math.max(0, ...[...this.tabs.values()].map((undrawn) => undrawn.get(machine) ?? 0));
+		this.terminals.get(machine)?.setPaused(max > MAX_UNRENDERED);
 	}
 }
 

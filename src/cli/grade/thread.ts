@@ -18,13 +18,16 @@ export interface Job {
 }
 
 parentPort?.on('message', ({ lesson, editions, seed, attempts, seconds }: Job) => {
-	const begun = performance.now();
+	const started = performance.now();
 	const play = replayAttempts(lesson, seed, unpackAttempts(attempts), {
 		createWorld: (beginning) => new World(beginning),
 		editions,
-		...(seconds !== undefined && { limit: NO_WORK_LIMIT, isOverdue: () => performance.now() - begun > seconds * 1000 })
+		...(seconds !== undefined && {
+			limit: NO_WORK_LIMIT,
+			isOverdue: () => performance.now() - started > seconds * 1000
+		})
 	});
-	for (let reportedAt = begun; ;) {
+	for (let reportedAt = started; ;) {
 		const { done, value } = play.next();
 		if (done) return parentPort?.postMessage(value);
 		if (performance.now() - reportedAt < REPORT_EVERY_MS) continue;

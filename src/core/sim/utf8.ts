@@ -55,9 +55,9 @@ function lengthOf(bytes: ArrayLike<number>, at: number): number {
 		const byte = bytes[at + i] ?? 0;
 		// Restrict the second byte to reject overlong encodings, surrogates and values above U+10FFFF (Unicode standard,
 		// section 3.9, table 3-7).
-		const least = i > 1 ? 0x80 : first === 0xe0 ? 0xa0 : first === 0xf0 ? 0x90 : 0x80;
-		const most = i > 1 ? 0xbf : first === 0xed ? 0x9f : first === 0xf4 ? 0x8f : 0xbf;
-		if (byte < least || byte > most) return 0;
+		const min = i > 1 ? 0x80 : first === 0xe0 ? 0xa0 : first === 0xf0 ? 0x90 : 0x80;
+		const max = i > 1 ? 0xbf : first === 0xed ? 0x9f : first === 0xf4 ? 0x8f : 0xbf;
+		if (byte < min || byte > max) return 0;
 	}
 	return length;
 }

@@ -318,8 +318,8 @@ function string(value: unknown, at: string): string {
 	return value;
 }
 
-function number(value: unknown, at: string, most = Infinity): number {
-	if (typeof value !== 'number' || !Number.isInteger(value) || value < 0 || value > most)
+function number(value: unknown, at: string, max = Infinity): number {
+	if (typeof value !== 'number' || !Number.isInteger(value) || value < 0 || value > max)
 		throw new RecordingError('broken', at);
 	return value;
 }

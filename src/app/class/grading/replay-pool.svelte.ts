@@ -80,8 +80,8 @@ export class ReplayPool {
 	}
 
 	private startWorkers(load: (lesson: string) => Promise<Lesson>): void {
-		const most = Math.min(MAX_WORKERS, navigator.hardwareConcurrency || 2);
-		while (this.queue.length > 0 && this.workers.size < most) void this.runWorker(load);
+		const max = Math.min(MAX_WORKERS, navigator.hardwareConcurrency || 2);
+		while (this.queue.length > 0 && this.workers.size < max) void this.runWorker(load);
 	}
 
 	private async runWorker(load: (lesson: string) => Promise<Lesson>): Promise<void> {

@@ -108,15 +108,15 @@ const LOSSES = [30, 80];
 export function linkRows(cluster: ClusterView, { a, b }: { a: string; b: string }, t: BreakingTexts): MenuRows {
 	const pair = `${a}-${b}`;
 	const [first, second] = [a, b].sort();
-	const trouble = cluster.faults.links.find((link) => link.a === first && link.b === second);
+	const problem = cluster.faults.links.find((link) => link.a === first && link.b === second);
 	const breaks: MenuRow[] = [
 		...DELAYS_MS.map((ms): MenuRow => ({ icon: 'bolt', text: t.delay(ms), fault: `delay ${pair} ${ms}ms` })),
 		{ icon: 'bolt', text: t.otherDelay, value: { kind: 'delay', prefix: `delay ${pair}` } },
 		...LOSSES.map((percent): MenuRow => ({ icon: 'bolt', text: t.loss(percent), fault: `drop ${pair} ${percent}%` })),
 		{ icon: 'bolt', text: t.otherLoss, value: { kind: 'loss', prefix: `drop ${pair}` } }
 	];
-	if (!trouble?.isCut) breaks.push({ icon: 'cut', text: t.cut, fault: `cut ${pair}` });
-	return { repairs: trouble ? [{ icon: 'check', text: t.healLink, fault: `heal ${pair}` }] : [], breaks };
+	if (!problem?.isCut) breaks.push({ icon: 'cut', text: t.cut, fault: `cut ${pair}` });
+	return { repairs: problem ? [{ icon: 'check', text: t.healLink, fault: `heal ${pair}` }] : [], breaks };
 }
 
 /** Returns the menu items for port, disk, clock and registry faults, except for faults that are already active. */

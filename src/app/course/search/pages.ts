@@ -2,7 +2,7 @@ import type { DrillPageTexts } from '../../../languages/en/drill-page.ts';
 import { byLanguage, type Language } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { Route } from '../../page/routing/route.ts';
-import { stem, wordsOf, type Word } from './words.ts';
+import { stem, splitWords, type Word } from './words.ts';
 
 /** A searchable page other than a lesson. */
 export interface OtherPage {
@@ -29,6 +29,6 @@ export function findPages(pages: readonly OtherPage[], typed: string): OtherPage
 			? text.includes(keyword.text)
 			: stem(text) === stem(keyword.text) || (text.length > 3 && keyword.text.startsWith(text));
 	return pages.filter(({ keywords }) =>
-		wordsOf(keywords).some((keyword) => wordsOf(typed).some((word) => fits(keyword, word)))
+		splitWords(keywords).some((keyword) => splitWords(typed).some((word) => fits(keyword, word)))
 	);
 }

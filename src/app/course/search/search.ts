@@ -1,6 +1,6 @@
 import type { SheetEntry } from '../cheat-sheet/entries.ts';
 import type { SearchIndex, SearchTerm } from '../catalog/search-index.ts';
-import { stem, queryWords, wordsOf, type Word } from './words.ts';
+import { stem, queryWords, splitWords, type Word } from './words.ts';
 
 /** A text split into matching and non-matching segments. */
 export type Marked = { text: string; match: boolean }[];
@@ -200,9 +200,9 @@ export class Search {
 				shown: place.passages[sums.indexOf(closest)] ?? place.title
 			};
 		});
-		const most = Math.max(0, ...found.map(({ matched }) => matched));
-		if (most === 0 || most < wanted.length / 2) return [];
-		const fitting = found.filter(({ matched }) => matched === most);
+		const max = Math.max(0, ...found.map(({ matched }) => matched));
+		if (max === 0 || max < wanted.length / 2) return [];
+		const fitting = found.filter(({ matched }) => matched === max);
 		const optional = fitting.filter(({ place }) => this.optional.includes(place.lesson));
 		const current = fitting.filter(({ place }) => !this.optional.includes(place.lesson));
 		return [...best(current, MAX_STEPS), ...best(optional, MAX_OPTIONAL_STEPS)].map(({ place, shown }) => ({
@@ -218,7 +218,7 @@ export class Search {
 }
 
 function passage(text: string): Passage {
-	return { text, words: wordsOf(text), isCommand: false };
+	return { text, words: splitWords(text), isCommand: false };
 }
 
 function passagesOf(text: string): Passage[] {
@@ -293,8 +293,8 @@ function marked({ text, words }: Passage, wanted: readonly WordMatch[]): Marked 
 	return parts;
 }
 
-function best<T extends { score: number }>(found: readonly T[], most: number): T[] {
-	return [...found].sort((a, b) => b.score - a.score).slice(0, most);
+function best<T extends { score: number }>(found: readonly T[], max: number): T[] {
+	return [...found].sort((a, b) => b.score - a.score).slice(0, max);
 }
 
 function sum(numbers: readonly number[]): number {

@@ -56,7 +56,7 @@ export interface Word {
 }
 
 /** Splits text into lowercase words. A run of Chinese characters counts as one word. */
-export function wordsOf(text: string): Word[] {
+export function splitWords(text: string): Word[] {
 	return [...text.toLowerCase().matchAll(/(\p{Script=Han}+)|[\p{L}\p{N}]+/gu)].map((match) => ({
 		text: match[0],
 		at: match.index,
@@ -66,10 +66,10 @@ export function wordsOf(text: string): Word[] {
 
 /** Splits a query into words and removes stop words, unless the query consists only of stop words. */
 export function queryWords(typed: string): Word[] {
-	const words = wordsOf(typed.normalize('NFKC'));
+	const words = splitWords(typed.normalize('NFKC'));
 	const significant = words.flatMap((word) => {
 		if (!word.chinese) return STOP_WORDS.has(word.text) ? [] : [word];
-		return wordsOf(word.text.replace(CHINESE_STOP_WORDS, ' '));
+		return splitWords(word.text.replace(CHINESE_STOP_WORDS, ' '));
 	});
 	return significant.length > 0 ? significant : words;
 }

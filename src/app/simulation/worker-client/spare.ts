@@ -51,9 +51,9 @@ export function takeWorker(onFailure: (message: string) => void): Worker {
 
 function begin(): Spare {
 	const worker = new Worker(script, { type: 'module', name: 'swarmlab' });
-	const begun: Spare = { worker };
-	worker.onerror = (event) => (begun.failure = event);
-	return begun;
+	const started: Spare = { worker };
+	worker.onerror = (event) => (started.failure = event);
+	return started;
 }
 
 function messageOf(event: ErrorEvent): string {

@@ -74,10 +74,10 @@ export function parseWorkers(text: string): number | undefined {
 	return parseCount(text, MAX_WORKERS);
 }
 
-function parseCount(text: string, most: number): number | undefined {
+function parseCount(text: string, max: number): number | undefined {
 	if (!/^\d{1,10}$/.test(text.trim())) return undefined;
 	const count = Number(text.trim());
-	return count <= most ? count : undefined;
+	return count <= max ? count : undefined;
 }
 
 export function sandboxRecording({ managers, workers, formed, era, seed }: SandboxShape): Recording {

@@ -218,14 +218,14 @@ class Printer {
 	private patch(found: Finding): string {
 		const { patch, proof } = patchFor(this.patches, found) ?? {};
 		if (!patch || !proof) return '';
-		const told = (title: string): string => this.paragraph([['green', title], texts.proof(proof)], '  ');
-		if (this.shown.has(patch)) return told(`The patch for \`${patch.service}\` above also covers this.`);
+		const reported = (title: string): string => this.paragraph([['green', title], texts.proof(proof)], '  ');
+		if (this.shown.has(patch)) return reported(`The patch for \`${patch.service}\` above also covers this.`);
 		this.shown.add(patch);
 		const changes = changedRows(this.sources, patch.sources).map(
 			({ name, rows }) =>
 				(this.sources.length > 1 ? this.paragraph([['dim', `In ${name}:`]], '  ') : '') + this.rows(rows)
 		);
-		return told('Patch:') + changes.join('');
+		return reported('Patch:') + changes.join('');
 	}
 
 	private test(run: Run): string {
@@ -242,8 +242,8 @@ class Printer {
 		const lines = rows.map(({ sign, number = '', text }) => {
 			const line = plain(`  ${sign} ${String(number).padStart(4)} | ${text}`).trimEnd();
 			// Never truncate added lines, because users copy them.
-			const most = sign === '+' ? Infinity : Math.min(this.width, MAX_WIDTH);
-			return `${this.paint(ROW_STYLES[sign], line.length > most ? `${line.slice(0, most - 1)}…` : line)}\n`;
+			const max = sign === '+' ? Infinity : Math.min(this.width, MAX_WIDTH);
+			return `${this.paint(ROW_STYLES[sign], line.length > max ? `${line.slice(0, max - 1)}…` : line)}\n`;
 		});
 		return lines.join('');
 	}

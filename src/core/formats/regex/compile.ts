@@ -140,18 +140,18 @@ export function compile(source: string, flags: string, groups: readonly string[]
 		const found = take(QUANTIFIER);
 		if (!found) return part;
 		const [, sign, from, comma, to, lazy] = found;
-		const least = sign ? Number(sign === '+') : Number(from);
-		const most = sign ? (sign === '?' ? 1 : Infinity) : comma ? Number(to || Infinity) : least;
-		if ((most === Infinity ? least : most) > LIMITS.patternSize) throw new LimitError('patternSize');
+		const min = sign ? Number(sign === '+') : Number(from);
+		const max = sign ? (sign === '?' ? 1 : Infinity) : comma ? Number(to || Infinity) : min;
+		if ((max === Infinity ? min : max) > LIMITS.patternSize) throw new LimitError('patternSize');
 		const code: Instruction[] = [];
-		for (let i = 0; i < least; i++) append(code, part.code);
+		for (let i = 0; i < min; i++) append(code, part.code);
 		const slot = part.canBeEmpty ? slots++ : 0;
 		const round: Code = part.canBeEmpty ? [{ op: 'save', slot }, ...part.code, { op: 'moved', slot }] : part.code;
 		const either = (by: number): Instruction =>
 			lazy ? { op: 'split', first: by, second: 1 } : { op: 'split', first: 1, second: by };
-		if (most === Infinity) append(code, [either(round.length + 2), ...round, { op: 'jump', by: -round.length - 1 }]);
-		else for (let left = most - least; left > 0; left--) append(code, [either(left * (round.length + 1)), ...round]);
-		return { code, canBeEmpty: least === 0 || part.canBeEmpty };
+		if (max === Infinity) append(code, [either(round.length + 2), ...round, { op: 'jump', by: -round.length - 1 }]);
+		else for (let left = max - min; left > 0; left--) append(code, [either(left * (round.length + 1)), ...round]);
+		return { code, canBeEmpty: min === 0 || part.canBeEmpty };
 	}
 }
 

@@ -93,9 +93,9 @@ export class Backend {
 		const { balance } = this.section;
 		if (balance === 'first') return candidates[0];
 		if (balance === 'source') return candidates[ipToNumber(clientAddress) % candidates.length];
-		const least = candidates.reduce((count, { open }) => Math.min(count, open), Infinity);
+		const min = candidates.reduce((count, { open }) => Math.min(count, open), Infinity);
 		return this.roundRobin.choose(
-			balance === 'leastconn' ? candidates.filter(({ open }) => open === least) : candidates,
+			balance === 'leastconn' ? candidates.filter(({ open }) => open === min) : candidates,
 			({ weight }) => weight
 		);
 	}

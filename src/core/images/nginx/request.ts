@@ -127,8 +127,8 @@ export function* logError(
 	text: string
 ): Process<void> {
 	const logs = settings.all('error_log').map(({ args }) => args);
-	for (const [path = ERROR_LOG, least = 'error'] of logs.length > 0 ? logs : [[]]) {
-		if (LEVELS.indexOf(level) < LEVELS.indexOf(least as Level)) continue;
+	for (const [path = ERROR_LOG, min = 'error'] of logs.length > 0 ? logs : [[]]) {
+		if (LEVELS.indexOf(level) < LEVELS.indexOf(min as Level)) continue;
 		yield* writeLog(world, path === 'stderr' ? path : absolutePath(PREFIX, path), errorLine(world, level, pid, text));
 	}
 }

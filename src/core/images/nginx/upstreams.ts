@@ -75,8 +75,8 @@ export class UpstreamGroup {
 		// Like nginx's ip_hash, use only the first three octets of the client's address.
 		if (this.settings.own('ip_hash').length > 0) return peers[(ipToNumber(clientAddress) >>> 8) % peers.length];
 		if (this.settings.own('least_conn').length > 0) {
-			const least = Math.min(...peers.map(({ open }) => open));
-			peers = peers.filter(({ open }) => open === least);
+			const min = Math.min(...peers.map(({ open }) => open));
+			peers = peers.filter(({ open }) => open === min);
 		}
 		return this.roundRobin.choose(peers, ({ server }) => Number(parameter(server, 'weight') ?? 1));
 	}

@@ -54,7 +54,7 @@ export class ExperimentSwarm {
 	change(manager: string): number | undefined {
 		const { sim } = this.world;
 		const { engine } = this.world.machine(manager);
-		const begun = sim.now;
+		const started = sim.now;
 		const body = { Name: `change-${++this.changes}`, Data: 'eA==' };
 		let response: { status: number; at: number } | undefined;
 		sim.root.spawn(
@@ -65,8 +65,8 @@ export class ExperimentSwarm {
 			})(),
 			{ name: 'a change that is measured' }
 		);
-		while (!response && sim.now < begun + WRITE_TIMEOUT_MS && sim.step());
-		return response && response.status < 300 ? response.at - begun : undefined;
+		while (!response && sim.now < started + WRITE_TIMEOUT_MS && sim.step());
+		return response && response.status < 300 ? response.at - started : undefined;
 	}
 
 	/** Counts how often a manager starts an election during `act`. */

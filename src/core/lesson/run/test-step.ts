@@ -29,11 +29,11 @@ export function* testStep(runner: LessonRunner, machines: WorldMachines): Play<T
 	const checks = checksOf(runner.step);
 	const state = runner.state.steps[runner.state.current]!;
 	const firstOpen = (): number => checks.findIndex(({ test }, i) => !test && !state.checks[i]!.passed);
-	const begun = machines.now;
+	const started = machines.now;
 	yield* machines.enter(TEST_MARKS.copy);
 	yield* settle(runner, machines);
 	if (!(yield* waitForGoals(runner.step, () => firstOpen() < 0, machines)))
-		return { goal: firstOpen(), say: state.checks[firstOpen()]!.say, from: begun, at: machines.now, played: [] };
+		return { goal: firstOpen(), say: state.checks[firstOpen()]!.say, from: started, at: machines.now, played: [] };
 	for (const [goal, check] of checks.entries()) {
 		if (!check.test) continue;
 		const from = machines.now;

@@ -104,8 +104,8 @@ function readCommand(args: readonly string[]): Command {
 		else if (verb !== '') {
 			if (command.verb !== '') throw badUsage(`Cannot use -${verb} with -${command.verb}`);
 			command.verb = verb;
-			const most = 'DIRLSP'.includes(verb) ? 2 : 1;
-			while (command.operands.length < most && /^[^-!]/.test(words[0] ?? '')) command.operands.push(words.shift()!);
+			const max = 'DIRLSP'.includes(verb) ? 2 : 1;
+			while (command.operands.length < max && /^[^-!]/.test(words[0] ?? '')) command.operands.push(words.shift()!);
 		}
 	}
 	if (command.verb === '') throw badUsage('no command specified');

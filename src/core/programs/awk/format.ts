@@ -86,7 +86,7 @@ function formatDirective(
 /** Truncates a number towards zero, and clamps it to the signed 64-bit range. */
 function toInt64(value: number): bigint {
 	if (Number.isNaN(value)) return -(2n ** 63n);
-	const most = 2n ** 63n - 1n;
-	if (Math.abs(value) >= 2 ** 63) return value > 0 ? most : -most - 1n;
+	const max = 2n ** 63n - 1n;
+	if (Math.abs(value) >= 2 ** 63) return value > 0 ? max : -max - 1n;
 	return BigInt(Math.trunc(value));
 }

@@ -123,8 +123,8 @@ export function* eachLine(
  * @throws LimitError if the lines exceed the memory limit.
  */
 export function linesOf(text: string): string[] {
-	const most = Math.ceil((LIMITS.memory - text.length) / ITEM_SIZE);
-	const lines = text.split('\n', Math.max(1, most) + 1);
+	const max = Math.ceil((LIMITS.memory - text.length) / ITEM_SIZE);
+	const lines = text.split('\n', Math.max(1, max) + 1);
 	requireMemory(text.length + lines.length * ITEM_SIZE);
 	spend(lines.length / 4);
 	if (lines.at(-1) === '') lines.pop();

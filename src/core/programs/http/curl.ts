@@ -231,7 +231,7 @@ class Transfer {
 
 	private *resolve(url: Url): Process<Destination> {
 		const { sim } = this.sys.machine;
-		const begun = sim.now;
+		const started = sim.now;
 		const name = (yield* this.resolveOverride(url)) ?? (url.host.endsWith('.localhost') ? 'localhost' : url.host);
 		const destination = yield* this.withProgress(resolve(this.sys, name, Math.min(...this.limits())));
 		if (typeof destination !== 'string') {
@@ -240,7 +240,7 @@ class Transfer {
 		}
 		const hasTimedOut = destination === 'timed out';
 		const text = hasTimedOut
-			? `Resolving timed out after ${sim.now - begun} milliseconds`
+			? `Resolving timed out after ${sim.now - started} milliseconds`
 			: `Could not resolve host: ${url.host}`;
 		yield* this.logVerbose('*', text);
 		yield* this.logVerbose('*', 'Closing connection 0');
@@ -308,7 +308,7 @@ class Transfer {
 		const destination = yield* this.resolve(url);
 		this.remoteAddress = destination.address;
 		yield* this.logVerbose('*', `  Trying ${destination.address}:${url.port}...`);
-		const begun = sim.now;
+		const started = sim.now;
 		const limits = this.limits();
 		const limit = Math.min(KERNEL_CONNECT_MS, ...limits);
 		const ownLimit = limits.length > 0 && limit < KERNEL_CONNECT_MS;
@@ -337,7 +337,7 @@ class Transfer {
 			return connection;
 		} catch (error) {
 			if (!(error instanceof NetError)) throw error;
-			const ms = sim.now - begun;
+			const ms = sim.now - started;
 			this.isRefused = error.kind === 'refused';
 			if (error.kind === 'timeout' && ownLimit) {
 				const byConnect = this.options.connectTimeoutMs === limit;

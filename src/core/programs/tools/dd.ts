@@ -29,11 +29,11 @@ export const dd = plainProgram('dd', function* (sys) {
 	const [skip, wanted] = [block * number('skip', 0), block * number('count', Infinity)];
 	const input = opened(settings.get('if'), (path) => openInput(sys, path)) ?? sys.stdin;
 	const output = opened(settings.get('of'), (path) => openOutput(sys, path)) ?? sys.stdout;
-	const begun = sys.machine.sim.now;
+	const started = sys.machine.sim.now;
 	const { bytes, error } = yield* copy(input, output, skip, wanted);
 	if (error) yield* sys.stderr.write(`dd: error writing '${settings.get('of') ?? 'standard output'}': ${error.text}\n`);
 	if (settings.get('status') !== 'none')
-		yield* sys.stderr.write(report(sys, bytes, block, begun, settings.get('status')));
+		yield* sys.stderr.write(report(sys, bytes, block, started, settings.get('status')));
 	return error ? 1 : 0;
 });
 
@@ -70,11 +70,11 @@ function* copy(
 	return { bytes };
 }
 
-function report(sys: Sys, bytes: number, block: number, begun: number, status: string | undefined): string {
+function report(sys: Sys, bytes: number, block: number, started: number, status: string | undefined): string {
 	const records = `${Math.floor(bytes / block)}+${bytes % block === 0 ? 0 : 1} records`;
 	const counts = `${records} in\n${records} out\n`;
 	if (status === 'noxfer' || sys.machine.hasBusybox) return counts;
-	const seconds = Math.max(1, sys.machine.sim.now - begun) / 1000;
+	const seconds = Math.max(1, sys.machine.sim.now - started) / 1000;
 	const human = (number: number, base: number, units: readonly string[]): string => {
 		const power = Math.max(1, Math.min(3, Math.floor(Math.log(number) / Math.log(base))));
 		const scaled = number / base ** power;

@@ -38,8 +38,8 @@ export function reduceJourneys(journeys: JourneysView, event: Extract<SeenEvent,
 	}
 }
 
-function setLast(map: Map<string, JourneyView>, key: string, journey: JourneyView, most: number): void {
+function setLast(map: Map<string, JourneyView>, key: string, journey: JourneyView, max: number): void {
 	map.delete(key);
 	map.set(key, journey);
-	if (map.size > most) map.delete(map.keys().next().value!);
+	if (map.size > max) map.delete(map.keys().next().value!);
 }

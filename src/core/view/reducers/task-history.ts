@@ -60,8 +60,8 @@ const SIGKILL_CODE = 137;
 /**
  * Appends to a bounded list. When it's full, drops the second entry, so that the first and the newest entries remain.
  */
-export function append<Item>(list: Item[], item: Item, most = MAX_ENTRIES): void {
-	if (list.push(item) > most) list.splice(1, 1);
+export function append<Item>(list: Item[], item: Item, max = MAX_ENTRIES): void {
+	if (list.push(item) > max) list.splice(1, 1);
 }
 
 export const waitOf = (kind: Wait['kind'], from: number, ms: number): Wait => ({ kind, from, to: from + ms, ms });

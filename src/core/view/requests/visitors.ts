@@ -66,10 +66,10 @@ function stripOf(visitors: VisitorsView, placeOf: (t: number) => number, stepAt:
 		.filter(({ place }) => place >= 0);
 	const stretches: TickRange[] = [];
 	for (const { n, place, served, failed, failure } of ticks) {
-		const stretch = stretches.at(-1);
+		const range = stretches.at(-1);
 		const end = { last: place, to: (n + 1) * tickMs };
-		if (stretch && reasonOf(stretch.failure) === reasonOf(failure))
-			Object.assign(stretch, end, { served: stretch.served + served, failed: stretch.failed + failed });
+		if (range && reasonOf(range.failure) === reasonOf(failure))
+			Object.assign(range, end, { served: range.served + served, failed: range.failed + failed });
 		else stretches.push({ ...end, first: place, from: n * tickMs, served, failed, failure });
 	}
 	return {

@@ -76,9 +76,9 @@ export class WebClient {
 	 */
 	*load(first: Url, form: string | undefined, options: ClientOptions): Process<PageResult> {
 		const { sim } = this.net;
-		const begun = sim.now;
+		const started = sim.now;
 		let [url, body] = [first, form];
-		const failed = (failure: PageFailure): PageResult => failedPage(url.text, failure, sim.now - begun);
+		const failed = (failure: PageFailure): PageResult => failedPage(url.text, failure, sim.now - started);
 		for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
 			const exchange = this.exchange(url, body, options);
 			const isVisitor = journeyOf(sim.trace)?.by === 'visitor';
@@ -97,7 +97,7 @@ export class WebClient {
 					status,
 					contentType,
 					body: response.body,
-					ms: sim.now - begun,
+					ms: sim.now - started,
 					...(status === 401 && /^basic\b/i.test(headerOf(headers, 'www-authenticate') ?? '') && { wantsLogin: true }),
 					...(distrust && { distrust })
 				};

@@ -62,8 +62,8 @@ const TICK = 96;
 
 /** Returns a round duration and its height in px, for the scale bar next to the zoom buttons. */
 export function scaleBar(pixelsPerMs: number): { ms: number; height: number } {
-	const least = 16 / pixelsPerMs;
-	const power = 10 ** Math.floor(Math.log10(least));
-	const ms = [1, 2, 5, 10].map((n) => n * power).find((n) => n >= least * 0.999)!;
+	const min = 16 / pixelsPerMs;
+	const power = 10 ** Math.floor(Math.log10(min));
+	const ms = [1, 2, 5, 10].map((n) => n * power).find((n) => n >= min * 0.999)!;
 	return { ms: Math.max(1, Math.round(ms)), height: Math.max(1, Math.round(ms)) * pixelsPerMs };
 }

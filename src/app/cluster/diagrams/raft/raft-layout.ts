@@ -223,12 +223,12 @@ function addSides(
  * Divides the available width among the sides of a partition. Each side gets the same base width, and the remainder is
  * weighted by the number of managers.
  */
-function sideWidths(sides: readonly Side[], space: number, least: number): number[] {
+function sideWidths(sides: readonly Side[], space: number, min: number): number[] {
 	const weights = sides.map(({ managers }) => Math.max(0.5, managers.length - 0.5));
 	const all = weights.reduce((sum, weight) => sum + weight, 0);
 	const share = space / sides.length;
-	const wanted = share >= ONE_LINE_SIDE ? ONE_LINE_SIDE : Math.min(least, share);
-	const even = Math.max(wanted, 0.8 * least, 0.6 * share);
+	const wanted = share >= ONE_LINE_SIDE ? ONE_LINE_SIDE : Math.min(min, share);
+	const even = Math.max(wanted, 0.8 * min, 0.6 * share);
 	return weights.map((weight) => even + (Math.max(0, space - even * sides.length) * weight) / all);
 }
 

@@ -72,8 +72,8 @@ const ROW_HEAD = { least: 108, share: 0.42 };
 export function columnLayout(view: ReplicasViewModel, options: LayoutOptions): ColumnLayout {
 	const shown = view.columns.flatMap((column) => [...boxesOf(column), ...unfolded(column, options)]);
 	const frame = options.form === 'rows' ? rowFrame(view, options) : columnFrame(view, shown, options);
-	const most = Math.max(tasksPerNode(view), ...view.columns.map((column) => boxesOf(column).length));
-	const candidates = arrangements(shown, frame.body.width, most).map((arrangement) =>
+	const max = Math.max(tasksPerNode(view), ...view.columns.map((column) => boxesOf(column).length));
+	const candidates = arrangements(shown, frame.body.width, max).map((arrangement) =>
 		place(view, frame, arrangement, options)
 	);
 	const lowest = candidates.reduce((best, option) => (option.height < best.height ? option : best));

@@ -37,7 +37,7 @@ export function imagePlacer({ machines, registries }: ImagesView, { images: t }:
 }
 
 const note = (text: string, x: number, top: number): ImageLabel => ({ kind: 'note', text, x, y: top + ROW.baseline });
-const firstOf = (all: ImageName[], most: number): ImageName[] => (all.length > most ? all.slice(0, most - 1) : all);
+const firstOf = (all: ImageName[], max: number): ImageName[] => (all.length > max ? all.slice(0, max - 1) : all);
 const monoWidth = (text: string): number => textWidth(text, ROW.px, 'mono');
 
 /** Lays out a node's images as a vertical list under a heading. */

@@ -67,8 +67,8 @@ export function nodeGrid(view: Sized, size: DiagramSize, available: { width: num
 	for (let from = 0; from < view.columns.length; from += perLine) {
 		const line = view.columns.slice(from, from + perLine);
 		// Give all nodes in a row the same height, so that draining one node doesn't move the others.
-		const most = Math.max(even, ...line.map(({ tasks }) => tasks.length));
-		const height = nodeHeight(most, task, size);
+		const max = Math.max(even, ...line.map(({ tasks }) => tasks.length));
+		const height = nodeHeight(max, task, size);
 		line.forEach(({ key }, i) => nodes.set(key, { x: side + i * (nodeWidth + gap), y, height }));
 		y += height + gap;
 	}

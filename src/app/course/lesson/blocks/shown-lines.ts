@@ -23,6 +23,6 @@ function shown(mark: string, line: string): ShownLine {
 
 /** Removes the indentation common to all lines, to save space in the narrow lesson column. */
 function dedent(lines: readonly ShownLine[]): ShownLine[] {
-	const least = Math.min(...lines.filter(({ text }) => text !== '').map(({ indent }) => indent));
-	return lines.map((line) => ({ ...line, indent: Math.max(0, line.indent - least) }));
+	const min = Math.min(...lines.filter(({ text }) => text !== '').map(({ indent }) => indent));
+	return lines.map((line) => ({ ...line, indent: Math.max(0, line.indent - min) }));
 }
