@@ -12,14 +12,14 @@ import type { JsonType, Schema } from './schema.ts';
 export function findViolation(schema: Schema, value: unknown): { text: string; place: KeyPath } | undefined {
 	const { errors } = check(schema, value, []);
 	if (errors.length === 0) return undefined;
-	let max = 0;
+	let deepest = 0;
 	for (const [i, error] of errors.entries()) {
-		const difference = error.depth - errors[max]!.depth;
-		if (difference > 0) max = i;
-		else if (difference === 0 && error.expected && !errors[max]!.expected) max = i;
+		const difference = error.depth - errors[deepest]!.depth;
+		if (difference > 0) deepest = i;
+		else if (difference === 0 && error.expected && !errors[deepest]!.expected) deepest = i;
 	}
-	const error = errors[max]!;
-	const child = error.isOneOf ? errors[max + 1] : undefined;
+	const error = errors[deepest]!;
+	const child = error.isOneOf ? errors[deepest + 1] : undefined;
 	const text = error.expected ? `must be a ${humanType(error.expected)}` : (child ?? error).text;
 	return { text: `${error.field} ${text}`, place: (child ?? error).place };
 }

@@ -218,14 +218,14 @@ class Printer {
 	private patch(found: Finding): string {
 		const { patch, proof } = patchFor(this.patches, found) ?? {};
 		if (!patch || !proof) return '';
-		const reported = (title: string): string => this.paragraph([['green', title], texts.proof(proof)], '  ');
-		if (this.shown.has(patch)) return reported(`The patch for \`${patch.service}\` above also covers this.`);
+		const withProof = (title: string): string => this.paragraph([['green', title], texts.proof(proof)], '  ');
+		if (this.shown.has(patch)) return withProof(`The patch for \`${patch.service}\` above also covers this.`);
 		this.shown.add(patch);
 		const changes = changedRows(this.sources, patch.sources).map(
 			({ name, rows }) =>
 				(this.sources.length > 1 ? this.paragraph([['dim', `In ${name}:`]], '  ') : '') + this.rows(rows)
 		);
-		return reported('Patch:') + changes.join('');
+		return withProof('Patch:') + changes.join('');
 	}
 
 	private test(run: Run): string {

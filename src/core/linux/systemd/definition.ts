@@ -96,12 +96,12 @@ function isMisplaced(key: string, section: string): boolean {
 
 /** Yields a unit file's lines, skipping comments and joining backslash continuations. */
 function* logicalLines(text: string): Iterable<[number: number, line: string]> {
-	let started = '';
+	let pending = '';
 	for (const [i, raw] of `${text}\n`.split(/\r\n?|\n/).entries()) {
 		if (/^\s*[#;]/.test(raw)) continue;
-		const line = started + raw;
-		started = raw.endsWith('\\') ? `${line.slice(0, -1)} ` : '';
-		if (started === '' && line.trim() !== '') yield [i + 1, line.trim()];
+		const line = pending + raw;
+		pending = raw.endsWith('\\') ? `${line.slice(0, -1)} ` : '';
+		if (pending === '' && line.trim() !== '') yield [i + 1, line.trim()];
 	}
 }
 

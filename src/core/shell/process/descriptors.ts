@@ -263,8 +263,8 @@ const JOIN_LENGTH_MAX = 1 << 16;
 /** Appends `text` to `content`, rejoining a UTF-8 character whose bytes were split across the two. */
 function joinAtEnd(content: string, text: string): string {
 	if (!/^[\udc80-\udcbf]/.test(text) || content.length > JOIN_LENGTH_MAX) return content + text;
-	const started = /[\udc80-\udcff]{1,3}$/u.exec(content.slice(-4))?.[0] ?? '';
-	return started === '' ? content + text : content.slice(0, -started.length) + joinBytes(started + text);
+	const partial = /[\udc80-\udcff]{1,3}$/u.exec(content.slice(-4))?.[0] ?? '';
+	return partial === '' ? content + text : content.slice(0, -partial.length) + joinBytes(partial + text);
 }
 
 /** The writer for a descriptor that was closed with `>&-`. */

@@ -64,13 +64,13 @@ function stripOf(visitors: VisitorsView, placeOf: (t: number) => number, stepAt:
 	const ticks = visitors.ticks
 		.map((tick) => ({ ...tick, place: placeOf(tick.n * tickMs), isBeforeStep: (tick.n + 1) * tickMs <= stepAt }))
 		.filter(({ place }) => place >= 0);
-	const stretches: TickRange[] = [];
+	const ranges: TickRange[] = [];
 	for (const { n, place, served, failed, failure } of ticks) {
-		const range = stretches.at(-1);
+		const range = ranges.at(-1);
 		const end = { last: place, to: (n + 1) * tickMs };
 		if (range && reasonOf(range.failure) === reasonOf(failure))
 			Object.assign(range, end, { served: range.served + served, failed: range.failed + failed });
-		else stretches.push({ ...end, first: place, from: n * tickMs, served, failed, failure });
+		else ranges.push({ ...end, first: place, from: n * tickMs, served, failed, failure });
 	}
 	return {
 		site,
@@ -80,7 +80,7 @@ function stripOf(visitors: VisitorsView, placeOf: (t: number) => number, stepAt:
 		lastFailure,
 		...(visitors.isVeiled && { isVeiled: true }),
 		ticks,
-		stretches
+		stretches: ranges
 	};
 }
 
