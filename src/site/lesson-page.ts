@@ -242,7 +242,7 @@ function glyph({ shape, leader }: Pick<MachineMark, 'shape' | 'leader'>): string
 }
 const ARROW =
 	'<svg width="18" height="12" viewBox="0 0 18 12" aria-hidden="true"><path d="M1 6h15M12 2l4 4-4 4"/></svg>';
-/** A static copy of the logo in Mark.svelte. */
+/** A static copy of the logo in Logo.svelte. */
 const MARK =
 	'<svg class="first-mark" viewBox="0 0 24 24" aria-hidden="true"><path d="M12 1.05 16.76 3.8v5.5L12 12.05 7.24 9.3V3.8z"/><path d="M6.71 10.45 11.47 13.2v5.5l-4.76 2.75L1.95 18.7v-5.5z"/><path d="M17.29 10.45 22.05 13.2v5.5l-4.76 2.75L12.53 18.7v-5.5z"/></svg>';
 

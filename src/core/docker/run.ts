@@ -7,7 +7,7 @@ import { MESSAGES } from './messages.ts';
 import { COMMAND_LATENCY_MS } from './latency.ts';
 import { ForcedExit } from './interrupts.ts';
 
-/** The budget cost of one docker command, including the engine's work (see sim/budget.ts). */
+/** The budget cost of one docker command, including the engine's work (see sim/limits/budget.ts). */
 const STEPS_PER_COMMAND = 400;
 
 /** Runs a client with simulated latency. Errors are printed in the wording of the client's Docker version. */

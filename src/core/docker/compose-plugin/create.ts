@@ -14,7 +14,7 @@ import { createResource, neededResources, usersOf } from './resources.ts';
 import type { Session } from './session.ts';
 import { removeContainer, stopContainer } from './stop.ts';
 
-/** The budget cost of creating one container, including the engine's work (see sim/budget.ts). */
+/** The budget cost of creating one container, including the engine's work (see sim/limits/budget.ts). */
 const STEPS_PER_CONTAINER = 400;
 
 /**
