@@ -330,7 +330,7 @@ export type HopFailure =
 	| 'no proxy route'
 	| 'no server'
 	| 'refused login'
-	/** The response had a status of 400 or above. 'content' means that it lacked the expected text. */
+	/** 'status': the response had a status of 400 or above. 'content': it lacked the expected text. */
 	| 'status'
 	| 'content'
 	| 'no answer';

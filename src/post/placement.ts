@@ -174,7 +174,7 @@ export class Placement {
 		const returning = outside.find((one) => this.left.has(one));
 		if (returning) return [returning];
 		if (canAdd && (role === 'manager' || this.workerCount === undefined)) return [this.add(role)];
-		// No machine is left to join. Run the command on a member, so that Docker prints its usual error.
+		// All machines have joined. Run the command on a member, so that Docker prints its usual error.
 		return [[...this.members.keys()].at(-1) ?? this.manager];
 	}
 

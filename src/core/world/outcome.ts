@@ -21,7 +21,7 @@ export interface OutcomeDifference {
 
 export function outcomeOf(view: ClusterView): Outcome {
 	const store = view.bestStore();
-	// A machine that left and rejoined has two nodes. Put down nodes first, so that the live node overwrites them.
+	// A machine that left and rejoined has two nodes. List the Down one first, so that the live one overwrites it.
 	const nodes = [...(store?.nodes.values() ?? [])];
 	const downFirst = [
 		...nodes.filter(({ state }) => state === 'down'),

@@ -42,7 +42,7 @@ export async function openPractice(
 	if (!written) return;
 	const index = written.steps.findLastIndex(({ challenge }) => challenge);
 	const { done = [], assisted = [] } = saving.allProgress.of(id) ?? {};
-	// Solutions cost no points in practice, so only allow challenges that the learner has finished or has seen the
+	// Practice mode reveals solutions for free, so only open challenges that the learner has finished or has seen the
 	// solution of.
 	if (written.project || ![...done, ...assisted].includes(written.steps[index]?.id ?? '')) {
 		if (!isWanted()) return;

@@ -54,7 +54,7 @@ export function saveAttempt(worlds: WorldStore, lesson: string, seed: number, at
 		JSON.stringify([edition, simulation, madeBy, era, cluster]);
 	const alike = saved.filter((one) => startOf(one) === startOf(attempt));
 	if (attempt.done.every((step) => alike.some(({ done }) => done.includes(step)))) return;
-	// Keep attempts from other editions of the lesson, where the same steps may count for more.
+	// Keep attempts from other editions of the lesson, where the same steps may be worth more points.
 	const needed = saved.filter(
 		({ done, edition }) => edition !== attempt.edition || done.some((step) => !attempt.done.includes(step))
 	);

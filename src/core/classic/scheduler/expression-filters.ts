@@ -59,7 +59,7 @@ function candidates(key: string, node: SchedulerNode): string[] {
 }
 
 /**
- * Evaluates an affinity like rc1, which tests each container separately. So an empty node never matches, and `!=`
+ * Evaluates an affinity as Swarm rc1 does, testing each container separately. So an empty node never matches, and `!=`
  * matches if any container differs.
  */
 function hasAffinityRc1(expression: Expression, node: SchedulerNode): boolean {

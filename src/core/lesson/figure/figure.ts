@@ -4,7 +4,7 @@ import type { ClusterShape } from '../../world/cluster-shape.ts';
 import type { Action, DiagramName, Lesson, Showable } from '../lesson-types.ts';
 
 export interface Position {
-	/** The control's value in expressions. */
+	/** The value that CEL expressions see while this option is selected. */
 	name: string | number;
 	label: string;
 	/** The text that replaces `{{control}}` in commands. */
