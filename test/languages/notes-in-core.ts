@@ -9,12 +9,12 @@ const ignored = (what: string): string => `Swarmlab doesn't simulate ${what}, so
 
 /** The functions that tell notes, as `file function`, with the argument that has the words, and the notes that they become. */
 const CALLS: readonly [call: RegExp, argument: number, notes: (words: string) => string[]][] = [
-	[/notes\.tell$/, 0, (text) => [text]],
+	[/notes\.show$/, 0, (text) => [text]],
 	[/login\.ts printNote$/, 1, (text) => [text]],
 	[/notes\.ignored$/, 0, (what) => [ignored(what)]],
 	[/ noteIgnored$/, 1, (what) => [ignored(`${what} §`), ignored(`${what}s §, § and §`).replace('it has', 'they have')]],
 	[/compose-plugin.* (this|session)\.ignored$/, 0, (what) => [ignored(`Compose's ${what}`)]],
-	[/haproxy.* this\.missing(\.add)?$/, 0, (what) => [ignored(`HAProxy's ${what}`)]],
+	[/haproxy.* this\.(onUnsupported|unsupported\.add)$/, 0, (what) => [ignored(`HAProxy's ${what}`)]],
 	[
 		/wordpress.* notSimulated$/,
 		1,
@@ -57,7 +57,7 @@ function notesAt(node: ts.Node, path: string, nodes: readonly ts.Node[]): string
 	if (file === 'ignored-options.ts' && ts.isArrayLiteralExpression(node) && node.elements.length === 3)
 		return textsOf(node.elements[1]!, nodes).map(ignored);
 	if (
-		['dead-ends.ts', 'network-options.ts'].includes(file) &&
+		['missing-commands.ts', 'network-options.ts'].includes(file) &&
 		(ts.isStringLiteralLike(node) || ts.isTemplateExpression(node))
 	)
 		return textsOf(node, nodes).filter((text) => text.startsWith('Swarmlab'));
@@ -70,7 +70,7 @@ export function notesInCore(): Map<string, string> {
 	return new Map(
 		paths.flatMap((path) => {
 			const text = readFileSync(`src/core/${path}`, 'utf8');
-			if (!/notes|[iI]gnored\(|this\.missing|notSimulated/.test(text)) return [];
+			if (!/notes|[iI]gnored\(|this\.(onU|u)nsupported|notSimulated|Swarmlab/.test(text)) return [];
 			const nodes = nodesOf(ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true));
 			return nodes.flatMap((node) => notesAt(node, path, nodes)).map((note) => [note, path] as const);
 		})
