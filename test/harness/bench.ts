@@ -329,7 +329,7 @@ async function bundled(name: string, others: Record<string, string> = {}, source
 		configFile: false,
 		logLevel: 'error',
 		publicDir: false,
-		resolve: { alias: sources ? { '../../../src': sources } : {} },
+		resolve: { alias: sources ? aliasesTo(sources) : {} },
 		build: {
 			ssr: true,
 			outDir,
@@ -343,6 +343,16 @@ async function bundled(name: string, others: Record<string, string> = {}, source
 	});
 	writeFileSync(join(outDir, 'package.json'), '{ "type": "module" }');
 	return join(outDir, `${name}.js`);
+}
+
+/** Returns aliases that redirect a benchmark's imports to another version's `src`. */
+function aliasesTo(sources: string): Record<string, string> {
+	// Versions before 1.0 have eager-world.ts under this name.
+	const oldWorld = join(sources, 'core/world/whole-world.ts');
+	return {
+		...(existsSync(oldWorld) ? { '../../../src/common/eager-world.ts': oldWorld } : {}),
+		'../../../src': sources
+	};
 }
 
 async function scaleCosts(): Promise<ScaleCost[]> {

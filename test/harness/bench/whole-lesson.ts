@@ -5,8 +5,8 @@ import type { SiteIndex } from '../../../src/app/course/catalog/site-index.ts';
 import type {} from '../../../src/app/api/window-swarmlab.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 
-/** What the page requests in order to store the whole site. That's not a part of a lesson. */
-export const FOR_OFFLINE = /cache-site-|files\.json$/;
+/** Matches requests for offline caching, which aren't part of a lesson. Versions before 1.0 name the chunk keep-site. */
+export const FOR_OFFLINE = /(cache|keep)-site-|files\.json$/;
 
 /** Keeps a page from storing the whole site, which it does once it's idle. */
 export async function withoutOffline(page: Page): Promise<void> {
