@@ -15,7 +15,15 @@ const HEAD = `<!-- Generated from ${SNAPSHOT}. To update it: npx vitest run test
 # Fields for goals
 
 These are all the fields that [expressions](goals.md) can read. \`before\` has them as they were when the step began. Read a map by
-name, as in \`services.web.running\` or \`services['my-web'].running\`, and search a list with \`tasks.exists(t, t.state == 'failed')\`.`;
+name, as in \`services.web.running\` or \`services['my-web'].running\`, and search a list with \`tasks.exists(t, t.state == 'failed')\`.
+Times are in virtual seconds.`;
+
+/** Shortens a field's comment for a table cell. */
+const cell = (comment: string): string =>
+	comment
+		.replace(/^The (\w)/, (_, first: string) => first.toUpperCase())
+		.replace(/^True if/, 'Whether')
+		.replace(', in virtual seconds', '');
 
 export function fieldsPage(): string {
 	const program = ts.createProgram([SNAPSHOT, TEST, ...PARTS], { noResolve: true, types: [], lib: ['lib.es5.d.ts'] });
@@ -42,7 +50,7 @@ export function fieldsPage(): string {
 		[
 			'| Field | Type | Meaning |',
 			'|---|---|---|',
-			...fields.map((one) => `| \`${one.name}\` | ${nameOf(typeOf(one))} | ${about(one)} |`)
+			...fields.map((one) => `| \`${one.name}\` | ${nameOf(typeOf(one))} | ${cell(about(one))} |`)
 		].join('\n');
 	const inside = (type: ts.Type): ts.Symbol[] => fieldsOf(itemOf(type) ?? type);
 	const section = (name: string, type: ts.Type, text: string): string[] => {

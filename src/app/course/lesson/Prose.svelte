@@ -1,6 +1,7 @@
 <!-- @component Displays a section of lesson text, given as HTML rendered from Markdown. -->
 <script lang="ts">
-	let { html, small = false }: { html: string; /** True for the smaller font used in notes. */ small?: boolean } = $props();
+	let { html, small = false }: { html: string; /** True for the smaller font used in notes. */ small?: boolean } =
+		$props();
 </script>
 
 <div class="prose" class:small>{@html html}</div>

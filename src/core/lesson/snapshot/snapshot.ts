@@ -42,7 +42,7 @@ export interface Snapshot {
 			running: string[];
 			/** The published ports on which this machine serves requests. */
 			ports: number[];
-			/** The subset of `ports` that is published in host mode. */
+			/** The `ports` that are published in host mode. */
 			hostPorts: number[];
 			/** The images of the machine's containers. */
 			images: string[];
@@ -58,7 +58,7 @@ export interface Snapshot {
 			logDriver: string;
 			/** The machine's Docker version, in the format of a lesson's `era` setting. It changes if Docker is upgraded. */
 			era: string;
-			/** A summary of the contents of each volume (by name) and bind-mounted directory (by path). */
+			/** The contents of each volume (by name) and bind-mounted directory (by path). */
 			volumes: Record<string, { kind: string; count: number; unit: string }>;
 		}
 	>;
@@ -91,7 +91,7 @@ export interface Snapshot {
 		/** The unlock key, or '' if autolock is off. */
 		unlockKey: string;
 	};
-	/** The swarm's nodes, by hostname. If two nodes share a hostname, the node that is down is omitted. */
+	/** The swarm's nodes, by hostname. If two nodes share a hostname, the Down one is omitted. */
 	nodes: Record<
 		string,
 		{
@@ -139,7 +139,7 @@ export interface Snapshot {
 	configs: string[];
 	/** The files that the lesson's expressions refer to. Missing files are omitted. */
 	files: Record<string, FileFacts>;
-	/** The tasks of all services, including finished tasks that are still in the task history. */
+	/** The tasks of all services, including finished ones in the task history. */
 	tasks: {
 		/** The task ID. */
 		id: string;
@@ -279,7 +279,7 @@ export interface ServiceFacts extends Partial<ServiceSettings> {
 	mostDown: number;
 	/** Number of tasks that are waiting for a node. */
 	pending: number;
-	/** Number of failed and rejected tasks that are still in the task history. */
+	/** Number of failed and rejected tasks in the task history. */
 	failed: number;
 	/** Published port numbers. */
 	ports: number[];

@@ -2,7 +2,9 @@
 <script lang="ts">
 	import { useSettings } from '../../settings/settings.svelte.ts';
 
-	let { height }: { /** In pixels, including the toolbar. Defaults to the parent's height. */ height?: number | undefined } =
+	let {
+		height
+	}: { /** In pixels, including the toolbar. Defaults to the parent's height. */ height?: number | undefined } =
 		$props();
 	const settings = useSettings();
 </script>
