@@ -53,7 +53,8 @@ export function parseCourse(text: string, file: string): Course {
 	const course: Course = { chapters: [], defaults: new Map(), glossary: new Map() };
 	const stages = readStages(root.get('stages', {}));
 	for (const chapter of chapters.items()) {
-		chapter.map(CHAPTER_KEYS);
+		// For compatibility, a value without keys, such as `[]`, counts as an empty chapter.
+		if (!chapter.isGiven || chapter.keys().length > 0) chapter.map(CHAPTER_KEYS);
 		const lessons = chapter.get('lessons', []).value as string[];
 		const id = String(chapter.get('id').value);
 		const { title, summary } = chapter.value as Chapter;
