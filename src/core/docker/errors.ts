@@ -1,5 +1,5 @@
 /**
- * An expected failure, with a message for stderr and an exit code. Other error types aren't shown as command errors.
+ * An expected failure, with a message for stderr and an exit code. Other uncaught errors are bugs in the simulator.
  */
 export class CliError extends Error {
 	override name = 'CliError';

@@ -9,7 +9,10 @@ const CACHE_SITE = new Lazy(() => import('./cache-site.ts'));
 /** The delay before offline caching starts, so that the page and its worker can load what they need first. */
 const CACHE_DELAY_MS = 5000;
 
-/** Starts caching the site for offline use after a delay. Embedded pages and SCORM packages aren't cached. */
+/**
+ * Starts caching the site for offline use after a delay. Embedded pages and SCORM packages aren't cached, so that they
+ * don't use up the browser's storage.
+ */
 export function scheduleCaching(app: AppState): void {
 	const isGuest = parent !== window || document.documentElement.dataset['scorm'] !== undefined;
 	setTimeout(() => {

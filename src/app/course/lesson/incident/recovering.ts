@@ -1,7 +1,7 @@
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 
 /**
- * Returns true if the fix has passed but requests to the real cluster are still failing. This happens because the
+ * Returns true if the fix has passed but requests to the original cluster are still failing. This happens because the
  * tested copy was simulated further ahead.
  */
 export function isRecovering({ facts }: Session): boolean {
