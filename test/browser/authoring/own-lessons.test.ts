@@ -44,7 +44,7 @@ const site = useSite(async () => {
 	expect(stderr).toBe('');
 	expect(code).toBe(0);
 	return join(root, 'public');
-});
+}).withoutMotion();
 
 it('shows the lessons and their pictures, also under a path', async () => {
 	const page = await site.open('deep/down/index.html#/lesson/shop');

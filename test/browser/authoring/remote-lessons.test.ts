@@ -11,7 +11,7 @@ import { useSite } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS } from '../support/waits.ts';
 
 /** Lessons that stay where their author has put them: `#/from/https://…`. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 const lesson = (title: string): string => `---
 format: 1

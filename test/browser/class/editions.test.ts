@@ -25,7 +25,7 @@ const site = useSite(async () => {
 	);
 	expect(written).toMatchObject({ code: 0 });
 	return out;
-});
+}).withoutMotion();
 
 const FILE = fixture('hand-in/complete.json');
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();

@@ -6,7 +6,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { LANGUAGES } from '../../../src/core/locale/languages.ts';
 import { axe, isFocused, OUTPUT, useSite } from '../support/site.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 
 it('is reached from a lesson and through the search, and leads to a step', async () => {
 	const page = await site.open('#/lesson/first-swarm');

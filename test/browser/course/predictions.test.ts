@@ -3,7 +3,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { Learner } from '../lessons/learner.ts';
 import { axe, isFocused, tabTo, useSite } from '../support/site.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 const STEP = '#/lesson/deep-dive-managers/leader';
 
 it('an answer keeps the focus where it was, and the verdict is announced when it has happened', async () => {

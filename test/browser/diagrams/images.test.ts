@@ -4,7 +4,7 @@ import { labelFaults } from '../support/readable.ts';
 import { useSite } from '../support/site.ts';
 import { chooseDiagram, openExtra } from '../support/workspace.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 
 test('a pushed image has the same digest on its node and in the registry', async () => {
 	const page = await site.open('#/lesson/ship-images/offer');

@@ -18,6 +18,7 @@ import { chooseLanguage, fromMenu } from '../support/workspace.ts';
 import { browsers } from '../engines/browsers.ts';
 import { readLessons } from '../../../src/site/read-lessons.ts';
 import { writeSite } from '../../../src/site/write-site.ts';
+import { LITTLE_MOTION } from '../support/shared-browser.ts';
 import { shortenFileList } from '../support/short-file-list.ts';
 import { byTier } from '../../tiers.ts';
 
@@ -54,7 +55,11 @@ beforeEach(async () => {
 	publish('some/path');
 	changed = () => undefined;
 	({ server, address } = await serveFolder(host, 0, sendChanged));
-	context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
+	context = await browser.newContext({
+		viewport: { width: 1440, height: 900 },
+		locale: 'en-US',
+		reducedMotion: LITTLE_MOTION
+	});
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	// The page waits for an idle moment before each of its hundreds of files. The tests with their own browser keep that pace.
 	await context.addInitScript(() => {

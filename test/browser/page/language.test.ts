@@ -6,7 +6,7 @@ import { waitForPage } from '../support/waits.ts';
 import { chooseLanguage } from '../support/workspace.ts';
 
 /** English comes with the page, Chinese when somebody wants it. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 it('loads the Chinese texts only when they are chosen, and says so if they cannot be loaded', async () => {
 	const page = await site.open();

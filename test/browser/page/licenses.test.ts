@@ -10,7 +10,7 @@ import { swarmlab } from '../../cli/swarmlab.ts';
 import { DIST, useSite } from '../support/site.ts';
 import { version } from '../../../package.json';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 const read = (name: string): string => readFileSync(join(DIST, name), 'utf8');
 
 it('every package in a source map of the site has its notice, and so has the font', () => {

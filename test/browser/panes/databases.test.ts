@@ -3,7 +3,7 @@ import { enterTerminal, prompted, shows, startSandbox, typeLine, useSite } from 
 import { fromMenu } from '../support/workspace.ts';
 
 /** Public images, databases and Redis aren't part of the first load: the page fetches them when somebody needs them. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 it('a built page loads public images and the clients of their databases', async () => {
 	const page = await site.open('#/lesson/pi-swarm-mode/before');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { useSite } from '../support/site.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 
 it("shows Swarmlab's notes in the learner's language, and only loads the translations for the first one", async () => {
 	const page = await site.open('#/lesson/first-swarm', { locale: 'zh-CN' });

@@ -10,7 +10,7 @@ import { enterTerminal, OUTPUT, prompted, startSandbox, textOf, typeLine, useSit
 import { chooseDiagram } from '../support/workspace.ts';
 
 /** What the Share menu saves besides recordings. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 async function saved(page: Page, name: string): Promise<string> {
 	const [download] = await Promise.all([

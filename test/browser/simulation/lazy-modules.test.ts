@@ -5,7 +5,7 @@ import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
 import { prompted, shows, startSandbox, textOf, useSite } from '../support/site.ts';
 import { chooseLanguage } from '../support/workspace.ts';
 
-const site = useSite();
+const site = useSite().withoutMotion();
 const FILES = /assets\/sim-(?!base|rolldown-runtime)/;
 const PROGRAMS = /assets\/sim-all-programs/;
 const requestedFiles = (): string[] => site.served.requested.filter((path) => FILES.test(path));

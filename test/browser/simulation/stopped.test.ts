@@ -11,7 +11,7 @@ import { waitForMachines, waitForPage } from '../support/waits.ts';
 import { openMenu } from '../support/workspace.ts';
 
 /** A worker that hangs or crashes never locks the page, and never costs any work. */
-const site = useSite(faultySite());
+const site = useSite(faultySite()).withoutMotion();
 const offer = (page: Page): Locator => page.locator('.stopped');
 const type = (page: Page, line: string): Promise<void> =>
 	page.evaluate((keys) => window.swarmlab.type(keys), `${line}\r`);
