@@ -186,15 +186,16 @@ describe('a file that is no recording', () => {
 	it(`is refused with the reason, and nothing is lost (${bad.length} files)`, async () => {
 		const page = await sandbox();
 		await page.keyboard.type('kept');
-		await shows(page, 'mgr2', /kept$/);
-		const before = await screen(page, 'mgr2');
+		// Each notice resizes the terminal, which redraws its prompt, so a single read could see half a line.
+		let before = '';
+		await expect.poll(async () => (before = await screen(page, 'mgr2'))).toMatch(/\$ kept$/);
 		for (const [what, text, says] of bad) {
 			await openFile(page, 'bad.json', text);
 			await expect.poll(() => page.locator('.page > .note').textContent(), { message: what }).toContain(says);
 			expect(await page.locator('.page > .note').textContent(), what).toContain(en.recording.unchanged);
 			await page.getByRole('button', { name: 'Dismiss' }).click();
 		}
-		expect(await screen(page, 'mgr2')).toBe(before);
+		await expect.poll(() => screen(page, 'mgr2')).toBe(before);
 		expect(
 			await page
 				.evaluate(() => window.swarmlab.recording())
