@@ -132,6 +132,15 @@ def patches():
 PATCHES, SECONDS_AT, NANOS_AT, MICROS_AT, COUNTER_AT = patches()
 
 
+def read_proc(thread, name):
+    """Reads a thread's file in /proc. This runs thousands of times per second, and open() costs several times as much."""
+    fd = os.open(f'/proc/{thread}/{name}', os.O_RDONLY)
+    try:
+        return os.read(fd, 4096).decode()
+    finally:
+        os.close(fd)
+
+
 def send(message):
     rest = (json.dumps(message) + '\n').encode()
     while rest:  # a signal can interrupt a write halfway
@@ -372,26 +381,25 @@ class Line:
             except ProcessLookupError:
                 pass
 
-    def looked_at(self):
+    def looked_at(self, stop_if_busy=False):
         """How long each thread that isn't on hold has run, and whether all of them are waiting: 'no', 'doubtful' or 'yes'."""
         ran, answer = [], 'yes'
         for thread in sorted(self.known - self.held.keys()):
             try:
-                with open(f'/proc/{thread}/stat') as stat, open(f'/proc/{thread}/schedstat') as times, \
-                        open(f'/proc/{thread}/syscall') as call:
-                    # Threads that have stopped or ended are waiting for us.
-                    state = stat.read().rsplit(')', 1)[1].split()[0]
-                    ran.append((thread, times.read()))
-                    if state != 'S':
-                        answer = 'no'
-                    elif call.read().split()[0] not in WAITING_CALLS and answer == 'yes':
-                        answer = 'doubtful'
+                # Threads that have stopped or ended are waiting for us.
+                if read_proc(thread, 'stat').rsplit(')', 1)[1].split()[0] != 'S':
+                    answer = 'no'
+                    if stop_if_busy:
+                        break
+                ran.append((thread, read_proc(thread, 'schedstat')))
+                if answer == 'yes' and read_proc(thread, 'syscall').split()[0] not in WAITING_CALLS:
+                    answer = 'doubtful'
             except OSError:
                 self.known.discard(thread)  # another thread of the process has called exec
         return ran, answer if self.known else 'no'
 
     def all_wait(self):
-        ran, answer = self.looked_at()
+        ran, answer = self.looked_at(stop_if_busy=True)
         if answer == 'no':
             self.doubted = None
             return False
