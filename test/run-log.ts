@@ -1,11 +1,18 @@
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { UserConsoleLog } from 'vitest';
-import type { Reporter, TestModule, Vitest } from 'vitest/node';
+import type { Reporter, TestCase, TestModule, Vitest } from 'vitest/node';
 
 /** A line for each file that has run: its seconds and its path. `.ci/run` empties it first, and lists the slowest at the end. */
 const TIMES = 'test/output/times.tsv';
 const LOGS = 'test/output/logs';
+
+/** A test's time, result and errors. Vitest only prints the errors when the whole suite has ended. */
+function describeTest(test: TestCase): string {
+	const { state, errors = [] } = test.result();
+	const details = errors.map(({ stack, message, diff }) => `${stack ?? message}\n${diff ?? ''}\n`);
+	return `${Math.round(test.diagnostic()?.duration ?? 0)} ms\t${state}\t${test.fullName}\n${details.join('')}`;
+}
 
 /** For whole runs: it keeps what each test file has printed, such as its counts, and how long it took. */
 class RunLog implements Reporter {
@@ -24,9 +31,7 @@ class RunLog implements Reporter {
 	onTestModuleEnd(file: TestModule): void {
 		const { duration, collectDuration, setupDuration } = file.diagnostic();
 		const log = join(LOGS, file.relativeModuleId.replace(/^test\/(.*)\.test\.ts$/, '$1.log'));
-		const tests = [...file.children.allTests()].map(
-			(test) => `${Math.round(test.diagnostic()?.duration ?? 0)} ms\t${test.result().state}\t${test.fullName}\n`
-		);
+		const tests = [...file.children.allTests()].map(describeTest);
 		mkdirSync(dirname(log), { recursive: true });
 		writeFileSync(log, `${this.printed.get(file.moduleId) ?? ''}\n${tests.join('')}`);
 		const seconds = (duration + collectDuration + setupDuration) / 1000;
