@@ -132,7 +132,10 @@ export const MEMORY: readonly Case[] = [
 	['docker config create c /dev/zero', /exit (1|137)$/],
 	['docker load < /dev/zero', /exit (1|137)$/],
 	['docker stack config -c - < /dev/zero', KILLED],
-	['docker login -u a --password-stdin < /dev/zero', KILLED],
+	[
+		'docker login -u a --password-stdin < /dev/zero',
+		/^Swarmlab only simulates registries, .*\nswarmlab: .*64 MB.*\nKilled\nexit 137$/
+	],
 	['docker system prune < /dev/zero', /64 MB[^]*exit 137$/],
 	['curl -d @/dev/zero example.com', /exit \d+$/],
 	[inServer('redis', 'redis-cli -x set a < /dev/zero'), /exit 137$/],
