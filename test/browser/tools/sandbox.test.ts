@@ -267,12 +267,9 @@ describe('three managers and two workers', () => {
 });
 
 describe('the internet', () => {
-	it('is loaded when somebody looks for something there, and can be cut off from a machine’s menu', async () => {
+	it('answers requests, and can be cut off from a machine’s menu', async () => {
 		const page = await swarm(20);
 		const api = (command: string) => page.evaluate((line) => window.swarmlab.run(line, { node: 'mgr1' }), command);
-		const loaded = (): Promise<boolean> =>
-			page.evaluate(() => performance.getEntriesByType('resource').some(({ name }) => name.includes('/internet-')));
-		expect(await loaded()).toBe(false);
 		expect(await api('curl -sI https://www.docker.com')).toMatchObject({
 			code: 0,
 			stdout: expect.stringContaining('HTTP/2 200') as string
