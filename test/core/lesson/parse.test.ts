@@ -56,6 +56,11 @@ describe('what an author can get wrong is told with file, line and what is allow
 			'lessons/a-lesson/en.md:8: this lesson has no diagram called `classic`. Allowed: replicas, raft, ingress, messages, networks, app, rollout.'
 		],
 		[
+			'an empty row in a figure',
+			`${HEAD}## Step {#one}\n${fence('figure', 'caption: x', 'rows:', '  -')}`,
+			'lessons/a-lesson/en.md:10: each row of a figure needs a `label` and a `flow`, which is a list of boxes.'
+		],
+		[
 			'an unknown key of a check',
 			`${HEAD}## Step {#one}\n${fence('check', 'goal: x', 'than: "true"')}`,
 			'lessons/a-lesson/en.md:11: unknown key `than`. Did you mean `that`? Allowed: goal, that, while, else, within, progress, holds, test.'

@@ -176,8 +176,8 @@ export class YamlFences {
 			return this.mistakes.fail(line + 1, 'a figure needs a `caption` and `rows`.');
 		return {
 			caption,
-			rows: (rows as { label?: unknown; flow?: unknown }[]).map((row) => {
-				if (typeof row.label !== 'string' || !Array.isArray(row.flow))
+			rows: (rows as ({ label?: unknown; flow?: unknown } | null)[]).map((row) => {
+				if (typeof row?.label !== 'string' || !Array.isArray(row.flow))
 					return this.mistakes.fail(
 						line + 1,
 						'each row of a figure needs a `label` and a `flow`, which is a list of boxes.'
