@@ -144,7 +144,7 @@ export async function main(argv: readonly string[]): Promise<number> {
 		process.stderr.write(`swarmlab ${name}: this command tests Swarmlab itself. Run it in a clone of the project.\n`);
 		return 1;
 	}
-	const row = { ...COMMANDS, ...PROJECT_COMMANDS }[name];
+	const row = new Map(Object.entries({ ...COMMANDS, ...PROJECT_COMMANDS })).get(name);
 	if (!row || rest.includes('--help')) {
 		const known = name === '' || name === '--help' || row !== undefined;
 		if (!known) process.stderr.write(`swarmlab: unknown command ${name}\n\n`);

@@ -33,6 +33,13 @@ it.each([
 	expect([parse(line).all('host'), parse(line).positionals]).toEqual([values, words]);
 });
 
+it.each(['dril', 'constructor', '__proto__'])('%s is an unknown command', async (name) => {
+	expect(await swarmlab(name)).toMatchObject({
+		code: 2,
+		stderr: expect.stringContaining(`swarmlab: unknown command ${name}\n`)
+	});
+});
+
 it('a command follows its switch', async () => {
 	expect((await swarmlab('drill', 'package.json', '--json=true')).stdout).toMatch(/^\{/);
 	expect((await swarmlab('drill', 'package.json', '--json=false')).stdout).toMatch(/^package\.json:\d+: error/m);
