@@ -105,7 +105,14 @@ test.each(lessons)('$id: a learner who mixes up commands', (lesson) => {
 });
 
 /** These goals only say that something has answered, and it has, whatever became of the answer. */
-const TRUE_ANYWAY = ['quick-start-pitfalls restart, goal 1: mistyped', 'ship-images registry, goal 2: mistyped'];
+const TRUE_ANYWAY = [
+	'quick-start-pitfalls restart, goal 1: mistyped',
+	'ship-images registry, goal 2: mistyped',
+	// The registry refuses a request without a password, also for a mistyped path.
+	'live-registry lock, goal 2: mistyped',
+	// The typo only breaks `grep`, after curl has received the payment key.
+	'live-running dashboard, goal 2: mistyped'
+];
 const slipped = files
 	.filter(({ id, language }) => language === 'en' && isChosen(id, SAMPLES.slipped))
 	.map(courseLesson);
