@@ -133,7 +133,7 @@ PATCHES, SECONDS_AT, NANOS_AT, MICROS_AT, COUNTER_AT = patches()
 
 
 def read_proc(thread, name):
-    """Reads a thread's file in /proc. This runs thousands of times per second, and open() costs several times as much."""
+    """Reads a thread's file in /proc. The polling loop calls this, so it avoids the cost of a file object."""
     fd = os.open(f'/proc/{thread}/{name}', os.O_RDONLY)
     try:
         return os.read(fd, 4096).decode()
