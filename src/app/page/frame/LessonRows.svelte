@@ -8,7 +8,11 @@
 	const app = useApp();
 	const { settings, course, router, lessonNav } = app;
 	let t = $derived(settings.t.top);
-	let progress = $derived(app.saving.allProgress.all());
+	let progress = $derived.by(() => {
+		// Track the open lesson's progress, because it can be saved while the menu is open.
+		void app.saving.progress;
+		return app.saving.allProgress.all();
+	});
 	let stages = $derived(
 		course.entries.map(({ chapter }) => {
 			const title = (chapter?.stage ?? chapter)?.title[settings.language];
