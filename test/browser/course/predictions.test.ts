@@ -2,6 +2,8 @@ import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { Learner } from '../lessons/learner.ts';
 import { axe, isFocused, tabTo, useSite } from '../support/site.ts';
+import { PHONE } from '../support/touch.ts';
+import { waitForAnimations } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 const STEP = '#/lesson/deep-dive-managers/leader';
@@ -49,4 +51,20 @@ it('a command that ran too early has no check mark while the step asks for it', 
 	await run('service docker restart');
 	await expect.poll(() => page.locator('#lesson').textContent()).toContain('Before you go on');
 	expect(await cards.filter({ hasText: 'docker node ls' }).locator('.check').count()).toBe(0);
+});
+
+it("on a phone, a new question doesn't scroll past a command that comes before it", async () => {
+	const page = await site.open('#/lesson/quick-start-pitfalls/module', PHONE);
+	const cards = page.locator('#lesson .command');
+	for (const card of [cards.nth(0), cards.nth(1)]) {
+		for (const button of ['> .body', '.below button']) {
+			await card.locator(button).tap();
+			// The layout changes over several frames, and nothing marks the last one.
+			await page.waitForTimeout(500);
+		}
+	}
+	await page.locator('#lesson .ask').waitFor();
+	await waitForAnimations(page);
+	const [pane, next] = [await page.locator('#lesson .scroll').boundingBox(), await cards.nth(2).boundingBox()];
+	expect(next!.y).toBeGreaterThanOrEqual(pane!.y);
 });

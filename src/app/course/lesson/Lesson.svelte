@@ -17,7 +17,7 @@
 	import { ENDING, INCIDENT, LESSON_EXTRAS } from './lazy.ts';
 	import { highlightFromText } from './highlight-from-text.ts';
 	import Prose from './Prose.svelte';
-	import { bringIntoView, clippedQuestion, isBelow, nextAction } from './scrolling.ts';
+	import { bringIntoView, clippedQuestion, isBelow, nextAction, showNew } from './scrolling.ts';
 	import LiveRegion from './LiveRegion.svelte';
 	import StepBlocks from './StepBlocks.svelte';
 	import StepProgress from './navigation/StepProgress.svelte';
@@ -106,13 +106,14 @@
 			untrack(() => saving.saveProgress());
 	});
 
-	// Number of finished commands. When it changes, a partly visible question is scrolled fully into view.
+	// Number of finished commands. When it changes, a partly visible question is scrolled into view, but never past a
+	// command that comes first.
 	let ended = $derived([...guide.runs.values()].filter(({ code }) => code !== undefined).length);
 	$effect(() => {
 		void size?.height;
 		const question =
 			pane && ended > 0 && announcer.isEnabled ? clippedQuestion(pane.querySelector('.scroll')!) : undefined;
-		if (question && !untrack(() => guide.nextAction && !guide.isAsked)) bringIntoView(question);
+		if (question && !untrack(() => guide.nextAction && !guide.isAsked)) showNew(question);
 	});
 
 	// In the compact layout, scroll to the next action after each command.
