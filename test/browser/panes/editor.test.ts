@@ -4,7 +4,7 @@ import { editor as en } from '../../../src/languages/en/editor.ts';
 import { editor as zh } from '../../../src/languages/zh-CN/editor.ts';
 import { page as zhPage } from '../../../src/languages/zh-CN/page.ts';
 import { axe, enterTerminal, shows, textOf, typeLine, useSite } from '../support/site.ts';
-import { openExtra } from '../support/workspace.ts';
+import { chooseLanguage, openExtra } from '../support/workspace.ts';
 
 const site = useSite().withoutMotion();
 const LESSON = '#/lesson/first-swarm/scale';
@@ -87,6 +87,25 @@ describe('the editor', () => {
 			page.getByLabel(en.download('compose.yaml')).click()
 		]);
 		expect([await textOf(download), await printed(page, 'cat compose.yaml')]).toEqual(['# past!', '# past!']);
+	});
+
+	it('can be closed while a file is being checked', async () => {
+		const page = await site.open(LESSON);
+		let release = (): void => {};
+		const held = new Promise<void>((resolve) => (release = resolve));
+		await page.context().route('**/sim-check-*.js', (route) => held.then(() => route.continue()));
+		const checker = page.context().waitForEvent('request', (request) => request.url().includes('/sim-check-'));
+		await printed(page, `echo '${STACK}' > compose.yaml`);
+		await enterTerminal(page, 'mgr1');
+		await typeLine(page, 'vi compose.yaml');
+		await checker;
+		await page.getByLabel(en.close).click();
+		await chooseLanguage(page, 'zh-CN');
+		await page.locator('#lesson article[lang=zh-CN]').waitFor();
+		release();
+		// A result that's discarded leaves nothing to wait for.
+		await page.waitForTimeout(1000);
+		expect(site.complaints).toEqual([]);
 	});
 
 	it("has Vim's keys for `vi`, also through ssh and after a reload", async () => {

@@ -121,7 +121,8 @@
 				? // Ignore errors: a stopped simulation or a failed module load is reported elsewhere.
 					await session.call('checkStack', { machine, path }, seen, session.facts.pastView?.t).catch(() => undefined)
 				: undefined;
-		if (seen !== text) return;
+		// Discard the result if the editor was closed or the text changed in the meantime.
+		if (!place || seen !== text) return;
 		const problems = problemsOf(seen, isChecked ? findLookalikes(seen, kind) : [], findings ?? [], machine, t);
 		const next = { text: seen, problems, isStack: findings !== undefined };
 		if (JSON.stringify(next) === JSON.stringify(checked)) return;
