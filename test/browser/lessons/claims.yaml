@@ -15,7 +15,7 @@ words:
   ⟨not in a swarm⟩: { en: not in a swarm, zh-CN: 不在集群中 }
   ⟨no task⟩: { en: no task, zh-CN: 没有任务 }
   ⟨no task here⟩: { en: no task here, zh-CN: 此节点没有任务 }
-  ⟨open⟩: { en: open, zh-CN: 开放 }
+  ⟨published⟩: { en: published, zh-CN: 已发布 }
   ⟨closed⟩: { en: closed, zh-CN: 关闭 }
   ⟨this node only⟩: { en: 'open, on this node only', zh-CN: 开放，仅本节点 }
   ⟨minority⟩: { en: minority, zh-CN: 少数派 }
@@ -49,11 +49,11 @@ lessons:
   quick-start-services:
     ps: { replicas: ['^redis\.1 \| \w+ \| ⟨rejected⟩'] }
     auth: { replicas: ['^redis\.1 \| \w+ \| ⟨running⟩'] }
-    publish: { ingress: ['^node2 \| 6379 ⟨open⟩', '^1 \| node1:6379 \| redis\.1'] }
+    publish: { ingress: ['^node2 \| 6379 ⟨published⟩', '^1 \| node1:6379 \| redis\.1'] }
     cache:
       {
         replicas: ['^cache\.1 \| \w+ \| ⟨running⟩', '^cache\.2 \| \w+ \| ⟨running⟩'],
-        ingress: ['^node1 \| 7000 ⟨open⟩']
+        ingress: ['^node1 \| 7000 ⟨published⟩']
       }
   quick-start-names:
     network: { raft: ['^moby \| ⟨Leader⟩'] }
@@ -62,7 +62,7 @@ lessons:
     dnsrr: { replicas: ['^redis3\.1 \| node1 \| ⟨running⟩'] }
     cure: { replicas: ['^redis2\.1 \| node1 \| ⟨running⟩'] }
   quick-start-pitfalls:
-    closed: { ingress: ['^node1 \| 80 ⟨open⟩', '^suse1 \| 80 ⟨closed⟩'] }
+    closed: { ingress: ['^node1 \| 80 ⟨published⟩', '^suse1 \| 80 ⟨closed⟩'] }
     cures: { replicas: ['^block\.1 \| \w+ \| ⟨running⟩'] }
     app: { replicas: ['^app\.1 \| \w+ \| ⟨running⟩', '^app\.2 \| \w+ \| ⟨running⟩'] }
     tag: { replicas: ['^app\.1.* \| \w+ \| ⟨running⟩'] }
@@ -97,7 +97,7 @@ lessons:
     cache: { replicas: ['^cache\.2 \| \w+ \| ⟨failed⟩', '^cache\.2 \| \w+ \| ⟨running⟩'] }
   deep-dive-scale:
     five: { replicas: ['^web-fe\.5 \| \w+ \| ⟨running⟩'] }
-    ten: { replicas: ['^web-fe\.10 \| \w+ \| ⟨running⟩'], ingress: ['^wrk1 \| 8080 ⟨open⟩ \| web-fe'] }
+    ten: { replicas: ['^web-fe\.10 \| \w+ \| ⟨running⟩'], ingress: ['^wrk1 \| 8080 ⟨published⟩ \| web-fe'] }
     even:
       {
         replicas: ['^busy\.6 \| wrk1 \| ⟨running⟩', '^web-fe\.18 \| '],
@@ -106,7 +106,7 @@ lessons:
     down: { ingress: ['\| ⟨no task⟩$'] }
     shop: { replicas: ['^wrk3 \| .*(Down|⟨no power⟩)', '^shop\.12 \| '], ingress: ['^wrk3 \| .*⟨no task⟩$'] }
   deep-dive-networks:
-    service: { replicas: ['^uber-svc\.12 \| \w+ \| ⟨running⟩'], ingress: ['^wrk3 \| 80 ⟨open⟩ \| uber-svc'] }
+    service: { replicas: ['^uber-svc\.12 \| \w+ \| ⟨running⟩'], ingress: ['^wrk3 \| 80 ⟨published⟩ \| uber-svc'] }
     browser: { ingress: ['\| (mgr1|wrk3):80 \| uber-svc\.\d+'] }
     ingress: { ingress: ['⟨no task here⟩', '\| ⟨no task⟩$'] }
     tunnel: { replicas: ['^wrk1 \| Ready', '^mgr3 \| Ready'] }
@@ -121,11 +121,11 @@ lessons:
   access-mesh:
     drain: { replicas: ['^manager \| Ready.*Drain', '^web-server\.3 \| docker[12] \| ⟨running⟩'] }
     again: { replicas: ['^web-server\.\d \| docker1 \| ⟨running⟩', '^web-server\.\d \| docker2 \| ⟨running⟩'] }
-    publish: { ingress: ['^manager \| 8080 ⟨open⟩ \| ⟨no task⟩$', '\| manager:8080 \| .*⟨no task here⟩'] }
+    publish: { ingress: ['^manager \| 8080 ⟨published⟩ \| ⟨no task⟩$', '\| manager:8080 \| .*⟨no task here⟩'] }
     cost: { replicas: ['^web-server\.1( \S+)?( #\d)? \| docker[12] \| ⟨shutdown⟩'] }
     front:
       { ingress: ['\| manager:8080 \| web-server', '\| docker1:8080 \| web-server', '\| docker2:8080 \| web-server'] }
-    close: { ingress: ['^manager \| 80 ⟨open⟩'] }
+    close: { ingress: ['^manager \| 80 ⟨published⟩'] }
   access-discovery:
     publish: { replicas: ['^manager \| Ready.*'] }
     more: { replicas: ['^my-web\.5 \| \w+ \| ⟨running⟩'] }

@@ -85,11 +85,12 @@ function raftSays({ swarm }: Snapshot): RegExp[] {
 	return swarm.leader ? [new RegExp(`^${literal(swarm.leader)} \\| (Leader|领导者) \\| ${swarm.term} `)] : [];
 }
 
-/** Each published port, on every node that is up. */
+/** Each published port, on every node that is up. If a firewall has a rule for the port, the row gives its verdict. */
 function ingressSays({ services, nodes }: Snapshot): RegExp[] {
 	const ports = Object.values(services).flatMap(({ publish, ports }) => (publish.includes('ingress') ? ports : []));
 	const up = Object.entries(nodes).filter(([, { state }]) => state === 'ready');
-	return ports.flatMap((port) => up.map(([name]) => new RegExp(`^${literal(name)} \\| ${port} `)));
+	const cell = (port: number): string => `(${port} |[^|]*\\b${port}\\b[^|]*(from outside|外部请求))`;
+	return ports.flatMap((port) => up.map(([name]) => new RegExp(`^${literal(name)} \\| ${cell(port)}`)));
 }
 
 const literal = (text: string): string => text.replace(/[\\^$.|?*+()[\]{}]/g, '\\$&');

@@ -10,7 +10,7 @@ import { SAMPLES } from '../../tiers.ts';
 import { isChosen } from '../../lessons/chosen.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
 import { PhoneLearner } from './phone-learner.ts';
-import { solve } from './solve.ts';
+import { addressOf, solve } from './solve.ts';
 import { courseLesson } from '../../lessons/course.ts';
 
 /**
@@ -55,7 +55,7 @@ afterAll(() => {
 });
 
 async function visit(lesson: Lesson, context: TestContext): Promise<void> {
-	const page = await beside(site, context, `#/lesson/${lesson.id}`, { viewport: PHONE, reducedMotion: 'reduce' });
+	const page = await beside(site, context, addressOf(lesson), { viewport: PHONE, reducedMotion: 'reduce' });
 	const devtools = await page.context().newCDPSession(page);
 	const faults: string[] = [];
 	const learner = new PhoneLearner(page, context.expect);

@@ -65,10 +65,10 @@ export class Learner {
 	/** Lets time go on or stand, by Alt+P. */
 	protected async setPlaying(playing: boolean): Promise<void> {
 		if ((await this.page.locator('#time').count()) === 0) await this.toTimeBar();
-		if ((await this.page.locator('.controls').getAttribute('data-playing')) === String(playing)) return;
+		if ((await this.page.locator('#time').getAttribute('data-playing')) === String(playing)) return;
 		await this.toLesson();
 		await this.page.keyboard.press('Alt+p');
-		await this.page.waitForSelector(`.controls[data-playing=${playing}]`);
+		await this.page.waitForSelector(`#time[data-playing=${playing}]`);
 	}
 
 	/** Time goes on until it is so; before and after, while one reads and types, it stands. */
@@ -276,12 +276,12 @@ export class Learner {
 	/** Chooses another speed with its slider, from the slowest (0) to the fastest (8). */
 	async hurry(notch: number, name: string): Promise<void> {
 		await this.toTimeBar();
-		await tabTo(this.page, this.page.locator('.controls .speed'));
+		await tabTo(this.page, this.page.locator('#time .speed'));
 		await this.page.keyboard.press('Enter');
 		await this.page.keyboard.press('Home');
 		for (let i = 0; i < notch; i++) await this.page.keyboard.press('ArrowRight');
 		await this.page.keyboard.press('Escape');
-		await this.expect.poll(() => this.page.locator('.controls .speed').textContent()).toContain(name);
+		await this.expect.poll(() => this.page.locator('#time .speed').textContent()).toContain(name);
 	}
 
 	goals(): Promise<GoalSeen[]> {

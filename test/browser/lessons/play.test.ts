@@ -7,7 +7,7 @@ import { beside, serveSite } from '../support/site.ts';
 import { SAMPLES } from '../../tiers.ts';
 import { isChosen } from '../../lessons/chosen.ts';
 import { Learner } from './learner.ts';
-import { solve } from './solve.ts';
+import { addressOf, solve } from './solve.ts';
 import { expectDiagramClaims, inLanguage, type Claims } from './diagram-claims.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
 import { courseLesson } from '../../lessons/course.ts';
@@ -88,7 +88,7 @@ afterAll(() => {
 
 async function play(lesson: Lesson, context: TestContext): Promise<void> {
 	const { expect } = context;
-	const page = await beside(site, context, `#/lesson/${lesson.id}`, { locale: lesson.language });
+	const page = await beside(site, context, addressOf(lesson), { locale: lesson.language });
 	const learner = new Learner(page, expect);
 	await learner.hurry(8, '100×');
 	await learner.pause();

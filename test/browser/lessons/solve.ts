@@ -14,6 +14,9 @@ export interface Done {
 	faults: number;
 }
 
+/** Returns a lesson's address. For a project, it selects the variant that the solutions are written for. */
+export const addressOf = ({ id, project, seed }: Lesson): string => `#/lesson/${id}${project ? `/${seed}` : ''}`;
+
 /**
  * Does a step's solution: what stands in the step as a command or fault is pressed there, everything else is typed, as
  * somebody must who has no command given. With 'typed' all commands are.
