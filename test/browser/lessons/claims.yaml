@@ -49,7 +49,7 @@ lessons:
   quick-start-services:
     ps: { replicas: ['^redis\.1 \| \w+ \| ⟨rejected⟩'] }
     auth: { replicas: ['^redis\.1 \| \w+ \| ⟨running⟩'] }
-    publish: { ingress: ['^node2 \| 6379 ⟨published⟩', '^1 \| node1:6379 \| redis\.1'] }
+    publish: { ingress: ['^node2 \| 6379 ⟨published⟩', '^redis-cli \| node1:6379 \| redis\.1'] }
     cache:
       {
         replicas: ['^cache\.1 \| \w+ \| ⟨running⟩', '^cache\.2 \| \w+ \| ⟨running⟩'],

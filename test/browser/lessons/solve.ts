@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import type { Locator } from 'playwright';
 import { applyChange } from '../../../src/core/lesson/files/apply-change.ts';
 import type { FileChange } from '../../../src/core/lesson/files/change.ts';
@@ -106,7 +107,8 @@ async function change(learner: Learner, step: Step, wanted: FileChange): Promise
 	const applied = applyChange(wanted, text);
 	if (applied.is === 'there') return;
 	if (applied.is !== 'new') throw new Error(`the change doesn't fit ${path}: ${applied.is}`);
-	await learner.command(machine, `echo ${Buffer.from(applied.text).toString('base64')} | base64 -d > ${path}`);
+	const encoded = Buffer.from(applied.text).toString('base64');
+	await learner.command(machine, `mkdir -p ${posix.dirname(path)}; echo ${encoded} | base64 -d > ${path}`);
 }
 
 /** A machine that has power. */
