@@ -32,7 +32,7 @@ export function pageFiles(
 	const html = Buffer.from(all.get('index.html')!).toString();
 	for (const name of all.keys()) if (name.endsWith('.html') || name === 'files.json') all.delete(name);
 	all.set('index.html', connectedPage(withIndex(html, index)));
-	// Give the lesson runner the English version where there is one. The page translates its messages.
+	// Goals are checked with each lesson's English version, if it has one. The page translates the resulting messages.
 	const ids = [...new Set(shown.map(({ id }) => id))];
 	const spoken = ids.map((id) => {
 		const own = shown.filter((lesson) => lesson.id === id);

@@ -80,7 +80,7 @@ export function redactLine(line: string, redactor: Redactor): string {
 	return parts.join('');
 }
 
-/** Quotes a word for the shell if needed. The mask's own characters don't trigger quoting. */
+/** Quotes a word for the shell if it has special characters. Special characters within `mask` don't count. */
 function quoted(word: string, mask: string): string {
 	const plain = word.replaceAll(mask, 'x');
 	return shellQuote(plain) === plain ? word : shellQuote(word);

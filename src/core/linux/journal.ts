@@ -10,8 +10,9 @@ import type { SystemdStyle } from './systemd/systemd-style.ts';
 export interface JournalEntry {
 	/** Milliseconds since 1970. */
 	ms: number;
-	/** Virtual time of the entry. Ties are ordered by `after`, the number of earlier trace events and remarks. */
+	/** Virtual time of the entry. */
 	t: number;
+	/** Sort key for entries with the same time: the number of trace events and remarks before this entry. */
 	after: number;
 	severity: number;
 	identifier: string;

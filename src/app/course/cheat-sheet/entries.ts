@@ -8,7 +8,7 @@ export interface SheetEntry {
 	id: string;
 	name: string;
 	isCode: boolean;
-	/** The text that a search must match: the name without its parent command or key. */
+	/** The text to search in. It's the entry's own name, without the command or key that the entry belongs to. */
 	searchText: string;
 	/** A short description. */
 	text: string;

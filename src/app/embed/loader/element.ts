@@ -210,7 +210,7 @@ class SwarmLab extends HTMLElement {
 		this.dispatchEvent(new CustomEvent(`swarm:${type}`, { bubbles: true, detail }));
 	}
 
-	/** True if the element runs a code block, located inside or before the element. */
+	/** True if the element runs the commands of a code block. Its `for` attribute says which block. */
 	get #hasCode(): boolean {
 		return this.hasAttribute('for') && !this.#isFigure;
 	}

@@ -12,8 +12,8 @@ const CHANGE_THROTTLE_MS = 150;
 /** The editor's saved state. It only includes unsaved drafts, because the replay restores the files themselves. */
 export interface SavedEditorState {
 	/**
-	 * The open tabs. `vi` is stored so that a draft in vi isn't autosaved after a reload, before the terminal's output
-	 * has arrived.
+	 * The open tabs. `vi` marks a tab that vi opened, whose draft must not be autosaved. After a reload, we would
+	 * otherwise only learn that from the terminal's output, which arrives later.
 	 */
 	tabs: (FileLocation & { draft?: string; vi?: ViRequest | undefined })[];
 	shown: number;

@@ -83,7 +83,7 @@ export class Selection {
 		clearTimeout(this.highlightTimer);
 		this.highlights = thing && highlightsFor([thing], cluster);
 		this.pinOnHover(thing && lastChangeSeq(thing, cluster));
-		// Unpin the event after a while, in case the pointer was just left there.
+		// Unpin the event after a timeout, because the learner may have left the mouse on the name by accident.
 		if (thing) this.highlightTimer = setTimeout(() => this.pinOnHover(undefined), HOVER_MS);
 	}
 

@@ -33,7 +33,7 @@ function end(lock: string): void {
 }
 
 async function sweep(): Promise<void> {
-	// Copy the keys first, because a lab that connects during the query may be missing from its result.
+	// Only check the labs that are connected now. The query below may miss a newer lab's lock, and we'd end that lab.
 	const locks = [...labs.keys()];
 	if (locks.length === 0) return;
 	// Poll the locks, because waiting on them would exclude the page from the back/forward cache.

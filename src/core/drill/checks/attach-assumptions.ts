@@ -36,7 +36,7 @@ function assumptionsBehind(found: Finding, service: Service, setup: Setup): Assu
 	const tasks = variables('deploy.replicas', 'deploy.mode');
 	const updates = [...tasks, ...variables('deploy.update_config')];
 	const room = [...nodes, ...tasks, ...setup.count];
-	// A role or `!=` constraint may pin the service to one node if the real swarm has only one manager or one worker.
+	// Constraints with `node.role` or `!=` can leave just one node for the service, depending on the real swarm's size.
 	const mayPin = config.deploy?.placement?.constraints?.some((text) => /node\.role|!=/i.test(text));
 	const spread = mayPin ? setup.count : [];
 	const hasVolume = service.data.some(({ type }) => type !== 'anonymous');

@@ -23,13 +23,13 @@ const SEEDS: readonly number[] = [1, 2, 3, 4, 5];
 export const WRITES = 3;
 
 export const EXPERIMENTS: Readonly<Record<ExperimentId, Experiment>> = {
-	/** Milliseconds until a change is committed, by number of managers. Parameter: network delay between neighbours, in ms. */
+	/** Plots a change's commit time in ms against the number of managers. The parameter is the delay between neighbours, in ms. */
 	agreement: { parameter: { values: [0, 10, 40], initial: 10 }, xs: () => [1, 3, 5, 7], series: 1, blank: 0 },
-	/** Elections started within ten minutes, by percentage of lost messages. Parameter: number of managers. */
+	/** Plots the number of elections in ten minutes against the message loss in percent. The parameter is the number of managers. */
 	elections: { parameter: { values: [3, 5], initial: 3 }, xs: () => [0, 20, 40, 50, 60, 70, 80, 90], series: 1 },
 	/**
-	 * Successful writes on each side of a partition, by number of managers on the left side. Parameter: total number of
-	 * managers.
+	 * Plots the successful writes on each side of a partition against the number of managers on the left side. The
+	 * parameter is the total number of managers.
 	 */
 	split: {
 		parameter: { values: [3, 4, 5, 6, 7], initial: 4 },

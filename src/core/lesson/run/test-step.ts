@@ -7,7 +7,8 @@ import type { WorldMachines } from './world-machines.ts';
 
 export interface TestFailure {
 	/**
-	 * The index of the failed goal. A goal without a `test` can fail too, if it becomes false while the cluster settles.
+	 * The index of the failed goal. Either its `test` failed, or it has no `test` and stopped being true while we waited for
+	 * the cluster to settle.
 	 */
 	goal: number;
 	/** HTML that explains the failure. */

@@ -29,7 +29,7 @@ export interface RouteOptions {
 	seenAs?: string | undefined;
 	/** True if a load balancer is only checking whether the port is open. */
 	isCheck?: boolean;
-	/** Describes the sender for the request's journey, if the sender is a container. */
+	/** The container that sends the request, if any. It's reported in the trace as the start of the request's path. */
 	departure?: LegSource;
 	/**
 	 * The destination address that was dialled. Defaults to the machine's public address for external clients, and

@@ -67,7 +67,7 @@ function hasLeader(view: ClusterView, manager: string): boolean {
 	return majority.includes(manager) && majority.includes(view.leader()?.machine ?? '');
 }
 
-/** Returns the services that a command names, or that were created after it started. */
+/** Returns the services that appear in a command line, plus all services created since the command started. */
 function servicesOf(view: ClusterView, { line, at }: CommandView): ServiceSummary[] {
 	const words = line.split(/[\s='"]+/);
 	const isNamed = (name: string): boolean => words.some((word) => name === word || name.startsWith(`${word}_`));

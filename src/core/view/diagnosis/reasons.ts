@@ -131,7 +131,7 @@ function isAction({ type }: SeenEvent): boolean {
 /** Returns true if the event merely carries out a command, so that the command is the better explanation. */
 function isCarriedOut(event: SeenEvent, find: Find): boolean {
 	if (event.type === 'raft.role') {
-		// A sole manager campaigns and wins as a direct result of the command that started it.
+		// A swarm's only manager elects itself as soon as it starts, so the command that started it explains the election.
 		const campaign = event.role === 'leader' ? find(event.cause) : event;
 		return campaign?.type === 'raft.role' && campaign.role === 'candidate' && campaign.why === 'campaign';
 	}

@@ -7,7 +7,8 @@ export type JourneyView = JourneyReport & { t: number; seq: number };
 /** The requests sent during the current lesson step. */
 export interface JourneysView {
 	/**
-	 * The latest request for each distinct path, keyed by `way`, oldest first. Its `count` is the total for that path.
+	 * Maps each path (a request's `way`) to the latest request that took it, oldest first. That request's `count` is the
+	 * number of all requests on the path.
 	 */
 	ways: Map<string, JourneyView>;
 	/**

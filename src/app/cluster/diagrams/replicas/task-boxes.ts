@@ -7,10 +7,7 @@ export interface Arrangement {
 	width: number;
 	/** Height of a box whose task name fits on one line, in px. */
 	height: number;
-	/**
-	 * Where the state text and version go, relative to the task's name. With 'none', no space is reserved for the state
-	 * text.
-	 */
+	/** Position of the task's state and version, relative to its name. 'none' reserves no space for the state. */
 	state: 'beside' | 'below' | 'none';
 	/** True if task names include the stack prefix. */
 	hasStacks: boolean;

@@ -47,7 +47,7 @@
 	let isFolded = $derived(expandedStep !== guide.step.id);
 	/** True if there is a status line, which says either that the step is complete or what to do next. */
 	let hasLine = $derived(isFinished || guide.todo !== undefined);
-	/** Six goals fit on a laptop's screen. In a longer list, the expand button's row takes the place of one. */
+	/** Number of goals in the collapsed list. A laptop's screen fits six goals, or five and the expand button. */
 	let maxPinned = $derived(compact || isCopy ? 1 : guide.goals.length > 6 ? 5 : 6);
 	/** The goals that remain visible while the list is collapsed. */
 	let pinned = $derived(guide.goals.filter((index) => !isReached(index)).slice(0, maxPinned));

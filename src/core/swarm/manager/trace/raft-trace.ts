@@ -26,7 +26,7 @@ export function traceRaft(event: RaftTrace, source: RaftTraceSource): void {
 			const previousCause = trace.cause;
 			trace.cause = source.causes.of(change);
 			source.causes.record(change, trace.emit({ type: 'raft.role', where, ...change }));
-			// Becoming a follower triggers no messages, so restore the previous trace cause.
+			// A manager sends no messages when it becomes a follower, so this event isn't the cause of what follows.
 			if (event.role === 'follower') trace.cause = previousCause;
 			return;
 		}
