@@ -124,7 +124,7 @@ class SwarmLab extends HTMLElement {
 			this.#box.classList.add('open');
 		};
 		this.#frame = frame;
-		addEventListener('message', this.#hear);
+		addEventListener('message', this.#onMessage);
 		void this.#open(frame);
 		this.#box.append(frame);
 		if (this.#hasCode) void this.#call('play', this.#play);
@@ -184,7 +184,7 @@ class SwarmLab extends HTMLElement {
 	}
 
 	/** Opens a message channel when the iframe sends its hello message, which it does on every load. */
-	readonly #hear = ({ source, origin, data }: MessageEvent<Hello | undefined>): void => {
+	readonly #onMessage = ({ source, origin, data }: MessageEvent<Hello | undefined>): void => {
 		const own = this.#frame?.src ? site.origin : self.origin;
 		if (!this.#frame || source !== this.#frame.contentWindow || origin !== own) return;
 		if (data?.type !== 'swarm-lab:hello') return;
