@@ -95,6 +95,8 @@ async function processesIn(worker: string): Promise<number> {
 		functionDeclaration: 'function () { return this.length; }',
 		returnByValue: true
 	});
+	// The debugger's list would keep every process in it alive.
+	await ask('Runtime.releaseObject', { objectId: objects.objectId });
 	await system.send('Target.detachFromTarget', { sessionId });
 	return count.value;
 }
