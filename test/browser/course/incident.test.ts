@@ -153,8 +153,9 @@ describe('an incident', () => {
 		await isReady(page);
 		await page.locator('#diagram [data-mark]').first().waitFor();
 		await site.picture(page, `incident/${id}-${lesson.seed}`);
-		// Every page has this tab.
-		const shown = (await page.locator('body').ariaSnapshot()).replace('tab "Raft"', '').toLowerCase();
+		// Every incident has these two tabs, and `[disabled]` is the snapshot's notation for a button's state.
+		const snapshot = await page.locator('body').ariaSnapshot();
+		const shown = snapshot.replaceAll(/tab "(Raft|Ingress)"|\[disabled\]/g, '').toLowerCase();
 		expect(lesson.incident!.causes[0]!.spoilers.filter((word) => shown.includes(word.toLowerCase()))).toEqual([]);
 	});
 });
