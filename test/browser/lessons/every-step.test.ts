@@ -83,6 +83,9 @@ async function visit(lesson: Lesson, context: TestContext): Promise<void> {
 		await page.waitForSelector(`#lesson article[lang=${language}]`);
 		for (const screen of SCREENS.toReversed()) await lookAt(step, screen);
 		await solve(learner, lesson, step);
+		// Leaving a project's step before its tests have passed counts as skipping it, which can restart the machines.
+		if (lesson.project && step !== lesson.steps.at(-1))
+			await learner.waitFor(page.locator('#lesson footer .next[aria-disabled=false]'));
 		await site.picture(page, `lessons/${lesson.id}-phone-${index + 1}`);
 		for (const fault of learner.unseen.splice(0)) faults.push(`${step.id}, played in ${language}: ${fault}`);
 		diagramBefore = step.view ?? lesson.view[0];

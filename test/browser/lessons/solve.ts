@@ -117,12 +117,15 @@ async function someMachine(learner: Learner, lesson: Lesson): Promise<string> {
 	return lesson.cluster.machines.find(({ name }) => machines[name]?.up)!.name;
 }
 
+/** A phone's terminal wraps tokens and keys, so their patterns allow line breaks. */
+const JOIN_TOKEN = '^SWMTKN-1-(\\n?\\S){76}';
+
 /** Where a learner without a command to press reads what a blank stands for: on a screen, or by asking first. */
 const READ: Readonly<Record<string, { ask?: string; leader?: boolean; in: string }>> = {
 	// Not the wrong one that a lesson lets them try.
-	'unlock-key': { in: 'SWMKEY-1-(?!AAAA)\\S+' },
-	'worker-token': { ask: 'docker swarm join-token -q worker', leader: true, in: '^SWMTKN-1-\\S+' },
-	'manager-token': { ask: 'docker swarm join-token -q manager', leader: true, in: '^SWMTKN-1-\\S+' },
+	'unlock-key': { in: 'SWMKEY-1-(?!AAAA)(\\n?\\S){43}' },
+	'worker-token': { ask: 'docker swarm join-token -q worker', leader: true, in: JOIN_TOKEN },
+	'manager-token': { ask: 'docker swarm join-token -q manager', leader: true, in: JOIN_TOKEN },
 	'cluster-token': { in: '\\b[0-9a-f]{32}\\b' },
 	task: { ask: "docker ps --format '{{.Names}}'", in: '^NAME\\.[a-z0-9]+' },
 	container: { ask: 'docker ps -q -f name=NAME', in: '^[0-9a-f]{12}$' }
@@ -140,7 +143,7 @@ async function filled(learner: Learner, { node, text }: LessonCommand): Promise<
 	const machines = Object.keys((await snapshotOf(learner)).machines);
 	for (const machine of [asked, ...machines]) {
 		const found = (await screen(learner.page, machine)).match(wanted)?.at(-1);
-		if (found !== undefined) return text.replace(blank[0], found);
+		if (found !== undefined) return text.replace(blank[0], found.replaceAll('\n', ''));
 	}
 	throw new Error(`nothing on any screen fills in ${blank[0]}`);
 }
