@@ -62,6 +62,8 @@ export interface IngressRequest extends Pick<JourneyView, 'by' | 'from' | 'site'
 	program: string;
 	/** The request's hops. Never empty. If the request failed, it failed at the last hop. */
 	path: Hop[];
+	/** For each hop of `path`, its index in the journey's `hops`, which also lists retries and side requests. */
+	hopIndexes: number[];
 	failure: HopFailure | undefined;
 	isWaiting: boolean;
 	/** True if something on the request's path has changed since it was sent. */
@@ -94,6 +96,8 @@ export interface Stop {
 	isAbsent: boolean;
 	/** True if the selected request passed through this stop. */
 	isChosen: boolean;
+	/** For a chosen stop, the index of the journey's hop that leads to it. The client has -1. */
+	hop?: number | undefined;
 	/** Number of requests served. A task's count includes its predecessors in the same slot. */
 	count: number;
 	task?: TaskMark;
@@ -160,7 +164,12 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 		const inFront = gatesOf(entrance.port, gates.has(entrance.port) ? gated : machines, view);
 		for (const stop of entrance.stops) stop.gate = inFront.get(stop.machine);
 	}
-	for (const [i, { stops }] of stages.entries()) for (const stop of stops) stop.key = `${i} ${stop.key}`;
+	for (const [i, { stops }] of stages.entries()) {
+		for (const stop of stops) {
+			stop.key = `${i} ${stop.key}`;
+			if (stop.isChosen) stop.hop = i === 0 ? -1 : flight?.hopIndexes[i - 1];
+		}
+	}
 	countAnswers(stages, ways);
 	const total = (some: JourneyView[]): number => some.reduce((sum, { count }) => sum + count, 0);
 	return {
@@ -236,6 +245,7 @@ function ingressRequestOf(journey: JourneyView, view: ClusterView): IngressReque
 		address: port === 80 ? host : `${host}:${port}`,
 		program: CLIENTS.exec(command?.line ?? '')?.[0] ?? '',
 		path,
+		hopIndexes: pathOf(journey).map((hop) => journey.hops.indexOf(hop)),
 		failure,
 		isWaiting: count === 0,
 		isPast: isOutdated(journey, view),

@@ -55,16 +55,18 @@
 
 <g class="flight" class:past={flight.isPast} class:waiting={flight.isWaiting} aria-hidden="true" bind:this={root}>
 	{#each hops as { d, back, end, heading }, i (i)}
-		{#if back}<path class="back" d={back} />{/if}
-		<path class="there" {d} data-hop={i + 1} />
-		<g transform="{translate(end)} rotate({heading})">
-			{#if flight.failure && i === hops.length - 1}
-				<circle class="failure" cx="-7" r="7.5" />
-				<path class="cross" d="M-10-3l6 6m0-6l-6 6" />
-			{:else}
-				<path class="arrow" d="M2 0l-8-4.5v9z" />
-			{/if}
-		</g>
+		<g data-stop={flight.hopIndexes[i]}>
+			{#if back}<path class="back" d={back} />{/if}
+			<path class="there" {d} data-hop={i + 1} />
+			<g transform="{translate(end)} rotate({heading})">
+				{#if flight.failure && i === hops.length - 1}
+					<circle class="failure" cx="-7" r="7.5" />
+					<path class="cross" d="M-10-3l6 6m0-6l-6 6" />
+				{:else}
+					<path class="arrow" d="M2 0l-8-4.5v9z" />
+				{/if}
+			</g></g
+		>
 	{/each}
 	{#if dot}<circle class="dot" class:reply={dot.isReply} cx={dot.x} cy={dot.y} r="5" />{/if}
 </g>

@@ -48,6 +48,7 @@
 	style:--service={look?.fill}
 	style:--soft={look?.soft}
 	data-mark={mark}
+	data-stop={stop.hop}
 	data-task={task?.id}
 	data-port={kind === 'port' && !isAbsent ? stop.name : undefined}
 	data-machine={kind === 'client' ? undefined : machine}
