@@ -5,11 +5,10 @@ import { closingOf } from '../app/course/catalog/closing.ts';
 import type { FigureBlock } from '../app/course/figure/still.ts';
 import { blockerOf, visibleBlocks, visibleGoals } from '../app/course/catalog/visible-blocks.ts';
 import { PANE_NAMES } from '../app/simulation/session/pane-names.ts';
-import { initialDiagramHeight } from '../app/page/settings/layout.ts';
 import type { Course } from '../core/lesson/course/course.ts';
 import { shortPath } from '../core/lesson/files/file-names.ts';
 import { showCommand } from '../core/lesson/script/placeholders.ts';
-import { checksOf, diagramsOf, type Block, type Lesson } from '../core/lesson/lesson-types.ts';
+import { checksOf, type Block, type Lesson } from '../core/lesson/lesson-types.ts';
 import { ClusterView } from '../core/view/cluster.ts';
 import type { MachineMark } from '../core/view/machine-mark.ts';
 import { textsIn } from '../languages/all.ts';
@@ -101,7 +100,6 @@ function firstView(lesson: Lesson, language: Language, course: Course, screen: F
 		blocks.filter(({ turn }) => !turn).map((block) => blockHtml(block, lesson, language));
 	// Readers without scripts can't unlock the rest of the step, so include it in `<noscript>`.
 	const later = html(step.blocks.filter((block) => !isShown(block))).join('');
-	const diagram = initialDiagramHeight(step.view ?? lesson.view[0] ?? diagramsOf(lesson.cluster)[0], lesson.cluster);
 	const cells = lesson.steps.map(({ challenge }, i) => cell(i === 0 ? 'here' : challenge ? 'challenge' : ''));
 	const other = LANGUAGES.filter((one) => one !== language)
 		.map((one) => `<a href="#${one}" lang="${one}">${LANGUAGE_INFO[one].name}</a>`)
@@ -123,7 +121,7 @@ ${[prose(lesson.intro), ...html(step.blocks.filter(isShown)), later && `<noscrip
 ${goalsHtml(lesson, language)}
 <div class="first-foot"></div>
 </main>
-<div class="first-workspace"><div class="first-diagram" style="--diagram:${diagram}px"></div><div class="first-line"></div>${step.show?.includes('timeline') ? '<div class="first-time"></div>' : ''}<div class="first-terminal">${screen ? terminalHtml(screen, language) : ''}</div></div>
+<div class="first-workspace"><div class="first-diagram"></div><div class="first-line"></div>${step.show?.includes('timeline') ? '<div class="first-time"></div>' : ''}<div class="first-terminal">${screen ? terminalHtml(screen, language) : ''}</div></div>
 </div>
 </div>`;
 }

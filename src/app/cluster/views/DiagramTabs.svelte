@@ -20,7 +20,7 @@
 		const way = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
 		if (!way || names.length === 0) return;
 		event.preventDefault();
-		workspace.focus = names[(names.indexOf(workspace.focus) + way + names.length) % names.length]!;
+		workspace.choose(names[(names.indexOf(workspace.focus) + way + names.length) % names.length]!);
 		(event.currentTarget as HTMLElement).querySelector<HTMLElement>(`[data-name=${workspace.focus}]`)?.focus();
 	}
 </script>
@@ -32,7 +32,7 @@
 			data-name={name}
 			aria-selected={name === workspace.focus}
 			tabindex={name === workspace.focus ? 0 : -1}
-			onclick={() => (workspace.focus = name)}>{settings.t.diagramNames[name][settings.touch ? 1 : 0]}</button
+			onclick={() => workspace.choose(name)}>{settings.t.diagramNames[name][settings.touch ? 1 : 0]}</button
 		>
 	{/each}
 </div>

@@ -1,9 +1,15 @@
 <!-- @component The diagram panel, which shows the selected diagram below its tabs. -->
 <script lang="ts">
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
+	import type { MachineMark } from '../../../core/view/machine-mark.ts';
+	import { replicasView } from '../../../core/view/replicas/replicas.ts';
 	import { deferredValue } from '../../ui/dom/next-task.svelte.ts';
 	import { highlightMarks } from '../diagrams/frame/highlight-marks.ts';
 	import { providePanelSizes, Size } from '../diagrams/frame/size.svelte.ts';
+	import IdleMachines from '../diagrams/frame/IdleMachines.svelte';
+	import { provideStage } from '../diagrams/frame/stage.ts';
+	import { desiredTaskCount, needsGrid } from '../diagrams/replicas/needs-grid.ts';
+	import { shapesOf } from '../diagrams/shapes.ts';
 	import { isBroken } from '../faults/is-broken.ts';
 	import LazyMarkMenu from '../faults/LazyMarkMenu.svelte';
 	import { lineStart } from '../faults/line-start.ts';
@@ -20,6 +26,7 @@
 	import DiagramBar from './DiagramBar.svelte';
 	import type { DisplayedCluster } from './displayed-cluster.ts';
 	import { panelHeight } from './panel-height.ts';
+	import { peeksFor } from './peeks.ts';
 	import LiveDiagram from './LiveDiagram.svelte';
 	import { VIEWPOINTS } from './lazy.ts';
 	import SideDiagrams from './SideDiagrams.svelte';
@@ -30,16 +37,16 @@
 		session: Session;
 		/** Maximum height of the panel in px, including the toolbar. If undefined, the panel fills its parent. */
 		room?: number | undefined;
-		/** Estimated height of the diagram in px, used until it has been measured. */
-		guess?: number;
+		/** True if the drawing grows to fill the panel, and can have small diagrams beside it. It must not change. */
+		isStage?: boolean;
 		hasBar?: boolean;
 		/** If set, clicking a machine calls this function instead of opening its menu, and faults can't be injected. */
 		onmachine?: ((machine: string) => void) | undefined;
 	}
 
-	let { session, room, guess = MIN_DIAGRAM_HEIGHT, hasBar = true, onmachine }: Props = $props();
-	const { settings, workspace, lessonNav } = useApp();
-	let hasPeeks = $derived(settings.sizes.peeks > 0 && workspace.isOpen('peeks'));
+	let { session, room, isStage = false, hasBar = true, onmachine }: Props = $props();
+	const app = useApp();
+	const { settings, workspace, lessonNav } = app;
 	let hasFaults = $derived.by(() => {
 		void session.facts.version;
 		return !session.isCauseHidden && isBroken(session.facts.cluster);
@@ -82,6 +89,8 @@
 
 	const place = new Size();
 	providePanelSizes(() => place);
+	// svelte-ignore state_referenced_locally
+	if (isStage) provideStage({ machines });
 	/** Diagrams use their phone layout if the panel is narrower than this many px. */
 	const NARROW = 480;
 	let narrow = $derived(settings.touch || (place.width > 0 && place.width < NARROW));
@@ -108,9 +117,9 @@
 		].join()
 	);
 	let heldFor = '';
-	// svelte-ignore state_referenced_locally
-	let held = $state(guess * settings.scale);
+	let held = $state(MIN_DIAGRAM_HEIGHT * settings.scale);
 	const content = new ContentHeight((height) => {
+		if (isStage) makeWay();
 		if (room === undefined || !isSettled) return;
 		held = Math.max(MIN_DIAGRAM_HEIGHT * settings.scale, panelHeight(held, height, arrangement !== heldFor));
 		heldFor = arrangement;
@@ -119,11 +128,60 @@
 		void [arrangement, room];
 		content.measureSoon();
 	});
-	/** Height needed for two stacked thumbnails, in px. */
-	const PEEKS_HEIGHT = 340;
 	let most = $derived(room === undefined ? undefined : Math.max(0, room - head.height - foot.height));
-	let height = $derived(most && Math.min(most, Math.max(held, hasPeeks ? PEEKS_HEIGHT * settings.scale : 0)));
+	let height = $derived(most && Math.min(most, held));
 	const pixels = (value: number | undefined): string | undefined => (value === undefined ? undefined : `${value}px`);
+
+	/** The narrowest main diagram, in px, that has small diagrams beside it. */
+	const MIN_MAIN_WIDTH = 540;
+	const stage = new Size();
+	let version = $derived(drawn?.version);
+	let cluster = $derived(drawn?.cluster);
+	/** The Replicas diagram's view model, which heartbeats don't rebuild. */
+	let replicas = $derived(
+		version !== undefined && cluster ? replicasView(cluster, shapesOf(session.machines)) : undefined
+	);
+	/** Together with `load`, this determines whether the main diagram fits beside the small ones. */
+	let scene = $derived(
+		[
+			large,
+			large === 'replicas' ? workspace.isOpen('images') : lessonNav.step,
+			large === 'raft' && [workspace.isOpen('log'), workspace.isOpen('beliefs'), drawn?.cluster.partition.length],
+			stage.width,
+			stage.height
+		].join()
+	);
+	let load = $derived(large === 'replicas' && replicas ? replicas.columns.length + desiredTaskCount(replicas) : 0);
+	/** The situation in which the main diagram didn't fit. It's remembered, because making way removes the evidence. */
+	let overflow = $state.raw<{ scene: string; load: number }>();
+	function makeWay(): void {
+		if (content.hasMore && hasPeeks) overflow = { scene, load };
+	}
+	let peeks = $derived.by(() => {
+		if (!isStage || !cluster || !replicas || !large || settings.sizes.peeks === 0 || !workspace.isOpen('peeks'))
+			return [];
+		return peeksFor(cluster, {
+			main: large,
+			diagrams: app.diagrams,
+			demand: workspace.peekDemand,
+			isIncident: session.initial?.lesson?.incident !== undefined,
+			isCrowded:
+				settings.asText ||
+				stage.width - settings.sizes.peeks < MIN_MAIN_WIDTH * settings.scale ||
+				(overflow?.scene === scene && load >= overflow.load) ||
+				needsGrid(replicas)
+		});
+	});
+	let hasPeeks = $derived(peeks.length > 0);
+	let isVeiled = $derived(workspace.step() !== undefined && lessonNav.guide.isAsked && workspace.peekDemand !== 'step');
+
+	/** Returns one mark per machine. Standalone Swarm gets none, because the marks describe swarm mode. */
+	function machineMarks(): MachineMark[] {
+		const marks = session.shape?.classic === undefined ? (replicas?.columns.map(({ mark }) => mark) ?? []) : [];
+		return marks
+			.filter(({ isFormer }) => !isFormer)
+			.filter((mark, i, all) => all.findIndex(({ machine }) => machine === mark.machine) === i);
+	}
 
 	let area: HTMLElement;
 	// Redraw the highlights after every change, because the highlighted elements may have moved or been replaced.
@@ -159,6 +217,15 @@
 	});
 </script>
 
+{#snippet machines()}
+	<IdleMachines
+		marks={machineMarks()}
+		language={settings.language}
+		onfocus={(seq) => session.selection.pinOnHover(seq)}
+		{onmenu}
+	/>
+{/snippet}
+
 <!-- Hide the diagrams while the simulation is catching up, because they'd show an outdated state. -->
 <section
 	style:visibility={session.preview && 'hidden'}
@@ -181,6 +248,7 @@
 		style:height={pixels(height)}
 		style:--unzoom={1 / settings.scale}
 		bind:this={area}
+		use:stage.observe
 		use:longPress={onmenu}
 	>
 		<div class="place" bind:this={drawing}>
@@ -225,7 +293,7 @@
 			</div>
 			{#if content.hasMore}<div class="below"><Icon name="chevron-down" size={14} /></div>{/if}
 		</div>
-		{#if hasPeeks}<SideDiagrams {session} {drawn} />{/if}
+		{#if hasPeeks && drawn}<SideDiagrams {session} {drawn} names={peeks} {isVeiled} />{/if}
 	</div>
 	<div use:foot.observe>
 		{#if isDebrief && hasBar && !viewer && drawing && INCIDENT.current}<INCIDENT.current.Clues
@@ -280,8 +348,11 @@
 		display: flex;
 	}
 
-	.focus,
-	.area :global(.small-picture) {
+	.focus {
+		position: relative;
+		flex: 1;
+		min-width: 0;
+		overflow: auto;
 		background-color: var(--paper);
 		/* A triangular grid of dots. The dots are 24 px apart, and the rows 20.8 px. */
 		background-image:
@@ -296,13 +367,6 @@
 	/* Undo the diagram's zoom for elements that are sized in rem, because the page's font size already scales them. */
 	.area :global(.page-sized) {
 		zoom: var(--unzoom);
-	}
-
-	.focus {
-		position: relative;
-		flex: 1;
-		min-width: 0;
-		overflow: auto;
 	}
 
 	.focus:focus-visible {

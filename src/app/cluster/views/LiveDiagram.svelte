@@ -22,12 +22,18 @@
 	let Diagram = $derived(diagramComponent(name));
 	// Derive each prop separately, so that a clock tick or heartbeat only updates the parts that depend on it.
 	let cluster = $derived(drawn.cluster);
+	/** A thumbnail is a still of `drawn`. It follows neither the clock nor the heartbeats, which keeps it cheap. */
+	let isStill = $derived(form === 'peek');
 	let version = $derived.by(() => {
+		if (isStill) return drawn.version;
 		if (name === 'raft' || name === 'messages' || name === 'rollout') return drawn.version + drawn.beats;
 		return name === 'app' || name === 'ingress' ? drawn.version + session.facts.traffic : drawn.version;
 	});
-	let speed = $derived(session.playback.effectiveSpeed);
-	let playing = $derived(session.playback.status.playing && !session.playback.status.resting);
+	/** The speed from which diagrams animate nothing and omit messages. */
+	const STILL_SPEED = 10;
+	let now = $derived(isStill ? drawn.cluster.now : session.now);
+	let speed = $derived(isStill ? STILL_SPEED : session.playback.effectiveSpeed);
+	let playing = $derived(isStill || (session.playback.status.playing && !session.playback.status.resting));
 	let images = $derived(workspace.isOpen('images'));
 	let log = $derived(workspace.isOpen('log'));
 	let beliefs = $derived(workspace.isOpen('beliefs'));
@@ -49,7 +55,7 @@
 	<Diagram
 		{cluster}
 		{version}
-		now={session.now}
+		{now}
 		{speed}
 		{playing}
 		{form}

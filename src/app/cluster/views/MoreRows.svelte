@@ -22,12 +22,12 @@
 
 	function switchExtra(extra: (typeof extras)[number], on: boolean): void {
 		workspace.setOpen(extra, on);
-		if (on) workspace.focus = extra === 'images' ? 'replicas' : 'raft';
+		if (on) workspace.choose(extra === 'images' ? 'replicas' : 'raft');
 	}
 </script>
 
 {#each names.slice(FIXED_TAB_COUNT) as name (name)}
-	<button class="row" role="menuitem" data-diagram={name} onclick={() => (workspace.focus = name)}
+	<button class="row" role="menuitem" data-diagram={name} onclick={() => workspace.choose(name)}
 		><Icon path={DIAGRAMS[name].icon} />{settings.t.diagramNames[name][0]}</button
 	>
 {/each}

@@ -1,5 +1,6 @@
-<!-- @component Shows two live thumbnails beside the main diagram. Clicking a thumbnail makes it the main diagram. -->
+<!-- @component Shows live thumbnails beside the main diagram. Clicking a thumbnail makes it the main diagram. -->
 <script lang="ts">
+	import { onDestroy, tick } from 'svelte';
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { deferredValue } from '../../ui/dom/next-task.svelte.ts';
 	import { providePanelSizes, Size } from '../diagrams/frame/size.svelte.ts';
@@ -9,17 +10,54 @@
 	import type { DisplayedCluster } from './displayed-cluster.ts';
 	import LiveDiagram from './LiveDiagram.svelte';
 
-	let { session, drawn }: { session: Session; drawn: DisplayedCluster | undefined } = $props();
-	const app = useApp();
-	const { settings, workspace } = app;
-	let t = $derived(settings.t.diagram);
-	let names = $derived(app.diagrams.filter((name) => name !== workspace.focus).slice(0, 2));
+	interface Props {
+		session: Session;
+		drawn: DisplayedCluster;
+		names: readonly DiagramName[];
+		/** True to show only the diagrams' names, because their contents could give away a prediction's answer. */
+		isVeiled: boolean;
+	}
 
+	/** The minimum time between two redraws, in ms. */
+	const REDRAW_MS = 250;
+
+	let { session, drawn, names, isVeiled }: Props = $props();
+	const { settings, workspace } = useApp();
+	let t = $derived(settings.t.diagram);
+
+	let cluster = $derived(drawn.cluster);
+	let version = $derived(drawn.version + session.facts.traffic);
+	let shown = $derived(isVeiled ? '' : names.join());
 	// Render each thumbnail in its own browser task, because rendering all three diagrams at once would delay keyboard
 	// input.
-	let changes = $derived(drawn && { ...drawn, names });
-	const upper = deferredValue(() => changes);
-	const lower = deferredValue(() => upper.current);
+	let upper = $state.raw<DisplayedCluster & { shown: string }>();
+	const lower = deferredValue(() => upper);
+	let drawnAt = -Infinity;
+	let timer: ReturnType<typeof setTimeout> | undefined;
+	let latest: typeof upper;
+	$effect(() => {
+		const isSwapped = latest?.shown !== shown;
+		latest = { cluster, version, beats: 0, shown };
+		clearTimeout(timer);
+		timer = setTimeout(
+			() => {
+				drawnAt = performance.now();
+				upper = latest;
+			},
+			isSwapped ? 0 : drawnAt + REDRAW_MS - performance.now()
+		);
+	});
+	onDestroy(() => clearTimeout(timer));
+
+	let column: HTMLElement | null;
+	/** Swaps a thumbnail with the main diagram. Its button disappears, so the focus goes to the diagram's tab. */
+	async function swap(name: DiagramName): Promise<void> {
+		const panel = column?.closest('#diagram');
+		const hadFocus = document.activeElement?.matches('.peeks :focus-visible');
+		workspace.choose(name);
+		await tick();
+		if (hadFocus) panel?.querySelector<HTMLElement>('[role=tab][aria-selected=true]')?.focus();
+	}
 
 	const place = new Size();
 	providePanelSizes(() => place);
@@ -47,15 +85,17 @@
 	onchange={(peeks) => settings.resize({ peeks })}
 	onreset={() => settings.resetSize('peeks')}
 />
-<div class="peeks" style:width="{settings.sizes.peeks}px">
+<div class="peeks" bind:this={column} style:width="{settings.sizes.peeks}px">
 	{#each names as name, i (name)}
-		{@const own = (i === 0 ? upper : lower).current}
+		{@const own = i === 0 ? upper : lower.current}
 		<!-- The button covers the whole thumbnail, so a click anywhere selects the diagram. -->
 		<div class="peek">
-			<button aria-label={t.focus(settings.t.diagramNames[name][0])} onclick={() => (workspace.focus = name)}></button>
-			<p><strong>{settings.t.diagramNames[name][0]}</strong><span>{aside(name)}</span></p>
+			<button aria-label={t.focus(settings.t.diagramNames[name][0])} onclick={() => void swap(name)}></button>
+			<p><strong>{settings.t.diagramNames[name][0]}</strong><span>{isVeiled ? '' : aside(name)}</span></p>
 			<div class="small-picture" style:zoom={settings.scale === 1 ? undefined : settings.scale} use:place.observe inert>
-				{#if changes && own?.names.includes(name)}
+				{#if isVeiled}
+					<p class="veil page-sized">{t.veiled}</p>
+				{:else if own?.shown.includes(name)}
 					<LiveDiagram {session} {name} form="peek" narrow={false} drawn={own} onmenu={() => {}} />
 				{/if}
 			</div>
@@ -98,7 +138,7 @@
 		outline-offset: -3px;
 	}
 
-	.peek p {
+	.peek > p {
 		display: flex;
 		justify-content: space-between;
 		padding: 0.375rem 0.75rem;
@@ -111,6 +151,15 @@
 
 	.peek span {
 		color: var(--ink-2);
+	}
+
+	.veil {
+		display: grid;
+		place-content: center;
+		height: 100%;
+		padding-bottom: 1.5rem;
+		color: var(--ink-2);
+		font-size: 0.78125rem;
 	}
 
 	.small-picture {

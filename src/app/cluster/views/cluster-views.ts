@@ -5,3 +5,4 @@ export { default as Controls } from '../time/Controls.svelte';
 export { default as SkipWait } from '../time/SkipWait.svelte';
 export { default as TimeTools } from '../time/TimeTools.svelte';
 export { default as Diagrams } from './Diagrams.svelte';
+export { followSubject } from './follow-subject.ts';

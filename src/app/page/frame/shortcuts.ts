@@ -155,8 +155,10 @@ export function shortcuts(
 				return true;
 			default: {
 				const diagram = diagramOfKey(session?.shape, key);
-				if (diagram) app.workspace.showDiagram(diagram);
-				return diagram !== undefined;
+				if (!diagram) return false;
+				app.workspace.choose(diagram);
+				app.workspace.showDiagram();
+				return true;
 			}
 		}
 	}

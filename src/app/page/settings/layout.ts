@@ -1,6 +1,4 @@
 // The page layouts. `layoutFor` chooses one based on the window's size.
-import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
-import type { ClusterShape } from '../../../core/world/cluster-shape.ts';
 
 export type Layout = 'wide' | 'desk' | 'narrow' | 'sheet' | 'phone' | 'landscape';
 
@@ -12,7 +10,7 @@ export interface Sizes {
 
 const SIZES: Readonly<Record<Layout, Sizes>> = {
 	wide: { lesson: 440, peeks: 320 },
-	desk: { lesson: 392, peeks: 244 },
+	desk: { lesson: 392, peeks: 272 },
 	narrow: { lesson: 340, peeks: 0 },
 	sheet: { lesson: 0, peeks: 0 },
 	phone: { lesson: 0, peeks: 0 },
@@ -41,25 +39,17 @@ const ROW = 18;
 const AROUND_ROWS = 70;
 
 /**
- * Returns the terminal pane's default minimum height in pixels. That's 14 rows in a 768 px window, and 18 rows in a 900
- * px window.
- * @param shared the height available to the terminal and the diagram together
+ * Returns the terminal pane's default height in pixels. That's 14 rows in a 768 px window, and 18 rows in a 900 px
+ * window. Keep it in sync with ui/styles/first-step.css.
+ * @param height the height below the top bar
  */
-export function minTerminalHeight(shared: number, scale: number): number {
-	const rows = Math.max(8, 14 + Math.floor((shared / scale - 720) / 33));
-	return (AROUND_ROWS + rows * ROW) * scale;
+export function defaultTerminalHeight(height: number, scale: number): number {
+	const rows = Math.max(8, 14 + (height / scale - 720) / 33);
+	return Math.round((AROUND_ROWS + rows * ROW) * scale);
 }
 
-/** The height of an empty diagram, in pixels. */
+/** The height of an empty diagram on a phone or in an embed, and the least that the divider leaves, in pixels. */
 export const MIN_DIAGRAM_HEIGHT = 108;
-
-/** Estimates a diagram's initial height in pixels, so that the terminal doesn't move when the diagram loads. */
-export function initialDiagramHeight(name: DiagramName | undefined, cluster: ClusterShape | undefined): number {
-	if (name === 'classic') return 252;
-	if (!cluster?.formed) return MIN_DIAGRAM_HEIGHT;
-	if (name === 'raft') return cluster.machines.filter(({ role }) => role === 'manager').length > 3 ? 288 : 252;
-	return name === 'networks' ? 144 : MIN_DIAGRAM_HEIGHT;
-}
 
 /** Returns true for desktop layouts, which show the lesson, the diagram and the terminal at the same time. */
 export const isDesktop = (layout: Layout): boolean => layout === 'wide' || layout === 'desk' || layout === 'narrow';

@@ -44,7 +44,7 @@ export class LessonNavigator {
 
 	constructor(
 		private readonly router: Pick<Router, 'route' | 'write'>,
-		protected readonly workspace: Pick<Workspace, 'focus'>,
+		protected readonly workspace: Pick<Workspace, 'focus' | 'sendBack'>,
 		private readonly listener: NavigationListener
 	) {}
 
@@ -179,6 +179,7 @@ export class LessonNavigator {
 		const { lesson, workspace, router } = this;
 		const step = lesson?.steps[index];
 		if (!lesson || !step) return;
+		workspace.sendBack();
 		// If the previous step selected a diagram, go back to the lesson's default, unless the learner has since chosen
 		// another.
 		if (step.view) workspace.focus = step.view;

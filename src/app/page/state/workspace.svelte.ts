@@ -3,7 +3,7 @@ import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { Area } from '../../work/saving/ui-state.ts';
 import { saveValue, loadValue } from '../../work/storage/storage.ts';
 
-/** The optional panels, which stay closed until a step or the learner opens them. */
+/** The optional panels. All but the small diagrams stay closed until a step or the learner opens them. */
 export type OptionalPanel = 'peeks' | 'log' | 'beliefs' | 'images' | 'timeline';
 
 /** The properties of the current step that determine which panels are open. */
@@ -15,12 +15,13 @@ export interface ShownStep {
 	isCauseHidden?: boolean;
 }
 
+/** The entry among the saved panels which says that the learner has switched the small diagrams off. */
+const NO_PEEKS = 'no peeks';
+
 const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value);
 
 /** Tracks which panes, panels and dialogs are visible. */
 export class Workspace {
-	/** The diagram that is shown at full size. */
-	focus = $state<DiagramName>('replicas');
 	/** The selected pane on a small screen. */
 	area = $state<Area>('lesson');
 	/** The pane that a small screen shows below or beside the lesson text. */
@@ -36,6 +37,12 @@ export class Workspace {
 	/** False for a real swarm, which doesn't provide the data for the optional panels. */
 	hasExtras = true;
 
+	/** The diagram that the lesson or the learner has selected. */
+	private selected = $state<DiagramName>('replicas');
+	/** The diagram that an event has put in front of `selected`. */
+	private brought = $state<DiagramName>();
+	/** The key of the step in which the learner last chose a diagram, or '' for the sandbox. */
+	private chosenIn: string | undefined;
 	/** The optional panels that the learner has opened. */
 	private chosen = $state.raw(loadValue('extras', isList) ?? []);
 	/** For each panel, the key of the step in which the learner last closed it. */
@@ -44,24 +51,65 @@ export class Workspace {
 	/** @param step returns the current step, or undefined outside lessons */
 	constructor(readonly step: () => ShownStep | undefined = () => undefined) {}
 
+	/** The diagram that is shown at full size. Setting it doesn't count as the learner's choice. */
+	get focus(): DiagramName {
+		return this.brought ?? this.selected;
+	}
+
+	set focus(name: DiagramName) {
+		this.selected = name;
+		this.brought = undefined;
+	}
+
+	/** Shows the diagram that the learner asked for. Events don't replace it for the rest of the step. */
+	choose(name: DiagramName): void {
+		this.focus = name;
+		this.chosenIn = this.step()?.key ?? '';
+	}
+
+	/** Shows the diagram that an event calls for, unless the learner has chosen one in this step. */
+	bring(name: DiagramName): void {
+		if (this.chosenIn !== (this.step()?.key ?? '')) this.brought = name;
+	}
+
+	/** Undoes `bring`. */
+	sendBack(): void {
+		this.brought = undefined;
+	}
+
+	/** Lets events bring diagrams again. Call this when another cluster is opened. */
+	forgetChoice(): void {
+		this.chosenIn = undefined;
+	}
+
+	/** Who has asked for the small diagrams, if they're open. */
+	get peekDemand(): 'step' | 'learner' | 'default' {
+		return this.isAsked('peeks') ? 'step' : this.chosen.includes('peeks') ? 'learner' : 'default';
+	}
+
 	isOpen(extra: OptionalPanel): boolean {
 		const step = this.step();
 		if (!this.hasExtras || ((extra === 'timeline' || extra === 'images') && step?.isCauseHidden)) return false;
-		const isAsked = step !== undefined && step.show.includes(extra) && this.closedIn[extra] !== step.key;
-		return isAsked || this.chosen.includes(extra);
+		return this.isAsked(extra) || (extra === 'peeks' ? !this.chosen.includes(NO_PEEKS) : this.chosen.includes(extra));
+	}
+
+	private isAsked(extra: OptionalPanel): boolean {
+		const step = this.step();
+		return step !== undefined && step.show.includes(extra) && this.closedIn[extra] !== step.key;
 	}
 
 	/** Opens or closes a panel, and saves the choice. A closed panel reopens when another step requests it. */
 	setOpen(extra: OptionalPanel, on: boolean): void {
-		const others = this.chosen.filter((one) => one !== extra);
-		this.chosen = on ? [...others, extra] : others;
+		const off = extra === 'peeks' ? [NO_PEEKS] : [];
+		const others = this.chosen.filter((one) => one !== extra && one !== off[0]);
+		this.chosen = [...others, ...(on ? [extra] : off)];
 		this.closedIn[extra] = on ? '' : (this.step()?.key ?? '');
 		saveValue('extras', this.chosen);
 	}
 
 	/** Shows a diagram without hiding the lesson text. */
-	showDiagram(name: DiagramName = this.focus): void {
-		this.focus = name;
+	showDiagram(name?: DiagramName): void {
+		if (name) this.focus = name;
 		this.companion = 'diagram';
 		if (this.area === 'terminal') this.area = 'diagram';
 		if (this.enlarged === 'terminal') this.enlarged = undefined;

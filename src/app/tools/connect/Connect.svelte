@@ -63,8 +63,8 @@
 	{#if session}<Lesson {session} />{/if}
 {/snippet}
 
-{#snippet diagram(room: number | undefined)}
-	{#if session && views}<Swarm {app} {session} {views} {room} />{/if}
+{#snippet diagram()}
+	{#if session && views}<Swarm {app} {session} {views} />{/if}
 {/snippet}
 
 {#snippet explanation()}

@@ -11,16 +11,12 @@
 		app: ConnectState;
 		session: Session;
 		views: ClusterViews;
-		/** Maximum height of the panel, in px. If undefined, the panel fills its parent. */
-		room: number | undefined;
 	}
 
-	let { app, session, views, room }: Props = $props();
+	let { app, session, views }: Props = $props();
 	let { settings, workspace } = $derived(app);
 	// Don't let menus type commands into the terminals, because we can't tell which program is running in a real shell.
 	offerTerminals(() => []);
-	/** Height of the tab bar, in px. */
-	const BAR = 40;
 
 	function openTerminal(machine: string): void {
 		if (session.machines.some(({ name }) => name === machine)) app.openTerminal(machine);
@@ -34,7 +30,7 @@
 	>
 </div>
 <div class="swarm" class:managers={workspace.focus === 'raft'} use:withoutTerms>
-	<views.Diagrams {session} room={room && room - BAR * settings.scale} hasBar={false} onmachine={openTerminal} />
+	<views.Diagrams {session} isStage hasBar={false} onmachine={openTerminal} />
 </div>
 
 <style>

@@ -4,6 +4,8 @@ import { listSome } from './phrases.ts';
 
 export const machine = {
 	kind: { manager: 'manager', worker: 'worker' },
+	/** Name of the drawing that shows only the machines. */
+	all: 'Machines',
 	notInSwarm: 'not in a swarm',
 	joining: 'trying to join',
 	/** Label for a stale node whose machine has rejoined with a new node ID. */

@@ -28,6 +28,8 @@ export const diagrams = {
 		open: 'Open the diagram',
 		close: 'Close the diagram',
 		focus: (name: string): string => `Switch to ${name}`,
+		/** Replaces a small diagram while it could give away the answer to a prediction. */
+		veiled: 'Appears after your prediction',
 		term: (n: number): string => `term ${n}`,
 		request: (n: number): string => `request ${n}`
 	},

@@ -5,6 +5,7 @@ import { listSome } from './phrases.ts';
 
 export const machine: ClusterTexts['machine'] = {
 	kind: { manager: '管理节点', worker: '工作节点' },
+	all: '机器',
 	notInSwarm: '不在集群中',
 	joining: '正在尝试加入',
 	former: '旧记录',

@@ -21,6 +21,7 @@ export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'explanation
 		open: '打开图示',
 		close: '关闭图示',
 		focus: (name) => `切换到：${name}`,
+		veiled: '做出预测后显示',
 		term: (n) => `任期 ${n}`,
 		request: (n) => `请求 ${n}`
 	},

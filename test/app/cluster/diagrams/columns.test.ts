@@ -132,7 +132,7 @@ it('at the side, names all nodes or none', () => {
 	const named = (nodes: number): boolean[] => {
 		const places = smallLayout(spread(nodes, 'web', nodes * 2), { width: 244, height: 90 });
 		expect(places.height).toBeLessThanOrEqual(90);
-		return [...new Set([...places.columns.values()].map(({ hasName }) => hasName))];
+		return [...new Set([...places.columns.values()].map(({ name }) => name !== 'none'))];
 	};
 	expect([named(6), named(12)]).toEqual([[true], [false]]);
 });

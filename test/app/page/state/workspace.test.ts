@@ -28,12 +28,42 @@ it('keeps closed what the learner has closed, until another step asks for it', (
 });
 
 it("remembers the learner's choice, and ignores anything else that's stored", () => {
+	open().setOpen('log', true);
+	expect(open().isOpen('log')).toBe(true);
+	open().setOpen('log', false);
+	expect(open().isOpen('log')).toBe(false);
+	saveValue('extras', 'log');
+	expect(open().isOpen('log')).toBe(false);
+});
+
+it('has the small diagrams open until the learner switches them off, and then for a step that asks', () => {
+	expect([open().isOpen('peeks'), open().peekDemand]).toEqual([true, 'default']);
+	saveValue('extras', ['peeks']);
+	expect([open().isOpen('peeks'), open().peekDemand]).toEqual([true, 'learner']);
+	open().setOpen('peeks', false);
+	open().setOpen('log', true);
+	expect(open().isOpen('peeks')).toBe(false);
+	step = { key: 'one', show: ['peeks'] };
+	expect([open().isOpen('peeks'), open().peekDemand]).toEqual([true, 'step']);
+	step = undefined;
 	open().setOpen('peeks', true);
 	expect(open().isOpen('peeks')).toBe(true);
-	open().setOpen('peeks', false);
-	expect(open().isOpen('peeks')).toBe(false);
-	saveValue('extras', 'peeks');
-	expect(open().isOpen('peeks')).toBe(false);
+});
+
+it('lets events bring a diagram, unless the learner has chosen one in this step', () => {
+	const workspace = open();
+	step = { key: 'one', show: [] };
+	workspace.focus = 'raft';
+	workspace.bring('ingress');
+	expect(workspace.focus).toBe('ingress');
+	workspace.sendBack();
+	expect(workspace.focus).toBe('raft');
+	workspace.choose('replicas');
+	workspace.bring('ingress');
+	expect(workspace.focus).toBe('replicas');
+	step = { key: 'two', show: [] };
+	workspace.bring('ingress');
+	expect(workspace.focus).toBe('ingress');
 });
 
 it("shows a diagram without hiding the lesson's text", () => {

@@ -13,6 +13,8 @@
 		sentence: string;
 		width: number;
 		height: number;
+		/** The factor by which the drawing is enlarged. `width` and `height` are its size before that. */
+		zoom?: number;
 		/** True if the diagram is a thumbnail, which can't be focused with the keyboard. */
 		peek: boolean;
 		onmenu?: DrawingProps<unknown>['onmenu'];
@@ -21,13 +23,25 @@
 		children: Snippet;
 	}
 
-	let { name, sentence, width, height, peek, onfocus, onmenu = () => {}, service, children }: Props = $props();
+	let {
+		name,
+		sentence,
+		width,
+		height,
+		zoom = 1,
+		peek,
+		onfocus,
+		onmenu = () => {},
+		service,
+		children
+	}: Props = $props();
 	const uid = $props.id();
 </script>
 
 <svg
-	{width}
-	{height}
+	width={zoom === 1 ? width : Math.floor(width * zoom)}
+	height={zoom === 1 ? height : Math.floor(height * zoom)}
+	viewBox={zoom === 1 ? undefined : `0 0 ${width} ${height}`}
 	role="graphics-document"
 	aria-roledescription={name}
 	aria-label={name}

@@ -1,5 +1,6 @@
 import { getContext, setContext } from 'svelte';
 import type { DiagramSize } from '../diagram-props.ts';
+import { useStage } from './stage.ts';
 
 /**
  * Returns the dimensions of the panel that holds diagrams of the given size. The width is 0 until the browser has laid
@@ -80,8 +81,10 @@ export function measuredSize(width: number, height: number): Size {
 /** The space available to a diagram, in px. */
 export interface AvailableSpace {
 	readonly width: number;
-	/** The maximum height. A diagram should be no taller than its content needs. */
+	/** The maximum height. Except on the stage, a diagram should be no taller than its content needs. */
 	readonly height: number;
+	/** True if the diagram should grow to fill the space (see `enlarger`). */
+	readonly isStage: boolean;
 	/** Svelte action that measures the width of the diagram's root element. */
 	observe: Size['observe'];
 }
@@ -100,6 +103,7 @@ export function availableSpace(size: DiagramSize, width: number, height: number)
 		get height() {
 			return panel?.height || height;
 		},
+		isStage: size === 'focus' && useStage() !== undefined,
 		observe: root.observe
 	};
 }

@@ -323,7 +323,7 @@
 		{#if view.messages.length === 0}
 			{@const said =
 				view.filtered > 0 ? { title: texts.filtered.title, text: texts.filtered.text(view.filtered) } : texts.none}
-			<Empty title={said.title} text={said.text} />
+			<Empty title={said.title} text={said.text} isAlone={false} />
 		{/if}
 		<div class="over" style:--all="{view.messages.length > 0 ? scale.height : 0}px">
 			<div class="scroller" bind:this={scroller} use:space.observe onscroll={scrolled} use:zooms>

@@ -10,6 +10,7 @@
 	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
+	import { enlarger } from '../frame/enlarge.ts';
 	import Patterns from '../glyphs/Patterns.svelte';
 	import { raftLinks } from './raft-links.ts';
 	import { raftLayout } from './raft-layout.ts';
@@ -46,6 +47,8 @@
 	}: Props = $props();
 	/** Height of a row in the `RaftBeliefs` table, in px. */
 	const BELIEF_ROW_HEIGHT = 25;
+	/** The width, in px, that keeps the quorum gauge's texts on two lines. */
+	const MIN_ENLARGED_WIDTH = 620;
 	const uid = $props.id();
 	const motion = new MotionState();
 	// svelte-ignore state_referenced_locally
@@ -58,13 +61,21 @@
 	let details = $derived(!peek && (log || beliefs) ? RAFT_DETAILS.current : undefined);
 	let sentence = $derived(raftText(view, language).sentence);
 	let hasBeliefs = $derived(!peek && beliefs && view.managers.length > 0 && view.seenBy === '');
+	const enlarge = enlarger();
 	let layout = $derived(
-		raftLayout(view, size, {
-			width: Math.max(peek ? 120 : 300, width),
-			height: hasBeliefs ? height - (view.beliefs.length + 1) * BELIEF_ROW_HEIGHT : height,
-			texts,
-			hasLog: log
-		})
+		enlarge(
+			// The log and the managers' views need the space themselves.
+			{ width: Math.max(peek ? 120 : 300, width), height, isStage: space.isStage && !log && !hasBeliefs },
+			{ minWidth: MIN_ENLARGED_WIDTH },
+			(drawnWidth) =>
+				raftLayout(view, size, {
+					width: drawnWidth,
+					height: hasBeliefs ? height - (view.beliefs.length + 1) * BELIEF_ROW_HEIGHT : height,
+					texts,
+					hasLog: log,
+					isStage: space.isStage
+				})
+		)
 	);
 	/** Update the election timers at most 30 times per second, which looks smooth and saves DOM updates. */
 	let grain = $derived(33 * Math.max(speed, 0.1));
@@ -90,9 +101,18 @@
 	{#if view.hadManagers}<Empty title={t.none.title} text={t.gone} {peek} />{:else}
 		<Empty title={t.none.title} text={t.none.text} command="docker swarm init" {peek} />{/if}
 {/if}
-{#if view.managers.length > 0 || (view.hadManagers && !peek)}
-	<div class="raft" use:space.observe use:motion.observe>
-		<Drawing name={t.name} {sentence} width={layout.width} height={layout.height} {peek} {onfocus} {onmenu}>
+{#if view.managers.length > 0 || (view.hadManagers && !peek && !space.isStage)}
+	<div class="raft" class:centred={peek || (space.isStage && !hasBeliefs)} use:space.observe use:motion.observe>
+		<Drawing
+			name={t.name}
+			{sentence}
+			width={layout.width}
+			height={layout.height}
+			zoom={layout.zoom}
+			{peek}
+			{onfocus}
+			{onmenu}
+		>
 			<Patterns id={uid} />
 			{#each layout.sides as { side, x, y, width, height, tag, lines } (side.letter)}
 				<g class="side" class:minority={!side.isMajority} data-side={side.letter} use:appear={{ moves }}>
@@ -198,6 +218,13 @@
 {/if}
 
 <style>
+	.centred {
+		display: grid;
+		grid-template-columns: 100%;
+		align-content: center;
+		min-height: 100%;
+	}
+
 	.place {
 		outline: none;
 		cursor: pointer;

@@ -34,9 +34,12 @@
 		const rest = texts.raft.remaining(Math.ceil(left / 500) * 500);
 		return text ? `${text}, ${rest}` : rest;
 	});
+	let isLarge = $derived(r > 40);
 	/** The largest font size at which the name fits inside the hexagon, or undefined if it doesn't fit at all. */
 	let nameSize = $derived(
-		(peek ? [12, 11] : [14, 13, 12, 11]).find((px) => textWidth(manager.machine, px, 'mono') <= 1.73 * r - 4)
+		(peek ? [12, 11] : [...(isLarge ? [18, 16] : []), 14, 13, 12, 11]).find(
+			(px) => textWidth(manager.machine, px, 'mono') <= 1.73 * r - 4
+		)
 	);
 	/**
 	 * The label shows the role in bold, followed by details. If the name doesn't fit inside the hexagon, the label shows
@@ -45,7 +48,9 @@
 	let line = $derived.by(() => {
 		const role = texts.raft.roleOf(manager);
 		const [strong, plain] = nameSize ? [role, sub] : [manager.machine, role];
-		const px = [12.5, 12, 11].find((one) => textWidth(strong, one, 'sans', 600) <= label.width);
+		const px = [...(isLarge ? [14] : []), 12.5, 12, 11].find(
+			(one) => textWidth(strong, one, 'sans', 600) <= label.width
+		);
 		if (peek || !px) return undefined;
 		const width = textWidth(strong, px, 'sans', 600) + textWidth(` ${plain}`, 12) + 2;
 		return { strong, px, plain: width <= label.width ? plain : '' };
@@ -75,7 +80,9 @@
 		<text class="name" y={far ? r * 0.44 : peek ? 4.4 : -1} style:font-size="{nameSize}px">{manager.machine}</text>
 	{/if}
 	{#if !far && !peek && manager.role !== 'unknown'}
-		<text class="of-term" y={nameSize ? 13 : 4}>{texts.raft.term(manager.term)}</text>
+		<text class="of-term" class:large={isLarge} y={!nameSize ? 4 : isLarge ? 17 : 13}
+			>{texts.raft.term(manager.term)}</text
+		>
 	{/if}
 	{#if line}
 		<text class="role" y={label.y + 13} style:font-size="{line.px}px"
@@ -97,6 +104,10 @@
 
 	.of-term {
 		font: 400 11px/1 var(--mono);
+	}
+
+	.large {
+		font-size: 13px;
 	}
 
 	/* Outline the term text, because it overlaps the dashed border of a small hexagon. */

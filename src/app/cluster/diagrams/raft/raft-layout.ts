@@ -46,6 +46,8 @@ export interface GaugeLayout extends Point {
 interface LayoutOptions extends Extent {
 	texts: ClusterTexts;
 	hasLog: boolean;
+	/** True if the ring should fill the height, instead of only being large enough to read. */
+	isStage?: boolean;
 }
 
 /** Candidate sizes for the ring of managers, largest first. The first size that fits is used. */
@@ -57,6 +59,12 @@ const SIZES: readonly RingSize[] = [
 /** The most compact ring size, used on phones when the quorum gauge doesn't fit. */
 const LOWEST: RingSize = { radius: 27, depth: 36, minGap: 4 };
 const ENLARGED = { from: 560, size: { radius: 46, depth: 170, minGap: 60 } };
+/** Larger sizes, which are tried first on the stage. */
+const STAGE_SIZES: readonly RingSize[] = [
+	{ radius: 52, depth: 84, minGap: 30 },
+	{ radius: 46, depth: 76, minGap: 28 },
+	{ radius: 41, depth: 70, minGap: 26 }
+];
 const SMALL_SIZES: readonly RingSize[] = [30, 26, 22, 18, 14, 10, 7].map((radius) => ({
 	radius,
 	depth: radius * 1.6,
@@ -79,7 +87,7 @@ export function raftLayout(view: RaftViewModel, size: DiagramSize, options: Layo
 	const hasLog = options.hasLog && !isPeek && view.managers.length > 0;
 	const beside = hasLog ? logWidthBeside(view, options.width) : 0;
 	let layout!: RaftLayout;
-	for (const ring of isPeek ? SMALL_SIZES : sizesFor(view, options.width - beside, options.height)) {
+	for (const ring of isPeek ? SMALL_SIZES : sizesFor(view, { ...options, width: options.width - beside })) {
 		layout = placeMachines(view, ring, isPeek, { ...options, width: options.width - beside });
 		if (layout.height <= options.height) break;
 	}
@@ -97,9 +105,10 @@ export function raftLayout(view: RaftViewModel, size: DiagramSize, options: Layo
 
 const heightOfSides = ({ cuts, height }: RaftLayout): number => (cuts[0] ? cuts[0].y2 + 2 : height);
 
-function sizesFor(view: RaftViewModel, width: number, height: number): readonly RingSize[] {
+function sizesFor(view: RaftViewModel, { width, height, isStage, hasLog }: LayoutOptions): readonly RingSize[] {
 	if (width < 480) return SIZES.slice(view.partition ? 2 : 1);
-	return height >= ENLARGED.from ? [ENLARGED.size, ...SIZES] : SIZES;
+	if (height >= ENLARGED.from) return [ENLARGED.size, ...SIZES];
+	return isStage && !hasLog && view.managers.length <= 5 ? [...STAGE_SIZES, ...SIZES] : SIZES;
 }
 
 function placeMachines(

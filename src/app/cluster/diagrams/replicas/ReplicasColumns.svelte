@@ -4,15 +4,16 @@
 -->
 <script lang="ts">
 	import { SvelteSet } from 'svelte/reactivity';
-	import type { ReplicasViewModel, TaskMark } from '../../../../core/view/replicas/replicas.ts';
+	import { boxesOf, type ReplicasViewModel, type TaskMark } from '../../../../core/view/replicas/replicas.ts';
 	import { replicasText } from '../../../../languages/narration/text-alternative.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
+	import { enlarger } from '../frame/enlarge.ts';
 	import Patterns from '../glyphs/Patterns.svelte';
 	import TaskBox from '../glyphs/TaskBox.svelte';
 	import { isNewTask } from '../glyphs/task-style.ts';
-	import { columnLayout, type ColumnForm, type PlacedColumn } from './columns.ts';
+	import { columnLayout, type ColumnForm, type ColumnLayout, type PlacedColumn } from './columns.ts';
 	import { appear, glide, leave, outlineChange, translate } from '../motion.ts';
 	import { IMAGES } from '../lazy.ts';
 	import ReplicasNode from './ReplicasNode.svelte';
@@ -34,6 +35,11 @@
 	 * them would make the layout jump.
 	 */
 	const NOTICEABLE_MS = 500;
+	/**
+	 * Sizes on the stage, in px: the width that a node keeps when it's enlarged, the height up to which the nodes are
+	 * stretched, and the margin below them.
+	 */
+	const STAGE = { column: 176, height: 420, margin: 8 };
 
 	let { view, now, speed, playing, size, isLow, language, onfocus, onmenu }: Props = $props();
 	const uid = $props.id();
@@ -55,8 +61,27 @@
 	});
 	let details = $derived(IMAGES.loaded);
 	let images = $derived(view.images && details?.imagePlacer(view.images, texts));
-	let layout = $derived(
-		columnLayout(shown, { form, width: space.width, height: space.height - bands.height, open, texts, images })
+	const enlarge = enlarger();
+	let layout = $derived.by(() => {
+		const options = { form, height: space.height - bands.height, open, texts, images };
+		if (!space.isStage || form !== 'columns')
+			return { ...columnLayout(shown, { ...options, width: space.width }), zoom: 1 };
+		const layoutAt = (width: number, minHeight = 0): ColumnLayout =>
+			columnLayout(shown, { ...options, width, minHeight, isTall: width < space.width });
+		const reserved = bands.height + STAGE.margin;
+		const { width, zoom } = enlarge(
+			space,
+			{ minWidth: Math.max(2, view.columns.length) * STAGE.column, reserved },
+			layoutAt
+		);
+		return { ...layoutAt(width, Math.min(STAGE.height, (space.height - reserved) / zoom)), zoom };
+	});
+	/** True if the nodes have nothing on them, which leaves their space to a large icon. */
+	let isBare = $derived(
+		space.isStage &&
+			!view.images &&
+			view.services.length === 0 &&
+			view.columns.every((column) => boxesOf(column).length + column.history.length + column.volumes.length === 0)
 	);
 	let folded = $derived(view.columns.filter(({ key, history }) => history.length > 0 && !open.has(key)));
 
@@ -123,13 +148,22 @@
 			{/if}
 		</div>
 	</div>
-	<Drawing name={t.name} {sentence} width={layout.width} height={layout.height} peek={false} {onfocus} {onmenu}>
+	<Drawing
+		name={t.name}
+		{sentence}
+		width={layout.width}
+		height={layout.height}
+		zoom={layout.zoom}
+		peek={false}
+		{onfocus}
+		{onmenu}
+	>
 		<Patterns id={uid} />
 		{#each view.columns as column (column.key)}
 			{@const { key, mark, history } = column}
 			{@const place = layout.columns.get(key)!}
 			<g class="column" use:appear={{ moves }}>
-				<ReplicasNode node={column} {place} {texts} reduced={motion.reduced} />
+				<ReplicasNode node={column} {place} {isBare} {texts} reduced={motion.reduced} />
 				{#if place.fold}
 					{@const { width, height, text } = place.fold}
 					<g

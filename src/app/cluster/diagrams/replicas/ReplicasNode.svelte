@@ -14,12 +14,16 @@
 		/** The node to draw, or undefined for the box that holds unassigned tasks. */
 		node: { key: string; mark: MachineMark } | undefined;
 		place: PlacedColumn;
+		/** True to repeat the node's icon, large, in the space for its tasks. */
+		isBare?: boolean;
 		texts: ClusterTexts;
 		reduced: boolean;
 	}
 
-	let { node, place, texts, reduced }: Props = $props();
+	let { node, place, isBare = false, texts, reduced }: Props = $props();
 	let { width, height } = $derived(place);
+	let free = $derived(height - place.head.height);
+	let radius = $derived(isBare ? Math.min(44, width * 0.28, free * 0.32) : 0);
 </script>
 
 {#snippet sheet()}
@@ -46,6 +50,9 @@
 	>
 		{@render sheet()}
 		<g transform="translate(17 15)"><Machine {mark} r={mark.leader ? 6.2 : 7.5} /></g>
+		{#if radius > 12}
+			<g transform={translate({ x: width / 2, y: height - free / 2 - 4 })}><Machine {mark} r={radius} /></g>
+		{/if}
 	</g>
 {:else}
 	<g class="apart" transform={translate(place)}>{@render sheet()}</g>

@@ -10,7 +10,7 @@
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import { serviceStyle } from '../glyphs/service-style.ts';
 	import { taskStyle } from '../glyphs/task-style.ts';
-	import { smallLayout } from './small-columns.ts';
+	import { BESIDE, smallLayout } from './small-columns.ts';
 	import { translate } from '../motion.ts';
 	import ReplicasServices from './ReplicasServices.svelte';
 	import { measuredSize, availableSpace } from '../frame/size.svelte.ts';
@@ -30,10 +30,14 @@
 			{@const place = layout.columns.get(key)!}
 			<g transform={translate(place)} data-mark="node {key}" data-machine={mark.machine}>
 				<NodeSheet width={place.width} height={place.height} rx={5} look={nodeStyle(mark)} />
-				<g transform="translate({place.width / 2} 12)"><Machine {mark} r={6.5} /></g>
-				{#if place.hasName}<text x={place.width / 2} y="31">{mark.machine}</text>{/if}
+				<g transform="translate({place.name === 'beside' ? 12 : place.width / 2} 12)"><Machine {mark} r={6} /></g>
+				{#if place.name === 'beside'}
+					<text class="name" x={BESIDE.icon} y="16">{mark.machine}</text>
+				{:else if place.name === 'below'}
+					<text class="name" x={place.width / 2} y="31" text-anchor="middle">{mark.machine}</text>
+				{/if}
 			</g>
-			{#each place.bars as { task, width, height, ...at } (task.id)}
+			{#each place.bars as { task, label, width, height, ...at } (task.id)}
 				{@const look = serviceStyle(task.order)}
 				<g
 					class={taskStyle(task)}
@@ -46,6 +50,7 @@
 				>
 					<rect class="body" {width} {height} rx="2" />
 					<path class="hue" d="M.6 .6h{Math.min(5, width / 3)}v{height - 1.2}H.6z" />
+					{#if label}<text x={BESIDE.hue} y={height / 2 + 3.8}>{label}</text>{/if}
 				</g>
 			{/each}
 		{/each}
@@ -60,7 +65,14 @@
 	text {
 		fill: var(--ink);
 		font: 500 11px/1 var(--mono);
-		text-anchor: middle;
+	}
+
+	.name {
+		font-weight: 600;
+	}
+
+	.over text {
+		fill: var(--ink-2);
 	}
 
 	.body {
@@ -87,6 +99,7 @@
 
 	.over .body {
 		stroke: var(--line-2);
+		stroke-dasharray: 2.6 2;
 	}
 
 	.failed .body {

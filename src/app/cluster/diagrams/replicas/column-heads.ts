@@ -34,13 +34,15 @@ const nameEnd = ({ machine }: MachineMark): number => HEAD.name + textWidth(mach
 /**
  * Lays out the headers of all nodes in a consistent format. If space is tight, it drops the address, then shortens the
  * managers' status, and finally moves the status to a second line.
+ * @param isTall true if an address that doesn't fit beside the name may take a line of its own
  * @returns the headers, indexed by column key
  */
 export function headsOf(
 	columns: readonly NodeColumn[],
 	width: number,
 	form: 'columns' | 'rows' | 'low',
-	texts: ClusterTexts
+	texts: ClusterTexts,
+	isTall = false
 ): Map<string, Head> {
 	const marks = columns.map(({ mark }) => mark);
 	const spaceBeside = (mark: MachineMark): number => width - HEAD.inset - nameEnd(mark) - SPACE;
@@ -61,6 +63,7 @@ export function headsOf(
 		const beside: Line[] = [];
 		const hasAddress = hasAddresses && form !== 'rows' && addressFits(mark, form === 'low' ? status : '');
 		if (hasAddress) beside.push({ kind: 'address', text: mark.address, x: nameEnd(mark) + SPACE });
+		else if (isTall && mark.address) lines.push({ kind: 'address', text: mark.address, x: HEAD.name });
 		if (!isBelow && (hasAddress ? addressFits(mark, status) : rest(mark, status) >= 0))
 			beside.push(atRight(status, width));
 		else if (form !== 'low' || !isHealthy(mark)) lines.push(...wrapped('status', status, width));

@@ -59,6 +59,10 @@ interface LayoutOptions {
 	open: ReadonlySet<string>;
 	texts: ClusterTexts;
 	images?: ImagePlacer | undefined;
+	/** True if there's height to spare for a second line in the nodes' headers. */
+	isTall?: boolean;
+	/** If the layout is lower than this many px, the nodes are stretched. */
+	minHeight?: number;
 }
 
 const MARGIN = 12;
@@ -73,11 +77,14 @@ export function columnLayout(view: ReplicasViewModel, options: LayoutOptions): C
 	const shown = view.columns.flatMap((column) => [...boxesOf(column), ...unfolded(column, options)]);
 	const frame = options.form === 'rows' ? rowFrame(view, options) : columnFrame(view, shown, options);
 	const max = Math.max(tasksPerNode(view), ...view.columns.map((column) => boxesOf(column).length));
-	const candidates = arrangements(shown, frame.body.width, max).map((arrangement) =>
-		place(view, frame, arrangement, options)
-	);
+	const formats = arrangements(shown, frame.body.width, max);
+	const candidates = formats.map((arrangement) => place(view, frame, arrangement, options));
 	const lowest = candidates.reduce((best, option) => (option.height < best.height ? option : best));
-	return candidates.find(({ height }) => height <= options.height) ?? lowest;
+	const chosen = candidates.find(({ height }) => height <= options.height) ?? lowest;
+	const spare = (options.minHeight ?? 0) - chosen.height;
+	if (spare <= 0) return chosen;
+	const lines = Math.ceil(view.columns.length / frame.perLine);
+	return place(view, frame, formats[candidates.indexOf(chosen)]!, options, Math.floor(spare / lines));
 }
 
 /** The dimensions that are shared by all nodes' columns. */
@@ -91,14 +98,20 @@ interface Frame {
 }
 
 /** Chooses the column width, putting as many nodes side by side as their names and task names allow. */
-function columnFrame({ columns }: ReplicasViewModel, shown: TaskMark[], { form, width, texts }: LayoutOptions): Frame {
+function columnFrame({ columns }: ReplicasViewModel, shown: TaskMark[], options: LayoutOptions): Frame {
+	const { form, width, texts, isTall } = options;
 	const space = width - 2 * MARGIN + GAP;
 	const names = Math.max(headWidth(columns), minTaskWidth(shown) + 2 * PAD);
 	const least = Math.min(COLUMN.wrapsFrom, Math.max(form === 'low' ? 0 : COLUMN.least, names));
 	const lines = Math.ceil(columns.length / Math.max(1, Math.floor(space / (least + GAP))));
 	const perLine = Math.ceil(columns.length / lines);
 	const each = Math.floor(space / perLine) - GAP;
-	return { perLine, width: each, heads: headsOf(columns, each, form, texts), body: { x: PAD, width: each - 2 * PAD } };
+	return {
+		perLine,
+		width: each,
+		heads: headsOf(columns, each, form, texts, isTall),
+		body: { x: PAD, width: each - 2 * PAD }
+	};
 }
 
 function rowFrame({ columns }: ReplicasViewModel, { width, texts }: LayoutOptions): Frame {
@@ -120,7 +133,14 @@ function tasksPerNode({ columns, services, waiting }: ReplicasViewModel): number
 
 const unfolded = ({ key, history }: NodeColumn, { open }: LayoutOptions): TaskMark[] => (open.has(key) ? history : []);
 
-function place(view: ReplicasViewModel, frame: Frame, arrangement: Arrangement, options: LayoutOptions): ColumnLayout {
+/** @param stretch the height to add to each line of nodes, in px */
+function place(
+	view: ReplicasViewModel,
+	frame: Frame,
+	arrangement: Arrangement,
+	options: LayoutOptions,
+	stretch = 0
+): ColumnLayout {
 	const columns = new Map<string, PlacedColumn>();
 	const isRows = options.form === 'rows';
 	const reserved = isRows ? 0 : Math.ceil(tasksPerNode(view) / arrangement.perRow) * (arrangement.height + BOX.gap);
@@ -134,7 +154,7 @@ function place(view: ReplicasViewModel, frame: Frame, arrangement: Arrangement, 
 			const corner = { x: MARGIN + i * (frame.width + GAP), y };
 			return placeColumn(column, corner, topOf(column.key), frame, arrangement, options);
 		});
-		const height = Math.max(heads, least, ...placed.map((one) => one.height));
+		const height = Math.max(heads, least, ...placed.map((one) => one.height)) + stretch;
 		line.forEach(({ key }, i) => {
 			const { foot, images, ...column } = placed[i]!;
 			const end = y + height - BOX.gap - (images?.height ?? 0);

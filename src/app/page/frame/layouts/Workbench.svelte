@@ -1,11 +1,11 @@
 <!--
-	@component Stacks the diagram, the explanation line, the time bar and the terminal. The terminal takes the remaining
-	height.
+	@component Stacks the diagram, the explanation line, the time bar and the terminal. The terminal has a fixed
+	height, and the diagram takes the rest.
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import { deferredFlag } from '../../../ui/dom/next-task.svelte.ts';
-	import { initialDiagramHeight, MIN_DIAGRAM_HEIGHT, minTerminalHeight } from '../../settings/layout.ts';
+	import { defaultTerminalHeight, MIN_DIAGRAM_HEIGHT } from '../../settings/layout.ts';
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
 	import Separator from '../../../ui/widgets/Separator.svelte';
@@ -13,8 +13,8 @@
 	import type { LayoutProps } from './layout-props.ts';
 
 	interface Props extends Omit<LayoutProps, 'lesson'> {
-		/** The panes to render for a real swarm, which has no time bar. `diagram` receives its maximum height in pixels. */
-		real?: { diagram: Snippet<[room: number | undefined]>; explanation: Snippet; terminal: Snippet };
+		/** The panes to render for a real swarm, which has no time bar. */
+		real?: { diagram: Snippet; explanation: Snippet; terminal: Snippet };
 	}
 
 	let { session, views, real }: Props = $props();
@@ -29,31 +29,30 @@
 	const TOP_BAR = 48;
 	let box = $state.raw<DOMRectReadOnly>();
 	let linesBox = $state.raw<DOMRectReadOnly>();
-	let terminalBox = $state.raw<DOMRectReadOnly>();
 	let height = $derived(box?.height ?? innerHeight - TOP_BAR);
 	/** The height available to the diagram and the terminal together, in pixels. */
 	let shared = $derived(height - (linesBox ? linesBox.height + 1 : LINE * settings.scale));
 	let highest = $derived(shared - (BAR + MIN_DIAGRAM_HEIGHT) * settings.scale);
-	let chosen = $derived(workspace.enlarged ? undefined : settings.terminalHeight);
-	/** Halve the terminal's minimum height during an incident's debrief, where the diagram matters more. */
-	let terminalShare = $derived(session.initial?.lesson?.incident && !session.isCauseHidden ? 0.5 : 1);
-	/** The diagram's maximum height in pixels, or undefined if it fills the remaining space. */
-	let room = $derived(
-		workspace.enlarged || chosen
-			? undefined
-			: Math.max(BAR * settings.scale, shared - minTerminalHeight(height, settings.scale) * terminalShare)
-	);
-	let guess = $derived(initialDiagramHeight(workspace.focus, session.shape));
+	/** The height, in pixels, that the editor takes from the diagram. */
+	const EDITOR = 108;
+	/** The terminal pane's height in pixels. Only the learner changes it, by dragging or by what they open. */
+	let terminalHeight = $derived.by(() => {
+		const usual = defaultTerminalHeight(height, settings.scale);
+		// An incident's debrief lists its clues below the diagram, and doesn't need the terminal.
+		const isDebrief = session.initial?.lesson?.incident && !session.isCauseHidden;
+		const automatic = session.files.isOpen ? usual + EDITOR * settings.scale : isDebrief ? usual / 2 : usual;
+		return Math.min(settings.terminalHeight ?? automatic, highest);
+	});
 </script>
 
 <div class="bench" bind:contentRect={box}>
 	{#if workspace.enlarged !== 'terminal'}
 		{#if real}
-			{@render real.diagram(room)}
+			{@render real.diagram()}
 		{:else if views}
-			<views.Diagrams {session} {room} {guess} />
+			<views.Diagrams {session} isStage />
 		{:else}
-			<DiagramPlaceholder height={room && Math.min(room, (BAR + guess) * settings.scale)} />
+			<DiagramPlaceholder />
 		{/if}
 	{/if}
 	<div class="lines" bind:contentRect={linesBox}>
@@ -82,7 +81,7 @@
 		{:else}
 			<Separator
 				orientation="horizontal"
-				value={chosen ? Math.min(chosen, highest) : (terminalBox?.height ?? highest)}
+				value={terminalHeight}
 				min={120 * settings.scale}
 				max={highest}
 				after
@@ -91,7 +90,7 @@
 				onreset={() => settings.setTerminalHeight(undefined)}
 			/>
 		{/if}
-		<div class="terminal" style:flex={chosen && `0 0 ${Math.min(chosen, highest)}px`} bind:contentRect={terminalBox}>
+		<div class="terminal" style:flex={workspace.enlarged ? undefined : `0 0 ${terminalHeight}px`}>
 			{#if real}{@render real.terminal()}{:else}<TerminalPane {session} />{/if}
 		</div>
 	{/if}

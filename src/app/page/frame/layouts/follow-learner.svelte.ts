@@ -1,5 +1,6 @@
 import { tick, untrack } from 'svelte';
 import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
+import { CLUSTER_VIEWS } from '../../../cluster/views/lazy.ts';
 import { quotesOf } from '../../../panes/xterm/scrolling/quoted-output.ts';
 import { isDesktop } from '../../settings/layout.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
@@ -10,13 +11,23 @@ const PROGRESS_ONLY_COMMAND = /^docker (service (create|scale|update|rollback)|n
 /**
  * Switches panes automatically to show what the learner needs next, mainly on small screens. Must be called during
  * component initialisation.
+ * @param isDiagramFixed true if requests and elections must not bring their diagrams
  */
-export function followLearner(app: AppState): void {
+export function followLearner(app: AppState, isDiagramFixed = false): void {
+	if (!isDiagramFixed) followEvents(app);
 	followSteps(app);
 	followCommands(app);
 	followFaults(app);
 	followFiles(app);
 	closeUnusedEditor(app);
+}
+
+/** Lets requests and elections bring their diagrams, once the diagrams have loaded. */
+function followEvents(app: AppState): void {
+	$effect(() => {
+		app.workspace.forgetChoice();
+		return app.session?.facts.watch((events) => CLUSTER_VIEWS.loaded?.followSubject(app, events));
+	});
 }
 
 /** The minimum phone height, in pixels, for showing the diagram together with enough lesson text. */

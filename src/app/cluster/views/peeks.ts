@@ -1,0 +1,36 @@
+import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
+import type { ClusterView } from '../../../core/view/cluster.ts';
+import { isCoreDiagram } from './subject.ts';
+
+/** Who wants the small diagrams: the current step, the learner, or nobody in particular. */
+export type PeekDemand = 'step' | 'learner' | 'default';
+
+export interface PeekSituation {
+	main: DiagramName;
+	/** The available diagrams, with those listed by the lesson first. */
+	diagrams: readonly DiagramName[];
+	demand: PeekDemand;
+	/** True if the main diagram needs the whole width. */
+	isCrowded: boolean;
+	isIncident: boolean;
+}
+
+/**
+ * Returns the diagrams to show beside the main one. By default, Replicas, Raft and Ingress only accompany each other,
+ * and stay away from incidents, where finding the right diagram is part of the task.
+ */
+export function peeksFor(cluster: ClusterView, situation: PeekSituation): DiagramName[] {
+	const { main, diagrams, demand, isCrowded, isIncident } = situation;
+	const others = diagrams.filter((name) => name !== main);
+	if (demand === 'step') return others.slice(0, 2);
+	if (isCrowded || (demand === 'default' && (isIncident || !isCoreDiagram(main)))) return [];
+	if (!others.some(isCoreDiagram)) return others.slice(0, 2);
+	const hasContent = {
+		replicas: (cluster.bestStore()?.nodes.size ?? 0) > 0,
+		raft: cluster.managers().length > 0,
+		ingress: [...(cluster.bestStore()?.services.values() ?? [])].some(({ ports }) =>
+			ports.some(({ protocol, published }) => protocol === 'tcp' && published > 0)
+		)
+	};
+	return (['replicas', 'raft', 'ingress'] as const).filter((name) => name !== main && hasContent[name]).slice(0, 2);
+}
