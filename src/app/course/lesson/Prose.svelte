@@ -57,8 +57,10 @@
 		overflow-wrap: break-word;
 	}
 
-	.prose :global(code[data-lit]) {
-		outline: 2px solid var(--honey);
+	/* The name under the pointer, anywhere in the lesson (see highlight-from-text.ts). */
+	:global(::highlight(pointed-name)) {
+		background-color: var(--honey);
+		color: var(--on-honey);
 	}
 
 	.prose :global(img) {

@@ -44,7 +44,7 @@ export class NameIndex {
 	}
 
 	find(word: string): ClusterObject | undefined {
-		const exact = this.exact.get(word) ?? this.ids.get(word);
+		const exact = this.exact.get(word) ?? this.ids.get(word) ?? this.exact.get(word.replace(/^tasks\./, ''));
 		if (exact) return exact;
 		if (!/^[0-9a-z]{12,64}$/.test(word)) return undefined;
 		for (const [id, thing] of this.ids) if (id.startsWith(word)) return thing;

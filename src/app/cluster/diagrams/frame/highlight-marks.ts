@@ -4,7 +4,7 @@ const SVG = 'http://www.w3.org/2000/svg';
 
 /**
  * Highlights the given tasks, services and machines in all diagrams inside `root`, and clears earlier highlights.
- * Elements are matched by `data-mark` and `data-machine`, and get a copy of their focus ring. Table rows and grid
+ * Elements are matched by `data-mark`, and by `data-machine` or `data-on`, and get a copy of their focus ring. Table rows and grid
  * cells, which can number in the thousands, only get the `data-pointed` attribute.
  * @returns the number of highlighted elements
  */
@@ -21,13 +21,7 @@ export function highlightMarks(root: Element, pointed: Highlights | undefined): 
 
 function addHighlights(root: Element, pointed: Highlights, keep: (element: Element) => void): number {
 	let count = 0;
-	const marks = [...root.querySelectorAll<SVGGraphicsElement>('[data-mark]')];
-	const own = marks.filter(({ dataset }) => isPointed(dataset['mark'] ?? '', dataset['machine'], pointed));
-	// If nothing matched, the diagram may not draw nodes, so highlight the elements that belong to those machines
-	// instead.
-	for (const mark of own.length > 0
-		? own
-		: marks.filter(({ dataset }) => pointed.machines.has(dataset['machine'] ?? ''))) {
+	for (const mark of pointedMarks(root, pointed)) {
 		count++;
 		if (mark.classList.contains('cell') || !('getBBox' in mark)) {
 			keep(mark);
@@ -52,12 +46,23 @@ function addHighlights(root: Element, pointed: Highlights, keep: (element: Eleme
 	return count;
 }
 
+function pointedMarks(root: Element, pointed: Highlights): SVGGraphicsElement[] {
+	const marks = [...root.querySelectorAll<SVGGraphicsElement>('[data-mark], [data-on]')];
+	const own = marks.filter(({ dataset }) => isPointed(dataset['mark'] ?? '', dataset['machine'], pointed));
+	const diagramOf = (mark: Element): Element | null => mark.closest('[role=graphics-document], .page-sized');
+	const matched = new Set(own.map(diagramOf));
+	// If a diagram doesn't draw the machines themselves, highlight what belongs to them instead.
+	const belongs = (mark: SVGGraphicsElement): boolean =>
+		pointed.machines.has(mark.dataset['machine'] ?? mark.dataset['on'] ?? '') && !matched.has(diagramOf(mark));
+	return [...own, ...marks.filter(belongs)];
+}
+
 function isPointed(mark: string, machine: string | undefined, pointed: Highlights): boolean {
 	const space = mark.indexOf(' ');
 	const kind = mark.slice(0, space);
 	if (kind === 'task') return pointed.tasks.has(mark.slice(space + 1));
 	if (kind === 'service') return pointed.services.has(mark.slice(space + 1));
-	const isMachine = kind === 'node' || kind === 'manager' || kind === 'worker';
+	const isMachine = ['node', 'manager', 'worker', 'client'].includes(kind);
 	return isMachine && machine !== undefined && pointed.machines.has(machine);
 }
 
