@@ -736,6 +736,10 @@ export type TraceEvent =
 			left: { where: string; content: VolumeContent };
 	  }
 	| { type: 'image'; where: string; image: string; state: 'pulling' | 'pulled' | 'missing' }
+	/** The IDs of the overlay networks that currently exist on a machine. */
+	| { type: 'engine.overlays'; where: string; ids: string[] }
+	/** A container was connected to one of its machine's bridge networks, or disconnected if `address` is ''. */
+	| { type: 'engine.bridge'; where: string; container: string; network: string; subnet: string; address: string }
 	/** The current list of named images on a machine. */
 	| { type: 'image.list'; where: string; images: ImageName[] }
 	/** The current list of tags in a registry container. */
@@ -846,6 +850,10 @@ export type TraceEvent =
 			op: 'created' | 'refreshed' | 'deleted' | 'expired';
 			ttlMs: number;
 	  }
+	/** `swarm list` read a file or a static list of addresses. */
+	| { type: 'discovery.list'; where: string; discovery: string; addresses: string[] }
+	/** `swarm join` couldn't register an address, because a file or a static list is read-only. */
+	| { type: 'discovery.refusal'; where: string; discovery: string; address: string }
 	/** A `swarm join` agent started or stopped advertising an engine's address. */
 	| { type: 'classic.agent'; where: string; address: string; discovery: string; state: 'registering' | 'stopped' }
 	/**
@@ -941,6 +949,10 @@ const AUXILIARY_EVENTS: ReadonlySet<TraceEvent['type']> = new Set([
 	'command.part',
 	'journey',
 	'net.access',
+	'engine.overlays',
+	'engine.bridge',
+	'discovery.list',
+	'discovery.refusal',
 	'service.pause',
 	'image.list',
 	'image.registry',

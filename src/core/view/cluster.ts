@@ -4,7 +4,7 @@ import { reduceFaults, noFaults, type FaultsView } from './reducers/faults.ts';
 import { reduceJourneys, noJourneys, type JourneysView } from './reducers/journeys.ts';
 import { reduceImages, noImages } from './reducers/images.ts';
 import { reduceLifelines, type Lifelines } from './reducers/lifelines.ts';
-import { machineIn, newMachine, type MachineView } from './reducers/machines.ts';
+import { machineIn, newMachine, reduceBridge, type MachineView } from './reducers/machines.ts';
 import { markOf, type MarkKey } from './reducers/marks.ts';
 import { reduceMessages, type MessageView } from './reducers/messages.ts';
 import { reduceRaft, stopRaft, type RaftState } from './reducers/rafts.ts';
@@ -112,12 +112,14 @@ export class ClusterView {
 			Object.assign(this.machine(where), { publicAddress, isOutside });
 			this.faults = { ...this.faults, access: { ...this.faults.access, [where]: ports } };
 		}
+		if (event.type === 'engine.overlays') this.machine(event.where).overlays = event.ids;
+		if (event.type === 'engine.bridge') reduceBridge(this.machine(event.where), event);
+		this.classic.apply(event);
 		// Stop here for diagram-only events. They must not advance `now`, because lesson goals read it.
 		if (isAuxiliary(event)) return;
 		this.now = event.t;
 		const mark = markOf(event);
 		if (mark) this.lastSeq.set(mark, event.seq);
-		this.classic.apply(event);
 		this.faults = reduceFaults(this.faults, event);
 		reduceLifelines(this.lifelines, event);
 		switch (event.type) {

@@ -1,6 +1,7 @@
 import { byName } from './by-name.ts';
 import type { ClusterView } from './cluster.ts';
-import { shortId } from './text/names.ts';
+import { groupBy } from './group-by.ts';
+import { shortId, withoutId } from './text/names.ts';
 import type { StoreView } from './reducers/stores.ts';
 import type { MachineMark, ShapeOf } from './machine-mark.ts';
 import { sidesOf } from './raft/raft.ts';
@@ -20,6 +21,8 @@ export interface NetworksViewModel {
 	nodes: { key: string; mark: MachineMark }[];
 	/** The swarm's overlay networks: ingress first, the others by name. */
 	networks: NetworkMark[];
+	/** The networks that each node has for itself, such as `bridge`, if a running container is connected to them. */
+	bridges: BridgeMark[];
 	/** The machines on each side of a network partition, side A first. Overlay traffic can't cross between sides. */
 	sides: string[][];
 }
@@ -37,6 +40,13 @@ export interface NetworkMark {
 	services: NetworkService[];
 	/** The attached tasks and containers, by node key. */
 	attached: Record<string, Attached[]>;
+	/** For each node key, whether `docker network ls` lists the network there. Omits nodes for which that's unknown. */
+	isListed: Record<string, boolean>;
+}
+
+/** The bridge networks of one name. Each node has its own, so containers on different nodes can share an address. */
+export interface BridgeMark extends Pick<NetworkMark, 'name' | 'attached'> {
+	subnets: string[];
 }
 
 export interface NetworkService {
@@ -82,6 +92,7 @@ export function networksView(view: ClusterView, shapeOf: ShapeOf): NetworksViewM
 		isOld,
 		nodes: nodes.map(({ key, mark }) => ({ key, mark })),
 		networks: store ? networks.map((network) => networkOf(view, store, network, nodes, connected)) : [],
+		bridges: view.seenBy === '' ? bridgesOf(view, nodes) : [],
 		sides: sidesOf(view, view.managers())
 			.sort((a, b) => (a.letter < b.letter ? -1 : 1))
 			.map(({ machines }) => machines)
@@ -113,8 +124,43 @@ function networkOf(
 		internal: internal === true,
 		encrypted: encrypted === true,
 		services,
-		attached
+		attached,
+		isListed: Object.fromEntries(
+			nodes.flatMap(({ key, mark }) => {
+				const isListed = listsNetwork(view, mark, id);
+				return isListed === undefined ? [] : [[key, isListed]];
+			})
+		)
 	};
+}
+
+/** A manager lists all of the swarm's networks. A worker only lists those that it has set up for its containers. */
+function listsNetwork(view: ClusterView, mark: MachineMark, id: string): boolean | undefined {
+	const machine = view.machines.get(mark.machine);
+	if (view.seenBy !== '' || mark.condition !== 'up' || machine?.nodeId !== mark.nodeId || machine.swarm !== 'active')
+		return undefined;
+	return machine.manager ? view.leader() && true : machine.overlays?.includes(id);
+}
+
+function bridgesOf(view: ClusterView, nodes: readonly NodeColumn[]): BridgeMark[] {
+	const all = nodes.flatMap(({ key, mark, tasks }) => {
+		const machine = view.machines.get(mark.machine);
+		if (machine?.nodeId !== mark.nodeId) return [];
+		return runningContainers(machine).flatMap(({ id, name, taskId, bridges = [] }) => {
+			const task = tasks.find((one) => one.id === taskId);
+			const own = { id: task?.id ?? id, name: task?.name ?? withoutId(name), node: mark.machine, task, seq: task?.seq };
+			return bridges.map(({ address, ...bridge }) => ({ ...bridge, key, one: { ...own, address, isRunning: true } }));
+		});
+	});
+	return [...groupBy(all, ({ network }) => network)]
+		.sort(([a], [b]) => byName(a, b))
+		.map(([name, same]) => ({
+			name,
+			subnets: [...new Set(same.map(({ subnet }) => subnet))],
+			attached: Object.fromEntries(
+				[...groupBy(same, ({ key }) => key)].map(([key, here]) => [key, here.map(({ one }) => one)])
+			)
+		}));
 }
 
 function serviceOn(

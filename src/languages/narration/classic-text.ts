@@ -105,7 +105,7 @@ export function discoveryText({ places }: DiscoveryViewModel, language: Language
 	const count = (of: (place: DiscoveryBackend) => readonly unknown[]): number =>
 		places.reduce((sum, place) => sum + of(place).length, 0);
 	const tables = places.flatMap((place): TextTable[] => {
-		const name = texts.place[place.kind] + comma + texts.where(place);
+		const name = [texts.place[place.kind], texts.where(place), ...place.names].join(comma);
 		const all: TextTable[] = [
 			{
 				caption: `${name}${colon}${texts.entry.caption}`,
@@ -151,5 +151,6 @@ export function discoveryText({ places }: DiscoveryViewModel, language: Language
 					count(({ readers }) => readers),
 					places.filter(({ readers }) => readers.length > 0).length
 				);
-	return { sentence, tables };
+	const refusals = places.flatMap(({ refused }) => (refused ? texts.refused(refused) : []));
+	return { sentence: [sentence, ...new Set(refusals)].join(CLUSTER_TEXTS[language].space), tables };
 }

@@ -7,7 +7,7 @@ import { CLUSTER_TEXTS } from './cluster-texts.ts';
 /** For each type of trace event, a function that describes the event. */
 export type Sentences = { [T in TraceEvent['type']]: (event: Extract<TraceEvent, { type: T }>) => string };
 
-type ClassicType = Extract<TraceEvent['type'], `classic.${string}` | 'discovery.key'>;
+type ClassicType = Extract<TraceEvent['type'], `${'classic' | 'discovery'}.${string}`>;
 export type ClassicSentences = Pick<Sentences, ClassicType>;
 
 /**

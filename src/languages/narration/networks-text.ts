@@ -45,12 +45,24 @@ export function networksText(view: NetworksViewModel, language: Language): TextA
 		}))
 	);
 	if (addresses.length > 0) tables.push({ ...texts.addresses, rows: addresses });
+	const bridged = view.bridges.flatMap((bridge) =>
+		attachedTo(bridge).map(({ id, name, address, node, seq }) => ({
+			key: `${bridge.name} ${id}`,
+			cells: [name, bridge.name, address, node],
+			seq
+		}))
+	);
+	if (bridged.length > 0) tables.push({ ...texts.bridges, rows: bridged });
 	const sentences = [
 		view.isOld ? replicas.old : '',
 		texts.total(view.networks.length, view.seenBy),
-		...view.networks.map((network) => {
+		...view.networks.flatMap((network) => {
 			const running = attachedTo(network).filter(({ isRunning }) => isRunning);
-			return texts.network(network, running.length, [...new Set(running.map(({ node }) => node))]);
+			const without = view.nodes.filter(({ key }) => network.isListed[key] === false).map(({ mark }) => mark.machine);
+			return [
+				texts.network(network, running.length, [...new Set(running.map(({ node }) => node))]),
+				without.length > 0 ? texts.missingOn(network.name, without) : ''
+			];
 		}),
 		view.sides.length > 0 ? texts.split(view.sides) : '',
 		...groupByState(view.nodes.map(({ mark }) => mark)).map((marks) => machine.trouble(marks))
@@ -59,7 +71,7 @@ export function networksText(view: NetworksViewModel, language: Language): TextA
 }
 
 /** Returns all tasks and containers on a network, in node order. */
-export function attachedTo({ attached }: NetworkMark): Attached[] {
+export function attachedTo({ attached }: Pick<NetworkMark, 'attached'>): Attached[] {
 	return Object.values(attached).flat();
 }
 

@@ -103,11 +103,11 @@ describe('the networks of a swarm', () => {
 	it('says in the text version what the picture shows', () => {
 		const { sentence, tables } = networksText(view(shop), 'en');
 		expect(sentence).toMatch(/^The swarm has 3 overlay networks\. 1 container on \w+ is connected to ingress\./);
-		expect(tables.map(({ rows }) => rows.length)).toEqual([3, 5, 7]);
+		expect(tables.map(({ rows }) => rows.length)).toEqual([3, 5, 7, 5]);
 		expect(tables[0]!.rows[1]!.cells).toEqual(['shop', '10.0.1.0/24', 'encrypted, attachable', 'api, db, web']);
 		const chinese = networksText(view(shop), 'zh-CN');
 		expect(chinese.sentence).toMatch(/^集群有 3 个覆盖网络。/);
-		expect(chinese.tables.map(({ rows }) => rows.length)).toEqual([3, 5, 7]);
+		expect(chinese.tables.map(({ rows }) => rows.length)).toEqual([3, 5, 7, 5]);
 	});
 });
 

@@ -259,6 +259,15 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 		left: { where: 'wrk1', content: { unit: 'posts', count: 3 } }
 	})),
 	{ type: 'image.list', where: 'wrk1', images: [] },
+	{ type: 'engine.overlays', where: 'wrk1', ids: [] },
+	...['172.17.0.2', ''].map((address): TraceEvent => ({
+		type: 'engine.bridge',
+		where: 'wrk1',
+		container: 'c1',
+		network: 'bridge',
+		subnet: '172.17.0.0/16',
+		address
+	})),
 	{ type: 'net.access', where: 'mgr1', publicAddress: undefined, isOutside: false, ports: [] },
 	{ type: 'image.registry', container: 'c1', images: [] },
 	...(['pushed', 'pulled'] as const).map((how): TraceEvent => ({
@@ -371,6 +380,8 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 		op,
 		ttlMs: op === 'created' ? 37_000 : 0
 	})),
+	{ type: 'discovery.list', where: 'laptop', discovery: 'file:///tmp/hosts', addresses: [] },
+	{ type: 'discovery.refusal', where: 'laptop', discovery: 'file:///tmp/hosts', address: '192.168.0.42:2375' },
 	...(['registering', 'stopped'] as const).map((state): TraceEvent => ({
 		type: 'classic.agent',
 		where: 'node-1',

@@ -62,6 +62,10 @@ export function openDiscovery(url: string, options: DiscoveryOptions): Discovery
 	}
 }
 
+/** Returns true for a file or a list in the URL itself, in which no address can be registered. */
+export const isStatic = (url: string, dialect: Dialect): boolean =>
+	['file', 'nodes'].includes(discoveryUrl(url, dialect).scheme);
+
 function nodesDiscovery(addresses: string[]): Discovery {
 	return {
 		lock: undefined,

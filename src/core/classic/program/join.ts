@@ -1,4 +1,5 @@
 import { sleep, type Process } from '../../sim/process.ts';
+import { isStatic } from '../discovery/discovery.ts';
 import { SwarmError } from '../error.ts';
 import { formatDuration } from '../../formats/go-duration.ts';
 import { discoveryOf, durationFlag, openDiscoveryFromFlags } from './common.ts';
@@ -14,6 +15,9 @@ export function* join(run: CommandContext): Process<number> {
 		const seq = sim.trace.emit({ type: 'classic.agent', where: hostname, address, discovery: url, state });
 		if (state === 'stopped') sim.trace.latest.set(`${address} stopped`, seq);
 	};
+	const traceRefusal = (address: string): void => {
+		if (isStatic(url, dialect)) sim.trace.emit({ type: 'discovery.refusal', where: hostname, discovery: url, address });
+	};
 	let address = '';
 	try {
 		if (dialect === 'rc1') {
@@ -22,6 +26,7 @@ export function* join(run: CommandContext): Process<number> {
 			const discovery = openDiscoveryFromFlags(run, url, { heartbeatMs });
 			const addr = run.args.text('addr');
 			if (!isAddress(addr, dialect)) throw new SwarmError('--addr should be of the form ip:port or hostname:port');
+			traceRefusal(addr);
 			yield* discovery.register(addr);
 			address = addr;
 			traceState(address, 'registering');
@@ -50,6 +55,7 @@ export function* join(run: CommandContext): Process<number> {
 			yield* sleep(wait);
 		}
 		address = addr;
+		traceRefusal(address);
 		traceState(address, 'registering');
 		for (;;) {
 			const fields = { addr, discovery: url };

@@ -1,4 +1,5 @@
 import { Deferred, self, type Process } from '../../sim/process.ts';
+import { isStatic } from '../discovery/discovery.ts';
 import { SwarmError } from '../error.ts';
 import { discoveryOf, durationFlag, openDiscoveryFromFlags } from './common.ts';
 import type { CommandContext } from './swarm.ts';
@@ -17,6 +18,8 @@ export function* list(run: CommandContext): Process<number> {
 		if (timeout <= 0) throw new SwarmError('--timeout should be a positive number');
 		addresses = yield* firstWatchResult(run, url, timeout);
 	}
+	const { sim, hostname: where } = sys.machine;
+	if (isStatic(url, dialect)) sim.trace.emit({ type: 'discovery.list', where, discovery: url, addresses });
 	for (const address of addresses) yield* sys.stdout.write(`${address}\n`);
 	return 0;
 }

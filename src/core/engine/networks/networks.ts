@@ -175,6 +175,7 @@ export class Networks implements NetworkBackend {
 			endpoints: new Endpoints()
 		};
 		this.overlays.set(overlay.id, overlay);
+		this.traceOverlays();
 		noteIgnoredNetworkOptions(overlay, this.context.net);
 		noteMixedEncryption(overlay, this.context.net);
 		return overlay;
@@ -196,7 +197,18 @@ export class Networks implements NetworkBackend {
 	}
 
 	dropOverlay(id: string): void {
-		this.overlays.delete(id);
+		if (this.overlays.delete(id)) this.traceOverlays();
+	}
+
+	private traceOverlays(): void {
+		const { sim, where } = this.context;
+		sim.trace.emit({ type: 'engine.overlays', where, ids: [...this.overlays.keys()] });
+	}
+
+	private traceBridge({ driver, name, subnet }: EngineNetwork, container: string, address: string): void {
+		const { sim, where } = this.context;
+		if (driver === 'bridge')
+			sim.trace.emit({ type: 'engine.bridge', where, container, network: name, subnet, address });
 	}
 
 	/** Adds an endpoint to a network. Allocates an address if none is given. */
@@ -207,6 +219,7 @@ export class Networks implements NetworkBackend {
 			address: address ?? this.freeAddress(network)
 		};
 		network.endpoints.set(key, endpoint);
+		this.traceBridge(network, key, endpoint.address);
 		return endpoint;
 	}
 
@@ -227,6 +240,7 @@ export class Networks implements NetworkBackend {
 	}
 
 	leave(network: EngineNetwork, key: string): void {
+		if (network.endpoints.has(key)) this.traceBridge(network, key, '');
 		network.endpoints.delete(key);
 	}
 

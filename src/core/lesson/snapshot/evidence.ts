@@ -23,6 +23,10 @@ const IGNORED_EVENTS: ReadonlySet<SeenEvent['type']> = new Set([
 	'api.response',
 	'visit',
 	'journey',
+	'engine.overlays',
+	'engine.bridge',
+	'discovery.list',
+	'discovery.refusal',
 	'life'
 ]);
 

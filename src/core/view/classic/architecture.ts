@@ -10,9 +10,21 @@ export interface ClassicViewModel {
 	clients: string[];
 	managers: ClassicManagerMark[];
 	nodes: ClassicNode[];
+	links: ClassicLink[];
 	flights: InFlightRequest[];
 	/** The last request of the current lesson step, even if it has completed. */
 	last: ClassicRequestLine | undefined;
+}
+
+/** A connection that outlasts requests: a client has used a manager, or a manager knows a node. */
+export interface ClassicLink {
+	/** The manager's address. */
+	manager: string;
+	side: 'client' | 'node';
+	/** The client's name or the node's address. */
+	other: string;
+	/** 'used' and 'failed' are the result of the step's last request. 'lost' means that the manager has given up on the node. */
+	state: 'idle' | 'used' | 'failed' | 'lost';
 }
 
 export interface ClassicManagerMark {
@@ -74,6 +86,8 @@ export function classicViewModel(cluster: ClusterView, now: number): ClassicView
 	const leading = leadingManager(managers);
 	const agents = new Set([...classic.agents.values()].map(({ address }) => address));
 	const { requests } = classic;
+	const last = (requests.at(-1)?.n ?? 0) > cluster.step.seq ? requests.at(-1) : undefined;
+	const nodes = nodesOf(cluster, leading, agents);
 	return {
 		clients: clientsOf(cluster),
 		managers: managers
@@ -89,13 +103,39 @@ export function classicViewModel(cluster: ClusterView, now: number): ClassicView
 				seq
 			}))
 			.sort((a, b) => (a.address < b.address ? -1 : 1)),
-		nodes: nodesOf(cluster, leading, agents),
+		nodes,
+		links: managers.filter(({ running }) => running).flatMap((manager) => linksOf(manager, requests, last, nodes)),
 		flights: requests
 			.filter(({ answeredAt }) => answeredAt === 0 || now - answeredAt <= SHOWN_MS)
 			.slice(-SHOWN)
 			.map(inFlightRequestOf),
-		last: (requests.at(-1)?.n ?? 0) > cluster.step.seq ? lineOf(requests.at(-1)!) : undefined
+		last: last && lineOf(last)
 	};
+}
+
+function linksOf(
+	{ address: manager, engines }: ClassicManager,
+	requests: readonly ClassicRequest[],
+	last: ClassicRequest | undefined,
+	nodes: readonly ClassicNode[]
+): ClassicLink[] {
+	const own = last?.manager === manager && last.status > 0 ? last : undefined;
+	const result = own && own.status >= 400 ? 'failed' : 'used';
+	const clients = new Set(requests.filter((one) => one.manager === manager).map(({ from }) => from));
+	return [
+		...[...clients].map((other): ClassicLink => ({
+			manager,
+			side: 'client',
+			other,
+			state: own?.from === other ? result : 'idle'
+		})),
+		...[...engines.values()]
+			.filter(({ address }) => nodes.some((node) => node.address === address))
+			.map(({ address: other, machine, state }): ClassicLink => {
+				const isUsed = own?.hops.some((hop) => hop.machine === machine);
+				return { manager, side: 'node', other, state: state === 'Unhealthy' ? 'lost' : isUsed ? result : 'idle' };
+			})
+	];
 }
 
 /** Returns the primary manager, or any running manager if there's no primary. */

@@ -65,6 +65,14 @@ export interface ClassicRequest {
 	answeredAt: number;
 }
 
+/** A file or a static list of addresses that a `swarm` command has used. */
+export interface StaticList {
+	/** The addresses that were last read, or undefined if nobody has read the list. */
+	addresses: string[] | undefined;
+	/** The last attempt to register an address. */
+	refused: { machine: string; address: string } | undefined;
+}
+
 const MAX_REQUESTS = 50;
 const MAX_DECISIONS = 100;
 
@@ -75,6 +83,8 @@ export class ClassicView {
 	readonly tokens: string[] = [];
 	/** The running `swarm join` agents, keyed by machine, advertised address and discovery URL. */
 	readonly agents = new Map<string, { machine: string; address: string; discovery: string }>();
+	/** Files and static lists by their discovery URL, in order of first use. */
+	readonly lists = new Map<string, StaticList>();
 	readonly managers = new Map<string, ClassicManager>();
 	/** Machines on which a Docker engine has been seen. */
 	readonly hosts = new Set<string>();
@@ -91,6 +101,14 @@ export class ClassicView {
 			case 'discovery.key':
 				this.applyKey(event);
 				return;
+			case 'discovery.list':
+				this.lists.set(event.discovery, { addresses: event.addresses, refused: undefined });
+				return;
+			case 'discovery.refusal': {
+				const { where: machine, discovery, address } = event;
+				this.lists.set(discovery, { addresses: this.lists.get(discovery)?.addresses, refused: { machine, address } });
+				return;
+			}
 			case 'classic.agent': {
 				// Include the discovery URL in the key, because a machine can run one agent per backend.
 				const id = `${event.where} ${event.address} ${event.discovery}`;

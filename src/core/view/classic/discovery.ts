@@ -1,4 +1,4 @@
-import type { ClassicView } from './classic.ts';
+import type { ClassicView, StaticList } from './classic.ts';
 
 export type DiscoveryKind = 'token' | 'consul' | 'etcd' | 'zk' | 'file' | 'nodes';
 
@@ -11,12 +11,15 @@ export interface DiscoveryViewModel {
 }
 
 export interface DiscoveryBackend {
-	/** Unique key, made from the backend's kind and machine. */
+	/** Unique key, made from the backend's kind and its machine or URL. */
 	key: string;
 	kind: DiscoveryKind;
 	/** The machine that runs the backend, 'hub' for Docker Hub, or '' for a file or static list. */
 	where: string;
+	/** What identifies the lists in this backend: the cluster tokens on Docker Hub, or a file's or static list's URL. */
+	names: string[];
 	entries: DiscoveryEntry[];
+	refused: StaticList['refused'];
 	/** The managers that read from this backend. */
 	readers: { manager: string; machine: string; url: string; how: 'watch' | 'poll' | 'once'; everyMs: number }[];
 	/** The agents that register with this backend. */
@@ -51,14 +54,28 @@ const HOW: Readonly<Record<DiscoveryKind, 'watch' | 'poll' | 'once'>> = {
 	zk: 'watch'
 };
 
-export function discoveryViewModel({ keys, agents, managers }: ClassicView, now: number): DiscoveryViewModel {
+export function discoveryViewModel(
+	{ keys, tokens, lists, agents, managers }: ClassicView,
+	now: number
+): DiscoveryViewModel {
 	const places = new Map<string, DiscoveryBackend>();
-	const place = (kind: DiscoveryKind, where: string): DiscoveryBackend => {
-		const key = `${kind} ${where}`;
+	const place = (kind: DiscoveryKind, where: string, url = ''): DiscoveryBackend => {
+		const key = `${kind} ${where}${url}`;
+		const names = kind === 'token' ? [...tokens] : url ? [url] : [];
 		let found = places.get(key);
-		if (!found) places.set(key, (found = { key, kind, where, entries: [], readers: [], writers: [] }));
+		if (!found)
+			places.set(key, (found = { key, kind, where, names, entries: [], refused: undefined, readers: [], writers: [] }));
 		return found;
 	};
+	const addStatic = ({ entries }: DiscoveryBackend, value: string, seq?: number): void => {
+		if (!entries.some((one) => one.value === value))
+			entries.push({ key: '', value, isLock: false, leftMs: undefined, share: undefined, seq });
+	};
+	if (tokens.length > 0) place('token', 'hub');
+	for (const [url, { addresses = [], refused }] of lists) {
+		const at = Object.assign(place(kindOf(url), '', url), { refused });
+		for (const address of addresses) addStatic(at, address);
+	}
 	for (const { service, where, key, value, endsAt, ttlMs, seq } of keys.values()) {
 		const at = place(SERVICE[service]!, where);
 		// Skip entries without an address, such as a token's directory on Docker Hub.
@@ -75,22 +92,19 @@ export function discoveryViewModel({ keys, agents, managers }: ClassicView, now:
 	}
 	const named = (url: string): DiscoveryBackend => {
 		const kind = kindOf(url);
+		if (kind === 'file' || kind === 'nodes') return place(kind, '', url);
 		const known = [...places.values()].find((one) => one.kind === kind);
 		return known ?? place(kind, kind === 'token' ? 'hub' : '');
 	};
 	for (const { machine, address, discovery: url } of agents.values())
-		named(url).writers.push({ machine, address, url });
+		if (!lists.has(url)) named(url).writers.push({ machine, address, url });
 	for (const { address: manager, machine, discovery: url, heartbeatMs, running, engines } of managers.values()) {
 		if (!running || url === '') continue;
 		const at = named(url);
 		at.readers.push({ manager, machine, url, how: HOW[at.kind], everyMs: heartbeatMs });
-		// Files and static lists emit no trace events, so infer their entries from the manager's engines.
-		if (at.kind === 'file' || at.kind === 'nodes') {
-			for (const { address, seq } of engines.values()) {
-				if (at.entries.some(({ value }) => value === address)) continue;
-				at.entries.push({ key: '', value: address, isLock: false, leftMs: undefined, share: undefined, seq });
-			}
-		}
+		// A manager doesn't report what it reads from a file or static list, so infer that from its engines.
+		if (at.kind === 'file' || at.kind === 'nodes')
+			for (const { address, seq } of engines.values()) addStatic(at, address, seq);
 	}
 	for (const { entries } of places.values()) entries.sort((a, b) => (a.key + a.value < b.key + b.value ? -1 : 1));
 	// Put the newest backends first, because the diagram may not have space for all.

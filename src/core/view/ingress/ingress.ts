@@ -26,8 +26,11 @@ export interface IngressViewModel {
 	 * show a port and its tasks.
 	 */
 	stages: Stage[];
-	/** Counts of successful requests between adjacent columns. `from` and `to` are `Stop` keys. */
-	traffic: { from: string; to: string; count: number }[];
+	/**
+	 * Counts of requests between adjacent columns. `from` and `to` are `Stop` keys. `failures` counts the learner's
+	 * requests that failed on this link, which aren't part of `count`.
+	 */
+	traffic: { from: string; to: string; count: number; failures: number }[];
 	/** The requests that the user can select: one simulated visitor per site, then recent requests, newest first. */
 	last: IngressRequest[];
 	requests: number;
@@ -342,18 +345,21 @@ function countAnswers(stages: readonly Stage[], ways: readonly JourneyView[]): v
 function trafficOf(stages: readonly Stage[], ways: readonly JourneyView[]): IngressViewModel['traffic'] {
 	const keys = new Set(stages.flatMap(({ stops }) => stops.map(({ key }) => key)));
 	const links = new Map<string, IngressViewModel['traffic'][number]>();
-	for (const way of ways.filter((one) => one.count > 0 && !failureOf(one))) {
+	for (const way of ways.filter((one) => one.count > 0 && (one.by !== 'visitor' || !failureOf(one)))) {
+		const hasFailed = failureOf(way) !== undefined;
 		const stops = [
 			`${way.from.machine} ${way.from.name}`,
 			...pathOf(way).map(
 				({ to, port }) => to && (to.taskId || `${to.machine} ${to.kind === 'machine' ? port : to.name}`)
 			)
 		];
-		for (let i = 1; i < stops.length; i++) {
+		for (let i = hasFailed ? stops.length - 1 : 1; i < stops.length; i++) {
 			const stage = stages.findIndex((_, at) => keys.has(`${at} ${stops[i]}`) && keys.has(`${at - 1} ${stops[i - 1]}`));
 			if (stage < 0) continue;
 			const [from, to] = [`${stage - 1} ${stops[i - 1]}`, `${stage} ${stops[i]}`];
-			links.set(from + to, { from, to, count: (links.get(from + to)?.count ?? 0) + way.count });
+			const link = links.get(from + to) ?? { from, to, count: 0, failures: 0 };
+			link[hasFailed ? 'failures' : 'count'] += way.count;
+			links.set(from + to, link);
 		}
 	}
 	return [...links.keys()].sort().map((key) => links.get(key)!);

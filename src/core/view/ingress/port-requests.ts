@@ -1,6 +1,8 @@
 import type { Hop, HopFailure } from '../../trace-events.ts';
 import type { ClusterView } from '../cluster.ts';
 import type { JourneyView } from '../reducers/journeys.ts';
+import { shownReason } from '../reducers/visitors.ts';
+import { reasonOfVisit } from '../requests/request-summary.ts';
 import { groupBy } from '../group-by.ts';
 import { asJourney, isOutdated } from '../requests/request-journey.ts';
 
@@ -61,11 +63,22 @@ export const failureOf = ({ hops, failedAt }: JourneyView): HopFailure | undefin
 function typicalVisit(ways: readonly JourneyView[], everyMs: number, view: ClusterView): JourneyView {
 	const last = ways.at(-1)!;
 	const failed = ways.findLast((one) => failureOf(one) && last.t - one.t <= FAILURE_VISITS * everyMs);
-	const model = failed ?? last;
+	// The explanation line describes the site's typical failure, so draw a request that failed for the same reason.
+	const typical = failed && view.visitors.get(last.site)?.typicalFailure?.visit;
+	const told = typical && shownReason(typical);
+	const isAsTold = (one: JourneyView): boolean =>
+		told !== undefined &&
+		failureOf(one) !== undefined &&
+		JSON.stringify(reasonOfVisit(one, told)) === JSON.stringify(told);
+	const model = ways.findLast((one) => isAsTold(one) && last.t - one.t <= STEADY_VISITS * everyMs) ?? failed ?? last;
 	const shapeOf = (one: JourneyView): string =>
 		one.hops.map(({ service, failure, rule }) => [service, failure, rule]).join();
 	const alike = ways.filter(
-		(one) => last.t - one.t <= STEADY_VISITS * everyMs && shapeOf(one) === shapeOf(model) && !isOutdated(one, view)
+		(one) =>
+			last.t - one.t <= STEADY_VISITS * everyMs &&
+			shapeOf(one) === shapeOf(model) &&
+			isAsTold(one) === isAsTold(model) &&
+			!isOutdated(one, view)
 	);
 	return alike.sort((a, b) => (a.way < b.way ? -1 : 1))[0] ?? model;
 }

@@ -1,4 +1,4 @@
-import type { Health, VolumeMount } from '../../trace-events.ts';
+import type { Health, TraceEvent, VolumeMount } from '../../trace-events.ts';
 import type { VolumeView } from './volumes.ts';
 
 export interface MachineView {
@@ -19,6 +19,8 @@ export interface MachineView {
 	nodeId: string;
 	manager: boolean;
 	containers: Map<string, ContainerView>;
+	/** The IDs of the overlay networks that exist on the machine, or undefined if it hasn't reported any. */
+	overlays?: readonly string[];
 	/** Volumes by name, and bind-mounted directories by path. */
 	volumes: Map<string, VolumeView>;
 	ports: { port: number; protocol: string; service: string; serviceId: string; mode: 'ingress' | 'host' }[];
@@ -36,6 +38,8 @@ export interface ContainerView {
 	exitCode: number;
 	taskId: string;
 	mounts?: readonly VolumeMount[];
+	/** The container's addresses on its machine's bridge networks. */
+	bridges?: readonly { network: string; subnet: string; address: string }[];
 	/** The latest health status, or undefined if the container has no health check. */
 	health?: Health;
 }
@@ -75,6 +79,14 @@ export function machineIn(machines: Machines, name: string): MachineView {
 		machines.set(name, machine);
 	}
 	return machine;
+}
+
+export function reduceBridge(machine: MachineView, event: Extract<TraceEvent, { type: 'engine.bridge' }>): void {
+	const { network, subnet, address } = event;
+	const container = machine.containers.get(event.container);
+	if (!container) return;
+	const others = (container.bridges ?? []).filter((one) => one.network !== network);
+	container.bridges = address === '' ? others : [...others, { network, subnet, address }];
 }
 
 /** Returns true if the machine is running a task of the service. */

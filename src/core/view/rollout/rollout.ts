@@ -96,7 +96,7 @@ export interface TaskBar {
 	checks: TaskHistory['checks'];
 	waits: Wait[];
 	end: Ending | undefined;
-	/** True if the task crashed, was killed or lost power. */
+	/** True if the task ended without being asked to, was killed or lost power. */
 	isFailure: boolean;
 	/** True if the task was stopped because the service was scaled down. */
 	isSurplus: boolean;
@@ -317,6 +317,9 @@ function labelsOf(service: ServiceSummary, histories: readonly TaskHistory[]): (
 }
 
 const isUp = ({ end, phases }: TaskBar): boolean => !end && ['listening', 'running'].includes(phases.at(-1)!.phase);
+
+/** Returns true if a task's program ended by itself without an error. */
+export const hasCompleted = ({ end }: TaskBar): boolean => end?.why === 'exited' && end.code === 0;
 
 export const isOnSilentNode = ({ waits }: TaskBar): boolean => waits.some(({ kind }) => kind === 'unnoticed');
 

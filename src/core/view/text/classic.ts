@@ -60,8 +60,14 @@ export interface ClassicTexts {
 		left(entry: DiscoveryEntry): string;
 		lock: string;
 		how(reader: DiscoveryBackend['readers'][number]): string;
+		/** Names the manager on a machine, as the subject of `how`. */
+		reader(machine: string): string;
 		nobodyReads: string;
 		noEntries: string;
+		/** Precedes a cluster's token. */
+		token: string;
+		registeredBy(machine: string): string;
+		refused(attempt: NonNullable<DiscoveryBackend['refused']>): string;
 		/** Summarises the diagram. `read` is the number of backends that a manager reads from. */
 		sentence(places: number, entries: number, agents: number, readers: number, read: number): string;
 		summary(place: DiscoveryBackend): string;

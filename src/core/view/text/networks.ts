@@ -23,6 +23,13 @@ export interface NetworksTexts {
 	attachable: string;
 	internal: string;
 	empty: string;
+	/** Shown below a node if only some nodes have the network. */
+	listed: string;
+	notListed: string;
+	/** Names the nodes that don't have a network. */
+	missingOn(network: string, nodes: readonly string[]): string;
+	/** Says of a bridge network that it doesn't connect the nodes. */
+	separate: string;
 	vip: string;
 	noVip: string;
 	dns: string;
@@ -46,6 +53,7 @@ export interface NetworksTexts {
 	networks: Table;
 	services: Table;
 	addresses: Table;
+	bridges: Table;
 }
 
 /** Maximum number of nodes that a sentence lists by name. */

@@ -15,6 +15,8 @@ export const classicEvents: ClassicSentences = {
 		const life = ttlMs > 0 ? ` for ${ttlMs / 1000} s` : '';
 		return op === 'created' ? `${place} stored ${what}${name}${life}` : `${place} renewed ${what}${name}${life}`;
 	},
+	'discovery.list': ({ where, discovery }) => `${where} read the addresses in ${discovery}`,
+	'discovery.refusal': ({ where, discovery, address }) => `${where} couldn't add ${address} to ${discovery}`,
 	'classic.agent': ({ where, address, state }) =>
 		state === 'registering' ? `the agent on ${where} registered ${address}` : `the agent on ${where} stopped`,
 	'classic.manager'({ where, manager, state, role, primary }) {

@@ -111,8 +111,12 @@ export const classic: ClassicTexts = {
 				poll: `checks for changes every ${everyMs / 1000} s`,
 				once: 'read it once when it started'
 			})[how],
+		reader: (machine) => `The manager on ${machine} `,
 		nobodyReads: 'No manager is reading this.',
 		noEntries: 'No addresses yet.',
+		token: 'Cluster',
+		registeredBy: (machine) => `registered by ${machine}`,
+		refused: ({ machine, address }) => `swarm join on ${machine} can't add ${address} to this list.`,
 		sentence(places, entries, agents, readers, read) {
 			const where = places === 1 ? '' : ` in ${places} places`;
 			const written = agents === 0 ? '' : `, kept up to date by ${count(agents, 'agent')}`;

@@ -46,8 +46,16 @@ const REGISTRIES = {
 
 export const faultEvents: Pick<
 	Sentences,
-	'machine.disk' | 'machine.clock' | 'net.registry' | 'net.firewall' | 'net.access'
+	| 'machine.disk'
+	| 'machine.clock'
+	| 'net.registry'
+	| 'net.firewall'
+	| 'net.access'
+	| 'engine.overlays'
+	| 'engine.bridge'
 > = {
+	'engine.overlays': ({ where }) => `the overlay networks on ${where} changed`,
+	'engine.bridge': ({ where, network, address }) => `a container on ${where} ${address ? 'joined' : 'left'} ${network}`,
 	'net.access': ({ where }) => `the open ports of ${where} changed`,
 	'net.firewall': ({ where, closed }) =>
 		closed.length > 0 ? `${where}'s firewall is blocking ${closed.join(', ')}` : `${where}'s firewall has new rules`,

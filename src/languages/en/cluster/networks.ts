@@ -14,6 +14,10 @@ export const networks: NetworksTexts = {
 	attachable: 'attachable',
 	internal: 'internal',
 	empty: 'No services are using this network.',
+	listed: 'has it',
+	notListed: "doesn't have it",
+	missingOn: (network, nodes) => `${network} doesn't exist on ${listSome(nodes)}.`,
+	separate: 'a separate network on each machine',
 	vip: 'virtual IP',
 	noVip: 'no virtual IP',
 	dns: 'DNS names',
@@ -41,5 +45,6 @@ export const networks: NetworksTexts = {
 	label: ({ name, address, node }, network, state) => `${name} on ${node}, ${address} on ${network}, ${state}`,
 	networks: { caption: 'Overlay networks', head: ['Network', 'Subnet', 'Options', 'Services'] },
 	services: { caption: 'Services', head: ['Service', 'Network', 'Virtual IP', 'DNS names'] },
-	addresses: { caption: 'Tasks and containers', head: ['Name', 'Network', 'Address', 'Node', 'State'] }
+	addresses: { caption: 'Tasks and containers', head: ['Name', 'Network', 'Address', 'Node', 'State'] },
+	bridges: { caption: 'Networks within each machine', head: ['Name', 'Network', 'Address', 'Node'] }
 };

@@ -15,6 +15,8 @@ export const classicEvents: ClassicSentences = {
 		const life = ttlMs > 0 ? `，有效期为 ${ttlMs / 1000} 秒` : '';
 		return `${place}${to}${op === 'created' ? '保存了' : '续期了'}${what}${life}`;
 	},
+	'discovery.list': ({ where, discovery }) => `${where} 读取了 ${discovery} 中的地址`,
+	'discovery.refusal': ({ where, discovery, address }) => `${where} 无法把 ${address} 写入 ${discovery}`,
 	'classic.agent': ({ where, address, state }) =>
 		state === 'registering' ? `${where} 上的代理注册了 ${address}` : `${where} 上的代理已停止`,
 	'classic.manager'({ where, manager, state, role, primary }) {

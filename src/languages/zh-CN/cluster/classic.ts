@@ -97,8 +97,12 @@ export const classic: ClassicTexts = {
 		lock: 'primary 的锁',
 		how: ({ how, everyMs }) =>
 			({ watch: '一有变化就会收到通知', poll: `每 ${everyMs / 1000} 秒检查一次`, once: '只在启动时读取一次' })[how],
+		reader: (machine) => `${machine} 上的管理程序`,
 		nobodyReads: '没有管理程序在读取。',
 		noEntries: '还没有地址。',
+		token: '集群',
+		registeredBy: (machine) => `由 ${machine} 注册`,
+		refused: ({ machine, address }) => `${machine} 上的 swarm join 无法把 ${address} 写入这个列表。`,
 		sentence(places, entries, agents, readers, read) {
 			const where = places === 1 ? '' : `，分别保存在 ${places} 个位置`;
 			const written = agents === 0 ? '' : `，由 ${agents} 个代理负责更新`;

@@ -36,8 +36,16 @@ const REGISTRIES = { up: '镜像仓库恢复正常', slow: '镜像仓库响应�
 
 export const faultEvents: Pick<
 	Sentences,
-	'machine.disk' | 'machine.clock' | 'net.registry' | 'net.firewall' | 'net.access'
+	| 'machine.disk'
+	| 'machine.clock'
+	| 'net.registry'
+	| 'net.firewall'
+	| 'net.access'
+	| 'engine.overlays'
+	| 'engine.bridge'
 > = {
+	'engine.overlays': ({ where }) => `${where} 上的覆盖网络变了`,
+	'engine.bridge': ({ where, network, address }) => `${where} 上的一个容器${address ? '接入' : '离开'}了 ${network}`,
 	'net.access': ({ where }) => `${where} 开放的端口变了`,
 	'net.firewall': ({ where, closed }) =>
 		closed.length > 0 ? `${where} 的防火墙拦住了 ${closed.join('、')}` : `${where} 的防火墙规则已更新`,

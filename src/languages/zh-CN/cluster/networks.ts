@@ -11,6 +11,11 @@ export const networks: NetworksTexts = {
 	attachable: '允许独立容器接入',
 	internal: '不能访问外部',
 	empty: '还没有服务使用这个网络。',
+	listed: '有这个网络',
+	notListed: '没有这个网络',
+	missingOn: (network, nodes) =>
+		`${nodes.length > MAX_NODES ? `${nodes.length} 台机器` : `${list(nodes)} `}上没有 ${network}。`,
+	separate: '每台机器各有一个，互不相通',
 	vip: '虚拟 IP',
 	noVip: '没有虚拟 IP',
 	dns: 'DNS 名称',
@@ -36,5 +41,6 @@ export const networks: NetworksTexts = {
 		`${node} 上的 ${name}，在 ${network} 中的地址是 ${address}，${state}`,
 	networks: { caption: '覆盖网络', head: ['网络', '子网', '选项', '服务'] },
 	services: { caption: '服务', head: ['服务', '网络', '虚拟 IP', 'DNS 名称'] },
-	addresses: { caption: '任务和容器', head: ['名称', '网络', '地址', '节点', '状态'] }
+	addresses: { caption: '任务和容器', head: ['名称', '网络', '地址', '节点', '状态'] },
+	bridges: { caption: '各台机器内部的网络', head: ['名称', '网络', '地址', '节点'] }
 };

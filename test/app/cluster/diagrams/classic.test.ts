@@ -45,6 +45,26 @@ const STAGES: readonly (readonly [string, (world: ClassicWorld) => void])[] = [
 	]
 ];
 
+it('keeps the lines to the client and the nodes after a request, and shows lists that learners write', () => {
+	const world = new ClassicWorld('1.2.5');
+	world.manage();
+	world.run('laptop', 'docker run -d --name fast -e constraint:storage==ssd redis');
+	const { view, sim } = world.world;
+	const { links, flights, nodes } = classicViewModel(view, sim.now + 60_000);
+	expect(flights).toEqual([]);
+	expect(links).toHaveLength(1 + nodes.length);
+	expect(links.filter(({ state }) => state === 'used').map(({ side }) => side)).toEqual(['client', 'node']);
+
+	world.run('laptop', 'echo 192.168.0.42:2375 > /tmp/hosts; swarm list file:///tmp/hosts');
+	world.run('laptop', 'swarm join --advertise 192.168.0.43:2375 file:///tmp/hosts > /dev/null 2>&1 &');
+	world.wait(1000);
+	expect(discoveryViewModel(view.classic, sim.now).places.find(({ kind }) => kind === 'file')).toMatchObject({
+		entries: [{ value: '192.168.0.42:2375' }],
+		writers: [],
+		refused: { machine: 'laptop', address: '192.168.0.43:2375' }
+	});
+});
+
 describe.each(LANGUAGES)('in %s', (language) => {
 	it('every node, manager, row, key and decision of the text is drawn, at each size, and no coordinate is missing', () => {
 		const world = new ClassicWorld('1.2.5');

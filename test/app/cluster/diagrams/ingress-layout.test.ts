@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest';
 import { laneLayout } from '../../../../src/app/cluster/diagrams/ingress/lanes.ts';
 import { thumbnailLayout, verticalLayout } from '../../../../src/app/cluster/diagrams/ingress/rail.ts';
+import { smallLaneLayout } from '../../../../src/app/cluster/diagrams/ingress/small-lanes.ts';
 import { overlap } from '../../../../src/app/cluster/diagrams/layout/boxes.ts';
 import { ingressText } from '../../../../src/languages/narration/ingress-text.ts';
 import { ingressView, type IngressViewModel } from '../../../../src/core/view/ingress/ingress.ts';
+import { shownReason } from '../../../../src/core/view/reducers/visitors.ts';
 import { ingress as words } from '../../../../src/languages/en/cluster/ingress.ts';
 import { viewOf } from '../../../cases/cases.ts';
 import { Story } from '../../../cases/story.ts';
+import { Story as Swarm } from '../../../core/view/story.ts';
 import { startMachines } from '../../../core/world/started-machines.ts';
 
 /** @param chosen the task that answers each request, from 0 */
@@ -46,7 +49,54 @@ test('tasks use the room that there is, and bars are to scale', () => {
 	expect(tasks[2]!.bar).toBe(0);
 });
 
-test('the small form lists the stops of the request', () => {
+test('the small form has a lane for the port and the task of the request, and everything fits', () => {
+	for (const workers of [1, 2, 5, 20]) {
+		for (const replicas of [1, 5, 12, 200]) {
+			const { stops, hops, height, lanes } = smallLaneLayout(
+				mesh(workers, replicas, [replicas - 1]),
+				{ width: 260, height: 125 },
+				words
+			)!;
+			expect(height).toBeLessThanOrEqual(125);
+			expect(lanes).toHaveLength(workers <= 5 ? workers + 1 : 5);
+			expect(stops.filter((a) => a.x + a.width > 260 || stops.some((b) => a !== b && overlap(a, b)))).toEqual([]);
+			expect(stops.filter(({ stop }) => stop.isChosen).map(({ stop }) => stop.name)).toEqual([
+				'8080',
+				`web.${replicas}`
+			]);
+			expect(hops).toHaveLength(2);
+		}
+	}
+});
+
+test('earlier requests keep their paths, also between tasks that are side by side', () => {
+	const view = mesh(5, 12, [0, 1, 7]);
+	const { traffic } = laneLayout(view, view.rows, { width: 700, height: 280 }, words)!;
+	expect(traffic.map(({ width }) => width >= 1.4)).toEqual([true, true]);
+});
+
+test('a request that failed earlier keeps its cross', () => {
+	const story = Swarm.swarm(1, 1).do(
+		'docker service create -d --name web -p 8080:80 --constraint node.role==worker nginx'
+	);
+	story.do('fault block wrk1 4789', 1).do('curl -m 1 localhost:8080', 3).do('fault heal', 1).do('curl wrk1:8080', 3);
+	const view = ingressView(story.world.view, () => 'worker');
+	expect(view.flight!.failure).toBeUndefined();
+	const { traffic } = laneLayout(view, view.rows, { width: 700, height: 280 }, words)!;
+	expect(traffic.filter(({ failedAt }) => failedAt)).toHaveLength(1);
+});
+
+test('the drawn visit fails for the reason that the caption gives', () => {
+	const story = Swarm.swarm(1, 2).do('docker service create -d --name web -p 8080:80 --replicas 3 nginx');
+	story.do('fault block wrk1 4789', 1).do('fault block wrk2 4789', 1).do('visitors mgr1:8080', 20);
+	for (let i = 0; i < 20; i++) {
+		const { flight } = ingressView(story.do('true', 1).world.view, () => 'worker');
+		const told = [...story.world.view.visitors.values()][0]!.typicalFailure!.visit;
+		expect(shownReason(told)).toMatchObject({ machine: flight!.path.at(-1)!.to!.machine });
+	}
+});
+
+test('without room for lanes, the small form lists the stops of the request', () => {
 	const { labels } = thumbnailLayout(mesh(1, 1, [0]), { width: 244, height: 120 }, words);
 	expect(labels.map(({ text }) => text)).toEqual(['client ← 200', 'mgr1:8080', 'web.1 on wrk1']);
 });

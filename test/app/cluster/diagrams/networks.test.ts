@@ -6,6 +6,7 @@ import { networksView } from '../../../../src/core/view/networks.ts';
 import { attachedTo, networksText } from '../../../../src/languages/narration/networks-text.ts';
 import { textsIn } from '../../../../src/languages/all.ts';
 import { Story } from '../../../core/view/story.ts';
+import { ask } from '../../../lessons/terminal.ts';
 
 /** Picture and text are made from one object; here the two are compared, mark by mark. */
 const shop = Story.swarm(1, 2)
@@ -38,7 +39,7 @@ describe.each(['en', 'zh-CN'] as const)('the Networks diagram in %s', (language)
 			all(render(NetworksDiagram, { props: { ...given, view, size: 'focus', language } }).body, 'class').filter(
 				(name) => /\bwire\b/.test(name)
 			).length;
-		const networks = whole.networks.filter((network) => attachedTo(network).length > 0).length;
+		const networks = whole.networks.length;
 		expect(wires(whole)).toBe(networks * 3);
 		expect(wires(split)).toBe(networks * 3 * 2);
 	});
@@ -50,6 +51,43 @@ describe.each(['en', 'zh-CN'] as const)('the Networks diagram in %s', (language)
 				language === 'en' ? 'No swarm yet' : '还没有集群'
 			);
 	});
+});
+
+it('shows a network on the nodes on which Docker lists it', () => {
+	const story = Story.swarm(1, 2).do('docker network create -d overlay shop', 5);
+	const having = (): string[] => {
+		const { nodes, networks } = networksView(story.world.view, () => 'worker');
+		const shown = nodes.filter(({ key }) => networks[1]!.isListed[key]).map(({ mark }) => mark.machine);
+		const listing = nodes
+			.map(({ mark }) => mark.machine)
+			.filter((name) => ask(story.world, name, 'docker network ls')!.includes('shop'));
+		expect(shown).toEqual(listing);
+		return shown;
+	};
+	expect(having()).toEqual(['mgr1']);
+	expect(
+		networksText(
+			networksView(story.world.view, () => 'worker'),
+			'en'
+		).sentence
+	).toContain("shop doesn't exist on wrk1 and wrk2.");
+	story.do('docker service create -d --name api --network shop --constraint node.hostname==wrk2 nginx:alpine');
+	expect(having()).toEqual(['mgr1', 'wrk2']);
+	story.do('docker service rm api');
+	expect(having()).toEqual(['mgr1']);
+});
+
+it("shows containers on each machine's bridge, and on docker_gwbridge once they have a published port", () => {
+	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 2 nginx:alpine');
+	const drawn = (): string[] => {
+		const view = networksView(story.world.view, () => 'worker');
+		const { body } = render(NetworksDiagram, { props: { ...given, view, size: 'focus', language: 'en' } });
+		expect(all(body, 'data-bridge')).toEqual(view.bridges.map(({ name }) => name));
+		return view.bridges.flatMap((bridge) => attachedTo(bridge).map(({ address }) => `${bridge.name} ${address}`));
+	};
+	expect(drawn()).toEqual(['bridge 172.17.0.2', 'bridge 172.17.0.2']);
+	story.do('docker service update -d --publish-add 8080:80 web', 60);
+	expect(drawn()).toEqual(['docker_gwbridge 172.18.0.3', 'docker_gwbridge 172.18.0.3']);
 });
 
 describe('the table of diagrams', () => {

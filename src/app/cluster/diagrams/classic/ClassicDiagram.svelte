@@ -1,6 +1,6 @@
 <!--
 	@component Draws standalone Swarm in three columns: clients, managers and Docker nodes. Requests move from left to
-	right and back. Nodes that no manager has discovered have a dashed outline.
+	right and back, and lines remain where a client has used a manager, or a manager knows a node. Nodes that no manager has discovered have a dashed outline.
 -->
 <script lang="ts">
 	import type { ClassicViewModel } from '../../../../core/view/classic/architecture.ts';
@@ -10,7 +10,7 @@
 	import Drawing from '../frame/Drawing.svelte';
 	import RequestLine from './RequestLine.svelte';
 	import Machine from '../glyphs/Machine.svelte';
-	import { classicLayout, hopPaths } from './classic-layout.ts';
+	import { classicLayout, hopPaths, linkPath } from './classic-layout.ts';
 	import { firstThatFits, textWidth, wrap } from '../layout/text.ts';
 	import { appear, leave, outlineChange } from '../motion.ts';
 	import { availableSpace } from '../frame/size.svelte.ts';
@@ -56,6 +56,13 @@
 			<text class="head" x={layout.heads.swarm} y={layout.headY}>{texts.columns.swarm}</text>
 			<text class="head" x={layout.heads.nodes} y={layout.headY}>{texts.columns.nodes}</text>
 		{/if}
+		{#each view.links as link (`${link.manager} ${link.side} ${link.other}`)}
+			<path
+				class="link {view.flights.length > 0 && link.state !== 'lost' ? 'idle' : link.state}"
+				d={linkPath(link, layout)}
+				data-link={link.side}
+			/>
+		{/each}
 		{#each view.clients as name (name)}
 			{@const box = layout.clients.get(name)!}
 			<g
@@ -156,6 +163,24 @@
 
 	.head {
 		font-weight: 600;
+	}
+
+	.link {
+		fill: none;
+		stroke: var(--ink-3);
+		stroke-width: 1.5;
+	}
+
+	.link.used {
+		stroke: var(--req);
+		stroke-width: 2.6;
+	}
+
+	.link.failed,
+	.link.lost {
+		stroke: var(--bad);
+		stroke-width: 2.2;
+		stroke-dasharray: 5 4;
 	}
 
 	.client,

@@ -41,56 +41,59 @@
 		aria-label={all.name.discovery}
 		use:roving={{ onfocus, onmenu: () => {}, stop: true }}
 	>
-		<p class="sentence">{sentence}</p>
+		<p class="visually-hidden">{sentence}</p>
 		{#each view.places as place (place.key)}
+			{@const isStatic = place.kind === 'file' || place.kind === 'nodes'}
 			<section aria-label="{texts.place[place.kind]}{all.comma}{texts.where(place)}" data-place={place.key}>
-				<h2>{texts.place[place.kind]} <span>{texts.where(place)}</span></h2>
+				<h2 data-on={place.where}>{texts.place[place.kind]} <span>{texts.where(place)}</span></h2>
+				{#each place.names as name (name)}
+					<p class="name">
+						{#if !isStatic}{texts.token}{/if} <code>{name}</code>
+					</p>
+				{/each}
 				<ul class="entries">
 					{#each place.entries as entry (`${entry.key} ${entry.value}`)}
+						{@const writer = place.writers.find(({ address }) => !entry.isLock && address === entry.value)}
+						{@const by = writer && texts.registeredBy(writer.machine)}
 						<li
-							class:lock={entry.isLock}
-							data-mark="key {nameOf(entry)}"
+							data-mark="key {place.key} {nameOf(entry)}"
 							data-key={nameOf(entry)}
+							data-on={writer?.machine}
 							data-seq={entry.seq}
 							tabindex="-1"
 							role="group"
-							aria-label="{nameOf(entry)}{all.comma}{entry.value}{all.comma}{entry.isLock
-								? texts.lock + all.comma
-								: ''}{texts.left(entry)}"
+							aria-label={[nameOf(entry), entry.value, entry.isLock && texts.lock, by, texts.left(entry)]
+								.filter(Boolean)
+								.join(all.comma)}
 						>
-							<code class="entry">{nameOf(entry)}</code>
+							<!-- With a single token, the line above already shows the first part of each key. -->
+							<code class="entry">{place.names.length === 1 ? entry.value : nameOf(entry)}</code>
 							{#if !nameOf(entry).endsWith(entry.value)}<code class="value">{entry.value}</code>{/if}
 							{#if entry.isLock}<span class="tag">{texts.lock}</span>{/if}
-							<span class="life">
-								{#if entry.share !== undefined}<span class="bar" aria-hidden="true"
+							{#if by}<span class="value">{by}</span>{/if}
+							{#if entry.share !== undefined}
+								<span class="life">
+									<span class="bar" aria-hidden="true"
 										><span style:width="{Math.round(entry.share * 100)}%"></span></span
-									>{/if}
-								<span class="left">{texts.left(entry)}</span>
-							</span>
+									>
+									<span class="left">{texts.left(entry)}</span>
+								</span>
+							{/if}
 						</li>
 					{:else}
-						<li class="none">{texts.noEntries}</li>
+						{#if !isStatic}<li class="none">{texts.noEntries}</li>{/if}
 					{/each}
 				</ul>
-				<div class="people">
-					<div>
-						<h3>{texts.writers.caption}</h3>
-						{#each place.writers as writer (`${writer.machine} ${writer.address}`)}
-							<p data-mark="agent {writer.machine} {writer.address}" tabindex="-1" role="group">
-								<code>swarm join</code>
-								{writer.machine} → <code>{writer.address}</code>
-							</p>
-						{:else}<p class="none">–</p>{/each}
-					</div>
-					<div>
-						<h3>{texts.readers.caption}</h3>
-						{#each place.readers as reader (reader.manager)}
-							<p data-mark="reader {reader.manager}" tabindex="-1" role="group">
-								<code>{reader.manager}</code>
-								{texts.how(reader)}
-							</p>
-						{:else}<p class="none">{texts.nobodyReads}</p>{/each}
-					</div>
+				{#if place.refused}<p class="refused" data-on={place.refused.machine}>
+						<span aria-hidden="true">✕</span>
+						{texts.refused(place.refused)}
+					</p>{/if}
+				<div class="readers">
+					{#each place.readers as reader (reader.manager)}
+						<p data-mark="reader {reader.manager}" data-on={reader.machine} tabindex="-1" role="group">
+							{texts.reader(reader.machine)}{texts.how(reader)}
+						</p>
+					{:else}<p class="none">{texts.nobodyReads}</p>{/each}
 				</div>
 			</section>
 		{/each}
@@ -100,16 +103,14 @@
 <style>
 	.discovery {
 		display: grid;
+		grid-template-columns: repeat(auto-fit, minmax(min(18rem, 100%), 1fr));
 		gap: 0.5rem;
-		padding: 0.5rem 1rem 0.75rem;
-		container-type: inline-size;
-	}
-
-	.sentence {
-		line-height: 1.5;
+		padding: 0.5rem 0.75rem;
 	}
 
 	section {
+		display: flex;
+		flex-direction: column;
 		border: 1px solid var(--line-2);
 		border-radius: 6px;
 		background: var(--panel);
@@ -136,8 +137,8 @@
 		display: flex;
 		flex-wrap: wrap;
 		align-items: center;
-		gap: 0.125rem 0.875rem;
-		min-height: 1.75rem;
+		gap: 0 0.625rem;
+		min-height: 1.5rem;
 		padding: 0.125rem 0.75rem;
 	}
 
@@ -151,13 +152,13 @@
 	}
 
 	.entry {
-		flex: 1 1 15rem;
+		flex: 1 1 auto;
 		font-weight: 600;
 	}
 
 	.value {
-		flex: 0 1 auto;
 		color: var(--ink-2);
+		font-size: 0.75rem;
 	}
 
 	.tag {
@@ -197,30 +198,31 @@
 		text-align: right;
 	}
 
-	.people {
-		display: grid;
-		grid-template-columns: repeat(auto-fit, minmax(15rem, 1fr));
-		gap: 0.5rem 1rem;
-		padding: 0.5rem 0.75rem 0.625rem;
-		border-top: 1px solid var(--line-2);
-		background: var(--sunk);
-		border-radius: 0 0 5px 5px;
+	p {
+		padding: 0.125rem 0.75rem;
+		font-size: 0.75rem;
+		line-height: 1.45;
 	}
 
-	h3,
-	.people p {
-		margin: 0;
-	}
-
-	h3 {
+	.name {
 		color: var(--ink-2);
+	}
+
+	.name code {
 		font-size: 0.71875rem;
+	}
+
+	.refused {
+		background: var(--bad-soft);
+		color: var(--bad-ink);
 		font-weight: 600;
 	}
 
-	.people p {
-		font-size: 0.78125rem;
-		line-height: 1.45;
+	.readers {
+		margin-top: auto;
+		border-top: 1px solid var(--line);
+		border-radius: 0 0 5px 5px;
+		background: var(--sunk);
 	}
 
 	.none {
@@ -230,34 +232,6 @@
 	[data-mark]:focus-visible {
 		outline: 2px solid var(--focus);
 		outline-offset: -2px;
-	}
-
-	/* In a wide panel, show the writers and readers beside the entries. */
-	@container (min-width: 54rem) {
-		section {
-			display: grid;
-			grid-template: auto 1fr / minmax(0, 1fr) 24rem;
-		}
-
-		.people {
-			grid-area: 1 / 2 / 3;
-			align-content: start;
-			gap: 0.25rem;
-			padding-block: 0.375rem;
-			border-top: 0;
-			border-left: 1px solid var(--line-2);
-			border-radius: 0 5px 5px 0;
-		}
-
-		.people div {
-			display: grid;
-			grid-template-columns: 4.75rem 1fr;
-			align-items: baseline;
-		}
-
-		.people p {
-			grid-column: 2;
-		}
 	}
 
 	strong {

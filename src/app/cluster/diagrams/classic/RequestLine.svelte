@@ -99,6 +99,7 @@
 <g
 	class="flight"
 	class:peek
+	style:--req={failed ? 'var(--bad)' : undefined}
 	data-mark={peek ? undefined : `flight ${marks.flight}`}
 	data-flight={marks.flight}
 	data-status={marks.status}

@@ -42,6 +42,7 @@
 	class="row"
 	class:chosen={row.isChosen}
 	data-mark={peek ? undefined : `row ${row.node}`}
+	data-on={row.node}
 	data-passed={row.passed}
 	data-chosen={row.isChosen ? row.node : undefined}
 	data-seq={seq}

@@ -1,5 +1,5 @@
-import { scalePoint } from 'd3';
-import type { InFlightRequest, ClassicViewModel } from '../../../../core/view/classic/architecture.ts';
+import { linkHorizontal, scalePoint } from 'd3';
+import type { InFlightRequest, ClassicLink, ClassicViewModel } from '../../../../core/view/classic/architecture.ts';
 import type { DiagramSize } from '../diagram-props.ts';
 import type { Point } from '../motion.ts';
 import { between, boxAround, takeSpot, type Box, type Extent } from '../layout/boxes.ts';
@@ -91,6 +91,17 @@ export function classicLayout(
 			])
 		)
 	};
+}
+
+/** Returns the SVG path between a manager's hexagon and a client or node. */
+export function linkPath({ manager, side, other }: ClassicLink, layout: ClassicLayout): string {
+	const centre = layout.managers.get(manager)!;
+	const box = (side === 'client' ? layout.clients : layout.nodes).get(other)!;
+	const [x, way] = side === 'client' ? [box.x + box.width, -1] : [box.x, 1];
+	return linkHorizontal()({
+		source: [centre.x + way * layout.r * 0.87, centre.y],
+		target: [x, box.y + box.height / 2]
+	})!;
 }
 
 /** The geometry of one hop of a request. */

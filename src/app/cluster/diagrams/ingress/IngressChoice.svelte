@@ -22,7 +22,10 @@
 </script>
 
 <div class="choice page-sized">
-	{#if namesPorts}<p>{t.table.ports} · {ports.map(portText).join(comma)}</p>{/if}
+	{#if namesPorts}<p>{t.table.ports} · {ports.map(portText).join(comma)}</p>
+	{:else if view.requests > 1 && last.every(({ by }) => by !== 'visitor')}<p>
+			{t.total(view.requests, view.failures)}
+		</p>{/if}
 	{#if onshow && last.length + ports.length > 1}
 		<select
 			aria-label={t.choose}
@@ -61,7 +64,7 @@
 	}
 
 	p {
-		flex: 1 1 20rem;
+		flex: 1 1 14rem;
 		overflow-wrap: anywhere;
 	}
 

@@ -20,6 +20,7 @@
 	import { laneLayout } from './lanes.ts';
 	import { limitItems } from './ingress-layout.ts';
 	import { thumbnailLayout, verticalLayout } from './rail.ts';
+	import { smallLaneLayout } from './small-lanes.ts';
 
 	interface Props extends DrawingProps<IngressViewModel> {
 		/** Called when the user selects another request or port. If undefined, the drop-down is hidden. */
@@ -39,12 +40,14 @@
 	let { flight } = $derived(view);
 	/** True if the user has chosen to show all nodes of a large cluster. */
 	let all = $state(false);
+	/** True if there's no port to draw. Machines with a public address or a firewall are still worth drawing. */
+	let isIdle = $derived(view.stages.length === 0);
 	let layout = $derived.by(() => {
-		if (peek) return thumbnailLayout(view, { width, height }, t);
+		if (peek) return smallLaneLayout(view, { width, height }, t) ?? thumbnailLayout(view, { width, height }, t);
 		const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
 		const rows = all ? view.rows : limitItems(view.rows, MAX_LANES, ({ machine }) => touched.has(machine));
 		// Always reserve space for the drop-down list of requests, even before it appears.
-		const free = { width, height: height - 34 };
+		const free = { width, height: height - (isIdle ? 52 : 34) };
 		return (size === 'phone' && flight ? undefined : laneLayout(view, rows, free, t)) ?? verticalLayout(view, width, t);
 	});
 	/** Group ports and tasks by machine, so that screen readers announce them together. */
@@ -59,9 +62,8 @@
 	});
 </script>
 
-{#if view.stages.length === 0}
-	<Empty {...view.rows.length === 0 ? t.noSwarm : t.noService} {peek} />
-{:else}
+{#if isIdle}<Empty {...view.rows.some(({ nodeId }) => nodeId !== '') ? t.noService : t.noSwarm} {peek} />{/if}
+{#if !isIdle || (!peek && Object.keys(view.access).length > 0)}
 	<div class="ingress {size}" use:space.observe use:motion.observe>
 		<div class="picture">
 			<Drawing
@@ -75,24 +77,26 @@
 			>
 				{#each groups as { name, lane, stops } (name)}
 					<g role="group" aria-label={name}>
-						{#if lane}<IngressLane {lane} access={view.access[name]} {texts} />{/if}
+						{#if lane}<IngressLane {lane} access={view.access[name]} isSmall={peek} {texts} />{/if}
 						{#each stops as place (place.stop.key)}<IngressStop
 								{place}
 								{flight}
 								hasLane={lane !== undefined}
+								isSmall={peek}
 								{texts}
 							/>{/each}
 					</g>
 				{/each}
 				{#if layout.wire}<path class="wire" d={layout.wire} />{/if}
-				{#each layout.traffic as link, i (i)}<path class="traffic" d={link.d} stroke-width={link.width} />{/each}
+				{#each layout.traffic as { d, width: thickness, failedAt }, i (i)}
+					<path class="traffic" class:failed={failedAt} {d} stroke-width={thickness} />
+					{#if failedAt}<path class="cross" d="M{failedAt.x - 4} {failedAt.y - 4}l8 8m0-8l-8 8" />{/if}
+				{/each}
 				<!--
 					Hide the column headings from screen readers, because each element's own label has the same information.
 				-->
 				<g aria-hidden={layout.lanes.length > 0}>
-					{#each layout.labels as { text, kind, x, y }, i (i)}<text class={kind} class:past={flight?.isPast} {x} {y}
-							>{text}</text
-						>{/each}
+					{#each layout.labels as { text, kind, x, y }, i (i)}<text class={kind} {x} {y}>{text}</text>{/each}
 				</g>
 				{#if flight}<IngressRequest
 						{flight}
@@ -102,12 +106,12 @@
 				{#each layout.gates as place, i (i)}<IngressGate {place} />{/each}
 			</Drawing>
 		</div>
-		{#if layout.lanes.length > 0 && view.rows.length > MAX_LANES}
+		{#if !peek && layout.lanes.length > 0 && view.rows.length > MAX_LANES}
 			<button class="button small page-sized" onclick={() => (all = !all)}
 				>{all ? t.fewerNodes : t.allNodes(view.rows.length)}</button
 			>
 		{/if}
-		{#if !peek}<IngressChoice {view} {language} namesPorts={layout.hasHiddenPorts} {onshow} />{/if}
+		{#if !peek && !isIdle}<IngressChoice {view} {language} namesPorts={layout.hasHiddenPorts} {onshow} />{/if}
 	</div>
 {/if}
 
@@ -140,14 +144,27 @@
 	}
 
 	.blocked,
-	.reason:not(.past) {
+	.reason {
 		fill: var(--bad-ink);
 	}
 
 	.traffic {
 		fill: none;
-		stroke: var(--ink-3);
-		opacity: 0.28;
+		stroke: var(--req);
+		opacity: 0.65;
+		pointer-events: none;
+	}
+
+	.traffic.failed {
+		stroke: var(--bad);
+		stroke-dasharray: 5 3;
+		opacity: 1;
+	}
+
+	.cross {
+		stroke: var(--bad-ink);
+		stroke-width: 2.2;
+		stroke-linecap: round;
 		pointer-events: none;
 	}
 </style>

@@ -7,14 +7,22 @@
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import { LANE_LINE } from './lane-texts.ts';
 	import { NAME_X } from './lanes.ts';
+	import { SMALL } from './small-lanes.ts';
 	import type { IngressLayout } from './ingress-layout.ts';
 
 	let {
 		lane,
 		access,
+		isSmall,
 		texts
-	}: { lane: IngressLayout['lanes'][number]; access: MachineAccess | undefined; texts: ClusterTexts } = $props();
+	}: {
+		lane: IngressLayout['lanes'][number];
+		access: MachineAccess | undefined;
+		isSmall: boolean;
+		texts: ClusterTexts;
+	} = $props();
 	let { mark, texts: content, x, y, width, height, farX } = $derived(lane);
+	let nameX = $derived(isSmall ? SMALL.nameX : NAME_X);
 	let t = $derived(texts.ingress.access);
 	let details = $derived([
 		...(access?.labels ?? []),
@@ -37,9 +45,13 @@
 		aria-label={[texts.machine.label(mark), ...details].join(texts.comma)}
 	>
 		<NodeSheet {width} {height} look={nodeStyle(mark)} />
-		<g transform="translate({NAME_X / 2} {height / 2})"><Machine {mark} r={7} /></g>
+		<g transform="translate({nameX / 2} {height / 2})"><Machine {mark} r={isSmall ? 5 : 7} /></g>
 		<g aria-hidden="true">
-			<text class="name" x={NAME_X} y={baseline(0, content.near.length + 1)}
+			<text
+				class="name"
+				style:font-size={isSmall ? `${SMALL.px}px` : undefined}
+				x={nameX}
+				y={baseline(0, content.near.length + 1)}
 				>{mark.machine}{#if content.labels}<tspan class="address" dx="7">{content.labels}</tspan>{/if}</text
 			>
 			{#each content.near as { text, kind }, i (i)}<text

@@ -53,7 +53,14 @@
 	});
 </script>
 
-<g class="flight" class:past={flight.isPast} class:waiting={flight.isWaiting} aria-hidden="true" bind:this={root}>
+<g
+	class="flight"
+	class:past={flight.isPast}
+	class:failed={flight.failure}
+	class:waiting={flight.isWaiting}
+	aria-hidden="true"
+	bind:this={root}
+>
 	{#each hops as { d, back, end, heading }, i (i)}
 		<g data-stop={flight.hopIndexes[i]}>
 			{#if back}<path class="back" d={back} />{/if}
@@ -77,8 +84,12 @@
 		pointer-events: none;
 	}
 
+	.failed {
+		color: var(--bad);
+	}
+
 	.past {
-		color: var(--ink-3);
+		opacity: 0.6;
 	}
 
 	.there,
@@ -103,10 +114,6 @@
 
 	.failure {
 		fill: var(--bad-ink);
-	}
-
-	.past .failure {
-		fill: currentcolor;
 	}
 
 	.cross {

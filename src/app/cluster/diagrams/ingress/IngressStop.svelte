@@ -15,10 +15,12 @@
 		flight: IngressRequest | undefined;
 		/** True if the machine is drawn as a lane. If false, the box of its port represents the machine. */
 		hasLane: boolean;
+		/** True in a thumbnail, where the box only has room for its label. */
+		isSmall: boolean;
 		texts: ClusterTexts;
 	}
 
-	let { place, flight, hasLane, texts }: Props = $props();
+	let { place, flight, hasLane, isSmall, texts }: Props = $props();
 	let { stop, kind, label, x, y, width, height, bar } = $derived(place);
 	let { task, machine, isAbsent, gate } = $derived(stop);
 	let isBlocked = $derived(gate !== undefined && gate.action !== 'pass');
@@ -56,17 +58,19 @@
 	role="img"
 	aria-label={labelParts.filter(Boolean).join(texts.comma)}
 >
-	{#if stop.isChosen && kind !== 'client' && !flight?.isPast && !isBlocked}
+	{#if stop.isChosen && kind !== 'client' && !flight?.isPast && !isBlocked && !isSmall}
 		<rect class="chosen" x="-2" y="-2" width={width + 4} height={height + 4} rx="5.5" />
 	{/if}
 	<rect class="box" {width} {height} rx={kind === 'client' ? height / 2 : 4} />
-	{#if task}
+	{#if task && !isSmall}
 		<g class="sign" transform="translate(13 {height / 2 - 1}) scale(.85)"
 			><StateIcon state={task.state} health={task.health} /></g
 		>
 	{/if}
-	<text aria-hidden="true" x={task ? STOP.afterIcon : STOP.inset} y={kind === 'tasks' ? 14 : 15}>{label}</text>
-	{#if stop.count > 0}
+	{#if isSmall}<text aria-hidden="true" class="small" x={width / 2} y={height / 2 + 3.8}>{label}</text>
+	{:else}<text aria-hidden="true" x={task ? STOP.afterIcon : STOP.inset} y={kind === 'tasks' ? 14 : 15}>{label}</text
+		>{/if}
+	{#if stop.count > 0 && !isSmall}
 		<rect class="bar" x="3" y={height - 4.5} width={bar} height="3" />
 		<text aria-hidden="true" class="count" x={width - 6} y="14">{countText(stop)}</text>
 	{/if}
@@ -89,6 +93,11 @@
 	text {
 		fill: var(--ink);
 		font: 600 12px/1 var(--mono);
+	}
+
+	.small {
+		font-size: 11px;
+		text-anchor: middle;
 	}
 
 	.count {

@@ -9,8 +9,8 @@ import type { Point } from '../motion.ts';
 import type { LaneTexts } from './lane-texts.ts';
 
 /**
- * Positions of all elements of the Ingress diagram. Computed by lanes.ts, or by rail.ts for narrow screens and
- * thumbnails.
+ * Positions of all elements of the Ingress diagram. Computed by lanes.ts, by small-lanes.ts for thumbnails, or by
+ * rail.ts if lanes don't fit.
  */
 export interface IngressLayout extends Extent {
 	/** One lane per machine. A lane whose `mark` is undefined represents everything outside the cluster. */
@@ -20,7 +20,8 @@ export interface IngressLayout extends Extent {
 	wire?: string;
 	stops: PlacedStop[];
 	labels: Label[];
-	traffic: { d: string; width: number }[];
+	/** The paths of earlier requests. `failedAt` is where to draw a cross, if some of them failed. */
+	traffic: { d: string; width: number; failedAt?: Point }[];
 	/** The hops of the displayed request. */
 	hops: PlacedHop[];
 	/** True if some published ports didn't fit into the drawing. */

@@ -1,4 +1,4 @@
-import { curveBumpX, line, linkHorizontal, max, scaleLinear, sum } from 'd3';
+import { curveBumpX, line, max, scaleLinear, sum } from 'd3';
 import { groupBy } from '../../../../core/view/group-by.ts';
 import type { FirewallGate } from '../../../../core/view/ingress/access.ts';
 import {
@@ -55,7 +55,7 @@ type Xy = [number, number];
  * Label formats for a task, from longest to shortest. The shortest omits the service name, which is also in the column
  * heading.
  */
-const NAMINGS: readonly Naming[] = [
+export const NAMINGS: readonly Naming[] = [
 	({ name }) => name,
 	({ name, task }) => task?.shortName ?? name,
 	({ name, task }) => (task ? (task.slot > 0 ? `#${task.slot}` : '') : name)
@@ -359,28 +359,38 @@ function placeLinks(view: IngressViewModel, columns: Column[], xs: number[], lay
 	const middle = ({ y, height }: PlacedStop): number => y + height / 2;
 	const isInRow = (one: PlacedStop, side: 1 | -1): boolean =>
 		layout.stops.some(({ x, y }) => y === one.y && x === one.x + side * (one.width + STOP.gap));
-	const widthOf = scaleLinear([0, max(traffic, ({ count }) => count) ?? 1], [0, 4]);
-	if (traffic.length <= MAX_TRAFFIC_LINKS && columns.every(({ across }) => across === 1)) {
-		for (const link of traffic) {
-			const [from, to] = [placed.get(link.from), placed.get(link.to)];
-			if (!from || !to || (from.stop.isChosen && to.stop.isChosen)) continue;
-			if (to.stop.gate && to.stop.gate.action !== 'pass') continue;
-			const { lead } = columns.find(({ stage }) => stage.stops.includes(to.stop))!;
-			const d = linkHorizontal()({ source: [from.x + from.width, middle(from)], target: [to.x - lead, middle(to)] })!;
-			layout.traffic.push({ d: lead > 0 ? `${d}h${lead}` : d, width: widthOf(link.count) });
+	const widthOf = scaleLinear([0, max(traffic, ({ count }) => count) || 1], [1.4, 3]);
+	// If another box is in the way, route the link below that row of boxes.
+	const yOf = (one: PlacedStop, side: 1 | -1, shift: number): number =>
+		isInRow(one, side) ? one.y + one.height + STOP.gap / 2 : middle(one) + shift;
+	const curve = line().curve(curveBumpX);
+	for (const link of traffic.length <= MAX_TRAFFIC_LINKS ? traffic : []) {
+		const [from, to] = [placed.get(link.from), placed.get(link.to)];
+		if (!from || !to || (from.stop.isChosen && to.stop.isChosen)) continue;
+		const i = columns.findIndex(({ stage }) => stage.stops.includes(to.stop));
+		const entrance = xs[i]! - columns[i]!.lead;
+		const isGated = to.stop.gate !== undefined && to.stop.gate.action !== 'pass';
+		const pathAt = (shift: number, endX: number): string =>
+			curve([
+				[from.x + from.width, yOf(from, 1, shift)],
+				[xs[i - 1]! + columns[i - 1]!.inner, yOf(from, 1, shift)],
+				[entrance - 14, yOf(to, -1, shift)],
+				[endX, yOf(to, -1, shift)]
+			])!;
+		const shift = link.count > 0 && link.failures > 0 ? 5 : 0;
+		if (link.count > 0 && !isGated) layout.traffic.push({ d: pathAt(-shift, to.x), width: widthOf(link.count) });
+		if (link.failures > 0) {
+			const failedAt = { x: (isGated ? entrance : to.x) - 8, y: yOf(to, -1, shift) };
+			layout.traffic.push({ d: pathAt(shift, failedAt.x), width: 1.8, failedAt });
 		}
 	}
 	const ends = columns.map(({ stage }) => {
 		const stops = stage.stops.flatMap(({ key }) => placed.get(key) ?? []);
 		return stops.find(({ stop }) => stop.isChosen) ?? stops[0];
 	});
-	const curve = line().curve(curveBumpX);
 	layout.hops = (flight?.path ?? []).flatMap(({ isAnswered }, i): PlacedHop[] => {
 		const [from, to] = [ends[i], ends[i + 1]];
 		if (!from) return [];
-		// If another box is in the way, route the link below that row of boxes.
-		const yOf = (one: PlacedStop, side: 1 | -1, shift: number): number =>
-			isInRow(one, side) ? one.y + one.height + STOP.gap / 2 : middle(one) + shift;
 		const x = xs[i + 1]!;
 		const entrance = x - columns[i + 1]!.lead;
 		const pointsAt = (shift: number): Xy[] => {

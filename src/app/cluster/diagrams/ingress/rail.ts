@@ -112,7 +112,7 @@ export function verticalLayout(view: IngressViewModel, width: number, texts: Clu
 }
 
 /**
- * Lays out the Ingress thumbnail, with one line of text per hop of the request. If there's no request, lists the
+ * Lays out the Ingress thumbnail if lanes don't fit, with one line of text per hop of the request. If there's no request, lists the
  * published ports instead.
  */
 export function thumbnailLayout(

@@ -1,6 +1,7 @@
 <!--
 	@component Draws each overlay network as a horizontal line across the nodes, with its services above the line and its
-	containers below. Containers on the same line can reach each other, so a partitioned network has one line per side.
+	containers below. Containers on the same line can reach each other, so a partitioned network has one line per side,
+	and a bridge network has one on each node.
 -->
 <script lang="ts">
 	import type { Attached, NetworkMark, NetworksViewModel } from '../../../../core/view/networks.ts';
@@ -32,18 +33,24 @@
 	let lines = $derived([...(view.sides.length > 0 ? view.sides : [[]]).keys()]);
 	let hasOwn = $derived(view.networks.some(({ isIngress }) => !isIngress));
 
+	type Network = Pick<NetworkMark, 'name' | 'attached'>;
+
 	/** Returns the nodes to show for a network. The row layout omits nodes that have no containers on the network. */
-	function nodesOf({ attached }: NetworkMark): NetworksViewModel['nodes'] {
+	function nodesOf({ attached }: Network): NetworksViewModel['nodes'] {
 		return inRows ? view.nodes.filter(({ key }) => (attached[key] ?? []).length > 0) : view.nodes;
 	}
+
+	const lacking = ({ isListed }: NetworkMark): string[] =>
+		view.nodes.filter(({ key }) => isListed[key] === false).map(({ mark }) => mark.machine);
 </script>
 
-{#snippet wires(machine: string, attached: readonly Attached[])}
+{#snippet wires(machine: string, attached: readonly Attached[], isListed: boolean | undefined)}
 	{@const own = lineOf(view, machine)}
 	<div class="wires" aria-hidden="true">
 		{#each lines as line (line)}
 			<span
 				class="wire"
+				class:absent={isListed === false}
 				class:stop={line === own && attached.length > 0}
 				class:off={!attached.some((one) => one.isRunning)}
 			></span>
@@ -51,7 +58,7 @@
 	</div>
 {/snippet}
 
-{#snippet box(one: Attached, network: NetworkMark)}
+{#snippet box(one: Attached, network: Network)}
 	{@const look = one.task && serviceStyle(one.task.order)}
 	{@const state = stateOf(one, language)}
 	<div
@@ -71,6 +78,37 @@
 		{#if !one.task}<small>{texts.container}</small>{/if}
 		{#if !one.isRunning}<small>{state}</small>{/if}
 	</div>
+{/snippet}
+
+<!-- `listed` is undefined for a bridge network. -->
+{#snippet containers(network: Network, listed: NetworkMark['isListed'] | undefined)}
+	{@const used = nodesOf(network)}
+	{@const isPartial = Object.values(listed ?? {}).includes(false)}
+	{#if used.length > 0}
+		<div class="columns">
+			{#each inRows ? used.slice(0, MAX_ROWS) : used as { key, mark } (key)}
+				{@const attached = network.attached[key] ?? []}
+				{@const isListed = listed?.[key]}
+				<div class="on" role="group" aria-label={mark.machine}>
+					{#if inRows}<p class="name">
+							<MachineGlyph {mark} /><strong>{mark.machine}</strong>{#if view.sides.length > 0}<span
+									>{texts.side(letterOf(lineOf(view, mark.machine)))}</span
+								>{/if}
+						</p>
+					{:else if listed}{@render wires(mark.machine, attached, isListed)}
+					{:else if attached.length > 0}<div class="wires" aria-hidden="true">
+							<span class="local stop"></span>
+						</div>{/if}
+					{#each attached.slice(0, MAX_TASKS) as one (one.id)}{@render box(one, network)}{/each}
+					{#if attached.length > MAX_TASKS}<p class="none">{texts.moreTasks(attached.length - MAX_TASKS)}</p>
+					{:else if attached.length === 0 && isPartial && isListed !== undefined}<p class="none">
+							{isListed ? texts.listed : texts.notListed}
+						</p>{/if}
+				</div>
+			{/each}
+			{#if inRows && used.length > MAX_ROWS}<p class="none">{texts.moreNodes(used.length - MAX_ROWS)}</p>{/if}
+		</div>
+	{/if}
 {/snippet}
 
 {#if !view.inSwarm}
@@ -121,7 +159,6 @@
 			</div>
 		{/if}
 		{#each view.networks as network (network.id)}
-			{@const used = nodesOf(network)}
 			<section data-network={network.name} aria-label={network.name}>
 				<div class="about">
 					<h2>{network.name}</h2>
@@ -152,29 +189,28 @@
 					{:else}
 						{#if attachedTo(network).length === 0}<p class="none">{texts.empty}</p>{/if}
 					{/each}
+					{#if inRows && lacking(network).length > 0}<p class="none">
+							{texts.missingOn(network.name, lacking(network))}
+						</p>{/if}
 				</div>
-				{#if used.length > 0 && attachedTo(network).length > 0}
-					<div class="columns">
-						{#each inRows ? used.slice(0, MAX_ROWS) : used as { key, mark } (key)}
-							{@const attached = network.attached[key] ?? []}
-							<div class="on" role="group" aria-label={mark.machine}>
-								{#if inRows}<p class="name">
-										<MachineGlyph {mark} /><strong>{mark.machine}</strong>{#if view.sides.length > 0}<span
-												>{texts.side(letterOf(lineOf(view, mark.machine)))}</span
-											>{/if}
-									</p>{:else}{@render wires(mark.machine, attached)}{/if}
-								{#each attached.slice(0, MAX_TASKS) as one (one.id)}{@render box(one, network)}{/each}
-								{#if attached.length > MAX_TASKS}<p class="none">
-										{texts.moreTasks(attached.length - MAX_TASKS)}
-									</p>{/if}
-							</div>
-						{/each}
-						{#if inRows && used.length > MAX_ROWS}<p class="none">{texts.moreNodes(used.length - MAX_ROWS)}</p>{/if}
-					</div>
-				{/if}
+				{@render containers(network, network.isListed)}
 			</section>
 		{/each}
-		{#if !hasOwn}<p class="notice"><code>docker network create -d overlay NAME</code> {texts.more}</p>{/if}
+		<!-- Every container on an overlay network is also on docker_gwbridge. With several overlays, that's only listed as text. -->
+		{#each view.bridges.filter(({ name }) => !hasOwn || name !== 'docker_gwbridge') as bridge (bridge.name)}
+			<section data-bridge={bridge.name} aria-label={bridge.name}>
+				<div class="about">
+					<h2>{bridge.name}</h2>
+					{#each bridge.subnets as subnet (subnet)}<code>{subnet}</code>{/each}
+					<span class="option">{texts.separate}</span>
+				</div>
+				{@render containers(bridge, undefined)}
+			</section>
+		{/each}
+		{#if !hasOwn && view.bridges.length === 0}<p class="notice">
+				<code>docker network create -d overlay NAME</code>
+				{texts.more}
+			</p>{/if}
 	</div>
 {/if}
 
@@ -304,11 +340,24 @@
 	}
 
 	/* The network's line crosses every node, but only nodes with attached containers get a connection point. */
-	.wire {
+	.wire,
+	.local {
 		position: relative;
 		height: 8px;
 		border-block: 1px solid var(--line-2);
 		background: color-mix(in srgb, var(--vx) 50%, transparent);
+	}
+
+	.absent {
+		border-block-style: dashed;
+		background: none;
+	}
+
+	.local {
+		margin-right: 1.5rem;
+		border: 1px solid var(--line-2);
+		border-radius: 4px;
+		background: var(--hatch);
 	}
 
 	.stop::after {

@@ -3,7 +3,7 @@
 	requests are routed to the task.
 -->
 <script lang="ts">
-	import type { TaskBar } from '../../../../core/view/rollout/rollout.ts';
+	import { hasCompleted, type TaskBar } from '../../../../core/view/rollout/rollout.ts';
 	import CheckMark from './CheckMark.svelte';
 	import type { BarLayout } from './lanes.ts';
 	import PhaseBox from './PhaseBox.svelte';
@@ -25,6 +25,7 @@
 
 <g
 	data-mark="task {bar.id}"
+	data-on={bar.machine}
 	data-seq={bar.seq}
 	data-moment={bar.end?.t ?? bar.phases.at(-1)!.from}
 	{role}
@@ -38,7 +39,11 @@
 		<path class="routed" d="M{from} {y + height / 2 + line * 1.1}H{to}" stroke-width={line} />
 	{/each}
 	{#each place.checks as { x, result }, i (i)}<CheckMark {x} {y} {result} {height} />{/each}
-	{#if bar.isFailure}
+	{#if hasCompleted(bar)}
+		{@const d = `M${span[1] - arm} ${y}l${0.7 * arm} ${0.8 * arm}l${1.3 * arm} ${-1.7 * arm}`}
+		<path class="halo" {d} stroke-width={arm * 1.3} />
+		<path class="completed" {d} stroke-width={arm * 0.5} />
+	{:else if bar.isFailure}
 		{@const d = `M${span[1] - arm} ${y - arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`}
 		<path class="halo" {d} stroke-width={arm * 1.3} />
 		<path class="failure" {d} stroke-width={arm * 0.6} />
@@ -52,8 +57,16 @@
 	}
 
 	.halo {
+		fill: none;
 		stroke: var(--paper);
 		stroke-linecap: round;
+	}
+
+	.completed {
+		fill: none;
+		stroke: var(--ok-ink);
+		stroke-linecap: round;
+		stroke-linejoin: round;
 	}
 
 	.failure {

@@ -2,6 +2,7 @@ import { max, range, scaleLinear, sum, tickStep, ticks, type ScaleLinear } from 
 import type { Wait } from '../../../../core/view/reducers/task-history.ts';
 import { countdown, countdowns, whyFailed } from '../../../../languages/narration/rollout-text.ts';
 import {
+	hasCompleted,
 	isOnSilentNode,
 	MOMENT_MS,
 	nextWait,
@@ -145,7 +146,7 @@ export class RolloutLayout {
 		const settings = rollout.update ? texts.update(rollout.update) : '';
 		const beside = PAD + textWidth(text, TITLE_PX, 'sans', 600) + 14;
 		if (!this.labels.put([settings], [beside, right], y, 'quiet')) this.paragraph(settings, 'quiet');
-		if (rollout.culprit) this.paragraph(texts.cause(rollout.culprit), 'bad');
+		if (rollout.culprit) this.paragraph(texts.cause(rollout.culprit), hasCompleted(rollout.culprit) ? 'plain' : 'bad');
 		if (rollout.leftOut > 0) this.paragraph(texts.leftOut(rollout.leftOut), 'quiet');
 		this.height += 5;
 	}
@@ -205,7 +206,7 @@ export class RolloutLayout {
 				this.bars.push({ bar, place });
 				if (height < 12) continue;
 				for (const check of place.checks) labels.block(check.x - 6, check.x + 6, place.y);
-				if (bar.isFailure) labels.block(place.span[1] - 5, place.span[1] + 5, place.y);
+				if (bar.isFailure || hasCompleted(bar)) labels.block(place.span[1] - 8, place.span[1] + 8, place.y);
 			}
 		}
 		this.height += 2;
@@ -249,8 +250,13 @@ export class RolloutLayout {
 		if (nextWait(bar.waits, this.rollout)?.kind === 'unnoticed') return;
 		if (!bar.end && bar.error) labels.put([texts.pending], [after, limit], y, 'bad');
 		else if (isOnSilentNode(bar)) labels.put([texts.markedDown(bar.machine), 'Down'], [after, limit - 4], y, 'bad');
-		else if (bar.isFailure || bar.isSurplus || bar.end?.why === 'exited')
-			labels.put(texts.ending(bar), [after, limit - 4], y, bar.isFailure ? 'bad' : 'quiet');
+		else if (bar.isFailure || bar.isSurplus || bar.end?.why === 'exited') {
+			const tone = bar.isFailure && !hasCompleted(bar) ? 'bad' : 'quiet';
+			// Keep the label on one side of the line that marks the present.
+			const now = this.rollout.isLive ? x(this.rollout.to) : Infinity;
+			if (!labels.put(texts.ending(bar), [after, Math.min(limit, now - 2) - 4], y, tone))
+				labels.put(texts.ending(bar), [Math.max(after, now + 8), limit - 4], y, tone);
+		}
 	}
 
 	private placeVisitors(row: VisitorsRow): void {
