@@ -56,16 +56,8 @@ const APP = [
 	['simulation/session', 'course/remote-lessons', 'course/cheat-sheet', 'course/errors'],
 	['work/saving', 'work/links', 'course/autoplay', 'panes/file-import'],
 	['page/state'],
-	[
-		'cluster/diagrams',
-		'panes/browser',
-		'course/search',
-		'tools/sandbox',
-		'api',
-		'cluster/explanation',
-		'cluster/faults',
-		'panes/editor'
-	],
+	['cluster/diagrams', 'panes/browser', 'course/search', 'tools/sandbox', 'api', 'cluster/faults', 'panes/editor'],
+	['cluster/explanation'],
 	['tools/drill', 'course/figure'],
 	['cluster/time', 'panes/terminal', 'course/lesson'],
 	['class', 'cluster/views', 'page/offline', 'essay'],

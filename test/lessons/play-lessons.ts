@@ -6,6 +6,7 @@ import { testWith } from './checkers/checked-play.ts';
 import { diagramChecks } from './checkers/diagrams.ts';
 import { errorOffers } from './checkers/error-offers.ts';
 import { guide } from './checkers/guide.ts';
+import { momentChecks } from './checkers/moments.ts';
 import { accountChecks } from './checkers/one-account.ts';
 import { sameTrace } from './checkers/same-trace.ts';
 import { COURSE, courseLesson } from './course.ts';
@@ -53,7 +54,15 @@ function renderFloors(floors: ReadonlyMap<string, Counts>): string {
  */
 export function playLessons(ids: readonly string[]): LessonReport[] {
 	const reports: LessonReport[] = [];
-	const checkers = [causeChecks().checker, diagramChecks().checker, accountChecks(), errorOffers, guide, sameTrace];
+	const checkers = [
+		causeChecks().checker,
+		diagramChecks().checker,
+		accountChecks(),
+		momentChecks(),
+		errorOffers,
+		guide,
+		sameTrace
+	];
 	afterAll(() => console.log(`\n${renderReports(reports)}\n${renderSteps(reports)}\n${renderTally(reports)}`));
 
 	test.each(ids)('%s holds, in every language', (id) => {

@@ -8,6 +8,7 @@ import { ingress } from './cluster/ingress.ts';
 import { images } from './cluster/images.ts';
 import { machine } from './cluster/machine.ts';
 import { messages } from './cluster/messages.ts';
+import { moments } from './cluster/moments.ts';
 import { networks } from './cluster/networks.ts';
 import { raft } from './cluster/raft.ts';
 import { replicas } from './cluster/replicas.ts';
@@ -45,6 +46,9 @@ export const cluster = {
 	breaking,
 	broken: brokenText,
 	events,
+	moments,
+	/** Appends a reason to a sentence. */
+	because: (reason: string): string => ` because ${reason}`,
 	/** Pronouns and patterns that `explainCause` uses to avoid repeating names. */
 	refers: {
 		it: 'it',

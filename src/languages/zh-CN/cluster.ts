@@ -9,6 +9,7 @@ import { ingress } from './cluster/ingress.ts';
 import { images } from './cluster/images.ts';
 import { machine } from './cluster/machine.ts';
 import { messages } from './cluster/messages.ts';
+import { moments } from './cluster/moments.ts';
 import { networks } from './cluster/networks.ts';
 import { raft } from './cluster/raft.ts';
 import { replicas } from './cluster/replicas.ts';
@@ -40,6 +41,8 @@ export const cluster: ClusterTexts = {
 	breaking,
 	broken: brokenText,
 	events,
+	moments,
+	because: (reason) => `，因为${/^\p{Script=Han}/u.test(reason) ? '' : ' '}${reason}`,
 	refers: {
 		it: '它',
 		previous: '上一个任务',

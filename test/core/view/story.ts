@@ -1,6 +1,4 @@
-import { page as en } from '../../../src/languages/en/page.ts';
 import type { Language } from '../../../src/core/locale/languages.ts';
-import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
 import { fillCommand } from '../../../src/core/lesson/script/placeholders.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { causeChain } from '../../../src/core/view/diagnosis/cause-chain.ts';
@@ -43,8 +41,7 @@ export class Story {
 	/** The lines that begin with `start`: what happened, because of what, and because of what that. */
 	lines(start = '', language: Language = 'en'): string[] {
 		const bySeq = new Map<number, SeenEvent>(this.world.sim.trace.retained.map((event) => [event.seq, event]));
-		const { because, after } = (language === 'en' ? en : zhCN).explanation;
-		const joints = language === 'en' ? [` ${because} `, `${after} `] : [`，${because}`, after];
+		const joints = language === 'en' ? [' because ', ' after '] : ['，因为', '，起因是'];
 		const lineOf = (event: SeenEvent): string => {
 			let before = event;
 			const causes = reasonsOf(event, (seq) => bySeq.get(seq)).map((cause, i) => {

@@ -1,130 +1,104 @@
 <!--
-	@component The explanation line: one sentence about the learner's last action, a current failure, or the hovered
-	diagram element.
+	@component The explanation line: one sentence about the result of the learner's last action, a current failure, or
+	the hovered diagram element. It offers to step through the moments that led to the result.
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
 	import type { SeenEvent } from '../../../core/view/cluster.ts';
+	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
+	import type { TwoParts } from '../../../languages/narration/moment-text.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
-	import Popover from '../../ui/widgets/Popover.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
-	import { formatClock } from '../../ui/widgets/clock.ts';
-	import { currentEvent } from './current-event.ts';
 	import { explainerFor } from './event-explainer.ts';
+	import { momentsOf } from './moments.svelte.ts';
+	import MomentSteps from './MomentSteps.svelte';
 	import Sentence from './Sentence.svelte';
 
 	interface Props {
 		session: Session;
 		/** True to show the time of the event. */
 		hasTime?: boolean;
-		hasChain?: boolean;
+		/** False for a real swarm, whose earlier states aren't stored. */
+		hasMoments?: boolean;
 		/** Extra buttons to show at the end of the line. */
 		children?: Snippet;
 	}
 
-	let { session, hasTime = true, hasChain = true, children }: Props = $props();
+	let { session, hasTime = true, hasMoments = true, children }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.explanation);
-	let open = $state(false);
+	let texts = $derived(CLUSTER_TEXTS[settings.language]);
+	let moments = $derived(momentsOf(session));
+	let still = $derived(session.selection.still);
+	let isOffered = $derived(hasMoments && moments.story !== undefined && !session.stopped);
 
-	/**
-	 * True if the pointer has recently moved over the explanation line. The text is frozen until the pointer leaves or
-	 * stays still for `HOVER_TIMEOUT_MS`.
-	 */
-	let isHovered = $state(false);
-	let hoverTimer: ReturnType<typeof setTimeout> | undefined;
-	const HOVER_TIMEOUT_MS = 6000;
-	function move(): void {
-		isHovered = true;
-		clearTimeout(hoverTimer);
-		hoverTimer = setTimeout(() => (isHovered = false), HOVER_TIMEOUT_MS);
+	function withReason(event: SeenEvent): TwoParts {
+		const { text, causes } = explainerFor(session.facts.past).explain(event, settings.language);
+		return [text, causes[0] ? texts.because(causes[0].text) : ''];
 	}
-	function leave(): void {
-		clearTimeout(hoverTimer);
-		isHovered = false;
+
+	let said = $derived.by((): { parts: TwoParts; time: number } | undefined => {
+		const { facts, selection } = session;
+		const { language } = settings;
+		if (session.isCauseHidden) return undefined;
+		if (still) {
+			const [main, rest] = moments.parts(still.story.moments[still.index]!.statement, language);
+			return { parts: [main, rest + texts.stop], time: still.t };
+		}
+		const { pinned, latest } = selection;
+		const chosen = pinned ?? (facts.pastView && latest?.t === facts.pastView.t ? latest : undefined);
+		if (chosen) return { parts: withReason(chosen), time: chosen.t };
+		const { news } = moments;
+		if (!news) return undefined;
+		const { event, headline } = news;
+		// Without moments to step through, the reason is the only explanation there is.
+		const parts = isOffered || headline.is !== 'event' ? moments.parts(headline, language) : withReason(headline.event);
+		return { parts, time: headline.is === 'event' ? headline.event.t : event.t };
+	});
+
+	let line: HTMLElement;
+	/** True if the learner has opened the moments with the button, which is then replaced. */
+	let takesFocus = $state(false);
+	function open(): void {
+		takesFocus = line.contains(document.activeElement);
+		void moments.show(0);
 	}
-	let hasFocus = $state(false);
-	let isInUse = $derived(isHovered || hasFocus);
-	let shown: SeenEvent | undefined;
-	let event = $derived.by(() => {
-		const {
-			facts,
-			selection: { pinned: held, latest }
-		} = session;
-		if (session.isCauseHidden || (session.phase === 'starting' && session.preview)) return undefined;
-		if (held) return held;
-		if (facts.pastView && latest?.t === facts.pastView.t) return latest;
-		if (isInUse && shown && !facts.pastView) return shown;
-		void [facts.version, facts.beats];
-		const current = currentEvent(latest, facts.cluster, facts.past);
-		// Reuse the previous object if the event is unchanged, so that the sentence isn't measured again on every
-		// heartbeat.
-		if (JSON.stringify(current) !== JSON.stringify(shown)) shown = current;
-		return shown;
-	});
-	let explained = $derived(event && explainerFor(session.facts.past).explain(event, settings.language));
-	$effect(() => {
-		session.selection.setLineInUse(isInUse);
-		return () => session.selection.setLineInUse(false);
-	});
-	let chain = $derived(open && event ? explainerFor(session.facts.past).chain(event, settings.language) : []);
 </script>
 
 <section
 	class="explanation"
 	class:phone={settings.layout === 'phone'}
+	class:stepping={still}
 	id="explanation"
 	aria-label={settings.t.pane.explanation}
 	tabindex="-1"
+	bind:this={line}
 >
-	<!-- svelte-ignore a11y_no_static_element_interactions -->
-	<div
-		class="told"
-		onpointermove={move}
-		onpointerleave={leave}
-		onfocusin={() => (hasFocus = true)}
-		onfocusout={(event) => (hasFocus = event.currentTarget.contains(event.relatedTarget as Node | null))}
-	>
-		{#if explained}
-			<Sentence {explained} {hasTime} oncause={(cause) => void session.time.seekToEvent(cause)} />
-			{#if session.selection.pinned && !session.selection.isHoverPin && !session.facts.pastView}
+	{#if still}<MomentSteps {moments} {still} bind:takesFocus />{/if}
+	<div class="told">
+		{#if said}
+			<Sentence main={said.parts[0]} rest={said.parts[1]} time={hasTime ? said.time : undefined} />
+			{#if !still && session.selection.pinned && !session.selection.isHoverPin && !session.facts.pastView}
 				<button class="button ghost small" onclick={() => session.selection.followLatest()}>{t.latest}</button>
-			{/if}
-			{#if explained.hasCauseChain && hasChain}
-				<Popover bind:open label={t.chainTitle} side="above" align="end" role="dialog">
-					{#snippet trigger(opens)}
-						<button class="icon-button" aria-label={t.chain} title={t.chain} {@attach opens}
-							><Icon name="question" /></button
-						>
-					{/snippet}
-					<div class="chain">
-						<p class="head">
-							{t.chainTitle}
-							<button class="icon-button" aria-label={t.close} onclick={() => (open = false)}
-								><Icon name="cross" size={14} /></button
-							>
-						</p>
-						<ol>
-							{#each chain as link (link.event.seq)}
-								<li>
-									<button
-										class="row"
-										aria-current={link.event.seq === event?.seq ? 'true' : undefined}
-										onclick={() => session.time.seekToEvent(link.event)}
-										><time>{formatClock(link.event.t)}</time><span>{link.text}</span></button
-									>
-								</li>
-							{/each}
-						</ol>
-					</div>
-				</Popover>
 			{/if}
 		{:else if session.isCauseHidden || !session.selection.latest}
 			<p class="nothing">{session.isCauseHidden ? t.veiled : t.nothing}</p>
 		{/if}
 	</div>
-	{@render children?.()}
+	<p class="visually-hidden" aria-live="polite">
+		{#if still && said}{texts.moments.position(still.index + 1, still.story.moments.length)}: {said.parts.join('')}{/if}
+	</p>
+	{#if still}
+		<button class="button small back" onclick={() => void moments.close()}>{settings.t.timeMachine.toNow}</button>
+	{:else}
+		{#if isOffered}
+			<button class="button small offer" aria-label={texts.moments.openLong} onclick={open}
+				><Icon name="step-forward" size={14} /><span>{texts.moments.open}</span></button
+			>
+		{/if}
+		{@render children?.()}
+	{/if}
 </section>
 
 <style>
@@ -138,6 +112,12 @@
 		height: max(2.5rem, var(--hit));
 		padding: 0 0.5rem 0 1rem;
 		background: var(--panel);
+	}
+
+	.stepping {
+		gap: 0.625rem;
+		padding-left: 0.5rem;
+		background: var(--honey-soft);
 	}
 
 	.phone {
@@ -158,44 +138,33 @@
 		min-width: 0;
 	}
 
-	.told > :global(.frame) {
-		flex: none;
-	}
-
-	time {
-		color: var(--ink-2);
-		font: 400 0.75rem/1.5 var(--mono);
-	}
-
 	.nothing {
 		color: var(--ink-3);
 		line-height: 1.3;
 	}
 
-	.chain {
-		width: 25rem;
-		max-width: calc(100vw - 2rem);
+	.button {
+		flex: none;
+		gap: 0.3125rem;
+		white-space: nowrap;
 	}
 
-	.head {
-		display: flex;
-		align-items: center;
+	.phone .offer span {
+		display: none;
+	}
+
+	/* On a phone, a moment's sentence gets a row of its own above the buttons. */
+	.phone.stepping {
+		flex-wrap: wrap;
+		gap: 0 0.375rem;
 		justify-content: space-between;
-		padding-left: 0.625rem;
-		font-weight: 600;
+		height: auto;
+		padding: 0 0.75rem 0.25rem;
 	}
 
-	.row {
-		align-items: baseline;
-	}
-
-	.row:hover time,
-	.row:focus-visible time {
-		color: inherit;
-	}
-
-	.row[aria-current] {
-		border-radius: 3px;
-		box-shadow: inset 4px 0 0 var(--honey);
+	.phone.stepping .told {
+		flex-basis: 100%;
+		order: -1;
+		height: 3.75rem;
 	}
 </style>

@@ -1,21 +1,19 @@
-<!-- @component Renders a sentence about an event and its causes, and shortens it until it fits. -->
+<!-- @component Renders the sentence of the explanation line, and shortens it until it fits. -->
 <script lang="ts">
 	import { flushSync } from 'svelte';
-	import type { SeenEvent } from '../../../core/view/cluster.ts';
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import { formatClock } from '../../ui/widgets/clock.ts';
-	import type { Explained } from './event-explainer.ts';
 	import { SENTENCE_FORMS, shortened } from './shorten.ts';
 
 	interface Props {
-		explained: Explained;
-		hasTime: boolean;
-		oncause: (cause: SeenEvent) => void;
+		/** The main clause, which is shown in bold. */
+		main: string;
+		rest: string;
+		/** The virtual time to show before the sentence, if any. */
+		time: number | undefined;
 	}
 
-	let { explained, hasTime, oncause }: Props = $props();
-	const settings = useSettings();
-	let t = $derived(settings.t.explanation);
+	let { main, rest, time }: Props = $props();
+	let wording = $derived(main + rest);
 	let room = $state.raw<DOMRectReadOnly>();
 	let text: HTMLElement;
 
@@ -24,24 +22,18 @@
 	 * changes.
 	 */
 	let tried = $derived.by(() => {
-		void [explained, room?.width];
+		void [wording, room?.width];
 		return 0;
 	});
 	let form = $derived(SENTENCE_FORMS[tried]!);
 	// Measure in an animation frame. That avoids forcing a layout now, and still happens before the next paint.
 	$effect(() => {
-		void [explained, room];
+		void [wording, room];
 		const frame = requestAnimationFrame(() => {
 			while (room && tried < SENTENCE_FORMS.length - 1 && text.offsetHeight > room.height + 1) flushSync(() => tried++);
 		});
 		return () => cancelAnimationFrame(frame);
 	});
-
-	/**
-	 * Returns the separator to put before a text: nothing if the text starts with a Chinese character, and otherwise a
-	 * space.
-	 */
-	const gap = (words: string): string => (/^\p{Script=Han}/u.test(words) ? '' : ' ');
 </script>
 
 <!-- Wrap hyphenated flags and names in a span, so that the browser doesn't break lines inside them. -->
@@ -51,17 +43,10 @@
 
 <div class="sentence" bind:contentRect={room}>
 	<p bind:this={text}>
-		{#if hasTime}<time>{formatClock(explained.event.t)}</time>{/if}
-		<strong>{@render whole(form.causes > 0 ? explained.text : shortened(explained.text, form.words))}</strong>
-		{#if explained.causes.length > 0 && form.causes > 0}
-			<span class="because"
-				>{#each explained.causes.slice(0, form.causes) as cause, i (cause.event.seq)}{i > 0 ? t.after : t.because}{gap(
-						cause.text
-					)}<button class="jump" onclick={() => oncause(cause.event)}
-						>{@render whole(shortened(cause.text, form.words))}</button
-					>{/each}</span
-			>
-		{/if}
+		{#if time !== undefined}<time>{formatClock(time)}</time>{/if}
+		<strong>{@render whole(shortened(main, form.words))}</strong>{#if rest && form.hasRest}<span class="rest"
+				>{@render whole(shortened(rest, form.words + 3))}</span
+			>{/if}
 	</p>
 </div>
 
@@ -95,15 +80,7 @@
 		white-space: nowrap;
 	}
 
-	.because {
+	.rest {
 		color: var(--ink-2);
-	}
-
-	.jump {
-		text-underline-offset: 2px;
-	}
-
-	.jump:focus-visible {
-		outline-offset: 0;
 	}
 </style>

@@ -1,14 +1,12 @@
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import { currentRequest, failingSite, lastAction } from '../../../core/view/requests/current-request.ts';
 import { reasonsOf } from '../../../core/view/diagnosis/reasons.ts';
+import { FOLLOW_MS } from '../../../core/view/moments/election.ts';
 import { visitorsState } from '../../../core/view/requests/visitors.ts';
 import { isSignificant, isUrgent, type EventLog } from '../../simulation/session/event-log.ts';
 
 /** How long a new event takes priority over less important events in the explanation line, in virtual ms. */
 const FRESH_MS = 10_000;
-
-/** A manager that follows a new leader within this many virtual ms took part in the election. */
-const FOLLOW_MS = 1000;
 
 /**
  * Chooses the event for the explanation line: the result of the learner's last action, or a current failure. Returns
@@ -105,7 +103,7 @@ function isElectionRoutine(event: SeenEvent, since: number, past: EventLog): boo
 }
 
 /** Returns true if the event reports an ongoing problem, such as a failed task or a node that is down. */
-function isOngoingProblem(event: SeenEvent): boolean {
+export function isOngoingProblem(event: SeenEvent): boolean {
 	if (event.type === 'task.state') return ['failed', 'rejected'].includes(event.task.state);
 	if (event.type === 'node.state') return event.node.state === 'down' && !event.gone;
 	return ['scheduler.wait', 'service.pause', 'health', 'volume.empty'].includes(event.type);

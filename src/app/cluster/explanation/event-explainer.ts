@@ -1,5 +1,6 @@
-import { causeChain, isExplanatory } from '../../../core/view/diagnosis/cause-chain.ts';
 import { explain, explainCause } from '../../../languages/narration/explain.ts';
+import { statementText, type TwoParts } from '../../../languages/narration/moment-text.ts';
+import type { Statement, Story } from '../../../core/view/moments/story.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import { reasonsOf } from '../../../core/view/diagnosis/reasons.ts';
 import type { Language } from '../../../core/locale/languages.ts';
@@ -13,8 +14,6 @@ export interface Explained {
 	text: string;
 	/** Up to two causes of the event, with the most direct cause first. */
 	causes: { event: SeenEvent; text: string }[];
-	/** True if the event has a chain of causes that is worth showing, even if `causes` is empty. */
-	hasCauseChain: boolean;
 }
 
 /** Explains trace events and their causes in plain sentences. */
@@ -34,12 +33,15 @@ export class EventExplainer extends EventLog {
 				before = cause;
 				return { event: cause, text };
 			});
-		return {
-			event,
-			text: explain(this.attributed(event), language),
-			causes,
-			hasCauseChain: causes.length > 0 || this.hasCauseChain(event)
-		};
+		return { event, text: explain(this.attributed(event), language), causes };
+	}
+
+	/** Words a headline, or a moment of `story`. */
+	word(statement: Statement, story: Story | undefined, language: Language): TwoParts {
+		const effect = story && this.find(story.moments[1]!.at.seq);
+		const describe = (event: SeenEvent): string =>
+			explain(this.attributed(effect ? this.narrowed(event, effect) : event), language);
+		return statementText(statement, language, describe);
 	}
 
 	/**
@@ -63,23 +65,6 @@ export class EventExplainer extends EventLog {
 			(one) => one.type === 'command.part' && one.id === cause.id && one.seq < link.seq
 		);
 		return part?.type === 'command.part' ? { ...cause, line: part.line } : cause;
-	}
-
-	private hasCauseChain(event: SeenEvent): boolean {
-		let cause = this.find(event.cause);
-		while (cause && !isExplanatory(cause)) cause = this.find(cause.cause);
-		return cause !== undefined;
-	}
-
-	/**
-	 * Returns the causal chain that contains `event`, from the root cause to the last consequence, with a sentence for
-	 * each event.
-	 */
-	chain(event: SeenEvent, language: Language): { event: SeenEvent; text: string }[] {
-		return causeChain(this.events, event.seq).flatMap((seq) => {
-			const link = this.find(seq);
-			return link ? [{ event: link, text: explain(this.attributed(this.narrowed(link, event)), language) }] : [];
-		});
 	}
 }
 

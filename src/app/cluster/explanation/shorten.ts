@@ -1,16 +1,15 @@
 /**
- * Limits on the number of causes and words in the explanation line, from longest to shortest. The first form that fits
- * is used.
+ * The forms of a sentence in the explanation line, from longest to shortest: whether it keeps the part after its main
+ * clause, and the number of words in each part. The first form that fits is used.
  */
 export const SENTENCE_FORMS = [
-	{ causes: 2, words: Infinity },
-	{ causes: 2, words: 9 },
-	{ causes: 1, words: Infinity },
-	{ causes: 1, words: 9 },
-	{ causes: 0, words: Infinity },
-	{ causes: 0, words: 12 },
-	{ causes: 0, words: 7 },
-	{ causes: 0, words: 4 }
+	{ hasRest: true, words: Infinity },
+	{ hasRest: true, words: 12 },
+	{ hasRest: true, words: 9 },
+	{ hasRest: false, words: Infinity },
+	{ hasRest: false, words: 12 },
+	{ hasRest: false, words: 7 },
+	{ hasRest: false, words: 4 }
 ] as const;
 
 /** Number of trailing words that are never removed. They usually name the machine, as in "on mgr1". */

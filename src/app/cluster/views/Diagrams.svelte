@@ -10,6 +10,7 @@
 	import { provideStage } from '../diagrams/frame/stage.ts';
 	import { desiredTaskCount, needsGrid } from '../diagrams/replicas/needs-grid.ts';
 	import { shapesOf } from '../diagrams/shapes.ts';
+	import MomentStill from '../explanation/MomentStill.svelte';
 	import { isBroken } from '../faults/is-broken.ts';
 	import LazyMarkMenu from '../faults/LazyMarkMenu.svelte';
 	import { lineStart } from '../faults/line-start.ts';
@@ -73,7 +74,8 @@
 	 * change.
 	 */
 	let drawn = $derived.by<DisplayedCluster | undefined>(() => {
-		const { cluster, version, beats } = session.facts;
+		const { version, beats } = session.facts;
+		const { cluster } = session.selection.still ?? session.facts;
 		if (session.machines.length === 0) return undefined;
 		if (session.isCauseHidden)
 			return VIEWPOINTS.current && { cluster: VIEWPOINTS.current.incidentView(cluster, viewer), version, beats };
@@ -292,6 +294,7 @@
 				</div>
 			</div>
 			{#if content.hasMore}<div class="below"><Icon name="chevron-down" size={14} /></div>{/if}
+			{#if session.selection.still && drawing}<MomentStill still={session.selection.still} {drawing} />{/if}
 		</div>
 		{#if hasPeeks && drawn}<SideDiagrams {session} {drawn} names={peeks} {isVeiled} />{/if}
 	</div>

@@ -31,7 +31,7 @@
 	});
 	/** The speed from which diagrams animate nothing and omit messages. */
 	const STILL_SPEED = 10;
-	let now = $derived(isStill ? drawn.cluster.now : session.now);
+	let now = $derived(isStill ? drawn.cluster.now : (session.selection.still?.t ?? session.now));
 	let speed = $derived(isStill ? STILL_SPEED : session.playback.effectiveSpeed);
 	let playing = $derived(isStill || (session.playback.status.playing && !session.playback.status.resting));
 	let images = $derived(workspace.isOpen('images'));

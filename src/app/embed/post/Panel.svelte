@@ -32,7 +32,7 @@
 	 * history view.
 	 */
 	function collapseOnEscape({ key, target, isComposing }: KeyboardEvent): void {
-		if (key !== 'Escape' || isComposing || session?.facts.pastView) return;
+		if (key !== 'Escape' || isComposing || session?.facts.pastView || session?.selection.still) return;
 		if ((target as Element).closest('.xterm, .cm-editor, input, select')) return;
 		if (!document.querySelector('dialog[open], [role=menu], [role=dialog], .picture > .over')) collapse();
 	}
@@ -65,7 +65,7 @@
 				<div class="picture">
 					{#if layout === 'tabs'}<div class="bar"><DiagramTabs names={app.panels} /></div>{/if}
 					<views.Diagrams {session} {room} hasBar={false} onmachine={app.onmachine} />
-					<views.Explanation {session} hasTime={false} hasChain={false}>
+					<views.Explanation {session} hasTime={false}>
 						{#if layout === 'tabs' && session.facts.pastView}
 							<button class="button small" onclick={() => void session.time.toNow()}
 								>{settings.t.timeMachine.toNow}</button

@@ -104,7 +104,7 @@ export function shortcuts(
 				return session !== undefined;
 			case 'End':
 			case 'Escape':
-				if (!session?.facts.pastView) return false;
+				if (!session?.facts.pastView && !session?.selection.still) return false;
 				void session.time.toNow();
 				return true;
 			case '[':

@@ -4,6 +4,7 @@ import type { Mention, ClusterObject } from '../../panes/xterm/mention.ts';
 import type { Facts } from './facts.svelte.ts';
 import { Headline, headlineAt } from './headline.ts';
 import { mentionsIn, highlightsFor, lastChangeSeq, NameIndex, type Highlights } from './highlights.ts';
+import type { Still } from './stills.ts';
 import type { Viewpoint } from './viewpoint.ts';
 import { isUrgent } from './event-log.ts';
 
@@ -20,9 +21,10 @@ export class Selection {
 	/** The selected viewpoint for the diagrams, if any. */
 	seenBy = $state.raw<Viewpoint | undefined>();
 	/** The items that are highlighted in the diagrams, by a hint or by hovering over their name. */
-	highlights = $state.raw<Highlights | undefined>();
+	private pointed = $state.raw<Highlights | undefined>();
+	/** The moment that the diagrams and the explanation line show instead of the present. Set by `Stills`. */
+	still = $state.raw<Still | undefined>();
 	private headline = new Headline();
-	private isLineInUse = false;
 	/** True if the event is only pinned because the pointer is hovering over its item. */
 	isHoverPin = $state(false);
 	/**
@@ -62,26 +64,22 @@ export class Selection {
 		this.latest = event;
 	}
 
-	/**
-	 * Freezes the explanation line while the user interacts with it, so that its links don't change under the pointer.
-	 */
-	setLineInUse(isInUse: boolean): void {
-		this.isLineInUse = isInUse;
-		if (!isInUse && !this.isLookingBack) this.latest = this.headline.event;
+	get highlights(): Highlights | undefined {
+		return this.pointed ?? this.still?.highlights;
 	}
 
 	/** Highlights items in the diagrams for four seconds. */
 	highlightBriefly(things: readonly ClusterObject[]): void {
-		this.highlights = highlightsFor(things, this.facts.cluster);
+		this.pointed = highlightsFor(things, this.facts.cluster);
 		clearTimeout(this.highlightTimer);
-		this.highlightTimer = setTimeout(() => (this.highlights = undefined), HIGHLIGHT_MS);
+		this.highlightTimer = setTimeout(() => (this.pointed = undefined), HIGHLIGHT_MS);
 	}
 
 	/** Highlights the item whose name is hovered in a terminal. Pass undefined when the pointer leaves. */
 	hoverInTerminal(thing: ClusterObject | undefined): void {
 		const { cluster } = this.facts;
 		clearTimeout(this.highlightTimer);
-		this.highlights = thing && highlightsFor([thing], cluster);
+		this.pointed = thing && highlightsFor([thing], cluster);
 		this.pinOnHover(thing && lastChangeSeq(thing, cluster));
 		// Unpin the event after a timeout, because the learner may have left the mouse on the name by accident.
 		if (thing) this.highlightTimer = setTimeout(() => this.pinOnHover(undefined), HOVER_MS);
@@ -94,8 +92,8 @@ export class Selection {
 	hoverInLesson(things: readonly ClusterObject[] | undefined): void {
 		if (things) {
 			clearTimeout(this.highlightTimer);
-			this.highlights = this.lessonHighlights = highlightsFor(things, this.facts.cluster);
-		} else if (this.highlights === this.lessonHighlights) this.highlights = undefined;
+			this.pointed = this.lessonHighlights = highlightsFor(things, this.facts.cluster);
+		} else if (this.pointed === this.lessonHighlights) this.pointed = undefined;
 	}
 
 	get names(): NameIndex {
@@ -116,7 +114,7 @@ export class Selection {
 			this.headline.apply(event, this.facts.past);
 			if (this.isHoverPin && isUrgent(event)) this.pin(undefined);
 		}
-		if (!this.isLookingBack && (!this.isLineInUse || !this.latest)) this.latest = this.headline.event;
+		if (!this.isLookingBack) this.latest = this.headline.event;
 	}
 
 	/** Recomputes the headline after a switch to a new branch. */
@@ -126,7 +124,7 @@ export class Selection {
 
 	reset(): void {
 		this.headline = new Headline();
-		this.highlights = this.seenBy = undefined;
+		this.pointed = this.seenBy = undefined;
 		this.followLatest();
 	}
 }

@@ -21,6 +21,7 @@ import { Playback } from './playback.svelte.ts';
 import type { Preview } from './preview.ts';
 import { RecordingCopy } from './recording-copy.ts';
 import { Selection } from './selection.svelte.ts';
+import { Stills } from './stills.ts';
 import { suspectIn, type Suspect } from './suspect.ts';
 import { CLEAR_LINE, Terminals } from './terminals.svelte.ts';
 import { TimeMachine } from './time-machine.svelte.ts';
@@ -92,6 +93,7 @@ export class Session {
 	readonly playback: Playback;
 	readonly terminals: Terminals;
 	readonly time: TimeMachine;
+	readonly stills = new Stills(this);
 	/** The state of the simulated Browser tab. */
 	readonly web = new WebPage((request) => this.runAction(() => this.call('browse', request)));
 	/** Access to the machines' files, and the editor's tabs. */
@@ -379,6 +381,7 @@ export class Session {
 			return this.changed();
 		}
 		if (this.phase === 'starting' || this.stopped) return;
+		this.stills.close();
 		if (this.time.isInPast) {
 			// Typing in the past starts a new branch. That only fails if the simulation has stopped, which is reported
 			// separately.
@@ -427,6 +430,7 @@ export class Session {
 
 	enterStep(index: number): void {
 		// Steps can only be changed in the present.
+		this.stills.close();
 		if (this.facts.pastView) void this.time.toNow();
 		this.step = index;
 		void this.call('enterStep', index);
@@ -446,6 +450,7 @@ export class Session {
 			isOver
 		};
 		reportActivity();
+		this.stills.close();
 		return playback.fastForward(() => play(stage), isOver);
 	}
 
@@ -471,6 +476,7 @@ export class Session {
 
 	private runActionNow<T>(what: () => Promise<T>): Promise<T> {
 		if (this.stopped) return Promise.reject(new Error(this.stopped.message));
+		this.stills.close();
 		if (this.time.isInPast) return this.time.branchIfInPast().then(() => this.runActionNow(what));
 		this.time.clearRedo();
 		const input = what();
@@ -503,6 +509,7 @@ export class Session {
 		this.stopped = { ...stopped, at, recording, reached, suspect };
 		this.pulse = 'answering';
 		this.playback.halt();
+		this.stills.reset();
 		this.onRisk();
 		// Recover automatically if another simulation brought down the shared worker. During startup, `start` retries
 		// instead.
@@ -523,6 +530,8 @@ export class Session {
 	private handleFrame(...[status, events, lesson, printed]: Parameters<SourceListener['frame']>): void {
 		this.facts.apply(events, lesson);
 		this.selection.apply(events);
+		// The learner has resumed the simulation, so a still would hide what's happening.
+		if (status.playing && !this.playback.status.playing && this.selection.still) this.stills.reset();
 		this.playback.setStatus(status);
 		this.terminals.setReaders(status.read);
 		// Ignore `undo` commands during a replay, because they already took effect when they were recorded.
@@ -541,7 +550,8 @@ export class Session {
 		this.phase = 'starting';
 		if (this.pulse === 'stuck') this.pulse = 'answering';
 		this.stopped = this.step = this.notes.typed = undefined;
-		for (const part of [this.time, this.facts, this.selection, this.terminals, this.web, this.files]) part.reset();
+		const { time, facts, selection, stills, terminals, web, files } = this;
+		for (const part of [time, facts, selection, stills, terminals, web, files]) part.reset();
 		return ++this.generation;
 	}
 }

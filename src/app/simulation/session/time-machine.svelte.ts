@@ -48,6 +48,7 @@ export class TimeMachine {
 	}
 
 	private seekNow(t: number, seq?: number): Promise<void> {
+		this.session.stills.close();
 		// Don't seek if the simulation has stopped and its history is lost, because the worker may be gone.
 		if (this.session.stopped && !this.session.stopped.hasPast) return Promise.resolve();
 		const { isCauseHidden, arrival } = this.session;

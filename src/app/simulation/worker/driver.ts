@@ -1,3 +1,4 @@
+import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { Finding } from '../../../core/docker/compose/check.ts';
 import type { DrillResult } from '../../../core/drill/command.ts';
 import type { StepRun } from '../../../core/lesson/guide/solution-run.ts';
@@ -112,6 +113,10 @@ export class Driver {
 
 	look(look: SeekRequest): PastState {
 		return this.timeTravel.seek(look);
+	}
+
+	still(t: number, seq: number): ClusterView {
+		return this.timeTravel.still(t, seq);
 	}
 
 	branch(at: number, staying?: readonly Input[]): Promise<PastState> {

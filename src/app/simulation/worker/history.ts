@@ -116,15 +116,15 @@ export class History {
 		else this.lessons.push({ t, text });
 	}
 
-	/** Returns the cluster's state at the end of virtual millisecond `t`. */
-	at(t: number): ClusterView {
+	/** Returns the cluster's state at the end of virtual millisecond `t`, or just after its event `seq`. */
+	at(t: number, seq = Infinity): ClusterView {
 		const from = Math.max(
 			0,
-			this.segments.findLastIndex(({ view }) => view.now <= t)
+			this.segments.findLastIndex(({ view }) => (seq === Infinity ? view.now <= t : view.now < t))
 		);
 		const view = copyOf(this.segments[from]!.view);
 		for (const event of this.segments[from]!.events) {
-			if (event.t > t) break;
+			if (event.t > t || event.seq > seq) break;
 			view.apply(event);
 		}
 		return view;

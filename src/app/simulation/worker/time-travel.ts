@@ -1,3 +1,4 @@
+import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { Input, Recording } from '../../../core/world/recording.ts';
 import type { History } from './history.ts';
 import type { Host } from './host.ts';
@@ -49,6 +50,12 @@ export class TimeTravel {
 			lesson: history.lessonAt(t),
 			output: textsOf(history, machines, t)
 		};
+	}
+
+	/** Pauses the simulation, and returns the cluster's state just after the event `seq` at time `t`. */
+	still(t: number, seq: number): ClusterView {
+		this.pacer.pause();
+		return historyOf(this.pacer.requireInstance()).at(t, seq);
 	}
 
 	/**

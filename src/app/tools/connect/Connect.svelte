@@ -68,7 +68,9 @@
 {/snippet}
 
 {#snippet explanation()}
-	{#if session && views}<div class="happened" use:withoutTerms><views.Explanation {session} /></div>{/if}
+	{#if session && views}<div class="happened" use:withoutTerms>
+			<views.Explanation {session} hasMoments={false} />
+		</div>{/if}
 {/snippet}
 
 {#snippet terminal()}

@@ -34,14 +34,9 @@ export const diagrams = {
 		request: (n: number): string => `request ${n}`
 	},
 	explanation: {
-		because: 'because',
-		after: ' after',
-		chain: 'Show how it happened',
-		chainTitle: 'How it happened',
 		nothing: 'This line explains what happens in the cluster.',
 		veiled: 'Explanations come in the debrief.',
-		latest: 'Show the latest event',
-		close: 'Close'
+		latest: 'Show the latest event'
 	},
 	fault: {
 		title: 'Break something',

@@ -82,7 +82,7 @@
 		<div class="diagram-peek">
 			{#if lastLine}<samp>{lastLine}</samp>{/if}
 			<div class="head">
-				<views.Explanation {session} hasTime={false} hasChain={false}>
+				<views.Explanation {session} hasTime={false}>
 					<button class="icon-button" aria-label={t.open} title={t.open} onclick={() => (workspace.area = 'diagram')}
 						><Icon name="expand" /></button
 					>

@@ -1,0 +1,70 @@
+import type { Language } from '../../../core/locale/languages.ts';
+import type { SeenEvent } from '../../../core/view/cluster.ts';
+import type { Statement, Story } from '../../../core/view/moments/story.ts';
+import { Storyteller } from '../../../core/view/moments/storyteller.ts';
+import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
+import type { TwoParts } from '../../../languages/narration/moment-text.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+import { currentNews, type News } from './current-news.ts';
+import { explainerFor } from './event-explainer.ts';
+
+/** Says what has just happened in a session, and steps through its moments. */
+export class Moments {
+	private teller: Storyteller | undefined;
+	private cached: { key: string; latest: SeenEvent | undefined; news: News | undefined } | undefined;
+
+	constructor(private readonly session: Session) {}
+
+	/** The main result of the last action at the displayed time, or a current failure. */
+	get news(): News | undefined {
+		const { facts, selection, isCauseHidden, phase, preview } = this.session;
+		const { latest } = selection;
+		const key = `${facts.version} ${facts.beats}`;
+		if (isCauseHidden || (phase === 'starting' && preview)) return undefined;
+		if (this.cached?.key === key && this.cached.latest === latest) return this.cached.news;
+		if (this.teller?.log !== facts.past) this.teller = new Storyteller(facts.past);
+		// Stories are only told in the present, because they're built from the whole trace.
+		const news = currentNews(latest, facts.cluster, facts.past, facts.pastView ? undefined : this.teller);
+		this.cached = { key, latest, news };
+		return news;
+	}
+
+	/** The story that is being stepped through, or else the one that is on offer. */
+	get story(): Story | undefined {
+		return this.session.selection.still?.story ?? this.news?.story;
+	}
+
+	/** The index of the moment that is shown, or undefined while the present is shown. */
+	get index(): number | undefined {
+		return this.session.selection.still?.index;
+	}
+
+	/** Pauses the simulation, and shows a moment of `story` in the diagrams and the line. */
+	async show(index: number): Promise<void> {
+		const { story } = this;
+		if (story?.moments[index]) await this.session.stills.show(story, index);
+	}
+
+	/** Returns to the present. */
+	close(): Promise<void> {
+		return Promise.resolve(this.session.stills.close());
+	}
+
+	/** Words a statement of `story`. */
+	parts(statement: Statement, language: Language): TwoParts {
+		return explainerFor(this.session.facts.past).word(statement, this.story, language);
+	}
+
+	sentence(index: number, language: Language): string {
+		const moment = this.story?.moments[index];
+		return moment ? this.parts(moment.statement, language).join('') + CLUSTER_TEXTS[language].stop : '';
+	}
+}
+
+const instances = new WeakMap<Session, Moments>();
+
+export function momentsOf(session: Session): Moments {
+	const moments = instances.get(session) ?? new Moments(session);
+	instances.set(session, moments);
+	return moments;
+}

@@ -1,0 +1,50 @@
+import type { ClusterView } from '../../../core/view/cluster.ts';
+import type { Story } from '../../../core/view/moments/story.ts';
+import { reviveView } from '../../../core/view/revive.ts';
+import type { Highlights } from './highlights.ts';
+import type { Session } from './session.svelte.ts';
+
+/** One moment of a story, with the cluster as it was then. */
+export interface Still {
+	story: Story;
+	index: number;
+	t: number;
+	cluster: ClusterView;
+	highlights: Highlights;
+}
+
+/**
+ * Shows the moments of a story in the diagrams. Unlike viewing history, this leaves the terminals, the editor and the
+ * lesson in the present, and any input just closes the still instead of starting a branch.
+ */
+export class Stills {
+	/** Identifies the latest call of `show`, until the still is closed. */
+	private request: object | undefined;
+
+	constructor(private readonly session: Session) {}
+
+	async show(story: Story, index: number): Promise<void> {
+		const { session } = this;
+		if (session.phase !== 'live' || session.stopped || session.time.isInPast) return;
+		const request = (this.request = {});
+		const { at, machines, tasks } = story.moments[index]!;
+		const cluster = reviveView(await session.call('still', at.t, at.seq));
+		if (request !== this.request) return;
+		// The moment has its own arrows for the messages that matter.
+		cluster.messages = [];
+		const highlights = { machines: new Set(machines), tasks: new Set(tasks), services: new Set<string>() };
+		session.selection.still = { story, index, t: at.t, cluster, highlights };
+	}
+
+	/** Shows the present again, and resumes the simulation if it was running. */
+	close(): void {
+		if (!this.request) return;
+		this.reset();
+		this.session.playback.backInPresent();
+	}
+
+	/** Forgets the still without resuming the simulation. */
+	reset(): void {
+		this.request = this.session.selection.still = undefined;
+	}
+}

@@ -1,0 +1,148 @@
+import { describe, expect, it } from 'vitest';
+import type { Story as Told } from '../../../../src/core/view/moments/story.ts';
+import { Story } from '../../../core/view/story.ts';
+import { watchNews } from './news.ts';
+
+/** A swarm of three managers and two workers, in which web has four replicas. */
+function swarm() {
+	const story = Story.swarm(3, 2).do('docker service create -d --name web --replicas 4 -p 8080:80 nginx:alpine');
+	const news = watchNews(story.world);
+	return {
+		story,
+		headline: () => news.headline(),
+		told: (): Told | undefined => news.read()?.story,
+		sentences: (): string[] => news.sentences(news.read()!.story!)
+	};
+}
+const matching = (...patterns: RegExp[]): unknown[] => patterns.map((one) => expect.stringMatching(one) as unknown);
+
+describe('an election', () => {
+	it('stays the headline while the nodes report to the new leader, and the old one is marked Down', () => {
+		const { story, headline, sentences, told } = swarm();
+		story.do('fault power off mgr1', 0);
+		while (story.world.view.leader()?.machine === undefined) story.do('mgr2$ ls', 1);
+		const leader = story.world.view.leader()!.machine;
+		const voter = leader === 'mgr2' ? 'mgr3' : 'mgr2';
+		const lines = Array.from({ length: 60 }, () => (story.do('mgr2$ docker node ls', 1), headline()));
+		expect([...new Set(lines)]).toEqual(matching(new RegExp(`^${leader} became leader in term \\d+$`)));
+		expect(sentences().filter((one) => !one.startsWith('The first election failed'))).toEqual(
+			matching(
+				/^You cut the power to mgr1, the leader$/,
+				new RegExp(`^${leader}'s timer ran out`),
+				new RegExp(`^${leader} asked mgr1 and ${voter} for their votes, but couldn't reach mgr1$`),
+				new RegExp(`^${voter} voted for ${leader}, which now had a majority of 2 votes`),
+				new RegExp(`^${leader} became leader in term \\d+, and ${voter} started following it$`)
+			)
+		);
+		expect(told()!.moments.at(-2)!.arrows).toEqual([{ kind: 'yes', from: voter, to: leader }]);
+	});
+
+	it('ends without a leader if the majority is gone', () => {
+		const { story, headline, told } = swarm();
+		story.do('fault power off mgr3', 0).do('fault power off mgr1', 60);
+		expect(headline()).toBe("mgr2 couldn't win the election: it only got 1 of the 2 votes it needed");
+		expect(
+			told()!
+				.moments.at(-1)!
+				.arrows!.map(({ kind }) => kind)
+		).toEqual(['no answer', 'no answer']);
+	});
+
+	it("isn't offered for the first manager of a new swarm", () => {
+		const story = Story.swarm(1, 0, false).do('docker swarm init');
+		expect(watchNews(story.world).read()).toMatchObject({ story: undefined });
+	});
+});
+
+it('follows a command from a follower to a running task', () => {
+	const { story, headline, sentences } = swarm();
+	story.do('mgr2$ docker service scale -d web=6');
+	expect(headline()).toBe('Both new web tasks are running');
+	expect(sentences().filter((one) => !one.includes('pulled'))).toEqual(
+		matching(
+			/^You ran docker service scale -d web=6 on mgr2, which forwarded it to the leader, mgr1$/,
+			/^mgr1 stored the new desired state \(6 replicas of web\) and copied it to mgr[23]/,
+			/^mgr1 created 2 tasks/,
+			/^The scheduler put web\.[56] on \w+/,
+			/^web\.[56] is running on \w+, and so is the other new task$/
+		)
+	);
+});
+
+it("keeps a task's failure as the headline, and ends its moments with it", () => {
+	const { story, headline, sentences } = swarm();
+	story.do('docker service create -d --name big --constraint node.labels.size==big nginx:alpine');
+	expect(headline()).toMatch(/^big\.1 is still pending because/);
+	expect(sentences().at(-1)).toBe(headline());
+});
+
+it('tells how a lost node is noticed, and its task replaced', () => {
+	const { story, headline, sentences } = swarm();
+	story.do('docker service scale -d web=5').do('fault power off wrk1', 40);
+	expect(headline()).toBe('wrk1 is Down, and its task has been replaced on another node');
+	expect(sentences()).toEqual(
+		matching(
+			/^You cut the power to wrk1$/,
+			/^mgr1 got no heartbeats from wrk1, but kept waiting/,
+			/^mgr1 marked wrk1 Down after \d+\ss$/,
+			/^mgr1 created a replacement for web\.\d/,
+			/^The scheduler put web\.\d on (?!wrk1)/,
+			/^web\.\d is running on (?!wrk1)/
+		)
+	);
+	story.do('fault power on wrk1', 40);
+	expect(headline()).not.toContain('Down');
+});
+
+describe('an update', () => {
+	it('only says that it has finished once it has', () => {
+		const { story, headline, sentences } = swarm();
+		story.do('docker service update -d --image nginx:1.27 web', 15);
+		expect(headline()).not.toContain('has been updated');
+		story.do('docker service ls', 90);
+		expect(headline()).toBe('web has been updated to nginx:1.27: all 4 new tasks are running');
+		expect(sentences().slice(1)).toEqual(
+			matching(
+				/^mgr1 stored the new desired state \(web runs nginx:1\.27\)/,
+				/^The update told web\.\d to stop and created its replacement, leaving the other 3 tasks alone/,
+				/^The new web\.\d started running on/,
+				/^Only then did the update move on to web\.\d$/,
+				/^web has been updated/
+			)
+		);
+	});
+
+	it('that starts first and fails ends with its rollback', () => {
+		const { story, sentences } = swarm();
+		story.do(
+			'docker service update -d --image nginx:nope --update-order start-first --update-failure-action rollback web'
+		);
+		expect(sentences().slice(2)).toEqual(
+			matching(/^The update created a replacement beside web\.\d$/, / rejected web\.\d /, /^web was rolled back/)
+		);
+	});
+});
+
+describe('a request', () => {
+	it('goes through the routing mesh hop by hop', () => {
+		const { story, sentences, told } = swarm();
+		story.do('docker service scale -d web=1').do('docker node ls', 20);
+		const [task] = [...story.world.view.bestStore()!.tasks.values()].filter(({ state }) => state === 'running');
+		const node = story.world.view.machineOfNode(task!.nodeId);
+		const entry = node === 'mgr3' ? 'mgr2' : 'mgr3';
+		story.do(`wrk2$ curl -s ${entry}:8080`, 1);
+		expect(sentences()).toEqual([
+			`wrk2 sent a request to ${entry}:8080`,
+			`The routing mesh on ${entry} picked ${task!.name}, the only web task`,
+			`The request crossed the ingress network from ${entry} to ${node}, where ${task!.name} is running`,
+			`${task!.name} on ${node} answered your request to ${entry}:8080 through the routing mesh`
+		]);
+		expect(told()!.moments.map(({ hop }) => hop?.index)).toEqual([0, 0, 1, undefined]);
+	});
+
+	it('to a closed port has too few moments to step through', () => {
+		const { story, headline, told } = swarm();
+		story.do('curl -s mgr2:9999', 1);
+		expect([headline(), told()]).toEqual([expect.stringContaining('failed'), undefined]);
+	});
+});
