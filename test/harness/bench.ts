@@ -8,7 +8,7 @@ import { build } from 'vite';
 import { parseOptions, type OptionRow } from '../../src/cli/arguments.ts';
 import { UsageError } from '../../src/cli/usage-error.ts';
 import { answersTable, answerTimes } from './bench/answers.ts';
-import { diagramCosts, type DiagramCost } from './bench/diagrams.ts';
+import { diagramCosts, peekCost, type DiagramCost, type PeekCost } from './bench/diagrams.ts';
 import { essayCost, type EssayCost } from './bench/essay.ts';
 import type * as InNode from './bench/in-node.ts';
 import type { ScaleCost } from './bench/scale.ts';
@@ -34,7 +34,8 @@ const OPTIONS: readonly OptionRow[] = [
 	{ name: 'scale', text: 'only measure large clusters' },
 	{ name: 'past', text: 'only measure looking back and branches, in a busy hour' },
 	{ name: 'drill', text: 'only measure a fire drill' },
-	{ name: 'diagrams', text: 'only measure the App and Rollout diagrams, busy and at rest' },
+	{ name: 'diagrams', text: 'only measure the diagrams: App and Rollout, busy and at rest, and three at once' },
+	{ name: 'peeks', text: 'only measure the frame rate of three diagrams, compared with one' },
 	{ name: 'essay', text: 'only measure the essay, with all of its figures played' },
 	{ name: 'page', text: 'only measure how the page loads and rests' },
 	{ name: 'speed', text: "only measure an hour of visitors, and a jump to a lesson's last step" },
@@ -126,16 +127,19 @@ async function bench(argv: readonly string[]): Promise<void> {
 		);
 		return;
 	}
-	if (options.has('diagrams')) {
+	if (options.has('diagrams') || options.has('peeks')) {
 		const [site, browser] = await Promise.all([serveStatic(dist), launchChromium()]);
-		const diagrams = await diagramCosts(browser, site).finally(() => {
+		try {
+			const diagrams = options.has('diagrams') ? await diagramCosts(browser, site) : [];
+			const peeks = await peekCost(browser, site);
+			const text = options.has('json')
+				? JSON.stringify({ diagrams, peeks }, undefined, '\t')
+				: figureLines([...diagrams.flatMap(diagramFigures), ...peekFigures(peeks)]);
+			process.stdout.write(`${text}\n`);
+		} finally {
 			site.close();
-			return browser.close();
-		});
-		const text = options.has('json')
-			? JSON.stringify({ diagrams }, undefined, '\t')
-			: figureLines(diagrams.flatMap(diagramFigures));
-		process.stdout.write(`${text}\n`);
+			await browser.close();
+		}
 		return;
 	}
 	if (options.has('essay')) {
@@ -201,6 +205,7 @@ async function bench(argv: readonly string[]): Promise<void> {
 		const answers = await answerTimes(browser, sites, options.count('loads', 5, 1));
 		const grading = await gradingCost(browser, site, ['first-swarm']);
 		const diagrams = await diagramCosts(browser, site);
+		const peeks = await peekCost(browser, site);
 		const sizes = fileSizes(dist);
 		const asked = new Set(prompt.requested.map((path) => (path === '/' ? 'index.html' : path.slice(1))));
 		const page = sizes.filter((size) => asked.has(size.file)).reduce((sum, { gzip }) => sum + gzip, 0) / 1000;
@@ -261,6 +266,7 @@ async function bench(argv: readonly string[]): Promise<void> {
 			{ what: 'run the Pi lesson once', value: tested.play, unit: 'ms' },
 			{ what: `test the Pi lesson (32 seeds, ${tested.commands} commands)`, value: tested.test, unit: 'ms' },
 			...diagrams.flatMap(diagramFigures),
+			...peekFigures(peeks),
 			...(await speedFigures(browser, sites, options.count('loads', 5, 1))),
 			...(options.has('quick') ? [] : await longFigures(browser, sites)),
 			...essayFigures(await essayCost(browser, dist)),
@@ -468,6 +474,13 @@ function diagramFigures({ name, frames, framesAtRest, changesAtRest }: DiagramCo
 		{ what: `${scene}, frames a second`, value: frames, unit: '', ...atLeast(50, frames) },
 		{ what: 'compared with the same page at rest', value: frames / framesAtRest, unit: '×' },
 		{ what: 'changes to the diagram at rest', value: changesAtRest, unit: '', ...atMost(0, changesAtRest) }
+	];
+}
+
+function peekFigures({ three, one }: PeekCost): Figure[] {
+	return [
+		{ what: 'Replicas in an update, with Raft and Ingress beside it, frames a second', value: three, unit: '' },
+		{ what: 'compared with Replicas alone', value: three / one, unit: '×', ...atLeast(0.9, three / one) }
 	];
 }
 

@@ -94,7 +94,7 @@ export function raftText(view: RaftViewModel, language: Language): TextAlternati
 			}))
 		});
 	}
-	return { sentence: texts.sentence(view), tables };
+	return { sentence: texts.withLinks(texts.sentence(view), view), tables };
 }
 
 const isLogKnown = (view: RaftViewModel, machine: string): boolean =>

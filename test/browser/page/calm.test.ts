@@ -16,10 +16,12 @@ const height = async (page: Page, selector: string): Promise<number> =>
 it('gives the terminal its rows, opens extras when asked, and always shows the way back to normal time', async () => {
 	const page = await site.open('#/lesson/first-swarm');
 	expect(await page.locator('#time, .peeks').count()).toBe(0);
-	expect(await height(page, '#diagram')).toBeLessThan(200);
+	const terminal = await page.locator('#terminal').boundingBox();
+	expect(await height(page, '#diagram .place')).toBeGreaterThan(300);
 	expect(await page.locator('header').innerText()).not.toContain('seed');
 
 	await page.evaluate(() => window.swarmlab.run('docker swarm init'));
+	await page.waitForSelector('.peeks [data-role=leader]');
 	await page.focus('#diagram');
 	await page.keyboard.press('Alt+p');
 	await page.locator('.time-tools').getByRole('button', { name: en.time.play }).click();
@@ -36,19 +38,36 @@ it('gives the terminal its rows, opens extras when asked, and always shows the w
 	await page.keyboard.press('Alt+m');
 	await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe('time');
 	await openExtra(page, 'log');
-	await openExtra(page, 'peeks');
+	expect(await page.locator('#terminal').boundingBox()).toEqual(terminal);
 	// An older page stored the terminal's height whenever any pane was resized.
 	await page.evaluate(() => localStorage.setItem('swarmlab.sizes.desk', '{"lesson":420,"terminal":294,"peeks":244}'));
 	await page.reload();
 	await waitForPage(page);
 	await page.waitForSelector('#time[data-playing]');
-	await page.waitForSelector('.peeks');
 	expect((await page.locator('#lesson').boundingBox())!.width).toBe(420);
 	await expect.poll(() => height(page, '#diagram')).toBeGreaterThan(300);
 	await expect.poll(() => rows(page)).toBeGreaterThanOrEqual(18);
 	await page.setViewportSize({ width: 1366, height: 768 });
 	await expect.poll(() => rows(page)).toBeLessThan(18);
 	await expect.poll(() => rows(page)).toBeGreaterThanOrEqual(14);
+});
+
+it('veils the small diagrams during a prediction, and lets a request bring Ingress until the learner chooses', async () => {
+	const page = await site.open('#/lesson/first-swarm/lose', { viewport: { width: 1366, height: 768 } });
+	const main = (): Promise<string | null> => page.locator('#diagram [aria-selected=true]').getAttribute('data-name');
+	const request = (): Promise<unknown> => page.evaluate(() => window.swarmlab.run('curl -s wrk1:8080'));
+	await page.locator('.peeks .veil').first().waitFor();
+	await request();
+	expect([await main(), await page.locator('.peeks svg').count()]).toEqual(['replicas', 0]);
+
+	await page.locator('#lesson .ask .ghost').click();
+	await page.waitForSelector('.peeks [data-role=leader]');
+	await request();
+	await expect.poll(main).toBe('ingress');
+	await page.getByRole('button', { name: en.diagram.focus('Replicas') }).press('Enter');
+	await request();
+	expect(await main()).toBe('replicas');
+	expect(await page.evaluate(() => document.activeElement?.getAttribute('data-name'))).toBe('replicas');
 });
 
 it('on a phone, shows a fault below the text, and begins every step and lesson with its text', async () => {

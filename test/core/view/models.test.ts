@@ -18,8 +18,8 @@ describe('Raft', () => {
 	it('names the sides of a cut network and which of them can decide', () => {
 		const { partition, quorum, managers } = raft('partition');
 		expect(partition!.sides.map(({ letter, isMajority, running }) => [letter, isMajority, running])).toEqual([
-			['B', false, 1],
-			['A', true, 2]
+			['A', true, 2],
+			['B', false, 1]
 		]);
 		expect(quorum).toMatchObject({ of: 3, needed: 2, reachable: 2, tolerates: 1, holds: true });
 		expect(managers.map(({ machine, role, term }) => [machine, role, term])).toEqual([

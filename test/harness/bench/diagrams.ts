@@ -55,6 +55,35 @@ export async function diagramCosts(browser: Browser, site: StaticSite): Promise<
 	return costs;
 }
 
+/** Frames a second with the small diagrams beside the main one, and without them. */
+export interface PeekCost {
+	three: number;
+	one: number;
+}
+
+/** Measures Replicas during an update with visitors. The order is on, off, off, on, so that a drift affects both alike. */
+export async function peekCost(browser: Browser, site: StaticSite): Promise<PeekCost> {
+	const page = await sandbox(browser, site, 3, 0);
+	await run(page, 'docker service create --quiet --name web --replicas 9 --publish 80:80 nginx:alpine');
+	await run(page, 'visitors on http://mgr1');
+	const cost: PeekCost = { three: 0, one: 0 };
+	for (const kind of ['three', 'one', 'one', 'three'] as const) {
+		await page.locator('#diagram .more').click();
+		const toggle = page.locator('[data-switch=peeks]');
+		if ((await toggle.getAttribute('aria-checked')) === String(kind === 'three')) await page.keyboard.press('Escape');
+		else await toggle.click();
+		await run(page, 'docker service update --detach --force --update-parallelism 2 --update-delay 1s web');
+		const { frames, changes } = await watch(page);
+		const peeks = await page.locator('.small-picture > *').count();
+		if (changes === 0 || peeks !== (kind === 'three' ? 2 : 0))
+			throw new Error(`measuring ${kind}: ${changes} changes, ${peeks} small diagrams`);
+		cost[kind] += frames / 2;
+		await run(page, 'sleep 120');
+	}
+	await page.context().close();
+	return cost;
+}
+
 async function run(page: Page, line: string): Promise<void> {
 	const { code, stderr } = await page.evaluate((command) => {
 		window.swarmlab.speed(command.includes('visitors on') ? 1 : 100);

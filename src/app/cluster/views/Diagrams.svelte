@@ -1,15 +1,11 @@
 <!-- @component The diagram panel, which shows the selected diagram below its tabs. -->
 <script lang="ts">
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
-	import type { MachineMark } from '../../../core/view/machine-mark.ts';
-	import { replicasView } from '../../../core/view/replicas/replicas.ts';
 	import { deferredValue } from '../../ui/dom/next-task.svelte.ts';
 	import { highlightMarks } from '../diagrams/frame/highlight-marks.ts';
 	import { providePanelSizes, Size } from '../diagrams/frame/size.svelte.ts';
 	import IdleMachines from '../diagrams/frame/IdleMachines.svelte';
 	import { provideStage } from '../diagrams/frame/stage.ts';
-	import { desiredTaskCount, needsGrid } from '../diagrams/replicas/needs-grid.ts';
-	import { shapesOf } from '../diagrams/shapes.ts';
 	import MomentStill from '../explanation/MomentStill.svelte';
 	import { isBroken } from '../faults/is-broken.ts';
 	import LazyMarkMenu from '../faults/LazyMarkMenu.svelte';
@@ -27,7 +23,7 @@
 	import DiagramBar from './DiagramBar.svelte';
 	import type { DisplayedCluster } from './displayed-cluster.ts';
 	import { panelHeight } from './panel-height.ts';
-	import { peeksFor } from './peeks.ts';
+	import { peekChoice } from './peek-choice.svelte.ts';
 	import LiveDiagram from './LiveDiagram.svelte';
 	import { VIEWPOINTS } from './lazy.ts';
 	import SideDiagrams from './SideDiagrams.svelte';
@@ -99,6 +95,10 @@
 	const head = new Size(0, 40);
 	const foot = new Size();
 
+	// svelte-ignore state_referenced_locally
+	const peeks = peekChoice(app, session, () => ({ main: isStage ? large : undefined, drawn }));
+	let hasPeeks = $derived(peeks.names.length > 0);
+
 	/** Ignore the diagram's height during startup, and while lesson steps are being played automatically. */
 	let isSettled = $derived(session.phase === 'live' && !lessonNav.isSkipping);
 	/**
@@ -120,8 +120,8 @@
 	);
 	let heldFor = '';
 	let held = $state(MIN_DIAGRAM_HEIGHT * settings.scale);
-	const content = new ContentHeight((height) => {
-		if (isStage) makeWay();
+	const content: ContentHeight = new ContentHeight((height) => {
+		if (content.hasMore) peeks.makeWay();
 		if (room === undefined || !isSettled) return;
 		held = Math.max(MIN_DIAGRAM_HEIGHT * settings.scale, panelHeight(held, height, arrangement !== heldFor));
 		heldFor = arrangement;
@@ -133,57 +133,6 @@
 	let most = $derived(room === undefined ? undefined : Math.max(0, room - head.height - foot.height));
 	let height = $derived(most && Math.min(most, held));
 	const pixels = (value: number | undefined): string | undefined => (value === undefined ? undefined : `${value}px`);
-
-	/** The narrowest main diagram, in px, that has small diagrams beside it. */
-	const MIN_MAIN_WIDTH = 540;
-	const stage = new Size();
-	let version = $derived(drawn?.version);
-	let cluster = $derived(drawn?.cluster);
-	/** The Replicas diagram's view model, which heartbeats don't rebuild. */
-	let replicas = $derived(
-		version !== undefined && cluster ? replicasView(cluster, shapesOf(session.machines)) : undefined
-	);
-	/** Together with `load`, this determines whether the main diagram fits beside the small ones. */
-	let scene = $derived(
-		[
-			large,
-			large === 'replicas' ? workspace.isOpen('images') : lessonNav.step,
-			large === 'raft' && [workspace.isOpen('log'), workspace.isOpen('beliefs'), drawn?.cluster.partition.length],
-			stage.width,
-			stage.height
-		].join()
-	);
-	let load = $derived(large === 'replicas' && replicas ? replicas.columns.length + desiredTaskCount(replicas) : 0);
-	/** The situation in which the main diagram didn't fit. It's remembered, because making way removes the evidence. */
-	let overflow = $state.raw<{ scene: string; load: number }>();
-	function makeWay(): void {
-		if (content.hasMore && hasPeeks) overflow = { scene, load };
-	}
-	let peeks = $derived.by(() => {
-		if (!isStage || !cluster || !replicas || !large || settings.sizes.peeks === 0 || !workspace.isOpen('peeks'))
-			return [];
-		return peeksFor(cluster, {
-			main: large,
-			diagrams: app.diagrams,
-			demand: workspace.peekDemand,
-			isIncident: session.initial?.lesson?.incident !== undefined,
-			isCrowded:
-				settings.asText ||
-				stage.width - settings.sizes.peeks < MIN_MAIN_WIDTH * settings.scale ||
-				(overflow?.scene === scene && load >= overflow.load) ||
-				needsGrid(replicas)
-		});
-	});
-	let hasPeeks = $derived(peeks.length > 0);
-	let isVeiled = $derived(workspace.step() !== undefined && lessonNav.guide.isAsked && workspace.peekDemand !== 'step');
-
-	/** Returns one mark per machine. Standalone Swarm gets none, because the marks describe swarm mode. */
-	function machineMarks(): MachineMark[] {
-		const marks = session.shape?.classic === undefined ? (replicas?.columns.map(({ mark }) => mark) ?? []) : [];
-		return marks
-			.filter(({ isFormer }) => !isFormer)
-			.filter((mark, i, all) => all.findIndex(({ machine }) => machine === mark.machine) === i);
-	}
 
 	let area: HTMLElement;
 	// Redraw the highlights after every change, because the highlighted elements may have moved or been replaced.
@@ -220,12 +169,17 @@
 </script>
 
 {#snippet machines()}
-	<IdleMachines
-		marks={machineMarks()}
-		language={settings.language}
-		onfocus={(seq) => session.selection.pinOnHover(seq)}
-		{onmenu}
-	/>
+	<!-- The machines' labels describe swarm mode, so standalone Swarm goes without them. -->
+	{#if drawn && session.shape?.classic === undefined}
+		<IdleMachines
+			cluster={drawn.cluster}
+			version={drawn.version}
+			machines={session.machines}
+			language={settings.language}
+			onfocus={(seq) => session.selection.pinOnHover(seq)}
+			{onmenu}
+		/>
+	{/if}
 {/snippet}
 
 <!-- Hide the diagrams while the simulation is catching up, because they'd show an outdated state. -->
@@ -250,7 +204,7 @@
 		style:height={pixels(height)}
 		style:--unzoom={1 / settings.scale}
 		bind:this={area}
-		use:stage.observe
+		use:peeks.observe
 		use:longPress={onmenu}
 	>
 		<div class="place" bind:this={drawing}>
@@ -296,7 +250,7 @@
 			{#if content.hasMore}<div class="below"><Icon name="chevron-down" size={14} /></div>{/if}
 			{#if session.selection.still && drawing}<MomentStill still={session.selection.still} {drawing} />{/if}
 		</div>
-		{#if hasPeeks && drawn}<SideDiagrams {session} {drawn} names={peeks} {isVeiled} />{/if}
+		{#if hasPeeks && drawn}<SideDiagrams {session} {drawn} names={peeks.names} isVeiled={peeks.isVeiled} />{/if}
 	</div>
 	<div use:foot.observe>
 		{#if isDebrief && hasBar && !viewer && drawing && INCIDENT.current}<INCIDENT.current.Clues

@@ -1,6 +1,6 @@
 <!-- @component Shows live thumbnails beside the main diagram. Clicking a thumbnail makes it the main diagram. -->
 <script lang="ts">
-	import { onDestroy, tick } from 'svelte';
+	import { tick } from 'svelte';
 	import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 	import { deferredValue } from '../../ui/dom/next-task.svelte.ts';
 	import { providePanelSizes, Size } from '../diagrams/frame/size.svelte.ts';
@@ -33,21 +33,17 @@
 	let upper = $state.raw<DisplayedCluster & { shown: string }>();
 	const lower = deferredValue(() => upper);
 	let drawnAt = -Infinity;
-	let timer: ReturnType<typeof setTimeout> | undefined;
-	let latest: typeof upper;
+	let drawnNames = '';
 	$effect(() => {
-		const isSwapped = latest?.shown !== shown;
-		latest = { cluster, version, beats: 0, shown };
-		clearTimeout(timer);
-		timer = setTimeout(
-			() => {
-				drawnAt = performance.now();
-				upper = latest;
-			},
-			isSwapped ? 0 : drawnAt + REDRAW_MS - performance.now()
-		);
+		const next = { cluster, version, beats: 0, shown };
+		const draw = (): void => {
+			drawnAt = performance.now();
+			drawnNames = next.shown;
+			upper = next;
+		};
+		const timer = setTimeout(draw, shown === drawnNames ? drawnAt + REDRAW_MS - performance.now() : 0);
+		return () => clearTimeout(timer);
 	});
-	onDestroy(() => clearTimeout(timer));
 
 	let column: HTMLElement | null;
 	/** Swaps a thumbnail with the main diagram. Its button disappears, so the focus goes to the diagram's tab. */

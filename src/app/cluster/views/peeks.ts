@@ -1,9 +1,7 @@
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
+import type { PeekDemand } from '../../page/state/workspace.svelte.ts';
 import { isCoreDiagram } from './subject.ts';
-
-/** Who wants the small diagrams: the current step, the learner, or nobody in particular. */
-export type PeekDemand = 'step' | 'learner' | 'default';
 
 export interface PeekSituation {
 	main: DiagramName;
@@ -33,4 +31,15 @@ export function peeksFor(cluster: ClusterView, situation: PeekSituation): Diagra
 		)
 	};
 	return (['replicas', 'raft', 'ingress'] as const).filter((name) => name !== main && hasContent[name]).slice(0, 2);
+}
+
+/** Counts the nodes and the desired tasks. That's much cheaper than building the Replicas diagram's view model. */
+export function loadOf(cluster: ClusterView): { nodes: number; tasks: number } {
+	const store = cluster.bestStore();
+	const nodes = store?.nodes.size ?? 0;
+	const services = [...(store?.services.values() ?? [])];
+	return {
+		nodes,
+		tasks: services.reduce((sum, { mode, replicas }) => sum + (mode === 'global' ? nodes : replicas), 0)
+	};
 }

@@ -6,6 +6,9 @@ import { saveValue, loadValue } from '../../work/storage/storage.ts';
 /** The optional panels. All but the small diagrams stay closed until a step or the learner opens them. */
 export type OptionalPanel = 'peeks' | 'log' | 'beliefs' | 'images' | 'timeline';
 
+/** Who wants the small diagrams: the current step, the learner, or nobody in particular. */
+export type PeekDemand = 'step' | 'learner' | 'default';
+
 /** The properties of the current step that determine which panels are open. */
 export interface ShownStep {
 	/** Uniquely identifies the lesson and step, independent of the language. */
@@ -83,7 +86,7 @@ export class Workspace {
 	}
 
 	/** Who has asked for the small diagrams, if they're open. */
-	get peekDemand(): 'step' | 'learner' | 'default' {
+	get peekDemand(): PeekDemand {
 		return this.isAsked('peeks') ? 'step' : this.chosen.includes('peeks') ? 'learner' : 'default';
 	}
 

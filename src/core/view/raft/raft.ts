@@ -31,6 +31,10 @@ export interface RaftViewModel {
 	beliefs: ManagerSummary[];
 	/** Faults on individual links between machines. */
 	troubles: LinkFault[];
+	/** Fraction of Raft's messages that every link loses, from 0 to 1. */
+	loss: number;
+	/** The last request that a follower has forwarded to the leader, in this step and since the last fault. */
+	forwarded: { from: string; to: string } | undefined;
 }
 
 export interface RaftManager {
@@ -243,8 +247,23 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 		partition:
 			partition.length > 0 ? { at: view.partitionAt, sides: partition, seq: view.seqOf('partition') } : undefined,
 		beliefs,
-		troubles: view.faults.links
+		troubles: view.faults.links,
+		loss: view.faults.loss.raft,
+		forwarded: forwardedIn(view, managers)
 	};
+}
+
+function forwardedIn(view: ClusterView, managers: readonly RaftManager[]): RaftViewModel['forwarded'] {
+	const leader = managers.find(({ machine }) => machine === view.leader()?.machine);
+	let last: RaftViewModel['forwarded'];
+	let lastSeq = Math.max(view.step.seq, view.lastFaultSeq);
+	for (const { machine: from, follows: to, side } of managers) {
+		const seq = view.seqOf(`forward ${from} ${to}`) ?? 0;
+		const isKnown = ['', from, to].includes(view.seenBy);
+		if (to === leader?.machine && side === leader.side && isKnown && seq > lastSeq)
+			[last, lastSeq] = [{ from, to }, seq];
+	}
+	return last;
 }
 
 export function nodeNamed(store: StoreView | undefined, machine: string) {
@@ -260,7 +279,7 @@ function isRunning(view: ClusterView, name: string): boolean {
 	return conditionOf(view, name) === 'up' && (view.rafts.get(name)?.role ?? 'stopped') !== 'stopped';
 }
 
-/** Returns the sides of a network partition in display order, sorted by their first manager. */
+/** Returns the sides of a network partition in display order, which is that of their letters. */
 export function sidesOf(view: ClusterView, managers: string[]): Side[] {
 	const needed = Math.floor(managers.length / 2) + 1;
 	const sides = view.partition
@@ -274,9 +293,7 @@ export function sidesOf(view: ClusterView, managers: string[]): Side[] {
 		(a, b) => Number(b.isMajority) - Number(a.isMajority) || b.managers.length - a.managers.length
 	);
 	byWeight.forEach((side, i) => (side.letter = String.fromCharCode(65 + i)));
-	const first = (side: Side): number =>
-		side.managers.length > 0 ? managers.indexOf(side.managers[0]!) : managers.length;
-	return sides.sort((a, b) => first(a) - first(b));
+	return byWeight;
 }
 
 function lastIndexOf(raft: RaftState | undefined): number {

@@ -60,6 +60,14 @@ export const raft = {
 		`${kind}${reply === '+' ? ' accepted' : reply === '-' ? ' refused' : ''}`,
 	message: (from: string, to: string, kind: string, reply: string, lost: string): string =>
 		`${from} to ${to}: ${raft.messageKind(kind, reply)}${lost ? ', lost' : ''}`,
+	/** Labels the arrow from a follower to the leader. */
+	forward: 'forwarded',
+	/** Adds what has happened on the links to the diagram's summary. */
+	withLinks(sentence: string, { forwarded, loss }: RaftViewModel): string {
+		const forward = forwarded ? ` ${forwarded.from} forwarded a request to ${forwarded.to}.` : '';
+		const lossy = loss > 0 ? ` The network is losing ${Number((loss * 100).toFixed(1))}% of Raft's messages.` : '';
+		return sentence + forward + lossy;
+	},
 	log: 'Log',
 	logLegend: 'solid: committed, dashed: not yet',
 	logRule: 'The thick line marks the last committed entry.',

@@ -50,6 +50,12 @@ export const raft: ClusterTexts['raft'] = {
 		`${kind}${reply === '+' ? '（同意）' : reply === '-' ? '（拒绝）' : ''}`,
 	message: (from: string, to: string, kind: string, reply: string, lost: string): string =>
 		`${from} 发给 ${to}：${raft.messageKind(kind, reply)}${lost ? '，已丢失' : ''}`,
+	forward: '已转发',
+	withLinks(sentence: string, { forwarded, loss }: RaftViewModel): string {
+		const forward = forwarded ? `${forwarded.from} 把请求转发给了 ${forwarded.to}。` : '';
+		const lossy = loss > 0 ? `Raft 消息的丢失率是 ${Number((loss * 100).toFixed(1))}%。` : '';
+		return sentence + forward + lossy;
+	},
 	log: '日志',
 	logLegend: '实线：已提交，虚线：未提交',
 	logRule: '粗线标出最后一个已提交的条目。',

@@ -13,7 +13,7 @@ import { Story } from '../../../cases/story.ts';
 const PANES = [
 	{ size: 'focus', width: 1400, height: 700 },
 	{ size: 'focus', width: 973, height: 244 },
-	{ size: 'focus', width: 683, height: 316 },
+	{ size: 'focus', width: 683, height: 316, isStage: true },
 	{ size: 'phone', width: 390, height: 600 },
 	{ size: 'phone', width: 320, height: 235 },
 	{ size: 'peek', width: 244, height: 130 }
@@ -60,10 +60,11 @@ it('nothing overlaps or sticks out, from one manager to the largest sandbox, how
 		for (const workers of [0, 5, 25]) {
 			for (let first = 0; first < managers; first++) {
 				const view = swarm(managers, workers, first);
-				for (const { size, width, height } of PANES) {
+				for (const { size, ...pane } of PANES) {
+					const { width, height } = pane;
 					for (const hasLog of [false, true]) {
 						const where = `${first} of ${managers} managers, ${workers} workers, ${width} × ${height}, log ${hasLog}`;
-						const places = raftLayout(view, size, { width, height, texts, hasLog });
+						const places = raftLayout(view, size, { ...pane, texts, hasLog });
 						const boxes = boxesOf(places);
 						expect(places.managers.size, where).toBe(managers);
 						expect(places.workers.size, where).toBe(size === 'peek' ? 0 : workers);

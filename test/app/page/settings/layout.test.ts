@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { layoutFor } from '../../../../src/app/page/settings/layout.ts';
+import { defaultTerminalHeight, layoutFor } from '../../../../src/app/page/settings/layout.ts';
 
 it.each([
 	['a phone', 390, 844, 'phone'],
@@ -13,4 +13,13 @@ it.each([
 	['a large screen', 1920, 1080, 'wide']
 ])('%s', (_, width, height, layout) => {
 	expect(layoutFor(width, height)).toBe(layout);
+});
+
+it.each([
+	['1366 × 768', 720, 1, 14],
+	['1440 × 900', 852, 1, 18],
+	['a small window', 400, 1, 8],
+	['a projector with ?deck', 1020, 1.25, 16]
+])('gives the terminal its rows: %s', (_, height, scale, rows) => {
+	expect(Math.floor((defaultTerminalHeight(height, scale) / scale - 70) / 18)).toBe(rows);
 });

@@ -26,7 +26,11 @@ function contrast(a: string, b: string): number {
 }
 
 describe('tokens', () => {
-	const rows = [...spec.matchAll(/^\| `(--[\w-]+)` \| `(#\w+)` \|[^|]*\| `(#\w+)`/gm)];
+	/** The specification has pink and yellow services, which look like failures (../../cluster/diagrams/colours.test.ts). */
+	const replaced = ['--d2', '--d2-soft', '--d5'];
+	const rows = [...spec.matchAll(/^\| `(--[\w-]+)` \| `(#\w+)` \|[^|]*\| `(#\w+)`/gm)].filter(
+		([, name]) => !replaced.includes(name!)
+	);
 	it(`are the ${rows.length} of the specification, to the digit`, () => {
 		expect(rows.length).toBeGreaterThan(35);
 		for (const [, name, light, dark] of rows)

@@ -1,22 +1,28 @@
 <!-- @component Draws the machines in a row, as large as they fit, below the sentence of an empty diagram. -->
 <script lang="ts">
-	import type { MachineMark } from '../../../../core/view/machine-mark.ts';
+	import { replicasView } from '../../../../core/view/replicas/replicas.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
+	import type { DiagramProps } from '../diagram.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Machine from '../glyphs/Machine.svelte';
 	import { firstThatFits, textWidth } from '../layout/text.ts';
 	import { translate } from '../motion.ts';
+	import { shapesOf } from '../shapes.ts';
 	import Drawing from './Drawing.svelte';
 	import { availableSpace } from './size.svelte.ts';
 
-	interface Props extends Pick<DrawingProps<unknown>, 'language' | 'onfocus' | 'onmenu'> {
-		marks: readonly MachineMark[];
-	}
+	type Props = Pick<DiagramProps, 'cluster' | 'version' | 'machines'> &
+		Pick<DrawingProps<unknown>, 'language' | 'onfocus' | 'onmenu'>;
 
 	/** Sizes in px. `sentence` is reserved above the drawing, and `labels` below each machine. */
 	const SIZE = { sentence: 84, labels: 52, pitch: 190, radius: 52, leastRadius: 14 };
 
-	let { marks, language, onfocus, onmenu }: Props = $props();
+	let { cluster, version, machines, language, onfocus, onmenu }: Props = $props();
+	let marks = $derived.by(() => {
+		void version;
+		const current = replicasView(cluster, shapesOf(machines)).columns.filter(({ mark }) => !mark.isFormer);
+		return [...new Map(current.map(({ mark }) => [mark.machine, mark])).values()];
+	});
 	const space = availableSpace('focus', 1050, 316);
 	let t = $derived(CLUSTER_TEXTS[language].machine);
 	let height = $derived(space.height - SIZE.sentence);

@@ -31,7 +31,10 @@
 	{#if mark.shape === 'manager'}
 		{#if mark.leader}<polygon class="second" points={hexagon(r + (r <= 11 ? 2.8 : 6))} />{/if}
 		<polygon class="body" points={hexagon(r)} />
-		{#if hatch}<polygon class="hatched" points={hexagon(r)} fill={hatch} />{/if}
+		{#if hatch}
+			<polygon class="hatched" points={hexagon(r)} fill={hatch} />
+			{#if r > 16}<rect class="label-ground" x={-r * 0.8} y={-r * 0.46} width={r * 1.6} height={r * 0.98} rx="3" />{/if}
+		{/if}
 		{#if ring}<polygon class="ring" points={hexagon(r + 11)} />{/if}
 	{:else}
 		<rect class="body" x={-side / 2} y={-side / 2} width={side} height={side} rx="2.5" />
@@ -132,6 +135,11 @@
 
 	.hatched {
 		stroke: none;
+	}
+
+	/* Keeps the hatching away from the name and term that the Raft diagram writes into a manager. */
+	.label-ground {
+		fill: var(--panel);
 	}
 
 	.sign {

@@ -12,11 +12,12 @@
 	import Empty from '../frame/Empty.svelte';
 	import { enlarger } from '../frame/enlarge.ts';
 	import Patterns from '../glyphs/Patterns.svelte';
-	import { raftLinks } from './raft-links.ts';
+	import { forwardArrow, raftLinks } from './raft-links.ts';
 	import { raftLayout } from './raft-layout.ts';
 	import { firstThatFits, textWidth } from '../layout/text.ts';
 	import { appear, drawDown, glide, leave, translate } from '../motion.ts';
 	import QuorumGauge from './QuorumGauge.svelte';
+	import RaftForward from './RaftForward.svelte';
 	import RaftLink from './RaftLink.svelte';
 	import RaftManager from './RaftManager.svelte';
 	import RaftMessages from './RaftMessages.svelte';
@@ -81,7 +82,10 @@
 	let grain = $derived(33 * Math.max(speed, 0.1));
 	let timerNow = $derived(Math.floor(now / grain) * grain);
 	let textNow = $derived(coarseTime(now, speed));
-	let { links, taken } = $derived(raftLinks(view, layout, peek));
+	let { links, taken, forward } = $derived.by(() => {
+		const placed = raftLinks(view, layout, peek);
+		return { ...placed, forward: forwardArrow(view, layout, peek ? '' : t.forward, placed.taken) };
+	});
 	let leader = $derived(view.managers.find(({ role }) => role === 'leader'));
 	let footWordings = $derived.by(() => {
 		if (size !== 'peek') return [t.gauge(view.quorum), view.quorum.holds ? t.nobody : t.cannot];
@@ -117,11 +121,15 @@
 			{#each layout.sides as { side, x, y, width, height, tag, lines } (side.letter)}
 				<g class="side" class:minority={!side.isMajority} data-side={side.letter} use:appear={{ moves }}>
 					<rect {x} {y} {width} {height} rx="6" fill={side.isMajority ? 'none' : `url(#${uid}-hatch)`} />
+					<!-- Only the frame is hatched, because labels are hard to read on hatching. -->
+					{#if !side.isMajority}
+						{@const rim = peek ? 3 : 5}
+						<rect class="ground" x={x + rim} y={y + rim} width={width - 2 * rim} height={height - 2 * rim} rx="3" />
+					{/if}
 					{#if peek}
 						<text class="letter" x={x + 6} y={y + 13}>{tag}</text>
 					{:else}
 						{#each lines as line, i (i)}
-							<rect class="ground" x={line.x - 4} y={line.y - 12} width={textWidth(line.text, 12) + 8} height="16" />
 							<text class="side-text" x={line.x} y={line.y}>{line.text}</text>
 						{/each}
 						<g class="tag" transform="translate({x + 6} {y + 6})">
@@ -134,6 +142,7 @@
 			{#each links as link (link.name)}
 				<RaftLink {link} {peek} onmenu={(mark) => onmenu(link.machine, mark)} />
 			{/each}
+			{#if forward}<RaftForward arrow={forward} />{/if}
 			{#each layout.cuts as cut (cut.x)}
 				<path class="cut-outline" d="M{cut.x} {cut.y1}V{cut.y2}" />
 				<path class="cut" d="M{cut.x} {cut.y1}V{cut.y2}" use:drawDown={{ moves, ...cut }} />
@@ -240,7 +249,7 @@
 	}
 
 	.ground {
-		fill: var(--paper);
+		fill: var(--sunk);
 	}
 
 	.tag rect {

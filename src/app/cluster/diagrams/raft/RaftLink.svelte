@@ -6,6 +6,10 @@
 	let { link, peek, onmenu }: { link: Link; peek: boolean; onmenu: (mark: Element) => void } = $props();
 	let { name, from, to, isBroken, trouble } = $derived(link);
 	let way = $derived(straight([from, to]));
+	/** The more messages a link loses, the more of its line is missing. */
+	let dashes = $derived(
+		trouble?.loss && !trouble.isCut ? `${8 - 6 * trouble.loss} ${2 + 6 * trouble.loss}` : undefined
+	);
 
 	/**
 	 * Svelte action that opens the link's menu on click. There's no key handler, because keyboard users reach links
@@ -38,7 +42,7 @@
 	use:pressable
 >
 	{#if !peek}<path class="hit" d={way} />{/if}
-	<path class="line" d={way} />
+	<path class="line" d={way} style:stroke-dasharray={dashes} />
 </g>
 
 <style>

@@ -120,7 +120,7 @@
 
 	.role {
 		font: 600 12.5px/1 var(--sans);
-		/* Outline the text so that it's readable on a hatched background. */
+		/* Outline the text so that it's readable where it touches a line. */
 		paint-order: stroke;
 		stroke: var(--paper);
 		stroke-width: 4px;

@@ -16,7 +16,14 @@ export interface Link {
 	/** True if either manager is stopped, or its state is unknown. */
 	isBroken: boolean;
 	/** The marker for a fault on this link, if any. `text` is '' if the link is cut or the label doesn't fit. */
-	trouble: (Point & { isCut: boolean; text: string; width: number }) | undefined;
+	trouble: (Point & { isCut: boolean; loss: number; text: string; width: number }) | undefined;
+}
+
+/** The arrow of a forwarded request. It has no label if there's no free space for one. */
+export interface ForwardArrow {
+	from: Point;
+	to: Point;
+	label: (Point & { text: string; width: number }) | undefined;
 }
 
 const UNAVAILABLE_ROLES: ReadonlySet<RaftManager['role']> = new Set(['stopped', 'unknown']);
@@ -37,7 +44,9 @@ export function raftLinks(view: RaftViewModel, layout: RaftLayout, isPeek: boole
 			.map((b): Link => {
 				const way = messagePath(layout.managers.get(a.machine)!, layout.managers.get(b.machine)!, layout.radius, 0);
 				const pair = [a.machine, b.machine];
-				const trouble = view.troubles.find((link) => pair.includes(link.a) && pair.includes(link.b));
+				const own = view.troubles.find((link) => pair.includes(link.a) && pair.includes(link.b));
+				const loss = 1 - (1 - view.loss) * (1 - (own?.loss ?? 0));
+				const trouble = view.loss > 0 ? { isCut: false, delayMs: 0, ...own, loss } : own;
 				return {
 					name: pair.join(' '),
 					machine: a.machine,
@@ -51,7 +60,7 @@ export function raftLinks(view: RaftViewModel, layout: RaftLayout, isPeek: boole
 }
 
 function placeFault(
-	{ isCut, delayMs, loss }: LinkFault,
+	{ isCut, delayMs, loss }: Pick<LinkFault, 'isCut' | 'delayMs' | 'loss'>,
 	{ from, to }: Pick<Link, 'from' | 'to'>,
 	taken: Box[],
 	isPeek: boolean
@@ -65,7 +74,27 @@ function placeFault(
 	const width = textWidth(text, 11, 'sans', 600) + 10;
 	const spots = MARKER_POSITIONS.map((share) => between(from, to, share));
 	const spot = takeSpot(spots, { width, height: 18 }, taken);
-	return { ...(spot ?? spots[0]!), isCut, text: spot ? text : '', width };
+	return { ...(spot ?? spots[0]!), isCut, loss, text: spot ? text : '', width };
+}
+
+/** Lays out the arrow of a forwarded request, and adds its label to `taken`. */
+export function forwardArrow(
+	{ forwarded }: RaftViewModel,
+	{ managers, radius }: RaftLayout,
+	text: string,
+	taken: Box[]
+): ForwardArrow | undefined {
+	if (!forwarded) return undefined;
+	const way = messagePath(managers.get(forwarded.from)!, managers.get(forwarded.to)!, radius + 9, 0);
+	const width = textWidth(text, 12, 'sans', 600) + 14;
+	const middle = between(way.from, way.to, 0.5);
+	// A label on a short arrow would hide it, so it goes beside the arrow.
+	const isLong = Math.hypot(way.to.x - way.from.x, way.to.y - way.from.y) > width + 50;
+	const spots = isLong
+		? MARKER_POSITIONS.map((share) => between(way.from, way.to, share))
+		: [-1, 1].map((side) => ({ x: middle.x + side * (width / 2 + 12), y: middle.y }));
+	const spot = text === '' ? undefined : takeSpot(spots, { width, height: 20 }, taken);
+	return { ...way, label: spot && { ...spot, text, width } };
 }
 
 /**

@@ -11,8 +11,11 @@ const MAX_TASKS_PER_COLUMN = 16;
  * actual number, so that the layout doesn't switch while tasks start and stop.
  */
 export function needsGrid(view: Sized): boolean {
-	const nodes = view.columns.length;
-	return nodes > MAX_COLUMNS || desiredTaskCount(view) > MAX_TASKS_PER_COLUMN * Math.max(1, nodes);
+	return isLarge(view.columns.length, desiredTaskCount(view));
+}
+
+export function isLarge(nodes: number, tasks: number): boolean {
+	return nodes > MAX_COLUMNS || tasks > MAX_TASKS_PER_COLUMN * Math.max(1, nodes);
 }
 
 export function desiredTaskCount({ services }: Pick<Sized, 'services'>): number {

@@ -1,0 +1,78 @@
+import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
+import type { AppState } from '../../page/state/app-state.svelte.ts';
+import type { Session } from '../../simulation/session/session.svelte.ts';
+import { Size } from '../diagrams/frame/size.svelte.ts';
+import { isLarge } from '../diagrams/replicas/needs-grid.ts';
+import type { DisplayedCluster } from './displayed-cluster.ts';
+import { loadOf, peeksFor } from './peeks.ts';
+
+/** The narrowest main diagram, in px, that has small diagrams beside it. */
+const MIN_MAIN_WIDTH = 530;
+
+export interface PeekChoice {
+	/** The diagrams to show beside the main one. */
+	readonly names: readonly DiagramName[];
+	/** True while the small diagrams' contents could give away a prediction's answer. */
+	readonly isVeiled: boolean;
+	/** Svelte action for the element that the main diagram shares with the small ones. */
+	observe: Size['observe'];
+	/** Reports that the main diagram has to scroll. */
+	makeWay(): void;
+}
+
+/** Keeps track of which small diagrams the stage shows. */
+export function peekChoice(
+	app: AppState,
+	session: Session,
+	shown: () => { main: DiagramName | undefined; drawn: DisplayedCluster | undefined }
+): PeekChoice {
+	const { settings, workspace, lessonNav } = app;
+	const area = new Size();
+	// Derive these one by one, so that a heartbeat recomputes nothing else.
+	const main = $derived(shown().main);
+	const cluster = $derived(shown().drawn?.cluster);
+	const version = $derived(shown().drawn?.version);
+	const load = $derived(cluster && version !== undefined ? loadOf(cluster) : { nodes: 0, tasks: 0 });
+
+	/** What decides whether the main diagram fits. Replicas only gets another chance when it has fewer `boxes`. */
+	const scene = $derived(
+		[
+			main,
+			area.width,
+			area.height,
+			main === 'replicas' ? workspace.isOpen('images') : lessonNav.step,
+			main === 'raft' && [workspace.isOpen('log'), workspace.isOpen('beliefs'), shown().drawn?.cluster.partition.length]
+		].join()
+	);
+	const boxes = $derived(main === 'replicas' ? load.nodes + load.tasks : 0);
+	/** The situation in which the main diagram didn't fit. It's remembered, because making way removes the evidence. */
+	let overflow = $state.raw<{ scene: string; boxes: number }>();
+
+	const names = $derived.by(() => {
+		if (!cluster || !main || settings.sizes.peeks === 0 || !workspace.isOpen('peeks')) return [];
+		return peeksFor(cluster, {
+			main,
+			diagrams: app.diagrams,
+			demand: workspace.peekDemand,
+			isIncident: session.initial?.lesson?.incident !== undefined,
+			isCrowded:
+				isLarge(load.nodes, load.tasks) ||
+				settings.asText ||
+				area.width - settings.sizes.peeks < MIN_MAIN_WIDTH * settings.scale ||
+				(overflow?.scene === scene && boxes >= overflow.boxes)
+		});
+	});
+
+	return {
+		get names() {
+			return names;
+		},
+		get isVeiled() {
+			return workspace.step() !== undefined && lessonNav.guide.isAsked && workspace.peekDemand !== 'step';
+		},
+		observe: area.observe,
+		makeWay() {
+			if (names.length > 0) overflow = { scene, boxes };
+		}
+	};
+}
