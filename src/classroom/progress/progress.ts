@@ -3,6 +3,7 @@ import type { Step } from '../../core/lesson/lesson-types.ts';
 export interface Answer {
 	/** Index of the selected choice, or -1 if the question was skipped. */
 	choice: number;
+	/** The page doesn't ask this and always saves 'fairly'. The stored formats require the field. */
 	sure: 'guess' | 'fairly' | 'certain';
 	/** The trace sequence number after which the question's outcome can appear. */
 	at: number;

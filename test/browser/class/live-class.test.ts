@@ -93,8 +93,7 @@ it('a teacher follows two learners over plain http, brings them to a step, and l
 	await press(ana, t.live.go);
 	await says(teacher, '.group:has-text("Cut the power")', 'Ana');
 	await waitForPage(ana);
-	await ana.locator('.choices [role=radio]').nth(1).click();
-	await press(ana, en.predict.keep);
+	await ana.locator('.ask [data-answers] button').nth(1).click();
 	await votes(teacher).toEqual(['0', '1', '0']);
 	expect(await ana.locator('#live .note').count()).toBe(0);
 	expect(readFileSync(file, 'utf8')).not.toContain('private');

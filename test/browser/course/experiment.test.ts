@@ -72,7 +72,7 @@ async function reach(page: Page): Promise<void> {
 	const heading = page.locator('#lesson h1');
 	const title = await heading.textContent();
 	const { blocks, gates = [] } = lesson.steps.find((step) => step.title === title)!;
-	await page.locator('#lesson .choices').waitFor();
+	await page.locator('#lesson .ask').waitFor();
 	await learner.predictAll();
 	if (gates.some(({ from }) => from <= blocks.findIndex(({ type }) => type === 'experiment'))) {
 		// A step that has been skipped shows everything.

@@ -184,7 +184,7 @@ describe('the Pi lesson, by keyboard alone', () => {
 				await learner.resume();
 				await expect.poll(reached, { message: step.id }).toEqual(checksOf(step).map(() => true));
 				goals += checksOf(step).length;
-				if (question >= 0) await expect.poll(() => page.locator('.kept').textContent()).toContain(en.predict.happened);
+				if (question >= 0) await page.locator('.kept .outcome').waitFor();
 				await AFTER[step.id]?.(learner);
 				await learner.toLesson();
 				await site.picture(page, `lesson-${String(index + 1).padStart(2, '0')}-${step.id}`);

@@ -33,8 +33,7 @@ it('lets a learner try the challenge first, shows the ending, and offers the cha
 
 	await press(en.step.challengeFirst);
 	await page.waitForURL(/back$/);
-	await page.getByRole('radio', { name: 'Two, like before' }).click();
-	await press(en.predict.keep);
+	await page.getByRole('button', { name: 'Two, like before' }).click();
 	await solve(9);
 	await expect.poll(progress).toMatchObject({ done: ['back'] });
 	const hidden = (): Promise<string[]> =>

@@ -12,25 +12,26 @@ it('an answer keeps the focus where it was, and the verdict is announced when it
 	const page = await site.open(STEP);
 	const learner = new Learner(page, expect);
 	await learner.toLesson();
-	const steps = await page.locator('#lesson article').textContent();
-	expect(steps).not.toContain(en.predict.happened);
+	expect(await page.locator('#lesson .outcome').count()).toBe(0);
 	// Elsewhere, a digit goes to the terminal, so the answers don't show one.
-	expect(await page.locator('.choices .key:visible').count()).toBe(0);
-	await tabTo(page, page.locator('.choices [role=radio]').first());
-	expect(await page.locator('.choices .key:visible').count()).toBe(3);
+	expect(await page.locator('.ask .key:visible').count()).toBe(0);
+	await tabTo(page, page.locator('.ask [data-answers] button').first());
+	expect(await page.locator('.ask .key:visible').count()).toBe(3);
 	// By keyboard: the second answer, "the manager with the lowest number".
 	await learner.predict(2);
 	const kept = page.locator('#lesson .kept');
 	expect(await isFocused(kept)).toBe(true);
-	expect(await kept.locator('dl').count()).toBe(0);
+	expect(await kept.locator('.outcome').count()).toBe(0);
 	await tabTo(page, page.locator('#lesson button:has(> .chip)'));
 	await page.keyboard.press('Enter');
 	await expect
 		.poll(() => page.locator('#lesson-news').textContent())
 		.toContain(en.command.caused(false, 'power off leader'));
 	await page.evaluate(() => window.swarmlab.speed(25));
-	await expect.poll(() => kept.locator('dl').count()).toBe(1);
-	await expect.poll(() => page.locator('#lesson-news').textContent()).toContain(en.predict.why);
+	await expect.poll(() => kept.locator('.outcome').count()).toBe(1);
+	expect(await kept.locator('p').count()).toBe(1);
+	const outcome = await kept.locator('.outcome').textContent();
+	await expect.poll(() => page.locator('#lesson-news').textContent()).toContain(outcome);
 	// The verdict has moved below the fault, which still has the focus.
 	expect(await page.locator('.block:has(button:focus > .chip) + .block .kept').count()).toBe(1);
 	expect(await axe(page)).toEqual([]);

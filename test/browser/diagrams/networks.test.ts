@@ -32,7 +32,7 @@ it('says of each answer to a quiz whether it is right and why, and keeps the ans
 	await page.evaluate(() => window.swarmlab.speed(25));
 	await run('docker service create --name stranger -p 8080:80 --constraint node.hostname==docker2 httpd', 'manager');
 	await run('docker service update --publish-add 9000:9000 util', 'manager');
-	await page.locator('#lesson .keep .ghost').click();
+	await page.locator('#lesson .pass button').click();
 	// It only appears after the experiment.
 	expect(await quiz.count()).toBe(0);
 	await run('docker exec $(docker ps -q -f name=util) nslookup stranger', 'docker1');

@@ -115,14 +115,14 @@ async function skipQuestions(page: Page): Promise<string[]> {
 	const open = page.locator('#lesson .ask');
 	while ((await open.count()) > 0) {
 		const tooHigh = await open.first().evaluate((question) => {
-			const [ask, answers] = [question, question.querySelector('.choices')!].map((part) =>
+			const [ask, answers] = [question, question.querySelector('[data-answers]')!].map((part) =>
 				part.getBoundingClientRect()
 			);
 			return answers!.bottom - ask!.top > question.closest('.scroll')!.clientHeight;
 		});
 		if (tooHigh) faults.push("a question doesn't fit with its answers");
 		const kept = await page.locator('#lesson .kept').count();
-		await open.first().locator('.keep .ghost').click();
+		await open.first().locator('.pass button').click();
 		await page.locator('#lesson .kept').nth(kept).waitFor({ state: 'attached' });
 		counts.questions++;
 	}

@@ -169,22 +169,12 @@ export class Learner {
 		}, node);
 	}
 
-	/** Answers a question by its number key, and keeps the answer. */
+	/** Answers a question by its number key. */
 	async predict(number: number): Promise<void> {
 		await this.toLesson();
 		const kept = await this.page.locator('#lesson .kept').count();
-		await tabTo(this.page, this.page.locator('.choices [role=radio]').first());
+		await tabTo(this.page, this.page.locator('#lesson .ask [data-answers] button').first());
 		await this.page.keyboard.press(String(number));
-		this.expect(
-			await this.page
-				.locator('.choices')
-				.first()
-				.locator('[role=radio]')
-				.nth(number - 1)
-				.getAttribute('aria-checked')
-		).toBe('true');
-		await tabTo(this.page, this.page.locator('#lesson .keep .primary').first());
-		await this.page.keyboard.press('Enter');
 		await this.expect.poll(() => this.page.locator('#lesson .kept').count()).toBe(kept + 1);
 	}
 
@@ -200,14 +190,14 @@ export class Learner {
 
 	/** Answers the questions that are open, each with one of its first two answers. */
 	async predictAll(): Promise<void> {
-		while ((await this.page.locator('#lesson .choices').count()) > 0) await this.predict(1 + (this.answers++ % 2));
+		while ((await this.page.locator('#lesson .ask').count()) > 0) await this.predict(1 + (this.answers++ % 2));
 	}
 
 	/** Some of a step only appears after a result. Until then, lets time pass and answers questions. */
 	async waitFor(part: Locator): Promise<void> {
 		await this.predictAll();
 		while ((await part.count()) === 0) {
-			await this.until(() => part.or(this.page.locator('#lesson .choices')).first().waitFor());
+			await this.until(() => part.or(this.page.locator('#lesson .ask')).first().waitFor());
 			await this.predictAll();
 		}
 	}

@@ -25,10 +25,9 @@ export class PhoneLearner extends Learner {
 
 	override async predict(number: number): Promise<void> {
 		await this.page
-			.locator('#lesson .choices [role=radio]')
+			.locator('#lesson .ask [data-answers] button')
 			.nth(number - 1)
 			.click();
-		await this.page.locator('#lesson .keep .primary').first().click();
 	}
 
 	override async use(fault: Locator): Promise<void> {

@@ -113,7 +113,7 @@ async function play(lesson: Lesson, context: TestContext): Promise<void> {
 		expect(await reached()).toEqual(all);
 		// Some answers take time: that nothing happens can't be seen at once.
 		await learner.predictAll();
-		const told = (): Promise<number> => page.locator('#lesson .kept dl').count();
+		const told = (): Promise<number> => page.locator('#lesson .kept .outcome').count();
 		if ((await told()) < questions.length) {
 			await learner.until(() => expect.poll(told, { message: `${step.id}: answers are told` }).toBe(questions.length));
 		}

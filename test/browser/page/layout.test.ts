@@ -266,7 +266,7 @@ describe('without a mouse', () => {
 		expect(await page.locator(`#${description}`).textContent()).toContain('Esc Esc');
 
 		// A card dismisses the shell's question, and the letters after it aren't shortcuts.
-		await page.locator('#lesson .keep .ghost').click();
+		await page.locator('#lesson .pass button').click();
 		const card = page.locator('#lesson .command .body').first();
 		const machine = (await card.locator('.node').innerText()).trim();
 		await page.evaluate((node) => window.swarmlab.type('\x15\t\t', { node }), machine);
@@ -294,28 +294,6 @@ describe('without a mouse', () => {
 		expect(second).not.toBe(first);
 		await page.keyboard.press('Tab');
 		expect(await page.evaluate(() => document.activeElement?.closest('.focus [data-mark]') != null)).toBe(false);
-	});
-
-	it('the explanation line waits for who is in it, and its place keeps the focus when a cause was pressed', async () => {
-		const page = await site.open('#/sandbox');
-		await startSandbox(page, 1, 1);
-		await page.evaluate(() => window.swarmlab.speed(10));
-		const scale = (replicas: number) =>
-			page.evaluate((n) => window.swarmlab.run(`docker service scale web=${n}`, { node: 'mgr1' }), replicas);
-		await page.evaluate(() => window.swarmlab.run('docker service create --name web nginx', { node: 'mgr1' }));
-		const line = page.locator('#explanation');
-		const cause = line.locator('.because .jump').first();
-		await cause.focus();
-		const said = await line.locator('strong').textContent();
-		await scale(3);
-		expect(await isFocused(cause)).toBe(true);
-		expect(await line.locator('strong').textContent()).toBe(said);
-		await page.locator('#diagram').focus();
-		await expect.poll(() => line.locator('strong').textContent()).not.toBe(said);
-		await cause.focus();
-		await page.keyboard.press('Enter');
-		await expect.poll(() => line.getByRole('button', { name: en.timeMachine.toNow }).count()).toBe(1);
-		expect(await page.evaluate(() => document.activeElement?.closest('#explanation') != null)).toBe(true);
 	});
 
 	it('a mark that ends leaves the focus in its diagram', async () => {

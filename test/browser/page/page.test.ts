@@ -33,10 +33,10 @@ describe('the lesson', () => {
 
 	it('shows what was predicted beside what happened, once it has happened', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/five');
-		await page.waitForSelector('.choices');
-		await page.locator('.choices button').first().click();
-		await page.click('.keep .primary');
-		expect(await page.locator('.kept').textContent()).toContain(en.predict.kept);
+		const choice = page.locator('.ask [data-answers] button').first();
+		const said = await choice.locator('> span').last().textContent();
+		await choice.click();
+		expect(await page.locator('.kept').textContent()).toContain(en.predict.youSaid(said!));
 	});
 
 	it('warns that a solution marks the step as assisted before it shows a line of it', async () => {

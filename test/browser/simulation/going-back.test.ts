@@ -27,9 +27,7 @@ async function runCommand(page: Page, text: string): Promise<void> {
 }
 
 async function answer(page: Page): Promise<void> {
-	const choice = page.locator('#lesson .ask [role=radio]').first();
-	await choice.click();
-	await page.locator('#lesson .ask .keep .primary').click();
+	await page.locator('#lesson .ask [data-answers] button').first().click();
 }
 
 it('a rolling update is undone and repeated in larger groups, and both branches can be compared', async () => {

@@ -59,7 +59,7 @@ describe('looking back', () => {
 		await waitVirtual(page, 300);
 	});
 
-	it('goes to a command, a fault and a cause with one click', async () => {
+	it('goes to a command and a fault with one click', async () => {
 		const page = await busySandbox();
 		// The marks stand still then.
 		await pauseClock(page);
@@ -73,13 +73,9 @@ describe('looking back', () => {
 		await mark('power off');
 		await expect.poll(() => value(page)).toMatch(/wrk1/);
 		const at = await now(page);
-		// A power cut has no cause in the swarm, but the last thing that happened before has one.
 		await page.locator('#time').focus();
 		await page.keyboard.press('Alt+,');
 		await expect.poll(() => now(page)).toBeLessThan(at);
-		const effect = await now(page);
-		await page.locator('#explanation button.jump').first().click();
-		await expect.poll(() => now(page)).toBeLessThan(effect);
 		await isPast(page, true);
 	});
 

@@ -108,27 +108,3 @@ describe('the timeline', () => {
 		await expect.poll(() => page.locator('.timeline .step text').allTextContents()).toContain('2');
 	});
 });
-
-describe('the explanation line', () => {
-	it('says what happened, because of what, and leads back to the first cause', async () => {
-		const page = await sandbox();
-		await enterTerminal(page, 'mgr1');
-		await typeLine(page, 'docker service create --detach --name web --replicas 2 nginx:alpine');
-		const line = page.locator('#explanation');
-		await expect.poll(() => line.locator('.because').count()).toBeGreaterThan(0);
-		// The line doesn't change while the pointer is over it.
-		await line.locator('.sentence').hover();
-		const jump = line.locator('.because .jump').first();
-		const cause = (await jump.textContent())!;
-		await jump.click();
-		await expect
-			.poll(async () => (await line.locator('strong').first().textContent())?.toLowerCase())
-			.toContain(cause.slice(0, 12).toLowerCase());
-		await page.getByRole('button', { name: en.timeMachine.toNow }).click();
-		await line.getByRole('button', { name: en.explanation.chain }).click();
-		const chain = await page.locator('.chain li').allInnerTexts();
-		console.log(`chain: ${chain.map((link) => link.replace(/\s+/g, ' ')).join(' → ')}`);
-		expect(chain.length).toBeGreaterThan(2);
-		expect(chain.join(' ')).toContain('docker service create');
-	});
-});

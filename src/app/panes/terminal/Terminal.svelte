@@ -1,6 +1,6 @@
 <!--
-	@component One machine's xterm.js terminal, sized to fit its container. Children are notes that float over the
-	terminal.
+	@component One machine's xterm.js terminal, sized to fit its container. Children are notes, which appear below
+	its output.
 -->
 <script lang="ts">
 	import { getAbortSignal, untrack, type Snippet } from 'svelte';
@@ -69,13 +69,20 @@
 	let offersWidth = $derived(offersBox?.width ?? 0);
 	/** True if the offers take the reminder's place, because the output reaches the bottom. */
 	let isFootTaken = $derived(offersWidth > 0 && sight !== undefined && sight.used + 2 > sight.rows);
-	let hasReminder = $derived(hasFocus && !settings.touch && !isFootTaken);
+	let hasReminder = $derived(hasFocus && !settings.touch && !isFootTaken && !notesBox?.height);
 	/** The width in pixels that the scroll buttons have to leave free. */
 	let takenWidth = $derived(Math.max(offersWidth, hasReminder ? (reminderBox?.width ?? 0) : 0));
 	/** The offset in pixels at which notes can start: below the output, the offers and the scroll buttons. */
 	let freeFrom = $derived(sight ? (sight.used + 1.5) * sight.rowHeight : 0);
-	/** True if the notes fit below the output. Otherwise they cover its top rows. */
-	let hasRoomBelow = $derived(!sight || freeFrom + (notesBox?.height ?? 0) <= sight.rows * sight.rowHeight);
+	/**
+	 * The distance in pixels by which the terminal slides up, if the notes don't fit below its output. Resizing it
+	 * instead would disturb running programs, and be an input in the recording.
+	 */
+	let lift = $derived.by(() => {
+		const height = notesBox?.height ?? 0;
+		const room = sight ? (sight.rows + 1.5) * sight.rowHeight - freeFrom : Infinity;
+		return Math.max(0, Math.min(height, height - room));
+	});
 
 	$effect(() => {
 		const observer = new ResizeObserver(() => session.terminals.screens.fit(machine));
@@ -87,7 +94,13 @@
 	});
 </script>
 
-<div class="place" style:visibility={session.phase === 'starting' ? 'hidden' : undefined} bind:contentRect={box}>
+<div
+	class="place"
+	class:lifted={lift > 0}
+	style:--lift="{lift}px"
+	style:visibility={session.phase === 'starting' ? 'hidden' : undefined}
+	bind:contentRect={box}
+>
 	<div
 		class="terminal"
 		style:--beyond="{sight?.overflow ?? 0}px"
@@ -112,7 +125,7 @@
 			onscroll={(way) => session.terminals.screens.scroll(machine, way)}
 		/>
 	{/if}
-	<div class="notes" class:over={!hasRoomBelow} style:--free="{freeFrom}px" bind:contentRect={notesBox}>
+	<div class="notes" style:--free="{freeFrom}px" bind:contentRect={notesBox}>
 		{@render children()}
 	</div>
 </div>
@@ -124,6 +137,14 @@
 		position: relative;
 		flex: 1;
 		min-height: 0;
+	}
+
+	.lifted {
+		overflow: clip;
+	}
+
+	.lifted > :global(:not(.notes)) {
+		translate: 0 calc(-1 * var(--lift));
 	}
 
 	/* Hide the horizontal scrollbar, because the scroll buttons replace it. */
@@ -176,11 +197,10 @@
 		padding-block: 0;
 	}
 
-	/* Notes are overlaid, so that they don't resize the terminal. */
 	.notes {
 		position: absolute;
 		z-index: 3;
-		inset: calc(var(--head) + var(--free)) 0.75rem auto;
+		inset: calc(var(--head) + var(--free) - var(--lift)) 0.75rem auto;
 		max-width: 48rem;
 		display: flex;
 		flex-direction: column;
@@ -188,22 +208,8 @@
 	}
 
 	/* Pin the history note to the bottom, so that it doesn't jump around while the learner seeks. */
-	.notes:has(:global(.past)):not(.over) {
-		inset-block: auto var(--foot);
-	}
-
-	.over {
-		top: 0.25rem;
-	}
-
-	.over :global(.note) {
-		font-size: 0.78125rem;
-		line-height: 1.35;
-	}
-
-	/* Right-align overlaid notes, so that they cover less output. */
-	.over > :global(:is(button, p)) {
-		margin-left: auto;
+	.notes:has(:global(.past)) {
+		inset-block: auto 0;
 	}
 
 	.notes :global(:is(.note, button)) {

@@ -93,30 +93,9 @@
 {/if}
 
 <style>
-	/* Extend the container, so that the button sits in the free strip below the terminal's last row. */
-	:global(.place > div.notes):has(> .open) {
-		inset-block: 0.25rem 0;
-	}
-
-	button.open {
-		position: absolute;
-		bottom: 1px;
-		left: 11rem;
-		min-height: 1.5rem;
-		padding-block: 0;
+	.open {
+		align-self: start;
 		white-space: nowrap;
-	}
-
-	@media (pointer: coarse) {
-		button.open {
-			left: 0;
-		}
-
-		.open::before {
-			position: absolute;
-			inset: calc(1.5rem - var(--hit)) 0 0;
-			content: '';
-		}
 	}
 
 	dialog {

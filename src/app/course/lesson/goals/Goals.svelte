@@ -59,8 +59,10 @@
 	let isFolded = $derived(expandedStep !== guide.step.id);
 	/** True if there is a status line, which says either that the step is complete or what to do next. */
 	let hasLine = $derived(isFinished || guide.todo !== undefined);
+	/** True for a challenge with many goals. Its text is a brief that the learner has to keep reading. */
+	let isProject = $derived(guide.step.challenge && guide.goalCount > 2);
 	/** Number of goals in the collapsed list. More would leave too little space for the step's text on a laptop. */
-	let maxPinned = $derived(compact || isCopy || obstacle ? 1 : guide.goals.length > 4 ? 3 : 4);
+	let maxPinned = $derived(compact || isCopy || obstacle || isProject ? 1 : guide.goals.length > 4 ? 3 : 4);
 	/** The goals that remain visible while the list is collapsed. */
 	let pinned = $derived(guide.goals.filter((index) => !isReached(index)).slice(0, maxPinned));
 	let shown = $derived(isFolded ? pinned : guide.goals);
@@ -124,9 +126,11 @@
 						/>
 					{/each}
 				</ul>
-				{#if hiddenCount > 0 && !(compact && isFolded)}<p class="more">{t.more(hiddenCount)}</p>{/if}
+				{#if hiddenCount > 0 && !(isFolded && (compact || (isProject && canFold)))}<p class="more">
+						{t.more(hiddenCount)}
+					</p>{/if}
 			{/if}
-			{#if testing}<testing.TestStatus {session} isFolded={isFolded && compact} />{/if}
+			{#if testing}<testing.TestStatus {session} isFolded={isFolded && (compact || isProject)} />{/if}
 			{#if obstacle && obstacleView}
 				<obstacleView.Obstacle {session} {obstacle} />
 			{:else if isFinished}

@@ -1,5 +1,5 @@
 <!--
-	@component Asks the learner to predict a result, and later shows their answer, the actual result and an explanation.
+	@component Asks the learner to predict a result with one click, and later shows the result in one paragraph.
 	Predictions aren't scored.
 -->
 <script lang="ts">
@@ -8,12 +8,10 @@
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import { isResultRevealed, verdictOf } from '../../../page/state/step-activity.ts';
-	import Segmented from '../../../ui/widgets/Segmented.svelte';
-	import { answerOfKey } from './answer-keys.ts';
-	import AnswerMark from './AnswerMark.svelte';
+	import Options from './Options.svelte';
+	import { lastSentence, withStop } from './result-text.ts';
 	import { bringIntoView } from '../scrolling.ts';
 	import type { BlockProps } from '../blocks.ts';
-	import type { Answer } from '../../../../classroom/progress/progress.ts';
 	import { answerKey } from '../../../../classroom/progress/progress.ts';
 	import { judge } from '../../../../core/lesson/questions/judge.ts';
 	import { shownOrder } from '../../../../core/lesson/questions/shown-order.ts';
@@ -32,11 +30,6 @@
 	});
 
 	let t = $derived(settings.t.predict);
-	/**
-	 * Display position of the selected choice, or -1 for none. `order` maps it to the choice's index in the lesson file.
-	 */
-	let chosen = $state(-1);
-	let sure = $state<Answer['sure']>('fairly');
 	let said = $derived(answer ? choices[answer.choice] : undefined);
 	let judgement = $derived(verdict && judge(block, answer?.choice ?? -1, verdict));
 	let outcome = $derived(judgement?.outcome);
@@ -46,29 +39,9 @@
 
 	/** Saves the answer. Moves focus to the answer's summary, because the focused button is removed. */
 	async function saveAnswer(choice: number): Promise<void> {
-		session.notes.answers[key] = { choice, sure, at: session.facts.past.events.at(-1)?.seq ?? 0 };
+		session.notes.answers[key] = { choice, sure: 'fairly', at: session.facts.past.events.at(-1)?.seq ?? 0 };
 		await tick();
 		box.querySelector<HTMLElement>('.kept')?.focus({ preventScroll: true });
-	}
-
-	function choose(index: number): void {
-		chosen = index;
-		box.querySelectorAll<HTMLElement>('[role=radio]')[index]?.focus();
-		// Scroll the save button into view as well.
-		const button = box.querySelector('.keep');
-		if (button) bringIntoView(button);
-	}
-
-	function digit(event: KeyboardEvent): void {
-		const index = answerOfKey(event, choices.length);
-		if (index !== undefined) choose(index);
-	}
-
-	function arrow(event: KeyboardEvent): void {
-		const way = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-		if (way === undefined) return;
-		event.preventDefault();
-		choose((Math.max(0, chosen) + way + choices.length) % choices.length);
 	}
 
 	// True while an answered prediction awaits its outcome. The outcome is shown below the command that decided it,
@@ -87,66 +60,31 @@
 
 <div bind:this={box}>
 	{#if !answer && !isRevealed}
-		<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
-		<section class="ask" aria-label={t.before} data-question onkeydown={digit}>
+		<section class="ask" aria-label={t.before} data-question>
 			<p class="head"><Icon name="flag" />{t.before}</p>
 			<h2>{@html tiePunctuation(ask)}</h2>
-			<div class="choices" role="radiogroup" tabindex="-1" aria-label={t.before} data-answers onkeydown={arrow}>
-				{#each order as index, i (index)}
-					<button
-						role="radio"
-						aria-checked={chosen === i}
-						tabindex={chosen === i || (chosen < 0 && i === 0) ? 0 : -1}
-						onclick={() => choose(i)}
-					>
-						<AnswerMark index={i} isChosen={chosen === i} /><span>{@html tiePunctuation(choices[index]!.html)}</span>
-					</button>
-				{/each}
-			</div>
-			<div class="sure">
-				<span>{t.sure}</span>
-				<Segmented
-					label={t.sure}
-					options={(['guess', 'fairly', 'certain'] as const).map((value) => ({ value, text: t.levels[value] }))}
-					value={sure}
-					onchange={(value) => (sure = value)}
-				/>
-			</div>
-			<div class="keep">
-				<button
-					class="button primary"
-					aria-disabled={chosen < 0}
-					onclick={() => chosen >= 0 && void saveAnswer(order[chosen]!)}>{t.keep}</button
-				>
-				<button class="button ghost" onclick={() => void saveAnswer(-1)}>{t.skip}</button>
-			</div>
-			<p class="small">{t.notScored}</p>
+			<Options label={t.before} {choices} {order} pick={(choice) => void saveAnswer(choice)} />
+			<p class="pass">
+				{t.notScored}<button class="button ghost small" onclick={() => void saveAnswer(-1)}>{t.skip}</button>
+			</p>
 		</section>
 	{:else}
-		<section class="kept" tabindex="-1" aria-label={title}>
-			<div aria-live="polite">
-				<p class="head" class:same={kind === 'right'}><Icon name="flag" />{kind ? t.judged[kind] : title}</p>
-				<p class="line asked">{@html tiePunctuation(ask)}</p>
+		<section class="kept" class:right={kind === 'right'} tabindex="-1" aria-label={title}>
+			<p aria-live="polite">
+				<span class="asked">{@html tiePunctuation(lastSentence(ask))}</span>
 				{#if outcome}
-					<dl>
-						{#if said && said !== outcome}
-							<dt>{t.youSaid}</dt>
-							<dd>{@html tiePunctuation(said.html)}</dd>
-						{/if}
-						<dt>{t.happened}</dt>
-						<dd>{@html tiePunctuation(outcome.html)}</dd>
-						{#if outcome.because !== ''}
-							<dt>{t.why}</dt>
-							<dd>{@html tiePunctuation(outcome.because)}</dd>
-						{/if}
-					</dl>
-				{:else}
-					<p class="line">
-						{#if said}{@html tiePunctuation(said.html)}{:else}{t.skipped}{/if}
-					</p>
+					<strong class="outcome">{@html tiePunctuation(withStop(outcome.html, t.stop))}</strong>
 				{/if}
-				{#if kind === 'other'}<p class="line aside">{t.notJudged}{outcome ? '' : t.findOut}</p>{/if}
-			</div>
+				{#if kind === 'right'}
+					<span class="verdict">{t.right}</span>
+				{:else if said}
+					{@html tiePunctuation(t.youSaid(said.html))}
+				{:else if !outcome}
+					{t.skipped}
+				{/if}
+				{#if outcome}{@html tiePunctuation(outcome.because)}{/if}
+				{#if kind === 'other'}{t.notJudged}{outcome ? '' : t.findOut}{/if}
+			</p>
 		</section>
 	{/if}
 </div>
@@ -168,91 +106,36 @@
 		line-height: 1.4;
 	}
 
-	.choices {
-		display: grid;
-		gap: 0.5rem;
-	}
-
-	.choices button {
-		display: grid;
-		grid-template-columns: auto 1fr;
-		gap: 0.625rem;
-		align-items: start;
-		min-height: 2.375rem;
-		padding: 0.5rem 0.75rem;
-		border: 1px solid var(--line);
-		border-radius: 6px;
-		font-size: 0.84375rem;
-		line-height: 1.45;
-	}
-
-	.choices button:hover {
-		border-color: var(--outline);
-		background: color-mix(in srgb, var(--sunk) 60%, var(--panel));
-	}
-
-	.choices [aria-checked='true'] {
-		border-color: var(--outline);
-		background: color-mix(in srgb, var(--sunk) 60%, var(--panel));
-		box-shadow: inset 4px 0 0 var(--honey);
-	}
-
-	.sure,
-	.keep {
+	.pass {
 		display: flex;
-		flex-wrap: wrap;
 		align-items: center;
+		justify-content: space-between;
 		gap: 0.625rem;
-		margin-top: 0.75rem;
-		color: var(--ink-2);
-	}
-
-	.keep .button {
-		white-space: nowrap;
-	}
-
-	.small {
-		margin-top: 0.625rem;
+		margin-top: 0.375rem;
 		color: var(--ink-3);
 		font-size: 0.78125rem;
 	}
 
 	.kept {
-		padding: 0.5rem 0.75rem;
-		border: 1px solid var(--line);
-		border-radius: 6px;
-		font-size: 0.84375rem;
-		line-height: 1.45;
+		padding-left: 0.75rem;
+		border-left: 3px solid var(--honey);
+		font-size: 0.875rem;
+		line-height: 1.5;
 	}
 
-	.same {
+	.right {
+		border-color: var(--ok);
+	}
+
+	.verdict {
 		color: var(--ok-ink);
 	}
 
-	dl {
-		margin: 0;
+	.asked {
+		color: var(--ink-2);
 	}
 
-	/* Each label runs into its text, because a column of labels would make the box much taller. */
-	dt {
-		float: left;
-		margin-right: 0.5rem;
-		color: var(--ink-2);
+	strong {
 		font-weight: 600;
-	}
-
-	dd {
-		margin: 0;
-	}
-
-	.line,
-	dl,
-	dd:not(:last-child) {
-		margin-block: 0.25rem;
-	}
-
-	.asked,
-	.aside {
-		color: var(--ink-2);
 	}
 </style>

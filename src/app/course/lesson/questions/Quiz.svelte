@@ -23,7 +23,7 @@
 	let reply: HTMLElement;
 
 	function pick(index: number): void {
-		// Quiz answers use the storage format of predictions, so `sure` and `at` get dummy values.
+		// Quiz answers use the storage format of predictions, so `at` gets a dummy value.
 		session.notes.answers[key] = { choice: index, sure: 'fairly', at: 0 };
 		saving.saveProgress();
 		void tick().then(() => bringIntoView(reply));
