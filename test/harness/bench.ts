@@ -11,6 +11,7 @@ import { answersTable, answerTimes } from './bench/answers.ts';
 import { diagramCosts, peekCost, type DiagramCost, type PeekCost } from './bench/diagrams.ts';
 import { essayCost, type EssayCost } from './bench/essay.ts';
 import type * as InNode from './bench/in-node.ts';
+import { momentCost, type MomentCost } from './bench/moments.ts';
 import type { ScaleCost } from './bench/scale.ts';
 import type { TimeMachineCost } from './bench/time-machine.ts';
 import { clockError, firstPrompt, interrupts, keyToGlyph, replacing } from './bench/in-browser.ts';
@@ -36,6 +37,7 @@ const OPTIONS: readonly OptionRow[] = [
 	{ name: 'drill', text: 'only measure a fire drill' },
 	{ name: 'diagrams', text: 'only measure the diagrams: App and Rollout, busy and at rest, and three at once' },
 	{ name: 'peeks', text: 'only measure the frame rate of three diagrams, compared with one' },
+	{ name: 'moments', text: 'only measure a step between two moments, compared with an undo' },
 	{ name: 'essay', text: 'only measure the essay, with all of its figures played' },
 	{ name: 'page', text: 'only measure how the page loads and rests' },
 	{ name: 'speed', text: "only measure an hour of visitors, and a jump to a lesson's last step" },
@@ -140,6 +142,18 @@ async function bench(argv: readonly string[]): Promise<void> {
 			site.close();
 			await browser.close();
 		}
+		return;
+	}
+	if (options.has('moments')) {
+		const [site, browser] = await Promise.all([serveStatic(dist), launchChromium()]);
+		const moments = await momentCost(browser, site).finally(() => {
+			site.close();
+			return browser.close();
+		});
+		const text = options.has('json')
+			? JSON.stringify({ moments }, undefined, '\t')
+			: figureLines(momentFigures(moments));
+		process.stdout.write(`${text}\n`);
 		return;
 	}
 	if (options.has('essay')) {
@@ -267,6 +281,7 @@ async function bench(argv: readonly string[]): Promise<void> {
 			{ what: `test the Pi lesson (32 seeds, ${tested.commands} commands)`, value: tested.test, unit: 'ms' },
 			...diagrams.flatMap(diagramFigures),
 			...peekFigures(peeks),
+			...momentFigures(await momentCost(browser, site)),
 			...(await speedFigures(browser, sites, options.count('loads', 5, 1))),
 			...(options.has('quick') ? [] : await longFigures(browser, sites)),
 			...essayFigures(await essayCost(browser, dist)),
@@ -474,6 +489,13 @@ function diagramFigures({ name, frames, framesAtRest, changesAtRest }: DiagramCo
 		{ what: `${scene}, frames a second`, value: frames, unit: '', ...atLeast(50, frames) },
 		{ what: 'compared with the same page at rest', value: frames / framesAtRest, unit: '×' },
 		{ what: 'changes to the diagram at rest', value: changesAtRest, unit: '', ...atMost(0, changesAtRest) }
+	];
+}
+
+function momentFigures({ step, undo }: MomentCost): Figure[] {
+	return [
+		{ what: 'a step between two moments, until it is painted', value: step, unit: 'ms' },
+		{ what: 'compared with an undo', value: step / undo, unit: '×', ...atMost(1, step / undo) }
 	];
 }
 

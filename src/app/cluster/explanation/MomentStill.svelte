@@ -139,6 +139,11 @@
 		stroke-width: 1;
 	}
 
+	/* Replicas rings tasks that have just started, which would compete with the moment's own rings. */
+	:global(.place:has(> svg.moment) rect:is(.new, .new-outline)) {
+		display: none;
+	}
+
 	/* Ingress draws a request's whole path. Show it only as far as the request has come. */
 	:global(svg[data-unanswered] :is(.back, .traffic)),
 	:global(g[data-progress='ahead']:has(> .there)),

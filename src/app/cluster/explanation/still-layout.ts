@@ -27,7 +27,7 @@ export interface StillLayout {
 const LABEL_HEIGHT = 22;
 /** The distance between an arrow's ends and the marks, which leaves room for their rings. */
 const GAP = 14;
-/** The part of its way that a lost message is drawn for. */
+/** The part of its way between two managers that a lost message is drawn for. */
 const LOST_SHARE = 0.8;
 
 const toneOf = ({ kind }: Arrow): Tone =>
@@ -59,7 +59,7 @@ export function stillLayout(moment: Moment, marks: Marks, texts: ClusterTexts['m
 		if (!way) return [];
 		const tone = toneOf(arrow);
 		const { from } = way;
-		const to = tone === 'lost' ? between(from, way.to, LOST_SHARE) : way.to;
+		const to = tone === 'lost' && moment.diagram === 'raft' ? between(from, way.to, LOST_SHARE) : way.to;
 		const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
 		layout.arrows.push({ d: `M${from.x} ${from.y}L${to.x} ${to.y}`, head: { ...to, angle }, tone });
 		heads.push({ x: to.x - 11, y: to.y - 11, width: 22, height: 22 });
@@ -81,14 +81,15 @@ export function stillLayout(moment: Moment, marks: Marks, texts: ClusterTexts['m
 		addLabel(texts.tags[moment.tag], 'tag', ({ width }) => {
 			const { x, y } = centreOf(tagged);
 			const [dx, dy] = [tagged.width / 2 + width / 2 + GAP, tagged.height / 2 + LABEL_HEIGHT / 2 + 6];
-			const around = [
+			const [below, above] = [
 				{ x, y: y + dy },
-				{ x: x + dx, y },
-				{ x: x - dx, y },
 				{ x, y: y - dy }
 			];
-			const isColumn = moment.diagram === 'replicas' && tagged !== marks.task;
-			return isColumn ? [{ x, y: y + dy - LABEL_HEIGHT - 14 }, ...around] : around;
+			if (moment.diagram === 'raft') return [below, { x: x + dx, y }, { x: x - dx, y }, above];
+			// Beside a column or a task, the tag would seem to belong to the neighbour.
+			const corner = x + (tagged.width - width) / 2 - 6;
+			const onEdges = [1, -1].map((side) => ({ x: corner, y: y + side * (tagged.height / 2 + 6) }));
+			return tagged === marks.task ? [below, ...onEdges] : [{ x, y: y + dy - LABEL_HEIGHT - 14 }, below];
 		});
 	return layout;
 }

@@ -27,9 +27,10 @@ export class Stills {
 		const { session } = this;
 		if (session.phase !== 'live' || session.stopped || session.time.isInPast) return;
 		const request = (this.request = {});
-		const { at, machines, tasks } = story.moments[index]!;
+		const { at, machines, tasks, pending } = story.moments[index]!;
 		const cluster = reviveView(await session.call('still', at.t, at.seq));
 		if (request !== this.request) return;
+		if (pending) cluster.apply(pending);
 		// The moment has its own arrows for the messages that matter.
 		cluster.messages = [];
 		const highlights = { machines: new Set(machines), tasks: new Set(tasks), services: new Set<string>() };

@@ -9,7 +9,11 @@ export function requestStory(journey: EventOf<'journey'>): Story | undefined {
 	const { outcome, address, sender } = summarizeRequest(journey);
 	const [first, ...rest] = pathOf(journey);
 	if (outcome === 'waiting' || !first?.to) return undefined;
-	const base = { at: journey, diagram: 'ingress' } as const;
+	// A journey with a whole number isn't in the trace. It was put together from ingress events, which end at its time.
+	const isTraced = !Number.isInteger(journey.seq);
+	const end = { at: { t: journey.t, seq: isTraced ? journey.seq : Infinity }, diagram: 'ingress' } as const;
+	const pending = { ...journey, count: 0, status: 0 };
+	const base = isTraced ? { ...end, at: { t: journey.t, seq: Math.floor(journey.seq) }, pending } : end;
 	const indexOf = (hop: Hop): number => journey.hops.indexOf(hop);
 	const client = sender ?? (journey.by === 'browser' ? undefined : journey.from.name);
 	const moments: Moment[] = [
@@ -43,6 +47,6 @@ export function requestStory(journey: EventOf<'journey'>): Story | undefined {
 		});
 	}
 	const kept = moments.length < MAX_MOMENTS ? moments : moments.filter(({ tag }) => tag !== 'picked');
-	const answer: Moment = { ...base, statement: { is: 'event', event: journey } };
+	const answer: Moment = { ...end, statement: { is: 'event', event: journey } };
 	return { kind: 'request', result: undefined, moments: [...kept.slice(0, MAX_MOMENTS - 1), answer] };
 }

@@ -61,6 +61,8 @@ export interface Moment {
 	tag?: TagKind;
 	/** For a request that's still on its way, the index of the last hop that it has made, and whether that hop stands out. */
 	hop?: { index: number; standsOut: boolean };
+	/** An event to apply on top of the state at `at`: the request as it was before its answer. */
+	pending?: SeenEvent;
 }
 
 export interface Story {
