@@ -10,15 +10,15 @@ import { filmFigure } from './moving-picture.ts';
 import { KEEP_NAMES, launchChromium, serveStatic } from './static-site.ts';
 
 /**
- * Takes the picture for the README: a lesson with the ingress, replica and Raft diagrams. The lesson, seed and
- * keystrokes are always the same, so a picture only changes if the page does. It also films a figure of the essay.
+ * Takes the picture for the README: a lesson with default settings, in which a request has brought Ingress to the front.
+ * The lesson, seed and keystrokes are always the same, so a picture only changes if the page does. It also films a figure of the essay.
  */
 const OPTIONS: readonly OptionRow[] = [
 	{ name: 'dist', value: 'DIR', text: 'folder with the built site (default dist)' },
 	{ name: 'out', value: 'DIR', text: 'folder for the pictures (default docs)' },
 	{ name: 'only', value: 'WHAT', text: 'lesson or figure (default both)' }
 ];
-const SIZE = { width: 1680, height: 900 } as const;
+const SIZE = { width: 1440, height: 860 } as const;
 
 async function screenshot(argv: readonly string[]): Promise<void> {
 	const options = parseOptions(argv, OPTIONS);
@@ -44,13 +44,13 @@ async function screenshot(argv: readonly string[]): Promise<void> {
 		await page.goto(`${site.origin}/#/lesson/deep-dive-services/look`);
 		await page.waitForFunction(() => 'swarmlab' in window);
 		await page.evaluate(() => window.swarmlab.ready);
-		await page.getByRole('button', { name: 'More', exact: true }).click();
-		await page.locator('[data-switch=peeks]').click();
-		await page.getByRole('tab', { name: 'Ingress' }).click();
+		await page.waitForSelector('#diagram .focus > *');
 		for (const line of ['docker service ls', 'docker service ps web-fe', 'curl -sI wrk1:8080 | head -1']) {
 			await page.evaluate((text) => window.swarmlab.type(`${text}\r`, { node: 'mgr1' }), line);
 			await page.waitForFunction((text) => window.swarmlab.screen('mgr1').split(text)[1]?.endsWith('$'), line);
 		}
+		await page.waitForSelector('[data-name=ingress][aria-selected=true]');
+		await page.waitForFunction(() => document.querySelectorAll('.small-picture svg[role]').length === 2);
 		// Wait until the request's animation has ended.
 		await page.waitForTimeout(5000);
 		const path = join(out, 'screenshot.webp');

@@ -8,6 +8,8 @@ import { loadOf, peeksFor } from './peeks.ts';
 
 /** The narrowest main diagram, in px, that has small diagrams beside it. */
 const MIN_MAIN_WIDTH = 530;
+/** The width, in px, that Raft needs per manager during a partition to show the votes below each one. */
+const SPLIT_MANAGER_WIDTH = 210;
 
 export interface PeekChoice {
 	/** The diagrams to show beside the main one. */
@@ -34,6 +36,11 @@ export function peekChoice(
 	const version = $derived(shown().drawn?.version);
 	const load = $derived(cluster && version !== undefined ? loadOf(cluster) : { nodes: 0, tasks: 0 });
 
+	const splitManagers = $derived(
+		main === 'raft' && version !== undefined && cluster?.partition.length ? cluster.managers().length : 0
+	);
+	const minWidth = $derived(Math.max(MIN_MAIN_WIDTH, splitManagers * SPLIT_MANAGER_WIDTH) * settings.scale);
+
 	/** What decides whether the main diagram fits. Replicas only gets another chance when it has fewer `boxes`. */
 	const scene = $derived(
 		[
@@ -41,7 +48,7 @@ export function peekChoice(
 			area.width,
 			area.height,
 			main === 'replicas' ? workspace.isOpen('images') : lessonNav.step,
-			main === 'raft' && [workspace.isOpen('log'), workspace.isOpen('beliefs'), shown().drawn?.cluster.partition.length]
+			main === 'raft' && [workspace.isOpen('log'), workspace.isOpen('beliefs'), splitManagers]
 		].join()
 	);
 	const boxes = $derived(main === 'replicas' ? load.nodes + load.tasks : 0);
@@ -58,7 +65,7 @@ export function peekChoice(
 			isCrowded:
 				isLarge(load.nodes, load.tasks) ||
 				settings.asText ||
-				area.width - settings.sizes.peeks < MIN_MAIN_WIDTH * settings.scale ||
+				area.width - settings.sizes.peeks < minWidth ||
 				(overflow?.scene === scene && boxes >= overflow.boxes)
 		});
 	});

@@ -67,7 +67,8 @@
 		enlarge(
 			// The log and the managers' views need the space themselves.
 			{ width: Math.max(peek ? 120 : 300, width), height, isStage: space.isStage && !log && !hasBeliefs },
-			{ minWidth: MIN_ENLARGED_WIDTH },
+			// The labels of a partition's sides need more width.
+			{ minWidth: view.partition ? 1.5 * MIN_ENLARGED_WIDTH : MIN_ENLARGED_WIDTH },
 			(drawnWidth) =>
 				raftLayout(view, size, {
 					width: drawnWidth,

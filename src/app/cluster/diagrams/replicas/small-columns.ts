@@ -6,7 +6,7 @@ import { textWidth } from '../layout/text.ts';
 export interface SmallColumn extends Box {
 	/** Position of the node's name, relative to its icon. */
 	name: 'beside' | 'below' | 'none';
-	/** `label` is the task's name if all names fit, and otherwise its slot number or ''. */
+	/** `label` is the task's name if all names fit, and otherwise its end, such as '.3', or ''. */
 	bars: (Box & { task: TaskMark; label: string })[];
 }
 
@@ -24,7 +24,7 @@ export const BESIDE = { icon: 22, hue: 8 } as const;
 /** The ways to label a bar, from longest to shortest. */
 const LABELS: readonly ((task: TaskMark) => string)[] = [
 	({ shortName }) => shortName,
-	({ slot }) => (slot > 0 ? String(slot) : '')
+	({ slot }) => (slot > 0 ? `.${slot}` : '')
 ];
 
 /** Lays out the Replicas thumbnail. Node names are only shown if all of them fit. */
