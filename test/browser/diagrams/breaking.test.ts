@@ -95,7 +95,7 @@ describe('the network', () => {
 			page.evaluate(() => document.activeElement!.getAttribute('data-machine'));
 		for (let i = 0; (await here()) !== 'mgr2'; i++) {
 			expect(i).toBeLessThan(12);
-			await page.keyboard.press(i % 2 === 0 ? 'ArrowDown' : 'ArrowRight');
+			await page.keyboard.press(i % 2 === 0 ? 'ArrowRight' : 'ArrowDown');
 		}
 		await page.keyboard.press('Shift+F10');
 		await page.waitForSelector('[role=menu]');

@@ -144,6 +144,9 @@ const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
 	ArrowDown: [0, 1]
 };
 
+/** A tall node counts as being where its name is, this far from its top, so that its tasks are below it. */
+const NODE_HEAD_PX = 20;
+
 /**
  * Returns the nearest element in the given direction. Sideways distance counts double, to prefer elements that are
  * straight ahead.
@@ -151,7 +154,8 @@ const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
 function nearest(from: Marked, marks: Marked[], [dx, dy]: readonly [number, number]): Marked | undefined {
 	const centre = (mark: Marked) => {
 		const box = mark.getBoundingClientRect();
-		return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+		const isNode = mark.dataset['mark']?.startsWith('node ');
+		return { x: box.x + box.width / 2, y: box.y + Math.min(box.height / 2, isNode ? NODE_HEAD_PX : Infinity) };
 	};
 	const here = centre(from);
 	let best: Marked | undefined;
