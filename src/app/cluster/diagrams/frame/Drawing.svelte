@@ -39,7 +39,7 @@
 </script>
 
 <svg
-	width={zoom === 1 ? width : Math.floor(width * zoom)}
+	width={zoom === 1 ? width : Math.round(width * zoom)}
 	height={zoom === 1 ? height : Math.floor(height * zoom)}
 	viewBox={zoom === 1 ? undefined : `0 0 ${width} ${height}`}
 	role="graphics-document"

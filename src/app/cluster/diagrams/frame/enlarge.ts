@@ -35,10 +35,10 @@ export function enlarger(): Enlarge {
 		const widest = isStage ? Math.min(MAX_ZOOM, Math.floor((NO_ZOOM * width) / minWidth)) : NO_ZOOM;
 		for (let tenths = Math.max(NO_ZOOM, widest); ;) {
 			const zoom = tenths / NO_ZOOM;
-			const layout = layoutAt(Math.floor(width / zoom));
+			const layout = layoutAt(width / zoom);
 			const fitting = (NO_ZOOM * (height - reserved)) / layout.height;
 			const allowed = Math.floor(Math.min(fitting, Math.max(before, fitting * REGROW_SHARE)));
-			if (tenths === NO_ZOOM || (tenths <= allowed && layout.width * zoom <= width)) {
+			if (tenths === NO_ZOOM || (tenths <= allowed && Math.round(layout.width * zoom) <= width)) {
 				before = tenths;
 				return { ...layout, zoom };
 			}
