@@ -11,7 +11,8 @@ import { KEEP_NAMES, launchChromium, serveStatic } from './static-site.ts';
 
 /**
  * Takes the picture for the README: a lesson with default settings, in which a request has brought Ingress to the front.
- * The lesson, seed and keystrokes are always the same, so a picture only changes if the page does. It also films a figure of the essay.
+ * The lesson, seed and keystrokes are always the same, so a picture only changes if the page does. It also films a figure
+ * of the essay.
  */
 const OPTIONS: readonly OptionRow[] = [
 	{ name: 'dist', value: 'DIR', text: 'folder with the built site (default dist)' },

@@ -44,8 +44,8 @@ const AROUND_ROWS = 70;
  * @param height the height below the top bar
  */
 export function defaultTerminalHeight(height: number, scale: number): number {
-	const rows = Math.max(8, 14 + (height / scale - 720) / 33);
-	return Math.round((AROUND_ROWS + rows * ROW) * scale);
+	const rows = Math.max(8, 14 + Math.floor((height / scale - 720) / 33));
+	return Math.ceil((AROUND_ROWS + rows * ROW) * scale);
 }
 
 /** The height of an empty diagram on a phone or in an embed, and the least that the divider leaves, in pixels. */

@@ -6,7 +6,7 @@ import { textWidth } from '../layout/text.ts';
 export interface SmallColumn extends Box {
 	/** Position of the node's name, relative to its icon. */
 	name: 'beside' | 'below' | 'none';
-	/** `label` is the task's name if all names fit, and otherwise its end, such as '.3', or ''. */
+	/** `label` is the task's name if all names fit, and otherwise its slot, such as '#3', or ''. */
 	bars: (Box & { task: TaskMark; label: string })[];
 }
 
@@ -17,14 +17,14 @@ const WIDEST = 124;
 /** The height of a node's header, by the position of its name. */
 const HEAD = { beside: 24, below: 36, none: 23 };
 /** The distance from one bar to the next. From `labelled` on, a bar is tall enough for a label. */
-const STEP = { least: 6, labelled: 17, most: 26 };
+const STEP = { least: 4, labelled: 17, most: 26 };
 /** The width that a node's icon takes beside its name, and a bar's colour beside its label. */
 export const BESIDE = { icon: 22, hue: 8 } as const;
 
 /** The ways to label a bar, from longest to shortest. */
 const LABELS: readonly ((task: TaskMark) => string)[] = [
 	({ shortName }) => shortName,
-	({ slot }) => (slot > 0 ? `.${slot}` : '')
+	({ slot }) => (slot > 0 ? `#${slot}` : '')
 ];
 
 /** Lays out the Replicas thumbnail. Node names are only shown if all of them fit. */
