@@ -58,7 +58,7 @@ const APP = [
 	['page/state'],
 	['cluster/diagrams', 'panes/browser', 'course/search', 'tools/sandbox', 'api', 'cluster/faults', 'panes/editor'],
 	['cluster/explanation'],
-	['tools/drill', 'course/figure'],
+	['tools/drill', 'course/figure', 'course/watch'],
 	['cluster/time', 'panes/terminal', 'course/lesson'],
 	['class', 'cluster/views', 'page/offline', 'essay'],
 	['work/share', 'course/contents', 'errors'],

@@ -24,6 +24,8 @@ export const SAMPLES = {
 	slipped: ['deep-dive-networks', 'quick-start-pitfalls'],
 	/** Lessons in which the commands that they ask for are spelled differently. */
 	respelled: ['ship-changes', 'ship-proxy', 'live-domain'],
+	/** Lessons that Watch plays. */
+	watched: ['first-swarm', 'deep-dive-lock', 'pi-swarm-mode'],
 	/** Lessons that are played in the page, besides the Raspberry Pi lesson. */
 	played: ['ship-changes'],
 	/** Lessons that are read in every size. */

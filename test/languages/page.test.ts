@@ -34,6 +34,8 @@ import { embed as embedEn } from '../../src/languages/en/embed.ts';
 import { embed as embedZhCN } from '../../src/languages/zh-CN/embed.ts';
 import { demo as demoEn } from '../../src/languages/en/demo.ts';
 import { demo as demoZhCN } from '../../src/languages/zh-CN/demo.ts';
+import { watch as watchEn } from '../../src/languages/en/watch.ts';
+import { watch as watchZhCN } from '../../src/languages/zh-CN/watch.ts';
 import { sandbox as sandboxEn } from '../../src/languages/en/sandbox.ts';
 import { sandbox as sandboxZhCN } from '../../src/languages/zh-CN/sandbox.ts';
 import { share as shareEn } from '../../src/languages/en/share.ts';
@@ -113,6 +115,7 @@ const english = strings({
 	embed: embedEn,
 	postButtons: postButtonsEn,
 	demo: demoEn,
+	watch: watchEn,
 	share: shareEn,
 	sandbox: { ...en.sandbox, ...sandboxEn.start, ...sandboxEn.stacks },
 	sandboxes: sandboxEn.stored,
@@ -143,6 +146,7 @@ const chinese = strings({
 	embed: embedZhCN,
 	postButtons: postButtonsZhCN,
 	demo: demoZhCN,
+	watch: watchZhCN,
 	share: shareZhCN,
 	sandbox: { ...zhCN.sandbox, ...sandboxZhCN.start, ...sandboxZhCN.stacks },
 	sandboxes: sandboxZhCN.stored,

@@ -4,13 +4,14 @@ import { findStep } from '../course/catalog/find-step.ts';
 import { VIEWS } from '../page/frame/lazy.ts';
 import { Settings } from '../page/settings/settings.svelte.ts';
 import type { Layout } from '../page/settings/layout.ts';
-import { writeRoute } from '../page/routing/route.ts';
+import { watchedStep, writeRoute } from '../page/routing/route.ts';
 import { sandboxRecording } from '../tools/sandbox/start-shape.ts';
 import type { Session } from '../simulation/session/session.svelte.ts';
 import { createLiveSource } from '../simulation/worker-client/live.ts';
 import { AppState } from '../page/state/app-state.svelte.ts';
 import { saveRecording } from '../page/state/recording-files.ts';
 import { TerminalTap } from './blocks/terminal-tap.ts';
+import { allowedAreas } from './layout.ts';
 import { machineNamed } from './machine-names.ts';
 import { stopSharing } from './share-worker.ts';
 import type { EmbedOptions } from './options.ts';
@@ -73,6 +74,8 @@ export class EmbedState extends AppState {
 	/** Sends an event to the host page. */
 	emit: (news: News) => void = () => {};
 
+	override readonly offersWatch: boolean;
+	override readonly hasDiagrams: boolean;
 	readonly isPost: boolean = false;
 	/** The most recently created session. */
 	lab: Lab | undefined;
@@ -83,11 +86,18 @@ export class EmbedState extends AppState {
 		readonly peers: Peers | undefined
 	) {
 		super(VIEWS, { settings: new FrameSettings() });
+		this.offersWatch = options.watch;
+		this.hasDiagrams = allowedAreas(options.view).includes('diagram');
+		const step = options.variant || (options.watch ? watchedStep(options.steps.first) : options.steps.first);
 		this.router.route = options.state
 			? { page: 'shared', link: options.state }
 			: options.lesson
-				? { page: 'lesson', lesson: options.lesson, step: options.variant || options.steps.first }
+				? { page: 'lesson', lesson: options.lesson, step }
 				: { page: options.drill ? 'drill' : 'sandbox' };
+	}
+
+	override get stepRange(): { first: number; last: number } {
+		return this.range;
 	}
 
 	/** True if the cluster is shared and another frame runs it. */
@@ -141,7 +151,8 @@ export class EmbedState extends AppState {
 
 	/** Restores the embed to its initial state. */
 	async reset(): Promise<void> {
-		if (this.router.route.page === 'lesson') await this.lessonNav.playTo(this.range.first);
+		if (this.lessonNav.watch) await this.lessonNav.watch.goTo(this.range.first);
+		else if (this.router.route.page === 'lesson') await this.lessonNav.playTo(this.range.first);
 		else if (this.options.drill) await this.showDrill();
 		else if (this.options.state) await this.reopen();
 		else await this.openSandbox();

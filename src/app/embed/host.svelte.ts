@@ -59,7 +59,7 @@ function reportProgress(app: EmbedState, emit: (news: News) => void): void {
 	$effect(() => {
 		const { lesson, session } = app.lessonNav;
 		const state = session?.facts.lessonState;
-		if (!lesson || state?.lesson !== lesson.id) return;
+		if (!lesson || state?.lesson !== lesson.id || app.lessonNav.watch) return;
 		const { first, last } = app.range;
 		for (const [i, step] of lesson.steps.entries()) {
 			// Skip steps that are outside the range or were played automatically.

@@ -22,6 +22,7 @@ export const OPTIONS = [
 	'panels',
 	'controls',
 	'readonly',
+	'watch',
 	'sync',
 	'progress'
 ] as const;
@@ -49,6 +50,8 @@ export interface EmbedOptions {
 	controls: ReadonlySet<(typeof CONTROLS)[number]>;
 	/** True if readers can't type. The steps' commands are played for them instead. */
 	readonly: boolean;
+	/** True if the lesson plays itself. */
+	watch: boolean;
 	/** Embeds with the same non-empty value share a cluster. */
 	sync: string;
 	/** True if the reader's progress is saved, and reported to the host page. */
@@ -79,6 +82,8 @@ export function readOptions(search: string): EmbedOptions {
 		panels: words('panels'),
 		controls: new Set(params.has('controls') ? CONTROLS.filter((name) => controls.includes(name)) : DEFAULT_CONTROLS),
 		readonly: params.has('readonly'),
+		// Watch starts new machines, which would replace a cluster that other labs share.
+		watch: params.has('watch') && !params.has('sync'),
 		sync: params.has('sync') && !drill ? `${text('sync')} ${text('page')}`.trim() : '',
 		progress: params.has('progress')
 	};

@@ -9,6 +9,7 @@ const groups: Group[] = [
 		rows: [
 			['Alt+[ ]', "Previous step, or next step once you've finished this one"],
 			['Alt+PgUp PgDn', 'The same, on any keyboard layout'],
+			['PgUp PgDn', 'While you watch a lesson: step back or forward'],
 			['Enter', 'On a command: type it, then run it'],
 			['1–4', 'In a question: choose an answer'],
 			['Alt+H', 'Show the next hint'],

@@ -18,6 +18,7 @@ it('reads what a post wants to have embedded', () => {
 		panels: [],
 		controls: new Set(['timeline', 'faults', 'reset']),
 		readonly: false,
+		watch: false,
 		sync: '',
 		progress: false
 	});
@@ -33,6 +34,8 @@ it('reads what a post wants to have embedded', () => {
 		sync: 'a',
 		progress: true
 	});
+	expect(readOptions('?lesson=access-mesh&watch').watch).toBe(true);
+	expect(readOptions('?lesson=access-mesh&watch&sync=a').watch).toBe(false);
 	// One step alone is the first and the last.
 	expect(readOptions('?step=drain').steps).toEqual({ first: 'drain', last: 'drain' });
 	expect(readOptions('?steps=drain..').steps).toEqual({ first: 'drain', last: '' });

@@ -28,8 +28,8 @@ export function playInTerminals<Result>(
  * Runs commands by typing them into the learner's terminals. Output goes to the terminal, so `stdout` and `stderr` in
  * the results are empty.
  */
-class TerminalMachines implements Machines {
-	constructor(private readonly stage: AutoplayTarget) {}
+export class TerminalMachines implements Machines {
+	constructor(protected readonly stage: AutoplayTarget) {}
 
 	get cluster(): ClusterView {
 		return this.stage.cluster;
@@ -54,13 +54,18 @@ class TerminalMachines implements Machines {
 		const before = cluster.commands.length;
 		const own = (): CommandView[] => cluster.commands.slice(before).filter(({ machine }) => machine === node);
 		const hasEnded = (): boolean => own().length > 0 && own().every(({ code }) => code !== undefined);
-		for (const keys of keysOfCommand(text)) stage.input(node, keys);
+		yield* this.type(node, text);
 		for (const answer of typed) {
 			if (yield* awaited(stage.until(hasEnded, BEFORE_TYPING_MS))) break;
 			stage.input(node, keysOf(answer));
 		}
 		yield stage.until(hasEnded, COMMAND_LIMIT_MS);
 		return { code: own().at(-1)?.code ?? -1, stdout: '', stderr: '' };
+	}
+
+	/** Types a command, and presses Enter. */
+	protected *type(machine: string, text: string): Play {
+		for (const keys of keysOfCommand(text)) this.stage.input(machine, keys);
 	}
 
 	*fault(text: string): Play<string | undefined> {

@@ -57,6 +57,7 @@
 
 	/** The announcement for what's still missing. It only covers the first unreached goal. */
 	let missing = $derived.by(() => {
+		if (lessonNav.watch) return '';
 		const open = guide.goals.find((i) => !guide.state?.checks[i]?.passed || guide.undone.includes(i));
 		if (open === undefined)
 			return guide.todo && 'action' in guide.todo

@@ -1,5 +1,6 @@
 <!-- @component Renders a step's blocks in order, and scrolls newly revealed blocks into view. -->
 <script lang="ts">
+	import { untrack } from 'svelte';
 	import type { Block } from '../../../core/lesson/lesson-types.ts';
 	import { runsOf } from '../catalog/step-run.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -17,7 +18,8 @@
 	}
 
 	let { session, open, announcer }: Props = $props();
-	const { guide } = useApp().lessonNav;
+	const { lessonNav } = useApp();
+	const { guide } = lessonNav;
 	let { step, since } = $derived(guide);
 
 	/** The latest run of each command block, at the displayed time. */
@@ -44,7 +46,8 @@
 		block.type === 'command' ? block.command.text.replace(/\{\{.*/s, '…') : block.type === 'fault' ? block.text : '';
 
 	function appear(element: HTMLElement): void {
-		if (!announcer.isEnabled) return;
+		// Watch scrolls to each block and announces it when it gets there.
+		if (!announcer.isEnabled || untrack(() => lessonNav.watch)) return;
 		showNew(element);
 		announcer.announceElement(element);
 	}
@@ -58,6 +61,7 @@
 			class="block"
 			data-ahead={place > guide.lastAction ? '' : undefined}
 			data-next={i === guide.nextAction?.index ? nameOf(block) : undefined}
+			data-watched={i === lessonNav.watch?.block || undefined}
 			{@attach appear}
 		>
 			{#if BlockView}<BlockView

@@ -16,4 +16,5 @@ export const PRINT = new Lazy(async () => {
 export const INCIDENT = new Lazy(() => import('./incident/incident.ts'));
 export const TESTING = new Lazy(() => import('./testing/testing.ts'));
 export const OBSTACLE = new Lazy(() => import('./obstacle/obstacle.ts'));
+export const WATCH = new Lazy(() => import('./navigation/watch.ts'));
 export const ENDING = new Lazy(() => import('./ending/ending.ts'));

@@ -3,7 +3,7 @@ import { byLanguage } from '../../../core/locale/languages.ts';
 import { CLUSTER_VIEWS } from '../../cluster/views/lazy.ts';
 import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
 import { lazyModulesFor } from '../../course/lesson/blocks.ts';
-import { INCIDENT } from '../../course/lesson/lazy.ts';
+import { INCIDENT, WATCH } from '../../course/lesson/lazy.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { LazyViews } from '../state/app-context.ts';
 
@@ -23,6 +23,7 @@ export const KEYS_TEXTS = byLanguage(
 
 export const VIEWS: LazyViews = {
 	classwork: new Lazy(() => import('../../class/learner/classwork.ts')),
+	watch: WATCH,
 	ofPage(page) {
 		if (page === 'home' || page === 'contents') return [COURSE_PAGES, COURSE_TITLES];
 		if (page === 'class') return [CLASS_PAGES, COURSE_TITLES];

@@ -23,6 +23,12 @@ export type Route =
 /** A reserved step ID that opens the lesson's challenge in a practice session. */
 export const PRACTICE_STEP = '_practice';
 
+/** Returns the reserved step ID that plays the lesson from `step` on, or from its start if `step` is ''. */
+export const watchedStep = (step: string): string => `_watch${step && `.${step}`}`;
+
+/** The inverse of `watchedStep`. Returns undefined for other step IDs. */
+export const stepToWatch = (id: string): string | undefined => /^_watch(?:\.|$)(.*)/.exec(id)?.[1];
+
 /**
  * The lesson that this HTML page was prerendered for, if any (see site/lesson-page.ts). It opens if the URL has no
  * route.

@@ -18,6 +18,7 @@ export interface LazyViews {
 	ofPage(page: Route['page']): readonly Lazy<object>[];
 	ofLesson(lesson: Lesson, step: number): readonly Lazy<object>[];
 	readonly classwork: Lazy<Classwork>;
+	readonly watch: Lazy<{ openWatch(app: AppState, id: string, step: string, isWanted: () => boolean): Promise<void> }>;
 }
 
 /** The features that only named learners and assignments need. Implemented in class/learner/classwork.ts. */
@@ -40,6 +41,8 @@ export interface AppContext {
 	readonly course: Course;
 	readonly lessonNav: LessonNavigator;
 	readonly saving: Saving;
+	/** False in an embed whose author hasn't asked for Watch. */
+	readonly offersWatch: boolean;
 	newSession(): Session;
 	closeSession(session: Session): void;
 	/** Pauses the sandbox until the learner returns to it. */

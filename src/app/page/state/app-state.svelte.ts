@@ -4,7 +4,8 @@ import type { Recording } from '../../../core/world/recording.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { Address } from '../routing/address.ts';
-import type { Route } from '../routing/route.ts';
+import { stepToWatch, type Route } from '../routing/route.ts';
+import { isRemoteLesson } from '../routing/remote-lesson.ts';
 import { TERMINAL } from '../../panes/xterm/lazy.ts';
 import { Session } from '../../simulation/session/session.svelte.ts';
 import { provideSettings, Settings, initialLanguage } from '../settings/settings.svelte.ts';
@@ -13,6 +14,7 @@ import type { Source } from '../../simulation/worker-client/source.ts';
 import { beginSpare } from '../../simulation/worker-client/spare.ts';
 import type { AppContext, LazyViews } from './app-context.ts';
 import { Course } from './course.svelte.ts';
+import { withInputListener } from './input-listener.ts';
 import { Lessons } from './lessons.svelte.ts';
 import { Notices } from './notices.svelte.ts';
 import type { OpenOptions } from './replay.ts';
@@ -45,6 +47,9 @@ export class AppState implements AppContext {
 	readonly saving: Saving;
 	readonly lessons = new Lessons(this);
 	readonly sandboxes = new Sandboxes(this);
+	readonly offersWatch: boolean = true;
+	/** False in an embed that only shows the terminal. */
+	readonly hasDiagrams: boolean = true;
 	private readonly sessions = new Set<Session>();
 
 	/** The displayed session, or undefined on pages without a cluster. */
@@ -133,6 +138,11 @@ export class AppState implements AppContext {
 		this.settings.setLanguage(language, true);
 	}
 
+	/** The indexes of the first and the last step that an embed shows. Undefined on the full page. */
+	get stepRange(): { first: number; last: number } | undefined {
+		return undefined;
+	}
+
 	go(route: Route): void {
 		this.router.go(route);
 	}
@@ -156,7 +166,8 @@ export class AppState implements AppContext {
 	}
 
 	newSession(source: Source = createLiveSource()): Session {
-		const session = new Session(source, this.settings.screenOptions);
+		const heard = withInputListener(source, (keys) => this.lessonNav.watch?.handleInput(keys));
+		const session = new Session(heard, this.settings.screenOptions);
 		this.sessions.add(session);
 		return session;
 	}
@@ -188,7 +199,12 @@ export class AppState implements AppContext {
 
 	private async show(route: Route, isCurrent: () => boolean): Promise<void> {
 		const { router } = this;
-		if (route.page === 'lesson') return this.lessons.follow(route.lesson, route.step, isCurrent);
+		if (route.page === 'lesson') {
+			const watched = stepToWatch(route.step);
+			const isKnown = isRemoteLesson(route.lesson) || this.course.lessons.some(({ id }) => id === route.lesson);
+			if (watched === undefined || !isKnown) return this.lessons.follow(route.lesson, watched ?? route.step, isCurrent);
+			return (await this.views.watch.request()).openWatch(this, route.lesson, watched, isCurrent);
+		}
 		if (route.page === 'shared') return this.followLink(route.link, isCurrent);
 		this.lessonNav.session?.leave();
 		if (route.page === 'sandbox') {

@@ -3,7 +3,7 @@ import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
 import type { Lesson, Step } from '../../../core/lesson/lesson-types.ts';
 import { AUTOPLAY } from '../../course/autoplay/lazy.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import { PRACTICE_STEP } from '../routing/route.ts';
+import { PRACTICE_STEP, watchedStep } from '../routing/route.ts';
 import { Guide } from './guide.svelte.ts';
 import type { Router } from './router.svelte.ts';
 import type { Workspace } from './workspace.svelte.ts';
@@ -25,6 +25,18 @@ export interface NavigationListener {
 	restarted(): void;
 }
 
+/** A lesson that is playing itself. Implemented in course/watch. */
+export interface Watching {
+	/** The index of the block that Watch is at, or -1 for the step's heading. */
+	readonly block: number | undefined;
+	goTo(index: number): Promise<void>;
+	/** Called before each input to the cluster. `keys` is set for typing. */
+	handleInput(keys?: string): void;
+	/** Ends Watch, and makes its session the learner's. */
+	takeOver(): void;
+	close(): void;
+}
+
 /** Holds the open lesson and navigates between its steps. */
 export class LessonNavigator {
 	lesson = $state.raw<Lesson | undefined>();
@@ -34,6 +46,8 @@ export class LessonNavigator {
 	step = $state(0);
 	/** True while a skipped step's commands are being autoplayed. */
 	isSkipping = $state(false);
+	/** Set while the lesson is playing itself, in a session that isn't saved. */
+	watch = $state.raw<Watching | undefined>();
 	/** The index of the step that the learner has requested. */
 	targetStep = 0;
 	/** The learner's progress through the current step. */
@@ -70,6 +84,7 @@ export class LessonNavigator {
 	async goToStep(index: number, isOfferDeclined = false): Promise<void> {
 		const { lesson, session } = this;
 		if (!lesson?.steps[index] || !session) return;
+		if (this.watch) return this.watch.goTo(index);
 		this.targetStep = index;
 		if (this.isNavigating || session.phase === 'starting') return;
 		this.isNavigating = true;
@@ -122,6 +137,7 @@ export class LessonNavigator {
 	async playTo(index: number, era?: EraId): Promise<void> {
 		const { lesson, session } = this;
 		if (!lesson || !session) return;
+		this.watch?.takeOver();
 		const again = lesson.steps.slice(index).map(({ id }) => id);
 		for (const step of again) session.notes.resetStep(step);
 		if (!this.isPractice) this.listener.reopened(lesson, again);
@@ -188,8 +204,9 @@ export class LessonNavigator {
 		this.guide.enter();
 		this.session?.enterStep(index);
 		// Leave the URL alone if the learner has navigated to another page in the meantime.
-		if (entry && router.route.page === 'lesson')
-			router.write({ page: 'lesson', lesson: lesson.id, step: this.isPractice ? PRACTICE_STEP : step.id }, entry);
+		if (!entry || router.route.page !== 'lesson') return;
+		const id = this.isPractice ? PRACTICE_STEP : this.watch ? watchedStep(step.id) : step.id;
+		router.write({ page: 'lesson', lesson: lesson.id, step: id }, entry);
 	}
 
 	/** Replaces the open lesson with its author's edited version, and restarts it at the current step. */

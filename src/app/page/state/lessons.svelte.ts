@@ -48,7 +48,8 @@ export class Lessons {
 		const seed = /^\d{1,10}$/.test(stepName) && course.canVary(id) ? Number(stepName) : undefined;
 		const isOther =
 			lessonNav.lesson && hasVariants(lessonNav.lesson) && seed !== undefined && seed !== lessonNav.lesson.seed;
-		const known = lessonNav.lesson?.id === id && !isOther && !lessonNav.isPractice ? lessonNav.lesson : undefined;
+		const isOwn = !isOther && !lessonNav.isPractice && !lessonNav.watch;
+		const known = lessonNav.lesson?.id === id && isOwn ? lessonNav.lesson : undefined;
 		// If the lesson has saved sessions, load the recording parser in parallel, in case one is resumed.
 		const recordings = !known && saving.worlds.of(id).length > 0 && RECORDINGS.request().catch(() => {});
 		const { language } = settings;
@@ -102,6 +103,12 @@ export class Lessons {
 			.request()
 			.then((module) => module.maySee(app, lesson, step))
 			.catch(() => false);
+	}
+
+	/** Returns true if Watch may play a step. It mustn't give away a challenge, an incident or an assignment. */
+	canWatch({ id, incident, steps }: Lesson, index: number): boolean {
+		const { course, lessonNav, offersWatch } = this.app;
+		return offersWatch && lessonNav.isSimulated && !incident && !steps[index]?.challenge && course.canVary(id);
 	}
 
 	/** Opens a lesson at the step where the learner left off. */
@@ -181,15 +188,16 @@ export class Lessons {
 	/**
 	 * Switches to another saved session of the open lesson.
 	 * @param world the session's ID, or '' for the learner's most recent one
+	 * @param step the ID of the step to open, by default the session's
 	 */
-	switchTo(world: string): void {
+	switchTo(world: string, step = ''): void {
 		const { notices, router, saving, lessonNav } = this.app;
 		const { lesson } = lessonNav;
 		if (!lesson) return;
 		saving.lessonAutosaver?.saveNow();
 		rememberTab(lesson.id, world);
 		lessonNav.lesson = notices.note = undefined;
-		router.go({ page: 'lesson', lesson: lesson.id, step: '' });
+		router.go({ page: 'lesson', lesson: lesson.id, step });
 	}
 
 	/** Returns to a lesson whose session is still running, optionally at another step. */
@@ -230,6 +238,7 @@ export class Lessons {
 	/** Makes `lesson` the open lesson, without starting its simulation. */
 	open(lesson: Lesson, isShared?: boolean): Session {
 		const { saving, lessonNav, workspace } = this.app;
+		lessonNav.watch?.close();
 		saving.leave(saving.lessonAutosaver);
 		lessonNav.lesson = lesson;
 		this.resumeAt = this.otherTabOfferedFor = undefined;

@@ -101,6 +101,13 @@ export class Saving {
 		});
 	}
 
+	/** Saves neither the lesson's session nor any progress, until `autosaveLesson` is called again. */
+	stopAutosaving(session: Session): void {
+		this.lessonAutosaver?.stop();
+		this.lessonAutosaver = undefined;
+		session.onChange = session.onRisk = () => {};
+	}
+
 	/**
 	 * Creates the autosaver for a session.
 	 * @param onSave called after each save, with the ID that the session was saved under

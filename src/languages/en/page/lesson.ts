@@ -79,6 +79,8 @@ export const lesson = {
 			'This is the first step of the lesson. It runs on a simulated cluster, which needs JavaScript. Turn it on in your browser settings, then reload this page.',
 		of: (n: number, all: number): string => `Step ${n} of ${all}`,
 		back: 'Back',
+		watch: 'Watch',
+		watchWhat: 'Let the lesson play itself from this step. Your own work is kept.',
 		hint: 'Hint',
 		next: (title: string): string => `Next: ${title}`,
 		/** Short button labels. The texts `next` and `nextLesson` must begin with these words. */

@@ -74,6 +74,8 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 			'这是本课的第一步。模拟集群需要 JavaScript 才能运行。在浏览器设置里启用 JavaScript，然后重新加载页面。',
 		of: (n, all) => `第 ${n} 步，共 ${all} 步`,
 		back: '上一步',
+		watch: '演示',
+		watchWhat: '从这一步开始自动演示，你自己的操作会保留。',
 		hint: '提示',
 		next: (title) => `下一步：${title}`,
 		onward: '下一步',

@@ -1,5 +1,5 @@
 <!--
-	@component The lesson's footer, with the Back, Hint, "Stuck?" and Next buttons. In the last step, Next opens the next
+	@component The lesson's footer, with the Back, Watch, Hint, "Stuck?" and Next buttons. In the last step, Next opens the next
 	lesson.
 -->
 <script lang="ts">
@@ -9,6 +9,7 @@
 	import { lessons } from '../../catalog/site-index.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { watchedStep } from '../../../page/routing/route.ts';
 	import Popover from '../../../ui/widgets/Popover.svelte';
 	import type { EmbedFrame } from '../embed-frame.ts';
 	import { INCIDENT, LESSON_EXTRAS } from '../lazy.ts';
@@ -91,6 +92,7 @@
 		if (next) onturn(lessonNav.step + 1, true, guide.todo?.kind === 'left');
 		else if (nextLesson) app.go({ page: 'lesson', lesson: nextLesson.id, step: '' });
 	}
+	const watch = (): void => app.go({ page: 'lesson', lesson: lessonNav.lesson!.id, step: watchedStep(guide.step.id) });
 	let why = $derived(next ? t.notOver : t.notOverLast);
 
 	$effect(() => {
@@ -119,6 +121,11 @@
 			class="button ghost back"
 			disabled={lessonNav.step <= first}
 			onclick={() => onturn(lessonNav.step - 1, false)}><Icon name="chevron-left" /><span>{t.back}</span></button
+		>
+	{/if}
+	{#if !lessonNav.isPractice && lessonNav.lesson && app.lessons.canWatch(lessonNav.lesson, lessonNav.step)}
+		<button class="button ghost watch" title={t.watchWhat} onclick={firstClick(watch)}
+			><Icon name="play" size={14} /><span>{t.watch}</span></button
 		>
 	{/if}
 	{#if !frame?.isWatched}
@@ -217,21 +224,24 @@
 		color: var(--ink-2);
 	}
 
-	@container (width < 21.5rem) {
+	@container (width < 25rem) {
 		.ghost {
-			padding-inline: 0.5rem;
+			padding-inline: 0.4375rem;
 		}
+	}
 
+	@container (width < 21.5rem) {
 		.shortcut {
 			padding-inline: 0.125rem;
 			font-size: 0.75rem;
 		}
 
-		.back {
+		.back,
+		.watch {
 			min-width: var(--hit);
 		}
 
-		.back span {
+		:is(.back, .watch) span {
 			position: absolute;
 			width: 1px;
 			overflow: hidden;

@@ -56,7 +56,7 @@
 	function choose(index: number): void {
 		open = false;
 		if (index === lessonNav.step) return;
-		if (reachable(index) && !playsProject(index)) onturn(index);
+		if (lessonNav.watch ?? (reachable(index) && !playsProject(index))) onturn(index);
 		else jump = index;
 	}
 </script>
