@@ -30,6 +30,11 @@ const courseThread = {
 		return lessonFiles(read.lessons, read.course, read.essays);
 	},
 
+	/** Returns the files with the start page's still. */
+	async tourStills(): Promise<[path: string, text: string][]> {
+		return (await loadDrawing()).tourStills();
+	},
+
 	/** Simulates the essays' figures in advance, so that `writePages` has less to do once the app is built. */
 	async playFigures(): Promise<void> {
 		(await loadDrawing()).playFigures(read.essays.map(({ lesson }) => lesson));

@@ -35,7 +35,8 @@ export function coursePlugins(folder: string, address: string | undefined): { da
 		},
 		transformIndexHtml: async (page) => withIndex(page, (await reading).index),
 		async generateBundle() {
-			for (const [fileName, source] of (await reading).files) this.emitFile({ type: 'asset', fileName, source });
+			const files = [...(await reading).files, ...(await thread.tourStills())];
+			for (const [fileName, source] of files) this.emitFile({ type: 'asset', fileName, source });
 		},
 		async closeBundle() {
 			await worker?.terminate();

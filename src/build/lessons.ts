@@ -6,10 +6,11 @@ import { LessonError } from '../core/lesson/lesson-error.ts';
 import { mimeTypeOf } from '../site/file-server.ts';
 import { lessonFiles, withIndex, withPictures, type LessonFiles } from '../site/lesson-files.ts';
 import { readLessons } from '../site/read-lessons.ts';
+import { loadDrawing } from '../site/stills/load-drawing.ts';
 import { lessonsWithStills } from '../site/stills/with-stills.ts';
 import { findLessons, lessonsAffectedBy, readEdited, SAVE_DEBOUNCE_MS } from '../site/find-lessons.ts';
 
-/** Serves the lessons from Vite's dev server. Lesson errors appear in Vite's error overlay. */
+/** Serves the lessons, and the start page's still, from Vite's dev server. Lesson errors appear in Vite's error overlay. */
 export function lessons(folder: string): Plugin {
 	const root = resolve(folder);
 	let cached: Promise<LessonFiles> | undefined;
@@ -18,6 +19,8 @@ export function lessons(folder: string): Plugin {
 		const { lessons, essays, course } = readLessons([root]);
 		return (cached = lessonsWithStills(lessons).then((drawn) => lessonFiles(drawn, course, essays)));
 	};
+	const filesFor = async (address: string): Promise<LessonFiles['files']> =>
+		address.startsWith('tour/') ? new Map(await (await loadDrawing()).tourStills()) : (await current()).files;
 	return {
 		name: 'swarmlab-lessons',
 		apply: 'serve',
@@ -33,8 +36,8 @@ export function lessons(folder: string): Plugin {
 			server.watcher.on('add', addedOrRemoved).on('unlink', addedOrRemoved);
 			server.middlewares.use((request, response, next) => {
 				const address = decodeURI(request.url ?? '').replace(/^\/|\?.*/g, '');
-				if (!address.startsWith('lessons/')) return next();
-				current().then(({ files }) => {
+				if (!/^(?:lessons|tour)\//.test(address)) return next();
+				filesFor(address).then((files) => {
 					if (files.has(address)) response.setHeader('content-type', mimeTypeOf(address)).end(files.get(address));
 					else next();
 				}, next);

@@ -1,11 +1,21 @@
-/** Captions for the demo swarm on the start page. */
+/** Captions for the tour on the start page. */
 export const demo = {
-	title: 'Watch a swarm heal',
-	again: 'Replay',
-	healthy: "Three machines are running six replicas of a web server. Let's cut the power to wrk2.",
-	unnoticed: "wrk2 is off, and two replicas are gone. The manager hasn't noticed yet.",
-	replacing: 'The manager has given up on wrk2, and is replacing its replicas on the other machines.',
-	healed: 'All six replicas are running again, and nobody had to type a command.'
+	title: 'A quick tour of a swarm',
+	scenes: {
+		scale: {
+			before: "Three machines are running two replicas of a web server. Let's scale it to six.",
+			after: "All six replicas are running. Here's how the swarm got there."
+		},
+		request: {
+			before: "Every machine accepts requests on port 8080. Let's send one.",
+			after: "One of the replicas has answered. Here's the way that the request took."
+		},
+		leader: {
+			before: "mgr1 is the leader, which makes all the changes. Let's cut its power.",
+			after: 'The other two managers have elected a new leader.'
+		}
+	},
+	end: 'All six replicas are running again, and nobody had to repair anything. In the lessons, you type the commands.'
 };
 
 export type DemoTexts = typeof demo;

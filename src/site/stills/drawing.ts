@@ -13,6 +13,7 @@ export { examplePages } from '../example-post/example-pages.ts';
 export { writeLessonPages } from '../lesson-pages.ts';
 export { withStills } from './lesson-stills.ts';
 export { playFigures } from './still.ts';
+export { tourStills } from './tour-still.ts';
 export { essayPages };
 
 /** Writes the essay pages and the figures' iframe pages into a site. */

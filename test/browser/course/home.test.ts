@@ -7,11 +7,12 @@ import { demo as demoWords } from '../../../src/languages/en/demo.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { search as enSearch } from '../../../src/languages/en/search.ts';
 import { search as zhSearch } from '../../../src/languages/zh-CN/search.ts';
+import { watch as watchWords } from '../../../src/languages/en/watch.ts';
 import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
 import { loadCourse } from '../../../src/site/find-lessons.ts';
 import { incidents } from '../../lessons/incidents/incidents.ts';
 import { axe, isFocused, startSandbox, tabTo, useSite } from '../support/site.ts';
-import { listenTo, waitForAnimations, waitVirtual } from '../support/waits.ts';
+import { waitForAnimations, waitVirtual } from '../support/waits.ts';
 import { clusterChip, openExtra } from '../support/workspace.ts';
 import { widthsFor } from '../support/looks.ts';
 import { byTier } from '../../tiers.ts';
@@ -19,7 +20,7 @@ import { byTier } from '../../tiers.ts';
 /** The start page and the search. */
 const site = useSite().withoutMotion();
 
-/** The swarm on the start page only plays by itself with this. */
+/** The tour on the start page only plays by itself with this. */
 const MOVING = { reducedMotion: 'no-preference' } as const;
 
 const heading = (page: Page) => expect.poll(() => page.locator('#lesson h1').textContent());
@@ -32,11 +33,18 @@ describe('the start page', () => {
 		const stages = new Set(loadCourse('lessons').chapters.map((chapter) => (chapter.stage ?? chapter).title.en));
 		expect(await page.locator('.route h2').allTextContents()).toEqual([...stages]);
 		expect(await page.locator('[aria-current=step] h2').textContent()).toBe('Your first swarm');
+		const articles = await page.locator('.articles a').all();
+		expect(await Promise.all(articles.map((link) => link.getAttribute('href')))).toEqual(
+			['deep-dive-build', 'access-mesh', 'classic-swarm', 'pi-swarm-mode', 'quick-start-swarm'].map(
+				(id) => `#/lesson/${id}`
+			)
+		);
+		expect((await articles.at(-1)!.boundingBox())!.y).toBeLessThan(700);
 		expect(await page.getByRole('button', { name: en.contents.resume }).count()).toBe(0);
 		await page.getByRole('link', { name: en.home.sandboxOpen }).click();
 		await page.waitForSelector('.go .button');
 		await page.goBack();
-		await page.getByRole('link', { name: 'Accessing services' }).click();
+		await page.locator('.route a[href^="#/contents"]', { hasText: 'Accessing services' }).click();
 		await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toContain('Accessing services');
 		await page.locator('header .mark').click();
 		await page.getByRole('link', { name: en.home.begin, exact: true }).click();
@@ -53,7 +61,7 @@ describe('the start page', () => {
 		await tabTo(page, history);
 		await page.keyboard.press('Enter');
 		await article.waitFor();
-		await page.getByRole('link', { name: 'Classic Swarm (2014)' }).click();
+		await page.locator('.route details').getByRole('link', { name: 'Classic Swarm (2014)' }).click();
 		await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toContain('History');
 	});
 
@@ -88,7 +96,7 @@ describe('the start page', () => {
 			const start = (await page.locator('.route .primary').boundingBox())!;
 			expect(start.y + start.height).toBeLessThan(640);
 			const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
-			expect(loaded.join()).not.toContain('DemoDiagram');
+			expect(loaded.join()).not.toContain('live-tour');
 			await page.locator('.demo').scrollIntoViewIfNeeded();
 			await page.waitForSelector('.demo[data-playing=true]');
 			await page.locator('h1').scrollIntoViewIfNeeded();
@@ -159,34 +167,24 @@ describe('the start page', () => {
 	});
 });
 
-describe('the swarm on the start page', () => {
-	const running = (page: Page) => expect.poll(() => page.locator('.demo [data-task][data-state=running]').count());
-
-	it('loses a machine, heals, stops, and can be played again', async () => {
-		const page = await site.open('', MOVING);
-		const said = await listenTo(page, '.demo figcaption');
-		await page.waitForSelector('.demo[data-scene=healed][data-playing=false]');
-		const { unnoticed, replacing, healed } = demoWords;
-		expect(await said()).toEqual([unnoticed, replacing, healed]);
-		await running(page).toBe(6);
-		expect(await page.locator('.demo [data-task][data-state=running][data-machine=wrk2]').count()).toBe(0);
-		await page.getByRole('button', { name: demoWords.again }).click();
-		await page.waitForSelector('.demo[data-scene=healthy][data-playing=true]');
-		await page.getByRole('button', { name: en.time.pause }).click();
-		await page.waitForSelector('.demo[data-playing=false]');
-		expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('nginx');
-	});
-
-	it('stands still with reduced motion, has a text version, and ends with the page', async () => {
+describe('the tour on the start page', () => {
+	it('waits as a still with reduced motion, steps through its scenes, has a text version, and ends with the page', async () => {
 		const page = await site.open('', { reducedMotion: 'reduce' });
-		await running(page).toBe(6);
-		expect(await page.locator('.demo').getAttribute('data-playing')).toBe('false');
-		await tabTo(page, page.getByRole('button', { name: en.diagram.asText }));
-		await page.keyboard.press('Enter');
+		const caption = () => expect.poll(() => page.locator('.demo .caption').textContent());
+		await page.locator('.demo .main .still.wide', { hasText: 'web.2' }).waitFor();
+		expect(await page.locator('.demo pre').textContent()).toContain('2/2');
+		expect(await page.locator('.demo .stage > * > strong').allTextContents()).toEqual(['Replicas', 'Raft', 'Ingress']);
+		await page.getByRole('button', { name: watchWords.forward }).click();
+		await caption().toContain(demoWords.scenes.scale.after);
+		await page.keyboard.press('PageDown');
+		await page.waitForSelector('.demo[data-hold=moment][data-playing=false]');
+		await caption().toContain('docker service scale');
+		await page.keyboard.press('PageUp');
+		await caption().toContain(demoWords.scenes.scale.after);
+		await page.getByRole('button', { name: en.diagram.asText }).click();
 		await expect.poll(() => page.locator('.demo').getByRole('table').first().textContent()).toContain('web.6');
 		expect(await axe(page)).toEqual([]);
-		await page.getByRole('button', { name: en.time.play, exact: true }).click();
-		await page.waitForSelector('.demo[data-scene=unnoticed]');
+		expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('nginx');
 		// The other worker is waiting for the first lesson.
 		expect(page.workers()).toHaveLength(2);
 		await page.getByRole('link', { name: en.home.all }).click();

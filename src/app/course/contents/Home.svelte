@@ -1,5 +1,5 @@
 <!--
-	@component The start page, with the course outline, a demo swarm and a link to the sandbox. Returning learners also
+	@component The start page, with the course outline, a tour of a swarm and a link to the sandbox. Returning learners also
 	see their unfinished work and a practice suggestion.
 -->
 <script lang="ts">
@@ -44,7 +44,7 @@
 
 <main>
 	<header>
-		<Logo size={52} />
+		<Logo size={44} />
 		<div>
 			<h1>{settings.t.contents.title}</h1>
 			<p>{settings.t.contents.lead}</p>
@@ -147,21 +147,24 @@
 <style>
 	main {
 		display: grid;
-		grid-template-columns: minmax(0, 1fr) minmax(33.5rem, 1.1fr);
+		grid-template: auto 1fr / minmax(22rem, 1fr) minmax(0, 1.75fr);
 		align-content: start;
-		gap: 1.75rem clamp(1.5rem, 3vw, 3rem);
+		gap: 1.25rem clamp(1.5rem, 3vw, 3rem);
 		flex: 1;
 		min-height: 0;
 		overflow: auto;
-		padding: 2.5rem max(2rem, 50% - 36rem) 2rem;
+		padding: 1.75rem max(2rem, 50% - 41rem) 2rem;
 		color: var(--ink-2);
 		font-size: 0.875rem;
 	}
 
 	header {
 		display: flex;
-		grid-column: 1 / -1;
-		gap: 1.25rem;
+		gap: 1rem;
+	}
+
+	.try {
+		grid-area: 1 / 2 / span 2;
 	}
 
 	h1,
@@ -171,7 +174,7 @@
 	}
 
 	h1 {
-		font-size: 1.75rem;
+		font-size: 1.5rem;
 		line-height: 1.25;
 		letter-spacing: -0.02em;
 		word-break: keep-all;
@@ -236,9 +239,13 @@
 
 	@media (max-width: 999.98px) {
 		main {
-			grid-template-columns: minmax(0, 1fr);
+			grid-template: none / minmax(0, 1fr);
 			gap: 1.25rem;
 			padding: 1.5rem max(1.25rem, 50% - 21rem) 2rem;
+		}
+
+		.try {
+			grid-area: auto;
 		}
 	}
 

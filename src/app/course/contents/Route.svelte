@@ -3,6 +3,7 @@
 	import type { LessonRow } from '../catalog/overview.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import Articles from './Articles.svelte';
 	import Credit from './Credit.svelte';
 	import StageMark from './StageMark.svelte';
 	import Surprise from './Surprise.svelte';
@@ -19,6 +20,7 @@
 	let { stages, next, hasStart }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.home);
+	let articles = $derived(stages.slice(1).flatMap(({ chapters }) => chapters.filter(({ source }) => source)));
 </script>
 
 {#snippet about(stage: StageView, isHere: boolean)}
@@ -72,6 +74,7 @@
 						{#if isHere}<strong>{i === 0 && hasStart ? settings.t.contents.first : t.here}</strong>{/if}
 					</div>
 					{@render about(stage, isHere)}
+					{#if i === 0}<Articles chapters={articles} />{/if}
 				</div>
 			{/if}
 		</li>

@@ -36,6 +36,7 @@ export const contents = {
 		here: "You're here",
 		optional: 'Optional',
 		finished: "You've finished the course.",
+		articles: 'Or go straight to the lessons that follow an article:',
 		source: 'Based on ',
 		size: (lessons: number, minutes: number): string =>
 			`${units(lessons, 'lesson')}, ${minutes < 60 ? `${minutes} min` : `${Math.round(minutes / 30) / 2} h`}`,

@@ -36,6 +36,7 @@ export const contents: Pick<PageTexts, 'contents' | 'home' | 'search' | 'resume'
 		here: '你在这里',
 		optional: '选学',
 		finished: '你已经学完了这门课程。',
+		articles: '也可以直接学习根据文章改编的课程：',
 		source: '参考：',
 		size: (lessons, minutes) =>
 			`${lessons} 课，${minutes < 60 ? `${minutes} 分钟` : `约 ${Math.round(minutes / 30) / 2} 小时`}`,

@@ -1,0 +1,25 @@
+<!-- @component One of the two live thumbnails beside the tour's main diagram. -->
+<script lang="ts">
+	import { providePanelSizes, Size } from '../../../cluster/diagrams/frame/size.svelte.ts';
+	import LiveDiagram from '../../../cluster/views/LiveDiagram.svelte';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import type { TourDiagram } from './still.ts';
+
+	let { session, name }: { session: Session; name: TourDiagram } = $props();
+	const place = new Size();
+	providePanelSizes(() => place);
+	let drawn = $derived.by(() => {
+		const { facts, selection } = session;
+		return { version: facts.version + facts.traffic, beats: 0, cluster: (selection.still ?? facts).cluster };
+	});
+</script>
+
+<div use:place.observe>
+	{#if place.width > 0}<LiveDiagram {session} {name} form="peek" narrow={false} {drawn} onmenu={() => {}} />{/if}
+</div>
+
+<style>
+	div {
+		height: 100%;
+	}
+</style>

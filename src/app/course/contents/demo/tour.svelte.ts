@@ -1,0 +1,82 @@
+import type { DiagramName } from '../../../../core/lesson/lesson-types.ts';
+import { momentsOf } from '../../../cluster/explanation/moments.svelte.ts';
+import type { AppState } from '../../../page/state/app-state.svelte.ts';
+import type { Session } from '../../../simulation/session/session.svelte.ts';
+import { renewSpare } from '../../../simulation/worker-client/spare.ts';
+import { SessionStage } from '../../watch/session-stage.svelte.ts';
+import { playTour } from './play-tour.ts';
+import { INITIAL_RECORDING, SCENES, TERMINAL_MACHINE } from './story.ts';
+import { DEMO_TEXTS } from './texts.ts';
+
+/** The start page's tour. It has a session of its own, which is never saved. */
+export class Tour {
+	readonly session: Session;
+	/** Undefined while the machines are starting. */
+	stage = $state.raw<SessionStage<undefined> | undefined>();
+	/** The index of the scene that's shown. The end comes after the last one. */
+	scene = $state(0);
+	private hasGoneWrong = $state(false);
+	/** True once the scene's command has had its result. */
+	private hasResult = $state(false);
+	/** The main diagram of the lesson or sandbox that the learner came from. */
+	private readonly focusBefore: DiagramName;
+
+	constructor(private readonly app: AppState) {
+		this.session = app.newSession();
+		this.focusBefore = app.workspace.focus;
+		// The tour has taken the spare worker, so start a new spare for the first lesson.
+		renewSpare();
+	}
+
+	get hasFailed(): boolean {
+		return this.hasGoneWrong || this.session.stopped !== undefined;
+	}
+
+	get caption(): string {
+		const { language } = this.app.settings;
+		const texts = DEMO_TEXTS[language];
+		const moments = momentsOf(this.session);
+		const scene = SCENES[this.scene];
+		if (moments.index !== undefined) return moments.sentence(moments.index, language);
+		return scene ? texts.scenes[scene.name][this.hasResult ? 'after' : 'before'] : texts.end;
+	}
+
+	async start(isPlaying: boolean): Promise<void> {
+		const { app, session } = this;
+		this.stage?.close();
+		this.stage = undefined;
+		this.show(0, false);
+		const columns = { machines: [TERMINAL_MACHINE], active: TERMINAL_MACHINE };
+		await session.start(INITIAL_RECORDING, { desk: { columns } });
+		if (session.phase !== 'live') return;
+		const stage = new SessionStage(session, app.settings, {
+			hasDiagrams: true,
+			view: () => undefined,
+			show: ({ kind, block }) => this.show(block, kind !== 'text'),
+			act() {}
+		});
+		stage.director.isPlaying = isPlaying;
+		this.stage = stage;
+		void this.play(stage);
+	}
+
+	close(): void {
+		this.stage?.director.close();
+		this.app.closeSession(this.session);
+		// A lesson that is opening has already chosen its diagram.
+		if (this.app.router.route.page !== 'lesson' || this.app.lessonNav.session?.phase === 'live')
+			this.app.workspace.focus = this.focusBefore;
+	}
+
+	private async play(stage: SessionStage<undefined>): Promise<void> {
+		const texts = DEMO_TEXTS[this.app.settings.language];
+		this.hasGoneWrong = !(await playTour(stage, this.session.facts.present.cluster, texts));
+		await stage.hold({ kind: 'end', block: SCENES.length, ms: Infinity });
+	}
+
+	private show(scene: number, hasResult: boolean): void {
+		this.scene = scene;
+		this.hasResult = hasResult;
+		if (momentsOf(this.session).index === undefined) this.app.workspace.focus = SCENES[scene]?.diagram ?? 'replicas';
+	}
+}
