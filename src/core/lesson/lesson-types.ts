@@ -125,7 +125,7 @@ export interface Attempt {
 }
 
 /** UI elements that a step can reveal. `diagram` draws the learner's attention to the diagram. */
-export const SHOWABLE = ['log', 'beliefs', 'images', 'timeline', 'peeks', 'diagram'] as const;
+export const SHOWABLE = ['log', 'beliefs', 'images', 'timeline', 'peeks', 'diagram', 'figure'] as const;
 export type Showable = (typeof SHOWABLE)[number];
 
 export interface Step {
@@ -138,6 +138,8 @@ export interface Step {
 	isSetup?: true;
 	/** The diagram to show when this step begins. */
 	view: DiagramName | undefined;
+	/** The diagram to show once the step's predictions are answered, because it would give them away. */
+	viewAfter?: DiagramName;
 	/** The UI elements to reveal in this step. */
 	show?: Showable[];
 	/** IDs, such as D17, of the facts from the source article that this step teaches. */

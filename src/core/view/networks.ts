@@ -85,13 +85,19 @@ export function networksView(view: ClusterView, shapeOf: ShapeOf): NetworksViewM
 	const networks = [...(store?.networks.values() ?? [])]
 		.filter(({ driver }) => driver === undefined)
 		.sort((a, b) => Number(b.ingress) - Number(a.ingress) || byName(a.name, b.name));
+	const listing = hidesListing(view) ? [] : nodes;
 	const connected = [...(store?.tasks.values() ?? [])].filter(({ connects }) => connects !== undefined);
 	return {
 		seenBy: view.seenBy,
 		inSwarm,
 		isOld,
 		nodes: nodes.map(({ key, mark }) => ({ key, mark })),
-		networks: store ? networks.map((network) => networkOf(view, store, network, nodes, connected)) : [],
+		networks: store
+			? networks.map((network) => ({
+					...networkOf(view, store, network, nodes, connected),
+					isListed: listedOn(view, listing, network.id)
+				}))
+			: [],
 		bridges: view.seenBy === '' ? bridgesOf(view, nodes) : [],
 		sides: sidesOf(view, view.managers())
 			.sort((a, b) => (a.letter < b.letter ? -1 : 1))
@@ -106,7 +112,7 @@ function networkOf(
 	nodes: readonly NodeColumn[],
 	/** The network attachment tasks of standalone containers. */
 	connected: readonly TaskSummary[]
-): NetworkMark {
+): Omit<NetworkMark, 'isListed'> {
 	const { id, name, subnet, ingress, attachable, internal, encrypted } = network;
 	const attached = Object.fromEntries(
 		nodes.map((node) => [node.key, [...tasksOn(store, id, node), ...containersOn(view, connected, id, node)]])
@@ -124,14 +130,22 @@ function networkOf(
 		internal: internal === true,
 		encrypted: encrypted === true,
 		services,
-		attached,
-		isListed: Object.fromEntries(
-			nodes.flatMap(({ key, mark }) => {
-				const isListed = listsNetwork(view, mark, id);
-				return isListed === undefined ? [] : [[key, isListed]];
-			})
-		)
+		attached
 	};
+}
+
+/** In a lesson, learners find out for themselves that a worker lacks some networks, by listing them there. */
+const hidesListing = ({ step, commands, machines }: ClusterView): boolean =>
+	step.number > 0 &&
+	!commands.some(({ machine, line }) => /\bnetwork (ls|list)\b/.test(line) && !machines.get(machine)?.manager);
+
+function listedOn(view: ClusterView, nodes: readonly NodeColumn[], id: string): NetworkMark['isListed'] {
+	return Object.fromEntries(
+		nodes.flatMap(({ key, mark }) => {
+			const isListed = listsNetwork(view, mark, id);
+			return isListed === undefined ? [] : [[key, isListed]];
+		})
+	);
 }
 
 /** A manager lists all of the swarm's networks. A worker only lists those that it has set up for its containers. */

@@ -53,6 +53,15 @@ export function appText(view: AppViewModel, language: Language): TextAlternative
 	};
 }
 
+/** Returns the networks, secrets and configs that no service uses. */
+export const unusedIn = ({
+	idleNetworks,
+	unused
+}: AppViewModel): { kind: 'network' | AppResource['kind']; name: string }[] => [
+	...idleNetworks.map((name) => ({ kind: 'network' as const, name })),
+	...unused
+];
+
 export function appSentence(view: AppViewModel, notes: readonly AppNote[], language: Language): string {
 	const { app, networks, stop, space } = CLUSTER_TEXTS[language];
 	const services = view.boxes.filter(({ kind }) => kind === 'service').length;
@@ -130,8 +139,8 @@ export function appNotes(view: AppViewModel, language: Language): AppNote[] {
 	const others = [
 		...apart,
 		...services.flatMap(({ name, updateState }) => texts.update[updateState]?.(name) ?? []),
-		...(view.unused.length > 0
-			? [texts.unused(view.unused.map(({ kind, name }) => `${texts.kinds[kind]} ${name}`))]
+		...(unusedIn(view).length > 0
+			? [texts.unused(unusedIn(view).map(({ kind, name }) => `${texts.kinds[kind]} ${name}`))]
 			: []),
 		...earlier,
 		...(view.links.some(isGuess) ? [texts.dotted] : []),

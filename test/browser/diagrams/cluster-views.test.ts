@@ -47,6 +47,33 @@ it.each([
 	await expect.poll(() => rings(page)).toEqual([]);
 });
 
+it("shows a step's second diagram after its prediction, and lights up a name in a card by pointer and keyboard", async () => {
+	const page = await site.open('#/lesson/access-mesh/cost');
+	await page.waitForSelector('[role=tab][data-name=replicas][aria-selected=true]');
+	await page.locator('#lesson .choices button').first().click();
+	await expect.poll(() => page.locator('.focus [data-bridge=docker_gwbridge] [data-address]').count()).toBe(2);
+	const lit = (): Promise<(string | null)[]> =>
+		page.locator('.focus [data-pointed]').evaluateAll((all) => all.map((one) => one.getAttribute('data-machine')));
+	const cards = page.locator('#lesson .command > .body');
+	await cards
+		.first()
+		.locator('.node')
+		.hover({ position: { x: 40, y: 8 } });
+	await expect.poll(lit).toEqual(['manager']);
+	await page.locator('#lesson h1').hover();
+	await expect.poll(lit).toEqual([]);
+	await page.keyboard.press('Shift');
+	await cards.nth(2).focus();
+	await expect.poll(lit).toContain('docker1');
+});
+
+it("covers the stage with a step's figure until a diagram is chosen", async () => {
+	const page = await site.open('#/lesson/pi-swarm-mode/before');
+	await expect.poll(() => page.locator('#diagram .cover .box').count()).toBe(10);
+	await page.locator('[role=tab][data-name=replicas]').click();
+	await page.waitForSelector('#diagram .cover', { state: 'detached' });
+});
+
 describe('terminals', () => {
 	it('stand side by side, up to three; a click in one makes it the active one; each can be closed', async () => {
 		const page = await sandbox();

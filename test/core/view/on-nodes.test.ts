@@ -5,7 +5,7 @@ import { Trace } from '../../../src/core/sim/trace.ts';
 import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
 import { imageName } from '../../../src/core/view/text/names.ts';
-import { imagesView } from '../../../src/core/view/replicas/images.ts';
+import { imagesView, withImages } from '../../../src/core/view/replicas/images.ts';
 import { raftView } from '../../../src/core/view/raft/raft.ts';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas/replicas.ts';
 import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
@@ -85,6 +85,23 @@ test('strips share their time axis, and say at once that requests succeed again'
 	expect(said[0]).toMatch(/^Failing for/);
 	const [, failed, total] = /Working again: (\d+) of (\d+)/.exec(said.join())!;
 	expect(Number(total) - Number(failed)).toBe(3);
+});
+
+test('a task without a digest is marked once the registry has another image under its name', () => {
+	const name = '127.0.0.1:5000/web:v1';
+	const push = (image: string): string => `docker pull ${image} && docker tag ${image} ${name} && docker push ${name}`;
+	const story = Story.swarm(1, 0).do('docker service create -d --name registry -p 5000:5000 registry:3');
+	const { view } = story.world;
+	const versions = (): string[] =>
+		withImages(
+			replicasView(view, () => 'worker'),
+			view
+		).columns.flatMap(({ tasks }) => tasks.flatMap(({ version }) => version || []));
+	story.do(push('nginx'), 90).do(`docker service create -d --no-resolve-image --name web ${name}`);
+	const { digest } = imagesView(view).registries[0]!.images[0]!;
+	expect(versions()).toEqual([]);
+	story.do(push('nginx:alpine'), 90);
+	expect(versions()).toEqual([`@${digest.slice(7, 14)}`]);
 });
 
 test('a registry says when a tag has moved on from what a service is running', () => {

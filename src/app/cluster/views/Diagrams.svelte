@@ -251,6 +251,10 @@
 			{#if session.selection.still && drawing}<MomentStill still={session.selection.still} {drawing} />{/if}
 		</div>
 		{#if hasPeeks && drawn}<SideDiagrams {session} {drawn} names={peeks.names} isVeiled={peeks.isVeiled} />{/if}
+		<!-- Screen readers have the figure in the lesson. -->
+		{#if isStage && workspace.figure && !settings.asText}<div class="cover" aria-hidden="true">
+				{@render workspace.figure()}
+			</div>{/if}
 	</div>
 	<div use:foot.observe>
 		{#if isDebrief && hasBar && !viewer && drawing && INCIDENT.current}<INCIDENT.current.Clues
@@ -283,6 +287,7 @@
 	}
 
 	.area {
+		position: relative;
 		display: flex;
 		min-height: 0;
 	}
@@ -290,6 +295,21 @@
 	.fills,
 	.fills .area {
 		flex: 1;
+	}
+
+	.cover {
+		position: absolute;
+		z-index: 2;
+		inset: 0;
+		display: grid;
+		align-content: safe center;
+		padding: 0.5rem 1.5rem;
+		overflow: clip;
+		background: var(--paper);
+	}
+
+	.area:focus-within .cover {
+		display: none;
 	}
 
 	.place {

@@ -11,6 +11,8 @@ export function followSubject({ session, workspace, lessonNav }: AppState, event
 	const { pastView, isCopy, present } = session.facts;
 	if (pastView || isCopy || session.initial?.lesson?.incident || !lessonNav.isSimulated) return;
 	if (workspace.step() && (lessonNav.isSkipping || lessonNav.guide.isAsked)) return;
+	// Images are only drawn in the large Replicas diagram, so a step that asks for them keeps it.
+	if (workspace.focus === 'replicas' && workspace.step()?.show.includes('images')) return;
 	const subject = subjectOf(events, {
 		main: workspace.focus,
 		managers: present.cluster.managers().length,

@@ -25,6 +25,7 @@ export function subjectOf(
 	for (const event of events.toReversed()) {
 		if (event.isHistory) continue;
 		if (event.type === 'service.change') return 'back';
+		if (event.type === 'fault' && situation.main === 'ingress') return 'back';
 		if (isMeshRequest(event)) return 'ingress';
 		if (isElection(event, situation)) return 'raft';
 	}

@@ -100,6 +100,13 @@ export class Guide {
 		const revealed = predictionsOf(this.step).filter((one) => isResultRevealed(this.session, this.step, one));
 		return { ...Object.fromEntries(revealed.map((one) => [answerKey(this.step, one), true])), ...answers };
 	});
+	/** The step's second diagram, once it can't give a prediction away anymore. */
+	readonly laterView = $derived.by(() => {
+		const { step } = this;
+		return predictionsOf(step).every((one) => this.answers[answerKey(step, one)] !== undefined)
+			? step.viewAfter
+			: undefined;
+	});
 	private readonly hold = $derived.by(() =>
 		blockerOf(this.step, this.answers, this.isDone, (awaited) => this.hasHappened(awaited))
 	);

@@ -1,4 +1,4 @@
-import type { Component } from 'svelte';
+import type { Component, Snippet } from 'svelte';
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { Area } from '../../work/saving/ui-state.ts';
 import { saveValue, loadValue } from '../../work/storage/storage.ts';
@@ -30,6 +30,8 @@ export class Workspace {
 	/** The pane that a small screen shows below or beside the lesson text. */
 	companion = $state<'terminal' | 'diagram' | undefined>();
 	enlarged = $state<'terminal' | 'diagram' | undefined>();
+	/** A large copy of the step's figure, which covers the stage until the learner asks for a diagram. */
+	figure = $state.raw<Snippet>();
 	keysOpen = $state(false);
 	/** The open search dialog, and any text that was typed while it was loading. */
 	search = $state.raw<{ Dialog: Component<{ typed: string }>; typed: string } | undefined>();
@@ -67,6 +69,7 @@ export class Workspace {
 	/** Shows the diagram that the learner asked for. Events don't replace it for the rest of the step. */
 	choose(name: DiagramName): void {
 		this.focus = name;
+		this.figure = undefined;
 		this.chosenIn = this.step()?.key ?? '';
 	}
 
@@ -113,6 +116,7 @@ export class Workspace {
 	/** Shows a diagram without hiding the lesson text. */
 	showDiagram(name?: DiagramName): void {
 		if (name) this.focus = name;
+		this.figure = undefined;
 		this.companion = 'diagram';
 		if (this.area === 'terminal') this.area = 'diagram';
 		if (this.enlarged === 'terminal') this.enlarged = undefined;

@@ -59,20 +59,16 @@ export class BodyParser {
 		if (!id) this.mistakes.report(line, 'this step has no ID. Add one to the heading: `## Title {#my-step}`.');
 		else if (this.ids.has(id)) this.mistakes.report(line, `another step already has the ID \`${id}\`.`);
 		this.ids.add(id);
-		const rest = attributes.replace(/#[a-z0-9-]+|\.(?:challenge|setup)\b|(?:covers|show|view|was)="[^"]*"/g, '').trim();
+		const rest = attributes
+			.replace(/#[a-z0-9-]+|\.(?:challenge|setup)\b|(?:covers|show|view|then|was)="[^"]*"/g, '')
+			.trim();
 		if (rest)
 			this.mistakes.report(
 				line,
-				`unknown attribute \`${rest}\` in a heading. Allowed: #id, .challenge, .setup, covers="…", show="…", view="…", was="…".`
+				`unknown attribute \`${rest}\` in a heading. Allowed: #id, .challenge, .setup, covers="…", show="…", view="…", then="…", was="…".`
 			);
-		const view = /view="([^"]*)"/.exec(attributes)?.[1];
-		const named = this.lesson.view.find((name) => name === view);
-		if (view !== undefined && !named) {
-			this.mistakes.report(
-				line,
-				`this lesson has no diagram called \`${view}\`. Allowed: ${this.lesson.view.join(', ')}.`
-			);
-		}
+		const view = this.diagramIn(/view="([^"]*)"/, attributes, line);
+		const viewAfter = this.diagramIn(/then="([^"]*)"/, attributes, line);
 		const show = this.shownBy(attributes, line);
 		this.step = {
 			id: id || title,
@@ -81,7 +77,8 @@ export class BodyParser {
 			title: title.replaceAll('`', ''),
 			challenge: /\.challenge\b/.test(attributes),
 			...(/\.setup\b/.test(attributes) && { isSetup: true }),
-			view: named,
+			view,
+			...(viewAfter && { viewAfter }),
 			...(show.length > 0 && { show }),
 			covers: (/covers="([^"]*)"/.exec(attributes)?.[1] ?? '').split(/\s+/).filter(Boolean),
 			blocks: [],
@@ -92,6 +89,18 @@ export class BodyParser {
 			line
 		};
 		this.lesson.steps.push(this.step);
+	}
+
+	private diagramIn(attribute: RegExp, attributes: string, line: number): Step['view'] {
+		const view = attribute.exec(attributes)?.[1];
+		const named = this.lesson.view.find((name) => name === view);
+		if (view !== undefined && !named) {
+			this.mistakes.report(
+				line,
+				`this lesson has no diagram called \`${view}\`. Allowed: ${this.lesson.view.join(', ')}.`
+			);
+		}
+		return named;
 	}
 
 	private shownBy(attributes: string, line: number): Showable[] {

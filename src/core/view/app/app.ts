@@ -24,6 +24,8 @@ export interface AppViewModel {
 	stacks: string[];
 	/** Secrets and configs that no service uses. */
 	unused: AppResource[];
+	/** The learner's overlay networks, if there's no service to show them with. */
+	idleNetworks: string[];
 	/** The latest request on each distinct path, oldest first. */
 	trips: RequestPath[];
 }
@@ -143,6 +145,13 @@ export function appView(view: ClusterView): AppViewModel {
 		links: all,
 		stacks: stacksOf(boxes, all, view),
 		unused: [...named('secret', unused('secrets')), ...named('config', unused('configs'))],
+		idleNetworks:
+			boxes.size > 0
+				? []
+				: [...(store?.networks.values() ?? [])]
+						.filter(({ ingress, driver }) => !ingress && driver === undefined)
+						.map(({ name }) => name)
+						.sort(byName),
 		trips
 	};
 }

@@ -69,7 +69,7 @@ export interface ClassicRequest {
 export interface StaticList {
 	/** The addresses that were last read, or undefined if nobody has read the list. */
 	addresses: string[] | undefined;
-	/** The last attempt to register an address. */
+	/** The last attempt to register an address in the current lesson step. */
 	refused: { machine: string; address: string } | undefined;
 }
 
@@ -100,6 +100,9 @@ export class ClassicView {
 				return;
 			case 'discovery.key':
 				this.applyKey(event);
+				return;
+			case 'lesson.step':
+				for (const list of this.lists.values()) list.refused = undefined;
 				return;
 			case 'discovery.list':
 				this.lists.set(event.discovery, { addresses: event.addresses, refused: undefined });

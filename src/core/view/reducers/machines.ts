@@ -38,6 +38,8 @@ export interface ContainerView {
 	exitCode: number;
 	taskId: string;
 	mounts?: readonly VolumeMount[];
+	/** The digest that the image's name stood for when the container was created, if it had one. */
+	digest?: string | undefined;
 	/** The container's addresses on its machine's bridge networks. */
 	bridges?: readonly { network: string; subnet: string; address: string }[];
 	/** The latest health status, or undefined if the container has no health check. */

@@ -1,8 +1,9 @@
 import type { ImageName } from '../../trace-events.ts';
 import { byName } from '../by-name.ts';
 import type { ClusterView } from '../cluster.ts';
-import { imageName, taskOfContainer } from '../text/names.ts';
-import { isRunning, runningContainers, runningTasks } from '../running.ts';
+import { imageName, shortDigest, taskOfContainer } from '../text/names.ts';
+import { runningContainers } from '../running.ts';
+import type { ReplicasViewModel, TaskMark } from './replicas.ts';
 
 /** The images on machines and in registries, which the Replicas diagram can optionally show. */
 export interface ImagesView {
@@ -24,7 +25,9 @@ export interface RegistryMark {
 
 export function imagesView(view: ClusterView): ImagesView {
 	const { images, machines } = view;
-	const pinned = pinnedImages(view);
+	const used = new Map(
+		runningImages(view).map(({ service, image }) => [`${service} ${image.tag} ${image.digest}`, { service, image }])
+	);
 	const running = [...machines.values()].flatMap((machine) =>
 		runningContainers(machine).flatMap((container) => {
 			const held = images.registries.get(container.id);
@@ -37,9 +40,7 @@ export function imagesView(view: ClusterView): ImagesView {
 		...[...images.outside].map(([name, held]) => ({ key: name, name, machine: '', images: held }))
 	].map((registry) => ({
 		...registry,
-		behind: pinned.filter(({ image }) =>
-			registry.images.some((held) => imageName(held) === imageName(image) && held.digest !== image.digest)
-		)
+		behind: [...used.values()].filter(({ image }) => isOutdatedIn(registry.images, image))
 	}));
 	const rank = ({ repository, digest }: ImageName): number =>
 		/^[^/.:]*[.:][^/]*\//.test(repository) ? 0 : digest === '' ? 1 : 2;
@@ -48,16 +49,39 @@ export function imagesView(view: ClusterView): ImagesView {
 	return { machines: new Map([...images.machines].map(([machine, names]) => [machine, sorted(names)])), registries };
 }
 
-/** Returns the image digests that running tasks are pinned to, excluding images from Docker Hub. */
-function pinnedImages(view: ClusterView): RegistryMark['behind'] {
-	const [store, running] = [view.bestStore(), runningTasks(view)];
-	const found = new Map<string, RegistryMark['behind'][number]>();
-	for (const task of store?.tasks.values() ?? []) {
-		const [, repository, tag = '', digest = ''] =
-			/^(?!docker\.io)[^/.:]*[.:][^/]*\/([^:]+):([^@]+)@(.+)$/.exec(task.image) ?? [];
-		const service = store?.services.get(task.serviceId)?.name;
-		if (repository && service && isRunning(task, running))
-			found.set(`${service} ${task.image}`, { service, image: { repository, tag, digest } });
-	}
-	return [...found.values()];
+/** Adds the images to the Replicas diagram. A task that runs an outdated image gets its digest as its version. */
+export function withImages(model: ReplicasViewModel, view: ClusterView): ReplicasViewModel {
+	const images = imagesView(view);
+	const outdated = new Map(
+		runningImages(view)
+			.filter(({ image }) => images.registries.some((registry) => isOutdatedIn(registry.images, image)))
+			.map(({ task, image }) => [task, `@${shortDigest(image)}`])
+	);
+	const tagged = (task: TaskMark): TaskMark =>
+		task.version === '' && outdated.has(task.id)
+			? { ...task, version: outdated.get(task.id)!, isNewVersion: false }
+			: task;
+	const columns =
+		outdated.size === 0 ? model.columns : model.columns.map((one) => ({ ...one, tasks: one.tasks.map(tagged) }));
+	return { ...model, columns, images };
+}
+
+const isOutdatedIn = (registry: readonly ImageName[], image: ImageName): boolean =>
+	registry.some((held) => imageName(held) === imageName(image) && held.digest !== image.digest);
+
+/**
+ * Returns the image of each running task, excluding images from Docker Hub. If a task isn't pinned to a digest, as in
+ * Docker 1.12, it has the one that its node had at the start.
+ */
+function runningImages(view: ClusterView): (RegistryMark['behind'][number] & { task: string })[] {
+	const store = view.bestStore();
+	return [...view.machines.values()].flatMap(runningContainers).flatMap((container) => {
+		const task = store?.tasks.get(container.taskId);
+		const [, repository, tag = '', digest = container.digest] =
+			/^(?!docker\.io)[^/.:]*[.:][^/]*\/([^:]+):([^@]+)(?:@(.+))?$/.exec(task?.image ?? '') ?? [];
+		const service = task?.state === 'running' && store?.services.get(task.serviceId)?.name;
+		return repository && service && digest
+			? [{ task: container.taskId, service, image: { repository, tag, digest } }]
+			: [];
+	});
 }

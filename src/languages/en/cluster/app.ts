@@ -46,7 +46,7 @@ export const app = {
 	folded: (services: number): string => `stack of ${count(services, 'service')}`,
 	container: (machine: string): string => `container on ${machine}`,
 	task: { running: 'running', done: 'complete', waiting: 'not running' },
-	kinds: { secret: 'secret', config: 'config', volume: 'mount' },
+	kinds: { secret: 'secret', config: 'config', volume: 'mount', network: 'network' },
 	stored: (machines: readonly string[], facts: string): string =>
 		`on ${machines.length > 2 ? count(machines.length, 'node') : list(machines)}: ${facts}`,
 	requests: (n: number): string => count(n, 'request'),
@@ -66,6 +66,7 @@ export const app = {
 	ambiguous: (from: string, name: string, all: readonly string[]): string =>
 		`Requests from ${from} for ${name} have gone to different services: ${listSome(all)}.`,
 	update,
+	onlyStored: 'Stored in the swarm, but not used by any service yet',
 	unused: (names: readonly string[]): string => `Not used by any service: ${listSome(names)}.`,
 	dotted: 'No requests have been seen on dotted links.',
 	together: (names: readonly string[], network: string): string =>

@@ -37,7 +37,7 @@ export const app: ClusterTexts['app'] = {
 	folded: (services) => `stack，${services} 个服务`,
 	container: (machine) => `${machine} 上的容器`,
 	task: { running: '运行中', done: '已完成', waiting: '未运行' },
-	kinds: { secret: 'secret', config: 'config', volume: '挂载' },
+	kinds: { secret: 'secret', config: 'config', volume: '挂载', network: '网络' },
 	stored: (machines, facts) => `${machines.length > 2 ? `${machines.length} 个节点` : list(machines)}：${facts}`,
 	requests: (n) => `${n} 次请求`,
 	failed: ({ count: n, total, share }) =>
@@ -58,6 +58,7 @@ export const app: ClusterTexts['app'] = {
 		rollback_paused: (name) => `${name} 的回滚已暂停。`,
 		rollback_completed: (name) => `${name} 的上一次更新已回滚。`
 	},
+	onlyStored: '已保存在集群里，还没有服务使用',
 	unused: (names) => `没有服务在使用：${listSome(names).trimEnd()}。`,
 	dotted: '虚线上还没有观察到请求。',
 	together: (names, network) => `${network} 网络里的服务可以通过名称互相访问：${listSome(names).trimEnd()}。`,

@@ -29,6 +29,7 @@ const application = fc.array(service, { minLength: 1, maxLength: 20, size: 'max'
 		links,
 		stacks,
 		unused: [],
+		idleNetworks: [],
 		trips: []
 	};
 });

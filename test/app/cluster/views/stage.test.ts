@@ -30,6 +30,7 @@ describe('the diagram that an event brings', () => {
 		const request = eventsOf(story, 'curl -s wrk1', 2);
 		expect([subject(story, request), subject(story, request, 'raft')]).toEqual(['ingress', 'ingress']);
 		expect([subject(story, request, 'rollout'), subject(story, request, 'app')]).toEqual([undefined, undefined]);
+		expect(subject(story, eventsOf(story, 'fault kill task web.1', 10), 'ingress')).toBe('back');
 		const byTest = request.map((event): SeenEvent => ({ ...event, isHistory: true }));
 		expect(subject(story, byTest)).toBeUndefined();
 

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import { sort } from 'd3';
-	import { appNotes, appSentence } from '../../../../languages/narration/app-text.ts';
+	import { appNotes, appSentence, unusedIn } from '../../../../languages/narration/app-text.ts';
 	import type { AppBox, AppViewModel } from '../../../../core/view/app/app.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
@@ -29,6 +29,13 @@
 	{:else}
 		<Empty {...texts.networks.noSwarm} command="docker swarm init" {peek} />
 	{/if}
+{:else if inside.length === 0 && unusedIn(view).length > 0}
+	<div class="stored page-sized" role="img" aria-label={sentence}>
+		{#each unusedIn(view) as { kind, name } (`${kind} ${name}`)}
+			<p>{texts.app.kinds[kind]} <strong>{name}</strong></p>
+		{/each}
+		<span>{texts.app.onlyStored}</span>
+	</div>
 {:else if peek}
 	<SmallList
 		items={sort(inside, (box) => !failureAt(box))}
@@ -53,6 +60,34 @@
 	strong {
 		font-family: var(--mono);
 		font-weight: 600;
+	}
+
+	.stored {
+		display: flex;
+		flex-wrap: wrap;
+		justify-content: center;
+		gap: 0.75rem;
+		padding: 2rem 1rem 1rem;
+		color: var(--ink-2);
+		text-align: center;
+	}
+
+	.stored p {
+		padding: 1rem 1.5rem;
+		border: 1.4px solid var(--ink);
+		border-radius: 6px;
+		background: var(--panel);
+	}
+
+	.stored strong {
+		display: block;
+		color: var(--ink);
+		font-size: 1.125rem;
+		overflow-wrap: anywhere;
+	}
+
+	.stored span {
+		width: 100%;
 	}
 
 	.failure {

@@ -29,11 +29,18 @@
 
 	let { view, notes, sentence, size, speed, playing, language, onfocus }: Props = $props();
 	const NOTE = { line: 16, margin: 14 };
-	const space = availableSpace(
+	const room = availableSpace(
 		untrack(() => size),
 		960,
 		420
 	);
+	/** A few cards grow on the stage. The zoom isn't searched for, because each attempt would need dagre. */
+	let zoom = $derived(
+		room.isStage && room.width >= 900 && room.height >= 280 && view.boxes.length <= 3 && view.stacks.length === 0
+			? 1.4
+			: 1
+	);
+	let space = $derived({ width: Math.floor(room.width / zoom), height: Math.floor(room.height / zoom) });
 	const motion = new MotionState();
 	const chosen = new SvelteMap<string, boolean>();
 
@@ -64,8 +71,16 @@
 	let height = $derived(bottom + (above || caption.length * NOTE.line + 2) + 7);
 </script>
 
-<div class="app" use:space.observe use:motion.observe>
-	<Drawing name={texts.app.name} {sentence} width={Math.max(space.width, layout.width)} {height} peek={false} {onfocus}>
+<div class="app" use:room.observe use:motion.observe>
+	<Drawing
+		name={texts.app.name}
+		{sentence}
+		width={Math.max(space.width, layout.width)}
+		{height}
+		{zoom}
+		peek={false}
+		{onfocus}
+	>
 		<g transform={translate({ x: 0, y: above })}>
 			{#each layout.stacks as { name, x, y, width, height } (name)}
 				<rect class="stack" {x} {y} {width} {height} rx="9" />

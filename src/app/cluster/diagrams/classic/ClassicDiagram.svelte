@@ -13,6 +13,7 @@
 	import { classicLayout, hopPaths, linkPath } from './classic-layout.ts';
 	import { firstThatFits, textWidth, wrap } from '../layout/text.ts';
 	import { appear, leave, outlineChange } from '../motion.ts';
+	import { enlarger } from '../frame/enlarge.ts';
 	import { availableSpace } from '../frame/size.svelte.ts';
 	import { MotionState } from '../frame/motion-state.svelte.ts';
 	import ClassicNode from './ClassicNode.svelte';
@@ -33,16 +34,16 @@
 	const LAST_REQUEST_HEIGHT = 38;
 	// svelte-ignore state_referenced_locally
 	const space = availableSpace(size, 1040, 400);
-	let { width, height } = $derived(space);
 	let texts = $derived(CLUSTER_TEXTS[language].classic);
 	let peek = $derived(size === 'peek');
 	let moves = $derived(motion.canAnimate(speed));
 	let sentence = $derived(classicText(view, language).sentence);
+	const enlarge = enlarger();
+	let reserved = $derived(peek ? 0 : LAST_REQUEST_HEIGHT);
 	let layout = $derived(
-		classicLayout(view, size, {
-			width: Math.max(peek ? 120 : 300, width),
-			height: peek ? height : height - LAST_REQUEST_HEIGHT
-		})
+		enlarge(space, { minWidth: 860, reserved }, (width) =>
+			classicLayout(view, size, { width: Math.max(peek ? 120 : 300, width), height: space.height - reserved })
+		)
 	);
 	let noManagerWidth = $derived(size === 'phone' ? 128 : 180);
 	let noManagerLines = $derived(wrap(texts.noManager.text, noManagerWidth - 8, 11.5));
@@ -50,7 +51,16 @@
 </script>
 
 <div class="classic {size}" use:space.observe use:motion.observe>
-	<Drawing name={texts.name.classic} {sentence} width={layout.width} height={layout.height} {peek} {onfocus} {onmenu}>
+	<Drawing
+		name={texts.name.classic}
+		{sentence}
+		width={layout.width}
+		height={layout.height}
+		zoom={layout.zoom}
+		{peek}
+		{onfocus}
+		{onmenu}
+	>
 		{#if !peek}
 			<text class="head" x={layout.heads.client} y={layout.headY}>{texts.columns.client}</text>
 			<text class="head" x={layout.heads.swarm} y={layout.headY}>{texts.columns.swarm}</text>

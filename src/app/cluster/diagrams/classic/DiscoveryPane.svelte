@@ -10,6 +10,7 @@
 	import type { DiagramSize } from '../diagram-props.ts';
 	import Empty from '../frame/Empty.svelte';
 	import { roving } from '../frame/roving.ts';
+	import { availableSpace } from '../frame/size.svelte.ts';
 	import SmallList from '../frame/SmallList.svelte';
 
 	interface Props {
@@ -24,6 +25,12 @@
 	let texts = $derived(all.discovery);
 	let peek = $derived(size === 'peek');
 	let sentence = $derived(discoveryText(view, language).sentence);
+	// svelte-ignore state_referenced_locally
+	const space = availableSpace(size, 0, 0);
+	/** A single short list grows on the stage. */
+	let isLarge = $derived(
+		space.isStage && space.width >= 800 && view.places.length === 1 && view.places[0]!.entries.length <= 4
+	);
 	const nameOf = (entry: DiscoveryEntry): string => entry.key || entry.value;
 </script>
 
@@ -44,9 +51,14 @@
 		<p class="visually-hidden">{sentence}</p>
 		{#each view.places as place (place.key)}
 			{@const isStatic = place.kind === 'file' || place.kind === 'nodes'}
-			<section aria-label="{texts.place[place.kind]}{all.comma}{texts.where(place)}" data-place={place.key}>
+			<section
+				style:zoom={isLarge ? 1.4 : undefined}
+				aria-label="{texts.place[place.kind]}{all.comma}{texts.where(place)}"
+				data-place={place.key}
+			>
 				<h2 data-on={place.where}>{texts.place[place.kind]} <span>{texts.where(place)}</span></h2>
-				{#each place.names as name (name)}
+				<!-- A static list's URL would only repeat its entries. -->
+				{#each place.kind === 'nodes' ? [] : place.names as name (name)}
 					<p class="name">
 						{#if !isStatic}{texts.token}{/if} <code>{name}</code>
 					</p>

@@ -10,6 +10,7 @@
 	import type { DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
+	import { enlarger } from '../frame/enlarge.ts';
 	import { availableSpace } from '../frame/size.svelte.ts';
 	import { MotionState } from '../frame/motion-state.svelte.ts';
 	import IngressChoice from './IngressChoice.svelte';
@@ -18,7 +19,7 @@
 	import IngressLane from './IngressLane.svelte';
 	import IngressStop from './IngressStop.svelte';
 	import { laneLayout } from './lanes.ts';
-	import { limitItems } from './ingress-layout.ts';
+	import { limitItems, type IngressLayout } from './ingress-layout.ts';
 	import { thumbnailLayout, verticalLayout } from './rail.ts';
 	import { smallLaneLayout } from './small-lanes.ts';
 
@@ -42,13 +43,28 @@
 	let all = $state(false);
 	/** True if there's no port to draw. Machines with a public address or a firewall are still worth drawing. */
 	let isIdle = $derived(view.stages.length === 0);
+	let isDrawn = $derived(!isIdle || (!peek && Object.keys(view.access).length > 0));
+	const enlarge = enlarger();
+	const detailOf = ({ lanes, stops, labels }: IngressLayout): string =>
+		[lanes.length, labels.length, ...stops.map(({ label }) => label)].join();
 	let layout = $derived.by(() => {
-		if (peek) return smallLaneLayout(view, { width, height }, t) ?? thumbnailLayout(view, { width, height }, t);
+		if (peek)
+			return {
+				...(smallLaneLayout(view, { width, height }, t) ?? thumbnailLayout(view, { width, height }, t)),
+				zoom: 1
+			};
 		const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
 		const rows = all ? view.rows : limitItems(view.rows, MAX_LANES, ({ machine }) => touched.has(machine));
 		// Always reserve space for the drop-down list of requests, even before it appears.
-		const free = { width, height: height - (isIdle ? 52 : 34) };
-		return (size === 'phone' && flight ? undefined : laneLayout(view, rows, free, t)) ?? verticalLayout(view, width, t);
+		const reserved = isIdle ? 52 : 34;
+		const lanesAt = (across: number): IngressLayout | undefined =>
+			laneLayout(view, rows, { width: across, height: height - reserved }, t);
+		const plain = (size === 'phone' && flight ? undefined : lanesAt(width)) ?? verticalLayout(view, width, t);
+		return enlarge(space, { minWidth: 480, reserved }, (across) => {
+			// Don't grow at the cost of a name or a stop. The plain layout is too wide for any zoom.
+			const narrower = across < width ? lanesAt(across) : undefined;
+			return narrower && detailOf(narrower) === detailOf(plain) ? narrower : plain;
+		});
 	});
 	/** Group ports and tasks by machine, so that screen readers announce them together. */
 	let groups = $derived.by(() => {
@@ -62,8 +78,12 @@
 	});
 </script>
 
-{#if isIdle}<Empty {...view.rows.some(({ nodeId }) => nodeId !== '') ? t.noService : t.noSwarm} {peek} />{/if}
-{#if !isIdle || (!peek && Object.keys(view.access).length > 0)}
+{#if isIdle}<Empty
+		{...view.rows.some(({ nodeId }) => nodeId !== '') ? t.noService : t.noSwarm}
+		{peek}
+		isAlone={!isDrawn}
+	/>{/if}
+{#if isDrawn}
 	<div class="ingress {size}" use:space.observe use:motion.observe>
 		<div class="picture">
 			<Drawing
@@ -71,6 +91,7 @@
 				sentence={ingressText(view, language).sentence}
 				width={layout.width}
 				height={layout.height}
+				zoom={layout.zoom}
 				{peek}
 				{onfocus}
 				{onmenu}

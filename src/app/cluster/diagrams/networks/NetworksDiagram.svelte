@@ -14,8 +14,10 @@
 	import Empty from '../frame/Empty.svelte';
 	import { serviceStyle } from '../glyphs/service-style.ts';
 	import { roving } from '../frame/roving.ts';
+	import { availableSpace } from '../frame/size.svelte.ts';
 	import SmallList from '../frame/SmallList.svelte';
 	import { lineOf } from './wires.ts';
+	import { networksZoom } from './zoom.ts';
 
 	let { view, size, language, onfocus, onmenu }: DrawingProps<NetworksViewModel> = $props();
 	const uid = $props.id();
@@ -32,6 +34,12 @@
 	let inRows = $derived(size === 'phone' || view.nodes.length > MAX_COLUMNS);
 	let lines = $derived([...(view.sides.length > 0 ? view.sides : [[]]).keys()]);
 	let hasOwn = $derived(view.networks.some(({ isIngress }) => !isIngress));
+
+	/** Every container on an overlay network is also on docker_gwbridge. With several overlays, that's only listed as text. */
+	let bridges = $derived(view.bridges.filter(({ name }) => !hasOwn || name !== 'docker_gwbridge'));
+	// svelte-ignore state_referenced_locally
+	const space = availableSpace(size, 0, 0);
+	let zoom = $derived(space.isStage && !inRows && view.sides.length === 0 ? networksZoom(view, bridges, space) : 1);
 
 	type Network = Pick<NetworkMark, 'name' | 'attached'>;
 
@@ -126,91 +134,93 @@
 		{/snippet}
 	</SmallList>
 {:else}
-	<div
-		class="networks page-sized {size}"
-		class:rows={inRows}
-		style:--nodes={view.nodes.length}
-		role="group"
-		aria-label={texts.name}
-		aria-describedby="{uid}-sentence"
-		use:roving={{ onfocus, onmenu, stop: true }}
-	>
-		<p class="visually-hidden" id="{uid}-sentence">{sentence}</p>
-		{#if view.isOld}<p class="notice">{CLUSTER_TEXTS[language].replicas.old}</p>{/if}
-		{#if view.sides.length > 0}<p class="notice">{texts.split(view.sides)}</p>{/if}
-		{#if !inRows}
-			<div class="columns heads">
-				{#each view.nodes as { key, mark } (key)}
-					<div
-						class="node cell"
-						class:far={mark.state === 'down' || isUnnoticed(mark)}
-						data-mark="node {key}"
-						data-machine={mark.machine}
-						data-seq={mark.seq}
-						tabindex="-1"
-						role="group"
-						aria-label={machineTexts.label(mark)}
-					>
-						<p><MachineGlyph {mark} /><strong>{mark.machine}</strong></p>
-						<p>{machineTexts.head(mark)}</p>
-						{#if view.sides.length > 0}<p>{texts.side(letterOf(lineOf(view, mark.machine)))}</p>{/if}
-					</div>
-				{/each}
-			</div>
-		{/if}
-		{#each view.networks as network (network.id)}
-			<section data-network={network.name} aria-label={network.name}>
-				<div class="about">
-					<h2>{network.name}</h2>
-					<code>{network.subnet}</code>
-					{#each optionsOf(network, language) as option (option)}<span class="option">{option}</span>{/each}
-					{#each network.services as service (service.id)}
-						<p
-							class="service cell"
-							style:--service={serviceStyle(service.order).fill}
-							data-mark="service {service.id}"
-							data-seq={service.seq}
+	<div style:zoom={zoom === 1 ? undefined : zoom}>
+		<div
+			class="networks page-sized {size}"
+			class:rows={inRows}
+			style:--nodes={view.nodes.length}
+			role="group"
+			aria-label={texts.name}
+			aria-describedby="{uid}-sentence"
+			use:roving={{ onfocus, onmenu, stop: true }}
+		>
+			<p class="visually-hidden" id="{uid}-sentence">{sentence}</p>
+			{#if view.isOld}<p class="notice">{CLUSTER_TEXTS[language].replicas.old}</p>{/if}
+			{#if view.sides.length > 0}<p class="notice">{texts.split(view.sides)}</p>{/if}
+			{#if !inRows}
+				<div class="columns heads">
+					{#each view.nodes as { key, mark } (key)}
+						<div
+							class="node cell"
+							class:far={mark.state === 'down' || isUnnoticed(mark)}
+							data-mark="node {key}"
+							data-machine={mark.machine}
+							data-seq={mark.seq}
 							tabindex="-1"
 							role="group"
-							aria-label={texts.service(service, network.isIngress)}
+							aria-label={machineTexts.label(mark)}
 						>
-							<strong>{service.name}</strong>
-							{#if service.vip}<span>{texts.vip} <code>{service.vip}</code></span>{:else}<span>{texts.noVip}</span>{/if}
-							{#if network.isIngress}
-								<span>{texts.noDns}</span>
-							{:else}
-								<span
-									>{texts.dns}
-									{#each service.names as name, i (i)}{i > 0 ? texts.comma : ''}<code>{name}</code>{/each}</span
-								>
-								{#if !service.isRunning}<span>{texts.unknown}</span>{/if}
-							{/if}
-						</p>
-					{:else}
-						{#if attachedTo(network).length === 0}<p class="none">{texts.empty}</p>{/if}
+							<p><MachineGlyph {mark} /><strong>{mark.machine}</strong></p>
+							<p>{machineTexts.head(mark)}</p>
+							{#if view.sides.length > 0}<p>{texts.side(letterOf(lineOf(view, mark.machine)))}</p>{/if}
+						</div>
 					{/each}
-					{#if inRows && lacking(network).length > 0}<p class="none">
-							{texts.missingOn(network.name, lacking(network))}
-						</p>{/if}
 				</div>
-				{@render containers(network, network.isListed)}
-			</section>
-		{/each}
-		<!-- Every container on an overlay network is also on docker_gwbridge. With several overlays, that's only listed as text. -->
-		{#each view.bridges.filter(({ name }) => !hasOwn || name !== 'docker_gwbridge') as bridge (bridge.name)}
-			<section data-bridge={bridge.name} aria-label={bridge.name}>
-				<div class="about">
-					<h2>{bridge.name}</h2>
-					{#each bridge.subnets as subnet (subnet)}<code>{subnet}</code>{/each}
-					<span class="option">{texts.separate}</span>
-				</div>
-				{@render containers(bridge, undefined)}
-			</section>
-		{/each}
-		{#if !hasOwn && view.bridges.length === 0}<p class="notice">
-				<code>docker network create -d overlay NAME</code>
-				{texts.more}
-			</p>{/if}
+			{/if}
+			{#each view.networks as network (network.id)}
+				<section data-network={network.name} aria-label={network.name}>
+					<div class="about">
+						<h2>{network.name}</h2>
+						<code>{network.subnet}</code>
+						{#each optionsOf(network, language) as option (option)}<span class="option">{option}</span>{/each}
+						{#each network.services as service (service.id)}
+							<p
+								class="service cell"
+								style:--service={serviceStyle(service.order).fill}
+								data-mark="service {service.id}"
+								data-seq={service.seq}
+								tabindex="-1"
+								role="group"
+								aria-label={texts.service(service, network.isIngress)}
+							>
+								<strong>{service.name}</strong>
+								{#if service.vip}<span>{texts.vip} <code>{service.vip}</code></span>{:else}<span>{texts.noVip}</span
+									>{/if}
+								{#if network.isIngress}
+									<span>{texts.noDns}</span>
+								{:else}
+									<span
+										>{texts.dns}
+										{#each service.names as name, i (i)}{i > 0 ? texts.comma : ''}<code>{name}</code>{/each}</span
+									>
+									{#if !service.isRunning}<span>{texts.unknown}</span>{/if}
+								{/if}
+							</p>
+						{:else}
+							{#if attachedTo(network).length === 0}<p class="none">{texts.empty}</p>{/if}
+						{/each}
+						{#if inRows && lacking(network).length > 0}<p class="none">
+								{texts.missingOn(network.name, lacking(network))}
+							</p>{/if}
+					</div>
+					{@render containers(network, network.isListed)}
+				</section>
+			{/each}
+			{#each bridges as bridge (bridge.name)}
+				<section data-bridge={bridge.name} aria-label={bridge.name}>
+					<div class="about">
+						<h2>{bridge.name}</h2>
+						{#each bridge.subnets as subnet (subnet)}<code>{subnet}</code>{/each}
+						<span class="option">{texts.separate}</span>
+					</div>
+					{@render containers(bridge, undefined)}
+				</section>
+			{/each}
+			{#if !hasOwn && view.bridges.length === 0}<p class="notice">
+					<code>docker network create -d overlay NAME</code>
+					{texts.more}
+				</p>{/if}
+		</div>
 	</div>
 {/if}
 

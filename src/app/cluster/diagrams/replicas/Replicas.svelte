@@ -36,7 +36,7 @@
 		// has.
 		const details =
 			images && cluster.seenBy === '' && (form === 'full' || form === 'text') ? IMAGES.current : undefined;
-		return details ? { ...model, images: details.imagesView(cluster) } : model;
+		return details ? details.withImages(model, cluster) : model;
 	});
 </script>
 

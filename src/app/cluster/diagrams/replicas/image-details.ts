@@ -1,3 +1,3 @@
-export { imagesView } from '../../../../core/view/replicas/images.ts';
+export { withImages } from '../../../../core/view/replicas/images.ts';
 export { imagePlacer } from './image-rows.ts';
 export { default as ImageList } from './ImageList.svelte';

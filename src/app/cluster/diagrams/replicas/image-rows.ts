@@ -27,11 +27,13 @@ export interface ImagePlacer {
 const ROW = { height: 16, baseline: 12, inset: 3, space: 8, px: 11.5 };
 const SHEET = { x: 9, y: 6, between: 22 };
 /** Maximum number of images drawn per node and per registry. The diagram's text alternative lists all images. */
-const MAX_IMAGES = { node: 5, registry: 12 };
+const MAX_IMAGES = { node: 5, nodeIfOutdated: 3, registry: 12 };
 
 export function imagePlacer({ machines, registries }: ImagesView, { images: t }: ClusterTexts): ImagePlacer {
+	// If a service runs an outdated image, keep the registry below the nodes in view.
+	const most = registries.some(({ behind }) => behind.length > 0) ? MAX_IMAGES.nodeIfOutdated : MAX_IMAGES.node;
 	return {
-		onNode: (machine, width) => nodeRows(machine, machines.get(machine) ?? [], width, t),
+		onNode: (machine, width) => nodeRows(machine, machines.get(machine) ?? [], most, width, t),
 		registries: (width) => registries.map((registry) => registryRows(registry, width, t))
 	};
 }
@@ -41,13 +43,19 @@ const firstOf = (all: ImageName[], max: number): ImageName[] => (all.length > ma
 const monoWidth = (text: string): number => textWidth(text, ROW.px, 'mono');
 
 /** Lays out a node's images as a vertical list under a heading. */
-function nodeRows(machine: string, all: ImageName[], width: number, t: ClusterTexts['images']): ImageRows {
+function nodeRows(
+	machine: string,
+	all: ImageName[],
+	most: number,
+	width: number,
+	t: ClusterTexts['images']
+): ImageRows {
 	const space = width - 2 * ROW.inset;
 	const labels = [note(all.length === 0 ? t.none : t.title, ROW.inset, ROW.inset)];
 	const digest = firstThatFits([t.digest], space - textWidth(t.title, ROW.px) - ROW.space, ROW.px);
 	if (all.length > 0) labels.push(note(digest, width - ROW.inset - textWidth(digest, ROW.px), ROW.inset));
 	let y = ROW.inset + ROW.height;
-	const images = firstOf(all, MAX_IMAGES.node).map((image) => {
+	const images = firstOf(all, most).map((image) => {
 		const row = { ...imageRow(image, machine, space, t), x: ROW.inset, y };
 		y += row.height;
 		return row;

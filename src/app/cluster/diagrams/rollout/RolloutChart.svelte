@@ -11,6 +11,7 @@
 	import type { DrawingProps } from '../diagram-props.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import Drawing from '../frame/Drawing.svelte';
+	import { enlarger } from '../frame/enlarge.ts';
 	import CheckMark from './CheckMark.svelte';
 	import { PX } from './labels.ts';
 	import type { Span } from './lanes.ts';
@@ -21,15 +22,22 @@
 
 	interface Props extends Pick<DrawingProps<unknown>, 'language' | 'onfocus'>, Pick<DiagramProps, 'onlook'> {
 		rollout: Rollout;
-		space: RolloutSpace;
+		room: RolloutSpace & { isStage: boolean };
 	}
 
-	let { rollout, space, language, onfocus, onlook }: Props = $props();
+	let { rollout, room, language, onfocus, onlook }: Props = $props();
 	const patterns = $props.id();
 	/** Distance from the vertical centre of a text line to its baseline, in px. */
 	const BASELINE_OFFSET = 4;
 	let texts = $derived(CLUSTER_TEXTS[language].rollout);
-	let layout = $derived(new RolloutLayout(rollout, space, language));
+	const enlarge = enlarger();
+	let { layout, space, zoom } = $derived(
+		enlarge(room, { minWidth: 740 }, (width) => {
+			const narrowed = { ...room, width, reserved: (room.reserved * width) / room.width };
+			const placed = new RolloutLayout(rollout, narrowed, language);
+			return { width, height: placed.height, layout: placed, space: narrowed };
+		})
+	);
 	let { top, bottom } = $derived(layout);
 	let left = $derived(layout.x(rollout.from));
 	let right = $derived(layout.x(rollout.to));
@@ -65,6 +73,7 @@
 	sentence={rolloutSentence(rollout, language)}
 	width={space.width}
 	height={layout.height}
+	{zoom}
 	peek={space.size === 'peek'}
 	{onfocus}
 >

@@ -19,12 +19,12 @@
 	let { view, size, language, onfocus, onlook, beside = 0 }: Props = $props();
 	// svelte-ignore state_referenced_locally
 	const whole = availableSpace(size, size === 'focus' ? 900 : 340, size === 'peek' ? 150 : 420);
-	let space = $derived({ width: whole.width, height: whole.height, size, reserved: beside });
+	let room = $derived({ width: whole.width, height: whole.height, isStage: whole.isStage, size, reserved: beside });
 </script>
 
 <div class="rollout" use:whole.observe>
 	{#if view.rollout}
-		<RolloutChart rollout={view.rollout} {space} {language} {onfocus} onlook={size === 'peek' ? undefined : onlook} />
+		<RolloutChart rollout={view.rollout} {room} {language} {onfocus} onlook={size === 'peek' ? undefined : onlook} />
 	{:else}
 		<Empty {...CLUSTER_TEXTS[language].rollout[view.isHidden ? 'hidden' : 'empty']} peek={size === 'peek'} />
 	{/if}

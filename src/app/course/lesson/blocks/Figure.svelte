@@ -2,8 +2,9 @@
 <script lang="ts">
 	import type { BlockOf } from '../../../../core/lesson/lesson-types.ts';
 	import SaveFigure from '../SaveFigure.svelte';
+	import OnStage from './OnStage.svelte';
 
-	let { block }: { block: BlockOf<'figure'> } = $props();
+	let { block, id }: { block: BlockOf<'figure'>; id?: string } = $props();
 	let picture = $state<HTMLElement>();
 
 	/** Lays a row out vertically if it's too wide. Wrapping would leave an arrow pointing at nothing. */
@@ -20,27 +21,38 @@
 	}
 </script>
 
+{#snippet rows()}
+	{#each block.rows as row, i (i)}
+		<div class="way">
+			<p class="label">{row.label}</p>
+			<div class="flow" {@attach turnIfWide}>
+				{#each row.flow as part, place (place)}
+					{#if place > 0}<svg width="18" height="12" viewBox="0 0 18 12" aria-hidden="true"
+							><path d="M1 6h15M12 2l4 4-4 4" /></svg
+						>{/if}
+					{#if typeof part === 'string'}
+						<span class="box">{part}</span>
+					{:else}
+						<span class="stack"
+							>{#each part as box, n (n)}<span class="box">{box}</span>{/each}</span
+						>
+					{/if}
+				{/each}
+			</div>
+		</div>
+	{/each}
+{/snippet}
+
+<!-- Printed blocks have no ID. -->
+{#if id}
+	<OnStage
+		><div class="large">{@render rows()}</div>
+		<p class="caption">{block.caption}</p></OnStage
+	>
+{/if}
 <figure>
 	<div bind:this={picture}>
-		{#each block.rows as row, i (i)}
-			<div class="way">
-				<p class="label">{row.label}</p>
-				<div class="flow" {@attach turnIfWide}>
-					{#each row.flow as part, place (place)}
-						{#if place > 0}<svg width="18" height="12" viewBox="0 0 18 12" aria-hidden="true"
-								><path d="M1 6h15M12 2l4 4-4 4" /></svg
-							>{/if}
-						{#if typeof part === 'string'}
-							<span class="box">{part}</span>
-						{:else}
-							<span class="stack"
-								>{#each part as box, n (n)}<span class="box">{box}</span>{/each}</span
-							>
-						{/if}
-					{/each}
-				</div>
-			</div>
-		{/each}
+		{@render rows()}
 	</div>
 	<SaveFigure {picture} caption={block.caption} />
 	<figcaption>{block.caption}</figcaption>
@@ -126,6 +138,55 @@
 		display: flex;
 		flex-wrap: wrap;
 		justify-content: center;
+	}
+
+	/* On the stage, the rows stand side by side, and each one runs from top to bottom. */
+	.large {
+		display: grid;
+		grid-auto-columns: minmax(0, 1fr);
+		grid-auto-flow: column;
+		text-align: center;
+	}
+
+	.large .way + .way {
+		margin: 0;
+		padding: 0;
+		border-top: 0;
+		border-left: 1px solid var(--line-2);
+	}
+
+	.large .label {
+		margin-bottom: 0.75rem;
+		color: var(--ink);
+		font-size: 1rem;
+	}
+
+	.large .flow {
+		flex-direction: column;
+		gap: 0.75rem;
+	}
+
+	.large .flow svg {
+		width: 18px;
+		rotate: 90deg;
+	}
+
+	.large .stack {
+		display: flex;
+		flex-wrap: wrap;
+		justify-content: center;
+	}
+
+	.large .box {
+		padding: 0.5rem 0.625rem;
+		border-color: var(--ink);
+		font-size: 0.9375rem;
+	}
+
+	.caption {
+		margin-top: 1rem;
+		color: var(--ink-2);
+		text-align: center;
 	}
 
 	path {

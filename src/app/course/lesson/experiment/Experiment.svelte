@@ -11,6 +11,7 @@
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import Frame from '../../figure/Frame.svelte';
 	import type { BlockProps } from '../blocks.ts';
+	import OnStage from '../blocks/OnStage.svelte';
 	import ExperimentPlot from './ExperimentPlot.svelte';
 	import { ExperimentRunner } from './experiment-runner.svelte.ts';
 	import SaveFigure from '../SaveFigure.svelte';
@@ -77,6 +78,7 @@
 	onDestroy(() => runner.clear());
 </script>
 
+<OnStage><ExperimentPlot {summary} {texts} label={caption} /></OnStage>
 <Frame {caption} aria-label="{t.title}: {caption}">
 	{#snippet controls()}
 		<div class="set">

@@ -26,7 +26,7 @@ export function stepEnds(
 	const picture = (shown: ClusterView): void => {
 		// Prefer the ingress diagram if the step sent any requests.
 		const hasRequests = shown.requestCount > requests && diagrams.includes('ingress');
-		const name = steps[step - 1]?.view ?? (hasRequests ? 'ingress' : diagrams[0]);
+		const name = steps[step - 1]?.viewAfter ?? steps[step - 1]?.view ?? (hasRequests ? 'ingress' : diagrams[0]);
 		const paper = diagramModule(name ?? 'replicas')?.printable ?? diagramModule(diagrams[0] ?? 'replicas')?.printable;
 		const view = paper?.view(shown, (machine) => session.shapeOf(machine));
 		if (step > 0 && paper?.hasContent(view)) ends.set(step, { paper, now: shown.now, view });
