@@ -50,7 +50,7 @@ it.each([
 it("shows a step's second diagram after its prediction, and lights up a name in a card by pointer and keyboard", async () => {
 	const page = await site.open('#/lesson/access-mesh/cost');
 	await page.waitForSelector('[role=tab][data-name=replicas][aria-selected=true]');
-	await page.locator('#lesson .choices button').first().click();
+	await page.locator('#lesson .ask [data-answers] button').first().click();
 	await expect.poll(() => page.locator('.focus [data-bridge=docker_gwbridge] [data-address]').count()).toBe(2);
 	const lit = (): Promise<(string | null)[]> =>
 		page.locator('.focus [data-pointed]').evaluateAll((all) => all.map((one) => one.getAttribute('data-machine')));
