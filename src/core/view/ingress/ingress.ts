@@ -181,7 +181,10 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 		ports,
 		flight,
 		stages,
-		traffic: trafficOf(stages, ways),
+		traffic: trafficOf(
+			stages,
+			ways.filter((way) => !precedesOutage(way, view))
+		),
 		last,
 		requests: total(ways),
 		failures: total(ways.filter(failureOf))
@@ -196,6 +199,12 @@ const isOldFailure = (flight: IngressRequest, view: ClusterView): boolean =>
 	flight.by !== 'visitor' &&
 	flight.failure !== undefined &&
 	(flight.isPast || (flight.failure === 'closed' && (lastAction(view)?.at ?? 0) > flight.t));
+
+/** Returns true for a path that visitors haven't taken since their requests began to fail, so it may be broken now. */
+function precedesOutage({ by, site, t }: JourneyView, view: ClusterView): boolean {
+	const tally = by === 'visitor' ? view.visitors.get(site)?.tally : undefined;
+	return tally !== undefined && tally.isFailing && t < tally.since;
+}
 
 const isShown = (task: TaskMark): boolean => isWanted(task) && (task.lost === '' || task.lost === 'unnoticed');
 

@@ -88,7 +88,9 @@ test('a request that failed earlier keeps its cross', () => {
 
 test('the drawn visit fails for the reason that the caption gives', () => {
 	const story = Swarm.swarm(1, 2).do('docker service create -d --name web -p 8080:80 --replicas 3 nginx');
-	story.do('fault block wrk1 4789', 1).do('fault block wrk2 4789', 1).do('visitors mgr1:8080', 20);
+	story.do('visitors mgr1:8080', 10).do('fault block wrk1 4789', 0).do('fault block wrk2 4789', 30);
+	// Only the way to the port and to the task on mgr1 still work.
+	expect(ingressView(story.world.view, () => 'worker').traffic).toHaveLength(2);
 	for (let i = 0; i < 20; i++) {
 		const { flight } = ingressView(story.do('true', 1).world.view, () => 'worker');
 		const told = [...story.world.view.visitors.values()][0]!.typicalFailure!.visit;
