@@ -3,7 +3,7 @@
 	draws labelled arrows and a tag over it. Screen readers get the same from the moment's sentence.
 -->
 <script lang="ts">
-	import { untrack } from 'svelte';
+	import { onDestroy } from 'svelte';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import type { Still } from '../../simulation/session/stills.ts';
@@ -15,15 +15,10 @@
 	const { settings, workspace } = useApp();
 	let moment = $derived(still.story.moments[still.index]!);
 
-	const before = untrack(() => workspace.focus);
-	let switchedTo = before;
 	$effect.pre(() => {
-		workspace.focus = switchedTo = moment.diagram;
+		workspace.ofMoment = moment.diagram;
 	});
-	// Return to the earlier diagram, unless the learner has chosen another one in the meantime.
-	$effect(() => () => {
-		if (workspace.focus === switchedTo) workspace.focus = before;
-	});
+	onDestroy(() => (workspace.ofMoment = undefined));
 
 	let layout = $state.raw<StillLayout>();
 	$effect(() => {

@@ -42,6 +42,8 @@ export class Workspace {
 	/** False for a real swarm, which doesn't provide the data for the optional panels. */
 	hasExtras = true;
 
+	/** The diagram of the moment that is being shown, which is in front of all others meanwhile. */
+	ofMoment = $state<DiagramName>();
 	/** The diagram that the lesson or the learner has selected. */
 	private selected = $state<DiagramName>('replicas');
 	/** The diagram that an event has put in front of `selected`. */
@@ -58,7 +60,7 @@ export class Workspace {
 
 	/** The diagram that is shown at full size. Setting it doesn't count as the learner's choice. */
 	get focus(): DiagramName {
-		return this.brought ?? this.selected;
+		return this.ofMoment ?? this.brought ?? this.selected;
 	}
 
 	set focus(name: DiagramName) {
@@ -69,7 +71,7 @@ export class Workspace {
 	/** Shows the diagram that the learner asked for. Events don't replace it for the rest of the step. */
 	choose(name: DiagramName): void {
 		this.focus = name;
-		this.figure = undefined;
+		this.figure = this.ofMoment = undefined;
 		this.chosenIn = this.step()?.key ?? '';
 	}
 
