@@ -55,7 +55,7 @@ export function appText(view: AppViewModel, language: Language): TextAlternative
 
 /** Returns the networks, secrets and configs that no service uses. */
 export const unusedIn = ({
-	idleNetworks,
+	idleNetworks = [],
 	unused
 }: AppViewModel): { kind: 'network' | AppResource['kind']; name: string }[] => [
 	...idleNetworks.map((name) => ({ kind: 'network' as const, name })),

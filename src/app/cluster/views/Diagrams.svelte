@@ -252,7 +252,10 @@
 		</div>
 		{#if hasPeeks && drawn}<SideDiagrams {session} {drawn} names={peeks.names} isVeiled={peeks.isVeiled} />{/if}
 		<!-- Screen readers have the figure in the lesson. -->
-		{#if isStage && workspace.figure && !settings.asText}<div class="cover" aria-hidden="true">
+		{#if isStage && workspace.figure && !settings.asText && !session.selection.still}<div
+				class="cover"
+				aria-hidden="true"
+			>
 				{@render workspace.figure()}
 			</div>{/if}
 	</div>

@@ -168,7 +168,7 @@
 			{:else if pane === 'terminal'}
 				{@render terminal()}
 			{:else}
-				<div class="whole">{@render diagram(undefined)}{@render explanation()}</div>
+				<div class="whole">{@render diagram()}{@render explanation()}</div>
 			{/if}
 		</main>
 	{/if}

@@ -25,7 +25,7 @@ export interface AppViewModel {
 	/** Secrets and configs that no service uses. */
 	unused: AppResource[];
 	/** The learner's overlay networks, if there's no service to show them with. */
-	idleNetworks: string[];
+	idleNetworks?: string[];
 	/** The latest request on each distinct path, oldest first. */
 	trips: RequestPath[];
 }

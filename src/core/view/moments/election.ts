@@ -10,8 +10,10 @@ interface Round {
 	campaign: Campaign;
 	/** The candidate's counts of its votes, starting with its own. */
 	counts: EventOf<'raft.votes'>[];
-	requests: EventOf<'net.send'>[];
-	lost: EventOf<'net.drop'>[];
+	/** The other managers. */
+	peers: string[];
+	/** The peers whose request was lost, or wasn't even sent because the connection was down. */
+	unreached: string[];
 	answers: EventOf<'net.send'>[];
 }
 
@@ -24,7 +26,7 @@ export function wonElection(found: Consequences, view: ClusterView): Story | und
 	if (!won || view.leader()?.machine !== won.where || view.leader()?.term !== won.term) return undefined;
 	const campaigns = campaignsOf(found).filter(({ seq }) => seq < won.seq);
 	const campaign = campaigns.findLast(({ where, term }) => where === won.where && term === won.term);
-	const round = campaign && roundOf(campaign, found);
+	const round = campaign && roundOf(campaign, found, view);
 	const count = round?.counts.findLast(({ seq }) => seq < won.seq);
 	if (!round || !count || count.needed === 1) return undefined;
 
@@ -36,7 +38,7 @@ export function wonElection(found: Consequences, view: ClusterView): Story | und
 			({ role, leader, term, t }) =>
 				role === 'follower' && leader === candidate && term === won.term && t - won.t < FOLLOW_MS
 		);
-	const first = roundOf(campaigns[0]!, found);
+	const first = roundOf(campaigns[0]!, found, view);
 	// An earlier round only counts as failed if it didn't produce a leader either.
 	const hasFailed =
 		first.campaign.term < won.term &&
@@ -67,10 +69,10 @@ export function wonElection(found: Consequences, view: ClusterView): Story | und
 export function failedElection(found: Consequences, view: ClusterView): Story | undefined {
 	const campaigns = campaignsOf(found);
 	for (const campaign of campaigns.slice(-3).reverse()) {
-		const round = roundOf(campaign, found);
+		const round = roundOf(campaign, found, view);
 		const count = round.counts.at(-1);
 		if (!count || count.granted >= count.needed || view.rafts.get(campaign.where)?.leader !== '') continue;
-		const isAnswered = round.lost.length + round.answers.length >= round.requests.length;
+		const isAnswered = round.unreached.length + round.answers.length >= round.peers.length;
 		const isOver = campaigns.some(({ where, seq }) => where === campaign.where && seq > campaign.seq);
 		if (!isAnswered && !isOver) continue;
 		const failed = failedMoment(round, false, Infinity);
@@ -83,16 +85,19 @@ export function failedElection(found: Consequences, view: ClusterView): Story | 
 const campaignsOf = (found: Consequences): Campaign[] =>
 	found.of('raft.role').filter(({ role }) => role === 'candidate');
 
-function roundOf(campaign: Campaign, found: Consequences): Round {
+function roundOf(campaign: Campaign, found: Consequences, view: ClusterView): Round {
 	const { where, term, seq } = campaign;
 	const votes = found.of('net.send').filter(({ kind }) => kind === 'V');
 	const requests = votes.filter(({ cause, reply }) => cause === seq && !reply);
 	const isAboutRequest = ({ cause }: { cause: number }): boolean => requests.some((request) => request.seq === cause);
+	const voters = view.rafts.get(where)?.voters ?? [];
+	const peers = unique([...voters, ...requests.map(({ to }) => to)]).filter((name) => name !== where);
+	const arrived = requests.filter(({ id }) => !found.of('net.drop').some((drop) => drop.id === id));
 	return {
 		campaign,
 		counts: found.of('raft.votes').filter((count) => count.where === where && count.term === term),
-		requests,
-		lost: found.of('net.drop').filter(({ id }) => requests.some((request) => request.id === id)),
+		peers: peers.sort(),
+		unreached: peers.filter((name) => !arrived.some(({ to }) => to === name)),
 		answers: votes.filter((answer) => answer.reply && isAboutRequest(answer))
 	};
 }
@@ -121,12 +126,10 @@ function actionMoment(found: Consequences): Moment {
 }
 
 /** Returns the moments in which a manager becomes a candidate, and asks for votes. */
-function askingMoments({ campaign, counts, requests, lost }: Round, found: Consequences): Moment[] {
+function askingMoments({ campaign, counts, peers, unreached }: Round, found: Consequences): Moment[] {
 	const { where: candidate, term, why } = campaign;
 	const leader = leaderBefore(found);
 	const isTimeout = why === 'election timeout';
-	const unreached = lost.map(({ to }) => to);
-	const peers = requests.map(({ to }) => to);
 	return [
 		{
 			at: campaign,
@@ -147,10 +150,10 @@ function askingMoments({ campaign, counts, requests, lost }: Round, found: Conse
 }
 
 /** @param before the sequence number of the next moment, after which the round's answers no longer count */
-function failedMoment({ campaign, counts, requests, answers }: Round, isFirst: boolean, before: number): Moment {
+function failedMoment({ campaign, counts, peers, answers }: Round, isFirst: boolean, before: number): Moment {
 	const candidate = campaign.where;
 	const count = counts.findLast(({ seq }) => seq < before) ?? counts[0]!;
-	const arrows = requests.map(({ to }): Arrow => {
+	const arrows = peers.map((to): Arrow => {
 		const answer = answers.find(({ from, seq }) => from === to && seq < count.seq);
 		const kind: ArrowKind = !answer ? 'no answer' : answer.reply === '+' ? 'yes' : 'no';
 		return answer ? { kind, from: to, to: candidate } : { kind, from: candidate, to };

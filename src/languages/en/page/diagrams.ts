@@ -34,9 +34,11 @@ export const diagrams = {
 		request: (n: number): string => `request ${n}`
 	},
 	explanation: {
+		chainTitle: 'How it happened',
 		nothing: 'This line explains what happens in the cluster.',
 		veiled: 'Explanations come in the debrief.',
-		latest: 'Show the latest event'
+		latest: 'Show the latest event',
+		close: 'Close'
 	},
 	fault: {
 		title: 'Break something',

@@ -13,6 +13,8 @@ export const predictions = {
 		/** The choice is HTML. */
 		youSaid: (choice: string): string => `You predicted “${choice}”.`,
 		stop: '.',
+		/** Labels in a lesson's list of missed predictions. */
+		review: { said: 'You said', happened: 'Result', why: 'Why' },
 		skipped: 'You skipped this question.'
 	}
 };

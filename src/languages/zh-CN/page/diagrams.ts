@@ -26,9 +26,11 @@ export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'explanation
 		request: (n) => `请求 ${n}`
 	},
 	explanation: {
+		chainTitle: '来龙去脉',
 		nothing: '这里会解释集群里发生的事情。',
 		veiled: '解释留到复盘时再看。',
-		latest: '显示最新事件'
+		latest: '显示最新事件',
+		close: '关闭'
 	},
 	fault: {
 		title: '制造故障',

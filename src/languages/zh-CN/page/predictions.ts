@@ -13,6 +13,7 @@ export const predictions: Pick<PageTexts, 'predict' | 'quiz'> = {
 		findOut: '想知道结果，可以重新开始这一步。',
 		youSaid: (choice) => `你的预测是“${choice}”。`,
 		stop: '。',
+		review: { said: '你的答案', happened: '实际结果', why: '原因' },
 		skipped: '你跳过了这个问题。'
 	}
 };

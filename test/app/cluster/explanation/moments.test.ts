@@ -48,6 +48,14 @@ describe('an election', () => {
 		).toEqual(['no answer', 'no answer']);
 	});
 
+	it('names the managers that a candidate has no connection to', () => {
+		const story = Story.swarm(4, 0).do('fault partition mgr1 mgr2 | mgr3 mgr4', 45);
+		const news = watchNews(story.world);
+		expect(news.sentences(news.read()!.story!).at(-2)).toMatch(
+			/^mgr\d asked mgr\d, mgr\d and mgr\d for their votes, but couldn't reach mgr\d and mgr\d$/
+		);
+	});
+
 	it("isn't offered for the first manager of a new swarm", () => {
 		const story = Story.swarm(1, 0, false).do('docker swarm init');
 		expect(watchNews(story.world).read()).toMatchObject({ story: undefined });

@@ -110,11 +110,11 @@
 		</div>
 		{#if missed.length > 0}<h2>{t.missed(missed.length)}</h2>{/if}
 		{#each missed as { key, step: { title }, ask, said, outcome } (key)}
-			{@const texts = settings.t.predict}
+			{@const texts = settings.t.predict.review}
 			<div class="missed">
 				<p lang={lesson.language}><small>{title}</small>{@html tiePunctuation(ask)}</p>
 				<dl>
-					<dt>{texts.youSaid}</dt>
+					<dt>{texts.said}</dt>
 					<dd lang={lesson.language}>{@html tiePunctuation(said.html)}</dd>
 					<dt>{texts.happened}</dt>
 					<dd lang={lesson.language}>{@html tiePunctuation(outcome.html)}</dd>
