@@ -47,6 +47,11 @@ export class Director<Place> {
 		return this.hold?.kind === 'end';
 	}
 
+	/** True while paused at a hold that isn't the end. */
+	get isResting(): boolean {
+		return this.hold !== undefined && !this.isPlaying && !this.isOver;
+	}
+
 	toggle(): void {
 		if (!this.isOver) this.setPlaying(!this.isPlaying);
 	}
@@ -92,11 +97,19 @@ export class Director<Place> {
 		}
 		this.hold = undefined;
 		this.isStepping = !this.isPlaying;
-		projector.run(true);
+	}
+
+	/**
+	 * Lets a frozen simulation run until the next hold. Call this before an action or a wait. Between two holds it stays
+	 * frozen, because the report that it's running could arrive late, and would close a moment's still.
+	 */
+	unfreeze(): void {
+		if (this.isStepping) this.projector.run(true);
 	}
 
 	/** Waits for `ms` at the viewer's speed, and for as long as Watch is paused. Never resolves after `close`. */
 	async sleep(ms: number): Promise<void> {
+		this.unfreeze();
 		if (!this.isHurried) await this.nap(ms / (this.projector.rate() || 1));
 		while (!this.isPlaying && !this.isStepping && !this.isClosed) await this.nap();
 		await this.unlessClosed();

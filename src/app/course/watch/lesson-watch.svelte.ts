@@ -47,8 +47,8 @@ export class LessonWatch implements Watching {
 	block = $state<number | undefined>();
 	/** Incremented whenever Watch starts again or ends, so that an unfinished start can give up. */
 	private starts = 0;
-	/** The IDs of the steps in which Watch has done something. */
-	private readonly acted = new Set<string>();
+	/** For each action that Watch has begun, the ID of its step. */
+	private acted: string[] = [];
 	/** The lesson and the simulation that `stage` is playing. */
 	private playing: { lesson: Lesson; initial: Session['initial'] } | undefined;
 	private readonly stopEffects: () => void;
@@ -77,7 +77,7 @@ export class LessonWatch implements Watching {
 		const start = ++this.starts;
 		this.stage?.close();
 		this.stage = this.block = undefined;
-		this.acted.clear();
+		this.acted = [];
 		session.notes.clear();
 		// The moments' sentences need the diagrams' texts.
 		await Promise.all([
@@ -114,6 +114,8 @@ export class LessonWatch implements Watching {
 		const { lessonNav, lessons, notices, router, saving, settings } = this.app;
 		const { notes, time, facts } = session;
 		const { step } = lessonNav.guide;
+		// A command that's still being typed never runs.
+		if (this.stage?.isTyping) this.acted.pop();
 		this.close();
 		for (const id of this.acted) notes.played[id] = true;
 		if (lessonNav.guide.isDone) notes.played[step.id] = true;
@@ -141,6 +143,7 @@ export class LessonWatch implements Watching {
 		const { note } = notices;
 		await lessonNav.goToStep(lessonNav.step + 1);
 		notices.note ??= note;
+		if (lessonNav.lesson && lessonNav.guide.step.challenge) this.resetDiagram();
 	}
 
 	/** Returns to where the learner was before. */
@@ -171,7 +174,7 @@ export class LessonWatch implements Watching {
 
 	private async play(stage: SessionStage<View>, from: number): Promise<void> {
 		const { lesson, session } = this;
-		const { lessonNav, workspace } = this.app;
+		const { lessonNav } = this.app;
 		const page = { guide: lessonNav.guide, session };
 		for (let index = from; ; index++) {
 			const step = lesson.steps[index]!;
@@ -184,10 +187,15 @@ export class LessonWatch implements Watching {
 			this.showStep(index + 1);
 			// The worker has to confirm the new step before its goals and results mean anything.
 			await stage.until(() => session.facts.presentLesson?.current === index + 1, Infinity);
-			// A moment's diagram mustn't stay for the steps that follow.
-			workspace.focus = lesson.steps[index + 1]!.view ?? lesson.view[0] ?? diagramsOf(lesson.cluster)[0]!;
+			this.resetDiagram();
 		}
 		await stage.hold({ kind: 'end', block: Infinity, ms: Infinity });
+	}
+
+	/** Shows the step's own diagram, because a moment's diagram mustn't stay for the steps that follow. */
+	private resetDiagram(): void {
+		const { lesson, app } = this;
+		app.workspace.focus = app.lessonNav.guide.step.view ?? lesson.view[0] ?? diagramsOf(lesson.cluster)[0]!;
 	}
 
 	private showStep(index: number): void {
@@ -212,7 +220,7 @@ export class LessonWatch implements Watching {
 		const { session } = this;
 		const { workspace, lessonNav, settings } = this.app;
 		const { step } = lessonNav.guide;
-		this.acted.add(step.id);
+		this.acted.push(step.id);
 		this.block = block;
 		if (block !== HEADING && step.blocks[block]!.turn) {
 			const turn = step.blocks.findLastIndex(({ type }, index) => type === 'turn' && index < block);
@@ -248,6 +256,7 @@ export class LessonWatch implements Watching {
 		const isChanged = session.time.isChanging || session.files.tabs.some(({ draft }) => draft !== undefined);
 		const { initial } = session;
 		const { lesson } = lessonNav;
+		const isRunning = session.playback.status.playing;
 		untrack(() => {
 			if (isAway) {
 				this.close();
@@ -258,6 +267,8 @@ export class LessonWatch implements Watching {
 			else if ((isChanged && !stage.isSending) || initial !== playing.initial) this.takeOver();
 			// A translation can split its text into other blocks.
 			else if (lesson && lesson !== playing.lesson) void this.goTo(lessonNav.step);
+			// The clock has a Play button, too.
+			else if (isRunning && session.playback.isPlaying && stage.director.isResting) stage.director.setPlaying(true);
 		});
 	}
 }

@@ -96,14 +96,22 @@ export async function playCues(cues: readonly Cue[], script: Script, stage: Stag
 
 	async function act(cue: Act, block: number): Promise<void> {
 		queue.splice(queue.indexOf(cue), 1);
-		let printed = '';
-		for (const action of cue.actions) printed += await stage.perform(action, block);
+		const [first, ...waits] = cue.actions as [Action, ...Action[]];
+		const printed = await stage.perform(first, block);
 		// Only wait where the solution does, or where a learner would have to: a command may be meant to see unfinished work.
 		const isLast = !nextAct() && !queue.some((later) => later.type === 'ask' && script.isShown(later.block));
+		const [next] = queue;
+		// The text below a fault says what to look for, so it comes before the wait.
+		if (first.type === 'fault' && (isLast || waits.length > 0) && next?.type === 'read' && script.isShown(next.block)) {
+			queue.shift();
+			await stage.hold({ kind: 'text', block: next.block, ms: next.ms });
+		}
+		for (const wait of waits) await stage.perform(wait, block);
 		if (isLast) {
 			await finish();
 			await stage.until(() => !stage.isUnderWay(), SETTLE_MS);
 		} else await reveal(queue[0]!.block);
+		if (first.type === 'wait') return;
 		await stage.hold({ kind: 'output', block, ms: cue.ms ?? outputMs(printed) });
 		if (isLast || !stage.isUnderWay()) await showMoments(block);
 	}

@@ -82,6 +82,11 @@ export class SessionStage<View> implements Stage {
 		);
 	}
 
+	/** True while a command has been typed in part, or is waiting for Enter. */
+	get isTyping(): boolean {
+		return this.machines.typingOn !== undefined;
+	}
+
 	async perform(action: Action, block: number): Promise<string> {
 		const { terminals } = this.session;
 		await this.sleep(0);
@@ -97,6 +102,7 @@ export class SessionStage<View> implements Stage {
 		const { director, session } = this;
 		if (isTrue()) return true;
 		await this.toPresent();
+		director.unfreeze();
 		let waited = 0;
 		const timer = setInterval(() => {
 			if (session.playback.isRunning) waited += TICK_MS * session.playback.speed;

@@ -8,7 +8,7 @@ import { isRemoteLesson } from '../routing/remote-lesson.ts';
 import { PRACTICE_STEP } from '../routing/route.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import { readUiState } from '../../work/saving/ui-state.ts';
-import { hasVariants, rememberTab, worldOfLesson } from '../../work/saving/lesson-worlds.ts';
+import { forgetShared, hasVariants, rememberTab, worldOfLesson } from '../../work/saving/lesson-worlds.ts';
 import { RECORDINGS } from '../../work/saving/lazy.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { saveValue, loadValue } from '../../work/storage/storage.ts';
@@ -115,6 +115,7 @@ export class Lessons {
 	resume(id: string): void {
 		const { router, saving, lessonNav } = this.app;
 		if (lessonNav.lesson?.id === id && saving.lessonAutosaver?.isShared) return this.leaveShared();
+		forgetShared(id, saving.worlds);
 		const step = saving.allProgress.of(id)?.step ?? '';
 		// If the lesson is still open, prefer its current step to the saved one.
 		const here = lessonNav.lesson?.id === id ? lessonNav.lesson.steps[lessonNav.step]?.id : undefined;

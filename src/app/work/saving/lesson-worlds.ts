@@ -29,6 +29,11 @@ export function rememberTab(lesson: string, world: string): void {
 	}
 }
 
+/** Makes this tab resume the learner's own session of a lesson, if it was using a shared one. */
+export function forgetShared(lesson: string, worlds: WorldStore): void {
+	if (worlds.get(worldOfTab(lesson) ?? '')?.isShared) rememberTab(lesson, '');
+}
+
 function worldOfTab(lesson: string): string | undefined {
 	try {
 		return sessionStorage.getItem(`swarmlab.${lesson}`) ?? undefined;

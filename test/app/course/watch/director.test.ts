@@ -71,6 +71,25 @@ it('steps back and forth without repeating an action, and stays where it has ste
 	expect(director.isOver).toBe(true);
 });
 
+it("doesn't let the simulation run between two holds that are stepped through", async () => {
+	const runs: boolean[] = [];
+	const director = new Director<undefined>({
+		place: () => undefined,
+		show: () => Promise.resolve(),
+		canShow: () => true,
+		run: (isRunning) => void runs.push(isRunning),
+		rate: () => 1,
+		isDiverted: () => false
+	});
+	void director
+		.stay({ kind: 'output', block: 0, ms: 1000 })
+		.then(() => director.stay({ kind: 'moment', block: 0, ms: 1000 }));
+	await pass(0);
+	director.step(1);
+	await pass(0);
+	expect([director.hold?.kind, runs.includes(true)]).toEqual(['moment', false]);
+});
+
 it('pauses when the viewer looks at another time', async () => {
 	const { director, seen } = begin();
 	seen.isDiverted = true;

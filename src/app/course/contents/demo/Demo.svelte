@@ -66,7 +66,7 @@
 	// Stop the tour's worker on unmount, so that it doesn't compete with a lesson for the CPU.
 	$effect(() => {
 		if (!hasLoaded) return;
-		const own = untrack(() => new LIVE.loaded!.Tour(app));
+		const own = untrack(() => new LIVE.loaded!.Tour(app, () => DEMO_TEXTS[settings.language]));
 		tour = own;
 		void untrack(() => own.start(isWanted));
 		return () => own.close();

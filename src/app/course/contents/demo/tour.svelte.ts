@@ -1,4 +1,5 @@
 import type { DiagramName } from '../../../../core/lesson/lesson-types.ts';
+import type { DemoTexts } from '../../../../languages/en/demo.ts';
 import { momentsOf } from '../../../cluster/explanation/moments.svelte.ts';
 import type { AppState } from '../../../page/state/app-state.svelte.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
@@ -6,7 +7,6 @@ import { renewSpare } from '../../../simulation/worker-client/spare.ts';
 import { SessionStage } from '../../watch/session-stage.svelte.ts';
 import { playTour } from './play-tour.ts';
 import { INITIAL_RECORDING, SCENES, TERMINAL_MACHINE } from './story.ts';
-import { DEMO_TEXTS } from './texts.ts';
 
 /** The start page's tour. It has a session of its own, which is never saved. */
 export class Tour {
@@ -21,7 +21,11 @@ export class Tour {
 	/** The main diagram of the lesson or sandbox that the learner came from. */
 	private readonly focusBefore: DiagramName;
 
-	constructor(private readonly app: AppState) {
+	/** @param texts returns the captions. Importing them here would cost the start page a request for a shared chunk. */
+	constructor(
+		private readonly app: AppState,
+		private readonly texts: () => DemoTexts
+	) {
 		this.session = app.newSession();
 		this.focusBefore = app.workspace.focus;
 		// The tour has taken the spare worker, so start a new spare for the first lesson.
@@ -34,7 +38,7 @@ export class Tour {
 
 	get caption(): string {
 		const { language } = this.app.settings;
-		const texts = DEMO_TEXTS[language];
+		const texts = this.texts();
 		const moments = momentsOf(this.session);
 		const scene = SCENES[this.scene];
 		if (moments.index !== undefined) return moments.sentence(moments.index, language);
@@ -69,8 +73,7 @@ export class Tour {
 	}
 
 	private async play(stage: SessionStage<undefined>): Promise<void> {
-		const texts = DEMO_TEXTS[this.app.settings.language];
-		this.hasGoneWrong = !(await playTour(stage, this.session.facts.present.cluster, texts));
+		this.hasGoneWrong = !(await playTour(stage, this.session.facts.present.cluster, this.texts()));
 		await stage.hold({ kind: 'end', block: SCENES.length, ms: Infinity });
 	}
 

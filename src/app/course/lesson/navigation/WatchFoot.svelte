@@ -23,7 +23,8 @@
 	let news = $derived.by(() => {
 		if (challenge) return t.challenge(challenge.title);
 		if (isOver) return t.end;
-		return director?.isPlaying === false ? t.paused : '';
+		if (director?.isPlaying !== false) return '';
+		return settings.touch ? t.paused : t.pausedWithKeys;
 	});
 	let status = $derived.by(() => {
 		const speed = watch?.stage?.fastSpeed;
