@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { page as en } from '../../../src/languages/en/page.ts';
 import { checksOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { readLesson } from '../../../src/site/find-lessons.ts';
 import { Learner, type DiagramKey } from '../lessons/learner.ts';

@@ -120,12 +120,12 @@ describe('terminals', () => {
 		const [id] = (await row.textContent())!.split(' ');
 		const place = (await row.boundingBox())!;
 		await page.mouse.move(place.x + 20, place.y + 8);
+		await expect.poll(() => page.locator('.explanation strong').textContent()).toMatch(/^web\.2 is running on /);
 		await expect.poll(() => rings(page)).toHaveLength(1);
 		expect((await rings(page))[0]).toMatch(new RegExp(`^task ${id}`));
 		await expect
 			.poll(() => row.locator('span', { hasText: id! }).evaluate((span) => getComputedStyle(span).textDecorationLine))
 			.toBe('underline');
-		await expect.poll(() => page.locator('.explanation strong').textContent()).toMatch(/^web\.2 is running on /);
 		await page.mouse.move(700, 200);
 		await expect.poll(() => rings(page)).toEqual([]);
 	});

@@ -134,8 +134,8 @@
 		stroke-width: 1;
 	}
 
-	/* Replicas rings tasks that have just started, which would compete with the moment's own rings. */
-	:global(.place:has(> svg.moment) rect:is(.new, .new-outline)) {
+	/* Hide the diagrams' own rings on new tasks and arrow of a forwarded command, which would compete with the moment. */
+	:global(.place:has(> svg.moment) :is(rect.new, rect.new-outline, .forwarded)) {
 		display: none;
 	}
 

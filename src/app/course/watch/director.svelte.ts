@@ -99,10 +99,7 @@ export class Director<Place> {
 		this.isStepping = !this.isPlaying;
 	}
 
-	/**
-	 * Lets a frozen simulation run until the next hold. Call this before an action or a wait. Between two holds it stays
-	 * frozen, because the report that it's running could arrive late, and would close a moment's still.
-	 */
+	/** Lets a frozen simulation run until the next hold. Call this before an action or a wait. */
 	unfreeze(): void {
 		if (this.isStepping) this.projector.run(true);
 	}

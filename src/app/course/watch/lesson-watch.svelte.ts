@@ -1,13 +1,7 @@
 import { untrack } from 'svelte';
 import { applyChange } from '../../../core/lesson/files/apply-change.ts';
 import type { FileChange } from '../../../core/lesson/files/change.ts';
-import {
-	diagramsOf,
-	type Action,
-	type DiagramName,
-	type Lesson,
-	type Step
-} from '../../../core/lesson/lesson-types.ts';
+import type { Action, DiagramName, Lesson, Step } from '../../../core/lesson/lesson-types.ts';
 import { isDesktop } from '../../page/settings/layout.ts';
 import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 import type { AppState } from '../../page/state/app-state.svelte.ts';
@@ -143,7 +137,6 @@ export class LessonWatch implements Watching {
 		const { note } = notices;
 		await lessonNav.goToStep(lessonNav.step + 1);
 		notices.note ??= note;
-		if (lessonNav.lesson && lessonNav.guide.step.challenge) this.resetDiagram();
 	}
 
 	/** Returns to where the learner was before. */
@@ -187,15 +180,8 @@ export class LessonWatch implements Watching {
 			this.showStep(index + 1);
 			// The worker has to confirm the new step before its goals and results mean anything.
 			await stage.until(() => session.facts.presentLesson?.current === index + 1, Infinity);
-			this.resetDiagram();
 		}
 		await stage.hold({ kind: 'end', block: Infinity, ms: Infinity });
-	}
-
-	/** Shows the step's own diagram, because a moment's diagram mustn't stay for the steps that follow. */
-	private resetDiagram(): void {
-		const { lesson, app } = this;
-		app.workspace.focus = app.lessonNav.guide.step.view ?? lesson.view[0] ?? diagramsOf(lesson.cluster)[0]!;
 	}
 
 	private showStep(index: number): void {

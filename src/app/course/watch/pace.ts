@@ -8,9 +8,12 @@ const GLANCE_MS = 1000;
 const CHINESE = /\p{Script=Han}/gu;
 
 export function readingMs(html: string): number {
-	const text = html.replace(/<\/(?:p|li|td|th)>/g, ' ').replace(/<[^>]*>/g, '');
+	const text = html.replace(/<\/(?:p|li|td|th)>/g, ' ').replace(/<[^<>]*>/g, '');
 	const characters = text.match(CHINESE)?.length ?? 0;
-	const words = text.replace(CHINESE, ' ').match(/\S*[\p{L}\d]\S*/gu)?.length ?? 0;
+	const words = text
+		.replace(CHINESE, ' ')
+		.split(/\s+/)
+		.filter((word) => /[\p{L}\d]/u.test(word)).length;
 	return GLANCE_MS + words * WORD_MS + characters * CHARACTER_MS;
 }
 

@@ -19,6 +19,8 @@ export class Playback {
 	effectiveSpeed = $state(1);
 	/** Returns true if the current lesson step only needs time to pass. */
 	isStepWaiting = $state.raw<() => boolean>(() => false);
+	/** Called before the simulation is told to play, or to take one step. */
+	onAdvance = (): void => {};
 	/** The speed that the learner has chosen. */
 	speed = 1;
 	/** The most recently requested play state. `status` catches up once the worker confirms it. */
@@ -81,6 +83,7 @@ export class Playback {
 		if (past) return void past.step(1);
 		this.isPausedByUser = true;
 		this.isPlaying = false;
+		this.onAdvance();
 		void this.call('stepEvent');
 	};
 
@@ -190,6 +193,7 @@ export class Playback {
 
 	private setPlaying(isPlaying: boolean): void {
 		this.isPlaying = isPlaying;
+		if (isPlaying) this.onAdvance();
 		void this.call(isPlaying ? 'play' : 'pause');
 	}
 }

@@ -155,6 +155,8 @@ export class Session {
 		this.call = source.call;
 		this.time = new TimeMachine(this, source);
 		this.playback = new Playback(source.call, () => (facts.pastView ? this.time : undefined));
+		// A still would hide what happens from now on.
+		this.playback.onAdvance = () => this.stills.reset();
 		this.terminals = new Terminals(
 			facts,
 			{
@@ -530,8 +532,6 @@ export class Session {
 	private handleFrame(...[status, events, lesson, printed]: Parameters<SourceListener['frame']>): void {
 		this.facts.apply(events, lesson);
 		this.selection.apply(events);
-		// The learner has resumed the simulation, so a still would hide what's happening.
-		if (status.playing && !this.playback.status.playing && this.selection.still) this.stills.reset();
 		this.playback.setStatus(status);
 		this.terminals.setReaders(status.read);
 		// Ignore `undo` commands during a replay, because they already took effect when they were recorded.

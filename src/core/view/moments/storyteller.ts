@@ -26,17 +26,23 @@ export class Storyteller {
 	storyOf(news: SeenEvent, view: ClusterView): Story | undefined {
 		if (news.type === 'journey') return this.checked(news.by === 'visitor' ? undefined : requestStory(news));
 		const since = Math.max(lastAction(view)?.seq ?? 0, view.lastFaultSeq);
-		// Simulated visitors aren't caused by the action whose effects they see.
-		const action = this.actionOf(news.type === 'visit' ? (this.log.find(since) ?? news) : news);
-		if (!action) return undefined;
-		const found = this.consequencesOf(action);
 		// A story that was over before the last action or step isn't what has just happened.
 		const cutoff = Math.max(since, news.seq > view.step.seq ? view.step.seq : 0);
-		for (const tell of STORIES) {
-			const story = this.checked(tell(found, view, news));
-			if (story && story.moments.at(-1)!.at.seq > cutoff) return story;
-		}
-		return undefined;
+		const storyFrom = (event: SeenEvent | undefined): Story | undefined => {
+			const action = event && this.actionOf(event);
+			if (!action) return undefined;
+			const found = this.consequencesOf(action);
+			for (const tell of STORIES) {
+				const story = this.checked(tell(found, view, news));
+				if (story && story.moments.at(-1)!.at.seq > cutoff) return story;
+			}
+			return undefined;
+		};
+		// Simulated visitors aren't caused by the action whose effects they see.
+		if (news.type === 'visit') return storyFrom(this.log.find(since));
+		// A manager that is cut off campaigns again and again, which mustn't hide the result of a later command.
+		const later = news.type === 'raft.role' && news.role !== 'leader' ? storyFrom(this.log.find(since)) : undefined;
+		return later?.result ? later : storyFrom(news);
 	}
 
 	private checked(story: Story | undefined): Story | undefined {

@@ -51,11 +51,12 @@ export function taskStory(found: Consequences, view: ClusterView, news: SeenEven
 	moments.push(...startMoments(found, batch, followed));
 
 	const services = unique(batch.map(({ service }) => service));
+	const running = reached(found, idOf(followed), 'running');
 	const result: Statement | undefined =
-		isDone && batch.length > 1
+		batch.length > 1
 			? { is: 'started', service: services.length === 1 ? services[0] : undefined, count: batch.length }
-			: undefined;
-	return { kind: 'task', result, moments: trimmed(moments, MAX_MOMENTS) };
+			: running && { is: 'event', event: running };
+	return { kind: 'task', result: isDone ? result : undefined, moments: trimmed(moments, MAX_MOMENTS) };
 }
 
 /** Returns the story of nodes that stopped sending heartbeats and are still Down, and of their tasks' replacements. */

@@ -56,6 +56,12 @@ describe('an election', () => {
 		);
 	});
 
+	it("that keeps failing on one side doesn't hide a later command's result on the other", () => {
+		const { story, headline } = swarm();
+		story.do('fault partition mgr3 | mgr1 mgr2 wrk1 wrk2', 60).do('docker service scale -d web=6', 60);
+		expect(headline()).toBe('Both new web tasks are running');
+	});
+
 	it("isn't offered for the first manager of a new swarm", () => {
 		const story = Story.swarm(1, 0, false).do('docker swarm init');
 		expect(watchNews(story.world).read()).toMatchObject({ story: undefined });

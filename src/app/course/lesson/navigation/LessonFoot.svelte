@@ -190,6 +190,7 @@
 	}
 
 	.ghost {
+		min-width: var(--hit);
 		padding-inline: 0.625rem;
 	}
 
@@ -234,11 +235,6 @@
 		.shortcut {
 			padding-inline: 0.125rem;
 			font-size: 0.75rem;
-		}
-
-		.back,
-		.watch {
-			min-width: var(--hit);
 		}
 
 		:is(.back, .watch) span {

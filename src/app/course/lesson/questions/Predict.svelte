@@ -79,7 +79,7 @@
 					<span class="verdict">{t.right}</span>
 				{:else if said}
 					{@html tiePunctuation(t.youSaid(said.html))}
-				{:else if !outcome}
+				{:else if !outcome && !lessonNav.watch}
 					{t.skipped}
 				{/if}
 				{#if outcome}{@html tiePunctuation(outcome.because)}{/if}
