@@ -42,13 +42,20 @@ export function applicationSentences(
 	];
 }
 
-export function stackTables({ services }: ReplicasViewModel, { replicas }: ClusterTexts): TextTable[] {
-	if (services.every(({ stack }) => stack === '')) return [];
+export function serviceTables({ services }: ReplicasViewModel, { replicas, comma }: ClusterTexts): TextTable[] {
+	if (services.every((band) => band.stack === '' && replicas.policies(band).length === 0)) return [];
 	const rows = byStack(services)
 		.flatMap((group) => group.services)
 		.map((band) => ({
 			key: band.id,
-			cells: [band.name, band.stack, replicas.run(band), band.image, replicas.ports(band)],
+			cells: [
+				band.name,
+				band.stack,
+				replicas.run(band),
+				band.image,
+				replicas.ports(band),
+				replicas.policies(band).join(comma)
+			],
 			seq: band.seq
 		}));
 	return [{ caption: replicas.table.services, head: replicas.table.serviceHead, rows }];

@@ -7,7 +7,7 @@ import {
 	applicationSentences,
 	containerTables,
 	imageTables,
-	stackTables,
+	serviceTables,
 	visitorTables,
 	volumeTables
 } from './replicas-details.ts';
@@ -162,7 +162,7 @@ export function replicasText(view: ReplicasViewModel, language: Language): TextA
 	});
 	const volumes = view.columns.flatMap((column) => column.volumes);
 	tables.push(
-		...stackTables(view, texts),
+		...serviceTables(view, texts),
 		...containerTables(view, texts),
 		...imageTables(view, texts),
 		...volumeTables(volumes, texts),

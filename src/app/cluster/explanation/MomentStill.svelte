@@ -135,7 +135,7 @@
 	}
 
 	/* Hide the diagrams' own rings on new tasks and arrow of a forwarded command, which would compete with the moment. */
-	:global(.place:has(> svg.moment) :is(rect.new, rect.new-outline, .forwarded)) {
+	:global(.place:has(> svg.moment) :is(rect.new, rect.new-outline, g.forward)) {
 		display: none;
 	}
 

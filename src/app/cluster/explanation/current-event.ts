@@ -75,7 +75,10 @@ function isInternal(event: SeenEvent): boolean {
  */
 function isNoOpOrStale(event: SeenEvent, since: number, past: EventLog): boolean {
 	if (event.type === 'service.change') return event.what === 'updated' && event.detail === 'no changes';
-	if (event.type !== 'task.state' || event.task.state !== 'shutdown') return false;
+	if (event.type !== 'task.state') return false;
+	// A node that comes back reports its old tasks as failed, although they were replaced long ago.
+	const isGivenUp = event.task.state === 'failed' && event.wasDesired === 'shutdown';
+	if (event.task.state !== 'shutdown' && !isGivenUp) return false;
 	return (reasonsOf(event, (seq) => past.find(seq)).at(-1)?.seq ?? since) < since;
 }
 

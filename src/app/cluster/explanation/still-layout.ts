@@ -110,5 +110,7 @@ function wayOf(arrow: Arrow, moment: Moment, marks: Marks, index: number): { fro
 		x: centreOf(box).x,
 		y: Math.min(box.y + box.height, marks.height) - 18 - index * (LABEL_HEIGHT + 4)
 	});
-	return { from: foot(from), to: foot(to) };
+	// A lost message ends before the receiver's column, so that its cross doesn't seem to mark the receiver.
+	const short = toneOf(arrow) === 'lost' ? Math.sign(a.x - b.x) * (to.width / 2 + GAP) : 0;
+	return { from: foot(from), to: { ...foot(to), x: b.x + short } };
 }

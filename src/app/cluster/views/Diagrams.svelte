@@ -302,7 +302,7 @@
 
 	.cover {
 		position: absolute;
-		z-index: 2;
+		z-index: 6;
 		inset: 0;
 		display: grid;
 		align-content: safe center;

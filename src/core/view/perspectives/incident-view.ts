@@ -35,7 +35,7 @@ export function incidentView(view: ClusterView, viewer?: string): ClusterView {
 
 /** Removes a service's settings. Keeps the names of its mounts, so that its volumes don't seem to have disappeared. */
 function withoutSettings(whole: ServiceSummary): ServiceSummary {
-	const { updateConfig: _, rollbackConfig: __, settings: ___, ...service } = whole;
+	const { updateConfig: _, rollbackConfig: __, settings: ___, logDriver: ____, ...service } = whole;
 	const wiring = wiringOf(whole, []);
 	return wiring ? { ...service, wiring: { ...wiring, secrets: [], configs: [] } } : service;
 }

@@ -35,6 +35,8 @@ export interface RaftViewModel {
 	loss: number;
 	/** The last request that a follower has forwarded to the leader, in this step and since the last fault. */
 	forwarded: { from: string; to: string } | undefined;
+	/** True if autolock is on. It's false in a single manager's view, which incidents use. */
+	hasAutolock: boolean;
 }
 
 export interface RaftManager {
@@ -249,7 +251,8 @@ export function raftView(view: ClusterView, shapeOf: ShapeOf, window: LogWindow 
 		beliefs,
 		troubles: view.faults.links,
 		loss: view.faults.loss.raft,
-		forwarded: forwardedIn(view, managers)
+		forwarded: forwardedIn(view, managers),
+		hasAutolock: view.seenBy === '' && view.bestStore()?.swarm?.autolock === true
 	};
 }
 

@@ -77,6 +77,10 @@ export interface ServiceBand {
 	/** The network that has no free address for the service's new tasks, if any. */
 	fullNetwork: FullNetwork | undefined;
 	/** One cell for each desired replica, in slot order. */
+	/** The pace of future updates, if it isn't Docker's default. Undefined during an update, which shows its own. */
+	pace: ServiceSummary['updateConfig'];
+	/** The service's own logging driver, or ''. */
+	logDriver: string;
 	slots: SlotCell[];
 	update: UpdateProgress | undefined;
 	seq: number | undefined;
@@ -534,6 +538,7 @@ function bandOf(
 	// Since Docker 20.10, `docker service ls` also counts tasks on nodes that are down.
 	const countsDownNodes = parseInt(view.machines.get(view.leader()?.machine ?? '')?.era ?? '') >= 20;
 	const updated = slots.filter((cell) => cell.isUpdated).length;
+	const pace = service.updateConfig;
 	return {
 		id: service.id,
 		name: service.name,
@@ -553,6 +558,8 @@ function bandOf(
 			service.settings && own.some(({ state }) => state === 'new')
 				? fullNetworkOf(service, view.bestStore()!)
 				: undefined,
+		pace: !updating && pace && (pace.parallelism !== 1 || pace.delayMs > 0) ? pace : undefined,
+		logDriver: service.logDriver ?? '',
 		slots,
 		update:
 			updating && (versions.matter || service.updateState !== 'updating')

@@ -31,7 +31,7 @@ const statements: Statements = {
 		` without a heartbeat from a leader, so it became a candidate for term ${term}`
 	],
 	asked: ({ candidate, peers, unreached }) => [
-		`${candidate} asked ${listSome(peers)} for ${one(peers, 'its vote', 'their votes')}`,
+		`${candidate} voted for itself and asked ${listSome(peers)} for ${one(peers, 'its vote', 'their votes')}`,
 		unreached.length > 0
 			? `, but couldn't reach ${unreached.length === peers.length ? one(peers, 'it', 'them') : listSome(unreached)}`
 			: ''
@@ -58,12 +58,16 @@ const statements: Statements = {
 	],
 	running: ({ others }, event) => [
 		event,
-		others === 0 ? '' : others === 1 ? ', and so is the other new task' : `, and so are ${others} other new tasks`
+		others === 0
+			? ''
+			: others === 1
+				? ', and the other new task has started, too'
+				: `, and ${others} other new tasks have started, too`
 	],
 	started: ({ service, count: n }) => [`${all(n)} new ${service ? `${service} ` : ''}tasks are running`, ''],
 	silent: ({ leader, nodes }) => [
 		`${leader} got no heartbeats from ${listSome(nodes)}`,
-		`, but kept waiting and left ${one(nodes, 'its', 'their')} tasks alone`
+		", but kept waiting and didn't replace any tasks yet"
 	],
 	down: ({ leader, nodes, afterMs }) => [`${leader} marked ${listSome(nodes)} Down`, ` after ${lasting(afterMs)}`],
 	moved: ({ nodes, count: n }) => [
@@ -79,8 +83,8 @@ const statements: Statements = {
 	replaced: ({ task, node }) => [`The new ${task} started running`, ` on ${node}`],
 	next: ({ task }) => [`Only then did the update move on to ${task}`, ''],
 	updated: ({ service, count: n, image, isRollback }) => [
-		isRollback ? `${service} has been rolled back` : `${service} has been updated${image ? ` to ${image}` : ''}`,
-		`: ${n === 1 ? 'its new task is' : `${all(n).toLowerCase()} new tasks are`} running`
+		`The ${isRollback ? 'rollback' : 'update'} has replaced ${count(n, `${service} task`)}`,
+		`, and the new ${n === 1 ? 'one is' : 'ones are'} running${image ? ` ${image}` : ''}`
 	],
 	sent: ({ client, address, machine }) => [
 		`${client ?? 'Your browser'} sent a request to ${address}`,

@@ -4,6 +4,8 @@ import { clock, THIN_SPACE } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
 import { count, list } from './phrases.ts';
 
+const AUTOLOCK = 'Autolock is on: a restarted manager needs the unlock key.';
+
 export const raft = {
 	name: 'Raft diagram',
 	none: { title: 'No managers.', text: 'creates the first one.' },
@@ -11,6 +13,7 @@ export const raft = {
 	gone: 'None of these machines is managing a swarm now.',
 	quorum: 'Quorum',
 	rings: "A follower's ring is its election timer. Heartbeats refill it.",
+	autolock: AUTOLOCK,
 	/** Returns the label next to a worker's name. */
 	worker(mark: MachineMark): string {
 		const kind = mark.shape === 'manager' ? 'not in Raft' : machine.kind.worker;
@@ -63,10 +66,10 @@ export const raft = {
 	/** Labels the arrow from a follower to the leader. */
 	forward: 'forwarded',
 	/** Adds what has happened on the links to the diagram's summary. */
-	withLinks(sentence: string, { forwarded, loss }: RaftViewModel): string {
+	withLinks(sentence: string, { forwarded, loss, hasAutolock }: RaftViewModel): string {
 		const forward = forwarded ? ` ${forwarded.from} forwarded a request to ${forwarded.to}.` : '';
 		const lossy = loss > 0 ? ` The network is losing ${Number((loss * 100).toFixed(1))}% of Raft's messages.` : '';
-		return sentence + forward + lossy;
+		return sentence + forward + lossy + (hasAutolock ? ` ${AUTOLOCK}` : '');
 	},
 	log: 'Log',
 	logLegend: 'solid: committed, dashed: not yet',

@@ -36,6 +36,13 @@ export const replicas = {
 	listed: ({ listed, wanted }: ServiceBand): string => `The managers still list ${listed} of ${wanted} as running.`,
 	counted: ({ counted, wanted }: ServiceBand): string =>
 		`docker service ls says ${counted}/${wanted}: it counts tasks on nodes that are down.`,
+	/** The settings that aren't visible in a service's tasks. */
+	policies: ({ pace, logDriver }: ServiceBand): string[] => [
+		...(pace
+			? [`updates ${batch(pace.parallelism)}${pace.delayMs > 0 ? `, ${lasting(pace.delayMs)} apart` : ''}`]
+			: []),
+		...(logDriver ? [`log driver ${logDriver}`] : [])
+	],
 	ports: (band: ServiceBand): string =>
 		band.ports
 			.map(
@@ -263,7 +270,7 @@ export const replicas = {
 		caption: 'Tasks',
 		head: ['Task', 'Node', 'State', 'Desired state', 'Since', 'Details'],
 		services: 'Services',
-		serviceHead: ['Service', 'Stack', 'Replicas', 'Image', 'Ports'],
+		serviceHead: ['Service', 'Stack', 'Replicas', 'Image', 'Ports', 'Settings'],
 		containers: 'Plain containers',
 		containerHead: ['Container', 'Machine', 'Image'],
 		nodes: 'Nodes',

@@ -34,7 +34,7 @@ export const moments: typeof english = {
 			`，它一直没收到领导者的心跳，于是成为任期 ${term} 的候选者`
 		],
 		asked: ({ candidate, peers, unreached }) => [
-			`${candidate} 请求 ${listSome(peers)}为它投票`,
+			`${candidate} 先投了自己一票，再请求 ${listSome(peers)}为它投票`,
 			unreached.length > 0 ? `，但联系不上 ${listSome(unreached).trimEnd()}` : ''
 		],
 		voted: ({ candidate, voters, needed }) => [
@@ -56,7 +56,7 @@ export const moments: typeof english = {
 		],
 		running: ({ others }, event) => [event, others > 0 ? `，另外 ${others} 个新任务也已经在运行` : ''],
 		started: ({ service, count }) => [`${service ? `${service} 的 ` : ''}${count} 个新任务都在运行`, ''],
-		silent: ({ leader, nodes }) => [`${leader} 收不到 ${listSome(nodes)}的心跳`, '，但它继续等待，暂时不动那里的任务'],
+		silent: ({ leader, nodes }) => [`${leader} 收不到 ${listSome(nodes)}的心跳`, '，但它继续等待，暂时不替换任何任务'],
 		down: ({ leader, nodes, afterMs }) => [
 			`${leader} 把 ${listSome(nodes)}标记为 Down`,
 			`，这时已经过去了 ${lasting(afterMs)}`
@@ -74,8 +74,8 @@ export const moments: typeof english = {
 		replaced: ({ task, node }) => [`新的 ${task} 运行起来了`, `，它在 ${node} 上`],
 		next: ({ task }) => [`这之后，更新才轮到 ${task}`, ''],
 		updated: ({ service, count, image, isRollback }) => [
-			isRollback ? `${service} 已回滚` : `${service} 已更新${image ? `到 ${image}` : ''}`,
-			`：${count === 1 ? '新任务正在' : `${count} 个新任务都在`}运行`
+			`${isRollback ? '回滚' : '更新'}已经替换了 ${service} 的 ${count} 个任务`,
+			`，新任务正在运行${image ? ` ${image}` : ''}`
 		],
 		sent: ({ client, address, machine }) => [
 			`${client ? `${client} ` : '你的浏览器'}向 ${address} 发送了请求`,

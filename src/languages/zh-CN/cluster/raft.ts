@@ -5,12 +5,15 @@ import { clock } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
 import { HAN, list, seconds } from './phrases.ts';
 
+const AUTOLOCK = '自动锁定已开启：管理节点重启后，需要解锁密钥才能回到集群。';
+
 export const raft: ClusterTexts['raft'] = {
 	name: 'Raft 图',
 	none: { title: '没有管理节点。', text: '可以创建第一个管理节点。' },
 	gone: '这些机器现在都没有在管理集群。',
 	quorum: '法定人数',
 	rings: '跟随者的外圈是选举倒计时，收到领导者（Leader）的心跳就重置。',
+	autolock: AUTOLOCK,
 	worker(mark: MachineMark): string {
 		const kind = mark.shape === 'manager' ? '未参与 Raft' : machine.kind.worker;
 		const state = machine.condition[mark.condition] || machine.state(mark);
@@ -51,10 +54,10 @@ export const raft: ClusterTexts['raft'] = {
 	message: (from: string, to: string, kind: string, reply: string, lost: string): string =>
 		`${from} 发给 ${to}：${raft.messageKind(kind, reply)}${lost ? '，已丢失' : ''}`,
 	forward: '已转发',
-	withLinks(sentence: string, { forwarded, loss }: RaftViewModel): string {
+	withLinks(sentence: string, { forwarded, loss, hasAutolock }: RaftViewModel): string {
 		const forward = forwarded ? `${forwarded.from} 把请求转发给了 ${forwarded.to}。` : '';
 		const lossy = loss > 0 ? `Raft 消息的丢失率是 ${Number((loss * 100).toFixed(1))}%。` : '';
-		return sentence + forward + lossy;
+		return sentence + forward + lossy + (hasAutolock ? AUTOLOCK : '');
 	},
 	log: '日志',
 	logLegend: '实线：已提交，虚线：未提交',

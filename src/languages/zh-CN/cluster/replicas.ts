@@ -28,6 +28,10 @@ export const replicas: ClusterTexts['replicas'] = {
 	ofStack: (name: string): string => `Stack ${name} 的服务`,
 	listed: ({ listed, wanted }: ServiceBand): string => `管理节点仍显示 ${listed}/${wanted} 运行中。`,
 	counted: ({ counted, wanted }) => `docker service ls 显示 ${counted}/${wanted}，因为它把下线节点上的任务也算在内。`,
+	policies: ({ pace, logDriver }: ServiceBand): string[] => [
+		...(pace ? [`${batch(pace.parallelism, '更新')}${pace.delayMs > 0 ? `，间隔 ${lasting(pace.delayMs)}` : ''}`] : []),
+		...(logDriver ? [`日志驱动 ${logDriver}`] : [])
+	],
 	ports: (band: ServiceBand): string =>
 		band.ports
 			.map(
@@ -238,7 +242,7 @@ export const replicas: ClusterTexts['replicas'] = {
 		caption: '任务',
 		head: ['任务', '节点', '状态', '期望状态', '开始时间', '说明'],
 		services: '服务',
-		serviceHead: ['服务', 'Stack', '副本', '镜像', '端口'],
+		serviceHead: ['服务', 'Stack', '副本', '镜像', '端口', '设置'],
 		containers: '普通容器',
 		containerHead: ['容器', '机器', '镜像'],
 		nodes: '节点',

@@ -29,7 +29,7 @@ describe('an election', () => {
 			matching(
 				/^You cut the power to mgr1, the leader$/,
 				new RegExp(`^${leader}'s timer ran out`),
-				new RegExp(`^${leader} asked mgr1 and ${voter} for their votes, but couldn't reach mgr1$`),
+				new RegExp(`^${leader} voted for itself and asked mgr1 and ${voter} for their votes, but couldn't reach mgr1$`),
 				new RegExp(`^${voter} voted for ${leader}, which now had a majority of 2 votes`),
 				new RegExp(`^${leader} became leader in term \\d+, and ${voter} started following it$`)
 			)
@@ -52,7 +52,7 @@ describe('an election', () => {
 		const story = Story.swarm(4, 0).do('fault partition mgr1 mgr2 | mgr3 mgr4', 45);
 		const news = watchNews(story.world);
 		expect(news.sentences(news.read()!.story!).at(-2)).toMatch(
-			/^mgr\d asked mgr\d, mgr\d and mgr\d for their votes, but couldn't reach mgr\d and mgr\d$/
+			/^mgr\d voted for itself and asked mgr\d, mgr\d and mgr\d for their votes, but couldn't reach mgr\d and mgr\d$/
 		);
 	});
 
@@ -78,7 +78,7 @@ it('follows a command from a follower to a running task', () => {
 			/^mgr1 stored the new desired state \(6 replicas of web\) and copied it to mgr[23]/,
 			/^mgr1 created 2 tasks/,
 			/^The scheduler put web\.[56] on \w+/,
-			/^web\.[56] is running on \w+, and so is the other new task$/
+			/^web\.[56] is running on \w+, and the other new task has started, too$/
 		)
 	);
 });
@@ -105,23 +105,23 @@ it('tells how a lost node is noticed, and its task replaced', () => {
 		)
 	);
 	story.do('fault power on wrk1', 40);
-	expect(headline()).not.toContain('Down');
+	expect(headline()).toMatch(/^wrk1 is (Ready|back in the swarm)$/);
 });
 
 describe('an update', () => {
 	it('only says that it has finished once it has', () => {
 		const { story, headline, sentences } = swarm();
 		story.do('docker service update -d --image nginx:1.27 web', 15);
-		expect(headline()).not.toContain('has been updated');
+		expect(headline()).not.toContain('has replaced');
 		story.do('docker service ls', 90);
-		expect(headline()).toBe('web has been updated to nginx:1.27: all 4 new tasks are running');
+		expect(headline()).toBe('The update has replaced 4 web tasks, and the new ones are running nginx:1.27');
 		expect(sentences().slice(1)).toEqual(
 			matching(
 				/^mgr1 stored the new desired state \(web runs nginx:1\.27\)/,
 				/^The update told web\.\d to stop and created its replacement, leaving the other 3 tasks alone/,
 				/^The new web\.\d started running on/,
 				/^Only then did the update move on to web\.\d$/,
-				/^web has been updated/
+				/^The update has replaced/
 			)
 		);
 	});

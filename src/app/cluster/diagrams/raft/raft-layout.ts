@@ -177,7 +177,8 @@ function addFoot(layout: RaftLayout, view: RaftViewModel, { width, texts, hasLog
 	const space = (isShared ? width - workersWidth : width) - textX - 24;
 	const lines = wrap(texts.raft.gauge(view.quorum), space, 13, 'sans', 600);
 	const rings = view.managers.length > 1 ? texts.raft.rings : '';
-	const notes = wrap(hasLog ? texts.raft.tolerate(view.quorum) : rings, space, 12);
+	const note = view.hasAutolock ? texts.raft.autolock : hasLog ? texts.raft.tolerate(view.quorum) : rings;
+	const notes = wrap(note, space, 12);
 	const height = Math.max(2, lines.length + notes.length) * LINE + MARGIN;
 	const y = layout.height + height / 2;
 	layout.gauge = { x: 16, y, textX, cellsX, title, lines, notes };

@@ -31,7 +31,7 @@
 	let cellsWidth = $derived(Math.max(1, band.slots.length * pitch));
 	/** Percentage of replicas that are running or, during an update, that have been updated. */
 	let done = $derived(((band.update ? band.update.updated : band.running) / Math.max(1, band.wanted)) * 100);
-	let facts = $derived(peek || brief ? [t.count(band)] : [t.run(band), band.image, t.ports(band)]);
+	let facts = $derived(peek || brief ? [t.count(band)] : [t.run(band), band.image, t.ports(band), ...t.policies(band)]);
 </script>
 
 <div

@@ -130,7 +130,10 @@
 						{t.more(hiddenCount)}
 					</p>{/if}
 			{/if}
-			{#if testing}<testing.TestStatus {session} isFolded={isFolded && (compact || isProject)} />{/if}
+			{#if testing}<testing.TestStatus
+					{session}
+					isFolded={isFolded && (compact || (isProject && guide.goalCount > 4))}
+				/>{/if}
 			{#if obstacle && obstacleView}
 				<obstacleView.Obstacle {session} {obstacle} />
 			{:else if isFinished}

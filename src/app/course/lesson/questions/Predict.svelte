@@ -119,6 +119,7 @@
 	.kept {
 		padding-left: 0.75rem;
 		border-left: 3px solid var(--honey);
+		outline-offset: 4px;
 		font-size: 0.875rem;
 		line-height: 1.5;
 	}
