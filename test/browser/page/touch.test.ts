@@ -45,7 +45,7 @@ describe.each(DEVICES)('the timeline on a %s', (device, options) => {
 		await isPast(page, true);
 		// On phones, it stays where it is, below the finger.
 		if (device === 'phone') expect(await bar(page).boundingBox()).toEqual(box);
-		await expect.poll(() => now(page)).toBeLessThan(end / 2);
+		await expect.poll(() => now(page)).toBeLessThan(end / 6);
 		await expect.poll(() => screen(page, 'mgr1')).not.toContain('service create');
 		await site.picture(page, `fingers-${device}-past`);
 		const early = await now(page);
