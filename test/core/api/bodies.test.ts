@@ -5,7 +5,7 @@ import { v28_2 } from '../../../src/core/era/v28.2.ts';
 import { bench } from './fake-swarm.ts';
 import { recordedEra } from './recorded-bodies.ts';
 
-describe('bodies that are no value of their Go type are refused in the words of a real engine (lab 20.10 with curl)', () => {
+describe("a body that doesn't match its Go type gets the same error as from a real engine 20.10", () => {
 	test.each<[BodyName, string, string]>([
 		['ServiceSpec', '{"Name":5}', 'json: cannot unmarshal number into Go struct field ServiceSpec.Name of type string'],
 		['ServiceSpec', '[]', 'json: cannot unmarshal array into Go value of type swarm.ServiceSpec'],
@@ -51,14 +51,14 @@ describe('bodies that are no value of their Go type are refused in the words of 
 });
 
 describe('bodies are read as Go reads them', () => {
-	test('names of fields in any case, a command as one text', () => {
+	test('field names are case-insensitive, and a command may be a single string', () => {
 		expect(decodeBody({ image: 'busybox', CMD: 'ls' }, 'ContainerConfigWrapper')).toEqual({
 			Image: 'busybox',
 			Cmd: ['ls']
 		});
 	});
 
-	test('null leaves what is not there', () => {
+	test('a null field keeps its zero value', () => {
 		expect(decodeBody({ Name: null, Labels: null, TaskTemplate: null }, 'ServiceSpec')).toEqual({
 			Labels: null,
 			TaskTemplate: {},
@@ -69,7 +69,7 @@ describe('bodies are read as Go reads them', () => {
 
 const JSON_TYPE = { 'Content-Type': 'application/json' };
 
-describe('a body that is no JSON', () => {
+describe("a body that isn't valid JSON", () => {
 	test.each([
 		['{', 'unexpected EOF'],
 		['nul', 'unexpected EOF'],
@@ -81,7 +81,7 @@ describe('a body that is no JSON', () => {
 		expect(ask(recordedEra)).toEqual({ message });
 	});
 
-	test('engines of 20.10 took a broken container for their own mistake', () => {
+	test('engine 20.10 answers a malformed container body with status 500', () => {
 		const ask = (body: string): unknown =>
 			bench({ era: recordedEra, backend: { containers: {} as never } }).ask({
 				method: 'POST',

@@ -20,7 +20,7 @@ import {
 	type SwarmInfo
 } from '../../../src/core/swarm/swarm.ts';
 
-/** A swarm that is only tables: what a manager holds, without anybody working on it. */
+/** A fake swarm that only stores objects. It has no orchestrator, scheduler or agents. */
 export class FakeSwarm implements Swarm {
 	readonly tables: { [K in Kind]: Tables[K][] } = {
 		node: [],
@@ -33,9 +33,9 @@ export class FakeSwarm implements Swarm {
 		cluster: []
 	};
 	managers: ManagerStatus[] = [];
-	/** Calls that would have written, in order. */
+	/** The calls that would have changed the store, in order. */
 	readonly writes: unknown[][] = [];
-	/** What `control()` or a call throws. */
+	/** If set, `control()` and other calls throw this error. */
 	refusal: SwarmError | undefined;
 	state: SwarmInfo = {
 		nodeId: 'h8hs1a5fiqcj8l252uoubbcw3',
@@ -145,7 +145,7 @@ export interface Bench {
 	api: ApiHandler;
 	/** Runs one request to its end. */
 	ask(request: Partial<ApiRequest> & { path: string }): ApiResponse;
-	/** `METHOD /path` with the engine's own version in front. */
+	/** Sends a request given as `METHOD /path`, and prefixes the path with the engine's API version. */
 	call(line: string, body?: unknown, headers?: Record<string, string>): ApiResponse;
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { bench } from './fake-swarm.ts';
 
-describe('what an engine without plugins and experiments answers (lab 20.10)', () => {
+describe('an engine without plugins or experimental features responds like a real 20.10', () => {
 	test.each([
 		['GET /plugins/x/json', 404, 'plugin "x" not found'],
 		['DELETE /plugins/x', 404, 'plugin "x" not found'],
@@ -26,7 +26,7 @@ describe('what an engine without plugins and experiments answers (lab 20.10)', (
 		expect(bench().call('GET /plugins')).toMatchObject({ status: 200, body: [] });
 	});
 
-	test('a refusal of HEAD has no words', () => {
+	test('an error response to HEAD has no body', () => {
 		const response = bench().ask({ method: 'HEAD', path: '/containers/x/nosuch' });
 		expect(response.status).toBe(404);
 		expect(response.body).toBeUndefined();

@@ -14,7 +14,7 @@ export const recordedEra: Era = {
 export interface Exchange {
 	file: string;
 	method: string;
-	/** Without version */
+	/** The path without its API version prefix. */
 	path: string;
 	query: string;
 	requestBody: string;
@@ -22,7 +22,7 @@ export interface Exchange {
 	body: string;
 }
 
-/** Every HTTP exchange of the recordings that has a body of its own. */
+/** Returns every recorded HTTP exchange that has a response body. */
 export function exchanges(): Exchange[] {
 	const all: Exchange[] = [];
 	for (const name of recordingsIn()) {
@@ -46,7 +46,7 @@ export function exchanges(): Exchange[] {
 	return all;
 }
 
-/** Distinct JSON objects among the good answers to GET requests whose path matches, lists taken apart. */
+/** Returns the distinct JSON objects in successful GET responses whose path matches. Lists are flattened. */
 export function objectsOf(all: readonly Exchange[], path: RegExp): Record<string, never>[] {
 	const seen = new Set<string>();
 	const objects: Record<string, never>[] = [];
@@ -56,7 +56,7 @@ export function objectsOf(all: readonly Exchange[], path: RegExp): Record<string
 		try {
 			parsed = JSON.parse(exchange.body);
 		} catch {
-			// Cut by the recorder at 120,000 characters.
+			// The recorder truncates bodies at 120,000 characters, which leaves invalid JSON.
 			continue;
 		}
 		for (const object of Array.isArray(parsed) ? parsed : [parsed]) {

@@ -12,7 +12,7 @@ const NOT_IN_SWARM =
 	'This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect this node to swarm and try again.';
 
 describe('version and path', () => {
-	test('HEAD /_ping has no body and tells version, platform and the place in the swarm', () => {
+	test('HEAD /_ping has no body, and its headers give the version, platform and swarm status', () => {
 		const response = bench().ask({ method: 'HEAD', path: '/_ping' });
 		expect(response.status).toBe(200);
 		expect(response.body).toBeUndefined();
@@ -47,32 +47,32 @@ describe('version and path', () => {
 	])('%s is refused', (path, message) => {
 		const { status, body } = bench().ask({ path });
 		expect(status).toBe(400);
-		// Who speaks an API before 1.24 is told in plain text.
+		// Clients with an API version before 1.24 get errors as plain text.
 		expect(body).toEqual(path.startsWith('/v1.23/') ? `${message}\n` : { message });
 	});
 
-	test('an engine of 1.12 words a client that is too new its own way', () => {
+	test('engine 1.12 has its own error message for a client that is too new', () => {
 		expect(bench({ era: v1_12_0_rc1 }).ask({ path: '/v1.25/info' }).body).toEqual({
 			message: 'client is newer than server (client API version: 1.25, server API version: 1.24)'
 		});
 	});
 
-	test.each(['/v1.50/nosuch', '/nosuch', '/v1.50/services/x/y/z'])('%s is no page', (path) => {
+	test.each(['/v1.50/nosuch', '/nosuch', '/v1.50/services/x/y/z'])('%s returns "page not found"', (path) => {
 		expect(bench().ask({ path })).toMatchObject({ status: 404, body: { message: 'page not found' } });
 	});
 
-	test('secrets came with API 1.25, so an engine of 1.12 has no such page', () => {
+	test('engine 1.12 has no endpoint for secrets, which came with API 1.25', () => {
 		expect(bench({ era: v1_12_0_rc1 }).call('GET /secrets').body).toEqual({ message: 'page not found' });
 	});
 
-	test('what is not simulated says so', () => {
+	test("an unsupported endpoint says that it isn't simulated", () => {
 		expect(bench().call('POST /session')).toMatchObject({
 			status: 501,
 			body: { message: 'POST /session is not modelled' }
 		});
 	});
 
-	test('a list answers to both forms of filters', () => {
+	test('list endpoints accept both filter formats', () => {
 		const { call } = bench();
 		const text = (filters: unknown) => `GET /nodes?filters=${encodeURIComponent(JSON.stringify(filters))}`;
 		expect(call(text({ role: { foo: true } })).body).toEqual({ message: "Invalid role filter: 'foo'" });
@@ -87,7 +87,7 @@ describe('version and path', () => {
 	});
 });
 
-describe('errors are the recorded ones', () => {
+describe('errors match the recordings', () => {
 	const refusals = {
 		none: undefined,
 		notManager: new SwarmError('docker', NOT_IN_SWARM),
@@ -110,13 +110,13 @@ describe('errors are the recorded ones', () => {
 		/^plugin /
 	];
 
-	test('every recorded refusal of the swarm endpoints is refused with the same status and text', () => {
+	test('the swarm endpoints reproduce the status and message of every recorded error', () => {
 		let count = 0;
 		const seen = new Set<string>();
 		for (const exchange of exchanges()) {
 			if (exchange.status < 400 || exchange.method === 'HEAD') continue;
 			if (!/^\/(services|nodes|tasks|secrets|configs|networks|swarm|plugins)/.test(exchange.path)) continue;
-			// Checked by the swarm itself, or by the engine's own networks.
+			// These requests are validated by the swarm or the engine's network code, which this test doesn't have.
 			if (/^\/(swarm\/(init|join|leave|update|unlock)|networks\/(create|.*\/connect))/.test(exchange.path)) continue;
 			const { message } = JSON.parse(exchange.body) as { message: string };
 			const [, refusal] =
@@ -128,7 +128,7 @@ describe('errors are the recorded ones', () => {
 			seen.add(`${line} ${message}`);
 			const { call, swarm } = bench({ era: recordedEra });
 			swarm.refusal = refusal;
-			// The task list looks up the services it is asked about before anything else.
+			// Listing tasks first looks up the service in the filter, so that service must exist.
 			const service = /%22service%22%3A%7B%22(\w{25})%22/.exec(exchange.query)?.[1];
 			if (service !== undefined) {
 				const spec = serviceSpecFromApi({ Name: 'web', Labels: {}, TaskTemplate: { ForceUpdate: 0 }, Mode: {} });
@@ -156,7 +156,7 @@ describe('errors are the recorded ones', () => {
 		});
 	});
 
-	test('a node outside of a swarm cannot either, and the status is 500 as recorded', () => {
+	test('creating an overlay network outside a swarm fails with status 500, as recorded', () => {
 		const { call, swarm } = bench();
 		swarm.state = { ...swarm.state, localNodeState: 'inactive', controlAvailable: false };
 		swarm.refusal = refusals.notManager;
@@ -168,7 +168,7 @@ describe('errors are the recorded ones', () => {
 });
 
 describe('the trace', () => {
-	test('tells each request and its answer, but neither pings nor the polls of a waiting command', () => {
+	test('records each request and response, except for pings and polling', () => {
 		const { ask, call, sim } = bench();
 		ask({ method: 'HEAD', path: '/_ping' });
 		call('GET /services', undefined, { 'X-Swarmlab-Poll': '1' });
@@ -181,7 +181,7 @@ describe('the trace', () => {
 });
 
 describe('a daemon that dies', () => {
-	test('closes the connection of a request under way', () => {
+	test('closes the connection of a request in flight', () => {
 		const daemon = { end: () => {} };
 		const { ask, sim } = bench({
 			scope: (sim) => {
@@ -207,7 +207,7 @@ describe('a daemon that dies', () => {
 		expect(ask({ path: '/v1.50/info' })).toEqual({ status: 0, headers: {} });
 	});
 
-	test('ends the streams that it feeds', () => {
+	test('ends its open response streams', () => {
 		const events = new ChunkStream();
 		const daemon = { end: () => {} };
 		const { api, sim } = bench({
@@ -245,7 +245,7 @@ describe('a daemon that dies', () => {
 	});
 });
 
-test('a request that its client gives up is given up by the engine', () => {
+test('the engine cancels a request when its client does', () => {
 	let finished = false;
 	const { api, sim } = bench({
 		scope: (sim) => sim.root.child('dockerd'),

@@ -1,5 +1,5 @@
-// What a learner is told by the standalone Swarm, command by command: the files in test/testdata/classic hold it word
-// for word. The words were read beside the source (v0.1.0-rc1, v1.2.5); REWRITE=1 writes the files anew.
+// Compares the output of standalone Swarm with the transcripts in test/testdata/classic, which were checked against Swarm's
+// source (v0.1.0-rc1, v1.2.5). REWRITE=1 regenerates them.
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { runDataFile } from '../../datadriven.ts';

@@ -1,11 +1,11 @@
-/** An engine that knows a fixed answer to every request: the same for the real client and for ours. */
+/** A fake engine with fixed responses, used by both the real client and ours. */
 export type Canned = (method: string, path: string) => { status: number; body?: unknown };
 
 export const NO_ENGINE: Canned = () => ({ status: 500, body: { message: 'no engine here' } });
 
 const STAMPS = { Version: { Index: 42 }, CreatedAt: '2026-11-20T10:00:00Z', UpdatedAt: '2026-11-20T10:00:00Z' };
 
-/** A swarm in which every network, secret and config exists, and the service `web` as its spec says. */
+/** A fake swarm in which every network, secret and config exists. Its services are defined by `specs`. */
 export function cannedSwarm(specs: Readonly<Record<string, unknown>>): Canned {
 	return (method, path) => {
 		const url = new URL(path, 'http://engine');

@@ -61,7 +61,7 @@ function docker(line: string, extra: Partial<Parameters<typeof runDocker>[0]> = 
 }
 
 describe('the docker command line', () => {
-	test('what Swarmlab leaves out says so', () => {
+	test("unsupported features say that they aren't simulated", () => {
 		expect(docker('search nginx')).toMatchObject({ stderr: 'swarmlab does not simulate docker search\n', code: 1 });
 		expect(docker('plugin ls')).toMatchObject({ stderr: 'swarmlab does not simulate docker plugin ls\n', code: 1 });
 		expect(docker('run --use-api-socket nginx')).toMatchObject({
@@ -72,7 +72,7 @@ describe('the docker command line', () => {
 		expect(LEFT_OUT.length).toBeGreaterThan(0);
 	});
 
-	test('every row is well formed: one path, flags once, shorts once', () => {
+	test('the command table has no duplicate commands, flags or short flags', () => {
 		const paths = COMMAND_TREE.commands.flatMap((row) => [row.path, ...(row.also ?? [])]);
 		expect(new Set(paths).size).toBe(paths.length);
 		for (const row of ERA_IDS.flatMap((era) => treeOf(COMMAND_TREE.commands, era).commands)) {
@@ -97,7 +97,7 @@ describe('the docker command line', () => {
 		expect(docker('ps -- x').stderr).toContain("'docker ps' accepts no arguments");
 	});
 
-	test('an engine that does not answer is not reachable', () => {
+	test("an engine that doesn't respond is reported as unreachable", () => {
 		const nobody: ApiHandler = function* () {
 			return { status: 0, headers: {} };
 		};
@@ -106,7 +106,7 @@ describe('the docker command line', () => {
 		expect(docker('ps', { handler: nobody })).toMatchObject({ stderr, code: 1 });
 	});
 
-	test('Ctrl-C leaves a service to itself and says how to look after it', () => {
+	test('Ctrl-C stops waiting for a service, and says how to check its progress', () => {
 		const requests: ApiRequest[] = [];
 		const outcome = docker('service scale web=2', { handler: engine(requests), signalAfterMs: 1000 });
 		expect(outcome.stdout).toMatch(
@@ -121,7 +121,7 @@ describe('the docker command line', () => {
 		);
 	});
 
-	test('docker run joins its output to the container and ends with its exit code, which the engine tells when it is over', () => {
+	test("docker run prints the container's output and returns its exit code", () => {
 		const paths: string[] = [];
 		const handler: ApiHandler = function* (request) {
 			const path = request.path.replace(/^\/v[\d.]+/, '').replace(/\?.*/, '');
@@ -201,7 +201,7 @@ describe('completion', () => {
 		expect(complete(line.split(' '), word)).toEqual(expected);
 	});
 
-	test('knows the commands of its era', () => {
+	test('only offers commands that exist in its Docker version', () => {
 		expect(complete(['docker', 'service'], '', v1_12_0_rc1)).toEqual([
 			'create',
 			'inspect',

@@ -8,14 +8,14 @@ import type { EraId } from '../../../src/core/era/era.ts';
 import { isInEra } from '../../../src/core/era/rows.ts';
 
 /**
- * Goal: a client of an era knows the flags that the real one knew, and no others. Method: era-flags.txt has the flags
- * of each command from the help screens of the clients 1.12.0-rc1, 1.12.3 and 19.03.
+ * Checks that each client version has exactly the flags of the real one. era-flags.txt lists each command's flags, taken
+ * from the help screens of the clients 1.12.0-rc1, 1.12.3 and 19.03.
  */
 const SECTIONS = readFileSync(new URL('era-flags.txt', import.meta.url), 'utf8')
 	.split(/^== /m)
 	.slice(1);
 
-/** Commands that Swarmlab leaves out as a whole; orchestrators other than Swarm have gone with Kubernetes. */
+/** Commands that aren't compared, because Swarmlab doesn't simulate them or their Kubernetes options. */
 const LEFT_OUT = /^((image )?build$|builder |context (create|export|update)$|deploy$|engine |plugin |trust )/;
 
 const rowOf = (era: EraId, path: string): Command | undefined => {
@@ -25,7 +25,7 @@ const rowOf = (era: EraId, path: string): Command | undefined => {
 };
 
 test.each(SECTIONS.map((text): [EraId, string[]] => [text.split('\n')[0] as EraId, text.trim().split('\n').slice(1)]))(
-	'the client %s knows the flags of its time',
+	'client %s has the same flags as the real one',
 	(era, lines) => {
 		const different: string[] = [];
 		let count = 0;

@@ -34,7 +34,7 @@ describe('units', () => {
 		]).toEqual(['1.98MB', '23.81MB', '0B', '23.54GiB', '925.4 MiB']);
 	});
 
-	test('durations of Go', () => {
+	test('Go durations', () => {
 		expect([parseDurationNs('1h2m3.5s'), parseDurationNs('300ms'), parseBytes('64m')]).toEqual([
 			3_723_500_000_000, 300_000_000, 67_108_864
 		]);
@@ -47,7 +47,7 @@ describe('units', () => {
 	});
 });
 
-test('names are sorted as people count', () => {
+test('names are sorted in natural order', () => {
 	expect(['web10', 'web2', 'br-net', 'br2', 'bridge', 'a'].sort(naturalCompare)).toEqual([
 		'a',
 		'br2',
@@ -58,13 +58,13 @@ test('names are sorted as people count', () => {
 	]);
 });
 
-test('columns are ten wide at least and three apart, the last one is free', () => {
+test("columns are at least ten wide and three apart, and the last one isn't padded", () => {
 	expect(alignColumns('A\tB\tC\nlonger than ten\tb\t\n')).toBe(
 		'A                 B         C\nlonger than ten   b         \n'
 	);
 });
 
-test('images have familiar names', () => {
+test('image names are shortened to their familiar form', () => {
 	expect(familiarImage(`nginx:1.27@sha256:${'a'.repeat(64)}`)).toBe('nginx:1.27');
 	expect(withDefaultTag('hypriot/rpi-whoami')).toBe('hypriot/rpi-whoami:latest');
 	expect(parseImage('docker.io/library/redis')?.familiar).toBe('redis');
@@ -72,7 +72,7 @@ test('images have familiar names', () => {
 	expect(parseImage('Nginx')).toBeUndefined();
 });
 
-test('published ports are joined to ranges', () => {
+test('consecutive published ports are merged into ranges', () => {
 	expect(
 		portsText([
 			{ IP: '0.0.0.0', PrivatePort: 81, PublicPort: 81, Type: 'tcp' },
@@ -83,7 +83,7 @@ test('published ports are joined to ranges', () => {
 	).toBe('53/udp, 0.0.0.0:80-81->80-81/tcp, [::]:8443->443/tcp');
 });
 
-test('base64 and SHA-256 are the real ones', () => {
+test('base64 and SHA-256 give the standard results', () => {
 	expect(base64('geheim\n€')).toBe(Buffer.from('geheim\n€').toString('base64'));
 	expect(fromBase64(base64('drei äöü'))).toBe('drei äöü');
 	expect(sha256Hex('abc')).toBe('ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad');

@@ -12,11 +12,11 @@ describe.each(Object.entries(CLIENTS))('help screens of the client %s', (client,
 		(record) =>
 			record.client === client &&
 			record.cmd !== 'docker build --help' &&
-			// The order of its runtimes is that of a Go map.
+			// `docker info` lists runtimes in the random order of a Go map.
 			record.cmd !== 'docker info' &&
 			/ (--help|-h|help)\b|^docker( \w+)?$/.test(record.cmd)
 	);
-	test('are the recorded ones, byte for byte', () => {
+	test('match the recordings byte for byte', () => {
 		const different: string[] = [];
 		for (const record of records) {
 			const outcome = replay(record, 0, shellWords(record.cmd)!, { era });

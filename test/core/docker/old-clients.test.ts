@@ -11,13 +11,13 @@ import { runDocker } from './replay.ts';
 import { shellWords } from './shell-words.ts';
 
 /**
- * Goal: the clients of 1.12.0-rc1, 1.12.3, 19.03 and 20.10 print what the real ones printed. Method: the scripts in
- * test/conformance/eras were run by the real clients against engines of their day; ours is told what they were told.
- * `PATH=/with/docker-19.03:$PATH npx --no-install swarmlab conformance --era 19.03 --record test/conformance/eras/19.03 FILE…` asks them again.
+ * Checks that the clients 1.12.0-rc1, 1.12.3, 19.03 and 20.10 print what the real ones printed. The real clients ran the
+ * scripts in test/conformance/eras against engines of the same version, and ours gets the same responses. To record again:
+ * `PATH=/with/docker-19.03:$PATH npx --no-install swarmlab conformance --era 19.03 --record test/conformance/eras/19.03 FILE…`
  */
 const CORPUS = new URL('../../conformance/eras/', import.meta.url);
 
-/** What differs and why; a pattern of command lines. */
+/** Commands whose output is known to differ, each with the reason. */
 const DIFFERENT: readonly (readonly [era: string, commands: RegExp, why: string])[] = [
 	['1.12.0-rc1', /^docker version$/, 'ours is the one of the Pi, arm; the real one was built for amd64'],
 	['1.12.0-rc1', /^docker images$/, 'the release candidate lists an image a second time, by its digest'],
@@ -60,7 +60,7 @@ test.each(FILES)('the client %s, %s', (era: EraId, name) => {
 			stdin: '',
 			disk
 		});
-		// The order of its runtimes is that of a Go map.
+		// `docker info` lists runtimes in the random order of a Go map.
 		if (recorded.command === 'docker info') recorded.stdout = runtimesInOrder(recorded.stdout);
 		const theirs = { stdout: recorded.stdout, stderr: recorded.stderr, code: recorded.code };
 		const own = { stdout: ours.stdout, stderr: ours.stderr, code: ours.code };
@@ -82,7 +82,7 @@ function runtimesInOrder(text: string): string {
 	);
 }
 
-/** Gives each request the first answer that was given to such a one; the last one again where more are asked. */
+/** Replays the recorded responses to each request in order, and repeats the last one when they run out. */
 function repeating(exchanges: readonly Exchange[], sim: () => Sim): ApiHandler {
 	const waiting = new Map<string, Exchange[]>();
 	for (const exchange of exchanges) {
@@ -94,7 +94,7 @@ function repeating(exchanges: readonly Exchange[], sim: () => Sim): ApiHandler {
 		start ??= sim().now;
 		const until = (at: number): number => Math.max(0, start! + at - sim().now);
 		const queue = waiting.get(keyOf(method, path)) ?? [];
-		// Where only the query is worded otherwise the answer is the same.
+		// Fall back to a recorded request that only differs in its query string.
 		const plain = (text: string): string => text.replace(/\?.*/, '');
 		const similar = exchanges.filter((other) => other.method === method && plain(other.path) === plain(path));
 		const exchange = (queue.length > 1 ? queue.shift() : queue[0]) ?? similar.at(0);
@@ -120,7 +120,7 @@ function repeating(exchanges: readonly Exchange[], sim: () => Sim): ApiHandler {
 	};
 }
 
-/** Without the order of the query's words; a moment that is asked for is that of the asking. */
+/** Returns a lookup key for a request. The key ignores empty query parameters and the order of the others. */
 function keyOf(method: string, path: string): string {
 	const [plain = '', query = ''] = path.split('?');
 	const words = decodeURIComponent(query)

@@ -6,7 +6,7 @@ import { loadRecordings } from './recordings.ts';
 import { replay } from './replay.ts';
 import { shellWords } from './shell-words.ts';
 
-/** Goal: in `--format`, a client knows the fields that its own version has, in the order of that version. */
+/** Checks that `--format` sees exactly the fields of the client's version, in that version's order. */
 
 /** A manager with a container `one` on a network of its own, and a service `web`. */
 function machine(era: EraId): (command: string) => string {
@@ -40,7 +40,7 @@ test.each(Object.entries(ENDPOINTS) as [EraId, string][])(
 	}
 );
 
-test('a field that came later is unknown, and the error has the name that the type had', () => {
+test('a field from a later version is unknown, and the error uses the old type name', () => {
 	const run = machine('19.03');
 	const format = (template: string): string => run(`docker service inspect -f '{{${template}}}' web`);
 	expect(format('.Spec.TaskTemplate.ContainerSpec.CapabilityAdd')).toContain(
@@ -61,7 +61,7 @@ test.each(['docker info', 'docker version'])('%s of the client 20.10.24 has the 
 	expect(stdout).toBe(record.stdout);
 });
 
-test('the engine 28.2 tells all names of a container, and which networks have IPv4', () => {
+test("engine 28.2 reports all of a container's names, and which networks have IPv4", () => {
 	const run = machine('28.2');
 	const [{ NetworkSettings, Id }] = JSON.parse(run('docker inspect one')) as [
 		{ Id: string; NetworkSettings: { Networks: Record<string, object> } }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { startMachines } from '../world/started-machines.ts';
 
-test.each(['1.12.3', '19.03', '28.2'] as const)('client %s replaces a published port, and adds none twice', (era) => {
+test.each(['1.12.3', '19.03', '28.2'] as const)('client %s replaces a published port without duplicating it', (era) => {
 	const { run } = startMachines(era);
 	const ports = (): string[] =>
 		[...run('docker service inspect cache').matchAll(/"(?:Target|Published)Port": (\d+)/g)].map(([, port]) => port!);

@@ -10,10 +10,10 @@ import { runDocker } from './replay.ts';
 import { shellWords } from './shell-words.ts';
 
 /**
- * What a user sees, what the engine is asked and what is left in the home directory are those of the real client
- * 28.2.2. `npx tsx test/core/docker/real-client/record.ts FAMILY` records a family anew.
+ * Compares output, API requests and changes to the home directory with those of the real client 28.2.2.
+ * `npx tsx test/core/docker/real-client/record.ts FAMILY` records a family of cases again.
  */
-describe('the real client does the same', () => {
+describe('our client behaves like the real one', () => {
 	for (const [family, cases] of Object.entries(ALL_CASES)) {
 		const runs = readFileSync(new URL(`real-client/${family}.jsonl`, import.meta.url), 'utf8')
 			.trim()
@@ -28,7 +28,7 @@ describe('the real client does the same', () => {
 				expect(ours.map(readable).join('\n')).toBe(recorded.map(readable).join('\n'));
 			});
 		}
-		test(`${family}: nothing recorded is left over`, () => {
+		test(`${family}: every recorded run belongs to a case`, () => {
 			console.log(`${family}: ${runs.length} commands of the real client`);
 			expect(next).toBe(runs.length);
 			expect(runs.length).toBeGreaterThan(10);
@@ -108,7 +108,7 @@ function responseOf(answer: Answer, headers: Record<string, string>, nowMs: numb
 	return response;
 }
 
-/** One command as a page of text, so that a difference is a line. */
+/** Formats a run as lines of text, so that failures have a readable diff. */
 function readable(run: RecordedRun): string {
 	const files = Object.entries(run.files)
 		.sort(([a], [b]) => (a < b ? -1 : 1))
@@ -122,7 +122,7 @@ function readable(run: RecordedRun): string {
 	].join('\n');
 }
 
-/** The order of a body's fields has no meaning. */
+/** Sorts the fields of a request's body, since their order doesn't matter. */
 function canonical(request: string): string {
 	const at = request.indexOf(' {');
 	if (at < 0) return request;

@@ -12,7 +12,7 @@ export const REAL_DOCKER = process.env['REAL_DOCKER'];
 export interface ClientRun {
 	argv: readonly string[];
 	env?: Readonly<Record<string, string>>;
-	/** By name, in the working directory, which is also the home. */
+	/** Files to create, by name. They go into the working directory, which is also the home directory. */
 	files?: Readonly<Record<string, string>>;
 	stdin?: string;
 }
@@ -21,11 +21,11 @@ export interface ClientOutcome {
 	stdout: string;
 	stderr: string;
 	code: number;
-	/** What was sent to the engine, pings left out. */
+	/** The requests that the engine received, except for pings. */
 	requests: { method: string; path: string; body: unknown; auth?: string }[];
 }
 
-/** Runs the real client in a folder of its own, which its output shows as /root, against an engine of canned answers. */
+/** Runs the real client against an engine with canned responses. Its temporary folder appears as /root in the output. */
 export async function runRealClient(run: ClientRun, canned: Canned): Promise<ClientOutcome> {
 	const base = mkdtempSync(join(tmpdir(), 'real-'));
 	const home = join(base, 'root');

@@ -8,24 +8,24 @@ import { replay, type Outcome } from './replay.ts';
 import { shellWords } from './shell-words.ts';
 
 /**
- * Goal: for what a real engine answers, our client prints what the real client 28.2.2 printed: standard output,
- * standard error and exit code, byte by byte. Method: each recorded command is run against its own recorded answers.
+ * Runs each recorded command against its recorded engine responses. Our client's stdout, stderr and exit code must match
+ * the real client's byte for byte.
  */
 
 const LEFT_OUT = /^docker (buildx|compose|build|system df|image history)\b/;
-/** Moments tried after the latest time stamp in an answer: the recordings do not tell the wall clock. */
+/** The recordings lack the wall-clock time, so we try these offsets from the latest timestamp in a response. */
 const OFFSETS_MS = [30, 0, 100, 250, 500, 750, 950, 1500];
 
 /**
- * What is not equal depends on the order of Go maps (runtimes of `info`, labels of `ps`), on answers that were not
- * recorded, or on the wall clock of the recorder. Raise it when more are equal.
+ * Minimum number of matching commands. Raise it when more match. The others depend on Go's map order (runtimes in `info`,
+ * labels in `ps`), on responses that weren't recorded, or on the recorder's clock.
  */
 const FLOOR = { '28.2.2': 1826, '20.10.24': 450 } as const;
 
 test.each([
 	['28.2.2', v28_2],
 	['20.10.24', v20_10]
-] as const)('recorded commands of the client %s are printed alike', (client, era) => {
+] as const)('client %s reproduces the output of recorded commands', (client, era) => {
 	const records = loadRecordings().filter((record) => record.client === client && record.cmd.startsWith('docker'));
 	const clocks = wallClocks(records);
 	const families = new Map<string, { passed: number; total: number }>();
@@ -116,7 +116,7 @@ function run(record: RecordedCommand, argv: readonly string[], nowMs: number, er
 	return replay(record, nowMs, argv, extra);
 }
 
-/** Files a command reads, remade from what was sent. */
+/** Reconstructs a command's input files from the requests that it sent. */
 function filesOf(record: RecordedCommand, argv: readonly string[]): Record<string, string> {
 	const files: Record<string, string> = { '/root/': '' };
 	for (const [name, text] of Object.entries(record.written)) files[`/root/${name}`] = text;
@@ -132,7 +132,7 @@ function filesOf(record: RecordedCommand, argv: readonly string[]): Record<strin
 
 function isEqual(record: RecordedCommand, outcome: Outcome): boolean {
 	if (typeof record.exit !== 'number') {
-		// Stopped by the recorder at some moment: one is the beginning of the other.
+		// The recorder interrupted this command, so one output only has to be a prefix of the other.
 		return record.stdout.startsWith(outcome.stdout) || outcome.stdout.startsWith(record.stdout);
 	}
 	if (outcome.code !== record.exit || outcome.unexpected.length > 0) return false;
@@ -143,15 +143,15 @@ function isEqual(record: RecordedCommand, outcome: Outcome): boolean {
 	return normal(outcome.stdout, record) === normal(record.stdout, record) && outcome.stderr === record.stderr;
 }
 
-/** Docker creates what a stack has in the order of a Go map. */
+/** Docker creates a stack's objects in the random order of a Go map, so line order is ignored. */
 function sortedLines(text: string): string {
 	return text.split('\n').sort().join('\n');
 }
 
-/** Where Docker's own order is that of a Go map (a poll's bars), the pieces are compared as a set. */
+/** Docker draws progress bars in the random order of a Go map, so they're compared as a set. */
 function normal(text: string, record: RecordedCommand): string {
 	if (!record.tty || !/overall progress|job progress/.test(text)) return text;
-	// A task's line and the number it was given follow from that order, too.
+	// A task's row and number also depend on the map order.
 	const drawn = text.replaceAll('^C', '').split(/(?<=\u001b\[\d+B)/);
 	const isTask = (piece: string): boolean => /\r(\d+\/\d+|[a-z0-9]{12,25}): /.test(piece);
 	const pieces = drawn.map((piece) =>
@@ -171,7 +171,7 @@ function normal(text: string, record: RecordedCommand): string {
 	return pieces.join('');
 }
 
-/** The wall clock at each command's start, from the latest time stamp in the answers of its part of the scenario. */
+/** Estimates the wall-clock time at each command's start from the latest response timestamp in its part of the scenario. */
 function wallClocks(records: readonly RecordedCommand[]): number[] {
 	const clocks: number[] = [];
 	let start = 0;

@@ -32,7 +32,7 @@ export interface RecordedCommand {
 	note?: string;
 	http: Exchange[];
 	file: string;
-	/** Files that the recorder had written by then, by name. */
+	/** Files that the recorder had written before this command, by name. */
 	written: Readonly<Record<string, string>>;
 }
 

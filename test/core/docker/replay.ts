@@ -14,10 +14,10 @@ import type { Exchange, RecordedCommand } from './recordings.ts';
 export interface Outcome {
 	stdout: string;
 	stderr: string;
-	/** Both, in the order they were written. */
+	/** stdout and stderr, interleaved in the order they were written. */
 	all: string;
 	code: number;
-	/** Requests nobody recorded. */
+	/** Requests that have no recorded response. */
 	unexpected: string[];
 	/** Bodies of POST requests that differ from the recorded ones. */
 	bodies: { path: string; sent: unknown; recorded: unknown }[];
@@ -28,7 +28,7 @@ export interface Outcome {
 
 export interface RunOptions {
 	handler: ApiHandler;
-	/** Told of the clock before the run. */
+	/** Called with the simulation before the run, to give access to its clock. */
 	onSim?: (sim: Sim) => void;
 	argv: readonly string[];
 	era?: Era;
@@ -36,7 +36,7 @@ export interface RunOptions {
 	tty?: boolean;
 	stdin?: string;
 	files?: Record<string, string>;
-	/** The disk itself, where what the command leaves on it matters; instead of `files`. */
+	/** Use this instead of `files` to inspect the file system after the command. */
 	disk?: Files;
 	env?: Readonly<Record<string, string>>;
 	signalAfterMs?: number;
@@ -146,7 +146,7 @@ class RecordedEngine {
 		if (this.record.http.length === 0) return { status: 0, headers: {} };
 		const wanted = keyOf(request.path);
 		const fits = (exchange: Exchange): boolean => exchange.method === request.method && sameKey(exchange, wanted);
-		// Of several objects created by one command each is answered as what it is.
+		// If a command creates several objects, match each request to its response by the object's name.
 		const named = this.left.findIndex(
 			(exchange) => fits(exchange) && nameIn(parse(exchange.requestBody)) === nameIn(request.body)
 		);
@@ -170,7 +170,7 @@ class RecordedEngine {
 				this.bodies.push({ path: request.path, sent: request.body, recorded });
 			}
 		}
-		// Answers come when they came: the client's countdowns depend on it.
+		// Keep the recorded response times, because the client's countdowns depend on them.
 		this.startedAt ??= sim.now - (exchange.respMs ?? exchange.ms);
 		yield* sleep(Math.max(0, this.startedAt + (exchange.respMs ?? exchange.ms) - sim.now));
 		return this.response(exchange);
@@ -235,7 +235,7 @@ function parse(text: string): unknown {
 	}
 }
 
-/** Without nulls and with sorted keys: what is absent and what is null mean the same to the engine. */
+/** Sorts keys and drops nulls, since the engine treats null and absent fields alike. */
 function canonical(value: unknown): unknown {
 	if (Array.isArray(value)) return value.map(canonical);
 	if (value === null || typeof value !== 'object') return value;
@@ -248,7 +248,7 @@ function canonical(value: unknown): unknown {
 	);
 }
 
-/** Streams: multiplexed output is cut at its 8-byte headers, JSON lines come as they are. */
+/** Splits a streamed response into chunks. Multiplexed output is split at its 8-byte headers; JSON lines are unchanged. */
 function chunksOf(exchange: Exchange, text: string): StreamChunk[] | undefined {
 	const isStream = /\/(logs|attach|start|create|events|stats)$/.test(exchange.path);
 	if (!isStream || (exchange.path.endsWith('/start') && !exchange.path.includes('/exec/'))) return undefined;

@@ -9,16 +9,16 @@ import { REAL_DOCKER, runRealClient, type ClientOutcome } from './real-client.ts
 import { runDocker } from './replay.ts';
 
 /**
- * Goal: every flag changes what is sent to the engine as the real client does. Method: sent/*.txt hold command lines
- * with the requests that the real client 28.2.2 made of them against an engine of canned answers, and what it printed
- * (REAL_DOCKER=/usr/local/bin/docker REWRITE=1 fills them in anew).
+ * Checks that every flag has the same effect on requests as in the real client. sent/*.txt has command lines with the
+ * requests and output of the real client 28.2.2, run against canned responses.
+ * REAL_DOCKER=/usr/local/bin/docker REWRITE=1 records them again.
  */
 
 const DIRECTORY = resolve(import.meta.dirname, 'sent');
 const FILES = readdirSync(DIRECTORY).filter((name) => name.endsWith('.txt'));
 const SPECS = JSON.parse(readFileSync(resolve(DIRECTORY, 'services.json'), 'utf8')) as Record<string, unknown>;
 
-test.each(FILES)('%s: what is sent is what the real client sends', async (name) => {
+test.each(FILES)('%s: our client sends the same requests as the real one', async (name) => {
 	const path = resolve(DIRECTORY, name);
 	const canned = cannedSwarm(SPECS);
 	const real = new Map<string, string>();
@@ -54,10 +54,10 @@ function ours(input: string, canned: Canned): ClientOutcome {
 	return { ...outcome, requests };
 }
 
-/** What every `docker create` sends: of other containers only what differs is shown. */
+/** The baseline for `docker create`. Other containers' requests are shown as differences from this one. */
 const PLAIN_CONTAINER = 'docker create nginx';
 
-/** Requests that change something, with their bodies; then what was printed. */
+/** Formats the requests that change state, with their bodies, followed by the command's output. */
 function sentText(input: string, outcome: ClientOutcome): string {
 	const changes = outcome.requests.filter(({ method }) => method !== 'GET' && method !== 'HEAD');
 	const lines = changes.flatMap(({ method, path, body }) => [
@@ -77,7 +77,7 @@ function bodyText(input: string, path: string, body: unknown): string {
 type Body = Record<string, unknown>;
 let plainContainer: Body | undefined;
 
-/** Fields with another value; those that are not there are marked by a minus. */
+/** Returns the fields that differ from `plain`. Missing fields are marked with a minus. */
 function changed(body: Body, plain: Body): Body {
 	const different: Body = {};
 	for (const [key, value] of Object.entries(body)) {
@@ -90,13 +90,13 @@ function changed(body: Body, plain: Body): Body {
 	return different;
 }
 
-/** Keys sorted, nulls left out: to the engine they mean the same as nothing. */
+/** Sorts keys and drops nulls, since the engine treats null and absent fields alike. */
 function canonical(value: unknown): unknown {
 	if (Array.isArray(value)) return value.map(canonical);
 	if (typeof value !== 'object' || value === null) return value;
 	const entries = Object.entries(value).filter(([, item]) => item !== null && item !== undefined);
 	const sorted = entries.sort(([a], [b]) => (a < b ? -1 : 1));
-	// Variables are kept in a Go map while they are changed.
+	// The real client edits variables in a Go map, so their order is random.
 	return Object.fromEntries(
 		sorted.map(([key, item]) => [key, key === 'Env' ? [...(item as string[])].sort() : canonical(item)])
 	);

@@ -28,7 +28,7 @@ describe('Go templates', () => {
 		expect(new Template(source).execute(node)).toBe(expected);
 	});
 
-	test('an absent field of a known structure is its zero value, an unknown one an error that names the type', () => {
+	test('an absent struct field has its zero value, and an unknown field is an error that names the type', () => {
 		expect(new Template('{{.Spec.Name}}|{{.ManagerStatus}}|{{json .ManagerStatus}}').execute(node, 'swarm.Node')).toBe(
 			'|<nil>|null'
 		);
@@ -37,7 +37,7 @@ describe('Go templates', () => {
 		);
 	});
 
-	test('cells of a row may take an argument, and its JSON escapes < and >', () => {
+	test("a row's fields can take an argument, and its JSON escapes < and >", () => {
 		const row = new Row(
 			'*x.rowContext',
 			new Map<string, unknown>([

@@ -9,16 +9,16 @@ import { REAL_DOCKER, runRealClient, type ClientOutcome } from './real-client.ts
 import { runDocker } from './replay.ts';
 
 /**
- * Goal: a template given to --format prints what the real client prints, and is refused in its words. Method:
- * templates/*.txt hold command lines with what the real client 28.2.2 made of them, given the objects in objects.json
- * (REAL_DOCKER=/usr/local/bin/docker REWRITE=1 fills them in anew).
+ * Checks that --format templates give the same output and errors as with the real client. templates/*.txt has command lines
+ * with the output of the real client 28.2.2 for the objects in objects.json.
+ * REAL_DOCKER=/usr/local/bin/docker REWRITE=1 records them again.
  */
 
 const DIRECTORY = resolve(import.meta.dirname, 'templates');
 const FILES = readdirSync(DIRECTORY).filter((name) => name.endsWith('.txt'));
 const OBJECTS = JSON.parse(readFileSync(resolve(DIRECTORY, 'objects.json'), 'utf8')) as Record<string, unknown>;
 
-/** Where a pointer points to differs from run to run. */
+/** Pointer addresses differ from run to run. */
 const ADDRESS = /0xc[0-9a-f]{9}/g;
 
 const canned: Canned = (_method, path) => {

@@ -156,7 +156,7 @@ function docker(line: string, manager = true) {
 }
 
 describe('docker 1.12.0-rc1', () => {
-	test('version has the blocks of the article', () => {
+	test('version prints the same sections as in the article', () => {
 		const block = (title: string) =>
 			`${title}:\n Version:      1.12.0-rc1\n API version:  1.24\n Go version:   go1.6.2\n` +
 			' Git commit:   1f136c1-unsupported\n Built:        Wed Jun 15 15:35:51 2016\n OS/Arch:      linux/arm\n';
@@ -224,14 +224,14 @@ describe('docker 1.12.0-rc1', () => {
 		});
 	});
 
-	test('service ls has the SCALE column, scale says so', () => {
+	test('service ls has a SCALE column, and service scale confirms the change', () => {
 		expect(docker('service ls').stdout).toBe(
 			'ID            NAME    SCALE  IMAGE               COMMAND\nbuy0q65lw7ns  whoami  1      hypriot/rpi-whoami  \n'
 		);
 		expect(docker('service scale whoami=5').stdout).toBe('whoami scaled to 5\n');
 	});
 
-	test('ps has columns twenty wide', () => {
+	test('ps has columns that are 20 characters wide', () => {
 		expect(docker('ps', false).stdout).toBe(
 			'CONTAINER ID        IMAGE                       COMMAND             CREATED             STATUS              PORTS               NAMES\n' +
 				'db411a119c0a        hypriot/rpi-whoami:latest   "/http"             6 minutes ago       Up 6 minutes        8000/tcp            whoami.2.2tf7yhmx9haol7e2b7xib2emj\n' +
@@ -239,7 +239,7 @@ describe('docker 1.12.0-rc1', () => {
 		);
 	});
 
-	test('service tasks and node ls are those of the day', () => {
+	test("service tasks and node ls use this version's format", () => {
 		expect(docker('service tasks whoami').stdout).toBe(
 			'ID                         NAME      SERVICE  IMAGE               LAST STATE         DESIRED STATE  NODE\n' +
 				'bg4qlpiye6h6uxyf8cmkwuh52  whoami.1  whoami   hypriot/rpi-whoami  Running 3 minutes  Running        pi6\n'
@@ -251,7 +251,7 @@ describe('docker 1.12.0-rc1', () => {
 		);
 	});
 
-	test('what came later is unknown, and said in the words of the day', () => {
+	test("later features are rejected with this version's error messages", () => {
 		expect(docker('stack ls')).toMatchObject({
 			stderr: "docker: 'stack' is not a docker command.\nSee 'docker --help'.\n",
 			code: 1

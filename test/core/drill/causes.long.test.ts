@@ -35,7 +35,7 @@ const HOST_PORTS = stack('image: nginx, ports: [{target: 80, published: 80, mode
 const OWN_SWARM = { isOwnSwarm: true };
 const ONE_MANAGER = { swarm: emptySwarm('29', { ...DEFAULT_DRILL_CLUSTER, machines: numberedMachines(1, 2) }) };
 
-/** Stops as soon as it's found. */
+/** Runs the drill only until it reports a finding with this cause. */
 function findingIn(text: string, cause: Cause, more: Partial<DrillInput> = {}): Finding {
 	const steps = drill(orderOf(text, more));
 	for (;;) {
@@ -148,7 +148,7 @@ const CASES: Record<Cause, [Level, advice: string, text: string, more?: Partial<
 	restartUsed: ['warning', 'restart_policy', stack(`${WEB}, restart: on-failure`)]
 };
 
-test.for(Object.keys(CAUSES) as Cause[])('%s has its level and its advice', (cause) => {
+test.for(Object.keys(CAUSES) as Cause[])('%s has the expected severity and advice', (cause) => {
 	const [level, advice, text, more] = CASES[cause];
 	const found = findingIn(text, cause, more);
 	expect(found.level).toBe(level);
@@ -273,7 +273,7 @@ function withNginx(location: string): Finding[] {
 	return findingsOf(drilled(text, { read: (path) => (path === 'c.conf' ? settings : undefined) }, 1));
 }
 
-test("FastCGI isn't simulated, and that's no finding", () => {
+test("FastCGI isn't simulated, but doesn't cause a finding", () => {
 	expect(withNginx('fastcgi_pass b:9000')).toEqual([]);
 });
 

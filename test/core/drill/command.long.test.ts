@@ -44,7 +44,7 @@ it.each(['mgr1', 'wrk1', 'wrk2'])('knows that the data is on %s', (home) => {
 	expect(drill(byLabel).left).toMatchObject([{ level: 'warning', node: other, detail: home }]);
 });
 
-it("has the swarm's networks, secrets and configs, and the usual swarm without one", () => {
+it("uses the swarm's networks, secrets and configs, or a default swarm if the machine isn't in one", () => {
 	const { run, drill } = swarm();
 	run(
 		'docker network create -d overlay n; echo x | docker secret create s -; echo "echo oops; exit 7" | docker config create c -'
@@ -55,7 +55,7 @@ networks: {n: {external: true}}\nsecrets: {s: {external: true}}\nconfigs: {c: {e
 	expect(swarm(false).drill(redis()).report.swarm).toMatchObject({ managers: 3, workers: 2 });
 });
 
-it('patches a file unless it has changed, and replays the same', () => {
+it('patches a file unless it has changed, and gives the same result on replay', () => {
 	const { world, run } = swarm();
 	const stack = 'services:\n  web:\n    image: nginx:1.28-alpine\n    ports: ["80:80"]\n';
 	expect(run('swarmlab drill --diff c.yaml', stack).stdout).toMatch(/^--- a\/c.yaml\n[^]*\n\+ +order: start-first/);
@@ -69,7 +69,7 @@ it('patches a file unless it has changed, and replays the same', () => {
 	expect(again.sim.trace.hash()).toBe(world.sim.trace.hash());
 });
 
-it('keeps the values of .env out of all pictures', () => {
+it('keeps the values of .env out of all diagrams', () => {
 	const { run, drill } = swarm();
 	run("printf 'TAG=1.28-alpine\\nPORT=48213\\nNAME=hunter2\\n' > .env");
 	const stack = `services:

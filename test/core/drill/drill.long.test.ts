@@ -13,7 +13,7 @@ import { drill as en } from '../../../src/languages/en/drill.ts';
 import { drill as zh } from '../../../src/languages/zh-CN/drill.ts';
 import { drilled, expected, found, orderOf, stackText } from './drilled.ts';
 
-test('a run is a recording in which the finding happens again, and the same file gives the same report', () => {
+test("a run's recording reproduces its finding, and the same file gives the same report", () => {
 	const text = stackText('data-left-behind.yaml');
 	const report = drilled(text);
 	expect(found(report)).toEqual(expected(text));
@@ -27,7 +27,7 @@ test('a run is a recording in which the finding happens again, and the same file
 	expect(JSON.stringify(drilled(text))).toBe(JSON.stringify(report));
 });
 
-test('it tells its progress in small steps', () => {
+test('the drill reports its progress in small steps', () => {
 	const seen = new Map<string, number>();
 	for (const { test, total } of drill(orderOf(stackText('update-drops-requests.yaml'))))
 		seen.set(`${test.type} of ${total}`, (seen.get(`${test.type} of ${total}`) ?? 0) + 1);
@@ -35,17 +35,20 @@ test('it tells its progress in small steps', () => {
 	expect(Math.min(...seen.values())).toBeGreaterThan(20);
 });
 
-test("what a swarm with one manager can't avoid is no error", () => {
+test('a single point of failure is only a warning in a single-node swarm', () => {
 	const swarm = emptySwarm('28.2', { ...DEFAULT_DRILL_CLUSTER, machines: numberedMachines(1, 0) });
 	const report = drilled(stackText('update-drops-requests.repaired.yaml'), { swarm });
 	expect(found(report)).toEqual(['1 warning single-point-of-failure']);
 });
 
-test.each(['\n', '\r\n'])('.env can use its own variables, and lines that are no settings are skipped: %j', (end) => {
-	const lines = ['V=1.28', 'set -a', 'QUOTE="open', 'TAG=${V}-alpine'];
-	const { runs } = drilled('services:\n  a:\n    image: nginx:${TAG}\n', { read: () => lines.join(end) }, 1);
-	expect(JSON.stringify(runs)).toContain('env TAG=1.28-alpine docker stack deploy');
-});
+test.each(['\n', '\r\n'])(
+	".env can use its own variables, and lines that aren't assignments are skipped: %j",
+	(end) => {
+		const lines = ['V=1.28', 'set -a', 'QUOTE="open', 'TAG=${V}-alpine'];
+		const { runs } = drilled('services:\n  a:\n    image: nginx:${TAG}\n', { read: () => lines.join(end) }, 1);
+		expect(JSON.stringify(runs)).toContain('env TAG=1.28-alpine docker stack deploy');
+	}
+);
 
 test('losing the data of a Redis without a volume is only a warning', () => {
 	const { runs } = drilled('services:\n  cache:\n    image: redis\n', {}, 2);
@@ -69,7 +72,7 @@ test.each([
 	expect(drilled(text, {}, 2).runs[1]!.findings).toMatchObject([{ cause, line, level: 'error' }]);
 });
 
-test('variables come from the environment, then from .env, and are made up last', () => {
+test('variables come from the environment, then from .env, and are guessed as a last resort', () => {
 	const text = 'services:\n  a:\n    image: ${IMAGE}:${TAG}\n    ports: ["${PORT:?}:80"]\n    hostname: ${NAME:-a}\n';
 	const report = drilled(
 		text,
@@ -124,7 +127,7 @@ test('every finding has a message in both languages, and a step that teaches it'
 	}
 });
 
-test('on a simulated machine, it reads the files there, and a replay takes just as long', () => {
+test("a drill on a simulated machine reads that machine's files, and takes just as long on replay", () => {
 	const world = createWorld();
 	const job = '{image: alpine, command: sh -c "exit $$CODE", env_file: job.env, deploy: {mode: replicated-job}}';
 	world.run(`mkdir app; echo 'services: {job: ${job}}' > app/compose.yaml; echo CODE=0 > app/job.env`);

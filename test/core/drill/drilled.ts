@@ -19,7 +19,7 @@ export const orderOf = (text: string, more: Partial<DrillInput> = {}): DrillInpu
 	...more
 });
 
-/** @param runs stops after so many */
+/** @param runs maximum number of runs */
 export function drilled(text: string, more: Partial<DrillInput> = {}, runs = Infinity): Report {
 	const steps = drill(orderOf(text, more));
 	for (;;) {
@@ -34,7 +34,7 @@ export const found = (report: Report): string[] =>
 		.map(({ line, level, kind, service }) => `${line} ${level} ${kind} ${service}`.trim())
 		.sort();
 
-/** The stack files say in comments what's found on each line: `# error never-starts db`. */
+/** Reads the expected findings from a stack file's comments, such as `# error never-starts db`. */
 export const expected = (text: string): string[] =>
 	text
 		.split('\n')

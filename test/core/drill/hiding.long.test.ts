@@ -14,7 +14,7 @@ const failing = (script: string): string => `image: alpine, command: [sh, -c, '$
 const withFiles = (text: string, files: Record<string, string>): Report =>
 	drilled(text, { read: (path) => files[path] }, 1);
 
-/** Places for a variable from which it gets into a message. */
+/** Stacks that use a variable in a place where its value could leak into a message. */
 const USES = [
 	stack('image: redis, healthcheck: {test: [CMD, "redis-cli -a ${V} ping"], interval: 1s}'),
 	stack('image: alpine, command: ["${V}"]'),
@@ -80,7 +80,7 @@ test.for<[string, Record<string, string>, string]>([
 	[ENV_FILE, { './f': 'V=!a b#' }, '“${V}”'],
 	[SECRET, { './f': 'hunter2\n' }, '“${key}”'],
 	[stack(`${failing('echo no 10.0.0.1 now')}, env_file: ./f`), { './f': 'A=10\nB=\nC=ow' }, '“no 10.0.0.1 now”']
-])('says where a value came from, and keeps the rest: %j with %j', ([text, files, said]) => {
+])('replaces a value with its source, and keeps the rest of the text: %j with %j', ([text, files, said]) => {
 	expect(messageOf(findingsOf(withFiles(text, files))[0]!, en)).toContain(said);
 });
 
@@ -96,7 +96,7 @@ test("the command that deploys the stack doesn't show values", () => {
 	expect(inputs.filter((input) => JSON.stringify(input).includes('hunter2'))).toMatchObject([{ type: 'file' }]);
 });
 
-test('a saved run still knows which values it has', () => {
+test("a saved run lists the user's variables and files that it contains", () => {
 	const saved = (report: Report): string => userValuesIn(readRecording(JSON.stringify(report.runs[0]!.recording)));
 	expect(saved(withFiles(SECRET, { './f': 'hunter2' }))).toBe('./f');
 	expect(saved(withFiles(USES[1]!, { '.env': 'V=hunter2\nUNUSED=1' }))).toBe('V');

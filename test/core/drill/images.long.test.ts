@@ -10,7 +10,7 @@ import { byTier } from '../../tiers.ts';
 const SETS = Object.entries(
 	JSON.parse(readFileSync('test/field/images-by-stack.json', 'utf8')) as Record<string, string[]>
 );
-/** All of them take more than a minute. */
+/** A sample of the sets, because running them all takes more than a minute. */
 const CHOSEN = SETS.filter((_, i) => i % byTier(6, 1) === 0);
 
 test.for(CHOSEN)('%s', ([, images]) => {

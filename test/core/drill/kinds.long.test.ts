@@ -6,7 +6,7 @@ import { drilled, expected, found, STACKS, stackText } from './drilled.ts';
 
 const FILES = readdirSync(STACKS).filter((name) => name.endsWith('.yaml'));
 
-test.for(FILES)('finds what the comments in %s say, and nothing else', (name) => {
+test.for(FILES)('reports exactly the findings that the comments in %s list', (name) => {
 	const text = stackText(name);
 	const report = drilled(text);
 	expect(found(report)).toEqual(expected(text));
@@ -14,7 +14,7 @@ test.for(FILES)('finds what the comments in %s say, and nothing else', (name) =>
 	else expect(FILES).toContain(name.replace('.yaml', '.repaired.yaml'));
 });
 
-test('each kind that a run can show has a stack file', () => {
+test('every kind of finding that a run can report has a stack file', () => {
 	const kinds = new Set(FILES.flatMap((name) => expected(stackText(name))).map((one) => one.split(' ')[2]));
 	console.log(`${FILES.length} stack files with ${kinds.size} kinds`);
 	const others = new Set(Object.values(CAUSES).flatMap(([kind]) => (kinds.has(kind) ? [] : kind)));
@@ -30,7 +30,7 @@ test.for([1, 2])('a well-built blog with a pinned database has no error, with se
 	]);
 });
 
-test('a stack full of things that only its owner has starts, and the report lists each guess', () => {
+test('a stack that depends on private resources starts, and the report lists each guess', () => {
 	const report = drilled(stackText('from-the-field.yml'), {}, 1);
 	expect(report.runs[0]!.findings.map(({ cause, name }) => `${cause} ${name}`)).toEqual([
 		'localPath ./certs',
@@ -56,6 +56,6 @@ test('a stack full of things that only its owner has starts, and the report list
 			'proxy script'
 		])
 	);
-	// PostgreSQL has got its password, and is still itself.
+	// PostgreSQL got a password, so it didn't have to be replaced by a stand-in.
 	expect(guesses).not.toContain('cannotRun postgres:16-alpine');
 });

@@ -29,7 +29,7 @@ describe('hints', () => {
 		});
 	});
 
-	test("the nearest and latest one wins, and a reason doesn't show a variable's value", () => {
+	test("the most specific and latest hint wins, and a reason doesn't reveal a variable's value", () => {
 		const text = `${APP}    x-swarmlab: {job: false, alone: true, accept: {no-answer: $V}}
 x-swarmlab: {services: {app: {job: true, starts: $V}}}`;
 		const overrides = [{ name: 'b', text: 'x-swarmlab: {services: {app: {alone: false, accept: data-split}}}' }];
@@ -54,14 +54,14 @@ x-swarmlab: {services: {app: {job: true, starts: $V}}}`;
 		['    x-swarm-lab: {job: true}', 4, '`x-swarmlab`'],
 		['x-swarmlab:\n  job: true', 5, '`services`'],
 		['x-swarmlab:\n  services:\n    ap: {job: true}', 6, '`app`']
-	])("%j gets its line and what's allowed", ([hint, line, allowed]) => {
+	])('the error for %j gives the line and the allowed values', ([hint, line, allowed]) => {
 		const { file, findings } = read(APP + hint);
 		expect(file).toBeDefined();
 		expect(findings).toMatchObject([{ kind: 'invalid-hint', level: 'warning', line }]);
 		for (const words of [en, zh]) expect(messageOf(findings[0]!, words)).toContain(allowed);
 	});
 
-	// As `docker stack config` of Docker 28.2.2 has it.
+	// The expected results come from `docker stack config` of Docker 28.2.2.
 	test.for<[string, number[]]>([
 		['3.3', [4, 5]],
 		['3.4', [4]],
@@ -73,7 +73,7 @@ x-swarmlab: {services: {app: {job: true, starts: $V}}}`;
 		expect(findings).toMatchObject(lines.map((line) => ({ cause: 'hintVersion', kind: 'invalid-file', line })));
 	});
 
-	test('one in the wrong place is told where it belongs', () => {
+	test('the error for a misplaced hint says where it belongs', () => {
 		const { findings } = read(`${APP}    deploy:\n      x-swarmlab: {}`);
 		expect(findings).toMatchObject([{ kind: 'invalid-file', line: 5 }]);
 		expect(messageOf(findings[0]!, en)).toContain('beside `image`');
@@ -144,7 +144,7 @@ describe('several files', () => {
 		return { ...read(BASE, { overrides, variable: () => 'p$w' }), place };
 	};
 
-	test('are merged into one that means the same, and keys keep their lines', () => {
+	test('are merged into one equivalent file, and keys keep their line numbers', () => {
 		const { file, place } = both('services:\n  app:\n    volumes:\n      - /srv:/data\n    deploy:\n      replicas: 3');
 		expect(file!.loaded.services.get('app')).toMatchObject({
 			command: ['echo', '$HOME', 'p$w'],
@@ -156,7 +156,7 @@ describe('several files', () => {
 		expect(keys.map(([key, word]) => place(file!.lineOf('app', key, word))).join(' ')).toBe('a:2 a:3 a:2 b:6 a:6 b:4');
 	});
 
-	test('a made-up variable is still known as a guess, unless a later file replaces it', () => {
+	test('a guessed variable is still reported as a guess, unless a later file replaces it', () => {
 		const text = `${APP}    user: $WHO\n    volumes: ["$DATA:/z", "$OLD:/m"]\n    deploy: {replicas: $N}`;
 		const { file } = read(text, {
 			overrides: [{ name: 'b', text: `${APP}    user: me\n    volumes: [/m:/m, /a:/a]` }]

@@ -21,7 +21,7 @@ import type { ApiRequest, ApiResponse } from '../../../src/core/api/wire/http.ts
 import type { TraceEvent } from '../../../src/core/trace-events.ts';
 import { IMAGES } from '../../../src/core/images/table.ts';
 
-/** Runs a process to its end in virtual time and gives its result; throws what it throws. */
+/** Runs a process to completion in virtual time. Returns its result, or rethrows its error. */
 export function complete<T>(sim: Sim, body: Process<T>, limitMs = 600_000): T {
 	let outcome: { value: T } | { error: unknown } | undefined;
 	const wrapper = function* (): Process {
@@ -43,7 +43,7 @@ export function complete<T>(sim: Sim, body: Process<T>, limitMs = 600_000): T {
 	return outcome.value;
 }
 
-/** A userland for containers: just what the tests need of sh and friends. */
+/** Defines a minimal program, such as sh, for the test containers. */
 function program(name: string, run: Program['run']): Program {
 	return { name, run };
 }
@@ -88,7 +88,7 @@ export const commands: CommandTable = {
 	names: () => userland.map(({ name }) => name).sort()
 };
 
-/** Programs that fail in the ways of the lab's images. Source: lab/images.sh. */
+/** Programs that fail in the same ways as the lab's images. Source: lab/images.sh. */
 const crash: ContainerProgram = {
 	name: 'crash',
 	handles: [],
@@ -198,7 +198,7 @@ export const OVERLAY: Network = {
 	ipam: { driver: { name: 'default' }, configs: [{ subnet: '10.0.1.0/24', gateway: '10.0.1.1' }] }
 };
 
-/** Machines with engines, a registry and wires; no manager: tests give the engines what a dispatcher would. */
+/** Networked machines with engines and a registry. There's no manager, so tests play the dispatcher's role. */
 export class Lab {
 	readonly sim: Sim;
 	readonly net: Net;
@@ -241,7 +241,7 @@ export class Lab {
 		return machine;
 	}
 
-	/** One session of every machine with its manager: all are peers, with these networks. */
+	/** Makes all machines peers on the given networks, as a session with a manager would. */
 	join(networks: readonly Network[] = [INGRESS, OVERLAY]): void {
 		const peers = this.machines.map(({ name, host }) => ({
 			nodeId: `node${name}`,

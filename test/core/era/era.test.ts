@@ -8,7 +8,7 @@ test('eras are ordered from old to new', () => {
 	expect(atLeast('28.2', '1.12.0-rc1')).toBe(true);
 });
 
-test('what an era can do is data: no tokens in 1.12.0-rc1, no progress and no pinned digests before 19.03', () => {
+test('eras declare their capabilities: no tokens in 1.12.0-rc1, no progress or pinned digests before 19.03', () => {
 	const having = (name: keyof Era['capabilities']): EraId[] =>
 		ERAS.filter((era) => era.capabilities[name]).map((era) => era.id);
 	expect(having('joinTokens')).toEqual(['1.12.3', '19.03', '20.10', '28.2', '29']);

@@ -12,14 +12,14 @@ function pattern(rng: Rng, depth: number): string {
 		if (rng.chance(0.1)) return pick(rng, EDGES);
 		if (depth === 0 || rng.chance(0.6)) return pick(rng, ATOMS) + pick(rng, REPEATS);
 		if (rng.chance(0.15)) return `(${pick(rng, ['?=', '?!', '?<=', '?<!'])}${pick(rng, ATOMS)})`;
-		// A group that begins with a character can't match nothing. JavaScript, GNU and Go disagree about those that can.
+		// Start each group with a character, because JavaScript, GNU and Go disagree about groups that can match the empty string.
 		return `(${pick(rng, ['', '', '?:'])}${pick(rng, ATOMS)}(?:${pattern(rng, depth - 1)}))${pick(rng, REPEATS)}`;
 	};
 	const sequence = (): string => Array.from({ length: 1 + rng.int(3) }, part).join('');
 	return rng.chance(0.25) ? `${sequence()}|${sequence()}` : sequence();
 }
 
-test('random patterns find what RegExp finds', () => {
+test('random patterns give the same matches as RegExp', () => {
 	let [searches, matches] = [0, 0];
 	for (let seed = 0; seed < 1000; seed++) {
 		const rng = createRng(seed);
@@ -43,6 +43,6 @@ test('random patterns find what RegExp finds', () => {
 	expect(matches).toBeGreaterThan(5000);
 });
 
-test('a group keeps its text from an earlier round, as in POSIX and Go', () => {
+test('a group keeps its capture from an earlier repetition, as in POSIX and Go', () => {
 	expect(regexOf('(?:(a)|b)+').exec('ab')?.[1]).toBe('a');
 });

@@ -7,9 +7,9 @@ import type { Input } from '../../../src/core/world/recording.ts';
 
 const WEEK: Assignment = { class: 'Networks', title: 'Week 3', due: 1, lessons: ['one'] };
 
-it('a seed follows from the class, the title, the name and the lesson, and from nothing else', () => {
+it('a seed only depends on the class, the title, the name and the lesson', () => {
 	const seed = assignedSeed(WEEK, 'Ana Lima', 'one');
-	// Files that were handed in rely on it.
+	// Submitted files depend on this value, so it must never change.
 	expect(seed).toMatchInlineSnapshot(`887795275`);
 	expect(assignedSeed({ ...WEEK, due: 2, lessons: ['two', 'one'] }, ' ａna  LIMA', 'one')).toBe(seed);
 	const others = [
@@ -52,7 +52,7 @@ function typed(pause: () => number, start = 0): { inputs: Input[] } {
 	};
 }
 
-it('nobody in a large class has the rhythm of somebody else, but a delayed copy has', () => {
+it('typing rhythms are unique in a large class, but a time-shifted copy matches its original', () => {
 	const person = (name: string, start = 0): string[] => {
 		const rng = createRng(name);
 		return keystrokeSamples([typed(() => 80 + rng.int(80), start)]);
@@ -62,7 +62,7 @@ it('nobody in a large class has the rhythm of somebody else, but a delayed copy 
 	expect(person('Ana', 7000)).toEqual(person('Ana'));
 });
 
-it('a key that is held down, a paused clock and a coarse one have no rhythm', () => {
+it('a held key, a paused clock and a coarse clock give no typing rhythm', () => {
 	const rng = createRng(1);
 	for (const pause of [() => 30 + rng.int(8), () => 0, () => 100 * (1 + rng.int(4))])
 		expect(keystrokeSamples([typed(pause)])).toEqual([]);

@@ -76,7 +76,7 @@ describe('a lesson', () => {
 		});
 	});
 
-	it("is replayed with its own seed, and noted if that isn't the learner's", () => {
+	it("is replayed with the recording's seed, and flagged if that isn't the learner's seed", () => {
 		const { kept } = new Typist(LESSON, PLAN, 'Ben').solve();
 		expect(replayed([kept])).toMatchObject({ done: kept.done, doubts: [{ kind: 'seed', seed: kept.recording.seed }] });
 	});
@@ -88,7 +88,7 @@ describe('a lesson', () => {
 		expect(replayed([kept], fixed)).toMatchObject({ done: ALL, doubts: [] });
 	});
 
-	it('gains nothing from other start files', () => {
+	it('gives no credit for tampering with the initial files', () => {
 		const files = [{ machine: 'mgr1', path: '/root/go', text: 'docker service create -d --name web nginx\n' }];
 		const cheat = ana({ ...LESSON, cluster: { ...LESSON.cluster, files } });
 		cheat.begin();
@@ -101,7 +101,7 @@ describe('a lesson', () => {
 		});
 	});
 
-	it('notices every other change to the start', () => {
+	it('detects any other change to the initial state', () => {
 		const { cluster } = honest.recording;
 		const changes: Partial<Recording>[] = [
 			{ era: '20.10' },
@@ -146,12 +146,12 @@ describe('a lesson', () => {
 		expect(replayed([claiming(early)]).done).toEqual([]);
 	});
 
-	it('knows a step by its earlier ID', () => {
+	it('recognizes a step by its former ID', () => {
 		const steps = LESSON.steps.map((one) => (one.id === 'scale' ? { ...one, id: 'grow', was: ['scale'] } : one));
 		expect(replayed([honest], { ...LESSON, steps })).toMatchObject({ done: ['create', 'grow', 'remove'], doubts: [] });
 	});
 
-	it('refuses inputs that nobody can make', () => {
+	it("refuses inputs that a learner couldn't have made", () => {
 		const { inputs } = honest.recording;
 		expect(
 			replayed([edited(honest, { inputs: [{ t: 0, type: 'fault', text: 'repair' }, ...inputs] })]).doubts
@@ -160,7 +160,7 @@ describe('a lesson', () => {
 		expect(replayed([unknown])).toMatchObject({ done: [], doubts: [{ kind: 'unreadable' }] });
 	});
 
-	it('is stopped when it has had its time, and keeps what was confirmed', () => {
+	it('stops replaying at the time limit, and keeps the steps confirmed so far', () => {
 		const endless = edited(claiming(ana().solve(0, 1)), { end: 59 * DAY_MS });
 		let looks = 0;
 		expect(replayed([endless], LESSON, { limit: NO_WORK_LIMIT, isOverdue: () => ++looks > 500 })).toMatchObject({
@@ -169,7 +169,7 @@ describe('a lesson', () => {
 		});
 	});
 
-	it('says so if our own code fails', () => {
+	it('reports an internal error during the replay', () => {
 		const createWorld = (): World => {
 			throw new Error('a bug');
 		};
@@ -177,8 +177,8 @@ describe('a lesson', () => {
 	});
 });
 
-describe('the limit of work', () => {
-	/** Replays, and keeps the worlds that it took. */
+describe('the work limit', () => {
+	/** Replays the attempts, and also returns the worlds that the replay created. */
 	function watched(attempts: Attempt[], lesson = LESSON, more: Partial<ReplayOptions> = {}) {
 		const worlds: World[] = [];
 		const createWorld = (beginning: Recording): World => {
@@ -194,7 +194,7 @@ describe('the limit of work', () => {
 		`\n\`\`\`check\ngoal: It scales\ntest: |\n  mgr1$ docker service scale -d ${name}=2\nthat: services.${name}.running == 2\nelse: [{ say: No. }]\n\`\`\`\n`;
 	const CHALLENGES = lessonWith(0, tested('one'), tested('two'));
 
-	it('counts the copies, and needs none for the last test', () => {
+	it('includes work in copied worlds, and needs no copy for the last challenge', () => {
 		const { kept } = ana(CHALLENGES).solve();
 		const { done, worlds, events } = watched([kept], CHALLENGES);
 		expect([done, worlds.length]).toEqual([['one', 'two'], 2]);
@@ -202,14 +202,14 @@ describe('the limit of work', () => {
 		expect(replayed([kept], CHALLENGES, within(worlds[0]!.sim.steps)).doubts).toEqual([{ kind: 'busy' }]);
 	});
 
-	it("doesn't count a last test whose solution the page has played", () => {
+	it("doesn't count the last challenge if the page played its solution", () => {
 		const skipped = ana(CHALLENGES).solve(0, 1).note('two');
 		skipped.attempt({ actions: [...solutionOf(CHALLENGES.steps[1]!)] });
 		skipped.note(TEST_MARKS.begun).note(TEST_MARKS.passed);
 		expect(replayed([claiming(skipped, ['one', 'two'])], CHALLENGES).done).toEqual(['one']);
 	});
 
-	it('begins to replay a long weekend, and refuses weeks at once', () => {
+	it('accepts a recording that lasts a few days, but refuses one of several weeks immediately', () => {
 		expect(replayed([withPause(honest, 4 * DAY_MS)], LESSON, within(3000)).doubts).toEqual([{ kind: 'busy' }]);
 		for (const attempts of [
 			[withPause(honest, 30 * DAY_MS)],
@@ -223,7 +223,7 @@ describe('the limit of work', () => {
 		expect(worlds[0]!.sim.now).toBeLessThan(15 * 60_000);
 	});
 
-	it("ignores time that the mark doesn't need", () => {
+	it("ignores recorded time that doesn't affect the mark", () => {
 		const end = 59 * DAY_MS;
 		const inputs = [...honest.recording.inputs, { t: end, type: 'key', machine: 'mgr1', data: 'l' } as const];
 		for (const attempts of [
@@ -264,7 +264,7 @@ describe('after an update', () => {
 	const today = { ...parsed, steps: parsed.steps.with(0, { ...parsed.steps[0]!, was: ['create'] }) };
 	const earlier = ['start', 'scale', 'remove'];
 
-	it('text, diagrams and seeds make no new edition', () => {
+	it("changes to text, diagrams and seeds don't create a new edition", () => {
 		const steps = LESSON.steps.map((one) => ({
 			...one,
 			title: 'New',
@@ -286,7 +286,7 @@ describe('after an update', () => {
 		]);
 	});
 
-	it('the edition counts in which the learner has come furthest', () => {
+	it('the mark comes from the edition in which the learner got furthest', () => {
 		expect(replayed([honest, ana(today).solve(0, 1).kept], today, having(LESSON))).toMatchObject({
 			steps: earlier,
 			doubts: []
@@ -299,7 +299,7 @@ describe('after an update', () => {
 		});
 	});
 
-	it('a learner can go on with the files and the Docker that they began with', () => {
+	it('a learner can continue with their original files and Docker version', () => {
 		const files = [{ machine: 'mgr1', path: '/root/new', text: 'new' }];
 		const newer: Lesson = { ...LESSON, era: '28.2', cluster: { ...LESSON.cluster, files } };
 		expect(replayed([{ ...honest, edition: editionName(newer) }], newer, having(LESSON))).toMatchObject({
@@ -308,14 +308,14 @@ describe('after an update', () => {
 		});
 	});
 
-	it("an unknown edition is no mismatch, and only gets what today's lesson confirms", () => {
+	it("an unknown edition isn't a mismatch, and is graded against the current lesson", () => {
 		expect(replayed([honest], today)).toMatchObject({ done: [], doubts: [{ kind: 'edition' }] });
 		const invented = { ...claiming(ana().solve(0, 1)), edition: 'invented' };
 		expect(replayed([invented])).toMatchObject({ done: ['create'], steps: ALL, doubts: [{ kind: 'edition' }] });
 		expect(replayed([{ ...honest, edition: 'invented' }])).toMatchObject({ done: ALL, doubts: [] });
 	});
 
-	it("another simulation explains goals that aren't reached, but not other machines or steps that were never opened", () => {
+	it('a different simulation version excuses missed goals, but not changed machines or unopened steps', () => {
 		const idle = claiming(ana().solve(0, 1).note('scale'), ['create', 'scale']);
 		expect(replayed([onOldSimulation(idle)])).toMatchObject({ done: ['create'], doubts: [{ kind: 'simulation' }] });
 		expect(replayed([idle]).doubts).toEqual([{ kind: 'missed', steps: 1 }]);
@@ -323,14 +323,14 @@ describe('after an update', () => {
 		expect(replayed([onOldSimulation(edited(honest, { era: '20.10' }))]).doubts).toEqual([{ kind: 'machines' }]);
 	});
 
-	it("a new version excuses nothing if the simulation's name is the same", () => {
+	it("a new release doesn't excuse missed goals if the simulation is unchanged", () => {
 		const idle = edited(claiming(ana().solve(0, 1).note('scale'), ['create', 'scale']), { madeBy: '0.3.0' });
 		const { simulation: _, ...unnamed } = idle;
 		expect(replayed([idle]).doubts).toEqual([{ kind: 'missed', steps: 1 }]);
 		expect(replayed([unnamed]).doubts).toEqual([{ kind: 'simulation' }]);
 	});
 
-	it('machines that start more slowly and goals that take longer cost nothing', () => {
+	it("slower machine starts and slower goals don't lower the mark", () => {
 		const createWorld = (beginning: Recording): World => {
 			const world = new World(beginning);
 			world.sim.runUntil(world.sim.now + 5000);
@@ -372,13 +372,13 @@ describe('an incident', () => {
 			expect(replayed([{ ...kept, edition }], today, having(incident))).toMatchObject({ done: [id], doubts: [] });
 	});
 
-	it("doesn't count because the recording says that it has passed", () => {
+	it("doesn't count just because the recording claims that it passed", () => {
 		const { kept } = arrived().note(MILESTONES.fixed);
 		expect(kept.done).toEqual([id]);
 		expect(replayed([kept], incident)).toMatchObject({ done: [], doubts: [{ kind: 'missed', steps: 1 }] });
 	});
 
-	it('gains nothing from a history in which it was fixed already', () => {
+	it('gives no credit for a forged history in which it was already fixed', () => {
 		const cheat = arrived();
 		cheat.type(solutionOf(cheat.lesson.steps[0]!)).note(id).note(MILESTONES.fixed);
 		const { inputs } = cheat.kept.recording;
@@ -389,7 +389,7 @@ describe('an incident', () => {
 		});
 	});
 
-	it('counts as a solution seen if the debrief came first', () => {
+	it('is marked as "solution seen" if the debrief was opened first', () => {
 		const curious = arrived().note(MILESTONES.debrief);
 		curious.type(solutionOf(curious.lesson.steps[0]!)).note(MILESTONES.fixed);
 		expect(replayed([curious.kept], incident)).toEqual({ done: [id], steps: [id], assisted: [id], doubts: [] });

@@ -1,4 +1,4 @@
-// What tutorials take for granted.
+// Commands and images that public tutorials assume will work.
 import { expect, test } from 'vitest';
 import { smallSwarm } from '../images/small-swarm.ts';
 
@@ -16,7 +16,7 @@ test('Compose can be installed by hand', () => {
 	expect(smallSwarm().text(steps.join(' && '))).toMatch(/^Docker Compose version/);
 });
 
-test("a placeholder can't be unpacked", () => {
+test('tar fails on the placeholder that a simulated download returns', () => {
 	const swarm = smallSwarm();
 	const unpack = (flags: string): string => swarm.text(`curl -s example.com/app.tgz | tar ${flags} 2>&1; echo $?`);
 	expect(unpack('xz')).toMatch(/not in gzip format\n.*\n2\n$/s);
@@ -48,11 +48,11 @@ test.each([
 	expect(swarm.text('docker inspect -f {{.State.Status}} db')).toBe(`${state}\n`);
 });
 
-test("root isn't told to be root", () => {
+test('root can set the hostname without a permission error', () => {
 	expect(smallSwarm().text('hostname boss 2>&1; hostname')).toBe('boss\n');
 });
 
-test('a service can mount what every real machine has', () => {
+test('a service can mount paths that exist on every real machine', () => {
 	const swarm = smallSwarm();
 	const paths =
 		'/sys /dev/disk /lib/modules /etc/localtime /etc/timezone /etc/machine-id /var/lib/docker/volumes /var/lib/docker/containers';
@@ -71,7 +71,7 @@ test.each([
 	['docker build https://example.com/app.git', 'drop their folder'],
 	["printf 'FROM alpine\\nADD https://example.com/a /' > Dockerfile; docker build .", 'drop their folder'],
 	["echo 'services: {a: {build: https://example.com/a.git}}' > compose.yaml; docker-compose build", 'drop their folder']
-])('%s says how to go on', (line, advice) => {
+])('%s gets a note that says what to do next', (line, advice) => {
 	const swarm = smallSwarm();
 	swarm.text(`${line} || true`);
 	expect(swarm.notes()).toContain(advice);

@@ -17,7 +17,7 @@ function oneNode(): SmallSwarm & { must(command: string, seconds?: number): stri
 
 const inside = (service: string): string => `docker container exec $(docker ps --filter name=${service} -q)`;
 
-test('a secret is in the task, not in its image, and can only go once nobody uses it', () => {
+test("a secret is in the task but not in its image, and can't be removed while it's in use", () => {
 	const { run, must } = oneNode();
 	must('printf "under the doormat" | docker secret create spare_key -');
 	must('docker service create --name cache --secret spare_key redis:alpine');

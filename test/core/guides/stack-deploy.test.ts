@@ -25,7 +25,7 @@ CMD ["nc", "-lk", "-p", "8000", "-e", "/app/count.sh"]
 `
 };
 
-/** Of the guide's kind, which we can't run. */
+/** A Python application like the guide's. Swarmlab can't run Python. */
 const PYTHON_APP = {
 	'app.py': 'import flask, redis\n\nflask.Flask("counter").run("0.0.0.0", 8000)\n',
 	'requirements.txt': 'flask\nredis\n',
@@ -38,7 +38,7 @@ CMD ["python", "app.py"]
 `
 };
 
-/** @returns the answers to its requests: two with Compose, and three with the stack, each through another node */
+/** @returns five responses: two from Compose, then three from the stack, each through a different node */
 function followGuide(machines: StartedMachines, app: Record<string, string>): string[] {
 	const run = (command: string): string => {
 		const output = machines.run(`{ ${command}; } 2>&1; echo "exit $?"`);
@@ -85,12 +85,12 @@ function followGuide(machines: StartedMachines, app: Record<string, string>): st
 	return answers;
 }
 
-test('the counter goes up with Compose, and from the start again in the stack, through every node', () => {
+test('the counter increases with Compose, starts again in the stack, and works through every node', () => {
 	const machines = startMachines('29', { workers: 2 });
 	expect(followGuide(machines, SHELL_APP)).toEqual([1, 2, 1, 2, 3].map((count) => `Visit number ${count}\n`));
 });
 
-test('a Python application gets through the guide as a stand-in, which says what it is', () => {
+test('the guide also works with a Python application, which runs as a labelled stand-in', () => {
 	const machines = startMachines('28.2', { workers: 2 });
 	const answers = followGuide(machines, PYTHON_APP);
 	expect(answers).toHaveLength(5);

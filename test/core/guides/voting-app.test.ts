@@ -63,7 +63,7 @@ test('votes go from the form through Redis and PostgreSQL to the result', () => 
 	expect(app.text('docker service ls -q; docker ps -q')).toBe('');
 });
 
-test('each part does without its neighbours what its source says', () => {
+test('each service handles missing dependencies as its real source does', () => {
 	const app = deployed(STACK, 0);
 	const log = (service: string): string => app.text(`docker service logs --raw poll_${service} 2>&1`);
 	const inside = (service: string, command: string): string =>
@@ -96,7 +96,7 @@ test('with another password, all services run and no vote is counted', () => {
 	expect(app.text('docker service logs --raw poll_worker 2>&1 | sort -u')).toBe('Waiting for db\n');
 });
 
-test("it runs under Bret Fisher's names, with the old databases of his course", () => {
+test("the app also runs with the image names and old databases of Bret Fisher's course", () => {
 	const file = STACK.replaceAll('dockersamples', 'bretfisher')
 		.replace('_worker', '_worker:java')
 		.replace('redis:alpine', 'redis:3.2')

@@ -11,7 +11,7 @@ interface Server extends StartedMachines {
 	route(rule: string, tls?: string): void;
 	/** Replaces the container. @returns its log */
 	start(flags: string, options?: string, version?: string): string;
-	/** What curl says on the laptop. The router's service answers 418. */
+	/** Returns curl's output on the laptop. The service behind the router responds with 418. */
 	visit(name?: string): string;
 }
 
@@ -48,12 +48,12 @@ function startServer(): Server {
 	};
 }
 
-test('logs, answers and stores what the real Traefik does', () => {
+test("logs, responses and stored data match the real Traefik's", () => {
 	const { run, start, visit } = startServer();
 	const cases = [
 		...readFileSync('test/testdata/acme/traefik.txt', 'utf8').matchAll(/^\$ (.*)\n> (.*)\n((?:\| .*\n)*)= (.*)/gm)
 	];
-	// Goroutines decide the order and the repetitions, and Pebble has an address and words of its own.
+	// Ignore order and repetition, which depend on goroutines. Also mask the address and messages of Pebble, the test CA.
 	const linesOf = (log: string): Set<string> =>
 		new Set(
 			log
@@ -74,7 +74,7 @@ test('logs, answers and stores what the real Traefik does', () => {
 	expect(cases.length).toBeGreaterThan(10);
 });
 
-test('a challenge needs its own port, and a way in and out', () => {
+test('a challenge needs its port, and both inbound and outbound access', () => {
 	const { run, start, visit } = startServer();
 	expect(start(HTTP, '-p 443:443')).toMatch(/203.0.113.11: Fetching http:\S+ Connection refused/);
 	expect(start('@tlschallenge', '-p 80:80', '2.11')).toMatch(
@@ -90,7 +90,7 @@ test('a challenge needs its own port, and a way in and out', () => {
 	expect(visit()).toBe('418');
 });
 
-test('orders all names of a rule together, and only gets those that lead here', () => {
+test('orders one certificate for all names of a rule, and fails unless they all point to this server', () => {
 	const { run, route, start, visit } = startServer();
 	for (const [name, problem] of Object.entries({
 		'shpo.example.com': 'NXDOMAIN',
@@ -112,7 +112,7 @@ test('orders all names of a rule together, and only gets those that lead here', 
 	);
 });
 
-test("keeps a staging certificate, and doesn't get a sixth real one", () => {
+test('keeps a staging certificate, and hits the rate limit at the sixth production certificate', () => {
 	const { run, start, visit } = startServer();
 	start(`${HTTP} ${STAGING}`);
 	start(HTTP);
@@ -128,7 +128,7 @@ test("keeps a staging certificate, and doesn't get a sixth real one", () => {
 	expect(visit()).toBe('418');
 });
 
-test('stops an account after five failures', () => {
+test('blocks an account after five failures', () => {
 	const { start } = startServer();
 	for (let count = 0; count < 5; count++) expect(start(HTTP, '')).toContain('Connection refused');
 	expect(start(HTTP)).toContain('too many failed authorizations (5)');

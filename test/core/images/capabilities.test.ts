@@ -26,7 +26,7 @@ test.each([
 	...'valkey/valkey:8 eclipse-mosquitto couchdb redmine influxdb:2 zookeeper nextcloud nginxdemos/hello'
 		.split(' ')
 		.map((image) => [image, 'without these capabilities'])
-])('%s ends without capabilities, and starts twice with those that we advise', (image, words) => {
+])('%s exits without capabilities, and starts and restarts with the recommended ones', (image, words) => {
 	const failed = start(`${only()} ${image}`);
 	expect(failed).toMatch(/^exited/);
 	expect(failed).toContain(words);

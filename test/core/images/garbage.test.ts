@@ -1,4 +1,4 @@
-// Whatever arrives on a port, the simulation goes on, and so does the server.
+// Garbage sent to a port must not crash the server or the simulation.
 import { expect, test } from 'vitest';
 import { createWorld } from '../../../src/cli/create-world.ts';
 

@@ -22,7 +22,7 @@ function lessonWith(setting: string): Lesson {
 	return parseLesson(`---\n${front}\n---\n## One {#one}\nText.\n`, 'a', 'en', 'en.md', { chapter: '' });
 }
 
-test('a new sandbox can pull all of them, also after it has been saved', () => {
+test('a new sandbox can pull every image, even after it has been saved', () => {
 	expect(refused(beginningOf(readRecording(JSON.stringify(createWorld().recording()))))).toEqual([]);
 });
 
@@ -34,7 +34,7 @@ test('a lesson says which images are missing', () => {
 	expect(() => lessonWith('missing: [acme/shop:2]')).toThrow('en.md:7: `missing` takes names');
 });
 
-test('recordings, lessons and editions without a list lack what they lacked in 0.3.0', () => {
+test('recordings, lessons and editions without a list of missing images use the list of 0.3.0', () => {
 	const old = lessonWith('');
 	expect(refused(readRecording(JSON.stringify({ ...createWorld().recording(), missingImages: undefined })))).toEqual(
 		FORMER
@@ -44,7 +44,7 @@ test('recordings, lessons and editions without a list lack what they lacked in 0
 });
 
 test.each(['', 'missing: []', 'missing: [acme/*]'])(
-	"a link made with %j keeps its list when the lesson's changes",
+	"a link made with %j keeps its missing images when the lesson's list changes",
 	async (setting) => {
 		const recording = lessonRecording(lessonWith(setting));
 		const link = packSession({ recording, hash: '', note: '', terminals: [] }, true);

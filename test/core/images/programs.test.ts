@@ -34,7 +34,7 @@ function* talk(lab: Lab, path: string): Process<string> {
 }
 
 describe('what images do', () => {
-	it('hypriot/rpi-whoami says the container’s name, and leaves with 2 as Go programs do', () => {
+	it("hypriot/rpi-whoami responds with the container's name, and exits with 2 like other Go programs", () => {
 		const { lab, id } = serve('hypriot/rpi-whoami', 8000);
 		expect(lab.do(lab.get('wrk1', 'wrk1', 8088))).toEqual({ status: 200, body: `I'm ${id.slice(0, 12)}\n` });
 		expect(stop(lab)).toBe(2);
@@ -53,7 +53,7 @@ describe('what images do', () => {
 		expect(body).toContain('User-Agent: curl/7.88.1\n');
 	});
 
-	it('nginx serves its page, 404 for others, and logs both', () => {
+	it('nginx serves its page, returns 404 for other paths, and logs both', () => {
 		const { lab } = serve('nginx', 80);
 		expect(lab.do(lab.get('wrk1', 'wrk1', 8088)).body).toContain('<h1>Welcome to nginx!</h1>');
 		const missing = lab.do(talk(lab, 'GET /nope HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n'));
@@ -66,20 +66,20 @@ describe('what images do', () => {
 		expect(stop(lab)).toBe(0);
 	});
 
-	it('serves what was written into its folder', () => {
+	it('serves files that were written to its document root', () => {
 		const { lab, id } = serve('nginx', 80);
 		lab.first.disk.containers.get(id)!.files.write('/usr/share/nginx/html/index.html', 'hello\n');
 		expect(lab.do(lab.get('wrk1', 'wrk1', 8088)).body).toBe('hello\n');
 	});
 
-	it('httpd says that it works', () => {
+	it('httpd serves its "It works" page', () => {
 		const { lab } = serve('httpd', 80);
 		expect(lab.do(lab.get('wrk1', 'wrk1', 8088)).body).toBe('<html><body><h1>It works!</h1></body></html>\n');
 		expect(output(lab)).toContain('configured -- resuming normal operations');
 		expect(stop(lab)).toBe(0);
 	});
 
-	it('tu-demo says its version', () => {
+	it('tu-demo reports its version', () => {
 		const { lab, id } = serve('nigelpoulton/tu-demo:v2', 80);
 		expect(lab.do(lab.get('wrk1', 'wrk1', 8088)).body).toBe(`tu-demo v2 on ${id.slice(0, 12)}\n`);
 		expect(output(lab)).toBe('tu-demo v2\nlistening on port 80\n');

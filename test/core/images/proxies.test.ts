@@ -1,4 +1,4 @@
-// What the proxies do in a swarm, beyond what recordings.test.ts compares on one machine.
+// Tests proxies in a swarm. recordings.test.ts compares them with the real programs on a single machine.
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_ERA, type EraId } from '../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
@@ -44,7 +44,7 @@ describe('nginx', () => {
 		);
 	});
 
-	test('keeps the address of a task that has gone until it reloads, unless it has a resolver and a variable', () => {
+	test("caches a removed task's address until a reload, unless it uses a resolver and a variable", () => {
 		const { run, write, status } = startSwarm();
 		run(`${WHOAMI} --name app --endpoint-mode dnsrr traefik/whoami`);
 		write(
@@ -79,7 +79,7 @@ describe('nginx', () => {
 		expect(run('docker logs door').match(/upstream timed out/g)).toHaveLength(servers);
 	});
 
-	test('gives up on a slow server, logs a client that gives up first, and finishes a request before it stops', () => {
+	test('times out on a slow server, logs a client that disconnects, and finishes requests before it stops', () => {
 		const { run, write, status } = startSwarm();
 		run(`${WHOAMI} --name app traefik/whoami`);
 		write('door.conf', 'server { location / { proxy_read_timeout 5s; proxy_pass http://app; } }');
@@ -109,7 +109,7 @@ describe('nginx', () => {
 		);
 	});
 
-	test('says which directives have no effect, and nothing about its own files or about tuning', () => {
+	test('notes unsupported directives, except for tuning and those in its default files', () => {
 		const { run, write, notes } = startSwarm();
 		run('docker run --rm nginx nginx -t');
 		expect(notes()).toBe('');
@@ -142,7 +142,7 @@ describe('Traefik', () => {
 		expect(status("-H 'Host: app' localhost")).toBe('404');
 	});
 
-	test('takes turns among the tasks, and learns of new ones with its next look', () => {
+	test('balances round-robin, and discovers new tasks at its next poll', () => {
 		const { run } = startSwarm('29');
 		run(`${app('--replicas 2')}; ${gate(ON_MANAGER, 'traefik:v3.6')}`);
 		expect(run(hostnames)).toBe('2\n');
@@ -160,7 +160,7 @@ describe('Traefik', () => {
 		expect(status("-H 'Host: app' localhost")).toBe('200');
 	});
 
-	test('works only now and then if nothing says which of two networks to use', () => {
+	test("fails intermittently if it isn't told which of two networks to use", () => {
 		const { run } = startSwarm();
 		run(`docker network create -d overlay back; ${app('--network back')}; ${gate(ON_MANAGER)}`);
 		const codes = run(
@@ -193,7 +193,7 @@ describe('Traefik', () => {
 	});
 });
 
-test('HAProxy lets go of tasks that have gone, keeps its configuration if the new one is wrong, and stops with 0', () => {
+test('HAProxy drops removed tasks, keeps its configuration if the new one is invalid, and exits with 0', () => {
 	const { run, write, status } = startSwarm();
 	run(`${WHOAMI} --name app --replicas 2 traefik/whoami`);
 	write(
@@ -221,7 +221,7 @@ test("httpd says that it doesn't read a changed configuration, and apachectl sto
 	expect(notes()).toContain("Swarmlab's httpd doesn't read or check your configuration");
 });
 
-test('whoami has a health that you can set, an answer in JSON, and flags', () => {
+test('whoami supports a settable health status, JSON responses and flags', () => {
 	const { run, status } = startSwarm();
 	run('docker run -qd -p 80:2001 traefik/whoami --port=2001 -name ann; sleep 1');
 	expect([status('localhost/health'), status('-d 500 localhost/health'), status('localhost/health')]).toEqual([

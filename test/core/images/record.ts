@@ -40,7 +40,7 @@ for (const name of process.argv.slice(2)) {
 	const lines = text.split('\n').filter((line) => line.startsWith('#'));
 	let functions = FUNCTIONS;
 	for (const { command } of recordedCommands(text)) {
-		// Through cat, because /dev/stderr can't be opened again if it's one of Node's sockets.
+		// Pipe through cat, because /dev/stderr can't be opened again if it's one of Node's sockets.
 		const script = `${functions}\nset -o pipefail; { (set +o pipefail; ${command}) 2>&1 >&3 3>&- | cat >&2; } 3>&1`;
 		const { stdout, stderr, status } = spawnSync('bash', ['-c', script], { encoding: 'utf8', input: '' });
 		lines.push(`$ ${command}`, ...comparable({ stdout, stderr, code: status ?? -1 }));

@@ -4,7 +4,7 @@ import { marked } from './catalog/recording.ts';
 
 export const RECORDINGS = join(import.meta.dirname, '../../testdata/proxies');
 
-/** What the commands of the recordings find in /srv. */
+/** Returns the files that the recorded commands expect in /srv. */
 export function givenFiles(): [path: string, text: string][] {
 	const folder = join(RECORDINGS, 'files');
 	const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
@@ -13,10 +13,10 @@ export function givenFiles(): [path: string, text: string][] {
 	return names.map((name) => [`/srv/${name}`, readFileSync(join(folder, name), 'utf8')]);
 }
 
-/** A command that defines a function does so for all that follow. */
+/** A shell function that a command defines stays available to all later commands. */
 export const isDefinition = (command: string): boolean => /^\w+\(\) \{/.test(command);
 
-/** What differs from run to run. */
+/** Replacements that mask output that differs from run to run. */
 const VARYING: readonly (readonly [RegExp, string])[] = [
 	[/\r/g, ''],
 	[/\x1b\[\d+m/g, ''],
@@ -30,7 +30,7 @@ const VARYING: readonly (readonly [RegExp, string])[] = [
 	[/\b\d+ms\b/g, 'Nms']
 ];
 
-/** Headers are sorted, because ours always end with the length. Connection is left out, because we only send it to close. */
+/** Sorts headers, because we always send Content-Length last. Drops Connection, because we only send it when closing. */
 export function comparable({ stdout, stderr, code }: { stdout: string; stderr: string; code: number }): string[] {
 	const plain = (text: string): string =>
 		VARYING.reduce((result, [pattern, word]) => result.replace(pattern, word), text).replace(

@@ -8,7 +8,7 @@ import { World } from '../../../src/common/eager-world.ts';
 import { recordedCommands } from './catalog/recording.ts';
 import { comparable, givenFiles, isDefinition, RECORDINGS } from './recorded.ts';
 
-/** Those of record.ts, with containers in the machine's network. */
+/** The same shell functions as in record.ts, but using containers on the host network. */
 const FUNCTIONS = `
 image() { case $1 in nginx) echo nginx:1.22.1;; haproxy) echo haproxy:2.6.12;; traefik) echo traefik:v3.7.1;; esac; }
 options="--network host -v /srv:/srv -v /var/run/docker.sock:/var/run/docker.sock -e NGINX_ENTRYPOINT_QUIET_LOGS=1"
@@ -22,7 +22,7 @@ stop() { docker rm -f $1 > /dev/null; }
 
 const names = readdirSync(RECORDINGS).filter((name) => name.endsWith('.txt'));
 
-test.each(names)('%s: the commands print what they print with the real programs', (name) => {
+test.each(names)("%s: the output matches the real programs'", (name) => {
 	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 1,

@@ -1,4 +1,4 @@
-// Requests as clients other than a browser send them.
+// Tests forms of HTTP requests that only clients other than browsers send.
 import { beforeAll, expect, test } from 'vitest';
 import { smallSwarm } from './small-swarm.ts';
 

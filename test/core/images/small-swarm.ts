@@ -6,11 +6,11 @@ import { World } from '../../../src/common/eager-world.ts';
 import { run } from '../../harness/replay/play.ts';
 
 export interface SmallSwarm {
-	/** Runs a command on the manager, and then lets so many seconds pass. */
+	/** Runs a command on the manager, and then advances time by `seconds`. */
 	run(command: string, seconds?: number): { stdout: string; stderr: string; code: number };
-	/** The same, for what it prints on both streams. */
+	/** Like `run`, but returns stdout and stderr as one string. */
 	text(command: string, seconds?: number): string;
-	/** What Swarmlab has said in its own voice so far. */
+	/** Returns the notes that Swarmlab itself has shown so far. */
 	notes(): string;
 	/** Opens a page in the Browser tab. With a body, it sends a form. */
 	browse(url: string, body?: string): PageResult;

@@ -6,7 +6,7 @@ const MOUNT = `--mount type=bind,src=${SOCKET},dst=${SOCKET}`;
 const create = (flags: string): string =>
 	`docker service create -d --name viz -p 8080:8080 ${flags} dockersamples/visualizer:stable`;
 
-test('its page has the tasks of `docker service ps`, and its API gives variables away', () => {
+test('the visualizer shows the same tasks as `docker service ps`, and its API leaks environment variables', () => {
 	const swarm = smallSwarm({ workers: 2 });
 	swarm.run(
 		`${create(`${MOUNT} --constraint node.role==manager`)}; docker service create -d --name web -e KEY=hush nginx`,
@@ -31,7 +31,7 @@ test('its page has the tasks of `docker service ps`, and its API gives variables
 test.each([
 	[`${MOUNT} --constraint node.role==worker`, 'This node is not a swarm manager', 'undefined\n'],
 	['', 'needs a manager', `undefined\nproblem with request: connect ENOENT ${SOCKET}\n`]
-])('with "%s", it runs but shows nothing', (flags, why, log) => {
+])('with "%s", the visualizer runs but shows nothing', (flags, why, log) => {
 	const swarm = smallSwarm({ workers: 1 });
 	swarm.run(create(flags), 60);
 	expect(swarm.text('curl -s 127.0.0.1:8080')).toContain(why);

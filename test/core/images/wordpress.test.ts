@@ -36,7 +36,7 @@ test('WordPress answers as the real one does', () => {
 	expect(recording.length).toBeGreaterThan(0);
 });
 
-test('every wrong way to the database is the same error, and WORDPRESS_DEBUG says which', () => {
+test('all database connection failures show the same error, and WORDPRESS_DEBUG reveals the cause', () => {
 	const { run, text, start } = withDatabase();
 	const page = (): string => text("curl -s -w '%{http_code}' localhost");
 	run('echo pw > open; echo pw > closed; chmod 400 closed');
@@ -66,7 +66,7 @@ test('every wrong way to the database is the same error, and WORDPRESS_DEBUG say
 	);
 });
 
-test('the site lives in the database, its code and its keys in the volume', () => {
+test('content is stored in the database, and code and keys in the volume', () => {
 	const { run, text, start } = withDatabase();
 	start(`--network back ${SETTINGS} -v html:/var/www/html`, 'wordpress:6.8');
 	run(`${INSTALL}; curl -s -c jar localhost/wp-login.php -d 'log=ada&pwd=x'`);
@@ -110,7 +110,7 @@ test('in the Browser tab, the forms and links lead from the installer to a publi
 	expect(page.body).toContain('<h1>Tea&#39;s &lt;b&gt;best&lt;/b&gt;</h1>\n<p>绿茶 \\ 100%</p>');
 });
 
-test('without variables, WordPress asks for its configuration; what it leaves out is said', () => {
+test('without variables, WordPress asks for its configuration, and unsupported features say so', () => {
 	const { run, text, start, notes } = withDatabase();
 	start('--network back');
 	expect(text("curl -s -w '%{redirect_url}' localhost")).toBe('http://localhost/wp-admin/setup-config.php');

@@ -32,7 +32,7 @@ function lessonWith(that: string, define: string[] = []): Lesson {
 	return parseLesson(text, 'a', 'en', 'en.md', { chapter: '' });
 }
 
-/** In the second step, with three replicas of `web` from the first. */
+/** Starts the lesson at its second step. The first step has created three replicas of `web`. */
 function started(that = 'false') {
 	const play = new LessonPlay(lessonWith(that));
 	const run = (text: string, node = 'mgr1') => play.attempt({ actions: [{ type: 'command', node, text }] });
@@ -49,7 +49,7 @@ function started(that = 'false') {
 }
 
 describe('functions', () => {
-	it('tell an update from a rollback and from a new service', () => {
+	it('distinguish an update from a rollback and from a new service', () => {
 		const { run, expectTrue } = started();
 		expectTrue(
 			"converged('web', 3)",
@@ -74,7 +74,7 @@ describe('functions', () => {
 		expectTrue("replaced('web')", "!updated('web')", "!sameService('web')", "!connected('web', 'db')");
 	});
 
-	it("don't take a machine with a swarm of its own for a member", () => {
+	it("don't count a machine in a separate swarm as a member", () => {
 		const { run, expectTrue } = started();
 		expectTrue("member('wrk1')", 'allReady()');
 		run('docker swarm leave; docker swarm init', 'wrk1');
@@ -97,7 +97,7 @@ describe('functions', () => {
 		expectTrue("!lastFailed('a.sh')");
 	});
 
-	it('say when a goal that only waits will be reached', () => {
+	it('predict when a goal will be reached if it only needs time to pass', () => {
 		const { play, run, goal } = started("runningFor('web', 40) && ran('ls')");
 		expect(goal().waitsUntil).toBeUndefined();
 		run('ls');
@@ -127,7 +127,7 @@ describe('functions', () => {
 });
 
 describe('`define`', () => {
-	it('writes names out, but not in texts and fields', () => {
+	it('expands defined names, except in strings and field names', () => {
 		const lesson = lessonWith("!isOn('web', 1 + 1) && services.web.id == text('a.txt')", [
 			"web: services['web']",
 			'isOn(node, count): web.on[node] == count',

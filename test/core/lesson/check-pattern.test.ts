@@ -37,7 +37,7 @@ test.each([
 	['[[:alpha:]]+', '`[:alpha:]`'],
 	['[_[:^digit:]]', '`[:^digit:]`'],
 	['[]a]', '`[]`']
-])('%s gets a warning, since it means something else', (pattern, part) => {
+])("%s gets a warning, since it doesn't mean what it seems to", (pattern, part) => {
 	expect(() => compileExpression(matching('a', pattern))).not.toThrow();
 	expect(patternProblemsIn(matching('a', pattern)).join()).toContain(`doesn't support ${part} in this pattern. `);
 });

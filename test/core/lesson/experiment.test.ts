@@ -4,12 +4,12 @@ import { runsOfExperiment } from '../../../src/core/lesson/experiment/experiment
 import { measure } from '../../../src/core/lesson/experiment/measure.ts';
 import { summarise } from '../../../src/core/lesson/experiment/summary.ts';
 
-/** The experiments of the lessons, with fewer worlds than on the page: what their plots let a learner see. */
+/** Runs a lesson's experiment with fewer worlds than the page uses. */
 const at = (id: 'agreement' | 'elections' | 'split', parameter: number, x: number): number[] =>
 	measure(id, parameter, { x, seed: 1 }).values;
 
 describe('experiments measure what the lesson says', () => {
-	test('managers that stand apart take the longer to agree, the more they are; in one place it makes no difference', () => {
+	test("more managers take longer to agree if they're far apart, but not if they're in one place", () => {
 		const apart = [1, 3, 5, 7].map((managers) => at('agreement', 40, managers)[0]!);
 		const together = [3, 7].map((managers) => at('agreement', 0, managers)[0]!);
 		console.log('ms for a change:', apart.join(' '), '| in one place:', together.join(' '));
@@ -17,23 +17,23 @@ describe('experiments measure what the lesson says', () => {
 		expect(Math.abs(together[1]! - together[0]!)).toBeLessThan(2);
 	});
 
-	test('a bad cable makes elections: none while all messages arrive, dozens when most are lost', () => {
+	test('message loss causes elections: none without loss, and dozens when most messages are lost', () => {
 		expect(at('elections', 3, 0)).toEqual([0]);
 		expect(at('elections', 3, 80)[0]).toBeGreaterThan(24);
 	});
 
-	test('of two sides only the one with more than half can change anything, and of equal halves neither', () => {
+	test('only the majority side of a partition can make changes, and neither side of an even split can', () => {
 		expect(at('split', 4, 2)).toEqual([0, 0]);
 		expect(at('split', 4, 3)).toEqual([3, 0]);
 		expect(at('split', 5, 2)).toEqual([0, 3]);
 	});
 
-	test('the same seed measures the same', () => {
+	test('the same seed gives the same measurements', () => {
 		expect(at('split', 3, 1)).toEqual(at('split', 3, 1));
 		expect(at('agreement', 10, 3)).toEqual(at('agreement', 10, 3));
 	});
 
-	test('a plot has each place from the start, and the middle and the ends of what was measured there', () => {
+	test('a plot has every x value from the start, each with its median, minimum and maximum', () => {
 		const readings = [5, 1, 3].map((value, i) => ({ x: 3, seed: i + 1, values: [value] }));
 		const { places, most } = summarise('agreement', 10, readings);
 		expect(places.map(({ x, worlds }) => [x, worlds])).toEqual([

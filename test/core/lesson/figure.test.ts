@@ -47,7 +47,7 @@ describe('reading', () => {
 		]);
 	});
 
-	it("takes a web page's indentation and line endings", () => {
+	it("accepts a web page's indentation and line endings", () => {
 		const pasted = GOOD.replace(/^ +/gm, (blanks) => '\t'.repeat(blanks.length / 2)).replace(/^/gm, '\t\t');
 		expect(parseFigure(pasted.replaceAll('\n', '\r\n'), 'f')).toEqual(parseFigure(GOOD, 'f'));
 	});
@@ -144,7 +144,7 @@ play: |
 		expect(code).toBe(127);
 	});
 
-	it('knows what has happened between two looks', () => {
+	it('a result includes short-lived states, such as the fewest replicas during an update', () => {
 		const figure = parseFigure(
 			`caption: An update.
 controls: { order: { label: Order, switch: [stop-first, start-first] } }

@@ -28,7 +28,7 @@ function run(from: World, machine: string, command: string): string {
 	return output;
 }
 
-test('the blanks of a command are what docker itself prints', () => {
+test("a command's placeholders are filled with the values that docker prints", () => {
 	const w = world();
 	const filled = (text: string): string => fillCommand(text, 'mgr1', w.view);
 	expect(filled('{{worker-token}}')).toBe(run(w, 'mgr1', 'docker swarm join-token -q worker').trim());
@@ -43,19 +43,19 @@ test('the blanks of a command are what docker itself prints', () => {
 	expect(fillCommand('{{task util.1}}', 'wrk1', w.view)).toBe('{{task util.1}}');
 });
 
-test('a token is shown in short and typed in full', () => {
+test('a token is shortened for display but typed in full', () => {
 	const w = world();
 	const shown = showCommand('docker swarm join --token {{worker-token}} 10.0.0.1:2377', 'wrk1', w.view);
 	expect(shown).toMatch(/^docker swarm join --token SWMTKN-1-.{7}….{8} 10\.0\.0\.1:2377$/);
 });
 
-test('a command that ran is known whatever its blanks were, and no other', () => {
+test('a command matches with any placeholder values, but not if its other text differs', () => {
 	const text = 'docker swarm join \\\n    --token {{worker-token}} \\\n    10.0.0.1:2377';
 	expect(isSameCommand('docker swarm join --token SWMTKN-1-a-b 10.0.0.1:2377', text)).toBe(true);
 	expect(isSameCommand('docker swarm join --token SWMTKN-1-a-b 10.0.0.2:2377', text)).toBe(false);
 });
 
-test('a blank that does not exist is told with those that do', () => {
+test('the error for an unknown placeholder lists the valid ones', () => {
 	expect(placeholderProblem('docker exec {{task}} sh')).toContain('{{task TASK}}');
 	expect(placeholderProblem('echo {{manger-token}}')).toContain('{{manager-token}}');
 	expect(placeholderProblem('docker ps --format {{worker-token}}')).toBeUndefined();

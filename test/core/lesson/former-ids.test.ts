@@ -11,7 +11,7 @@ const lesson = (...headings: string[]) =>
 		{ chapter: '' }
 	);
 
-describe('the earlier ID of a step', () => {
+describe("a step's former ID", () => {
 	it('is in its heading', () => {
 		const { steps } = lesson('One {#one was="first uno"}', 'Two {#two view="raft"}');
 		expect(steps.map(({ id, was }) => [id, was])).toEqual([
@@ -30,7 +30,7 @@ describe('the earlier ID of a step', () => {
 		expect(() => lesson(heading, 'Two {#two}')).toThrow(reason);
 	});
 
-	it('keeps ticks and answers', () => {
+	it('keeps completed goals and answers', () => {
 		const { steps } = lesson('One {#one was="first"}', 'Two {#two}');
 		const progress = {
 			step: 'first',

@@ -41,7 +41,7 @@ function machine(): (command: string) => string {
 	};
 }
 
-test('an image from a table answers, logs and ends as the table says', () => {
+test('a scripted image responds, logs and exits as its definition says', () => {
 	const run = machine();
 	run('docker service create --name web -p 80:80 example/web');
 	expect(run('curl -s localhost')).toMatch(/^hello from [0-9a-f]{12}$/);
@@ -51,7 +51,7 @@ test('an image from a table answers, logs and ends as the table says', () => {
 	expect(run('docker run example/proxy:v1; echo $?')).toMatch(/^7\n.*\nhost not found: api\n$/s);
 });
 
-test('an image without the newer keys is the same data as ever, which its ID is made from', () => {
+test('an image without the newer keys parses to unchanged data, so its ID is stable', () => {
 	expect(JSON.stringify(parseImages(TABLE, 'images.yaml').slice(0, 2))).toBe(
 		'[{"name":"example/web","tags":["v1","latest"],"sizeMb":20,"port":80,"startsMs":0,"log":["starting","listening"],"replies":{"/":{"status":200,"type":"text/plain","body":"hello from {container}"},"/broken":{"status":500,"type":"text/plain","body":"oh no"}},"access":"\\"{method} {path}\\" {status}","stops":0},' +
 			'{"name":"example/proxy","tags":["v1"],"sizeMb":20,"port":0,"startsMs":0,"log":[],"replies":{},"access":"","stops":0,"needs":{"names":["api"],"says":"host not found: {name}","code":7}}]'
@@ -88,7 +88,7 @@ example/stop:deaf: { stops: { signals: [SIGQUIT] } }
 `;
 const shopImages = parseImages(SHOP, 'images.yaml');
 
-test('an image reads its settings and files, and needs its neighbours', () => {
+test('an image reads its settings and files, and depends on other services', () => {
 	const { run, text } = smallSwarm({ images: shopImages });
 	const shop = (options: string): string => `docker run --network lane ${options} example/shop:v1`;
 	run('docker network create lane; docker pull example/shop:v1; docker pull redis; echo walnut > key');
@@ -115,7 +115,7 @@ test('an image reads its settings and files, and needs its neighbours', () => {
 	}
 });
 
-test('an image that grows is killed at its limit', () => {
+test('an image whose memory use grows is killed at its limit', () => {
 	const { run, text } = smallSwarm({ images: shopImages });
 	const state = (name: string): string => text(`docker inspect -f '{{.State.ExitCode}} {{.State.OOMKilled}}' ${name}`);
 	run('docker run -d --name timed -m 64m example/leak:time', 40);
@@ -127,7 +127,7 @@ test('an image that grows is killed at its limit', () => {
 	expect(state('asked')).toBe('137 true\n');
 });
 
-test('an image stops as its table says', () => {
+test('an image stops as its definition says', () => {
 	const { run, text } = smallSwarm({ images: shopImages });
 	const stopDuringRequest = (tag: string): string => {
 		run(`docker rm -f it; docker run -d --name it -p 80:80 example/stop:${tag}`, 1);
@@ -146,7 +146,7 @@ test('an image stops as its table says', () => {
 	}
 });
 
-describe('a mistake is told with its line and what is allowed', () => {
+describe('errors give the line and the allowed values', () => {
 	test.each([
 		['example/web:\n  port: 80\n', 'images.yaml:1', 'example/web:v1'],
 		['example/web:v1:\n  prot: 80\n', 'images.yaml:2', 'port'],

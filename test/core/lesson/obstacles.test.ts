@@ -1,4 +1,4 @@
-// What the page says about a learner who has left a step's path, and where its button leads.
+// Tests the message that a learner sees when a step can't be finished any more, and where its button takes them.
 import { describe, expect, it } from 'vitest';
 import { testCurious } from '../../../src/cli/lessons/curious/curious-learner.ts';
 import { TerminalPlay } from '../../../src/cli/lessons/curious/terminal-play.ts';
@@ -54,14 +54,14 @@ function after(id: string, ...lines: string[]): TerminalPlay {
 const obstacleOf = (play: TerminalPlay, isInVain = false, of = lesson): Obstacle | undefined =>
 	obstacleIn(of, play.runner.state.current, play.facts, runs, isInVain);
 
-describe('the page names what a step needs', () => {
+describe('missing prerequisites of a step', () => {
 	it.each([
 		['scale', ['docker service rm web', 'docker service ls'], 'needed', 'service web'],
 		['read', ['docker service remove web'], 'neededLater', 'service web'],
 		['read', ['rm note.txt'], 'needed', 'file mgr1:/root/note.txt'],
 		['scale', ['power off mgr1'], 'needed', 'machine mgr1'],
 		['scale', ['power off mgr2', 'power off mgr3'], 'needed', 'quorum ']
-	])('in `%s`, after %j, and going back restores it', (id, lines, kind, resource) => {
+	])('are reported in `%s` after %j, and going back restores them', (id, lines, kind, resource) => {
 		const play = after(id, ...lines);
 		const obstacle = obstacleOf(play);
 		expect(obstacle).toMatchObject({ kind, resource });
@@ -79,17 +79,17 @@ describe('the page names what a step needs', () => {
 		['scale', ['docker service create -d --name mine nginx', 'docker service rm mine']],
 		['create', ['docker service create -d --name web redis', 'docker service rm web']],
 		['remove', ['docker service remove web']]
-	])('but nothing in `%s`, after %j', (id, lines) => {
+	])("aren't reported in `%s` after %j", (id, lines) => {
 		expect(obstacleOf(after(id, ...lines))).toBeUndefined();
 	});
 
-	it('but nothing that the learner has removed a step too early', () => {
+	it("don't include an object that the learner removed one step early", () => {
 		const play = after('scale', 'docker service scale web=2', 'docker service rm web');
 		play.enter(3);
 		expect(obstacleOf(play)).toBeUndefined();
 	});
 
-	it('but nothing in a project', () => {
+	it("aren't reported in a project", () => {
 		const project = { ...lesson, project: {} } as Lesson;
 		expect(obstacleOf(after('scale', 'docker service rm web'), true, project)).toBeUndefined();
 	});
@@ -101,7 +101,7 @@ describe('waiting', () => {
 		expect(playNow(lookAhead(runner, machines))).toBeGreaterThan(0);
 	});
 
-	it("doesn't help if they can't start, and the page offers to go back to before the likely cause", () => {
+	it("doesn't help if replicas can't start, so the page offers to rewind to before the likely cause", () => {
 		const change = 'docker service update -d --constraint-add node.labels.x==y web';
 		const play = after('scale', change, 'docker service scale -d web=2');
 		expect(doubtsAt(lesson, 2, play.facts, false)).toBeLessThan(play.world.sim.now + 5000);
@@ -109,7 +109,7 @@ describe('waiting', () => {
 		expect(obstacleOf(play, true)).toMatchObject({ kind: 'change', cause: { text: change } });
 	});
 
-	it("doesn't help after going back to before an earlier step was complete", () => {
+	it("doesn't help after rewinding to a time when an earlier step was incomplete", () => {
 		const play = new TerminalPlay(lesson);
 		for (const index of [0, 2]) play.enter(index);
 		play.type([{ type: 'command', node: 'mgr1', text: 'docker service ls' }]);
@@ -134,7 +134,7 @@ describe('waiting', () => {
 	);
 });
 
-it('the curious learner reports a step that nobody can finish', () => {
+it('the simulated "curious learner" reports a step that can\'t be finished', () => {
 	const broken = lessonOf(step('one', ['docker node ls'], 'services.size() == 1', 'Look again.'));
 	expect(testCurious(broken, [1]).problems).toEqual([expect.stringMatching(/in play 1, .* and reads: Look again\./)]);
 });

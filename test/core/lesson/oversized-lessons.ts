@@ -1,4 +1,4 @@
-// Reads oversized lessons and prints what the author is told about each. oversized.long.test.ts caps its memory.
+// Reads oversized lessons and prints the result or error for each. oversized.long.test.ts caps its memory.
 import { runInNewContext } from 'node:vm';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { parseCourse } from '../../../src/core/lesson/course/course.ts';
@@ -8,14 +8,14 @@ import { parseImages } from '../../../src/core/lesson/course/images.ts';
 import { solutionOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 
-/** Each case needs a small part of this, or else minutes. */
+/** Time limit per case. A case normally takes a fraction of this, but minutes if a limit is missing. */
 const PATIENCE_MS = 20_000;
 const MANY = 300_000;
 
 const fence = (kind: string, text: string): string => `\`\`\`${kind}\n${text}\n\`\`\`\n`;
 const nested = (open: string, close: string): string => `${open.repeat(20_000)}1${close.repeat(20_000)}`;
 const tenfold = (n: number): string => `&a${n + 1} [${Array<string>(10).fill(`*a${n}`).join(', ')}]`;
-/** A list of eleven lines that stands for ten billion words. */
+/** Eleven lines of YAML aliases that expand to ten billion words. */
 const ALIASES = ['&a0 lol', ...Array.from({ length: 10 }, (_, n) => tenfold(n))]
 	.map((item) => `\n  - ${item}`)
 	.join('');

@@ -6,7 +6,7 @@ import { compile } from '../../../src/clone/compile.mjs';
 const ALIASES = "the aliases up to here stand for too much text. Swarmlab's limit is 1,000,000 characters.";
 const STEPS = "open swarmlab: line 9: this expression takes too long. Swarmlab's limit is 5,000,000 steps.";
 
-/** What the author is told, by the name of the case in oversized-lessons.ts. */
+/** The expected message for each case in oversized-lessons.ts. */
 const TOLD: Readonly<Record<string, string>> = {
 	'aliases in the settings': `en.md:13: ${ALIASES}`,
 	'aliases in a goal': `en.md:19: ${ALIASES}`,
@@ -46,7 +46,7 @@ const TOLD: Readonly<Record<string, string>> = {
 };
 
 test(
-	'an oversized lesson is read, or its author is told the file, the line and the limit',
+	'an oversized lesson either parses, or fails with the file, the line and the limit',
 	{ timeout: 180_000 },
 	async () => {
 		const script = fileURLToPath(await compile('test/core/lesson/oversized-lessons.ts'));

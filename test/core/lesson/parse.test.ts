@@ -28,7 +28,7 @@ const problem = (text: string): string => {
 
 const fence = (kind: string, ...lines: string[]): string => ['```' + kind, ...lines, '```', ''].join('\n');
 
-describe('what an author can get wrong is told with file, line and what is allowed', () => {
+describe('authoring errors give the file, the line and the allowed values', () => {
 	test.each([
 		[
 			'a newer format, whose keys we cannot know',
@@ -242,8 +242,8 @@ describe('the glossary', () => {
 	});
 });
 
-describe('a lesson as data', () => {
-	test('commands keep their continuation lines, output stands apart', () => {
+describe('a parsed lesson', () => {
+	test('commands keep their continuation lines, and are separated from their output', () => {
 		const lesson = parse(
 			`${HEAD}## A {#a}\n${fence('console', 'mgr1$ for i in 1 2', 'do echo $i', 'done', '1', '2', 'wrk1$ ls \\', '  -l')}`
 		);
@@ -254,7 +254,7 @@ describe('a lesson as data', () => {
 		]);
 	});
 
-	test("the article's own prompts are prompts", () => {
+	test("the article's shell prompts are recognized", () => {
 		const lesson = parse(`${HEAD}## A {#a}\n${fence('console', 'root@mgr1 $ docker version', 'root@wrk1 docker ps')}`);
 		expect(lesson.steps[0]!.blocks).toMatchObject([
 			{ command: { node: 'mgr1', text: 'docker version' } },
@@ -262,7 +262,7 @@ describe('a lesson as data', () => {
 		]);
 	});
 
-	test('markup of the author stays text, and a link cannot run anything', () => {
+	test("an author's HTML is escaped, and a link can't run scripts", () => {
 		const lesson = parse(`${HEAD}## A {#a}\n<script>alert(1)</script> [x](javascript:alert(1)) ok\n`);
 		const html = (lesson.steps[0]!.blocks[0] as { html: string }).html;
 		expect(html).toContain('&lt;script&gt;');

@@ -8,7 +8,7 @@ import { run } from '../../lessons/projects/run-folder.ts';
 
 const lesson = courseLesson(COURSE.files.find(({ id, language }) => id === 'ship-project' && language === 'en')!);
 
-/** Returns the texts in the folder of a session on mgr1, by path. */
+/** Exports a session on mgr1 as a project folder. Returns the contents of its files by path. */
 function exported(
 	files: Record<string, string>,
 	lines: string[] = [],
@@ -22,7 +22,7 @@ function exported(
 	return Object.fromEntries(folder.map(({ path, text }) => [path, text]));
 }
 
-it('only takes passwords for passwords, and keeps the names of variables', () => {
+it('only masks values that are passwords, and keeps variable names', () => {
 	const others = 'SORT_KEY: created_at\nCACHE_KEY: v2\nJOIN_KEY: user_id\nUSE_TOKEN: off\n';
 	const folder = exported({ 'a.yaml': `${others}API_KEY: open_sesame\nMAPS_KEY: popcorn\nPASSWORD_2: $PASSWORD_3\n` });
 	expect(folder['files/mgr1/a.yaml']).toBe(

@@ -6,12 +6,12 @@ import { dockerWords } from '../../../src/core/lesson/snapshot/programs.ts';
 import { PLACEHOLDER } from '../../../src/core/lesson/script/placeholders.ts';
 import { simpleCommands } from '../../../src/core/lesson/script/simple-commands.ts';
 
-/** Stands for a placeholder of the card. */
+/** Marks a placeholder in a command card. */
 const ANY = 'PLACEHOLDER';
 
 /**
  * Returns true if a typed command line runs the same programs as a card. Docker commands may be spelled differently, and
- * a placeholder of the card matches any value. It needs the docker client's code, so use it where the line has run.
+ * a placeholder of the card matches any value. It needs the docker client's code, so only call it after the line has run.
  */
 export function isSameCommand(typed: string, card: string, era: EraId): boolean {
 	if (typed === card) return true;
@@ -24,7 +24,7 @@ function fits(word: string, wanted: string): boolean {
 	return others.length === 0 ? word === wanted : word.startsWith(start) && word.endsWith(others.at(-1)!);
 }
 
-/** Returns the words of a command line in one fixed spelling. What is between its commands, such as `> file`, is a word. */
+/** Splits a command line into words in a canonical spelling. Text between commands, such as `> file`, counts as one word. */
 function meaningOf(line: string, era: EraId): string[] {
 	let from = 0;
 	const textUpTo = (pos: number): string => line.slice(from, pos).replace(/\s+/g, '');

@@ -81,7 +81,7 @@ test('goals see what a stack file has set', () => {
 	expect(machines['wrk1']?.volumes).toEqual({ shop_pages: { kind: 'named', count: 0, unit: 'files' } });
 });
 
-test("what a service leaves out has Docker's default", () => {
+test("settings that a service omits have Docker's defaults", () => {
 	expect(worldAfter('docker service create -d --name web nginx').snapshot().services['web']).toMatchObject({
 		stack: '',
 		secrets: [],

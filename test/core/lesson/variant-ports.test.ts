@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 
-test("a variant's visitors look for a machine that has the variant's port open", () => {
+test("a variant's visitors use that variant's port", () => {
 	const { files, course } = findLessons(['lessons/incident-old-prices']);
 	const written = readLesson(files[0]!, course);
 	const streams = [1, 2, 3, 4, 5, 6]

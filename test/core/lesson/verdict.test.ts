@@ -57,7 +57,7 @@ describe('the verdict on a prediction', () => {
 		expect(verdictAfter(5)).toEqual({ came: [] });
 	});
 
-	it('comes once the answer can be seen, even after the goals have been reached', () => {
+	it('is given once the answer is visible, even if the goals were reached earlier', () => {
 		const play = new LessonPlay(parse(LESSON));
 		play.enter(0);
 		play.attempt({

@@ -312,7 +312,7 @@ export const NUMBERS: readonly Case[] = [
 	['history 99999999999; shift 99999999999; echo a | head -n 99999999999', prints('a')]
 ];
 
-/** Words that every JavaScript object knows, and the empty one. */
+/** Names that are properties of every JavaScript object, and the empty string. */
 export const NAMES: readonly Case[] = [
 	['getent hasOwnProperty web', /^Unknown database: hasOwnProperty\n[^]*exit 1$/],
 	["umask ''", prints("bash: umask: `\\0': invalid symbolic mode operator", 1)],

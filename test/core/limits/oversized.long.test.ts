@@ -1,4 +1,4 @@
-// Nothing that people type can stop the simulation: each line ends as it should, within the caps, and the machine still answers.
+// No input may stop the simulation. Each command line must finish within the time and memory caps, and leave the machine usable.
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { compile } from '../../../src/clone/compile.mjs';

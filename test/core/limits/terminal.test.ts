@@ -1,4 +1,4 @@
-// Limits as a person at a terminal meets them.
+// Tests resource limits in an interactive terminal.
 import { expect, test } from 'vitest';
 import { limitMessage, THROTTLED_MESSAGE } from '../../../src/core/sim/limits/limits.ts';
 import { Terminal } from '../shell/machine.ts';
@@ -31,7 +31,7 @@ test('a prompt that is nested too deeply ends the shell, and a new one begins', 
 	expect(answers(terminal)).toBe(true);
 });
 
-test('a line that is too long is refused, whether it is pasted, yanked or made by history', () => {
+test('a line that is too long is refused, whether it is pasted, yanked or expanded from history', () => {
 	const terminal = new Terminal();
 	expect(terminal.type(`\x1b[200~${'a'.repeat(600_000)}\x1b[201~`)).toContain(limitMessage('line'));
 	expect(terminal.type(`: ${'a'.repeat(300_000)}\x17\x19\x19\r`, 60_000)).toContain(limitMessage('line'));

@@ -4,7 +4,7 @@ import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../src/common/eager-world.ts';
 import { startMachines } from '../world/started-machines.ts';
 
-/** One manager, and what its command lines print, errors included. */
+/** Starts one manager. Returns a function that runs a command and returns its stdout and stderr. */
 function manager(era: EraId): (command: string) => string {
 	const world = new World({
 		version: 1,
@@ -23,7 +23,7 @@ function manager(era: EraId): (command: string) => string {
 	};
 }
 
-test('{ "log-driver": "syslog" } sends the lines of services to the machine’s syslog, where they can be found', () => {
+test('{ "log-driver": "syslog" } sends service logs to the machine\'s syslog', () => {
 	const run = manager('19.03');
 	run(`echo '{ "log-driver": "syslog" }' > /etc/docker/daemon.json`);
 	expect(run('docker info -f {{.LoggingDriver}}')).toBe('json-file\n');
@@ -36,12 +36,12 @@ test('{ "log-driver": "syslog" } sends the lines of services to the machine’s 
 	expect(run('grep afar /var/log/syslog')).toMatch(
 		new RegExp(`^\\w+ +\\d+ [\\d:]+ mgr1 ${id}\\[\\d+\\]: from afar\n$`)
 	);
-	// A service may choose for itself.
+	// A service can override the daemon's log driver.
 	run(`docker service create --detach --name near --log-driver json-file alpine sh -c 'echo at home; sleep 1000'`);
 	expect(run('sleep 10; docker service logs near')).toContain('| at home');
 });
 
-test('28.2 keeps a copy of what goes to syslog or the journal, unless told not to', () => {
+test("Docker 28.2 keeps a local copy of syslog and journald logs, unless that's disabled", () => {
 	const run = manager('28.2');
 	run(`echo '{"log-driver": "syslog", "labels": ["disk=ssd"]}' > /etc/docker/daemon.json; systemctl restart docker`);
 	run(`docker run -d --name far --log-opt tag={{.Name}} alpine sh -c 'echo out; echo bad >&2; sleep 1000'`);
@@ -51,11 +51,11 @@ test('28.2 keeps a copy of what goes to syslog or the journal, unless told not t
 	expect(run('docker logs gone')).toContain('configured logging driver does not support reading');
 	run(`docker run -d --name kept --log-driver journald alpine sh -c 'echo here; sleep 1000'`);
 	expect(run('sleep 1; journalctl CONTAINER_NAME=kept -o cat; docker logs kept')).toBe('here\nhere\n');
-	// The engine's labels are there for constraints.
+	// Engine labels appear in the node's description, where constraints can use them.
 	expect(run(`docker node inspect self -f '{{.Description.Engine.Labels}}'`)).toBe('map[disk:ssd]\n');
 });
 
-test('a comma too many keeps Docker from starting; the journal says why, and a mended file is found by itself', () => {
+test("a trailing comma keeps Docker from starting, the journal says why, and Docker recovers once it's fixed", () => {
 	const run = manager('28.2');
 	run(`echo '{ "log-driver": "syslog", }' > /etc/docker/daemon.json`);
 	expect(run('systemctl restart docker')).toContain('Job for docker.service failed because the control process exited');
@@ -76,7 +76,7 @@ test('a comma too many keeps Docker from starting; the journal says why, and a m
 	expect(run('sleep 3; docker node ls')).toContain('mgr1');
 });
 
-test('live-restore and a swarm do not go together', () => {
+test('live-restore is incompatible with swarm mode', () => {
 	const run = manager('28.2');
 	run(`echo '{"live-restore": true}' > /etc/docker/daemon.json; systemctl restart docker`);
 	expect(run('journalctl -u docker')).toContain('--live-restore daemon configuration is incompatible with swarm mode');
@@ -87,7 +87,7 @@ test('live-restore and a swarm do not go together', () => {
 	);
 });
 
-test('networks, registries and resources of daemon.json are those of docker info and of new networks', () => {
+test('networks, registries and resources in daemon.json apply to docker info and to new networks', () => {
 	const run = manager('28.2');
 	run(
 		`echo '{"default-address-pools": [{"base":"10.77.0.0/16","size":24}], "node-generic-resources": ["gpu=a", "gpu=b"], "insecure-registries": ["registry:5000"], "debug": true}' > /etc/docker/daemon.json; systemctl restart docker`
@@ -108,7 +108,7 @@ test('json-file drops its oldest file when max-size and max-file are reached', (
 	run(
 		`docker run -d --name full --log-opt max-size=1k --log-opt max-file=2 alpine sh -c 'for i in $(seq 1 100); do echo line $i; done; sleep 100'`
 	);
-	// Lab 20.10: lines 79 to 100.
+	// A real Docker 20.10 kept lines 79 to 100.
 	const lines = run('sleep 1; docker logs full').trim().split('\n');
 	expect(lines.at(-1)).toBe('line 100');
 	expect(lines.length).toBeGreaterThan(14);
@@ -118,7 +118,7 @@ test('json-file drops its oldest file when max-size and max-file are reached', (
 	);
 });
 
-test('settings that would change something, but have no effect here, are told once', () => {
+test("settings that aren't simulated get a single note", () => {
 	const { run, notes } = startMachines('28.2');
 	const settings = {
 		mtu: 1400,

@@ -1,8 +1,8 @@
-// What people look up in a machine's logs when Docker's own commands show no reason.
+// Tests the log entries that explain failures for which Docker's commands show no reason.
 import { expect, test } from 'vitest';
 import { startMachines } from '../world/started-machines.ts';
 
-test("the kernel's log tells a container's limit from a full machine, and starts again with the machine", () => {
+test('the kernel log distinguishes container OOM kills from host OOM kills, and is cleared by a reboot', () => {
 	const { run, wait, notes } = startMachines('29', { formed: false });
 	expect(run('dmesg')).toBe('');
 	expect(notes()).toEqual([expect.stringContaining('kernel only logs')]);

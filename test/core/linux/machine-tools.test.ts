@@ -14,7 +14,7 @@ function check(swarm: ReturnType<typeof smallSwarm>, cases: readonly [line: stri
 	console.log(`${cases.length} lines`);
 }
 
-test('ssh, scp and docker reach another machine, unless the network is in the way', () => {
+test('ssh, scp and docker reach another machine, unless the network blocks them', () => {
 	check(smallSwarm({ workers: 1 }), [
 		[
 			"echo hi | ssh -o StrictHostKeyChecking=no root@wrk1 'cat > f; hostname; cat f; exit 3'; echo $?",
@@ -60,7 +60,7 @@ test('ssh, scp and docker reach another machine, unless the network is in the wa
 	]);
 });
 
-test('ssh without a command is a shell on the other machine, with Ctrl-C and a way back', () => {
+test('ssh without a command opens a remote shell that handles Ctrl-C and can be exited', () => {
 	const cluster = { machines: numberedMachines(1, 1), formed: true, network: DEFAULT_NETWORK };
 	const world = new World({
 		version: RECORDING_VERSION,
@@ -93,7 +93,7 @@ test('ssh without a command is a shell on the other machine, with Ctrl-C and a w
 	expect(type('ssh wrk1 ps aux\r')).not.toContain('sleep 100');
 });
 
-test('ss, netstat, ip and df show what the machine has', () => {
+test("ss, netstat, ip and df reflect the machine's state", () => {
 	const swarm = smallSwarm({ workers: 1 });
 	swarm.run('docker service create -q --name web -p 8080:80 nginx; docker run -qd --name own -p 81:80 nginx', 5);
 	check(swarm, [

@@ -4,7 +4,7 @@ import { adviceAbout } from '../../../src/core/linux/missing-commands.ts';
 import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 
-/** What people type, what the shell answers, and Swarmlab's note. */
+/** Each case has a command line, the shell's output, and Swarmlab's note. */
 const TYPED: [line: string, answer: string, note: string | undefined][] = [
 	['docker-compose --version', 'Docker Compose version', undefined],
 	['sudo git clone https://github.com/a/b.git', 'git: swarmlab does not simulate', 'drop its folder'],
@@ -52,7 +52,7 @@ const recording: Recording = {
 	end: 0
 };
 
-test('a command that we lack says so, and advice is given once', () => {
+test('an unsupported command says so, and its advice is only shown once', () => {
 	const world = new World(recording);
 	let printed = '';
 	const terminal = world.terminal('mgr1');
@@ -71,7 +71,7 @@ test('a command that we lack says so, and advice is given once', () => {
 	console.log(`${TYPED.length} dead ends`);
 });
 
-test('docker 1.12 has no stacks to suggest', () => {
+test("Docker 1.12 doesn't suggest stacks, which it doesn't have", () => {
 	const { capabilities } = new World({ ...recording, era: '1.12.3' }).machine('mgr1').era;
 	expect(adviceAbout(['docker-compose', 'up'], 127, capabilities)).toContain('docker service create');
 });

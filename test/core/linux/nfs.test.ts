@@ -10,7 +10,7 @@ function withServer(options: string): StartedMachines {
 	return machines;
 }
 
-/** Runs alpine with a new NFS volume at /nfs, which isn't in that image, or at /srv, which is. */
+/** Runs alpine with a new NFS volume. Mount it at /nfs for a path that the image lacks, or at /srv for an existing one. */
 function inVolume(
 	{ run }: StartedMachines,
 	o: string,
@@ -68,7 +68,7 @@ test('the options of an export decide who may write', () => {
 	expect(touch('/srv')).toContain('chmod /var/lib/docker/volumes/share/_data: operation not permitted');
 	run('chown nobody:nogroup /srv/share', 'wrk2');
 	expect(touch()).toBe('65534\n');
-	// The space gives these options to everybody else.
+	// Because of the space before "(rw)", that option applies to all other hosts instead.
 	run("echo '/srv/share 10.0.0.1 (rw)' > /etc/exports; exportfs -r", 'wrk2');
 	expect(touch()).toBe('touch: /nfs/a: Read-only file system\n');
 	run("echo '/srv *(rw,fsid=0)' > /etc/exports; exportfs -r", 'wrk2');

@@ -36,7 +36,7 @@ test.each(['poweroff', 'halt', 'shutdown now', 'shutdown -h 0', 'systemctl power
 	}
 );
 
-test('a machine that reboots is back by itself', () => {
+test('a machine comes back automatically after a reboot', () => {
 	const { run, pass, states } = start();
 	run('reboot', 'wrk1');
 	pass(25_000);
@@ -45,7 +45,7 @@ test('a machine that reboots is back by itself', () => {
 	expect(states()).toContain('wrk1 Ready');
 });
 
-test('a shutdown can be planned and cancelled', () => {
+test('a shutdown can be scheduled and cancelled', () => {
 	const { run, pass, states } = start();
 	expect(run('shutdown -r', 'wrk1')).toMatch(
 		/^Reboot scheduled for \w{3} [-\d]{10} [:\d]{8} UTC, use 'shutdown -c' to cancel\.\n$/

@@ -16,7 +16,7 @@ const MAKE = `
 	new old -subj /CN=localhost | sign -days -1 > old.crt`;
 const PORTS = { self: 441, site: 442, old: 443 };
 
-/** A machine with a server for each certificate, and one without TLS on port 80. They answer with the request. */
+/** A machine with a server for each certificate, and one without TLS on port 80. Each server echoes the request. */
 function servers(): Runner {
 	const runner = new Runner();
 	const { files, net, hostname, scope } = runner.machine;
@@ -40,7 +40,7 @@ function servers(): Runner {
 	return runner;
 }
 
-test('curl and wget only trust a certificate with a known issuer, the right name and a date that fits', () => {
+test('curl and wget only trust a certificate with a known issuer, the right name and valid dates', () => {
 	const runner = servers();
 	const CASES: [line: string, code: number, said: string][] = [
 		[
@@ -114,7 +114,7 @@ test('curl and wget only trust a certificate with a known issuer, the right name
 	console.log(`${CASES.length} requests over TLS`);
 });
 
-test('curl and wget send forms, passwords and cookies, and curl tries again', () => {
+test('curl and wget send forms, passwords and cookies, and curl retries', () => {
 	const runner = servers();
 	const usual = 'User-Agent: curl/7.88.1|Accept: */*|';
 	const form = 'Content-Type: application/x-www-form-urlencoded';
@@ -147,7 +147,7 @@ test('curl and wget send forms, passwords and cookies, and curl tries again', ()
 	console.log(`${CASES.length + 1} requests`);
 });
 
-test('Node reads our certificates, and we read those of real authorities', () => {
+test('Node can parse our certificates, and we can parse those of real CAs', () => {
 	const { files } = servers().machine;
 	const ours = new X509Certificate(files.read('/root/self.crt'));
 	expect(ours).toMatchObject({

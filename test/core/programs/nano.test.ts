@@ -17,7 +17,7 @@ function edit(file: string | undefined, ...keys: string[]): { screen: string; te
 	return { screen, text: () => files.read('/root/stack.yml'), terminal };
 }
 
-test('nano shows a file with its name, its lines and the keys', () => {
+test("nano shows a file's name and contents, and the shortcut keys", () => {
 	const { screen } = edit('services:\n\tweb: 你好\n');
 	const rows = screen.split('\n');
 	expect(rows[0]).toMatch(/^ {2}GNU nano 7\.2 +stack\.yml$/);
@@ -42,12 +42,12 @@ const EDITS: [name: string, before: string | undefined, keys: string[], after: s
 test.each(EDITS)('%s', (_, before, keys, after) => {
 	const { text, terminal } = edit(before, ...keys);
 	expect(text()).toBe(after);
-	// The shell is back, on the screen that was there before.
+	// nano has restored the previous screen, and the shell works again.
 	expect(terminal.raw).toContain('\x1b[?1049l');
 	expect(terminal.type('echo back\r')).toContain('\rback\r\n');
 });
 
-test('a file that is longer than the screen, and a line that is longer', () => {
+test('nano scrolls long files and long lines', () => {
 	const long = `${'x'.repeat(100)}\n${Array.from({ length: 40 }, (_, i) => `line ${i}`).join('\n')}\n`;
 	expect(edit(long).screen).toContain(`${'x'.repeat(79)}>`);
 	expect(edit(long, '\x1b[F').screen).toMatch(/\n<x+\n/);

@@ -5,7 +5,7 @@ import { sleep, type Process } from '../../../src/core/sim/process.ts';
 import { Sim } from '../../../src/core/sim/sim.ts';
 import { EPOCH_MS, Runner, Terminal, TestMachine, type Outcome } from '../shell/machine.ts';
 
-/** pi6 and pi1; on pi1 servers of several kinds. Texts of curl 7.88.1 as recorded against a real server. */
+/** Creates pi6 and pi1, with several kinds of servers on pi1. Expected output was recorded with curl 7.88.1. */
 function world(): { pi6: TestMachine; pi1: TestMachine; run: (line: string) => Outcome; requests: string[] } {
 	const sim = new Sim(3, EPOCH_MS);
 	const net = new Net(sim);
@@ -52,7 +52,7 @@ function world(): { pi6: TestMachine; pi1: TestMachine; run: (line: string) => O
 	return { pi6, pi1, run: (line) => runner.run(line), requests };
 }
 
-test('curl prints what the server says', () => {
+test("curl prints the server's response", () => {
 	const { run, requests } = world();
 	expect(run('curl -s http://192.168.178.25')).toMatchObject({ code: 0, stdout: "I'm 0123456789ab /\n", stderr: '' });
 	expect(run('curl -s pi1/a/b?c=d')).toMatchObject({ code: 0, stdout: "I'm 0123456789ab /a/b?c=d\n" });
@@ -62,13 +62,13 @@ test('curl prints what the server says', () => {
 	expect(run('for i in {1..3}; do curl -s http://pi1; done').stdout).toBe("I'm 0123456789ab /\n".repeat(3));
 });
 
-test('on a terminal there is no progress meter', () => {
+test('curl shows no progress meter on a terminal', () => {
 	const { pi6 } = world();
 	const terminal = new Terminal(pi6);
 	expect(terminal.type('curl http://192.168.178.25\r')).toContain("\x1b[?2004l\rI'm 0123456789ab /\r\n\x1b[?2004h");
 });
 
-test('into a pipe there is one, on standard error', () => {
+test('curl shows a progress meter on stderr if its output is piped', () => {
 	const { run } = world();
 	const { stdout, stderr } = run('curl http://pi1 | cat');
 	expect(stdout).toBe("I'm 0123456789ab /\n");
@@ -77,7 +77,7 @@ test('into a pipe there is one, on standard error', () => {
 	);
 });
 
-test('curl fails in curl’s words', () => {
+test("curl fails with the real curl's messages", () => {
 	const { run, pi1 } = world();
 	const cases: [string, number, string | RegExp][] = [
 		[
@@ -147,7 +147,7 @@ test('curl fails in curl’s words', () => {
 	console.log(`${cases.length + 3} failures of curl`);
 });
 
-test('curl with headers, heads, redirects, data and files', () => {
+test('curl supports headers, HEAD, redirects, data and files', () => {
 	const { run, requests, pi6 } = world();
 	expect(run('curl -si http://pi1').stdout).toBe(
 		"HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nContent-Length: 19\r\n\r\nI'm 0123456789ab /\n"
@@ -190,7 +190,7 @@ test('curl with headers, heads, redirects, data and files', () => {
 	);
 });
 
-test('ping counts, waits and gives up in ping’s words', () => {
+test("ping counts, waits and times out with the real ping's messages", () => {
 	const { run, pi1 } = world();
 	const two = run('ping -c 2 pi1');
 	expect(two.code).toBe(0);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Runner } from '../shell/machine.ts';
 import { cases, differences, record } from './recorded.ts';
 
-/** In the shape of `docker service inspect`. */
+/** Sample data in the format of `docker service inspect`. */
 const SERVICES = [
 	{
 		ID: 'a',
@@ -21,7 +21,7 @@ const SERVICES = [
 	{ ID: 'b', Spec: { Name: 'db', Labels: {}, Mode: { Global: {} } }, Env: [], Ports: null, Memory: 5 }
 ];
 
-/** REWRITE=1 plays all lines with the real programs and writes the files again; review the difference. */
+/** REWRITE=1 runs all commands with the real programs and writes the files again; review the difference. */
 const FILES = [
 	{ name: 'tools.txt', prepare: "printf 'a\\nb\\nc\\n' > f; mkdir -p d/e; echo 1 > d/x.yml; : > d/e/Y.txt; " },
 	{ name: 'openssl.txt', prepare: '' },
@@ -38,7 +38,7 @@ test.each(FILES)('the programs in $name print what Debian’s do, byte for byte'
 	expect(found.join('\n\n')).toBe('');
 });
 
-test('jq stops at the limits, and says what it lacks', () => {
+test('jq enforces its limits, and reports unsupported features', () => {
 	const runner = new Runner();
 	const CASES: [filter: string, said: string][] = [
 		['.[999999999] = 1', '64 MB of memory'],

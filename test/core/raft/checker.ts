@@ -11,8 +11,8 @@ function demand(holds: boolean, text: () => string): asserts holds {
 }
 
 /**
- * The five properties of figure 3 of the paper, and what the disk must promise, checked from outside: it sees members and
- * disks, and remembers across crashes what it has ever seen.
+ * Checks the five safety properties in figure 3 of the Raft paper, and the rules for persistent state. It observes members
+ * and their disks from outside, so its records survive their crashes.
  */
 export class Checker {
 	elections = 0;
@@ -20,14 +20,14 @@ export class Checker {
 	private readonly leaders = new Map<number, PeerId>();
 	/** Every entry ever seen in any log, by "term/index". */
 	private readonly entries = new Map<string, { text: string; previousTerm: number | undefined }>();
-	/** By index. `inTerm`: of the leader that committed it. */
+	/** Committed entries by index. `inTerm` is the term of the leader that committed the entry. */
 	private readonly committed: { term: number; text: string; inTerm: number }[] = [];
-	/** By index: digest of all data applied up to there. */
+	/** For each index, a digest of all data applied up to that index. */
 	private readonly applied: number[] = [];
 	private readonly votes = new Map<string, PeerId>();
 	private readonly checkedCommit = new Map<PeerId, number>();
 
-	/** To be called after everything that may change a member. */
+	/** Checks a member. Call this after any operation that may change it. */
 	member(raft: Raft, isLogChanged: boolean, others: readonly Raft[]): void {
 		if (isLogChanged) this.logMatching(raft);
 		if (raft.role === 'leader') this.electionSafety(raft);
@@ -39,7 +39,7 @@ export class Checker {
 		this.votes.set(key, raft.vote);
 	}
 
-	/** A crash may lose what was never written, so that nobody was told of it. */
+	/** Forgets votes and commits that weren't on disk yet. Losing them is safe, because they were never sent. */
 	crashed(id: PeerId, onDisk: HardState): void {
 		this.checkedCommit.set(id, Math.min(onDisk.commit, this.checkedCommit.get(id) ?? 0));
 		for (const [key] of this.votes) {
@@ -72,7 +72,7 @@ export class Checker {
 		);
 	}
 
-	/** By induction: if the same (term, index) has everywhere the same content and predecessor, whole prefixes are equal. */
+	/** If each (term, index) has the same content and predecessor in all logs, then by induction whole prefixes are equal. */
 	private logMatching(raft: Raft): void {
 		const first = raft.log.firstIndex();
 		const entries = raft.log.slice(first, raft.lastIndex + 1, Number.MAX_SAFE_INTEGER) ?? [];

@@ -16,9 +16,9 @@ interface State {
 
 interface Machine {
 	readonly id: PeerId;
-	/** Survives crashes; plain JSON, so that it can be compared with what it was. */
+	/** The disk, which survives crashes. It's plain JSON, so it can be compared with earlier copies. */
 	readonly storage: MemoryStorage;
-	/** undefined: crashed. */
+	/** Undefined while the machine is crashed. */
 	raft: Raft | undefined;
 	state: State;
 	isLogChanged: boolean;
@@ -27,18 +27,18 @@ interface Machine {
 export interface Faults {
 	loss: number;
 	duplication: number;
-	/** Probability that a message waits for a later round; so later ones overtake it. */
+	/** Probability that a message is delayed to a later round, which reorders messages. */
 	delay: number;
 	crash: number;
 	restart: number;
 	partition: number;
 	heal: number;
-	/** Probability per round that the membership changes, leadership is transferred, a log is compacted. */
+	/** Probabilities per round of a membership change, a leadership transfer and a log compaction. */
 	membership: number;
 	transfer: number;
 	compaction: number;
 	unreachable: number;
-	/** Somebody stands for election without waiting. */
+	/** Probability that a member starts an election before its timeout. */
 	campaign: number;
 	proposals: number;
 	tick: number;
@@ -48,23 +48,23 @@ function stateOf({ index, data, confState }: Snapshot): State {
 	return index === 0 ? { index, digest: 0, confState } : { ...(data as State), confState };
 }
 
-/** What a canary may break. */
+/** Deliberate bugs that canary tests inject, to prove that the checker catches them. */
 export interface Breakage {
 	raft?: new (config: RaftConfig) => Raft;
-	/** The host sends before it writes, and a crash may come between. */
+	/** The host sends messages before it persists its state, and may crash in between. */
 	sendsBeforeWriting?: boolean;
-	/** The vote is not written. */
+	/** The host doesn't persist its vote. */
 	forgetsVote?: boolean;
 }
 
-/** Machines on a bad network, one seed; everything that happens is checked. */
+/** A Raft cluster on an unreliable network, driven by one seed. Invariants are checked after every step. */
 export class Cluster {
 	readonly checker = new Checker();
 	steps = 0;
 	proposals = 0;
 	private readonly machines: Machine[] = [];
 	private messages: Message[] = [];
-	/** By id: in which part of the divided network. */
+	/** Each member's side of the network partition. */
 	private part = new Map<PeerId, number>();
 	private readonly rng: Rng;
 	private readonly breakage: Breakage;
@@ -132,7 +132,7 @@ export class Cluster {
 
 	private crash(machine: Machine): void {
 		machine.raft = undefined;
-		// What is on the disk must be enough, and nothing but data.
+		// Round-trip the disk through JSON, to prove that a restart only needs plain data.
 		const copy = JSON.parse(JSON.stringify(machine.storage.disk)) as typeof machine.storage.disk;
 		Object.assign(machine.storage.disk, copy);
 		this.checker.crashed(machine.id, machine.storage.disk.hardState);
@@ -146,7 +146,7 @@ export class Cluster {
 		machine.isLogChanged = false;
 	}
 
-	/** One round: some machines tick, some messages arrive, some hosts do their duties, perhaps something breaks. */
+	/** Runs one round of random ticks, message deliveries, Ready processing and faults. */
 	round(faults: Faults): void {
 		for (const machine of this.machines) {
 			if (!machine.raft || !this.rng.chance(faults.tick)) continue;
@@ -186,14 +186,14 @@ export class Cluster {
 		this.check(machine);
 	}
 
-	/** The sender's transport tells whether a snapshot arrived. It may be wrong, but it must not be silent. */
+	/** Reports to the sender whether a snapshot arrived. Raft tolerates a wrong report, but not a missing one. */
 	private reportSnapshot(message: Message): void {
 		if (message.type !== 'MsgSnap') return;
 		const sender = this.machines.find(({ id }) => id === message.from);
 		sender?.raft?.reportSnapshot(message.to, this.rng.chance(0.5));
 	}
 
-	/** A host's duties, in order. A crash may come between any two. */
+	/** Processes a Ready step by step. The machine may crash between any two steps. */
 	private processReady(machine: Machine, crash: number): void {
 		const { raft, storage } = machine;
 		if (!raft) return;
@@ -216,7 +216,7 @@ export class Cluster {
 		storage.append(ready.entries);
 		if (mayCrash()) return;
 		if (!this.breakage.sendsBeforeWriting) {
-			// Even a part of the messages may be out before a crash.
+			// The machine may also crash after sending only some of the messages.
 			for (const message of ready.messages) {
 				this.send(message, raft);
 				if (this.rng.chance(crash / 4)) return this.crash(machine);
@@ -232,7 +232,7 @@ export class Cluster {
 		this.check(machine);
 	}
 
-	/** As SwarmKit does: a snapshot may be older than the receiver's membership, and who is no member refuses it. */
+	/** Puts the current voters into snapshots, as SwarmKit does. A new member would refuse an older snapshot that doesn't list it. */
 	private send(message: Message, { voters }: Raft): void {
 		const { snapshot } = message;
 		this.messages.push(snapshot ? { ...message, snapshot: { ...snapshot, confState: { voters } } } : message);
@@ -284,7 +284,7 @@ export class Cluster {
 		}
 	}
 
-	/** Adds somebody new (ids are never used twice), or removes somebody, perhaps the leader. */
+	/** Adds a member with a fresh ID, or removes a random member, which may be the leader. */
 	private someChange(raft: Raft): ConfChange {
 		if (raft.voters.length > 2 && (this.machines.length >= 7 || this.rng.chance(0.5))) {
 			return { type: 'removeNode', nodeId: this.rng.pick(raft.voters) };
@@ -305,15 +305,15 @@ export class Cluster {
 
 	// ── After the faults ─────────────────────────────────────────────────────────────────────────────────────────────
 
-	/** Everything runs again, nothing is lost any more. */
+	/** Ends the partition and restarts all crashed machines. */
 	heal(): void {
 		this.part.clear();
 		for (const machine of this.machines) if (!machine.raft) this.start(machine);
 	}
 
 	/**
-	 * A host stops a member that was removed, as SwarmKit's does. One that has not heard of it would go on standing for
-	 * election, and without checkQuorum it would disturb the others for ever (thesis §4.2.3).
+	 * Stops removed members, as SwarmKit does. A member that missed its removal would keep starting elections, and without
+	 * checkQuorum it would disrupt the others forever (thesis §4.2.3).
 	 */
 	private stopRemoved(): void {
 		const newest = this.machines.reduce((a, b) => (b.state.index > a.state.index ? b : a));
@@ -341,7 +341,7 @@ export class Cluster {
 		return leaders.sort((a, b) => b.term - a.term)[0];
 	}
 
-	/** Waits for a leader, proposes, and demands that all members apply all of it and agree. */
+	/** Waits for a leader, makes proposals, and asserts that all members apply them and agree. */
 	demandConvergence(): void {
 		this.heal();
 		const patience = 60;
@@ -359,7 +359,7 @@ export class Cluster {
 		if (leader.appliedIndex < last || !this.isCalm()) throw new Error(`proposals not applied: ${this.describe()}`);
 	}
 
-	/** One leader, followed by all its members, and everything applied everywhere. */
+	/** Returns true if all members follow one leader and have applied all entries. */
 	private isCalm(): boolean {
 		const leader = this.leader();
 		if (!leader?.voters.includes(leader.id)) return false;
@@ -396,7 +396,7 @@ const CALM: Faults = {
 	tick: 1
 };
 
-/** Each kind of fault is off in some runs and wild in others. */
+/** Picks fault rates for a seed. Each kind of fault is off in some runs and very frequent in others. */
 export function drawFaults(seed: number): Faults {
 	const rng = new Rng(seed + 1_000_003);
 	return {

@@ -14,11 +14,11 @@ export interface HostOptions extends Partial<Omit<RaftConfig, 'id' | 'storage' |
 	log?: readonly number[];
 	hardState?: Partial<HardState>;
 	storage?: MemoryStorage;
-	/** A broken one. */
+	/** A deliberately broken Raft class to use instead of the real one. */
 	raft?: new (config: RaftConfig) => Raft;
 }
 
-/** One member with its disk, and a host that does its duties when asked to. What goes through it is frozen. */
+/** A Raft member with its disk, stepped manually by tests. Messages and Readys are frozen to catch mutation. */
 export class Host {
 	readonly id: PeerId;
 	readonly storage: MemoryStorage;
@@ -51,7 +51,7 @@ export class Host {
 		});
 	}
 
-	/** Does the duties of one Ready. */
+	/** Processes one Ready. */
 	processReady(): Ready {
 		const ready = deepFreeze(this.raft.ready());
 		if (ready.hardState) this.storage.setHardState(ready.hardState);
@@ -65,14 +65,14 @@ export class Host {
 		return ready;
 	}
 
-	/** Does all duties; returns the messages that leave. */
+	/** Processes all pending Readys, and returns the outgoing messages. */
 	drain(): Message[] {
 		const messages: Message[] = [];
 		while (this.raft.hasReady()) messages.push(...this.processReady().messages);
 		return messages;
 	}
 
-	/** Steps a message and drains. */
+	/** Delivers a message to this member, and returns the outgoing messages. */
 	receive(message: Omit<Message, 'to'>): Message[] {
 		this.raft.step(deepFreeze({ ...message, to: this.id }));
 		return this.drain();
@@ -87,7 +87,7 @@ export class Host {
 		return messages;
 	}
 
-	/** Makes it leader by giving it all votes; what it sends meanwhile is lost. */
+	/** Makes this member the leader by granting it all votes. Its outgoing messages are discarded. */
 	elect(): this {
 		this.raft.campaign();
 		this.drain();
@@ -108,7 +108,7 @@ export class Host {
 		return this.drain();
 	}
 
-	/** A crash: only the disk is left. */
+	/** Simulates a crash: returns a new host that only keeps this one's disk. */
 	restarted(options: HostOptions = {}): Host {
 		const { disk } = this.storage;
 		return new Host(this.id, { ...options, storage: new MemoryStorage({ ...disk, entries: [...disk.entries] }) });
@@ -128,7 +128,7 @@ export class Host {
 	}
 }
 
-/** Delivers until nothing moves; messages go through JSON, as over a wire. `isLost` says which do not arrive. */
+/** Delivers messages until there are none left, except those that `isLost` selects. They're serialized as JSON on the way. */
 export function settle(hosts: readonly Host[], isLost: (message: Message) => boolean = () => false): void {
 	for (let isMoving = true; isMoving;) {
 		isMoving = false;

@@ -1,9 +1,9 @@
 /**
- * Do the safety properties hold under any mixture of faults, and does the cluster recover?
+ * Checks that Raft's safety properties hold under any mix of faults, and that the cluster recovers.
  *
- * From each seed a cluster, its limits and the kinds of faults are drawn. While they happen, everything is checked
- * after each step; then all is healed, and one leader must emerge that gets new proposals applied everywhere.
- * One seed: SEED=123 npx vitest run test/core/raft/invariants; more of them: SEEDS=10000 …
+ * Each seed picks a cluster, its limits and its faults. The properties are checked after every step. Then all faults are
+ * repaired, and a single leader must emerge whose proposals are applied everywhere.
+ * To run one seed: SEED=123 npx vitest run test/core/raft/invariants. To run more: SEEDS=10000.
  */
 import { expect, test } from 'vitest';
 import { NONE } from '../../../src/core/raft/message.ts';
@@ -16,7 +16,7 @@ import { Host, settle } from './host.ts';
 import { byTier } from '../../tiers.ts';
 
 const SEEDS = Number(process.env['SEEDS'] ?? byTier(200, 600));
-/** How many seeds it may take to catch a planted mistake. */
+/** Maximum number of seeds that it may take to catch an injected bug. */
 const MOST_TRIES = Math.max(1200, SEEDS * 2);
 const ROUNDS = 200;
 
@@ -55,7 +55,7 @@ test('Figure 3: the five safety properties hold under faults, and healing brings
 	expect(commits).toBeGreaterThan(elections);
 });
 
-/** Votes for whoever asks, as often as they ask. */
+/** A broken Raft that can vote more than once in a term. */
 class VotesTwice extends Raft {
 	override handle(message: Message): void {
 		if (message.type === 'MsgVote' && message.term === this.term && this.role === 'follower') {
@@ -66,7 +66,7 @@ class VotesTwice extends Raft {
 	}
 }
 
-/** Many elections and crashes: what the canaries break shows sooner. */
+/** Frequent elections and crashes expose the injected bugs sooner. */
 const OFTEN = { crash: 0.02, restart: 0.3, campaign: 0.2 };
 
 test.each<[string, Breakage]>([
@@ -78,7 +78,7 @@ test.each<[string, Breakage]>([
 		try {
 			run(seed, breakage, OFTEN);
 		} catch (error) {
-			// Only the checker counts, not a crash of the broken member or its failure to recover.
+			// Only a violation that the checker reports counts as caught. Other errors don't.
 			if (!(error instanceof Violation)) continue;
 			console.log(`caught with seed ${seed}: ${String(error).split('\n')[0]}`);
 			return;
@@ -87,7 +87,7 @@ test.each<[string, Breakage]>([
 	throw new Error(`${MOST_TRIES} seeds did not catch it`);
 });
 
-/** Figure 8: counts the copies of entries of earlier terms. */
+/** A broken Raft that commits entries of earlier terms by counting replicas (figure 8). */
 class CommitsOldTerms extends Raft {
 	override maybeCommit(): boolean {
 		const index = this.members.committedIndex();
@@ -95,7 +95,7 @@ class CommitsOldTerms extends Raft {
 	}
 }
 
-/** Chance finds figure 8 too rarely, so here it is by hand; judged by the same checker. */
+/** Random runs rarely produce figure 8, so this test scripts it, and uses the same checker. */
 test.each([
 	['a leader that commits entries of earlier terms by counting is caught', CommitsOldTerms, true],
 	['the real leader in the same situation is not', Raft, false]

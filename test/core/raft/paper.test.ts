@@ -20,7 +20,7 @@ const ofType = (messages: readonly Message[], type: Message['type']) =>
 
 describe('§5.1 Raft basics', () => {
 	test.each(['follower', 'candidate', 'leader'] as const)(
-		'§5.1 a %s that sees a higher term becomes follower of it',
+		'§5.1 a %s that sees a higher term becomes a follower in that term',
 		(role) => {
 			const host = new Host('1');
 			if (role === 'leader') host.elect();
@@ -42,7 +42,7 @@ describe('§5.1 Raft basics', () => {
 		expect(host.whys('ignored')).toEqual(['lower term']);
 	});
 
-	test('§5.1 the term never decreases, and is written before anybody hears of it', () => {
+	test("§5.1 the term never decreases, and is persisted before it's sent", () => {
 		const host = new Host('1', { hardState: { term: 5 } });
 		host.raft.campaign();
 		const ready = host.raft.ready();
@@ -138,7 +138,7 @@ describe('§5.2 leader election', () => {
 		const ask = (from: string, term: number) => host.receive({ type: 'MsgVote', from, term, logTerm: 0, index: 0 });
 		expect(ask('2', 1)).toEqual([{ type: 'MsgVoteResp', from: '1', to: '2', term: 1 }]);
 		expect(ask('3', 1)).toEqual([{ type: 'MsgVoteResp', from: '1', to: '3', term: 1, reject: true }]);
-		// The answer may have been lost, so the same candidate is told again; and a new term is a new vote.
+		// The response may have been lost, so the same candidate gets the vote again. A new term allows a new vote.
 		expect(ask('2', 1)).toEqual([{ type: 'MsgVoteResp', from: '1', to: '2', term: 1 }]);
 		expect(ask('3', 2)).toEqual([{ type: 'MsgVoteResp', from: '1', to: '3', term: 2 }]);
 		expect(host.whys('vote')).toEqual([
@@ -158,7 +158,7 @@ describe('§5.2 leader election', () => {
 		expect(answers).toMatchObject([{ type: 'MsgVoteResp', reject: true }]);
 	});
 
-	test('§5.2 a vote given resets the election timer, a vote refused does not', () => {
+	test("§5.2 granting a vote resets the election timer, but refusing one doesn't", () => {
 		const host = new Host('1', { log: [1], hardState: { term: 1 } });
 		host.tick(4);
 		host.receive({ type: 'MsgVote', from: '2', term: 1, logTerm: 0, index: 0 });
@@ -188,7 +188,7 @@ describe('§5.2 leader election', () => {
 		const [one, two, three, four] = cluster(4) as [Host, Host, Host, Host];
 		one.raft.campaign();
 		two.raft.campaign();
-		// Each gets its own vote and one more, of four.
+		// Each candidate gets two of the four votes, including its own.
 		settle(
 			[one, two, three, four],
 			({ from, to, type }) => type === 'MsgVote' && from + to !== '13' && from + to !== '24'
@@ -199,7 +199,7 @@ describe('§5.2 leader election', () => {
 		expect([one.raft.role, one.raft.term, two.raft.lead]).toEqual(['leader', 2, '1']);
 	});
 
-	test('§5.2 election timeouts are drawn from electionTicks to 2*electionTicks-1, all of them, and anew each time', () => {
+	test('§5.2 election timeouts are drawn from electionTicks to 2*electionTicks-1, cover that range, and are redrawn each time', () => {
 		const rng = new Rng(1);
 		const host = new Host('1', { random: rng.below });
 		const seen = new Set<number>();
@@ -293,7 +293,7 @@ describe('§5.3 log replication', () => {
 	});
 
 	test('§5.3 a follower commits no further than the last entry the message vouches for', () => {
-		// Entries 2 and 3 are of an old leader and may still be overwritten.
+		// Entries 2 and 3 come from an old leader and may still be overwritten.
 		const host = new Host('2', { log: [1, 1, 1] });
 		host.receive({ type: 'MsgApp', from: '1', term: 2, logTerm: 0, index: 0, entries: [entry(1, 1)], commit: 3 });
 		expect(host.raft.commitIndex).toBe(1);
@@ -335,7 +335,7 @@ describe('§5.3 log replication', () => {
 		expect(truncated).toEqual(truncatedFrom === undefined ? [] : [truncatedFrom]);
 	});
 
-	test('§5.3 an append that was overtaken does not cut off what came after it', () => {
+	test("§5.3 a delayed append doesn't truncate newer entries", () => {
 		const host = new Host('2');
 		const all = [entry(1, 1), entry(1, 2), entry(1, 3)];
 		host.receive({ type: 'MsgApp', from: '1', term: 1, logTerm: 0, index: 0, entries: all, commit: 0 });
@@ -404,7 +404,7 @@ describe('§5.3 log replication', () => {
 });
 
 describe('§5.4 safety', () => {
-	// Last entry of voter and candidate, as terms of their logs.
+	// Each case has the terms in the voter's log, those in the candidate's log, and whether the vote is granted.
 	test.each([
 		[[1], [1], true],
 		[[1], [1, 1], true],
@@ -507,7 +507,7 @@ describe('§5.5, §5.6 crashes and timing', () => {
 		expect(host.applied).toEqual([entry(1, 1)]);
 	});
 
-	test('§5.5 a member that restarts goes on where its disk ends, and applies what is committed', () => {
+	test('§5.5 a restarted member resumes from its disk, and applies committed entries', () => {
 		const hosts = cluster(3);
 		hosts[0]!.raft.campaign();
 		settle(hosts);
@@ -519,12 +519,12 @@ describe('§5.5, §5.6 crashes and timing', () => {
 		expect(again.applied.map(({ data }) => data)).toEqual([null, 'x']);
 	});
 
-	test('§5.5 what a crash has left unwritten was never acknowledged, so it counts for nothing', () => {
+	test("§5.5 entries that a crash left unwritten were never acknowledged, so they don't count", () => {
 		const [one, two, three] = cluster(3) as [Host, Host, Host];
 		one.raft.campaign();
 		settle([one, two, three]);
 		for (const message of one.propose('x')) if (message.to === '2') two.raft.step(message);
-		two.raft.ready(); // and crashes before writing
+		two.raft.ready(); // the member crashes before persisting this Ready
 		const again = two.restarted();
 		settle([one, again], isolate('3'));
 		expect(one.raft.commitIndex).toBe(1);
@@ -591,7 +591,7 @@ describe('§6 cluster membership changes (thesis §4: one server at a time)', ()
 		expect(two.raft.role).toBe('leader');
 	});
 
-	test('§6 removing a member can make entries committed that waited for it', () => {
+	test('§6 removing a member can commit entries that were waiting for it', () => {
 		const host = new Host('1', { voters: ['1', '2'] }).elect();
 		host.acknowledged('2', 1);
 		host.raft.proposeConfChange(remove('2'));
@@ -620,7 +620,7 @@ describe('§6 cluster membership changes (thesis §4: one server at a time)', ()
 		expect(host.raft.role).toBe('candidate');
 	});
 
-	test('§6 the first members of a cluster are its first entries', () => {
+	test("§6 a cluster's initial members are recorded in its first log entries", () => {
 		const host = new Host('1', { voters: [] });
 		host.raft.bootstrap([{ id: '1', context: { name: 'mgr1' } }]);
 		host.drain();
@@ -677,14 +677,14 @@ describe('§7 log compaction', () => {
 	test.each([
 		['arrived', true, 5],
 		['was lost', false, 1]
-	])('§7 after a snapshot that %s the leader probes from where that leaves the follower', (_, ok, next) => {
+	])("§7 after a snapshot that %s, the leader probes from the follower's resulting position", (_, ok, next) => {
 		const leader = compactedLeader();
 		leader.receive({ type: 'MsgHeartbeatResp', from: '3', term: 1 });
 		leader.raft.reportSnapshot('3', ok);
 		expect(leader.raft.members.progress.get('3')).toMatchObject({ state: 'probe', next, isPaused: true });
 	});
 
-	test('§7 a snapshot is not sent to a follower that has not been heard of', () => {
+	test("§7 a snapshot isn't sent to an inactive follower", () => {
 		const leader = new Host('1', { checkQuorum: true }).elect();
 		for (const follower of ['2', '3']) leader.acknowledged(follower, 1);
 		for (const data of ['a', 'b', 'c']) leader.propose(data);
@@ -807,14 +807,14 @@ describe('thesis §3.10 leadership transfer', () => {
 		expect(hosts[0].raft.lastIndex).toBe(2);
 	});
 
-	test('thesis §3.10 a follower forwards the wish to its leader', () => {
+	test('thesis §3.10 a follower forwards a transfer request to its leader', () => {
 		const hosts = leading();
 		hosts[1].raft.transferLeadership('3');
 		settle(hosts);
 		expect(hosts[2].raft.role).toBe('leader');
 	});
 
-	test('thesis §3.10 another successor may be named meanwhile; the leader itself or a stranger is no successor', () => {
+	test('thesis §3.10 a transfer can be redirected, but not to the leader itself or to a non-member', () => {
 		const hosts = leading();
 		hosts[0].raft.transferLeadership('2');
 		hosts[0].raft.transferLeadership('3');
@@ -839,7 +839,7 @@ describe('thesis §6.2, §4.2.3 CheckQuorum', () => {
 		expect([host.raft.role, host.raft.lead, host.whys('role').at(-1)]).toEqual(['follower', NONE, 'quorum not active']);
 	});
 
-	test('thesis §6.2 any answer of a majority keeps it leader', () => {
+	test('thesis §6.2 a leader stays leader as long as a majority responds', () => {
 		const host = new Host('1', options).elect();
 		for (let i = 0; i < 10; i++) {
 			host.tick(ELECTION_TICKS - 1);
@@ -848,7 +848,7 @@ describe('thesis §6.2, §4.2.3 CheckQuorum', () => {
 		expect(host.raft.role).toBe('leader');
 	});
 
-	test('thesis §6.2 without checkQuorum a leader cut off from all goes on believing', () => {
+	test("thesis §6.2 without checkQuorum, an isolated leader doesn't step down", () => {
 		const host = new Host('1').elect();
 		host.tick(5 * ELECTION_TICKS);
 		expect(host.raft.role).toBe('leader');
@@ -863,7 +863,7 @@ describe('thesis §6.2, §4.2.3 CheckQuorum', () => {
 		expect(host.whys('ignored')).toEqual(['lease is not expired (remaining ticks: 7)']);
 	});
 
-	test('thesis §4.2.3 it votes again when it has not heard from the leader for electionTicks', () => {
+	test('thesis §4.2.3 a follower votes again when it has not heard from the leader for electionTicks', () => {
 		const host = new Host('2', { ...options, random: () => 5 });
 		host.receive({ type: 'MsgHeartbeat', from: '1', term: 1, commit: 0 });
 		host.tick(ELECTION_TICKS);
@@ -873,7 +873,7 @@ describe('thesis §6.2, §4.2.3 CheckQuorum', () => {
 		expect(host.raft.vote).toBe('3');
 	});
 
-	test('thesis §6.2 a member that has raised its term alone gets back: its answer makes the leader step down', () => {
+	test('thesis §6.2 a member that raised its term in isolation rejoins by making the leader step down', () => {
 		const hosts = cluster(3, options) as [Host, Host, Host];
 		hosts[0].raft.campaign();
 		settle(hosts);
@@ -891,7 +891,7 @@ describe('thesis §6.2, §4.2.3 CheckQuorum', () => {
 });
 
 describe('thesis §10 performance', () => {
-	test('thesis §10.2.1 a leader sends while it still writes, and counts itself only after advance', () => {
+	test("thesis §10.2.1 a leader replicates while it's still writing to disk, and only counts itself after advance()", () => {
 		const host = new Host('1', { voters: ['1', '2'] }).elect();
 		host.acknowledged('2', 1);
 		host.raft.propose('x');
@@ -921,7 +921,7 @@ describe('thesis §10 performance', () => {
 		expect(host.raft.members.progress.get('2')).toMatchObject({ state: 'probe', isPaused: true });
 	});
 
-	test('thesis §10.2.2 a message carries no more than maxSizePerMsg, but always one entry', () => {
+	test('thesis §10.2.2 a message carries no more than maxSizePerMsg, but at least one entry', () => {
 		const host = new Host('1', { maxSizePerMsg: 10 }).elect();
 		for (const data of ['12345', '12345', 'longer than the limit', '1']) host.propose(data);
 		const sizes = ofType(host.acknowledged('2', 1), 'MsgApp').filter(({ to }) => to === '2');

@@ -1,4 +1,4 @@
-/** What hosts rely on: errors, restart, plain data, determinism, the trace. */
+/** Tests Raft's contract with its host: errors, restarts, serializable state, determinism and tracing. */
 import { describe, expect, test } from 'vitest';
 import {
 	Compacted,
@@ -24,7 +24,7 @@ describe('errors', () => {
 		expect(() => new Host('1').raft.step({ type: 'MsgHup', from: '2', to: '1', term: 0 })).toThrow(StepLocalMessage);
 	});
 
-	test('an answer of a stranger is refused', () => {
+	test('a response from a non-member is refused', () => {
 		const host = new Host('1').elect();
 		expect(() => host.receive({ type: 'MsgAppResp', from: '9', term: 1, index: 1 })).toThrow(StepPeerNotFound);
 	});
@@ -39,7 +39,7 @@ describe('errors', () => {
 		}
 	});
 
-	test('what cannot be stops with the numbers', () => {
+	test('an impossible state throws an error that has the log indexes', () => {
 		const host = new Host('1', { log: [1] });
 		expect(() => host.receive({ type: 'MsgHeartbeat', from: '2', term: 1, commit: 5 })).toThrow(new LogLost(5, 1));
 		host.raft.ready();
@@ -48,14 +48,14 @@ describe('errors', () => {
 });
 
 describe('Ready', () => {
-	test('there is none when nothing happened', () => {
+	test('there is no Ready if nothing has happened', () => {
 		const host = new Host('1');
 		expect(host.raft.hasReady()).toBe(false);
 		host.raft.tick();
 		expect(host.raft.hasReady()).toBe(false);
 	});
 
-	test('a commit index alone need not be written at once', () => {
+	test('a change to only the commit index needs no synchronous write', () => {
 		const host = new Host('2', { log: [1] });
 		host.receive({ type: 'MsgHeartbeat', from: '1', term: 1, commit: 0 });
 		host.raft.step({ type: 'MsgHeartbeat', from: '1', to: '2', term: 1, commit: 1 });
@@ -66,7 +66,7 @@ describe('Ready', () => {
 		});
 	});
 
-	test('entries overwritten while they were being written are handed out anew', () => {
+	test('entries overwritten while they were being written are returned in another Ready', () => {
 		const host = new Host('2');
 		const append = (term: number) =>
 			({
@@ -86,7 +86,7 @@ describe('Ready', () => {
 		expect(host.raft.ready().entries).toEqual([entry(3, 1)]);
 	});
 
-	test('committed entries come in portions of maxSizePerMsg', () => {
+	test('committed entries come in batches of maxSizePerMsg', () => {
 		const host = new Host('2', { log: [1, 1, 1], hardState: { commit: 3 }, maxSizePerMsg: 6 });
 		expect(host.processReady().committedEntries.map(({ index }) => index)).toEqual([1, 2]);
 		expect(host.processReady().committedEntries.map(({ index }) => index)).toEqual([3]);
@@ -95,7 +95,7 @@ describe('Ready', () => {
 });
 
 describe('storage', () => {
-	test('is plain data: a copy through JSON is the same disk', () => {
+	test('survives a round trip through JSON', () => {
 		const hosts = cluster(3);
 		hosts[0]!.raft.campaign();
 		settle(hosts);
@@ -107,7 +107,7 @@ describe('storage', () => {
 		expect([again.raft.term, again.raft.vote, again.raft.commitIndex]).toEqual([1, '1', 2]);
 	});
 
-	test('refuses what is gone and what is not there yet', () => {
+	test('refuses indexes that are compacted or beyond the end of the log', () => {
 		const storage = new MemoryStorage();
 		storage.append([entry(1, 1), entry(1, 2), entry(2, 3)]);
 		storage.createSnapshot(2, { voters: ['1'] }, 'state');
@@ -136,7 +136,7 @@ describe('storage', () => {
 		expect(storage.disk.entries.map(({ term }) => term)).toEqual(terms);
 	});
 
-	test('after a restart the snapshot counts as applied, also where the log reaches back behind it', () => {
+	test('after a restart, the snapshot counts as applied even if the log still has older entries', () => {
 		const host = new Host('1', { log: [1, 1, 1], hardState: { commit: 3 } });
 		host.drain();
 		host.snapshotAt(2);
@@ -146,7 +146,7 @@ describe('storage', () => {
 		expect(again.applied.map(({ index }) => index)).toEqual([3]);
 	});
 
-	test('with `applied` the host says that it has applied more', () => {
+	test('the `applied` option lets the host skip entries that it has already applied', () => {
 		const host = new Host('1', { log: [1, 1, 1], hardState: { commit: 3 }, applied: 2 });
 		host.drain();
 		expect(host.applied.map(({ index }) => index)).toEqual([3]);
@@ -154,7 +154,7 @@ describe('storage', () => {
 });
 
 describe('determinism', () => {
-	test('the same calls with the same dice give the same trace', () => {
+	test('the same calls with the same random numbers give the same trace', () => {
 		const run = (seed: number) => {
 			const rng = new Rng(seed);
 			const hosts = cluster(3, { random: rng.below, checkQuorum: true });
@@ -168,13 +168,13 @@ describe('determinism', () => {
 		expect(run(1)).not.toBe(run(2));
 	});
 
-	test('ids are ordered by value', () => {
+	test('IDs are ordered numerically', () => {
 		expect(['10', '9', '100', '1'].sort(compareIds)).toEqual(['1', '9', '10', '100']);
 	});
 });
 
 describe('trace', () => {
-	test('tells an election as a story', () => {
+	test('records each step of an election', () => {
 		const host = new Host('1');
 		host.tick(ELECTION_TICKS);
 		host.receive({ type: 'MsgVoteResp', from: '3', term: 1 });
@@ -192,7 +192,7 @@ describe('trace', () => {
 		]);
 	});
 
-	test('does not tell ticks', () => {
+	test("doesn't record ticks", () => {
 		const host = new Host('1');
 		const before = host.trace.length;
 		host.tick(ELECTION_TICKS - 1);

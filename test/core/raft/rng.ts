@@ -1,4 +1,4 @@
-/** Small seeded dice for tests (mulberry32). */
+/** A small seeded random number generator for tests (mulberry32). */
 export class Rng {
 	private state: number;
 

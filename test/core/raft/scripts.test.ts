@@ -1,7 +1,6 @@
 /**
- * Does our Raft do, message by message, what etcd/raft does? Runs our scripts in test/testdata/raft, which have the
- * format of etcd's. After an intended change: REWRITE=1 npx vitest run test/core/raft/scripts, then read
- * the diff.
+ * Checks that our Raft behaves like etcd/raft, message by message. The scripts in test/testdata/raft use etcd's format.
+ * After an intended change, run `REWRITE=1 npx vitest run test/core/raft/scripts` and review the diff.
  */
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +26,7 @@ describe('our scripts', () => {
 		expect(result.status).toBe('passed');
 	});
 
-	test('there are some', () => expect(files.length).toBeGreaterThan(0));
+	test('there are scripts to run', () => expect(files.length).toBeGreaterThan(0));
 });
 
 describe('the interpreter', () => {
@@ -46,7 +45,7 @@ describe('the interpreter', () => {
 		]);
 	});
 
-	test('an unknown command is not taken for passed', () => {
+	test("an unknown command doesn't count as a pass", () => {
 		expect(runScript('dance 1\n----\nok\n').status).toBe('not modelled');
 	});
 

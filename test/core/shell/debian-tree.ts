@@ -2,13 +2,13 @@ import type { FileTree } from '../../../src/core/sim/fs/files.ts';
 
 export interface DebianOptions {
 	hostname: string;
-	/** Address → names, for /etc/hosts beside localhost. */
+	/** Extra entries for /etc/hosts, as host names by address. */
 	hosts: Readonly<Record<string, readonly string[]>>;
-	/** Programs that get a file in /usr/bin, so that `ls` and Tab show them; what they do is in the machine's table. */
+	/** Programs that get a placeholder file in /usr/bin, so that `ls` and Tab show them. The machine implements them. */
 	programNames?: readonly string[];
 }
 
-/** The files of a fresh Debian 12, as far as anybody looks at them. */
+/** The commonly used files of a fresh Debian 12. */
 export function debianTree({ hostname, hosts, programNames = [] }: DebianOptions): FileTree {
 	const known = Object.entries(hosts).map(([address, names]) => `${address}\t${names.join(' ')}\n`);
 	const programs = Object.fromEntries(programNames.map((name) => [`/usr/bin/${name}`, { content: '', mode: 0o755 }]));

@@ -5,13 +5,13 @@ import { Screen } from './screen-model.ts';
 
 const PROMPT = '\x1b[1;32mroot@pi6 $\x1b[0m ';
 
-/** A terminal whose prompt is short, with its screen. */
+/** Opens a terminal with a short prompt. `screen()` returns its visible text. */
 function open(options: Parameters<typeof createMachine>[0] = {}, columns = 80): Terminal & { screen: () => string } {
 	const terminal = new Terminal(createMachine(options), { columns, rows: 24 });
 	return Object.assign(terminal, { screen: () => new Screen(columns).feed(terminal.raw).text() });
 }
 
-/** What a line that is typed becomes when Enter is pressed: the last line of output before the next prompt. */
+/** Types the keys and presses Enter. Returns the last line of output before the next prompt. */
 function edited(keys: string): string {
 	const terminal = open();
 	terminal.type(keys);
@@ -23,13 +23,13 @@ test('the prompt names user and machine, in green and bold', () => {
 	expect(open().raw).toBe(`\x1b[?2004h${PROMPT}`);
 });
 
-test('what is typed is echoed as it is, and Enter runs it', () => {
+test('typed text is echoed unchanged, and Enter runs it', () => {
 	const terminal = open();
 	expect(terminal.type('echo hi')).toBe('echo hi');
 	expect(terminal.type('\r')).toBe(`\r\n\x1b[?2004l\rhi\r\n\x1b[?2004h${PROMPT}`);
 });
 
-/** Keys on the left, the line that runs on the right; each checked against GNU readline 8.2 by hand. */
+/** Each case in EDITS has the keys to press and the resulting output, checked against GNU readline 8.2. */
 const LEFT = '\x1b[D';
 const RIGHT = '\x1b[C';
 const EDITS: [name: string, keys: string, output: string][] = [
@@ -58,7 +58,7 @@ test.each(EDITS)('%s', (_name, keys, output) => {
 	expect(edited(keys)).toBe(output);
 });
 
-test('a sequence that comes in two pieces is one key', () => {
+test('an escape sequence that arrives in two pieces counts as one key', () => {
 	const terminal = open();
 	terminal.type('echo ac\x1b');
 	terminal.type('[');
@@ -66,14 +66,14 @@ test('a sequence that comes in two pieces is one key', () => {
 	expect(terminal.screen()).toContain('\nabc\n');
 });
 
-test('a long line wraps, and the cursor finds its way over the rows', () => {
+test('a long line wraps, and the cursor moves correctly across its rows', () => {
 	const terminal = open({}, 20);
 	terminal.type(`echo 0123456789abcdef${LEFT.repeat(14)}XX\x01\x05\x7f`);
 	terminal.type('\r');
 	expect(terminal.screen().split('\n').slice(-2)[0]).toBe('01XX23456789abcde');
 });
 
-test('a resize draws the line anew', () => {
+test('resizing redraws the line', () => {
 	const terminal = open({}, 40);
 	terminal.type('echo some words that are longer than a row');
 	const before = terminal.raw.length;
@@ -83,7 +83,7 @@ test('a resize draws the line anew', () => {
 	expect(terminal.raw).toContain('some words that are longer than a row\r\n');
 });
 
-test('Up and Down walk through history, and an unfinished line waits at its end', () => {
+test('Up and Down move through history, and keep the unfinished line', () => {
 	const terminal = open();
 	terminal.type('echo one\recho two\rech');
 	expect(terminal.type('\x1b[A')).toContain('o two');
@@ -94,7 +94,7 @@ test('Up and Down walk through history, and an unfinished line waits at its end'
 	expect(terminal.screen()).toContain('\nthree\n');
 });
 
-test('history lists numbers and lines, lasts in ~/.bash_history and is there in another terminal', () => {
+test('history lists numbered lines, is saved to ~/.bash_history, and is available in another terminal', () => {
 	const terminal = open();
 	terminal.type('echo one\r');
 	terminal.type('for i in 1\rdo echo $i\rdone\r');
@@ -105,7 +105,7 @@ test('history lists numbers and lines, lasts in ~/.bash_history and is there in 
 	expect(new Terminal(terminal.machine).type('\x1b[A')).toBe('history');
 });
 
-test('!! and !$ are replaced and shown, an unknown event is refused', () => {
+test('!! and !$ are expanded and echoed, and an unknown event is an error', () => {
 	const terminal = open();
 	terminal.type('echo a b\r');
 	expect(terminal.type('!! c\r')).toContain('echo a b c\r\na b c\r\n');
@@ -115,7 +115,7 @@ test('!! and !$ are replaced and shown, an unknown event is refused', () => {
 	expect(terminal.type("echo 'a!b' [!a] done!\r")).toContain('a!b [!a] done!\r\n');
 });
 
-test('Ctrl-R searches backwards as one types, again for older ones, and Enter runs what is found', () => {
+test('Ctrl-R searches history incrementally, finds older matches when repeated, and Enter runs the match', () => {
 	const terminal = open();
 	terminal.type('echo first\recho second\rls\r');
 	terminal.type('\x12');
@@ -147,7 +147,7 @@ const fruit: Program = {
 	}
 };
 
-test('Tab completes commands, files, variables and what a program offers', () => {
+test("Tab completes commands, files, variables and a program's arguments", () => {
 	const terminal = open({
 		programs: [fruit],
 		tree: { '/root/notes.txt': 'x', '/root/new dir/f': '', '/root/.hidden': '' }
@@ -189,7 +189,7 @@ test('with very many candidates Tab asks first', () => {
 	expect(terminal.type('y')).toContain('basename');
 });
 
-test('an unfinished command goes on at the second prompt', () => {
+test('an incomplete command continues at the secondary prompt', () => {
 	const terminal = open();
 	terminal.type("echo 'a\rb'\r");
 	expect(terminal.screen()).toContain("root@pi6 $ echo 'a\n> b'\na\nb\n");
@@ -242,7 +242,7 @@ test('^D on an empty line and exit leave the shell, and a new one begins', () =>
 	expect(terminal.type('exit 3\r')).toContain('logout\r\n');
 });
 
-test('a shell in the shell is left by exit', () => {
+test('exit leaves a nested shell', () => {
 	const terminal = open();
 	terminal.type("bash\rPS1='inner> '\recho $SHLVL\r");
 	expect(terminal.screen()).toContain('inner> echo $SHLVL\n2\ninner>');

@@ -4,7 +4,7 @@ import { createMachine, Terminal } from './machine.ts';
 
 const PROMPT = '\x1b[?2004h\x1b[1;32mroot@pi6 $\x1b[0m ';
 
-/** Starts a line, lets it run for two virtual seconds, presses ^C. @returns what came after the key */
+/** Starts a line, lets it run for two virtual seconds, presses ^C. @returns the output after ^C */
 function interrupt(line: string): { after: string; terminal: Terminal } {
 	const terminal = new Terminal();
 	terminal.type(`${line}\r`, 2000);
@@ -37,7 +37,7 @@ test.each([
 	expect(terminal.type('echo $?\r')).toContain('130\r\n');
 });
 
-test('^C ends a flood of output: what was not yet shown is dropped', () => {
+test('^C ends a flood of output, and discards the pending part', () => {
 	for (const flood of [
 		'yes',
 		'while :; do echo flooding the terminal; done',
@@ -52,14 +52,14 @@ test('^C ends a flood of output: what was not yet shown is dropped', () => {
 	}
 });
 
-test('a flood into a file ends where files end', () => {
+test('endless output to a file stops at the file size limit', () => {
 	const terminal = new Terminal();
 	expect(terminal.type('yes > f; echo $?; rm f\r', 5000)).toBe(
 		`yes > f; echo $?; rm f\r\n\x1b[?2004l\rFile size limit exceeded (core dumped)\r\n153\r\n${PROMPT}`
 	);
 });
 
-test('a shell without a terminal, whose text somebody only collects, lets time go on under a flood', () => {
+test("endless output in a shell without a terminal doesn't stop virtual time", () => {
 	const machine = createMachine();
 	let characters = 0;
 	const collect = {
@@ -78,7 +78,7 @@ test('a shell without a terminal, whose text somebody only collects, lets time g
 	expect(characters).toBeGreaterThan(100_000);
 });
 
-test('without a terminal, too, ^C ends the loop around a program that dies of it, and not one that catches it', () => {
+test('without a terminal, ^C ends a loop if it kills the running program, but not if the program catches it', () => {
 	const machine = createMachine();
 	const codes: number[] = [];
 	const nowhere = { *write() {}, close() {} };
@@ -93,7 +93,7 @@ test('without a terminal, too, ^C ends the loop around a program that dies of it
 });
 
 test.each(['until false; do whoami; done', 'while :; do basename; done', 'until false; do false | whoami; done'])(
-	'one ^C ends %s, whatever it is about just then',
+	'a single ^C ends %s at any point',
 	(line) => {
 		const nowhere = { *write() {}, close() {} };
 		const survivors: number[] = [];
@@ -131,7 +131,7 @@ test('^C in ping prints the statistics, and the loop around it goes on', () => {
 	);
 });
 
-test('^C in watch brings the screen back', () => {
+test('^C in watch restores the screen', () => {
 	const terminal = new Terminal();
 	const out = terminal.type('watch -n 1 date\r', 2500);
 	expect(out).toContain('\x1b[?1049h');
@@ -153,7 +153,7 @@ test('^C leaves background jobs alone', () => {
 	expect(terminal.type('jobs\r')).not.toContain('sleep');
 });
 
-test('trap catches it', () => {
+test('trap catches ^C', () => {
 	const terminal = new Terminal();
 	terminal.type('bash -c \'trap "echo caught; exit 9" INT; sleep 100; echo never\'\r', 500);
 	expect(terminal.type('\x03')).toContain('caught\r\n');
@@ -166,7 +166,7 @@ test('^\\ quits', () => {
 	expect(terminal.type('\x1c')).toContain('^\\Quit (core dumped)\r\n');
 });
 
-test('background jobs are announced and their end is told before the next prompt', () => {
+test('background jobs are announced when they start, and reported at the next prompt when they end', () => {
 	const terminal = new Terminal();
 	expect(terminal.type('sleep 1 &\r')).toMatch(/\[1\] \d+\r\n/);
 	terminal.settle(2000);
@@ -180,21 +180,21 @@ test('background jobs are announced and their end is told before the next prompt
 	expect(terminal.type('\r')).toContain('[1]+  Terminated              sleep 50\r\n');
 });
 
-test('function recursion without end is stopped, not the simulation', () => {
+test('infinite recursion is stopped without stopping the simulation', () => {
 	const terminal = new Terminal();
 	expect(terminal.type('f() { f; }; f\r', 1000)).toContain('maximum function nesting level exceeded');
 	expect(terminal.type('g() { echo $(g); }; g\r', 1000)).toContain('bash: ');
 	expect(terminal.type('echo alive\r')).toContain('alive\r\n');
 });
 
-test('a crash of the machine ends the shell without a word', () => {
+test('a machine crash ends the shell silently', () => {
 	const terminal = new Terminal();
 	terminal.type('sleep 100\r');
 	terminal.machine.scope.end();
 	expect(terminal.type('x\r')).toBe('');
 });
 
-test('the same keys give the same bytes, twice in a row', () => {
+test('the same keys give identical output in two runs', () => {
 	const session = (): string => {
 		const terminal = new Terminal(createMachine({ seed: 42 }));
 		for (const keys of [

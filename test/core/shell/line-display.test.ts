@@ -4,7 +4,7 @@ import { cellWidth, graphemes } from '../../../src/core/shell/terminal/graphemes
 import { LineDisplay } from '../../../src/core/shell/line-editor/line-display.ts';
 import { Screen } from './screen-model.ts';
 
-/** Where a terminal puts prompt and text, drawn at once from nothing: what the incremental display has to arrive at. */
+/** Draws the prompt and text on an empty screen. This is the reference that incremental drawing must match. */
 function drawnAtOnce(prompt: string, text: string, columns: number): { text: string; places: [number, number][] } {
 	const screen = new Screen(columns);
 	screen.feed(prompt);
@@ -18,7 +18,7 @@ function drawnAtOnce(prompt: string, text: string, columns: number): { text: str
 	for (const character of graphemes(text)) {
 		const [row, column] = place();
 		places.push(character !== '\n' && column + cellWidth(character) > columns ? [row + 1, 0] : [row, column]);
-		// A full row and then a new line: the cursor goes to the next row first.
+		// If a newline follows a full row, the cursor wraps to the next row first.
 		if (character === '\n' && column === 0 && row === screen.row + 1) screen.feed(' \r');
 		screen.feed(character === '\n' ? '\r\n' : character);
 	}
@@ -29,7 +29,7 @@ function drawnAtOnce(prompt: string, text: string, columns: number): { text: str
 const character = fc.constantFrom(...'abcdefgh ij-$/', '中', '文', 'é', 'é', '🐳', '\n');
 const line = fc.array(character, { maxLength: 40 }).map((characters) => characters.join(''));
 
-test('however a line changes, the screen shows exactly it and the cursor stands where it should', () => {
+test('after any edit, the screen shows exactly the line, with the cursor in the right place', () => {
 	let steps = 0;
 	fc.assert(
 		fc.property(
@@ -61,7 +61,7 @@ test('however a line changes, the screen shows exactly it and the cursor stands 
 	expect(steps).toBeGreaterThan(1000);
 });
 
-test('one more character at the end costs one character', () => {
+test('appending a character only writes that character to the terminal', () => {
 	let sent = '';
 	const display = new LineDisplay(
 		(text) => (sent += text),

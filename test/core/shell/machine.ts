@@ -56,11 +56,11 @@ export interface Outcome {
 	code: number;
 	stdout: string;
 	stderr: string;
-	/** Both, in the order in which they came. */
+	/** stdout and stderr, interleaved in the order they were written. */
 	both: string;
 }
 
-/** Runs lines in one headless shell, one after the other; time passes as it must. */
+/** Runs command lines in one headless shell, and advances virtual time until each has finished. */
 export class Runner {
 	readonly shell: HeadlessShell;
 	constructor(readonly machine = createMachine()) {
@@ -90,10 +90,10 @@ export class Runner {
 	}
 }
 
-/** A terminal with a login shell on it, and keys to press. */
+/** A terminal with a login shell that tests can type into. */
 export class Terminal {
 	readonly tty: Tty;
-	/** Everything that came out. */
+	/** All output so far, including escape sequences. */
 	raw = '';
 
 	constructor(
@@ -107,7 +107,7 @@ export class Terminal {
 		this.settle();
 	}
 
-	/** Types, and lets a little virtual time pass. @returns what came out meanwhile */
+	/** Types, and lets a little virtual time pass. @returns the new output */
 	type(text: string, ms = 50): string {
 		const before = this.raw.length;
 		this.tty.input(text);

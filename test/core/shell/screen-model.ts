@@ -1,6 +1,6 @@
 import { cellWidth } from '../../../src/core/shell/terminal/graphemes.ts';
 
-/** As much of a terminal as the line editor needs: rows of cells, a cursor, wrapping at the margin as xterm does it. */
+/** A minimal terminal emulator for the line editor: rows of cells, a cursor, and xterm's wrapping at the margin. */
 export class Screen {
 	rows: string[][] = [[]];
 	row = 0;
@@ -33,7 +33,7 @@ export class Screen {
 		return this;
 	}
 
-	/** Rows as text, without blanks at their ends. */
+	/** Returns the rows as text, without trailing spaces. */
 	text(): string {
 		return this.rows
 			.map((row) =>

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../src/common/eager-world.ts';
 
-it('stty, tput and $COLUMNS know how large the terminal is, also after it has changed', () => {
+it("stty, tput and $COLUMNS report the terminal's size, even after a resize", () => {
 	const world = new World({
 		version: 1,
 		seed: 7,

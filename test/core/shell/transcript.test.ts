@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { runDataFile } from '../../datadriven.ts';
 import { Runner } from './machine.ts';
 
-test('lines typed into a fresh machine print what testdata/shell/transcript.txt holds', () => {
+test('commands on a fresh machine print the output in testdata/shell/transcript.txt', () => {
 	const path = new URL('../../testdata/shell/transcript.txt', import.meta.url).pathname;
 	const { count, differences } = runDataFile(path, (input) => {
 		const { both, code } = new Runner().run(input);

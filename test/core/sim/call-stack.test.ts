@@ -3,7 +3,7 @@ import { CallStack } from '../../../src/core/sim/call-stack.ts';
 import { nested, sleep, type Process } from '../../../src/core/sim/process.ts';
 import { createRng } from '../../../src/core/sim/rng.ts';
 
-/** What a random program does when it's resumed, interrupted and closed at random. */
+/** Returns the log of a random program that's resumed, interrupted and closed at random. */
 function lifeOf(seed: number, call: (process: Process) => Process): string[] {
 	const rng = createRng(`call stack ${seed}`);
 	const log: string[] = [];
@@ -31,7 +31,7 @@ function lifeOf(seed: number, call: (process: Process) => Process): string[] {
 			const { done, value } = stack.resume(how, how === 'throw' ? new Error('signal') : 137);
 			log.push(JSON.stringify(value));
 			if (done) return log;
-			// Whatever is being closed is never resumed.
+			// Once a generator is being closed, it's never resumed.
 			how = how === 'return' || rng.chance(0.15) ? 'return' : rng.chance(0.2) ? 'throw' : 'next';
 		}
 	} catch (error) {
@@ -50,7 +50,7 @@ test('a nested call does the same as yield*', () => {
 	expect(closed).toBeGreaterThan(200);
 });
 
-test('and can go deeper than the stack', () => {
+test("nested calls can go deeper than JavaScript's stack", () => {
 	function* down(depth: number): Process {
 		return depth === 0 ? 0 : 1 + (yield* nested(down(depth - 1)));
 	}

@@ -22,7 +22,7 @@ function codeOf(act: () => unknown): string | undefined {
 	}
 }
 
-test('what is written is read, with its size, mode and time', () => {
+test('a written file can be read back, with its size, mode and time', () => {
 	const files = create();
 	clock.wallMs = 5000;
 	files.write('/tmp/a', 'é\n');
@@ -33,7 +33,7 @@ test('what is written is read, with its size, mode and time', () => {
 	expect(files.list('/')).toEqual(['etc', 'link', 'loop', 'tmp']);
 });
 
-test('every mistake has the error of POSIX', () => {
+test('invalid operations fail with POSIX error codes', () => {
 	const files = create();
 	files.write('/tmp/f', '');
 	files.mkdir('/tmp/d/e', { parents: true });
@@ -79,7 +79,7 @@ test('symbolic links are followed, but not by unlink and stat without follow', (
 	expect(files.read('/tmp/../etc/hosts')).toBe('x\n');
 });
 
-test('an open file lives on when its name is gone', () => {
+test("an open file stays usable after it's unlinked", () => {
 	const files = create();
 	const file = files.open('/tmp/log', { create: true });
 	files.rename('/tmp/log', '/tmp/old');
@@ -89,7 +89,7 @@ test('an open file lives on when its name is gone', () => {
 	expect(file.content).toBe('more');
 });
 
-test('a snapshot survives JSON and gives the same disk', () => {
+test('a snapshot restores the same disk after a round trip through JSON', () => {
 	const files = create();
 	files.chmod('/etc/hosts', 0o600);
 	const copy = Files.fromSnapshot(JSON.parse(JSON.stringify(files.snapshot())) as ReturnType<Files['snapshot']>, clock);

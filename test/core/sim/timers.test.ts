@@ -31,7 +31,7 @@ it('holds a timer while its machine is frozen, where it can still be cancelled',
 	expect(ran).toEqual(['a 10', 'c 10']);
 });
 
-it('wakes those who wait in the order in which they came, also after the first has left', () => {
+it('wakes waiters in arrival order, even after the first one has left', () => {
 	const queue = new WaitQueue();
 	const woken: string[] = [];
 	const [leave] = ['a', 'b'].map((name) => queue.add(() => woken.push(name)));

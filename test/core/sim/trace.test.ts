@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Trace } from '../../../src/core/sim/trace.ts';
 
-/** @param asked after which events somebody asks for the hash */
+/** @param asked indexes of the events after which the hash is read */
 function hashOf(texts: readonly string[], asked: readonly number[] = []): string {
 	const trace = new Trace({ now: 0 });
 	for (const [i, text] of texts.entries()) {
@@ -12,7 +12,7 @@ function hashOf(texts: readonly string[], asked: readonly number[] = []): string
 	return trace.hash();
 }
 
-test('the hash depends on all events, and not on who asked for it when', () => {
+test("the hash depends on all events, but not on when it's read", () => {
 	const texts = ['one', 'two', 'three'];
 	expect(hashOf(texts, [0, 1])).toBe(hashOf(texts));
 	expect(

@@ -3,7 +3,7 @@ import { base64, fromBase64 } from '../../../src/core/formats/base64.ts';
 import { bytesOf, textOf } from '../../../src/core/sim/utf8.ts';
 
 test.each(['', 'plain', 'grüße, 中文 \u{1f600}\u0000', '\u07ff\u0800\uffff\u{10000}\u{10ffff}'])(
-	'%j is coded as UTF-8',
+	'%j is encoded as UTF-8',
 	(text) => {
 		expect(bytesOf(text)).toEqual([...Buffer.from(text)]);
 		expect(textOf(bytesOf(text))).toBe(text);
@@ -12,7 +12,7 @@ test.each(['', 'plain', 'grüße, 中文 \u{1f600}\u0000', '\u07ff\u0800\uffff\u
 	}
 );
 
-test('any two bytes, and what follows them, come back as they were', () => {
+test('any two bytes and the bytes after them survive a round trip', () => {
 	const lost: string[] = [];
 	let cases = 0;
 	for (let first = 0; first < 256; first++) {
@@ -33,11 +33,11 @@ test.each([
 	['ED A0 80, half of a surrogate pair', [0xed, 0xa0, 0x80]],
 	['F4 90 80 80, beyond Unicode', [0xf4, 0x90, 0x80, 0x80]],
 	['E4 B8, cut', [0xe4, 0xb8]]
-])('%s: no character, every byte is kept as it is', (_, bytes) => {
+])('%s: invalid UTF-8 is preserved byte for byte', (_, bytes) => {
 	expect(textOf(bytes)).toBe(String.fromCharCode(...bytes.map((byte) => 0xdc00 + byte)));
 });
 
-test('base64 of bytes that are no text comes back', () => {
+test('binary data survives a round trip through base64', () => {
 	const text = textOf([0xff, 0xfe, 0x00, 0xc3]);
 	expect(base64(text)).toBe('//4Aww==');
 	expect(fromBase64('//4Aww==')).toBe(text);

@@ -27,7 +27,7 @@ interface FakeContainer {
 	exitCode: number;
 }
 
-/** An engine that only counts: pulling and starting take time, containers run until somebody stops them. */
+/** A fake engine that runs no programs. Pulling and starting take time, and containers run until they're stopped. */
 export class FakeEngine implements Executor {
 	readonly containers = new Map<string, FakeContainer>();
 	assignment: NodeAssignment | undefined;
@@ -155,7 +155,7 @@ export class SmallCluster {
 		machine.swarm.start();
 	}
 
-	/** SIGKILL of the daemon: the machine answers, nobody listens. Containers go on. */
+	/** Kills the daemon. The machine stays up but refuses connections, and its containers keep running. */
 	killDaemon(name: string): void {
 		this.at(name).daemon.end();
 	}
@@ -170,7 +170,7 @@ export class SmallCluster {
 		}
 	}
 
-	/** Runs a process to its end and returns its result; at most two virtual minutes. */
+	/** Runs a process for at most two virtual minutes, and returns its result. */
 	run<T>(body: Process<T>, scope: Scope = this.sim.root): T {
 		let outcome: { value: T } | { error: unknown } | undefined;
 		const wrapped = function* (): Process {
@@ -190,7 +190,7 @@ export class SmallCluster {
 		return outcome.value;
 	}
 
-	/** The error's text as the API prints it, and how long it took to come. */
+	/** Runs a process that must fail. Returns the API's error message and status, and the elapsed time. */
 	fails(body: Process<unknown>): { text: string; status: number; ms: number } {
 		const start = this.sim.now;
 		try {
@@ -206,7 +206,7 @@ export class SmallCluster {
 		this.sim.runUntil(this.sim.now + ms);
 	}
 
-	/** Lets time pass until it holds; returns how long that was. */
+	/** Advances time until `holds` returns true. Returns the elapsed milliseconds. */
 	until(what: string, holds: () => boolean, limitMs = 120_000): number {
 		const start = this.sim.now;
 		while (!holds()) {
@@ -241,7 +241,7 @@ export class SmallCluster {
 		return this;
 	}
 
-	/** What the leader's store holds, as the managers' own traces show it: no request is made. */
+	/** Returns the current leader's name. It reads the trace, so it sends no request. */
 	leader(): string {
 		let leader = '';
 		let term = 0;

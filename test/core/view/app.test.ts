@@ -25,7 +25,7 @@ const blog = (): Story =>
 const ROTATE = '--secret-rm pw_v1 --secret-add src=pw_v2,target=pw';
 
 describe('the App diagram', () => {
-	it('tells an inferred link from one that requests have taken', () => {
+	it('distinguishes an inferred link from one that requests have used', () => {
 		const story = blog();
 		const row = (): string[] => appText(appView(story.world.view), 'en').tables[1]!.rows[1]!.cells;
 		expect(row()).toEqual(['blog', 'db', 'db', 'inferred from a variable', '0', '']);
@@ -46,7 +46,7 @@ describe('the App diagram', () => {
 		expect(failing(story.do('docker service rollback -d blog', 45))).toEqual([]);
 	});
 
-	it('calls a link to a published port by its address, and not by the site that visitors asked for', () => {
+	it("labels a link to a published port with its address, not with the visitor's Host header", () => {
 		const story = Story.swarm(1, 0)
 			.do('docker run -d -p 3306:3306 -e MARIADB_ROOT_PASSWORD=x mariadb:11.4')
 			.do('docker run -d --name blog -p 80:80 -e WORDPRESS_DB_HOST=10.0.0.1 wordpress:6.8', 90)
@@ -54,7 +54,7 @@ describe('the App diagram', () => {
 		expect(linksOf(story).flatMap(({ names }) => names)).toEqual(['10.0.0.1:3306']);
 	});
 
-	it("takes a host off the wrong service's link when its labels are corrected", () => {
+	it("removes a hostname from the wrong service's link once the labels are fixed", () => {
 		const port = (name: string): string => `traefik.http.services.${name}.loadbalancer.server.port`;
 		const create = 'docker service create -d --network front';
 		const site = (name: string): string =>
@@ -81,7 +81,7 @@ describe('the App diagram', () => {
 		expect(ports()).toBe('80 (Blocked by a firewall)');
 	});
 
-	it("doesn't blame the latest reason for earlier failures", () => {
+	it("doesn't attribute earlier failures to the latest cause", () => {
 		const story = Story.swarm(1, 0).do('docker service create -d --name web --replicas 0 -p 80:80 nginx', 5);
 		const sentence = (): string => appText(appView(story.world.view), 'en').sentence;
 		story.do('for i in 1 2 3; do curl 10.0.0.1; done', 5);
@@ -100,7 +100,7 @@ describe('the App diagram', () => {
 		expect(linksOf(story.do(`${ping} web`, 5))).toEqual([]);
 	});
 
-	it("keeps an incident's secret, and what managers can't know", () => {
+	it("hides an incident's cause, and omits facts that a manager can't know", () => {
 		const { view } = blog().do(`docker service update -d ${ROTATE} blog`).do('visitors 80', 5).world;
 		expect(appText(appView(view), 'en').sentence).toContain('blog has the secret pw_v2. db has the secret pw_v1.');
 		const hidden = appView(incidentView(view));

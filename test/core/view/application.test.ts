@@ -70,7 +70,7 @@ describe('volumes', () => {
 			`留在了 ${first} 上，它在 ${second} 上用一个空的数据卷启动了，因为`
 		);
 
-		// "db.1 is running" comes later, but mustn't take its place until the learner goes on.
+		// The later event "db.1 is running" must not replace this headline until the learner's next action.
 		const { retained: kept } = story.world.sim.trace;
 		expect(headlineAt(kept).event?.type).toBe('volume.empty');
 		story.do('docker service scale -d db=0');
@@ -149,7 +149,7 @@ describe('volumes', () => {
 		expect(leftBehind(story)).toEqual([]);
 	});
 
-	it('follow what is done by hand, also to the file of a database', () => {
+	it('reflect manual changes, including those to a database file', () => {
 		const story = Story.swarm(1, 0).do('docker volume create data', 1);
 		const shown = (): string[] => volumesOf(story.world.view);
 		expect(shown()).toEqual(['mgr1 named hollow: new, no files, not in use']);
@@ -183,7 +183,7 @@ docker stack deploy -d -c compose.yaml site`;
 const INSTALL =
 	"curl -s -d 'weblog_title=Ours&user_name=ana&admin_password=pw&admin_password2=pw&admin_email=a@example.com' 'localhost/wp-admin/install.php?step=2'";
 
-it("a blog is shown with its stack and its posts, and a visitor who misses them is led to the database's volume", () => {
+it("a blog is shown with its stack and posts, and missing posts are traced to the database's volume", () => {
 	const story = Story.swarm(1, 2).do('docker service create -d --name solo nginx', 1).do(BLOG, 180).do(INSTALL, 10);
 	const groups = byStack(modelOf(story).services).map(({ stack, services }) => [
 		stack,
@@ -194,7 +194,7 @@ it("a blog is shown with its stack and its posts, and a visitor who misses them 
 		['site', ['blog', 'db']]
 	]);
 	const first = nodeOf(story, 'site_db.1');
-	// WordPress keeps its own program in an anonymous volume, which nobody would miss.
+	// WordPress's anonymous volume only holds its code, so it isn't shown.
 	expect(volumesOf(story.world.view)).toEqual([`${first} named filled: 1 post`]);
 	story.do('visitors / --every 5s --expect "Hello world"', 10).do(`fault power off ${first}`, 180);
 	const [strip] = modelOf(story).visitors;
@@ -212,14 +212,14 @@ it("a blog is shown with its stack and its posts, and a visitor who misses them 
 	expect(zh.sentence).toContain(`${first} 上的数据卷 site_data 里有 1 篇文章，目前没有容器使用。`);
 	expect(zh.tables.map(({ rows }) => rows.length)).toEqual(en.tables.map(({ rows }) => rows.length));
 
-	// With a second stack, "db" wouldn't say which.
+	// With a second stack, the short name "db" would be ambiguous.
 	story.do('docker stack deploy -d -c <(sed s/80:80/81:80/ compose.yaml) test', 10);
 	expect(modelOf(story).services.map(({ shortName }) => shortName)).toEqual(
 		expect.arrayContaining(['site_db', 'test_db'])
 	);
 });
 
-it('a task shows its health in words: starting, healthy, and unhealthy when that ends it', () => {
+it('a task shows its health as text: starting, healthy, or unhealthy if a failed check stopped it', () => {
 	const check = "--health-cmd 'test ! -e /sick' --health-interval 20s --health-retries 1 --restart-delay 1m";
 	const story = Story.swarm(1, 0)
 		.do('docker pull nginx', 60)
@@ -262,7 +262,7 @@ describe('the strip of visitors', () => {
 		);
 	});
 
-	it('looks the same when the page only hears of a few of those who were served', () => {
+	it('looks the same if the page only receives a sample of the successful requests', () => {
 		const { story, events } = outage();
 		const hurried = new ClusterView();
 		for (const event of new EventFilter().thin(events)) hurried.apply(event);
@@ -271,7 +271,7 @@ describe('the strip of visitors', () => {
 		expect(look(hurried)).toEqual(look(story.world.view));
 	});
 
-	it('keeps a bounded number of ticks, and goes away a minute after the visitors', () => {
+	it('keeps a bounded number of ticks, and disappears a minute after the visitors stop', () => {
 		const { story } = outage();
 		story.do('true', 60);
 		expect(story.world.view.visitors.get('80')!.ticks).toHaveLength(MAX_TICKS);

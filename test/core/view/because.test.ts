@@ -1,17 +1,17 @@
-// Explanations that were wrong or missing when people played the lessons, each in a small world of its own.
+// Checks that the explanation line gives the right cause in situations from the lessons.
 import { expect, test } from 'vitest';
 import { isSignificant } from '../../../src/app/cluster/explanation/event-explainer.ts';
 import { classicShape } from '../../../src/core/world/cluster-shape.ts';
 import { fillCommand } from '../../../src/core/lesson/script/placeholders.ts';
 import { Story } from './story.ts';
 
-/** All the lines about one thing have this reason. */
+/** Asserts that there's at least one line, and that every line gives this reason. */
 function expectAll(lines: readonly string[], reason: RegExp): void {
 	expect(lines.length).toBeGreaterThan(0);
 	expect(lines.filter((line) => !reason.test(line))).toEqual([]);
 }
 
-test('a machine joins because of the command there, not because the manager is Ready', () => {
+test('a join is attributed to the join command, not to the manager being Ready', () => {
 	const story = Story.swarm(1, 1, false).do('docker swarm init');
 	story.do('wrk1$ docker swarm join --token {{worker-token}} 10.0.0.1:2377');
 	const [first, ...rest] = story.chain('wrk1 is now a worker');
@@ -30,7 +30,7 @@ test('a machine leaves because of the command, not because its containers are re
 	expectAll(story.lines('wrk1 was marked Down'), / because you ran docker swarm leave on wrk1$/);
 });
 
-test('a machine that has left and joined again is not the one that is marked Down or removed', () => {
+test("a machine that has rejoined isn't confused with its old node, which is marked Down or removed", () => {
 	const story = Story.swarm(1, 1).do('wrk1$ docker swarm leave', 1);
 	story.do('wrk1$ docker swarm join --token {{worker-token}} 10.0.0.1:2377', 30);
 	story.do("docker node rm $(docker node ls | awk '/Down/ { print $1 }')");
@@ -44,7 +44,7 @@ test('a machine that has left and joined again is not the one that is marked Dow
 	expect(story.lines('wrk1 is Ready').at(-1)).toMatch(/^wrk1 is Ready/);
 });
 
-test('a task is placed because of its own service while another service keeps failing', () => {
+test("a task's placement is attributed to its own service, even while another service keeps failing", () => {
 	const story = Story.swarm(1, 2).do('docker service create -d --name svc1 busybox sh -c "sleep 1; exit 1"', 9);
 	for (let i = 0; i < 8; i++) story.do(`docker service create -d --name api${i} nginx`, 0.7);
 	story.do('docker service ls');
@@ -55,7 +55,7 @@ test('a task is placed because of its own service while another service keeps fa
 	expectAll(story.lines('svc1.1 will be replaced'), / because it failed on \w+ with exit code 1$/);
 });
 
-test('commands typed right after one another keep their own effects', () => {
+test('effects are attributed to the right command when commands follow in quick succession', () => {
 	const story = Story.swarm(1, 2).do('docker service create -d --name web --replicas 2 nginx');
 	story.do('docker service update -d --image httpd web', 0.3).do('docker service scale -d web=4', 0.1);
 	story.do('docker service create -d --name other nginx', 0.05).do('docker service scale -d other=3', 60);
@@ -66,7 +66,7 @@ test('commands typed right after one another keep their own effects', () => {
 	expectAll(story.lines('other.3 is '), / because you ran docker service scale -d other=3 on mgr1$/);
 });
 
-test('a replica that takes the place of a lost one says so, however many others move at the same time', () => {
+test('a replacement replica is explained as one, even if many others move at the same time', () => {
 	const story = Story.swarm(1, 3).do('docker service create -d --name shop --replicas 12 nginx');
 	story.do('fault power off wrk1', 60);
 	const moved = story.lines('shop.').filter((line) => / is running on \w+ because wrk1 /.test(line));
@@ -74,7 +74,7 @@ test('a replica that takes the place of a lost one says so, however many others 
 	expectAll(moved, / because wrk1 was marked Down after its heartbeats stopped after you cut the power to it$/);
 });
 
-test('a power cut, a stopped daemon and a closed port are the first cause of what follows', () => {
+test('a power cut, a stopped daemon or a closed port is given as the root cause of its effects', () => {
 	const story = Story.swarm(3, 2).do('docker service create -d --name web --replicas 5 nginx');
 	story.do('fault power off wrk1', 3).do('fault power on wrk1');
 	expectAll(
@@ -97,7 +97,7 @@ test('every batch of a rolling update has the update as its cause', () => {
 	}
 });
 
-test('a service that is rolled back is so because a task failed, and its tasks restart because they failed', () => {
+test('a rollback is attributed to a failed task, and task restarts to their own failures', () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 2 nginx');
 	story.do('docker service update -d --update-failure-action rollback --args "false" web', 60);
 	expectAll(story.lines('web was rolled back'), / because web\.\d failed on \w+/);
@@ -105,7 +105,7 @@ test('a service that is rolled back is so because a task failed, and its tasks r
 	expectAll(restarts, / because it failed on \w+/);
 });
 
-test('a replica of the old Swarm takes over because the lock expired', () => {
+test('a classic Swarm replica takes over because the lock expired', () => {
 	const story = new Story(classicShape('1.2.5'));
 	const manage = (address: string): string =>
 		`swarm manage --replication --advertise=${address}:4000 -H tcp://${address}:4000 consul://192.168.0.50:8500/c1 &`;
@@ -118,13 +118,13 @@ test('a replica of the old Swarm takes over because the lock expired', () => {
 	);
 });
 
-test('a container that belongs to no service is told of', () => {
+test('a standalone container gets an explanation too', () => {
 	const { world } = new Story(classicShape('rc1')).do('node-1$ docker run -d --name web nginx', 60);
 	const told = world.sim.trace.retained.filter((event) => isSignificant(event));
 	expect(told.map(({ type }) => type)).toEqual(['image.transfer', 'container']);
 });
 
-test('what a command does with a line that it asked for happens because of that command', () => {
+test("the effects of answering a command's prompt are attributed to that command", () => {
 	const story = Story.swarm(3, 0).do('docker swarm update --autolock=true', 5).do('mgr2$ service docker restart', 10);
 	const terminal = story.world.terminal('mgr2');
 	terminal.input('docker swarm unlock\r');
@@ -135,7 +135,7 @@ test('what a command does with a line that it asked for happens because of that 
 	expectAll(story.lines('mgr2 started Raft as a follower').slice(-1), / because you ran docker swarm unlock on mgr2$/);
 });
 
-test('without a majority, a manager stands for election because of the machines that are off, not of an earlier command', () => {
+test('without a majority, an election is attributed to the powered-off machines, not to an earlier command', () => {
 	const story = Story.swarm(3, 1).do('docker node promote wrk1', 20).do('fault power off mgr2', 1);
 	story.do('fault power off mgr3', 40);
 	const elections = story.lines('').filter((line) => line.includes('after hearing nothing'));
@@ -164,13 +164,13 @@ test.each([
 	expectAll(elected().slice(before), reason);
 });
 
-test('a leader that is only gone for a moment is replaced because of that, not because it came back', () => {
+test('replacing a briefly absent leader is attributed to its absence, not to its return', () => {
 	const story = Story.swarm(3, 1).do('fault power off mgr1', 1).do('fault power on mgr1', 60);
 	const elected = story.lines().filter((line) => /^mgr\d became leader/.test(line));
 	expectAll(elected.slice(1), / you cut the power to mgr1$/);
 });
 
-test('a network with a subnet of its own is created, not updated', () => {
+test('a new network with an explicit subnet is described as created, not updated', () => {
 	const story = Story.swarm(1, 1).do('docker network create -d overlay --subnet 10.0.10.0/24 back');
 	expectAll(story.lines('The back network'), /^The back network was created /);
 });

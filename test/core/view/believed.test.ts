@@ -6,14 +6,14 @@ import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { raftText } from '../../../src/languages/narration/text-alternative.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';
 
-// The learner chooses "Seen by mgr1": the diagrams show what this manager believes, and nothing it has no way to know.
+// With "Seen by mgr1" selected, the diagrams must only show what that manager knows.
 const facts = (name: string) => viewOf(CASES.find((one) => one.name === name)!.build());
 const shape = (): 'manager' => 'manager';
 
-describe('a cut network: mgr1 alone, mgr3 leads the majority in term 5', () => {
+describe('a partition in which mgr1 is isolated and mgr3 leads the majority in term 5', () => {
 	const view = facts('partition');
 
-	it('who is alone sees no cut and no leader, only that it hears nobody', () => {
+	it('the isolated manager sees no partition and no leader, only silent peers', () => {
 		const { managers, partition, quorum, leader } = raftView(managerView(view, 'mgr1'), shape);
 		expect(partition).toBeUndefined();
 		expect(leader).toBe('');
@@ -25,13 +25,13 @@ describe('a cut network: mgr1 alone, mgr3 leads the majority in term 5', () => {
 		expect(quorum).toMatchObject({ needed: 2, reachable: 1, holds: false });
 	});
 
-	it('a follower of the majority sees the leader it hears', () => {
+	it('a follower on the majority side sees its leader', () => {
 		const { managers, leader } = raftView(managerView(view, 'mgr2'), shape);
 		expect(leader).toBe('mgr3');
 		expect(managers.find(({ machine }) => machine === 'mgr3')).toMatchObject({ role: 'leader', term: 5 });
 	});
 
-	it('each knows its own log only, and messages it sent or got', () => {
+	it('each manager only knows its own log and the messages that it sent or received', () => {
 		for (const name of ['mgr1', 'mgr2', 'mgr3']) {
 			const { log, messages } = raftView(managerView(view, name), shape);
 			expect(log.rows.map(({ machine }) => machine)).toEqual([name]);
@@ -39,14 +39,14 @@ describe('a cut network: mgr1 alone, mgr3 leads the majority in term 5', () => {
 		}
 	});
 
-	it('nodes are as its own copy of the store has them: all Ready here, two Down there', () => {
+	it("node states come from each manager's own store: all Ready on one side, two Down on the other", () => {
 		const states = (name: string) =>
 			replicasView(managerView(view, name), shape).columns.map(({ mark }) => `${mark.machine} ${mark.state}`);
 		expect(states('mgr1').filter((text) => text.endsWith('down'))).toEqual([]);
 		expect(states('mgr3').filter((text) => text.endsWith('down'))).toEqual(['mgr1 down', 'wrk1 down']);
 	});
 
-	it('a port is open on every node that it holds for Ready', () => {
+	it('a port is shown as open on every node that the manager considers Ready', () => {
 		const open = (name: string) =>
 			ingressView(managerView(view, name), shape)
 				.ports[0]!.nodes.filter(({ state }) => state === 'open')
@@ -55,7 +55,7 @@ describe('a cut network: mgr1 alone, mgr3 leads the majority in term 5', () => {
 		expect(open('mgr3')).not.toContain('mgr1');
 	});
 
-	it('the text alternative says whose belief it is, in both languages', () => {
+	it('the text alternative names the manager whose view it shows, in both languages', () => {
 		const seen = raftView(managerView(view, 'mgr1'), shape);
 		expect(raftText(seen, 'en').sentence).toMatch(/^As far as mgr1 knows, there's no leader at the moment\./);
 		expect(raftText(seen, 'zh-CN').sentence).toMatch(/^据 mgr1 所知，目前没有领导者。/);
@@ -66,7 +66,7 @@ describe('a cut network: mgr1 alone, mgr3 leads the majority in term 5', () => {
 		]);
 	});
 
-	it('leaves the facts as they are', () => {
+	it("a manager's view doesn't modify the underlying facts", () => {
 		const before = JSON.stringify(raftView(view, shape));
 		managerView(view, 'mgr1');
 		expect(JSON.stringify(raftView(view, shape))).toBe(before);
@@ -74,7 +74,7 @@ describe('a cut network: mgr1 alone, mgr3 leads the majority in term 5', () => {
 	});
 });
 
-it('every case can be seen by every manager of it', () => {
+it('every case can be shown from each of its managers', () => {
 	let seen = 0;
 	for (const one of CASES) {
 		const view = viewOf(one.build());
@@ -95,7 +95,7 @@ it('every case can be seen by every manager of it', () => {
 });
 
 describe('older entries of the logs', () => {
-	it('are reached back to the first one known, and the newest ones by going to the end', () => {
+	it('can be scrolled back to the first known entry, and forward to the newest', () => {
 		const view = facts('partition');
 		const whole = raftView(view, shape).log;
 		expect(whole.indices).toEqual([whole.last - 4, whole.last - 3, whole.last - 2, whole.last - 1, whole.last]);

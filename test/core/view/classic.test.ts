@@ -8,7 +8,10 @@ import { ClassicWorld } from '../../harness/vectors/classic/world.ts';
 
 const ETCD = 'etcd://192.168.0.50:2379/c';
 
-/** A manager over three nodes, of which one is also in a store that a second manager watches, and a container with a constraint. */
+/**
+ * Sets up a manager with three nodes, and a container with a constraint. One node is also registered in a discovery store
+ * that a second manager watches.
+ */
 function scheduled(): ClassicWorld {
 	const world = new ClassicWorld('1.2.5');
 	world.run('laptop', `swarm join --advertise 192.168.0.42:2375 ${ETCD} > /dev/null 2>&1 &`);
@@ -19,13 +22,13 @@ function scheduled(): ClassicWorld {
 	return world;
 }
 
-describe('the pictures of classic Swarm', () => {
+describe('the diagrams of classic Swarm', () => {
 	const world = scheduled();
 	const cluster = world.world.view;
 	const { classic } = cluster;
 	const now = (): number => world.world.sim.now;
 
-	test('before any manager runs the hosts stand alone, and the client before them', () => {
+	test('only the hosts and the client are shown until a manager is running', () => {
 		const { view, sim } = new ClassicWorld('rc1').world;
 		const model = classicViewModel(view, sim.now);
 		expect(model.managers).toEqual([]);
@@ -39,7 +42,7 @@ describe('the pictures of classic Swarm', () => {
 		]);
 	});
 
-	test('nodes stand behind the manager, with their state, containers, and whether an agent speaks for them', () => {
+	test('nodes are shown behind the manager, with their state, their containers, and whether they have an agent', () => {
 		const { managers, nodes } = classicViewModel(cluster, now());
 		expect(managers.map(({ machine, isRunning, strategy }) => ({ machine, isRunning, strategy }))).toEqual([
 			{ machine: 'swarm', isRunning: true, strategy: 'spread' },
@@ -52,7 +55,7 @@ describe('the pictures of classic Swarm', () => {
 		]);
 	});
 
-	test('a request is told from filter to filter to the node that was chosen', () => {
+	test('a scheduling request is shown filter by filter, ending at the chosen node', () => {
 		const { decision } = scheduleViewModel(classic);
 		expect(decision).toMatchObject({ container: 'fast', chosen: 'node-0', error: '', isSecondPass: false });
 		expect(decision?.asks).toEqual(['constraint:storage==ssd', 'port 80']);
@@ -64,7 +67,7 @@ describe('the pictures of classic Swarm', () => {
 		]);
 	});
 
-	test('a request flies from the client to Swarm and on to the node', () => {
+	test('a request travels from the client to Swarm and on to the node', () => {
 		const request = classic.requests.find(({ decision }) => decision?.container === 'fast')!;
 		const { flights } = classicViewModel(cluster, request.answeredAt);
 		const own = flights.find(({ n }) => n === request.n)!;
@@ -76,7 +79,7 @@ describe('the pictures of classic Swarm', () => {
 		expect(classicViewModel(cluster, request.answeredAt + 10_000).flights).toEqual([]);
 	});
 
-	test('discovery has a place for each store or list: keys with what is left of them, who writes, who reads and how', () => {
+	test('discovery shows each store or list, with its keys, their remaining lifetimes, and its writers and readers', () => {
 		const { places } = discoveryViewModel(classic, now());
 		expect(places.map(({ kind, where }) => [kind, where])).toEqual([
 			['nodes', ''],
@@ -94,7 +97,7 @@ describe('the pictures of classic Swarm', () => {
 		expect(list.readers.map(({ machine, how }) => [machine, how])).toEqual([['swarm', 'once']]);
 	});
 
-	test('a host that a new manager has never reached has the name of its machine', () => {
+	test("a host that a new manager has never reached is labelled with its machine's name", () => {
 		const bench = new ClassicWorld('1.2.5');
 		bench.run('node-1', 'service docker stop');
 		bench.manage();
@@ -110,7 +113,7 @@ describe('the pictures of classic Swarm', () => {
 		}
 	});
 
-	test.each(['en', 'zh-CN'] as const)('as text (%s) they say the same', (language) => {
+	test.each(['en', 'zh-CN'] as const)('the text alternatives (%s) match the diagrams', (language) => {
 		const alternatives = [
 			classicText(classicViewModel(cluster, now()), language),
 			scheduleText(scheduleViewModel(classic), language),

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { factsOf } from '../../../src/core/view/compare.ts';
 import { Story } from './story.ts';
 
-test('the last command of a branch stands in one line, and is not the "undo" with which it was left', () => {
+test('a branch\'s last command is shown on one line, and ignores the final "undo"', () => {
 	const { world } = Story.swarm(1, 0).do('docker service create -d \\\n   --name web nginx', 2).do('undo', 1);
 	expect(world.view.commands.at(-1)?.line).toBe('undo');
 	expect(factsOf(world.view, () => 'manager').lastCommand).toBe('docker service create -d --name web nginx');

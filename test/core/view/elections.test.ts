@@ -1,11 +1,11 @@
-// Why there are elections: because of what's wrong now, not of what was repaired long ago. SEEDS=7-7 lives through one world.
+// Elections must be attributed to current faults, not to faults that were repaired long ago. SEEDS=7-7 runs a single world.
 import { expect, test } from 'vitest';
 import { createRng } from '../../../src/core/sim/rng.ts';
 import type { TracedEvent } from '../../../src/core/sim/trace.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
 import { Story } from './story.ts';
 
-/** A fault, what repairs it, and whether it's enough to make managers silent. */
+/** Faults that silence a manager, each with the command that repairs it. */
 const FAULTS: readonly (readonly [fault: string, repair: string])[] = [
 	['power off MANAGER', 'power on MANAGER'],
 	['stop MANAGER', 'start MANAGER'],
@@ -15,10 +15,10 @@ const FAULTS: readonly (readonly [fault: string, repair: string])[] = [
 	['block MANAGER 2377', 'heal']
 ];
 const REPAIRS = /^(?:power on|start|resume|heal)\b/;
-/** A manager that was cut off has a higher term, and the others may have to elect a new leader because of that. */
+/** How long a repaired fault can still cause elections, because an isolated manager returns with a higher term. */
 const AFTERMATH_S = 200;
 
-test('after an old split was repaired, losing messages and power is told as the reason', () => {
+test('after a partition has healed, elections are attributed to later message loss and power cuts', () => {
 	const story = Story.swarm(4, 0);
 	story.do('fault partition mgr1 | mgr2 mgr3 mgr4', 40).do('fault heal', 120);
 	const since = story.world.sim.trace.retained.length;
@@ -32,7 +32,7 @@ test('after an old split was repaired, losing messages and power is told as the 
 	expect(reasons().filter((line) => line.includes('split'))).toEqual([]);
 });
 
-test('without a majority, nobody hears from a leader because of the machine that was lost last', () => {
+test('without a majority, the lack of a leader is attributed to the machine that was lost last', () => {
 	const story = Story.swarm(3, 1).do('fault partition mgr1 | mgr2 mgr3', 5).do('fault heal', 60);
 	story.do('docker node promote wrk1', 20);
 	const since = story.world.sim.trace.retained.length;
@@ -47,7 +47,7 @@ test('without a majority, nobody hears from a leader because of the machine that
 
 const [FIRST, LAST] = (process.env['SEEDS'] ?? '1-15').split('-').map(Number) as [number, number];
 
-test(`in random worlds ${FIRST}-${LAST}, no election is put down to a fault that a newer one has replaced`, () => {
+test(`in random worlds ${FIRST}-${LAST}, no election is attributed to a fault that a newer one has replaced`, () => {
 	const problems: string[] = [];
 	let count = 0;
 	for (let seed = FIRST; seed <= LAST; seed++) {

@@ -9,7 +9,7 @@ import { CASES } from '../../cases/cases.ts';
 import { Story } from '../../cases/story.ts';
 import { ONE_OF_EACH } from './one-of-each.ts';
 
-/** The names of all types, read from the vocabulary itself: one that is forgotten everywhere is found here. */
+/** Read the event types from their source file, so that the test also finds a type that's missing from every table. */
 const source = readFileSync(resolve(import.meta.dirname, '../../../src/core/trace-events.ts'), 'utf8');
 const TYPES = [...source.slice(source.indexOf('export type TraceEvent')).matchAll(/\|\s*\(?\{\s*type: '([^']+)'/g)].map(
 	(m) => m[1]!
@@ -24,7 +24,7 @@ describe('explain', () => {
 		expect([...new Set(ONE_OF_EACH.map(({ type }) => type))].sort()).toEqual([...TYPES].sort());
 	});
 
-	it('says something whole: no gap, no undefined, no full stop, Chinese for Chinese', () => {
+	it('gives complete sentences in the right language, without gaps, "undefined" or a final full stop', () => {
 		const events = [...ONE_OF_EACH, ...CASES.flatMap((one) => one.build().events)];
 		console.log(`${events.length} events explained`);
 		expect(events.length).toBeGreaterThan(500);
@@ -73,7 +73,7 @@ describe('explain', () => {
 		expect(explain(event, 'zh-CN')).toContain('只有这个节点有足够的资源');
 	});
 
-	it('says in words what the learner did', () => {
+	it("describes the learner's actions", () => {
 		const say = (text: string): string => explain({ type: 'fault', text, seq: 1, t: 0, cause: 0 }, 'en');
 		expect(say('stop mgr1')).toBe('You stopped Docker on mgr1');
 		expect(say('partition mgr1 | mgr2 mgr3')).toBe('You split the network');
@@ -116,18 +116,18 @@ describe('chain', () => {
 		assigned
 	);
 
-	it('goes from the command over the event to the last consequence, and leaves out the means', () => {
+	it('runs from the command through the event to its last consequence, and omits internal steps', () => {
 		expect(causeChain(story.events, waits)).toEqual([command, waits, assigned, started]);
 		expect(causeChain(story.events, started)).toEqual([command, waits, assigned, started]);
 		expect(causeChain(story.events, command)).toEqual([command, waits, assigned, started]);
 	});
 
-	it('keeps the event asked for even when it is only a means', () => {
+	it("keeps the requested event even if it's an internal step", () => {
 		expect(isExplanatory(story.events[request - 1]!)).toBe(false);
 		expect(causeChain(story.events, request)).toContain(request);
 	});
 
-	it('is empty for a number that no kept event has', () => {
+	it('is empty if no retained event has that sequence number', () => {
 		expect(causeChain(story.events, 999)).toEqual([]);
 	});
 });

@@ -1,4 +1,4 @@
-// Whole journeys, and what Ingress makes of them.
+// Tests journeys (a request's path through all its hops), and how the Ingress diagram shows them.
 import { expect, test } from 'vitest';
 import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts';
 import { ClusterView, type SeenEvent } from '../../../src/core/view/cluster.ts';
@@ -11,7 +11,7 @@ const CREATE = 'docker service create -d';
 const ON_WORKER = '--constraint node.role==worker';
 const ON_MANAGER = '--constraint node.role==manager';
 
-/** The last journey: its receivers, and the failure where it happened. */
+/** Describes the last journey: the receiver of each hop, and any failure. */
 function lastWay({ world }: Story): string {
 	const { from, hops } = [...world.view.journeys.ways.values()].at(-1)!;
 	const stops = hops.map(({ to, name, failure }) => `${to?.name ?? name}${failure ? ` (${failure})` : ''}`);
@@ -45,7 +45,7 @@ test.each(['docker service update -d --publish-add 80:80 web', 'docker run -d -p
 	}
 );
 
-test('a request is followed through Traefik, and fails where it fails', () => {
+test('a request is followed through Traefik, and its failure is shown at the right hop', () => {
 	const labels =
 		"-l 'traefik.http.routers.a.rule=Host(`shop.test`)' -l traefik.http.services.a.loadbalancer.server.port=80";
 	const socket = '--mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock';
@@ -67,7 +67,7 @@ test('a request is followed through Traefik, and fails where it fails', () => {
 	expect(inside('http://shpo')).toBe('proxy.1 > shpo (unknown name)');
 });
 
-test('a refused login is why visitors fail, and an incident keeps that to itself', () => {
+test('a refused login is shown as the reason for failed visits, except in an incident', () => {
 	const settings = ['HOST=db', 'USER=root', 'PASSWORD=wrong'].map((one) => `-e WORDPRESS_DB_${one}`).join(' ');
 	const story = Story.swarm(1, 1)
 		.do('docker network create -d overlay back', 1)
@@ -81,13 +81,13 @@ test('a refused login is why visitors fail, and an incident keeps that to itself
 	expect(ingress(hidden).failures).toBe(ingress(story.world.view).failures);
 });
 
-test('what a program connects to by itself is reported too', () => {
+test('connections that a program opens on its own are reported too', () => {
 	const story = Story.swarm(1, 0).do(`${CREATE} --name worker dockersamples/examplevotingapp_worker`, 60);
 	expect(lastWay(story)).toBe('worker.1 > db (unknown name)');
 	expect(story.world.sim.trace.retained.filter(({ type }) => type === 'journey')).toHaveLength(1);
 });
 
-test('counts are exact at high speed, go on in a slot, and begin anew with a step', () => {
+test('request counts are exact at high speed, carry over within a slot, and reset at each step', () => {
 	const story = Story.swarm(1, 1);
 	const { view, sim } = story.world;
 	const events: SeenEvent[] = [...sim.trace.retained];
@@ -115,7 +115,7 @@ test('a request that hangs is shown while it waits, and only once afterwards', (
 test.each([
 	['fault stop wrk1', 'fault start wrk1'],
 	['fault power off wrk1', 'fault power on wrk1']
-])('after %s, a port is shown as open just when it is', (...faults) => {
+])('after %s, a port is only shown as open if it really is', (...faults) => {
 	const story = Story.swarm(1, 1).do(`${CREATE} --name web -p 80:80 ${ON_MANAGER} nginx`);
 	const isOpen = (): boolean => story.world.machine('wrk1').host.isListening('tcp/80');
 	for (const fault of faults) {

@@ -9,8 +9,8 @@ import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
 
 /**
- * Diagrams tell their marks apart by keys. Two alike stop a picture from being drawn at all, as when a machine leaves the swarm
- * and comes back under a new node ID: so every key of every diagram, all through the lesson.
+ * A duplicate key stops a diagram from rendering. That could happen when a machine rejoins with a new node ID, so this test
+ * checks every key of every diagram throughout such a lesson.
  */
 const { files, course } = guidedLessons();
 const lesson = readLesson(
@@ -18,7 +18,7 @@ const lesson = readLesson(
 	course
 );
 
-it('every mark and every row has a key of its own, all through a lesson in which a machine leaves and comes back', () => {
+it('all marks and rows have unique keys throughout a lesson in which a machine leaves and rejoins', () => {
 	const play = new LessonPlay(lesson);
 	const shapeOf = (name: string): 'manager' | 'worker' =>
 		lesson.cluster.machines.find((machine) => machine.name === name)!.role;

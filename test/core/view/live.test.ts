@@ -7,7 +7,7 @@ import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/clust
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 
-/** A swarm that forms by itself, and commands on its first manager, each followed by half a minute. */
+/** Starts a swarm, runs the commands on its first manager, and waits 30 seconds after each. */
 function after(...commands: string[]) {
 	const world = new World({
 		version: RECORDING_VERSION,
@@ -26,13 +26,13 @@ function after(...commands: string[]) {
 	return world.view;
 }
 
-test('a leader is said to have won by the votes there were then, not by those there are now', () => {
+test("a leader's vote count is the one from its election, not the current one", () => {
 	const { managers } = raftView(after(), () => 'manager');
 	expect(managers).toHaveLength(3);
 	expect(managers.find(({ role }) => role === 'leader')!.votes).toMatchObject({ granted: 1, of: 1 });
 });
 
-test('after a backup has become a swarm of its own the log has every entry that the disk has', () => {
+test('after restoring a backup as a new swarm, the log shows every entry on the disk', () => {
 	const view = after(
 		'docker service create -d --name web nginx',
 		'service docker stop; tar -czf /root/swarm.tgz -C /var/lib/docker/swarm .; service docker start',
@@ -48,7 +48,7 @@ test('after a backup has become a swarm of its own the log has every entry that 
 	expect(row.cells.length).toBeGreaterThan(10);
 });
 
-test('a task that has done its work and is not wanted again stays in its place, and nothing is missed', () => {
+test("a completed task that won't restart stays in its slot, and no replica is shown as missing", () => {
 	const { columns, services, waiting } = replicasView(
 		after('docker service create -d --name once --restart-condition none busybox true'),
 		() => 'worker'
@@ -60,7 +60,7 @@ test('a task that has done its work and is not wanted again stays in its place, 
 	expect(services[0]).toMatchObject({ wanted: 1, running: 0, slots: [{ state: 'complete' }] });
 });
 
-test('one that is started anew each time it ends leaves what came before to the history', () => {
+test('a task that keeps restarting has its earlier runs in the history', () => {
 	const { columns, services } = replicasView(
 		after('docker service create -d --name again --restart-delay 2s busybox true'),
 		() => 'worker'
@@ -70,7 +70,7 @@ test('one that is started anew each time it ends leaves what came before to the 
 	expect(services[0]!.slots.map(({ state }) => state)).not.toContain('complete');
 });
 
-test('an answer that is no HTTP has no status', () => {
+test("a response that isn't HTTP has no status", () => {
 	const answer = {
 		type: 'ingress.reply',
 		n: 2,
@@ -85,7 +85,7 @@ test('an answer that is no HTTP has no status', () => {
 	expect(told(200)).toBe('redis.1 on wrk1 answered request 2 with status 200');
 });
 
-test('a new service does not take over the requests of the one before it, and an old request is told in the past', () => {
+test("a new service doesn't inherit its predecessor's requests, and an old request is described in the past tense", () => {
 	const create = 'docker service create -d --name web --replicas 2 -p 80:80 nginx';
 	const curls = 'curl -s localhost; curl -s localhost; curl -s localhost';
 	const mesh = (...commands: string[]) => ingressView(after(create, curls, ...commands), () => 'worker');

@@ -1,4 +1,4 @@
-// Messages between managers, as the Messages diagram and its text version have them. Each in a small world of its own.
+// Tests how the Messages diagram and its text alternative show messages between managers.
 import { expect, test } from 'vitest';
 import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
 import { messagesText, describeMessage } from '../../../src/languages/narration/messages-text.ts';
@@ -14,7 +14,7 @@ const only = (topic: 'votes' | 'entries' | 'heartbeats' | 'requests') => ({
 const ways = ({ messages }: MessagesViewModel): string[] =>
 	messages.map(({ from, to, kind, reply, fate }) => `${from} ${to} ${kind}${reply} ${fate}`);
 
-test('an election: who asked whom for a vote, and what became of it', () => {
+test('an election shows each vote request and its result', () => {
 	const story = Story.swarm(3, 1);
 	expect(view(story).machines.map(({ name }) => name)).toEqual(['mgr1', 'mgr2', 'mgr3']);
 	const since = story.world.sim.now;
@@ -46,7 +46,7 @@ test('a split network loses messages, and a slow one delays them', () => {
 	expect(delayed.at(-1)!.endsAt - delayed.at(-1)!.sentAt).toBeGreaterThan(2900);
 });
 
-test('a machine takes nothing while its Docker is stopped, and everything later if it was paused', () => {
+test('a machine loses messages while Docker is stopped, but receives them late if it was paused', () => {
 	const story = Story.swarm(3, 0).do('fault stop mgr3', 4);
 	const last = (to: string) => view(story).messages.findLast((message) => message.to === to && message.reply === '');
 	expect(last('mgr3')).toMatchObject({ fate: 'refused' });
@@ -57,7 +57,7 @@ test('a machine takes nothing while its Docker is stopped, and everything later 
 	expect(view(story).machines[1]!.lives.at(-1)).toMatchObject({ state: 'member' });
 });
 
-test('the filter chooses by topic, answers and machine', () => {
+test('the filter selects by topic, responses and machine', () => {
 	const story = Story.swarm(3, 0).do('mgr2$ docker service create -d --name web nginx', 5);
 	const all = view(story);
 	expect(all.filtered).toBe(0);
@@ -67,13 +67,13 @@ test('the filter chooses by topic, answers and machine', () => {
 	const mine = view(story, { ...ALL_MESSAGES, machine: 'mgr2' });
 	expect(mine.messages.filter(({ from, to }) => from !== 'mgr2' && to !== 'mgr2')).toEqual([]);
 	expect(ways(view(story, only('requests')))).toContain('mgr2 mgr1 C arrived');
-	// One manager alone only knows its own.
+	// A single manager's view only has the messages that it sent or received.
 	const believed = messagesView(managerView(story.world.view, 'mgr2'), () => 'manager');
 	expect(believed.messages).toHaveLength(mine.messages.length);
 	expect(messagesText(believed, 'en').sentence).toContain('mgr2 sent and received');
 });
 
-test('the text version lists them, newest first', () => {
+test('the text alternative lists messages, newest first', () => {
 	const story = Story.swarm(3, 0).do('docker service create -d --name web nginx', 5);
 	const alternative = messagesText(view(story, only('entries')), 'en');
 	expect(alternative.sentence).toMatch(

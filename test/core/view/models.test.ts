@@ -15,7 +15,7 @@ const replicas = (name: string) => replicasView(cluster(name), () => 'worker');
 const ingress = (name: string) => ingressView(cluster(name), () => 'worker');
 
 describe('Raft', () => {
-	it('names the sides of a cut network and which of them can decide', () => {
+	it('names the sides of a partition, and says which has a quorum', () => {
 		const { partition, quorum, managers } = raft('partition');
 		expect(partition!.sides.map(({ letter, isMajority, running }) => [letter, isMajority, running])).toEqual([
 			['A', true, 2],
@@ -29,7 +29,7 @@ describe('Raft', () => {
 		]);
 	});
 
-	it('leaves out a message whose time is over, though its arrival was not told (as at 100×)', () => {
+	it("drops an expired message even if its arrival wasn't reported, as at 100× speed", () => {
 		const view = cluster('partition');
 		const sent = view.messages.filter(({ state }) => state === 'flying');
 		const shown = (): number[] => raftView(view, () => 'manager').messages.map(({ id }) => id);
@@ -50,7 +50,7 @@ describe('Raft', () => {
 		expect(beliefs[1]!.differs).toMatchObject({ leader: false, nodes: false });
 	});
 
-	it('tells entries that are committed from those that are not yet, for each manager on its own', () => {
+	it('distinguishes committed from uncommitted entries for each manager', () => {
 		const { log } = raft('partition');
 		const last = log.rows.map((row) => [row.machine, row.cells.at(-1)?.label, row.cells.at(-1)?.state]);
 		expect(last).toEqual([
@@ -69,7 +69,7 @@ describe('Raft', () => {
 		expect(cell()).toMatchObject({ label: 'leader', state: 'open' });
 	});
 
-	it('says that nothing can be changed when two of three are gone', () => {
+	it('says that nothing can be changed when two of three managers are down', () => {
 		const view = raft('lost-quorum');
 		expect(view.quorum).toMatchObject({ needed: 2, reachable: 1, holds: false });
 		expect(CLUSTER_TEXTS.en.raft.gauge(view.quorum)).toBe("2 managers needed, 1 reachable: the swarm can't be changed");
@@ -89,7 +89,7 @@ describe('Raft', () => {
 });
 
 describe('replicas', () => {
-	it('draws a task that takes the place of another as a new one on its node, and keeps the failed one', () => {
+	it('draws a replacement as a new task on its node, and keeps the failed task', () => {
 		const { columns, services } = replicas('leader-replaced');
 		const named = columns.flatMap(({ mark, tasks }) =>
 			tasks.filter(({ slot }) => slot === 4).map(({ id, state }) => [mark.machine, state, id])
@@ -123,13 +123,13 @@ describe('replicas', () => {
 		expect(replicas('partition').services[0]!.slots.every(({ version }) => version === '')).toBe(true);
 	});
 
-	it('says that nobody knows how a task on a lost node is', () => {
+	it('shows the state of a task on a lost node as unknown', () => {
 		const lost = replicas('every-state').columns.find(({ mark }) => mark.machine === 'wrk4')!;
 		expect(lost.tasks.filter(({ state }) => state === 'lost').length).toBeGreaterThan(0);
 		expect(lost.tasks.some(({ state }) => state === 'running')).toBe(false);
 	});
 
-	it('keeps pending tasks and missing slots where everybody sees them', () => {
+	it('keeps pending tasks and missing slots visible', () => {
 		const { waiting } = replicas('every-state');
 		expect(waiting.find(({ state }) => state === 'pending')?.err).toMatch(/no suitable node/);
 		expect(waiting.some(({ state }) => state === 'missing')).toBe(true);
@@ -150,7 +150,7 @@ describe('ingress', () => {
 		expect(nodes[0]!.tasks).toEqual([]);
 	});
 
-	it('follows a request hop by hop and says what surprises', () => {
+	it('follows a request hop by hop, and points out that it crossed the routing mesh', () => {
 		const flight = ingress('ingress-flight').flight!;
 		expect(flight.path.map(({ to }) => to?.name)).toEqual(['mgr1', 'web-fe.4']);
 		expect(flight.isWaiting).toBe(true);
@@ -163,7 +163,7 @@ describe('ingress', () => {
 		);
 	});
 
-	it('says whose turn it was', () => {
+	it('says which task was next in the rotation', () => {
 		expect(describeRequest(ingress('ingress-flight').flight!, 'en').details[0]).toContain(
 			'on mgr1 picked web-fe.4 (4 of 5 in its rotation)'
 		);
@@ -185,7 +185,7 @@ describe('ingress', () => {
 		]);
 	});
 
-	it('draws another request in full when asked to', () => {
+	it('draws the full path of a selected request', () => {
 		const { key } = ingress('ingress-flight').last.find(({ n }) => n === 2)!;
 		const view = ingressView(cluster('ingress-flight'), () => 'worker', key);
 		expect(view.flight!.n).toBe(2);
@@ -193,8 +193,8 @@ describe('ingress', () => {
 	});
 });
 
-describe('words', () => {
-	it('order names as people count', () => {
+describe('texts', () => {
+	it('sort names in natural order', () => {
 		expect(['mgr10', 'mgr2', 'mgr1', 'a'].sort(byName)).toEqual(['a', 'mgr1', 'mgr2', 'mgr10']);
 	});
 
@@ -210,7 +210,7 @@ describe('words', () => {
 		);
 	});
 
-	it('both languages say something whole about every case', () => {
+	it('are complete in both languages for every case', () => {
 		let said = 0;
 		for (const one of CASES) {
 			const view = viewOf(one.build());

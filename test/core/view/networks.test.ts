@@ -4,7 +4,7 @@ import { networksView, type NetworkMark, type NetworksViewModel } from '../../..
 import { attachedTo, networksText } from '../../../src/languages/narration/networks-text.ts';
 import { Story } from './story.ts';
 
-/** What the Networks diagram shows of a real swarm is what Docker prints there. */
+/** The Networks diagram must match the output of Docker's commands in the same swarm. */
 const shapeOf = (): 'worker' => 'worker';
 const view = ({ world }: Story): NetworksViewModel => networksView(world.view, shapeOf);
 const named = ({ networks }: NetworksViewModel, name: string): NetworkMark =>
@@ -100,7 +100,7 @@ describe('the networks of a swarm', () => {
 		expect(places(named(view(shop), 'shop')).filter((place) => place.startsWith('tool'))).toEqual([]);
 	});
 
-	it('says in the text version what the picture shows', () => {
+	it('has a text alternative that matches the diagram', () => {
 		const { sentence, tables } = networksText(view(shop), 'en');
 		expect(sentence).toMatch(/^The swarm has 3 overlay networks\. 1 container on \w+ is connected to ingress\./);
 		expect(tables.map(({ rows }) => rows.length)).toEqual([3, 5, 7, 5]);
@@ -126,7 +126,7 @@ describe('while the network is split', () => {
 		expect(networksText(seen, 'en').sentence).toContain("Containers on different sides can't reach each other");
 	});
 
-	it("shows what a manager believes when that's chosen: a node that's down, and no split", () => {
+	it("a manager's view shows a node that's down instead of a partition", () => {
 		const believed = networksView(managerView(split.world.view, 'mgr1'), shapeOf);
 		expect(believed).toMatchObject({ seenBy: 'mgr1', sides: [] });
 		const lost = attachedTo(named(believed, 'shop')).find(({ node }) => node === 'wrk2')!;
@@ -134,7 +134,7 @@ describe('while the network is split', () => {
 		expect(networksText(believed, 'en').sentence).toMatch(/^As far as mgr1 knows, the swarm has 2 overlay networks\./);
 	});
 
-	it('heals', () => {
+	it('shows the network as connected again after healing', () => {
 		split.do('fault heal', 60);
 		expect(view(split).sides).toEqual([]);
 		expect(attachedTo(named(view(split), 'shop')).filter(({ isRunning }) => isRunning)).toHaveLength(5);

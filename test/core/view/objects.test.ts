@@ -1,9 +1,9 @@
-// Networks, secrets, configs and volumes that somebody creates or removes are told, with the command that did it.
+// The explanation line reports networks, secrets, configs and volumes that are created or removed, and names the command.
 import { expect, test } from 'vitest';
 import { isSignificant } from '../../../src/app/cluster/explanation/event-explainer.ts';
 import { Story } from './story.ts';
 
-/** What the explanation line says of its own accord. */
+/** Returns the explanations that are shown without the learner selecting an event. */
 function told(story: Story, since: number): string[] {
 	const lines = story.lines();
 	return story.world.sim.trace.retained
@@ -29,7 +29,7 @@ test.each([
 	]);
 });
 
-test('the networks that come with a swarm are no news', () => {
+test("a swarm's built-in networks aren't announced", () => {
 	const story = Story.swarm(1, 0, false).do('docker swarm init', 10);
 	expect(told(story, 0).filter((line) => line.includes('network'))).toEqual([]);
 });

@@ -1,4 +1,4 @@
-// What Replicas and Raft show of a machine besides its running tasks. Each in a small world of its own.
+// Tests what the Replicas and Raft diagrams show about a machine besides its running tasks.
 import { expect, test } from 'vitest';
 import { headlineAt } from '../../../src/app/simulation/session/headline.ts';
 import { Trace } from '../../../src/core/sim/trace.ts';
@@ -16,7 +16,7 @@ const shapeOf = (): 'worker' => 'worker';
 const view = ({ world }: Story): ReplicasViewModel => replicasView(world.view, shapeOf);
 const headline = ({ world }: Story): string => explain(headlineAt(world.sim.trace.retained).event!, 'en');
 
-test('plain containers and images are shown, but not in an incident or in what a manager knows', () => {
+test("plain containers and images are shown, but not in an incident or in a manager's view", () => {
 	const { world } = Story.swarm(1, 1).do('docker run -d --name mine nginx');
 	const counts = [world.view, incidentView(world.view), managerView(world.view, 'mgr1')].map((cluster) => [
 		replicasView(cluster, shapeOf).columns[0]!.containers.length,
@@ -49,14 +49,14 @@ test.each(['127.0.0.1:5000', 'registry:5004'])('an image goes from one node to a
 	expect(on('wrk1')).toBeUndefined();
 });
 
-test("reports about images change neither a trace's hash nor its numbers", () => {
+test("image events don't change a trace's hash or sequence numbers", () => {
 	const [plain, told] = [new Trace({ now: 0 }), new Trace({ now: 0 })];
 	told.emit({ type: 'image.list', where: 'mgr1', images: [] });
 	expect(told.emit({ type: 'net.heal' })).toBe(plain.emit({ type: 'net.heal' }));
 	expect(told.hash()).toBe(plain.hash());
 });
 
-test('the failure that pauses an update is in view until the next version', () => {
+test('the failure that pauses an update stays visible until the next version', () => {
 	const story = Story.swarm(1, 0).do('docker service create -d --name web --replicas 2 httpd:2.2.32');
 	const rejected = (): number => view(story).columns[0]!.tasks.filter(({ state }) => state === 'rejected').length;
 	story.do('docker service update -d --image registry:5004/none:v2 web', 90);
@@ -66,7 +66,7 @@ test('the failure that pauses an update is in view until the next version', () =
 	expect(rejected()).toBe(0);
 });
 
-test('a machine that has made its own swarm is no worker', () => {
+test("a machine that has created its own swarm isn't shown as a worker", () => {
 	const story = Story.swarm(1, 2).do('wrk1$ docker swarm leave').do('wrk1$ docker swarm init');
 	const { workers, outsiders } = raftView(story.world.view, shapeOf);
 	expect(workers.map(({ mark }) => mark.machine)).toEqual(['wrk2']);
@@ -74,7 +74,7 @@ test('a machine that has made its own swarm is no worker', () => {
 	expect(CLUSTER_TEXTS.en.machine.head(view(story).columns[1]!.mark)).toBe('Down, in another swarm');
 });
 
-test('strips share their time axis, and say at once that requests succeed again', () => {
+test('visitor strips share a time axis, and show immediately when requests succeed again', () => {
 	const story = Story.swarm(1, 0).do('visitors 8080', 20).do('visitors 8081', 10);
 	const [first, second] = view(story).visitors.map(({ ticks }) => ticks.at(-1)!.n - ticks.at(-1)!.place);
 	expect(second).toBe(first);
@@ -104,7 +104,7 @@ test('a task without a digest is marked once the registry has another image unde
 	expect(versions()).toEqual([`@${digest.slice(7, 14)}`]);
 });
 
-test('a registry says when a tag has moved on from what a service is running', () => {
+test('the registry shows when a tag no longer points to the image that a service is running', () => {
 	const name = '127.0.0.1:5000/web:v1';
 	const push = (image: string): string => `docker pull ${image} && docker tag ${image} ${name} && docker push ${name}`;
 	const story = Story.swarm(1, 0).do('docker service create -d --name registry -p 5000:5000 registry:3');

@@ -55,7 +55,7 @@ const STATES = [
 	'orphaned'
 ] as const;
 
-/** At least one event of every type, and of those with variants one of each. */
+/** At least one event of every type and variant. */
 export const ONE_OF_EACH: readonly TraceEvent[] = [
 	{ type: 'machine', where: 'mgr1', address: '10.0.0.1', power: 'on', paused: false, daemon: 'down', era: '28.2' },
 	{ type: 'machine', where: 'mgr1', address: '10.0.0.1', power: 'off', paused: false, daemon: 'down', era: '28.2' },

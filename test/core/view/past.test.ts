@@ -1,4 +1,4 @@
-// What has changed since: replaced tasks, machines that came back, earlier requests. Each in a small world of its own.
+// Tests how diagrams show past state: replaced tasks, machines that have rejoined, and earlier requests.
 import { expect, test } from 'vitest';
 import { describeRequest } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
@@ -12,7 +12,7 @@ const textAlternative = ({ world }: Story, language: 'en' | 'zh-CN' = 'en') =>
 	replicasText(replicasView(world.view, shapeOf), language);
 const ingress = ({ world }: Story) => ingressView(world.view, shapeOf);
 
-test('a slot that was scaled away and back replaces nothing', () => {
+test("scaling down and up again doesn't show the new task as a replacement", () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 3 nginx');
 	for (const slot of [1, 2, 3]) story.do(`fault kill task web.${slot}`, 15);
 	const replacing = (): number =>
@@ -24,7 +24,7 @@ test('a slot that was scaled away and back replaces nothing', () => {
 	expect(replacing()).toBe(2);
 });
 
-test('a machine that left and came back is one node that runs, and an old one', () => {
+test('a machine that has rejoined is shown as one running node and one old node', () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 2 nginx');
 	story.do('wrk1$ docker swarm leave', 30);
 	expect(textAlternative(story).sentence).toContain('wrk1 is marked Down.');
@@ -33,7 +33,7 @@ test('a machine that left and came back is one node that runs, and an old one', 
 	expect(textAlternative(story, 'zh-CN').sentence).toContain('集群仍然列出 wrk1 以前的节点，状态为 Down。');
 });
 
-test('an earlier request is told as the past once other tasks could answer', () => {
+test('an earlier request is described in the past tense once other tasks could answer', () => {
 	const story = Story.swarm(1, 2).do('docker service create -d --name web --replicas 6 -p 80:80 nginx');
 	story.do('wrk1$ curl -s 10.0.0.1', 1).do('wrk1$ curl -s 10.0.0.1', 1);
 	const before = ingress(story).flight!;
@@ -47,7 +47,7 @@ test('an earlier request is told as the past once other tasks could answer', () 
 	expect(details.join(' ')).toMatch(/of 6 in its rotation.* has changed since/);
 });
 
-test('the choice of a task is not the reason for its answer', () => {
+test("the load balancer's choice isn't given as the cause of a task's response", () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web -p 80:80 nginx');
 	story.do('wrk1$ curl -s 10.0.0.1', 1);
 	expect(story.lines('web.1 on')).toEqual([
@@ -56,7 +56,7 @@ test('the choice of a task is not the reason for its answer', () => {
 	]);
 });
 
-test('commands for other engines are no requests to services', () => {
+test("commands sent to remote engines don't count as requests to services", () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web -p 80:80 nginx');
 	story.do('docker -H wrk1 ps', 1);
 	expect(ingress(story)).toMatchObject({ flight: undefined, last: [], failures: 0 });
@@ -79,7 +79,7 @@ test('a request fails when its client gives up', () => {
 	expect(ingress(story).flight).toMatchObject({ failure: 'unreachable' });
 });
 
-test('a container that was stopped without a quorum is not drawn as if it ran', () => {
+test('a container that was stopped without a quorum is not drawn as running', () => {
 	const story = Story.swarm(3, 1).do('docker service create -d --name web --replicas 4 nginx');
 	story.do('fault power off mgr2', 1).do('fault power off mgr3', 20).do('fault kill task web.1', 3);
 	const task = replicasView(story.world.view, shapeOf)
@@ -88,7 +88,7 @@ test('a container that was stopped without a quorum is not drawn as if it ran', 
 	expect(task).toMatchObject({ state: 'lost' });
 });
 
-test('a failure is folded away once its slot has been running elsewhere for a while', () => {
+test('a failure is collapsed once its slot has been running elsewhere for a while', () => {
 	const story = Story.swarm(1, 2)
 		.do('fault block wrk1 443')
 		.do('docker service create -d --name web --replicas 3 nginx');
@@ -108,7 +108,7 @@ test('an update that changes nothing says so', () => {
 	expect(story.lines('web was updated with the settings that it already had')).toHaveLength(1);
 });
 
-test('after a cut is healed, the managers that the leader reaches are those that docker node ls lists as reachable', () => {
+test('after a partition heals, the diagram and docker node ls agree on which managers are reachable', () => {
 	const story = Story.swarm(3, 0).do('fault partition mgr3 | mgr1 mgr2', 40).do('fault heal', 1);
 	const { quorum } = raftView(story.world.view, shapeOf);
 	const listed = story.world.view.leader()!.inactivePeers;
@@ -117,7 +117,7 @@ test('after a cut is healed, the managers that the leader reaches are those that
 	expect(raftView(story.world.view, shapeOf).quorum.reachable).toBe(3);
 });
 
-test('the way of a request belongs to the past once its task is gone', () => {
+test("a request's path is shown as past once its task is gone", () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 2 -p 80:80 nginx', 20);
 	story.do('wrk1$ curl -s 10.0.0.1', 1);
 	const { flight } = ingress(story);

@@ -1,4 +1,4 @@
-// The explanation line as a learner reads it: what happened, because of what, and because of what that.
+// Tests the full text of the explanation line: an event, its cause, and the cause of that.
 import { describe, expect, test } from 'vitest';
 import { reasonsOf } from '../../../src/core/view/diagnosis/reasons.ts';
 import { Story } from './story.ts';
@@ -15,20 +15,20 @@ const events = story.world.sim.trace.retained;
 const bySeq = new Map(events.map((event) => [event.seq, event]));
 const lines: Story['lines'] = (...of) => story.lines(...of);
 
-describe('a line says why', () => {
-	test('a task runs: because of the command that asked for it, not because of its container', () => {
+describe('causes in the explanation line', () => {
+	test('a running task is attributed to the command that created it, not to its container', () => {
 		expect(lines('web.3 is running')).toEqual([
 			expect.stringMatching(/^web\.3 is running on \w+ because you ran docker service scale -d web=3 on mgr2$/)
 		]);
 	});
 
-	test('a task is replaced: because it failed, and that because of what the learner did', () => {
+	test("a replacement is attributed to the task's failure, and the failure to the learner's action", () => {
 		expect(lines('web.1 will be replaced')[0]).toMatch(
 			/^web\.1 will be replaced in 5.s because it failed on \w+ with exit code 137 after you killed its container$/
 		);
 	});
 
-	test('the new task does not take the failure of the old one for its own', () => {
+	test("the old task's failure isn't attributed to the new task", () => {
 		const [first, second] = lines('web.1 is running');
 		expect(first).toContain('because you ran docker service create');
 		expect(second).toMatch(
@@ -39,7 +39,7 @@ describe('a line says why', () => {
 		);
 	});
 
-	test('a manager leads: because it stood for election; name and term are not said twice', () => {
+	test('a new leader is attributed to its candidacy, without repeating its name and term', () => {
 		const line =
 			/^(mgr[23]) became leader in term \d+ because it started an election after hearing nothing from a leader after you stopped Docker on mgr1$/;
 		expect(lines('mgr').filter((text) => line.test(text))).toHaveLength(1);
@@ -48,13 +48,13 @@ describe('a line says why', () => {
 		);
 	});
 
-	test('a node is drained: because of the command, which is not told twice', () => {
+	test('a drained node is attributed to the command, which is only mentioned once', () => {
 		expect(lines('wrk1 was drained')).toEqual([
 			'wrk1 was drained because you ran docker node update --availability drain wrk1 on mgr2'
 		]);
 	});
 
-	test('nothing is its own reason, and no line has more than two', () => {
+	test('no event is its own cause, and no line has more than two causes', () => {
 		let told = 0;
 		for (const event of events) {
 			const reasons = reasonsOf(event, (seq) => bySeq.get(seq));

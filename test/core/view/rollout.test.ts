@@ -46,7 +46,7 @@ describe('the Rollout diagram', () => {
 		expect(said(story.do('true', 600))).toContain('1 task is running after earlier failures');
 	});
 
-	it('turns around when a rollback is rolled back', () => {
+	it('swaps the old and new versions when a rollback is rolled back', () => {
 		const story = web().do('docker service update -d --image nginx:latest web', 60);
 		story.do('docker service rollback -d web', 6).do('docker service rollback -d web', 60);
 		expect(viewOf(story).rollout!.update).toMatchObject({ old: ['alpine'], wanted: 'latest' });
@@ -69,7 +69,7 @@ describe('the Rollout diagram', () => {
 		expect(said(story.do('docker service update -d --force web', 40))).not.toContain('changes');
 	});
 
-	it('sends a task requests after a power cut, while its node is not yet Down', () => {
+	it('shows that a task still gets requests after a power cut, before its node is marked Down', () => {
 		const story = web().do('fault power off wrk1', 2);
 		expect(said(story)).toMatch(/wrk1 lost power.*Marking wrk1 Down in \d+ s/);
 		const { end, routed, waits } = viewOf(story.do('true', 60)).rollout!.culprit!;
@@ -77,7 +77,7 @@ describe('the Rollout diagram', () => {
 		expect(routed[0]!.to).toBeLessThan(waits[0]!.to);
 	});
 
-	it("tells a stop by the node's Docker from one by the swarm", () => {
+	it("distinguishes a stop by the node's Docker from a stop by the swarm", () => {
 		expect(said(web().do('fault stop wrk1', 2))).toContain("the managers hadn't asked for that");
 	});
 
@@ -96,12 +96,12 @@ describe('the Rollout diagram', () => {
 		expect(story.do('docker service rm loop web').world.view.rollouts!.lives.size).toBe(0);
 	});
 
-	it('stays with a service that has used up its restarts', () => {
+	it('keeps showing a service that has used up its restarts', () => {
 		const story = Story.swarm(1, 0).do('docker service create -d --name api --restart-max-attempts 2 alpine false', 90);
 		expect(said(story.do(WEB))).toMatch(/^api: .*the restart policy allows no replacement/);
 	});
 
-	it('is the same at high speed and in a copy, and hidden from managers and in incidents', () => {
+	it("is the same at high speed and in a copy, and is hidden in managers' views and incidents", () => {
 		const story = Story.swarm(1, 2);
 		const { view, sim } = story.world;
 		const events: SeenEvent[] = [...sim.trace.retained];
@@ -119,7 +119,7 @@ describe('the Rollout diagram', () => {
 			expect(JSON.stringify(rolloutText(viewOf(story), language))).not.toMatch(/undefined|NaN/);
 	});
 
-	it("changes neither a trace's hash and numbers, nor the time that goals see", () => {
+	it("doesn't affect the trace's hash, its sequence numbers, or the time that goals see", () => {
 		const trace = new Trace({ now: 5 });
 		const view = new ClusterView();
 		trace.listen((event) => view.apply(event));

@@ -34,12 +34,12 @@ test.each([
 	expect(shown(incidentView(view))).toEqual([]);
 });
 
-test('a setting goes when it stops being the trouble', () => {
+test('a setting is hidden once it no longer causes a problem', () => {
 	const story = Story.swarm(1, 0).do(`${CREATE} --constraint node.labels.db==true nginx`, 2);
 	expect(shown(story.do('docker node update --label-add db=true mgr1').world.view)).toEqual([]);
 });
 
-test("tasks on a full network wait for an address, which an open incident doesn't say", () => {
+test('tasks on a full network are shown as waiting for an address, except in an unsolved incident', () => {
 	const { view } = Story.swarm(1, 0).do(
 		`docker network create -d overlay --subnet 10.9.0.0/29 tiny; ${CREATE} --network tiny nginx; sleep 5; docker service scale -d web=5`
 	).world;

@@ -8,7 +8,7 @@ import { DEFAULT_NETWORK, numberedMachines, type ClusterShape } from '../../../s
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 
-/** A world that something happens in, told as the explanation line tells it. */
+/** A test world with helpers to run commands and read the resulting explanations. */
 export class Story {
 	readonly world: World;
 
@@ -20,7 +20,10 @@ export class Story {
 		return new Story({ machines: numberedMachines(managers, workers), formed, network: DEFAULT_NETWORK });
 	}
 
-	/** `fault stop mgr1`, `wrk1$ docker ps`, or a command for mgr1, with a lesson's placeholders; then so many seconds pass. */
+	/**
+	 * Runs `fault stop mgr1`, `wrk1$ docker ps` or a plain command on mgr1, then advances time by `seconds`. A lesson's
+	 * placeholders are filled in.
+	 */
 	do(line: string, seconds = 30): this {
 		const { world } = this;
 		const [, machine = 'mgr1', command = line] = /^([\w-]+)\$ ([^]*)$/.exec(line) ?? [];
@@ -30,7 +33,7 @@ export class Story {
 		return this;
 	}
 
-	/** The whole story of the last event whose line begins with `start`, from what began it to what it led to. */
+	/** Returns the causal chain of the last event whose explanation begins with `start`, from root cause to last effect. */
 	chain(start: string): string[] {
 		const { retained: kept } = this.world.sim.trace;
 		const last = kept.findLast((event) => explain(event, 'en').startsWith(start));
@@ -38,7 +41,7 @@ export class Story {
 		return kept.filter(({ seq }) => links.has(seq)).map((event) => explain(event, 'en'));
 	}
 
-	/** The lines that begin with `start`: what happened, because of what, and because of what that. */
+	/** Returns the explanations that begin with `start`, each with up to two causes. */
 	lines(start = '', language: Language = 'en'): string[] {
 		const bySeq = new Map<number, SeenEvent>(this.world.sim.trace.retained.map((event) => [event.seq, event]));
 		const joints = language === 'en' ? [' because ', ' after '] : ['，因为', '，起因是'];

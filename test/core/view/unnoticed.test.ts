@@ -1,4 +1,4 @@
-// What the diagrams show while the managers don't know it yet, or can't know it: each in a small world of its own.
+// Tests how diagrams show changes that the managers haven't noticed yet, or can't notice.
 import { expect, test } from 'vitest';
 import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
 import { ingressText } from '../../../src/languages/narration/ingress-text.ts';
@@ -48,7 +48,7 @@ test('tasks on a node that is cut off go on running, and the diagram shows it', 
 	expect(all.map((task) => CLUSTER_TEXTS.en.replicas.line(task, story.world.view.now))).toContain('still running');
 });
 
-test('a manager is a manager whatever address it advertises, and there is no swarm once its files are deleted', () => {
+test('a manager is recognized whatever address it advertises, and its swarm disappears once its files are deleted', () => {
 	const story = Story.swarm(1, 0, false).do('docker swarm init --advertise-addr 203.0.113.7', 5);
 	const managers = (): [string, string, number][] =>
 		raftView(story.world.view, shapeOf).managers.map(({ machine, role, lastIndex }) => [machine, role, lastIndex]);
@@ -65,7 +65,7 @@ test('a manager is a manager whatever address it advertises, and there is no swa
 	);
 });
 
-test('a request that nobody answered is shown as such as soon as its client gives up', () => {
+test('a request is shown as unanswered as soon as its client gives up', () => {
 	const story = Story.swarm(1, 1).do(
 		'docker service create -d --name web -p 80:80 --constraint node.role==worker nginx'
 	);

@@ -1,10 +1,10 @@
-// Versions of a service's tasks: only what makes an update replace tasks makes a new one. Each in a small world of its own.
+// Tests the version labels of tasks. Only a change that replaces tasks creates a new version.
 import { expect, test } from 'vitest';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas/replicas.ts';
 import { Story } from './story.ts';
 
 const view = ({ world }: Story): ReplicasViewModel => replicasView(world.view, () => 'worker');
-/** What the tasks of each image are called: 'httpd:2.2.32 2.2.32'. */
+/** Returns each image with its tasks' version label, such as 'httpd:2.2.32 2.2.32'. */
 const versions = (story: Story): string[] =>
 	[
 		...new Set(view(story).columns.flatMap(({ tasks }) => tasks.map(({ version, image }) => `${image} ${version}`)))
@@ -14,7 +14,7 @@ const slots = (story: Story): string[] => view(story).services[0]!.slots.map(({ 
 const web = (): Story =>
 	Story.swarm(1, 2).do('docker service create -d --name web --replicas 4 --update-delay 20s httpd:2.2.32');
 
-test('the same update again and a rollback leave the versions of the running tasks alone', () => {
+test("repeating an update or rolling back doesn't change the versions of running tasks", () => {
 	const story = web().do('docker service update -d --image httpd:2.4.16 web', 10);
 	const labels = ['httpd:2.2.32 2.2.32', 'httpd:2.4.16 2.4.16'];
 	expect(versions(story)).toEqual(labels);
@@ -24,7 +24,7 @@ test('the same update again and a rollback leave the versions of the running tas
 	}
 });
 
-test('all are updated in the end, though the last change was only one of the delay', () => {
+test('all tasks end up on the new version, even if the delay is changed during the update', () => {
 	const story = web().do('docker service update -d --image httpd:2.4.16 web', 10);
 	story.do('docker service update -d --update-delay 5s web', 3);
 	const { update } = view(story).services[0]!;
@@ -51,14 +51,14 @@ test('new constraints only replace the tasks whose nodes do not meet them', () =
 	expect(slots(story)).toEqual(['', '', '', '']);
 });
 
-test('going back to the first tag keeps the tags as names, though only the first one has a digest', () => {
+test('returning to the first tag keeps tags as version labels, even though only the first has a digest', () => {
 	const story = Story.swarm(1, 2).do('docker service create -d --name web nigelpoulton/tu-demo:v1', 60);
 	for (const tag of ['v2', 'v1'])
 		story.do(`docker service update -d --no-resolve-image --image nigelpoulton/tu-demo:${tag} web`, 60);
 	expect(slots(story)).toEqual(['v1']);
 });
 
-test('a label stays when the history is cleared, and comes back with a rollback', () => {
+test('a version label survives pruning of the task history, and returns after a rollback', () => {
 	const story = Story.swarm(1, 2).do('docker swarm update --task-history-limit 1');
 	story.do('docker service create -d --name web --replicas 2 --update-delay 20s httpd:2.2.32', 60);
 	for (const n of [2, 3, 4]) {

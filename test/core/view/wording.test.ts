@@ -1,4 +1,4 @@
-// What the diagrams say, where newcomers drew the wrong conclusion from it.
+// Checks diagram texts that could easily mislead a newcomer.
 import { expect, test } from 'vitest';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
@@ -27,7 +27,7 @@ test('an update names the image only if it changes it, and a rollback has its ow
 	expect(headline(story)).toBe('updating, 2 tasks at a time, 10 s apart, old task stops first');
 	expect(replicasText(replicasView(story.world.view, shapeOf), 'en').sentence).toContain('web is being updated, 2');
 	expect(replicasText(replicasView(story.world.view, shapeOf), 'zh-CN').sentence).toContain('服务 web 正在更新，');
-	// Not all of them, though all have this image already.
+	// Not all tasks count as updated, even though they all have this image already.
 	expect(bandIn(story).update!.updated).toBeLessThan(4);
 	story.do('', 60);
 	expect(bandIn(story).update).toBeUndefined();
@@ -36,7 +36,7 @@ test('an update names the image only if it changes it, and a rollback has its ow
 	expect(headline(story)).toBe('rolling back to nginx:1.27, one task at a time, old task stops first');
 });
 
-test('the leader has the votes of its election only as long as there are as many managers', () => {
+test("the leader's vote count is only shown while the number of managers is unchanged", () => {
 	const story = Story.swarm(1, 0).do('');
 	const under = (): string => {
 		const { managers } = raftView(story.world.view, shapeOf);
@@ -65,7 +65,7 @@ test('a swarm whose last manager has left still has nodes, which go on running t
 	expect(replicasView(story.world.view, shapeOf).abandoned).toEqual([]);
 });
 
-test('a proxy answers because it was asked, not because a task behind it was next in the rotation', () => {
+test("a proxy's response is attributed to the request, not to the rotation of the tasks behind it", () => {
 	const story = Story.swarm(1, 1)
 		.do('docker service create -d --name web -p 80:80 --replicas 2 nginx')
 		.do(
@@ -81,7 +81,7 @@ test('a proxy answers because it was asked, not because a task behind it was nex
 	expect(story.chain('lb on mgr1 answered')).toContain('mgr1 passed request 1 to its own container');
 });
 
-test('without the data of all managers there is no swarm', () => {
+test('no swarm is shown once all managers have lost their data', () => {
 	const story = Story.swarm(2, 1).do('');
 	for (const name of ['mgr1', 'mgr2']) story.do(`${name}$ service docker stop`, 5);
 	expect(raftView(story.world.view, shapeOf).managers).toHaveLength(2);
@@ -89,7 +89,7 @@ test('without the data of all managers there is no swarm', () => {
 	expect(raftView(story.world.view, shapeOf).managers).toEqual([]);
 });
 
-test('a request that a firewall drops on the way never reached the task', () => {
+test("a request that a firewall drops isn't shown as reaching the task", () => {
 	const story = Story.swarm(1, 1).do(
 		'docker service create -d --name web -p 80:80 --constraint node.role==worker nginx'
 	);
@@ -102,7 +102,7 @@ test('a request that a firewall drops on the way never reached the task', () => 
 	);
 });
 
-test('a machine that starts again is back in its swarm', () => {
+test('a restarted machine is described as back in its swarm', () => {
 	const story = Story.swarm(1, 1)
 		.do('')
 		.do('wrk1$ service docker restart')
@@ -115,7 +115,7 @@ test('a machine that starts again is back in its swarm', () => {
 	expect(story.lines('wrk1 is now a worker')).toHaveLength(1);
 });
 
-test('a machine that leaves its swarm and creates another one is no manager of the first', () => {
+test("a machine that leaves its swarm and creates another one isn't shown as a manager of the first", () => {
 	const story = Story.swarm(1, 1).do('').do('wrk1$ docker swarm leave').do('wrk1$ docker swarm init');
 	expect(story.lines('wrk1 created a new swarm')).toEqual([
 		'wrk1 created a new swarm because you ran docker swarm init on wrk1'
@@ -151,7 +151,7 @@ test('managers that are running but have no leader can’t change the swarm yet'
 	expect(CLUSTER_TEXTS.en.raft.gauge(quorum)).toBe('2 managers needed, 3 running, but no leader yet');
 });
 
-test('who loses an election loses it to the votes, not to a fault that has been repaired', () => {
+test('a lost election is attributed to the votes, not to a repaired fault', () => {
 	const fault: SeenEvent = { type: 'fault', text: 'partition mgr1 | mgr2 mgr3', seq: 1, t: 0, cause: 0 };
 	const why = 'refused by 2 of 3';
 	const lost = { type: 'raft.role', where: 'mgr1', role: 'follower', term: 18, leader: '', why } as const;

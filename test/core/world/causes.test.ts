@@ -1,5 +1,4 @@
-// What the explanation line gives as the reason of a task's state is the task's own container, also when an agent reports
-// the states of several tasks in one message.
+// A task's state must be attributed to its own container, even if an agent reports several tasks in one message.
 import { expect, test } from 'vitest';
 import type { TracedEvent } from '../../../src/core/sim/trace.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
@@ -18,7 +17,7 @@ const formedWorld = (seed: number, managers: number): World =>
 		end: 0
 	});
 
-test('a task runs because of its own container, whatever else ran in the same moment', () => {
+test('a running task is attributed to its own container, even if others start at the same moment', () => {
 	const world = formedWorld(3, 1);
 	world.run('mgr1', 'docker service create -d --name web --replicas 6 nginx', () => {});
 	world.sim.runUntil(world.sim.now + 30_000);
@@ -39,9 +38,9 @@ test('a task runs because of its own container, whatever else ran in the same mo
 	expect(told).toBe(6);
 });
 
-// The new leader can't remove the old one yet, as it has no connection to the third. It does so when the old leader's session
-// changes its node in the store. (`swarmlab fuzz cluster --seed 15484` found it.)
-test('a leader becomes a worker because somebody demoted it, whenever that becomes possible', () => {
+// The new leader can't remove the old one until it has a connection to the third manager. It retries when the old leader's
+// session updates its node in the store. Reproduces `swarmlab fuzz cluster --seed 15484`.
+test("a leader's delayed demotion is still attributed to the demote command", () => {
 	const world = formedWorld(3, 3);
 	const leader = world.view.leader()!.machine;
 	const [second, third] = ['mgr1', 'mgr2', 'mgr3'].filter((name) => name !== leader);

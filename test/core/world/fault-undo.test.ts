@@ -1,4 +1,4 @@
-// Every fault is as easy to undo as it was to cause, and the list of what's broken knows both.
+// Every fault can be undone with one command, which the list of active faults provides.
 import { expect, test } from 'vitest';
 import { fillCommand } from '../../../src/core/lesson/script/placeholders.ts';
 import { activeFaults } from '../../../src/core/view/diagnosis/active-faults.ts';
@@ -6,7 +6,7 @@ import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts
 import { parseFault } from '../../../src/core/world/fault.ts';
 import { Story } from '../view/story.ts';
 
-/** Faults, what the list then says of them, and how to undo them. */
+/** Each case has a fault, its text in the list of active faults, and the command that undoes it. */
 const FAULTS: readonly (readonly [fault: string, text: string, undo: string])[] = [
 	['stop wrk1', "Docker isn't running on wrk1", 'start wrk1'],
 	['kill wrk1', "Docker isn't running on wrk1", 'start wrk1'],
@@ -30,7 +30,7 @@ const FAULTS: readonly (readonly [fault: string, text: string, undo: string])[] 
 
 const plain = (text: string): string => text.replaceAll('\u202f', ' ');
 
-test('each fault can be undone by itself, and the same list says so in Chinese', () => {
+test('each fault can be undone separately, and is also listed in Chinese', () => {
 	const { world } = Story.swarm(3, 1);
 	const list = (): string[] => activeFaults(world.view).map((broken) => plain(CLUSTER_TEXTS.en.broken(broken)));
 	const pass = (): void => void world.sim.runUntil(world.sim.now + 4000);
@@ -48,7 +48,7 @@ test('each fault can be undone by itself, and the same list says so in Chinese',
 	console.log(`${FAULTS.length} faults, each with its inverse`);
 });
 
-test('undoing one fault leaves the others, and one word repairs them all', () => {
+test('undoing one fault leaves the others, and one command repairs them all', () => {
 	const { world } = Story.swarm(3, 1);
 	const wrong = FAULTS.filter(
 		([fault]) => !/^(kill|pause|power|drop mgr|delay|registry slow|clock wrk1 \+)/.test(fault)
@@ -65,7 +65,7 @@ test('undoing one fault leaves the others, and one word repairs them all', () =>
 	expect(world.view.leader()).toBeDefined();
 });
 
-test('a connection has two troubles at once, and "leader" is one of its ends', () => {
+test('a link can have two faults at once, and "leader" can name one of its ends', () => {
 	const { world } = Story.swarm(3, 0);
 	const leader = world.view.leader()!.machine;
 	const other = ['mgr1', 'mgr2', 'mgr3'].find((name) => name !== leader)!;
@@ -76,14 +76,14 @@ test('a connection has two troubles at once, and "leader" is one of its ends', (
 	expect(first).toMatchObject({ kind: 'link', delayMs: 200, loss: 0.3, isCut: false });
 });
 
-test('names with hyphens can be the ends of a connection', () => {
+test('a link fault accepts machine names with hyphens', () => {
 	const names = ['node-1', 'node-2', 'a'];
 	expect(parseFault('cut node-1-node-2', names, '')).toEqual({ type: 'cut', a: 'node-1', b: 'node-2' });
 	expect(parseFault('delay a-node-2 1s', names, '')).toMatchObject({ a: 'a', b: 'node-2' });
 	expect(() => parseFault('cut node-1-node-3', names, '')).toThrow('name two machines with a hyphen between them');
 });
 
-test('what follows from a fault is told as its consequence', () => {
+test("a fault's effects are attributed to that fault", () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web --constraint node.role==worker nginx');
 	story.do('fault fill disk wrk1', 1).do('docker service scale -d web=2', 8);
 	const line = story.lines('wrk1 rejected web.2')[0];
@@ -94,7 +94,7 @@ test('what follows from a fault is told as its consequence', () => {
 	);
 });
 
-test('a machine with a wrong clock can’t join, and says what it takes for invalid', () => {
+test("a machine with a wrong clock can't join, and reports the certificate as invalid", () => {
 	const story = Story.swarm(1, 1).do('wrk1$ docker swarm leave', 5);
 	const token = '{{worker-token}}';
 	const join = (): string => {
@@ -116,7 +116,7 @@ test('a machine with a wrong clock can’t join, and says what it takes for inva
 	expect(join()).toBe('This node joined a swarm as a worker.');
 });
 
-test('Tab offers what can follow', () => {
+test("Tab completes a fault's arguments", () => {
 	const { world } = Story.swarm(2, 1);
 	const { run } = {
 		run: (words: string[], word = '') => {
@@ -135,7 +135,7 @@ test('Tab offers what can follow', () => {
 	expect(run(['partition', 'mgr1'])).toEqual(['mgr2', 'wrk1']);
 });
 
-test('downloads take as many times longer as you choose', () => {
+test('downloads slow down by the chosen factor', () => {
 	const seconds = (fault: string): number => {
 		const { world } = Story.swarm(1, 0);
 		expect(world.fault(fault)).toEqual({});

@@ -1,4 +1,4 @@
-// What always holds in a swarm, in clusters that something unusual happens to.
+// Checks the swarm's invariants in unusual situations.
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { InvariantChecker } from '../../../src/core/world/invariants.ts';
@@ -23,7 +23,7 @@ function smallWorld(managers: number): { world: World; watch: InvariantChecker; 
 	return { world, watch: new InvariantChecker(world), run };
 }
 
-test.each([1, 3])('of %i managers one that leaves and begins a swarm of its own breaks no rule', (managers) => {
+test.each([1, 3])('invariants hold when one of %i managers leaves and creates its own swarm', (managers) => {
 	const { watch, run } = smallWorld(managers);
 	const before = watch.leaders;
 	run('docker swarm leave --force; docker swarm init');
@@ -32,7 +32,7 @@ test.each([1, 3])('of %i managers one that leaves and begins a swarm of its own 
 	expect(watch.leaders).toBeGreaterThan(before);
 });
 
-test('a node that leaves while its daemon is still starting has none to start', () => {
+test('a node that leaves while its daemon is still starting stays out of the swarm', () => {
 	const { world, run } = smallWorld(1);
 	const isUp = (): boolean => world.view.machines.get('mgr1')?.daemon === 'up';
 	world.fault('stop mgr1');
@@ -44,7 +44,7 @@ test('a node that leaves while its daemon is still starting has none to start', 
 	run('docker swarm init');
 });
 
-test('once the only manager goes on after a pause, its workers stay Ready', () => {
+test('once the only manager resumes after a pause, its workers stay Ready', () => {
 	const cluster = { machines: numberedMachines(1, 2), formed: true, network: DEFAULT_NETWORK };
 	const world = new World({
 		version: RECORDING_VERSION,

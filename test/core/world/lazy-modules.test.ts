@@ -24,7 +24,7 @@ const startOf = (era: EraId): Recording => ({
 
 /**
  * Types lines into a world that loads lazy modules on demand, then replays its recording with all modules loaded.
- * @param meanwhile typed on the other machine whenever the world stands still
+ * @param meanwhile text to type on the other machine whenever the world is waiting for a module
  * @returns names of the lazy modules in the order they were awaited
  */
 function live(start: Recording, lines: readonly string[], meanwhile = ''): string[] {
@@ -66,7 +66,7 @@ function live(start: Recording, lines: readonly string[], meanwhile = ''): strin
 }
 
 test.each(['28.2', '19.03', '1.12.3'] as const)(
-	'the first commands with Docker %s wait for none of the rest',
+	"the first commands with Docker %s don't wait for the remaining modules",
 	(era) => {
 		const start = startOf(era);
 		const awaited = live(start, ['docker swarm init', 'docker node ls', 'docker service ls']);
@@ -77,7 +77,7 @@ test.each(['28.2', '19.03', '1.12.3'] as const)(
 );
 
 test.each(['28.2', '1.12.3'] as const)(
-	'a world with Docker %s is the same if it has to wait while somebody types',
+	"typing while a module is loading doesn't change a run with Docker %s",
 	(era) => {
 		const start = startOf(era);
 		const lines = [
@@ -121,11 +121,11 @@ test.each([
 	'docker swarm init && docker swarm leave --force && systemctl restart docker',
 	'docker swarm init && docker service create --no-resolve-image nginx',
 	`docker swarm init && curl -f --unix-socket /var/run/docker.sock -H 'Content-Type: application/json' -d '{"TaskTemplate":{"ContainerSpec":{"Image":"nginx"}}}' http://d/v1.26/services/create`
-])('`%s` waits for all that it needs', (line) => {
+])('`%s` waits for all the modules that it needs', (line) => {
 	expect(live(startOf('28.2'), [line]).length).toBeGreaterThan(0);
 });
 
-test('a world whose driver loads nothing says which lazy module is missing, instead of standing still', () => {
+test("a world that can't load modules names the missing one instead of hanging", () => {
 	const { sim } = new World(startOf('28.2'));
 	const needs = function* () {
 		yield* new LazyModule('a table').load();
@@ -157,7 +157,7 @@ test("a solution's command runs to its end, although its lazy modules have to lo
 	}
 });
 
-test('a world can be made with the lazy modules that the page loads for its start', () => {
+test('the modules that the page loads at startup are enough to create a world', () => {
 	const { files } = findLessons(['lessons']);
 	const ofLessons = files
 		.filter(({ language }) => language === 'en')

@@ -13,7 +13,7 @@ const FOLDER = fileURLToPath(new URL('../../testdata/recordings/', import.meta.u
 
 interface Saved {
 	recording: unknown;
-	/** Where the commands run after the recording's end. */
+	/** The machine on which the commands in `ends` run after the replay. */
 	machine: string;
 	/** Command → its output. */
 	ends: Record<string, string>;
@@ -22,7 +22,7 @@ interface Saved {
 const files = readdirSync(FOLDER).filter((name) => name.endsWith('.json'));
 
 describe('recordings of version 0.1.0', () => {
-	test('are there', () => expect(files.length).toBeGreaterThan(8));
+	test('exist in the test data', () => expect(files.length).toBeGreaterThan(8));
 
 	test.each(files)('%s ends the same way', (name) => {
 		const saved = JSON.parse(readFileSync(FOLDER + name, 'utf8')) as Saved;

@@ -28,7 +28,7 @@ function replay(recording: Recording): World {
 	return world;
 }
 
-/** As saved and opened again. */
+/** Simulates saving a recording and opening it again. */
 const reopened = (recording: Recording): Recording => readRecording(JSON.stringify(recording));
 
 test('a recording stores the version that made it and how it ended, and a replay ends the same way', () => {
@@ -45,12 +45,12 @@ test('a recording stores the version that made it and how it ended, and a replay
 });
 
 test('a recording of version 0.1.0 can be continued, saved and opened again', () => {
-	// Without the fields that 0.1.0 didn't have. Its commands took no time, so scaling the service failed.
+	// Remove the fields that 0.1.0 didn't have. Its commands took no time, so scaling the service failed.
 	const { madeBy: _, outcome: __, ...old } = { ...start(), end: 24_000 };
 	const lines = `${CREATE}\rdocker service scale -d web=3\r`;
 	const world = replay(reopened({ ...old, inputs: [{ t: 4000, type: 'key', machine: 'mgr1', data: lines }] }));
 	expect(world.recording().outcome?.services).toEqual({ web: '2/2' });
-	// What people type from now on takes time.
+	// Commands typed after the old recording's end take time as usual.
 	type(world, `docker service update -d --publish-add 8081:81 web\ndocker service scale -d web=4\n`);
 	const recording = world.recording();
 	expect(recording.outcome?.services).toEqual({ web: '4/4' });

@@ -5,7 +5,7 @@ import { World } from '../../../src/common/eager-world.ts';
 test.each([
 	'tar -xzf /root/s.tgz -C /',
 	'mkdir /tmp/s; tar -xzf /root/s.tgz -C /tmp/s; cp -r /tmp/s/var/lib/docker/swarm /var/lib/docker'
-])('a backup that is restored over the files of a new swarm brings the old one back: %s', (restore) => {
+])("restoring a backup over a new swarm's files brings back the old swarm: %s", (restore) => {
 	const world = new World({
 		version: 1,
 		seed: 1,

@@ -4,10 +4,10 @@ import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 
 export interface StartedMachines {
-	/** Runs a command to its end. @returns what it prints, on both streams */
+	/** Runs a command to completion. @returns its stdout and stderr */
 	run(command: string, machine?: string): string;
 	wait(seconds: number): void;
-	/** What Swarmlab has said in its own voice. */
+	/** Returns the notes that Swarmlab itself has shown. */
 	notes(): string[];
 	view: World['view'];
 }

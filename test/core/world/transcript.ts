@@ -13,9 +13,9 @@ import { World } from '../../../src/common/eager-world.ts';
 import { run } from '../../harness/replay/play.ts';
 
 /**
- * Worlds as data files tell them: `cluster 3m2w [seed] [20.10]`, `machines a b [seed]` or `classic rc1` begins one; then `mgr1$ command`,
- * `wait 30s`, `fault stop mgr1`. What comes out has IDs, tokens and digests replaced by names of the same width, so
- * that tables keep their shape.
+ * Runs transcript files. `cluster 3m2w [seed] [20.10]`, `machines a b [seed]` or `classic rc1` starts a world, followed by
+ * lines such as `mgr1$ command`, `wait 30s` and `fault stop mgr1`. In the output, IDs, tokens and digests are replaced by
+ * names of the same width, so that tables stay aligned.
  */
 export class Transcript {
 	private world: World | undefined;
@@ -114,7 +114,7 @@ export class Transcript {
 	}
 }
 
-/** What a command that draws progress says again at every poll is kept once. */
+/** Removes the duplicate progress lines that a command prints at every poll. */
 function fold(text: string): string {
 	const lines = text.split('\n');
 	return lines

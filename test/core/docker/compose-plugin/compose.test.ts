@@ -1,4 +1,4 @@
-// What recordings can't show: keys on a terminal, Swarmlab's own words, limits, and a stack next to Compose.
+// Covers behaviour that the recordings can't: key presses, Swarmlab's own messages, limits, and differences from stacks.
 import { expect, test } from 'vitest';
 import { startProjectMachine, type ProjectMachine } from './machine.ts';
 import { screenOf } from './recording.ts';
@@ -12,7 +12,7 @@ function withFile(text: string, era: '19.03' | '28.2' | '29' = '29'): ProjectMac
 const IDLE = 'services: {web: {image: alpine, command: sleep 1000}}';
 const STATES = "docker compose ps -a --format '{{.Service}} {{.State}} {{.ExitCode}}'";
 
-test('Ctrl-C stops the containers, and a second one kills those that take their time', () => {
+test('Ctrl-C stops the containers, and a second one kills those that are still running', () => {
 	const machine = withFile(IDLE);
 	expect(machine.press('docker compose up\r', 3)).toContain('Attaching to web-1');
 	expect(machine.press('\x03', 2)).toContain('Gracefully Stopping... press Ctrl+C again to force');
@@ -22,7 +22,7 @@ test('Ctrl-C stops the containers, and a second one kills those that take their 
 	expect(machine.type('echo $?')).toContain('130');
 });
 
-test('Ctrl-C ends up while it still waits for a dependency', () => {
+test("Ctrl-C interrupts `up` while it's waiting for a dependency", () => {
 	const machine = withFile(`services:
   db: {image: alpine, command: sleep 1000, stop_grace_period: 1s, healthcheck: {test: "true", interval: 1h}}
   web: {image: alpine, depends_on: {db: {condition: service_healthy}}}`);
@@ -32,7 +32,7 @@ test('Ctrl-C ends up while it still waits for a dependency', () => {
 	expect(machine.run(STATES)).toBe('db exited 137\nweb created 0\n');
 });
 
-test('logs -f follows a container that is made again, and ends with Ctrl-C or with its reader', () => {
+test('logs -f follows a recreated container, and ends on Ctrl-C or a closed pipe', () => {
 	const machine = withFile(`services:
   web: {image: alpine, command: 'sh -c "while true; do echo $WORD; sleep 1; done"', stop_grace_period: 0s}`);
 	machine.run('WORD=old docker compose up -d');
@@ -45,7 +45,7 @@ test('logs -f follows a container that is made again, and ends with Ctrl-C or wi
 	expect(machine.press('', 3)).toBe('');
 });
 
-test('one file, two meanings: Compose reads .env and ignores placement, and a stack does the opposite', () => {
+test('Compose reads .env and ignores placement, and a stack does the opposite', () => {
 	const machine = withFile(`services:
   web:
     image: alpine
@@ -57,13 +57,13 @@ test('one file, two meanings: Compose reads .env and ignores placement, and a st
 	expect(machine.run('docker compose exec --index 2 web printenv COLOUR')).toBe('blue\n');
 	expect(machine.run("docker service ls --format '{{.Replicas}}'")).toBe('0/2\n');
 	expect(machine.run('docker service inspect other_web')).toContain('COLOUR=unset');
-	// Nobody replaces a container of Compose.
+	// Compose doesn't replace a removed container.
 	machine.run('docker rm -f shop-web-1; sleep 30');
 	expect(machine.run(STATES)).toBe('web running 0\n');
 	expect(machine.notes()).toEqual([]);
 });
 
-test("config's output becomes a stack once its name and the quotes of its ports are gone", () => {
+test('the output of `config` deploys as a stack after removing its name and unquoting its ports', () => {
 	const machine = withFile('services: {web: {image: nginx, ports: ["${PORT}:80"]}}', '28.2');
 	machine.run('echo PORT=8081 > .env');
 	expect(machine.run('docker compose config | docker stack deploy -c - shop')).toContain('published must be a integer');
@@ -76,7 +76,7 @@ test("config's output becomes a stack once its name and the quotes of its ports 
 	);
 });
 
-test('what we leave out says so: an error for commands and flags, and a note for keys', () => {
+test('unsupported commands and flags fail, and unsupported keys get a note', () => {
 	const machine = withFile(`services:
   web: {image: alpine, command: sleep 1000, post_start: [{command: "true"}], networks: {default: {ipv6_address: "::2"}}}`);
 	const refusals = {
@@ -102,7 +102,7 @@ test('Docker has had the plugin since 20.10', () => {
 	expect(withFile(IDLE).run('docker compose version')).toBe('Docker Compose version v5.5.1\n');
 });
 
-test('files with Windows line ends mean the same', () => {
+test('files with Windows line endings give the same result', () => {
 	const machine = withFile(
 		'services:\n  web:\n    image: nginx:$TAG\n    env_file: .env\n    command: |\n      a\n      b'
 	);

@@ -4,17 +4,17 @@ import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
 export interface ProjectMachine {
-	/** Runs a script to its end. @returns what it prints, on both streams */
+	/** Runs a script to completion. @returns its stdout and stderr */
 	run(script: string): string;
-	/** Presses keys on the terminal. @returns what it shows in the next seconds */
+	/** Presses keys on the terminal. @returns the output of the next `seconds` */
 	press(keys: string, seconds: number): string;
 	/** Runs a command on the terminal, for ten seconds. @returns its output, without the prompts around it */
 	type(command: string): string;
-	/** What Swarmlab has said in its own voice. */
+	/** Returns the notes that Swarmlab itself has shown. */
 	notes(): string[];
 }
 
-/** The only node of a swarm, with alpine on it, and with its shells in a project's directory. */
+/** Starts a single-node swarm that has the alpine image. Its shells start in the project's directory. */
 export function startProjectMachine(era: EraId, directory = '/root/shop'): ProjectMachine {
 	const cluster = { machines: numberedMachines(1, 0), formed: true, network: DEFAULT_NETWORK };
 	const world = new World({ version: RECORDING_VERSION, seed: 1, era, cluster, lesson: '', inputs: [], end: 0 });

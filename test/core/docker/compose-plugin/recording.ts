@@ -1,10 +1,10 @@
-/** Where the commands of a recording run, on the real machine and on ours. Its name is the project's. */
+/** The working directory for recorded commands, both real and simulated. Compose uses its name as the project name. */
 export const DIRECTORY = '/var/tmp/compose/shop';
 
-/** A case that begins with this is one command on a terminal of 80 columns and 24 rows. */
+/** Prefix for a case that runs a single command on an 80x24 terminal. */
 export const ON_TERMINAL = 'terminal: ';
 
-/** Output without what differs from run to run: times, IDs, and the version that the real program was built without. */
+/** Masks times and IDs, which differ between runs, and the version, which the recorded binary didn't have. */
 export function masked(output: string): string {
 	return output
 		.replace(/time="[^"]*"/g, 'time="…"')
@@ -13,7 +13,7 @@ export function masked(output: string): string {
 		.replace(/ +$/gm, '');
 }
 
-/** What a terminal shows in the end, with its colours as `<32>`, and with timers at zero. */
+/** Returns the terminal's final screen, with colours written as `<32>` and timers set to zero. */
 export function screenOf(output: string): string {
 	const lines: string[] = [];
 	for (const line of output.replaceAll('\x1b', '␛').split(/\r*\n/)) {

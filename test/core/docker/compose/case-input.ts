@@ -2,8 +2,8 @@ import type { ClientRun } from '../real-client.ts';
 import { shellWords } from '../shell-words.ts';
 
 /**
- * One case of a corpus: a command line, with variables before it, then files, each under `== NAME`. Text before the
- * first name is compose.yml; `== -` is standard input.
+ * Parses a test case: a command line with optional variables in front, then files, each under `== NAME`. Text before the
+ * first name is compose.yml, and `== -` is standard input.
  */
 export function parseCase(input: string): ClientRun {
 	const [line = '', ...rest] = input.split('\n');
@@ -34,7 +34,7 @@ export function parseCase(input: string): ClientRun {
 	return { argv: words, env, files, ...(stdin === undefined ? {} : { stdin }) };
 }
 
-/** What a run printed, as it stands in the corpus. */
+/** Formats a run's output the way the test data stores it. */
 export function outcomeText(outcome: { stdout: string; stderr: string; code: number }): string {
 	const stderr = outcome.stderr.replace(/\n$/, '').replace(/time="[^"]*"/g, 'time="…"');
 	return [

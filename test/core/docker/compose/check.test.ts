@@ -58,18 +58,18 @@ describe("Docker's errors", () => {
 		'services:\n  web: #!\n    user: x\n',
 		'services:\n  web:\n    user: x\n    image: NGINX #!\n',
 		'x-all: &all\n  image: nginx\n  tty: 3 #!\nservices:\n  web:\n    <<: *all\n'
-	])('are at their line, in the words of stack deploy: %j', (text) => {
+	])('have the right line number and the same message as stack deploy: %j', (text) => {
 		const errors = check(text).filter((finding) => finding.kind === 'error');
 		expect(errors.map(({ line }) => line)).toEqual(markedLines(text));
 		expect(flat(deployed(world, text))).toContain(flat(errors[0]!.message));
 	});
 
-	it('are all listed if the schema refuses several keys, without those that would only follow from them', () => {
+	it('list every key that the schema rejects, without follow-on errors', () => {
 		const text = 'services:\n  web:\n    image: [nginx] #!\n    mem_limit: 1g #!\n    port: 80 #!\nvolume: {} #!\n';
 		expect(check(text).map(({ line }) => line)).toEqual(markedLines(text));
 	});
 
-	it("are those of the machine's Docker version", () => {
+	it("match the machine's Docker version", () => {
 		const text = `version: "3.9"\n${WEB}`;
 		expect(check(text)).toEqual([]);
 		expect(manager('19.03').check(text)).toMatchObject([{ message: 'unsupported Compose file version: 3.9' }]);
@@ -87,7 +87,7 @@ describe("Docker's errors", () => {
 		expect(check(text)).toEqual([]);
 	});
 
-	it("aren't about what an override leaves to the file before it", () => {
+	it("aren't reported for keys that an override file inherits from its base file", () => {
 		const override = 'services:\n  web:\n    deploy:\n      replicas: 3\n';
 		deployed(world, WEB);
 		expect(check(override, '/root/compose.prod.yaml')).toEqual([]);
@@ -95,7 +95,7 @@ describe("Docker's errors", () => {
 	});
 });
 
-it('keys that Swarm ignores are found, also those that Docker says nothing about', () => {
+it("reports keys that Swarm ignores, even if Docker doesn't warn about them", () => {
 	const { world, check } = manager();
 	const text = `${WEB}    build: .\n    depends_on: [db]\n    container_name: web\n    restart: always
   db:\n    image: redis\n    restart: on-failure\n    tmpfs: /run\n    networks:\n      default:\n        ipv4_address: 10.1.0.3\n`;
@@ -114,7 +114,7 @@ it('keys that Swarm ignores are found, also those that Docker says nothing about
 });
 
 describe('suggestions', () => {
-	/** At the |. */
+	/** Returns the suggestions at the cursor, which is marked with `|`. */
 	const wordsAt = (text: string, newest = 13): string[] =>
 		suggestions(text.replace('|', ''), text.indexOf('|'), newest)?.options.map(({ word }) => word) ?? [];
 
@@ -139,7 +139,7 @@ describe('suggestions', () => {
 		[`${WEB}    # dep|`, []]
 	])('follow the schema in %j', (text, words) => expect(wordsAt(text)).toEqual(words));
 
-	it("leave out what's there, and what the file's or the client's version doesn't have", () => {
+	it('omit existing keys, and keys that are too new for the file or the client', () => {
 		expect(wordsAt(`${WEB}    |`)).toContain('init');
 		expect(wordsAt(`${WEB}    |`)).not.toContain('image');
 		expect(wordsAt(`version: "3.4"\n${WEB}    |`)).not.toContain('init');
@@ -147,7 +147,7 @@ describe('suggestions', () => {
 	});
 });
 
-it('every beginning of a file can be checked and completed, and findings stay inside it', () => {
+it('every prefix of a file can be checked and completed, and findings stay within its bounds', () => {
 	const { check } = manager();
 	const text = `---\nx-a: &a {tty: true}\n${WEB}    <<: [*a]\n    command: >\n      sh -c "x"\n    ports:\n    - - "80:80"\n    labels:\n      1: a\n      ? b\n...\n`;
 	for (let end = 0; end <= text.length; end++) {

@@ -10,7 +10,7 @@ import { outcomeText, parseCase } from './case-input.ts';
 /**
  * Goal: `docker stack config` prints what the real client prints for the same Compose files, mistakes included.
  * Method: the outputs in config-*.txt are those of the real client 28.2.2
- * (REAL_DOCKER=/usr/local/bin/docker REWRITE=1 fills them in anew).
+ * (REAL_DOCKER=/usr/local/bin/docker REWRITE=1 records them again).
  */
 
 const FILES = readdirSync(import.meta.dirname).filter((name) => /^config-.*\.txt$/.test(name));
@@ -19,7 +19,7 @@ test('there are Compose files to compare', () => {
 	expect(FILES.length).toBeGreaterThan(3);
 });
 
-test.each(FILES)('%s: every file is printed, or refused, as by the real client', async (name) => {
+test.each(FILES)('%s: each file gives the same output or error as with the real client', async (name) => {
 	const path = resolve(import.meta.dirname, name);
 	const real = new Map<string, string>();
 	if (REAL_DOCKER) {

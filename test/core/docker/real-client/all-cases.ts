@@ -5,5 +5,5 @@ import { images } from './images.ts';
 import { login } from './login.ts';
 import { system } from './system.ts';
 
-/** By family: the name of the file that holds what the real client did. */
+/** All cases by family. A family's name is also the name of its recording file. */
 export const ALL_CASES: Readonly<Record<string, readonly Case[]>> = { contexts, help, images, login, system };

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /**
- * Prints from which API version on the real client shows a command or a flag in its help screens: the source of
- * `api` on their rows.
+ * Prints the first API version at which the real client's help shows each command and flag. The `api` fields in our command
+ * tables come from this output.
  *
  *     npx tsx test/core/docker/real-client/api-versions.ts
  */

@@ -1,25 +1,25 @@
-/** What an engine answers, by 'GET /images/x/history' (no version, query left out). A list is used up one by one. */
+/** Engine responses, keyed like 'GET /images/x/history' (no version or query). A list gives one response per request. */
 export type Answers = Readonly<Record<string, Answer | readonly Answer[]>>;
 
 export interface Answer {
 	status?: number;
-	/** JSON; a list under `lines` is sent as a stream of JSON lines. Times: seconds since 1970 and '@-3600' an hour ago. */
+	/** A JSON body. Use `lines` for a stream of JSON lines. Times are Unix seconds, and '@-3600' means an hour ago. */
 	body?: unknown;
 	lines?: readonly unknown[];
-	/** Sent as it is. */
+	/** A raw body, sent unchanged. */
 	text?: string;
 	headers?: Readonly<Record<string, string>>;
 }
 
-/** Commands that a real client was given, with an engine that answers so. */
+/** Commands to run with the real client, and the responses that the engine gives. */
 export interface Case {
-	/** What a user would look for. */
+	/** The behaviour that the case covers, used as the test title. */
 	about: string;
-	/** Words split at blanks; '…' and "…" hold words together. Run one after another in the same home. */
+	/** Command lines, run in order in the same home directory. Arguments are split at spaces unless they're quoted. */
 	commands: readonly string[];
 	answers?: Answers;
 	stdin?: string;
-	/** In the home directory, before. */
+	/** Files in the home directory before the first command. */
 	files?: Readonly<Record<string, string>>;
 	env?: Readonly<Record<string, string>>;
 }
@@ -30,13 +30,13 @@ export interface RecordedRun {
 	stdout: string;
 	stderr: string;
 	exit: number;
-	/** 'POST /images/x/push?tag=1 {body}', and what stands in X-Registry-Auth, decoded. */
+	/** Requests in the form 'POST /images/x/push?tag=1 {body}', with the decoded X-Registry-Auth header. */
 	requests: string[];
-	/** In the home directory, afterwards: what has changed; null for what is gone. */
+	/** Files in the home directory that the command changed. Deleted files are null. */
 	files: Record<string, string | null>;
 }
 
-/** '@-60' in an answer: a minute before the command, in seconds since 1970; '@-60Z' as RFC 3339 text. */
+/** Expands relative times in a response: '@-60' becomes a minute ago in Unix seconds, and '@-60Z' the same in RFC 3339. */
 export function withTimes(value: unknown, nowMs: number): unknown {
 	return JSON.parse(
 		JSON.stringify(value).replace(/"@(-?\d+)(Z?)"/g, (_, seconds: string, asText: string) => {

@@ -15,7 +15,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
 	system: 'df events info prune',
 	volume: 'create inspect ls prune rm'
 };
-/** Their help screens come with a warning about the old builder. */
+/** Commands whose help screens include a warning about the legacy builder. */
 const BUILDS = ['build', 'image build'];
 
 export const help: readonly Case[] = Object.entries(COMMANDS).map(([group, names]) => ({

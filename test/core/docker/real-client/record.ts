@@ -18,7 +18,7 @@ import { ALL_CASES } from './all-cases.ts';
 import { decodedAuth, withTimes, type Answer, type Case, type RecordedRun } from './cases.ts';
 
 /**
- * Gives every case to the real client and writes down what it prints, asks and leaves in its home directory.
+ * Runs every case with the real client, and records its output, its requests and its changes to the home directory.
  * Needs root (for a mount namespace) and the client 28.2.2 on the path.
  *
  *     npx tsx test/core/docker/real-client/record.ts [FAMILY…]
@@ -122,7 +122,7 @@ async function recordCase(entry: Case): Promise<RecordedRun[]> {
 function run(command: string, entry: Case, home: string): Promise<{ stdout: string; stderr: string; exit: number }> {
 	const words = shellWords(command);
 	if (!words) throw new Error(`cannot split: ${command}`);
-	// In a mount namespace of its own the home directory is /root, whatever is shown of it.
+	// Mount the temporary home at /root in a private namespace, so that paths in the output are stable.
 	const script = 'mount --bind "$0" /root && cd /root && exec docker "$@"';
 	const child = spawn('unshare', ['-m', 'sh', '-c', script, home, ...words.slice(1)], {
 		env: { PATH: process.env['PATH'], HOME: '/root', DOCKER_HOST: 'unix:///root/engine.sock', ...entry.env },

@@ -18,7 +18,7 @@ function fileOf([first, ...overrides]: Source[]): StackFile {
 	return readStackFile(order, eraOf(order.swarm.era), new Redactor('')).file!;
 }
 
-/** Each scalar with its keys, as text. This uses another YAML library than the editor does. */
+/** Lists each scalar with its key path. For an independent check, this uses a different YAML library from the editor's. */
 function valuesIn(text: string): string[] {
 	const flat = (value: unknown, keys: string): string[] =>
 		typeof value === 'string'
@@ -42,7 +42,7 @@ test("edits only change the keys that they name, and keep the author's text", ()
 		for (const [i, text] of texts.entries()) {
 			for (const written of text.match(/# \w+|(one|two)[:=][^\r\n,}]*/g) ?? []) expect(after[i]).toContain(written);
 			expect(after[i]).not.toMatch(text.includes('\r') ? /[^\r]\n/ : /\r/);
-			// For Docker, the file's last line end is a part of a text block that ends there.
+			// If a block scalar ends the file, Docker treats the final newline as part of its value.
 			if (text.includes('|')) expect(after[i]!.endsWith(' more')).toBe(text.endsWith(' more'));
 			else expect(after[i]!.endsWith('\n')).toBe(text.endsWith('\n'));
 			if (text.startsWith('{')) expect(JSON.parse(after[i]!)).toHaveProperty('services');
@@ -63,7 +63,7 @@ test.for([
 	['image: redis', 'image: redis, deploy: {replicas: 2}', false],
 	['3.8', '3.9', false],
 	['replicas: 1', 'replicas: [', false]
-] as const)('changing %s to %s is within a patch: %s', ([from, to, isWithin]) => {
+] as const)("changing %s to %s stays within the patch's edits: %s", ([from, to, isWithin]) => {
 	const text =
 		'version: "3.8"\nservices:\n  web: {image: nginx, ports: ["80:80"], deploy: {replicas: 1, labels: {at: 03:30, mode: 0440}}}\n  db: {image: redis}';
 	const edits = [
@@ -74,7 +74,7 @@ test.for([
 	expect(changesOnly(fileOf(before), [before, sourcesOf(text.replace(from, to))], 'web', edits)).toBe(isWithin);
 });
 
-test.for(['\n', '\r\n'])("a last line isn't shown as changed when it gets the line end %j", (end) => {
+test.for(['\n', '\r\n'])("the last line isn't shown as changed if it only gains the line ending %j", (end) => {
 	const text = ['web:', '  environment:', '    DB_PASSWORD: x'].join(end);
 	const [change] = changedRows(sourcesOf(text), sourcesOf(`${text}${end}  init: true`));
 	expect(change!.rows.map((row) => row.sign + row.text)).toEqual([' web:', '+  init: true']);

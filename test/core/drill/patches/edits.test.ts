@@ -202,18 +202,18 @@ test.each(CASES)('an edit keeps the rest of a file with %s', (_, edit, diff) => 
 	}
 });
 
-test('a text block that is copied to the end of the file keeps its last line end', () => {
+test('a block scalar that is copied to the end of the file keeps its final newline', () => {
 	const text = 'x-a: &a\n  deploy:\n    replicas: 1\n    labels:\n      a: |\n        b\nservices:\n  web:\n    <<: *a';
 	expect(textsAfter([text], REPLICAS)![0]).toMatch(/replicas: 2\n.*\n +a: \|\n +b\n$/);
 });
 
-test("leaves variables alone, and values that aren't only this service's", () => {
+test("doesn't edit variables, or values that are shared with another service", () => {
 	expect(textsAfter(['services: {web: {deploy: {replicas: "${N}"}}}'], REPLICAS)).toBeUndefined();
 	const shared = 'services: {web: {deploy: {replicas: &n 1}}, db: {deploy: {replicas: *n}}}';
 	expect(textsAfter([shared], REPLICAS)).toBeUndefined();
 });
 
-test('changes the file that has the key, and the version of all', () => {
+test('edits the file that has the key, and raises the version of every file', () => {
 	const file = (minor: number, web: string): string => `version: "3.${minor}"\nservices: {web: {${web}}}`;
 	expect(textsAfter([file(2, 'deploy: {}'), file(2, 'image: nginx')], ORDER)).toEqual([
 		file(4, 'deploy: {update_config: {order: start-first}}'),
@@ -221,7 +221,7 @@ test('changes the file that has the key, and the version of all', () => {
 	]);
 });
 
-test("Docker's loader reads the new value, and the same for all other services", () => {
+test("Docker's loader sees the new value, and no change in other services", () => {
 	const servicesIn = (text: string): Record<string, object> =>
 		parseCompose(text, eraOf(DEFAULT_ERA).capabilities.compose)['services'] as Record<string, object>;
 	let count = 0;

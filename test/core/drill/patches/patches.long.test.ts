@@ -109,7 +109,7 @@ test.for([
 	expect(addedTo(text, report)).not.toMatch(cause === 'noRollback' ? /rollback/ : /start-first|replicas|parallelism/);
 });
 
-test.for([1, 2, 3])('a patch holds on a single node that takes %i tasks', (most) => {
+test.for([1, 2, 3])('a patched stack still works on a single node with max_replicas_per_node %i', (most) => {
 	const text = stackOf(...WEB, `deploy: {placement: {max_replicas_per_node: ${most}}}`);
 	const patched = withPatches(text).patched!.sources[0]!.text;
 	expect([patched.includes('start-first'), patched.includes('replicas: 2')]).toEqual([most > 1, most > 2]);

@@ -66,7 +66,7 @@ const LAYOUTS: ((deploy: string) => string[])[] = [
 	(deploy) => [services(IMAGE), `${base(deploy)}\n${services('<<: *base')}`]
 ];
 
-/** Stack files with edits for their service `web`. It has the labels `one` and `two`. */
+/** Random stack files with edits for the service `web`, which has the labels `one` and `two`. */
 export const randomStack: fc.Arbitrary<{ texts: string[]; edits: Edit[] }> = fc
 	.record({
 		scalars: fc.tuple(fc.constantFrom(...SCALARS), fc.constantFrom(...SCALARS)),

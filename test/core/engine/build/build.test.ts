@@ -1,11 +1,11 @@
-// What can't be compared with the recorded builders: our images' programs, stand-ins, and BuildKit's newer parts.
+// Covers behaviour that the recorded builds can't: our images' programs, stand-ins, and newer BuildKit features.
 import { expect, test } from 'vitest';
 import { machines } from './machines.ts';
 
 const write = (name: string, text: string): string => `cat > ${name} <<'END'\n${text}\nEND`;
 const dockerfile = (text: string): string => write('Dockerfile', text);
 
-test("a built image has its base's programs, and what RUN has installed", () => {
+test('a built image has the programs of its base image and those that RUN installed', () => {
 	const { sh, wait, notes } = machines('29');
 	sh(write('start.sh', '#!/bin/sh\necho "$GREETING" > /usr/share/nginx/html/index.html\nexec "$@"'));
 	sh(
@@ -27,7 +27,7 @@ CMD ["nginx", "-g", "daemon off;"]`)
 	expect(notes()).toBe('');
 });
 
-test("an image that's built on a lesson's image runs that one's program", () => {
+test("an image built on a lesson's image runs the base image's program", () => {
 	const replies = { '/': { status: 200, type: 'text/plain', body: 'from the lesson' } };
 	const image = {
 		name: 'course/app',
@@ -105,7 +105,7 @@ const UNFINISHED: Readonly<Record<string, readonly [dockerfile: string, what: st
 };
 
 test.for(Object.keys(UNFINISHED))(
-	'%s: what we cannot run gets a note, and the image is a stand-in, also after save and load',
+	"%s: a step that we can't run gets a note and makes the image a stand-in, even after save and load",
 	(name) => {
 		const [text, what] = UNFINISHED[name]!;
 		const { sh, wait, notes } = machines();
@@ -122,7 +122,7 @@ test.for(Object.keys(UNFINISHED))(
 	}
 );
 
-test('a command that the real image lacks, too, ends the build', () => {
+test("the build fails on a command that the real image doesn't have either", () => {
 	const { sh, notes } = machines();
 	const { stderr, code } = sh("printf 'FROM alpine\\nRUN npm install' | docker build -");
 	expect([stderr, code]).toEqual([expect.stringMatching(/npm: not found[^]*exit code: 127\n$/), 1]);
@@ -139,7 +139,7 @@ test('the cache shows in system df, and is gone after a prune', () => {
 	expect(sh('docker builder prune -af; docker buildx build .').stderr).not.toContain('CACHED');
 });
 
-test("the terminal's last picture has a line for each step, and the warnings follow", () => {
+test('the final screen has a line for each step, followed by the warnings', () => {
 	const { sh } = machines();
 	sh(dockerfile('FROM alpine as base\nRUN echo hidden\nCMD echo'));
 	const { stderr } = sh('docker pull alpine; docker build --progress tty -t x .');
@@ -154,7 +154,7 @@ test("the terminal's last picture has a line for each step, and the warnings fol
 	);
 });
 
-test('what is left out says so', () => {
+test("unsupported features say that they aren't simulated", () => {
 	const { sh, notes } = machines();
 	sh(dockerfile('FROM alpine\nADD https://example.com/a /a'));
 	expect(sh('docker build .').stderr).toMatch(/\nswarmlab does not simulate ADD from a URL\n$/);
@@ -164,7 +164,7 @@ test('what is left out says so', () => {
 	expect(notes()).toMatch(/--cache-from[^]*other platforms[^]*doesn't know the image somebody\/thing:latest/);
 });
 
-test('values and configurations that grow without end reach a limit', () => {
+test('values and configurations that grow endlessly hit a limit', () => {
 	const { sh } = machines();
 	for (const name of ['ENV', 'ARG']) {
 		sh(dockerfile(`FROM alpine\n${`${name} A=x$A$A\n`.repeat(40)}`));
@@ -174,7 +174,7 @@ test('values and configurations that grow without end reach a limit', () => {
 	expect(sh('docker build -q .').stderr).toMatch(/^swarmlab: a process can use/);
 });
 
-test('a build ends with its client', () => {
+test('a build stops when its client exits', () => {
 	const { sh, wait } = machines();
 	sh("printf 'FROM alpine\\nRUN sleep 1000' > Dockerfile; timeout 5 docker build .");
 	wait(1);

@@ -12,7 +12,7 @@ interface Machines {
 	notes: () => string;
 }
 
-/** A swarm of one manager and so many workers. */
+/** Starts a swarm with one manager and the given number of workers. */
 export function machines(era: EraId = DEFAULT_ERA, workers = 0, images: ScriptedImage[] = []): Machines {
 	const world = new World({
 		version: RECORDING_VERSION,

@@ -1,4 +1,4 @@
-// docker build against what the real builders print for the same commands (testdata/build).
+// Compares docker build with the output of the real builders for the same commands (testdata/build).
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { EraId } from '../../../../src/core/era/era.ts';
@@ -20,11 +20,11 @@ const plain = (line: string): string =>
 	line.replace(/\b[0-9a-f]{12}\b|\b[0-9a-f]{64}\b/g, 'ID').replace(/lstat \/\S+\//, 'lstat DIRECTORY/');
 
 test('the classic builder prints what the real one prints', () => {
-	// The real client reports how much it had read last, which is the size of the archive give or take a block.
+	// Mask the context size: the real client prints its last progress value, which can be off by a block.
 	compare('classic', '20.10', (lines) => lines.map((line) => line.replace(/(Docker daemon) +\d+\.\d+kB/, '$1 SIZE')));
 });
 
-/** The recorded engine has BuildKit 0.8. These are its words and today's, from BuildKit's source. */
+/** Maps the messages of the recorded BuildKit 0.8 to the current ones, taken from BuildKit's source. */
 const REWORDED: readonly (readonly [RegExp, string])[] = [
 	[
 		/rpc error: code = Unknown desc = failed to solve with frontend dockerfile\.v0: (failed to create LLB definition: )?/,
@@ -46,10 +46,10 @@ const REWORDED: readonly (readonly [RegExp, string])[] = [
 	[/\[2\/1\] COPY/, '[2/2] ONBUILD COPY']
 ];
 
-test('BuildKit takes the same steps as the real one, from its cache or not, and ends in the same way', () => {
+test('BuildKit has the same steps, cache hits and outcome as the real one', () => {
 	compare('buildkit', '29', (lines) => {
 		const reworded = lines.map((line) => REWORDED.reduce((text, [old, today]) => text.replace(old, today), line));
-		// The real one works on several steps at once, so they come in any order.
+		// Real BuildKit runs steps in parallel, so their order varies.
 		const steps = new Set<string>();
 		for (const line of reworded) {
 			const [, number, title] = /^! (#\d+) (\[.*\d\] (?!FROM).*)/.exec(line) ?? [];

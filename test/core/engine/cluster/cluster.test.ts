@@ -61,7 +61,7 @@ const SPEC = {
 	Mode: { Replicated: { Replicas: 1 } }
 };
 
-describe('what the user means', () => {
+describe('looking up objects', () => {
 	const asked = (): Bench => {
 		const all = bench();
 		all.swarm.tables.service.push(service('web2', 'webby'), service('abc1', 'web'), service('abc2', 'other'));
@@ -76,7 +76,7 @@ describe('what the user means', () => {
 		['abc2', 200, 'abc2'],
 		['abc', 400, 'service abc is ambiguous (2 matches found)'],
 		['WEB', 404, 'service WEB not found']
-	])('service %s: full ID, exact name, beginning of an ID, in this order', (term, status, expected) => {
+	])('service %s is resolved by full ID, then exact name, then ID prefix', (term, status, expected) => {
 		const { status: got, body } = asked().call(`GET /services/${term}`);
 		const { ID: id, message } = body as { ID?: string; message?: string };
 		expect([got, id ?? message]).toEqual([status, expected]);
@@ -97,7 +97,7 @@ describe('what the user means', () => {
 });
 
 describe('filters', () => {
-	test('of services match beginnings of names and IDs, labels and modes', () => {
+	test('service filters match name prefixes, ID prefixes, labels and modes', () => {
 		const { call, swarm } = bench();
 		const spec = service('x', 'x').spec;
 		swarm.tables.service.push(
@@ -107,7 +107,7 @@ describe('filters', () => {
 		);
 		const found = (value: unknown) => ids(call(`GET /services?${filters(value)}`));
 		expect(found({ name: ['web'] })).toEqual(['a1', 'b1']);
-		// Asked by name, a list is in the order of names.
+		// A list that's filtered by name is also sorted by name.
 		expect(found({ name: ['webb', 'all'] })).toEqual(['c1', 'b1']);
 		expect(found({ id: { a: true } })).toEqual(['a1']);
 		expect(found({ label: ['tier'] })).toEqual(['a1']);
@@ -116,7 +116,7 @@ describe('filters', () => {
 		expect(found({ mode: ['replicated'], name: ['webby'] })).toEqual(['b1']);
 	});
 
-	test('of nodes tell engine labels from node labels', () => {
+	test('node filters distinguish engine labels from node labels', () => {
 		const { call, swarm } = bench();
 		const labelled = node('n2', 'wrk2');
 		swarm.tables.node.push(node('n1', 'wrk1'), {
@@ -133,7 +133,7 @@ describe('filters', () => {
 		expect(found({ membership: ['pending'] })).toEqual([]);
 	});
 
-	test('of tasks take services and nodes by name, and leave out attachments of single containers', () => {
+	test("task filters accept service and node names, and omit standalone containers' attachments", () => {
 		const { call, swarm } = bench();
 		swarm.tables.service.push(service('s1', 'web'));
 		swarm.tables.node.push(node('n1', 'wrk1'));
@@ -169,7 +169,7 @@ describe('filters', () => {
 });
 
 describe('services', () => {
-	test('status counts what runs, whatever was wished, and jobs by their last run', () => {
+	test("status counts running tasks regardless of desired state, and only a job's latest run", () => {
 		const { call, swarm } = bench();
 		const { annotations, task: template } = service('x', 'x').spec;
 		swarm.tables.service.push(
@@ -197,7 +197,7 @@ describe('services', () => {
 		]);
 	});
 
-	test('without a name one is made up; networks become IDs; credentials go along', () => {
+	test('create generates a missing name, resolves networks to IDs and passes on credentials', () => {
 		const { call, swarm } = bench();
 		swarm.tables.network.push(overlay('net1', 'uber-net'));
 		const template = { ...SPEC.TaskTemplate, Networks: [{ Target: 'uber-net', Aliases: ['db'] }] };
@@ -222,7 +222,7 @@ describe('services', () => {
 		]);
 	});
 
-	test('a network of one engine alone is refused, an unknown one is not found', () => {
+	test("a local network is refused, and an unknown one isn't found", () => {
 		const { call, swarm } = bench({
 			backend: {}
 		});
@@ -238,7 +238,7 @@ describe('services', () => {
 		expect(create('bridge').status).toBe(201);
 	});
 
-	test('a client before 1.30 has the manager ask the registry', () => {
+	test('for clients before API 1.30, the manager queries the registry', () => {
 		const { call, swarm } = bench();
 		expect(call('POST /services/create', SPEC, { version: '1.29' }).body).toEqual({
 			ID: 'createService-id',
@@ -255,7 +255,7 @@ describe('services', () => {
 		]);
 	});
 
-	test('an update without credentials keeps those of the spec, and a rollback says so', () => {
+	test("an update without credentials keeps the spec's credentials, and the rollback option is passed on", () => {
 		const { call, swarm } = bench();
 		const old = service('s1', 'web');
 		old.spec.task = { container: { image: 'nginx', pullOptions: { registryAuth: 'old=' } } };
@@ -311,7 +311,7 @@ describe('the swarm', () => {
 		expect(bench().call('POST /swarm/init', request)).toMatchObject({ status, body: { message } });
 	});
 
-	test("SwarmKit errors carry their code, the daemon's own do not", () => {
+	test("SwarmKit's errors include their code, but the daemon's own errors don't", () => {
 		const { call, swarm } = bench();
 		swarm.refusal = new SwarmError('FailedPrecondition', "node x is not down and can't be removed");
 		expect(call('DELETE /nodes/x')).toMatchObject({
@@ -325,7 +325,7 @@ describe('the swarm', () => {
 		});
 	});
 
-	test('info tells the swarm behind the runtimes', () => {
+	test('info has the swarm section after the runtimes', () => {
 		const { call } = bench();
 		expect(JSON.stringify(call('GET /info').body)).toBe(
 			'{"ID":"x","DefaultRuntime":"runc","Swarm":{"NodeID":"h8hs1a5fiqcj8l252uoubbcw3","NodeAddr":"10.0.0.1","LocalNodeState":"active","ControlAvailable":true,"Error":"","RemoteManagers":[{"NodeID":"h8hs1a5fiqcj8l252uoubbcw3","Addr":"10.0.0.1:2377"}]},"Warnings":null}'
@@ -334,21 +334,21 @@ describe('the swarm', () => {
 });
 
 describe('networks', () => {
-	test("the swarm's come first, then the engine's own", () => {
+	test('swarm networks are listed before local ones', () => {
 		const { call, swarm } = bench();
 		swarm.tables.network.push(overlay('net1', 'uber-net'), overlay('h1', 'host'));
 		const names = (call('GET /networks').body as { Name: string }[]).map(({ Name: name }) => name);
 		expect(names).toEqual(['uber-net', 'bridge', 'host']);
 	});
 
-	test("without a leader the engine's own are still listed", () => {
+	test('local networks are still listed without a leader', () => {
 		const { call, swarm } = bench();
 		swarm.refusal = new SwarmError('Unknown', 'no leader');
 		const names = (call('GET /networks').body as { Name: string }[]).map(({ Name: name }) => name);
 		expect(names).toEqual(['bridge', 'host']);
 	});
 
-	test('an overlay network is made by the swarm, others by the engine, and no name twice', () => {
+	test('the swarm creates overlay networks, the engine creates the others, and names must be unique', () => {
 		const { call, swarm } = bench();
 		swarm.tables.network.push(overlay('net1', 'uber-net'));
 		const create = (body: object) => call('POST /networks/create', body);
@@ -363,7 +363,7 @@ describe('networks', () => {
 		});
 	});
 
-	test('removal goes to where the network lives', () => {
+	test('a network is removed by its owner: the swarm or the engine', () => {
 		const { call, swarm } = bench();
 		swarm.tables.network.push(overlay('net1', 'uber-net'));
 		expect(call('DELETE /networks/uber-net').status).toBe(204);
@@ -390,7 +390,7 @@ describe('Docker 1.12.0-rc1', () => {
 		return all;
 	};
 
-	test('a service tells nothing that came later', () => {
+	test('a service has no fields from later versions', () => {
 		expect(early().call('GET /services/whoami').body).toEqual({
 			ID: 's1',
 			Version: { Index: 7 },
@@ -408,7 +408,7 @@ describe('Docker 1.12.0-rc1', () => {
 		});
 	});
 
-	test('a node tells its membership', () => {
+	test('a node reports its membership', () => {
 		expect(early().call('GET /nodes').body).toMatchObject([
 			{ Spec: { Role: 'worker', Membership: 'accepted', Availability: 'active' }, Status: { State: 'ready' } }
 		]);
@@ -447,7 +447,7 @@ describe('Docker 1.12.0-rc1', () => {
 		});
 	});
 
-	test('join without a token carries the wish to be a manager', () => {
+	test('a join without a token can request the manager role', () => {
 		const { call, swarm } = early();
 		expect(
 			call('POST /swarm/join', { ListenAddr: '0.0.0.0:2377', RemoteAddrs: ['pi6:2377'], Manager: false, Secret: '' })
@@ -457,7 +457,7 @@ describe('Docker 1.12.0-rc1', () => {
 	});
 });
 
-test('recorded lists come out of the API byte for byte', () => {
+test('the API reproduces recorded lists byte for byte', () => {
 	const all = exchanges();
 	let count = 0;
 	const seen = new Set<string>();
@@ -473,7 +473,7 @@ test('recorded lists come out of the API byte for byte', () => {
 		const asked = bench({ era: recordedEra });
 		for (const item of Array.isArray(body) ? body : [body]) fill(asked, item as never);
 		const path = `${exchange.path}${exchange.query === '' ? '' : `?${exchange.query}`}`;
-		// Several services are answered one after the other, in the order of a Go map: any.
+		// With several services in a filter, results come in the random order of a Go map.
 		const several = (exchange.query.match(/%3Atrue/g) ?? []).length > 1;
 		const text = (list: unknown): string =>
 			JSON.stringify(several ? (list as { ID: string }[]).toSorted((a, b) => (a.ID < b.ID ? -1 : 1)) : list);
@@ -493,7 +493,7 @@ test('recorded lists come out of the API byte for byte', () => {
 			exchange.query.includes('%7B%22service%22') &&
 			!exchange.query.includes('up-to-date')
 		) {
-			// Task filters look up services and nodes: they have to be there.
+			// Task filters look up services and nodes, so those must be in the store.
 			check(exchange, ({ swarm }, body) => {
 				const item = taskFrom(body);
 				swarm.tables.task.push(item);

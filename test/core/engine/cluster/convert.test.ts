@@ -1,6 +1,6 @@
 /**
- * Goal: what a real swarm answered comes out of our conversions byte for byte.
- * Method: every distinct object in the recordings is taken apart into SwarmKit's form and put together again.
+ * Converts every distinct object in the recordings to SwarmKit's form and back. The result must match the real swarm's
+ * response byte for byte.
  */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { adjustResponse } from '../../../../src/core/api/adjust.ts';
@@ -36,7 +36,7 @@ function compare(what: string, objects: readonly Record<string, never>[], again:
 	expect(objects.length).toBeGreaterThan(0);
 }
 
-describe('recorded answers survive the way into the store and back', () => {
+describe('recorded responses survive a round trip through the store', () => {
 	test('services', () => {
 		const services = objectsOf(all, /^\/services(\/[^/]+)?$/).map(({ ServiceStatus, ...rest }) => rest);
 		compare('services', services, (body) => spoken('service', serviceToApi(from.serviceFrom(body))));
@@ -76,7 +76,7 @@ describe('recorded answers survive the way into the store and back', () => {
 		compare('configs', objectsOf(all, /^\/configs(\/[^/]+)?$/), (body) =>
 			JSON.stringify(configToApi(from.configFrom(body)))
 		);
-		// While a root is being replaced there are two of them; our store holds one.
+		// During a rotation, a real swarm has two root CAs. Our store only holds one.
 		const steady = objectsOf(all, /^\/swarm$/).filter((swarm) => !swarm['RootRotationInProgress']);
 		compare('swarm', steady, (body) => spoken('swarm', swarmToApi(from.clusterFrom(body))));
 	});
@@ -94,7 +94,7 @@ test('a spec sent to /services/create is what the service shows afterwards', () 
 		const spec = shown.get(JSON.parse(exchange.body).ID);
 		if (!spec) continue;
 		const again = serviceSpecToApi(serviceSpecFromApi(JSON.parse(exchange.requestBody)));
-		// The service may have been updated before it was first looked at.
+		// The service may have been updated before it was first inspected.
 		if (JSON.stringify(spec) === JSON.stringify(again)) count++;
 		else if (again.Name !== '') expect(again.Name).toBe(spec.Name);
 	}
@@ -102,7 +102,7 @@ test('a spec sent to /services/create is what the service shows afterwards', () 
 	expect(count).toBeGreaterThan(50);
 });
 
-test('a mode of isolation that nobody knows is shown as the default one', () => {
+test('an unknown isolation mode is shown as the default', () => {
 	const sent = all.filter(
 		({ path, requestBody }) => path === '/services/create' && requestBody.includes('"Isolation":"foo"')
 	);
@@ -136,7 +136,7 @@ test('insertDefaults shows what the recorded engine showed', () => {
 	expect(count).toBeGreaterThan(0);
 });
 
-describe('words that the daemon does not know are refused in its own', () => {
+describe("unknown values are refused with the real daemon's message", () => {
 	const task = { ContainerSpec: { Image: 'nginx' }, ForceUpdate: 0 };
 	const spec = { Name: 'web', Labels: {}, TaskTemplate: task, Mode: {} };
 	test.each([

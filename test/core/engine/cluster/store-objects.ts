@@ -1,6 +1,6 @@
 /**
- * Docker's JSON back to SwarmKit's objects, for whole objects: the engine itself only ever needs this way for specs.
- * With it a recorded answer can be put into a store and asked for again.
+ * Converts whole objects from Docker's JSON back to SwarmKit's form, so that tests can put recorded responses into a store.
+ * The engine itself only needs this direction for specs.
  */
 import { compact } from '../../../../src/core/api/compact.ts';
 import type { Config as ApiConfig } from '../../../../src/core/api/wire/config.ts';

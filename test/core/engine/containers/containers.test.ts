@@ -83,13 +83,13 @@ describe('life of a container', () => {
 		expect(message(lab.api(machine, 'GET', '/containers/web/json'))).toBe('No such container: web');
 	});
 
-	it('gives a name of its own to a container without one', () => {
+	it('generates a name for an unnamed container', () => {
 		const { lab, machine } = setup();
 		const id = create(lab, machine, '', { Image: 'nginx' });
 		expect(inspect(lab, machine, id).Name).toMatch(/^\/[a-z]+_[a-z]+$/);
 	});
 
-	it('spares a pid 1 without a handler from SIGTERM: ten seconds, then 137', () => {
+	it('PID 1 without a handler ignores SIGTERM, and exits with 137 after ten seconds', () => {
 		const { lab, machine } = setup();
 		run(lab, machine, 'sl', { Image: 'alpine', Cmd: ['sleep', '1000'] });
 		const before = lab.sim.now;
@@ -99,14 +99,14 @@ describe('life of a container', () => {
 		expect(inspect(lab, machine, 'sl').State).toMatchObject({ Status: 'exited', ExitCode: 137 });
 	});
 
-	it('passes signals on behind an init: 143', () => {
+	it('an init process forwards SIGTERM, so the exit code is 143', () => {
 		const { lab, machine } = setup();
 		run(lab, machine, 'sl', { Image: 'alpine', Cmd: ['sleep', '1000'], HostConfig: { Init: true } });
 		lab.api(machine, 'POST', '/containers/sl/stop');
 		expect(inspect(lab, machine, 'sl').State.ExitCode).toBe(143);
 	});
 
-	it('keeps output in two streams, with times, and the exit code of a crash', () => {
+	it('keeps stdout and stderr with timestamps, and the exit code of a crash', () => {
 		const { lab, machine } = setup();
 		const id = run(lab, machine, 'cc', { Image: 'lab/crash' });
 		lab.wait(1000);
@@ -121,7 +121,7 @@ describe('life of a container', () => {
 		});
 	});
 
-	it('ends a follower of the logs when the container ends', () => {
+	it('ends a followed log stream when the container exits', () => {
 		const { lab, machine } = setup();
 		const id = run(lab, machine, 'cc', { Image: 'lab/crashlater' });
 		const before = lab.sim.now;
@@ -132,7 +132,7 @@ describe('life of a container', () => {
 		expect(lab.sim.now - before).toBeGreaterThan(2500);
 	});
 
-	it('restarts what crashes as often as its policy says', () => {
+	it('restarts a crashing container as often as its policy allows', () => {
 		const { lab, machine } = setup();
 		run(lab, machine, 'rp', {
 			Image: 'alpine',
@@ -143,7 +143,7 @@ describe('life of a container', () => {
 		expect(inspect(lab, machine, 'rp')).toMatchObject({ RestartCount: 2, State: { Status: 'exited', ExitCode: 1 } });
 	});
 
-	it('removes a container of --rm when it ends, and tells those who wait', () => {
+	it('removes a --rm container when it exits, and notifies waiting clients', () => {
 		const { lab, machine } = setup();
 		const id = create(lab, machine, 'once', { Image: 'alpine', Cmd: ['false'], HostConfig: { AutoRemove: true } });
 		const attached = lab.api(machine, 'POST', `/containers/${id}/attach?stream=1&stdout=1&stderr=1`).stream;
@@ -153,7 +153,7 @@ describe('life of a container', () => {
 		expect(lab.api(machine, 'GET', `/containers/${id}/json`).status).toBe(404);
 	});
 
-	it('streams to who attached before the start', () => {
+	it('streams output to a client that attached before the start', () => {
 		const { lab, machine } = setup();
 		const id = create(lab, machine, 'hi', { Image: 'alpine', Cmd: ['echo', 'hi'] });
 		const attached = lab.api(machine, 'POST', `/containers/${id}/attach?stream=1&stdout=1&stderr=1`).stream;
@@ -161,7 +161,7 @@ describe('life of a container', () => {
 		expect(lab.do(all(attached)).stdout).toBe('hi\n');
 	});
 
-	it('pauses: time stands still for it, and its clients', () => {
+	it('pausing freezes the container and keeps its clients waiting', () => {
 		const { lab, machine } = setup();
 		run(lab, machine, 'pp', { Image: 'lab/crashlater' });
 		lab.api(machine, 'POST', '/containers/pp/pause');
@@ -172,7 +172,7 @@ describe('life of a container', () => {
 		expect(inspect(lab, machine, 'pp').State.ExitCode).toBe(1);
 	});
 
-	it('runs further programs in it', () => {
+	it('exec runs more programs in the container', () => {
 		const { lab, machine } = setup();
 		const id = run(lab, machine, 'web', { Image: 'nginx' });
 		const exec = (Cmd: string[]): { stdout: string; code: number | null } => {
@@ -195,7 +195,7 @@ describe('life of a container', () => {
 		});
 	});
 
-	it('finds unhealthy what fails three times, healthy what answers', () => {
+	it('is unhealthy after three failed checks, and healthy after a successful one', () => {
 		const { lab, machine } = setup();
 		run(lab, machine, 'bad', { Image: 'lab/unhealthy' });
 		run(lab, machine, 'good', { Image: 'lab/healthy' });
@@ -211,7 +211,7 @@ describe('life of a container', () => {
 	});
 });
 
-describe('what the user does wrong', () => {
+describe('user errors', () => {
 	const cases: [
 		name: string,
 		method: 'GET' | 'POST' | 'DELETE',
@@ -344,7 +344,7 @@ describe('what the user does wrong', () => {
 		expect(cases.length).toBeGreaterThan(10);
 	});
 
-	it('refuses a second container on a port of the machine, in the words of the bridge driver', () => {
+	it("refuses a second container on the same host port, with the bridge driver's message", () => {
 		const { lab, machine } = setup();
 		const HostConfig = { PortBindings: { '80/tcp': [{ HostIp: '', HostPort: '8088' }] } };
 		run(lab, machine, 'one', { Image: 'nginx', HostConfig });
@@ -371,7 +371,7 @@ describe('filters and formats', () => {
 	const path = (route: string, filters: object): string =>
 		`${route}?filters=${encodeURIComponent(JSON.stringify(filters))}`;
 
-	it('prunes what is old enough and has not the label', () => {
+	it("prunes containers that are old enough and don't have the label", () => {
 		const { lab, machine } = setup();
 		const old = create(lab, machine, 'old', { Image: 'alpine', Cmd: ['true'] });
 		create(lab, machine, 'kept', { Image: 'alpine', Cmd: ['true'], Labels: { keep: '1' } });
@@ -395,7 +395,7 @@ describe('filters and formats', () => {
 		expect(top('-o cmd')).toEqual({ message: "Couldn't find PID field in ps output" });
 	});
 
-	it('28 says what a filter may be', () => {
+	it('Docker 28 explains an invalid filter value', () => {
 		const { lab, machine } = setup();
 		expect(lab.api(machine, 'GET', path('/containers/json', { health: ['x'] })).body).toEqual({
 			message:
@@ -407,8 +407,8 @@ describe('filters and formats', () => {
 	});
 });
 
-describe('what outlives what', () => {
-	it('a daemon that is killed leaves its containers running; the next one ends them', () => {
+describe('daemon restarts and power cuts', () => {
+	it('a killed daemon leaves its containers running, and the next daemon stops them', () => {
 		const { lab, machine } = setup();
 		run(lab, machine, 'web', {
 			Image: 'nginx',
@@ -419,7 +419,7 @@ describe('what outlives what', () => {
 		expect(lab.api(machine, 'GET', '/containers/json').status).toBe(0);
 		expect(lab.do(lab.get('wrk1', 'wrk1', 8088)).status).toBe(200);
 		machine.engine.start();
-		// The machine's networks are not there yet when it ends them, so their ports stay listed (recorded: failures 686).
+		// The daemon stops old containers before it restores networks, so their ports stay listed (recorded: failures 686).
 		expect(list(lab, machine, '?all=1')[0]).toMatchObject({
 			State: 'exited',
 			Ports: [{ PrivatePort: 80, Type: 'tcp' }]
@@ -431,7 +431,7 @@ describe('what outlives what', () => {
 		expect(list(lab, machine, '?all=1')[0]).toMatchObject({ State: 'exited', Ports: [] });
 	});
 
-	it('a daemon that stops in good order stops them first, in about two seconds', () => {
+	it('a graceful daemon shutdown stops the containers first, in about two seconds', () => {
 		const { lab, machine } = setup();
 		run(lab, machine, 'web', { Image: 'nginx' });
 		const before = lab.sim.now;
@@ -442,7 +442,7 @@ describe('what outlives what', () => {
 		expect(inspect(lab, machine, 'web').State).toMatchObject({ Status: 'exited', ExitCode: 0 });
 	});
 
-	it('a power cut ends them with 255, and keeps images, volumes and networks', () => {
+	it('a power cut ends containers with exit code 255, and keeps images, volumes and networks', () => {
 		const { lab, machine } = setup();
 		run(lab, machine, 'web', { Image: 'nginx' });
 		lab.api(machine, 'POST', '/volumes/create', { Name: 'v1' });
@@ -450,7 +450,7 @@ describe('what outlives what', () => {
 		const again = lab.powerCycle('wrk1', 30_000);
 		expect(list(lab, again, '?all=1')[0]).toMatchObject({ State: 'exited', Ports: [{ PrivatePort: 80, Type: 'tcp' }] });
 		expect(inspect(lab, again, 'web').State.ExitCode).toBe(255);
-		// Counted as running all the same, until the daemon starts once more (recorded: failures 254).
+		// /info counts the container as running until the daemon restarts again (recorded: failures 254).
 		expect(lab.api(again, 'GET', '/info').body).toMatchObject({ ContainersRunning: 1, ContainersStopped: 0 });
 		lab.do(again.engine.stop());
 		again.engine.start();
@@ -489,7 +489,7 @@ describe('what outlives what', () => {
 });
 
 describe('docker events', () => {
-	it('tells the life of a container in the recorded order', () => {
+	it("reports a container's lifecycle in the recorded order", () => {
 		const { lab, machine } = setup();
 		const stream = lab.api(machine, 'GET', '/events').stream;
 		run(lab, machine, 'web', { Image: 'nginx' });

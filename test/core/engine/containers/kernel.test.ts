@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createWorld } from '../../../../src/cli/create-world.ts';
 import { startMachines } from '../../world/started-machines.ts';
 
-test("a container reaches its machine's engine through the socket, wherever that's mounted, if its user may", () => {
+test("a container can use the engine's socket at any mount point, if its user has permission", () => {
 	const { run } = startMachines('28.2');
 	run('docker pull docker');
 	const name = (options: string, host = ''): string =>
@@ -16,7 +16,7 @@ test("a container reaches its machine's engine through the socket, wherever that
 	expect(name(`-u 1000 --group-add $(stat -c %g /run/docker.sock) ${socket}:/run/docker.sock`)).toBe('mgr1\n');
 });
 
-test("without a limit, a container is killed when the machine's memory is used up, and small neighbours stay", () => {
+test("without a limit, a container is killed when the machine's memory is used up, and small containers survive", () => {
 	const { run, wait } = startMachines('28.2', { formed: false });
 	run('docker run -d --name small alpine sleep 600; docker run -d --name large alpine tail /dev/zero');
 	wait(5);
@@ -24,14 +24,14 @@ test("without a limit, a container is killed when the machine's memory is used u
 	expect(states).toBe('running false\nexited true\n');
 });
 
-test("a process that outgrows Swarmlab's own limit counts as killed for its container's, with a note", () => {
+test("a process that exceeds Swarmlab's own memory limit is reported as OOM-killed, with a note", () => {
 	const world = createWorld({ cluster: '1m0w' });
 	world.run("docker run --name large -m 256m alpine sh -c 'a=x; while true; do a=$a$a; done'");
 	expect(world.run("docker inspect -f '{{.State.ExitCode}} {{.State.OOMKilled}}' large").stdout).toBe('137 true\n');
 	expect(world.notes()).toEqual([expect.stringContaining('can only give a process 64 MB')]);
 });
 
-test('docker stats shows what a container holds, and a lower limit kills it', () => {
+test("docker stats shows a container's memory use, and a limit below that kills it", () => {
 	const { run } = startMachines('28.2', { formed: false });
 	run('docker run -d --name cc -m 64m --tmpfs /t alpine sleep 600; docker exec cc sh -c "head -c 8m /dev/zero > /t/a"');
 	expect(run("docker stats --no-stream --format '{{.MemUsage}}' cc")).toMatch(/^10\.9\dMiB \/ 64MiB\n$/);
@@ -53,7 +53,7 @@ test("a file error that a program doesn't expect ends that program, and nothing 
 	expect(run('docker run --rm --read-only alpine apk add curl >/dev/null 2>&1 || echo failed')).toBe('failed\n');
 });
 
-test('a script that replaces itself for ever ends at the limit for processes', () => {
+test('a script that execs itself endlessly stops at the process limit', () => {
 	const { run } = startMachines('28.2', { formed: false });
 	run("printf '#!/bin/sh\\nexec /root/again\\n' > again; chmod +x again");
 	expect(run('docker run -v /root:/root alpine /root/again')).toContain('processes at once');
@@ -71,7 +71,7 @@ test('ps and docker top show the user, and the init process before the command',
 	expect(run('docker top plain')).toMatch(/^1500 .* sleep 600$/m);
 });
 
-test('options without an effect get a note, and those with one get none', () => {
+test('only options that have no effect get a note', () => {
 	const world = createWorld({ cluster: '1m0w' });
 	world.run('docker service create --limit-memory 64M --read-only --init --user 5 alpine sleep 600');
 	expect(world.notes()).toEqual([]);

@@ -1,8 +1,7 @@
-// Goal: health checks and restart policies of plain containers do what a real daemon (20.10) was recorded to do: the same
-// states one after the other in `inspect` and `ps`, the same events, the same answers to the same commands, and the same
-// time between them. Method: the cases that testdata/engine/lives/record.py played three times on a laboratory's daemon
-// are played on ours; ours must be like one of the three. How often a loop had turned when a hand came in is chance, so
-// loops are one turn of themselves from then on.
+// Compares health checks and restart policies of plain containers with a real daemon (20.10): the states in `inspect` and
+// `ps`, the events, the commands' output, and the timing. testdata/engine/lives/record.py recorded each case three times,
+// and our run must match one of the three. The number of restarts or checks before a command arrives depends on timing, so
+// from then on, repeated cycles are collapsed into one.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
@@ -15,7 +14,7 @@ interface Case {
 	name: string;
 	steps: [number, string][];
 	forMs: number;
-	/** What comes later is chance: whether a command meets a container that runs or one that dies. */
+	/** Compare only up to this time. Later commands race with the container's exit. */
 	untilMs?: number;
 }
 
@@ -68,7 +67,7 @@ interface Inspected {
 	};
 }
 
-/** @param isNew whether an answer of inspect is another one than before: only then `ps` is asked, too */
+/** @param isNew returns true if the response of `inspect` has changed. Only then is `ps` queried too */
 function* stateOf(world: World, isNew: (text: string) => boolean): Process<State | undefined> {
 	const seen = yield* ask(world, `/v1.41/containers/${NAME}/json`);
 	if (seen === 'down') return isNew('down') ? ({ daemon: 'down' } as State) : undefined;
@@ -155,7 +154,7 @@ function play({ name, steps, forMs }: Case): Run {
 	return result;
 }
 
-/** When a hand comes in for the first time after the container was started. */
+/** Returns the time of the first command after the container's start. */
 const firstHand = ({ steps, forMs }: Case): number => steps[1]?.[0] ?? forMs;
 
 function describeState(state: State, isCounted: boolean): string {
@@ -167,7 +166,7 @@ function describeState(state: State, isCounted: boolean): string {
 	return `${Status} ${ExitCode}${Error && ` ${Error}`}${isCounted ? ` restarted ${RestartCount}` : ''} (${Ps})${health}`;
 }
 
-/** Whether it was seen before it ran is chance, and so is a change between the question of inspect and that of ps. */
+/** Returns false for transient states: the container hasn't started yet, or it changed between `inspect` and `ps`. */
 function isLasting({ Status, ExitCode, Health, Ps }: State): boolean {
 	if (Status === 'created' && ExitCode === 0) return false;
 	return Health?.Status !== 'starting' || !Ps.includes('(healthy)');
@@ -189,7 +188,7 @@ const told = ({ events }: Run): string[] =>
 			.map(([, action, more]) => `${action} ${Object.values(more).join()}`.trim())
 	);
 
-/** What comes again and again stands once; the last turn may be half of one. */
+/** Collapses a repeating sequence into one cycle. The last cycle may be incomplete. */
 function unrolled(tokens: readonly string[]): string[] {
 	const result: string[] = [];
 	for (const token of tokens) {
@@ -202,13 +201,13 @@ function unrolled(tokens: readonly string[]): string[] {
 	return result;
 }
 
-/** One may have gone further than the other in the end. */
+/** Returns true if one list is a prefix of the other, and their lengths differ by at most `further`. */
 const isBeginning = (a: readonly string[], b: readonly string[], further = Infinity): boolean => {
 	const length = Math.min(a.length, b.length);
 	return Math.abs(a.length - b.length) <= further && a.slice(0, length).join('\n') === b.slice(0, length).join('\n');
 };
 
-/** Milliseconds from each `from` to the next `to` before the first hand comes in. */
+/** Returns the milliseconds from each `from` event to the next `to` event, up to the time `before`. */
 function gaps({ events }: Run, before: number, from: RegExp, to: RegExp): number[] {
 	const result: number[] = [];
 	let at: number | undefined;
@@ -223,7 +222,7 @@ function gaps({ events }: Run, before: number, from: RegExp, to: RegExp): number
 	return result;
 }
 
-/** A start took up to a second on the recorder's busy machine; what waits for a timer only is exact. */
+/** Timing tolerances. Starting a container took up to a second on the busy recording machine; only timers are exact. */
 const GAPS = [
 	{ name: 'back-off', from: /^die$/, to: /^start$/, earlierMs: 1000, laterMs: 100 },
 	{ name: 'between two health checks', from: /^exec_die$/, to: /^exec_create: \/bin\/sh/, earlierMs: 30, laterMs: 30 }
@@ -251,7 +250,7 @@ describe.each(CASES)('$name', (one) => {
 		if (!all.some((their) => isBeginning(whole(ours), their, 1))) expect(whole(ours)).toEqual(all[0]);
 	});
 
-	test('the daemon tells the recorded events', () => {
+	test('the daemon emits the recorded events', () => {
 		const mine = told(ours);
 		counts.events += mine.length;
 		const theirs = recorded.map(told);
@@ -263,7 +262,7 @@ describe.each(CASES)('$name', (one) => {
 		expect(recorded.map((run) => checks(run).join('\n'))).toContain(checks(ours).join('\n'));
 	});
 
-	test('commands are answered as recorded', () => {
+	test('commands give the recorded output', () => {
 		ours.commands.forEach((mine, i) => {
 			if (!mine) return;
 			counts.commands++;
@@ -274,7 +273,7 @@ describe.each(CASES)('$name', (one) => {
 		});
 	});
 
-	test('it takes as long as recorded', () => {
+	test('the timing matches the recording', () => {
 		for (const { name, from, to, earlierMs, laterMs } of GAPS) {
 			const before = firstHand(one);
 			const theirs = recorded.map((run) => gaps(run, before, from, to));
@@ -288,7 +287,7 @@ describe.each(CASES)('$name', (one) => {
 	});
 });
 
-test('there was something to hold against the record', () => {
+test("the comparisons with the recording weren't empty", () => {
 	console.log(`${counts.cases} cases: ${counts.states} states, ${counts.events} events, ${counts.commands} commands`);
 	expect(counts.cases).toBeGreaterThan(30);
 	expect(counts.states).toBeGreaterThan(100);

@@ -9,7 +9,7 @@ import { prelude } from './recorded.ts';
 
 const FOLDER = 'test/testdata/containers';
 
-/** Without IDs, and without the random letters of sed's temporary files. */
+/** Masks IDs and the random names of sed's temporary files. */
 const plain = (line: string): string =>
 	line.replace(/\b[0-9a-f]{64}\b/g, 'ID').replace(/^(! sed: .*?\/\w*?)\w{6}(?=[:'])/, '$1XXXXXX');
 

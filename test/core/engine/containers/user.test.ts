@@ -1,4 +1,4 @@
-// Who a container runs as. The words and codes are those of Docker 20.10 in the same situations.
+// Tests the user that a container runs as. Messages and exit codes come from Docker 20.10.
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
@@ -47,7 +47,7 @@ test('run and start refuse users and groups that the image does not have', () =>
 	);
 });
 
-test('exec refuses them as well, and users it finds are who the programs run as', () => {
+test('exec refuses unknown users and groups, and runs programs as a known user', () => {
 	const shell = machine();
 	shell('docker run -d --name xx alpine sleep 1000');
 	expect(shell('docker exec -u nosuch xx id')).toEqual({ output: `${NO_USER}\r\n`, code: 126 });

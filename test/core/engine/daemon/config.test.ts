@@ -5,7 +5,7 @@ import { LogOptionError, validateLogOptions } from '../../../../src/core/engine/
 import type { EraId } from '../../../../src/core/era/era.ts';
 import { eraOf } from '../../../../src/core/era/eras.ts';
 
-/** Cases of a file: lines, then '-> ' and what comes of them. */
+/** Reads a file of cases. Each has input lines, then '-> ' and the expected result. */
 function casesOf(file: string): { given: string[]; wanted: string }[] {
 	const [, ...lines] = readFileSync(`test/testdata/engine/${file}`, 'utf8').split(/\n(?!#)/);
 	const cases: { given: string[]; wanted: string }[] = [];
@@ -30,7 +30,7 @@ function outcome(text: string, flags: ReadonlyMap<string, string[]>, era: EraId 
 	}
 }
 
-test('the daemon takes or refuses a daemon.json in the words of a real one', () => {
+test('daemon.json is validated with the same messages as in a real daemon', () => {
 	const cases = casesOf('daemon-json.txt');
 	console.log(`daemon.json: ${cases.length} files`);
 	expect(cases.length).toBeGreaterThan(25);
@@ -42,7 +42,7 @@ test('the daemon takes or refuses a daemon.json in the words of a real one', () 
 	}
 });
 
-test('log options are taken or refused in the words of a real engine', () => {
+test('log options are validated with the same messages as in a real engine', () => {
 	const cases = casesOf('log-options.txt');
 	console.log(`log options: ${cases.length} drivers with options`);
 	expect(cases.length).toBeGreaterThan(15);
@@ -59,11 +59,11 @@ test('log options are taken or refused in the words of a real engine', () => {
 	}
 });
 
-test('an empty daemon.json stops 20.10, and is nothing to 28.2', () => {
+test('an empty daemon.json stops Docker 20.10, but 28.2 accepts it', () => {
 	expect(outcome('\n', new Map())).toContain(': EOF');
 	expect(outcome('\n', new Map(), '28.2')).toBe('up');
 });
 
-test('28.2 minds what follows the object in daemon.json', () => {
+test('Docker 28.2 rejects text after the object in daemon.json', () => {
 	expect(outcome('{"debug":true} }', new Map(), '28.2')).toContain("invalid character '}' after top-level value");
 });

@@ -4,8 +4,8 @@ import type { DiskUsage, SystemInfo, VersionResponse } from '../../../../src/cor
 import { v1_12_0_rc1 } from '../../../../src/core/era/v1.12.0-rc1.ts';
 import { complete, Lab } from '../fixture.ts';
 
-describe('what an engine says of itself', () => {
-	it('is a Docker 28.2.2 on Debian', () => {
+describe('engine information', () => {
+	it('reports Docker 28.2.2 on Debian', () => {
 		const lab = new Lab(['wrk1']);
 		expect(lab.api(lab.first, 'GET', '/version').body as VersionResponse).toMatchObject({
 			Version: '28.2.2',
@@ -23,7 +23,7 @@ describe('what an engine says of itself', () => {
 		expect(info.ID).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/);
 	});
 
-	it('is a Docker 1.12.0-rc1 on a Raspberry Pi, in the words of the article', () => {
+	it('reports Docker 1.12.0-rc1 on a Raspberry Pi, as in the article', () => {
 		const lab = new Lab(['pi6'], { era: v1_12_0_rc1 });
 		const { system } = lab.first.engine.backend!;
 		expect(complete(lab.sim, system.version())).toMatchObject({
@@ -39,7 +39,7 @@ describe('what an engine says of itself', () => {
 		});
 	});
 
-	it('keeps its ID and its networks over restarts, with docker_gwbridge only where there was a swarm', () => {
+	it('keeps its ID and networks across restarts, and only has docker_gwbridge after being in a swarm', () => {
 		const lab = new Lab(['wrk1']);
 		const names = (): string[] =>
 			(lab.api(lab.first, 'GET', '/networks').body as { Name: string }[]).map(({ Name }) => Name).sort();
@@ -53,7 +53,7 @@ describe('what an engine says of itself', () => {
 		expect(names()).toEqual(['bridge', 'docker_gwbridge', 'host', 'none']);
 	});
 
-	it('counts what lies on the disk', () => {
+	it('reports disk usage', () => {
 		const lab = new Lab(['wrk1'], { images: ['nginx', 'alpine'] });
 		lab.api(lab.first, 'POST', '/containers/create?name=web', { Image: 'nginx' });
 		const usage = lab.api(lab.first, 'GET', '/system/df').body as DiskUsage;
@@ -62,7 +62,7 @@ describe('what an engine says of itself', () => {
 		expect(usage.Containers!.length).toBe(1);
 	});
 
-	it('quotes words with blanks in COMMAND', () => {
+	it('quotes arguments with spaces in COMMAND', () => {
 		const lab = new Lab(['wrk1'], { images: ['nginx'] });
 		lab.api(lab.first, 'POST', '/containers/create?name=web', { Image: 'nginx' });
 		const [web] = lab.api(lab.first, 'GET', '/containers/json?all=1').body as ContainerSummary[];

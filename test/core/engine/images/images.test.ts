@@ -31,7 +31,7 @@ function pull(
 }
 
 describe('docker pull', () => {
-	it('fetches layer by layer, in virtual time that follows the size', () => {
+	it('downloads layer by layer, and takes longer for larger layers', () => {
 		const lab = new Lab(['wrk1']);
 		const small = pull(lab, 'busybox');
 		const large = pull(lab, 'nginx');
@@ -59,7 +59,7 @@ describe('docker pull', () => {
 		expect(large.ms).toBeLessThan(15_000);
 	});
 
-	it('shares layers, and only looks at the manifest of what is there', () => {
+	it('shares layers, and only checks the manifest of an image that it already has', () => {
 		const lab = new Lab(['wrk1']);
 		pull(lab, 'nginx');
 		const redis = pull(lab, 'redis');
@@ -100,7 +100,7 @@ describe('docker pull', () => {
 		expect(times[0]!).toBeGreaterThan(2 * times[1]!);
 	});
 
-	it('is told by the registry what does not exist', () => {
+	it("reports the registry's error for a missing image", () => {
 		const lab = new Lab(['wrk1']);
 		expect(pull(lab, 'nosuch/image')).toMatchObject({
 			status: 404,
@@ -121,7 +121,7 @@ describe('docker pull', () => {
 		});
 	});
 
-	it('gives up on a registry that a firewall hides', () => {
+	it('times out if a firewall blocks the registry', () => {
 		const lab = new Lab(['wrk1']);
 		lab.registry.isReachable = () => false;
 		expect(pull(lab, 'nginx').message).toBe(
@@ -150,7 +150,7 @@ describe('references', () => {
 	it.each(cases)('%s means %s', (text, full) => {
 		expect(familiarReference(parseReference(text))).toBe(full);
 	});
-	it('refuses what is none', () => {
+	it('refuses invalid references', () => {
 		expect(() => parseReference('Nginx')).toThrow('invalid reference format: repository name must be lowercase');
 		expect(() => parseReference('Nginx', '28.2')).toThrow(
 			'invalid reference format: repository name (library/Nginx) must be lowercase'

@@ -3,13 +3,13 @@ import { v20_10 } from '../../../../src/core/era/v20.10.ts';
 import { v28_2 } from '../../../../src/core/era/v28.2.ts';
 import { Lab } from '../fixture.ts';
 
-/** Asked through the API only: docker's own client looks at subnets itself. */
+/** These cases call the API directly, because the docker client validates subnets itself. */
 test.each([
 	[v28_2, '[', 400, 'invalid network config:\ninvalid subnet [: invalid CIDR block notation'],
 	[v28_2, '10.9.0.1/16', 400, 'invalid network config:\ninvalid subnet 10.9.0.1/16: it should be 10.9.0.0/16'],
 	[v20_10, '10.9.0.0', 500, 'Invalid subnet 10.9.0.0 : invalid CIDR address: 10.9.0.0'],
 	[v20_10, '', 500, 'Invalid subnet  : invalid CIDR address: ']
-])('a network of one machine needs a subnet that is one: %#', (era, Subnet, status, message) => {
+])('a local network needs a valid subnet: %#', (era, Subnet, status, message) => {
 	const lab = new Lab(['wrk1'], { era });
 	const body = { Name: 'mybr', IPAM: { Config: [{ Subnet }] } };
 	const version = era === v28_2 ? '/v1.50' : '/v1.41';
@@ -18,7 +18,7 @@ test.each([
 	expect(answer).toMatchObject({ status, body: { message } });
 });
 
-test('a network gives away the addresses of its range, without those that are kept for others', () => {
+test('a network allocates addresses from its range, and skips reserved ones', () => {
 	const lab = new Lab(['wrk1'], { images: ['nginx'] });
 	const config = { Subnet: '10.9.0.0/16', IPRange: '10.9.7.0/24', AuxiliaryAddresses: { router: '10.9.7.1' } };
 	lab.api(lab.first, 'POST', '/networks/create', { Name: 'mybr', IPAM: { Config: [config] } });
@@ -31,7 +31,7 @@ test('a network gives away the addresses of its range, without those that are ke
 	});
 });
 
-test('a network takes its settings from another that is nothing but settings', () => {
+test('a network can take its settings from a config-only network', () => {
 	const lab = new Lab(['wrk1']);
 	const create = (body: object): number => lab.api(lab.first, 'POST', '/networks/create', body).status;
 	const Config = [{ Subnet: '10.9.0.0/16', Gateway: '10.9.0.9' }];

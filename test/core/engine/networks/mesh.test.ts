@@ -10,7 +10,7 @@ function start(lab: Lab, machine: TestMachine, given: ReturnType<typeof task>): 
 	lab.do(controller.start());
 }
 
-/** A service of `count` tasks published on a port, spread over the machines in turn, from the first on. */
+/** Starts a published service with `count` tasks, placed round-robin from the first machine. */
 function publish(
 	lab: Lab,
 	count: number,
@@ -54,7 +54,7 @@ describe('the routing mesh on three machines', () => {
 		]);
 	});
 
-	it('takes tasks in turn, each node in an order of its own, and misses none', () => {
+	it('balances round-robin over all tasks, in a separate order on each node', () => {
 		const lab = new Lab(['mgr1', 'wrk1', 'wrk2'], { images: IMAGES });
 		lab.join();
 		const tasks = publish(lab, 5);
@@ -76,7 +76,7 @@ describe('the routing mesh on three machines', () => {
 		expect(orders.size).toBeGreaterThan(1);
 	});
 
-	it('tells the way of a request hop by hop, with numbers from 1', () => {
+	it('traces a request hop by hop, numbered from 1', () => {
 		const lab = new Lab(['mgr1', 'wrk1'], { images: IMAGES });
 		lab.join();
 		const [id] = publish(lab, 1, 'hypriot/rpi-whoami', 8000, 80, [lab.machine('wrk1')]);
@@ -108,14 +108,14 @@ describe('the routing mesh on three machines', () => {
 		]);
 	});
 
-	it('refuses where nothing is published, and says so', () => {
+	it('refuses connections to an unpublished port, and traces the reason', () => {
 		const lab = new Lab(['mgr1'], { images: IMAGES });
 		lab.join();
 		expect(lab.do(outcome(lab.get('mgr1', 'mgr1', 8081)))).toBe('refused');
 		expect(lab.ofType('ingress.fail')).toMatchObject([{ n: 1, where: 'mgr1', port: 8081, why: 'refused' }]);
 	});
 
-	it('says which container refused a request, and tells nothing of the checks of load balancers', () => {
+	it("traces which container refused a request, but ignores load balancers' health checks", () => {
 		const lab = new Lab(['mgr1', 'wrk1'], { images: IMAGES });
 		lab.join();
 		const given = task(lab.machine('wrk1'), 'nginx', { ingress: { port: 8080, target: 7000, address: '10.0.0.9' } });
@@ -152,7 +152,7 @@ describe('the routing mesh on three machines', () => {
 		).toEqual([1, 0]);
 	});
 
-	it('gives a task that is about to stop no new connection, two seconds before it stops', () => {
+	it('stops sending new connections to a task two seconds before it stops', () => {
 		const lab = new Lab(['mgr1', 'wrk1'], { images: IMAGES });
 		lab.join();
 		const machine = lab.machine('wrk1');
@@ -175,12 +175,12 @@ describe('the routing mesh on three machines', () => {
 		expect(lab.do(outcome(lab.get('mgr1', 'mgr1', 8080)))).toBe('refused');
 		expect(lab.ofType('ingress.fail').at(-1)).toMatchObject({ why: 'no task' });
 		lab.wait(3000);
-		// Measured on a real one: SIGTERM 3.1 s after the scale-down.
+		// On a real swarm, SIGTERM came 3.1 s after the scale-down.
 		expect(doneAt - before).toBeGreaterThan(3000);
 		expect(doneAt - before).toBeLessThan(3400);
 	});
 
-	it('lets a request hang on a task behind a cut wire, and forgets the silent node after some seconds', () => {
+	it('lets requests to an unreachable task hang, and drops its node after a few seconds', () => {
 		const lab = new Lab(['mgr1', 'wrk1', 'wrk2'], { images: IMAGES });
 		lab.join();
 		publish(lab, 2, 'hypriot/rpi-whoami', 8000, 80, [lab.machine('wrk1'), lab.machine('wrk2')]);
@@ -196,7 +196,7 @@ describe('the routing mesh on three machines', () => {
 		expect(seen.size).toBe(2);
 	});
 
-	it('works on without the daemon of the node that was asked', () => {
+	it("keeps working while the receiving node's daemon is down", () => {
 		const lab = new Lab(['mgr1', 'wrk1'], { images: IMAGES });
 		lab.join();
 		publish(lab, 1, 'nginx', 80, 8080, [lab.machine('wrk1')]);
@@ -208,7 +208,7 @@ describe('the routing mesh on three machines', () => {
 });
 
 describe('gossip', () => {
-	it('tells a newcomer what runs, without any manager', () => {
+	it('tells a new node about running tasks, without a manager', () => {
 		const lab = new Lab(['mgr1', 'wrk1', 'wrk2'], { images: IMAGES });
 		const all = lab.machines.map(({ name, host }) => ({
 			nodeId: `node${name}`,
@@ -226,7 +226,7 @@ describe('gossip', () => {
 		expect(lab.do(lab.get('mgr1', 'wrk2', 8080)).status).toBe(200);
 	});
 
-	it('is silent where nothing runs', () => {
+	it('sends nothing if no tasks are running', () => {
 		const lab = new Lab(['mgr1', 'wrk1', 'wrk2']);
 		lab.join();
 		lab.wait(1000);
@@ -235,7 +235,7 @@ describe('gossip', () => {
 		expect(lab.sim.trace.count).toBe(before);
 	});
 
-	it('drops the tasks of a machine without power, and takes them back with it', () => {
+	it("drops a machine's tasks when it loses power, and accepts new ones when it returns", () => {
 		const lab = new Lab(['mgr1', 'wrk1', 'wrk2'], { images: IMAGES });
 		lab.join();
 		publish(lab, 2, 'hypriot/rpi-whoami', 8000, 80, [lab.machine('wrk1'), lab.machine('wrk2')]);
@@ -264,7 +264,7 @@ describe('gossip', () => {
 });
 
 describe('host mode', () => {
-	it('opens the port on the machine of the task alone', () => {
+	it("only opens the port on the task's machine", () => {
 		const lab = new Lab(['mgr1', 'wrk1'], { images: IMAGES });
 		lab.join();
 		const machine = lab.machine('wrk1');
@@ -275,15 +275,15 @@ describe('host mode', () => {
 		expect(lab.do(lab.get('mgr1', 'wrk1', 9000)).status).toBe(200);
 		expect(lab.do(outcome(lab.get('mgr1', 'mgr1', 9000)))).toBe('refused');
 		expect(lab.ofType('ingress.accept').at(-1)).toMatchObject({ rule: 'host', service: 'web' });
-		// Twice, once for each family of addresses (test/recordings).
+		// The port is listed twice, for IPv4 and IPv6 (test/recordings).
 		expect(controller.status().ports).toEqual(
 			[0, 1].map(() => ({ protocol: 'TCP', targetPort: 80, publishedPort: 9000, publishMode: 'HOST' }))
 		);
 	});
 });
 
-describe('names and addresses inside', () => {
-	it('a service is one virtual address, tasks.service all tasks, and the virtual address takes them in turn', () => {
+describe('service discovery inside containers', () => {
+	it('a service name resolves to a round-robin virtual IP, and tasks.service to all tasks', () => {
 		const lab = new Lab(['mgr1', 'wrk1'], { images: IMAGES });
 		lab.join();
 		const overlay = (i: number): { overlay: { address: string; vip: string } } => ({

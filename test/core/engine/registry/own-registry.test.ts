@@ -1,10 +1,10 @@
-// A registry that runs on the machines: against the real one (testdata/registry), and what people do with it in a swarm.
+// Compares a self-hosted registry with the real one (testdata/registry), and tests its common uses in a swarm.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { machines } from '../build/machines.ts';
 import { marked, recordedCommands } from '../../images/catalog/recording.ts';
 
-/** u with the password "password". */
+/** An htpasswd entry for the user "u" with the password "password". */
 const ACCOUNT = 'u:$2y$05$abcdefghijklmnopqrstuuWG29KuyeAicPCJODk1zjyGvyQUU2awu';
 const AUTH =
 	'-v ~/auth:/auth -e REGISTRY_AUTH=htpasswd -e REGISTRY_AUTH_HTPASSWD_REALM=Registry -e REGISTRY_AUTH_HTPASSWD_PATH=/auth/htpasswd';
@@ -22,10 +22,10 @@ function essence(lines: readonly string[]): string[] {
 	return plain[0]?.startsWith('| HTTP') ? plain.sort() : plain;
 }
 
-test.for(['http', 'engine'])('%s: the answers are those of the real registry', (name) => {
+test.for(['http', 'engine'])("%s: the responses match the real registry's", (name) => {
 	const { sh } = machines('20.10', 2);
 	sh(`${WRITE_ACCOUNT}; docker pull busybox; docker run -d -p 15731:5000 registry:2`, 'wrk2');
-	// Where it was recorded, a machine's name wasn't on loopback.
+	// On the recording machine, the hostname didn't resolve to a loopback address.
 	sh('sed -i /^127.0.1.1/d /etc/hosts', 'wrk2');
 	sh(`docker run -d -p 15732:5000 ${AUTH} registry:2`, 'wrk2');
 	const commands = recordedCommands(readFileSync(`test/testdata/registry/${name}.txt`, 'utf8'));
@@ -38,7 +38,7 @@ test.for(['http', 'engine'])('%s: the answers are those of the real registry', (
 const build = (text: string, name: string): string =>
 	`printf 'FROM nginx:alpine\\nRUN echo ${text} > /usr/share/nginx/html/index.html\\n' | docker build -q --push -t ${name} -`;
 
-test.for(['28.2', '29'] as const)('%s: a service stays with its digest when its tag is pushed again', (era) => {
+test.for(['28.2', '29'] as const)('%s: a service keeps its digest when its tag is pushed again', (era) => {
 	const { sh, wait } = machines(era, 1);
 	sh('docker service create -q --name registry -p 5000:5000 registry:3');
 	expect(sh(build('one', '127.0.0.1:5000/site')).code).toBe(0);
@@ -57,7 +57,7 @@ test.for(['28.2', '29'] as const)('%s: a service stays with its digest when its 
 	expect(sh('docker service logs --raw registry').stdout).toMatch(/"PUT \/v2\/site\/manifests\/latest HTTP\/1.1" 201/);
 });
 
-test('what was pushed lives as long as the volume, and only on its node', () => {
+test("pushed images last as long as the registry's volume, and only exist on its node", () => {
 	const { sh, wait } = machines('28.2', 1);
 	const catalog = (): string => (wait(2), sh('curl -s 127.0.0.1:5000/v2/_catalog').stdout);
 	const push = 'docker push -q 127.0.0.1:5000/tool';
@@ -116,7 +116,7 @@ test('with a password, workers only get the image through --with-registry-auth',
 	expect(sh("echo 'FROM 127.0.0.1:5000/site' | docker build --pull -").code).toBe(0);
 });
 
-test('settings that we lack get a note', () => {
+test('unsupported settings get a note', () => {
 	const { sh, notes } = machines();
 	sh('docker run -d -e REGISTRY_PROXY_REMOTEURL=https://registry-1.docker.io -e REGISTRY_HTTP_SECRET=x registry:3');
 	expect(notes()).toBe("Swarmlab doesn't simulate the registry's setting proxy.remoteurl, so it has no effect here.");

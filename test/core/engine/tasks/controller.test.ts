@@ -24,8 +24,8 @@ function failure(lab: Lab, step: ReturnType<Controller['wait']>): string {
 const list = (lab: Lab, machine: TestMachine): ContainerSummary[] =>
 	lab.api(machine, 'GET', '/containers/json?all=1').body as ContainerSummary[];
 
-describe('what the engine does for a task', () => {
-	it('prepares in a tenth of a second when the image is there, starts in a quarter', () => {
+describe('the task controller', () => {
+	it('prepares in 0.1 seconds if the image is present, and starts in 0.25 seconds', () => {
 		const { lab, machine } = setup();
 		const times: { prepare: number; start: number }[] = [];
 		for (let slot = 1; slot <= 8; slot++) {
@@ -61,7 +61,7 @@ describe('what the engine does for a task', () => {
 		});
 	});
 
-	it('stops a container that exits at once in 1.1 to 1.3 seconds', () => {
+	it('takes 1.1 to 1.3 seconds to stop a container that exits immediately on SIGTERM', () => {
 		const { lab, machine } = setup();
 		const controller = machine.executor.controller(task(machine, 'nginx'));
 		lab.do(controller.prepare());
@@ -75,7 +75,7 @@ describe('what the engine does for a task', () => {
 		expect(list(lab, machine)).toEqual([]);
 	});
 
-	it('waits the grace period for one that ignores SIGTERM: 137 after 11.4 seconds', () => {
+	it('waits out the grace period if a container ignores SIGTERM, which exits with 137 after 11.4 seconds', () => {
 		const { lab, machine } = setup();
 		const controller = machine.executor.controller(task(machine, 'alpine', { args: ['sleep', '1000'] }));
 		lab.do(controller.prepare());
@@ -87,7 +87,7 @@ describe('what the engine does for a task', () => {
 		expect(controller.status().exitCode).toBe(137);
 	});
 
-	it('says what went wrong in the recorded words', () => {
+	it('reports failures with the recorded messages', () => {
 		const { lab, machine } = setup();
 		expect(failure(lab, machine.executor.controller(task(machine, 'nosuch/image:latest')).prepare())).toBe(
 			'No such image: nosuch/image:latest'
@@ -130,7 +130,7 @@ describe('what the engine does for a task', () => {
 		expect(lab.sim.now - before).toBeLessThan(1500);
 	});
 
-	it('stops an unhealthy one; exit 0 completes it, as recorded, anything else fails it with the cause', () => {
+	it('stops an unhealthy container; the task completes on exit code 0, and otherwise fails with the cause', () => {
 		const { lab, machine } = setup();
 		const polite = machine.executor.controller(task(machine, 'lab/unhealthy'));
 		lab.do(polite.prepare());
@@ -141,7 +141,7 @@ describe('what the engine does for a task', () => {
 		expect(failure(lab, rude.start())).toBe('task: non-zero exit (143): dockerexec: unhealthy container');
 	});
 
-	it('sees a container that was killed by hand, and one that was removed', () => {
+	it('notices when a container is killed or removed manually', () => {
 		const { lab, machine } = setup();
 		for (const command of [
 			['POST', '/kill'],

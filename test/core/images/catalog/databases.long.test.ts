@@ -1,5 +1,4 @@
-// The clients of databases, against what the real programs print in the same situation (testdata/databases), and what
-// becomes of the data.
+// Compares database clients with the output of the real programs (testdata/databases), and tests that data persists.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
@@ -9,7 +8,7 @@ import { run } from '../../../harness/replay/play.ts';
 import { marked, recordedCommands } from './recording.ts';
 
 const RECORDINGS = new URL('../../../testdata/databases/', import.meta.url);
-/** Another address of the server, where the recordings were made. */
+/** The server's non-loopback address in the recordings. */
 const OUTSIDE = '10.9.9.9';
 
 interface Outcome {
@@ -35,7 +34,7 @@ function machine(): (command: string, seconds?: number) => Outcome {
 	};
 }
 
-/** How the container of each recording is started, and what comes first. */
+/** For each recording: the container's options, and the setup commands. */
 const SERVERS: Readonly<Record<string, readonly [options: string, ...before: string[]]>> = {
 	postgres: ['-e POSTGRES_PASSWORD=secret -e LANG=C.UTF-8 postgres:15'],
 	postgres18: ['-e POSTGRES_PASSWORD=secret -e LANG=C.UTF-8 postgres:18'],
@@ -82,7 +81,7 @@ test('all recordings were compared', () => {
 });
 
 const PASSWORD = '-e POSTGRES_PASSWORD=x';
-/** A database with a volume, a command that writes, one that reads, and what it prints. */
+/** Each case has an image, its data directory, a write command, a read command and the expected output. */
 const VOLUMES: readonly (readonly [image: string, directory: string, write: string, read: string, expected: string])[] =
 	[
 		[
@@ -133,7 +132,7 @@ test.for(VOLUMES)('data of %s lives as long as its volume', ([image, directory, 
 	expect(shell(`docker exec db ${read}`).stdout).not.toBe(expected);
 });
 
-test('a redis that is killed has lost what it had not saved, unless it appends', () => {
+test('a killed Redis loses unsaved data, unless appendonly is on', () => {
 	const shell = machine();
 	for (const [options, expected] of [
 		['', '\n'],
@@ -149,7 +148,7 @@ test('a redis that is killed has lost what it had not saved, unless it appends',
 	}
 });
 
-test('what is not simulated fails, in one line from Swarmlab', () => {
+test('unsupported commands fail with a one-line message from Swarmlab', () => {
 	const shell = machine();
 	shell(`docker run -d --name pg ${PASSWORD} postgres:16`);
 	shell('docker run -d --name my -e MYSQL_ROOT_PASSWORD=x mysql:8');
@@ -174,7 +173,7 @@ test('what is not simulated fails, in one line from Swarmlab', () => {
 	console.log(`${beyond.length} commands refused`);
 });
 
-test('PostgreSQL 18 refuses a volume at the old place, and a password only counts for a new volume', () => {
+test('PostgreSQL 18 refuses a volume at the old path, and a password only applies to a new volume', () => {
 	const shell = machine();
 	shell(`docker run -d --name db ${PASSWORD} -v old:/var/lib/postgresql/data postgres`, 10);
 	expect(shell("docker inspect -f '{{.State.ExitCode}}' db").stdout).toBe('1\n');
@@ -187,7 +186,7 @@ test('PostgreSQL 18 refuses a volume at the old place, and a password only count
 	expect([connect('other'), connect('x')]).toEqual([2, 0]);
 });
 
-test('a neighbour reaches the database through the network, and scripts fill a new one', () => {
+test('another container can reach the database, and init scripts populate a new database', () => {
 	const shell = machine();
 	shell('docker network create back; mkdir sql');
 	shell('echo "create table t (a int); insert into t values (1), (2);" > sql/init.sql');

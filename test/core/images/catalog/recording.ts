@@ -13,7 +13,7 @@ export function recordedCommands(text: string): RecordedCommand[] {
 	return commands;
 }
 
-/** The form of a recording: '| ' standard output, '! ' standard error, '= ' exit code. */
+/** Formats output as in a recording: '| ' standard output, '! ' standard error, '= ' exit code. */
 export function marked({ stdout, stderr, code }: { stdout: string; stderr: string; code: number }): string[] {
 	const lines = (text: string, mark: string): string[] =>
 		text === ''

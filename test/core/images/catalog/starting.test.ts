@@ -1,4 +1,4 @@
-// What keeps a database from starting, and what Swarmlab says about the things it leaves out.
+// Tests why databases fail to start, and Swarmlab's notes about unsupported settings.
 import { expect, test } from 'vitest';
 import { smallSwarm, type SmallSwarm } from '../small-swarm.ts';
 
@@ -8,14 +8,14 @@ const PG_DATA = `${PG} -v data:/var/lib/postgresql/data`;
 const MY_DATA = `${MY} -v data:/var/lib/mysql`;
 const RUNS = /^running 0\n/;
 
-/** @returns its state, its exit code and its log after a while */
+/** @returns the container's state, exit code and log, shortly after its start */
 function outcomeOf({ run, text }: SmallSwarm, options: string, name = 'db'): string {
 	run(`docker stop ${name}; docker rm ${name}`);
 	expect(run(`docker run -d --name ${name} ${options}`, 17).code, options).toBe(0);
 	return text(`docker inspect -f '{{.State.Status}} {{.State.ExitCode}}' ${name}; docker logs ${name} 2>&1`);
 }
 
-/** Options, and the images that get the same volume one after the other. */
+/** Each case has `docker run` options, and images to run in sequence on the same volume. */
 const UPGRADES: readonly (readonly [options: string, ...steps: (readonly [image: string, outcome: RegExp])[]])[] = [
 	[
 		PG_DATA,
@@ -59,7 +59,7 @@ test.for(UPGRADES)('other versions on the same volume: %s', ([options, ...steps]
 	for (const [image, outcome] of steps) expect(outcomeOf(swarm, `${options} ${image}`), image).toMatch(outcome);
 });
 
-test('MongoDB goes on to the next version once its data is marked for the current one', () => {
+test('MongoDB only upgrades once its data is marked as compatible with the current version', () => {
 	const swarm = smallSwarm();
 	for (const tag of ['6', '7']) outcomeOf(swarm, `-v data:/data/db mongo:${tag}`);
 	const set = (more: string): string =>
@@ -121,7 +121,7 @@ test('two servers cannot share their data, in one container or in two', () => {
 	expect(swarm.text('docker logs db')).toContain('ready for connections');
 });
 
-test('a password of PostgreSQL can be changed, and a database without its files only hangs up', () => {
+test('a PostgreSQL password can be changed, and the server drops connections once its files are deleted', () => {
 	const swarm = smallSwarm();
 	outcomeOf(swarm, `${PG} postgres:16`);
 	expect(swarm.text(`docker exec db psql -U postgres -c "alter user postgres with password 'new'"`)).toBe(
@@ -157,7 +157,7 @@ const NOTES: readonly (readonly [options: string, note: RegExp | undefined])[] =
 	]
 ];
 
-test('what would change a server and is left out gets a note, and nothing else does', () => {
+test('only unsupported settings that would affect a server get a note', () => {
 	const swarm = smallSwarm();
 	swarm.run("printf '[client]\\r\\nuser=a\\r\\n[mysqld]\\r\\nread_only = 1\\r\\n' > my.cnf");
 	for (const [options, note] of NOTES) {
@@ -168,7 +168,7 @@ test('what would change a server and is left out gets a note, and nothing else d
 	console.log(`${NOTES.length} servers`);
 });
 
-test('a database that is killed for its memory leaves no lock on its volume', () => {
+test('an OOM-killed database leaves no lock on its volume', () => {
 	const swarm = smallSwarm();
 	expect(outcomeOf(swarm, `${MY_DATA} mariadb:11.4`)).toMatch(/ready for connections/);
 	expect(outcomeOf(swarm, `${MY_DATA} -m 32m mariadb:11.4`)).toMatch(/^exited 137\n/);

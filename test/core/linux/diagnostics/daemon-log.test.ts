@@ -5,7 +5,7 @@ import { startMachines } from '../../world/started-machines.ts';
 const RECORDED = readFileSync('test/testdata/diagnostics/dockerd.txt', 'utf8').split(/^## /m).slice(1);
 const MACHINES = ['mgr1', 'mgr2', 'mgr3', 'wrk1'];
 
-/** A line without its IDs, numbers and causes. We don't log the IDs of sessions. */
+/** Masks a log line's IDs, numbers and error details. Session IDs are removed, because we don't log them. */
 const formOf = (line: string): string =>
 	line
 		.replace(/^time=\S+ | session(\.id|ID)=\w+/g, '')
@@ -18,7 +18,7 @@ const ON_WORKER = 'docker service create -d --restart-condition none --constrain
 const join = (role: string, node: string): string =>
 	`ssh ${node} docker swarm join --token $(docker swarm join-token -q ${role}) mgr1:2377`;
 
-/** Each with what's done on mgr1, how many seconds it lasts, and lines that both have to have. */
+/** Each scene has a name, a command for mgr1, a duration in seconds, and lines that both the real and our log must contain. */
 const SCENES: [string, string, number, string[]][] = [
 	['init', 'docker swarm init', 2, ['became leader at term 2', 'dispatcher starting']],
 	['managers-join', `${join('manager', 'mgr2')}; ${join('manager', 'mgr3')}`, 2, ['became follower', 'elected leader']],
@@ -77,7 +77,7 @@ const SCENES: [string, string, number, string[]][] = [
 	['leaves', 'ssh wrk1 docker swarm leave', 3, ['NodeActive --> NodeLeft']]
 ];
 
-test('the daemons log what real ones logged in the same scenes, in the same words', () => {
+test('the daemons log the same messages as real ones in the same scenes', () => {
 	const { run, wait } = startMachines('20.10', { managers: 3, workers: 1, formed: false });
 	// The lab's machines have their images from the start.
 	run('docker pull nginx; docker pull alpine', 'wrk1');
@@ -144,7 +144,7 @@ test("a machine's journal says why it couldn't join", () => {
 	expect(run(`timedatectl set-ntp false; date -s '3 days ago'; ${joining}`, 'wrk1')).toContain('is not yet valid');
 });
 
-test('a closed UDP port for gossip is in the journals of both sides, until it opens', () => {
+test("a blocked gossip UDP port is logged on both nodes until it's opened", () => {
 	const { run } = startMachines('29', { workers: 1 });
 	const recent = 'sleep 10; journalctl -u docker --since -5s';
 	run('iptables -I INPUT -p udp --dport 7946 -j DROP', 'wrk1');

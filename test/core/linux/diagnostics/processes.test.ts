@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { startMachines } from '../../world/started-machines.ts';
 
 const REAL = readFileSync('test/testdata/diagnostics/procps.txt', 'utf8').split('\n');
-/** Where each column ends, up to the command. */
+/** Reduces a line to its column layout, without the command. */
 const layoutOf = (line: string): string =>
 	line.replace(/(\/usr\/bin\/)?dockerd( -.*)?$/, '').replace(/\d+/g, (digits) => 'N'.padStart(digits.length));
 
-test('ps, top and uptime have the titles and columns of the real ones', () => {
+test('ps, top and uptime have the headers and columns of the real ones', () => {
 	const { run, wait } = startMachines('29');
 	const real = REAL.map(layoutOf);
 	for (const options of [
@@ -31,7 +31,7 @@ test('ps, top and uptime have the titles and columns of the real ones', () => {
 	expect(run('uptime -p')).toBe('up 2 minutes\n');
 });
 
-test('all tools agree about PIDs, and signals reach them', () => {
+test('all tools report the same PIDs, and those PIDs can be sent signals', () => {
 	const { run, notes } = startMachines('29');
 	run('docker run -d --name web -p 80:80 nginx; docker run -d --name db redis');
 	const nameOf = (pid: string): string => run(`ps -o comm= -p $(${pid})`).trim();

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { startMachines } from '../../world/started-machines.ts';
 
-/** We don't look into HTTP. */
+/** Masks numbers, and removes the HTTP details, which our tcpdump doesn't decode. */
 const formOf = (line: string): string => line.replace(/: HTTP.*/, '').replace(/\d+/g, 'N');
 const REAL = new Set(readFileSync('test/testdata/diagnostics/tcpdump.txt', 'utf8').split('\n').map(formOf));
 
@@ -16,12 +16,12 @@ run(
 run('docker run -d -p 8080:80 nginx; docker pull nicolaka/netshoot', 'wrk1');
 const FETCH = 'docker exec client curl -m 2 web';
 
-/** What wrk1 captures while mgr1 does something. */
+/** Returns tcpdump's output on wrk1 while mgr1 runs a command. */
 function capture(options: string, command: string, before = ''): string {
 	return run(`${before} timeout 8 tcpdump ${options} & sleep 3; ssh mgr1 '${command}' >/dev/null 2>&1; wait`, 'wrk1');
 }
 
-test('every line has the form of a real one', () => {
+test('every line has the same format as real tcpdump output', () => {
 	const plain = 'curl wrk1:81; ping -c 1 wrk1; echo hi | nc -u -w 1 wrk1 9999';
 	const text = [
 		capture('-n not port 22', `curl wrk1:8080; ${FETCH}; docker exec client ping -c 1 tasks.web; ${plain}`),
@@ -59,7 +59,7 @@ test.each([
 	);
 });
 
-test('it refuses what the real one refuses', () => {
+test('tcpdump refuses the same arguments as the real one', () => {
 	expect(
 		run('tcpdump prot 3; tcpdump port 99999; tcpdump port foo; tcpdump -c x; tcpdump -i eth9').split(/^tcpdump: /m)
 	).toEqual([
@@ -72,7 +72,7 @@ test('it refuses what the real one refuses', () => {
 	]);
 });
 
-test("a container sees the address that it has dialled, and its tcpdump ends when it's told to", () => {
+test('tcpdump in a container shows the address that the container dialled, and can be stopped', () => {
 	const vip = run('docker exec client getent hosts web').split(/\s/)[0]!;
 	run(
 		`docker run -d --name dump --net container:client nicolaka/netshoot tcpdump -ni eth0; sleep 1; ${FETCH}; docker stop dump`

@@ -11,7 +11,7 @@ let printed = '';
 terminal.onOutput((text) => (printed += text));
 terminal.resize(80, 6);
 
-/** @returns the rows that it has printed since it last cleared the screen, with bars between them */
+/** @returns the rows printed since the screen was last cleared, joined with `|` */
 function press(keys: string, seconds = 1): string {
 	printed = '';
 	terminal.input(keys);
@@ -36,7 +36,7 @@ test('less pages through a pipe, searches, and wraps long lines', () => {
 	expect(press('less long | wc -c\r')).toContain('91|');
 });
 
-test("vi asks for the page's editor until it ends, except in a container", () => {
+test("vi opens the page's editor while it's running, except in a container", () => {
 	const request = viRequestAfter(press("vi +2 'a; b'\r"), undefined);
 	expect(request).toEqual({ machine: 'mgr1', folder: '/root', path: '/root/a; b', line: 2 });
 	expect(viRequestAfter(press('x'), request)).toBe(request);

@@ -1,4 +1,4 @@
-// What ss and iptables list has to predict what nc gets. The prediction only reads their text.
+// Predicts whether nc can connect, using only the output of ss and iptables, and compares that with the actual result.
 import { BlockList } from 'node:net';
 import { expect, test } from 'vitest';
 import { createRng, type Rng } from '../../../../src/core/sim/rng.ts';
@@ -8,7 +8,7 @@ import { startMachines } from '../../world/started-machines.ts';
 const PORTS = [22, 2377, 7946, 8080, 8081, 8082, 9000, 9001];
 const CLIENTS = { wrk1: '10.0.0.2', wrk2: '10.0.0.3' };
 
-/** By the option that asks for it. */
+/** A packet's properties, keyed by the iptables option that matches each one. */
 type Packet = Record<string, string | number>;
 
 function holds(wanted: string, value: string | number | undefined): boolean {
@@ -89,7 +89,7 @@ function randomChange(rng: Rng): string {
 	]);
 }
 
-test('in random worlds, ss and iptables predict what nc gets', () => {
+test('in random worlds, ss and iptables predict whether nc can connect', () => {
 	const counts = new Map<string, number>();
 	for (let seed = 1; seed <= 6; seed++) {
 		const rng = createRng(seed);
@@ -110,7 +110,7 @@ test('in random worlds, ss and iptables predict what nc gets', () => {
 				for (const outcome of got) counts.set(outcome, (counts.get(outcome) ?? 0) + 1);
 				for (const [i, port] of PORTS.entries()) if (got[i] !== 'succeeded') missed.add(port);
 			}
-			// The diagrams agree about every port that something listens on.
+			// The diagrams must match the prediction for every listening port.
 			for (const port of [22, 2377, 7946, 8080, 8081].filter((one) => sockets.includes(`:${one} `)))
 				expect(Boolean(accessTo(view, 'mgr1', port)?.neighbours), `seed ${seed}, ${port}\n${listed}`).toBe(
 					missed.has(port)

@@ -4,7 +4,7 @@ import { singleQuoted } from '../../../../src/core/formats/shell-quote.ts';
 import { startMachines } from '../../world/started-machines.ts';
 
 // record.sh has written these files with Debian 12's own tools, on a machine without Docker.
-test.each(['iptables', 'ufw', 'ports'])('%s.txt: the tools answer as the real ones did', (name) => {
+test.each(['iptables', 'ufw', 'ports'])("%s.txt: the output matches the real tools'", (name) => {
 	const recorded = readFileSync(new URL(`${name}.txt`, import.meta.url), 'utf8');
 	const { run } = startMachines('29', { formed: false });
 	run('systemctl stop docker.socket docker');

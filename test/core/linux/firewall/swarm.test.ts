@@ -14,7 +14,7 @@ test('ufw breaks the overlay at once, and the cluster when Docker restarts', () 
 	run('ufw allow 4789/udp; ufw enable; systemctl restart docker', 'wrk1');
 	wait(40);
 	expect(run(NODES)).toBe('Ready Down\n');
-	// A worker needs no port 2377 of its own.
+	// A worker doesn't need to open port 2377.
 	run('ufw allow 2377/tcp; ufw allow 7946');
 	wait(60);
 	expect([run(NODES), page()]).toEqual(['Ready Ready\n', '200']);
@@ -83,7 +83,7 @@ test('ufw limit refuses the sixth connection, and rules have limits', () => {
 	expect(run('iptables -S')).toBe(before);
 });
 
-test('rules have to name the port that the swarm was created with, and go when ufw is removed', () => {
+test("rules must name the swarm's configured port, and disappear when ufw is removed", () => {
 	const { run } = startMachines('29', { workers: 1, formed: false });
 	run(
 		'docker swarm init --data-path-port 7789; ssh wrk1 docker swarm join --token $(docker swarm join-token -q worker) mgr1'

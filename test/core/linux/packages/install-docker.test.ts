@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { EraId } from '../../../../src/core/era/era.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
-/** One machine in a world of Docker 29. @returns runs a command there */
+/** Starts one machine in a Docker 29 world. @returns a function that runs a command on it */
 function server(installed: false | EraId): (command: string) => string {
 	const machines = [{ name: 'box', role: 'manager' as const, host: 1, installed }];
 	const cluster = { machines, formed: false, network: '10.0.0.' };
@@ -59,7 +59,7 @@ test.each([
 	['is not signed', `curl -so /tmp/d.gpg ${URL}/gpg; ${list('/tmp/d.gpg')}`],
 	['does not have a Release file', `${KEY}; ${LIST.replace('debian', 'ubuntu')}`],
 	['Malformed entry 1', `echo deb ${URL} stable > /etc/apt/sources.list.d/d.list`]
-])('a step that went wrong: %s', (message, commands) => {
+])('a mistake during installation: %s', (message, commands) => {
 	const run = server(false);
 	expect(run(`${commands}; ${INSTALL}`)).toContain(message);
 	expect(run('docker ps')).toContain('command not found');
@@ -79,7 +79,7 @@ test('an upgrade restarts Docker, which keeps its swarm and its image store', ()
 	expect(run("apt-get install -y 'docker-ce=5:28*'")).toContain('without --allow-downgrades');
 });
 
-test('a guide leaves a machine that has Docker as it is, and Docker can be removed', () => {
+test('following a guide leaves an existing Docker unchanged, and Docker can be removed', () => {
 	const run = server('29');
 	const id = run('docker pull -q nginx >/dev/null; docker run -d nginx');
 	expect(run('apt-get remove docker.io docker-doc podman-docker containerd runc')).toContain('0 to remove');

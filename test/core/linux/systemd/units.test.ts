@@ -20,7 +20,7 @@ function worker(): Record<'run' | 'ask', (command: string) => string> & { reboot
 	return { run: (command) => run(command, 'wrk1'), ask: (command) => run(command), reboot };
 }
 
-test('a drop-in counts after daemon-reload or a boot, and the last one wins', () => {
+test('a drop-in takes effect after daemon-reload or a boot, and the last one wins', () => {
 	const { run, reboot } = worker();
 	expect(run(`${flags('--label a=1')}; systemctl restart docker`)).toContain('changed on disk');
 	expect(run(LABELS)).toBe('[]\n');
@@ -41,7 +41,7 @@ test('flags come from variables and from the unit itself', () => {
 	expect(ask("docker -H wrk1:4243 info -f '{{.Name}} {{.LoggingDriver}}'")).toBe('wrk1 local\n');
 });
 
-test('hosts in daemon.json need a command without -H', () => {
+test('"hosts" in daemon.json only works if dockerd is started without -H', () => {
 	const { run, ask } = worker();
 	run(`echo '{"hosts": ["tcp://0.0.0.0:2375"]}' > /etc/docker/daemon.json; ${APPLY}`);
 	expect(run('journalctl -u docker')).toContain('both as a flag and in the configuration file: hosts');
@@ -49,7 +49,7 @@ test('hosts in daemon.json need a command without -H', () => {
 	expect(ask("docker -H wrk1:2375 info -f '{{.Name}}'")).toBe('wrk1\n');
 });
 
-// The words of `systemd-analyze verify` 252 and dockerd 20.10.24.
+// The messages come from `systemd-analyze verify` 252 and dockerd 20.10.24.
 test.each([
 	['Service has more than one ExecStart= setting', dropIn('[Service]\nExecStart=/usr/bin/dockerd -D'), 'active'],
 	['a.conf:1: Assignment outside of section. Ignoring.', dropIn('ExecStart='), 'active'],
@@ -62,7 +62,7 @@ test.each([
 	expect(run('systemctl show -P ActiveState docker')).toBe(`${state}\n`);
 });
 
-test('a disabled Docker waits for its first client, and a masked one for nobody', () => {
+test('a disabled Docker starts when a client connects, and a masked one never starts', () => {
 	const { run, ask, reboot } = worker();
 	const state = (): string => ask("sleep 10; docker node inspect -f '{{.Status.State}}' wrk1");
 	expect(run('systemctl disable docker')).toBe(
@@ -80,7 +80,7 @@ test('a disabled Docker waits for its first client, and a masked one for nobody'
 	expect(state()).toBe('ready\n');
 });
 
-test('reload takes up labels without stopping containers, but no log driver', () => {
+test("reload applies labels without stopping containers, but doesn't change the log driver", () => {
 	const { run } = worker();
 	run(`docker run -d nginx; echo '{"labels": ["a=1"], "log-driver": "local"}' > /etc/docker/daemon.json`);
 	expect(run("systemctl reload docker; docker info -f '{{.Labels}} {{.LoggingDriver}} {{.ContainersRunning}}'")).toBe(

@@ -13,7 +13,7 @@ const port = (publishedPort: number): Partial<ServiceSpec> => ({
 });
 
 describe('the allocator', () => {
-	it('counts addresses of the ingress network up: gateway, nodes, virtual IP, tasks', () => {
+	it('assigns ingress addresses in order: gateway, nodes, virtual IP, tasks', () => {
 		const swarm = new TestSwarm(['a', 'b']);
 		swarm.run(100);
 		expect(swarm.store.get('network', 'ingress')!.ipam!.configs).toMatchObject([
@@ -32,7 +32,7 @@ describe('the allocator', () => {
 		expect(swarm.running('web').every((task) => task.endpoint!.ports![0]!.publishedPort === 30_000)).toBe(true);
 	});
 
-	it('gives the first network of a user 10.0.1.0/24, and a node an address on it while it has a task there', () => {
+	it('gives the first user network 10.0.1.0/24, and gives a node an address there while it has a task on it', () => {
 		const swarm = new TestSwarm(['a']);
 		swarm.write((tx) => {
 			const meta = { version: { index: 0 }, createdAt: '', updatedAt: '' };
@@ -60,7 +60,7 @@ describe('the allocator', () => {
 		expect(subnet('back', false)).toBe('10.0.0.0/24');
 	});
 
-	it('lets the tasks of a service wait in NEW whose port is taken, until it is free', () => {
+	it("keeps a service's tasks in NEW until its port is free", () => {
 		const swarm = new TestSwarm(['a']);
 		swarm.createService('first', 1, {}, port(8080));
 		swarm.run(1_000);

@@ -7,7 +7,7 @@ import type { RaftHost } from '../../../../src/core/swarm/manager/raft/raft-host
 import { applyAtOnce, MemoryStore } from '../../../../src/core/swarm/store/store.ts';
 import { toNode } from '../../../harness/vectors/swarm/normalise.ts';
 
-test('a demotion that would cost the quorum is tried again every five seconds, and the role follows the member', () => {
+test('a demotion that would lose the quorum is retried every five seconds, and the role changes once the member is removed', () => {
 	const sim = new Sim(1, 0);
 	const store = new MemoryStore(sim);
 	store.setProposer(applyAtOnce(store));

@@ -7,7 +7,7 @@ import { applyAtOnce, MemoryStore } from '../../../../src/core/swarm/store/store
 import { SwarmError } from '../../../../src/core/swarm/swarm.ts';
 import { toNode, toTask } from '../../../harness/vectors/swarm/normalise.ts';
 
-/** A leader with two workers, and what their sessions ended with. */
+/** Sets up a leader with two workers, and collects the errors that end their sessions. */
 function setup(): { sim: Sim; dispatcher: Dispatcher; register: () => void; sessionIds: string[]; errors: string[] } {
 	const sim = new Sim(1, 0);
 	const store = new MemoryStore(sim);

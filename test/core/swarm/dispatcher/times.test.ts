@@ -1,5 +1,5 @@
-// Six nodes, three of them managers, under loss of a worker, of the leader, of the quorum, and under a partition. The
-// limits are what was measured on a real swarm (test/recordings), over several seeds.
+// Tests the timing of a six-node swarm with three managers when it loses a worker, the leader or the quorum, or is
+// partitioned. Tests use several seeds, and their bounds were measured on a real swarm (test/recordings).
 import { expect, test } from 'vitest';
 import type { TracedEvent } from '../../../../src/core/sim/trace.ts';
 import type { TraceEvent } from '../../../../src/core/trace-events.ts';
@@ -68,7 +68,7 @@ test('a worker without power is Down after its heartbeat expires, and its task r
 		expect(lastState(cluster, 'wrk2').node.message).toBe('heartbeat failure');
 		const since = cluster.sim.now;
 		replaced.push(cluster.until('replacement', () => hasStarted(cluster, since)));
-		// The old task's state is what was last heard of it.
+		// The old task keeps its last reported state.
 		const tasks = cluster.run(cluster.control('mgr3').list('task'));
 		const old = tasks.filter((task) => task.desiredState === 'SHUTDOWN');
 		expect(old.map((task) => task.status.state)).toEqual(['RUNNING']);
@@ -84,7 +84,7 @@ test('a worker without power is Down after its heartbeat expires, and its task r
 	}
 });
 
-test('the leader is lost: an election, everybody Unknown, Ready within seconds, the old leader Down much later', () => {
+test('losing the leader causes an election; nodes go Unknown, then Ready within seconds, and the old leader Down much later', () => {
 	const elected: number[] = [];
 	const ready: number[] = [];
 	const oldDown: number[] = [];
@@ -133,13 +133,13 @@ test('the leader is lost: an election, everybody Unknown, Ready within seconds, 
 	for (const ms of back) expect(ms).toBeLessThan(12_000);
 });
 
-test('a command waits out an election when the connection broke, and for twenty seconds when nothing answers', () => {
+test("a command waits for the election if its connection breaks, and for twenty seconds if there's no response", () => {
 	for (const seed of SEEDS) {
 		const killed = new SmallCluster(seed, NAMES).form();
 		const other = MANAGERS.find((name) => name !== killed.leader())!;
 		killed.killDaemon(killed.leader());
 		const start = killed.sim.now;
-		// It may need longer than the daemon waits; then it says so.
+		// The election may outlast the daemon's timeout, in which case the command fails.
 		const answer = killed.run(attempt(killed.control(other).list('service')));
 		if (answer === 'ok') expect(killed.sim.now - start).toBeGreaterThan(8000);
 		else expect(killed.sim.now - start).toBe(20_000);
@@ -161,7 +161,7 @@ function* attempt(body: ReturnType<ReturnType<SmallCluster['control']>['list']>)
 	}
 }
 
-test('without a quorum the first command hangs, later ones fail at once with the lost leader', () => {
+test('without a quorum the first command hangs, later ones fail at once with a "no leader" error', () => {
 	for (const seed of SEEDS) {
 		const cluster = new SmallCluster(seed, NAMES).form();
 		const leader = cluster.leader();
@@ -188,11 +188,11 @@ test('without a quorum the first command hangs, later ones fail at once with the
 	}
 });
 
-test('a leader whose followers are gone steps down; what was asked of it in between is not done twice', () => {
+test("a leader that loses its followers steps down, and pending requests aren't applied twice", () => {
 	const cluster = new SmallCluster(7, NAMES).form();
 	const leader = cluster.leader();
 	for (const name of MANAGERS) if (name !== leader) cluster.powerOff(name);
-	// Reading is served as long as it believes to lead.
+	// The leader serves reads until it notices that it has lost the quorum.
 	expect(cluster.run(cluster.control(leader).list('node')).length).toBe(6);
 	const { text } = cluster.fails(cluster.control(leader).createNetwork({ annotations: { name: 'n' } }));
 	expect(text).toBe('rpc error: code = Unknown desc = raft: failed to process the request: node lost leader status');
@@ -200,7 +200,7 @@ test('a leader whose followers are gone steps down; what was asked of it in betw
 	expect(cluster.fails(cluster.control(leader).list('node')).text).toBe(NO_LEADER);
 });
 
-test('a partition: the majority goes on, the minority has no leader, and healing deposes the leader', () => {
+test('in a partition, the majority keeps working, the minority has no leader, and healing deposes the leader', () => {
 	for (const seed of SEEDS) {
 		const cluster = new SmallCluster(seed, NAMES).form();
 		const leader = cluster.leader();
@@ -221,7 +221,7 @@ test('a partition: the majority goes on, the minority has no leader, and healing
 			[cutOff!, 'wrk1', 'wrk2', 'wrk3'].every((name) => lastState(cluster, name).node.state === 'down')
 		);
 		expect(cluster.sim.now - cut).toBeLessThan(16_500);
-		// A replacement may first have been given to a node that was not known to be gone yet.
+		// A replacement task may first be assigned to an unreachable node that isn't marked Down yet.
 		cluster.pass(13_000);
 		const tasks = cluster.run(cluster.control(friend!).list('task'));
 		expect(tasks.filter((task) => task.desiredState === 'RUNNING' && task.status.state === 'RUNNING').length).toBe(6);
@@ -232,16 +232,17 @@ test('a partition: the majority goes on, the minority has no leader, and healing
 		const healed = cluster.sim.now;
 		const steppedDown = (): boolean =>
 			events(cluster, 'raft.role', healed).some((event) => event.where === leader && event.role === 'follower');
-		// Not before the connections of both sides are alive again, 52 s after the first loss on each: 54.6 s after the cut in
-		// failures.jsonl (1066 to 1189). Who is cut off loses its first message when it stands for election.
+		// The leader only steps down once both sides have reconnected, 52 s after each side's first lost message. The isolated
+		// manager first loses a message when it starts an election. Recorded: 54.6 s after the cut (failures.jsonl, 1066 to
+		// 1189).
 		cluster.until('the leader steps down', steppedDown);
 		expect(cluster.sim.now - cut).toBeGreaterThan(51_000);
 		expect(cluster.sim.now - cut).toBeLessThan(76_000);
-		// Who comes back has the highest term but not the newest log: it may disturb several elections and wins none.
+		// The returning manager has the highest term but an outdated log, so it can disrupt elections but can't win them.
 		cluster.until('a leader again', () => isLeading(cluster, healed), 120_000);
 		cluster.until('all ready', () => NAMES.every((name) => lastState(cluster, name).node.state === 'ready'), 30_000);
 		cluster.pass(5000);
-		// No rebalancing: what was moved stays, and nothing runs twice.
+		// There's no rebalancing: rescheduled tasks stay where they are, and no task runs twice.
 		const running = NAMES.flatMap((name) => [...cluster.at(name).engine.containers.values()]).filter(
 			(c) => c.isRunning
 		);
@@ -249,7 +250,7 @@ test('a partition: the majority goes on, the minority has no leader, and healing
 	}
 });
 
-test('an idle swarm of six costs little', () => {
+test('an idle six-node swarm needs few simulation steps', () => {
 	const cluster = new SmallCluster(1, NAMES).form();
 	cluster.createService('mgr1', 'web', 6);
 	cluster.pass(600_000);
@@ -257,14 +258,14 @@ test('an idle swarm of six costs little', () => {
 	const kept = cluster.sim.trace.retained.length;
 	cluster.pass(3_600_000);
 	const rate = (cluster.sim.steps - steps) / 3600;
-	// How long these take is measured by `npm run bench`.
+	// This only counts steps. `npm run bench` measures their real time.
 	console.log(`idle: ${rate.toFixed(1)} steps a virtual second`);
 	expect(rate).toBeLessThan(15);
-	// Heartbeats are noise: nothing else happens.
+	// An idle swarm only sends heartbeats, which the trace doesn't retain.
 	expect(cluster.sim.trace.retained.length).toBe(kept);
 });
 
-test('the same seed gives the same run, another seed another', () => {
+test('the same seed gives the same run, and a different seed gives a different one', () => {
 	const hash = (seed: number): string => {
 		const cluster = new SmallCluster(seed, NAMES).form();
 		cluster.createService('mgr2', 'web', 4);

@@ -1,5 +1,5 @@
-// Random faults from a seed: power cuts, killed daemons, partitions, commands in between. Then everything is mended, and
-// the swarm has to come together again. At no time are there two leaders in one term.
+// Mixes commands with random power cuts, killed daemons and partitions. Once all faults are repaired, the swarm must
+// converge. There must never be two leaders in one term.
 import { expect, test } from 'vitest';
 import { SwarmError } from '../../../../src/core/swarm/swarm.ts';
 import { SmallCluster } from '../small-cluster.ts';
@@ -14,7 +14,7 @@ function rescale(cluster: SmallCluster, asked: string, replicas: number): void {
 		const spec = { ...service.spec, replicated: { replicas } };
 		cluster.run(cluster.control(asked).updateService(service.id, service.meta.version.index, spec, 'none'));
 	} catch (error) {
-		// No leader, no manager, somebody else was faster: all of that may be.
+		// Swarm errors are expected here: no leader, not a manager, or a conflicting update.
 		if (!(error instanceof SwarmError)) throw error;
 	}
 }
@@ -63,7 +63,7 @@ function trouble(cluster: SmallCluster): string[] {
 	return story;
 }
 
-test('whatever happened, a mended swarm comes together again', () => {
+test('a swarm converges after random faults are repaired', () => {
 	for (let seed = 1; seed <= SEEDS; seed++) {
 		const cluster = new SmallCluster(seed, NAMES).form();
 		cluster.createService('mgr1', 'web', 6);

@@ -1,4 +1,4 @@
-// init, join, leave, roles and restarts, as the daemon answers them (test/recordings).
+// Tests init, join, leave, role changes and restarts against the real daemon's behaviour (test/recordings).
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../../../src/core/trace-events.ts';
 import { formatToken } from '../../../../src/core/swarm/ca/tokens.ts';
@@ -31,7 +31,7 @@ function refusal(run: () => unknown): string {
 	throw new Error('no error');
 }
 
-test('init makes a swarm of one that leads, with its objects in one transaction', () => {
+test('init creates a single-node swarm with a leader, and stores its objects in one transaction', () => {
 	const cluster = new SmallCluster(1, ['mgr1']);
 	const id = cluster.init('mgr1');
 	console.log(`init took ${cluster.sim.now} ms`);
@@ -96,7 +96,7 @@ test('a machine outside of a swarm says so', () => {
 	expect(cluster.run(cluster.at('mgr1').swarm.info()).localNodeState).toBe('inactive');
 });
 
-test('what is wrong with a join is told in the words and after the time of a real daemon', () => {
+test('a failed join has the same message and duration as with a real daemon', () => {
 	const cluster = new SmallCluster(3, ['mgr1', 'wrk1', 'wrk2']);
 	cluster.init('mgr1');
 	const { worker } = tokens(cluster);
@@ -123,7 +123,7 @@ test('what is wrong with a join is told in the words and after the time of a rea
 	);
 	expect(closed.status).toBe(503);
 	expect(Math.round(closed.ms / 1000)).toBe(10);
-	// A worker listens to nobody.
+	// A worker doesn't listen on port 2377.
 	expect(joinWith(worker, '10.0.0.3').text).toContain('dial tcp 10.0.0.3:2377: connect: connection refused');
 
 	expect(joinWith(worker, 'nosuch:2377')).toMatchObject({
@@ -140,7 +140,7 @@ test('what is wrong with a join is told in the words and after the time of a rea
 	cluster.join('wrk1', 'mgr1', 'worker');
 });
 
-test('a rotated token admits nobody with the old one', () => {
+test('the old token is refused after a rotation', () => {
 	const cluster = new SmallCluster(4, ['mgr1', 'wrk1', 'wrk2']);
 	cluster.init('mgr1');
 	const old = tokens(cluster);
@@ -155,7 +155,7 @@ test('a rotated token admits nobody with the old one', () => {
 	cluster.join('wrk2', 'mgr1', 'worker');
 });
 
-test('before tokens a node joins by the name of a manager', () => {
+test("in versions without tokens, a node joins with just a manager's name", () => {
 	const cluster = new SmallCluster(5, ['pi6', 'pi1', 'pi2'], ERAS.rc1);
 	cluster.init('pi6');
 	cluster.run(cluster.at('pi1').swarm.join({ ...JOIN, remoteAddrs: ['pi6:2377'] }));
@@ -190,7 +190,7 @@ test('a worker leaves at once and stays in the list, Ready until its heartbeat i
 	);
 	cluster.pass(16_500);
 	expect(cluster.node('mgr1', 'wrk3').status.state).toBe('DOWN');
-	// It may come back as another node of the same name.
+	// The machine can rejoin as a new node with the same hostname.
 	cluster.join('wrk3', 'mgr2', 'worker');
 	expect(
 		cluster.run(cluster.control('mgr1').list('node')).filter((n) => n.description?.hostname === 'wrk3').length
@@ -201,7 +201,7 @@ test('a worker leaves at once and stays in the list, Ready until its heartbeat i
 	);
 });
 
-test('a manager is warned before it leaves, in three ways', () => {
+test('a manager that tries to leave gets one of three warnings', () => {
 	const general =
 		'You are attempting to leave the swarm on a node that is participating as a manager. The only way to restore a swarm that has lost consensus is to reinitialize it with `--force-new-cluster`. Use `--force` to suppress this message.';
 	const three = new SmallCluster(7, ['mgr1', 'mgr2', 'mgr3']).form();
@@ -239,7 +239,7 @@ test('a manager that has left by force is still a member, until it is demoted', 
 	expect(members(cluster)).not.toContain(leaver);
 });
 
-test('a promoted worker is a reachable manager within a second, a demoted one is none at once', () => {
+test('a promoted worker is a reachable manager within a second, and a demotion takes effect immediately', () => {
 	const cluster = new SmallCluster(9, SIX).form();
 	setRole(cluster, 'mgr1', 'wrk1', 'MANAGER');
 	const took = cluster.until('member', () => members(cluster).includes('wrk1'));
@@ -322,11 +322,11 @@ test('the last manager cannot be demoted, nor one whose loss would cost the quor
 	);
 });
 
-test('a daemon that was stopped comes back with its node, and its tasks tell what became of them', () => {
+test("a restarted daemon rejoins as the same node, and reports its tasks' states", () => {
 	const cluster = new SmallCluster(11, SIX).form();
 	cluster.createService('mgr1', 'web', 6);
 	cluster.pass(3000);
-	// Killed for a few seconds: nobody notices, the container has gone on.
+	// If the daemon is only down for a few seconds, the managers don't notice, and the container keeps running.
 	const { id } = cluster.node('mgr1', 'wrk1');
 	cluster.killDaemon('wrk1');
 	cluster.pass(3000);
@@ -347,7 +347,7 @@ test('a daemon that was stopped comes back with its node, and its tasks tell wha
 	expect(states().filter((state) => state === 'RUNNING').length).toBe(6);
 });
 
-test('a swarm of one survives a power cut with everything that was committed', () => {
+test('a single-node swarm keeps all committed data after a power cut', () => {
 	const cluster = new SmallCluster(12, ['mgr1']);
 	cluster.init('mgr1');
 	cluster.createService('mgr1', 'web', 2);
@@ -390,7 +390,7 @@ test('with autolock a restarted manager waits for its key', () => {
 	expect(cluster.fails(swarm.unlock(key)).text).toBe('swarm is not locked');
 });
 
-test('every manager tells the same entries in the same order, and the leader each change once', () => {
+test('all managers trace the same entries in the same order, and the leader traces each change once', () => {
 	const cluster = new SmallCluster(14, SIX).form();
 	cluster.createService('mgr2', 'web', 6);
 	cluster.pass(3000);
@@ -422,7 +422,7 @@ test('a worker that is becoming a manager says so, and is warned before it leave
 	);
 });
 
-test('a log that outgrows the snapshot interval is compacted, and who was away gets the snapshot', () => {
+test('a log that outgrows the snapshot interval is compacted, and a manager that was offline gets the snapshot', () => {
 	const era = { ...ERAS.modern, raft: { ...ERAS.modern.raft, snapshotInterval: 60, logEntriesForSlowFollowers: 10 } };
 	const cluster = new SmallCluster(15, SIX, era).form();
 	const away = ['mgr2', 'mgr3'].find((name) => name !== cluster.leader())!;
@@ -436,13 +436,13 @@ test('a log that outgrows the snapshot interval is compacted, and who was away g
 	);
 	expect(snapshots.length).toBeGreaterThan(0);
 	expect(cluster.at(away).disk.raft!.storage.compacted.index).toBeGreaterThan(0);
-	// It can lead with what it has.
+	// The snapshot gave the returning manager all the state that it needs to lead.
 	cluster.powerOff(asked);
 	cluster.pass(45_000);
 	expect(cluster.run(cluster.control(away).list('network')).length).toBe(103);
 });
 
-test('a manager that forces a new cluster never stops being a node', () => {
+test('a manager stays in the swarm throughout --force-new-cluster', () => {
 	const cluster = new SmallCluster(3, ['mgr1', 'mgr2', 'mgr3']).form();
 	const begun = cluster.sim.trace.retained.length;
 	cluster.powerOff('mgr2');

@@ -14,7 +14,7 @@ function jobOfTwo(): TestSwarm {
 	return swarm;
 }
 
-it('a job gets new tasks for those that failed together, though its policy is to restart none', () => {
+it('a job replaces tasks that fail together, even with the restart condition "none"', () => {
 	const swarm = jobOfTwo();
 	swarm.reportAll(swarm.tasks('job'), 'FAILED', 'task: non-zero exit (3)');
 	swarm.run(500);
@@ -22,7 +22,7 @@ it('a job gets new tasks for those that failed together, though its policy is to
 	expect(alive.map(({ slot, desiredState }) => `${slot} ${desiredState}`).sort()).toEqual(['0 COMPLETE', '1 COMPLETE']);
 });
 
-it('a task of a job that failed alone is replaced when the next one fails', () => {
+it('a job only replaces a single failed task when the next one fails', () => {
 	const swarm = jobOfTwo();
 	const [first, second] = swarm.tasks('job');
 	const alive = (): number[] =>

@@ -5,7 +5,7 @@ import { TestSwarm } from './test-swarm.ts';
 const NODES = ['a', 'b', 'c'];
 
 describe('a task that ends or loses its node', () => {
-	it('is replaced at once by one that waits READY for five seconds', () => {
+	it('is replaced at once by one that waits in READY for five seconds', () => {
 		const swarm = new TestSwarm(NODES);
 		swarm.createService('web', 2);
 		swarm.run(1_000);
@@ -27,7 +27,7 @@ describe('a task that ends or loses its node', () => {
 		expect(swarm.store.get('task', event!.replacement)!.status.state).toBe('RUNNING');
 	});
 
-	it('is replaced after the delay when its node goes down, and keeps RUNNING in the store', () => {
+	it('is replaced after the delay when its node goes down, and stays RUNNING in the store', () => {
 		const swarm = new TestSwarm(NODES);
 		swarm.createService('web', 3);
 		swarm.run(1_000);
@@ -37,7 +37,7 @@ describe('a task that ends or loses its node', () => {
 		const old = swarm.tasks('web').find((task) => task.nodeId === 'a')!;
 		expect([old.status.state, old.desiredState]).toEqual(['RUNNING', 'SHUTDOWN']);
 		expect(swarm.events('restart').map(({ why, delayMs }) => [why, delayMs])).toEqual([['node down', 5_000]]);
-		// Nothing comes back by itself.
+		// Tasks don't move back when the node returns.
 		swarm.updateNode('a', (node) => ({ ...node, status: { state: 'READY' } }));
 		swarm.run(10_000);
 		expect(swarm.running('web').some((task) => task.nodeId === 'a')).toBe(false);
@@ -79,7 +79,7 @@ describe('a task that ends or loses its node', () => {
 		expect(rejected()).toBe(3);
 		swarm.run(5_000);
 		expect(rejected()).toBe(4);
-		// Five rows in a slot, the newest included (six for moments).
+		// A slot keeps five tasks, including the newest. It can briefly have six.
 		swarm.run(60_000);
 		expect(swarm.tasks('web').length).toBe(5);
 	});
@@ -97,7 +97,7 @@ describe('a task that ends or loses its node', () => {
 		);
 	});
 
-	it('is not restarted after success with on-failure, nor ever with none', () => {
+	it('isn\'t restarted after success with "on-failure", and is never restarted with "none"', () => {
 		const swarm = new TestSwarm(NODES);
 		swarm.createService('once', 1, { restart: { condition: 'ON_FAILURE' } });
 		swarm.createService('never', 1, { restart: { condition: 'NONE' } });
@@ -109,7 +109,7 @@ describe('a task that ends or loses its node', () => {
 		expect(swarm.tasks('never').map(({ status }) => status.state)).toEqual(['FAILED']);
 	});
 
-	it('under a new leader gets what is left of its delay', () => {
+	it('only waits for the rest of its restart delay after a leader change', () => {
 		const swarm = new TestSwarm(NODES);
 		swarm.createService('web', 1);
 		swarm.run(1_000);
@@ -124,7 +124,7 @@ describe('a task that ends or loses its node', () => {
 		expect(swarm.tasks('web').length).toBe(2);
 	});
 
-	it('under a new leader has as many attempts left as before', () => {
+	it('keeps its count of restart attempts after a leader change', () => {
 		const swarm = new TestSwarm(['one']);
 		swarm.createService('web', 1, { restart: { condition: 'ANY', delay: 0, maxAttempts: 2 } });
 		for (let i = 0; i < 4; i++) {

@@ -11,13 +11,13 @@ interface Scale {
 }
 
 describe('scaling a replicated service', () => {
-	it('removes the very tasks that a real swarm removed, in every recorded scale-down of up to twelve', () => {
+	it('removes the same tasks as a real swarm in every recorded scale-down from at most twelve tasks', () => {
 		let cases = 0;
 		let exact = 0;
 		for (const { steps } of readRecording<Scale>('spread').filter(({ what }) => what === 'scale')) {
 			steps.forEach(({ replicas, keep, removed }, i) => {
 				const isScaleDown = replicas < (steps[i - 1]?.replicas ?? 0);
-				// With more than twelve Go's sort leaves equals in any order.
+				// Go's sort is unstable for more than twelve elements.
 				if (!isScaleDown || keep.length + removed.length > 12) return;
 				cases++;
 				const before = [...keep, ...removed].sort(([a], [b]) => b - a);
@@ -31,7 +31,7 @@ describe('scaling a replicated service', () => {
 		expect(exact).toBe(cases);
 	});
 
-	it('fills the lowest free numbers and leaves running tasks where they are', () => {
+	it('fills the lowest free slots and leaves running tasks where they are', () => {
 		const swarm = new TestSwarm(['a', 'b', 'c']);
 		swarm.createService('web', 3);
 		swarm.run(1_000);
@@ -49,7 +49,7 @@ describe('scaling a replicated service', () => {
 		expect(swarm.service('web').updateStatus).toBeUndefined();
 	});
 
-	it('takes tasks away without a trace: desired REMOVE, then gone', () => {
+	it('sets surplus tasks to the desired state REMOVE, and then deletes them', () => {
 		const swarm = new TestSwarm(['a', 'b', 'c']);
 		swarm.createService('web', 6);
 		swarm.run(1_000);

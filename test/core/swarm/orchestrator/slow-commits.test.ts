@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { TestSwarm } from './test-swarm.ts';
 
-/** Goal: no component relies on its own writes being there at once. Method: the same life with commits of 5 to 40 ms. */
-describe('decisions through a store that commits slowly', () => {
-	it.each([5, 40])('come to the same end when a commit takes %i ms', (commitMs) => {
+/** No component may assume that its writes are visible immediately, so this runs one scenario with commits of 5 and 40 ms. */
+describe('orchestration with slow commits', () => {
+	it.each([5, 40])('reaches the same final state when a commit takes %i ms', (commitMs) => {
 		const swarm = new TestSwarm(['a', 'b', 'c'], 1, commitMs);
 		swarm.run(1_000);
 		swarm.createService('web', 5);
@@ -31,7 +31,7 @@ describe('decisions through a store that commits slowly', () => {
 		swarm.updateService('web', (spec) => ({ ...spec, replicated: { replicas: 1 } }));
 		swarm.run(10_000);
 		expect(swarm.running('web').length).toBe(1);
-		// History of slots that are gone stays until the service is looked at again, as upstream.
+		// As in SwarmKit, the history of removed slots stays until the service is next reconciled.
 		expect(swarm.tasks('web').some(({ desiredState }) => desiredState === 'REMOVE')).toBe(false);
 	});
 });

@@ -23,8 +23,8 @@ const META = { version: { index: 0 }, createdAt: '', updatedAt: '' };
 const STEPS: TaskState[] = ['ACCEPTED', 'PREPARING', 'READY', 'STARTING', 'RUNNING'];
 
 /**
- * The decisions of a leader over a store of its own, and agents as simple as can be: a task goes one state further
- * every 50 ms, and stops one second after it is told to.
+ * Runs a leader's components on a standalone store, with fake agents. A task advances one state every 50 ms, and stops one
+ * second after it's told to.
  */
 export class TestSwarm {
 	readonly sim: Sim;
@@ -34,7 +34,7 @@ export class TestSwarm {
 	private leader: ReturnType<Sim['root']['child']>;
 	private leaders = 0;
 
-	/** @param commitMs how long a commit takes, as it does through Raft */
+	/** @param commitMs delay of each commit, to simulate Raft's latency */
 	constructor(nodes: readonly string[], seed: number | string = 1, commitMs = 0) {
 		this.sim = new Sim(seed, v28_2.epochMs);
 		this.store = new MemoryStore(this.sim);
@@ -66,7 +66,7 @@ export class TestSwarm {
 		this.leader = this.lead();
 	}
 
-	/** A new leader begins with empty memory. */
+	/** Replaces the leader. The new one has the store, but none of the old one's in-memory state. */
 	changeLeader(): void {
 		this.leader.end();
 		this.leader = this.lead();
@@ -98,7 +98,7 @@ export class TestSwarm {
 		this.write((tx) => tx.create('service', { id: name, meta: META, spec, specVersion: { index: 0 } }));
 	}
 
-	/** As the control API does it: the old spec is kept, the status is cleared. */
+	/** Updates a service as the control API does: saves the previous spec and clears the update status. */
 	updateService(name: string, change: (spec: ServiceSpec) => ServiceSpec): void {
 		this.write((tx) => {
 			const { updateStatus: _, ...service } = this.service(name);
@@ -112,12 +112,12 @@ export class TestSwarm {
 		this.write((tx) => tx.update('node', change(tx.get('node', name)!)));
 	}
 
-	/** Something happened to the container. */
+	/** Reports a task's new state, as its agent would. */
 	report(task: Task, state: TaskState, err = ''): void {
 		this.reportAll([task], state, err);
 	}
 
-	/** The same to several, told in one transaction: the dispatcher writes what was reported every 100 ms. */
+	/** Reports several tasks in one transaction, like the dispatcher, which batches reports every 100 ms. */
 	reportAll(tasks: readonly Task[], state: TaskState, err = ''): void {
 		this.write((tx) => {
 			for (const task of tasks) {
@@ -141,7 +141,7 @@ export class TestSwarm {
 		return this.tasks(service).filter((task) => task.status.state === 'RUNNING' && task.desiredState === 'RUNNING');
 	}
 
-	/** Running tasks per node, for all nodes, most first. */
+	/** Returns the number of running tasks on each node, in descending order. */
 	profile(service: string): number[] {
 		const counts = this.store
 			.all('node')
@@ -155,7 +155,7 @@ export class TestSwarm {
 
 	private lead(): ReturnType<Sim['root']['child']> {
 		const scope = this.sim.root.child('leader');
-		// No two leaders roll the same dice, or they would make tasks with the same IDs.
+		// Give each leader its own random sequence, or they'd generate the same task IDs.
 		const term = this.leaders++ === 0 ? '' : ` ${this.leaders}`;
 		const start = [
 			startAllocator,

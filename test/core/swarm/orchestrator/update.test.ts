@@ -13,7 +13,7 @@ function updated(swarm: TestSwarm, image: string, config: Partial<UpdateConfig> 
 	}));
 }
 
-/** Seconds until the status is `state`, to 50 ms. */
+/** Returns the seconds until the update reaches `state`, with a precision of 50 ms. */
 function secondsUntil(swarm: TestSwarm, state: string, limit = 300): number {
 	const from = swarm.sim.now;
 	while (swarm.service('web').updateStatus?.state !== state && swarm.sim.now - from < limit * 1_000) swarm.run(50);
@@ -51,7 +51,7 @@ describe('a rolling update', () => {
 		expect(orders.size).toBeGreaterThan(5);
 	});
 
-	// As in test/recordings: delay + monitor, but with delay >= monitor twice the delay and one second.
+	// As in test/recordings, the wait is delay + monitor. If delay >= monitor, it's 2 * delay + 1 s.
 	it.each([
 		[0, 5],
 		[2, 7],
@@ -107,7 +107,7 @@ describe('a rolling update', () => {
 		).toBe(1);
 	});
 
-	it('goes back by itself when told to', () => {
+	it('rolls back automatically if the failure action is "rollback"', () => {
 		const swarm = swarmWith(4);
 		swarm.missingImages.add('web:2');
 		updated(swarm, 'web:2', { failureAction: 'ROLLBACK' });
@@ -117,15 +117,18 @@ describe('a rolling update', () => {
 		expect(swarm.running('web').map((task) => task.spec.container!.image)).toEqual(Array(4).fill('web:1'));
 	});
 
-	it.each([15, 30])('goes back after its last task has failed, with a monitor of 15 s and a delay of %i s', (delay) => {
-		const swarm = swarmWith(1);
-		swarm.missingImages.add('web:2');
-		updated(swarm, 'web:2', { failureAction: 'ROLLBACK', monitor: 15 * SECOND, delay: delay * SECOND });
-		expect(Math.abs(secondsUntil(swarm, 'ROLLBACK_STARTED') - delay)).toBeLessThan(2);
-	});
+	it.each([15, 30])(
+		'rolls back after its last task has failed, with a monitor of 15 s and a delay of %i s',
+		(delay) => {
+			const swarm = swarmWith(1);
+			swarm.missingImages.add('web:2');
+			updated(swarm, 'web:2', { failureAction: 'ROLLBACK', monitor: 15 * SECOND, delay: delay * SECOND });
+			expect(Math.abs(secondsUntil(swarm, 'ROLLBACK_STARTED') - delay)).toBeLessThan(2);
+		}
+	);
 
 	// Seen with Docker 20.10.
-	it('pauses a failing rollback that should be rolled back, and then calls it completed', () => {
+	it('pauses a failing rollback whose own failure action is "rollback", and then reports it as completed', () => {
 		const swarm = swarmWith(3);
 		swarm.updateService('web', (spec) => ({
 			...spec,
@@ -138,7 +141,7 @@ describe('a rolling update', () => {
 		expect(secondsUntil(swarm, 'COMPLETED')).toBeCloseTo(7, 0);
 	});
 
-	it('goes on in spite of failures when told to', () => {
+	it('continues after failures if the failure action is "continue"', () => {
 		const swarm = swarmWith(2);
 		swarm.missingImages.add('web:2');
 		updated(swarm, 'web:2', { failureAction: 'CONTINUE' });
@@ -146,7 +149,7 @@ describe('a rolling update', () => {
 		expect(swarm.running('web')).toEqual([]);
 	});
 
-	it('pauses at the third failure of five when half of them may fail', () => {
+	it('pauses when three of five tasks have failed, with a maximum failure ratio of 0.5', () => {
 		const swarm = swarmWith(5);
 		swarm.missingImages.add('web:2');
 		updated(swarm, 'web:2', { maxFailureRatio: 0.5 });
@@ -165,7 +168,7 @@ describe('a rolling update', () => {
 		expect(swarm.running('web').length).toBe(2);
 	});
 
-	it('given up for a newer one, goes straight to the newest image', () => {
+	it('goes straight to the newest image when another update supersedes it', () => {
 		const swarm = swarmWith(4);
 		updated(swarm, 'web:2');
 		swarm.run(2_000);
@@ -186,7 +189,7 @@ describe('a rolling update', () => {
 });
 
 describe('a global service', () => {
-	it('runs once on every node that may take it, also on one that joins or comes back', () => {
+	it('runs one task on every eligible node, including nodes that join or return', () => {
 		const swarm = new TestSwarm(NODES);
 		swarm.createService('agent', 'global');
 		swarm.run(1_000);
@@ -200,7 +203,7 @@ describe('a global service', () => {
 		expect(swarm.events('scheduler.assign')[0]!.task).toMatch(/^agent\.[abc]$/);
 	});
 
-	it('says without a wrapper why its task waits on a node', () => {
+	it('reports why a task is pending, without the "no suitable node" prefix', () => {
 		const swarm = new TestSwarm(['a']);
 		swarm.updateNode('a', (node) => ({ ...node, status: { state: 'UNKNOWN' } }));
 		swarm.createService('agent', 'global');
@@ -224,7 +227,7 @@ describe('the same seed', () => {
 		return swarm.sim.trace.hash() + JSON.stringify(swarm.store.all('task'));
 	};
 
-	it('gives the same history to the last byte, another seed another', () => {
+	it("gives an identical history, and a different seed doesn't", () => {
 		expect(life(3)).toBe(life(3));
 		expect(life(4)).not.toBe(life(3));
 	});

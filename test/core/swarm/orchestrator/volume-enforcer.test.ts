@@ -7,7 +7,7 @@ import { applyAtOnce, MemoryStore } from '../../../../src/core/swarm/store/store
 import type { Volume } from '../../../../src/core/swarm/objects.ts';
 import { toTask, toVolume } from '../../../harness/vectors/swarm/normalise.ts';
 
-test('a task goes when its cluster volume is drained, others and those that ended stay', () => {
+test('draining a cluster volume removes its active tasks, but not finished or unrelated ones', () => {
 	const sim = new Sim(1, v28_2.epochMs);
 	const store = new MemoryStore(sim);
 	store.setProposer(applyAtOnce(store));

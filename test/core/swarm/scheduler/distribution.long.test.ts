@@ -1,5 +1,5 @@
-// Where a thousand placements put tasks, against where 200 recorded ones of a real six-node swarm did: the same categories
-// are counted on both sides and compared by a chi-square test of homogeneity. Seeds are fixed, so the verdict is, too.
+// Compares 1,000 simulated placements with 200 recorded on a real six-node swarm, using a chi-square test of homogeneity.
+// The seeds are fixed, so the result is deterministic.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readRecording } from '../orchestrator/ground-truth.ts';
 import { TestSwarm } from '../orchestrator/test-swarm.ts';
@@ -28,13 +28,13 @@ const odd: Category = ({ replicas, nodes }) => {
 	return NODES.filter((name) => nodes.filter((other) => other === name).length > least);
 };
 
-/** Whether six slots in a row are on six nodes: they would always be, were tasks dealt out by slot number. */
+/** Whether six consecutive slots are on six different nodes. Round-robin placement by slot would make this always true. */
 const sixInARow: Category = ({ nodes }) =>
 	Array.from({ length: Math.floor(nodes.length / 6) }, (_, i) =>
 		new Set(nodes.slice(6 * i, 6 * i + 6)).size === 6 ? 'different' : 'some alike'
 	);
 
-/** Whether slots 1 and 2 share a node, where they can. */
+/** Whether slots 1 and 2 share a node. Only counted if there are more tasks than nodes. */
 const firstTwo: Category = ({ nodes }) =>
 	nodes.length > NODES.length ? [nodes[0] === nodes[1] ? 'together' : 'apart'] : [];
 
@@ -52,7 +52,7 @@ const CATEGORIES: readonly (readonly [string, Category])[] = [
 	['how even it is', profile]
 ];
 
-describe('a thousand placements are spread as the recorded ones', () => {
+describe('1,000 placements have the same distribution as the recorded ones', () => {
 	let real: Placement[] = [];
 	const ours: Placement[] = [];
 
@@ -84,7 +84,7 @@ describe('a thousand placements are spread as the recorded ones', () => {
 		expect(chi).toBeLessThan(CRITICAL[degrees]!);
 	});
 
-	it('a spread that favours one node is told from the recorded one', () => {
+	it('the comparison detects a distribution that favours one node', () => {
 		const skewed = real.map(({ replicas, nodes }, i) => ({
 			replicas,
 			nodes: i % 4 === 0 ? ['mgr1', ...nodes.slice(1)] : nodes

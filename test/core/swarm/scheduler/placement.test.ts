@@ -11,11 +11,11 @@ interface Spread {
 	slots: [number, string][];
 }
 
-/** Method: what 302 recorded placements of a real six-node swarm have in common holds for ours, too (test/recordings). */
+/** Checks our scheduler for the properties shared by 302 placements on a real six-node swarm (test/recordings). */
 describe('placement of replicas on six nodes', () => {
 	const recorded = readRecording<Spread>('spread');
 
-	it('is level for every number of replicas, as in all 200 recorded creates', () => {
+	it('is even for every number of replicas, as in all 200 recorded creates', () => {
 		const places = recorded.filter(({ what }) => what === 'place');
 		expect(places.length).toBe(200);
 		let cases = 0;
@@ -30,7 +30,7 @@ describe('placement of replicas on six nodes', () => {
 		expect(cases).toBe(200);
 	});
 
-	it('puts the odd task, and each slot, on any node', () => {
+	it('can put the extra task, and any slot, on any node', () => {
 		const odd = new Map<string, number>();
 		const firstSlot = new Map<string, number>();
 		for (let seed = 1; seed <= 240; seed++) {
@@ -50,7 +50,7 @@ describe('placement of replicas on six nodes', () => {
 		}
 	});
 
-	it('gives a node with four foreign tasks its first task only as the sixth, as recorded 40 times', () => {
+	it('picks a node last if it has four tasks of other services, as recorded 40 times', () => {
 		const loaded = recorded.filter(({ what }) => what === 'place-loaded') as (Spread & { baseOn: string })[];
 		expect(loaded.length).toBe(40);
 		for (const { baseOn, replicas, slots } of loaded) {
@@ -69,7 +69,7 @@ describe('placement of replicas on six nodes', () => {
 		expect(cases).toBe(40);
 	});
 
-	it('shares by zone when told to: six replicas are three and three, although one zone has one node', () => {
+	it('spreads six replicas evenly over two zones, even though one zone has a single node', () => {
 		for (const seed of SEEDS) {
 			const swarm = new TestSwarm(['a1', 'a2', 'b1'], seed);
 			for (const name of ['a1', 'a2', 'b1']) {
@@ -88,7 +88,7 @@ describe('placement of replicas on six nodes', () => {
 		}
 	});
 
-	it('keeps two of eight waiting when six nodes may take one each, and says why', () => {
+	it('leaves two of eight tasks pending with a limit of one per node, and says why', () => {
 		const swarm = new TestSwarm(NODES);
 		swarm.createService('web', 8, { placement: { maxReplicas: 1 } });
 		swarm.run(500);
@@ -114,7 +114,7 @@ describe('placement of replicas on six nodes', () => {
 		expect(swarm.running('web')[0]!.status.err).toBeUndefined();
 	});
 
-	it('decides 50 ms after the last commit, and tells why in words', () => {
+	it('schedules 50 ms after the last commit, and explains its choice', () => {
 		const swarm = new TestSwarm(['one', 'two']);
 		swarm.createService('web', 1);
 		swarm.run(49);
@@ -133,7 +133,7 @@ describe('placement of replicas on six nodes', () => {
 		]);
 	});
 
-	it('decides a second after the first change at the latest, however many follow', () => {
+	it('schedules within a second of the first change, even if more changes keep coming', () => {
 		const swarm = new TestSwarm(['one', 'two']);
 		swarm.createService('web', 1);
 		for (let ms = 0; ms < 3000; ms += 40) {
@@ -152,7 +152,7 @@ describe('placement of replicas on six nodes', () => {
 		let failures = 0;
 		while (failures < 5) {
 			const [task] = swarm.running('web');
-			// Only failures on the one node: elsewhere the task is left alone until it is drained away.
+			// Only fail the task on the bad node. On the good node, drain the node to have the task rescheduled.
 			if (task!.nodeId === 'bad') {
 				failures++;
 				swarm.report(task!, 'FAILED');

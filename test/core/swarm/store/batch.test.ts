@@ -47,7 +47,7 @@ test('a batch is committed in transactions of 200 changes, as in SwarmKit', () =
 	expect(store.tasksOfSlot('web', 7).map(({ id }) => id)).toEqual(['task7']);
 });
 
-test('a batch that loses its leader in between keeps what was committed', () => {
+test("a batch that's interrupted by the loss of the leader keeps its committed transactions", () => {
 	const { store, transactions } = setup();
 	store.watch(() => store.setProposer(undefined));
 	store.batch('300 tasks', (tx) => {

@@ -12,7 +12,7 @@ const RELEASES = {
 	rejected: '--mount-add type=bind,source=/missing,target=/missing',
 	good: ''
 };
-/** After this release, the old one fails too. */
+/** A failing release that also spoils the shared data, so that the previous release fails too. */
 const SPOILS = `--args 'sh -c "touch /data/spoiled; sleep 2; exit 1"'`;
 const TIMINGS = [
 	{ delay: 0, monitor: 8 },
@@ -60,11 +60,11 @@ interface Outcome {
 export interface Result {
 	outcome: Outcome;
 	seconds: number;
-	/** The tasks that were created since. */
+	/** The tasks that were created since the update began. */
 	history: [slot: number, created: number, state: string, since: number][];
 }
 
-/** Every release with every timing, size and order. The policies take turns. */
+/** Combines every release with every timing, size and order, and cycles through the policies. */
 const UPDATES: Case[] = [0, 1].flatMap((round) =>
 	SIZES.flatMap((size, s) =>
 		TIMINGS.flatMap((timing, t) =>
@@ -121,7 +121,7 @@ export function updateCommand({ name, release }: Case): string {
 
 export const hasEnded = (service: Service): boolean => /completed|paused/.test(service.UpdateStatus?.State ?? '');
 export const isRunning = (task: Task): boolean => task.Status.State === 'running' && task.DesiredState === 'running';
-/** When an update pauses, the slots that it has begun are still finished. */
+/** Time to wait after an update pauses, because it still finishes the slots that are in progress. */
 export const SETTLE_SECONDS = 8;
 
 export function resultOf(

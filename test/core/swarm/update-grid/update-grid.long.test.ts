@@ -1,4 +1,5 @@
-// The recording is of Docker 20.10.24, with a manager and two workers on one busy computer, so its times are too long to compare.
+// Recorded with Docker 20.10.24, with a manager and two workers on one busy computer. That inflated the times, so they
+// aren't compared.
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
@@ -12,8 +13,8 @@ const recorded = readFileSync(RECORDING, 'utf8')
 	.map((line) => JSON.parse(line) as Case & Result);
 
 /**
- * Which tasks are replaced can depend on what the leader hears first: that a task runs or that it has exited, or which of two
- * parallel tasks has failed. Then the simulation has to come to a recorded outcome in one of its tries.
+ * Returns true if the outcome depends on which status report reaches the leader first. For these cases, the simulation only
+ * has to match a recorded outcome in one of several tries.
  */
 const isRace = ({ release, order, delay, parallelism, ratio }: Case): boolean =>
 	(release === 'exits at once' && (order === 'start-first' || delay === 0)) ||

@@ -1,4 +1,4 @@
-// What people start with: a database and a page to look into it, and what they mistype.
+// Tests images that beginners often try first, such as a database with an admin page, and common typos.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
@@ -32,7 +32,7 @@ test('a stack of everyday images runs', () => {
 	expect(run(world, 'mgr1', 'curl -s localhost:8080').stdout).toContain('<h1>adminer</h1>');
 });
 
-/** Names, and what `docker run` comes to: exit code and some of its words. */
+/** Each case has arguments for `docker run`, the exit code, and a pattern for the output. */
 const RUNS: readonly (readonly [command: string, code: number, words: RegExp])[] = [
 	['ngnix', 125, /pull access denied for ngnix, repository does not exist/],
 	['postgres:99', 125, /manifest for postgres:99 not found: manifest unknown/],

@@ -46,18 +46,18 @@ function balancedWorld(config: string): { world: World; run: (machine: string, c
 	return { world, run };
 }
 
-test('the checks of HAProxy are no requests: nobody sees them cross the mesh', () => {
+test("HAProxy's health checks aren't shown as requests through the routing mesh", () => {
 	const { world, run } = balancedWorld(CONFIG);
 	const before = world.view.requestCount;
 	run('mgr1', 'sleep 20');
 	expect(world.view.requestCount - before).toBe(0);
 	run('wrk1', 'curl -s http://10.0.0.1');
-	// The one to HAProxy, and its own to a node.
+	// Two requests: the client's to HAProxy, and HAProxy's to a node.
 	expect(world.view.requestCount - before).toBe(2);
 	expect(world.view.requests.map(({ failure }) => failure).filter(Boolean)).toEqual([]);
 });
 
-test('HAProxy deals requests out to the nodes, leaves out one that is down, and takes it back', () => {
+test("HAProxy balances requests over the nodes, skips a node that's down, and uses it again when it returns", () => {
 	const run = balanced(CONFIG);
 	const asked = (times: number): string =>
 		run('wrk1', `for i in $(seq ${times}); do curl -s http://10.0.0.1 | grep Hostname; done`);
@@ -77,7 +77,7 @@ test('HAProxy deals requests out to the nodes, leaves out one that is down, and 
 	expect(run('mgr1', 'docker logs lb')).toContain('Server nodes/wrk2 is UP, reason: Layer4 check passed');
 });
 
-test('without any server that is up HAProxy says 503; with a mistake in its file it says where, and ends', () => {
+test('HAProxy returns 503 if all servers are down, and exits with the location of a configuration error', () => {
 	const run = balanced(CONFIG.replaceAll(':8080', ':8081'));
 	run('mgr1', 'sleep 10');
 	expect(run('mgr1', 'curl -s localhost')).toContain('503 Service Unavailable');
@@ -89,7 +89,7 @@ test('without any server that is up HAProxy says 503; with a mistake in its file
 	expect(run('mgr1', 'docker run --rm haproxy; echo exit $?')).toContain('exit 1');
 });
 
-test('mistakes in a file are told by line', () => {
+test('configuration errors have line numbers', () => {
 	const told = (text: string): string[] => {
 		const config = parseProxyConfig(`${text}\n`, 'f');
 		return [...config.errors, ...config.brokenReferences()];

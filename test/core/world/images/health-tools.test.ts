@@ -1,12 +1,12 @@
-// The tools that health checks are written with tell whether the server is up: from inside its container, from a
-// neighbour, and before and after it listens.
+// Common health check tools must report correctly whether a server is up, both before and after it starts listening. They
+// run in the server's container and in another one.
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 import { run } from '../../../harness/replay/play.ts';
 
-/** Image with its settings, and checks that fail as long as it's starting. */
+/** Each case has an image with its options, and checks that must fail while it's starting. */
 const CHECKS: readonly (readonly [image: string, ...checks: string[]])[] = [
 	[
 		'-e POSTGRES_PASSWORD=x postgres:16',
@@ -43,7 +43,7 @@ test.for(CHECKS)('%s', ([image, ...checks]) => {
 });
 let done = 0;
 
-test('all of them', () => {
+test('more than 15 health checks were run', () => {
 	console.log(`${done} checks of ${CHECKS.length} images`);
 	expect(done).toBeGreaterThan(15);
 });

@@ -1,5 +1,5 @@
-// Popular images that the table of facts doesn't have, started as their public documentation says. They have to run, and
-// what people do with them next has to work or to say that it isn't simulated.
+// Starts popular images that aren't in facts.json, following their documentation. They must run, and typical next steps
+// must either work or say that they aren't simulated.
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
@@ -7,7 +7,7 @@ import { World } from '../../../../src/common/eager-world.ts';
 import { run } from '../../../harness/replay/play.ts';
 
 const PG = '-e POSTGRES_PASSWORD=x';
-/** What follows `docker run -d`, and for databases a command inside with what it prints. */
+/** Arguments for `docker run -d`. Databases also have a command to run in the container, and its expected output. */
 const SERVERS: readonly (readonly [options: string, inside?: string, printed?: string])[] = [
 	[`${PG} postgis/postgis:16-3.4`, 'psql -U postgres -tAc "select 1"', '1\n'],
 	[`${PG} pgvector/pgvector:pg16`, 'pg_isready', '/var/run/postgresql:5432 - accepting connections\n'],
@@ -44,7 +44,7 @@ const SERVERS: readonly (readonly [options: string, inside?: string, printed?: s
 	['-p 11434:11434 ollama/ollama']
 ];
 
-/** What follows `docker run --rm`, with the exit code and what is printed. */
+/** Arguments for `docker run --rm`, with the expected exit code and output. */
 const TOOLS: readonly (readonly [command: string, code: number, printed: RegExp])[] = [
 	['curlimages/curl -s http://localhost:3000', 7, /^$/],
 	['alpine/git --version', 1, /^swarmlab does not simulate git --version\n$/],

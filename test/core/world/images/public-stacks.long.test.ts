@@ -1,5 +1,5 @@
-// For each set of images that a public stack file names, a stack of our own: every service has to reach full strength and
-// stay there. An image gets what the real one needs: a tag, a command, a password, the engine's socket.
+// Deploys a stack for each set of images from a public stack file. All replicas must start and stay up. Each image gets the
+// settings that the real one needs, such as a tag, a command, a password or the engine's socket.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
@@ -47,11 +47,11 @@ function stackFile(images: readonly string[]): string {
 		const { tag, ...more } = NEEDS[name] ?? {};
 		return [`service${i}`, { image: tag === undefined ? image : `${name}:${tag}`, ...more }];
 	});
-	// JSON is YAML.
+	// JSON is valid YAML.
 	return JSON.stringify({ services: Object.fromEntries(services) });
 }
 
-test.for(Object.entries(SETS))('%s reaches full strength', ([name, images]) => {
+test.for(Object.entries(SETS))('%s starts all its replicas', ([name, images]) => {
 	const world = new World({
 		version: RECORDING_VERSION,
 		seed: 1,
@@ -69,7 +69,7 @@ test.for(Object.entries(SETS))('%s reaches full strength', ([name, images]) => {
 			.split('\n')
 			.filter((line) => !line.startsWith('1/1 '));
 	for (let minute = 0; minute < 10 && short().length > 0; minute++) world.sim.runUntil(world.sim.now + 60_000);
-	// Nothing that only looked fine for a moment.
+	// Wait, to catch tasks that fail shortly after starting.
 	world.sim.runUntil(world.sim.now + 120_000);
 	const tasks = run(
 		world,
@@ -81,7 +81,7 @@ test.for(Object.entries(SETS))('%s reaches full strength', ([name, images]) => {
 });
 const reached: string[] = [];
 
-test('all sets do', () => {
+test('every image set was deployed successfully', () => {
 	const images = new Set(Object.values(SETS).flat());
 	console.log(`${reached.length} of ${Object.keys(SETS).length} stacks run, with ${images.size} images`);
 	expect(reached).toHaveLength(Object.keys(SETS).length);

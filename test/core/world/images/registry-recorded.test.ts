@@ -1,5 +1,5 @@
-// What real registries, a real engine and a real client said (testdata/engine/registry-recorded.txt), held against the
-// simulated ones: command by command, with digests, IDs, ages and the name server of the laboratory masked.
+// Compares simulated registries with a real recording (testdata/engine/registry-recorded.txt), command by command. Digests,
+// IDs, ages and the lab's name server are masked.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
@@ -13,7 +13,7 @@ interface Recorded {
 	shown: string;
 }
 
-test('registries say what real ones say: login, push, pull, run, services', () => {
+test('registries respond like real ones to login, push, pull, run and services', () => {
 	const commands = recorded(
 		readFileSync(new URL('../../../testdata/engine/registry-recorded.txt', import.meta.url), 'utf8')
 	);
@@ -27,7 +27,7 @@ test('registries say what real ones say: login, push, pull, run, services', () =
 		inputs: [],
 		end: 0
 	});
-	// The laboratory's machines had it from an archive: one platform, and no digest.
+	// The lab's machines loaded alpine from an archive, so it had one platform and no digest.
 	for (const name of ['mgr1', 'wrk1']) {
 		world.machine(name).engine.preload('alpine');
 		const loaded = run(
@@ -37,16 +37,16 @@ test('registries say what real ones say: login, push, pull, run, services', () =
 		);
 		expect(loaded.code).toBe(0);
 	}
-	// Some images mgr1 has by a name that no registry knows: their tasks went elsewhere.
+	// mgr1 has some images under names that no registry knows. In the recording, their tasks ran on other nodes.
 	run(world, 'mgr1', 'docker node update --availability drain mgr1');
 	const differences: string[] = [];
 	for (const { machine, command, shown } of commands) {
-		// A real command takes its time to start.
+		// Allow for the time that a real command takes to start.
 		world.sim.runUntil(world.sim.now + 1_000);
 		const { code, stdout, stderr } = run(world, machine, command);
 		const ours = masked([...marked('|', stdout), ...marked('!', stderr), ...(code === 0 ? [] : [`  = ${code}`])]);
 		const real = masked(shown === '' ? [] : shown.split('\n'));
-		// A registry lists tags as its disk does.
+		// A real registry lists tags in directory order, so the order is ignored.
 		const isSame = command.includes(' pull -a ') ? sorted(ours) === sorted(real) : ours === real;
 		if (!isSame) differences.push(`${machine}$ ${command}\nreal:\n${real}\nours:\n${ours}`);
 	}
@@ -84,12 +84,12 @@ function masked(lines: readonly string[]): string {
 			.replace(/^( {2}\| )[0-9a-z]{12}(?= {3})/, '$1ID')
 			.replace(/\b[0-9a-f]{12}\b|\b[0-9a-f]{64}\b|\b[0-9a-z]{25}\b/g, 'ID')
 			.replace(/ on 10\.0\.0\.254:53/, '')
-			// Where a task stands at this moment is a matter of milliseconds; that it is refused, and why, is not.
+			// The task's exact state depends on timing, so only compare that it's rejected and why.
 			.replace(/ (Rejected|Preparing|Ready|Assigned) .* ago ("No such image.*")?$/, ' refused $2')
 			.replace(/(Running) .* ago/, '$1')
 			.trimEnd()
 	);
-	// How many tasks were refused by now is a matter of time, too.
+	// The number of rejected tasks also depends on timing.
 	return plain
 		.filter((line, i) => !/ refused$/.test(line) && !(line.includes(' refused ') && plain.indexOf(line) < i))
 		.join('\n');

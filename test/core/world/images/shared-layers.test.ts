@@ -12,7 +12,7 @@ test('versions of an image share their base, which is only pulled once', () => {
 		inputs: [],
 		end: 0
 	});
-	/** What is said of each layer at last, and how long it took. */
+	/** Pulls a tag. Returns each layer's final status, and the elapsed time. */
 	const pull = (tag: string): { layers: string[][]; ms: number } => {
 		const begin = world.sim.now;
 		let output: string | undefined;

@@ -6,14 +6,14 @@ import { startMachines, type StartedMachines } from '../started-machines.ts';
 
 const clientsIn = (log: string): string[] => [...log.matchAll(/([\d.]+) - - \[/g)].map(([, address]) => address!);
 
-/** This node's address on a network, as Docker tells it. */
+/** This node's address on a network, as Docker reports it. */
 function ownAddress({ run }: StartedMachines, network: string, endpoint: string, machine: string): string {
 	const format = `{{range .Containers}}{{if eq .Name "${endpoint}"}}{{.IPv4Address}}{{end}}{{end}}`;
 	return run(`docker network inspect -f '${format}' ${network}`, machine).split('/')[0]!;
 }
 
 test.each(['19.03', '28.2'] as const)(
-	'behind the routing mesh of %s, it is that of the node that took the request',
+	'behind the routing mesh of %s, a server sees the address of the node that received the request',
 	(era) => {
 		const swarm = startMachines(era, { workers: 1 });
 		swarm.run('docker service create -q --name web -p 80:80 nginx');
@@ -25,7 +25,7 @@ test.each(['19.03', '28.2'] as const)(
 	}
 );
 
-test('a port that leads to a single container leaves the client its address', () => {
+test("a port published directly by a container preserves the client's address", () => {
 	const { run, wait } = startMachines('28.2', { workers: 1 });
 	run('docker run -d --name web -p 8080:80 nginx');
 	wait(5);
@@ -33,7 +33,7 @@ test('a port that leads to a single container leaves the client its address', ()
 	expect(clientsIn(run('docker logs web'))).toEqual([run("docker node inspect -f '{{.Status.Addr}}' wrk1").trim()]);
 });
 
-test('containers are seen with the addresses that they have on the network in common', () => {
+test("containers see each other's addresses on the network that they share", () => {
 	const { run, wait } = startMachines('28.2');
 	run('docker network create own');
 	run('docker run -d --name web --network own nginx');

@@ -33,7 +33,7 @@ test('telnet and redis-cli talk to a published redis through any node', () => {
 	expect(run('mgr1', 'redis-cli -p 6380 get test')).toContain('Could not connect to Redis');
 });
 
-test('nslookup in a container: one address for the service, one for each task, none for strangers', () => {
+test('nslookup in a container: one address for the service, one for each task, none for unknown names', () => {
 	const run = cluster();
 	run('mgr1', 'docker network create -d overlay web');
 	run('mgr1', 'docker service create -d --name my-web --replicas 3 --network web redis');
@@ -48,14 +48,14 @@ test('nslookup in a container: one address for the service, one for each task, n
 	);
 });
 
-test('a container on the default bridge can be asked from its own machine alone', () => {
+test('a container on the default bridge is only reachable from its own machine', () => {
 	const run = cluster();
 	run('wrk1', 'docker run -d --name web httpd');
 	expect(run('wrk1', 'curl -s http://172.17.0.2')).toContain('It works!');
 	expect(run('wrk2', 'curl -s -m 3 http://172.17.0.2; echo $?')).toBe('28\n');
 });
 
-test('a firewall keeps joins, requests and images out, each by its port', () => {
+test('a firewall blocks joins, requests and image pulls by their ports', () => {
 	const run = cluster();
 	run('mgr1', 'docker service create -d --name web -p 80:80 --constraint node.hostname==wrk1 nginx', 15);
 	expect(run('mgr1', 'curl -s -m 3 -o /dev/null http://10.0.0.1; echo $?')).toBe('0\n');

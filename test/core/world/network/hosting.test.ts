@@ -1,4 +1,4 @@
-// Messages, addresses and sizes are those of a real Docker 20.10 on machines with two cards, with iputils 20221126 and
+// Messages, addresses and sizes are those of a real Docker 20.10 on machines with two interfaces, with iputils 20221126 and
 // iproute2 6.1. The routing mesh couldn't be tried there.
 import { describe, expect, test } from 'vitest';
 import { clusterShape } from '../../../../src/core/lesson/parse/cluster-yaml.ts';
@@ -69,7 +69,7 @@ describe('from outside', () => {
 		expect(run('a', 'ip route get 8.8.8.8; ip route get 10.0.0.12')).toMatch(/via 203.0.113.1 dev eth0[^]*dev eth1/);
 	});
 
-	test("visitors take turns among a name's addresses, and skip one that's dead", () => {
+	test("visitors rotate through a name's addresses, and skip an unreachable one", () => {
 		const { run, failures } = start();
 		run(
 			'a',
@@ -84,7 +84,7 @@ describe('from outside', () => {
 });
 
 describe('with two addresses', () => {
-	test('init has to be told which one to use, and join takes the one that leads to the manager', () => {
+	test('init needs an explicit address, and join picks the one that reaches the manager', () => {
 		const { run } = start(false);
 		for (const flags of ['', '--listen-addr eth1'])
 			expect(run('a', `docker swarm init ${flags}`)).toContain(
@@ -103,7 +103,7 @@ describe('with two addresses', () => {
 		expect(run('laptop', `${join} 10.0.0.11:2377`)).toContain('Timeout was reached');
 	});
 
-	test('--listen-addr closes the other one, and --data-path-addr moves the overlays', () => {
+	test('--listen-addr closes the port on the other address, and --data-path-addr moves overlay traffic', () => {
 		const { run } = start(false);
 		run(
 			'a',
@@ -113,7 +113,7 @@ describe('with two addresses', () => {
 		expect(run('c', `${join} 203.0.113.11:2377`)).toContain('connection refused');
 		expect(run('c', `${join} 10.0.0.11:2377`)).toContain('joined');
 		run('a', 'docker network create -d overlay --attachable net; docker run -d --name web --net net nginx');
-		// The narrow link isn't on the way.
+		// This route avoids the link with the small MTU.
 		expect(run('c', 'docker run --net net alpine ping -c1 -s 1400 web')).toContain(' 0% packet loss');
 	});
 
@@ -131,7 +131,7 @@ describe('with two addresses', () => {
 	});
 });
 
-describe('a link that carries 1400 bytes', () => {
+describe('a link with an MTU of 1400', () => {
 	test('can be measured with ping', () => {
 		const { run } = start(false);
 		const ping = (flags: string): string => run('a', `ping -c1 -W1 ${flags}`);
@@ -151,7 +151,7 @@ describe('a link that carries 1400 bytes', () => {
 		[1500, 1500, false],
 		[1400, 1500, true],
 		[1500, 1400, true]
-	])('with an overlay of %i and a card of %i, a large answer arrives: %s', (overlay, card, arrives) => {
+	])('with an overlay MTU of %i and an interface MTU of %i, a large response arrives: %s', (overlay, card, arrives) => {
 		const { run, failures } = start();
 		run(
 			'a',

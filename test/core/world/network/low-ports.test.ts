@@ -21,12 +21,12 @@ test('before Docker 20.10, only root can listen on ports below 1024', () => {
 	expect(logs('haproxy:2.4')).toContain(DENIED);
 	expect(logs('--user root haproxy:3.1')).toContain('Loading success.');
 	expect(logs('--sysctl net.ipv4.ip_unprivileged_port_start=0 haproxy:3.1')).toContain('Loading success.');
-	// These have no user of their own. This world is in October 2020, when `latest` was 2.2.
+	// These versions run as root. This world is in October 2020, when `latest` was 2.2.
 	expect(logs('haproxy')).toContain('Loading success.');
 	expect(logs('haproxy:1.8')).toContain('Loading success.');
 });
 
-test('since Docker 20.10, everyone can, but not in the network of the machine', () => {
+test('since Docker 20.10, any user can listen on low ports, except on the host network', () => {
 	const logs = haproxy('20.10');
 	expect(logs('haproxy')).toContain('Loading success.');
 	expect(logs('--network host haproxy')).toContain(DENIED);

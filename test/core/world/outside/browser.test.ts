@@ -33,7 +33,7 @@ function browse(world: World, url: string, more: Partial<PageRequest> = {}): Pag
 }
 
 describe('the browser beside the cluster', () => {
-	it('shows the page of a service on any node, and is a client of its own in the diagrams', () => {
+	it('shows the page of a service on any node, and appears as a separate client in the diagrams', () => {
 		const world = newWorld();
 		run(world, 'docker service create --name web -p 8080:80 nginx:alpine');
 		for (const machine of world.machines) {
@@ -44,7 +44,7 @@ describe('the browser beside the cluster', () => {
 		}
 	});
 
-	it('votes in the poll of tu-demo: a replica counts for itself, and an update forgets', () => {
+	it("votes in tu-demo's poll, where each replica has its own count and an update resets it", () => {
 		const world = newWorld();
 		run(world, 'docker service create --name poll -p 80:80 nigelpoulton/tu-demo:v1');
 		const url = `http://${world.machine('mgr1').address}/`;
@@ -58,7 +58,7 @@ describe('the browser beside the cluster', () => {
 		expect(browse(world, url).body).toMatch(/tu-demo v2[^]*value="Tea".*<b>0<\/b>/);
 	});
 
-	it('says why there is no page', () => {
+	it('explains why a page failed to load', () => {
 		const world = newWorld();
 		const address = world.machine('mgr1').address;
 		expect(browse(world, `http://${address}:9999/`)).toMatchObject({ failure: 'refused', status: 0 });
@@ -72,7 +72,7 @@ describe('the browser beside the cluster', () => {
 		expect(browse(world, 'http://wrk1/').failure).toBe('timeout');
 	});
 
-	it('follows a proxy to HTTPS under a name of its own, and keeps cookies', () => {
+	it("follows a proxy's redirect to HTTPS on a custom hostname, and keeps cookies", () => {
 		const world = newWorld();
 		const config = `server { listen 80; server_name blog.test; return 301 https://$host$request_uri; }
 			server { listen 443 ssl; ssl_certificate /tls/cert; ssl_certificate_key /tls/key;
@@ -114,7 +114,7 @@ describe('the browser beside the cluster', () => {
 		for (const name of ['mgr1', 'wrk1']) expect(browse(world, `http://${name}:8080/`).status).toBe(200);
 	});
 
-	it('is an input like any other: replayed to the byte', () => {
+	it('is recorded like any other input, and replays identically', () => {
 		const world = newWorld();
 		run(world, 'docker service create --name web -p 8080:80 nginx:alpine');
 		browse(world, 'http://wrk1:8080/');

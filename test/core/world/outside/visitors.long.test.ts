@@ -10,7 +10,7 @@ import { World } from '../../../../src/common/eager-world.ts';
 
 type Cluster = ReturnType<typeof createWorld>;
 
-/** Listens eight seconds after it has started. */
+/** A server that only starts listening after eight seconds. */
 const SLOW = `nginx sh -c 'sleep 8; exec nginx -g "daemon off;"'`;
 const HEALTH = "--health-cmd 'curl -f localhost' --health-interval 2s --health-start-period 30s";
 
@@ -18,7 +18,7 @@ function run(world: Cluster, ...commands: string[]): void {
 	for (const command of commands) expect(world.run(command), command).toMatchObject({ code: 0 });
 }
 
-/** The failed visits so far, each with the sentences of the events that led to it. */
+/** The failed visits so far, each with the explanations of the events that led to it. */
 function failuresOf(world: Cluster): { says: string; story: string[] }[] {
 	const again = new World(readRecording(JSON.stringify(world.recording())));
 	again.sim.runUntil(world.now);
@@ -69,7 +69,7 @@ describe('a rolling update of an image that starts slowly', () => {
 	});
 });
 
-describe('a failure has its cause', () => {
+describe('a failed visit is traced to its cause', () => {
 	const CONFIG = `server { listen 80; location / { resolver 127.0.0.11 valid=1s; set $to app; proxy_pass http://$to; } }`;
 
 	/** nginx on mgr1 in front of whoami on wrk1. */
@@ -137,7 +137,7 @@ describe('a failure has its cause', () => {
 	});
 });
 
-test('visitors are replayed to the byte, and those who are served leave nothing in the kept trace', () => {
+test("visitors replay identically, and successful visits aren't retained in the trace", () => {
 	const world = createWorld({ cluster: '1m1w' });
 	run(world, 'docker service create -q --name web --replicas 2 -p 8080:80 traefik/whoami');
 	world.visitors('localhost:8080');
@@ -176,7 +176,7 @@ describe('in a lesson', () => {
 		return parseLesson(`---\n${settings}\n---\n${step.replaceAll('~', '`')}`, 'a', 'en', 'a/en.md', { chapter: '' });
 	};
 
-	test('they come when the step begins, and a goal waits for the end of the outage', () => {
+	test('visitors start when the step begins, and a goal waits for the end of the outage', () => {
 		const play = new LessonPlay(lessonWith('blog.test --expect "Welcome to nginx"'));
 		play.enter(0);
 		play.attempt(play.runner.step.solutions[0]!);
@@ -186,7 +186,7 @@ describe('in a lesson', () => {
 		expect(play.copy().world.sim.trace.hash()).toBe(play.world.sim.trace.hash());
 	});
 
-	test('a mistake is told with its line', () => {
+	test('an error has its line number', () => {
 		expect(() => lessonWith('80\n81 --often')).toThrow(/a\/en\.md:11: unknown option --often\. Allowed: --every/);
 	});
 });

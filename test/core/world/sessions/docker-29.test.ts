@@ -1,5 +1,5 @@
-// What a learner notices of Docker 29, without the real client; test/conformance/new-in-29.txt compares with it.
-// Source of the engine's side: moby docker-v29.5.2.
+// Tests the visible changes in Docker 29. test/conformance/new-in-29.txt has the comparison with the real client.
+// Source for the engine's behaviour: moby docker-v29.5.2.
 import { describe, expect, test } from 'vitest';
 import { startMachines } from '../started-machines.ts';
 
@@ -17,7 +17,7 @@ describe("containerd's image store", () => {
 		expect(run('docker rmi nginx')).toBe(`Untagged: nginx:latest\nDeleted: ${digest}\n`);
 	});
 
-	test("a task's image is listed under its pinned name, and one without a name only with -a", () => {
+	test("a task's image is listed under its pinned name, and untagged images only with -a", () => {
 		const { run } = startMachines('29');
 		run('docker service create -q --name web nginx:1.27; docker commit $(docker ps -q)');
 		const names = (flags: string): string[] => run(`docker images ${flags}`).match(/(?<=\n)\S+/g)!;
@@ -27,7 +27,7 @@ describe("containerd's image store", () => {
 		expect(names('-a')).toEqual(names(''));
 	});
 
-	test("a missing image is told in containerd's words", () => {
+	test("a missing image gets containerd's error message", () => {
 		const { run } = startMachines('29');
 		expect(run('docker pull -q nginx:nosuch')).toBe(
 			'Error response from daemon: failed to resolve reference "docker.io/library/nginx:nosuch": docker.io/library/nginx:nosuch: not found\n'
@@ -36,7 +36,7 @@ describe("containerd's image store", () => {
 	});
 });
 
-test('a container only has an address in its networks, except for older clients', () => {
+test("a container's address is only listed per network, except for older clients", () => {
 	const { run } = startMachines('29');
 	run('docker run -d --name web nginx; docker create --name idle nginx');
 	const old = 'docker inspect -f {{.NetworkSettings.IPAddress}} web';
@@ -54,7 +54,7 @@ test('a manager counts the addresses that the whole swarm uses on a network', ()
 	expect(use('bridge')).toBe('{3 65533}\n');
 	run('docker network create -d overlay --subnet 10.9.0.0/24 back');
 	expect(use('back')).toBe('{3 253}\n');
-	// The service, four tasks and two nodes.
+	// Addresses go to the service, its four tasks and two nodes.
 	run('docker service create -q --name web --network back --replicas 4 nginx');
 	expect(use('back')).toBe('{10 246}\n');
 	run('docker service rm web; sleep 20');
@@ -86,7 +86,7 @@ test('clients before API 1.40 are refused, until daemon.json lets them in', () =
 	expect(run('docker version -f {{.Server.MinAPIVersion}}')).toBe('1.24\n');
 });
 
-test('nftables and a swarm exclude each other', () => {
+test('nftables is incompatible with swarm mode', () => {
 	const { run } = startMachines('29', { formed: false });
 	run(`echo '{"firewall-backend": "nftables"}' > /etc/docker/daemon.json; systemctl restart docker`);
 	expect(run('docker swarm init')).toContain('--firewall-backend=nftables is incompatible with swarm mode');

@@ -8,11 +8,11 @@ import { World } from '../../../../src/common/eager-world.ts';
 const MACHINES = ['manager1', 'worker1', 'worker2'] as const;
 type Machine = (typeof MACHINES)[number];
 const addressOf = (machine: Machine): string => `${DEFAULT_NETWORK}${MACHINES.indexOf(machine) + 1}`;
-/** The tutorial's longest wait is for images. */
+/** Time limit per command. Image pulls take the longest. */
 const PATIENCE_MS = 120_000;
 const PROMPT = /root@\w+ \$ $/;
 
-/** Three Docker hosts, and somebody who types. */
+/** Creates three Docker hosts, with helpers to type into their terminals. */
 function createHosts() {
 	const world = new World({
 		version: RECORDING_VERSION,
@@ -51,12 +51,12 @@ function createHosts() {
 	};
 }
 
-/** What's left of terminal output without cursor movements and colours. */
+/** Removes cursor movements and colours from terminal output. */
 function plain(text: string): string {
 	return text.replace(/\x1b\[[\d;?]*[a-zA-Z]/g, '').replaceAll('\r', '');
 }
 
-/** Rows of a table that docker prints, without its head. */
+/** Rows of a table that docker prints, without its header. */
 function rows(table: string): string[] {
 	return table.split('\n').slice(1).filter(Boolean);
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { World, type RunResult } from '../../../../src/common/eager-world.ts';
 
-/** Two Pis of the first release candidate, as in the article. */
+/** Two Raspberry Pis with Docker 1.12.0-rc1, as in the article. */
 function twoPis(seed: number): { world: World; run: (machine: string, command: string) => RunResult } {
 	const machines = [
 		{ name: 'pi6', role: 'manager' as const, host: 24 },
@@ -25,7 +25,7 @@ function twoPis(seed: number): { world: World; run: (machine: string, command: s
 	return { world, run };
 }
 
-test.each([1, 2, 3, 4, 5, 6])('scaling a service of 1.12.0-rc1 leaves the task that runs alone (seed %i)', (seed) => {
+test.each([1, 2, 3, 4, 5, 6])('scaling a service in 1.12.0-rc1 leaves its running task alone (seed %i)', (seed) => {
 	const { world, run } = twoPis(seed);
 	run('pi6', 'docker swarm init');
 	run('pi1', 'docker swarm join pi6:2377');

@@ -1,4 +1,4 @@
-// Other ways to write what test/field/coursework does. Gateways, ports, renaming and recovery were compared with Docker 20.10.24.
+// Variations on the scripts in test/field/coursework. Gateways, ports, renaming and recovery were compared with Docker 20.10.24.
 import { describe, expect, test } from 'vitest';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../../src/common/eager-world.ts';
@@ -40,7 +40,7 @@ describe('--force-new-cluster', () => {
 	});
 });
 
-test.each(['20.10', '29'] as const)("Docker %s runs on a Debian server, not on the lab's kernel", (era) => {
+test.each(['20.10', '29'] as const)("Docker %s reports a Debian server's kernel, not the lab's", (era) => {
 	const { run } = startMachines(era, { formed: false });
 	expect(run('docker info -f "{{.CgroupDriver}} {{.CgroupVersion}} {{.SecurityOptions}}"')).toMatch(
 		/^systemd 2 .*apparmor.*cgroupns/
@@ -114,7 +114,7 @@ describe('renaming a machine', () => {
 		expect(run(`${NODES}; curl -s boss`)).toMatch(/^boss Ready\nhand Ready\n.*Welcome to nginx/s);
 	});
 
-	test('in a swarm, tasks keep running, and diagrams keep the first name', () => {
+	test('in a swarm, tasks keep running, and diagrams keep the original name', () => {
 		const { world, type } = withTerminal();
 		type('docker service create -q --name web --mode global nginx');
 		expect(type('hostnamectl set-hostname boss')).not.toContain('root@boss');
@@ -129,7 +129,7 @@ describe('renaming a machine', () => {
 	});
 });
 
-test('gateways answer those who have a route to them', () => {
+test('gateways respond to clients that have a route to them', () => {
 	const { run, notes } = startMachines('29');
 	run(
 		'docker network create --subnet 172.30.0.0/24 own; docker network create -d overlay --internal --attachable --subnet 10.9.0.0/24 shut'
@@ -164,7 +164,7 @@ test.each([
 	expect(notes().filter((note) => note.includes('no machine'))).toEqual([expect.stringContaining('10.0.0.1 (mgr1)')]);
 });
 
-test('the newest service has a reused port on every node, also after the old one has gone', () => {
+test('a reused port leads to the newest service on every node, even after the old service is removed', () => {
 	const { run } = startMachines('29', { workers: 1 });
 	run(
 		'docker service create -q --name old --mode global -p 80:80 --stop-grace-period 60s busybox httpd -f; docker service rm old'
@@ -182,7 +182,7 @@ test('stopping Docker without its socket warns, and Docker stays stopped', () =>
 	expect(type('docker ps; echo code $?')).toContain('code 1');
 });
 
-test('docker login warns before it asks, every time', () => {
+test('docker login always warns before it prompts', () => {
 	const { type } = withTerminal();
 	for (const rest of ['-u me', '-u me', 'ghcr.io', 'https://quay.io/', 'registry.uni.edu:5050']) {
 		expect(type(`docker login ${rest}`)).toMatch(/don't enter a real password.*(Username|Password): $/s);

@@ -4,7 +4,7 @@ import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cl
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
-/** What a command prints on the only machine of a swarm. */
+/** Returns a command's output in a single-node swarm. */
 function errorOf(era: EraId, command: string): string {
 	const cluster = { machines: numberedMachines(1, 0), formed: true, network: DEFAULT_NETWORK };
 	const world = new World({ version: RECORDING_VERSION, seed: 4, era, cluster, lesson: '', inputs: [], end: 0 });
@@ -23,6 +23,6 @@ test.each([
 		'19.03',
 		"code = InvalidArgument desc = EndpointSpec: port published with ingress mode can't be used with dnsrr mode"
 	]
-] as const)('an engine of %s words errors of the swarm as it did', (era, error) => {
+] as const)("engine %s uses its own version's wording for swarm errors", (era, error) => {
 	expect(errorOf(era, CREATE)).toBe(`Error response from daemon: rpc error: ${error}`);
 });

@@ -11,7 +11,7 @@ const MACHINES: MachineShape[] = [
 ];
 const REDIS = 'docker-registry-cn.easemob.com/redis';
 
-/** The swarm of the quick start; `typed` goes to the program that the command starts. */
+/** Starts the quick start's swarm. In the returned function, `typed` is input for the program that the command starts. */
 function cluster(era: EraId = '1.12.3'): (machine: string, command: string, typed?: string[]) => string {
 	const world = new World({
 		version: 1,
@@ -26,14 +26,14 @@ function cluster(era: EraId = '1.12.3'): (machine: string, command: string, type
 		let output: string | undefined;
 		world.run(machine, command, ({ stdout, stderr }) => (output = stdout + stderr), typed);
 		while (output === undefined) world.sim.step();
-		// The keys of the line editor are no text.
+		// Remove the line editor's escape sequences.
 		return output.replace(/\x1b\[[?\d;]*[a-zA-Z]/g, '').replaceAll('\r', '');
 	};
 }
 
 const login = 'docker login -u learner -p swarmlab docker-registry-cn.easemob.com';
 
-test('a private registry gives nothing without credentials, and to workers only when the service carries them', () => {
+test('a private registry requires credentials, which workers only get through the service', () => {
 	const run = cluster();
 	const create = (flags: string): string =>
 		run('moby', `docker service create ${flags} --name redis --constraint 'node.role == worker' ${REDIS} && sleep 30`);
@@ -50,7 +50,7 @@ test('a private registry gives nothing without credentials, and to workers only 
 	expect(run('moby', `docker login -u learner -p no docker-registry-cn.easemob.com`)).toContain('401 Unauthorized');
 });
 
-test('in 1.12 a virtual address is pinged on the machine of a task, not from another; tasks.NAME always; later from anywhere', () => {
+test("in 1.12, a virtual IP only answers pings on a task's machine; tasks.NAME and later versions answer anywhere", () => {
 	const pinged = (era: EraId, from: string, name: string): string => {
 		const run = cluster(era);
 		const detach = era === '1.12.3' ? '' : '-d';
@@ -76,7 +76,7 @@ test('in 1.12 a virtual address is pinged on the machine of a task, not from ano
 	expect(pinged('19.03', 'node1', 'redis2')).toContain('3 packets received, 0% packet loss');
 });
 
-test('a machine without ip_vs opens no published port, yet its tasks serve the ports of others', () => {
+test('a machine without ip_vs opens no published port, but its tasks are reachable through other nodes', () => {
 	const run = cluster();
 	run('moby', "docker service create --name web -p 80:80 --constraint 'node.hostname == suse' nginx && sleep 40");
 	expect(run('moby', 'curl -s localhost')).toContain('Welcome to nginx');
@@ -89,7 +89,7 @@ test('a machine without ip_vs opens no published port, yet its tasks serve the p
 	expect(run('suse', 'docker info')).toContain('Operating System: SUSE Linux Enterprise Server 12 SP1');
 });
 
-test('what is typed reaches the program that the command has started', () => {
+test('typed input reaches the running program', () => {
 	const run = cluster();
 	expect(withoutLoginWarning(run('moby', 'docker login docker-registry-cn.easemob.com', ['learner', 'swarmlab']))).toBe(
 		'Username: learner\nPassword: \nLogin Succeeded\n'
@@ -112,7 +112,7 @@ test('what is typed reaches the program that the command has started', () => {
 	expect(shell).toContain('packets transmitted');
 });
 
-test('docker run takes --net for --network, as the articles of its time write it', () => {
+test('docker run accepts --net for --network, as used in older articles', () => {
 	const run = cluster();
 	run('moby', 'docker network create mine');
 	run('moby', 'docker run -d --name one --net mine busybox sleep 100');

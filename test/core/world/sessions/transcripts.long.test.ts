@@ -1,6 +1,5 @@
-// What a learner sees in the sandbox, command by command: the files in test/testdata/world hold it word for word. The
-// words themselves were read beside the recordings of a real swarm; REWRITE=1 writes the
-// files anew.
+// Compares the sandbox's output with the transcripts in test/testdata/world, which were checked against recordings of a
+// real swarm. REWRITE=1 regenerates them.
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { runDataFile } from '../../../datadriven.ts';

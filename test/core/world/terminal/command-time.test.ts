@@ -15,7 +15,7 @@ function swarm(seed: number): World {
 	return new World({ version: RECORDING_VERSION, seed, era: '28.2', cluster, lesson: '', inputs: [], end: 0 });
 }
 
-/** Runs a command line next to the terminal. @returns its output */
+/** Runs a command line without a terminal. @returns its output */
 function run(world: World, command: string): string {
 	let output: string | undefined;
 	world.run('mgr1', command, ({ stdout, stderr }) => (output = stdout + stderr));

@@ -4,7 +4,7 @@ import { createWorld } from '../../../../src/cli/create-world.ts';
 it.each([
 	['yes', 'stdout'],
 	['yes | cat >&2', 'stderr']
-] as const)('`%s` beside the terminal ends as if its pipe was closed, and the machine goes on', (line, stream) => {
+] as const)('`%s` without a terminal ends as if its pipe was closed, and the machine keeps working', (line, stream) => {
 	const world = createWorld({ cluster: '1m0w' });
 	const result = world.run(line);
 	expect(result.code).toBe(141);

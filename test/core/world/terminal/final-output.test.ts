@@ -39,7 +39,7 @@ it.each([
 	expect(type(keys)).toBe(`${shown}root@mgr1 $ `);
 });
 
-it('a container that ends after a flood has shown all of it', () => {
+it("all of a container's output is shown, even if it exits right after printing a lot", () => {
 	const type = terminal();
 	expect(type('docker run -t alpine seq 1 3000\r')).toMatch(/\n2999\n3000\nroot@mgr1 \$ $/);
 });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
-// Forming a swarm takes virtual seconds before anybody can look. What is typed into a terminal must stand behind a prompt.
+// Forming a swarm takes virtual seconds before the terminal is shown. The prompt must still appear before any typed text.
 it.each([true, false])('every terminal begins with its prompt (machines already one swarm: %s)', (formed) => {
 	const world = new World({
 		version: 1,

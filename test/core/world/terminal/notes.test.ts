@@ -28,7 +28,7 @@ function terminals(): {
 	};
 }
 
-test('a note is shown once, above the line that is being typed, where the last command ran', () => {
+test('a note is shown once, above the input line, in the terminal that ran the last command', () => {
 	const { world, type, text } = terminals();
 	type('wrk1', 'true\r');
 	type('wrk1', 'echo ac\x1b[D');
@@ -39,7 +39,7 @@ test('a note is shown once, above the line that is being typed, where the last c
 	expect(text('mgr1')).not.toContain('Swarmlab');
 });
 
-test('it waits until a progress bar has ended', () => {
+test('a note waits until a progress bar has ended', () => {
 	const { world, type, text } = terminals();
 	type('mgr1', 'docker service create --name web nginx\r', 2);
 	world.sim.notes.ignored('this');
@@ -53,7 +53,7 @@ test('it waits until a progress bar has ended', () => {
 test.each([
 	['a command that goes on', 'sleep 100\r'],
 	["a container's shell", 'docker run -it alpine\r']
-])("it doesn't wait for the end of %s", (_, command) => {
+])("a note doesn't wait for the end of %s", (_, command) => {
 	const { world, type, text } = terminals();
 	type('mgr1', command, 10);
 	world.sim.notes.ignored('this');
@@ -61,7 +61,7 @@ test.each([
 	expect(text('mgr1').split('\n')).toContain(NOTE);
 });
 
-test("what it quotes can't steer the terminal", () => {
+test("text quoted in a note can't send control sequences to the terminal", () => {
 	const { world } = terminals();
 	world.sim.notes.ignored(`\x1b[2J${'x'.repeat(1000)}`);
 	expect(world.sim.notes.all()).toEqual([expect.stringMatching(/^Swarmlab doesn't simulate {2}\[2Jx{300,400}…$/)]);

@@ -5,7 +5,7 @@ import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 import { run } from '../../../harness/replay/play.ts';
 
-// Goal: blocks of commands print what they print on a real swarm, though nobody waits between them.
+// Goal: blocks of commands print what they print on a real swarm, even without pauses between them.
 // Method: testdata/pasted has what a real swarm printed. The same commands run here, with several seeds.
 const SEEDS = [1, 2, 3];
 

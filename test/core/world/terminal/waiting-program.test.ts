@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
-test('a terminal is read while telnet looks for input, and not any more when it has ended', () => {
+test("a terminal reports that it's being read while telnet waits for input, but not after telnet exits", () => {
 	const world = new World({
 		version: 1,
 		seed: 1,
