@@ -3,10 +3,10 @@ import { ClusterView, type SeenEvent } from '../../src/core/view/cluster.ts';
 import type { TaskStateName } from '../../src/core/trace-events.ts';
 import { Story } from './story.ts';
 
-/** Situations that the diagrams must be able to show. Drawn in the gallery, and each under test against its text alternative. */
+/** A situation that the diagrams must be able to show. The gallery draws each case, and tests check its text alternative. */
 export interface Case {
 	name: string;
-	/** What one should see. */
+	/** A description of what the diagrams should show. */
 	about: string;
 	diagrams: DiagramName[];
 	build: () => { events: SeenEvent[]; now: number; managers: string[] };
@@ -16,7 +16,7 @@ function ending(story: Story, now: number): ReturnType<Case['build']> {
 	return { events: story.events, now, managers: story.managers };
 }
 
-/** The facts at the end of a case. */
+/** Returns the cluster's view at the end of a case. */
 export function viewOf({ events, now }: { events: SeenEvent[]; now: number }): ClusterView {
 	const view = new ClusterView();
 	for (const event of events) view.apply(event);
@@ -182,7 +182,7 @@ function partition(): ReturnType<Case['build']> {
 	return ending(story, 139_300);
 }
 
-/** Two of six tasks at a time get a new image; what was before is folded. */
+/** A rolling update replaces two of six tasks at a time. Earlier tasks are collapsed. */
 function rollingUpdate(): ReturnType<Case['build']> {
 	const story = new Story(3, 3).at(1000).form('mgr2', 2);
 	const image = 'nginx:1.26';
@@ -282,7 +282,7 @@ function everyState(): ReturnType<Case['build']> {
 	return ending(story, 54_000);
 }
 
-/** Five services, each with hue, pattern and letter of its own; one of them global. */
+/** Five services, each with its own colour, pattern and letter. One is global. */
 function fiveServices(): ReturnType<Case['build']> {
 	const story = new Story(1, 4).at(1000).form('mgr1', 2);
 	['web', 'api', 'cache', 'queue', 'agent'].forEach((name, order) => {
@@ -302,7 +302,7 @@ function fiveServices(): ReturnType<Case['build']> {
 	return ending(story, 64_000);
 }
 
-/** The leader has gone and one other manager too: nobody can decide. */
+/** The leader and another manager are down, so there's no quorum. */
 function lostQuorum(): ReturnType<Case['build']> {
 	const story = new Story(3, 2).at(1000).form('mgr1', 2);
 	webFe(story, 3);
@@ -346,7 +346,7 @@ function fiveManagers(): ReturnType<Case['build']> {
 	return ending(story, 3020);
 }
 
-/** A leader that was cut off comes back: what it had written alone is overwritten. */
+/** An isolated leader rejoins, and its uncommitted entries are overwritten. */
 function overwritten(): ReturnType<Case['build']> {
 	const story = new Story(3, 0).at(1000).form('mgr1', 2);
 	story.commit('new web', []);
@@ -361,7 +361,7 @@ function overwritten(): ReturnType<Case['build']> {
 	return ending(story, 30_400);
 }
 
-/** The two machines of the Raspberry Pi lesson, at first no swarm, then one manager and one worker. */
+/** The two machines of the Raspberry Pi lesson, before they form a swarm. */
 function bareMachines(): ReturnType<Case['build']> {
 	return ending(new Story(['pi6'], ['pi1']), 3000);
 }
@@ -408,7 +408,7 @@ function timedOut(): ReturnType<Case['build']> {
 	return ending(story, 131_000);
 }
 
-/** Published with mode=host: a port only where a task is. */
+/** A service published with mode=host, whose port is only open on nodes that have a task. */
 function hostMode(): ReturnType<Case['build']> {
 	const story = new Story(1, 3).at(1000).form('mgr1', 2);
 	story

@@ -2,13 +2,13 @@ import type { TaskStateName, TaskSummary } from '../../src/core/trace-events.ts'
 import type { Case } from './cases.ts';
 import { Story } from './story.ts';
 
-/** Clusters that are too large for columns: what the Replicas diagram does with them. */
+/** A service in a cluster that's too large for the Replicas diagram's column layout. */
 
 interface Spread {
 	service: string;
 	image?: string;
 	replicas: number;
-	/** Of the n-th task, from 1; running if there's none. */
+	/** Returns the state of the n-th task, counted from 1. The default is running. */
 	state?: (n: number) => { state: TaskStateName; facts?: Partial<TaskSummary> } | undefined;
 }
 

@@ -8,7 +8,7 @@ import type {
 } from '../../src/core/trace-events.ts';
 import type { SeenEvent } from '../../src/core/view/cluster.ts';
 
-/** Writes a trace by hand: machines, a swarm, services, tasks; each step an event with its time and cause. */
+/** Builds a trace without running the simulation. Its methods emit events, each with a time and a cause. */
 export class Story {
 	readonly events: SeenEvent[] = [];
 	private now = 0;
@@ -31,7 +31,7 @@ export class Story {
 		[...this.managers, ...this.workers].forEach((name) => this.machine(name));
 	}
 
-	/** Index of the newest entry. */
+	/** Index of the newest Raft log entry. */
 	get last(): number {
 		return this.index;
 	}
@@ -40,13 +40,13 @@ export class Story {
 		return [...this.managers, ...this.workers];
 	}
 
-	/** Virtual milliseconds. */
+	/** Sets the time of the following events, in virtual milliseconds. */
 	at(t: number): this {
 		this.now = t;
 		return this;
 	}
 
-	/** Emits one event; `cause`: number of the one it came from, left out: the event before. */
+	/** Emits an event. `cause` is the sequence number of the event that caused it, by default the previous one. */
 	emit(event: TraceEvent, cause = this.cause): number {
 		const seq = this.events.length + 1;
 		this.events.push({ ...event, seq, t: this.now, cause });
@@ -91,7 +91,7 @@ export class Story {
 		return this;
 	}
 
-	/** `winner` leads, `followers` follow it. */
+	/** Makes `winner` the leader of `followers` in the given term. */
 	elect(winner: string, term: number, followers: string[]): this {
 		this.leader = winner;
 		this.term = term;
@@ -125,7 +125,7 @@ export class Story {
 		return this;
 	}
 
-	/** An entry goes into the logs of `written`, is known as committed by `committed`, is applied by those. */
+	/** Appends an entry to the logs of the managers in `written`. Those in `committed` also commit and apply it. */
 	append(label: string, written: string[], committed: string[], changes: StoreChange[] = []): number {
 		const index = ++this.index;
 		for (const where of written)
@@ -137,7 +137,7 @@ export class Story {
 		return index;
 	}
 
-	/** The same on all managers that run. */
+	/** Appends, commits and applies an entry on the managers in `on`. */
 	commit(label: string, changes: StoreChange[], on = this.managers): number {
 		return this.append(label, on, on, changes);
 	}
@@ -159,7 +159,7 @@ export class Story {
 		return node;
 	}
 
-	/** A node changes, in the stores of `on`. */
+	/** Updates a node in the stores of the managers in `on`. */
 	setNode(name: string, facts: Partial<NodeSummary>, on = this.managers): this {
 		const was = this.nodes.get(name)?.state ?? 'none';
 		const node = this.node(name, facts);
@@ -194,7 +194,7 @@ export class Story {
 		return service;
 	}
 
-	/** A task, made or changed. `slot` names it; `key` tells tasks of one slot apart. */
+	/** Creates or updates a task. `key` distinguishes tasks in the same slot. */
 	task(
 		service: string,
 		slot: number,
@@ -254,7 +254,7 @@ export class Story {
 		return task;
 	}
 
-	/** Ports and turns of a published service, on every machine. */
+	/** Publishes a service's port, and sets its load balancer's rotation on the machines in `on`. */
 	publish(service: string, port: number, mode: 'ingress' | 'host' = 'ingress', on = this.machines): this {
 		const known = this.services.get(service)!;
 		const tasks = [...this.tasks.values()]
@@ -271,7 +271,7 @@ export class Story {
 		return this;
 	}
 
-	/** Request `n` to `to`; answered by the `chosen`-th task of the turn. `until`: the last thing that has happened. */
+	/** Emits request number `n` to the machine `to`, up to the stage `until`. `chosen` selects the task in the rotation. */
 	request(
 		n: number,
 		to: string,

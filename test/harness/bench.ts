@@ -67,7 +67,7 @@ const SCALES: readonly (readonly [nodes: number, tasks: number])[] = [
 	[100, 10_000],
 	[200, 10_000]
 ];
-/** For 10,000 tasks on 100 nodes: seconds on the processor, and MB. */
+/** Targets for 10,000 tasks on 100 nodes, in CPU seconds and MB. */
 const SCALE_AIM = { start: 10, memory: 1000 };
 
 interface Figure {
@@ -198,7 +198,7 @@ async function bench(argv: readonly string[]): Promise<void> {
 	if (!file) throw new UsageError("can't find the lesson pi-swarm-mode, which the benchmark uses");
 	const lesson = readLesson(file, course);
 
-	// Measure what runs in this process first, because a browser would compete for the processor.
+	// Run the in-process benchmarks first, because a browser would compete for the processor.
 	const { idle, eventCost, lessonCost } = await asShipped();
 	const idling = idle();
 	const events = eventCost(lesson);
@@ -389,7 +389,7 @@ async function timeMachineCost(): Promise<TimeMachineCost> {
 	return JSON.parse(execFileSync(process.execPath, [program], { encoding: 'utf8' })) as TimeMachineCost;
 }
 
-/** @param sites this version, and perhaps another. The other's visitors need its sources beside it */
+/** @param sites the built site of this version, and optionally of another one, which needs its `src` next to it */
 async function speedFigures(browser: Browser, sites: readonly string[], times: number): Promise<Figure[]> {
 	const programs = [await bundled('visitors')];
 	const sources = sites[1] && resolve(sites[1], '../src');
@@ -413,7 +413,7 @@ async function speedFigures(browser: Browser, sites: readonly string[], times: n
 	];
 }
 
-/** What a long lesson is measured by, and the most that each may be of 9d972808's. */
+/** Metrics for a long lesson. `share` is the target, as a fraction of the value at commit 9d972808. */
 const LONG_FIGURES: readonly [key: keyof SessionCost, what: string, unit: string, share?: number][] = [
 	['undo', 'undo', 's', 0.15],
 	['check', 'check', 's'],

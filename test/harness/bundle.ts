@@ -30,7 +30,7 @@ export async function bundle(entry: string, plugins: readonly Plugin[] = []): Pr
 	return { file: pathToFileURL(join(outDir, 'bundle.mjs')), remove };
 }
 
-/** Docker's description of its API is found from the place of a source file. */
+/** Preserves source files' original paths in the bundle, because Docker's API description is located relative to one. */
 function placesOfFiles(): Plugin {
 	return {
 		name: 'places-of-files',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { CappedProcess } from './capped.ts';
 import { playCapped } from './fuzz/play-capped.ts';
 
-test('a move that hangs or takes all memory is a failure, and the game goes on with the next act', async () => {
+test('a fuzzer move that hangs or runs out of memory counts as a failure, and the run continues with the next act', async () => {
 	const found: string[] = [];
 	const total = await playCapped(
 		{ game: 'commands', seed: 1, from: 0, runs: 130, mostFailures: 5 },

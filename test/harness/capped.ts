@@ -5,16 +5,16 @@ import type { Readable, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 
 export interface Caps {
-	/** Of JavaScript's heap. */
+	/** Limit for the JavaScript heap. */
 	megabytes: number;
-	/** Between two signs of life. It's far more than needed, because a busy machine can be many times slower. */
+	/** Maximum time between two messages from the process. It's generous, because a busy machine can be many times slower. */
 	seconds: number;
 }
 
 export type Outcome<Answer> = { answer: Answer } | { failure: string };
 type Message<Answer, Note> = { answer: Answer } | { note: Note };
 
-/** Work that may hang or take all memory, in a process of its own. After a failure, the next question starts a new one. */
+/** Runs work that may hang or run out of memory in a child process. After a failure, the next `ask` starts a new process. */
 export class CappedProcess<Question, Answer, Note = never> {
 	private running:
 		| {
@@ -24,7 +24,7 @@ export class CappedProcess<Question, Answer, Note = never> {
 		  }
 		| undefined;
 
-	/** @param file calls `answerQuestions` */
+	/** @param file the child's script, which must call `answerQuestions` */
 	constructor(
 		private readonly file: URL,
 		private readonly caps: Caps
@@ -64,11 +64,11 @@ export class CappedProcess<Question, Answer, Note = never> {
 	}
 }
 
-/** The other end of a CappedProcess. Each note is a sign of life. */
+/** The child's side of a CappedProcess. Each note resets the parent's timeout. */
 export async function answerQuestions<Question, Answer, Note = never>(
 	answerTo: (question: Question, note: (note: Note) => void) => Answer
 ): Promise<void> {
-	// A stream would keep its data until the work is over, which may be never.
+	// Write synchronously: a stream would buffer the data until the work ends, which may never happen.
 	const send = (message: Message<Answer, Note>): void => {
 		const bytes = Buffer.from(`${JSON.stringify(message)}\n`);
 		for (let sent = 0; sent < bytes.length;) {

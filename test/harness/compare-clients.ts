@@ -3,12 +3,12 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
-// Where answers are kept.
+// Declares the setting that says where API responses are saved.
 import type {} from '../api-answers/global.ts';
 import { compile } from '../../src/clone/compile.mjs';
 
 export const CORPUS = 'test/conformance';
-/** A difference is one that is seen in every play. */
+/** Number of runs. A difference only counts if it appears in all of them. */
 const PLAYS = 3;
 interface FileResult {
 	file: string;
@@ -19,7 +19,7 @@ interface FileResult {
 }
 
 export async function conformance(argv: readonly string[], env: NodeJS.ProcessEnv = process.env): Promise<Ended> {
-	// Their engines' answers are held against Docker's description like all others.
+	// This wrapper saves the engines' responses, so that they're checked against Docker's API description too.
 	const command = [fileURLToPath(await compile('test/api-answers/overheard.ts')), 'conformance', ...argv];
 	return new Promise((resolve) => {
 		execFile(
@@ -46,7 +46,7 @@ async function results(argv: readonly string[]): Promise<FileResult[]> {
 		.map((line) => JSON.parse(line) as FileResult);
 }
 
-/** What differs in one play and not in the next is the fault of the held clock and not of our client: it is told. */
+/** Runs differing files again. Differences that don't repeat come from the virtual clock's timing, so they're only logged. */
 async function withoutChance(first: FileResult[], flags: readonly string[]): Promise<FileResult[]> {
 	let known = first;
 	for (let play = 2; play <= PLAYS; play++) {
@@ -68,15 +68,15 @@ async function withoutChance(first: FileResult[], flags: readonly string[]): Pro
 }
 
 interface Client {
-	/** Why it can't be compared with, if it can't. */
+	/** The reason why this client is unavailable, if it is. */
 	lack: string | undefined;
 	flags: readonly string[];
 	olderEngines: readonly string[];
-	/** Scripts in the corpus, if not all. */
+	/** The scripts to run. By default, all of them run. */
 	only?: readonly string[] | undefined;
 }
 
-/** The tests that compare our client with a real one. Without exactly that one, they fail. */
+/** Defines the tests that compare our client with a real one. They fail if that exact version is missing. */
 export function compareWith(name: string, { lack, flags, olderEngines, only }: Client): void {
 	describe(name, () => {
 		beforeAll(() => {
@@ -98,7 +98,7 @@ export function compareWith(name: string, { lack, flags, olderEngines, only }: C
 			expect(found).toEqual([]);
 		});
 
-		test('does so before older engines, too', { timeout: 600_000 }, async () => {
+		test('also matches our docker with older engines', { timeout: 600_000 }, async () => {
 			for (const engines of olderEngines) {
 				const script = join(CORPUS, 'older-engines', `${engines}.txt`);
 				const older = [...flags, `--engines=${engines}`];

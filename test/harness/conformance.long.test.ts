@@ -15,10 +15,10 @@ compareWith('the client 29', {
 	only: byTier(SAMPLES.client29, undefined)
 });
 
-test('a difference is shown and ends with 1', async () => {
+test('a difference is reported, and the exit code is 1', async () => {
 	const dir = mkdtempSync(join(tmpdir(), 'swl-test-'));
 	const file = join(dir, 'wrong.txt');
-	// The two shells tell where they stand in other words: bash counts the line.
+	// This error differs between the two shells, because bash includes the line number.
 	writeFileSync(file, 'mgr1$ cat < nosuch\nmgr1$ docker node ls\n');
 	const { code, stdout } = await conformance([file]);
 	rmSync(dir, { recursive: true });
@@ -28,13 +28,13 @@ test('a difference is shown and ends with 1', async () => {
 	expect(stdout).toContain('1 of 2 commands gave the same output');
 });
 
-test('without a real client it says what is missing', async () => {
+test('a missing real client is reported', async () => {
 	const { code, stderr } = await conformance([join(CORPUS, 'help.txt')], { ...process.env, PATH: '/nonexistent' });
 	expect(code).toBe(2);
 	expect(stderr).toContain("can't find a docker client on your PATH");
 });
 
-test('another program is refused as the real client', async () => {
+test('a program other than docker is refused as the real client', async () => {
 	const { code, stderr } = await conformance([`--docker=${process.execPath}`, join(CORPUS, 'help.txt')]);
 	expect(code).toBe(2);
 	expect(stderr).toContain('--docker needs the path of a docker client');

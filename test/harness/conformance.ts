@@ -78,10 +78,10 @@ export async function conformance(argv: readonly string[]): Promise<number> {
 	return isClean && commands > 0 ? 0 : 1;
 }
 
-/** @param given '' for the one on the PATH. @throws UsageError */
+/** @param given the client's path, or '' to search the PATH. @throws UsageError */
 function realClient(given: string): { path: string; version: string; commit: string } {
 	if (given !== '') {
-		// Scripts find it by its name.
+		// The file must be named `docker`, because scripts call it by that name.
 		const client = basename(given) === 'docker' ? dockerClient(resolve(given)) : undefined;
 		if (!client)
 			throw new UsageError(`--docker needs the path of a docker client whose name is docker, not \`${given}\``);

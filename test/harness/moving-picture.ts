@@ -7,7 +7,7 @@ import { figureFrame } from '../../src/common/figure-frame.ts';
 
 const WIDTH = 800;
 const FRAME_MS = 120;
-/** For reading a result. */
+/** How long a result stays on screen, so that viewers can read it. */
 const REST_MS = 2500;
 
 interface Frame {
@@ -21,12 +21,12 @@ export async function filmFigure(browser: Browser, origin: string, path: string)
 	page.setDefaultTimeout(120_000);
 	await page.goto(`${origin}/${figureFrame('ready', 'en')}`);
 	await page.locator('[data-figure=awake]').waitFor();
-	// After a rehearsal, the figure has its full height, and the film's end fits its beginning.
+	// Play once before filming, so that the figure has its full height and the animation loops smoothly.
 	await play(page, 'on');
 	const { height } = (await page.locator('figure').boundingBox())!;
 	await page.setViewportSize({ width: WIDTH, height: Math.ceil(height) + 8 });
 	const frames = [...(await film(page, 'off')), ...(await film(page, 'on'))];
-	// Whoever only sees the first frame sees a result.
+	// Put the result first, for viewers that only show the first frame.
 	frames.unshift(frames.pop()!);
 	await page.close();
 

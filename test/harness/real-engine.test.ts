@@ -1,5 +1,5 @@
-// What a real engine of 20.10 (API 1.41) answered to thousands of raw requests, good and bad, our engine of that era
-// answers alike: status, content type, headers, body. What still differs is listed in differences.txt (REWRITE=1).
+// Replays thousands of valid and invalid requests recorded with a real engine 20.10 (API 1.41). Our engine must return the
+// same status, content type, headers and body. differences.txt lists the known differences, and REWRITE=1 regenerates it.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -8,12 +8,12 @@ import { answerOf } from './real-engine/ours.ts';
 import { answerLine, parseRequest } from './real-engine/requests.ts';
 
 const FOLDER = 'test/testdata/real-engine';
-/** One after the other on the same machines, as they were recorded (real-engine/record.ts). */
+/** The scripts run in this order on the same machines, as they did when recorded (real-engine/record.ts). */
 const SCRIPTS = ['paths', 'bodies', 'outside', 'containers', 'images', 'networks', 'swarm', 'services'];
-/** Until the machines are up. */
+/** Time for the machines to boot. */
 const START_MS = 3000;
 
-test('a request is answered as a real engine answers it', () => {
+test('responses match those of a real engine', () => {
 	const world = laboratoryWorld(1, false);
 	world.sim.runUntil(world.sim.now + START_MS);
 	let requests = 0;

@@ -11,7 +11,7 @@ export const REAL_LESSONS_OPTIONS: readonly OptionRow[] = [
 	{ name: 'page', value: 'FILE', text: 'the page (default docs/real-docker.md)' }
 ];
 
-/** `swarmlab real-lessons FILE…`: adds what `lesson test --real --json` printed, and writes the page again. */
+/** `swarmlab real-lessons FILE…` merges results from `lesson test --real --json`, and regenerates docs/real-docker.md. */
 export function realLessons(argv: readonly string[]): number {
 	const options = parseOptions(argv, REAL_LESSONS_OPTIONS);
 	const file = options.text('results', 'test/harness/real-lessons/results.json');

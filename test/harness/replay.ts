@@ -68,7 +68,7 @@ function replayOne(directory: string, scenario: Scenario): ScenarioResult {
 	};
 }
 
-/** Compares what the tasks did. Cases that went differently are tried again with the scenario's other seeds. */
+/** Compares the tasks' state sequences. Cases that differ are retried with the scenario's other seeds. */
 function sequencesOf(directory: string, scenario: Scenario, playback: Playback): ReturnType<typeof compareSequences> {
 	const { file, from, to, otherSeeds = [] } = scenario;
 	const cases = recordedCases(directory, file, from, to);

@@ -1,4 +1,4 @@
-// A learner who knows the solutions and types them, for the tests and the benchmark of grading.
+// A simulated learner who types the solutions. The grading tests and benchmark use it.
 import { signedFile } from '../../src/classroom/progress/checksum.ts';
 import { assignmentOf, writePlan, type ClassPlan } from '../../src/classroom/class-plan.ts';
 import type { Progress } from '../../src/classroom/progress/progress.ts';
@@ -18,7 +18,7 @@ import { createRng, type Rng } from '../../src/core/sim/rng.ts';
 import type { RunResult, World } from '../../src/core/world/world.ts';
 import { SIMULATION_NAME } from '../../src/core/grading/simulation-name.ts';
 
-/** How long somebody looks at a step before they begin, and at what a program says before typing to it. */
+/** Time spent reading a step before starting it. LINE_MS is the pause before answering a program's prompt. */
 const READING_MS = 20_000;
 const LINE_MS = 2300;
 
@@ -26,8 +26,8 @@ export class Typist extends LessonPlay {
 	private readonly hands: Hands;
 
 	/**
-	 * @param written the lesson as the teacher has it
-	 * @param person gives namesakes different rhythms
+	 * @param written the teacher's copy of the lesson
+	 * @param person seeds the typing rhythm, so that learners with the same name can differ
 	 */
 	constructor(written: Lesson, plan: ClassPlan, name: string, person = name) {
 		super(seededLesson(written, assignedSeed(assignmentOf(plan)!, name, written.id)));
@@ -39,7 +39,7 @@ export class Typist extends LessonPlay {
 		return this;
 	}
 
-	/** Does the steps from one index to before another. */
+	/** Solves the steps from index `from` up to, but not including, `to`. */
 	solve(from = 0, to = this.lesson.steps.length): this {
 		for (let index = from; index < to; index++) {
 			if (index === 0) this.begin();
@@ -51,13 +51,13 @@ export class Typist extends LessonPlay {
 		return this;
 	}
 
-	/** Records a moment of an incident, or turns to a step. */
+	/** Records that the learner has opened a step, or reached a stage of an incident. */
 	note(step: string): this {
 		playNow(this.hands.enter(step));
 		return this;
 	}
 
-	/** As the page would keep it. */
+	/** The attempt as the page would save it. */
 	get kept(): Attempt {
 		return {
 			recording: this.world.recording(),
@@ -101,7 +101,7 @@ export function withPause(attempt: Attempt, ms: number, afterInputs = 0): Attemp
 	return { ...attempt, recording: { ...recording, inputs, end: recording.end + ms } };
 }
 
-/** The file that the page would save, with a tick for each step that the attempts claim. */
+/** Returns the file that a learner would submit. Every step that the attempts claim is marked as done. */
 export function handedIn(
 	plan: ClassPlan,
 	name: string,

@@ -3,16 +3,16 @@ import { median } from './figures.ts';
 import { freshPage, until, type Pair } from './fresh-page.ts';
 import { FAST, hostOver, SLOW, type Host } from './slow-host.ts';
 
-/** Commands, each with the end of what it prints. */
+/** The first command to time, with a pattern for the end of its output. */
 const FIRST = ['docker swarm init', /follow the\s*instructions/] as const;
-/** The first lesson has none of these. */
+/** Commands that the first lesson doesn't use. */
 const OTHERS = [
 	['docker service --help', /for more information on a command/],
 	['docker network inspect ingress | grep -i subnet', /"Subnet"/],
 	['docker ps -a', /CONTAINER\s+ID/]
 ] as const;
 
-/** What's measured, and at most how many times as long as in 0.3.0 it should take. */
+/** The metrics. `most` is the target, as a multiple of the time in version 0.3.0. */
 const ROWS = {
 	typing: { what: 'prompt takes keys', most: { fast: 1.15, slow: 1.15 } },
 	first: { what: 'docker swarm init, typed at once, has answered', most: { fast: 1.05, slow: 0.85 } },
@@ -25,12 +25,12 @@ const NAMES = Object.keys(ROWS) as Row[];
 /** Medians, in real milliseconds. */
 export type Answers = Record<Row, Pair>;
 
-/** How soon the first lesson answers, in each of these built sites. They take turns, so that a busy moment hits all of them. */
+/** Measures the first lesson's response times in each built site. The sites alternate, so that load spikes affect them equally. */
 export async function answerTimes(browser: Browser, sites: readonly string[], times: number): Promise<Answers[]> {
 	const visits = sites.map(() => ({ fast: [] as Record<Row, number>[], slow: [] as Record<Row, number>[] }));
 	for (const speed of ['fast', 'slow'] as const) {
 		const hosts = await Promise.all(sites.map((site) => hostOver(site, speed === 'fast' ? FAST : SLOW)));
-		// A host compresses each file when it's first requested.
+		// Warm up the hosts, which compress each file on its first request.
 		if (speed === 'fast') for (const host of hosts) await visit(browser, host, false);
 		for (let round = 0; round < times; round++)
 			for (const [i, host] of hosts.entries()) visits[i]![speed].push(await visit(browser, host, speed === 'slow'));
@@ -64,7 +64,7 @@ function visit(browser: Browser, host: Host, isSlow: boolean): Promise<Record<Ro
 	});
 }
 
-/** Runs in the page: types a `d` as soon as something takes keys, and notes when it's on the screen, and when the diagram is. */
+/** Runs in the page. Types `d` as soon as input is accepted, and records when the letter and the diagram appear. */
 function watch(): void {
 	let isTyped = false;
 	const look = (): void => {
@@ -82,7 +82,7 @@ function watch(): void {
 	requestAnimationFrame(look);
 }
 
-/** A `*` marks what misses its goal. @param name of the other version */
+/** Formats the results, and marks missed targets with `*`. @param name the other version's name */
 export function answersTable([now, other]: readonly Answers[], name: string): string {
 	const line = (first: string, ...cells: readonly string[]): string =>
 		first.padEnd(52) + cells.map((cell) => cell.padStart(16)).join('');

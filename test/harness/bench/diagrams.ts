@@ -4,7 +4,7 @@ import { sandbox } from './in-browser.ts';
 
 const MEASURED_MS = 8000;
 
-/** Five stacks of five services. Visitors come to a proxy in each, which passes them on. */
+/** A stack of five services, which is deployed five times. Its proxy forwards visitors' requests. */
 const STACK = `services:
   front: { image: nginx, ports: ['808$N:80'], configs: [{ source: site, target: /etc/nginx/conf.d/default.conf }] }
   vote: { image: dockersamples/examplevotingapp_vote }
@@ -31,10 +31,10 @@ const SCENES = {
 
 export interface DiagramCost {
 	name: keyof typeof SCENES;
-	/** Per second while it's busy, and on the same page at rest. */
+	/** Frames per second while the scene is busy. `framesAtRest` is the rate when it's idle. */
 	frames: number;
 	framesAtRest: number;
-	/** Changes to its elements at rest, with the clock running. */
+	/** DOM changes in the idle diagram while the clock is running. */
 	changesAtRest: number;
 }
 

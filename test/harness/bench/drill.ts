@@ -1,5 +1,5 @@
-// Prints how many seconds a fire drill takes, in a new process. Nearly every test finds something in these stacks, so few copies of
-// the swarm can be used twice.
+// Prints how many seconds a fire drill takes in a new process. These stacks fail nearly every check, so the drill can
+// rarely reuse a copy of the swarm.
 import { readFileSync } from 'node:fs';
 import { runDrill } from '../../../src/cli/drill/run.ts';
 import { emptySwarm } from '../../../src/core/drill/input.ts';

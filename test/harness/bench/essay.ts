@@ -11,16 +11,16 @@ const SETTLE_MS = 30_000;
 const REST_MS = 5000;
 
 export interface EssayCost {
-	/** Compressed kB until the first paint on a slow line. The host sends files whole, so that's with all stills. */
+	/** Compressed kB until the first paint on a slow connection. This includes all still images, as the host sends files whole. */
 	first: number;
-	/** Cumulative layout shift, while it loads and while each figure plays. */
+	/** Cumulative layout shift, while the page loads and while each figure plays. */
 	shift: number;
 	figures: number;
 	/** Milliseconds from changing a control to the first picture of its run. */
 	start: { median: number; most: number };
-	/** MB of the page's process with its worker, right after the last figure. Only Linux tells. */
+	/** Memory of the page's process and its worker right after the last figure, in MB. Only available on Linux. */
 	memory: number;
-	/** Afterwards: per cent of a processor, and MB. */
+	/** Idle CPU use in per cent, and memory in MB, after all figures have played. */
 	rest: { cpu: number; memory: number };
 }
 
@@ -28,7 +28,7 @@ function watchShifts(): void {
 	let shift = 0;
 	new PerformanceObserver((list) => {
 		for (const { value, sources } of list.getEntries() as unknown as { value: number; sources: { node?: Node }[] }[])
-			// What's in a diagram is meant to move.
+			// Ignore shifts inside diagrams, which are animated on purpose.
 			if (sources.some(({ node }) => node?.parentElement?.closest('.stage') === null)) shift += value;
 		Object.assign(window, { shift });
 	}).observe({ type: 'layout-shift', buffered: true });

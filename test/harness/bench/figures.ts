@@ -1,4 +1,4 @@
-/** If there's an even number of values, this is the larger one of the two in the middle. */
+/** For an even number of values, this returns the larger of the two middle ones. */
 export function median(values: readonly number[]): number {
 	return percentile(values, 0.5);
 }

@@ -3,13 +3,13 @@ import type { Browser, CDPSession, Page } from 'playwright';
 import { KEEP_NAMES } from '../static-site.ts';
 import { withoutOffline } from './whole-lesson.ts';
 
-/** DevTools can slow down a page, but not its worker. So the whole process only runs for a part of the time. */
+/** Slowdown factor. DevTools can't throttle a worker, so we repeatedly suspend the whole process instead. */
 const SLOWDOWN = 4;
 const TURN_MS = 4;
-/** A new profile starts processes of its own, which would take the processors from the page. A reader's browser is running already. */
+/** Time for a new profile's processes to start, so that they don't compete with the page for the CPU. */
 const SETTLE_MS = 1000;
 
-/** At full speed, and on a slow machine with a slow connection. */
+/** A measurement at full speed, and on a slow machine with a slow connection. */
 export interface Pair {
 	fast: number;
 	slow: number;
@@ -17,7 +17,7 @@ export interface Pair {
 
 export interface FreshPage {
 	page: Page;
-	/** DevTools of the page, and of the whole browser. */
+	/** DevTools sessions for the page (`own`) and the whole browser (`system`). */
 	own: CDPSession;
 	system: CDPSession;
 }
@@ -51,15 +51,15 @@ export async function freshPage<Result>(
 }
 
 /**
- * @param expression a number, or what can be read as one
- * @returns it, or 0. Playwright's own functions would keep a slow page busy for longer than what is measured.
+ * Evaluates an expression in the page, and returns it as a number, or 0. This uses DevTools directly, because Playwright's
+ * overhead would distort measurements on a slow page.
  */
 export async function ask(page: CDPSession, expression: string): Promise<number> {
 	const { result } = await page.send('Runtime.evaluate', { expression });
 	return Number(result.value ?? 0);
 }
 
-/** @returns the number as soon as it isn't 0 */
+/** Polls an expression until it isn't 0, and returns its value. */
 export async function until(page: CDPSession, expression: string): Promise<number> {
 	const begun = performance.now();
 	for (;;) {
@@ -70,7 +70,7 @@ export async function until(page: CDPSession, expression: string): Promise<numbe
 	}
 }
 
-/** Lets all renderers run for only one of SLOWDOWN turns. @returns ends it */
+/** Lets the renderers run for only one in SLOWDOWN time slices. @returns a function that stops the throttling */
 async function slowDown(system: CDPSession): Promise<() => void> {
 	const { processInfo } = await system.send('SystemInfo.getProcessInfo');
 	const renderers = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
@@ -79,7 +79,7 @@ async function slowDown(system: CDPSession): Promise<() => void> {
 			try {
 				process.kill(id, name);
 			} catch {
-				// It has ended.
+				// The process has already exited.
 			}
 		}
 	};

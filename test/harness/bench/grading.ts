@@ -10,15 +10,15 @@ export const SUBMISSIONS = 200;
 
 export interface GradingCost {
 	lessons: readonly string[];
-	/** From dropping the zip file to the last mark: real seconds, and the browser's seconds on all processors. */
+	/** Time from dropping the zip file to the last mark. `cpuSeconds` is the browser's CPU time in that period. */
 	seconds: number;
 	cpuSeconds: number;
-	/** Milliseconds of the page's longest task in the meantime. */
+	/** Milliseconds of the page's longest task during grading. */
 	longest: number;
 	verified: number;
 }
 
-/** A class in which everybody has typed all solutions hands in one zip file, and the class page grades it. */
+/** Measures how long the class page takes to grade a zip file in which every learner has solved every step. */
 export async function gradingCost(
 	browser: Browser,
 	site: StaticSite,
@@ -34,7 +34,7 @@ export async function gradingCost(
 	const system = await browser.newBrowserCDPSession();
 	const cpu = async (): Promise<number> =>
 		(await system.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
-	// What comes before the event is Playwright's own work.
+	// Ignore tasks before the event, which are Playwright's overhead.
 	const tasks = await button.evaluateHandle((input) => {
 		const durations: number[] = [];
 		const observer = new PerformanceObserver((list) =>

@@ -176,7 +176,7 @@ export async function interrupts(browser: Browser, site: StaticSite): Promise<Re
 
 const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 5, 10, 25, 100];
 
-/** By how much the page's clock differs from the chosen speed, at the speed where that's most: 0.1 for a tenth. */
+/** Returns the largest relative error of the page's clock over all speeds. 0.1 means 10 %. */
 export async function clockError(browser: Browser, site: StaticSite): Promise<number> {
 	const page = await sandbox(browser, site, 3, 2);
 	let most = 0;
@@ -202,9 +202,9 @@ export async function clockError(browser: Browser, site: StaticSite): Promise<nu
 
 export interface Replacing {
 	tasks: number;
-	/** Real milliseconds until all of them are running again. */
+	/** Real milliseconds until all tasks are running again. */
 	took: number;
-	/** The longest time for which the page didn't react in the meantime. */
+	/** The longest time for which the page was unresponsive during the replacement. */
 	longest: number;
 }
 

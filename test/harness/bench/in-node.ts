@@ -13,7 +13,7 @@ export interface Idle {
 	nodes: number;
 	/** Virtual seconds for each real second. */
 	perRealSecond: number;
-	/** The same for each second of processor time, which is more reliable on a busy machine. */
+	/** Virtual seconds per CPU second, which is more reliable on a busy machine. */
 	perCpuSecond: number;
 	eventsPerVirtualSecond: number;
 }
@@ -59,7 +59,7 @@ export interface EventCost {
 	events: number;
 	/** Microseconds to emit and hash an event. */
 	emit: number;
-	/** Microseconds to update the facts for the diagrams with an event. */
+	/** Microseconds to apply an event to the diagrams' state. */
 	fold: number;
 }
 

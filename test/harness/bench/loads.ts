@@ -8,8 +8,8 @@ import { FAST, hostOver, SLOW, type Host } from './slow-host.ts';
 import { showWholeLesson } from './whole-lesson.ts';
 
 /**
- * What is opened: two lessons, each by its own page and by its address on the start page, a sandbox with five machines, and a
- * page that has nothing but a terminal and a worker.
+ * The pages to load: two lessons (each directly and through the start page), a sandbox with five machines, and a baseline
+ * page with only a terminal and a worker.
  */
 const OPENED = [
 	{ name: 'Pi lesson', address: 'pi-swarm-mode.html', command: 'docker swarm init', isWhole: true },
@@ -20,13 +20,13 @@ const OPENED = [
 	{ name: 'bare terminal', address: '', command: undefined }
 ] as const;
 
-/** What the page is meant to achieve. Times are milliseconds, sizes bytes. */
+/** Performance targets, in milliseconds and bytes. */
 const GOALS = {
-	/** A third of what it took in the beginning, and 40 % on a slow machine. */
+	/** A third of the unoptimized page's time, or 40 % on a slow machine. */
 	usable: { fast: 380, slow: 2240 },
 	bytes: 250_000,
 	longest: 50,
-	/** What the best similar site with a terminal had. */
+	/** The blocking time of the best comparable site with a terminal. */
 	blocked: { fast: 196, slow: 867 },
 	/** One frame. */
 	key: 1000 / 60,
@@ -35,36 +35,36 @@ const GOALS = {
 
 /** An idle page rests after 20 seconds (app/simulation/worker/frame-sender.ts), and then V8 collects its garbage for the last time. */
 const REST_MS = 32_000;
-/** The system counts each process's time in steps of 10 ms. In a shorter time, these steps would be half of the goal. */
+/** CPU time is counted in steps of 10 ms. Over a shorter period, the rounding error would be half of the target. */
 const IDLE_MS = 40_000;
 
 export interface Load {
 	name: string;
-	/** Real milliseconds until a letter that's typed is on the screen. It's the first one of the command below. */
+	/** Real milliseconds until the first typed letter is on the screen. */
 	usable: Pair;
-	/** Bytes that have come by then, compressed. */
+	/** Compressed bytes downloaded by the time the page is usable. */
 	bytes: number;
-	/** Bytes with the diagrams, the first commands and the first swarm. */
+	/** Bytes downloaded once the diagrams, the first commands and the first swarm have loaded. */
 	firstSwarm: number | undefined;
-	/** Bytes by the last step of a lesson. */
+	/** Bytes downloaded by the last step of a lesson. */
 	whole: number | undefined;
-	/** Longest time for which the page's main thread was busy at once, until all of it has loaded. */
+	/** The longest main-thread task while the page is loading. */
 	longest: Pair;
-	/** In the same time, the sum of what its tasks took beyond 50 ms. */
+	/** Total blocking time while loading: the sum of each task's time beyond 50 ms. */
 	blocked: Pair;
 	/** The longest task at full speed while a lesson jumps to its last step, and then shows each of the others. */
 	longestLater: number | undefined;
-	/** Until a command typed at once has ended; undefined where there are none. */
+	/** Time until a command that's typed immediately has finished. Undefined for a page without commands. */
 	command: Pair | undefined;
-	/** How much later than in an input field of the same page a letter is on the screen. */
+	/** The terminal's extra key latency, compared with a plain input field on the same page. */
 	key: Pair;
-	/** Shares of a processor that the idle page takes: its main thread, and all of the browser with the worker. */
+	/** CPU use of the idle page as a fraction of one core, for its main thread and for the whole browser. */
 	idle: { page: number; browser: number } | undefined;
 }
 
 /**
- * @param isQuick leaves out how the pages rest, which takes more than a minute for each
- * @param only a part of the names of those that are opened
+ * @param isQuick skips the idle measurement, which takes more than a minute per page
+ * @param only only load pages whose name contains this text
  */
 export async function pageLoads(
 	browser: Browser,
@@ -141,12 +141,12 @@ async function load(
 		const bytes = host.sent((await ask(own, 'performance.timeOrigin')) + usable);
 		let ended = NaN;
 		if (command) {
-			// A lost key would fail it.
+			// The `d` has been typed already. If any key is lost, the command fails.
 			await page.keyboard.type('ocker node ls');
 			await page.keyboard.press('Enter');
 			ended = await until(own, 'document.documentElement.dataset.ended');
 		}
-		// The diagrams and the rest come after what the command needs.
+		// Wait for the diagrams and other modules, which load after those that the command needs.
 		await host.rest();
 		const longest = await ask(own, 'document.documentElement.dataset.longest');
 		const blocked = await ask(own, 'document.documentElement.dataset.blocked');
@@ -177,7 +177,7 @@ async function load(
 	});
 }
 
-/** Three managers and two workers. */
+/** A script that starts a sandbox with three managers and two workers. */
 const START_SANDBOX = `(() => {
 	const start = document.querySelector('.go .button');
 	if (!start) return 0;
@@ -186,11 +186,11 @@ const START_SANDBOX = `(() => {
 })()`;
 
 /**
- * Runs in the page: types a `d` as soon as something takes keys, and notes when it's on the screen, and when `docker node ls`
- * has printed something and ended. Also notes the tasks that take more than 50 ms.
+ * Runs in the page. Types `d` as soon as input is accepted, and records when the letter appears and when `docker node ls`
+ * finishes. Also records tasks that take more than 50 ms.
  */
 function watch(): void {
-	// The document has no element yet when this begins.
+	// The document has no root element yet, so it's looked up in the callback.
 	new PerformanceObserver((list) => {
 		const { dataset } = document.documentElement;
 		for (const { duration } of list.getEntries()) {
@@ -238,7 +238,7 @@ async function measureKeys(page: Page, where: 'terminal' | 'field'): Promise<num
 		const taken: number[] = [];
 		let pressed = 0;
 		const { port1, port2 } = new MessageChannel();
-		// It arrives once the browser has drawn the frame.
+		// The message arrives once the browser has drawn the frame.
 		port1.onmessage = ({ data }: MessageEvent<number>) => {
 			taken.push(performance.now() - data);
 			document.documentElement.dataset['keys'] = JSON.stringify(taken);
@@ -273,7 +273,7 @@ async function measureKeys(page: Page, where: 'terminal' | 'field'): Promise<num
 			{ polling: 20, timeout: 60_000 }
 		);
 	}
-	// Its blinking cursor would count as the page's work.
+	// Remove the field, because its blinking cursor would count as the page's work.
 	if (where === 'field') {
 		await page.evaluate(() => {
 			document.querySelector('body > input')!.remove();
@@ -300,7 +300,7 @@ async function idleShares(page: Page, system: CDPSession): Promise<{ page: numbe
 	return { page: share(before.page, after.page), browser: share(before.browser, after.browser) };
 }
 
-/** For how long a process's first thread has run; undefined where the system has no such file. */
+/** Returns the CPU seconds of a process's main thread, or undefined on systems without /proc. */
 function mainThreadSeconds(id: number): number | undefined {
 	try {
 		return Number(readFileSync(`/proc/${id}/task/${id}/schedstat`, 'utf8').split(' ')[0]) / 1e9;
@@ -309,7 +309,7 @@ function mainThreadSeconds(id: number): number | undefined {
 	}
 }
 
-/** A `*` marks what misses its goal. */
+/** Formats the results, and marks missed targets with `*`. */
 export function loadTable(loads: readonly Load[]): string {
 	const line = (first: string, goal: string, ...cells: readonly string[]): string =>
 		first.padEnd(34) + [goal, ...cells].map((cell) => cell.padStart(15)).join('');

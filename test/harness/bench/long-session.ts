@@ -6,12 +6,12 @@ import { serveStatic } from '../static-site.ts';
 import { freshPage } from './fresh-page.ts';
 import { lessonOf } from './whole-lesson.ts';
 
-/** What a learner waits for at a lesson's challenge, in seconds. */
+/** Waiting times at a lesson's challenge, in seconds. */
 export interface SessionCost {
 	/** From Ctrl+Z until the next command has ended. */
 	undo: number;
 	check: number;
-	/** From a reload until the step and the terminal's text are there. */
+	/** From a reload until the step and the terminal's text are visible. */
 	visible: number;
 	/** From a reload until commands run. */
 	reload: number;
@@ -20,12 +20,12 @@ export interface SessionCost {
 }
 
 const PATIENCE_MS = 600_000;
-/** Below this share of a processor, the page has finished its work in the background. */
+/** CPU use, as a fraction of one core, below which the page's background work counts as finished. */
 const QUIET = 0.08;
 
 /**
- * Plays a lesson up to its challenge, and solves that. Half of the time goes into the steps before it, and half into thinking.
- * Pauses pass at a hundred times the speed, so the page gets the real time afterwards that it would have had during them.
+ * Plays a lesson and solves its challenge, spending half of `minutes` on the earlier steps and half on the challenge.
+ * Pauses run at 100× speed, so the page then gets real time to catch up on its background work.
  */
 export function sessionCost(browser: Browser, dist: string, id: string, minutes: number): Promise<SessionCost> {
 	return inLesson(browser, dist, id, async (page, system) => {
@@ -73,13 +73,16 @@ export function sessionCost(browser: Browser, dist: string, id: string, minutes:
 	});
 }
 
-/** Hides a lesson with visitors for three minutes. @returns the seconds that its recording grew by, and the use of a processor at the end, in % */
+/**
+ * Hides the tab of a lesson with visitors for three minutes.
+ * @returns the seconds added to its recording, and the final CPU use in per cent
+ */
 export function hiddenCost(browser: Browser, dist: string): Promise<{ added: number; cpu: number }> {
 	return inLesson(browser, dist, 'ship-updates', async (page, system) => {
 		const end = (): Promise<number> => page.evaluate(async () => (await window.swarmlab.recording()).end);
 		await page.evaluate(() => window.swarmlab.goto(4));
 		const before = await end();
-		// A browser that's remote-controlled never hides its pages.
+		// An automated browser never hides its pages, so fake the visibility change.
 		await page.evaluate(() => {
 			Object.defineProperty(document, 'hidden', { value: true });
 			document.dispatchEvent(new Event('visibilitychange'));
@@ -103,7 +106,7 @@ async function inLesson<Result>(
 		() => {},
 		async ({ page, system }) => {
 			page.setDefaultTimeout(PATIENCE_MS);
-			// Without a graphics card, animations would take the processors from what is measured.
+			// Without a GPU, animations would compete with the measured work for the CPU.
 			await page.emulateMedia({ reducedMotion: 'reduce' });
 			await page.goto(`${site.origin}/${id}.html`);
 			await page.locator('.xterm-rows').waitFor();
@@ -148,7 +151,7 @@ async function play(page: Page, action: Action): Promise<void> {
 	}
 }
 
-/** Seconds for which the page says that it's testing, the last time before the step is done. */
+/** Returns how many seconds the page spends on the final check that completes the step. */
 function checkTime(page: Page): Promise<number> {
 	return page.evaluate(
 		() =>

@@ -4,7 +4,7 @@ import { median } from './figures.ts';
 import { sandbox } from './in-browser.ts';
 
 const ROUNDS = 5;
-/** Real ms that the page gets between two clicks, in which it also prepares for the next undo. */
+/** Real milliseconds between two clicks. The page uses this time to prepare the next undo. */
 const REST_MS = { step: 300, undo: 2500 } as const;
 
 /** Median real ms from a click until its result has been painted. */
@@ -40,7 +40,7 @@ export async function momentCost(browser: Browser, site: StaticSite): Promise<Mo
 	return { step: median(steps), undo: median(undos) };
 }
 
-/** A step is over when the line shows the next moment, and an undo when Redo is offered. */
+/** Times a click. A step ends when the explanation line changes, and an undo ends when Redo is offered. */
 function timeClick(page: Page, selector: string, kind: keyof MomentCost): Promise<number> {
 	return page.evaluate(
 		async ([button, watched]) => {

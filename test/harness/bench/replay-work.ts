@@ -1,4 +1,4 @@
-// Prints how much each lesson simulates while it's left alone: the figures behind core/grading/work-limit.ts.
+// Prints how much simulation work each lesson does while idle. The limits in core/grading/work-limit.ts are based on this.
 // npx tsx test/harness/bench/replay-work.ts [LESSON…]
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { seededLesson } from '../../../src/core/grading/attempt.ts';

@@ -4,26 +4,26 @@ import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/clust
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 
-/** What a cluster of some size costs. Times are seconds on the processor. */
+/** The cost of simulating a cluster of a given size. Times are CPU seconds. */
 export interface ScaleCost {
 	nodes: number;
 	tasks: number;
-	/** To start the machines and form the swarm. */
+	/** Time to start the machines and form the swarm. */
 	form: number;
 	/** From `docker service create` until all tasks are running. */
 	start: number;
-	/** The same in virtual seconds. */
+	/** `start`, measured in virtual seconds. */
 	startVirtual: number;
-	/** A virtual minute in which nothing happens. */
+	/** Time to simulate an idle minute. */
 	minute: number;
-	/** The most memory the process ever had, in MB. */
+	/** Peak memory of the process, in MB. */
 	memory: number;
 }
 
 const LIMIT_MS = 600_000;
 const MANAGERS = 3;
 
-/** `scale.mjs NODES TASKS`: each size has a process of its own, whose memory can be measured. */
+/** Run as `scale.mjs NODES TASKS`. Each size gets its own process, so that its peak memory can be measured. */
 function scaleCost(nodes: number, tasks: number): ScaleCost {
 	const forming = stopwatch();
 	const world = new World({
@@ -56,14 +56,14 @@ function scaleCost(nodes: number, tasks: number): ScaleCost {
 	}
 }
 
-/** In MB. Linux counts the parent's memory in `maxRSS`, so it's only used elsewhere. */
+/** Returns peak memory in MB. On Linux, `maxRSS` includes the parent's memory, so this reads /proc instead. */
 function peakMemory(): number {
 	const status = existsSync('/proc/self/status') ? readFileSync('/proc/self/status', 'utf8') : '';
 	const peak = /^VmHWM:\s*(\d+) kB/m.exec(status)?.[1];
 	return (peak === undefined ? process.resourceUsage().maxRSS : Number(peak)) / 1000;
 }
 
-/** @returns seconds of this process on the processor since then */
+/** @returns a function that gives the CPU seconds used since this call */
 function stopwatch(): () => number {
 	const before = process.cpuUsage();
 	return () => {

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 export interface FileSize {
 	file: string;
 	bytes: number;
-	/** What's downloaded: with gzip -9, or without if that's smaller (fonts). */
+	/** Download size: compressed with gzip -9, or uncompressed if that's smaller, as for fonts. */
 	gzip: number;
 }
 

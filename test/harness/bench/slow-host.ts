@@ -7,10 +7,10 @@ import { gzipSync } from 'node:zlib';
 import { TYPES } from '../static-site.ts';
 import { FOR_OFFLINE } from './whole-lesson.ts';
 
-/** A connection as the table in bench.ts has it: what everything that's downloaded shares. */
+/** A simulated network connection, shared by all downloads. */
 export interface Line {
 	latencyMs: number;
-	/** 0: as fast as this machine. */
+	/** Bandwidth. 0 means unlimited. */
 	bytesPerMs: number;
 }
 
@@ -28,7 +28,7 @@ export interface Host {
 	close(): void;
 }
 
-/** Compressing takes the processor from the page, so it's done once for each file. */
+/** Cache of compressed files, because compression competes with the page for the CPU. */
 const packed = new Map<string, Buffer>();
 
 function pack(file: string): Buffer {
@@ -41,13 +41,13 @@ function pack(file: string): Buffer {
 }
 
 /**
- * Serves a folder with gzip over a line that may be slow. A browser's own throttling leaves out what workers load, and the
- * delay of each request.
+ * Serves a folder with gzip over a throttled connection. The browser's own throttling misses workers' downloads and
+ * per-request latency.
  */
 export async function hostOver(directory: string, line: Line): Promise<Host> {
 	let sent: { at: number; bytes: number }[] = [];
 	let sentAt = 0;
-	/** When the line is free again. */
+	/** The time at which the connection finishes its queued transfers. */
 	let freeAt = 0;
 	const server = createServer((request, response) => {
 		const path = normalize(decodeURIComponent((request.url ?? '/').split('?')[0]!));
@@ -62,7 +62,7 @@ export async function hostOver(directory: string, line: Line): Promise<Host> {
 		setTimeout(() => {
 			sentAt = performance.now();
 			if (!FOR_OFFLINE.test(path)) sent.push({ at: Date.now(), bytes: content.length });
-			// Chromium would request the icon again for each step.
+			// Without caching, Chromium would request the icon again at each step.
 			const cache = path.includes('favicon') ? 'max-age=600' : 'no-store';
 			response.writeHead(200, { 'cache-control': cache, ...encoding }).end(content);
 		}, freeAt - performance.now());

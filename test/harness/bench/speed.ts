@@ -7,11 +7,11 @@ import { stepsOf } from './whole-lesson.ts';
 
 export interface Cost {
 	seconds: number;
-	/** Of all threads. It's more reliable on a busy machine. */
+	/** CPU time of all threads, which is more reliable than elapsed time on a busy machine. */
 	cpuSeconds: number;
 }
 
-/** The medians of each version. They take turns, so that a busy moment hits all of them. */
+/** Returns each version's median cost. The versions alternate, so that load spikes affect them equally. */
 export async function costsOf(
 	versions: readonly string[],
 	times: number,
@@ -31,7 +31,7 @@ export function hourOfVisitors(program: string): Cost {
 	return JSON.parse(execFileSync(process.execPath, [program], { encoding: 'utf8' })) as Cost;
 }
 
-/** From the first step of ship-updates, in a new profile, until its last step is drawn. */
+/** Measures a jump from the first to the last step of the lesson ship-updates, in a new profile. */
 export async function jumpToLastStep(browser: Browser, dist: string): Promise<Cost> {
 	const site = await serveStatic(dist);
 	return freshPage(

@@ -10,16 +10,16 @@ import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/clust
 import { RECORDING_VERSION, type Input, type Recording } from '../../../src/core/world/recording.ts';
 import { median, percentile } from './figures.ts';
 
-/** What it costs to go back in a busy hour. Times are real milliseconds. */
+/** The cost of rewinding in a busy one-hour session. Times are real milliseconds. */
 export interface TimeMachineCost {
 	commands: number;
-	/** To show any moment, with its copy for the page. */
+	/** Time to show a random moment, including copying its state for the page. */
 	look: { median: number; p99: number };
-	/** To begin a branch at any moment, without having looked at it before. */
+	/** Time to start a branch at a random moment that hasn't been viewed yet. */
 	branch: { median: number; most: number };
-	/** What the simulation uses after that hour, in MB: everything that's still reachable. */
+	/** The simulation's reachable memory after the hour, in MB. */
 	memory: number;
-	/** Characters of a link to a moment of the first 15 commands. */
+	/** Length of a link to a moment within the first 15 commands, in characters. */
 	link: number;
 }
 
@@ -67,7 +67,7 @@ async function measure(): Promise<TimeMachineCost> {
 	const pending = new Set<NodeJS.Immediate>();
 	const driver = new Driver(loadWorldFactory, {
 		clock: () => performance.now(),
-		// Nobody has to be let in between two slices, so what's spread over a learner's hour is done at once.
+		// There's no user input to yield to, so background work runs without its usual delays.
 		after(_ms, run) {
 			const timer = setImmediate(() => {
 				pending.delete(timer);
@@ -81,9 +81,9 @@ async function measure(): Promise<TimeMachineCost> {
 		},
 		post: () => {}
 	});
-	/** Until the simulation has nothing left to do in the background. */
+	/** Waits until the simulation has nothing left to do in the background. */
 	const settled = async (): Promise<void> => {
-		// The worlds that follow are code of their own, which is loaded first.
+		// Wait for the lazily loaded code that runs the background worlds.
 		await new Promise((resolve) => setTimeout(resolve, 100));
 		driver.play();
 		driver.pause();
@@ -103,7 +103,7 @@ async function measure(): Promise<TimeMachineCost> {
 	await settled();
 	const memory = usedMemory();
 	const branches: number[] = [];
-	// From the latest on: after each, there's only the past before it.
+	// Go from the latest moment to the earliest, because each branch drops everything after its start.
 	for (const at of Array.from({ length: BRANCHES }, () => HOUR_MS / 2 + rng.int(HOUR_MS / 2)).sort((a, b) => b - a)) {
 		const begun = performance.now();
 		await driver.branch(at);

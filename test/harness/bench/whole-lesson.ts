@@ -15,7 +15,7 @@ export async function withoutOffline(page: Page): Promise<void> {
 	});
 }
 
-/** The lesson whose page this is. */
+/** Returns the lesson that the page shows. */
 export async function lessonOf(page: Page, dist: string): Promise<Lesson> {
 	const id = await page.getAttribute('html', 'data-lesson');
 	const { lessons } = JSON.parse((await page.textContent('#site-index'))!) as SiteIndex;
@@ -23,7 +23,7 @@ export async function lessonOf(page: Page, dist: string): Promise<Lesson> {
 	return JSON.parse(readFileSync(join(dist, files.en!), 'utf8')) as Lesson;
 }
 
-/** The addresses of its steps. */
+/** Returns the addresses of the lesson's steps. */
 export async function stepsOf(page: Page, dist: string): Promise<string[]> {
 	const { id, steps } = await lessonOf(page, dist);
 	return steps.map((step) => `#/lesson/${id}/${step.id}`);
@@ -36,7 +36,7 @@ export async function showWholeLesson(page: Page, dist: string): Promise<void> {
 		await window.swarmlab.goto(addresses.length);
 		for (const address of addresses.toReversed()) {
 			location.hash = address;
-			// A part is requested after the frame that misses it.
+			// Wait a few frames, because a lazy module is only requested after the first frame that needs it.
 			for (let i = 0; i < 4; i++) await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)));
 		}
 	}, steps);

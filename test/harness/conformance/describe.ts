@@ -3,7 +3,7 @@ import type { Difference } from './run-script.ts';
 const SHOWN = 6;
 const LONGEST = 300;
 
-/** A difference for people to read: from the first line that differs, with invisible characters escaped. */
+/** Formats a difference, starting at the first line that differs, with invisible characters escaped. */
 export function describeDifference(file: string, { line, command, what, real, ours }: Difference): string {
 	const theirs = lines(real);
 	const own = lines(ours);

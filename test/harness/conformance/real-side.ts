@@ -45,7 +45,7 @@ export class RealSide implements Side, ClockDriver {
 		this.hasWritten = true;
 	}
 
-	/** A client that sends a lot waits for buffer space, so it has to check again. */
+	/** Wakes the client after the engine has read data, because it may be waiting for buffer space. */
 	received(): void {
 		this.hasWritten = true;
 	}
@@ -134,7 +134,7 @@ export class RealSide implements Side, ClockDriver {
 
 	private act({ keys }: { keys?: string }): void {
 		this.driver.order(keys === undefined ? { interrupt: true } : { type: keys });
-		// Lets programs that are on hold check their input.
+		// Let waiting programs check their input.
 		this.hasWritten = true;
 	}
 

@@ -11,7 +11,7 @@ export interface Exchange {
 	status: number;
 	headers: Record<string, string>;
 	body?: unknown;
-	/** Only in the file: the body is the same as in this earlier exchange. */
+	/** Index of an earlier exchange with the same body. Only used in the saved file. */
 	sameAs?: number;
 	chunks?: (StreamChunk & { at: number })[];
 }
@@ -21,7 +21,7 @@ export interface RecordedCommand {
 	line: number;
 	machine: string;
 	command: string;
-	/** The wall clock when it started. */
+	/** The wall clock when the command started. */
 	nowMs: number;
 	code: number;
 	stdout: string;
@@ -81,7 +81,7 @@ export function isPlainDocker(command: string): boolean {
 	return /^docker( [^|;&<>$`\n\\]*)?$/.test(command);
 }
 
-/** One line of a file. Repeated bodies, which are common while progress is drawn, are stored once. */
+/** Serializes a command as one line. Repeated bodies, which are common while progress is drawn, are stored once. */
 export function printRecorded(recorded: RecordedCommand): string {
 	const texts: string[] = [];
 	const exchanges = recorded.exchanges.map(({ body, ...rest }) => {

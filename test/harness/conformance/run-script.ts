@@ -135,7 +135,7 @@ function differences(real: Outcome, ours: Outcome): Omit<Difference, 'line' | 'c
 	return found;
 }
 
-/** Some builds of the client, such as conda-forge's, don't know who built them, when, and from what. Then ours doesn't either. */
+/** Some builds of the real client, such as conda-forge's, lack build metadata. In that case, ours omits it too. */
 function ourWorld(cluster: ClusterShape, options: ConformanceOptions): World {
 	const world = createWorld(cluster, options);
 	if (options.clientCommit !== UNKNOWN_BUILD.gitCommit) return world;

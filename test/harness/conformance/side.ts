@@ -7,7 +7,7 @@ export interface Outcome {
 	stderr: string;
 }
 
-/** One command line, and what is done to it while it runs. */
+/** A command line, with the keys to press while it runs. */
 export interface Line {
 	machine: string;
 	command: string;

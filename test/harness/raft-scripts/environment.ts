@@ -164,7 +164,7 @@ export class Environment {
 		}
 	}
 
-	/** Does what Raft needs from its host, in the right order (core/raft/ready.ts). */
+	/** Processes a Ready in the order that Raft requires (core/raft/ready.ts). */
 	private processReady(id: PeerId): void {
 		const { raft, storage } = this.member(id);
 		const ready = raft.ready();

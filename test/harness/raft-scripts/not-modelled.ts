@@ -1,4 +1,4 @@
-/** A script needs something that our Raft doesn't have. The message says what. */
+/** Thrown if a script needs a feature that our Raft doesn't have. */
 export class NotModelled extends Error {
 	override name = 'NotModelled';
 }

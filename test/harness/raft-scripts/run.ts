@@ -23,7 +23,7 @@ export interface ScriptResult {
 	readonly compared: number;
 	/** Directives that were skipped or never reached. */
 	readonly skipped: number;
-	/** Why they were skipped. */
+	/** Why directives were skipped. */
 	readonly reasons: readonly string[];
 	readonly failures: readonly ScriptFailure[];
 }
@@ -48,7 +48,7 @@ export function runScript(text: string): ScriptResult {
 		} catch (error) {
 			if (error instanceof NotModelled) {
 				reasons.add(error.message);
-				// In a cluster, everything that follows depends on this directive; elsewhere they're independent.
+				// In a cluster script, later directives depend on this one. In other scripts, directives are independent.
 				if (isSequence) break;
 				continue;
 			}

@@ -3,11 +3,11 @@ import type { World } from '../../../src/core/world/world.ts';
 import { bodyBytes } from '../../../src/cli/serve/wire-format.ts';
 import { askedFor, filled, parseRequest, placesIn, type Answered, type ScriptedRequest } from './requests.ts';
 
-/** A stream that says nothing more for so long is left. */
+/** Stop reading a stream once it has been silent for this long. */
 const QUIET_MS = 700;
 const LONGEST_MS = 20_000;
 
-/** What a simulated engine answers to a scripted request. */
+/** Returns a simulated engine's response to a scripted request. */
 export function answerOf(world: World, request: ScriptedRequest): Answered {
 	const said = new Map(
 		placesIn(request).map((place) => [place, ask(world, parseRequest(`mgr1 GET ${askedFor(place)}`)).body])

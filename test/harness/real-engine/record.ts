@@ -1,6 +1,6 @@
-// Sends the requests of scripts to real engines and writes what they answer:
+// Sends the scripts' requests to real engines, and records the responses:
 //   tsx test/harness/real-engine/record.ts FOLDER_OF_SOCKETS OUT IN...
-// A machine's socket is FOLDER/<machine>/run/docker.sock, as the laboratory has them.
+// Each machine's socket is at FOLDER/<machine>/run/docker.sock, as in the lab.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { request as httpRequest } from 'node:http';
 import { basename, join } from 'node:path';
@@ -14,9 +14,9 @@ import {
 	type ScriptedRequest
 } from './requests.ts';
 
-/** A stream that says nothing more for so long is left. */
+/** Stop reading a stream once it has been silent for this long. */
 const QUIET_MS = 700;
-/** Some answers take a real engine long: it leaves a swarm, looks for an image. */
+/** Time limit per request. Some are slow on a real engine, such as leaving a swarm or looking up an image. */
 const LONGEST_MS = 20_000;
 
 function ask(folder: string, { machine, method, path, headers, body }: ScriptedRequest): Promise<Answered> {

@@ -12,11 +12,11 @@ export interface Answered {
 	readonly status: number;
 	readonly headers: Readonly<Record<string, string>>;
 	readonly body: string;
-	/** The stream was still open when the client went away. */
+	/** The stream was still open when the client disconnected. */
 	readonly isOpen?: boolean;
 }
 
-/** What stands in answers again and again is said once. */
+/** Headers that nearly every response has. They're omitted from the recording if they have the usual value. */
 const EVERYWHERE: Readonly<Record<string, RegExp>> = {
 	'api-version': /^1\.41$/,
 	'docker-experimental': /^false$/,
@@ -36,12 +36,12 @@ export function parseRequest(line: string): ScriptedRequest {
 	return { line, machine, method, path, headers, body };
 }
 
-/** Places in a request that hold what an engine said before: `$services/web` its version or, in a body, its id. */
+/** Returns a request's placeholders. `$services/web` stands for that object's version in a path, and for its ID in a body. */
 export function placesIn({ path, body = '' }: ScriptedRequest): string[] {
 	return [...new Set(`${path} ${body}`.match(/\$[a-z]+(\/\w+)?/g) ?? [])];
 }
 
-/** Fills the places in, with what each was answered. */
+/** Fills in a request's placeholders from the engine's responses. */
 export function filled(request: ScriptedRequest, answers: ReadonlyMap<string, string>): ScriptedRequest {
 	let { path, body } = request;
 	for (const [place, text] of answers) {
@@ -54,7 +54,7 @@ export function filled(request: ScriptedRequest, answers: ReadonlyMap<string, st
 
 export const askedFor = (place: string): string => (place === '$worker' ? '/swarm' : `/${place.slice(1)}`);
 
-/** An answer in a line: status, content type, headers that are not as always, what it says. */
+/** Formats a response as one line: status, content type, unusual headers and body. */
 export function answerLine({ status, headers, body, isOpen = false }: Answered): string {
 	const lower = Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
 	const type = (lower['content-type'] ?? '-').replace('application/json', 'json');
@@ -64,7 +64,7 @@ export function answerLine({ status, headers, body, isOpen = false }: Answered):
 	return [status, type, ...odd, ...(isOpen ? ['…'] : []), said(body, type === 'json')].join(' ').trimEnd();
 }
 
-/** Answers longer than this are told by their form. */
+/** Bodies longer than this are reduced to their field names and types. */
 const LONG = 400;
 
 function said(body: string, isJson: boolean): string {
@@ -79,7 +79,7 @@ function said(body: string, isJson: boolean): string {
 	return values.map((value) => (body.length > LONG ? form(value) : masked(JSON.stringify(value)))).join(' ');
 }
 
-/** Ids, times, tokens and addresses of hardware are as chance will have them. */
+/** Masks IDs, times, tokens and MAC addresses, which differ between runs. */
 function masked(text: string): string {
 	return text
 		.replace(/[0-9a-f]{64}/g, 'ID64')

@@ -6,7 +6,7 @@ interface Reason {
 	fits(difference: Difference, lesson: string): boolean;
 }
 
-/** Why lessons turn out differently in the lab. The first one that fits explains a difference. */
+/** Known reasons why lessons behave differently in the lab. A difference gets the first reason that matches. */
 export const REASONS: readonly Reason[] = [
 	{
 		title: "Docker's API doesn't tell",

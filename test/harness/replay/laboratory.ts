@@ -121,7 +121,7 @@ function entriesOf(tree: string): readonly TarEntry[] {
 
 const SECOND_NS = 1_000_000_000;
 
-/** The images that the recordings' replacement for Docker Hub had. */
+/** The images in the registry that stood in for Docker Hub during the recordings. */
 export function laboratoryImages(createdMs: number): ImageSource[] {
 	return IMAGES.map(({ name, tags, command, port, health, tree = `${name} ${tags.join(' ')}` }) => ({
 		name,

@@ -217,7 +217,7 @@ export function maskedLines(command: string, text: string): string[] {
 		// Without progress bars, the client repeats these lines each time it polls.
 		.filter((line, i, all) => line !== all[i - 1] || line === '' || isTasks || isTable);
 	if (isLogs && !command.includes('--tail ')) return dropTrailing([...new Set(masked)].sort());
-	// The daemon sorts images by the second in which they were created, so these have no fixed order.
+	// The daemon sorts images by the second in which they were created, so images from the same second have no fixed order.
 	if (/docker images/.test(command)) return dropTrailing([masked[0] ?? '', ...masked.slice(1).sort()]);
 	if (!isTasks && !isContainers) return dropTrailing(masked);
 	// With --format, there may be no header.

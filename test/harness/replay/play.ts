@@ -19,19 +19,19 @@ export interface Scenario {
 	/** How many commands must be compared, at least. */
 	atLeast: number;
 	seed?: number;
-	/** Other seeds that reproduce what some tasks did in the recording, which proves that it was random. */
+	/** Other seeds that reproduce recorded task sequences which the main seed doesn't. They show that the difference is random. */
 	otherSeeds?: readonly number[];
 	/** Commands to leave out, each with the reason. */
 	leaveOut?: readonly { pattern: RegExp; why: string }[];
 	/** Translates recorded events, such as a killed daemon, into faults. */
 	events?: (what: string) => string[];
-	/** What the recording doesn't mention: faults, or `mgr1$ command`, to run before the command with this number. */
+	/** Unrecorded faults or commands (`mgr1$ command`), keyed by the number of the command that they precede. */
 	before?: Readonly<Record<number, readonly string[]>>;
 	/** Whether the tasks were watched during the recording; their states are then compared, too. */
 	watched?: boolean;
 	/** Like `before`, but runs right after the command or event with this number. */
 	after?: Readonly<Record<number, readonly string[]>>;
-	/** Events that were written down later than they began: the `t` at which they really began, by number. */
+	/** The real start time `t` of events that were logged late, by event number. */
 	began?: Readonly<Record<number, number>>;
 	/** The leader at the start, if it isn't the manager that formed the swarm. */
 	leader?: string;
@@ -69,7 +69,7 @@ const LIMIT_MS = 180_000;
 
 /** Longer than any election takes. */
 const ELECTION_MS = 30_000;
-/** By then, every node has reported to a new leader, even one whose daemon was down. */
+/** Time within which every node reports to a new leader, even a node whose daemon was down. */
 const SETTLED_MS = 60_000;
 
 /** Runs the commands of a recorded scenario in a world with the same six machines, at the recorded times. */
@@ -139,7 +139,7 @@ export function play(directory: string, scenario: Scenario): Playback {
 	return playback;
 }
 
-/** The command without its progress display; undefined if it only shows something. */
+/** Returns the command without its progress display, or undefined if it's read-only. */
 function unwatched(command: string): string | undefined {
 	if (/^docker (service (ps|ls|inspect)|node (ps|ls|inspect)|info|version)\b/.test(command)) return undefined;
 	return command.replace(/docker service (create|update|rollback|scale)(?! -d)/g, '$& -d');
@@ -237,7 +237,7 @@ function waitFor(world: World, isThere: () => boolean): void {
 	while (!isThere() && (world.sim.nextAt() ?? Infinity) <= limit) world.sim.step();
 }
 
-/** Kills one leader after another until the manager leads that was the leader when the recording began. */
+/** Kills one leader after another until `wanted`, the recording's initial leader, is elected. */
 function letLead(world: World, wanted: string): void {
 	for (;;) {
 		const { stdout } = run(

@@ -7,7 +7,7 @@ interface Reason {
 	lines: RegExp;
 }
 
-/** These lines can differ together with those of any other reason. */
+/** Differences caused by the lab's kernel. They can occur in the same output as those of any other reason. */
 const LAB_KERNEL: Reason = {
 	why: 'The recorded machines have cgroup v1, and neither systemd nor AppArmor. Ours are ordinary Debian servers.',
 	command: /docker (info|(container )?inspect)/,

@@ -2,12 +2,12 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 
-/** What was recorded on a real swarm of six nodes. */
+/** The folder with recordings of a real six-node swarm. */
 export const RECORDINGS = resolve(import.meta.dirname, '../../recordings');
 
 const ENDING = /\.jsonl(\.gz)?$/;
 
-/** The names of the recordings in a folder, without their endings. They may be compressed. */
+/** The names of the recordings in a folder, without their extensions. They may be compressed. */
 export const recordingsIn = (directory = RECORDINGS): string[] =>
 	readdirSync(directory)
 		.filter((name) => ENDING.test(name))

@@ -101,7 +101,7 @@ const SCENARIOS: readonly Scenario[] = [
 		...all('autolock'),
 		formed: true,
 		leader: 'mgr3',
-		// When a daemon was told to stop: after the previous command and its pause.
+		// Each daemon was told to stop right after the previous command and its pause.
 		began: { 17: 11, 54: 43.56, 57: 64.13, 60: 67.87, 68: 99.96 },
 		events: (what) =>
 			[/^restarted dockerd of (\w+)$/.exec(what)?.[1]].flatMap((name) => (name ? [`restart ${name}`] : []))

@@ -31,7 +31,7 @@ const LASTING = ['running', 'complete', 'shutdown', 'failed', 'rejected'];
  * become visible depends on the timing, both in the recording and here.
  */
 const BATCHED = ['accepted', 'preparing', 'ready', 'starting'];
-/** How much the polling may miss at the end of a case. */
+/** Seconds at the end of a case in which polling may have missed changes. */
 const POLL_S = 1.5;
 /** The time between two polls, plus the response time of the busy recorded machine. */
 const BLUR_S = 0.3;
@@ -51,7 +51,7 @@ export function recordedCases(directory: string, file: string, from: number, to:
 		};
 		if (line.seq < from || line.seq > to) continue;
 		const current = cases.at(-1);
-		// Polling continued until then, whether anything changed or not.
+		// Polling continued until `watch-end`, whether anything changed or not.
 		if (current && line.what === 'watch-end') current.to = Math.max(current.to, line.t);
 		if (line.kind === 'event') {
 			if (line.what?.startsWith('case: ')) cases.push({ name: line.what, from: line.t, to: line.t, tasks: new Map() });
@@ -191,7 +191,7 @@ function isSame(real: Sequence, mine: Sequence, end: number): boolean {
 	return at === wanted.length;
 }
 
-/** A state that may have been replaced before it was written or polled. */
+/** Returns true if a state was so brief that it may never have been stored or polled. */
 function isPassing({ states }: Sequence, at: number): boolean {
 	const { state, t } = states[at]!;
 	const next = states[at + 1];

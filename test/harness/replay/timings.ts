@@ -14,7 +14,7 @@ interface Measurement {
 	seed: number;
 	/** The values of a sample to compare, in milliseconds. */
 	keys: readonly string[];
-	/** Samples that were taken at the same time. */
+	/** True if the samples were taken concurrently. */
 	isSideBySide?: boolean;
 	measure(lab: Lab, sample: Sample): Process<Record<string, number>>;
 }
@@ -25,15 +25,15 @@ export interface TimingRow {
 	/** Shortest and longest recorded time. */
 	real: readonly [number, number];
 	ours: readonly number[];
-	/** How many of ours are within that range. */
+	/** How many of our times are within the recorded range. */
 	within: number;
 	/** Whether the two sets of times could come from the same distribution. */
 	isAlike: boolean;
 }
 
-/** The recording polled every 40–100 ms. Polling half as often costs half as much and shows the same. */
+/** The recording polled every 40–100 ms. A longer interval is cheaper, and gives the same results. */
 const POLL_MS = 200;
-/** How much polling can miss, in the recording and here. */
+/** Tolerance for the error that polling adds, both in the recording and here. */
 const BLUR_MS = 300;
 /** Share of our times that must be in the recorded range. About twenty measurements don't show the full range. */
 const LEAST_WITHIN = 0.75;
@@ -157,7 +157,7 @@ const nameOf = ({ Description }: NodeRow): string => Description.Hostname;
 const isBack = (node: NodeRow | undefined): boolean =>
 	node?.Status.State === 'ready' && (!node.ManagerStatus || node.ManagerStatus.Reachability === 'reachable');
 
-/** Loses the leader. Measures when there's a new one, when the old one is Down, and how quickly it comes back. */
+/** Takes the leader down. Measures when there's a new one, when the old one is Down, and how quickly it comes back. */
 function* leaderLost(lab: Lab, { mode }: Sample): Process<Record<string, number>> {
 	if ((yield* lab.tasks('web')).length === 0) {
 		yield* lab.create('web', 'nigelpoulton/tu-demo:v1', 6);
@@ -198,7 +198,7 @@ function* leaderLost(lab: Lab, { mode }: Sample): Process<Record<string, number>
 	return ms;
 }
 
-/** Loses a worker. Measures when it's Down, when its task runs elsewhere, and how quickly it comes back. */
+/** Takes a worker down. Measures when it's Down, when its task runs elsewhere, and how quickly it comes back. */
 function* workerLost(lab: Lab, { mode, worker, seq, actionTookMs }: Sample): Process<Record<string, number>> {
 	yield* lab.create('web', 'nigelpoulton/tu-demo:v1', 6);
 	yield* lab.converged('web', 6);

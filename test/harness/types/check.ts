@@ -1,5 +1,5 @@
-// For `.ci/run`: the two runs of tsc in `npm run check`, but with each file checked once. tsc checks everything that a project
-// imports, and the tests import all of the simulation and much of the page. svelte-check checks the page, with page.json.
+// A faster equivalent of the two tsc runs in `npm run check`, for `.ci/run`. It checks each file once, whereas tsc would
+// check the simulation and much of the page again as imports of the tests. svelte-check covers the page, with page.json.
 import { resolve } from 'node:path';
 import ts from 'typescript';
 

@@ -26,7 +26,7 @@ import { schedulerSpread } from './swarm/spread.ts';
 import { topology } from './swarm/topology.ts';
 import type { TopicRunner } from './vector.ts';
 
-/** What runs the vectors of each topic. Missing topics aren't modelled, or are tested elsewhere. */
+/** The runner for each topic. Missing topics aren't modelled, or are tested elsewhere. */
 export const TOPICS: Readonly<Record<string, TopicRunner>> = {
 	'cli-errors': cliErrors,
 	'cli-progress': cliProgress,

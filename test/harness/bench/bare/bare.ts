@@ -1,10 +1,7 @@
 import { Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 
-/**
- * A terminal and a worker that only echoes what you type, to see how much of the time they take themselves. It's as large as
- * one on our page.
- */
+/** A baseline for measurements: a terminal of the same size as ours, with a worker that only echoes input. */
 const terminal = new Terminal({ cols: 136, rows: 13, fontSize: 12.5, lineHeight: 1.13, cursorBlink: true });
 terminal.open(document.getElementById('place')!);
 const worker = new Worker(new URL('./echo.ts', import.meta.url), { type: 'module' });

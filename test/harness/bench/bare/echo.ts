@@ -1,3 +1,3 @@
-// What a page's simulation is at the least: it sends back what is typed.
+// The smallest possible stand-in for the simulation worker: it echoes its input.
 postMessage('$ ');
 addEventListener('message', ({ data }: MessageEvent<string>) => postMessage(data === '\r' ? '\r\n$ ' : data));

@@ -51,7 +51,7 @@ function runCommandLine(cmd: string, tag: string, expect: CommandVector['expect'
 		.replace(/127\.0\.0\.1:P\b/, '127.0.0.1:2377');
 	const world = new ClassicWorld(dialectOf(tag));
 	if (expect.exit === 'still running') {
-		// It keeps running, so its output goes to a file.
+		// The program keeps running, so its output goes to a file.
 		world.run('laptop', `${line} > /tmp/out 2> /tmp/err &`);
 		world.wait(WATCH_MS);
 		return [

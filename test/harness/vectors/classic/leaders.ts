@@ -4,7 +4,7 @@ import type { ClassicWorld } from './world.ts';
 
 const CONSUL = 'consul://192.168.0.50:8500/r';
 
-/** Starts replicated managers one after another. @returns the `Role: …` of each manager, from docker info */
+/** The machine and address of each replicated manager. */
 const MANAGERS = [
 	['swarm', '192.168.0.40:4000'],
 	['kv', '192.168.0.50:4000'],
@@ -44,7 +44,7 @@ export const LEADERS: Readonly<Record<string, Script>> = {
 		world.text('laptop', `docker run -d --name c1 ${options} nginx`);
 		const before = world.text('laptop', 'docker ps').includes('node-0/c1');
 		world.world.fault('stop node-0');
-		// Its image is pulled on the other node.
+		// Wait for the other node to pull the container's image.
 		world.wait(120_000);
 		const text = world.text('laptop', 'docker ps');
 		const log = world.text('swarm', 'cat /tmp/manage.log');
@@ -98,7 +98,7 @@ export const LEADERS: Readonly<Record<string, Script>> = {
 		world.run('laptop', 'export DOCKER_HOST=tcp://192.168.0.40:4000');
 		world.text('laptop', 'docker run -d --name c1 -e constraint:node==~node-0 -e reschedule:on-node-failure redis');
 		world.world.fault('stop node-0');
-		// Its image is pulled on the other node.
+		// Wait for the other node to pull the container's image.
 		world.wait(120_000);
 		const moved = (machine: string): number =>
 			(world.text(machine, 'cat /tmp/m.log').match(/Rescheduled container/g) ?? []).length;

@@ -6,7 +6,7 @@ import type { Script } from './scripts.ts';
 const QUICK = '--engine-refresh-min-interval 1s --engine-refresh-max-interval 1s --engine-failure-retry 2';
 const bodyOf = (vector: Parameters<Script>[1]): string => (vector['expect'] as { body: string }).body;
 
-/** Starts a container c2 on a node, and then loses the node. */
+/** Starts a container c2 on a node, and then takes the node down. */
 function lost(world: ClassicWorld): void {
 	world.manage(QUICK, 2);
 	world.text('laptop', 'docker run -d --name c2 -e constraint:node==node-0 redis');
@@ -109,7 +109,7 @@ export const MISSING: Readonly<Record<string, Script>> = {
 		world.wait(5000);
 		const rows = (filter: string): number =>
 			world.text('laptop', `docker images ${filter}`).trim().split('\n').length - 1;
-		// Something that several engines have is only listed once.
+		// An object that several engines have is only listed once.
 		return [
 			[4, 1, 3],
 			[rows(''), rows('--filter node=node-0'), rows('--filter node=node-1')]

@@ -3,7 +3,7 @@ import { classicShape, type ClusterShape } from '../../../../src/core/world/clus
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World, type RunResult } from '../../../../src/common/eager-world.ts';
 
-/** The output of a command that's still running. */
+/** How long to wait for a command to finish, in virtual time. */
 const PATIENCE_MS = 180_000;
 
 /** The machines for standalone Swarm, in which you can run commands. */
@@ -40,7 +40,7 @@ export class ClassicWorld {
 		this.world.sim.runUntil(this.world.sim.now + ms);
 	}
 
-	/** Standard output and standard error of a command that has to end. */
+	/** Returns a command's stdout and stderr. Throws if the command doesn't finish. */
 	text(machine: string, command: string): string {
 		const result = this.run(machine, command);
 		if (!result) throw new Error(`still running: ${command}`);

@@ -12,10 +12,7 @@ interface ErrorVector {
 	expected: string;
 }
 
-/**
- * The upstream tests count the arguments of made-up commands. Here, real commands that take the same number replace
- * them.
- */
+/** The upstream tests check argument counts with dummy commands. We use real commands that take the same number. */
 const DUMMIES: readonly (readonly [RegExp, readonly string[]])[] = [
 	[/TestRequiresNoArgs/, ['swarm', 'leave']],
 	[/TestRequiresMinArgs.* 1 argument$/, ['node', 'rm']],
@@ -40,7 +37,7 @@ export const cliErrors = each<ErrorVector>((vector) => {
 			{ code: 0, stderr: '' },
 			{ code, stderr }
 		];
-	// The upstream test has no daemon, so its errors don't say where they come from. Ours do.
+	// Remove our "from daemon" prefix, which the upstream test lacks because it has no daemon.
 	const isTold = stderr.replaceAll('Error response from daemon: ', '').includes(vector.expected);
 	return [
 		{ told: vector.expected, failed: true },
@@ -48,7 +45,7 @@ export const cliErrors = each<ErrorVector>((vector) => {
 	];
 });
 
-/** A client that uses HTTP, like ours, can't request an object without an ID. The upstream test's fake client can. */
+/** Fills in empty IDs. The upstream test's fake client accepts them, but an HTTP client like ours can't. */
 function withIds(api: readonly Call[]): Call[] {
 	return JSON.parse(JSON.stringify(api).replace(/"((?:Node)?ID)":""/g, '"$1":"someID"')) as Call[];
 }

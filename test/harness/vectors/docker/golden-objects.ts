@@ -44,7 +44,7 @@ export function clockOf(now: string): number {
 	return Date.parse(now) + 1;
 }
 
-/** The upstream test's fake client even has a node for tasks without one. */
+/** Gives unassigned tasks a node, because the upstream test's fake client returns one for them too. */
 export function onSomeNode(api: readonly Call[], direct: { kind: string; tasks?: Task[] } | undefined): void {
 	const listed = api.flatMap(({ method, result }) =>
 		method === 'TaskList' ? ((result[0]?.['Items'] as Task[] | null | undefined) ?? []) : []

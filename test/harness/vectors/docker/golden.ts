@@ -121,7 +121,7 @@ function argvOf({ command, args, flags, golden }: Golden): string[] {
 	const words = (BARE[command] ?? command).split(' ');
 	// For lists, the recorded path only has the group, too.
 	if (words.length === 2 && golden.includes('-list-')) words.push('ls');
-	// In some, the arguments also contain the flags.
+	// In some tests, the arguments also contain the flags.
 	const missing = NOT_RECORDED[golden.replace(/^.*\//, '')] ?? [];
 	const given = args.some((arg) => arg.startsWith('--')) ? [] : flags.map(([name, value]) => `--${name}=${value}`);
 	return [...words, ...missing, ...given, ...args];

@@ -81,10 +81,7 @@ function fakeRaft(members: Record<string, Member> | undefined): RaftHost | undef
 	return { peers } as unknown as RaftHost;
 }
 
-/**
- * One request uses a message type that only exists in the upstream test, so the vector has an error message instead of
- * it.
- */
+/** Replaces a request that the vector couldn't record, because its message type only exists in the upstream test. */
 const CUSTOM_RUNTIME = {
 	spec: { annotations: { name: 'custom' }, task: { generic: { kind: 'com.docker.custom.runtime' } } }
 };

@@ -4,8 +4,8 @@ import { isAtMost } from '../../../../src/core/swarm/task-state.ts';
 import { ports, type Sparse } from './normalise.ts';
 
 /**
- * Summarises the whole store in one of the ways that scenarios compare. They only expect what was the same each time the
- * upstream test ran.
+ * Summarises the store for comparison with a scenario. Scenarios only expect summaries that were the same in every run of
+ * the upstream test.
  */
 export function project(key: string, store: ReadTx, nameOfTask: (id: string) => string): unknown {
 	const tasks = store.all('task');

@@ -28,8 +28,8 @@ import { expectedProjection, project } from './projection.ts';
 import { sameJson } from '../vector.ts';
 
 /**
- * What happened in the store while one of SwarmKit's own tests was running. Steps of the driver are what the test did; the
- * others are what the component under test wrote in response.
+ * The store changes recorded during one of SwarmKit's own tests. "Driver" steps are the test's writes, and the other steps
+ * are the writes of the component under test.
  */
 export interface Scenario {
 	id: string;
@@ -98,21 +98,19 @@ const BY_FOLDER: Readonly<Record<string, string>> = {
 	'task-reaper': 'taskreaper'
 };
 
-/** What the upstream test does outside the store, so that it's not in the recording. */
+/** Actions of the upstream test that bypass the store, and so are missing from the recording. */
 interface Aside {
-	/** It starts the component before it creates any objects. */
+	/** The test starts the component before creating any objects. */
 	startsFirst?: true;
-	/** It calls tick() directly. Ours has a timer, so wait this long. */
+	/** The test calls tick() directly. Our component uses a timer, so wait this long. */
 	settleMs?: number;
-	/** It only tests the updater, with these calls and this limit for old tasks. */
+	/** The test only runs the updater, with these calls and this limit for old tasks. */
 	updater?: { calls: UpdaterCall[]; oldTaskLimitMs?: number };
-	/** It uses a restart supervisor that does nothing, so failed tasks are only counted. */
+	/** The test uses a restart supervisor that does nothing, so failed tasks are only counted. */
 	restartsNothing?: true;
-	/** It runs the scheduler before the scheduler knows any nodes. */
+	/** The test runs the scheduler before the scheduler knows any nodes. */
 	hidesNodes?: true;
-	/**
-	 * Random choices happened to be the same each time it was recorded. One of this many seeds has to make the same ones.
-	 */
+	/** Number of seeds to try if the recording depends on random choices. One seed must reproduce them. */
 	seeds?: number;
 }
 
@@ -328,8 +326,8 @@ class Play {
 	}
 
 	/**
-	 * Compares the store with the expected summaries. It also accepts an earlier state since the driver's last change, because a
-	 * real driver may have continued while the components were still busy, and the state a moment later.
+	 * Compares the store with the expected summaries. The upstream test didn't always wait for its components, so this also
+	 * accepts any state since the driver's last change, or the state a moment later.
 	 */
 	private compare(stable: Sparse, when: string): string | undefined {
 		this.compared += Object.keys(stable).length;
@@ -398,10 +396,7 @@ class Play {
 		}
 	}
 
-	/**
-	 * Slots are processed in random order. To repeat the recording, this uses the order in which the recording creates tasks in
-	 * them from now on.
-	 */
+	/** Returns a random number generator that shuffles slots into the order in which the recording goes on to create their tasks. */
 	private guided(rng: Rng): Rng {
 		return {
 			...rng,
