@@ -213,7 +213,7 @@ test.for<[string, string, string[]]>([
 	],
 	['state in the container', stack('image: grafana/grafana'), ['warning noVolume', 'warning noRollback']],
 	['a hint about data', stack('image: acme/a, x-swarmlab: {data: [/srv/a]}'), ['error noVolume', 'warning noRollback']],
-	['a hint that there is none', stack(`${DB}, x-swarmlab: {data: []}`), ['warning manualRollback']],
+	['a hint that there is no data', stack(`${DB}, x-swarmlab: {data: []}`), ['warning manualRollback']],
 	[
 		'a hint about a check',
 		stack(`${OWN}, x-swarmlab: {healthcheck: true}, deploy: {replicas: 2, update_config: {failure_action: rollback}}`),

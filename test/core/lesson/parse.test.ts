@@ -36,7 +36,7 @@ describe('authoring errors give the file, the line and the allowed values', () =
 			'lessons/a-lesson/en.md:3: this lesson has `format: 2`, so it needs a newer version of Swarmlab. Allowed: 1.'
 		],
 		[
-			'a format that is no number',
+			'a non-numeric format',
 			HEAD.replace('format: 1', 'format: "1"'),
 			'lessons/a-lesson/en.md:2: `format` must be a whole number without quotes, but it is "1". Allowed: 1.'
 		],
@@ -46,7 +46,7 @@ describe('authoring errors give the file, the line and the allowed values', () =
 			'lessons/a-lesson/en.md:1: `format: 1` is missing at the top of the file.'
 		],
 		[
-			'an unknown key in the head',
+			'an unknown key in the front matter',
 			HEAD.replace('source:', 'sauce:'),
 			'lessons/a-lesson/en.md:5: unknown key `sauce`. Did you mean `source`? Allowed: format, title, summary, source, minutes, era, cluster, seed, view, files, missing, define, difficulty, variants, kind.'
 		],
@@ -66,12 +66,12 @@ describe('authoring errors give the file, the line and the allowed values', () =
 			'lessons/a-lesson/en.md:11: unknown key `than`. Did you mean `that`? Allowed: goal, that, while, else, within, progress, holds, test.'
 		],
 		[
-			'a check that is no expression',
+			'a check with invalid syntax',
 			`${HEAD}## Step {#one}\n${fence('check', 'goal: x', 'that: services.web.running ==')}`,
 			"lessons/a-lesson/en.md:11: there's a mistake in the expression `services.web.running ==`: "
 		],
 		[
-			'a name that no check knows',
+			'an unknown name in a check',
 			`${HEAD}## Step {#one}\n${fence('check', 'goal: x', 'that: servics.web.running == 5')}`,
 			"lessons/a-lesson/en.md:11: there's a mistake in the expression `servics.web.running == 5`: Unknown variable: servics"
 		],
@@ -132,7 +132,7 @@ describe('authoring errors give the file, the line and the allowed values', () =
 			'lessons/a-lesson/en.md:8: this step has no ID. Add one to the heading: '
 		],
 		[
-			'two steps of one id',
+			'two steps with the same ID',
 			`${HEAD}## A {#a}\n## B {#a}\n`,
 			'lessons/a-lesson/en.md:9: another step already has the ID `a`.'
 		],
@@ -142,7 +142,7 @@ describe('authoring errors give the file, the line and the allowed values', () =
 			'lessons/a-lesson/en.md:10: mark exactly one choice as the right answer: start it with `[x]`.'
 		],
 		[
-			'two predictions of one id',
+			'two predictions with the same ID',
 			`${HEAD}## A {#a}\n${fence('predict', 'ask: x?', 'choices: ["[x] a", b]')}${fence('predict', 'ask: y?', 'id: predict', 'choices: ["[x] a", b]')}`,
 			'lessons/a-lesson/en.md:15: another prediction in this step already has the ID `predict`.'
 		],
@@ -172,17 +172,17 @@ describe('authoring errors give the file, the line and the allowed values', () =
 			'lessons/a-lesson/en.md:15: another prediction in this step already has the ID `predict`.'
 		],
 		[
-			'a prediction with an ID that is none',
+			'a prediction with an invalid ID',
 			`${HEAD}## A {#a}\n${fence('predict', 'ask: x?', 'choices: ["[x] a", b]', 'id: 2nd')}`,
 			'lessons/a-lesson/en.md:12: `id` must start with a letter'
 		],
 		[
-			'a term the glossary has not',
+			'a term missing from the glossary',
 			`${HEAD}## A {#a}\nA [word](term:manger).`,
 			'lessons/a-lesson/en.md:9: the glossary has no term `manger`. Did you mean `manager`? Allowed: manager.'
 		],
 		[
-			'a mark in a diagram that is none',
+			'an invalid diagram mark',
 			`${HEAD}## A {#a}\n\n[Show me](mark:graph/web)`,
 			"lessons/a-lesson/en.md:10: there's no diagram `graph`. Allowed: replicas, raft, ingress, messages, networks, app, rollout."
 		],
@@ -192,7 +192,7 @@ describe('authoring errors give the file, the line and the allowed values', () =
 			"lessons/a-lesson/en.md:10: `**` next to `：` doesn't work as emphasis here. Move the `：` outside the asterisks."
 		],
 		[
-			'a word set off beside a link, whose beginning Markdown does not see',
+			'emphasis next to a link that Markdown does not recognize',
 			`${HEAD}## A {#a}\n每个*[节点](https://docker.com)*都行。`,
 			"lessons/a-lesson/en.md:9: `*` next to `[` doesn't work as emphasis here. Move the `[` outside the asterisks."
 		],

@@ -98,7 +98,7 @@ class CommitsOldTerms extends Raft {
 /** Random runs rarely produce figure 8, so this test scripts it, and uses the same checker. */
 test.each([
 	['a leader that commits entries of earlier terms by counting is caught', CommitsOldTerms, true],
-	['the real leader in the same situation is not', Raft, false]
+	['a correct leader passes in the same situation', Raft, false]
 ] as const)('canary: %s', (_, raft, isCaught) => {
 	const voters = ['1', '2', '3', '4', '5'];
 	const checker = new Checker();

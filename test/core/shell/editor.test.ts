@@ -43,7 +43,7 @@ const EDITS: [name: string, keys: string, output: string][] = [
 	['Ctrl-K cuts to the end, Ctrl-Y brings it back', `echo one two${LEFT.repeat(4)}\x0b\x19\x19`, 'one two two'],
 	['Ctrl-U cuts to the start', 'garbage\x15echo ok', 'ok'],
 	['Ctrl-W cuts the word before', 'echo a bad-word\x17good', 'a good'],
-	['two Ctrl-W are brought back as one', 'echo x y\x17\x17\x19', 'x y'],
+	['two Ctrl-W cuts are yanked together', 'echo x y\x17\x17\x19', 'x y'],
 	['Alt-B and Alt-F move by words', 'echo two four\x1bbthree \x1bf!', 'two three four!'],
 	['Ctrl-Left and Ctrl-Right too', 'echo b c\x1b[1;5D\x1b[1;5Da \x1b[1;5C-\x1b[1;5C.', 'a b- c.'],
 	['Alt-D cuts the word after', 'echo a b\x1bb\x1bd\x19c', 'a bc'],

@@ -29,8 +29,8 @@ test.each([
 	['reading a line', 'read x; echo never'],
 	['following a file', 'touch f; tail -f f'],
 	['an endless until', 'until false; do :; done'],
-	['a flood into nothing', 'yes > /dev/null'],
-	['nothing into nothing', 'cat /dev/zero > /dev/null']
+	['endless output to /dev/null', 'yes > /dev/null'],
+	['an endless copy from /dev/zero', 'cat /dev/zero > /dev/null']
 ])('^C ends %s at once', (_what, line) => {
 	const { after, terminal } = interrupt(line);
 	expect(after).toBe(`^C\r\n${PROMPT}`);

@@ -280,7 +280,7 @@ describe('user errors', () => {
 			/^Container [0-9a-f]{64} is not paused$/
 		],
 		[
-			'rename to the same',
+			'rename to the same name',
 			'POST',
 			'/containers/web/rename?name=web',
 			undefined,
@@ -288,7 +288,7 @@ describe('user errors', () => {
 			/^Renaming a container with the same name as its current name$/
 		],
 		[
-			'rename to a taken one',
+			'rename to a name in use',
 			'POST',
 			'/containers/web/rename?name=ex',
 			undefined,
@@ -322,7 +322,7 @@ describe('user errors', () => {
 			/^create bad name: "bad name" includes invalid characters for a local volume name/
 		],
 		[
-			'network that is there',
+			'network that already exists',
 			'POST',
 			'/networks/create',
 			{ Name: 'bridge' },

@@ -49,7 +49,7 @@ const CATEGORIES: readonly (readonly [string, Category])[] = [
 	['the nodes with one task more', odd],
 	['six slots in a row', sixInARow],
 	['slots 1 and 2', firstTwo],
-	['how even it is', profile]
+	['the evenness of the spread', profile]
 ];
 
 describe('1,000 placements have the same distribution as the recorded ones', () => {
