@@ -10,14 +10,12 @@
 	const { settings } = app;
 	let session = $derived(app.session);
 	let ended = $derived.by(() => {
-		void session?.facts.version;
 		const last = session?.facts.cluster.commands.findLast((command) => command.code !== undefined);
 		return last?.code ? settings.t.live.ended(last.machine, last.code) : '';
 	});
-	let alarm = $derived.by(() => {
-		void session?.facts.version;
-		return session?.facts.timeline.hadLeader && !session.facts.timeline.currentTerm ? settings.t.live.noLeader : '';
-	});
+	let alarm = $derived(
+		session?.facts.timeline.hadLeader && !session.facts.timeline.currentTerm ? settings.t.live.noLeader : ''
+	);
 </script>
 
 <button

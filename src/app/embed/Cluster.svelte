@@ -40,8 +40,10 @@
 			<div class="bar"><DiagramTabs names={app.panels} /></div>
 			{#if views && box}<views.Diagrams {session} {room} hasBar={false} onmachine={app.onmachine} />{/if}
 			{#if views && !session.isCauseHidden}
-				{@const { cluster, version, traffic } = session.facts}
-				<views.RequestSentence {cluster} version={version + traffic} language={app.settings.language} />
+				<views.RequestSentence
+					source={{ cluster: session.facts.clusterWith('traffic') }}
+					language={app.settings.language}
+				/>
 			{/if}
 		{/if}
 		{#if shown !== 'diagram'}

@@ -29,7 +29,6 @@
 		return [entry.first, ...fix.filter((action) => action.type === 'command'), entry.example.retry];
 	});
 	let runs = $derived.by(() => {
-		void session.facts.version;
 		if (!entry?.example) return undefined;
 		const { commands } = session.facts.cluster;
 		const blocks = cards.map((command): Block => ({ type: 'command', command, line: 0 }));

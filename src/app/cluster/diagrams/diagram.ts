@@ -6,9 +6,11 @@ import { diagramModule } from './diagram-table.ts';
 
 /** Props of every diagram's top-level component. */
 export interface DiagramProps {
-	/** The cluster state. It's mutated in place, so read it again whenever `version` increases. */
-	cluster: ClusterView;
-	version: number;
+	/**
+	 * Holds the cluster state. The cluster is mutated in place, so the parent passes either a new holder after each change
+	 * or one with a reactive getter. Read `source.cluster` in each `$derived` that uses it.
+	 */
+	source: { readonly cluster: ClusterView };
 	/** The current virtual time, in ms. */
 	now: number;
 	/** Virtual seconds per real second. Animations are turned off at a speed of 10 or more. */
@@ -42,7 +44,7 @@ export interface DiagramProps {
 	 * menu closes.
 	 */
 	onmenu: (machine: string, mark: Element) => void;
-	/** Returns the lesson's current step, even while `cluster` shows an earlier time. */
+	/** Returns the lesson's current step, even while `source` shows an earlier time. */
 	presentStep?: () => number;
 	/** Called to seek to the virtual time `t`. */
 	onlook?: ((t: number) => void) | undefined;

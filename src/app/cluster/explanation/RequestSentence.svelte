@@ -6,11 +6,8 @@
 	import { requestSentence } from '../../../languages/narration/request-sentence.ts';
 	import type { Language } from '../../../core/locale/languages.ts';
 
-	let { cluster, version, language }: { cluster: ClusterView; version: number; language: Language } = $props();
-	let text = $derived.by(() => {
-		void version;
-		return requestSentence(cluster, language);
-	});
+	let { source, language }: { source: { readonly cluster: ClusterView }; language: Language } = $props();
+	let text = $derived(requestSentence(source.cluster, language));
 </script>
 
 {#if text}<p class="request-sentence page-sized">{text}</p>{/if}

@@ -11,7 +11,7 @@ import { explainerFor } from './event-explainer.ts';
 /** Says what has just happened in a session, and steps through its moments. */
 export class Moments {
 	private teller: Storyteller | undefined;
-	private cached: { key: string; latest: SeenEvent | undefined; news: News | undefined } | undefined;
+	private cached: { key: object; latest: SeenEvent | undefined; news: News | undefined } | undefined;
 
 	constructor(private readonly session: Session) {}
 
@@ -19,7 +19,7 @@ export class Moments {
 	get news(): News | undefined {
 		const { facts, selection, isCauseHidden, phase, preview } = this.session;
 		const { latest } = selection;
-		const key = `${facts.version} ${facts.beats}`;
+		const key = facts.presentWith('all');
 		if (isCauseHidden || (phase === 'starting' && preview)) return undefined;
 		if (this.cached?.key === key && this.cached.latest === latest) return this.cached.news;
 		if (this.teller?.log !== facts.past) this.teller = new Storyteller(facts.past);

@@ -12,10 +12,7 @@
 	const settings = useSettings();
 	let t = $derived(CLUSTER_TEXTS[settings.language].breaking);
 	let open = $state(false);
-	let broken = $derived.by(() => {
-		void session.facts.version;
-		return activeFaults(session.facts.cluster);
-	});
+	let broken = $derived(activeFaults(session.facts.cluster));
 	let count = $derived(broken.length);
 	/** Maximum length of the fault summary in the toolbar, in characters. A Chinese character counts as two. */
 	const MAX_SUMMARY_LENGTH = 40;

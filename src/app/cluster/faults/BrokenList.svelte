@@ -8,10 +8,7 @@
 	let { session, onrepaired = () => {} }: { session: Session; onrepaired?: () => void } = $props();
 	const settings = useSettings();
 	let t = $derived(CLUSTER_TEXTS[settings.language].breaking);
-	let broken = $derived.by(() => {
-		void session.facts.version;
-		return activeFaults(session.facts.cluster);
-	});
+	let broken = $derived(activeFaults(session.facts.cluster));
 	let error = $state('');
 
 	async function repair(fault: string): Promise<void> {

@@ -40,12 +40,8 @@
 	/** The stack of open submenus. The last entry is displayed. */
 	let pages = $state.raw<readonly Page[]>([first]);
 	let page = $derived(pages.at(-1)!);
-	let mark = $derived.by(() => {
-		void session.facts.version;
-		return markOfMachine(session.facts.cluster, machine, session.shapeOf(machine));
-	});
+	let mark = $derived(markOfMachine(session.facts.cluster, machine, session.shapeOf(machine)));
 	let rows = $derived.by(() => {
-		void session.facts.version;
 		const { cluster } = session.facts;
 		if (page === 'links') return linksRows(cluster, machine, own);
 		if (page === 'more') return moreRows(cluster, machine, own);

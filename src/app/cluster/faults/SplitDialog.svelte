@@ -29,10 +29,9 @@
 	let sides = $derived([names.filter((name) => checked.has(name)), names.filter((name) => !checked.has(name))]);
 	let isSplit = $derived(sides.every((names) => names.length > 0));
 	let fault = $derived(`partition ${sides.map((names) => names.join(' ')).join(' | ')}`);
-	let marks = $derived.by(() => {
-		void session.facts.version;
-		return new Map(names.map((name) => [name, markOfMachine(session.facts.cluster, name, session.shapeOf(name))]));
-	});
+	let marks = $derived(
+		new Map(names.map((name) => [name, markOfMachine(session.facts.cluster, name, session.shapeOf(name))]))
+	);
 
 	$effect(() => {
 		dialog.showModal();

@@ -26,13 +26,11 @@
 	/** The task's last known state, in case the managers delete the task while its menu is open. */
 	let last: TaskMark | undefined;
 	let task = $derived.by(() => {
-		void session.facts.version;
 		const { columns, waiting } = replicasView(session.facts.cluster, (name) => session.shapeOf(name));
 		const all = [...columns.flatMap(({ tasks, history }) => [...tasks, ...history]), ...waiting];
 		return (last = all.find((one) => one.id === id) ?? last);
 	});
 	let inspections = $derived.by(() => {
-		void session.facts.version;
 		const preferred = [session.terminals.shown, ...session.machines.map(({ name }) => name)].filter(isOffered);
 		return task ? taskInspections(session.facts.cluster, task, preferred) : [];
 	});

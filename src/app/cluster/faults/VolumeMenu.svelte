@@ -13,10 +13,7 @@
 	let texts = $derived(CLUSTER_TEXTS[settings.language].volumes);
 	// svelte-ignore state_referenced_locally
 	const [, machine = '', name] = /^volume (\S+) (.*)$/s.exec(mark.getAttribute('data-mark') ?? '') ?? [];
-	let volume = $derived.by(() => {
-		void session.facts.version;
-		return volumesOn(session.facts.cluster, machine, []).find((one) => one.name === name);
-	});
+	let volume = $derived(volumesOn(session.facts.cluster, machine, []).find((one) => one.name === name));
 </script>
 
 {#if volume}

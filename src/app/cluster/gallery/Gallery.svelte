@@ -58,7 +58,7 @@
 			address,
 			role: managers.includes(name) ? ('manager' as const) : ('worker' as const)
 		}));
-		return { cluster, version: seen.length, now: time, speed: 1, machines, watch: () => () => {} };
+		return { source: { cluster }, now: time, speed: 1, machines, watch: () => () => {} };
 	}
 </script>
 

@@ -3,7 +3,6 @@
 	Dragging the playhead seeks to another time.
 -->
 <script lang="ts">
-	import { untrack } from 'svelte';
 	import { Size } from '../diagrams/frame/size.svelte.ts';
 	import { hexagon } from '../../ui/icons/hexagon.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
@@ -18,32 +17,12 @@
 	let texts = $derived(settings.t.timeMachine);
 	const size = new Size(600);
 	let width = $derived(size.width);
-	/** Minimum interval between redraws of the timeline, in ms. */
-	const REDRAW_MS = 100;
-	let drawn = $state(0);
-	let drawnAt = -Infinity;
-	let timer: ReturnType<typeof setTimeout> | undefined;
-	const draw = (): void => {
-		timer = undefined;
-		drawnAt = performance.now();
-		drawn++;
-	};
-	$effect(() => {
-		void session.facts.version;
-		void session.playback.status;
-		// If the interval has passed, redraw immediately, so that the timeline updates in the same frame as the rest of the
-		// page.
-		if (timer === undefined && performance.now() - drawnAt >= REDRAW_MS) untrack(draw);
-		else timer ??= setTimeout(draw, REDRAW_MS);
-	});
-	$effect(() => () => clearTimeout(timer));
 
 	const INSET = 10;
 	const CAUSE_LABEL_WIDTH = 40;
 	let inner = $derived(Math.max(40, width - 2 * INSET));
 	let causeAt = $derived(session.facts.presentLesson?.moments?.cause);
 	let picture = $derived.by(() => {
-		void drawn;
 		const { timeline } = session.facts.present;
 		const { now } = session.playback.status;
 		const { from, to } = zoom ?? { from: 0, to: spanOf(now) };
@@ -170,7 +149,6 @@
 			: ''
 	);
 	let valueText = $derived.by(() => {
-		void drawn;
 		const clock = formatClock(session.now);
 		return session.facts.pastView ? texts.then(clock, explanation) : texts.now(clock);
 	});
@@ -190,7 +168,6 @@
 	}
 
 	let summary = $derived.by(() => {
-		void drawn;
 		const { timeline } = session.facts.present;
 		const { now } = session.playback.status;
 		const reign = timeline.currentTerm;

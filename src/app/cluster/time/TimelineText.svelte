@@ -14,18 +14,12 @@
 	let t = $derived(settings.t.time);
 	const PAGE = 100;
 	let shown = $state(PAGE);
-	let rows = $derived.by(() => {
-		// Rebuild the rows when the session starts a new simulation.
-		void session.initial;
-		return new TimelineRows(explainerFor(session.facts.past), settings.language);
-	});
-	let table = $derived.by(() => {
-		void session.facts.version;
-		return rows.newest(shown);
-	});
+	/** Only changes when a new simulation or branch replaces the log, so that existing rows aren't rebuilt. */
+	let log = $derived(session.facts.past);
+	let rows = $derived(new TimelineRows(explainerFor(log), settings.language));
+	let table = $derived(rows.newest(shown, session.facts.past.events));
 	/** Recompute the summary when new events arrive, but not on every clock tick. */
 	let sentence = $derived.by(() => {
-		void session.facts.version;
 		const { timeline, cluster } = session.facts;
 		const reign = timeline.currentTerm;
 		return t.summary(

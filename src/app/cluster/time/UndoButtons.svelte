@@ -20,7 +20,6 @@
 	const settings = useSettings();
 	let texts = $derived(settings.t.timeMachine);
 	let canUndo = $derived.by(() => {
-		void session.facts.version;
 		const { commands, faults, moments } = session.facts.present.timeline;
 		// In an incident exercise, only the learner's own actions can be undone, not the commands that set up the incident.
 		if (session.arrival > 0) return moments.at(-1)?.kind !== 'step' || session.isTouched;

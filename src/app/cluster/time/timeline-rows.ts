@@ -26,9 +26,8 @@ export class TimelineRows {
 		private readonly language: Language
 	) {}
 
-	/** Returns the latest `count` rows, newest first, and whether older rows exist. */
-	newest(count: number): { rows: TimelineRow[]; more: boolean } {
-		const { events } = this.explainer;
+	/** Adds rows for any new `events`. Returns the latest `count` rows, newest first, and whether older rows exist. */
+	newest(count: number, events = this.explainer.events): { rows: TimelineRow[]; more: boolean } {
 		for (; this.read < events.length; this.read++) {
 			const event = events[this.read]!;
 			const kind = kindOf(event);

@@ -27,10 +27,7 @@
 		const wanted = [workspace.focus, lesson?.steps[lessonNav.step]?.view, lesson?.view[0]];
 		return diagramsOf(session.shape).filter((name, i) => i < FIXED_TAB_COUNT || wanted.includes(name));
 	});
-	let managers = $derived.by(() => {
-		void session.facts.version;
-		return session.facts.cluster.managers().length;
-	});
+	let managers = $derived(session.facts.cluster.managers().length);
 	/** While the Raft diagram is displayed, show the toggles for its optional sections in the toolbar. */
 	let extras = $derived(
 		workspace.focus === 'raft' && !settings.asText ? (['log', 'beliefs'] as const).slice(0, managers) : []

@@ -44,10 +44,7 @@
 	let { session, room, isStage = false, hasBar = true, onmachine }: Props = $props();
 	const app = useApp();
 	const { settings, workspace, lessonNav } = app;
-	let hasFaults = $derived.by(() => {
-		void session.facts.version;
-		return !session.isCauseHidden && isBroken(session.facts.cluster);
-	});
+	let hasFaults = $derived(!session.isCauseHidden && isBroken(session.facts.cluster));
 	let isDebrief = $derived(
 		session.phase === 'live' && session.initial?.lesson?.incident !== undefined && !session.isCauseHidden
 	);
@@ -61,22 +58,15 @@
 	let cutting = $state.raw<{ start: { x: number; y: number } | undefined } | undefined>();
 	let drawing = $state<HTMLElement>();
 
-	let viewer = $derived.by(() => {
-		void session.facts.version;
-		return viewerOf(session.selection.seenBy, session.facts.cluster);
+	let viewer = $derived(viewerOf(session.selection.seenBy, session.facts.cluster));
+	const actual: DisplayedCluster = (level) => session.selection.still?.cluster ?? session.facts.clusterWith(level);
+	/** The part of the cluster that an incident reveals or that one manager knows. It's rebuilt after every event. */
+	let restricted = $derived.by(() => {
+		if (session.isCauseHidden) return VIEWPOINTS.current?.incidentView(actual('all'), viewer);
+		return viewer ? VIEWPOINTS.current?.managerView(actual('all'), viewer) : undefined;
 	});
-	/**
-	 * The cluster state to draw. The real state is mutated in place, while a single manager's view is rebuilt on every
-	 * change.
-	 */
-	let drawn = $derived.by<DisplayedCluster | undefined>(() => {
-		const { version, beats } = session.facts;
-		const { cluster } = session.selection.still ?? session.facts;
-		if (session.machines.length === 0) return undefined;
-		if (session.isCauseHidden)
-			return VIEWPOINTS.current && { cluster: VIEWPOINTS.current.incidentView(cluster, viewer), version, beats };
-		return { cluster: (viewer && VIEWPOINTS.loaded?.managerView(cluster, viewer)) || cluster, version, beats };
-	});
+	const displayed: DisplayedCluster = (level) => restricted ?? actual(level);
+	let drawn = $derived(session.machines.length === 0 || (session.isCauseHidden && !restricted) ? undefined : displayed);
 
 	// Render the diagram one browser task after a new lesson step, because rendering both at once would delay keyboard
 	// input.
@@ -137,8 +127,7 @@
 	let area: HTMLElement;
 	// Redraw the highlights after every change, because the highlighted elements may have moved or been replaced.
 	$effect(() => {
-		void session.facts.version;
-		void [large, settings.asText, settings.sizes, hasPeeks];
+		void [session.facts.present, large, settings.asText, settings.sizes, hasPeeks];
 		highlightMarks(area, session.selection.highlights);
 		if (!session.selection.highlights) return;
 		// Repeat after two frames, because a newly opened diagram measures itself in the first frame and moves its elements
@@ -151,7 +140,6 @@
 
 	/** The most recent fault, or undefined if a command or lesson step has followed it. */
 	let fault = $derived.by(() => {
-		void session.facts.version;
 		const last = session.facts.timeline.moments.at(-1);
 		return last?.kind === 'fault' && !session.isCauseHidden ? last : undefined;
 	});
@@ -172,8 +160,7 @@
 	<!-- The machines' labels describe swarm mode, so standalone Swarm goes without them. -->
 	{#if drawn && session.shape?.classic === undefined}
 		<IdleMachines
-			cluster={drawn.cluster}
-			version={drawn.version}
+			source={{ cluster: displayed('changes') }}
 			machines={session.machines}
 			language={settings.language}
 			onfocus={(seq) => session.selection.pinOnHover(seq)}

@@ -21,17 +21,15 @@
 	const { settings, workspace } = useApp();
 	let Diagram = $derived(diagramComponent(name));
 	// Derive each prop separately, so that a clock tick or heartbeat only updates the parts that depend on it.
-	let cluster = $derived(drawn.cluster);
+	let source = $derived.by(() => {
+		if (name === 'raft' || name === 'messages' || name === 'rollout') return { cluster: drawn('all') };
+		return { cluster: drawn(name === 'app' || name === 'ingress' ? 'traffic' : 'changes') };
+	});
 	/** A thumbnail is a still of `drawn`. It follows neither the clock nor the heartbeats, which keeps it cheap. */
 	let isStill = $derived(form === 'peek');
-	let version = $derived.by(() => {
-		if (isStill) return drawn.version;
-		if (name === 'raft' || name === 'messages' || name === 'rollout') return drawn.version + drawn.beats;
-		return name === 'app' || name === 'ingress' ? drawn.version + session.facts.traffic : drawn.version;
-	});
 	/** The speed from which diagrams animate nothing and omit messages. */
 	const STILL_SPEED = 10;
-	let now = $derived(isStill ? drawn.cluster.now : (session.selection.still?.t ?? session.now));
+	let now = $derived(isStill ? source.cluster.now : (session.selection.still?.t ?? session.now));
 	let speed = $derived(isStill ? STILL_SPEED : session.playback.effectiveSpeed);
 	let playing = $derived(isStill || (session.playback.status.playing && !session.playback.status.resting));
 	let images = $derived(workspace.isOpen('images'));
@@ -53,8 +51,7 @@
 {#if Diagram}
 	<!-- Pass the props individually. With a spread object, changing one prop would invalidate all of them. -->
 	<Diagram
-		{cluster}
-		{version}
+		{source}
 		{now}
 		{speed}
 		{playing}

@@ -13,10 +13,7 @@
 	const { settings, workspace } = useApp();
 	let t = $derived(settings.t.diagram);
 	let names = $derived(diagramsOf(session.shape));
-	let viewpoints = $derived.by(() => {
-		void session.facts.version;
-		return session.facts.cluster.managers().length > 1 ? VIEWPOINTS.current : undefined;
-	});
+	let viewpoints = $derived(session.facts.cluster.managers().length > 1 ? VIEWPOINTS.current : undefined);
 	let extras = $derived((['images', 'log', 'beliefs'] as const).slice(workspace.step()?.isCauseHidden ? 1 : 0));
 	let isEnlarged = $derived(workspace.enlarged === 'diagram');
 

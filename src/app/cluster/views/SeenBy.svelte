@@ -16,7 +16,6 @@
 	let t = $derived(CLUSTER_TEXTS[settings.language].seenBy);
 	let viewer = $derived(viewerOf(session.selection.seenBy, session.facts.cluster));
 	let rows = $derived.by(() => {
-		void session.facts.version;
 		const texts = CLUSTER_TEXTS[settings.language].raft.belief;
 		const { beliefs } = raftView(session.facts.cluster, (machine) => session.shapeOf(machine));
 		return beliefs.map((belief) => ({

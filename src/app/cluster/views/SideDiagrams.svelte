@@ -7,6 +7,7 @@
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import Separator from '../../ui/widgets/Separator.svelte';
+	import type { DiagramProps } from '../diagrams/diagram.ts';
 	import type { DisplayedCluster } from './displayed-cluster.ts';
 	import LiveDiagram from './LiveDiagram.svelte';
 
@@ -25,17 +26,15 @@
 	const { settings, workspace } = useApp();
 	let t = $derived(settings.t.diagram);
 
-	let cluster = $derived(drawn.cluster);
-	let version = $derived(drawn.version + session.facts.traffic);
 	let shown = $derived(isVeiled ? '' : names.join());
 	// Render each thumbnail in its own browser task, because rendering all three diagrams at once would delay keyboard
 	// input.
-	let upper = $state.raw<DisplayedCluster & { shown: string }>();
+	let upper = $state.raw<DiagramProps['source'] & { shown: string }>();
 	const lower = deferredValue(() => upper);
 	let drawnAt = -Infinity;
 	let drawnNames = '';
 	$effect(() => {
-		const next = { cluster, version, beats: 0, shown };
+		const next = { cluster: drawn('traffic'), shown };
 		const draw = (): void => {
 			drawnAt = performance.now();
 			drawnNames = next.shown;
@@ -60,7 +59,6 @@
 
 	/** Returns the text for a thumbnail's corner: the current Raft term, or the number of the last request. */
 	function aside(name: DiagramName): string {
-		void session.facts.version;
 		const reign = session.facts.timeline.currentTerm;
 		if (name === 'raft') return reign ? t.term(reign.term) : '';
 		if (name === 'classic' && session.facts.cluster.classic.requestCount > 0)
@@ -92,7 +90,7 @@
 				{#if isVeiled}
 					<p class="veil page-sized">{t.veiled}</p>
 				{:else if own?.shown.includes(name)}
-					<LiveDiagram {session} {name} form="peek" narrow={false} drawn={own} onmenu={() => {}} />
+					<LiveDiagram {session} {name} form="peek" narrow={false} drawn={() => own.cluster} onmenu={() => {}} />
 				{/if}
 			</div>
 		</div>

@@ -11,10 +11,7 @@
 	let { session, viewer }: { session: Session; viewer: string } = $props();
 	const settings = useSettings();
 	let t = $derived(CLUSTER_TEXTS[settings.language].seenBy);
-	let isStopped = $derived.by(() => {
-		void session.facts.version;
-		return session.facts.cluster.rafts.get(viewer)?.role === 'stopped';
-	});
+	let isStopped = $derived(session.facts.cluster.rafts.get(viewer)?.role === 'stopped');
 </script>
 
 <div class="believes">

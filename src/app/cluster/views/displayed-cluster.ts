@@ -1,9 +1,5 @@
 import type { ClusterView } from '../../../core/view/cluster.ts';
+import type { UpdateLevel } from '../../simulation/session/facts.svelte.ts';
 
-/** The cluster state that a diagram displays, with counters that signal changes. */
-export interface DisplayedCluster {
-	cluster: ClusterView;
-	version: number;
-	/** Increases with each heartbeat. It's separate from `version`, because only some diagrams show heartbeats. */
-	beats: number;
-}
+/** Returns the cluster state to draw, and subscribes the caller to the events of `level`. */
+export type DisplayedCluster = (level: UpdateLevel) => ClusterView;

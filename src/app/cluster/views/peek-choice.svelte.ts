@@ -30,14 +30,12 @@ export function peekChoice(
 ): PeekChoice {
 	const { settings, workspace, lessonNav } = app;
 	const area = new Size();
-	// Derive these one by one, so that a heartbeat recomputes nothing else.
 	const main = $derived(shown().main);
-	const cluster = $derived(shown().drawn?.cluster);
-	const version = $derived(shown().drawn?.version);
-	const load = $derived(cluster && version !== undefined ? loadOf(cluster) : { nodes: 0, tasks: 0 });
+	const drawn = $derived(shown().drawn);
+	const load = $derived(drawn ? loadOf(drawn('changes')) : { nodes: 0, tasks: 0 });
 
 	const splitManagers = $derived(
-		main === 'raft' && version !== undefined && cluster?.partition.length ? cluster.managers().length : 0
+		main === 'raft' && drawn?.('changes').partition.length ? drawn('changes').managers().length : 0
 	);
 	const minWidth = $derived(Math.max(MIN_MAIN_WIDTH, splitManagers * SPLIT_MANAGER_WIDTH) * settings.scale);
 
@@ -56,8 +54,8 @@ export function peekChoice(
 	let overflow = $state.raw<{ scene: string; boxes: number }>();
 
 	const names = $derived.by(() => {
-		if (!cluster || !main || settings.sizes.peeks === 0 || !workspace.isOpen('peeks')) return [];
-		return peeksFor(cluster, {
+		if (!drawn || !main || settings.sizes.peeks === 0 || !workspace.isOpen('peeks')) return [];
+		return peeksFor(drawn('changes'), {
 			main,
 			diagrams: app.diagrams,
 			demand: workspace.peekDemand,

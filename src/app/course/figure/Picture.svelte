@@ -12,9 +12,11 @@
 
 	interface Props
 		extends
-			Pick<DiagramProps, 'cluster' | 'machines' | 'now' | 'language'>,
-			Partial<Pick<DiagramProps, 'version' | 'speed' | 'playing' | 'watch'>> {
+			Pick<DiagramProps, 'machines' | 'now' | 'language'>,
+			Partial<Pick<DiagramProps, 'speed' | 'playing' | 'watch'>> {
 		figure: Figure;
+		/** For a live figure, pass a reactive getter such as `run.cluster` directly. A `$derived` would hide its mutations. */
+		cluster: DiagramProps['source']['cluster'];
 		width: number;
 		asText?: boolean;
 	}
@@ -28,11 +30,11 @@
 		language,
 		width,
 		asText = false,
-		version = 0,
 		speed = 1,
 		playing = false,
 		watch = () => ignore
 	}: Props = $props();
+	let source = $derived({ cluster });
 	let Diagram = $derived(diagramComponent(figure.view));
 	// A height of 0 makes the diagram use its default height.
 	// svelte-ignore state_referenced_locally
@@ -44,8 +46,7 @@
 {#if Diagram}<div class:drawn={!asText}>
 		{#if figure.show.includes('heartbeats')}<Heartbeats {cluster} {now} {width} {language} {asText} />{/if}
 		<Diagram
-			{cluster}
-			{version}
+			{source}
 			{now}
 			{speed}
 			{playing}
@@ -61,8 +62,7 @@
 			onmenu={ignore}
 		/>
 		{#if !asText && figure.results.length === 0 && (figure.view === 'ingress' || figure.view === 'app')}<RequestSentence
-				{cluster}
-				{version}
+				{source}
 				{language}
 			/>{/if}
 	</div>{/if}

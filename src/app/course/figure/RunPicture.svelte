@@ -20,8 +20,7 @@
 {#key run}
 	<Picture
 		figure={run.figure}
-		cluster={run.facts.cluster}
-		version={run.version}
+		cluster={run.cluster}
 		machines={run.machines}
 		now={run.now}
 		speed={run.speed}

@@ -58,10 +58,10 @@ export class Run {
 		);
 	}
 
-	get version(): number {
+	get cluster(): Facts['cluster'] {
 		const { facts, figure } = this;
 		// The replicas diagram doesn't show heartbeats or individual requests, so it needn't update for them.
-		return figure.view === 'replicas' ? facts.version : facts.version + facts.beats;
+		return facts.clusterWith(figure.view === 'replicas' ? 'changes' : 'all');
 	}
 
 	/**

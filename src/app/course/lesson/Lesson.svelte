@@ -163,15 +163,13 @@
 		const { diagram, things } = resolveMarkLink(mark, session.facts.cluster);
 		workspace.showDiagram(diagram);
 		session.selection.highlightBriefly(things);
-		nothingThere = things.length === 0;
+		missed = things.length === 0 ? { step: lessonNav.step, present: session.facts.present } : undefined;
 		if (nothingThere) announcer.announce(settings.t.hint.nothingThere);
 	}
 
-	let nothingThere = $state(false);
-	$effect(() => {
-		void [lessonNav.step, session.facts.version];
-		nothingThere = false;
-	});
+	/** The state in which a clicked link had nothing to highlight. The note stays until the step or the cluster changes. */
+	let missed = $state.raw<{ step: number; present: object }>();
+	let nothingThere = $derived(missed?.step === lessonNav.step && missed.present === session.facts.present);
 
 	function unfold(): void {
 		guide.isUnfolded = true;

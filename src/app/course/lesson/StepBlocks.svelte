@@ -23,10 +23,7 @@
 	let { step, since } = $derived(guide);
 
 	/** The latest run of each command block, at the displayed time. */
-	let runs = $derived.by(() => {
-		void session.facts.version;
-		return runsOf(step, session.facts.cluster.commands, since, session.notes.clicks);
-	});
+	let runs = $derived(runsOf(step, session.facts.cluster.commands, since, session.notes.clicks));
 
 	/**
 	 * The blocks in display order. A resolved prediction moves below the command that decided it, and moves back if that

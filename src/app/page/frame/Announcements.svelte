@@ -10,7 +10,6 @@
 	// The alert that the swarm has lost its leader. It's announced once, not on every frame.
 	let alarm = $state('');
 	$effect(() => {
-		void session?.facts.version;
 		const timeline = session?.facts.timeline;
 		alarm = timeline?.hadLeader && !timeline.currentTerm ? t.live.noLeader : '';
 	});
@@ -18,7 +17,6 @@
 	/** The announcement of the latest fault in a sandbox. Lessons announce their faults themselves. */
 	let fault = $derived.by(() => {
 		if (app.router.route.page !== 'sandbox' || session?.phase !== 'live') return '';
-		void session.facts.version;
 		const last = session.facts.present.timeline.moments.findLast(({ kind }) => kind === 'fault');
 		return last ? t.command.caused(isRepair(last.text), last.text) : '';
 	});
@@ -36,7 +34,6 @@
 
 	let ended = $state('');
 	$effect(() => {
-		void session?.facts.version;
 		const last = session?.facts.cluster.commands.findLast((command) => command.code !== undefined);
 		if (last?.code) ended = t.live.ended(last.machine, last.code);
 		else if (last) ended = '';

@@ -33,7 +33,6 @@
 		const { session } = app;
 		const initial = session?.initial?.recording;
 		if (!session || !initial) return '';
-		void session.facts.version;
 		const { machines, formed } = initial.cluster;
 		// Use each machine's current role, since roles can change. A machine that is still starting has its configured
 		// role.

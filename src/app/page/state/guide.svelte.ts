@@ -239,7 +239,6 @@ export class Guide {
 
 	private hasHappened(awaited: GateCondition): boolean {
 		const { session, step, state } = this;
-		void session.facts.version;
 		if (awaited.type === 'branch') return hasBranched(session, this.position.step);
 		const isAhead = state !== undefined && state.wasAhead === state.checks.length;
 		if (this.isUnfolded || isAhead || (this.isDone && session.notes.played[step.id])) return true;

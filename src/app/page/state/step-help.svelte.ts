@@ -13,7 +13,6 @@ export interface LessonPosition {
 
 /** Returns the session's present state, and subscribes the caller to its changes. */
 export function presentFacts({ facts }: Session): Session['facts']['present'] & Pick<StepFacts, 'lessonState'> {
-	void facts.version;
 	return { ...facts.present, lessonState: facts.presentLesson };
 }
 

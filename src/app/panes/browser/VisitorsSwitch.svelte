@@ -21,11 +21,10 @@
 			now,
 			playback: { effectiveSpeed: pace, status }
 		} = session;
-		void facts.version;
 		return visitorsSecond({ cluster: facts.cluster, now, speed: pace, playing: status.playing && !status.resting });
 	});
 	let activeVisitors = $derived.by(() => {
-		void [session.facts.version, second];
+		void second;
 		return [...session.facts.cluster.visitors.values()].filter(({ everyMs }) => everyMs > 0);
 	});
 	/** Request counts for the displayed site only. */

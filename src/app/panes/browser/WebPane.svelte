@@ -19,10 +19,7 @@
 	/** Maximum number of suggested addresses on the blank page. */
 	const MAX_LINKS = 6;
 
-	let suggestions = $derived.by(() => {
-		void session.facts.version;
-		return suggestedAddresses(session.facts.cluster);
-	});
+	let suggestions = $derived(suggestedAddresses(session.facts.cluster));
 	/** Not derived, because a page may finish loading after this pane has closed. */
 	const machine = (): string => web.address.machine || (session.machines[0]?.name ?? '');
 	let shown = $derived(

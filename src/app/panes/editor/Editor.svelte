@@ -65,8 +65,9 @@
 	});
 
 	/** Gets a new value when the file may have changed. That includes time, because containers can change files silently. */
-	let revision = $derived([file, files.version, session.now, session.phase]);
-	let lastRead: unknown;
+	let revision = $derived([file, session.now, session.phase]);
+	let lastRead = $state.raw<unknown>();
+	$effect(() => files.watch(() => (lastRead = undefined)));
 	/** True during a read and the pause after it. */
 	let isBusy = $state(false);
 	$effect(() => {

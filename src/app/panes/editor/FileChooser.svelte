@@ -33,9 +33,8 @@
 	const shortPath = (path: string): string => (path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : path);
 
 	$effect(() => {
-		void session.files.version;
 		const asked = machine;
-		session.call('listFiles', asked, session.facts.pastView?.t).then(
+		session.files.list(asked).then(
 			(found) => (listed = { machine: asked, ...found }),
 			// Ignore errors: a stopped simulation is reported elsewhere.
 			() => {}

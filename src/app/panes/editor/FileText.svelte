@@ -105,10 +105,7 @@
 		checkSoon(untrack(() => checked) ? CHECK_MS : 0);
 		return () => (timer = void clearTimeout(timer));
 	});
-	$effect(() => {
-		void session.files.version;
-		checkSoon(CHECK_MS);
-	});
+	$effect(() => session.files.watch(() => checkSoon(CHECK_MS)));
 
 	async function check(): Promise<void> {
 		timer = undefined;

@@ -40,7 +40,6 @@
 	let chips = $derived.by(() => {
 		const step = router.route.page === 'lesson' ? lessonNav.lesson?.steps[lessonNav.step] : undefined;
 		if (!step || step.challenge) return [];
-		void session.facts.version;
 		const { cluster } = session.facts;
 		const turnAbove = (index: number): number =>
 			step.blocks.slice(0, index).findLastIndex(({ type }) => type === 'turn');

@@ -3,7 +3,6 @@ import type { PageTexts } from '../../../languages/en/page.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
 export function markOf(session: Session, machine: string): MachineMark {
-	void session.facts.version;
 	return markOfMachine(session.facts.cluster, machine, session.shapeOf(machine));
 }
 

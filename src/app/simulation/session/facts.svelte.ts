@@ -22,40 +22,47 @@ export interface PastView extends ReducedState {
 	lesson: LessonState | undefined;
 }
 
+interface PresentState extends ReducedState {
+	log: EventLog;
+}
+
+/**
+ * Selects the events that update a reactive reader. Each level includes the ones before it.
+ * - 'changes': all events except routine ones
+ * - 'traffic': also finished requests, most of which are routine
+ * - 'all': also the other routine events, such as Raft heartbeats
+ */
+export type UpdateLevel = 'changes' | 'traffic' | 'all';
+
 type Watcher = (events: readonly SeenEvent[]) => void;
 
-const empty = (): ReducedState => ({ cluster: new ClusterView(), timeline: new Timeline() });
+const empty = (): PresentState => ({ cluster: new ClusterView(), timeline: new Timeline(), log: new EventLog() });
 
-/** The page's model of the simulated cluster, computed entirely from trace events. */
+/**
+ * The page's model of the simulated cluster, computed entirely from trace events.
+ *
+ * Its getters are reactive, but the objects that they return are mutated in place. `$derived(facts.cluster)` therefore
+ * only changes when the cluster is replaced. To follow its contents, read `facts.cluster` where you use it.
+ */
 export class Facts {
-	/**
-	 * Incremented when `cluster`, `timeline` or `past` changes, or when another time is displayed. Svelte can't track
-	 * those objects, because they're mutated in place.
-	 */
-	version = $state(0);
-	/** Incremented instead of `version` when only routine events, such as Raft heartbeats, have arrived. */
-	beats = $state(0);
-	/** Incremented when simulated requests have finished. Most successful requests don't increment `version`. */
-	traffic = $state(0);
+	private latest = empty();
+	// Svelte can't see mutations, so `publish` assigns a shallow copy of `latest` to these fields, one per `UpdateLevel`.
+	private changes = $state.raw(this.latest);
+	private traffic = $state.raw(this.latest);
+	private all = $state.raw(this.latest);
 	/** The past state that is displayed, or undefined if the present is displayed. */
 	pastView = $state.raw<PastView | undefined>();
-	/** The latest state, even while the past is displayed. */
-	present = empty();
 	presentLesson = $state.raw<LessonState | undefined>();
-	/** All events so far except routine noise, regardless of which time is displayed. */
-	past = new EventLog();
 	/**
 	 * Snapshots, taken at the end of each step, of the state that can't be rebuilt from `past`. Keyed by the sequence
 	 * number of the event that began the next step.
 	 */
 	readonly atStepEnds = new Map<number, Pick<ClusterView, 'rollouts' | 'journeys' | 'visitors'>>();
-	/** True if a non-routine event has arrived since `version` was last incremented. */
+	/** True if a non-routine event has arrived since the last redraw. */
 	private hasChanges = false;
 	private hasTraffic = false;
 	private readonly redraws = new RedrawThrottle(() => {
-		if (this.hasChanges) this.version++;
-		else this.beats++;
-		if (this.hasTraffic) this.traffic++;
+		this.publish(this.hasChanges ? 'changes' : this.hasTraffic ? 'traffic' : 'all');
 		this.hasChanges = this.hasTraffic = false;
 	});
 	private readonly watchers = new Set<Watcher>();
@@ -65,9 +72,34 @@ export class Facts {
 		return this.presentLesson?.copiedAt !== undefined;
 	}
 
+	/** The latest state, even while the past is displayed. It's a new object after each change. */
+	get present(): ReducedState {
+		return this.changes;
+	}
+
+	/** Like `present`, for readers that also need routine events. */
+	presentWith(level: UpdateLevel): ReducedState {
+		return this[level];
+	}
+
+	/** All events so far except routine noise, regardless of which time is displayed. */
+	get past(): EventLog {
+		return this.changes.log;
+	}
+
+	set past(log: EventLog) {
+		this.latest.log = log;
+		this.publish('changes');
+	}
+
 	/** The cluster at the displayed time. */
 	get cluster(): ClusterView {
-		return (this.pastView ?? this.present).cluster;
+		return this.clusterWith('changes');
+	}
+
+	/** Like `cluster`, for readers that also need routine events. */
+	clusterWith(level: UpdateLevel): ClusterView {
+		return (this.pastView ?? this[level]).cluster;
 	}
 
 	get timeline(): Timeline {
@@ -81,14 +113,14 @@ export class Facts {
 	apply(events: readonly SeenEvent[], lesson: LessonState | undefined): void {
 		for (const event of events) {
 			if (event.type === 'lesson.step') {
-				const { rollouts, journeys, visitors } = this.present.cluster;
+				const { rollouts, journeys, visitors } = this.latest.cluster;
 				this.atStepEnds.set(event.seq, structuredClone({ rollouts, journeys, visitors }));
 			}
-			this.present.cluster.apply(event);
+			this.latest.cluster.apply(event);
 			this.hasTraffic ||= event.type === 'journey';
 			if (isNoise(event)) continue;
-			this.present.timeline.apply(event);
-			this.past.add(event);
+			this.latest.timeline.apply(event);
+			this.latest.log.add(event);
 		}
 		if (lesson) this.presentLesson = lesson;
 		if (events.length === 0) return;
@@ -117,21 +149,29 @@ export class Facts {
 
 	lookAt(moment: PastView | undefined): void {
 		this.pastView = moment;
-		this.version++;
+		this.publish('changes');
 	}
 
 	/** Makes a past state the present, and discards all later events. */
 	adopt({ t, seq = Infinity, view, lesson }: PastState): void {
-		this.past = new EventLog(this.past.events.filter((event) => event.t <= t && event.seq <= seq));
-		this.present = { cluster: reviveView(view!), timeline: timelineAt(this.past.events, t) };
+		const log = new EventLog(this.latest.log.events.filter((event) => event.t <= t && event.seq <= seq));
+		this.latest = { cluster: reviveView(view!), timeline: timelineAt(log.events, t), log };
+		this.publish('changes');
 		this.presentLesson = lesson;
 	}
 
 	reset(): void {
-		this.present = empty();
-		this.past = new EventLog();
+		this.latest = empty();
 		this.atStepEnds.clear();
 		this.presentLesson = undefined;
 		this.lookAt(undefined);
+	}
+
+	/** Updates the readers of `level`, and of the levels that include it. */
+	private publish(level: UpdateLevel): void {
+		const copy = { ...this.latest };
+		this.all = copy;
+		if (level !== 'all') this.traffic = copy;
+		if (level === 'changes') this.changes = copy;
 	}
 }

@@ -1,3 +1,4 @@
+import { createSubscriber } from 'svelte/reactivity';
 import { VI_QUIT, viRequestAfter, type ViRequest } from '../../../core/shell/terminal/vi-mark.ts';
 import { fullPath, isSameLocation, type FileLocation } from '../../../core/world/file-inputs.ts';
 import type { SaveFailure } from '../../../core/world/machine-files.ts';
@@ -31,8 +32,6 @@ export class OpenFiles {
 	requests = $state(0);
 	/** True if the editor should take the focus once it has rendered. */
 	wantsFocus = $state(false);
-	/** Incremented whenever a file may have changed. */
-	version = $state(0);
 	/** True if a file has been saved in this branch. Saves can be undone, although the timeline doesn't list them. */
 	hasSaved = $state(false);
 	/** How many times the page has saved a file. */
@@ -47,6 +46,8 @@ export class OpenFiles {
 	private writes = 0;
 	/** The file that `vi` is editing in each machine's terminal, if any. */
 	private readonly viRequests = new Map<string, ViRequest | undefined>();
+	private readonly watchers = new Set<() => void>();
+	private readonly subscribe = createSubscriber((update) => this.watch(update));
 
 	constructor(
 		private readonly session: Session,
@@ -54,9 +55,26 @@ export class OpenFiles {
 	) {}
 
 	/**
+	 * Calls `watcher` whenever a file may have changed.
+	 * @returns a function that unsubscribes
+	 */
+	watch(watcher: () => void): () => void {
+		this.watchers.add(watcher);
+		return () => this.watchers.delete(watcher);
+	}
+
+	/** Lists a machine's files at the displayed time. An effect that calls this reruns when they may have changed. */
+	list(machine: string) {
+		this.subscribe();
+		return this.session.call('listFiles', machine, this.session.facts.pastView?.t);
+	}
+
+	/**
 	 * Returns a file's text at the displayed time, including unsaved edits, or undefined if there's no such text file.
+	 * An effect that calls this reruns when the file may have changed.
 	 */
 	async read(machine: string, path: string): Promise<string | undefined> {
+		this.subscribe();
 		const { call, facts } = this.session;
 		const place = { machine, path: fullPath(path) };
 		const tab = this.tabOf(place);
@@ -203,11 +221,11 @@ export class OpenFiles {
 		if (tab.draft !== undefined && !refusal && !this.saveTimer && !this.saving) this.saveNow();
 	}
 
-	/** Schedules a throttled increment of `version`, so that open files are read again. */
+	/** Schedules a throttled call of the watchers, so that open files are read again. */
 	invalidate(): void {
 		this.changeTimer ??= setTimeout(() => {
 			this.changeTimer = undefined;
-			this.version++;
+			for (const watcher of this.watchers) watcher();
 		}, CHANGE_THROTTLE_MS);
 	}
 
@@ -277,7 +295,7 @@ export class OpenFiles {
 		const tab = this.tabOf({ machine, path });
 		if (tab && !refusal) tab.seen = { kind: 'text', text };
 		if (!refusal) this.saveCount++;
-		this.version++;
+		for (const watcher of this.watchers) watcher();
 		return refusal;
 	}
 }

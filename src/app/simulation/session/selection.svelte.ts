@@ -34,9 +34,9 @@ export class Selection {
 	private isLookingBack = false;
 	private lessonHighlights: Highlights | undefined;
 	private highlightTimer: ReturnType<typeof setTimeout> | undefined;
-	private nameCache: { version: number; names: NameIndex } | undefined;
+	private nameCache: { present: Facts['present']; names: NameIndex } | undefined;
 
-	constructor(private readonly facts: Pick<Facts, 'cluster' | 'past' | 'version'>) {}
+	constructor(private readonly facts: Pick<Facts, 'cluster' | 'past' | 'present'>) {}
 
 	/** Pins an event in the explanation line. Pass undefined to unpin it. */
 	pin(seq: number | undefined): void {
@@ -97,8 +97,8 @@ export class Selection {
 	}
 
 	get names(): NameIndex {
-		const { version, cluster } = this.facts;
-		if (this.nameCache?.version !== version) this.nameCache = { version, names: new NameIndex(cluster) };
+		const { present, cluster } = this.facts;
+		if (this.nameCache?.present !== present) this.nameCache = { present, names: new NameIndex(cluster) };
 		return this.nameCache.names;
 	}
 

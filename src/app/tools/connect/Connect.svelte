@@ -39,12 +39,11 @@
 	let pane = $derived<Area>(panes.includes(workspace.area) ? workspace.area : 'terminal');
 
 	/** Names of the connected machines whose Docker engine isn't responding. */
-	let silent = $derived.by(() => {
-		void session?.facts.version;
-		return (session?.machines ?? []).flatMap(({ name }) =>
+	let silent = $derived(
+		(session?.machines ?? []).flatMap(({ name }) =>
 			session?.facts.cluster.machines.get(name)?.daemon === 'down' ? [name] : []
-		);
-	});
+		)
+	);
 
 	$effect(() => {
 		document.title = `${t.title} · Swarmlab`;

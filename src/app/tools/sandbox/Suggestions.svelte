@@ -16,7 +16,6 @@
 	let t = $derived(SANDBOX_TEXTS[app.settings.language].stacks);
 	let isHidden = $state(false);
 	let isWanted = $derived.by(() => {
-		void session.facts.version;
 		const { cluster } = session.facts;
 		const era = session.initial?.recording.era;
 		return era !== undefined && hasStacks(era) && cluster.managers().length > 0 && cluster.commands.length === 0;

@@ -1,3 +1,4 @@
+import { createSubscriber } from 'svelte/reactivity';
 import { parseStored, storage, type PageStorage } from '../storage/storage.ts';
 import {
 	isProgress,
@@ -10,8 +11,11 @@ import {
 
 /** Reads and writes each lesson's progress in the browser's storage. */
 export class ProgressStore {
-	/** Incremented when an import or another tab changes the stored progress. */
-	private changes = $state(0);
+	private updateReaders: (() => void) | undefined;
+	/** Makes the caller rerun when an import or another tab changes the stored progress. */
+	private readonly subscribe = createSubscriber((update) => {
+		this.updateReaders = update;
+	});
 	/** The answers that this tab has already saved, as JSON, keyed by lesson and answer key. */
 	private readonly answered = new Map<string, string>();
 
@@ -32,7 +36,7 @@ export class ProgressStore {
 
 	/** Returns the progress of every lesson that has been started, by lesson ID. */
 	all(): Record<string, Progress> {
-		void this.changes;
+		this.subscribe();
 		const entries = this.lessons.map((lesson) => [lesson, this.of(lesson)] as const);
 		return Object.fromEntries(entries.filter((entry): entry is [string, Progress] => entry[1] !== undefined));
 	}
@@ -85,7 +89,7 @@ export class ProgressStore {
 
 	/** Notifies reactive readers that the stored progress has changed. */
 	refresh(): void {
-		this.changes++;
+		this.updateReaders?.();
 	}
 
 	/** Deletes the answers in `steps`, so that the learner can answer again. */

@@ -17,8 +17,7 @@
 
 <div inert>
 	<Diagram
-		cluster={session.facts.cluster}
-		version={session.facts.version}
+		source={session.facts}
 		now={session.now}
 		speed={1}
 		playing={false}

@@ -6,11 +6,8 @@
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 	import AppDiagram from './AppDiagram.svelte';
 
-	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
-	let view = $derived.by(() => {
-		void version;
-		return appView(cluster);
-	});
+	let { source, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
+	let view = $derived(appView(source.cluster));
 </script>
 
 <DrawingOrText {form} {narrow} {onpick} textAlternative={() => appText(view, language)}>

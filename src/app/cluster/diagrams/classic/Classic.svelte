@@ -10,13 +10,10 @@
 	import ClassicDiagram from './ClassicDiagram.svelte';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 
-	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
+	let { source, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
 	/** The view model depends on the time, because finished requests stay visible for a while. */
 	let moment = $derived(coarseTime(now, speed));
-	let view = $derived.by(() => {
-		void version;
-		return classicViewModel(cluster, moment);
-	});
+	let view = $derived(classicViewModel(source.cluster, moment));
 </script>
 
 <DrawingOrText {form} {narrow} {onpick} textAlternative={() => classicText(view, language)}>

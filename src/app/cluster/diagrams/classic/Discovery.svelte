@@ -9,13 +9,10 @@
 	import DiscoveryPane from './DiscoveryPane.svelte';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 
-	let { cluster, version, now, speed, form, narrow, language, onpick }: DiagramProps = $props();
+	let { source, now, speed, form, narrow, language, onpick }: DiagramProps = $props();
 	/** A rounded time is enough, because the remaining TTLs are shown in whole seconds. */
 	let moment = $derived(coarseTime(now, speed));
-	let view = $derived.by(() => {
-		void version;
-		return discoveryViewModel(cluster.classic, moment);
-	});
+	let view = $derived(discoveryViewModel(source.cluster.classic, moment));
 </script>
 
 <DrawingOrText {form} {narrow} {onpick} textAlternative={() => discoveryText(view, language)}>

@@ -9,14 +9,13 @@
 	import ScheduleDiagram from './ScheduleDiagram.svelte';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 
-	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
+	let { source, now, speed, playing, form, narrow, language, onpick, onmenu }: DiagramProps = $props();
 	/**
 	 * The scheduling decision that the user selected from the list. It's shown until the scheduler makes a new decision.
 	 */
 	let chosen = $state.raw<{ seq: number; of: number } | undefined>();
 	let view = $derived.by(() => {
-		void version;
-		const { classic } = cluster;
+		const { classic } = source.cluster;
 		return scheduleViewModel(classic, chosen?.of === classic.decisionCount ? chosen.seq : undefined);
 	});
 </script>
@@ -32,7 +31,7 @@
 			{language}
 			onfocus={onpick}
 			{onmenu}
-			onshow={(seq) => (chosen = { seq, of: cluster.classic.decisionCount })}
+			onshow={(seq) => (chosen = { seq, of: source.cluster.classic.decisionCount })}
 		/>
 	{/snippet}
 </DrawingOrText>

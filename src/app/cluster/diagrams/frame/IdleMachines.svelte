@@ -11,16 +11,15 @@
 	import Drawing from './Drawing.svelte';
 	import { availableSpace } from './size.svelte.ts';
 
-	type Props = Pick<DiagramProps, 'cluster' | 'version' | 'machines'> &
+	type Props = Pick<DiagramProps, 'source' | 'machines'> &
 		Pick<DrawingProps<unknown>, 'language' | 'onfocus' | 'onmenu'>;
 
 	/** Sizes in px. `sentence` is reserved above the drawing, and `labels` below each machine. */
 	const SIZE = { sentence: 84, labels: 52, pitch: 190, radius: 52, leastRadius: 14 };
 
-	let { cluster, version, machines, language, onfocus, onmenu }: Props = $props();
+	let { source, machines, language, onfocus, onmenu }: Props = $props();
 	let marks = $derived.by(() => {
-		void version;
-		const current = replicasView(cluster, shapesOf(machines)).columns.filter(({ mark }) => !mark.isFormer);
+		const current = replicasView(source.cluster, shapesOf(machines)).columns.filter(({ mark }) => !mark.isFormer);
 		return [...new Map(current.map(({ mark }) => [mark.machine, mark])).values()];
 	});
 	const space = availableSpace('focus', 1050, 316);

@@ -9,18 +9,16 @@
 	import { shapesOf } from '../shapes.ts';
 	import IngressDiagram from './IngressDiagram.svelte';
 
-	let { cluster, version, now, speed, playing, form, narrow, language, machines, onpick, onmenu }: DiagramProps =
-		$props();
+	let { source, now, speed, playing, form, narrow, language, machines, onpick, onmenu }: DiagramProps = $props();
 	/**
 	 * The request or port selected from the list. It's shown until the learner sends another request or starts another
 	 * lesson step.
 	 */
 	let chosen = $state.raw<{ key: string; when: string } | undefined>();
-	const when = (): string => `${cluster.step.number} ${cluster.requestCount}`;
-	let view = $derived.by(() => {
-		void version;
-		return ingressView(cluster, shapesOf(machines), chosen?.when === when() ? chosen.key : undefined);
-	});
+	const when = (): string => `${source.cluster.step.number} ${source.cluster.requestCount}`;
+	let view = $derived(
+		ingressView(source.cluster, shapesOf(machines), chosen?.when === when() ? chosen.key : undefined)
+	);
 </script>
 
 <DrawingOrText {form} {narrow} {onpick} textAlternative={() => ingressText(view, language)}>

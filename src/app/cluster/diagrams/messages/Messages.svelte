@@ -10,7 +10,7 @@
 	import MessageFilters from './MessageFilters.svelte';
 	import MessagesDiagram from './MessagesDiagram.svelte';
 
-	let { cluster, version, form, narrow, language, machines, onpick, onmenu }: DiagramProps = $props();
+	let { source, form, narrow, language, machines, onpick, onmenu }: DiagramProps = $props();
 	let chosen = $state.raw<MessageFilter | undefined>();
 	/** The text view hides heartbeats by default, because they'd fill most of the table. */
 	const WITHOUT_HEARTBEATS: MessageFilter = {
@@ -18,10 +18,7 @@
 		topics: new Set([...ALL_MESSAGES.topics].filter((topic) => topic !== 'heartbeats'))
 	};
 	let filter = $derived(chosen ?? (form === 'text' ? WITHOUT_HEARTBEATS : ALL_MESSAGES));
-	let view = $derived.by(() => {
-		void version;
-		return messagesView(cluster, shapesOf(machines), filter);
-	});
+	let view = $derived(messagesView(source.cluster, shapesOf(machines), filter));
 	let isSmall = $derived(form === 'peek' || form === 'low');
 </script>
 

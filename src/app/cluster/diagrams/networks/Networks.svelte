@@ -14,20 +14,13 @@
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 	import NetworksDiagram from './NetworksDiagram.svelte';
 
-	let { cluster, version, now, speed, playing, form, narrow, language, machines, onpick, onmenu }: DiagramProps =
-		$props();
-	let view = $derived.by(() => {
-		void version;
-		return networksView(cluster, shapesOf(machines));
-	});
+	let { source, now, speed, playing, form, narrow, language, machines, onpick, onmenu }: DiagramProps = $props();
+	let view = $derived(networksView(source.cluster, shapesOf(machines)));
 	const space = availableSpace('focus', 390, 0);
-	let second = $derived.by(() => {
-		void version;
-		return visitorsSecond({ cluster, now, speed, playing });
-	});
+	let second = $derived(visitorsSecond({ cluster: source.cluster, now, speed, playing }));
 	let visitors = $derived.by(() => {
-		void [version, second];
-		return visitorsStrips(cluster);
+		void second;
+		return visitorsStrips(source.cluster);
 	});
 </script>
 

@@ -8,8 +8,7 @@
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 
 	let {
-		cluster,
-		version,
+		source,
 		now,
 		speed,
 		playing,
@@ -27,9 +26,8 @@
 	/** Index of the last visible log entry, or undefined to follow the end of the log. */
 	let to = $state<number | undefined>();
 	let view = $derived.by(() => {
-		void version;
 		const window = form === 'text' ? { count: SHOWN.table } : { count: SHOWN.picture, ...(to !== undefined && { to }) };
-		return raftView(cluster, shapesOf(machines), window);
+		return raftView(source.cluster, shapesOf(machines), window);
 	});
 </script>
 

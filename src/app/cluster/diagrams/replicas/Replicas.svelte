@@ -12,8 +12,7 @@
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 
 	let {
-		cluster,
-		version,
+		source,
 		now,
 		speed,
 		playing,
@@ -25,18 +24,15 @@
 		onpick,
 		onmenu
 	}: DiagramProps = $props();
-	let second = $derived.by(() => {
-		void version;
-		return visitorsSecond({ cluster, now, speed, playing });
-	});
+	let second = $derived(visitorsSecond({ cluster: source.cluster, now, speed, playing }));
 	let view = $derived.by(() => {
-		void [version, second];
-		const model = replicasView(cluster, shapesOf(machines));
+		void second;
+		const model = replicasView(source.cluster, shapesOf(machines));
 		// Hide the images when showing a manager's view of the cluster, because managers don't track which images each node
 		// has.
 		const details =
-			images && cluster.seenBy === '' && (form === 'full' || form === 'text') ? IMAGES.current : undefined;
-		return details ? details.withImages(model, cluster) : model;
+			images && source.cluster.seenBy === '' && (form === 'full' || form === 'text') ? IMAGES.current : undefined;
+		return details ? details.withImages(model, source.cluster) : model;
 	});
 </script>
 

@@ -14,21 +14,19 @@
 	import { measuredSize } from '../frame/size.svelte.ts';
 	import RolloutDiagram from './RolloutDiagram.svelte';
 
-	let { cluster, version, now, speed, playing, form, narrow, language, onpick, onlook, presentStep }: DiagramProps =
-		$props();
+	let { source, now, speed, playing, form, narrow, language, onpick, onlook, presentStep }: DiagramProps = $props();
 	let texts = $derived(CLUSTER_TEXTS[language].rollout.choose);
 	let picked = $state.raw<RolloutChoice & { step: number }>();
-	let step = $derived.by(() => {
-		void version;
-		return presentStep?.() ?? cluster.step.number;
-	});
+	let step = $derived(presentStep?.() ?? source.cluster.step.number);
 	/** The user's selection lasts until the next lesson step. After that, the service is selected automatically again. */
 	let choice = $derived<RolloutChoice>(picked && step <= picked.step ? picked : {});
 	/**
 	 * Real ms between redraws while the simulation is playing. Redraws are throttled because each one changes every bar.
 	 */
 	const REDRAW_MS = 250;
-	let tick = $derived(playing ? Math.floor(now / (REDRAW_MS * speed)) : `${now} ${version}`);
+	let tick = $derived(playing ? Math.floor(now / (REDRAW_MS * speed)) : { now, cluster: source.cluster });
+	/** Only changes when the cluster is replaced, so that `tick` decides when mutations are drawn. */
+	let cluster = $derived(source.cluster);
 	let before: RolloutViewModel | undefined;
 	let view = $derived.by(() => {
 		void tick;

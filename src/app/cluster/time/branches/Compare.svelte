@@ -223,8 +223,7 @@
 					<div class="diagram" inert>
 						{#if there && Diagram}
 							<Diagram
-								cluster={there.cluster}
-								version={there.t}
+								source={there}
 								now={there.t}
 								speed={1}
 								playing={false}

@@ -8,10 +8,7 @@
 	let { session, name }: { session: Session; name: TourDiagram } = $props();
 	const place = new Size();
 	providePanelSizes(() => place);
-	let drawn = $derived.by(() => {
-		const { facts, selection } = session;
-		return { version: facts.version + facts.traffic, beats: 0, cluster: (selection.still ?? facts).cluster };
-	});
+	const drawn = () => session.selection.still?.cluster ?? session.facts.clusterWith('traffic');
 </script>
 
 <div use:place.observe>

@@ -5,13 +5,14 @@
 	import { provideStage } from '../../../cluster/diagrams/frame/stage.ts';
 	import type { TourDiagram } from './still.ts';
 
-	interface Props extends Pick<DiagramProps, 'cluster' | 'machines' | 'now' | 'language' | 'form' | 'narrow'> {
+	interface Props extends Pick<DiagramProps, 'machines' | 'now' | 'language' | 'form' | 'narrow'> {
+		cluster: DiagramProps['source']['cluster'];
 		name: TourDiagram;
 		width: number;
 		height: number;
 	}
 
-	let { name, width, height, ...props }: Props = $props();
+	let { cluster, name, width, height, ...props }: Props = $props();
 	let Diagram = $derived(diagramComponent(name)!);
 	providePanelSizes(() => new Size(width, height));
 	provideStage({ machines: nothing });
@@ -20,4 +21,4 @@
 
 {#snippet nothing()}{/snippet}
 
-<Diagram {...props} version={0} speed={1} playing watch={() => ignore} onpick={ignore} onmenu={ignore} />
+<Diagram {...props} source={{ cluster }} speed={1} playing watch={() => ignore} onpick={ignore} onmenu={ignore} />

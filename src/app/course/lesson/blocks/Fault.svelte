@@ -4,12 +4,11 @@
 	import FaultCommand from '../commands/FaultCommand.svelte';
 
 	let { session, block, since }: BlockProps<'fault'> = $props();
-	let done = $derived.by(() => {
-		void session.facts.version;
-		return session.facts.timeline.moments.findLast(
+	let done = $derived(
+		session.facts.timeline.moments.findLast(
 			({ kind, t, text }) => kind === 'fault' && t >= since && text === block.text
-		);
-	});
+		)
+	);
 </script>
 
 <FaultCommand {session} text={block.text} {done} isOptional={block.isOptional} />

@@ -12,7 +12,6 @@ export function watchChange(
 		const { files } = session();
 		const wanted = change();
 		if (!wanted) return;
-		void files.version;
 		let isLatest = true;
 		files.read(wanted.machine, wanted.path).then(
 			(text) => {

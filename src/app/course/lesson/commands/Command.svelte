@@ -40,36 +40,23 @@
 	const settings = useSettings();
 	let t = $derived(settings.t.command);
 	let typed = $derived(session.notes.typed?.key === id);
-	let mark = $derived.by(() => {
-		void session.facts.version;
-		return markOfMachine(session.facts.cluster, node, session.shapeOf(node));
-	});
+	let mark = $derived(markOfMachine(session.facts.cluster, node, session.shapeOf(node)));
 	/**
 	 * The command text to display. Placeholders such as join tokens are filled in, abbreviated, once their values are
 	 * known. After a run, the text keeps that run's values.
 	 */
 	let shown = $derived.by(() => {
-		void session.facts.version;
 		const hasRun = run && !typed && (!run.code || isMeantToFail);
 		return showCommand(hasRun ? showRun(text, run.line) : text, node, session.facts.cluster, t.blank);
 	});
 	/** A placeholder in the command that has no value yet, or undefined if the command is complete. */
-	let blank = $derived.by(() => {
-		void session.facts.version;
-		return firstUnfilledPlaceholder(text, node, session.facts.cluster);
-	});
+	let blank = $derived(firstUnfilledPlaceholder(text, node, session.facts.cluster));
 	/** True if the machine is powered off. A stopped Docker daemon doesn't count, because shell commands still work. */
 	let down = $derived(mark.condition === 'off');
 	/** The interactive program that is reading the terminal's input, if any. It prevents this command from running. */
-	let reader = $derived.by(() => {
-		void session.facts.version;
-		return session.terminals.reader(node);
-	});
+	let reader = $derived(session.terminals.reader(node));
 	/** The command line currently running in the machine's terminal, if any. */
-	let running = $derived.by(() => {
-		void session.facts.version;
-		return session.terminals.running(node)?.line;
-	});
+	let running = $derived(session.terminals.running(node)?.line);
 	let isOwnRun = $derived(run !== undefined && run.code === undefined);
 	let isQueued = $derived(session.notes.queued[node] === id);
 	/** True if the command was clicked while the terminal was busy. */
@@ -117,7 +104,6 @@
 
 	/** True while the program started by this command is running and can receive `typedLines`. */
 	let reading = $derived.by(() => {
-		void session.facts.version;
 		// Check which program is running, so that the lines aren't sent to another program that the learner started.
 		const program = text.split(' ').slice(0, 2).join(' ');
 		return session.terminals.running(node)?.line.includes(program) === true;
@@ -162,7 +148,6 @@
 	// Reset the "typed" state once any command runs on the machine, because the input line has been consumed.
 	$effect(() => {
 		if (!typed) return;
-		void session.facts.version;
 		const later = session.facts.cluster.commands.slice(session.notes.typed?.after);
 		if (later.some(({ machine }) => machine === node)) session.notes.typed = undefined;
 	});

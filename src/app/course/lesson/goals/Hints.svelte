@@ -33,7 +33,6 @@
 	let commands = $derived(solution?.actions.filter((action) => action.type !== 'wait') ?? []);
 
 	let runs = $derived.by(() => {
-		void session.facts.version;
 		return commands.map((action) => {
 			if (action.type !== 'command') return undefined;
 			const { node, text } = action;
@@ -45,10 +44,9 @@
 	});
 	/** Returns true if a hint contains a link that highlights part of a diagram. */
 	const pointsAtDiagram = (html: string): boolean => html.includes('data-points-at');
-	let faults = $derived.by(() => {
-		void session.facts.version;
-		return session.facts.timeline.moments.filter((moment) => moment.kind === 'fault' && moment.t >= since);
-	});
+	let faults = $derived(
+		session.facts.timeline.moments.filter((moment) => moment.kind === 'fault' && moment.t >= since)
+	);
 </script>
 
 <div class="ladder">

@@ -31,11 +31,12 @@
 		return lesson?.incident ? actionRowsOf(eventsOf(lesson), lesson) : [];
 	});
 	let moments = $derived(session.facts.presentLesson?.moments);
-	let errors = $derived(firstErrors(session.facts.past.events, moments?.cause ?? 0, session.arrival));
-	let until = $derived.by(() => {
-		void session.facts.version;
-		return Math.min(untouchedUntil(session.facts.past.events, session.arrival), moments?.fixed ?? Infinity);
-	});
+	/** Only changes when the log is replaced. New events don't affect the errors from before the learner's arrival. */
+	let log = $derived(session.facts.past);
+	let errors = $derived(firstErrors(log.events, moments?.cause ?? 0, session.arrival));
+	let until = $derived(
+		Math.min(untouchedUntil(session.facts.past.events, session.arrival), moments?.fixed ?? Infinity)
+	);
 	let showsProblem = $derived(session.arrival <= session.now && session.now <= until);
 	let tags = $derived(showsProblem && readings ? tagsOf(readings === 'failed' ? [] : readings, errors) : []);
 

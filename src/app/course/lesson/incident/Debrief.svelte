@@ -39,10 +39,7 @@
 	});
 	// The learner's commands and edits up to the time when the debrief opened.
 	let own = $derived(learnerActionRows(session.facts.present.cluster, inputs, session.arrival, openedAt));
-	let visitors = $derived.by(() => {
-		void [session.facts.version, session.facts.traffic];
-		return visitorsOf(session.facts.present.cluster);
-	});
+	let visitors = $derived(visitorsOf(session.facts.presentWith('traffic').cluster));
 	let route = $derived(actionRowsOf(solutionOf(lesson.steps[0]!), lesson));
 	let taught = $derived(lessons.find(({ id }) => id === cause.lesson.split('/')[0]));
 

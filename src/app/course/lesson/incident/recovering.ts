@@ -5,7 +5,6 @@ import type { Session } from '../../../simulation/session/session.svelte.ts';
  * tested copy was simulated further ahead.
  */
 export function isRecovering({ facts }: Session): boolean {
-	void facts.version;
 	const fixedAt = facts.presentLesson?.moments?.fixed ?? -1;
 	return [...facts.present.cluster.visitors.values()].some(
 		({ everyMs, tally }) => everyMs > 0 && tally.isFailing && tally.since <= fixedAt

@@ -37,7 +37,6 @@
 		lessonNav.isPractice ? '' : app.course.learner?.plan ? t.stuck.noPoints : usual;
 	/** The action that Undo would revert, or undefined if the current step has no actions. */
 	let last = $derived.by(() => {
-		void session.facts.version;
 		const { moments } = session.facts.present.timeline;
 		const act = moments.findLast(isUserAction);
 		const entry = moments.findLast(({ kind }) => kind === 'step');

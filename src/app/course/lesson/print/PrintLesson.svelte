@@ -40,7 +40,6 @@
 
 	/** Returns the output of a step's commands, by block index. */
 	function outputs(index: number): Map<number, string> {
-		void session.facts.version;
 		const since = session.facts.timeline.moments.find(
 			({ kind, text }) => kind === 'step' && text === String(index + 1)
 		)?.t;
@@ -51,10 +50,7 @@
 		return new Map(printed);
 	}
 
-	let ends = $derived.by(() => {
-		void session.facts.version;
-		return stepEnds(session, lesson);
-	});
+	let ends = $derived(stepEnds(session, lesson));
 </script>
 
 <svelte:head>

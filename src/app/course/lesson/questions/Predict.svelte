@@ -24,10 +24,7 @@
 	let answer = $derived(session.notes.answers[key]);
 	let isRevealed = $derived(answer === undefined && isResultRevealed(session, step, block));
 	/** The actual outcome, or undefined until it's known. */
-	let verdict = $derived.by(() => {
-		void session.facts.version;
-		return verdictOf(session, step, block);
-	});
+	let verdict = $derived(verdictOf(session, step, block));
 
 	let t = $derived(settings.t.predict);
 	let said = $derived(answer ? choices[answer.choice] : undefined);

@@ -34,7 +34,6 @@
 
 	/** The last command or fault in the current step, if any. */
 	let lastAction = $derived.by(() => {
-		void session.facts.version;
 		const last = session.facts.timeline.moments.at(-1);
 		return last?.kind === 'step' ? undefined : last;
 	});

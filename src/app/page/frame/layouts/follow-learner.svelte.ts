@@ -88,7 +88,6 @@ function followCommands(app: AppState): void {
 	});
 
 	$effect(() => {
-		void app.session?.facts.version;
 		const step = workspace.step();
 		const command = tracked && app.session?.facts.cluster.commands[tracked.index];
 		if (!tracked || !command || tracked.step !== step?.key || !step?.show.includes('diagram')) return;
@@ -135,7 +134,6 @@ function followFaults(app: AppState): void {
 	let seen = Infinity;
 	$effect(() => {
 		const { session } = app;
-		void session?.facts.version;
 		const isLearners = session?.phase === 'live' && !lessonNav.isSkipping;
 		const faults = isLearners ? session.facts.present.timeline.faults : Infinity;
 		if (isLearners && faults > seen) workspace.companion = 'diagram';

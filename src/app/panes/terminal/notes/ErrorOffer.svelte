@@ -14,7 +14,6 @@
 	/** SCORM lessons are graded like assignments, so they don't link to error explanations. */
 	const isScorm = 'scorm' in document.documentElement.dataset;
 	let printed = $derived.by(() => {
-		void session.facts.version;
 		const last = session.facts.cluster.commands.findLast((command) => command.machine === machine);
 		if (
 			!last ||
@@ -30,7 +29,8 @@
 		return hang && 'error' in hang ? hang.error : '';
 	});
 	let errors = $derived(printed ? ERRORS[settings.language].current : undefined);
-	let entry = $derived(errors?.matcher.printedIn(withUntruncatedErrors(printed, session.facts.cluster)));
+	let untruncated = $derived(printed && withUntruncatedErrors(printed, session.facts.cluster));
+	let entry = $derived(errors?.matcher.printedIn(untruncated));
 </script>
 
 {#if errors && entry && entry.id !== session.errorEntry}

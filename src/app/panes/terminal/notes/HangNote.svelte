@@ -12,10 +12,7 @@
 	let { session, machine, hang }: { session: Session; machine: string; hang: Hang } = $props();
 	const settings = useSettings();
 	let t = $derived(HANG_TEXTS[settings.language]);
-	let program = $derived.by(() => {
-		void session.facts.version;
-		return programName(session.terminals.running(machine)?.line ?? '');
-	});
+	let program = $derived(programName(session.terminals.running(machine)?.line ?? ''));
 	let text = $derived.by(() => {
 		switch (hang.kind) {
 			case 'image':

@@ -6,7 +6,6 @@
 	let { session, machine }: { session: Session; machine: string } = $props();
 	let hang = $derived(session.facts.pastView ? undefined : session.playback.status.waits?.hangs[machine]);
 	let paused = $derived.by(() => {
-		void session.facts.version;
 		const isStill = !session.playback.isRunning && !session.facts.pastView && !session.stopped;
 		return isStill ? session.terminals.running(machine)?.line : undefined;
 	});

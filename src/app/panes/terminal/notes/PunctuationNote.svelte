@@ -31,7 +31,6 @@
 	// The last command, if it failed. It's checked too, because a line sent together with Enter (as on phones) is never
 	// checked at the prompt.
 	let failed = $derived.by(() => {
-		void session.facts.version;
 		const last = session.facts.cluster.commands.findLast((one) => one.machine === machine);
 		return last?.code ? last.line : '';
 	});

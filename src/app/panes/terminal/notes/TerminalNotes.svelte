@@ -19,7 +19,6 @@
 	let mark = $derived(markOf(session, machine));
 	let condition = $derived(conditionLabel(mark, t));
 	let drill = $derived.by(() => {
-		void session.facts.version;
 		const last = session.facts.cluster.commands.findLast((command) => command.machine === machine);
 		return last?.code !== undefined && /swarmlab +drill/.test(last.line) && last;
 	});
