@@ -5,19 +5,25 @@ import { defineConfig } from 'vitest/config';
 import { IN_BROWSER, MAIN_PATHS } from './test/browser/settings.ts';
 import { nativeModules } from './test/native-modules.ts';
 import { REPORTING } from './test/run-log.ts';
+import { TAGS } from './test/run/tags.ts';
 import { LongestFirst } from './test/slowest.ts';
 
-/** Tests that `npm test` skips and `.ci/run` runs. They're slow, need other programs, or read ../shared. */
+/** Tests that `npm test` skips and `.ci/run` runs. They're slow, need other programs, or read other projects' data. */
 const LONG = 'test/**/*.long.test.ts';
+const PUBLIC = 'test/**/*.public.test.ts';
 const SHARED = 'test/**/*.shared.test.ts';
 const CLIENT_28 = 'test/harness/conformance-28.long.test.ts';
 
+const tags = Object.entries(TAGS).map(([name, description]) => ({ name, description }));
 const native = nativeModules();
 
 export default defineConfig({
 	plugins: [native, svelte({ configFile: false })],
 	test: {
 		...REPORTING,
+		tags,
+		// `npm run bench -- --against` keeps other versions there, with their tests.
+		exclude: ['test/output/**'],
 		// The timeout is only meant to catch hangs. It's long because a busy machine can be many times slower.
 		testTimeout: 600_000,
 		// Poll for a long time, so that browser tests also pass on a busy machine.
@@ -37,13 +43,14 @@ export default defineConfig({
 		setupFiles: ['test/api-answers/setup.ts', 'test/languages/setup.ts'],
 		projects: [
 			// The browser test leaves a core idle, so `npm test` runs it in parallel with the quick tests.
-			{ plugins: [native], test: { ...IN_BROWSER, name: 'page', include: MAIN_PATHS, maxWorkers: '100%' } },
+			{ plugins: [native], test: { ...IN_BROWSER, name: 'page', include: MAIN_PATHS, tags, maxWorkers: '100%' } },
 			{
 				extends: true,
-				test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: ['test/browser/**', LONG, SHARED] }
+				test: { name: 'quick', include: ['test/**/*.test.ts'], exclude: ['test/browser/**', LONG, PUBLIC, SHARED] }
 			},
 			{ extends: true, test: { name: 'long', include: [LONG], exclude: [CLIENT_28] } },
 			{ extends: true, test: { name: 'client-28', include: [CLIENT_28] } },
+			{ extends: true, test: { name: 'public', include: [PUBLIC] } },
 			{ extends: true, test: { name: 'shared', include: [SHARED] } }
 		]
 	}

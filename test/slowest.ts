@@ -18,7 +18,7 @@ const SLOWEST = [
 	'field/drill.long',
 	'core/swarm/update-grid/update-grid.long',
 	'harness/capped.long',
-	'harness/random-clusters.shared',
+	'harness/random-clusters.long',
 	'browser/loading/offline',
 	'browser/embedding/embed',
 	'browser/authoring/new-language',

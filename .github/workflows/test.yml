@@ -14,25 +14,36 @@ env:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 22, 24]
+        include:
+          - { os: ubuntu-latest, node: 20 }
+          - { os: ubuntu-latest, node: 22 }
+          - { os: ubuntu-latest, node: 26 }
+          - { os: macos-latest, node: 24 }
+          - { os: windows-latest, node: 24 }
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      # macOS has bash 3.2 and no `timeout`. In CI, a test that can't run counts as failed.
+      - if: runner.os == 'macOS'
+        run: brew install bash coreutils
       - run: npm ci
-      # The runner comes with Google Chrome, which the tests find.
+      # Each runner comes with Google Chrome, which the tests find.
       - run: npm test
 
   lint:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 60
+    env:
+      # The checkers keep the whole project's types in memory.
+      NODE_OPTIONS: --max-old-space-size=8192
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -50,12 +61,12 @@ jobs:
       - name: Say what only .ci/run tests
         run: |
           echo "::warning title=Not run here::client-28 needs the docker client 28.2."
-          echo "::warning title=Not run here::shared needs other projects' test data, and so does the check of API responses."
+          echo "::warning title=Not run here::shared needs extracts from other projects' tests, which aren't published."
 
   full:
     name: ${{ matrix.suite }}
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 120
     # As root on Debian, the tests install the programs that they need. The lab also makes namespaces, and mounts overlays in /tmp.
     container:
       image: node:20-bookworm
@@ -63,9 +74,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # test/suites.long.test.ts checks that no file is left out.
+        # test/run/suites.long.test.ts checks that no file is left out.
         suite:
-          - quick browser-main
+          - quick browser-main public
           - long --shard=1/4
           - long --shard=2/4
           - long --shard=3/4
@@ -81,6 +92,8 @@ jobs:
           - lab-shop
     steps:
       - uses: actions/checkout@v7
+      # The image has no package lists.
+      - run: apt-get update
       # The checkout belongs to the runner's user, and a test installs the package from it.
       - run: git config --system --add safe.directory '*'
       - if: startsWith(matrix.suite, 'long') || matrix.suite == 'lab-shop'
@@ -88,4 +101,6 @@ jobs:
         with:
           init-shell: none
       - run: npm ci
+      - if: startsWith(matrix.suite, 'quick') || startsWith(matrix.suite, 'long')
+        run: npm run test:data
       - run: npm run test:full -- ${{ matrix.suite }}

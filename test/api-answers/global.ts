@@ -1,8 +1,8 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestProject } from 'vitest/node';
-import { descriptionFile } from '../harness/api-description/description.ts';
+import { HAS_DESCRIPTION } from '../harness/api-description/description.ts';
 import { describedVersion, judgeOf } from '../harness/api-description/judges.ts';
 import type { Answer } from '../harness/api-description/judge.ts';
 
@@ -47,11 +47,7 @@ function judgeAll(dir: string): void {
 			answers.set(key, answer);
 		}
 	}
-	if (seen === 0) return;
-	if (!existsSync(descriptionFile('1.50'))) {
-		console.log(`answers of engines: ${seen} given, not held against Docker's description, which is in ../shared`);
-		return;
-	}
+	if (seen === 0 || !HAS_DESCRIPTION) return;
 	let held = 0;
 	const operations = new Set<string>();
 	const wrong = new Map<string, string>();

@@ -34,22 +34,35 @@ function saved(name: string, content: string | Buffer): string {
 	return join(folder, name);
 }
 
-test.for(Object.entries(FORMS))('--fix and --diff keep the form: %s', ([name, form]) => {
+test.for(Object.entries(FORMS))('--fix and --diff keep the form: %s', { tags: 'git' }, ([name, form]) => {
 	const after = readStackFiles([saved(name, form(AFTER))]);
 	const path = saved(name, form(BEFORE));
-	symlinkSync(path, `${path}.link`);
-	const files = readStackFiles([`${path}.link`]);
+	const files = readStackFiles([path]);
 	writeStackFiles(files, after);
 	expect(readFileSync(path)).toEqual(form(AFTER));
-	expect([statSync(path).mode & 0o777, lstatSync(`${path}.link`).isSymbolicLink()]).toEqual([0o600, true]);
 
 	const { diff, notes } = diffOf(files, after);
 	if (name.startsWith('UTF-16')) return expect(notes[0]).toContain('Use --fix');
 	expect(notes).toEqual([`apply this diff in ${folder}`]);
 	saved(name, form(BEFORE));
-	execFileSync('git', ['apply'], { cwd: folder, input: diff, stdio: 'pipe' });
+	execFileSync('git', ['-c', 'core.autocrlf=false', 'apply'], { cwd: folder, input: diff, stdio: 'pipe' });
 	expect(readFileSync(path)).toEqual(form(AFTER));
 });
+
+test(
+	"--fix follows a symbolic link and keeps the file's mode, and --diff names the link's target",
+	{ tags: 'unix' },
+	() => {
+		const after = readStackFiles([saved('target', AFTER)]);
+		const path = saved('target', BEFORE);
+		symlinkSync(path, `${path}.link`);
+		const files = readStackFiles([`${path}.link`]);
+		expect(diffOf(files, after)).toEqual(diffOf(readStackFiles([path]), after));
+		writeStackFiles(files, after);
+		expect(readFileSync(path, 'utf8')).toBe(AFTER);
+		expect([statSync(path).mode & 0o777, lstatSync(`${path}.link`).isSymbolicLink()]).toEqual([0o600, true]);
+	}
+);
 
 test('nothing is written if one of the files has changed', () => {
 	const paths = [saved('a', BEFORE), saved('b', BEFORE)];

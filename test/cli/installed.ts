@@ -14,7 +14,8 @@ import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { load } from 'js-yaml';
-import { launchChromium, serveStatic } from '../harness/static-site.ts';
+import { launchBrowser } from '../harness/install/browser.ts';
+import { serveStatic } from '../harness/static-site.ts';
 import { IS_FULL } from '../tiers.ts';
 
 /**
@@ -212,7 +213,7 @@ function checkPages(): void {
 /** What a page in the folder says once its scripts have run. */
 async function textOfPage(name: string): Promise<string> {
 	const served = await serveStatic(folder);
-	const browser = await launchChromium();
+	const browser = await launchBrowser('any');
 	try {
 		const page = await browser.newPage();
 		await page.goto(`${served.origin}/${name}`);

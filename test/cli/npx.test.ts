@@ -17,12 +17,16 @@ it.each([
 	expect([...text.replace('NAME', 'swarmlab').matchAll(DOWNLOADS)]).toHaveLength(count);
 });
 
-it("nothing that we print or document downloads the package by its name: write 'npx --no-install'", () => {
-	const files = execFileSync('git', ['ls-files', '-z'], { encoding: 'utf8' }).split('\0').filter(existsSync);
-	const found = files.flatMap((file) =>
-		[...readFileSync(file, 'utf8').matchAll(DOWNLOADS)].map(([command]) => `${file}: ${command}`)
-	);
-	console.log(`Searched ${files.length} files.`);
-	expect(files).toContain('README.md');
-	expect(found).toEqual([]);
-});
+it(
+	"nothing that we print or document downloads the package by its name: write 'npx --no-install'",
+	{ tags: 'git' },
+	() => {
+		const files = execFileSync('git', ['ls-files', '-z'], { encoding: 'utf8' }).split('\0').filter(existsSync);
+		const found = files.flatMap((file) =>
+			[...readFileSync(file, 'utf8').matchAll(DOWNLOADS)].map(([command]) => `${file}: ${command}`)
+		);
+		console.log(`Searched ${files.length} files.`);
+		expect(files).toContain('README.md');
+		expect(found).toEqual([]);
+	}
+);

@@ -23,12 +23,12 @@ it.each(['package', 'site'])('the %s is only published after the tests have pass
 it.each([
 	[`v${version}`, 0],
 	['v0.0.1', 1]
-])('the version check for the tag %s exits with %d', (tag, code) => {
+])('the version check for the tag %s exits with %d', { tags: 'gnu' }, (tag, code) => {
 	const script = jobs['version']!.steps!.at(-1)!.run!;
 	expect(spawnSync('bash', ['-ec', script], { env: { ...process.env, GITHUB_REF_NAME: tag } }).status).toBe(code);
 });
 
-it("no lesson or guide has a placeholder for the project's address", () => {
+it("no lesson or guide has a placeholder for the project's address", { tags: 'git' }, () => {
 	const pages = execFileSync('git', ['ls-files', '*.md'], { encoding: 'utf8' }).trim().split('\n');
 	expect(pages).toContain('lessons/ship-drill/en.md');
 	expect(pages.filter((page) => /git\+[A-Z<]/.test(readFileSync(page, 'utf8')))).toEqual([]);

@@ -5,7 +5,7 @@ import { pagesWorkflow } from '../../src/cli/site-workflow.ts';
 import { swarmlab } from './swarmlab.ts';
 
 // installed.ts runs the workflow's commands.
-it("passes on a folder's name as it is", () => {
+it("passes on a folder's name as it is", { tags: 'gnu' }, () => {
 	const name = "./it's my 课程 $HOME ${{ x }}";
 	const [, word] = / site (.*) --out/.exec(pagesWorkflow([name]))!;
 	expect(word).not.toContain('${{');

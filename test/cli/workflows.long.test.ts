@@ -1,16 +1,12 @@
-import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+// @module-tag actionlint
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { pagesWorkflow } from '../../src/cli/site-workflow.ts';
+import { ACTIONLINT, provideActionlint } from '../harness/install/actionlint.ts';
 
-const FOLDER = resolve('node_modules/.cache/actionlint');
-const ACTIONLINT = join(FOLDER, 'bin/actionlint');
-
-beforeAll(() => {
-	if (!existsSync(ACTIONLINT))
-		execFileSync('micromamba', ['create', '-q', '-y', '-p', FOLDER, '-c', 'conda-forge', 'actionlint']);
-}, 600_000);
+beforeAll(() => expect(provideActionlint(), 'actionlint is installed').toBe(true), 600_000);
 
 const lint = (input: string) => spawnSync(ACTIONLINT, ['-'], { input, encoding: 'utf8' });
 

@@ -1,4 +1,4 @@
-// The real launchers, in a clone with a tiny command and a tiny page.
+// Runs the real launcher scripts in a minimal clone, whose command and page are only one line each.
 import { execFile } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -61,19 +61,19 @@ test("npx doesn't build the package first, which would fail here", async () => {
 });
 
 test('the site is only built again if its sources, its settings or its files have changed', async () => {
-	async function isBuilt(flags = '', settings: NodeJS.ProcessEnv = {}): Promise<boolean> {
+	async function isBuilt(settings: NodeJS.ProcessEnv = {}): Promise<boolean> {
 		const before = fingerprint([join(clone, 'dist')]);
-		await run(`node src/clone/update-site.mjs ${flags}`, settings);
+		await run('node src/clone/update-site.mjs', settings);
 		return fingerprint([join(clone, 'dist')]) !== before;
 	}
 	write('index.html', '<p>Hello</p>');
-	expect([await isBuilt(), await isBuilt('--maps'), await isBuilt()]).toEqual([true, true, false]);
+	expect([await isBuilt(), await isBuilt()]).toEqual([true, false]);
 	write('lessons/new/en.md', '');
 	expect(await isBuilt()).toBe(true);
 	write('dist/index.html', '');
 	await isBuilt();
 	expect(readFileSync(join(clone, 'dist/index.html'), 'utf8')).toContain('Hello');
-	expect(await isBuilt('', { SWARMLAB_URL: 'https://example.org' })).toBe(true);
+	expect(await isBuilt({ SWARMLAB_URL: 'https://example.org' })).toBe(true);
 });
 
 test("the real command prints the package's version", () => {

@@ -6,6 +6,7 @@ import { beforeAll, describe, expect, inject, test } from 'vitest';
 // Declares the setting that says where API responses are saved.
 import type {} from '../api-answers/global.ts';
 import { compile } from '../../src/clone/compile.mjs';
+import type { Tag } from '../run/tags.ts';
 
 export const CORPUS = 'test/conformance';
 /** Number of runs. A difference only counts if it appears in all of them. */
@@ -70,6 +71,7 @@ async function withoutChance(first: FileResult[], flags: readonly string[]): Pro
 interface Client {
 	/** The reason why this client is unavailable, if it is. */
 	lack: string | undefined;
+	tags?: Tag[];
 	flags: readonly string[];
 	olderEngines: readonly string[];
 	/** The scripts to run. By default, all of them run. */
@@ -77,8 +79,8 @@ interface Client {
 }
 
 /** Defines the tests that compare our client with a real one. They fail if that exact version is missing. */
-export function compareWith(name: string, { lack, flags, olderEngines, only }: Client): void {
-	describe(name, () => {
+export function compareWith(name: string, { lack, tags = [], flags, olderEngines, only }: Client): void {
+	describe(name, { tags }, () => {
 		beforeAll(() => {
 			if (lack) throw new Error(`Not compared. ${lack}`);
 		});

@@ -4,12 +4,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { byTier, SAMPLES } from '../tiers.ts';
 import { compareWith, conformance, CORPUS } from './compare-clients.ts';
-import { CLIENT_29, hasClient29 } from './install/docker-29.ts';
+import { CLIENT_29, hasClient29, NO_CLIENT_29 } from './install/docker-29.ts';
 
 compareWith('the client 29', {
-	lack: hasClient29()
-		? undefined
-		: 'The client 29 is missing. `npx tsx test/harness/install/docker-29.ts` installs it.',
+	lack: hasClient29() ? undefined : NO_CLIENT_29,
+	tags: ['docker-29'],
 	flags: [`--docker=${CLIENT_29}`],
 	olderEngines: byTier(['28.2'], ['1.12.3', '19.03', '28.2']),
 	only: byTier(SAMPLES.client29, undefined)

@@ -1,5 +1,6 @@
 import { parseOptions, type OptionRow, type Options } from '../../src/cli/arguments.ts';
 import { UsageError } from '../../src/cli/usage-error.ts';
+import { HAS_DESCRIPTION, NOT_VALIDATED } from './api-description/description.ts';
 import { fuzzCluster } from './fuzz/cluster/fuzz-cluster.ts';
 import { playCapped } from './fuzz/play-capped.ts';
 
@@ -30,6 +31,7 @@ export const FUZZ_OPTIONS: readonly OptionRow[] = [
 export async function fuzz(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, FUZZ_OPTIONS);
 	const [what = ''] = options.positionals;
+	if (!HAS_DESCRIPTION && (what === 'cluster' || what === 'requests')) console.log(NOT_VALIDATED);
 	if (what === 'cluster') return options.has('bugs') ? seededBugs() : cluster(options);
 	if (what !== 'commands' && what !== 'requests')
 		throw new UsageError(
@@ -71,14 +73,15 @@ function cluster(options: Options): number {
 
 /** Shows that the invariants notice mistakes. */
 async function seededBugs(): Promise<number> {
-	const [{ buildBuggySimulation }, { SEEDED_BUGS }, { hunt, MOST_SEEDS }] = await Promise.all([
+	const [{ buildBuggySimulation }, { SEEDED_BUGS }, { hunt, isFindable, MOST_SEEDS }] = await Promise.all([
 		import('./fuzz/cluster/seeded-bugs/build.ts'),
 		import('./fuzz/cluster/seeded-bugs/bugs.ts'),
 		import('./fuzz/cluster/seeded-bugs/hunt.ts')
 	]);
 	const simulation = await buildBuggySimulation();
+	const bugs = SEEDED_BUGS.filter(isFindable);
 	let missed = 0;
-	for (const bug of SEEDED_BUGS) {
+	for (const bug of bugs) {
 		const found = hunt(simulation, bug);
 		if (!found) missed++;
 		console.log(
@@ -87,8 +90,6 @@ async function seededBugs(): Promise<number> {
 				: `   –  ${bug.name}\n      not found with ${MOST_SEEDS} seeds`
 		);
 	}
-	console.log(
-		`Found ${SEEDED_BUGS.length - missed} of ${SEEDED_BUGS.length} seeded bugs. The number is the first seed that does.`
-	);
+	console.log(`Found ${bugs.length - missed} of ${bugs.length} seeded bugs. The number is the first seed that does.`);
 	return missed > 0 ? 1 : 0;
 }

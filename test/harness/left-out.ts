@@ -8,7 +8,11 @@ import { parseOptions, type OptionRow } from '../../src/cli/arguments.ts';
 
 export const LEFT_OUT_OPTIONS: readonly OptionRow[] = [
 	{ name: 'dir', value: 'DIR', text: 'folder for left-out.md and api-routes.md (default docs)' },
-	{ name: 'api', value: 'FILE', text: "Docker's API description (default ../shared/reference/api/v1.50.yaml)" }
+	{
+		name: 'api',
+		value: 'FILE',
+		text: "Docker's API description (default v1.50.yaml from `npm run test:data` or ../shared)"
+	}
 ];
 
 /** `swarmlab left-out` */

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { installChineseFont } from './install/chromium.ts';
+import { provideChineseFont } from './install/chinese-font.ts';
 import { parseOptions, type OptionRow } from '../../src/cli/arguments.ts';
 import { UsageError } from '../../src/cli/usage-error.ts';
 // For the type of window.swarmlab.
@@ -31,7 +31,7 @@ async function screenshot(argv: readonly string[]): Promise<void> {
 	if (!['both', 'lesson', 'figure'].includes(only)) throw new UsageError(`--only takes lesson or figure, not ${only}`);
 	mkdirSync(out, { recursive: true });
 	// For the language button.
-	installChineseFont();
+	provideChineseFont();
 	const [site, browser] = await Promise.all([serveStatic(dist), launchChromium()]);
 	try {
 		if (only !== 'lesson') {

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { extname, join, normalize } from 'node:path';
-import { chromium, type Browser } from 'playwright';
-import { CHROMIUM_FLAGS, findChromium } from './install/chromium.ts';
+import { extname, join, posix } from 'node:path';
+import type { Browser } from 'playwright';
+import { launchBrowser } from './install/browser.ts';
 
 export const TYPES: Readonly<Record<string, string>> = {
 	'.html': 'text/html; charset=utf-8',
@@ -27,7 +27,7 @@ export interface StaticSite {
 export async function serveStatic(directory: string): Promise<StaticSite> {
 	const requested: string[] = [];
 	const server = createServer((request, response) => {
-		const path = normalize(decodeURIComponent((request.url ?? '/').split('?')[0]!));
+		const path = posix.normalize(decodeURIComponent((request.url ?? '/').split('?')[0]!).replaceAll('\\', '/'));
 		requested.push(path);
 		const file = join(directory, path === '/' ? 'index.html' : path);
 		const type = TYPES[extname(file)];
@@ -42,12 +42,8 @@ export async function serveStatic(directory: string): Promise<StaticSite> {
 	};
 }
 
-/** @throws if this machine has no Chromium */
-export async function launchChromium(): Promise<Browser> {
-	const executablePath = findChromium();
-	if (executablePath === undefined) throw new Error("can't find Chromium. Install it, or set $CHROMIUM to its path.");
-	return chromium.launch({ executablePath, args: [...CHROMIUM_FLAGS] });
-}
+/** @throws if this computer has no browser */
+export const launchChromium = (): Promise<Browser> => launchBrowser('full');
 
 /** tsx uses a helper to keep function names. Functions that we send to a page need it there, too. */
 export const KEEP_NAMES = 'globalThis.__name = (given) => given';

@@ -1,30 +1,30 @@
 import { chromium } from 'playwright';
 import type { TestProject } from 'vitest/node';
-import { CHROMIUM_FLAGS, findHeadlessChromium } from '../../harness/install/chromium.ts';
+import { CHROMIUM_FLAGS, withFirstBrowser } from '../../harness/install/browser.ts';
 import { byTier } from '../../tiers.ts';
 
 declare module 'vitest' {
 	interface ProvidedContext {
-		/** Where the Chromium of all tests listens. */
+		/** WebSocket endpoint of the browser that all test files share. */
 		chromium: string;
 	}
 }
 
-/** Most pages are closed before optimizing their code has paid off, and no core is free to do it on the side. */
+/** Delays V8's optimizing compilers. Most test pages close before optimization pays off, and all cores are busy. */
 const OPTIMIZE_LATER = '--js-flags=--invocation-count-for-maglev=5000 --invocation-count-for-turbofan=30000';
 
-/** Frames are put together in the browser's own process, which saves messages between processes. */
+/** Composites frames in the browser process, which saves messages between processes. */
 const FEWER_PROCESSES = '--in-process-gpu';
 
 /** Without a graphics card, Chromium would emulate one. */
 const NO_GPU = ['--disable-gpu', '--disable-software-rasterizer'];
 export const TEST_FLAGS = [...CHROMIUM_FLAGS, ...NO_GPU, ...byTier([OPTIMIZE_LATER, FEWER_PROCESSES], [])];
 
-/** One Chromium for all files: each connects to it, and has pages of its own. */
+/** Starts one browser for the whole run. Each test file connects to it and opens its own pages. */
 export async function setup(project: TestProject): Promise<() => Promise<void>> {
-	const executablePath = findHeadlessChromium();
-	if (executablePath === undefined) throw new Error('no Chromium: install one, or name it in $CHROMIUM');
-	const server = await chromium.launchServer({ executablePath, args: TEST_FLAGS, host: '127.0.0.1' });
+	const server = await withFirstBrowser('any', (browser) =>
+		chromium.launchServer({ ...browser, args: TEST_FLAGS, host: '127.0.0.1' })
+	);
 	project.provide('chromium', server.wsEndpoint());
 	return () => server.close();
 }

@@ -7,11 +7,13 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { providePrograms } from '../../harness/install/apt-install.ts';
+import { provideDockerClient } from '../../harness/install/docker-client.ts';
 
 const folder = resolve(process.env['SWARMLAB_LAB'] ?? 'test/lab/lab.sh', '..');
 const words = process.argv.slice(2);
 const program = words[0]?.endsWith('.ts') ? words.shift() : undefined;
-/** Its own, in case there's another one. */
+/** The lab's name is unique, so that several labs can run at once. */
 const name = `t${process.pid}`;
 
 const works = (program: string, ...argv: string[]): boolean =>
@@ -22,7 +24,7 @@ function whyNot(): string {
 	if (process.getuid?.() !== 0) return 'only root can start the lab';
 	if (!works('unshare', '--mount', '--net', '--pid', '--fork', 'true'))
 		return 'this computer has no namespaces for the lab';
-	if (!works('sh', '-c', 'command -v dockerd || apt-get install --simulate docker.io'))
+	if (!providePrograms({ dockerd: 'docker.io' }) || !provideDockerClient())
 		return "Debian's package docker.io isn't available";
 	return '';
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { runTopic } from '../../harness/vectors/files.ts';
-import { sharedPath } from '../../ground-truth.ts';
+import { sharedPath } from '../../reference/shared-path.ts';
 
 /** How many there are of each at least: a file that shrank would test less without a word. */
 const TOPICS: readonly (readonly [string, number])[] = [

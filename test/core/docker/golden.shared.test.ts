@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runGoldens } from '../../harness/vectors/docker/golden.ts';
-import { sharedPath } from '../../ground-truth.ts';
+import { sharedPath } from '../../reference/shared-path.ts';
 
 test("docker/cli's golden outputs and formats are ours, from the same inputs", () => {
 	const topics = runGoldens(sharedPath('reference', 'cli-golden'));

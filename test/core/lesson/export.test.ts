@@ -105,7 +105,7 @@ describe('a script', () => {
 		expect(script()).toContain("try mgr1 'cd /tmp\nexport A=1\ndocker service ls | grep -v web'");
 	});
 
-	it('stops when a command fails that worked in the session', () => {
+	it('stops when a command fails that worked in the session', { tags: 'gnu' }, () => {
 		const text = script();
 		const withFailing = (failing: string): number | null => {
 			const stubs = `docker() {

@@ -1,6 +1,8 @@
-import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { load as loadYaml } from 'js-yaml';
+import { InputError } from '../../../src/site/input-error.ts';
+import { publicData } from '../../reference/paths.ts';
 
 /** A Swagger 2.0 schema. */
 export interface SwaggerSchema {
@@ -27,9 +29,12 @@ export interface Description {
 	readonly operations: readonly Operation[];
 }
 
-/** Path of Docker's API description. Like everything that only tests need, it's in ../shared. */
-export const descriptionFile = (version: string): string =>
-	resolve(import.meta.dirname, `../../../../shared/reference/api/v${version}.yaml`);
+export const descriptionFile = (version: string): string => join(publicData('api'), `v${version}.yaml`);
+
+/** False in a plain clone until `npm run test:data` has run. Tests and fuzzers then don't validate API responses. */
+export const HAS_DESCRIPTION = existsSync(descriptionFile('1.50'));
+export const NOT_VALIDATED =
+	"API responses aren't compared with Docker's API description. `npm run test:data` downloads it.";
 
 const METHODS = ['get', 'head', 'post', 'put', 'delete'] as const;
 
@@ -41,7 +46,9 @@ interface SwaggerOperation {
 
 /** Reads one of Docker's Swagger files. */
 export function readDescription(file: string): Description {
-	// js-yaml wants the last bracket of an example further to the right than Docker writes it.
+	if (!existsSync(file))
+		throw new InputError(`can't find ${file}. \`npm run test:data\` downloads Docker's API description.`);
+	// Docker doesn't indent the closing brackets of its examples far enough for js-yaml.
 	const text = readFileSync(file, 'utf8').replace(/^ *[}\]]$/gm, '  $&');
 	const document = loadYaml(text) as {
 		info: { version: string };

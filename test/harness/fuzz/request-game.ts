@@ -1,6 +1,7 @@
 import { eraOf } from '../../../src/core/era/eras.ts';
 import type { ApiRequest, ApiResponse } from '../../../src/core/api/wire/http.ts';
 import type { Rng } from '../../../src/core/sim/rng.ts';
+import { HAS_DESCRIPTION } from '../api-description/description.ts';
 import { describedVersion, judgeOf } from '../api-description/judges.ts';
 import { telltale } from './findings.ts';
 import { randomRequest } from './requests.ts';
@@ -84,7 +85,7 @@ export class RequestGame extends StageGame<ApiRequest> {
 		if (found !== undefined) return found;
 		const prefixed = /^\/v(\d[\d.]*)(\/[^?]*)/.exec(full);
 		const version = prefixed?.[1] ?? apiVersion;
-		if (stream || describedVersion(version) === undefined) return undefined;
+		if (stream || !HAS_DESCRIPTION || describedVersion(version) === undefined) return undefined;
 		const path = prefixed?.[2] ?? full.split('?')[0]!;
 		const { isDescribed, violations } = judgeOf(version).judge({ method, path, status, body });
 		if (isDescribed) this.held++;

@@ -1,21 +1,10 @@
-// Finds the real docker client, which tests compare with ours, and python3, which controls the client's clock.
-// When run as a program, installs Debian's packages if they're missing and we're root.
+// Finds or installs a real docker client, which tests compare with ours.
 import { execFileSync } from 'node:child_process';
-import { pathToFileURL } from 'node:url';
 import { aptInstall } from './apt-install.ts';
 
-function hasPython(): boolean {
-	try {
-		execFileSync('python3', ['--version'], { stdio: 'ignore' });
-		return true;
-	} catch {
-		return false;
-	}
-}
-
 /**
- * @param program its path, or its name on the PATH
- * @returns what a docker client says about itself, such as '28.2.2' and 'e6534b4'; undefined if there is none
+ * @param program the client's path, or its name on the PATH
+ * @returns the client's version and commit, such as '28.2.2' and 'e6534b4'; undefined if it isn't installed
  */
 export function dockerClient(program = 'docker'): { version: string; commit: string } | undefined {
 	try {
@@ -27,28 +16,13 @@ export function dockerClient(program = 'docker'): { version: string; commit: str
 	}
 }
 
-/** Neither Debian nor conda-forge has this version, so it's never installed. @returns undefined if it's on the PATH */
+/** Returns an error message unless the client 28.2 is on the PATH. Neither Debian nor conda-forge has that version. */
 export function lackOfClient28(): string | undefined {
 	const version = dockerClient()?.version ?? 'none';
 	return version.startsWith('28.2.') ? undefined : `It needs the docker client 28.2 on the PATH, which has ${version}.`;
 }
 
-if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
-	// Debian 13 has a package for the client. In Debian 12, it's part of the engine's package, which we don't start.
-	if (!dockerClient()) aptInstall('docker client', ['docker-cli', 'docker.io']);
-	const version = dockerClient()?.version;
-	if (!version) {
-		console.error(
-			'The tests need a real docker client to compare with. Install one (on Debian: apt-get install docker-cli, or docker.io).'
-		);
-		process.exit(1);
-	}
-	if (!hasPython()) aptInstall('python3', ['python3']);
-	if (!hasPython()) {
-		console.error(
-			'The tests need python3 to control the clock of the real docker client. Install it (on Debian: apt-get install python3).'
-		);
-		process.exit(1);
-	}
-	console.log(`docker client: ${version}`);
+export function provideDockerClient(): boolean {
+	// Debian 13 has a package for the client. In Debian 12, the client is part of the engine's package.
+	return dockerClient() !== undefined || aptInstall('a docker client', ['docker-cli', 'docker.io']);
 }

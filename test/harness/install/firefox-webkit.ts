@@ -1,20 +1,15 @@
-// Finds Firefox and WebKitGTK, which the tests use besides Chromium. When run as a program, installs
-// Debian's packages if something's missing and we're root.
-import { readdirSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+// Finds or installs Firefox and WebKitGTK, which the tests use besides Chromium.
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import which from 'which';
 import { aptInstall } from './apt-install.ts';
-import { isProgram } from './is-program.ts';
 
-/** @returns path of the first program that's on the PATH */
-function onPath(...names: string[]): string | undefined {
-	const folders = (process.env.PATH ?? '').split(delimiter);
-	return names.flatMap((name) => folders.map((folder) => join(folder, name))).find(isProgram);
-}
+const onPath = (name: string | undefined): string | undefined =>
+	name ? (which.sync(name, { nothrow: true }) ?? undefined) : undefined;
 
-/** @returns path of a Firefox: $FIREFOX, else the one on the PATH */
+/** Returns $FIREFOX, or else the Firefox on the PATH. */
 export function findFirefox(): string | undefined {
-	return isProgram(process.env.FIREFOX) ? process.env.FIREFOX : onPath('firefox-esr', 'firefox');
+	return onPath(process.env['FIREFOX']) ?? onPath('firefox-esr') ?? onPath('firefox');
 }
 
 /** WebKitGTK's driver, its small browser, and the X server that gives it a screen. */
@@ -23,7 +18,7 @@ export function findWebKit(): { driver: string; browser: string; xvfb: string } 
 	const xvfb = onPath('Xvfb');
 	const browser = libraryFolders()
 		.flatMap((folder) => ['webkit2gtk-4.1', 'webkitgtk-6.0'].map((name) => join(folder, name, 'MiniBrowser')))
-		.find(isProgram);
+		.find(existsSync);
 	return driver && browser && xvfb ? { driver, browser, xvfb } : undefined;
 }
 
@@ -38,21 +33,13 @@ function libraryFolders(): string[] {
 	}
 }
 
-/** There's no WebKitGTK for other systems. */
+/** WebKitGTK is only available on Linux. */
 export const hasWebKit = process.platform === 'linux';
 
-if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
-	const missing = (): string[] => [
+export function provideFirefoxAndWebKit(): boolean {
+	const missing = [
 		...(findFirefox() ? [] : ['firefox-esr']),
 		...(findWebKit() || !hasWebKit ? [] : ['webkit2gtk-driver', 'xvfb'])
 	];
-	if (missing().length > 0) aptInstall('Firefox or WebKitGTK', [missing()]);
-	const packages = missing();
-	if (packages.length > 0) {
-		console.error(
-			`The browser tests need Firefox${hasWebKit ? ' and WebKitGTK' : ''}. Install what's missing (on Debian: apt-get install ${packages.join(' ')}). If Firefox isn't on your PATH, set $FIREFOX to its path.`
-		);
-		process.exit(1);
-	}
-	console.log(`Firefox: ${findFirefox()}\nWebKitGTK: ${findWebKit()?.browser ?? "none: it's only there for Linux"}`);
+	return missing.length === 0 || aptInstall(missing.join(', '), [missing]);
 }

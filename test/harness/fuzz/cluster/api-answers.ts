@@ -1,5 +1,6 @@
 import type { ResponseHook } from '../../../../src/core/api/response-hook.ts';
 import type { ApiRequest, ApiResponse } from '../../../../src/core/api/wire/http.ts';
+import { HAS_DESCRIPTION } from '../../api-description/description.ts';
 import { describedVersion, judgeOf } from '../../api-description/judges.ts';
 import { shapeOf } from '../../api-description/shape.ts';
 import type { Findings } from './invariants.ts';
@@ -24,7 +25,7 @@ export function listenToAnswers(findings: Findings): ResponseHook {
 function whatIsWrong(request: ApiRequest, { status, body }: ApiResponse, engineVersion: string): string | undefined {
 	const { method } = request;
 	const [, version = engineVersion, path = ''] = /^(?:\/v(\d[\d.]*))?(\/[^?]*)/.exec(request.path) ?? [];
-	if (describedVersion(version) === undefined) return undefined;
+	if (!HAS_DESCRIPTION || describedVersion(version) === undefined) return undefined;
 	// What stands in a place of the path says nothing about the response, but what follows does.
 	const route = path.replace(/^(\/\w+\/)(?!json$|create$|prune$|get$|df$|init$).+?(\/\w+)?$/, '$1*$2');
 	const key = `${version} ${method} ${route} ${status} ${shapeOf(body)}`;

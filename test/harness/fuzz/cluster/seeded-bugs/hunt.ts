@@ -1,3 +1,4 @@
+import { HAS_DESCRIPTION } from '../../../api-description/description.ts';
 import type { Problem } from '../invariants.ts';
 import type { BuggySimulation } from './build.ts';
 import type { SeededBug } from './bugs.ts';
@@ -29,3 +30,7 @@ export function hunt(simulation: BuggySimulation, bug: SeededBug, first: readonl
 	}
 	return undefined;
 }
+
+/** False for a bug that only Docker's API description would reveal, if that hasn't been downloaded. */
+export const isFindable = ({ breaks }: SeededBug): boolean =>
+	HAS_DESCRIPTION || breaks.some((invariant) => invariant !== 'every API response is valid');

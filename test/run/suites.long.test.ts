@@ -1,15 +1,14 @@
-// Every test runs somewhere, and one that didn't run doesn't count as passed.
+// Checks that every test file belongs to a suite, and that a test that didn't run never counts as passed.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { load } from 'js-yaml';
 import { expect, test } from 'vitest';
-import { SAMPLES } from './tiers.ts';
-import { SUITES } from './suites.ts';
+import { SAMPLES } from '../tiers.ts';
+import { QUICK_PROJECTS, SUITES } from './suites.ts';
 
 const workflow = readFileSync('.github/workflows/test.yml', 'utf8');
 const { jobs } = load(workflow) as { jobs: { full: { strategy: { matrix: { suite: string[] } } } } };
-const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: { test: string } };
 
 function listed(config: string): { file: string; projectName: string }[] {
 	const words = ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly', `--config=${config}`, '--json'];
@@ -19,14 +18,14 @@ function listed(config: string): { file: string; projectName: string }[] {
 
 test('`.ci/run` runs every test file exactly once', () => {
 	const suites = Object.values(SUITES).filter(({ isOnlyInFull }) => !isOnlyInFull);
-	const commands = [scripts.test, ...suites.flatMap(({ vitest = [] }) => vitest)].join(' ');
+	const commands = [...Object.values(QUICK_PROJECTS), ...suites.flatMap(({ vitest = [] }) => vitest)].join(' ');
 	const projects = [...commands.matchAll(/--project[ =](\S+)/g)].map(([, name]) => name);
 	const run = ['vitest.config.ts', 'test/browser/vitest.config.ts']
 		.flatMap(listed)
 		.filter(({ projectName }) => projects.includes(projectName));
 	const files = ['src', 'test']
 		.flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => join(folder, file)))
-		.filter((file) => file.endsWith('.test.ts'));
+		.filter((file) => file.endsWith('.test.ts') && !file.startsWith(join('test', 'output')));
 	console.log(`${files.length} test files in ${projects.length} projects`);
 	expect(run.map(({ file }) => relative('.', file)).sort()).toEqual(files.sort());
 	expect(workflow).toContain('- run: npm test\n');
@@ -62,14 +61,35 @@ test('the samples name lessons and scripts that exist', () => {
 });
 
 test.each([
-	['client-28', 1, /0 of 1 suites passed.*\nNot run: client-28\. It needs .*client 28\.2/],
+	['client-28', 1, /0 of 1 suites passed[^]*\nNot run: .*\n {2}That needs the docker client 28\.2/],
 	['lab', 1, /0 of 1 suites passed/],
 	['nosuch', 2, /no suite called nosuch/]
 ])("without any programs, %s doesn't pass", (name, code, message) => {
-	const { status, stdout, stderr } = spawnSync(process.execPath, ['--import=tsx', 'test/full.ts', name], {
+	const { status, stdout, stderr } = spawnSync(process.execPath, ['--import=tsx', 'test/run/full.ts', name], {
 		encoding: 'utf8',
 		env: { ...process.env, PATH: '/nonexistent' }
 	});
 	expect(stdout + stderr).toMatch(message);
+	expect(status).toBe(code);
+});
+
+test.each([
+	['', 0],
+	['true', 1]
+])('without bash and git, `npm test` runs the other tests and lists the rest: CI=%j exits with %i', (CI, code) => {
+	const { status, stdout } = spawnSync(process.execPath, ['--import=tsx', 'test/run/quick.ts', 'cli/release'], {
+		encoding: 'utf8',
+		env: {
+			...process.env,
+			CI,
+			PATH: '/nonexistent',
+			SWARMLAB_DIST: 'dist',
+			NO_COLOR: '1',
+			// This folder can't be created, so Playwright finds no browser of its own and can't download one.
+			PLAYWRIGHT_BROWSERS_PATH: resolve('package.json/browsers')
+		}
+	});
+	expect(stdout).toContain('2 passed | 3 skipped');
+	expect(stdout).toMatch(/Not run: the tests that run git[^]*Not run: .*shell scripts\.\n.*brew install bash/);
 	expect(status).toBe(code);
 });

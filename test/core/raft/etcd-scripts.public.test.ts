@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { renderResults, runDirectory } from '../../harness/raft-scripts/run-directory.ts';
-import { sharedPath } from '../../ground-truth.ts';
+import { publicData } from '../../reference/paths.ts';
 
 /** It has testdata/, quorum/ and confchange/ of etcd/raft v3.6.0. */
-const ETCD = sharedPath('reference/raft');
+const ETCD = publicData('raft');
 
 /** What SwarmKit's use of Raft touches, by etcd's file names (README of the scripts, §5). */
 const NEEDED = [

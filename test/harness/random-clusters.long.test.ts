@@ -8,11 +8,12 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { HAS_DESCRIPTION } from './api-description/description.ts';
 import { problemText } from './fuzz/cluster/invariants.ts';
 import { deedText } from './fuzz/cluster/plan.ts';
 import { buildBuggySimulation, withSwitch, type BuggySimulation } from './fuzz/cluster/seeded-bugs/build.ts';
 import { SEEDED_BUGS } from './fuzz/cluster/seeded-bugs/bugs.ts';
-import { hunt } from './fuzz/cluster/seeded-bugs/hunt.ts';
+import { hunt, isFindable } from './fuzz/cluster/seeded-bugs/hunt.ts';
 import { byTier } from '../tiers.ts';
 
 const [FIRST, LAST] = (process.env['SEEDS'] ?? byTier('1-45', '1-300')).split('-').map(Number) as [number, number];
@@ -51,7 +52,8 @@ test('clusters keep their promises whatever happens to them, and get to where th
 		`seeds ${FIRST}-${LAST}: ${tally.toString()}${replays} replays, ${Math.round((used.user + used.system) / 1e6)} s of processor time`
 	);
 	expect(failures.join('\n')).toBe('');
-	if (LAST - FIRST >= 299) expect(tally.missing(), 'never tried or never checked').toEqual([]);
+	const uncheckable = HAS_DESCRIPTION ? [] : ['every API response is valid'];
+	if (LAST - FIRST >= 299) expect(tally.missing(), 'never tried or never checked').toEqual(uncheckable);
 });
 
 /** What random clusters once found, made as short as possible. */
@@ -63,10 +65,11 @@ test.each(readdirSync(FOUND).filter((name) => name.endsWith('.json')))('once fou
 });
 
 describe('seeded bugs', () => {
+	const bugs = SEEDED_BUGS.filter(isFindable);
 	let tried = 0;
-	afterAll(() => console.log(`${SEEDED_BUGS.length} seeded bugs, found with ${tried} clusters`));
+	afterAll(() => console.log(`${bugs.length} of ${SEEDED_BUGS.length} seeded bugs, found with ${tried} clusters`));
 
-	test.each(SEEDED_BUGS)('$name', (bug) => {
+	test.each(bugs)('$name', (bug) => {
 		const found = hunt(simulation, bug, [bug.seed]);
 		expect(found, 'not found').toBeDefined();
 		tried += found!.tried;

@@ -1,0 +1,29 @@
+// `npm test -- [VITEST OPTION…]` runs the quick tests and one lesson in a browser. It leaves out the tests that this computer
+// can't run, and lists them at the end. With CI=true, that's a failure.
+import { spawnSync } from 'node:child_process';
+import { HAS_DESCRIPTION, NOT_VALIDATED } from '../harness/api-description/description.ts';
+import { NEEDS, provideAll } from './needs.ts';
+import { describeGaps, isAcceptable, type Gap } from './not-run.ts';
+import { QUICK_PROJECTS, SUITES, VITEST } from './suites.ts';
+import { TAGS, withoutTags } from './tags.ts';
+
+// SWARMLAB_DIST names a site that's already built.
+if (!process.env['SWARMLAB_DIST'] && !NEEDS.site.provide()) process.exit(1);
+const tags = SUITES['quick']!.tags!;
+const missing = await provideAll(['browser', ...tags]);
+const skipped = tags.filter((tag) => missing.has(tag));
+const gaps: Gap[] = skipped.map((need) => ({ tests: TAGS[need], need }));
+const projects = [QUICK_PROJECTS.inNode];
+if (missing.has('browser')) gaps.push({ tests: 'the lesson in a browser', need: 'browser' });
+else projects.push(QUICK_PROJECTS.inBrowser);
+
+const args = [...VITEST, ...projects, ...withoutTags(skipped), ...process.argv.slice(2)];
+process.exitCode = spawnSync(process.execPath, args, { stdio: 'inherit' }).status ?? 1;
+
+if (!HAS_DESCRIPTION) console.log(NOT_VALIDATED);
+process.stdout.write(describeGaps(gaps));
+const isCi = !['', '0', 'false'].includes(process.env['CI'] ?? '');
+if (!gaps.every((gap) => isAcceptable(gap, isCi ? 'none' : 'all'))) {
+	console.log('Failed: all tests must run when CI is set.');
+	process.exitCode = 1;
+}
