@@ -1,6 +1,6 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import supportedBrowsers from 'browserslist-to-esbuild';
-import { defineConfig } from 'vite';
+import { defineConfig, normalizePath } from 'vite';
 import { compressedCopies } from './src/build/compressed-copies.ts';
 import { coursePlugins } from './src/build/course.ts';
 import { earlyScript } from './src/build/early-script.ts';
@@ -15,12 +15,16 @@ import { staticPages } from './src/build/static-pages.ts';
 
 /** Defines named chunks. Each gets the matching modules and their imports, unless an earlier chunk already has them. */
 const chunks = (files: Readonly<Record<string, RegExp>>) => ({
-	groups: Object.entries(files).map(([name, test]) => ({ name, test }))
+	groups: Object.entries(files).map(([name, { source }]) => ({
+		name,
+		// On Windows, module IDs can have backslashes.
+		test: new RegExp(source.replaceAll('\\/', '[\\\\/]'))
+	}))
 });
 
 /** Returns a chunk name prefix such as `texts-zh-CN-`, because all languages use the same file names. */
 function languageOf(module: string | null): string {
-	const [, tag] = /\/languages\/([^/]+)\/[^/]+$/.exec(module ?? '') ?? [];
+	const [, tag] = /\/languages\/([^/]+)\/[^/]+$/.exec(normalizePath(module ?? '')) ?? [];
 	return tag === undefined ? '' : `texts-${tag}-`;
 }
 

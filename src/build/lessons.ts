@@ -43,7 +43,9 @@ export function lessons(folder: string): Plugin {
 				}, next);
 			});
 		},
-		async handleHotUpdate({ file, server }) {
+		async handleHotUpdate({ file: id, server }) {
+			// Vite uses forward slashes here, even on Windows.
+			const file = resolve(id);
 			if (!file.startsWith(root)) return undefined;
 			await sleep(SAVE_DEBOUNCE_MS);
 			cached = undefined;

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { extname, join, normalize } from 'node:path';
+import { extname, join, posix } from 'node:path';
 import { InputError } from './input-error.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -35,7 +35,9 @@ export async function serveFolder(
 	intercept: (path: string, response: ServerResponse) => boolean = () => false
 ): Promise<{ address: string; server: Server }> {
 	const server = createServer((request, response) => {
-		const path = normalize(pathOf(request.url ?? '/').replace(/\/$/, '/index.html')).replace(/^[\\/]+/, '');
+		// Treat backslashes as separators, as Windows would, so that `..\` can't leave the folder.
+		const requested = pathOf(request.url ?? '/').replaceAll('\\', '/');
+		const path = posix.normalize(requested.replace(/\/$/, '/index.html')).replace(/^\//, '');
 		// Disable caching, so that authors always see their latest edits.
 		response.setHeader('cache-control', 'no-cache');
 		try {
