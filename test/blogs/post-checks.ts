@@ -117,8 +117,12 @@ export const POST_CHECKS: readonly Check[] = [
 		title: "Swarmlab loads before the theme's scripts",
 		needs: 'routerReady',
 		async run(visit) {
-			// The buttons may wait for the theme, so the theme can't wait for the buttons.
-			const loaded = visit.page.waitForResponse('**/embed-post.js').then(() => visit.page.waitForTimeout(1500));
+			await visit.page.clock.install();
+			// Hold back the theme's scripts until Swarmlab has tried to place its buttons, which may only appear after hydration.
+			const loaded = visit.page.waitForResponse('**/embed-post.js').then(async () => {
+				await visit.page.evaluate(`customElements.get('swarm-lab').post.then(() => {})`);
+				await visit.page.clock.runFor(1500);
+			});
 			await visit.page.route(
 				({ pathname }) => /^\/assets\/.*\.js$/.test(pathname),
 				(route) => loaded.then(() => route.fallback())

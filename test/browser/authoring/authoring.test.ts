@@ -83,7 +83,7 @@ describe('an author', () => {
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('A better wording');
 		expect(await page.locator('.goals li').textContent()).not.toContain('reached');
 
-		// Editors empty a file before they write it.
+		// Editors truncate a file before they write it. The pause is part of that input: the test passes with any length.
 		writeFileSync(file, '');
 		await sleep(30);
 		write('gaol: A slip');

@@ -11,7 +11,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { playClass } from '../../cli/class/play-class.ts';
 import { startClass } from '../../cli/class/running.ts';
 import { axe, enterTerminal, prompted, shows, typeLine, useSite } from '../support/site.ts';
-import { WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
+import { WAIT_TIMEOUT_MS, waitForPage, throttled } from '../support/waits.ts';
 import { TEST_FLAGS } from '../support/chromium.ts';
 
 const site = useSite().withoutMotion();
@@ -27,7 +27,7 @@ it('a teacher follows two learners over plain http, brings them to a step, and l
 	const argv = ['lessons/first-swarm', 'lessons/access-mesh', '--file', file, '--address', 'room.test'];
 	// Under this name, loopback is as insecure for the browser as a laptop in the room.
 	const args = [...TEST_FLAGS, '--no-proxy-server', '--host-resolver-rules=MAP room.test 127.0.0.1'];
-	const browser = await chromium.launch({ executablePath: findHeadlessChromium()!, args });
+	const browser = throttled(await chromium.launch({ executablePath: findHeadlessChromium()!, args }));
 	let server = await startClass(...argv, '--name', 'Networks');
 	onTestFinished(async () => {
 		await browser.close();

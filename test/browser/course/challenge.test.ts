@@ -2,6 +2,8 @@ import { expect, it } from 'vitest';
 import { page as words } from '../../../src/languages/en/page.ts';
 import { testing } from '../../../src/languages/en/testing.ts';
 import { axe, useSite } from '../support/site.ts';
+import { waitForFrames } from '../support/waits.ts';
+import { trackWorkerCalls } from '../support/worker.ts';
 
 const site = useSite().withoutMotion();
 
@@ -75,6 +77,7 @@ it("gives no tick for a solution that's undone while it's being tested", async (
 		window.swarmlab.speed(10);
 		await window.swarmlab.run('sleep 30', { node: 'mgr1' });
 	});
+	const stepTests = await trackWorkerCalls(page, 'testStep');
 	// A script in the page can't be too late, however fast the test is.
 	const undone = page.evaluate(async (running) => {
 		await new Promise<void>((resolve) => {
@@ -89,7 +92,10 @@ it("gives no tick for a solution that's undone while it's being tested", async (
 	const redo = page.getByRole('button', { name: words.timeMachine.redo, exact: true });
 	await redo.waitFor();
 	await goals.getByText(testing.later).waitFor();
-	await page.waitForTimeout(3000);
+	await stepTests.settled();
+	// The worker answers in order, so a wrongly recorded pass would arrive before this hash.
+	await page.evaluate(() => window.swarmlab.hash());
+	await waitForFrames(page);
 	expect(await finished.count()).toBe(0);
 	await redo.click();
 	await finished.waitFor();

@@ -182,12 +182,12 @@ describe('Next', () => {
 		}
 		const next = page.locator('#lesson footer .next');
 		await next.click({ trial: true });
-		// Both taps in the page, so that a slow test can't stretch the time between them.
-		await next.evaluate(async (button: HTMLElement) => {
-			button.click();
-			await new Promise((resolve) => setTimeout(resolve, 250));
-			button.click();
-		});
+		await page.clock.install({ time: 0 });
+		await page.clock.pauseAt(3_600_000);
+		await next.dispatchEvent('click');
+		await page.clock.runFor(250);
+		await next.dispatchEvent('click');
+		await page.clock.resume();
 		await next.click({ trial: true });
 		expect(await page.locator('#lesson .progress').textContent()).toContain(en.step.of(2, 6));
 	});

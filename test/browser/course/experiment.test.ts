@@ -135,6 +135,7 @@ describe('the experiments of the lesson on managers', () => {
 		await page.keyboard.press('Enter');
 		await expect.poll(async () => (await table(page)).worlds).toBeGreaterThan(1);
 		expect(await isFocused(button)).toBe(true);
+		const workers = page.workers().length;
 		await page.keyboard.press('Enter');
 		await expect.poll(() => told(page)).toMatch(/stopped after \d+ of 40 /);
 		const { rows, worlds } = await table(page);
@@ -145,7 +146,8 @@ describe('the experiments of the lesson on managers', () => {
 			if (cells.length > 1) expect(measured, rows[i]![0]).toEqual(cells);
 			else expect(measured, rows[i]![0]).toEqual(['–', '0']);
 		});
-		await page.waitForTimeout(500);
+		// No more results can arrive once the experiment's worker has ended.
+		await expect.poll(() => page.workers().length).toBeLessThan(workers);
 		expect((await table(page)).worlds).toBe(worlds);
 		console.log(`experiments: ${10 + 20 + worlds} worlds in the browser as in Node`);
 	});

@@ -11,7 +11,7 @@ import { figure as en } from '../../../src/languages/en/figure.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
 import { axe, shows, textOf, useSite } from '../support/site.ts';
-import { waitForPage } from '../support/waits.ts';
+import { waitForPage, waitForFrames } from '../support/waits.ts';
 
 /** Figures as readers use them, here in an author's own lesson. */
 const FOLDER = 'test/testdata/lessons/with-figures';
@@ -73,10 +73,15 @@ it('plays once by itself, silently and at one height, and only while it can be s
 	});
 	await reaches(figure, 'playing');
 	await figure.evaluate((element) => (element.style.translate = '0 300vh'));
+	await waitForFrames(page);
+	// The fake clock restarts `performance.now`, which must not go backwards.
+	const elapsed = await page.evaluate(() => Math.ceil(performance.now()));
+	await page.clock.install();
+	await page.clock.fastForward(elapsed);
 	await expect
 		.poll(async () => {
 			const clock = await text(figure, '.clock');
-			await page.waitForTimeout(700);
+			await page.clock.runFor(700);
 			return clock === (await text(figure, '.clock'));
 		})
 		.toBe(true);

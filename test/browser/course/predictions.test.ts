@@ -3,7 +3,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { Learner } from '../lessons/learner.ts';
 import { axe, isFocused, tabTo, useSite } from '../support/site.ts';
 import { PHONE } from '../support/touch.ts';
-import { waitForAnimations } from '../support/waits.ts';
+import { waitForAnimations, waitForLayout } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 const STEP = '#/lesson/deep-dive-managers/leader';
@@ -60,8 +60,7 @@ it("on a phone, a new question doesn't scroll past a command that comes before i
 	for (const card of [cards.nth(0), cards.nth(1)]) {
 		for (const button of ['> .body', '.below button']) {
 			await card.locator(button).tap();
-			// The layout changes over several frames, and nothing marks the last one.
-			await page.waitForTimeout(500);
+			await waitForLayout(page);
 		}
 	}
 	await page.locator('#lesson .ask').waitFor();

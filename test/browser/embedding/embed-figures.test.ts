@@ -9,7 +9,7 @@ import { figure as zh } from '../../../src/languages/zh-CN/figure.ts';
 import { serveStatic } from '../../harness/static-site.ts';
 import { NONCE, serveBlog, serveLab, type Served } from '../blog/blog.ts';
 import { DIST, isComplaint, OUTPUT, textOf } from '../support/site.ts';
-import { WAIT_TIMEOUT_MS } from '../support/waits.ts';
+import { WAIT_TIMEOUT_MS, throttled } from '../support/waits.ts';
 
 /** Figures in a blog with a strict policy. Unless a test says otherwise, their host sends no CORS headers. */
 const SCRIPT = `<script async src="LAB/embed.js" nonce="${NONCE}"></script>`;
@@ -22,7 +22,7 @@ let complaints: string[];
 
 beforeAll(async () => {
 	lab = await serveStatic(DIST);
-	browser = await chromium.connect(inject('chromium'));
+	browser = throttled(await chromium.connect(inject('chromium')));
 });
 afterEach(async () => {
 	for (const context of browser.contexts()) await context.close();

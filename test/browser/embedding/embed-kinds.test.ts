@@ -9,7 +9,7 @@ import { incident } from '../../../src/languages/en/incident.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
 import { serveBlog, type Served } from '../blog/blog.ts';
 import { DIST, OUTPUT } from '../support/site.ts';
-import { WAIT_TIMEOUT_MS } from '../support/waits.ts';
+import { WAIT_TIMEOUT_MS, throttled } from '../support/waits.ts';
 
 /** Everything that can be embedded, from a host that sends no CORS headers. */
 const SCRIPT = '<script async src="LAB/embed.js"></script>';
@@ -20,7 +20,7 @@ let errors: string[];
 
 beforeAll(async () => {
 	lab = await serveStatic(DIST);
-	browser = await chromium.connect(inject('chromium'));
+	browser = throttled(await chromium.connect(inject('chromium')));
 });
 afterEach(async () => {
 	for (const context of browser.contexts()) await context.close();

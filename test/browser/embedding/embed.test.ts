@@ -8,7 +8,7 @@ import { NONCE, serveBlog, serveLab, type Served } from '../blog/blog.ts';
 import { startFirefox } from '../engines/firefox.ts';
 import type { Visitor } from '../engines/visitor.ts';
 import { axe, DIST, isComplaint, OUTPUT } from '../support/site.ts';
-import { waitForMachines } from '../support/waits.ts';
+import { waitForMachines, throttled } from '../support/waits.ts';
 import { browsers } from '../engines/browsers.ts';
 import { connectToChromium, LITTLE_MOTION } from '../support/shared-browser.ts';
 import { byTier } from '../../tiers.ts';
@@ -91,7 +91,7 @@ beforeAll(async () => {
 	writeFileSync(join(folder, 'storage.html'), STORAGE);
 	lab = await serveLab(folder);
 	blog = await serveBlog(lab.origin, POSTS);
-	browser = await connectToChromium(LITTLE_MOTION);
+	browser = throttled(await connectToChromium(LITTLE_MOTION));
 });
 afterEach(async () => {
 	for (const context of browser.contexts()) await context.close();

@@ -5,7 +5,7 @@ import { World } from '../../../src/common/eager-world.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { serveBlog, serveLab, type Served } from '../blog/blog.ts';
 import { BUGS, faultySite } from '../support/faulty-site.ts';
-import { waitForMachines } from '../support/waits.ts';
+import { waitForMachines, throttled } from '../support/waits.ts';
 import { connectToChromium, LITTLE_MOTION } from '../support/shared-browser.ts';
 
 /** All labs of a page share one worker, and each of them behaves as if it were alone. */
@@ -26,7 +26,7 @@ let page: Page;
 beforeAll(async () => {
 	lab = await serveLab(copySite());
 	blog = await serveBlog(lab.origin, POSTS);
-	browser = await connectToChromium(LITTLE_MOTION);
+	browser = throttled(await connectToChromium(LITTLE_MOTION));
 	system = await browser.newBrowserCDPSession();
 });
 afterEach(async () => {

@@ -6,6 +6,7 @@ import { collisions, textPositions } from '../blog/post-layout.ts';
 import { ALL_BROWSERS } from '../engines/browsers.ts';
 import { connectToChromium, LITTLE_MOTION } from '../support/shared-browser.ts';
 import { axe, DIST, isComplaint } from '../support/site.ts';
+import { throttled } from '../support/waits.ts';
 
 /** A runnable post, in a blog with another origin and the documented policy. */
 const SCRIPT = '<script async src="LAB/embed.js"></script>';
@@ -44,7 +45,7 @@ let complaints: string[];
 beforeAll(async () => {
 	lab = await serveLab(DIST);
 	blog = await serveBlog(lab.origin, POSTS);
-	browser = await connectToChromium(LITTLE_MOTION);
+	browser = throttled(await connectToChromium(LITTLE_MOTION));
 });
 afterEach(async () => {
 	for (const context of browser.contexts()) await context.close();
@@ -65,7 +66,6 @@ async function open(post: keyof typeof POSTS, width = 1440, prepare?: () => Prom
 	await page.goto(`${blog.origin}/${post}`, { waitUntil: 'domcontentloaded' });
 }
 
-const SLOW = { timeout: 30_000 };
 const bars = (): Locator => page.locator('swarm-lab-run');
 /** Playwright lists what's in shadow roots last, so the file's bar isn't counted here. */
 const commandBars = (): Locator => bars().filter({ hasNotText: /Save|保存/ });
@@ -133,7 +133,7 @@ it('runs a post on one cluster beside the text, for a reader who starts in the m
 	await expect.poll(() => hasFocus(page.getByRole('button', { name: 'Run those first' }))).toBe(true);
 	const before = await boxOf(page.locator('#scale'));
 	await page.keyboard.press('Enter');
-	await expect.poll(() => status(1), SLOW).toBe('Ran on alpha');
+	await expect.poll(() => status(1)).toBe('Ran on alpha');
 	expect(await page.locator('.announcement').textContent()).toBe('Ran on alpha');
 	expect(await output('docker service inspect -f "{{.Spec.Mode.Replicated.Replicas}}" web; head -1 compose.yaml')).toBe(
 		'3\nservices:\n'
@@ -153,14 +153,14 @@ it('runs a post on one cluster beside the text, for a reader who starts in the m
 	await page.getByRole('button', { name: 'Show the cluster' }).click();
 
 	await button(2).click();
-	await expect.poll(() => status(2), SLOW).toBe('Failed on worker1');
+	await expect.poll(() => status(2)).toBe('Failed on worker1');
 	await commandBars().nth(2).getByLabel('Choose a machine').selectOption('alpha');
 	expect(await button(2).textContent()).toBe('Run on alpha');
 	await button(2).click();
-	await expect.poll(() => status(2), SLOW).toBe('Ran on alpha');
+	await expect.poll(() => status(2)).toBe('Ran on alpha');
 	expect(await button(0).textContent()).toBe('Run again');
 	await button(0).click();
-	await expect.poll(() => status(0), SLOW).toBe('Failed on alpha');
+	await expect.poll(() => status(0)).toBe('Failed on alpha');
 	expect(complaints).toEqual([]);
 	expect(await axe(page)).toEqual([]);
 
@@ -191,11 +191,11 @@ it("keeps the page's last block above the sheet, and offers earlier blocks only 
 	await page.evaluate(() => document.querySelectorAll('details ~ *').forEach((element) => element.remove()));
 	await button(3).click();
 	await page.getByRole('button', { name: 'Only this one' }).click();
-	await expect.poll(() => status(3), SLOW).toBe('Ran on alpha');
+	await expect.poll(() => status(3)).toBe('Ran on alpha');
 	expect((await boxOf(button(3))).bottom).toBeLessThan((await boxOf(page.locator('.dock'))).top);
 	expect((await boxOf(page.locator('details pre'))).top).toBeGreaterThan(50);
 	await button(1).click();
-	await expect.poll(() => status(1), SLOW).toBe('Failed on alpha');
+	await expect.poll(() => status(1)).toBe('Failed on alpha');
 	expect(await status(0)).toBe('');
 	expect(await output('cat /tmp/setup')).toBe('once\n');
 	await page.setViewportSize({ width: 1024, height: 800 });
@@ -280,12 +280,12 @@ for (const [name, start] of byTier([], ALL_BROWSERS.slice(1)))
 			visitor.ask(() => [...document.querySelectorAll('swarm-lab-run')].map((bar) => bar.getAttribute('data-state')));
 		try {
 			await visitor.open(`${blog.origin}/tag`);
-			await expect.poll(states, SLOW).toHaveLength(4);
+			await expect.poll(states).toHaveLength(4);
 			await visitor.ask(() =>
 				document.querySelectorAll('swarm-lab-run')[1]!.shadowRoot!.querySelector('button')!.focus()
 			);
 			await visitor.type('\n\n');
-			await expect.poll(states, SLOW).toEqual(['done', 'done', 'idle', 'idle']);
+			await expect.poll(states).toEqual(['done', 'done', 'idle', 'idle']);
 		} finally {
 			await visitor.close();
 		}

@@ -1,10 +1,11 @@
 import { chromium, type Page } from 'playwright';
 import { inject } from 'vitest';
 import type { Visitor } from './visitor.ts';
+import { throttled } from '../support/waits.ts';
 
 /** A fresh profile in the Chromium that all tests share. */
 export async function startChromium(): Promise<Visitor> {
-	const browser = await chromium.connect(inject('chromium'));
+	const browser = throttled(await chromium.connect(inject('chromium')));
 	const page: Page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
 	return {
 		open: async (url) => void (await page.goto(url)),

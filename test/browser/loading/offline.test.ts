@@ -13,7 +13,7 @@ import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
 import { writeFileList } from '../../../src/site/file-list.ts';
 import { serveFolder, mimeTypeOf } from '../../../src/site/file-server.ts';
 import { DIST, enterTerminal, OUTPUT, prompted, shows, typeLine } from '../support/site.ts';
-import { WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
+import { WAIT_TIMEOUT_MS, waitForPage, throttled } from '../support/waits.ts';
 import { chooseLanguage, fromMenu } from '../support/workspace.ts';
 import { browsers } from '../engines/browsers.ts';
 import { readLessons } from '../../../src/site/read-lessons.ts';
@@ -43,7 +43,7 @@ beforeAll(async () => {
 	const { lessons, course } = readLessons(LESSONS.map((id) => `lessons/${id}`));
 	writeSite(smallSite, lessons, course);
 	shortenFileList(smallSite);
-	browser = await chromium.connect(inject('chromium'));
+	browser = throttled(await chromium.connect(inject('chromium')));
 });
 afterAll(async () => {
 	await browser.close();

@@ -4,6 +4,7 @@ import { chromium } from 'playwright';
 import { expect, it } from 'vitest';
 import { CHROMIUM_FLAGS, findChromium } from '../../harness/install/chromium.ts';
 import { serveSite } from '../support/site.ts';
+import { throttled } from '../support/waits.ts';
 
 /** Browsers keep a page that was left, unless something on it forbids that. */
 const site = serveSite();
@@ -21,12 +22,14 @@ it('is there again at once after Back, with its machines', async () => {
 		});
 	}).listen(0, '127.0.0.1');
 	await new Promise((listening) => usual.once('listening', listening));
-	const browser = await chromium.launch({
-		executablePath: findChromium()!,
-		args: [...CHROMIUM_FLAGS],
-		// Playwright switches it off.
-		ignoreDefaultArgs: ['--disable-back-forward-cache']
-	});
+	const browser = throttled(
+		await chromium.launch({
+			executablePath: findChromium()!,
+			args: [...CHROMIUM_FLAGS],
+			// Playwright switches it off.
+			ignoreDefaultArgs: ['--disable-back-forward-cache']
+		})
+	);
 	try {
 		const page = await browser.newPage();
 		await page.goto(`http://127.0.0.1:${(usual.address() as AddressInfo).port}/${HASH}`);

@@ -2,7 +2,7 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { seenBy } from '../../../src/languages/en/cluster/seen-by.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
-import { waitForPage } from '../support/waits.ts';
+import { waitForPage, waitForFrames } from '../support/waits.ts';
 import { axe, enterTerminal, isFocused, screen, startSandbox, tabTo, useSite } from '../support/site.ts';
 import { chooseLanguage, fromMenu, fromMore, openExtra } from '../support/workspace.ts';
 import { widthsFor } from '../support/looks.ts';
@@ -322,7 +322,9 @@ describe('reduced motion', () => {
 		await page.evaluate(() => window.swarmlab.fault('stop leader'));
 		await enterTerminal(page, 'mgr2');
 		const seen = new Set<string>();
-		for (let i = 0; i < 60; i++) {
+		// Sample the animations during the six virtual seconds after the fault.
+		const now = (): Promise<number> => page.evaluate(() => window.swarmlab.now);
+		for (const end = (await now()) + 6000; (await now()) < end;) {
 			const running = await page.evaluate(() =>
 				document
 					.getAnimations()
@@ -333,7 +335,7 @@ describe('reduced motion', () => {
 					)
 			);
 			for (const one of running) seen.add(one);
-			await page.waitForTimeout(100);
+			await waitForFrames(page);
 		}
 		expect([...seen]).toEqual([]);
 		expect(await page.locator('.xterm-cursor-blink').count()).toBe(0);

@@ -53,7 +53,7 @@ it(`throws nothing in ${ACTIONS} random actions with SEED=${SEED}`, { timeout: 3
 		await user.act();
 		const count = actions.length;
 		const isLast = count === ACTIONS;
-		if (isLast) await page.waitForTimeout(1000);
+		if (isLast) await user.finish();
 		const apology = isLast || count % 3 === 0 ? await apologyOn(page) : undefined;
 		for (const fault of [...site.complaints.splice(0), ...(apology ? [`shown: ${apology}`] : [])]) {
 			if (faults.has(fault) || UNUSED_PRELOAD.test(fault)) continue;

@@ -5,6 +5,8 @@ import { editor as zh } from '../../../src/languages/zh-CN/editor.ts';
 import { page as zhPage } from '../../../src/languages/zh-CN/page.ts';
 import { axe, enterTerminal, shows, textOf, typeLine, useSite } from '../support/site.ts';
 import { chooseLanguage, openExtra } from '../support/workspace.ts';
+import { waitForFrames } from '../support/waits.ts';
+import { trackWorkerCalls } from '../support/worker.ts';
 
 const site = useSite().withoutMotion();
 const LESSON = '#/lesson/first-swarm/scale';
@@ -44,7 +46,11 @@ describe('the editor', () => {
 		// Esc and Tab leave it, also if Esc has something else to do, and however long the next key takes.
 		await keyboard.press('Shift+ArrowLeft');
 		await keyboard.press('Escape');
-		await page.waitForTimeout(2100);
+		// By default, CodeMirror only lets Tab leave within two seconds of Esc.
+		await page.evaluate(() => {
+			const now = Date.now.bind(Date);
+			Date.now = () => now() + 2100;
+		});
 		await keyboard.press('Tab');
 		expect(await page.locator('#editor .cm-content:focus').count()).toBe(0);
 
@@ -94,6 +100,7 @@ describe('the editor', () => {
 		let release = (): void => {};
 		const held = new Promise<void>((resolve) => (release = resolve));
 		await page.context().route('**/sim-check-*.js', (route) => held.then(() => route.continue()));
+		const checks = await trackWorkerCalls(page, 'checkStack');
 		const checker = page.context().waitForEvent('request', (request) => request.url().includes('/sim-check-'));
 		await printed(page, `echo '${STACK}' > compose.yaml`);
 		await enterTerminal(page, 'mgr1');
@@ -103,8 +110,8 @@ describe('the editor', () => {
 		await chooseLanguage(page, 'zh-CN');
 		await page.locator('#lesson article[lang=zh-CN]').waitFor();
 		release();
-		// A result that's discarded leaves nothing to wait for.
-		await page.waitForTimeout(1000);
+		await checks.settled();
+		await waitForFrames(page);
 		expect(site.complaints).toEqual([]);
 	});
 

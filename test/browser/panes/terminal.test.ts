@@ -2,6 +2,7 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { enterTerminal, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
+import { waitVirtual } from '../support/waits.ts';
 
 /** The terminal as fingers know it: interrupts, pastes, completion, history, wide characters. */
 const site = useSite().withoutMotion();
@@ -41,7 +42,7 @@ describe('Ctrl-C', () => {
 	it('ends a loop that never waits', async () => {
 		const page = await atPrompt();
 		await typeLine(page, 'while true; do :; done');
-		await page.waitForTimeout(700);
+		await waitVirtual(page, 700);
 		await interrupt(page);
 		await typeLine(page, 'echo alive');
 		await shows(page, 'pi6', /^alive$/m);
@@ -51,7 +52,7 @@ describe('Ctrl-C', () => {
 		const page = await atPrompt();
 		await typeLine(page, 'yes swarm');
 		await expect.poll(() => screen(page, 'pi6')).toMatch(/swarm\nswarm\nswarm/);
-		await page.waitForTimeout(1500);
+		await waitVirtual(page, 1500);
 		await interrupt(page);
 		await typeLine(page, 'clear');
 		await typeLine(page, 'echo alive');
@@ -62,7 +63,8 @@ describe('Ctrl-C', () => {
 		const page = await atPrompt();
 		await page.evaluate(() => window.swarmlab.speed(100));
 		await typeLine(page, 'yes swarm');
-		await page.waitForTimeout(1000);
+		await shows(page, 'pi6', /swarm\nswarm\nswarm/);
+		await waitVirtual(page, 1000);
 		await interrupt(page);
 	});
 

@@ -10,6 +10,7 @@ import type { Recording } from '../../../src/core/world/recording.ts';
 import { KEEP_NAMES, launchChromium, serveStatic } from '../../harness/static-site.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { SITUATIONS, type Situation } from './situations.ts';
+import { waitForAnimations, waitForLayout } from '../support/waits.ts';
 
 const SYMPTOM_MS = 30_000;
 const READING_MS = 10_000;
@@ -80,7 +81,9 @@ try {
 		if (learnerStartIndex(recording.inputs) >= 0)
 			await page.waitForSelector('#clues[aria-busy=false]', { state: 'attached' });
 		// What has changed is outlined for two seconds.
-		await page.waitForTimeout(2500);
+		await waitForLayout(page);
+		await page.waitForSelector('#diagram .changed', { state: 'detached' });
+		await waitForAnimations(page);
 		// A name would give the answer away.
 		const path = join(folder, `${String(i + 1).padStart(2, '0')}.png`);
 		await page.locator('#diagram').screenshot({ path });

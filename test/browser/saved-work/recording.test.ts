@@ -5,9 +5,10 @@ import { readRecording, type Recording } from '../../../src/core/world/recording
 import { World } from '../../../src/common/eager-world.ts';
 import { writeProgressFile } from '../../../src/classroom/progress/progress-file.ts';
 import { OLD_ENCODINGS, WAYS } from '../../saved-ways.ts';
-import { waitVirtual, pauseClock } from '../support/waits.ts';
+import { waitVirtual, pauseClock, waitForLayout, waitForFrames } from '../support/waits.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, textOf, typeLine, useSite } from '../support/site.ts';
 import { fromMenu } from '../support/workspace.ts';
+import { advanceWorkerClock } from '../support/worker.ts';
 
 /** Recordings as files: what was saved lives again to the byte, and a bad file changes nothing. */
 const site = useSite().withoutMotion();
@@ -22,7 +23,8 @@ async function moment(page: Page): Promise<{ recording: Recording; hash: string 
 	const look = () => page.evaluate(() => Promise.all([window.swarmlab.recording(), window.swarmlab.hash()]));
 	for (;;) {
 		const [recording, hash] = await look();
-		await page.waitForTimeout(500);
+		await waitForLayout(page);
+		await advanceWorkerClock(page, 500);
 		const [later, laterHash] = await look();
 		// A diagram that grows resizes the terminal, and drawing its prompt again takes virtual time.
 		if (later.inputs.slice(recording.inputs.length).some(({ type }) => type === 'size')) continue;
@@ -90,7 +92,11 @@ describe('a saved recording', () => {
 		});
 		await openFile(other, 'saved.json', JSON.stringify(recording));
 		await paused;
-		await other.waitForTimeout(1000);
+		// `recording` waits until the replay has finished.
+		const { end } = await other.evaluate(() => window.swarmlab.recording());
+		// Redrawing a resized terminal's prompt may still take a few virtual ms.
+		expect(await advanceWorkerClock(other, 1000)).toBeLessThan(end + 100);
+		await waitForFrames(other);
 		expect(await other.locator('#time, .time-tools').first().getAttribute('data-playing')).toBe('false');
 	});
 

@@ -3,8 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { sandbox as sandboxWords } from '../../../src/languages/en/sandbox.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, tabTo, typeLine, useSite } from '../support/site.ts';
-import { pauseClock, waitForPage, waitVirtual } from '../support/waits.ts';
+import { pauseClock, waitForPage, waitVirtual, waitForFrames, waitForLayout } from '../support/waits.ts';
 import { fromMenu } from '../support/workspace.ts';
+import { advanceWorkerClock, trackWorkerCalls } from '../support/worker.ts';
 
 /** Nobody loses work: whatever was on the page is there again after a reload, and in a page that's opened later. */
 const site = useSite().withoutMotion();
@@ -69,8 +70,8 @@ describe('a sandbox', () => {
 		await page.evaluate(() => window.swarmlab.type('docker service create -d --name web --limit-memory 64M redis\r'));
 		await requested;
 		await page.evaluate(() => window.swarmlab.type('docker service scale -d web=2\r'));
-		// A slow line.
-		await page.waitForTimeout(500);
+		// Simulate a download that takes half a second.
+		await advanceWorkerClock(page, 500);
 		arrive();
 		await shows(page, 'mgr1', 'web scaled to 2');
 		await waitVirtual(page, 1500);
@@ -122,7 +123,7 @@ describe('a lesson', () => {
 		await typeLine(page, 'docker info | grep Nodes');
 		await shows(page, 'laptop', 'Nodes: 3');
 		await page.locator('#lesson .scroll').evaluate((place) => (place.scrollTop = 30));
-		await page.waitForTimeout(300);
+		await waitForFrames(page);
 		await reload(page);
 		await shows(page, 'laptop', 'Nodes: 3');
 		await expect.poll(() => page.locator('#lesson .scroll').evaluate((place) => place.scrollTop)).toBe(30);
@@ -157,6 +158,7 @@ describe('a lesson', () => {
 
 	it('does not throw back whoever leaves while it loads, and a link to a lost step leads to the nearest', async () => {
 		const page = await site.open('#/contents');
+		const starts = await trackWorkerCalls(page, 'start');
 		await page.evaluate(() => {
 			location.hash = '#/lesson/deep-dive-managers/flapping';
 		});
@@ -165,7 +167,8 @@ describe('a lesson', () => {
 			location.hash = '#/sandbox';
 		});
 		await page.waitForSelector('.go .button');
-		await page.waitForTimeout(3000);
+		await starts.settled();
+		await waitForLayout(page);
 		expect(page.url()).toMatch(/#\/sandbox$/);
 		await page.evaluate(() => (location.hash = '#/lesson/pi-swarm-mode/versoin'));
 		await expect.poll(() => title(page)).toBe('Check the Docker version');

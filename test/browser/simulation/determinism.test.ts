@@ -102,17 +102,15 @@ function liveInNode(recording: Recording, followed: Lesson | undefined): Life {
 
 /**
  * Starts the shipped worker on its own, by the ways the page speaks to it (src/app/simulation/worker/protocol.ts).
- * @param before the same run in Node: the worker's messages take a while to arrive, so this waits for as many
  */
 async function liveInChromium(
 	page: Page,
 	worker: string,
 	recording: Recording,
-	withLesson: Lesson | undefined,
-	before: Life
+	withLesson: Lesson | undefined
 ): Promise<Life> {
 	const { hash, told, printed } = await page.evaluate(
-		async ([url, what, given, events, printedBytes]) => {
+		async ([url, what, given]) => {
 			const worker = new Worker(url, { type: 'module' });
 			const { port1, port2 } = new MessageChannel();
 			const told: string[] = [];
@@ -153,15 +151,18 @@ async function liveInChromium(
 			await call('start', [{ recording: what, ...(given && { lesson: given }), playing: false, speed: 1 }]);
 			await call('pause', []);
 			const hash = (await call('hash', [])) as string;
-			const rest = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 200));
-			const bytes = (): number => [...printed].reduce((sum, [name, text]) => sum + name.length + 1 + text.length, 0);
-			for (let i = 0; i < 150 && (told.length < events || bytes() < printedBytes); i++) await rest();
-			// If there are more than in Node, they arrive now.
-			await rest();
+			// Pausing has flushed all events and output. The port keeps messages in order, so the pong arrives after them.
+			await new Promise<void>((resolve) => {
+				port1.addEventListener(
+					'message',
+					({ data }: MessageEvent<{ type: string }>) => data.type === 'pong' && resolve()
+				);
+				port1.postMessage({ type: 'ping' });
+			});
 			worker.terminate();
 			return { hash, told, printed: [...printed] };
 		},
-		[worker, recording, withLesson, before.events, before.printedBytes] as const
+		[worker, recording, withLesson] as const
 	);
 	const prints = printed.sort(([a], [b]) => (a < b ? -1 : 1)).map(([name, text]) => `${name}\n${text}`);
 	return {
@@ -259,7 +260,7 @@ describe('the same seed and inputs', () => {
 		await pageOfItsOwn();
 		const recording = make();
 		const lives: Life[] = [liveInNode(recording, given), liveInNode(recording, given)];
-		for (let i = 0; i < 2; i++) lives.push(await liveInChromium(page, worker, recording, given, lives[0]!));
+		for (let i = 0; i < 2; i++) lives.push(await liveInChromium(page, worker, recording, given));
 		const first = lives[0]!;
 		console.log(
 			`${name}: ${recording.inputs.length} inputs, ${recording.end} virtual ms; ${lives.length} lives compared: hash ${first.hash}, ` +

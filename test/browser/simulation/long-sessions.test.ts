@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { axe, enterTerminal, shows, typeLine, useSite } from '../support/site.ts';
 import { PHONE } from '../support/touch.ts';
 import { waitForPage } from '../support/waits.ts';
+import { trackWorkerCalls } from '../support/worker.ts';
 
 const site = useSite().withoutMotion();
 const LESSON = '#/lesson/first-swarm';
@@ -97,9 +98,11 @@ it('rests in a hidden tab and without input, and goes on with a pointer, a key o
 		[10, () => page.keyboard.press('Shift').then(hide)],
 		[2, () => page.evaluate(() => window.swarmlab.run('docker version'))]
 	];
+	const changes = await trackWorkerCalls(page, 'setAttended');
 	for (const [minutes, wake] of cases) {
+		const before = await changes.count();
 		await page.clock.fastForward((minutes - 1) * 60_000);
-		await page.waitForTimeout(200);
+		expect(await changes.count()).toBe(before);
 		await becomes(false);
 		await page.clock.fastForward(60_000);
 		await becomes(true);

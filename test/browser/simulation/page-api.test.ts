@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { pauseClock } from '../support/waits.ts';
 import { shows, startSandbox, useSite } from '../support/site.ts';
 import { openExtra } from '../support/workspace.ts';
+import { advanceWorkerClock } from '../support/worker.ts';
 
 /** window.swarmlab: every documented call, on the real simulation. */
 const site = useSite().withoutMotion();
@@ -66,7 +67,7 @@ describe('window.swarmlab', () => {
 		const page = await site.open();
 		await pauseClock(page);
 		const then = await page.evaluate(() => window.swarmlab.now);
-		await page.waitForTimeout(400);
+		expect(await advanceWorkerClock(page, 400)).toBe(then);
 		expect(await page.evaluate(() => window.swarmlab.now)).toBe(then);
 		await page.evaluate(() => {
 			window.swarmlab.speed(50);

@@ -4,6 +4,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { waitVirtual, pauseClock } from '../support/waits.ts';
 import { enterTerminal, prompted, shows, startSandbox, typeLine, useSite } from '../support/site.ts';
 import { openExtra } from '../support/workspace.ts';
+import { advanceWorkerClock } from '../support/worker.ts';
 
 /** The time bar: the one clock that can be stopped, stepped and made faster, and the story it shows. */
 const site = useSite();
@@ -26,7 +27,7 @@ describe('the clock', () => {
 		await enterTerminal(page, 'mgr1');
 		await page.keyboard.type('echo typed while');
 		await shows(page, 'mgr1', /echo typed while$/);
-		await page.waitForTimeout(700);
+		expect(await advanceWorkerClock(page, 700)).toBe(then);
 		expect(await now(page)).toBe(then);
 		await page.getByRole('button', { name: 'Play' }).click();
 		await expect.poll(() => now(page)).toBeGreaterThan(then + 200);

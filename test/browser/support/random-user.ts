@@ -3,7 +3,7 @@ import type { Page } from 'playwright';
 import { Rng } from '../../core/raft/rng.ts';
 import { COURSE } from '../../lessons/course.ts';
 import { textOf } from './site.ts';
-import { waitForPage } from './waits.ts';
+import { waitForPage, waitForFrames, waitForLayout } from './waits.ts';
 
 const LESSONS = [...new Set(COURSE.files.map(({ id }) => id))];
 const PAGES = ['', 'sandbox', 'sandbox', 'sandbox/run', 'sandbox/run', 'contents', 'drill', 'cheat-sheet', 'class'];
@@ -111,8 +111,19 @@ export class RandomUser {
 		} catch (error) {
 			if (!NEW_DOCUMENT.test(String(error))) throw error;
 		}
+		// The pauses are part of the random input. No check depends on their length.
 		const pause = rng.chance(0.05) ? 700 : 20;
 		if (this.burst === 0) await delay(pause);
+	}
+
+	/** Waits until the page has reacted to the last action, which may have loaded a new document. */
+	async finish(): Promise<void> {
+		try {
+			await waitForLayout(this.page);
+		} catch (error) {
+			if (!NEW_DOCUMENT.test(String(error))) throw error;
+			await this.page.waitForLoadState();
+		}
 	}
 
 	private async click(button: 'left' | 'right'): Promise<void> {
@@ -166,7 +177,7 @@ export class RandomUser {
 	private async print(): Promise<void> {
 		this.actions.push('print');
 		await this.page.emulateMedia({ media: 'print' });
-		await delay(200);
+		await waitForFrames(this.page);
 		await this.page.emulateMedia({ media: null });
 	}
 
@@ -180,7 +191,7 @@ export class RandomUser {
 	private async settle(): Promise<void> {
 		const { page } = this;
 		if (this.burst > 0) return;
-		await delay(150);
+		await waitForFrames(page).catch(() => {});
 		await Promise.race([waitForPage(page).catch(() => {}), delay(PATIENCE_MS)]);
 	}
 }

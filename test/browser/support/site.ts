@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, expect, type TestContext } from 'vitest
 // What window.swarmlab is, for all tests of the page.
 import type {} from '../../../src/app/api/window-swarmlab.ts';
 import { serveStatic, type StaticSite } from '../../harness/static-site.ts';
-import { waitForPanes, waitForPage, throttle, waitForAnimations } from './waits.ts';
+import { waitForPanes, waitForPage, throttled, waitForAnimations } from './waits.ts';
 import { IS_FULL } from '../../tiers.ts';
 import { connectToChromium, LITTLE_MOTION, type Motion } from './shared-browser.ts';
 
@@ -65,7 +65,6 @@ export class Site {
 		// Otherwise, each page would store the whole site (../loading/offline.test.ts).
 		await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
 		const page = await context.newPage();
-		await throttle(page);
 		page.on('console', (message) => {
 			if (isComplaint(message)) complaints.push(`console: ${message.text()}`);
 		});
@@ -113,7 +112,7 @@ export function serveSite(prepare: () => Promise<string> | string = builtSite): 
 	const site = new Site();
 	beforeAll(async () => {
 		site.served = await serveStatic(await prepare());
-		site.browser = await connectToChromium(site.reducedMotion);
+		site.browser = throttled(await connectToChromium(site.reducedMotion));
 	}, BUILD_TIMEOUT_MS);
 	afterAll(async () => {
 		await site.browser?.close();

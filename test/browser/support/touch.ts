@@ -9,15 +9,16 @@ export interface Point {
 export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 export const TABLET = { viewport: { width: 1024, height: 768 }, hasTouch: true, isMobile: true };
 
+/** A drag is backdated by this much, so that the finger seems to rest at the end. A fling would swallow the next tap. */
+const REST_MS = 150;
+
 /** A finger goes along these points without leaving the screen in between. */
 export async function dragFinger(page: Page, first: Point, ...others: Point[]): Promise<void> {
 	const devtools = await page.context().newCDPSession(page);
-	const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', touchPoints: Point[]) =>
-		devtools.send('Input.dispatchTouchEvent', { type, touchPoints });
-	await send('touchStart', [first]);
-	for (const point of others) await send('touchMove', [point]);
-	// It rests before it's lifted. Otherwise, the browser takes the next tap for one that stops the movement.
-	await page.waitForTimeout(150);
+	const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', touchPoints: Point[], ageMs = 0) =>
+		devtools.send('Input.dispatchTouchEvent', { type, touchPoints, timestamp: (Date.now() - ageMs) / 1000 });
+	await send('touchStart', [first], REST_MS);
+	for (const point of others) await send('touchMove', [point], REST_MS);
 	await send('touchMove', [others.at(-1) ?? first]);
 	await send('touchEnd', []);
 	await devtools.detach();

@@ -1,4 +1,4 @@
-import type { Frame, Page } from 'playwright';
+import type { Browser, Frame, Page } from 'playwright';
 
 /**
  * What to wait for before a test reads the page or presses a key. Anything that depends on the simulation's worker, on fonts
@@ -7,6 +7,8 @@ import type { Frame, Page } from 'playwright';
 
 /** The longest that tests wait for anything. It's no performance goal, only a way to end a test that hangs. */
 export const WAIT_TIMEOUT_MS = Number(process.env['WAIT_MS'] ?? 90_000);
+
+const SLOWDOWN = Number(process.env['SLOW'] ?? 1);
 
 /** Waits until a page or an embedded lab has its machines. */
 export async function waitForMachines(page: Page | Frame): Promise<void> {
@@ -50,10 +52,33 @@ export async function listenTo(page: Page, selector: string): Promise<() => Prom
 	return () => texts.jsonValue();
 }
 
+/** Waits for two animation frames, by which time pending scroll events and observer callbacks have been delivered. */
+export async function waitForFrames(page: Page): Promise<void> {
+	await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+}
+
+/** A pane is resized in several steps, with a debounce of up to four frames between them. */
+const STABLE_FRAMES = 12;
+
+/** Waits until the panes have stopped moving, resizing and scrolling. */
+export async function waitForLayout(page: Page): Promise<void> {
+	await page.evaluate(async (frames) => {
+		for (let stable = 0, previous = ''; stable < frames;) {
+			await new Promise(requestAnimationFrame);
+			const panes = [...document.querySelectorAll('#lesson .scroll, #diagram, #terminal, .xterm-screen')];
+			const layout = JSON.stringify(
+				panes.map((pane) => [pane.getBoundingClientRect(), pane.scrollTop, pane.scrollHeight])
+			);
+			stable = layout === previous ? stable + 1 : 0;
+			previous = layout;
+		}
+	}, STABLE_FRAMES);
+}
+
 /** Waits until the page has reacted to a new size or theme, and all animations have ended. */
 export async function waitForAnimations(page: Page): Promise<void> {
 	// The page learns about the change in the next frame and draws it in the one after.
-	await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+	await waitForFrames(page);
 	await page.waitForFunction(() => {
 		const isRunning = ({ playState, effect }: Animation): boolean =>
 			playState === 'running' && effect?.getComputedTiming().iterations !== Infinity;
@@ -75,10 +100,23 @@ export async function waitVirtual(page: Page, ms: number): Promise<void> {
 	await page.waitForFunction((at) => window.swarmlab.now >= at, end);
 }
 
-/** Slows the page down by the factor in $SLOW, to find tests that depend on a fast machine. */
-export async function throttle(page: Page): Promise<void> {
-	const rate = Number(process.env['SLOW'] ?? 1);
-	if (rate === 1) return;
-	const devtools = await page.context().newCDPSession(page);
-	await devtools.send('Emulation.setCPUThrottlingRate', { rate });
+/**
+ * Slows down every page that the browser opens by the factor in $SLOW, to find tests that depend on a fast machine. Chromium
+ * only throttles a page's main thread, not its workers.
+ */
+export function throttled(browser: Browser): Browser {
+	if (SLOWDOWN === 1) return browser;
+	const newContext = browser.newContext.bind(browser);
+	browser.newContext = async (options) => {
+		const context = await newContext(options);
+		const newPage = context.newPage.bind(context);
+		context.newPage = async () => {
+			const page = await newPage();
+			const devtools = await context.newCDPSession(page);
+			await devtools.send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN });
+			return page;
+		};
+		return context;
+	};
+	return browser;
 }
