@@ -7,7 +7,7 @@ import type { Generator } from './generators.ts';
 import { sourceOf, TITLES, type Post } from './posts.ts';
 import { readRecipe, type Variant } from './recipes.ts';
 
-/** @returns what the program has printed @throws if it fails */
+/** Runs a program and returns its output. Throws if it fails. */
 function run(cwd: string, program: string, ...args: string[]): string {
 	const env = { ...process.env, PATH: join(cwd, 'node_modules/.bin') + delimiter + process.env.PATH };
 	const { status, stdout, stderr, error } = spawnSync(program, args, { cwd, env, encoding: 'utf8' });
@@ -33,7 +33,7 @@ export function install({ name, packages, command: [program] }: Generator, folde
 		if (!found) throw new Error(`Install ${name} first. On Debian: apt-get install ${packages.apt.join(' ')}`);
 		return found;
 	}
-	// Hexo only takes a folder for a blog if its package.json has the key "hexo".
+	// Hexo only recognizes a folder as a blog if its package.json has the key "hexo".
 	const manifest = JSON.stringify({ private: true, hexo: {}, dependencies: packages.npm });
 	const installed = join(folder, 'node_modules/.installed');
 	if (!existsSync(installed) || readFileSync(installed, 'utf8') !== manifest) {

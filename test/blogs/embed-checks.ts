@@ -32,7 +32,7 @@ async function ownFigure(visit: Visit): Promise<void> {
 	await frame.getByText('Running: 9').first().waitFor();
 }
 
-/** What each button adds to the terminal. Each block needs the one before it. */
+/** The output that each Run button adds to the terminal. Each block depends on the previous one. */
 const OUTPUTS = [/web\s+replicated/, /web scaled to 4/, /web\.4/, /service rm web\s+web\n[^]*service ls\s+ID/];
 
 async function runButtons(visit: Visit, count = OUTPUTS.length): Promise<void> {

@@ -8,7 +8,7 @@ import { GENERATORS } from './generators.ts';
 import { fixtureOf, markdownOf } from './posts.ts';
 import { blocksIn, POST_TAG, readRecipe } from './recipes.ts';
 
-/** Generators split the text into other parts, so the blocks' indexes are left out. */
+/** Returns a post's plan without the blocks' indexes, which differ because each generator splits the text differently. */
 function planOf(file: string, text: string): { blocks: unknown[] } {
 	const plan = planPost(readPost(file, text).parts);
 	return { ...plan, blocks: plan.blocks.map((block) => ({ ...block, part: undefined })) };
@@ -43,7 +43,7 @@ describe.each(GENERATORS)('$name', (generator) => {
 	});
 });
 
-it("the recipes' lessons and figures are those that we build", () => {
+it('the recipes only embed lessons and figures that the test blogs build', () => {
 	const blocks = blocksIn('Lessons and figures');
 	expect(blocks).toHaveLength(4);
 	for (const { content } of blocks) expect(markdownOf('embeds')).toContain(content);

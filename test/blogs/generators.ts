@@ -1,15 +1,15 @@
-// The six blogs as they are before a recipe is applied: default settings, a dark switch where there's one, and short addresses.
+// The six generators' base configurations: default settings, a dark mode switch if the theme has one, and short URLs.
 import { join } from 'node:path';
 import type { Variant } from './recipes.ts';
 
 export interface Generator {
-	/** Its heading in docs/blog-recipes.md. */
+	/** The generator's heading in docs/blog-recipes.md. */
 	name: string;
 	/** Debian's packages, or npm's with their versions. */
 	packages: { apt: string[] } | { npm: Record<string, string> };
 	/** Builds the blog into `out`. */
 	command: [program: string, ...args: string[]];
-	/** The configuration, with the recipe's lines. */
+	/** Returns the configuration files, including the recipe's settings. */
 	files(settings: string, variant: Variant): Record<string, string>;
 	postFile(post: string): string;
 	/** Writes a code block with line numbers. */

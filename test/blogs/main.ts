@@ -21,7 +21,7 @@ const FAILS = 'FAILS';
 const { values: options, positionals: names } = parseArgs({
 	allowPositionals: true,
 	options: {
-		// Inside the project, the generators would find our packages and settings.
+		// Build outside the project, or the generators would pick up our packages and settings.
 		work: { type: 'string', default: join(homedir(), '.cache/swarmlab-blogs') },
 		'no-build': { type: 'boolean' }
 	}
@@ -110,7 +110,7 @@ const checks = chosen(CHECKS);
 const columns = [['Check', ...checks.map(({ id, title }) => `${id}: ${title}`)]];
 const browser = await chromium.launch({
 	executablePath,
-	// Themes also open connections ahead of their requests.
+	// Block DNS lookups too, because themes preconnect to other hosts.
 	args: [...CHROMIUM_FLAGS, '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1']
 });
 for (const generator of chosen(GENERATORS)) columns.push(await columnOf(browser, generator, checks));

@@ -25,7 +25,7 @@ const bars = ({ page }: Visit): Locator => page.locator('swarm-lab-run');
 const panel = ({ page }: Visit): Locator => page.locator('swarm-lab-dock');
 const expectButtons = (visit: Visit): Promise<void> => until(() => bars(visit).count(), BUTTONS.length);
 
-/** Counts from the top of the page. Playwright's own order has the bars in shadow roots after all others. */
+/** Returns the n-th button bar from the top. Playwright's own order puts the bars in shadow roots last. */
 async function barAt(visit: Visit, index: number): Promise<Locator> {
 	const tops = await bars(visit)
 		.locator('button.run')

@@ -13,12 +13,12 @@ export interface Blog {
 	address: string;
 }
 
-/** A row of the table. */
+/** One check, which is a row in the printed table. */
 export interface Check {
 	id: string;
 	title: string;
 	variant?: Variant;
-	/** The check doesn't apply to a theme without this. */
+	/** The theme feature that the check needs. The check doesn't apply to themes without it. */
 	needs?: 'darkSwitch' | 'copyButton' | 'routerReady';
 	run(visit: Visit): Promise<void> | void;
 }

@@ -12,7 +12,7 @@ import { enterTerminal, prompted, shows, startSandbox, textOf, typeLine, useSite
 import { waitVirtual } from '../support/waits.ts';
 import { fromMenu } from '../support/workspace.ts';
 
-/** An author at the page: what was played becomes a lesson, and a lesson that is written on is shown as it is saved. */
+/** Authoring in the page: saving a sandbox session as a lesson, and previewing a lesson while editing it. */
 const site = useSite().withoutMotion();
 const folder = mkdtempSync(join(tmpdir(), 'lessons-'));
 let server: ChildProcess | undefined;
@@ -22,7 +22,7 @@ afterAll(() => {
 });
 
 describe('an author', () => {
-	it('plays in the sandbox and saves the beginning of a lesson, which holds what it promises', async () => {
+	it('can save a sandbox session as a draft lesson that passes its checks', async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page, 1, 2);
 		await page.evaluate(() => window.swarmlab.speed(5));
@@ -55,13 +55,13 @@ describe('an author', () => {
 			'# fault power off wrk2'
 		]);
 		const report = testLesson(lesson, { seeds: 2 });
-		// What is still the author's to do: ask before what surprises.
+		// A draft has no predictions, because the author has to add them.
 		expect(report.problems.filter((problem) => !problem.includes('no `predict`'))).toEqual([]);
 		expect(report.checks).toBe(3);
 		console.log(`recorded: ${report.steps} steps, ${report.commands} commands played, ${report.checks} goals`);
 	});
 
-	it('sees in the open page what was saved, and a mistake with file and line', async () => {
+	it('sees saved edits without a reload, and errors with their file and line', async () => {
 		cpSync('lessons/glossary.yaml', join(folder, 'glossary.yaml'));
 		mkdirSync(join(folder, 'mine'));
 		const file = join(folder, 'mine', 'en.md');
@@ -76,7 +76,7 @@ describe('an author', () => {
 		await enterTerminal(page, 'mgr1');
 		await typeLine(page, 'docker service create --detach --name web nginx');
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
-		// Had the page been loaded anew, this would be gone.
+		// A reload would remove this marker.
 		await page.evaluate(() => Object.assign(window, { sameAsBefore: true }));
 
 		write('goal: A better wording');
@@ -96,7 +96,7 @@ describe('an author', () => {
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('The last wording');
 		expect(await overlay.count()).toBe(0);
 
-		// A file for a machine, when it's new and when it's saved again.
+		// The preview also picks up a machine's file when it's added or changed.
 		mkdirSync(join(folder, 'mine/files/mgr1'), { recursive: true });
 		const read = (): Promise<string> =>
 			page.evaluate(() => window.swarmlab.run('cat note.txt').then(({ stdout }) => stdout, String));

@@ -14,7 +14,7 @@ import { solve } from '../lessons/solve.ts';
 import { useSite } from '../support/site.ts';
 import { waitForMachines } from '../support/waits.ts';
 
-/** From a post in an empty folder to a lab on a blog, with the commands and the tag that the manual shows. */
+/** Turns a post into an embedded lab, using the manual's commands and tag. */
 const MANUAL = readFileSync('docs/lessons/from-a-post.md', 'utf8');
 const COMMAND = resolve('src/cli/swarmlab.mjs');
 const POSTS = 'test/testdata/posts';
@@ -56,7 +56,7 @@ it('embeds the lesson in a page on another origin, without CORS headers', async 
 	await site.picture(page, 'from-post-embedded');
 });
 
-it("previews it in the post's folder", async () => {
+it("previews the lesson from the post's folder", async () => {
 	const preview = spawn(process.execPath, [COMMAND, 'lesson', 'preview', 'lessons/my-post', '--port', '0'], {
 		cwd: root
 	});

@@ -39,7 +39,7 @@ function addLanguage(languages: string): void {
 	writeFileSync(table, readFileSync(table, 'utf8').replace(/(const \w+ = \{\n[^]*?)\n\};/, `$1, ${row} };`));
 }
 
-/** Much of a build goes into the lessons, and these tests only open the first one. */
+/** Shortens the course to save build time. These tests only open the first lesson. */
 function keepFirstChapter(lessons: string): void {
 	const file = join(lessons, 'course.yaml');
 	const course = load(readFileSync(file, 'utf8')) as { chapters: { lessons: string[] }[] };
@@ -65,7 +65,7 @@ const site = useSite(() => {
 	return join(project, 'dist');
 }).withoutMotion();
 
-it('a browser in the new language gets it everywhere, with English lessons until they are translated', async () => {
+it('a browser set to the new language gets a translated page, and untranslated lessons in English', async () => {
 	const page = await site.open('#/lesson/first-swarm', { locale: TAG });
 	expect(await page.locator('html').getAttribute('lang')).toBe(TAG);
 	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain('⟦');
@@ -81,7 +81,7 @@ it('a browser in the new language gets it everywhere, with English lessons until
 	expect(readFileSync(join(project, 'dist/index.html'), 'utf8')).toContain('⟦Your browser is too old');
 });
 
-it('the top bar offers it, and a reload keeps it', async () => {
+it('the top bar offers the new language, and the choice survives a reload', async () => {
 	const page = await site.open('#/lesson/first-swarm');
 	expect(await page.locator('header button[lang]').count()).toBe(2);
 	await page.click(`header button[lang="${TAG}"]`);

@@ -7,7 +7,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
 import { prompted, useSite } from '../support/site.ts';
 
-/** A site that an author has made of their own lessons, in a folder of a web server. */
+/** A site built from an author's own lessons, served from a subfolder. */
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-own-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
@@ -65,7 +65,7 @@ it("requests a lesson's data before any script or style has arrived", async () =
 	expect(new URL((await data).url()).pathname).toMatch(/^\/deep\/down\/lessons\/shop\/en-\w+\.json$/);
 });
 
-it("applies a step's change to a file, unless the learner's own lines are in the way", async () => {
+it("applies a step's file edit, unless it conflicts with the learner's own edits", async () => {
 	const page = await site.open('deep/down/index.html#/lesson/with-files/scale');
 	await prompted(page, 'mgr1');
 	const run = (line: string): Promise<string> =>
@@ -94,7 +94,7 @@ it("applies a step's change to a file, unless the learner's own lines are in the
 	}
 	expect(await run("cat extra/ports.yaml; docker service ls --format '{{.Ports}}'")).toMatch(/6379:6379[^]*6379->6379/);
 
-	// The editor stays for steps that change a file, and makes way in the first one, which doesn't.
+	// The editor stays open in steps that edit a file, and closes in the first step, which doesn't.
 	expect(await page.locator('#editor').isVisible()).toBe(true);
 	for (const step of ['second', 'scale', 'deploy']) {
 		await page.locator('#lesson .back').click();
@@ -118,7 +118,7 @@ it('has a start page, contents, a search and a page for each lesson', async () =
 	expect(await page.locator('a[href^="#/lesson/"]').count()).toBeGreaterThanOrEqual(2);
 });
 
-it('says which lesson has a mistake, and writes nothing then', async () => {
+it('names the lesson that has an error, and writes no files', async () => {
 	const folder = join(root, 'wrong/one');
 	mkdirSync(folder, { recursive: true });
 	writeFileSync(join(folder, 'en.md'), lesson('One', '![Nothing](missing.png)'));

@@ -10,7 +10,7 @@ import { elsewhere as zhCN } from '../../../src/languages/zh-CN/elsewhere.ts';
 import { useSite } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS } from '../support/waits.ts';
 
-/** Lessons that stay where their author has put them: `#/from/https://…`. */
+/** Lessons that are loaded from another site with `#/from/https://…`. */
 const site = useSite().withoutMotion();
 
 const lesson = (title: string): string => `---
@@ -52,7 +52,7 @@ const FILES: Readonly<Record<string, string>> = {
 	'/named/zh-CN.md': lesson('清单').replace('cluster:', 'files: [all/.b]\ncluster:'),
 	'/named/files/all/.b': 'listed\n'
 };
-/** Where these send the browser. */
+/** Redirect targets by request path. */
 const REDIRECTS: Readonly<Record<string, string>> = {
 	'/old/en.md': '/drawn/en.md',
 	'/moved/en.md': 'OTHER/drawn/en.md'
@@ -61,7 +61,7 @@ const REDIRECTS: Readonly<Record<string, string>> = {
 interface Elsewhere {
 	server: Server;
 	origin: string;
-	/** What has reached it. */
+	/** The requests that this server has received. */
 	asked: string[];
 }
 let one: Elsewhere;
@@ -95,7 +95,7 @@ afterAll(() => {
 	for (const { server } of [one, other]) server.close();
 });
 
-/** @param foreign gets all requests to other sites */
+/** @param foreign collects all requests to other sites */
 async function visit(path: string, foreign: string[] = [], options: BrowserContextOptions = {}): Promise<Page> {
 	const context = await site.browser.newContext({ locale: 'en-US', ...options });
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
@@ -107,7 +107,7 @@ async function visit(path: string, foreign: string[] = [], options: BrowserConte
 	return page;
 }
 
-it('asks before it contacts the other site, and the lesson can only be a lesson', async () => {
+it('asks before it contacts the other site, and treats the lesson as data only', async () => {
 	const foreign: string[] = [];
 	const page = await visit('/both/en.md', foreign);
 	const dialog = page.getByRole('dialog');
@@ -123,7 +123,7 @@ it('asks before it contacts the other site, and the lesson can only be a lesson'
 	expect(await page.evaluate(() => 'harm' in window)).toBe(false);
 	expect(foreign).toEqual([`${origin}/both/en.md`]);
 
-	// Its machines and its progress are kept, and nobody is asked twice.
+	// The cluster, the progress and the reader's consent survive a reload.
 	await page.reload();
 	await page.waitForSelector('#lesson h1');
 	await page.evaluate(() => window.swarmlab.ready);
@@ -138,7 +138,7 @@ it('asks before it contacts the other site, and the lesson can only be a lesson'
 it.each([
 	['en-US', en.open, 'a: 1\n'],
 	['zh-CN', zhCN.open, 'listed\n']
-])('brings the files that it names or lists: %s', async (locale, name, text) => {
+])('loads the files that a lesson names or lists: %s', async (locale, name, text) => {
 	const page = await visit('/named/en.md', [], { locale });
 	await page.getByRole('button', { name }).click();
 	await page.waitForSelector('#lesson h1');
@@ -152,7 +152,7 @@ it("uses the reader's language if it exists", async () => {
 	await expect.poll(() => page.locator('#lesson h1').textContent()).toContain('来自远方');
 });
 
-it("contacts nobody if the reader doesn't want to, and says why a lesson can't be opened", async () => {
+it("sends no request if the reader declines, and explains why a lesson can't be opened", async () => {
 	const before = asked.length;
 	const foreign: string[] = [];
 	const declined = await visit('/both/en.md', foreign);
@@ -188,7 +188,7 @@ it('shows the pictures next to a lesson, and follows redirects on the same site'
 	const picture = page.locator('#lesson article img');
 	await expect.poll(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(40);
 	expect(await picture.getAttribute('alt')).toBe('A box');
-	// What can't be loaded is described.
+	// A picture that fails to load is replaced by its description.
 	expect(await page.locator('#lesson article').textContent()).toContain('A gap');
 	expect(await page.evaluate(() => 'harm' in window)).toBe(false);
 	expect(new Set(foreign.map((url) => new URL(url).origin))).toEqual(new Set([origin]));
@@ -212,7 +212,7 @@ it('asks before it contacts another site that a lesson is redirected to, and nam
 	await expect.poll(() => page.locator('#lesson article img').count()).toBe(1);
 	expect(other.asked).toContain('/drawn/images/box.svg');
 
-	// Everything has been answered.
+	// The reader has approved both sites, so a reload asks nothing.
 	await page.reload();
 	await expect.poll(() => page.locator('#lesson article').textContent()).toContain(host);
 	expect(await dialog.count()).toBe(0);

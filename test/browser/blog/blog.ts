@@ -4,14 +4,14 @@ import type { AddressInfo } from 'node:net';
 import { extname, join, normalize } from 'node:path';
 import { TYPES } from '../../harness/static-site.ts';
 
-/** A server on a port of its own, and everything that was requested from it. */
+/** A test server and its request log. */
 export interface Served {
 	origin: string;
 	requested: string[];
 	close(): void;
 }
 
-/** Posts whose labs aren't in a frame need it at their script. */
+/** The CSP nonce that a post's script tag needs if its labs run inline instead of in a frame. */
 export const NONCE = 'c3dhcm0';
 
 type Answer = { type: string; content: string | Buffer; headers?: Record<string, string> };
@@ -34,7 +34,7 @@ async function serve(answer: (path: string) => Answer | undefined, host = '127.0
 	};
 }
 
-/** Serves a built site. The header is what a sandbox without an origin of its own needs (docs/bloggers.md). */
+/** Serves a built site with the CORS header that a sandboxed frame needs (docs/bloggers.md). */
 export function serveLab(folder: string): Promise<Served> {
 	return serve((path) => {
 		const file = join(folder, path);
@@ -45,18 +45,18 @@ export function serveLab(folder: string): Promise<Served> {
 }
 
 /**
- * Serves a blog that trusts nobody but itself and the lab.
+ * Serves a blog whose Content Security Policy only allows itself and the lab.
  * @param lab origin of the site with the lessons
- * @param posts what's embedded in each post, by the post's name
- * @param host its address: to browsers, each one is another site
+ * @param posts the embed markup, by post name
+ * @param host the address to listen on. Browsers treat each address as a separate site.
  */
 export function serveBlog(lab: string, posts: Readonly<Record<string, string>>, host?: string): Promise<Served> {
 	const read = (name: string): string => readFileSync(join(import.meta.dirname, name), 'utf8');
 	const framed = `default-src 'none'; style-src 'self'; img-src 'self' ${lab}; script-src ${lab}; frame-src ${lab}`;
-	// What docs/bloggers.md names for labs without a frame from another site.
+	// The policy that docs/bloggers.md gives for inline labs.
 	const inline = `default-src 'none'; style-src 'self' ${lab} 'nonce-${NONCE}'; img-src 'self' ${lab} data:; script-src ${lab}; connect-src ${lab}; font-src ${lab}; worker-src ${lab} blob:; frame-src 'none'`;
 	return serve((path) => {
-		// Browsers ask for it by themselves.
+		// Browsers request the favicon automatically.
 		if (path === '/favicon.ico') return { type: 'image/svg+xml', content: '<svg xmlns="http://www.w3.org/2000/svg"/>' };
 		if (path === '/theme.css' || path === '/code.css') return { type: 'text/css', content: read(path) };
 		const embeds = posts[path.slice(1)];

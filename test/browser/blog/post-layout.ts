@@ -1,6 +1,6 @@
-// These functions run in a blog's page, so they can't use anything around them.
+// These functions are serialized and run in the blog's page, so they can't use imports or outer variables.
 
-/** Where every paragraph, heading and block is, and how wide the page is. */
+/** Returns the position of every paragraph, heading and code block, and the page's width. */
 export function textPositions(): string[] {
 	const boxes = [...document.querySelectorAll('p,h1,h2,h3,li,pre')].filter((element) => element.checkVisibility());
 	return [
@@ -12,7 +12,7 @@ export function textPositions(): string[] {
 	];
 }
 
-/** What the bars' buttons cover, and which of them are covered or cut off themselves. */
+/** Lists the buttons that cover other content, are covered, or are clipped. */
 export function collisions(bars: Element[]): string[] {
 	const found: string[] = [];
 	for (const bar of bars) {

@@ -140,7 +140,7 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 	await run(ana, 'mgr1', 'docker service scale web=6');
 	await press(ana, /^Next: /);
 
-	// The address can't choose another variant.
+	// A seed in the URL can't override the assigned variant.
 	const { lesson: variant } = new Typist(INCIDENT, plan, 'Ana Lima');
 	await openLesson(ana, `#/lesson/${INCIDENT.id}/7`);
 	await ana.getByText(incidentWords.variant(variant.seed)).waitFor();
@@ -162,7 +162,7 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 	await site.picture(ana, 'assignment/hand-in');
 	expect(await axe(ana)).toEqual([]);
 
-	// Her file takes her recordings to another computer, but not to Ben.
+	// Ana's file restores her recordings on another computer, but Ben can't use them.
 	const elsewhere = await join(plan, 'ana lima');
 	await openFile(elsewhere, anas);
 	await elsewhere.getByText(t.handIn.recorded(3, STEPS, 1)).waitFor();
@@ -250,7 +250,7 @@ it('a teacher sets an assignment, a learner hands it in, and the class page repl
 	expect(await teacher.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true);
 });
 
-it("a recording that's opened doesn't count for an assignment, even with the learner's own seed", async () => {
+it("an imported recording doesn't count for an assignment, even with the learner's own seed", async () => {
 	const ben = await join(PLAN, 'Ben');
 	await openFile(ben, JSON.stringify(new Typist(LESSON, PLAN, 'Ben').solve(0, 2).kept.recording));
 	await ben.getByText(en.learner.notCounted).waitFor();
@@ -264,7 +264,7 @@ it("a recording that's opened doesn't count for an assignment, even with the lea
 	expect([file.attempts, file.lessons[LESSON.id]?.done ?? []]).toEqual([{}, []]);
 });
 
-it("a learner's link opens their machines for anybody", async () => {
+it("anybody can open a learner's cluster from their link", async () => {
 	const ana = await join(PLAN, 'Ana');
 	await openLesson(ana, `#/lesson/${LESSON.id}`);
 	await run(ana, 'mgr1', 'docker swarm init');
@@ -281,7 +281,7 @@ it("a learner's link opens their machines for anybody", async () => {
 	expect(await clusterChip(helper)).toBe(await clusterChip(ana));
 });
 
-it('files for another assignment can be graded by what they say, and the table can be cleared meanwhile', async () => {
+it('files from another assignment can be graded by their own settings, and the table can be cleared during grading', async () => {
 	const teacher = await site.open('#/class');
 	await teacher.evaluate(
 		(text) => localStorage.setItem('swarmlab.class', JSON.stringify(text)),
@@ -303,7 +303,7 @@ it('files for another assignment can be graded by what they say, and the table c
 	await row(teacher, 'Ana').getByText('10 of 10').waitFor();
 });
 
-it("takes each lesson from the newest file that has begun it, and shows the teacher what's worth more", async () => {
+it('grades each lesson from the newest file that has started it, and points out work that would score higher', async () => {
 	const plan = { ...PLAN, lessons: [LESSON.id, INCIDENT.id] };
 	const at = (hour: number, ...work: [Lesson, number][]): string =>
 		handedIn(

@@ -25,11 +25,11 @@ interface GivenFile {
 	bytes: Buffer;
 }
 
-/** A learner of version 0.1.0 who has done all lessons. Everybody else has done a part of it. */
+/** A version 0.1.0 progress file with all lessons completed. The other learners' progress is a subset of it. */
 const COMPLETE = readProgressFile(readFileSync('test/testdata/progress.json', 'utf8'))!;
 const LESSONS = ['quick-start-swarm', 'access-mesh', 'access-updates'];
 
-/** The first steps of the class, with a solution shown in every seventh one. */
+/** Returns progress through the class's first steps, with the solution shown in every seventh one. */
 function begun(steps: number, at: number): Record<string, Progress> {
 	const lessons: Record<string, Progress> = {};
 	let left = steps;
@@ -53,7 +53,7 @@ function begun(steps: number, at: number): Record<string, Progress> {
 const NOW = Date.now();
 const nameOf = (i: number): string => (i === 7 ? '=1+1' : i === 8 ? '李娜' : `Learner ${String(i).padStart(3, '0')}`);
 
-/** One of 200 learners, saved by one of several versions in one of several ways. */
+/** Returns the progress file of learner `i`. The version and the way it was saved vary by learner. */
 function fileOf(i: number, steps = i % 12, savedAt = NOW - i * 1000): GivenFile {
 	const lessons = begun(steps, savedAt);
 	const name = nameOf(i);
@@ -86,7 +86,7 @@ function fileOf(i: number, steps = i % 12, savedAt = NOW - i * 1000): GivenFile 
 	return { name: old ? `${name}.json` : 'swarmlab-progress.json', bytes: ways[i % ways.length]! };
 }
 
-/** Lets go of files above the page. */
+/** Drops files onto the page. */
 async function drop(page: Page, files: readonly GivenFile[]): Promise<void> {
 	await page.locator('main').evaluate(
 		(main, given) => {
@@ -102,7 +102,7 @@ async function drop(page: Page, files: readonly GivenFile[]): Promise<void> {
 const rows = (page: Page) => page.locator('tbody tr');
 
 describe('the class page', () => {
-	it('takes 200 progress files, and shows who is where and what the teacher should notice', async () => {
+	it("reads 200 progress files, and shows each learner's progress and any warnings", async () => {
 		const page = await site.open('#/class');
 		const requests: string[] = [];
 		page.on('request', (request) => requests.push(`${request.method()} ${request.postData() ?? ''}`));
@@ -170,7 +170,7 @@ describe('the class page', () => {
 		expect(learners.find(([name]) => name === '李娜')![5]).toBe('8');
 	});
 
-	it('takes codes and zip files, and has the table still after a look at a step', async () => {
+	it('accepts codes and zip files, and keeps the table while the teacher views a step', async () => {
 		const { zipSync, strToU8 } = await import('fflate');
 		const page = await site.open('#/class');
 		const zip = zipSync({
@@ -198,7 +198,7 @@ describe('the class page', () => {
 		await page.locator('main textarea').fill(`Cleo, 10:31\n${code.slice(0, 30)}\n${code.slice(30)}\nThanks`);
 		await page.getByRole('button', { name: t.pasteAdd }).click();
 		await expect.poll(() => rows(page).count()).toBe(3);
-		// Pasted anywhere on the page.
+		// Codes can be pasted anywhere on the page.
 		await page.getByRole('button', { name: t.clear }).click();
 		await page.evaluate((text) => {
 			const data = new DataTransfer();
@@ -225,7 +225,7 @@ describe('the class page', () => {
 });
 
 describe('a class link', () => {
-	it('holds lessons, order, language, text size and a name; learners type theirs once and go on', async () => {
+	it('carries the lessons, order, language, text size and class name, and asks learners for their name once', async () => {
 		const page = await site.open('#/class');
 		await page.getByLabel(t.plan.name).fill('Networks & more');
 		const boxes = page.locator('fieldset ul input');
@@ -257,7 +257,7 @@ describe('a class link', () => {
 		await learner.waitForSelector('#lesson h1');
 	});
 
-	it('takes a whole chapter at once, and says how long it is', async () => {
+	it('can include a whole chapter at once, and shows its duration', async () => {
 		const page = await site.open('#/class');
 		const chapter = page.getByRole('group', { name: 'Ship your app' });
 		await chapter.getByRole('checkbox').first().click();
@@ -273,7 +273,7 @@ describe('a class link', () => {
 		expect(await axe(page)).toEqual([]);
 	});
 
-	it('that was cut off says so', async () => {
+	it("shows an error if it's truncated", async () => {
 		const page = await site.open('#/class/na');
 		await expect.poll(() => page.locator('main').textContent()).toContain(t.join.broken);
 	});
@@ -363,7 +363,7 @@ describe('presenting', () => {
 	});
 });
 
-it('the class pages have nothing serious for axe, at any size and in both languages', async () => {
+it('the class pages have no serious axe violations, at any size and in both languages', async () => {
 	let looks = 0;
 	for (const locale of ['en-US', 'zh-CN']) {
 		const page = await site.open('#/class', { locale });

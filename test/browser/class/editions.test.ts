@@ -32,7 +32,7 @@ const press = (page: Page, name: string): Promise<void> => page.getByRole('butto
 const goTo = (page: Page, hash: string): Promise<unknown> => page.evaluate((to) => (location.hash = to), hash);
 const row = (page: Page) => page.locator('tbody tr', { hasText: 'Ana Lima' }).first();
 
-it('a learner who goes on after the update keeps her marks, and the teacher watches the lesson as it was', async () => {
+it('a learner who continues after the update keeps her marks, and the teacher replays the earlier edition', async () => {
 	const ana = await site.open(LINKS.class);
 	await ana.getByLabel(t.join.name).fill('Ana Lima');
 	await press(ana, t.join.start);
@@ -74,7 +74,7 @@ it('a learner who goes on after the update keeps her marks, and the teacher watc
 	await site.picture(teacher, 'assignment/watch-edition');
 });
 
-it("earlier editions aren't in the offline copy, and nobody is accused while they can't be loaded", async () => {
+it("earlier editions aren't cached offline, and work isn't flagged if they fail to load", async () => {
 	expect(readFileSync(join(out, 'files.json'), 'utf8')).not.toContain('first-swarm/editions');
 	const teacher = await site.open('#/class');
 	await teacher.route('**/first-swarm/editions-*', (route) => route.fulfill({ body: 'Please log in to the Wi-Fi' }));

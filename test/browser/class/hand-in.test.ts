@@ -13,7 +13,7 @@ import { axe, enterTerminal, prompted, textOf, typeLine, useSite } from '../supp
 import { WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
 import { chooseLanguage } from '../support/workspace.ts';
 
-/** An assignment from the learner's side: what things cost, and handing in. */
+/** An assignment from the learner's side: the points that help costs, and handing in. */
 const site = useSite().withoutMotion();
 const PLAN: ClassPlan = {
 	name: 'Networks',
@@ -139,7 +139,7 @@ it("goes from the teacher's link through a lesson and a live hand-in to the CSV"
 	await says(teacher, 'tbody', '8 of 10');
 	expect(await saved(teacher, t.saveCsv)).toContain(`,8,10,3.33,s4711,${t.marks.changes.points(3.33)}`);
 
-	// At another seat, Ana has nothing to hand in. She backs out by keyboard, and then hands it in after all.
+	// On another computer, Ana has no work. She cancels the empty hand-in by keyboard, and then submits it anyway.
 	const seat = await signIn(await open(server.link), 'Ana Müller', 's4711');
 	let sent = 0;
 	seat.on('request', (request) => (sent += Number(request.url().endsWith('/hand-in'))));
@@ -161,7 +161,7 @@ it("goes from the teacher's link through a lesson and a live hand-in to the CSV"
 	expect(await saved(teacher, t.saveCsv)).toContain(',8,10,3.33,s4711,');
 });
 
-it('says what a jump, a solution and a debrief cost, and nothing is lost by saying no', async () => {
+it('warns that a jump, a solution or a debrief costs points, and declining costs nothing', async () => {
 	const ana = await learner('Ana');
 	await goTo(ana, '#/lesson/first-swarm/service');
 	await answer(ana, t.cost.played(2, 3.33), t.cost.play.no);
@@ -208,7 +208,7 @@ it('says what a jump, a solution and a debrief cost, and nothing is lost by sayi
 	}
 });
 
-it("reminds of work that isn't handed in, and goes on under the name in a file", async () => {
+it("reminds learners of work that isn't handed in, and continues under the name in an opened file", async () => {
 	const ana = await learner('Ana Müller', '007');
 	await doFirstStep(ana);
 	await ana.addInitScript(() => {

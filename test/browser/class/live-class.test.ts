@@ -25,7 +25,7 @@ it('a teacher follows two learners over plain http, brings them to a step, and l
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-live-'));
 	const file = join(folder, 'class.jsonl');
 	const argv = ['lessons/first-swarm', 'lessons/access-mesh', '--file', file, '--address', 'room.test'];
-	// Under this name, loopback is as insecure for the browser as a laptop in the room.
+	// With this host name, the browser treats loopback as an insecure origin, like a teacher's laptop on the LAN.
 	const args = [...TEST_FLAGS, '--no-proxy-server', '--host-resolver-rules=MAP room.test 127.0.0.1'];
 	const browser = throttled(await chromium.launch({ executablePath: findHeadlessChromium()!, args }));
 	let server = await startClass(...argv, '--name', 'Networks');
@@ -107,7 +107,7 @@ it('a teacher follows two learners over plain http, brings them to a step, and l
 	await says(ben, '#live', t.live.outside('Friday Networks'));
 });
 
-it('200 learners lose nothing when the server is killed, and cannot get at each other', async () => {
+it("200 learners lose nothing when the server is killed, and can't access each other's data", async () => {
 	const outcome = await playClass(await site.browser.newPage(), 200, 2);
 	console.log(outcome);
 	expect(outcome).toMatchObject({ lost: 0, unseen: 0, attempts: 440, breaches: 0 });

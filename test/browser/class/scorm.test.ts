@@ -20,7 +20,7 @@ import { swarmlab } from '../../cli/swarmlab.ts';
 import { useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
 
-/** A package in a learning platform, for which scorm-again stands in. It remembers learners as a platform does. */
+/** A SCORM package in a mock learning platform, which is built on scorm-again and stores each learner's data. */
 const out = mkdtempSync(join(tmpdir(), 'swarmlab-scorm-'));
 afterAll(() => rmSync(out, { recursive: true }));
 const LMS = `
@@ -79,13 +79,13 @@ interface Cmi {
 	};
 }
 
-/** What the platform knows of its learner. */
+/** Returns the platform's data for the current learner. */
 const told = (page: Page): Promise<Cmi> =>
 	page.evaluate(
 		() => (window as unknown as { API: { renderCMIToJSONObject(): { cmi: Cmi } } }).API.renderCMIToJSONObject().cmi
 	);
 
-it('a lesson reports completion, score and position to a platform, and goes on there in another browser', async () => {
+it('a lesson reports completion, score and position to the platform, and resumes there in another browser', async () => {
 	const page = await site.browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
 	const lesson = () => page.frames()[1]! as unknown as Page;
 	const open = async (student: string): Promise<void> => {
@@ -108,7 +108,7 @@ it('a lesson reports completion, score and position to a platform, and goes on t
 	expect(await lesson().locator('#lesson h1').textContent()).toBe('Create a swarm');
 	expect(await told(page)).toMatchObject({ core: { score: { raw: '0' } } });
 
-	// The first one goes on at home, where the browser knows nothing but what the platform tells.
+	// The first learner continues in a fresh browser, which only has the platform's data.
 	await page.evaluate(() => {
 		for (const key of Object.keys(localStorage)) if (!key.startsWith('lms.')) localStorage.removeItem(key);
 	});
@@ -143,7 +143,7 @@ it('a new attempt starts at 0, and a review changes nothing', async () => {
 	const lesson = () => page.frames()[1]! as unknown as Page;
 	const kept = async (): Promise<Cmi> =>
 		JSON.parse((await page.evaluate(() => localStorage.getItem('lms.Lin')))!) as Cmi;
-	/** @param cmi what the platform has stored of the attempt */
+	/** @param cmi the platform's stored data for the attempt */
 	const launch = async (cmi: object, core: object): Promise<void> => {
 		await page.goto(`${site.origin}/lms.js`);
 		await page.evaluate((text) => localStorage.setItem('lms.Lin', text), JSON.stringify(cmi));

@@ -56,9 +56,9 @@ it("tests a challenge on a copy, shows why it has failed, and leaves the learner
 	await finished.waitFor({ state: 'detached' });
 });
 
-it("doesn't make anybody wait for a lesson's set-up", async () => {
+it("fast-forwards a lesson's setup", async () => {
 	const page = await site.open('#/lesson/ship-updates');
-	// At this speed, it would take six minutes.
+	// At this speed, the setup would take six minutes without fast-forwarding.
 	await page.locator('#lesson .command > .body').waitFor();
 	await page.evaluate(() => window.swarmlab.speed(0.1));
 	await page.locator('#lesson .command > .body').click();
@@ -67,7 +67,7 @@ it("doesn't make anybody wait for a lesson's set-up", async () => {
 	await page.locator('#goals').getByText(words.goals.stepDone).waitFor();
 });
 
-it("gives no tick for a solution that's undone while it's being tested", async () => {
+it("doesn't pass a solution that's undone while it's being tested", async () => {
 	const page = await site.open('#/lesson/first-swarm/back');
 	const goals = page.locator('#goals');
 	const finished = goals.getByText(words.goals.lessonDone);
@@ -78,7 +78,7 @@ it("gives no tick for a solution that's undone while it's being tested", async (
 		await window.swarmlab.run('sleep 30', { node: 'mgr1' });
 	});
 	const stepTests = await trackWorkerCalls(page, 'testStep');
-	// A script in the page can't be too late, however fast the test is.
+	// Click Undo from inside the page, because the step's test could finish during a round trip to Playwright.
 	const undone = page.evaluate(async (running) => {
 		await new Promise<void>((resolve) => {
 			new MutationObserver(() => {

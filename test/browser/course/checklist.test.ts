@@ -26,7 +26,7 @@ it.each(LOOKS.slice(0, byTier(1, 2)))(
 		expect(await axe(page)).toEqual([]);
 		await site.picture(page, `checklist/${locale}`);
 
-		// Without a window, the dialog would close at once.
+		// In headless mode, the print dialog would close immediately.
 		await page.evaluate(() => void (window.print = () => {}));
 		for (const format of ['A4', 'Letter']) {
 			await page.getByRole('button', { name: t.print }).click();

@@ -3,11 +3,11 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { pauseClock } from '../support/waits.ts';
 import { enterTerminal, isFocused, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
 
-/** Commands of the lesson: the first click types, the second runs; so does Enter. */
+/** A lesson's command cards: the first click or Enter types the command, and the second runs it. */
 const site = useSite().withoutMotion();
 
-describe('a command of the lesson', () => {
-	it('is typed into the terminal it is for by the first click, and runs at the second', async () => {
+describe('a command card', () => {
+	it("is typed into its machine's terminal on the first click, and runs on the second", async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/join');
 		await enterTerminal(page, 'pi6');
 		const command = page.locator('.command .body').filter({ hasText: 'docker swarm join pi6:2377' });
@@ -36,7 +36,7 @@ describe('a command of the lesson', () => {
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
 	});
 
-	it('runs by Enter in the terminal after one click, since the click gives it the focus', async () => {
+	it('runs with Enter after one click, because the click focuses the terminal', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		await page.locator('.command .body').first().click();
 		await shows(page, 'pi6', /docker version$/);
@@ -44,7 +44,7 @@ describe('a command of the lesson', () => {
 		await shows(page, 'pi6', 'linux/arm');
 	});
 
-	it('takes the place of what stood in the line', async () => {
+	it('replaces any text at the prompt', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		await enterTerminal(page, 'pi6');
 		await page.keyboard.type('rm -rf half a line');
@@ -52,7 +52,7 @@ describe('a command of the lesson', () => {
 		await shows(page, 'pi6', /^root@pi6 \$ docker version$/);
 	});
 
-	it('is complete in a terminal that nobody had opened, after its step was skipped', async () => {
+	it("appears in full in a terminal that's first opened after its step was skipped", async () => {
 		const page = await site.open('#/lesson/first-swarm/join');
 		await prompted(page, 'mgr1');
 		await page.locator('#lesson .stuck').click();
@@ -64,7 +64,7 @@ describe('a command of the lesson', () => {
 		await expect.poll(shown).toContain(`docker swarm join --token ${stdout.trim()} 192.168.1.1:2377This node joined`);
 	});
 
-	it('says which program is waiting for input, offers to quit it, and is typed then', async () => {
+	it("names the program that's waiting for input, offers to quit it, and is typed afterwards", async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		const command = page.locator('.command .body').first();
 		await enterTerminal(page, 'pi6');
@@ -93,11 +93,11 @@ describe('a command of the lesson', () => {
 		await shows(page, 'pi6', /\$ hostname\npi6\nroot@pi6 \$$/);
 	});
 
-	it('says how it failed where it fails, and that is no error of the page', async () => {
+	it('shows that its command failed, without causing a page error', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/info');
 		await page.getByRole('button', { name: 'Skip', exact: true }).click();
 		const command = page.locator('.command .body').filter({ hasText: 'docker node ls' });
-		// It only appears after the commands before it.
+		// This card only appears once the earlier commands have run.
 		expect(await command.count()).toBe(0);
 		for (const node of ['pi6', 'pi1'])
 			await page.evaluate((on) => window.swarmlab.run('docker info', { node: on }), node);
@@ -106,7 +106,7 @@ describe('a command of the lesson', () => {
 		await expect.poll(() => command.textContent()).toContain('failed, as expected');
 		expect(await command.locator('.exit').count()).toBe(0);
 		await shows(page, 'pi1', /Error response from daemon: .*manager/);
-		// A failure that the step doesn't intend has its exit code.
+		// An unexpected failure shows its exit code.
 		await page.evaluate(() => window.swarmlab.fault('stop pi1'));
 		await page.evaluate(() => window.swarmlab.run('docker info', { node: 'pi1' }));
 		await expect.poll(() => page.locator('.command .exit').allTextContents()).toEqual(['exit 1']);
@@ -124,7 +124,7 @@ describe('a command of the lesson', () => {
 });
 
 describe('a learner who has misspelt an image', () => {
-	it('is told why the command hangs, and gets on without losing anything', async () => {
+	it('is told why the command hangs, and can continue without losing work', async () => {
 		const page = await site.open('#/lesson/first-swarm/service');
 		const next = page.locator('#lesson footer .next');
 		const goals = page.locator('#lesson .goals');
@@ -148,14 +148,14 @@ describe('a learner who has misspelt an image', () => {
 		await page.locator('#lesson .stuck').click();
 		await page.getByRole('menuitem', { name: en.step.stuck.undo }).click();
 		await expect.poll(() => screen(page, 'mgr1')).not.toContain('ngnix');
-		// The terminal changes before the undo is over, and its end forgets which card was clicked.
+		// Wait for Undo to finish: it resets the clicked card, and does so after the terminal has changed.
 		await page.getByRole('button', { name: /^Redo/ }).waitFor();
 
 		const command = page.locator('.command .body').first();
 		await command.click();
 		await command.click();
 		await page.locator('.skip-wait').waitFor();
-		// At this speed, the test would give up long before the command has ended by itself.
+		// At this speed, the test would time out unless the wait is skipped.
 		await page.evaluate(() => window.swarmlab.speed(0.1));
 		const skip = async (): Promise<string> => {
 			await page.evaluate(() => document.querySelector<HTMLElement>('.skip-wait')?.click());
@@ -174,7 +174,7 @@ describe('a learner who has misspelt an image', () => {
 });
 
 describe('Next', () => {
-	it('only passes one step at a double tap, also if the next one is done already', async () => {
+	it('advances only one step on a double tap, even if the next step is already done', async () => {
 		const page = await site.open('#/lesson/first-swarm/service');
 		for (const step of [2, 1]) {
 			await page.locator('#lesson .back').click();
@@ -194,7 +194,7 @@ describe('Next', () => {
 });
 
 describe('the terminals', () => {
-	it('keep what each of them shows while another one is looked at', async () => {
+	it('keep their content while another terminal is shown', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		await enterTerminal(page, 'pi6');
 		await typeLine(page, 'echo six');
@@ -204,7 +204,7 @@ describe('the terminals', () => {
 		await expect.poll(() => screen(page, 'pi6')).toBe('root@pi6 $ echo six\nsix\nroot@pi6 $');
 	});
 
-	it('tell that a terminal out of sight has printed something', async () => {
+	it('mark a hidden terminal that has new output', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		await enterTerminal(page, 'pi6');
 		await prompted(page, 'pi6');

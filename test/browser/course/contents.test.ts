@@ -5,7 +5,7 @@ import { axe, enterTerminal, textOf, typeLine, useSite, shows } from '../support
 import { chooseLanguage, clusterChip } from '../support/workspace.ts';
 import { widthsFor } from '../support/looks.ts';
 
-/** The course's contents: how far one is, the way back, and progress as a file. */
+/** The contents page: showing progress, resuming a lesson, and saving progress as a file. */
 const site = useSite().withoutMotion();
 
 const cells = (page: Awaited<ReturnType<typeof site.open>>, lesson: string): Promise<(string | null)[]> =>
@@ -23,7 +23,7 @@ describe('the contents', () => {
 		expect(page.url()).toMatch(/#\/lesson\/first-swarm/);
 	});
 
-	it('follow the route, and let history be folded', async () => {
+	it('list the course in order, with collapsible history chapters', async () => {
 		const page = await site.open('#/contents/deep-dive');
 		await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toContain('Run the cluster');
 		expect(await page.locator('summary').textContent()).toContain(en.home.optional);
@@ -39,7 +39,7 @@ describe('the contents', () => {
 		expect(await old.isVisible()).toBe(false);
 	});
 
-	it('show what was reached and lead back to the step that was left, also after a reload', async () => {
+	it('show the progress and link to the last step visited, even after a reload', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		await enterTerminal(page, 'pi6');
 		await typeLine(page, 'docker version');
@@ -60,7 +60,7 @@ describe('the contents', () => {
 		await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Find the new commands');
 	});
 
-	it('open any step by its cell, with the machines as they are then', async () => {
+	it("open any step from its cell, with the cluster in that step's state", async () => {
 		const page = await site.open('#/contents');
 		await page.locator('.cells a[href="#/lesson/pi-swarm-mode/scale"]').click();
 		await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Run five containers');
@@ -80,7 +80,7 @@ describe('the contents', () => {
 		expect(await clusterChip(page)).toMatch(/^3 machines.*1\.12\.3/);
 	});
 
-	it('save the progress as a file, which another browser takes over', async () => {
+	it('save the progress as a file that another browser can import', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		await page.evaluate(() => window.swarmlab.run('docker version', { node: 'pi6' }));
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
@@ -101,7 +101,7 @@ describe('the contents', () => {
 		await expect.poll(async () => (await cells(other, 'pi-swarm-mode'))[1]).toBe('2. Check the Docker version, done');
 	});
 
-	it('have the whole glossary, in both languages, and nothing serious for axe', async () => {
+	it('include the whole glossary in both languages, with no serious axe violations', async () => {
 		const page = await site.open('#/contents');
 		for (const [language, name] of [
 			['en', 'Glossary'],

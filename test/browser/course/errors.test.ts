@@ -5,7 +5,7 @@ import { axe, enterTerminal, shows, typeLine, useSite } from '../support/site.ts
 
 const site = useSite().withoutMotion();
 
-it('leads from a pasted error to a cluster with it, where the fix works and other errors are offered', async () => {
+it('finds a pasted error and opens a cluster that has it, where the fix works and other errors link to their help', async () => {
 	const page = await site.open('#/');
 	await page.getByRole('link', { name: en.top.errors }).click();
 	await page.waitForURL(/errors\.html$/);
@@ -32,7 +32,7 @@ it('leads from a pasted error to a cluster with it, where the fix works and othe
 	const offer = page.getByRole('link', { name: words.offer });
 	expect(await offer.getAttribute('href')).toBe('errors.html#already-in-a-swarm');
 	expect(await axe(page)).toEqual([]);
-	// In a full terminal, the offer is below the prompt, where it covers no output.
+	// In a full terminal, the help link sits below the prompt, so that it covers no output.
 	await typeLine(page, 'seq 99; docker swarm init');
 	await shows(page, 'mgr1', /99[^]*already part[^]*\$ *$/);
 	const [rows, link] = [await page.locator('.xterm-screen:visible').boundingBox(), await offer.boundingBox()];

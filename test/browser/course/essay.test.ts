@@ -76,7 +76,7 @@ test.each(byTier([PHONE], [{}, PHONE]))(
 	}
 );
 
-test('it says so if the scripts are missing', async () => {
+test('shows a notice if the scripts fail to load', async () => {
 	const page = await blankPage({});
 	await page.route('**/assets/*.js', (route) => route.abort());
 	await page.goto(`${site.origin}/${PAGE}`);
@@ -85,7 +85,7 @@ test('it says so if the scripts are missing', async () => {
 	site.complaints = [];
 });
 
-test('the contents lead to a part, and the translation keeps the place and the theme', async () => {
+test('the contents link to a section, and switching language keeps the position and the theme', async () => {
 	const page = await open(PAGE, PHONE);
 	const { id, title } = english.steps[2]!;
 	await page.getByRole('button', { name: 'Dark theme' }).click();
@@ -104,16 +104,19 @@ test.each([
 	{ way: '[data-sandbox]', chosen: '', language: 'zh-CN' },
 	{ way: '.essay-lessons a', chosen: '', language: 'zh-CN' },
 	{ way: '.essay-lessons a', chosen: 'en', language: 'en' }
-])('a translation passes its language on, unless the reader has chosen one: %j', async ({ way, chosen, language }) => {
-	const page = await open(essayPageName(english.id, 'zh-CN'), { locale: 'en-US' });
-	if (chosen) await page.evaluate((tag) => localStorage.setItem('swarmlab.language', JSON.stringify(tag)), chosen);
-	const [next] = await Promise.all([
-		way === '[data-sandbox]' ? page.waitForEvent('popup') : page,
-		page.locator(way).first().click()
-	]);
-	await next.waitForSelector('#app > .page');
-	expect(await next.locator('html').getAttribute('lang')).toBe(language);
-});
+])(
+	"a translated essay sets the site's language, unless the reader has chosen one: %j",
+	async ({ way, chosen, language }) => {
+		const page = await open(essayPageName(english.id, 'zh-CN'), { locale: 'en-US' });
+		if (chosen) await page.evaluate((tag) => localStorage.setItem('swarmlab.language', JSON.stringify(tag)), chosen);
+		const [next] = await Promise.all([
+			way === '[data-sandbox]' ? page.waitForEvent('popup') : page,
+			page.locator(way).first().click()
+		]);
+		await next.waitForSelector('#app > .page');
+		expect(await next.locator('html').getAttribute('lang')).toBe(language);
+	}
+);
 
 test('on a projector, each figure fits the screen alone, and the arrow keys lead through them', async () => {
 	const page = await open(PAGE, { viewport: { width: 1280, height: 720 } });
@@ -136,7 +139,7 @@ test('on a projector, each figure fits the screen alone, and the arrow keys lead
 	expect(page.url()).toBe(`${site.origin}/${PAGE}#figure-${figures.at(-1)!.id}`);
 });
 
-test('there, a switch only keeps the arrow keys for those who came to it by keyboard', async () => {
+test('on a projector, a switch only captures the arrow keys if it was focused by keyboard', async () => {
 	const at = figures.findIndex(({ controls }) => controls[0]?.kind === 'switch');
 	const page = await open(`${PAGE}?deck#figure-${figures[at]!.id}`);
 	const positions = page.getByRole('radio');
@@ -154,7 +157,7 @@ test('there, a switch only keeps the arrow keys for those who came to it by keyb
 	expect(await page.locator('.essay-figure:visible').count()).toBe(figures.length);
 });
 
-test('the start page and the search lead to it, and it leads to the lessons', async () => {
+test('the start page and the search link to the essay, which links to the lessons', async () => {
 	const page = await site.open('', { reducedMotion: 'reduce' });
 	expect(await page.getByRole('link', { name: english.title }).getAttribute('href')).toBe(PAGE);
 	const { id, title } = english.steps[2]!;

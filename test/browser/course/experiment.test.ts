@@ -14,7 +14,7 @@ import { Learner } from '../lessons/learner.ts';
 import { isFocused, tabTo, useSite } from '../support/site.ts';
 import { skipStep } from '../support/workspace.ts';
 
-/** Experiments: begun and stopped without a mouse, drawn and told, with the numbers that Node measures. */
+/** Experiments are started and stopped by keyboard. Their results must match the same experiments in Node. */
 const site = useSite().withoutMotion();
 const { files, course } = findLessons(['lessons']);
 const lesson = readLesson(
@@ -24,7 +24,7 @@ const lesson = readLesson(
 
 const figure = (page: Page) => page.locator('#lesson figure', { has: page.locator('.run') });
 
-/** Rows of the table below the plot, and how many worlds they are made of. */
+/** Returns the rows of the results table, and the number of simulations behind them. */
 async function table(page: Page): Promise<{ rows: string[][]; worlds: number }> {
 	const rows = await figure(page)
 		.locator('tbody tr')
@@ -32,7 +32,7 @@ async function table(page: Page): Promise<{ rows: string[][]; worlds: number }> 
 	return { rows, worlds: rows.reduce((sum, row) => sum + Number(row.at(-1)), 0) };
 }
 
-/** What the table has to say when the first worlds have been measured, here in Node. */
+/** Computes in Node the expected table for the first `worlds` simulations. */
 function expected(id: ExperimentId, parameter: number, worlds: number): string[][] {
 	const readings = runsOfExperiment(id, parameter)
 		.slice(0, worlds)
@@ -47,7 +47,7 @@ function expected(id: ExperimentId, parameter: number, worlds: number): string[]
 	]);
 }
 
-/** Opens the table by its key, and leaves it open. */
+/** Expands the results table by keyboard. */
 async function openTable(page: Page): Promise<void> {
 	await tabTo(page, figure(page).locator('summary'));
 	await page.keyboard.press('Enter');
@@ -94,7 +94,7 @@ async function turnTo(page: Page, experiment: ExperimentId): Promise<void> {
 	await reach(page);
 }
 
-/** Begins by the key, and waits for the end. */
+/** Starts the experiment by keyboard, and waits for it to finish. */
 async function measureAll(page: Page, id: ExperimentId, parameter: number): Promise<string[][]> {
 	await tabTo(page, figure(page).locator('.run button'));
 	await page.keyboard.press('Enter');
@@ -107,10 +107,10 @@ async function measureAll(page: Page, id: ExperimentId, parameter: number): Prom
 }
 
 describe('the experiments of the lesson on managers', () => {
-	it('run by keyboard, draw and tell what Node measures, and stop when they are told to', async () => {
+	it('run by keyboard, show the same results as in Node, and can be stopped', async () => {
 		const page = await site.open(stepWith('split'));
 		await reach(page);
-		// Which side of a cut can change anything, here of three managers: the setting is chosen by an arrow key.
+		// Choose three managers with an arrow key. This experiment measures which side of a partition accepts changes.
 		await tabTo(page, figure(page).locator('[role=radio][aria-checked=true]'));
 		await page.keyboard.press('ArrowLeft');
 		expect(await figure(page).locator('[role=radio][aria-checked=true]').textContent()).toBe('3');
@@ -124,7 +124,7 @@ describe('the experiments of the lesson on managers', () => {
 		await expect.poll(() => figure(page).locator('[role=radio]').first().textContent()).toBe('0 ms');
 		const agreement = await measureAll(page, 'agreement', 10);
 		const times = agreement.map((row) => parseFloat(row[1]!));
-		// "As far as the one is away that completes the majority": each pair of managers more costs time.
+		// A commit waits for the farthest manager in the majority, so each extra pair of managers adds latency.
 		for (let i = 1; i < times.length; i++) expect(times[i]!).toBeGreaterThan(times[i - 1]!);
 		await site.picture(page, 'experiment');
 

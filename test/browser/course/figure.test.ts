@@ -13,7 +13,7 @@ import { swarmlab } from '../../cli/swarmlab.ts';
 import { axe, shows, textOf, useSite } from '../support/site.ts';
 import { waitForPage, waitForFrames } from '../support/waits.ts';
 
-/** Figures as readers use them, here in an author's own lesson. */
+/** Interactive figures, tested in a custom lesson. */
 const FOLDER = 'test/testdata/lessons/with-figures';
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-figures-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -64,7 +64,7 @@ it('works with the keyboard, keeps the previous result, and says when the goal i
 	await site.picture(page, 'figure/lesson');
 });
 
-it('plays once by itself, silently and at one height, and only while it can be seen', async () => {
+it('autoplays once and only while visible, without announcements or height changes', async () => {
 	const { page, figure } = await open('health', { reducedMotion: 'no-preference' });
 	const heights = await figure.evaluateHandle((element: HTMLElement) => {
 		const seen = new Set<number>();
@@ -143,7 +143,7 @@ it('can be saved, embedded and printed without having been played', async () => 
 	await site.picture(page, 'figure/paper');
 });
 
-it("says so when its worker can't start, and can be tried again", async () => {
+it("shows an error if its worker can't start, and can be retried", async () => {
 	const { page, figure } = await open('end');
 	await page.evaluate(() => {
 		const Real = Worker;
@@ -162,7 +162,7 @@ it("says so when its worker can't start, and can be tried again", async () => {
 	expect(await text(figure, '.result')).toBe(inNode('spread', { replicas: 0 }));
 });
 
-it("is in the lesson's page without scripts", async () => {
+it("appears in the lesson's static page without JavaScript", async () => {
 	const page = await (await site.browser.newContext({ javaScriptEnabled: false })).newPage();
 	await page.goto(`${site.origin}/with-figures.html`);
 	const figure = page.getByRole('figure', { name: figures[0]!.caption });
@@ -174,7 +174,7 @@ it("is in the lesson's page without scripts", async () => {
 it.each([
 	{ locale: 'en-US', viewport: { width: 1440, height: 900 } },
 	{ locale: 'zh-CN', viewport: { width: 390, height: 844 }, hasTouch: true }
-])('keeps its place and size there when the scripts arrive: $locale', async (options) => {
+])('keeps its position and size in the static page when the scripts load: $locale', async (options) => {
 	const page = await site.browser.newPage({ ...options, reducedMotion: 'reduce' });
 	let release = (): void => {};
 	const held = new Promise<void>((resolve) => (release = resolve));

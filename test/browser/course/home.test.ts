@@ -20,7 +20,7 @@ import { byTier } from '../../tiers.ts';
 /** The start page and the search. */
 const site = useSite().withoutMotion();
 
-/** The tour on the start page only plays by itself with this. */
+/** The tour on the start page doesn't autoplay with reduced motion. */
 const MOVING = { reducedMotion: 'no-preference' } as const;
 
 const heading = (page: Page) => expect.poll(() => page.locator('#lesson h1').textContent());
@@ -52,7 +52,7 @@ describe('the start page', () => {
 		expect(await clusterChip(page)).toContain('Docker 29');
 	});
 
-	it('keeps history folded until somebody asks for it, and credits the articles', async () => {
+	it("keeps the history chapters collapsed until they're opened, and credits the articles", async () => {
 		const page = await site.open('');
 		const article = page.locator('.route a[href^="https://blog.hypriot.com/"]');
 		const history = page.locator('.route summary');
@@ -65,7 +65,7 @@ describe('the start page', () => {
 		await expect.poll(() => page.evaluate(() => document.activeElement?.textContent)).toContain('History');
 	});
 
-	it("doesn't lead from the last lesson of the route into history", async () => {
+	it("doesn't continue from the last main lesson into the history chapters", async () => {
 		const page = await site.open('#/lesson/access-updates');
 		await page.locator('header .title').click();
 		await page.locator('.row[aria-current=true]').waitFor();
@@ -73,7 +73,7 @@ describe('the start page', () => {
 			'On call',
 			'History · Optional'
 		]);
-		// The route ends with an incident, which only leads on once it's fixed.
+		// The main course ends with an incident, which only shows what's next once it's fixed.
 		const last = loadCourse('lessons')
 			.chapters.findLast(({ stage }) => !stage?.optional)!
 			.lessons.at(-1);
@@ -90,7 +90,7 @@ describe('the start page', () => {
 		await page.waitForSelector('.route');
 	});
 
-	it('has the way to the first lesson on the first screen of a phone, and simulates nothing out of view', async () => {
+	it("links to the first lesson on a phone's first screen, and simulates nothing out of view", async () => {
 		for (const locale of ['en-US', 'zh-CN']) {
 			const page = await site.open('', { ...MOVING, locale, viewport: { width: 360, height: 640 }, hasTouch: true });
 			const start = (await page.locator('.route .primary').boundingBox())!;
@@ -127,7 +127,7 @@ describe('the start page', () => {
 			.toMatchObject({ stdout: expect.stringContaining('kept') });
 	});
 
-	it('opens another lesson with its time running', async () => {
+	it('opens another lesson unpaused', async () => {
 		const page = await site.open('#/lesson/first-swarm');
 		await page.locator('header .mark').click();
 		await page.waitForSelector('.route');
@@ -138,7 +138,7 @@ describe('the start page', () => {
 		await waitVirtual(page, 500);
 	});
 
-	it('still opens every address from before', async () => {
+	it('still opens the URLs of earlier versions', async () => {
 		const page = await site.open('#/contents');
 		for (const [hash, there] of [
 			['#/lesson/pi-swarm-mode/scale', '#lesson'],
@@ -153,7 +153,7 @@ describe('the start page', () => {
 		}
 	});
 
-	it('is opened by its link, even if a lesson turns to another step at that moment', async () => {
+	it('opens from its link, even if a lesson changes step at the same moment', async () => {
 		const page = await site.open('#/lesson/first-swarm/init');
 		await page.evaluate(() => window.swarmlab.run('docker swarm init', { node: 'mgr1' }));
 		await page.getByRole('button', { name: /^Next: / }).click();
@@ -168,7 +168,7 @@ describe('the start page', () => {
 });
 
 describe('the tour on the start page', () => {
-	it('waits as a still with reduced motion, steps through its scenes, has a text version, and ends with the page', async () => {
+	it("doesn't autoplay with reduced motion, steps through its scenes, has a text version, and stops when you leave", async () => {
 		const page = await site.open('', { reducedMotion: 'reduce' });
 		const caption = () => expect.poll(() => page.locator('.demo .caption').textContent());
 		await page.locator('.demo .main .still.wide', { hasText: 'web.2' }).waitFor();
@@ -193,7 +193,7 @@ describe('the tour on the start page', () => {
 });
 
 describe('the search', () => {
-	it("puts today's Docker before its history", async () => {
+	it('ranks current Docker above the history lessons', async () => {
 		const page = await site.open('');
 		await page.keyboard.press('/');
 		for (const typed of ['quick start', 'first swarm', 'create a swarm', 'publish a port']) {
@@ -204,7 +204,7 @@ describe('the search', () => {
 		await expect.poll(() => results(page).first().textContent()).toContain('2016:');
 	});
 
-	it('opens with a slash, finds a step while one types, and opens it with Enter', async () => {
+	it('opens with a slash, finds a step as you type, and opens it with Enter', async () => {
 		const page = await site.open('');
 		await page.keyboard.press('Alt+/');
 		await page.keyboard.type('leaked token');
@@ -255,7 +255,7 @@ describe('the search', () => {
 	});
 });
 
-it('the start page and the search have nothing serious for axe, at any size and in both languages', async () => {
+it('the start page and the search have no serious axe violations, at any size and in both languages', async () => {
 	let looks = 0;
 	for (const locale of ['en-US', 'zh-CN']) {
 		const page = await site.open('', { locale });

@@ -10,7 +10,7 @@ import { axe, enterTerminal, shows, typeLine, useSite } from '../support/site.ts
 import { chooseLanguage } from '../support/workspace.ts';
 
 const site = useSite().withoutMotion();
-/** Its stack is called acme, and it allows one replica per node. */
+/** In this variant, the stack is called acme and allows one replica per node. */
 const VARIANT = '#/lesson/incident-old-prices/2';
 const FILE = '/srv/acme/compose.yaml';
 
@@ -100,7 +100,7 @@ describe('an incident', () => {
 		await page.getByText(/^Variant \d*[02468]$/).waitFor();
 	});
 
-	it("only has Docker's error and the setting in the diagram of the debrief", async () => {
+	it("only shows Docker's error and the faulty setting in the diagram during the debrief", async () => {
 		const page = await site.open('#/lesson/incident-dark-screens');
 		await isReady(page);
 		await page.waitForSelector('#diagram [data-mark]');
@@ -124,7 +124,7 @@ describe('an incident', () => {
 		await expect.poll(diagram).not.toContain('does not exist');
 	});
 
-	it('keeps its title as a surprise until the learner gives up, and offers another variant', async () => {
+	it('hides its title until the learner gives up, and offers another variant', async () => {
 		const page = await site.open('#/contents');
 		await press(page, en.surpriseMe);
 		await isReady(page);

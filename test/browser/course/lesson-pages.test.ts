@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { useSite } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
 
-/** Each lesson has a page of its own, which comes with the first step. */
+/** Each lesson has a static page that contains its first step. */
 const site = useSite();
 
 it('can be read without JavaScript, in both languages', async () => {
@@ -19,7 +19,7 @@ it('can be read without JavaScript, in both languages', async () => {
 		.toEqual([expect.stringMatching(/\p{Script=Han}/u)]);
 });
 
-it('stays in view until the lesson takes over, at the place where one is reading', async () => {
+it('shows the static text until the app takes over, and keeps the scroll position', async () => {
 	const context = await site.browser.newContext({ viewport: { width: 1024, height: 640 }, locale: 'en-US' });
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	const page = await context.newPage();
@@ -54,7 +54,7 @@ it('stays in view until the lesson takes over, at the place where one is reading
 	await expect.poll(() => page.locator('#lesson h1').textContent()).toBe(title);
 });
 
-it('lays out the first step before its scripts take the processors', async () => {
+it('lays out the first step before it runs its scripts', async () => {
 	const page = await site.browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
 	page.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	const scripts: string[] = [];

@@ -53,7 +53,7 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 		expect(alternative).toMatch(/pi1 Ready 192\.168\.178\.19/);
 	},
 	async info(learner) {
-		// An error that belongs here, in the words of that Docker.
+		// This step expects an error, in the wording of the lesson's Docker version.
 		expect(await learner.answer('pi1')).toMatch(/Error response from daemon: .*not.*manager/i);
 	},
 	async service(learner) {
@@ -71,7 +71,7 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 		const [, runs] = learner.firstTask!;
 		const other = runs === 'pi6' ? 'pi1' : 'pi6';
 		await learner.look('ingress');
-		// The picture: a way from the node without a task over the overlay to the one with it.
+		// The diagram shows a request entering at the node without a task, and crossing the overlay network to the task.
 		const alternative = await learner.text('ingress');
 		expect(alternative).toMatch(new RegExp(`\\d ${other}:80 .*whoami\\.1`));
 		expect(await learner.marks('[data-task]', 'data-machine')).toEqual([runs]);
@@ -127,7 +127,7 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 	}
 };
 
-/** English, then Chinese, then English again while time stands: nothing of the world may change. */
+/** Switches to Chinese and back while paused, and checks that the simulation's state doesn't change. */
 async function switchLanguages(learner: PiLearner): Promise<void> {
 	const { page } = learner;
 	await learner.pause();
@@ -159,7 +159,7 @@ async function switchLanguages(learner: PiLearner): Promise<void> {
 
 describe('the Pi lesson, by keyboard alone', () => {
 	it(
-		`all ${lesson.steps.length} steps: every goal is reached, every diagram shows what the text says`,
+		`reaches every goal in all ${lesson.steps.length} steps, with diagrams that match the text`,
 		{ timeout: 600_000 },
 		async () => {
 			const page = await site.open('#/lesson/pi-swarm-mode/before');

@@ -12,7 +12,7 @@ const run = (page: Page, command: string, machine = 'mgr1'): Promise<{ stdout: s
 const services = (page: Page): Promise<string[]> =>
 	page.evaluate(async () => Object.keys(((await window.swarmlab.snapshot()) as { services: object }).services));
 
-it('somebody who works ahead can go on, and an earlier step shows the cluster as it was', async () => {
+it('a learner who works ahead can continue, and an earlier step shows the cluster as it was', async () => {
 	const page = await site.open('#/lesson/first-swarm/init');
 	const { stdout } = await run(page, 'docker swarm init');
 	for (const worker of ['wrk1', 'wrk2']) await run(page, /docker swarm join --token .*/.exec(stdout)![0], worker);
@@ -45,7 +45,7 @@ it('one button restores a removed service, and the learner can return to their w
 	await expect.poll(() => services(page)).toEqual([]);
 });
 
-it('a goal stops asking for patience once waiting is in vain', async () => {
+it("a goal stops telling the learner to wait once waiting can't help", async () => {
 	const page = await site.open('#/lesson/first-swarm/scale');
 	await page.evaluate(() => window.swarmlab.speed(25));
 	await run(page, 'docker service update -d --replicas 6 --constraint-add node.labels.ssd==yes web');

@@ -6,7 +6,7 @@ import { waitForMachines } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
 
-/** Runs in the page. Playwright's clock would also replace the timers that are running. */
+/** Moves the page's date forward by 25 hours. Playwright's fake clock would also replace the running timers. */
 function skipDay(): void {
 	const now = Date.now.bind(Date);
 	Date.now = () => now() + 25 * 3_600_000;

@@ -8,12 +8,12 @@ import { waitForAnimations, waitForLayout } from '../support/waits.ts';
 const site = useSite().withoutMotion();
 const STEP = '#/lesson/deep-dive-managers/leader';
 
-it('an answer keeps the focus where it was, and the verdict is announced when it has happened', async () => {
+it('answering keeps the focus in place, and the verdict is announced once the outcome is known', async () => {
 	const page = await site.open(STEP);
 	const learner = new Learner(page, expect);
 	await learner.toLesson();
 	expect(await page.locator('#lesson .outcome').count()).toBe(0);
-	// Elsewhere, a digit goes to the terminal, so the answers don't show one.
+	// The answers show no number keys while the focus is elsewhere, because digits then go to the terminal.
 	expect(await page.locator('.ask .key:visible').count()).toBe(0);
 	await tabTo(page, page.locator('.ask [data-answers] button').first());
 	expect(await page.locator('.ask .key:visible').count()).toBe(3);

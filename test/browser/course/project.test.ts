@@ -13,7 +13,7 @@ async function run(page: Page, line: string, printed: string): Promise<void> {
 	await shows(page, 'mgr1', printed);
 }
 
-it("a German Mac's characters reach the terminal, and no shortcut or click plays a solution unasked", async () => {
+it('characters from a German Mac keyboard reach the terminal, and no shortcut or click plays a solution without asking', async () => {
 	const page = await site.open('#/lesson/ship-project/7');
 	await page.evaluate(() => Object.defineProperty(navigator, 'platform', { value: 'MacIntel' }));
 	const lesson = page.locator('#lesson');

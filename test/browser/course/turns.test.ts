@@ -4,7 +4,7 @@ import { axe, prompted, typeLine, useSite } from '../support/site.ts';
 
 const site = useSite().withoutMotion();
 
-it("asks for commands in words, ticks the learner's own, and reveals the card by keyboard", async () => {
+it("describes a command in words, accepts the learner's own version, and reveals the card by keyboard", async () => {
 	const page = await site.open('#/lesson/ship-changes');
 	const turns = page.getByRole('group', { name: t.title });
 	await prompted(page, 'mgr1');

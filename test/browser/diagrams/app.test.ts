@@ -5,7 +5,7 @@ import { chooseDiagram } from '../support/workspace.ts';
 
 const site = useSite();
 
-it('shows with the key 6 where requests fail, folds a stack by keyboard, and says the same as text', async () => {
+it('opens the App diagram by shortcut, shows where requests fail, collapses a stack by keyboard, and has a text version', async () => {
 	const page = await site.open('#/lesson/ship-secrets/repair');
 	await page.locator('#lesson h1').focus();
 	await page.keyboard.press('Alt+6');
@@ -34,7 +34,7 @@ it('shows with the key 6 where requests fail, folds a stack by keyboard, and say
 	expect(await page.locator('.focus .text-view').textContent()).toContain('From shop_blog to shop_db: Login refused');
 });
 
-it.each(['app', 'ingress'] as const)('%s goes on counting while all visitors are served', async (name) => {
+it.each(['app', 'ingress'] as const)('%s keeps counting while all requests succeed', async (name) => {
 	const page = await site.open('#/lesson/first-swarm/scale');
 	await chooseDiagram(page, name);
 	await page.evaluate(() => window.swarmlab.run('visitors 8080'));

@@ -7,7 +7,7 @@ import { dragFinger } from '../support/touch.ts';
 import { waitForAnimations } from '../support/waits.ts';
 import { chooseDiagram, fromMore } from '../support/workspace.ts';
 
-/** Everything that can be broken by hand, with mouse, keyboard and finger, and repaired again. */
+/** Injecting and repairing faults with the mouse, the keyboard and touch. */
 const site = useSite().withoutMotion();
 
 async function raft(options: BrowserContextOptions = {}): Promise<Page> {
@@ -35,7 +35,7 @@ async function centre(mark: Locator): Promise<{ x: number; y: number }> {
 
 const manager = (page: Page, name: string): Locator => page.locator(`.focus [data-mark="manager ${name}"]`);
 
-/** From left to right between the first manager, at the top of the ring, and the two others. */
+/** Returns a horizontal line that separates the first manager, at the top of the ring, from the other two. */
 async function lineBelowFirst(page: Page): Promise<[{ x: number; y: number }, { x: number; y: number }]> {
 	const top = await centre(manager(page, 'mgr1'));
 	const left = await centre(manager(page, 'mgr3'));
@@ -49,7 +49,7 @@ async function lineBelowFirst(page: Page): Promise<[{ x: number; y: number }, { 
 
 const broken = (page: Page): Locator => page.locator('[data-key=B]');
 
-/** Opens the menu of a machine with its keys, and chooses rows by their texts. */
+/** Opens a machine's menu by keyboard, and chooses items by their text. */
 async function choose(page: Page, machine: string, ...rows: string[]): Promise<void> {
 	await page.locator(`.focus [data-machine=${machine}]`).first().click();
 	for (const name of rows) await page.getByRole('menuitem', { name, exact: false }).click();
@@ -72,7 +72,7 @@ describe('the network', () => {
 		await site.picture(page, 'breaking-line');
 		expect(await dialog.locator('dd').allTextContents()).toEqual(['mgr1', 'mgr2, mgr3, wrk1, wrk2']);
 		expect(await faults(page)).toEqual([]);
-		// Not there after all.
+		// Cancel this partition.
 		await page.keyboard.press('Escape');
 		await dialog.waitFor({ state: 'detached' });
 		await fromMore(page, en.fault.cutTool);
@@ -89,7 +89,7 @@ describe('the network', () => {
 
 	it('is cut by sides chosen with the keyboard', async () => {
 		const page = await raft();
-		// The diagram is one stop; arrows lead from mark to mark.
+		// The diagram is a single tab stop, and arrow keys move between its marks.
 		await page.locator('.focus [role=graphics-document]').focus();
 		const here = (): Promise<string | null> =>
 			page.evaluate(() => document.activeElement!.getAttribute('data-machine'));
@@ -141,20 +141,20 @@ it('a click on the connection between two managers offers delay, loss and a cut'
 	await site.picture(page, 'breaking-link');
 	const { x, y } = await centre(link);
 	await page.mouse.click(x, y);
-	// What undoes a fault comes first.
+	// The item that repairs the fault is listed first.
 	expect(await menu.getByRole('menuitem').first().textContent()).toContain(t.healLink);
 	await page.keyboard.press('Enter');
 	await expect.poll(() => link.getAttribute('class')).not.toContain('cut');
 	await expect.poll(() => broken(page).count()).toBe(0);
 });
 
-it('disks, clocks, ports and registries break by the menu of a machine, and are repaired from a list', async () => {
+it("a machine's menu breaks disks, clocks, ports and registries, and the fault list repairs them", async () => {
 	const page = await raft();
 	await choose(page, 'wrk1', t.more, t.disk);
 	await page.waitForSelector('.focus [data-mark="worker wrk1"] .trouble');
 	expect(await page.locator('.focus [data-mark="worker wrk1"]').getAttribute('aria-label')).toContain('disk full');
 	await choose(page, 'wrk1', t.more);
-	// The next menu is opened before the simulation has answered this one, and stays open.
+	// A menu that's opened before the simulation has confirmed the previous fault must stay open.
 	await page.getByRole('menuitem', { name: t.clockBack }).evaluate(async (row: HTMLElement) => {
 		row.click();
 		for (const type of ['pointerdown', 'click']) {
@@ -175,7 +175,7 @@ it('disks, clocks, ports and registries break by the menu of a machine, and are 
 	]);
 	await expect.poll(() => broken(page).textContent()).toBe('5');
 
-	// Each has its undo in the menu, above what else can be broken.
+	// The menu lists each fault's repair above the remaining faults.
 	await page.locator('.focus [data-machine=wrk1]').first().click();
 	const rows = await page.getByRole('menuitem').allTextContents();
 	const at = (text: string): number => rows.findIndex((row) => row.includes(text));
@@ -185,7 +185,7 @@ it('disks, clocks, ports and registries break by the menu of a machine, and are 
 	await page.getByRole('menuitem', { name: t.undo.disk }).click();
 	await expect.poll(() => broken(page).textContent()).toBe('4');
 
-	// The list opens with a key, and stands in the text version, too.
+	// The fault list has a shortcut, and also appears in the text version.
 	await page.focus('#diagram');
 	await page.keyboard.press('Alt+b');
 	const list = page.getByRole('dialog', { name: t.broken });

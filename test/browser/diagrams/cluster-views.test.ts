@@ -8,7 +8,7 @@ import { skipStep } from '../support/workspace.ts';
 /** How the lesson, the terminals and the diagrams work together. */
 const site = useSite();
 
-/** Three managers, three workers, and a service of three tasks that run. */
+/** Opens a sandbox with three managers, three workers and a service with three running tasks. */
 async function sandbox(options: BrowserContextOptions = {}): Promise<Page> {
 	const page = await site.open('#/sandbox', options);
 	await page.click('.go .button');
@@ -36,7 +36,7 @@ const rings = (page: Page): Promise<string[]> =>
 it.each([
 	['first-swarm/lose', 'wrk2', /^node /],
 	['access-discovery/ping', 'my-web', /^service /]
-])('%s: pointing at %s in the text rings it in the diagram', async (step, name, mark) => {
+])('%s: hovering over %s in the text highlights it in the diagram', async (step, name, mark) => {
 	const page = await site.open(`#/lesson/${step}`);
 	await page.waitForSelector('.xterm-rows');
 	await page.evaluate(() => window.swarmlab.ready);
@@ -47,7 +47,7 @@ it.each([
 	await expect.poll(() => rings(page)).toEqual([]);
 });
 
-it("shows a step's second diagram after its prediction, and lights up a name in a card by pointer and keyboard", async () => {
+it("shows a step's second diagram after its prediction, and highlights a name in a card by pointer and keyboard", async () => {
 	const page = await site.open('#/lesson/access-mesh/cost');
 	await page.waitForSelector('[role=tab][data-name=replicas][aria-selected=true]');
 	await page.locator('#lesson .ask [data-answers] button').first().click();
@@ -67,7 +67,7 @@ it("shows a step's second diagram after its prediction, and lights up a name in 
 	await expect.poll(lit).toContain('docker1');
 });
 
-it("covers the stage with a step's figure until a diagram is chosen", async () => {
+it("shows a step's figure in the diagram pane until a diagram is chosen", async () => {
 	const page = await site.open('#/lesson/pi-swarm-mode/before');
 	await expect.poll(() => page.locator('#diagram .cover .box').count()).toBe(10);
 	await page.locator('[role=tab][data-name=replicas]').click();
@@ -75,7 +75,7 @@ it("covers the stage with a step's figure until a diagram is chosen", async () =
 });
 
 describe('terminals', () => {
-	it('stand side by side, up to three; a click in one makes it the active one; each can be closed', async () => {
+	it('can be split up to three ways, activated by a click, and closed', async () => {
 		const page = await sandbox();
 		const menu = page.getByRole('button', { name: en.terminal.menu });
 		const split = page.getByRole('menuitem', { name: en.pane.split });
@@ -95,7 +95,7 @@ describe('terminals', () => {
 		await expect.poll(() => page.locator('#terminal .column .head span').allTextContents()).toEqual(['mgr1', 'mgr3']);
 	});
 
-	it('one of them, or the diagram, takes the whole workspace with F and gives it back with Esc; T and a digit go to one', async () => {
+	it('can be maximized by shortcut like the diagram, restored with Esc, and selected by number', async () => {
 		const page = await sandbox();
 		await page.focus('#diagram');
 		const height = () => page.locator('#diagram').evaluate((element) => element.clientHeight);
@@ -112,7 +112,7 @@ describe('terminals', () => {
 			.toBe(en.terminal.label('wrk2'));
 	});
 
-	it('ring the mark of the name under the pointer, underline it, and let it speak', async () => {
+	it('underline the name under the pointer, and highlight and explain its mark', async () => {
 		const page = await sandbox();
 		await page.evaluate(() => window.swarmlab.type('docker service ps web\r', { node: 'mgr1' }));
 		await expect.poll(() => screen(page, 'mgr1')).toMatch(/web\.3.*\n[^]*\$$/);
@@ -134,7 +134,7 @@ describe('terminals', () => {
 describe('a phone', () => {
 	const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
 
-	it('lets a mark speak at a tap, and opens its menu from the foot at a long press', async () => {
+	it('explains a mark on a tap, and opens its menu as a bottom sheet on a long press', async () => {
 		const page = await sandbox(phone);
 		await page.locator('.bottom button', { hasText: 'Diagram' }).tap();
 		const mark = page.locator('.focus [data-machine=wrk1][data-mark^=node]');
@@ -156,14 +156,14 @@ describe('a phone', () => {
 		await expect.poll(() => page.locator('[role=tab][data-machine=wrk1]').getAttribute('aria-selected')).toBe('true');
 	});
 
-	it('has no button smaller than 44 in lesson, terminal and diagram, at 390 and 360', async () => {
+	it('has no button under 44 px in the lesson, terminal or diagram, at widths of 390 and 360 px', async () => {
 		let counted = 0;
 		for (const width of [390, 360]) {
 			const page = await site.open('#/lesson/pi-swarm-mode/init', { ...phone, viewport: { width, height: 844 } });
 			for (const pane of ['Lesson', 'Terminal', 'Diagram']) {
 				await page.locator('.bottom button', { hasText: pane }).tap();
 				await waitForPanes(page);
-				// A word in running text is as high as its line.
+				// Inline terms are exempt, because they're only as tall as their line.
 				const sizes = await page
 					.locator('button:visible:not(.term):not(.jump):not(.skip button), a:visible, input:visible')
 					.evaluateAll((elements) =>
@@ -185,7 +185,7 @@ describe('a phone', () => {
 		expect(counted).toBeGreaterThan(60);
 	});
 
-	it('on its side shows the lesson, and beside it the terminal or the diagram', async () => {
+	it('in landscape shows the lesson beside the terminal or the diagram', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/init', { ...phone, viewport: { width: 844, height: 390 } });
 		const lesson = (await page.locator('#lesson').boundingBox())!;
 		expect(await page.locator('#lesson h1').textContent()).toBe('Create a swarm');
@@ -197,7 +197,7 @@ describe('a phone', () => {
 });
 
 describe('the lesson', () => {
-	it('explains a word where it stands, by keyboard too, and lists all words', async () => {
+	it('explains a term in place, also by keyboard, and lists all terms', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/init');
 		const word = page.getByRole('button', { name: 'manager', exact: true });
 		await word.focus();
@@ -212,7 +212,7 @@ describe('the lesson', () => {
 		expect(await page.locator('dialog[open] dt').count()).toBe(16);
 	});
 
-	it('shows where to look: rings the mark for four seconds', async () => {
+	it('highlights the mark that the text points to for four seconds', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/join');
 		await page.locator('#lesson').focus();
 		await page.keyboard.press('Alt+h');
@@ -220,7 +220,7 @@ describe('the lesson', () => {
 		await page.keyboard.press('Alt+2');
 		const show = page.getByRole('button', { name: 'Show me' });
 		await show.focus();
-		// From here on, the page's timers only run when they're told to.
+		// From here on, the page's timers only advance with `runFor`.
 		await page.clock.install({ time: 0 });
 		await page.clock.pauseAt(3_600_000);
 		await page.keyboard.press('Enter');
@@ -231,7 +231,7 @@ describe('the lesson', () => {
 		await expect.poll(() => rings(page)).toEqual([]);
 	});
 
-	it('offers to go on where one left, and has the machines there', async () => {
+	it('offers to resume at the last step, and rebuilds the cluster for it', async () => {
 		const page = await site.open();
 		expect(await page.locator('.page > .note').count()).toBe(0);
 		for (const title of [
@@ -244,7 +244,7 @@ describe('the lesson', () => {
 			await expect.poll(() => page.locator('h1').textContent()).toBe(title);
 		}
 		await page.goto('about:blank');
-		// The machines are gone, as they are after an update of the lesson. The progress is still there.
+		// Delete the saved cluster but keep the progress, as an update of the lesson does.
 		await page.goto(`${site.origin}/#/contents`);
 		await page.evaluate(() => {
 			for (const key of Object.keys(localStorage))
@@ -261,7 +261,7 @@ describe('the lesson', () => {
 		expect(info.stdout).toMatch(/pi6/);
 	});
 
-	it('takes no notice of a progress that another wrote', async () => {
+	it('ignores malformed saved progress', async () => {
 		const page = await site.open();
 		await page.evaluate(() => localStorage.setItem('swarmlab.progress.pi-swarm-mode', '{"step":["join"],"done":7}'));
 		await page.reload();
@@ -270,7 +270,7 @@ describe('the lesson', () => {
 		expect(await page.locator('h1').textContent()).toBe('Replace the proxy');
 	});
 
-	it('is printed whole: every step, its commands, its goals, and the answers at the end', async () => {
+	it('prints every step with its commands and goals, and the answers at the end', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/init');
 		await page.emulateMedia({ media: 'print' });
 		await page.waitForSelector('.paper');
@@ -283,7 +283,7 @@ describe('the lesson', () => {
 		await expect.poll(() => page.locator('.paper').count()).toBe(0);
 	});
 
-	it('is printed with what commands printed and the diagram at the end of each step that was done', async () => {
+	it('prints the command output and the final diagram of each completed step', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/scale');
 		await page.evaluate(() => window.swarmlab.speed(10));
 		await page.evaluate(() => window.swarmlab.type('docker service scale whoami=5\r', { node: 'pi6' }));
@@ -292,7 +292,7 @@ describe('the lesson', () => {
 		await page.waitForSelector('.paper');
 		const step = page.locator('.paper section', { hasText: 'Run five containers' }).first();
 		await expect.poll(() => step.locator('.command samp').allTextContents()).toEqual(['whoami scaled to 5']);
-		// One for each step that was played and has tasks or nodes to show, and none for what lies ahead.
+		// There's one diagram for each played step that has tasks or nodes, and none for later steps.
 		const figures = page.locator('.paper section figure:has(svg)');
 		expect(await step.locator('figure svg [data-task]').count()).toBeGreaterThanOrEqual(5);
 		expect(await step.locator('figcaption').textContent()).toMatch(/whoami/);
@@ -305,7 +305,7 @@ describe('the lesson', () => {
 		expect(wide[0]).toBe(wide[1]);
 	});
 
-	it('is larger on a wall, and nothing leaves the page', async () => {
+	it('is larger on a projector, without overflowing the page', async () => {
 		for (const [address, size, width] of [
 			['', 16, 392],
 			['?deck', 20, 520],

@@ -7,7 +7,7 @@ import { isFocused, startSandbox, useSite } from '../support/site.ts';
 import { centre, PHONE } from '../support/touch.ts';
 import { waitForAnimations, waitVirtual } from '../support/waits.ts';
 
-/** Every fault from a machine's menu, with the keyboard alone, and values that people choose themselves. */
+/** Every fault in a machine's menu, by keyboard, and faults with custom values. */
 const site = useSite().withoutMotion();
 
 async function sandbox(options: BrowserContextOptions = {}): Promise<Page> {
@@ -37,8 +37,8 @@ const faults = (page: Page): Promise<string[]> =>
 const broken = (page: Page): Locator => page.locator('[data-key=B]');
 
 /**
- * Opens a mark's menu and goes from row to row, as somebody without a mouse does.
- * @param ways arrows that lead to the mark, again and again
+ * Opens a mark's menu and chooses items by keyboard.
+ * @param ways the arrow keys to cycle through until the mark has the focus
  */
 async function chooseByKeys(
 	page: Page,
@@ -46,7 +46,7 @@ async function chooseByKeys(
 	ways: readonly string[],
 	rows: readonly string[]
 ): Promise<void> {
-	// The diagram is one stop; arrows lead from mark to mark, and it remembers the last one.
+	// The diagram is a single tab stop that remembers its last focused mark. Arrow keys move between marks.
 	await page.locator('.focus [role=graphics-document]').focus();
 	for (let i = 0; !(await isFocused(mark)); i++) {
 		expect(i).toBeLessThan(30);
@@ -67,10 +67,10 @@ async function chooseByKeys(
 }
 
 describe('with the keyboard alone', () => {
-	it('a menu causes each fault, and the list of what is broken undoes it', async () => {
+	it('the menu injects each fault, and the fault list repairs it', async () => {
 		const page = await raft();
 		const worker = page.locator('.focus [data-mark="worker wrk1"]');
-		/** The rows to choose, and the fault that follows. A dialog is confirmed as it opens. */
+		/** The menu items to choose, and the resulting fault. Dialogs are confirmed with their default values. */
 		const ways: readonly (readonly [rows: readonly string[], fault: string, hasDialog?: true])[] = [
 			[[en.fault.stop], 'stop wrk1'],
 			[[t.kill], 'kill wrk1'],
@@ -107,7 +107,7 @@ describe('with the keyboard alone', () => {
 		expect(await faults(page)).toHaveLength(2 * ways.length);
 	});
 
-	it("a task's menu types the command for its logs, and has its faults behind that, also by their letters", async () => {
+	it("a task's menu types its logs command, and has its faults in a submenu and as letter shortcuts", async () => {
 		const page = await sandbox();
 		await page.evaluate(() =>
 			window.swarmlab.run('docker service create --detach --name web --constraint node.hostname==mgr1 nginx', {
@@ -143,7 +143,7 @@ it('with a finger, a failed request leads to its cause, and a waiting task to it
 	await run('docker service update -d --constraint-rm node.hostname==wrk1 --constraint-add node.hostname==mgr2 web');
 	await hurry(page, 30_000);
 	await page.locator('.bottom button', { hasText: 'Diagram' }).tap();
-	// The task has started and visitors have failed since, and neither has taken the line.
+	// Later events (the task starting, requests failing) must not replace this explanation.
 	await expect.poll(() => page.locator('#explanation').textContent()).toContain('web.1 left its data on wrk1');
 	await page.locator('.focus [data-mark^=visit]').last().tap();
 	await expect.poll(() => page.getByRole('menuitem').first().textContent()).toContain('docker service update');
@@ -173,7 +173,7 @@ it('the network is cut with a finger by picking the sides', async () => {
 	await expect.poll(() => broken(page).count()).toBe(0);
 });
 
-describe('a value of your own', () => {
+describe('a custom fault value', () => {
 	it('is typed for a connection, in milliseconds or seconds', async () => {
 		const page = await raft();
 		const link = page.locator('.focus [data-link="mgr1 mgr2"]');
@@ -191,7 +191,7 @@ describe('a value of your own', () => {
 		await dialog.waitFor({ state: 'detached' });
 	});
 
-	it('has the limits of the command, and says so', async () => {
+	it('has the same limits as the command, and explains them', async () => {
 		const page = await raft();
 		const { x, y } = await centre(page.locator('.focus [data-link="mgr1 mgr2"]'));
 		await page.mouse.click(x, y);
@@ -203,7 +203,7 @@ describe('a value of your own', () => {
 		expect(await field.getAttribute('aria-invalid')).toBe('true');
 		expect(await dialog.locator('.error').textContent()).toContain(t.value.range(0, 100, true));
 		expect(await faults(page)).toEqual([]);
-		// The slider goes by keys, too.
+		// The slider also works by keyboard.
 		await dialog.getByRole('slider').focus();
 		await page.keyboard.press('Home');
 		await page.keyboard.press('ArrowRight');
@@ -217,7 +217,7 @@ describe('a value of your own', () => {
 		const page = await sandbox({ ...PHONE, locale: 'zh-CN' });
 		await page.locator('.bottom button', { hasText: '图' }).tap();
 		const worker = page.locator('.focus [data-machine=wrk1]').first();
-		// The first tap lets it speak.
+		// The first tap only explains the mark.
 		await worker.tap();
 		await worker.tap();
 		await page.getByRole('menuitem', { name: zh.more }).tap();

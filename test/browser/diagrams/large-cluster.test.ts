@@ -12,7 +12,7 @@ const REPLICAS = byTier(700, 1000);
 const run = async (page: Page, command: string): Promise<string> =>
 	(await page.evaluate((line) => window.swarmlab.run(line, { node: 'mgr1' }), command)).stdout;
 
-/** The tasks in the picture that run, by machine. */
+/** Counts the running tasks in the diagram, by machine. */
 async function drawn(page: Page): Promise<Map<string, number>> {
 	const machines = await page
 		.locator('.focus [data-task][data-state=running]')
@@ -22,7 +22,7 @@ async function drawn(page: Page): Promise<Map<string, number>> {
 	return counts;
 }
 
-/** The same as `docker service ps` lists them. */
+/** Counts the running tasks in `docker service ps`, by machine. */
 async function listed(page: Page): Promise<Map<string, number>> {
 	const filter = '--filter desired-state=running --format "{{.Node}} {{.CurrentState}}"';
 	const counts = new Map<string, number>();
@@ -35,7 +35,7 @@ async function listed(page: Page): Promise<Map<string, number>> {
 
 const sorted = (counts: Map<string, number>) => [...counts].sort(([a], [b]) => (a < b ? -1 : 1));
 
-it('says which numbers of workers are possible, and starts nothing else', async () => {
+it('rejects an invalid number of workers, and shows the valid range', async () => {
 	const page = await site.open('#/sandbox');
 	await page.click('#sandbox-settings summary');
 	const field = page.locator('#workers');
@@ -49,7 +49,7 @@ it('says which numbers of workers are possible, and starts nothing else', async 
 	expect(await start.isEnabled()).toBe(true);
 });
 
-it('shows hundreds of tasks on 32 nodes as the terminal lists them, and only draws those again that change', async () => {
+it('shows hundreds of tasks on 32 nodes as the terminal lists them, and only redraws the tasks that change', async () => {
 	const page = await site.open('#/sandbox');
 	await startSandbox(page, 7, 25);
 	await run(page, `docker service create --detach --name web --replicas ${REPLICAS} nginx:alpine`);
@@ -61,7 +61,7 @@ it('shows hundreds of tasks on 32 nodes as the terminal lists them, and only dra
 	expect(sorted(await drawn(page))).toEqual(sorted(await listed(page)));
 	await site.picture(page, 'large-cluster');
 
-	// Every element that a drained node makes the page change, in the large picture and with its animations.
+	// Record every element of the main diagram that changes when a node is drained, with animations on.
 	await page.emulateMedia({ reducedMotion: 'no-preference' });
 	await page.evaluate(() => {
 		const touched = new Set<Element>();
@@ -91,10 +91,10 @@ it('shows hundreds of tasks on 32 nodes as the terminal lists them, and only dra
 	const touched = await page.evaluate(() => (window as unknown as { touched: Set<Element> }).touched.size);
 	console.log(`${moved} tasks moved, ${touched} of ${REPLICAS} marks changed`);
 	expect(moved).toBeGreaterThan(20);
-	// Each task can be drawn in three places: where it ran, among those that wait, and where it runs now.
+	// A moved task can be drawn in three places: on its old node, among the pending tasks, and on its new node.
 	expect(touched).toBeLessThanOrEqual(3 * moved);
 
-	// All tasks at once. `npm run bench` measures whether the page still reacts while they change.
+	// Change all tasks at once. `npm run bench` measures whether the page stays responsive meanwhile.
 	await page.emulateMedia({ reducedMotion: site.reducedMotion });
 	await page.evaluate(() => window.swarmlab.speed(5));
 	await run(page, 'docker service update --detach --force --update-parallelism 0 web');
@@ -107,7 +107,7 @@ it('shows hundreds of tasks on 32 nodes as the terminal lists them, and only dra
 
 	await page.evaluate(() => window.swarmlab.speed(1));
 
-	// By keyboard: into the picture, to a task, its name, its menu, and back.
+	// Use the keyboard to enter the diagram, reach a task, read its name, and open and close its menu.
 	await page.locator('.diagrams [role=tab][aria-selected=true]').focus();
 	await tabTo(page, page.locator('.focus [data-mark]:focus'), 'Tab', 12);
 	await page.keyboard.press('ArrowDown');
@@ -121,7 +121,7 @@ it('shows hundreds of tasks on 32 nodes as the terminal lists them, and only dra
 	await page.keyboard.press('Escape');
 	await expect.poll(() => task.count()).toBe(1);
 
-	// A machine whose tab is out of sight.
+	// Open a machine whose tab doesn't fit in the tab bar.
 	await page.getByRole('button', { name: en.terminal.allMachines(32) }).click();
 	await page.locator('[data-menu-machine=wrk25]').click();
 	await inTerminal(page);

@@ -10,7 +10,7 @@ import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { axe, textOf, useSite } from '../support/site.ts';
 import { chooseLanguage } from '../support/workspace.ts';
 
-/** The teacher has the last word. */
+/** Teachers can override the computed marks. */
 const site = useSite();
 
 const { files, course } = findLessons(['lessons/first-swarm']);
@@ -20,7 +20,7 @@ const STEP = String(Math.round(1000 / LESSON.steps.length) / 100);
 const work = (name: string, id: string): Buffer =>
 	Buffer.from(handedIn(PLAN, name, [new Typist(LESSON, PLAN, name, id).solve(0, 1).kept], { id }));
 
-it("a teacher corrects Moodle's download, and finds that again after a reload and in the CSV", async () => {
+it("a teacher's corrections to the marks for a Moodle download survive a reload, and appear in the CSV", async () => {
 	const { edit, changes, verdicts } = t.marks;
 	const page = await site.open('#/class');
 	const jurgens = work('Jürgen Müller', 'a');
@@ -107,7 +107,7 @@ it("a teacher corrects Moodle's download, and finds that again after a reload an
 	expect(await page.locator('dialog[open]').evaluate((one) => one.scrollWidth <= one.clientWidth)).toBe(true);
 });
 
-it('a replay that is refused or stopped has no points until it has finished, or the teacher gives some', async () => {
+it('a refused or stopped replay earns no points until it finishes, or the teacher awards some', async () => {
 	const page = await site.open('#/class');
 	const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 	const row = (name: string) => page.locator('tbody tr', { hasText: name });
@@ -131,7 +131,7 @@ it('a replay that is refused or stopped has no points until it has finished, or 
 	expect(await marks()).toEqual(['Not graded yet: ', 'Not graded yet: ']);
 	await site.picture(page, 'marks/ungraded');
 
-	// Ben's row is saved as it is, which mustn't keep it from being graded.
+	// Saving Ben's row unchanged must not prevent it from being graded.
 	for (const [name, points] of [
 		['Ana', '7'],
 		['Ben', '']

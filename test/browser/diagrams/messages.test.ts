@@ -35,7 +35,7 @@ it('shows an election, an arrow for each message, and the same as text', async (
 	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(vote));
 	await pauseClock(page);
 
-	// Only votes, without answers: the others are gone, and those to mgr1 end in a cross.
+	// Hide the responses, which leaves only vote requests. The requests to mgr1 end in a cross.
 	await page.getByRole('button', { name: words.answers, exact: true }).click();
 	const requests = await labels(page);
 	expect(requests.filter((label) => !/ asked mgr\d for its vote in term/.test(label))).toEqual([]);
@@ -45,7 +45,7 @@ it('shows an election, an arrow for each message, and the same as text', async (
 	expect(await labelFaults(page)).toEqual([]);
 	await site.picture(page, 'messages-election');
 
-	// Walk from one to the next: each says its sentence, and the explanation line speaks of it.
+	// Move through the arrows by keyboard. Each has a description, and the explanation line follows the focus.
 	await lost.last().focus();
 	await page.keyboard.press('Home');
 	const here = (): Promise<string | null> => page.evaluate(() => document.activeElement!.getAttribute('aria-label'));
@@ -76,7 +76,7 @@ it('shows what a split network loses, and zooms with buttons, keys and the wheel
 	await pauseClock(page);
 	await site.picture(page, 'messages-partition');
 
-	/** How far an arrow that arrived goes down. */
+	/** Returns the vertical extent of a delivered message's arrow. */
 	const slant = (): Promise<number> =>
 		page
 			.locator(`${ARROWS}[data-fate=arrived] .line`)
@@ -94,7 +94,7 @@ it('shows what a split network loses, and zooms with buttons, keys and the wheel
 	await expect.poll(slant).toBeLessThan(usual / 2);
 });
 
-it('fits narrow windows, speaks Chinese, and only draws what can be seen', async () => {
+it('fits narrow windows, works in Chinese, and only draws the visible part', async () => {
 	const page = await open('#/lesson/deep-dive-managers', {
 		viewport: { width: 1024, height: 768 },
 		colorScheme: 'dark'

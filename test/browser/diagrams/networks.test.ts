@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
 
-/** What comes with the lessons about networks: their diagram, and a quiz. */
+/** The Networks diagram and the quiz in the networking lessons. */
 const site = useSite();
 
-it('shows the overlay networks with the key 5: as a picture, with the arrow keys, and as text', async () => {
+it('opens the Networks diagram by shortcut, with arrow key navigation and a text version', async () => {
 	const page = await site.open('#/lesson/access-discovery/ping');
 	await page.locator('#lesson h1').focus();
 	await page.keyboard.press('Alt+5');
@@ -24,7 +24,7 @@ it('shows the overlay networks with the key 5: as a picture, with the arrow keys
 	await site.picture(page, 'networks');
 });
 
-it('says of each answer to a quiz whether it is right and why, and keeps the answer', async () => {
+it('explains why a quiz answer is right or wrong, and saves the answer', async () => {
 	const page = await site.open('#/lesson/access-discovery/ingress');
 	const quiz = page.locator('#lesson section', { has: page.locator('.options') });
 	const run = (line: string, node: string) =>
@@ -33,7 +33,7 @@ it('says of each answer to a quiz whether it is right and why, and keeps the ans
 	await run('docker service create --name stranger -p 8080:80 --constraint node.hostname==docker2 httpd', 'manager');
 	await run('docker service update --publish-add 9000:9000 util', 'manager');
 	await page.locator('#lesson .pass button').click();
-	// It only appears after the experiment.
+	// The quiz only appears after the step's commands have run.
 	expect(await quiz.count()).toBe(0);
 	await run('docker exec $(docker ps -q -f name=util) nslookup stranger', 'docker1');
 	await quiz.locator('button', { hasText: 'Every service' }).click();

@@ -4,7 +4,7 @@ import { axe, useSite } from '../support/site.ts';
 
 const site = useSite();
 
-it('shows an update over time with the key 7, and takes the time machine to its moments', async () => {
+it('opens the Rollout diagram by shortcut, and jumps back to moments of an update', async () => {
 	const page = await site.open('#/lesson/ship-updates/health');
 	await page.locator('#lesson h1').focus();
 	await page.keyboard.press('Alt+7');
@@ -30,7 +30,7 @@ it('shows an update over time with the key 7, and takes the time machine to its 
 	await page.getByRole('button', { name: 'Earlier change' }).click();
 	await expect.poll(() => picture.textContent()).toContain('shop_web: 2 tasks are running');
 
-	// This moment is in an earlier step. What's chosen there still holds in the present.
+	// This moment is in an earlier step. A choice made there must still apply in the present.
 	await page.getByRole('button', { name: 'Later change' }).click();
 	await picture.locator('[data-mark="flag updating"]').click();
 	await expect.poll(() => picture.textContent()).toContain('shop_web: Updating');

@@ -58,7 +58,7 @@ async function openPost(post: string, options: BrowserContextOptions = {}, origi
 const frameIn = (page: Page, n = 0): FrameLocator => page.locator('iframe').nth(n).contentFrame();
 const ready = (page: Page): Promise<unknown> => page.evaluate(`document.querySelector('swarm-lab').ready`);
 
-/** Waits until a frame is exactly as high as what's in it. */
+/** Waits until a frame's height matches its content. */
 async function fitted(frame: FrameLocator): Promise<number> {
 	const app = frame.locator('#app');
 	await expect
@@ -77,7 +77,7 @@ it("a figure takes its own height, and follows the page's width, theme and langu
 	const frame = frameIn(page);
 	await ready(page);
 	const height = await fitted(frame);
-	// An empty tab, and the post.
+	// The history only has the blank tab and the post.
 	expect(await page.evaluate(() => history.length)).toBe(2);
 	await page.screenshot({ path: join(OUTPUT, 'embedded figure.png') });
 	await frame.getByText(en.asText).click();
@@ -95,7 +95,7 @@ it("a figure takes its own height, and follows the page's width, theme and langu
 	expect(complaints).toEqual([]);
 });
 
-it("the still has its height without the figure's scripts, and says that they're missing", async () => {
+it("the static picture has the right height if the figure's scripts fail to load, and shows a notice", async () => {
 	const page = await openPost(SCRIPT);
 	await page.route('**/assets/*.js', (route) => route.abort());
 	await page.evaluate((html) => document.body.insertAdjacentHTML('afterbegin', html), QUORUM);
@@ -104,7 +104,7 @@ it("the still has its height without the figure's scripts, and says that they're
 	await fitted(frameIn(page));
 });
 
-it('the codes that a figure offers work, and the plain one even without JavaScript', async () => {
+it("a figure's embed codes work, and the plain one even without JavaScript", async () => {
 	const page = await openPost('<iframe src="LAB/embed.html?figure=quorum" width="700" height="800"></iframe>');
 	const frame = frameIn(page);
 	await frame.locator('[data-figure=awake]').waitFor();
@@ -152,7 +152,7 @@ it('figures in a code block and as bare text share one worker', async () => {
 	expect(targetInfos.filter(({ type, url }) => type === 'shared_worker' && url.startsWith(lab.origin))).toHaveLength(1);
 });
 
-it('a mistake has its line, and a wrong name gets the right one', async () => {
+it('an error names its line, and a misspelled name gets a suggestion', async () => {
 	const page = await openPost(
 		SCRIPT + OWN.replace('view: replicas', 'view: <b>rafts</b>') + QUORUM.replace('quorum', 'qourum')
 	);
@@ -171,7 +171,7 @@ it('a command that fails is listed below the figure', async () => {
 	await fitted(frameIn(page));
 });
 
-it('figures also play as a part of the page', async () => {
+it('figures also play inline, without a frame', async () => {
 	const host = await serveLab(DIST);
 	onTestFinished(() => host.close());
 	const inline = await openPost(

@@ -67,7 +67,7 @@ it('the tags that `site --url` prints show a lab', async () => {
 it.each([
 	['', 'There\'s no lesson called "<b>$&".'],
 	['loading="eager" lang="zh-CN"', '没有名为“<b>$&”的课程。']
-])('a mistyped lesson says so, to readers and to the page: %s', async (attributes, message) => {
+])('a misspelled lesson is reported to the reader and to the host page: %s', async (attributes, message) => {
 	const page = await openPost(`${SCRIPT}<swarm-lab lesson="<b>&#36;&amp;" ${attributes}></swarm-lab>`);
 	await page.getByRole('alert').getByText(message).waitFor();
 	await expect(run(page, 'hostname')).rejects.toThrow(message);
@@ -75,7 +75,7 @@ it.each([
 	expect(await page.locator('iframe').count()).toBe(0);
 });
 
-it.each(['embed', 'embed-live'])('so does a plain frame with %s.html', async (file) => {
+it.each(['embed', 'embed-live'])('a plain frame with %s.html reports the error too', async (file) => {
 	const page = await openPost(`<iframe src="LAB/${file}.html?lesson=frist-swarm"></iframe>`);
 	await page.frameLocator('iframe').getByText('no lesson called "frist-swarm"').first().waitFor();
 	await expect.poll(() => errors.join()).toContain('no lesson called "frist-swarm"');
@@ -92,7 +92,7 @@ it('a link to another lesson opens that lesson on the full site', async () => {
 	await expect.poll(() => tab.title()).toContain(title);
 });
 
-/** Runs in the page. @returns the texts in these previews that leave their place or touch another one */
+/** Runs in the page. Returns the previews' texts that overflow their container or overlap another text. */
 function unreadable(previews: Element[]): string[] {
 	return previews.flatMap((preview) => {
 		const walker = document.createTreeWalker(preview, NodeFilter.SHOW_TEXT);
@@ -106,7 +106,7 @@ function unreadable(previews: Element[]): string[] {
 			const bounds = [preview, ...places].flatMap(
 				(place) => (place?.querySelector(':scope > rect') ?? place)?.getBoundingClientRect() ?? []
 			);
-			// A range doesn't know about SVG's textLength.
+			// A DOM Range ignores SVG's textLength, so measure the <text> element instead.
 			for (const a of (text.parentElement!.closest('text') ?? range).getClientRects()) {
 				const leaves = bounds.some((b) => a.left < b.left || a.right > b.right || a.top < b.top || a.bottom > b.bottom);
 				const touches = seen.some(

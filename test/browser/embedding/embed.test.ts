@@ -14,8 +14,8 @@ import { connectToChromium, LITTLE_MOTION } from '../support/shared-browser.ts';
 import { byTier } from '../../tiers.ts';
 
 /**
- * Lessons embedded in a blog post: another origin, a strict policy, long text and a light theme with serifs. Each of the
- * manners in ../shared/PRODUCT.md 5.2 (h) has a test here.
+ * Lessons embedded in a blog post with another origin, a strict Content Security Policy, long text and a light serif theme. A
+ * lab must not disturb the post's layout, scrolling, focus or storage.
  */
 const SCRIPT = '<script async src="LAB/embed.js"></script>';
 const POSTS = {
@@ -61,14 +61,14 @@ cluster: { managers: 1, workers: 0 }
 mgr1$ hostname
 \`\`\`
 `;
-/** Says whether a frame from another site can store anything. */
+/** A page that reports whether a cross-site frame can use storage. */
 const STORAGE = `<!doctype html><script>
 	let can = true;
 	try { localStorage.setItem('a', 'b'); } catch { can = false; }
 	parent.postMessage({ type: 'storage', can }, '*');
 </script>`;
 
-/** The element's methods, as far as they are used here. */
+/** The methods of <swarm-lab> that these tests use. */
 interface Lab extends HTMLElement {
 	ready: Promise<void>;
 	run(command: string, options?: { node?: string }): Promise<{ code: number; stdout: string }>;
@@ -142,7 +142,7 @@ async function frameOf(index = 0): Promise<Frame> {
 const startButton = (index = 0) => page.locator('swarm-lab').nth(index).locator('button');
 const clockOf = (frame: Frame): Promise<number> => frame.evaluate(() => window.swarmlab.now);
 
-describe('before the reader starts it', () => {
+describe("a lab that hasn't been started", () => {
 	it('is a small preview with the first diagram, and nothing runs', async () => {
 		await openPost('three');
 		await startButton(2).waitFor();
@@ -155,7 +155,7 @@ describe('before the reader starts it', () => {
 			'/embed/deep-dive-managers.js'
 		]);
 		expect(readFileSync(join(DIST, 'embed.js')).length).toBeLessThanOrEqual(10_000);
-		// The language and the theme are those of the place, unless the post says otherwise.
+		// A lab inherits the surrounding language and theme, unless its attributes override them.
 		expect(await startButton(0).textContent()).toBe('Start the lab');
 		expect(await startButton(2).textContent()).toBe('启动实验');
 		const themes = await page
@@ -173,14 +173,14 @@ describe('before the reader starts it', () => {
 });
 
 describe('a running lesson', () => {
-	it('behaves well in the post around it', async () => {
+	it("doesn't disturb the post's layout, scrolling, focus or storage", async () => {
 		await openPost('one');
 		const height = await page.evaluate(() => document.documentElement.scrollHeight);
 		await startButton().click();
 		const frame = await frameOf();
 		await frame.waitForSelector('.xterm-rows');
 
-		// It doesn't move the page.
+		// Starting the lab causes no layout shift.
 		expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height);
 		expect(await page.evaluate(() => (window as unknown as { shifts: number[] }).shifts)).toEqual([]);
 
@@ -212,7 +212,7 @@ describe('a running lesson', () => {
 		for (let presses = 0; presses < 20 && !(await isOutside()); presses++) await page.keyboard.press('Tab');
 		expect(await isOutside()).toBe(true);
 
-		// Nothing is kept, and nobody else hears of it.
+		// The lab stores nothing, and contacts no third party.
 		expect(await page.context().cookies()).toEqual([]);
 		expect((await page.context().storageState()).origins).toEqual([]);
 		expect(foreign).toEqual([]);
@@ -222,7 +222,7 @@ describe('a running lesson', () => {
 	it.each([
 		['wide', 720, '&lang=en&theme=light'],
 		['narrow', 390, '&lang=zh-CN&theme=dark&view=lesson']
-	])('can be used by everyone, %s', async (name, width, look) => {
+	])('is accessible, %s', async (name, width, look) => {
 		const context = await browser.newContext({ viewport: { width, height: 520 } });
 		page = await context.newPage();
 		await page.goto(`${lab.origin}/embed-live.html?lesson=deep-dive-scale${look}`);
@@ -234,7 +234,7 @@ describe('a running lesson', () => {
 		expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
 	});
 
-	it("shows the author's words and the goals at every size, and a question with all its answers", async () => {
+	it("shows the lesson's text, its goals and all of a question's answers at every size", async () => {
 		const context = await browser.newContext({ viewport: { width: 720, height: 520 }, locale: 'en-US' });
 		page = await context.newPage();
 		await page.goto(`${lab.origin}/embed-live.html?lesson=first-swarm`);
@@ -280,7 +280,7 @@ describe('a running lesson', () => {
 		console.log(`${sizes.length} sizes of an embed`);
 	});
 
-	it('asks before Reset wipes the lab, and shows the word in a narrow frame, too', async () => {
+	it("asks before Reset wipes the lab, and keeps the button's label in a narrow frame", async () => {
 		const context = await browser.newContext({ viewport: { width: 390, height: 520 }, locale: 'en-US' });
 		page = await context.newPage();
 		await page.goto(`${lab.origin}/embed-live.html?cluster=1m1w`);
@@ -301,13 +301,13 @@ describe('a running lesson', () => {
 		await expect.poll(() => secrets().catch(() => undefined)).toEqual([]);
 	});
 
-	it('loads about as much as it says', async () => {
+	it('downloads about as much as its preview says', async () => {
 		await openPost('one');
 		const said = Number(/\d+/.exec((await page.locator('swarm-lab .start').textContent())!.split('Loads')[1]!)![0]);
 		await startButton().click();
 		const frame = await frameOf();
 		await frame.waitForSelector('#diagram svg');
-		// The second one waits for the last files that the worker requests by itself.
+		// The second command waits for the last files that the worker preloads.
 		for (let i = 0; i < 2; i++) await frame.evaluate(() => window.swarmlab.run('docker node ls'));
 		const files = new Set(lab.requested.filter((path) => /^\/(assets|lessons)\//.test(path)));
 		const sizes = [...files].map((path) => gzipSync(readFileSync(join(DIST, path))).length);
@@ -331,7 +331,7 @@ describe('a running lesson', () => {
 				.nth(shown)
 				.evaluate((lab) => lab.scrollIntoView({ block: 'center' }));
 			const hidden = frames[2 - shown]!;
-			// Two equal clocks: it has stopped.
+			// The simulation has stopped once two readings of its clock are equal.
 			await expect
 				.poll(async () => {
 					const earlier = await clockOf(hidden);
@@ -343,7 +343,7 @@ describe('a running lesson', () => {
 		}
 	});
 
-	it('runs the commands of a code block, and does what scripts of the page ask for', async () => {
+	it("runs a code block's commands, and can be controlled by the page's scripts", async () => {
 		await openPost('code');
 		await startButton().click();
 		const frame = await frameOf();
@@ -358,7 +358,7 @@ describe('a running lesson', () => {
 		expect(await page.locator('#lost [role=status]').textContent()).toContain('found no code');
 	});
 
-	it('offers the terminals that the post names, and says so if there are none with such a name', async () => {
+	it('shows the terminals that the post names, and reports unknown names', async () => {
 		await openPost('terminals');
 		expect(await page.locator('pre').isVisible()).toBe(true);
 		await startButton(0).click();
@@ -366,7 +366,7 @@ describe('a running lesson', () => {
 		const tabs = async (frame: Frame): Promise<string[]> =>
 			(await frame.locator('#terminal [data-machine]').allTextContents()).map((name) => name.trim());
 		await expect.poll(() => tabs(block)).toEqual(['mgr2']);
-		// The commands run there, too.
+		// The block's commands also run in the named terminal.
 		await expect.poll(() => block.evaluate(() => window.swarmlab.screen('mgr2'))).toMatch(/docker node ls\n[^]*mgr3/);
 		expect(await tabs(block)).toEqual(['mgr2']);
 		const run = (node: string) =>
@@ -382,7 +382,7 @@ describe('a running lesson', () => {
 		);
 	});
 
-	it('lets scripts of the page take something back and look at an earlier moment', async () => {
+	it("lets the page's scripts undo, and show an earlier moment", async () => {
 		await openPost('code');
 		await startButton().click();
 		const frame = await frameOf();
@@ -395,7 +395,7 @@ describe('a running lesson', () => {
 			return lab.run('docker service ls -q');
 		});
 		expect(removed).toMatchObject({ code: 0, stdout: '' });
-		// The last command only looked.
+		// The last command was read-only.
 		expect(await page.evaluate(() => (document.querySelector('swarm-lab') as Lab).undo())).toBe(true);
 		expect(await page.evaluate(() => (document.querySelector('swarm-lab') as Lab).undo())).toBe(true);
 		expect(await services()).toContain('nginx');
@@ -405,7 +405,7 @@ describe('a running lesson', () => {
 		await seek(-3);
 		const then = await clockOf(frame);
 		expect(then).toBeLessThan(now);
-		// It's still there when the reader has read on and comes back.
+		// The lab keeps showing that moment when the reader scrolls away and back.
 		for (const selector of ['#after', 'swarm-lab']) {
 			await page.locator(selector).first().scrollIntoViewIfNeeded();
 			await frame.evaluate(() => window.swarmlab.snapshot());
@@ -416,14 +416,14 @@ describe('a running lesson', () => {
 		await expect.poll(() => clockOf(frame)).toBeGreaterThan(now + 500);
 	});
 
-	it('can share its cluster with another one in the post', async () => {
+	it('can share its cluster with another lab in the post', async () => {
 		await openPost('synced');
 		await startButton(0).click();
 		const terminal = await frameOf(0);
 		await terminal.evaluate(() => window.swarmlab.run('docker service create --detach --name early nginx'));
 		await startButton(1).click();
 		const diagram = await frameOf(1);
-		// It sees what has happened before, and what happens now.
+		// The second lab shows both earlier and new changes.
 		await expect.poll(() => diagram.locator('[data-service=early]').count()).toBe(1);
 		await terminal.evaluate(() => window.swarmlab.run('docker service create --detach --name late nginx'));
 		await expect.poll(() => diagram.locator('[data-service=late]').count()).toBe(1);
@@ -431,7 +431,7 @@ describe('a running lesson', () => {
 		expect(stdout).toBe('early\nlate\n');
 	});
 
-	/** Starts the lab, and writes down what it says about the reader's progress. */
+	/** Starts the lab, and records its progress events. */
 	async function startAndListen(): Promise<{ frame: Frame; news: () => Promise<unknown[]> }> {
 		await startButton().waitFor();
 		await page.evaluate(() => {
@@ -449,7 +449,7 @@ describe('a running lesson', () => {
 		};
 	}
 
-	it('tells the post how far the reader gets, and lets them continue another day, if the author wants that', async () => {
+	it('reports progress to the post and saves it for the next visit, if the author enables that', async () => {
 		await openPost('progress');
 		const { frame, news } = await startAndListen();
 		await frame.evaluate(() => window.swarmlab.run('docker swarm init'));
@@ -465,7 +465,7 @@ describe('a running lesson', () => {
 		expect(stdout).not.toBe('');
 	});
 
-	it("tells the reader if their progress doesn't fit into storage, until it does", async () => {
+	it("shows a warning for as long as the reader's progress doesn't fit into storage", async () => {
 		await openPost('progress');
 		await page.addInitScript(() => {
 			const { setItem } = Storage.prototype as { setItem: (this: Storage, key: string, text: string) => void };
@@ -482,7 +482,7 @@ describe('a running lesson', () => {
 		await frame.locator('.storage').waitFor({ state: 'detached' });
 	});
 
-	it("doesn't tell the post anything about the reader's progress by itself", async () => {
+	it("doesn't report the reader's progress to the post by default", async () => {
 		await openPost('one');
 		const { frame, news } = await startAndListen();
 		await frame.evaluate(() => window.swarmlab.speed(10));
@@ -496,7 +496,7 @@ describe('a running lesson', () => {
 		expect(await news()).toEqual([]);
 	});
 
-	it('offers a link to what the reader has done, if the author wants that', async () => {
+	it("offers a link to the reader's session, if the author enables that", async () => {
 		await openPost('progress');
 		await startButton().click();
 		const frame = await frameOf();
@@ -517,7 +517,7 @@ describe('a running lesson', () => {
 		await expect.poll(() => frame.locator('.note').textContent()).toMatch(/^ ?Link copied \(0\.\d kB\)/);
 		expect(await copied).toMatch(new RegExp(`^${lab.origin}/#/session/`));
 
-		// Another post can begin there.
+		// Another post can start from the shared session.
 		const nodesIn = (at: string) =>
 			page.evaluate(
 				([link, at]) => {
@@ -534,7 +534,7 @@ describe('a running lesson', () => {
 		expect(await nodesIn('init')).toMatchObject({ code: 1 });
 	});
 
-	it('shows what the author has chosen, and has a method for everything', async () => {
+	it("follows the element's attributes and methods", async () => {
 		await openPost('options');
 		await page.evaluate(() => {
 			const { style } = document.querySelectorAll<HTMLElement>('swarm-lab')[1]!;
@@ -559,7 +559,7 @@ describe('a running lesson', () => {
 		type Methods = Lab & Record<'fault' | 'goto' | 'snapshot' | 'reset', (given?: string) => Promise<unknown>>;
 		await page.evaluate(() => (document.querySelector('swarm-lab') as Methods).goto('again'));
 		await expect.poll(here).toMatch(/^3\. /);
-		// Its steps end here.
+		// After the last embedded step, Next links to the full site.
 		expect(await lesson.locator('#lesson footer .next').getAttribute('href')).toBe('./#/lesson/access-mesh/again');
 
 		await page.evaluate(() => document.querySelectorAll('swarm-lab')[1]!.scrollIntoView({ block: 'center' }));
@@ -583,7 +583,7 @@ describe('a running lesson', () => {
 		expect(await snapshot()).toMatchObject({ nodes: { wrk1: { state: 'ready' } } });
 	});
 
-	it('can show a lesson from any address, and asks before it contacts it', async () => {
+	it('can load a lesson from any URL, and asks before it contacts that site', async () => {
 		await openPost('elsewhere');
 		await startButton().click();
 		const frame = await (await page.locator('iframe').first().elementHandle()).contentFrame();
@@ -596,7 +596,7 @@ describe('a running lesson', () => {
 	});
 
 	it('stays at the version that the post names', async () => {
-		// The current version of the lesson says something else by now.
+		// Change the title in the current version, to tell the two versions apart.
 		const newer = join(folder, 'embed/first-swarm.js');
 		writeFileSync(newer, readFileSync(newer, 'utf8').replace(/"title":"[^"]*"/, '"title":"A new title"'));
 		await openPost('pinned');
@@ -616,7 +616,7 @@ describe('a running lesson', () => {
 		await frame.waitForSelector('.xterm-rows');
 		// Back leads out of the post, not to the preview.
 		expect(await page.evaluate(() => history.length)).toBe(before);
-		// The post can make it as high as its content, with the script in docs/embedding.md.
+		// The script in docs/embedding.md resizes the frame to fit its content.
 		const docs = readFileSync('docs/embedding.md', 'utf8');
 		await page.evaluate(/<script>\n([^]*?)<\/script>/.exec(docs)![1]!);
 		await frame.evaluate(() => window.swarmlab.goto(2));
@@ -624,7 +624,7 @@ describe('a running lesson', () => {
 	});
 });
 
-it("is what the page's Share menu gives to copy", async () => {
+it('works with the embed code from the Share menu', async () => {
 	const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
 	await context.grantPermissions(['clipboard-read', 'clipboard-write'], { origin: lab.origin });
 	page = await context.newPage();
@@ -644,7 +644,7 @@ describe.each(browsers('Chromium'))('in %s', (name, start) => {
 	});
 	afterAll(() => visitor.close());
 
-	/** Waits for what a script in the post has written down. A browser's driver gives up on scripts that take long. */
+	/** Polls for the result that a script in the post has stored, because WebDriver times out on long-running scripts. */
 	const told = () => expect.poll(() => visitor.ask(() => document.body.dataset['told'] ?? ''));
 
 	it('runs in a post with a strict policy', async () => {
@@ -657,7 +657,7 @@ describe.each(browsers('Chromium'))('in %s', (name, start) => {
 			void lab.run('docker node ls').then(({ stdout }) => (document.body.dataset['told'] = stdout));
 		});
 		await told().toContain('docker2');
-		// While it can be seen, it also runs when nobody asks for anything: the task starts a little later.
+		// A visible lab keeps running without API calls, so the task starts a little later.
 		await visitor.ask(() => {
 			const lab = document.querySelector('swarm-lab') as Lab;
 			lab.scrollIntoView({ block: 'center' });
@@ -672,7 +672,7 @@ describe.each(browsers('Chromium'))('in %s', (name, start) => {
 
 	// No lesson needs awk, so the worker loads it in the middle of the command.
 	it.each(byTier(['inline'], ['one', 'inline']))(
-		'loads what its lesson does not need, in the post %s',
+		"loads code that its lesson doesn't use on demand, in the post %s",
 		async (post) => {
 			await visitor.open(`${blog.origin}/${post}`);
 			await expect.poll(() => visitor.ask(() => customElements.get('swarm-lab') !== undefined)).toBe(true);
@@ -687,12 +687,12 @@ describe.each(browsers('Chromium'))('in %s', (name, start) => {
 
 	it('runs in a sandbox that only allows scripts', async () => {
 		await visitor.open(`${blog.origin}/sandboxed`);
-		// As a page without our script does it (docs/embedding.md).
+		// Use the message protocol directly, as a page without embed.js does (docs/embedding.md).
 		await visitor.ask(() => {
 			const frame = document.querySelector('iframe')!;
 			addEventListener('message', ({ source, data }: MessageEvent<{ type: string }>) => {
 				if (source !== frame.contentWindow || data.type !== 'swarm-lab:hello') return;
-				// The page from before `src` changed may still say hello, so each one gets a port of its own.
+				// The frame's previous document may still send a hello, so each hello gets its own port.
 				const { port1, port2 } = new MessageChannel();
 				port1.onmessage = ({ data }: MessageEvent<{ type: string; value: { stdout: string } }>) => {
 					if (data.type === 'ready') port1.postMessage({ id: 1, type: 'run', command: 'hostname | sed -n p' });
@@ -700,13 +700,13 @@ describe.each(browsers('Chromium'))('in %s', (name, start) => {
 				};
 				frame.contentWindow!.postMessage({ type: 'swarm-lab:connect', v: 1 }, '*', [port2]);
 			});
-			// It may have said hello before anybody listened.
+			// Reload the frame, in case it sent its hello before the listener was added.
 			frame.src += '';
 		});
 		await told().toBe('mgr1\n');
 	});
 
-	it('can be a part of the post, where frames from other sites are forbidden', async () => {
+	it('can run inline where cross-site frames are forbidden', async () => {
 		await visitor.open(`${blog.origin}/inline`);
 		await expect.poll(() => visitor.ask(() => customElements.get('swarm-lab') !== undefined)).toBe(true);
 		await visitor.ask(() => {
@@ -715,7 +715,7 @@ describe.each(browsers('Chromium'))('in %s', (name, start) => {
 			void lab.run('docker node ls').then(({ stdout }) => (document.body.dataset['told'] = stdout));
 		});
 		await told().toContain('docker2');
-		// Its files, styles and fonts are there, and it doesn't use the storage of the post.
+		// The inline lab loads its files, styles and fonts, and doesn't use the post's storage.
 		const inside = () =>
 			visitor.ask(() => {
 				const { contentDocument, src } = document.querySelector('swarm-lab')!.shadowRoot!.querySelector('iframe')!;
@@ -734,7 +734,7 @@ describe.each(browsers('Chromium'))('in %s', (name, start) => {
 	});
 });
 
-// Only Linux has this address without being told to.
+// Only Linux has this second loopback address by default.
 it.runIf(process.platform === 'linux')('works where the browser blocks the storage of other sites', async () => {
 	const elsewhere = await serveBlog(lab.origin, POSTS, '127.0.0.2');
 	const visitor = await startFirefox();
@@ -764,7 +764,7 @@ it.runIf(process.platform === 'linux')('works where the browser blocks the stora
 	}
 });
 
-it('leaves the page where the reader is when labs start by themselves, and runs commands out of sight', async () => {
+it("doesn't scroll the page when labs autostart, and runs commands in off-screen labs", async () => {
 	await openPost('eager');
 	const scrolled = (): Promise<number> => page.evaluate(() => scrollY);
 	await expect.poll(() => page.frames().length).toBe(3);
@@ -774,7 +774,7 @@ it('leaves the page where the reader is when labs start by themselves, and runs 
 	}
 	expect(await scrolled()).toBe(0);
 
-	// Only the upper edge of the last one is in view when another of its terminals opens.
+	// Switch terminals in the last lab while only its top edge is in view.
 	const last = page.locator('iframe').last();
 	await last.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - innerHeight + 30));
 	const before = await scrolled();

@@ -39,7 +39,7 @@ afterAll(async () => {
 });
 
 async function openPost(post: keyof typeof POSTS): Promise<Frame[]> {
-	// All labs are in view, so none of them stands still.
+	// The tall viewport keeps all labs in view, because off-screen labs pause.
 	const context = await browser.newContext({ viewport: { width: 1024, height: 4000 }, locale: 'en-US' });
 	page = await context.newPage();
 	await page.goto(`${blog.origin}/${post}`);
@@ -68,7 +68,7 @@ async function sharedWorkers(): Promise<string[]> {
 		.map(({ targetId }) => targetId);
 }
 
-/** How many processes the simulations in a worker have. Each is a generator, and nothing else there lives as long. */
+/** Counts the simulated processes in a worker's heap. They're its only long-lived generators. */
 async function processesIn(worker: string): Promise<number> {
 	const { sessionId } = await system.send('Target.attachToTarget', { targetId: worker, flatten: false });
 	let calls = 0;
@@ -95,7 +95,7 @@ async function processesIn(worker: string): Promise<number> {
 		functionDeclaration: 'function () { return this.length; }',
 		returnByValue: true
 	});
-	// The debugger's list would keep every process in it alive.
+	// Release the debugger's list, which would keep the processes from being garbage collected.
 	await ask('Runtime.releaseObject', { objectId: objects.objectId });
 	await system.send('Target.detachFromTarget', { sessionId });
 	return count.value;
@@ -107,7 +107,7 @@ it('runs all labs of a post in one worker, and frees what belonged to a lab that
 	const [worker, ...others] = await sharedWorkers();
 	expect(others).toEqual([]);
 
-	// One of them is busy, and the others still react.
+	// The other labs stay responsive while one is busy.
 	await type(large!, 'while :; do :; done\r');
 	await run(small!, 'docker service create --detach --name web nginx');
 	await expect.poll(() => run(small!, 'docker service ps web')).toContain('Running');
@@ -123,7 +123,7 @@ it('runs all labs of a post in one worker, and frees what belonged to a lab that
 	expect(await sharedWorkers()).toEqual([worker]);
 });
 
-it('goes on with the other labs when one has brought the worker to a halt', async () => {
+it('keeps the other labs running when one lab halts the shared worker', async () => {
 	const [bad, good] = await openPost('two');
 	await run(good!, 'docker service create --detach --name web nginx');
 	await page.evaluate(() =>
@@ -133,16 +133,16 @@ it('goes on with the other labs when one has brought the worker to a halt', asyn
 	await expect.poll(() => page.workers().length).toBeGreaterThan(0);
 	await expect.poll(() => tryToRun(good!, 'docker service ls --format {{.Name}}')).toBe('web\n');
 	expect(await good!.locator('.note').count()).toBe(0);
-	// The other one stops its own worker, too, and offers to go on without that line.
+	// The faulty lab also halts its own new worker, and offers to continue without that command.
 	await bad!.getByRole('button', { name: en.stopped.before }).click();
 	await expect.poll(() => tryToRun(bad!, 'echo again')).toBe('again\n');
 	const failed = await page.locator('swarm-lab').evaluateAll((all) => all.map((one) => 'failed' in one.dataset));
 	expect(failed).toEqual([true, false]);
 });
 
-it('keeps what a lab did just before the worker came to a halt', async () => {
+it("keeps a lab's inputs from just before the worker halted", async () => {
 	const [bad, good] = await openPost('two');
-	// The worker has all the files that it needs, so nothing delays what follows.
+	// Run commands first, so that no lazy loading delays the inputs below.
 	await run(bad!, 'echo a');
 	await run(good!, 'echo first > notes');
 	await type(bad!, BUGS.hangs);
@@ -180,7 +180,7 @@ const recordingOf = (seed: number, managers: number): Recording => ({
 	end: 90_000
 });
 
-it('lives through three recordings at the same time, with the same traces as alone', async () => {
+it('replays three recordings concurrently, with the same traces as separately', async () => {
 	await openPost('two');
 	const worker = lab.requested.findLast((path) => /\/worker-[^/]*\.js$/.test(path))!;
 	const recordings = [recordingOf(1, 3), recordingOf(2, 1), recordingOf(3, 3)];
@@ -203,7 +203,7 @@ it('lives through three recordings at the same time, with the same traces as alo
 						void navigator.locks.request(lock, () => (held(), new Promise(() => {})));
 					});
 					line.postMessage({ type: 'lab', lock }, [port2]);
-					// Comlink's own messages: https://github.com/GoogleChromeLabs/comlink, src/protocol.ts
+					// These messages follow Comlink's protocol: https://github.com/GoogleChromeLabs/comlink, src/protocol.ts
 					const call = (name: string, ...given: unknown[]): Promise<unknown> =>
 						new Promise((resolve) => {
 							port1.onmessage = ({ data }: MessageEvent<{ value: unknown }>) => resolve(data.value);

@@ -78,7 +78,7 @@ const hasFocus = (element: Locator): Promise<boolean> =>
 	element.evaluate((one) => (one.getRootNode() as ShadowRoot).activeElement === one);
 const output = (command: string): Promise<string> =>
 	page.evaluate(async (text) => (await document.querySelector<Lab>('swarm-lab')!.run(text)).stdout, command);
-/** Does what a router does. */
+/** Changes the URL and the content, as a client-side router does. */
 const navigate = (path: string, html: string): Promise<void> =>
 	page.evaluate(
 		(to) => {
@@ -128,7 +128,7 @@ it('runs a post on one cluster beside the text, for a reader who starts in the m
 	);
 	await button(1).press('Enter');
 	expect(await page.getByRole('dialog').innerText()).toContain('2 earlier blocks');
-	// Hydration can render the blocks again, which mustn't cost the reader the question or the focus.
+	// The question and the focus must survive when hydration renders the blocks again.
 	await navigate('', TAG + BLOCKS);
 	await expect.poll(() => hasFocus(page.getByRole('button', { name: 'Run those first' }))).toBe(true);
 	const before = await boxOf(page.locator('#scale'));
@@ -237,7 +237,7 @@ it("gives a block in a tab its button when the tab is chosen, and doesn't offer 
 	expect(await page.locator('swarm-lab-dock').count()).toBe(0);
 });
 
-it("says on the page what doesn't work", async () => {
+it('shows failures on the page', async () => {
 	await open('empty');
 	const alerts = async (): Promise<string> => (await page.getByRole('alert').allInnerTexts()).join();
 	await navigate('/tag', TAG);

@@ -11,7 +11,7 @@ export async function startChromium(): Promise<Visitor> {
 		open: async (url) => void (await page.goto(url)),
 		reload: async () => void (await page.reload()),
 		ask: (question, ...args) =>
-			// The same way as in the other browsers.
+			// Send the function as text, as in the other browsers.
 			page.evaluate(`(${String(question)})(...${JSON.stringify(args)})`),
 		click: (selector, frame) =>
 			(frame === undefined ? page : page.frameLocator(frame)).locator(selector).first().click(),

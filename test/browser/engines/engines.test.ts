@@ -9,8 +9,8 @@ import { ALL_BROWSERS } from './browsers.ts';
 import { byTier } from '../../tiers.ts';
 
 /**
- * What every visitor does first, in the three engines that browsers have: open a lesson, run its commands, look at the
- * diagram, reload, start a sandbox, change the language, and use a web page of the cluster.
+ * A smoke test for all three browser engines: open a lesson, run its commands, view the diagram, reload, start a sandbox,
+ * change the language, and use a web page that the cluster serves.
  */
 let site: StaticSite;
 beforeAll(async () => {
@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 afterAll(() => site.close());
 
-/** Waits until the page answers like this. */
+/** Polls a function in the page, for use with a matcher. */
 const answers = <A extends unknown[], R>(visitor: Visitor, question: (...args: A) => R, ...args: A) =>
 	expect.poll(() => visitor.ask(question, ...args));
 
@@ -75,7 +75,7 @@ const poll = {
 	}
 };
 
-/** Gives the page a file, as its "Open file" does. */
+/** Opens a file through the page's "Open file" input. */
 function openFile(name: string, text: string): void {
 	const input = document.querySelector<HTMLInputElement>('input[type=file]')!;
 	const files = new DataTransfer();
@@ -134,7 +134,7 @@ async function takeMainPath(visitor: Visitor): Promise<void> {
 	await answers(visitor, heading).toBe('Poll');
 }
 
-/** All other files use Chromium. */
+/** Chromium is only included in a full run, because all other test files use it. */
 const ENGINES = byTier(
 	ALL_BROWSERS.filter(([name]) => name !== 'Chromium'),
 	ALL_BROWSERS
@@ -148,7 +148,7 @@ describe('the main path', () => {
 		try {
 			await takeMainPath(visitor);
 			if (visitor instanceof Firefox) {
-				// Nothing can be saved, and there's no BroadcastChannel.
+				// With cookies blocked, Firefox has no storage and no BroadcastChannel.
 				await visitor.blockCookies();
 				await visitor.open(`${site.origin}/?again#/lesson/quick-start-swarm/init`);
 				await answers(visitor, isReady).toBe(true);

@@ -85,7 +85,7 @@ async function connectTo(portFile: string, exitCode: () => number | null): Promi
 			const port = Number(readFileSync(portFile, 'utf8'));
 			if (port > 0) return connect(port, '127.0.0.1');
 		} catch {
-			// It's still starting.
+			// Firefox is still starting.
 		}
 		await sleep(50);
 	}
@@ -118,7 +118,7 @@ class Marionette implements Connection {
 		return this.call(`WebDriver:${command}`, forMarionette(command, parameters));
 	}
 
-	/** The same for commands of Marionette's own. */
+	/** Sends a command by its Marionette name. */
 	async call(name: string, parameters: Record<string, unknown>): Promise<unknown> {
 		const id = ++this.sent;
 		const message = JSON.stringify([0, id, name, parameters]);

@@ -65,7 +65,7 @@ export class WebDriver implements Visitor {
 	}
 
 	async picture(): Promise<Buffer> {
-		// WebKitGTK takes it when it next paints, which is never if nothing moves.
+		// WebKitGTK takes the screenshot on its next paint, so force one with an animation.
 		await this.ask(() => void document.body.animate({ opacity: [1, 0.99] }, { duration: 1000, iterations: Infinity }));
 		return Buffer.from((await this.connection.send('TakeScreenshot')) as string, 'base64');
 	}

@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { findWebKit } from '../../harness/install/firefox-webkit.ts';
 import { WebDriver, type Command, type Connection } from './webdriver.ts';
 
-/** Starts WebKitGTK's small browser on a screen that nobody sees. Safari has the same engine. */
+/** Starts WebKitGTK's MiniBrowser on a virtual display. Safari has the same engine. */
 export async function startWebKit(): Promise<WebDriver> {
 	const found = findWebKit();
 	if (!found) throw new Error("can't find WebKitGTK. Install webkit2gtk-driver and xvfb.");

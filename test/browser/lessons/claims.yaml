@@ -1,7 +1,6 @@
-# What the diagrams must say at the end of a step, because its text says so. By lesson, step and diagram: patterns; each
-# must match a line of the text alternative, which is its sentence or a row with its cells parted by " | ". A word in ⟨⟩ stands
-# in the language of the play. Running tasks, nodes with their states, the leader and open ports are asked of every step
-# without being named here.
+# Patterns for what a step's text claims about the diagrams, by lesson, step and diagram. At the end of the step, each must
+# match a line of the text alternative: its summary, or a row with its cells joined by " | ". Words in ⟨⟩ are translated with
+# `words`. Running tasks, node states, the leader and open ports are checked in every step, and needn't be listed.
 words:
   ⟨running⟩: { en: Running, zh-CN: Running }
   ⟨shutdown⟩: { en: Shutdown, zh-CN: Shutdown }

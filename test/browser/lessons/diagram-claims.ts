@@ -3,9 +3,9 @@ import type { Snapshot } from '../../../src/core/lesson/snapshot/snapshot.ts';
 import type { Language } from '../../../src/core/locale/languages.ts';
 import type { DiagramKey, Learner, TextAlternative } from './learner.ts';
 
-/** Patterns that a line (the sentence, or a row with its cells parted by " | ") must match. */
+/** Patterns by diagram. Each must match the diagram's summary, or a table row with its cells joined by vertical bars. */
 type Claimed = Partial<Record<DiagramKey, string[]>>;
-/** claims.yaml: by lesson and step, and words that stand in the language of the play. */
+/** The content of claims.yaml: patterns by lesson and step, and translations for their placeholders. */
 export interface Claims {
 	words: Record<string, Record<Language, string>>;
 	lessons: Record<string, Record<string, Claimed>>;
@@ -24,9 +24,8 @@ export function inLanguage(claimed: Claimed, words: Claims['words'], language: L
 const linesOf = ({ sentence, rows }: TextAlternative): string[] => [sentence, ...rows.map((row) => row.join(' | '))];
 
 /**
- * The diagrams say what Docker would answer (tasks with their nodes, nodes with their state, the leader, open ports), and
- * what the step's text says of them.
- * @returns how many lines were demanded
+ * Checks that the diagrams match Docker's state (tasks, nodes, the leader and open ports), and the claims in the step's text.
+ * @returns the number of patterns checked
  */
 export async function expectDiagramClaims(
 	learner: Learner,
@@ -41,9 +40,9 @@ export async function expectDiagramClaims(
 		replicas: replicasSay(snapshot),
 		raft: raftSays(snapshot),
 		ingress: ingressSays(snapshot),
-		// networks.test.ts compares it with the terminal.
+		// networks.test.ts compares this diagram with the terminal.
 		networks: [],
-		// What the standalone Swarm does is no state of Docker's: only the claims are held against its diagrams.
+		// Standalone Swarm isn't part of Docker's state, so its diagrams are only checked against the claims.
 		classic: [],
 		schedule: [],
 		discovery: []
@@ -63,7 +62,7 @@ export async function expectDiagramClaims(
 	return count;
 }
 
-/** Each running task on its node, and each node with what `docker node ls` would say of it. */
+/** Returns patterns for each running task on its node, and for each node's status in `docker node ls`. */
 function replicasSay({ tasks, nodes }: Snapshot): RegExp[] {
 	const run = tasks
 		.filter(({ state, desired }) => state === 'running' && desired === 'running')
@@ -80,7 +79,7 @@ function replicasSay({ tasks, nodes }: Snapshot): RegExp[] {
 	return [...run, ...stand];
 }
 
-/** Who leads. */
+/** Returns a pattern for the leader's row. */
 function raftSays({ swarm }: Snapshot): RegExp[] {
 	return swarm.leader ? [new RegExp(`^${literal(swarm.leader)} \\| (Leader|领导者) \\| ${swarm.term} `)] : [];
 }

@@ -14,16 +14,16 @@ import { addressOf, solve } from './solve.ts';
 import { courseLesson } from '../../lessons/course.ts';
 
 /**
- * Visits every step in three sizes and both languages. No label in a diagram may be cut off or overlap another, the goals
- * must be in view, and the terminal must have its rows. A diagram is also looked at as its step has left it. Then the
- * step is played on the phone, where each command's result and the next action must be in view.
+ * Visits every step in three sizes and both languages. Diagram labels must not be clipped or overlap, the goals must be in
+ * view, and the terminal must have enough rows. Each step is then played on a phone, where each command's result and the next
+ * action must be in view. The diagram is checked again after the step.
  */
 const site = serveSite();
 
 interface Screen {
 	width: number;
 	height: number;
-	/** Of the terminal, at least. */
+	/** The minimum number of terminal rows. */
 	rows: number;
 }
 
@@ -76,7 +76,7 @@ async function visit(lesson: Lesson, context: TestContext): Promise<void> {
 	for (const [index, step] of lesson.steps.entries()) {
 		await goTo(page, lesson, index);
 		for (const fault of await skipQuestions(page)) faults.push(`${step.id}, ${language}: ${fault}`);
-		// There and back, so that the size and the language change as seldom as possible.
+		// Go through the sizes forwards and then backwards, to minimize resizes and language changes.
 		for (const screen of SCREENS) await lookAt(step, screen);
 		language = language === 'en' ? 'zh-CN' : 'en';
 		await chooseLanguage(page, language);
@@ -99,7 +99,7 @@ async function visit(lesson: Lesson, context: TestContext): Promise<void> {
 	context.expect(learner.results).toBeGreaterThan(0);
 }
 
-/** The page finishes what's left of the step before. Time stands afterwards. */
+/** Opens a step, lets the page autoplay the rest of the previous one, and pauses. */
 async function goTo(page: Page, lesson: Lesson, index: number): Promise<void> {
 	const { id } = lesson.steps[index]!;
 	if (index > 0) await page.evaluate((hash) => (location.hash = hash), `#/lesson/${lesson.id}/${id}`);
@@ -108,7 +108,7 @@ async function goTo(page: Page, lesson: Lesson, index: number): Promise<void> {
 	await page.evaluate(() => window.swarmlab.pause());
 }
 
-/** Goals only come after the predictions. @returns those that don't fit into the lesson's pane with all their answers */
+/** Skips the predictions, which hide the goals. Returns the questions that don't fit in the lesson pane with their answers. */
 async function skipQuestions(page: Page): Promise<string[]> {
 	const faults: string[] = [];
 	await settled(page);

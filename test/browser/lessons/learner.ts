@@ -15,7 +15,7 @@ const DIAGRAM_KEYS = {
 } as const;
 export type DiagramKey = keyof typeof DIAGRAM_KEYS;
 
-/** A goal as it stands in the lesson. */
+/** A goal as the lesson pane shows it. */
 interface GoalSeen {
 	text: string;
 	reached: boolean;
@@ -25,19 +25,19 @@ interface GoalSeen {
 export interface TextAlternative {
 	sentence: string;
 	rows: string[][];
-	/** All of it in one line, for patterns. */
+	/** The whole text on one line, for matching against patterns. */
 	text: string;
 }
 
-/** Somebody before the page who has a keyboard and no mouse, in either language. */
+/** Drives the page by keyboard only, in either language. */
 export class Learner {
 	private answers = 0;
 
 	constructor(
 		readonly page: Page,
-		/** The test's own: where tests run side by side there is no other. */
+		/** The `expect` from the test's context, which concurrent tests have to use. */
 		protected readonly expect: ExpectStatic,
-		/** Letter by letter, or a line at once as one pastes it. */
+		/** Whether to press single keys or insert whole lines. */
 		private readonly types: 'letters' | 'lines' = 'lines'
 	) {}
 
@@ -55,14 +55,14 @@ export class Learner {
 		for (const key of ['Escape', 'Escape', 'Shift+Tab']) await this.page.keyboard.press(key);
 	}
 
-	/** Alt+M opens it, and puts the focus there. */
+	/** Opens and focuses the time bar with Alt+M. */
 	private async toTimeBar(): Promise<void> {
 		await this.outOfTerminal();
 		await this.page.keyboard.press('Alt+m');
 		await this.page.waitForFunction(() => document.activeElement?.id === 'time');
 	}
 
-	/** Lets time go on or stand, by Alt+P. */
+	/** Plays or pauses the simulation with Alt+P. */
 	protected async setPlaying(playing: boolean): Promise<void> {
 		if ((await this.page.locator('#time').count()) === 0) await this.toTimeBar();
 		if ((await this.page.locator('#time').getAttribute('data-playing')) === String(playing)) return;
@@ -71,19 +71,17 @@ export class Learner {
 		await this.page.waitForSelector(`#time[data-playing=${playing}]`);
 	}
 
-	/** Time goes on until it is so; before and after, while one reads and types, it stands. */
+	/** Plays the simulation until `what` resolves, and then pauses it. */
 	async until(what: () => Promise<unknown>): Promise<void> {
 		await this.setPlaying(true);
 		await what();
 		await this.setPlaying(false);
 	}
 
-	/** Time stands. */
 	pause(): Promise<void> {
 		return this.setPlaying(false);
 	}
 
-	/** Time goes on. */
 	resume(): Promise<void> {
 		return this.setPlaying(true);
 	}
@@ -104,7 +102,7 @@ export class Learner {
 		else await this.page.keyboard.insertText(text);
 	}
 
-	/** Types a command into a machine's terminal, and lines into its program, and waits until it has ended. */
+	/** Runs a command in a machine's terminal, types `lines` as its input, and waits for it to exit. */
 	async command(node: string, line: string, lines: readonly string[] = []): Promise<void> {
 		await this.toTerminal(node);
 		await this.type(line);
@@ -113,12 +111,12 @@ export class Learner {
 			const control = /^\^(.)$/.exec(answer)?.[1];
 			if (control !== undefined) await this.page.keyboard.press(`Control+${control}`);
 			else await this.type(answer);
-			// telnet reads lines: its escape character, too, takes effect with the next one.
+			// telnet is line-buffered, so even its escape character needs Enter.
 			if (control === undefined || control === ']') await this.page.keyboard.press('Enter');
 		});
 	}
 
-	/** Presses a command, a fault or a change in the lesson. */
+	/** Activates a command, fault or file edit card in the lesson. */
 	async use(button: Locator): Promise<void> {
 		await this.toLesson();
 		await tabTo(this.page, button);
@@ -130,19 +128,19 @@ export class Learner {
 		await this.use(button);
 	}
 
-	/** Presses a change to a file, and waits until it's made. */
+	/** Activates a file edit card, and waits until the edit is applied. */
 	async apply(card: Locator): Promise<void> {
 		await this.use(card);
 		await this.until(() => card.locator('.done').waitFor());
 	}
 
-	/** Presses a command of the lesson twice: it is typed, and it runs; then what is typed into its program. */
+	/** Activates a command card twice, to type and run it, and then the cards for its input lines. */
 	async press(command: Locator, node: string, lines: readonly string[] = []): Promise<void> {
 		await this.use(command);
 		await this.runsLine(node, lines, (n) => this.use(command.locator('xpath=..').locator('.line').nth(n)));
 	}
 
-	/** Presses Enter once the line stands at the prompt, answers the program, and waits until it has ended. */
+	/** Presses Enter once the command is at the prompt, enters its input lines, and waits for it to exit. */
 	private async runsLine(
 		node: string,
 		lines: readonly string[],
@@ -154,14 +152,14 @@ export class Learner {
 		const before = await this.ended(node);
 		await this.page.keyboard.press('Enter');
 		for (const [n, line] of lines.entries()) {
-			// The program has to be there, and to have said what it has to say.
+			// Give the program two virtual seconds to start and print its prompt.
 			await this.wait(2000);
 			await answer(n, line);
 		}
 		await this.until(() => this.expect.poll(() => this.ended(node)).toBeGreaterThan(before));
 	}
 
-	/** How many command lines have ended on a machine. */
+	/** Counts the commands that have finished on a machine. */
 	protected ended(node: string): Promise<number> {
 		return this.page.evaluate(async (name) => {
 			const { commands } = (await window.swarmlab.snapshot()) as { commands: { machine: string }[] };
@@ -178,7 +176,7 @@ export class Learner {
 		await this.expect.poll(() => this.page.locator('#lesson .kept').count()).toBe(kept + 1);
 	}
 
-	/** Does the step's experiment to its end. */
+	/** Runs the step's experiment to completion. */
 	async measure(): Promise<void> {
 		const experiment = this.page.locator('#lesson figure', { has: this.page.locator('.run button') });
 		await this.waitFor(experiment);
@@ -193,7 +191,7 @@ export class Learner {
 		while ((await this.page.locator('#lesson .ask').count()) > 0) await this.predict(1 + (this.answers++ % 2));
 	}
 
-	/** Some of a step only appears after a result. Until then, lets time pass and answers questions. */
+	/** Plays the simulation and answers questions until a part of the step appears. */
 	async waitFor(part: Locator): Promise<void> {
 		await this.predictAll();
 		while ((await part.count()) === 0) {
@@ -207,7 +205,7 @@ export class Learner {
 		await this.toLesson();
 		await tabTo(this.page, this.page.locator('#lesson footer .next'));
 		await this.page.keyboard.press('Enter');
-		// A new step takes the focus to its heading when it was on Next.
+		// The focus moves from Next to the new step's heading.
 		await this.page.waitForFunction(() => document.activeElement?.tagName === 'H1');
 	}
 
@@ -217,7 +215,7 @@ export class Learner {
 		await this.page.waitForSelector(`[role=tab][data-name=${name}][aria-selected=true]`);
 	}
 
-	/** Diagrams as text; the picture of the one that was in focus comes back. */
+	/** Reads the diagrams' text versions, and then restores the diagram that was shown. */
 	async textAlternatives<Name extends DiagramKey>(names: readonly Name[]): Promise<Record<Name, TextAlternative>> {
 		const { page } = this;
 		await this.outOfTerminal();
@@ -244,7 +242,7 @@ export class Learner {
 		return alternatives;
 	}
 
-	/** An attribute of each mark of the picture. */
+	/** Returns an attribute of each matching mark in the main diagram. */
 	marks(selector: string, attribute: string): Promise<string[]> {
 		return this.page
 			.locator(`.focus ${selector}`)

@@ -4,12 +4,12 @@ import { screen } from '../support/site.ts';
 import { pauseClock, waitForAnimations } from '../support/waits.ts';
 import { Learner } from './learner.ts';
 
-/** The page may need a few frames to show something. */
+/** The maximum number of attempts per check, because the page may need a few frames to update. */
 const LOOKS = 20;
 
-/** Somebody with a phone. After each command, they look for its result and for the next thing to do, without scrolling. */
+/** A learner on a phone, who checks after each command that its result and the next action are visible without scrolling. */
 export class PhoneLearner extends Learner {
-	/** What couldn't be seen. */
+	/** Descriptions of the results and actions that weren't visible. */
 	readonly unseen: string[] = [];
 	results = 0;
 
@@ -82,7 +82,7 @@ export class PhoneLearner extends Learner {
 		this.results++;
 	}
 
-	/** It has to stay in view, so it's looked at twice in a row. */
+	/** Requires `sees` to pass twice in a row, so that an element that only scrolls past doesn't count. */
 	private async lookFor(what: string, sees: () => true | string): Promise<void> {
 		let seen: true | string = '';
 		for (let look = 0; look < LOOKS; look++) {
@@ -95,7 +95,7 @@ export class PhoneLearner extends Learner {
 	}
 }
 
-/** Runs in the page. @returns what's wrong, unless it's true */
+/** Runs in the page. Returns true if the command's result is visible, or else a description of the problem. */
 function seesResult(): true | string {
 	const lines = window.swarmlab.screen().split('\n').slice(0, -1);
 	const output = lines.slice(lines.findLastIndex((line) => /^root@\S+ \$ /.test(line)) + 1).map((line) => line.trim());

@@ -13,17 +13,17 @@ import { guidedLessons } from '../../lessons/guided.ts';
 import { courseLesson } from '../../lessons/course.ts';
 
 /**
- * Every lesson is played to its end through the built page, with the keyboard alone: questions are answered, commands
- * pressed or typed, goals reached, and after each step the diagrams must say what Docker would and what the text claims.
- * One language each, in turn, and both for one; the Pi lesson is played in English by lesson.test.ts.
+ * Plays each lesson to its end in the built page, by keyboard. After each step, the goals must be reached, and the diagrams
+ * must match Docker's state and the text's claims. Lessons alternate between the languages, and one is played in both.
+ * lesson.test.ts covers the Pi lesson in English.
  */
 const site = serveSite();
 const { files } = guidedLessons();
 const ids = [...new Set(files.map(({ id }) => id))];
-/** undefined: all of them. */
+/** `only` is undefined if all lessons are chosen. */
 const chosen = ids.filter((id) => isChosen(id, SAMPLES.played));
 const only = chosen.length === ids.length ? undefined : chosen;
-/** LANGUAGE=zh-CN plays in this language what is otherwise played in another. */
+/** Set LANGUAGE=zh-CN to play the lessons in that language. */
 const language = process.env['LANGUAGE'];
 const IN_BOTH = 'deep-dive-scale';
 const IN_CHINESE = new Set([
@@ -62,8 +62,8 @@ describe.concurrent('every lesson can be played to its end by keyboard', () => {
 	}
 });
 
-describe('the plays', () => {
-	it('leave no lesson out, and claims speak of steps that there are', () => {
+describe('the list of played lessons', () => {
+	it('is complete, and the claims only refer to existing steps', () => {
 		if (!only) expect(new Set(plays.map(({ id }) => id))).toEqual(new Set(ids));
 		const steps = new Map(plays.map(({ id, steps }) => [id, steps.map((step) => step.id)]));
 		const lost = Object.entries(claims).flatMap(([lesson, of]) =>
@@ -111,7 +111,7 @@ async function play(lesson: Lesson, context: TestContext): Promise<void> {
 			await learner.until(() => expect.poll(reached, { message: step.id }).toEqual(all));
 		}
 		expect(await reached()).toEqual(all);
-		// Some answers take time: that nothing happens can't be seen at once.
+		// Some verdicts take time, such as for a prediction that nothing will happen.
 		await learner.predictAll();
 		const told = (): Promise<number> => page.locator('#lesson .kept .outcome').count();
 		if ((await told()) < questions.length) {

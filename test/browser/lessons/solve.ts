@@ -7,9 +7,9 @@ import type { Snapshot } from '../../../src/core/lesson/snapshot/snapshot.ts';
 import { screen } from '../support/site.ts';
 import type { Learner } from './learner.ts';
 
-/** What was done with the keyboard, to be counted. */
+/** Counts of the actions in a solution. */
 export interface Done {
-	/** Commands pressed in the lesson, typed by hand, faults pressed and typed. */
+	/** The number of commands run from their cards. */
 	pressed: number;
 	typed: number;
 	faults: number;
@@ -19,8 +19,8 @@ export interface Done {
 export const addressOf = ({ id, project, seed }: Lesson): string => `#/lesson/${id}${project ? `/${seed}` : ''}`;
 
 /**
- * Does a step's solution: what stands in the step as a command or fault is pressed there, everything else is typed, as
- * somebody must who has no command given. With 'typed' all commands are.
+ * Performs a step's solution. Commands and faults that have a card are run from it, and the rest are typed. With 'typed', all
+ * commands are typed.
  */
 export async function solve(
 	learner: Learner,
@@ -73,7 +73,7 @@ export async function solve(
 	return done;
 }
 
-/** Waits for a block's card. Cards are found by their position, so this reveals those of all turns up to there. */
+/** Waits for a block's card. Cards are found by position, so this also reveals all hidden cards before it. */
 async function reach(learner: Learner, { blocks }: Step, block: Block, card: Locator): Promise<void> {
 	const turns = blocks.slice(0, blocks.indexOf(block)).filter(({ type }) => type === 'turn');
 	for (const index of turns.keys()) {
@@ -84,7 +84,7 @@ async function reach(learner: Learner, { blocks }: Step, block: Block, card: Loc
 	await learner.waitFor(card);
 }
 
-/** Presses the change if the step shows it. Otherwise, writes the new text from the terminal. */
+/** Applies a file edit from its card, or writes the file from the terminal if the step has no such card. */
 async function change(learner: Learner, step: Step, wanted: FileChange): Promise<void> {
 	const { page } = learner;
 	const { machine, path, lines } = wanted;
@@ -120,9 +120,9 @@ async function someMachine(learner: Learner, lesson: Lesson): Promise<string> {
 /** A phone's terminal wraps tokens and keys, so their patterns allow line breaks. */
 const JOIN_TOKEN = '^SWMTKN-1-(\\n?\\S){76}';
 
-/** Where a learner without a command to press reads what a blank stands for: on a screen, or by asking first. */
+/** How to find each placeholder's value: a pattern to match in a terminal, and optionally a command that prints the value. */
 const READ: Readonly<Record<string, { ask?: string; leader?: boolean; in: string }>> = {
-	// Not the wrong one that a lesson lets them try.
+	// Exclude the wrong key that one lesson asks the learner to try.
 	'unlock-key': { in: 'SWMKEY-1-(?!AAAA)(\\n?\\S){43}' },
 	'worker-token': { ask: 'docker swarm join-token -q worker', leader: true, in: JOIN_TOKEN },
 	'manager-token': { ask: 'docker swarm join-token -q manager', leader: true, in: JOIN_TOKEN },
@@ -131,7 +131,7 @@ const READ: Readonly<Record<string, { ask?: string; leader?: boolean; in: string
 	container: { ask: 'docker ps -q -f name=NAME', in: '^[0-9a-f]{12}$' }
 };
 
-/** The command as one writes it who has read on a screen what differs from world to world. */
+/** Fills in a command's placeholders, such as join tokens, with values read from the terminals. */
 async function filled(learner: Learner, { node, text }: LessonCommand): Promise<string> {
 	const blank = /\{\{ *([a-z-]+)(?: +([\w.-]+))? *\}\}/.exec(text);
 	const row = READ[blank?.[1] ?? ''];

@@ -9,7 +9,7 @@ const DIAGRAM = '#diagram .focus > *';
 const requested = (): string[] =>
 	site.served.requested.flatMap((path) => /assets\/(.*)-.{8}\.js/.exec(path)?.[1] ?? []).sort();
 
-/** @returns lets the files through */
+/** Holds back requests for `files`, and returns a function that releases them. */
 async function hold(page: Page, files: RegExp): Promise<() => void> {
 	let release = (): void => {};
 	const held = new Promise<void>((resolve) => (release = resolve));
@@ -36,7 +36,7 @@ async function enterEarly(page: Page, line: string): Promise<void> {
 
 it('requests nothing else while the first command waits for its code', async () => {
 	const page = await blankPage();
-	// However slow the machine is, none of the page's time limits runs out.
+	// Disable the page's timeouts of a second or more, so that they can't fire on a slow machine.
 	await page.addInitScript(
 		'{ const set = setTimeout; setTimeout = (run, ms, ...rest) => set(run, ms >= 1000 ? 1e9 : ms, ...rest); }'
 	);
@@ -63,13 +63,13 @@ it('requests nothing else while the first command waits for its code', async () 
 	await page.locator(DIAGRAM).first().waitFor();
 });
 
-it.each(['sleep 1000', 'echo "unfinished'])('draws the diagram although `%s` gets no answer', async (line) => {
+it.each(['sleep 1000', 'echo "unfinished'])('draws the diagram even if `%s` gets no answer', async (line) => {
 	const page = await blankPage();
 	await enterEarly(page, line);
 	await expect.poll(() => page.locator(DIAGRAM).count()).toBeGreaterThan(0);
 });
 
-it('loads the diagram and the other commands for somebody who only reads', async () => {
+it('loads the diagram and the other commands even if nothing is typed', async () => {
 	const page = await blankPage();
 	await page.goto(`${site.origin}/first-swarm.html`);
 	await page.locator(DIAGRAM).first().waitFor();

@@ -22,10 +22,10 @@ import { LITTLE_MOTION } from '../support/shared-browser.ts';
 import { shortenFileList } from '../support/short-file-list.ts';
 import { byTier } from '../../tiers.ts';
 
-/** What browsers store of the site: everything works without a network, and updates wait until somebody wants them. */
+/** The offline cache: the site works without a network, and updates wait until the learner accepts them. */
 const NOTE = '.page > .note';
 
-/** Storing a site is most of each test, so only a full run takes the whole course, and few tests take all assets. */
+/** Caching dominates these tests' time, so only a full run uses the whole course, and few tests cache all assets. */
 const LESSONS = ['first-swarm', 'deep-dive-managers', 'deep-dive-scale', 'pi-swarm-mode'];
 const smallSite = mkdtempSync(join(tmpdir(), 'swarmlab-small-'));
 
@@ -36,7 +36,7 @@ let address: string;
 let context: BrowserContext;
 /** Everything that any page or service worker has requested. */
 let requested: string[];
-/** What the host makes of a file before it sends it; undefined if it leaves it alone. */
+/** Rewrites a file before the host sends it. Returns undefined to send it unchanged. */
 let changed: (path: string, content: Buffer) => string | Buffer | undefined;
 
 beforeAll(async () => {
@@ -61,7 +61,7 @@ beforeEach(async () => {
 		reducedMotion: LITTLE_MOTION
 	});
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
-	// The page waits for an idle moment before each of its hundreds of files. The tests with their own browser keep that pace.
+	// Skip the idle wait before each of the hundreds of cached files. Tests that start their own browser keep that wait.
 	await context.addInitScript(() => {
 		window.requestIdleCallback = (run) => window.setTimeout(() => run({ didTimeout: false, timeRemaining: () => 50 }));
 		window.cancelIdleCallback = (id) => clearTimeout(id);
@@ -130,7 +130,7 @@ async function open(path: string): Promise<Page> {
 	return page;
 }
 
-/** How many versions of the site are complete in the browser. */
+/** Counts the versions of the site that are fully cached. */
 async function countVersions(): Promise<number> {
 	const site = new URL('.', location.href).href;
 	const versions = (await caches.keys()).filter((name) => name.startsWith(`swarmlab ${site} `));
@@ -141,11 +141,11 @@ const stored = (page: Page): Promise<number> => page.evaluate(countVersions);
 
 const isNext = (page: Page): Promise<boolean> =>
 	page.evaluate(() => document.querySelector('meta[name=next]') !== null);
-/** What the page hears when somebody comes back to its tab. */
+/** Fires the event that a page gets when the user returns to its tab. */
 const comeBack = (page: Page): Promise<boolean> =>
 	page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
 
-it("doesn't suggest a reload before the site is stored, unless its server answers", async () => {
+it("doesn't suggest a reload before the site is cached, unless the server is reachable", async () => {
 	await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
 	const page = await open('some/path/first-swarm.html');
 	disconnect();
@@ -157,7 +157,7 @@ it("doesn't suggest a reload before the site is stored, unless its server answer
 	await expect.poll(() => page.locator(NOTE).textContent()).toContain(en.fileMissing.text);
 });
 
-it("stores the reader's language first, and no previews", async () => {
+it("caches the reader's language first, and skips the previews", async () => {
 	publish('some/path', byTier(smallSite, DIST));
 	await context.addInitScript(() => localStorage.setItem('swarmlab.language', '"zh-CN"'));
 	const page = await open('some/path/first-swarm.html');
@@ -174,7 +174,7 @@ it("stores the reader's language first, and no previews", async () => {
 	expect(requested.filter((url) => url.includes('/embed/'))).toEqual([]);
 });
 
-it('asks before it stores anything in a browser that is saving data', async () => {
+it('asks before caching anything in data saver mode', async () => {
 	await context.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
 	const page = await open('some/path/');
 	await expect.poll(() => page.locator(NOTE).textContent()).toContain(offline.savingData);
@@ -190,7 +190,7 @@ it('asks before it stores anything in a browser that is saving data', async () =
 });
 
 describe('after one visit', () => {
-	it('another lesson uses the stored files of the simulation', async () => {
+	it('another lesson loads the simulation from the cache', async () => {
 		const page = await open('some/path/first-swarm.html');
 		await expect.poll(() => stored(page)).toBe(1);
 		const again: string[] = [];
@@ -202,10 +202,10 @@ describe('after one visit', () => {
 		expect(again).toEqual([]);
 	});
 
-	it('everything works without a network, also what was never opened', async () => {
+	it('everything works offline, including pages that were never opened', async () => {
 		writeFileList(join(host, 'some/path'));
 		const page = await open('some/path/');
-		// The first visit doesn't wait for what it doesn't need.
+		// Caching must not start before the page has loaded.
 		expect(requested.filter((url) => /files\.json|service-worker/.test(url))).toEqual([]);
 		await expect.poll(() => stored(page)).toBe(1);
 		disconnect();
@@ -239,7 +239,7 @@ describe('after one visit', () => {
 		expect(requested.filter((url) => !url.startsWith(address) && !/^(data|blob):/.test(url))).toEqual([]);
 	});
 
-	it.each(browsers('Firefox'))('it works in %s, too', async (_, start) => {
+	it.each(browsers('Firefox'))('the site works offline in %s too', async (_, start) => {
 		const visitor = await start();
 		try {
 			await visitor.open(`${address}some/path/#/lesson/pi-swarm-mode/version`);
@@ -256,7 +256,7 @@ describe('after one visit', () => {
 		}
 	});
 
-	it('nothing is wrong if the browser has no room', async () => {
+	it('the page still works if storage is full', async () => {
 		await context.addInitScript(() => {
 			Cache.prototype.put = () => Promise.reject(new DOMException('no room', 'QuotaExceededError'));
 		});
@@ -274,7 +274,7 @@ describe('after one visit', () => {
 });
 
 describe('an update', () => {
-	it('waits until the learner wants it, and open tabs keep their files', async () => {
+	it('waits until the learner accepts it, and open tabs keep their files', async () => {
 		writeFileList(join(host, 'some/path'));
 		const page = await open('some/path/#/lesson/pi-swarm-mode/version');
 		await enterTerminal(page, 'pi6');
@@ -305,7 +305,7 @@ describe('an update', () => {
 		expect(await page.evaluate(() => location.hash)).toBe('#/lesson/pi-swarm-mode/version');
 	});
 
-	it('that is broken changes nothing, and the next one gets through', async () => {
+	it("is ignored if it's broken, and the next update still installs", async () => {
 		const page = await open('some/path/');
 		await expect.poll(() => stored(page)).toBe(1);
 		const folder = join(host, 'some/path');
@@ -316,20 +316,20 @@ describe('an update', () => {
 		await expect.poll(() => requested.filter((url) => url.includes('gone-12345678')).length).toBeGreaterThan(0);
 		expect(await stored(page)).toBe(1);
 		expect(await page.locator(NOTE).count()).toBe(0);
-		// New visitors and new tabs get what's there.
+		// New visitors and new tabs get the server's current version.
 		writeFileSync(join(folder, 'files.json'), list);
 		await page.close();
 		const next = await open('some/path/');
 		expect(await isNext(next)).toBe(true);
 		await expect.poll(() => stored(next)).toBe(2);
-		// Without a network, it's the new one as well.
+		// The new version is also the one that's served offline.
 		disconnect();
 		await next.reload();
 		await waitForPage(next);
 		expect(await isNext(next)).toBe(true);
 	});
 
-	it('that removes the site removes what was stored, but not of other sites on the same host', async () => {
+	it('that removes the site clears its cache, but not those of other sites on the same host', async () => {
 		publish('other');
 		const other = await open('other/');
 		await expect.poll(() => stored(other)).toBe(1);
@@ -353,14 +353,14 @@ describe('an update', () => {
 });
 
 describe('a host that changes files', () => {
-	/** Like Cloudflare, it adds scripts to pages, which differ each time, and makes pictures smaller. */
+	/** Imitates Cloudflare, which injects a different script into each response and recompresses images. */
 	const withAdditions = (path: string, content: Buffer): string | Buffer | undefined => {
 		if (path.endsWith('.png')) return content.subarray(0, -1);
 		const added = `<script src="cdn-cgi/scripts/email-decode.min.js" data-ray="${requested.length}"></script></html>`;
 		return path.endsWith('.html') ? String(content).replace('</html>', added) : undefined;
 	};
 
-	it('gets a copy that works without a network, but none with a page of another version', async () => {
+	it('can be cached for offline use, unless it serves a page from another version', async () => {
 		changed = withAdditions;
 		const page = await open('some/path/');
 		await expect.poll(() => stored(page)).toBe(1);
@@ -368,7 +368,7 @@ describe('a host that changes files', () => {
 		await page.goto(`${address}some/path/index.html`);
 		await Promise.all([page.waitForRequest(/files\.json/), waitForPage(page)]);
 
-		// A cache on the way still has a page of the version before.
+		// Simulate a proxy that still serves a page from the previous version.
 		const old = readFileSync(join(host, 'some/path/first-swarm.html'));
 		changed = (path, content) => withAdditions(path, path.endsWith('/first-swarm.html') ? old : content);
 		publishNext('some/path');
@@ -385,7 +385,7 @@ describe('a host that changes files', () => {
 		expect(await isNext(page)).toBe(false);
 	});
 
-	it('gets no copy with changed styles or scripts, and the page says so', async () => {
+	it("isn't cached if it changes styles or scripts, and the page says so", async () => {
 		changed = (path, content) => (path.endsWith('.css') ? `${String(content)}\n` : undefined);
 		const page = await open('some/path/');
 		await expect.poll(() => page.locator(NOTE).textContent()).toContain(offline.noCopy);

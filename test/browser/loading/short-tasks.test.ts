@@ -3,10 +3,10 @@ import { startSandbox, useSite } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS, waitForAnimations, waitForPage } from '../support/waits.ts';
 import { chooseDiagram } from '../support/workspace.ts';
 
-/** What keeps the page's tasks short, and its start early. How long they take is measured by `npm run bench`. */
+/** Checks the techniques that keep main-thread tasks short and startup fast. `npm run bench` measures the actual times. */
 const site = useSite().withoutMotion();
 
-/** How often a width was read after the browser had laid out the page, and whose were read at other times. */
+/** The number of width reads right after layout, and the elements whose width was read at other times. */
 interface Reads {
 	laidOut: number;
 	forced: string[];
@@ -72,7 +72,7 @@ it("the sandbox's files are requested before the page's script has arrived", asy
 	expect(requested(), 'its script and its styles, once each').toHaveLength(2);
 });
 
-it("the sandbox's form needs three files of its own, and its worker starts after it, once", async () => {
+it("the sandbox's form loads three extra files, and then starts one worker", async () => {
 	const page = await site.browser.newPage({ locale: 'en-US', reducedMotion: 'no-preference' });
 	page.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	await page.addInitScript(() => {
@@ -93,7 +93,7 @@ it("the sandbox's form needs three files of its own, and its worker starts after
 	expect(await workers()).toEqual([true]);
 });
 
-it('hundreds of tasks are drawn in portions, as a picture and as text', async () => {
+it('hundreds of tasks are rendered in batches, in the diagram and in its text version', async () => {
 	const page = await site.open('#/sandbox');
 	await startSandbox(page, 3, 2);
 	await page.evaluate(() =>
@@ -122,7 +122,7 @@ it('hundreds of tasks are drawn in portions, as a picture and as text', async ()
 	expect(await most.jsonValue()).toEqual({ cells: 50, rows: 20 });
 });
 
-it("a diagram gets to its place's new size, also if the frame has no time for that", async () => {
+it("a diagram adapts to its pane's new size, even if the animation frame is over budget", async () => {
 	const page = await site.open('#/sandbox');
 	await startSandbox(page, 3, 2);
 	await page.click('[role=tab][data-name=raft]');
@@ -142,7 +142,7 @@ it("a diagram gets to its place's new size, also if the frame has no time for th
 	await expect.poll(width).toBe(before);
 });
 
-it('a terminal that opens in several tasks has its size as soon as it takes keys', async () => {
+it('a terminal that opens incrementally has its final size before it accepts input', async () => {
 	const page = await site.open('#/lesson/first-swarm');
 	const rows = await page.locator('.xterm-rows > div').count();
 	const atFocus = await page.evaluateHandle(() => {

@@ -11,14 +11,14 @@ import { WAIT_TIMEOUT_MS, waitForAnimations, waitForPage } from '../support/wait
 const site = useSite();
 const LESSON = '#/lesson/quick-start-swarm/init';
 
-/** A page in a fresh profile, whose complaints aren't collected: they're what these tests are about. */
+/** Opens a page in a fresh profile without collecting its errors, because these tests cause errors on purpose. */
 async function blankPage(): Promise<Page> {
 	const context = await site.browser.newContext({ viewport: { width: 1024, height: 700 }, locale: 'en-US' });
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
 	return context.newPage();
 }
 
-/** What the page says in English and in Chinese. */
+/** Returns the startup error in English and in Chinese. */
 async function said(page: Page): Promise<[english: string, chinese: string]> {
 	const card = page.locator('#start-problem');
 	await card.waitFor();
@@ -29,7 +29,7 @@ async function said(page: Page): Promise<[english: string, chinese: string]> {
 	return texts as [string, string];
 }
 
-it('loads the page again if a file is missing, and then says so', async () => {
+it("reloads if a file is missing, and shows an error if it's still missing", async () => {
 	const page = await blankPage();
 	let asked = 0;
 	await page.route('**/assets/index-*.js', (route) => {
@@ -46,7 +46,7 @@ it('loads the page again if a file is missing, and then says so', async () => {
 	expect(await page.locator('#start-problem').count()).toBe(0);
 });
 
-it('starts by itself if a missing file is there the second time', async () => {
+it('starts if a missing file loads on the second try', async () => {
 	const page = await blankPage();
 	await page.route('**/assets/index-*.js', (route) => route.fulfill({ status: 404 }), { times: 1 });
 	await page.goto(`${site.origin}/${LESSON}`);
@@ -72,14 +72,14 @@ it('says that the browser is too old', async () => {
 	expect((await said(page))[0]).toContain('too old');
 });
 
-it('tells what went wrong if its program fails', async () => {
+it('shows the error if its script throws', async () => {
 	const page = await blankPage();
 	await page.addInitScript(() => Object.defineProperty(window, 'matchMedia', { value: undefined }));
 	await page.goto(`${site.origin}/${LESSON}`);
 	expect((await said(page))[0]).toMatch(/because of an error: TypeError: .*matchMedia/);
 });
 
-it('asks for a tab of its own if it is in a frame that blocks too much', async () => {
+it('asks to be opened in its own tab if its frame is too restricted', async () => {
 	const outer = createServer((_request, response) => {
 		response.setHeader('content-type', 'text/html');
 		response.end(`<iframe sandbox="allow-scripts" src="${site.origin}/" width="900" height="500"></iframe>`);
@@ -93,7 +93,7 @@ it('asks for a tab of its own if it is in a frame that blocks too much', async (
 	outer.close();
 });
 
-it("says that a stylesheet doesn't arrive, although browsers draw nothing while they wait for it", async () => {
+it('reports a stalled stylesheet, although that blocks rendering', async () => {
 	const page = await blankPage();
 	await page.route('**/*.css', () => {});
 	await page.goto(`${site.origin}/${LESSON}`, { waitUntil: 'commit' });
@@ -112,7 +112,7 @@ it('says that a lesson cannot be loaded, and loads it the next time', async () =
 	await expect.poll(() => page.title()).toMatch(/scal/i);
 });
 
-it('asks again for a part that got lost on its way', async () => {
+it('retries a chunk that failed to load', async () => {
 	const page = await blankPage();
 	for (const type of ['js', 'css'])
 		await page.route(`**/assets/cluster-views-*.${type}`, (route) => route.abort(), { times: 1 });
@@ -122,7 +122,7 @@ it('asks again for a part that got lost on its way', async () => {
 	expect(await page.locator('.page > .note').count()).toBe(0);
 });
 
-it('goes on without the diagrams if they never arrive, and says so', async () => {
+it('continues without the diagrams if they fail to load, and says so', async () => {
 	const page = await blankPage();
 	await page.route('**/assets/cluster-views-*.js', (route) => route.abort());
 	await page.goto(`${site.origin}/${LESSON}`);

@@ -16,18 +16,18 @@ import { listenTo } from '../support/waits.ts';
 import { skipStep } from '../support/workspace.ts';
 import { byTier } from '../../tiers.ts';
 
-/** What people need who have a phone, no mouse, a screen reader, a small screen or a projector. */
+/** Accessibility on phones, small screens and projectors, by keyboard, and with a screen reader. */
 const site = useSite().withoutMotion();
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
 const AT = '#/lesson/pi-swarm-mode/version';
 
-/** Types a line without the page's help, and waits for the next prompt. */
+/** Types a line through `window.swarmlab`, and waits for the next prompt. */
 async function run(page: Page, node: string, line: string): Promise<void> {
 	await page.evaluate(([text, machine]) => window.swarmlab.run(text, { node: machine }), [line, node] as const);
 }
 
-/** What can be read in the terminal, wherever it's scrolled to. */
+/** Returns the terminal's visible text at its current scroll position. */
 const view = (page: Page): Promise<string> => page.locator('.xterm-rows').innerText();
 
 /** Moves a finger over the page. */
@@ -42,12 +42,12 @@ async function swipe(page: Page, from: { x: number; y: number }, to: { x: number
 	await touch('touchEnd', []);
 }
 
-/** The machine's own idea of how wide its terminal is, and the columns that are drawn. */
+/** Returns the terminal's width in columns, as `stty` reports it and as it's rendered. */
 async function columns(page: Page, node: string): Promise<{ machine: number; drawn: number }> {
 	const type = (text: string) =>
 		page.evaluate(([line, machine]) => window.swarmlab.type(line, { node: machine }), [text, node] as const);
 	await type('clear\r');
-	// The page learns from what's drawn that no table is there any more.
+	// The terminal only shrinks back once it has rendered a screen without a table.
 	await page.waitForFunction(() => !document.querySelector<HTMLElement>('.terminal > .xterm')!.style.width);
 	await type('clear; stty size\r');
 	await shows(page, node, /^\d+ \d+\n/);
@@ -68,7 +68,7 @@ describe('on a phone', () => {
 		await expect.poll(() => view(page)).toContain('200');
 		await swipe(page, { x: 150, y: 150 }, { x: 150, y: 380 });
 		await expect.poll(() => view(page)).not.toContain('200');
-		// How far the text goes on after a swipe depends on how fast the browser was, so it may take several to come back.
+		// The distance of a fling depends on the browser's speed, so scrolling back may take several swipes.
 		const goBack = async (): Promise<string> => {
 			await swipe(page, { x: 150, y: 380 }, { x: 150, y: 100 });
 			return view(page);
@@ -91,7 +91,7 @@ describe('on a phone', () => {
 		const page = await site.open(AT, PHONE);
 		await page.locator('nav.bottom button').nth(1).tap();
 		await prompted(page, 'pi6');
-		// Chromium has no keyboard here, so the page is told about one of 336 px.
+		// Headless Chromium has no on-screen keyboard, so fake one that's 336 px tall.
 		await page.evaluate(() => {
 			Object.defineProperty(visualViewport, 'height', { get: () => 844 - 336, configurable: true });
 			visualViewport!.dispatchEvent(new Event('resize'));
@@ -104,7 +104,7 @@ describe('on a phone', () => {
 		await site.picture(page, 'everyone-phone-keyboard');
 	});
 
-	it('quotes and hyphens that the phone makes beautiful are put right while one types', async () => {
+	it('smart quotes and dashes are converted to ASCII while typing', async () => {
 		const page = await site.open(AT, PHONE);
 		await page.locator('nav.bottom button').nth(1).tap();
 		const field = page.locator('.line input');
@@ -122,7 +122,7 @@ describe('on a phone', () => {
 
 describe('tables', () => {
 	it.each(byTier([390], [1440, 390]))(
-		'at %i px they are scrolled sideways, and the machine knows how wide its terminal is',
+		"scroll sideways at %i px, and the machine knows its terminal's width",
 		async (width) => {
 			const page = await site.open('#/lesson/deep-dive-managers', {
 				viewport: { width, height: 844 },
@@ -150,7 +150,7 @@ describe('tables', () => {
 });
 
 describe('without a mouse', () => {
-	it('one of the first things on the page reads the terminal aloud', async () => {
+	it('one of the first controls turns on screen reader output for the terminal', async () => {
 		const page = await site.open(AT);
 		await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
 		const presses = await tabTo(page, page.getByRole('button', { name: en.terminal.readAloud }));
@@ -163,11 +163,11 @@ describe('without a mouse', () => {
 		await page.keyboard.press('Enter');
 		await expect.poll(() => page.locator('#spoken').textContent()).toContain('linux/arm');
 		expect(await page.locator('#spoken').getAttribute('aria-live')).toBe('polite');
-		// xterm's own region would say it twice.
+		// xterm's own live region must be off, or output would be announced twice.
 		expect(await page.locator('.xterm .live-region').getAttribute('aria-live')).toBe('off');
 	});
 
-	it('] and [ keep the focus in the lesson, and it can be seen', async () => {
+	it('the shortcuts for the next and previous step keep a visible focus in the lesson', async () => {
 		const page = await site.open(AT);
 		await skipStep(page);
 		await page.locator('#lesson').focus();
@@ -183,7 +183,7 @@ describe('without a mouse', () => {
 		);
 	});
 
-	it('a button that is disabled by pressing it leaves the focus next to it', async () => {
+	it('a button that disables itself passes the focus to a neighbour', async () => {
 		const page = await site.open(AT);
 		await page
 			.locator('.command .body')
@@ -195,7 +195,7 @@ describe('without a mouse', () => {
 		await expect.poll(() => page.evaluate(() => document.activeElement?.closest('#lesson') != null)).toBe(true);
 	});
 
-	it('in forced colours, the focus, the cursor and what is selected can be seen', async () => {
+	it('the focus, the cursor and the selection are visible in forced colours', async () => {
 		const page = await site.open(AT, { forcedColors: 'active' });
 		await enterTerminal(page, 'pi6');
 		await typeLine(page, 'echo one');
@@ -245,7 +245,7 @@ describe('without a mouse', () => {
 		expect(await copied()).toContain(en.terminal.copied(2));
 	});
 
-	it('over plain http, it copies the last output where nothing is selected', async () => {
+	it('over plain http, copies the last output if nothing is selected', async () => {
 		const page = await site.open(AT);
 		await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
 		await enterTerminal(page, 'pi6');
@@ -257,7 +257,7 @@ describe('without a mouse', () => {
 		await inTerminal(page);
 		await page.keyboard.press('Control+V');
 		await shows(page, 'pi6', /\$ over\nhttp$/);
-		// A browser that refuses is no reason to keep quiet.
+		// The page must report it if the browser refuses to copy.
 		await page.evaluate(() => (document.execCommand = () => false));
 		await page.keyboard.press('Control+Shift+C');
 		await expect.poll(copied).toContain(en.terminal.notCopied);
@@ -279,7 +279,7 @@ describe('without a mouse', () => {
 		await expect.poll(() => page.locator('.insert').count()).toBe(0);
 	});
 
-	it('Esc doesn’t swallow the next Enter, and an input method keeps its own', async () => {
+	it('Esc doesn’t swallow the next Enter, and is ignored while an input method is composing', async () => {
 		const page = await site.open(AT);
 		await enterTerminal(page, 'pi6');
 		await page.keyboard.type('echo a');
@@ -315,8 +315,8 @@ describe('without a mouse', () => {
 });
 
 describe('from one lesson to the next', () => {
-	it('one starts at the top, without the hints of the last one', async () => {
-		// Both have a step called "join".
+	it("the new lesson starts at the top, without the previous lesson's hints", async () => {
+		// Both lessons have a step called "join".
 		const page = await site.open('#/lesson/pi-swarm-mode/join', { viewport: { width: 1200, height: 640 } });
 		const scrolled = () => page.locator('#lesson .scroll').evaluate((element) => element.scrollTop);
 		await page.getByRole('button', { name: en.step.hint, exact: true }).click();

@@ -6,15 +6,15 @@ import { CHROMIUM_FLAGS, findChromium } from '../../harness/install/chromium.ts'
 import { serveSite } from '../support/site.ts';
 import { throttled } from '../support/waits.ts';
 
-/** Browsers keep a page that was left, unless something on it forbids that. */
+/** The page must stay eligible for the browser's back/forward cache. */
 const site = serveSite();
 
 const HASH = '#/lesson/quick-start-swarm/init';
 /** The browser drops the page if the worker closes its channel too late, as it may on a busy machine. */
 const MOST_TRIES = 5;
 
-it('is there again at once after Back, with its machines', async () => {
-	// The site of the tests forbids browsers to keep anything. Other sites don't.
+it('is restored from the back/forward cache with its cluster', async () => {
+	// The test server forbids caching, so proxy it without that header, like an ordinary host.
 	const usual = createServer((request, response) => {
 		void fetch(`${site.origin}${request.url}`).then(async (file) => {
 			response.writeHead(file.status, { 'content-type': file.headers.get('content-type') ?? 'text/plain' });
@@ -26,7 +26,7 @@ it('is there again at once after Back, with its machines', async () => {
 		await chromium.launch({
 			executablePath: findChromium()!,
 			args: [...CHROMIUM_FLAGS],
-			// Playwright switches it off.
+			// Playwright disables the back/forward cache by default.
 			ignoreDefaultArgs: ['--disable-back-forward-cache']
 		})
 	);
@@ -39,7 +39,7 @@ it('is there again at once after Back, with its machines', async () => {
 			await window.swarmlab.type('echo be""fore\r');
 		});
 		const screen = (): Promise<string> => page.evaluate(() => window.swarmlab?.screen() ?? '');
-		/** @returns why the browser didn't keep the page; '' if it did */
+		/** Returns the reason why the page wasn't restored from the cache, or '' if it was. */
 		const leaveAndComeBack = async (): Promise<string> => {
 			await expect.poll(screen).toMatch(/\nbefore\n.*\$$/);
 			await page.evaluate(() => {
@@ -47,7 +47,7 @@ it('is there again at once after Back, with its machines', async () => {
 				location.href = './favicon.svg';
 			});
 			await page.waitForURL('**/favicon.svg');
-			// The page may be gone before it has answered.
+			// Navigate in a later task, so that `evaluate` returns before the page unloads.
 			await page.evaluate(() => void setTimeout(() => history.back()));
 			await expect.poll(() => page.evaluate(() => location.hash).catch(() => '')).toBe(HASH);
 			return page.evaluate(() => {

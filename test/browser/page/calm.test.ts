@@ -13,7 +13,7 @@ const rows = (page: Page): Promise<number> => page.locator('.xterm-rows > div').
 const height = async (page: Page, selector: string): Promise<number> =>
 	(await page.locator(selector).boundingBox())?.height ?? 0;
 
-it('gives the terminal its rows, opens extras when asked, and always shows the way back to normal time', async () => {
+it('keeps enough terminal rows, opens optional panels on request, and always offers a return to normal playback', async () => {
 	const page = await site.open('#/lesson/first-swarm');
 	expect(await page.locator('#time, .peeks').count()).toBe(0);
 	const terminal = await page.locator('#terminal').boundingBox();
@@ -31,7 +31,7 @@ it('gives the terminal its rows, opens extras when asked, and always shows the w
 	// After a click on these buttons, keys go to the terminal.
 	await page.focus('#diagram');
 	await page.keyboard.press('Alt+,');
-	// There's exactly one.
+	// This click fails if there's more than one such button.
 	await page.getByRole('button', { name: en.timeMachine.toNow }).click();
 
 	await page.focus('#diagram');
@@ -39,7 +39,7 @@ it('gives the terminal its rows, opens extras when asked, and always shows the w
 	await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe('time');
 	await openExtra(page, 'log');
 	expect(await page.locator('#terminal').boundingBox()).toEqual(terminal);
-	// An older page stored the terminal's height whenever any pane was resized.
+	// Earlier versions saved the terminal's height whenever any pane was resized.
 	await page.evaluate(() => localStorage.setItem('swarmlab.sizes.desk', '{"lesson":420,"terminal":294,"peeks":244}'));
 	await page.reload();
 	await waitForPage(page);
@@ -52,7 +52,7 @@ it('gives the terminal its rows, opens extras when asked, and always shows the w
 	await expect.poll(() => rows(page)).toBeGreaterThanOrEqual(14);
 });
 
-it('veils the small diagrams during a prediction, and lets a request bring Ingress until the learner chooses', async () => {
+it('hides the small diagrams during a prediction, and switches to Ingress on a request until the learner picks a diagram', async () => {
 	const page = await site.open('#/lesson/first-swarm/lose', { viewport: { width: 1366, height: 768 } });
 	const main = (): Promise<string | null> => page.locator('#diagram [aria-selected=true]').getAttribute('data-name');
 	const request = (): Promise<unknown> => page.evaluate(() => window.swarmlab.run('curl -s wrk1:8080'));

@@ -5,7 +5,7 @@ import { useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
 import { chooseLanguage } from '../support/workspace.ts';
 
-/** English comes with the page, Chinese when somebody wants it. */
+/** English is bundled with the page, and Chinese is loaded on demand. */
 const site = useSite().withoutMotion();
 
 it('loads the Chinese texts only when they are chosen, and says so if they cannot be loaded', async () => {
@@ -25,7 +25,7 @@ it('loads the Chinese texts only when they are chosen, and says so if they canno
 	expect(chinese().length).toBeGreaterThan(0);
 });
 
-it('opens in Chinese for a Chinese browser, with window.swarmlab there at once', async () => {
+it('opens in Chinese for a Chinese browser, with window.swarmlab available immediately', async () => {
 	const page = await site.open('#/lesson/pi-swarm-mode/version', { locale: 'zh-CN' });
 	expect(await page.locator('html').getAttribute('lang')).toBe('zh-CN');
 	await expect.poll(() => page.locator('#lesson footer .next').textContent()).toContain(zhCN.step.onward);

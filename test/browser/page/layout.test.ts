@@ -8,13 +8,13 @@ import { chooseLanguage, fromMenu, fromMore, openExtra } from '../support/worksp
 import { widthsFor } from '../support/looks.ts';
 import { byTier } from '../../tiers.ts';
 
-/** Every width, both grounds, both languages: nothing out of reach, with or without a mouse. */
+/** Everything must be reachable by mouse and keyboard, at every width, in both themes and both languages. */
 const site = useSite().withoutMotion();
 
 const WIDTHS = byTier([1024, 800, 320], [1440, 1024, 800, 390, 320]);
 const AT = '#/lesson/pi-swarm-mode/scale';
 
-/** Elements that stick out of the window sideways although nothing lets one scroll to them. */
+/** Returns the elements that overflow the window horizontally and can't be scrolled to. */
 function sticksOut(page: Page): Promise<string[]> {
 	return page.evaluate(() => {
 		const scrolls = (element: Element | null): boolean => {
@@ -97,7 +97,7 @@ describe('every width', () => {
 	});
 });
 
-describe('both grounds', () => {
+describe('both themes', () => {
 	it(
 		'axe finds nothing serious on the lesson, the sandbox and its start, at several widths',
 		{ timeout: 300_000 },
@@ -135,7 +135,7 @@ describe('both grounds', () => {
 		}
 	);
 
-	it('the theme can be chosen against the system’s, and is remembered', async () => {
+	it('the chosen theme overrides the system’s, and is saved', async () => {
 		const page = await site.open(AT, { colorScheme: 'light' });
 		const ground = () => page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
 		const light = await ground();
@@ -149,11 +149,11 @@ describe('both grounds', () => {
 });
 
 describe('without a mouse', () => {
-	it('Tab goes lesson, diagram, explanation, time, terminal, separators, and comes out again', async () => {
+	it('Tab visits the lesson, diagram, explanation, time bar, terminal and separators, without getting trapped', async () => {
 		const page = await site.open(AT);
 		await openExtra(page, 'peeks');
 		await openExtra(page, 'timeline');
-		// They're still open after a reload, where Tab begins at the top.
+		// Reload so that Tab starts at the top. The panels stay open.
 		await page.reload();
 		await waitForPage(page);
 		await page.waitForSelector('#time[data-playing]');
@@ -200,7 +200,7 @@ describe('without a mouse', () => {
 		expect(seen.at(-1)).toBe('separator');
 	});
 
-	it('every focus can be seen: a ring of at least 2 px, or the mark’s own', async () => {
+	it('every focused element has a ring of at least 2 px, or a mark’s own highlight', async () => {
 		const page = await site.open(AT);
 		const bare: string[] = [];
 		let stops = 0;
@@ -212,7 +212,7 @@ describe('without a mouse', () => {
 				if (at.closest('.xterm')) return 'terminal';
 				const style = getComputedStyle(at);
 				if (at.closest('svg')) return '';
-				// Of a radio in a card or a separator the ring is drawn by what is around it or on it.
+				// For radio cards and separators, a surrounding element or a pseudo-element draws the ring.
 				const ringed = style.outlineStyle !== 'none' && parseFloat(style.outlineWidth) >= 2;
 				const before = getComputedStyle(at, '::before');
 				return ringed || before.outlineStyle !== 'none' || style.boxShadow !== 'none' ? '' : at.outerHTML.slice(0, 120);
@@ -281,7 +281,7 @@ describe('without a mouse', () => {
 		await expect.poll(() => page.locator('#time-status').textContent()).toBe('Time is paused.');
 	});
 
-	it('arrows walk the marks of a diagram, one tab stop in all', async () => {
+	it('a diagram is a single tab stop, and arrow keys move between its marks', async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page, 3, 2);
 		await page.locator('[role=tab][data-name=raft]').click();
@@ -296,7 +296,7 @@ describe('without a mouse', () => {
 		expect(await page.evaluate(() => document.activeElement?.closest('.focus [data-mark]') != null)).toBe(false);
 	});
 
-	it('a mark that ends leaves the focus in its diagram', async () => {
+	it('the focus stays in the diagram when the focused mark is removed', async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page, 1, 1);
 		await page.evaluate(() => window.swarmlab.speed(10));

@@ -13,13 +13,13 @@ import { version } from '../../../package.json';
 const site = useSite().withoutMotion();
 const read = (name: string): string => readFileSync(join(DIST, name), 'utf8');
 
-it('every package in a source map of the site has its notice, and so has the font', () => {
+it("the font and every package in the site's source maps have a licence notice", () => {
 	const sources = filesIn(DIST)
 		.filter((name) => name.endsWith('.map'))
 		.flatMap((name) => (JSON.parse(read(name)) as { sources: string[] }).sources);
 	const names = new Set(sources.flatMap((source) => /.*node_modules\/((@[^/]+\/)?[^/]+)/.exec(source)?.[1] ?? []));
 	console.log(`${names.size} packages`);
-	// One of the page's, and one of the worker's.
+	// Check one package from the page and one from the worker.
 	expect([...names]).toEqual(expect.arrayContaining(['svelte', 'unbash']));
 	const notices = read('licenses.txt').split(/^={72}\n/m);
 	for (const name of [...names, '@fontsource/ibm-plex-mono'])
@@ -42,7 +42,7 @@ it('sites and SCORM packages have the notices', async () => {
 it.each([
 	['en-US', 1440, 'light', en],
 	['zh-CN', 390, 'dark', chinese]
-] as const)('the menu shows the version, and opens them in %s', async (locale, width, colorScheme, { top }) => {
+] as const)('the menu shows the version, and opens the notices in %s', async (locale, width, colorScheme, { top }) => {
 	const page = await site.open('#/contents', { locale, colorScheme, viewport: { width, height: 844 } });
 	await page.locator('[data-menu]').click();
 	await page.getByRole('link', { name: top.licenses }).focus();

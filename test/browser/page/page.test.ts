@@ -8,7 +8,7 @@ import { waitForPanes, waitForAnimations } from '../support/waits.ts';
 import { chooseLanguage, fromMenu } from '../support/workspace.ts';
 import { BUGS, faultySite } from '../support/faulty-site.ts';
 
-// Small things all over the page. Until a test types one of its BUGS, the faulty site is the real one.
+// Miscellaneous page behaviour. The faulty site behaves like the real one until a test types one of `BUGS`.
 const site = useSite(faultySite()).withoutMotion();
 
 /** Starts the sandbox with its default settings: three managers and two workers. */
@@ -31,7 +31,7 @@ describe('the lesson', () => {
 		expect(await page.locator('.command .hint').first().textContent()).toContain('再点一次');
 	});
 
-	it('shows what was predicted beside what happened, once it has happened', async () => {
+	it("shows the prediction beside the outcome, once that's known", async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/five');
 		const choice = page.locator('.ask [data-answers] button').first();
 		const said = await choice.locator('> span').last().textContent();
@@ -56,7 +56,7 @@ describe('the sandbox', () => {
 		await expect.poll(() => page.locator('h1').textContent()).toBe('Replace the proxy');
 	});
 
-	it('refuses what is no seed, and says what is one', async () => {
+	it("rejects an invalid seed, and explains what's valid", async () => {
 		const page = await site.open('#/sandbox');
 		await page.click('#sandbox-settings summary');
 		await page.fill('#seed', '1e9');
@@ -79,7 +79,7 @@ describe('the sandbox', () => {
 		await expect.poll(() => isFocused(mark)).toBe(true);
 	});
 
-	it('says that the simulation stopped, and goes back to where it stood', async () => {
+	it('reports a stopped simulation, and restores its last state', async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page);
 		await page.evaluate((line) => window.swarmlab.type(`${line}\r`, { node: 'mgr1' }), BUGS.throws);
@@ -90,7 +90,7 @@ describe('the sandbox', () => {
 });
 
 describe('the page', () => {
-	it('lets a keyboard out of a terminal with Esc Esc Shift+Tab, and keeps Tab for the shell before', async () => {
+	it('sends Tab to the shell, but leaves the terminal on Esc Esc Shift+Tab', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		await page.click('[role=tab][data-machine=pi6]');
 		await page.keyboard.press('Tab');
@@ -111,7 +111,7 @@ describe('the page', () => {
 		await expect.poll(() => page.evaluate(() => window.swarmlab.now)).toBeGreaterThan(now);
 	});
 
-	it('moves the terminal’s edge with arrow keys and refits it, until a double click', async () => {
+	it('resizes the terminal with arrow keys, and resets its size on a double click', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		const edge = page.locator('[role=separator][aria-orientation=horizontal]');
 		const rows = () => page.locator('.xterm-rows > div').count();
@@ -150,7 +150,7 @@ describe('the page', () => {
 		}
 	});
 
-	it('works where the browser keeps nothing', async () => {
+	it('works without browser storage', async () => {
 		const context = await site.browser.newContext();
 		const page = await context.newPage();
 		page.on('pageerror', (error) => site.complaints.push(String(error)));

@@ -14,7 +14,7 @@ const SEED = Number(process.env['SEED'] ?? 1);
 const ACTIONS = Number(process.env['ACTIONS'] ?? byTier(50, 400));
 /** How many actions are printed before each fault. */
 const TRAIL = 15;
-/** What the page says when its own code has failed. A stopped simulation has a banner. */
+/** The messages that the page shows for internal errors. A stopped simulation has a banner instead. */
 const APOLOGIES = [
 	...[en, zh].map(({ notStarted }) => notStarted.title),
 	...[enIncident, zhIncident].map(({ crashed }) => crashed),
@@ -31,7 +31,7 @@ function apologyOn(page: Page): Promise<string | undefined> {
 		const all = document.body.textContent;
 		return document.querySelector('.stopped[role=alert]')?.textContent ?? texts.find((text) => all.includes(text));
 	};
-	// A link may just be replacing the document.
+	// Ignore errors, because a link may be replacing the document.
 	return page.evaluate(read, APOLOGIES).catch(() => undefined);
 }
 

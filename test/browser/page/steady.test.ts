@@ -4,10 +4,10 @@ import { enterTerminal, prompted, shows, typeLine, useSite } from '../support/si
 import { pauseClock } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
 
-/** The page doesn't move the keyboard or a button from under the learner. */
+/** The focus and the buttons must not move unexpectedly. */
 const site = useSite();
 
-it('typing goes to the terminal after the time buttons, a paused command says so, and Undo stays put', async () => {
+it("typing goes to the terminal after a click on a time button, a paused command shows a note, and Undo doesn't move", async () => {
 	const page = await site.open('#/lesson/first-swarm');
 	await enterTerminal(page, 'mgr1');
 	await typeLine(page, 'sleep 100');

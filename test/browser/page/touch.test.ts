@@ -7,7 +7,7 @@ import { pauseClock, waitVirtual } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
 import { byTier } from '../../tiers.ts';
 
-/** Looking back with a finger, on phones and tablets. */
+/** Using the timeline by touch, on phones and tablets. */
 const site = useSite();
 
 const bar = (page: Page) => page.getByRole('slider', { name: timeMachine.slider });
@@ -33,7 +33,7 @@ async function busySandbox(page: Page): Promise<void> {
 const DEVICES = Object.entries({ phone: PHONE, ...byTier({}, { tablet: TABLET }) });
 
 describe.each(DEVICES)('the timeline on a %s', (device, options) => {
-	it('follows a finger, and lets go of the past with a tap', async () => {
+	it('follows a drag, and returns to the present with a tap', async () => {
 		const page = await site.open('#/sandbox', options);
 		await busySandbox(page);
 		const end = await now(page);
@@ -43,13 +43,13 @@ describe.each(DEVICES)('the timeline on a %s', (device, options) => {
 		const at = (share: number) => ({ x: box.x + box.width * share, y });
 		await dragFinger(page, at(0.3), at(0.2), at(0.1), at(0.04));
 		await isPast(page, true);
-		// On phones, it stays where it is, below the finger.
+		// On phones, the timeline must not move during the drag.
 		if (device === 'phone') expect(await bar(page).boundingBox()).toEqual(box);
 		await expect.poll(() => now(page)).toBeLessThan(end / 6);
 		await expect.poll(() => screen(page, 'mgr1')).not.toContain('service create');
 		await site.picture(page, `fingers-${device}-past`);
 		const early = await now(page);
-		// The other way, and up and down a little, as fingers do.
+		// Drag the other way, with some vertical jitter.
 		await dragFinger(page, at(0.04), { ...at(0.12), y: y + 4 }, { ...at(0.2), y: y - 4 });
 		await expect.poll(() => now(page)).toBeGreaterThan(early);
 		await page.getByRole('button', { name: timeMachine.toNow }).first().tap();
@@ -58,10 +58,10 @@ describe.each(DEVICES)('the timeline on a %s', (device, options) => {
 		expect(await now(page)).toBeGreaterThan(end);
 	});
 
-	it('shows the command or the fault that a finger taps, even if it only hits the place beside it', async () => {
+	it('jumps to a tapped command or fault, even if the tap is slightly off', async () => {
 		const page = await site.open('#/sandbox', options);
 		await busySandbox(page);
-		// The marks stand still then.
+		// Pause, so that the timeline's marks stop moving.
 		await pauseClock(page);
 		for (const [mark, text] of [
 			['power off', /wrk1/],

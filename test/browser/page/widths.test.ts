@@ -16,7 +16,7 @@ async function showTerminal(page: Page): Promise<void> {
 	await page.locator('.xterm-screen').waitFor();
 }
 
-it('after a reload on a phone, in the past, and in a wider window', async () => {
+it('a wrapped command stays intact after a reload on a phone, in the past, and in a wider window', async () => {
 	const page = await site.open('#/lesson/first-swarm', PHONE);
 	await showTerminal(page);
 	await expect.poll(() => joined(page)).toBe(prompts(''));

@@ -8,7 +8,7 @@ import { DIST, useSite } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS } from '../support/waits.ts';
 import { browsers } from '../engines/browsers.ts';
 
-/** A lesson's page takes keys before anything else has loaded. None of them may get lost, doubled or out of order. */
+/** A lesson's page accepts typing before the app has loaded. No keystroke may be lost, duplicated or reordered. */
 const LESSON = 'first-swarm.html';
 const site = useSite();
 
@@ -45,7 +45,7 @@ const shown = (): string => document.querySelector('.first-screen p')?.textConte
 function paste(text: string): void {
 	const clipboardData = new DataTransfer();
 	clipboardData.setData('text/plain', text);
-	// Firefox takes the text from these.
+	// Firefox reads the pasted text from these non-standard options.
 	const forFirefox = { dataType: 'text/plain', data: text };
 	const options = { clipboardData, bubbles: true, cancelable: true, ...forFirefox };
 	document.activeElement!.dispatchEvent(new ClipboardEvent('paste', options));
@@ -55,7 +55,7 @@ it.each(browsers('Chromium'))('runs what was typed while it was loading, in %s',
 	hold();
 	const visitor = await start();
 	try {
-		// Firefox says that a page has loaded when its workers have, too.
+		// Navigate from a script, because Firefox's driver would wait for the worker that's being held back.
 		await visitor.open(`${origin()}/blank`);
 		await visitor.ask((lesson) => void setTimeout(() => (location.href = lesson)), LESSON);
 		await expect.poll(() => visitor.ask(isEarly)).toBe(true);
@@ -66,7 +66,7 @@ it.each(browsers('Chromium'))('runs what was typed while it was loading, in %s',
 		await visitor.type('\necho ');
 		await visitor.ask(paste, 'pasted-');
 		release();
-		// Somebody types on while the live terminal takes over.
+		// Keep typing while the live terminal takes over.
 		let typed = 'pasted-';
 		for (let n = 0; !(await visitor.ask(isLive)); n++) {
 			const word = `${n}.`;
@@ -79,7 +79,7 @@ it.each(browsers('Chromium'))('runs what was typed while it was loading, in %s',
 		const lines = (await visitor.ask(screen)).replaceAll('\n', ' ');
 		expect(lines).toContain('root@mgr1 $ hostname ');
 		expect(lines).toMatch(/ mgr1 /);
-		// The command, and what it has printed.
+		// The text appears twice: in the command and in its output.
 		expect(lines.replaceAll(' ', '')).toContain(`$echo${typed}end${typed}end`);
 	} finally {
 		release();
@@ -87,7 +87,7 @@ it.each(browsers('Chromium'))('runs what was typed while it was loading, in %s',
 	}
 });
 
-it('waits for an input method that composes', async () => {
+it("doesn't take over while an input method is composing", async () => {
 	hold();
 	const context = await site.browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
@@ -128,7 +128,7 @@ it('leaves the focus where it is, and lets Tab and Esc Esc Tab pass as the live 
 	expect(await page.evaluate(hasFocus)).toBe(false);
 });
 
-it.each(['#/lesson/first-swarm', '#/sandbox'])('does the same at the address %s', async (address) => {
+it.each(['#/lesson/first-swarm', '#/sandbox'])('also accepts early typing at %s', async (address) => {
 	hold();
 	const context = await site.browser.newContext({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);

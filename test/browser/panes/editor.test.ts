@@ -38,12 +38,12 @@ describe('the editor', () => {
 		expect(await page.locator('#editor [role=status]').innerText()).toContain('line 5');
 		expect(await axe(page)).toEqual([]);
 
-		// A command that follows at once finds the last key.
+		// A command that runs right after typing sees the last keystroke.
 		for (const key of ['Backspace', 'Backspace', 'Backspace', '2']) await keyboard.press(key);
 		expect(await printed(page, 'cat compose.yaml')).toBe(STACK);
 		await page.getByText(en.saved('mgr1')).waitFor();
 
-		// Esc and Tab leave it, also if Esc has something else to do, and however long the next key takes.
+		// Esc then Tab leaves the editor, even if Esc also clears a selection or Tab comes late.
 		await keyboard.press('Shift+ArrowLeft');
 		await keyboard.press('Escape');
 		// By default, CodeMirror only lets Tab leave within two seconds of Esc.
@@ -60,7 +60,7 @@ describe('the editor', () => {
 		const three = STACK.replace('2', '3');
 		await hasText(page, three);
 
-		// Ctrl+Z in the text takes back typing, and the page's Undo all changes since the command.
+		// Ctrl+Z in the editor undoes typing, while the page's Undo reverts all edits since the last command.
 		await page.locator('#editor .cm-line').last().click();
 		await keyboard.type('0');
 		await keyboard.press('Control+z');
@@ -80,7 +80,7 @@ describe('the editor', () => {
 		await page.getByText(en.saved('mgr1')).waitFor();
 		expect(await printed(page, 'cat compose.yaml; docker service ls -q')).toBe('# past');
 
-		// Without power, what's typed waits, also across a reload.
+		// Edits on a powered-off machine stay pending, even across a reload.
 		await page.evaluate(() => window.swarmlab.fault('power off mgr1'));
 		await page.getByText(en.off('mgr1')).waitFor();
 		await keyboard.type('!');
@@ -138,7 +138,7 @@ describe('the editor', () => {
 		await vim('', ':wq\n');
 		await shows(page, 'mgr1', '5 compose.yaml');
 
-		// The terminal has the keyboard again.
+		// The focus is back in the terminal.
 		await keyboard.type('vi +3 compose.yaml; wc -l copy\n');
 		await vim('ddGdddd', ':w copy\n');
 		await page.getByText('"copy" 2L').waitFor();

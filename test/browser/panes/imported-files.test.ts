@@ -16,7 +16,7 @@ const shows = (page: Page, machine: string, text: RegExp): Promise<unknown> =>
 	expect.poll(() => page.evaluate((name) => window.swarmlab.screen(name), machine)).toMatch(text);
 
 describe('files', () => {
-	it('that are dropped onto a terminal are in its folder, and the command for the stack is typed, but not run', async () => {
+	it("dropped on a terminal are saved in its directory, and the stack's command is typed but not run", async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page, 1, 1);
 		await enterTerminal(page, 'mgr1');
@@ -38,7 +38,7 @@ describe('files', () => {
 		await shows(page, 'mgr1', /Creating service app_web/);
 	});
 
-	it('in a folder keep their places, and the page says which were left out', async () => {
+	it('in a folder keep their paths, and the page lists the skipped ones', async () => {
 		const top = mkdtempSync(join(tmpdir(), 'swarmlab-folder-'));
 		onTestFinished(() => rmSync(top, { recursive: true }));
 		const files = {

@@ -3,7 +3,7 @@ import { useSite } from '../support/site.ts';
 
 const site = useSite().withoutMotion();
 
-it("shows Swarmlab's notes in the learner's language, and only loads the translations for the first one", async () => {
+it("shows Swarmlab's notes in the learner's language, and doesn't load the translations until the first note", async () => {
 	const page = await site.open('#/lesson/first-swarm', { locale: 'zh-CN' });
 	const screen = (): Promise<string | null> => page.locator('.xterm-rows').first().textContent();
 	const isLoaded = (): Promise<boolean> =>

@@ -4,7 +4,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { enterTerminal, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
 import { waitVirtual } from '../support/waits.ts';
 
-/** The terminal as fingers know it: interrupts, pastes, completion, history, wide characters. */
+/** Terminal input: interrupts, pasting, completion, history and wide characters. */
 const site = useSite().withoutMotion();
 
 async function atPrompt(): Promise<Page> {
@@ -39,7 +39,7 @@ function cursorAt(page: Page): Promise<number> {
 }
 
 describe('Ctrl-C', () => {
-	it('ends a loop that never waits', async () => {
+	it('interrupts a busy loop', async () => {
 		const page = await atPrompt();
 		await typeLine(page, 'while true; do :; done');
 		await waitVirtual(page, 700);
@@ -48,7 +48,7 @@ describe('Ctrl-C', () => {
 		await shows(page, 'pi6', /^alive$/m);
 	});
 
-	it('ends a flood of output', async () => {
+	it('interrupts a flood of output', async () => {
 		const page = await atPrompt();
 		await typeLine(page, 'yes swarm');
 		await expect.poll(() => screen(page, 'pi6')).toMatch(/swarm\nswarm\nswarm/);
@@ -59,7 +59,7 @@ describe('Ctrl-C', () => {
 		await shows(page, 'pi6', /^alive$/m);
 	});
 
-	it('also at a hundred times the speed', async () => {
+	it('interrupts a flood of output at 100× speed', async () => {
 		const page = await atPrompt();
 		await page.evaluate(() => window.swarmlab.speed(100));
 		await typeLine(page, 'yes swarm');
@@ -68,7 +68,7 @@ describe('Ctrl-C', () => {
 		await interrupt(page);
 	});
 
-	it('leaves a line that was begun, and says 130', async () => {
+	it('discards a half-typed line, and sets the exit code to 130', async () => {
 		const page = await atPrompt();
 		await page.keyboard.type('docker swarm in');
 		await page.keyboard.press('Control+c');
@@ -78,7 +78,7 @@ describe('Ctrl-C', () => {
 });
 
 describe('typing', () => {
-	it('pastes several lines as one piece that runs only at Enter', async () => {
+	it('pastes several lines without running them until Enter', async () => {
 		const page = await atPrompt();
 		await paste(page, 'for i in 1 2 3\ndo\n  echo line $i\ndone');
 		await shows(page, 'pi6', /for i in 1 2 3\n[^]*done$/);
@@ -121,7 +121,7 @@ describe('typing', () => {
 		await shows(page, 'pi6', /root@pi6 \$ echo third$/);
 	});
 
-	it('keeps the cursor right among wide characters', async () => {
+	it('positions the cursor correctly among wide characters', async () => {
 		const page = await atPrompt();
 		const column = (wanted: number) =>
 			expect.poll(async () => Math.round(((await cursorAt(page)) / cell) * 10) / 10).toBe(wanted);
@@ -140,7 +140,7 @@ describe('typing', () => {
 		await column(prompt + 7);
 		await page.keyboard.press('Enter');
 		await shows(page, 'pi6', /^ab群$/m);
-		// Left by Tab, which is let go elsewhere, and entered again: what no key brings is taken all the same.
+		// After leaving with Tab, the terminal misses the keyup. It must still accept text that arrives without a key event.
 		for (const key of ['Escape', 'Escape', 'Shift+Tab']) await page.keyboard.press(key);
 		await enterTerminal(page, 'pi6');
 		await page.keyboard.insertText('echo 蜂群');
@@ -163,7 +163,7 @@ describe('typing', () => {
 		await note.getByRole('button', { name: en.terminal.fixPunctuation }).click();
 		await shows(page, 'pi6', /\$ echo web=5$/);
 
-		// The list of shortcuts begins at its top, also where it doesn't fit.
+		// The list of shortcuts opens scrolled to the top, even if it doesn't fit.
 		await page.setViewportSize({ width: 700, height: 500 });
 		await page.locator('#lesson').press('Alt+?');
 		await page.getByRole('dialog').getByText('Shift+← →').waitFor();
@@ -173,7 +173,7 @@ describe('typing', () => {
 		expect(scrolling).toEqual([0, true]);
 	});
 
-	it('lets bash answer a pasted prompt or an invisible character, and offers the repair', async () => {
+	it("shows bash's error for a pasted prompt or an invisible character, and offers a fix", async () => {
 		const page = await atPrompt();
 		const fix = page.locator('#terminal .punctuation').getByRole('button', { name: en.terminal.fixPunctuation });
 		const paste = (text: string) =>
@@ -204,14 +204,14 @@ describe('typing', () => {
 		}
 	});
 
-	it('reads what a pipe, a redirection and a loop make of it', async () => {
+	it('runs pipes, redirections and loops', async () => {
 		const page = await atPrompt();
 		await typeLine(page, 'for i in {1..3}; do echo "$i pi"; done > list; sort -r list | head -2');
 		await shows(page, 'pi6', /3 pi\n2 pi\nroot@pi6 \$$/);
 	});
 });
 
-it("a phone's input box gets the shell's history and completion, where they can be changed", async () => {
+it("a phone's input box offers the shell's history and completion as editable text", async () => {
 	const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 	const page = await site.open('#/lesson/pi-swarm-mode/before', phone);
 	await page.locator('nav.bottom button').nth(1).tap();

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { axe, startSandbox, tabTo, useSite } from '../support/site.ts';
 import { chooseLanguage } from '../support/workspace.ts';
 
-/** The browser pane: pages of services on any node's address, and why there is none. */
+/** The browser pane shows a service's page at any node's address, or explains why the request failed. */
 const site = useSite().withoutMotion();
 
 async function swarm(): Promise<Page> {
@@ -26,7 +26,7 @@ async function visit(page: Page, address: string): Promise<void> {
 }
 
 describe('the browser', () => {
-	it('opens a published port on every machine, and says who answered', async () => {
+	it('opens a published port on every machine, and shows which task responded', async () => {
 		const page = await swarm();
 		await page.locator('[role=tab][data-pane=web]').click();
 		await expect.poll(() => page.locator('.web input').inputValue()).toBe('mgr1:8080');
@@ -71,14 +71,14 @@ describe('the browser', () => {
 		expect(await page.locator('.web input').inputValue()).toBe('https://mgr2/x');
 	});
 
-	it('is opened by keyboard, and says why there is no page', async () => {
+	it('opens by keyboard, and explains why a page failed to load', async () => {
 		const page = await swarm();
 		await page.locator('#terminal [role=tab][aria-selected=true]').focus();
 		// The last tab is the editor's.
 		await page.keyboard.press('ArrowLeft');
 		await page.keyboard.press('ArrowLeft');
 		await expect.poll(() => page.locator('[role=tab][data-pane=web]').getAttribute('aria-selected')).toBe('true');
-		// Its code is only loaded now.
+		// The pane is loaded on demand.
 		await page.waitForSelector('.web input');
 		await tabTo(page, page.locator('.web input:focus'), 'Tab', 8);
 		await page.keyboard.press('Control+a');
@@ -92,7 +92,7 @@ describe('the browser', () => {
 		await site.picture(page, 'web-refused-zh');
 	});
 
-	it('sends a form of a page over the simulated network, and nowhere else', async () => {
+	it('submits a form over the simulated network only', async () => {
 		const page = await site.open('#/sandbox');
 		const reply = (body: string) => ({ status: 200, type: 'text/html', body });
 		const recording = {

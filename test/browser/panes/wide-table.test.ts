@@ -5,7 +5,7 @@ import { axe, enterTerminal, prompted, screen, shows, typeLine, useSite } from '
 
 const site = useSite().withoutMotion();
 
-it('a terminal that widens for a table leaves the row whole that is being printed', async () => {
+it("a terminal that widens for a table doesn't break the row that's being printed", async () => {
 	const page = await site.open('#/lesson/first-swarm');
 	const line = "printf 'ID       ERROR\\nabc      %0160d' 7; sleep 2; printf '%0110d\\n' 8";
 	await page.evaluate((keys) => window.swarmlab.type(keys, { node: 'mgr1' }), `${line}\r`);
@@ -14,7 +14,7 @@ it('a terminal that widens for a table leaves the row whole that is being printe
 
 const scrolled = (page: Page): Promise<number> => page.locator('.place > .terminal').evaluate((it) => it.scrollLeft);
 
-/** Whether a word of the terminal can be read: all of it is within the pane. */
+/** Returns true if a word in the terminal is entirely inside the pane. */
 const isInView = (page: Page, word: string): Promise<boolean> =>
 	page.locator('.xterm-rows').evaluate((rows, word) => {
 		const place = rows.closest('.terminal:not(.xterm)')!.getBoundingClientRect();
@@ -34,7 +34,7 @@ const isInView = (page: Page, word: string): Promise<boolean> =>
 it('names the hidden columns, and scrolls to them with keys, a click and the wheel', async () => {
 	const page = await site.open('#/lesson/deep-dive-managers', { viewport: { width: 1366, height: 768 } });
 	await enterTerminal(page, 'mgr1');
-	// Six machines have tabs.
+	// The hint for leaving the terminal is still shown beside six machines' tabs.
 	expect(await page.locator('#terminal .leave').innerText()).toBe(en.terminal.leave);
 	const cue = page.locator('[data-way=right]');
 	expect(await cue.count()).toBe(0);
@@ -72,7 +72,7 @@ it('names the hidden columns, and scrolls to them with keys, a click and the whe
 	}
 });
 
-it("scrolls with a finger in a phone's peek, keeps the names in view, and says how many lines follow", async () => {
+it("scrolls by touch in a phone's output preview, keeps the names in view, and says how many lines follow", async () => {
 	const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 	const page = await site.open('#/lesson/first-swarm', phone);
 	const command = page.locator('#lesson .command .body').first();

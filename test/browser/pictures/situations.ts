@@ -1,10 +1,10 @@
-/** A moment whose picture should explain itself. */
+/** A situation that should be understandable from its diagram alone. */
 export interface Situation {
 	/** `lesson/step`, or `incident/cause` for the debrief of somebody who has given up. */
 	at: string;
-	/** The step's solution isn't played. */
+	/** True to take the picture without playing the step's solution. */
 	isUnsolved?: true;
-	/** What somebody who only sees the diagram has to say. */
+	/** The explanation expected from a viewer who only sees the diagram. */
 	answer: string;
 }
 

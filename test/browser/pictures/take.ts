@@ -14,7 +14,7 @@ import { waitForAnimations, waitForLayout } from '../support/waits.ts';
 
 const SYMPTOM_MS = 30_000;
 const READING_MS = 10_000;
-/** After the goals are reached. */
+/** Virtual time to wait after the goals are reached. */
 const LOOKING_MS = 3000;
 
 function recordingOf({ at, isUnsolved }: Omit<Situation, 'answer'>): Recording {
@@ -80,11 +80,11 @@ try {
 		await page.evaluate(() => window.swarmlab.ready.then(() => window.swarmlab.pause()));
 		if (learnerStartIndex(recording.inputs) >= 0)
 			await page.waitForSelector('#clues[aria-busy=false]', { state: 'attached' });
-		// What has changed is outlined for two seconds.
+		// Wait until the outlines around changed marks have gone.
 		await waitForLayout(page);
 		await page.waitForSelector('#diagram .changed', { state: 'detached' });
 		await waitForAnimations(page);
-		// A name would give the answer away.
+		// Number the files, because a descriptive name would give the answer away.
 		const path = join(folder, `${String(i + 1).padStart(2, '0')}.png`);
 		await page.locator('#diagram').screenshot({ path });
 		await page.close();

@@ -16,7 +16,7 @@ function fillStorage(page: Page): Promise<void> {
 				localStorage.setItem('filler', filler + 'x'.repeat(size));
 				filler += 'x'.repeat(size);
 			} catch {
-				// Try half as much.
+				// The quota is exceeded, so retry with half the size.
 			}
 		}
 	});
@@ -95,7 +95,7 @@ it("the fire drill's stack file can be saved when storage is full", async () => 
 	expect([download.suggestedFilename(), await textOf(download)]).toEqual(['compose.yaml', 'services: {}']);
 });
 
-it('beginning a project asks the browser to keep it, and tells Safari about its seven days, once', async () => {
+it("starting a project requests persistent storage, and warns once about Safari's seven-day limit", async () => {
 	const page = await site.open('#/contents', { userAgent: 'AppleWebKit/605.1.15 Version/18.5 Safari/605.1.15' });
 	await page.evaluate((hash) => {
 		navigator.storage.persist = () => Promise.resolve(document.body.toggleAttribute('data-persists'));

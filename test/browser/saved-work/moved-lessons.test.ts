@@ -31,7 +31,7 @@ async function chooseWhenStuck(page: Page, name: string): Promise<void> {
 	await page.getByRole('menuitem', { name }).click();
 }
 
-it('keeps the old version when a step is restarted, and the work before it as a branch', async () => {
+it('restarting a step keeps the old Docker version, and saves the earlier work as a branch', async () => {
 	const page = await continued();
 	await page.evaluate(() => window.swarmlab.run('echo mine > notes'));
 	await chooseWhenStuck(page, en.step.again);
@@ -45,7 +45,7 @@ it('keeps the old version when a step is restarted, and the work before it as a 
 	await hasOldMachines(page);
 });
 
-it("starts over on the lesson's version, and offers the way back to the old machines", async () => {
+it("starting over uses the lesson's current Docker version, and offers to return to the old cluster", async () => {
 	const page = await continued();
 	const address = page.url();
 	await chooseWhenStuck(page, en.step.stuck.lesson);

@@ -1,4 +1,4 @@
-// What 0.3.0 stored or handed out still opens in the page, with the same meaning.
+// Links, files and storage from version 0.3.0 must still open with the same meaning.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -163,7 +163,7 @@ describe("the browser's storage", () => {
 		return site.open(hash, { storageState: { cookies: [], origins: [{ origin: site.origin, localStorage }] } });
 	}
 
-	it.each(['ship', 'incident'] as const)("goes on in the %s lesson, with an edit that isn't deployed", async (name) => {
+	it.each(['ship', 'incident'] as const)("resumes the %s lesson, with an edit that isn't deployed", async (name) => {
 		const page = await opened('halfway', `#/lesson/${worlds[name].at.split('/')[0]}`);
 		await isInLesson(page, name);
 		const progress = await page.evaluate(() => localStorage.getItem('swarmlab.progress.ship-changes'));

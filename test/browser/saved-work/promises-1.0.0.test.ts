@@ -1,4 +1,4 @@
-// What 1.0.0 stored or handed out still opens in the page, with the same meaning.
+// Links, files and storage from version 1.0.0 must still open with the same meaning.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -61,7 +61,7 @@ it("the browser's storage has a project's variant, step, tick, cluster and edite
 	await expectProgress(page, project.progress);
 });
 
-it('a link to that work has the same in another browser', async () => {
+it('a link to a project restores the same state in another browser', async () => {
 	await expectProject(await site.open(LINKS.session));
 });
 

@@ -1,4 +1,4 @@
-// What 9d972808 stored or handed out still opens in the page, with the same meaning.
+// Links, files and storage from commit 9d972808 must still open with the same meaning.
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -102,7 +102,7 @@ it("a session link has its step, the laptop and the firewall's rules", async () 
 	expect(page.url()).toContain(`#/lesson/${firewall.at}`);
 });
 
-it("the browser's storage has those, and the ticks and answers", async () => {
+it("the browser's storage restores the step, the laptop, the firewall's rules, and the progress and answers", async () => {
 	const stored = JSON.parse(readFixture('storage/firewall.json')) as { localStorage: Record<string, string> };
 	const localStorage = Object.entries(stored.localStorage).map(([name, value]) => ({ name, value }));
 	const page = await site.open('#/lesson/live-firewall', {
@@ -130,7 +130,7 @@ it("a live class's file keeps its secret address, the student number and the han
 	await expect.poll(table, { interval: 1000 }).toEqual(EXPECTED.liveClass);
 });
 
-it("a site shows a translation that only has words, with the original's commands", async () => {
+it("a site shows a text-only translation with the original's commands", async () => {
 	expect(spawnSwarmlab(['site', fixture('lessons'), '--out', join(folder, 'site')])).toMatchObject({ status: 0 });
 	const page = await visit(`${await serve('site')}/#/lesson/spare-copy`, { locale: 'zh-CN', serviceWorkers: 'block' });
 	await waitForPage(page);

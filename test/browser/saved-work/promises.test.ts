@@ -1,4 +1,4 @@
-// What 0.2.0 stored or handed out still opens in the page, with the same meaning.
+// Links, files and storage from version 0.2.0 must still open with the same meaning.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -26,7 +26,7 @@ async function hasCluster(page: Page, expected: Summary): Promise<void> {
 
 const goTo = (page: Page, hash: string): Promise<unknown> => page.evaluate((to) => (location.hash = to), hash);
 
-/** What the page has stored for the learner who's there. */
+/** Returns the current learner's saved progress. */
 function progressOf(page: Page, lesson: string): Promise<unknown> {
 	return page.evaluate((id) => {
 		const current = JSON.parse(localStorage.getItem('swarmlab.current') ?? '""') as string;
@@ -42,7 +42,7 @@ const doneSteps = (page: Page, lesson: string): Promise<string[]> =>
 		.evaluateAll((links) => links.map((link) => link.getAttribute('href')!.replace(/.*\//, '')));
 
 describe('a session link', () => {
-	it('opens the shared branch with its terminal and its note, and one can go on', async () => {
+	it('opens the shared branch with its terminal and its note, and accepts more commands', async () => {
 		const page = await site.open(LINKS.session);
 		await hasCluster(page, worlds.sandbox);
 		await expect.poll(() => page.locator('.page > .note').textContent()).toContain(EXPECTED.note);
@@ -80,7 +80,7 @@ describe('progress', () => {
 		expect(await row.textContent()).not.toContain(classTexts.table.edited);
 	}
 
-	it.each(Object.keys(LINKS.codes))('in the code of %s comes back for the learner', async (name) => {
+	it.each(Object.keys(LINKS.codes))('is restored from the code of %s', async (name) => {
 		const page = await site.open('#/contents');
 		await page.getByRole('button', { name: learnerTexts.code }).click();
 		await page.locator('dialog textarea').fill(LINKS.codes[name]!);
@@ -91,7 +91,7 @@ describe('progress', () => {
 			.toMatchObject({ done: expect.arrayContaining(done), assisted });
 	});
 
-	it('in codes within a chat is read by the class page', async () => {
+	it('is read by the class page from codes in a chat log', async () => {
 		const page = await site.open('#/class');
 		const chat = Object.values(LINKS.codes).map((code, i) => `10:3${i}\nHere's mine: ${code} Thanks!`);
 		await page.locator('main textarea').fill(chat.join('\n'));
@@ -99,7 +99,7 @@ describe('progress', () => {
 		for (const name of Object.keys(learners)) await hasRow(page, name);
 	});
 
-	it('in a file comes back with its answers', async () => {
+	it('is restored from a file, with its answers', async () => {
 		const page = await site.open('#/contents');
 		await page.locator('input[type=file]').first().setInputFiles(fixture('progress/formula.json'));
 		const { done, assisted, answers } = learners['=1+1']!;
@@ -148,7 +148,7 @@ describe("the browser's storage", () => {
 		await page.waitForURL(/#\/sandbox\/run\//);
 	}
 
-	it('has the learner who was there last, with progress, answers and a named sandbox', async () => {
+	it('has the most recent learner, with progress, answers and a named sandbox', async () => {
 		const { name, lesson, done, answers } = EXPECTED.secondLearner;
 		const page = await opened('two-learners', '#/contents');
 		await expect.poll(() => page.locator('.who').textContent()).toContain(name);
@@ -181,12 +181,12 @@ describe("the browser's storage", () => {
 		const page = await opened('teacher', '#/class');
 		await page.getByRole('button', { name: classTexts.plan.title }).click();
 		const link = await page.getByRole('textbox', { name: classTexts.plan.link }).inputValue();
-		// Since version 2, it says where it begins and ends.
+		// Since format 2, a class link has a version and an end marker.
 		expect(link).toBe(`${site.origin}/${LINKS.class.replace('name=', 'v=2&name=')}&end`);
 	});
 });
 
-/** A page on another origin, which `site.open` would take for a mistake. */
+/** Opens a page on another origin, which `site.open` would report as an error. */
 async function openElsewhere(path: string): Promise<Page> {
 	const served = await serveStatic(folder);
 	onTestFinished(() => served.close());

@@ -10,14 +10,14 @@ import { enterTerminal, prompted, screen, shows, startSandbox, textOf, typeLine,
 import { fromMenu } from '../support/workspace.ts';
 import { advanceWorkerClock } from '../support/worker.ts';
 
-/** Recordings as files: what was saved lives again to the byte, and a bad file changes nothing. */
+/** Recording files: a saved session replays exactly, and an invalid file changes nothing. */
 const site = useSite().withoutMotion();
 
 async function openFile(page: Page, name: string, text: string | Buffer): Promise<void> {
 	await page.setInputFiles('input[type=file]', { name, mimeType: 'application/json', buffer: Buffer.from(text) });
 }
 
-/** Stops the clock, then everything about this moment. */
+/** Pauses the simulation, and returns its recording and trace hash once they're stable. */
 async function moment(page: Page): Promise<{ recording: Recording; hash: string }> {
 	await pauseClock(page);
 	const look = () => page.evaluate(() => Promise.all([window.swarmlab.recording(), window.swarmlab.hash()]));
@@ -43,7 +43,7 @@ async function sandbox(): Promise<Page> {
 }
 
 describe('a saved recording', () => {
-	it('lives again in another browser with the same hash, and in Node', async () => {
+	it('replays with the same hash in another browser and in Node', async () => {
 		const page = await sandbox();
 		await page.evaluate(() => window.swarmlab.fault('stop leader'));
 		await typeLine(page, 'docker no');
@@ -66,7 +66,7 @@ describe('a saved recording', () => {
 		// The text is there before the replay has ended, and pausing doesn't stop a replay.
 		await other.locator('.xterm-rows').waitFor();
 		const again = await moment(other);
-		// The other page goes on from there, and its screens may have another size: what it has done is a recording too.
+		// The second page keeps running and may resize its terminals, so its recording extends the original.
 		expect(again.recording.inputs.slice(0, recording.inputs.length)).toEqual(recording.inputs);
 		expect(again.recording.end).toBeGreaterThanOrEqual(recording.end);
 		const twin = new World(again.recording);
@@ -75,7 +75,7 @@ describe('a saved recording', () => {
 		expect(await screen(other, 'mgr2')).toContain('docker service create --detach --name web');
 	});
 
-	it('stands still if it was paused before it had caught up', async () => {
+	it('stays paused if it was paused during the replay', async () => {
 		const page = await sandbox();
 		const { recording } = await moment(page);
 		const other = await site.open('#/sandbox');
@@ -100,7 +100,7 @@ describe('a saved recording', () => {
 		expect(await other.locator('#time, .time-tools').first().getAttribute('data-playing')).toBe('false');
 	});
 
-	it('of a lesson comes back with its step and its goals', async () => {
+	it("restores a lesson's step and goals", async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		await enterTerminal(page, 'pi6');
 		await typeLine(page, 'docker version');
@@ -127,9 +127,10 @@ const good = {
 describe('a file that another program has saved again', () => {
 	const note = '.page > .note';
 
-	it('opens all the same', async () => {
+	it('still opens', async () => {
 		const page = await site.open('#/sandbox');
-		// Every way is read by the same code as in saved-files.long.test.ts. Starting a world for each would take minutes.
+		// saved-files.long.test.ts covers the same decoding. Use a progress file, because starting a cluster per case would take
+		// minutes.
 		const progress = writeProgressFile({
 			'deep-dive-logs': { step: 'one', done: ['one'], assisted: [], answers: {} }
 		});
@@ -149,7 +150,7 @@ describe('a file that another program has saved again', () => {
 		console.log(`${Object.keys(WAYS).length} ways to save a progress file, 2 to save a recording`);
 	});
 
-	it('is refused with the reason when its encoding is of an older system', async () => {
+	it('is rejected with an explanation if it has a legacy encoding', async () => {
 		const page = await site.open('#/sandbox');
 		for (const [encoding, name] of Object.entries(OLD_ENCODINGS)) {
 			const [before, after] = JSON.stringify({ ...good, lesson: '|' }).split('|');
@@ -162,7 +163,7 @@ describe('a file that another program has saved again', () => {
 	});
 });
 
-describe('a file that is no recording', () => {
+describe("a file that isn't a recording", () => {
 	const bad: [what: string, text: string, says: string][] = [
 		['half a file', JSON.stringify(good).slice(0, 60), en.recording.why.json],
 		['a picture', '\u0089PNG\r\n', en.recording.why.json],

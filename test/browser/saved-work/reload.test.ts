@@ -7,7 +7,7 @@ import { pauseClock, waitForPage, waitVirtual, waitForFrames, waitForLayout } fr
 import { fromMenu } from '../support/workspace.ts';
 import { advanceWorkerClock, trackWorkerCalls } from '../support/worker.ts';
 
-/** Nobody loses work: whatever was on the page is there again after a reload, and in a page that's opened later. */
+/** Work is restored after a reload, and in a tab that's opened later. */
 const site = useSite().withoutMotion();
 const title = (page: Page): Promise<string | null> => page.locator('#lesson h1').textContent();
 
@@ -17,7 +17,7 @@ async function reload(page: Page): Promise<void> {
 }
 
 describe('a sandbox', () => {
-	it('is there again after a reload: machines, terminal text, half a command, and the page in the browser', async () => {
+	it('is restored after a reload, with its machines, terminal text, half-typed command and browser pane', async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page, 3, 1);
 		await enterTerminal(page, 'mgr2');
@@ -60,7 +60,7 @@ describe('a sandbox', () => {
 		await shows(next, 'mgr2', '--fil');
 	});
 
-	it('is the same after a reload if a command was typed while the one before waited for its code', async () => {
+	it("is the same after a reload if a command was typed while the previous one's code was loading", async () => {
 		const page = await site.open('#/sandbox');
 		let arrive = (): void => {};
 		const held = new Promise<void>((resolve) => (arrive = resolve));
@@ -116,7 +116,7 @@ describe('a sandbox', () => {
 describe('a lesson', () => {
 	it('keeps the shell that its steps rely on, after a link to a later step and after a reload', async () => {
 		const page = await site.open('#/lesson/classic-swarm/run');
-		// So low that the step has to be scrolled.
+		// Make the window short enough for the step to scroll.
 		await page.setViewportSize({ width: 1440, height: 620 });
 		await enterTerminal(page, 'laptop');
 		await shows(page, 'laptop', /export DOCKER_HOST[^]*root@laptop \$$/);
@@ -156,7 +156,7 @@ describe('a lesson', () => {
 		expect((await cells())[1]).toMatch(/, skipped$/);
 	});
 
-	it('does not throw back whoever leaves while it loads, and a link to a lost step leads to the nearest', async () => {
+	it("doesn't pull back a learner who leaves while it loads, and opens the closest match for an unknown step", async () => {
 		const page = await site.open('#/contents');
 		const starts = await trackWorkerCalls(page, 'start');
 		await page.evaluate(() => {

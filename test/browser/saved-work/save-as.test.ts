@@ -11,7 +11,7 @@ import { share } from '../../../src/languages/en/share.ts';
 import { enterTerminal, OUTPUT, prompted, startSandbox, textOf, typeLine, useSite } from '../support/site.ts';
 import { chooseDiagram } from '../support/workspace.ts';
 
-/** What the Share menu saves besides recordings. */
+/** The Share menu's export formats, other than recordings. */
 const site = useSite().withoutMotion();
 
 async function saved(page: Page, name: string): Promise<string> {
@@ -22,7 +22,7 @@ async function saved(page: Page, name: string): Promise<string> {
 	return textOf(download);
 }
 
-/** Saves a diagram, and looks at it as other programs do. */
+/** Saves a diagram as SVG, and checks that it renders as a standalone image. */
 async function drawing(page: Page, name: DiagramName): Promise<string> {
 	mkdirSync(OUTPUT, { recursive: true });
 	const [diagram] = en.diagramNames[name];
@@ -32,7 +32,7 @@ async function drawing(page: Page, name: DiagramName): Promise<string> {
 	const svg = await saved(page, share.saveAs.svg(diagram));
 	writeFileSync(join(OUTPUT, `${diagram}.svg`), svg);
 	expect(svg).not.toMatch(/ opacity="0"|var\(|light-dark|class=|style=|NaN|undefined|foreignObject|color\(/);
-	// As an image, it has nothing but itself, and the browser refuses it if it isn't valid.
+	// In an <img>, an SVG can't use external resources, and fails to load if it's invalid.
 	const other = await page.context().newPage();
 	await other.setContent('<img alt="">');
 	const size = await other.evaluate(async (text) => {
@@ -42,7 +42,7 @@ async function drawing(page: Page, name: DiagramName): Promise<string> {
 		return { width: image.width, height: image.height };
 	}, svg);
 	expect(size.width, diagram).toBeGreaterThan(300);
-	// A row of machines with one task each is the lowest that there is.
+	// The shortest diagram is one row of machines with one task each.
 	expect(size.height, diagram).toBeGreaterThan(80);
 	if (process.env['PICTURES']) await other.screenshot({ path: join(OUTPUT, `${diagram}.png`), fullPage: true });
 	await other.close();
@@ -102,7 +102,7 @@ describe('"Save as"', () => {
 		expect(zip.readUInt16LE(zip.lastIndexOf('ship-project/settings.sh') - 6).toString(8)).toBe('100600');
 	});
 
-	it("saves a lesson's boxes with their caption", async () => {
+	it("saves a lesson's box diagram with its caption", async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/before');
 		await page.getByRole('button', { name: share.saveAs.picture }).click();
 		const [download] = await Promise.all([

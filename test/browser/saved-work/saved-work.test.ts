@@ -10,11 +10,11 @@ import { prompted, shows, startSandbox, textOf, useSite } from '../support/site.
 import { fromMenu } from '../support/workspace.ts';
 import { waitForMachines, waitForPage } from '../support/waits.ts';
 
-/** Nothing is lost between two tabs, or on the way into a link, a file or another page. */
+/** Work must survive being open in two tabs, and being exported as a link, a file or an embed. */
 const site = useSite().withoutMotion();
 const run = (page: Pick<Page, 'evaluate'>, command: string): Promise<string> =>
 	page.evaluate(async (line) => (await window.swarmlab.run(line)).stdout, command);
-/** The page stores everything when another tab is chosen. */
+/** Simulates switching tabs, which makes the page save its work. */
 const turnAway = (page: Page): Promise<boolean> =>
 	page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
 
@@ -25,7 +25,7 @@ async function tabBeside(page: Page, url: string): Promise<Page> {
 	return tab;
 }
 
-it('keeps a lesson of two tabs twice, and offers the other one', async () => {
+it('saves both sessions if a lesson is open in two tabs, and offers the other one', async () => {
 	const one = await site.open('#/lesson/first-swarm');
 	await run(one, 'echo both > notes');
 	await turnAway(one);

@@ -51,7 +51,7 @@ async function sandbox(): Promise<Page> {
 	return page;
 }
 
-/** Stops time as soon as there are machines, so that it stands still where the link leads. */
+/** Pauses as soon as the cluster exists, so that it stays at the linked moment. */
 async function pauseAtArrival(): Promise<string> {
 	for (;;) {
 		try {
@@ -66,7 +66,7 @@ async function pauseAtArrival(): Promise<string> {
 }
 
 describe('a link to a session', () => {
-	it('has room for fifteen commands in 2 kB, and ends at the same trace in every engine', async () => {
+	it('fits fifteen commands into 2 kB, and replays to the same trace in every browser engine', async () => {
 		const page = await site.open('#/sandbox', CLIPBOARD);
 		await startSandbox(page, 3, 3);
 		await enterTerminal(page, 'mgr1');
@@ -108,7 +108,7 @@ describe('a link to a session', () => {
 		}
 	});
 
-	it('opens a lesson at its step, next to what the visitor has done there', async () => {
+	it("opens a lesson at its step, without replacing the visitor's own work", async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version', CLIPBOARD);
 		await enterTerminal(page, 'pi6');
 		await typeLine(page, 'docker version');
@@ -129,10 +129,10 @@ describe('a link to a session', () => {
 		// The visitor hasn't reached these goals.
 		const progress = () => other.evaluate(() => localStorage.getItem('swarmlab.progress.pi-swarm-mode'));
 		expect(JSON.parse((await progress()) ?? '{"done":[]}').done).toEqual([]);
-		// A reload goes on with it, and the visitor's own machines are still there.
+		// A reload continues the shared session, and the visitor's own cluster is still saved.
 		await other.reload();
 		await shows(other, 'pi6', 'linux/arm');
-		// What the page says about it ends with the lesson.
+		// The notice about the shared session disappears when the visitor leaves the lesson.
 		await other.evaluate((address) => (location.href = address), link);
 		await expect.poll(() => other.locator(NOTE).count()).toBe(1);
 		await other.evaluate(() => (location.hash = '#/lesson/first-swarm'));
@@ -143,7 +143,7 @@ describe('a link to a session', () => {
 		expect(await screen(other, 'pi6')).not.toContain('linux/arm');
 	});
 
-	it('that is damaged, newer or made for another lesson changes nothing, and the page says why', async () => {
+	it("is rejected with an explanation if it's damaged, too new or made for another lesson", async () => {
 		const page = await sandbox();
 		const link = await copyLink(page);
 		const address = await page.evaluate(() => location.hash);
@@ -170,11 +170,11 @@ describe('a link to a session', () => {
 			expect(await screen(page, 'mgr1'), what).toContain('--name web');
 			await page.getByRole('button', { name: 'Dismiss' }).click();
 		}
-		// A full stop after the link isn't a part of it, but mail programs may think so.
+		// Mail programs may include a trailing full stop in the link.
 		await page.evaluate((hash) => (location.hash = hash), `#/session/${data}.`);
 		await expect.poll(() => page.evaluate(() => location.hash)).not.toBe(address);
 		await shows(page, 'mgr1', '--name web');
-		// It's a sandbox of its own, next to the visitor's.
+		// The link opens as a new sandbox, and the visitor's own is kept.
 		const sandboxes = (): Promise<number> =>
 			page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('swarmlab.world.')).length);
 		await expect.poll(sandboxes).toBe(2);
@@ -185,7 +185,7 @@ describe('a link to a session', () => {
 		await expect.poll(() => fresh.locator('h1').textContent()).toBe(en.contents.title);
 	});
 
-	it('that replays differently says what is different', async () => {
+	it('reports the difference if it replays differently', async () => {
 		const page = await sandbox();
 		const [, data = ''] = (await copyLink(page)).split('#/session/');
 		const shared = await unpackSession(await readLink(data), () => Promise.resolve(undefined));
@@ -204,9 +204,9 @@ describe('a link to a session', () => {
 		await shows(second, 'mgr1', '--name web');
 	});
 
-	it('that would be too long is replaced by a file', async () => {
+	it('is replaced by a file if it would be too long', async () => {
 		const page = await sandbox();
-		// Nothing can compress this.
+		// Random text keeps the link long even after compression.
 		const noise = Array.from({ length: 6500 }, () => Math.floor(Math.random() * 36).toString(36)).join('');
 		await page.evaluate((text) => window.swarmlab.type(`# ${text}\r`), noise);
 		await prompted(page, 'mgr1');

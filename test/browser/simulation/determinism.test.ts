@@ -17,8 +17,8 @@ import { guidedLessons } from '../../lessons/guided.ts';
 import { byTier } from '../../tiers.ts';
 
 /**
- * One recording of a whole lesson, lived through twice in Node and twice in Chromium, by the very worker that is shipped. All
- * four must have the same hash over the trace and print the same events and the same bytes on every terminal.
+ * Replays each recording twice in Node and twice in Chromium, with the built worker. All four runs must have the same trace
+ * hash, events and terminal output.
  */
 const site = useSite();
 const { files, course } = guidedLessons();
@@ -27,7 +27,7 @@ const lesson: Lesson = readLesson(
 	course
 );
 
-/** What one life of a recording has left. */
+/** The results of one replay. */
 interface Life {
 	hash: string;
 	events: number;
@@ -39,7 +39,7 @@ interface Life {
 	printedBytes: number;
 }
 
-/** The lesson as half learner, half program: what a step's solution asks for is typed on every other step. */
+/** Records the lesson's solutions. Every other step is typed key by key, and the rest are run directly. */
 function playLesson(): Recording {
 	const play = new LessonPlay(lesson);
 	for (const [index, step] of lesson.steps.entries()) {
@@ -54,7 +54,7 @@ function playLesson(): Recording {
 					world.view.commands.filter(({ machine, code }) => machine === node && code !== undefined).length;
 				const before = ended();
 				world.terminal(node).resize(100 + index, 24);
-				// A slip of the finger, mended, and completion: the line editor is part of what must be the same.
+				// Type and correct a typo, because the line editor has to be deterministic too.
 				for (const key of [...text.slice(0, 3), 'x', '\x7f', ...text.slice(3), '\r']) {
 					world.terminal(node).input(key);
 					world.sim.runUntil(world.sim.now + 37);
@@ -76,7 +76,7 @@ function sha(parts: readonly string[]): string {
 
 function liveInNode(recording: Recording, followed: Lesson | undefined): Life {
 	const world = new World(recording);
-	// Whoever follows a lesson tells the trace of goals reached: they are part of the run.
+	// The lesson runner adds reached goals to the trace, so they affect the hash.
 	const runner = followed && new LessonRunner(world.sim, followed, world.view);
 	world.onStep((id) => runner?.follow(id));
 	// The page gets copies, whose JSON also has the parts that only goals read (src/core/sim/json-omitted.ts).
@@ -100,9 +100,7 @@ function liveInNode(recording: Recording, followed: Lesson | undefined): Life {
 	};
 }
 
-/**
- * Starts the shipped worker on its own, by the ways the page speaks to it (src/app/simulation/worker/protocol.ts).
- */
+/** Replays a recording in the built worker, using the page's protocol (src/app/simulation/worker/protocol.ts). */
 async function liveInChromium(
 	page: Page,
 	worker: string,
@@ -124,14 +122,14 @@ async function liveInChromium(
 				}
 				if (data.type !== 'frame') return;
 				for (const event of data.events) {
-					// As isNoise in src/core/sim/trace.ts has it.
+					// Skip the same events as `isNoise` in src/core/sim/trace.ts.
 					if (event.type === 'life') continue;
 					if (event.type === 'raft.timer' || event.type === 'net.recv' || (event.type === 'net.send' && event.noise))
 						continue;
 					told.push(JSON.stringify(event));
 				}
 			};
-			// Comlink's own messages: https://github.com/GoogleChromeLabs/comlink, src/protocol.ts
+			// These messages follow Comlink's protocol: https://github.com/GoogleChromeLabs/comlink, src/protocol.ts
 			let calls = 0;
 			const send = (name: string, args: unknown[], transfer: Transferable[] = []): Promise<unknown> =>
 				new Promise((resolve) => {
@@ -216,7 +214,7 @@ function sandboxRecording(): Recording {
 	);
 }
 
-/** Most of these need code that no lesson does, so the built worker loads it in the middle of a command. */
+/** Records random commands. Most need lazy modules, which the built worker then loads in the middle of a command. */
 function randomCommands(era: StageEra): Recording {
 	const seed = `built worker ${era}`;
 	const { world } = createStage(seed, era);
@@ -227,7 +225,7 @@ function randomCommands(era: StageEra): Recording {
 		"awk 'function f(n) { while (1) if (1) { return 1 + (2 * (3 + f(n))) } } BEGIN { f(1) }'"
 	];
 	for (const line of [...deep, ...Array.from({ length: byTier(60, 250) }, () => commandLine(rng, era))]) {
-		// These would take long, or leave nothing to type into.
+		// Skip commands that run for a long time, or that end the shell or the machine.
 		if (/\b(while|until|yes|exit|exec|fault|poweroff|halt|shutdown|systemctl|leave)\b/.test(line)) continue;
 		for (const keys of [`\x1b[200~${line}\x1b[201~\r`, '\x03']) {
 			world.terminal('mgr1').input(keys);
@@ -242,7 +240,7 @@ describe('the same seed and inputs', () => {
 	let worker = '';
 	const pageOfItsOwn = async (): Promise<void> => {
 		page = await site.open('#/sandbox');
-		// The page starts one shortly after the form, to have it ready.
+		// The page starts a spare worker shortly after it shows the form.
 		await expect.poll(() => page.workers().length).toBe(1);
 		worker = page.workers()[0]!.url();
 	};
@@ -256,7 +254,7 @@ describe('the same seed and inputs', () => {
 		['a swarm under faults', sandboxRecording, undefined],
 		['random commands', () => randomCommands('28.2'), undefined],
 		['random commands of 1.12', () => randomCommands('1.12.3'), undefined]
-	] as const)('%s: twice in Node and twice in Chromium, the same to the byte', async (name, make, given) => {
+	] as const)('%s: two runs in Node and two in Chromium are identical', async (name, make, given) => {
 		await pageOfItsOwn();
 		const recording = make();
 		const lives: Life[] = [liveInNode(recording, given), liveInNode(recording, given)];
@@ -271,7 +269,7 @@ describe('the same seed and inputs', () => {
 		for (const life of lives.slice(1)) expect(life).toEqual(first);
 	});
 
-	it('another seed gives another hash, so equality says something', () => {
+	it('a different seed gives a different hash', () => {
 		expect(liveInNode({ ...recorded, seed: recorded.seed + 1 }, lesson).hash).not.toBe(
 			liveInNode(recorded, lesson).hash
 		);

@@ -34,7 +34,7 @@ it('a rolling update is undone and repeated in larger groups, and both branches 
 	const page = await openStep('deep-dive-updates', 'again');
 	const heading = await title(page);
 	await enterTerminal(page, 'mgr1');
-	// So that the new update begins right where the rollback did.
+	// Pause, so that the new update starts at the same time as the rollback did.
 	await pauseClock(page);
 	await typeLine(page, 'undo');
 	await page.getByRole('button', { name: timeMachine.open(2) }).waitFor();
@@ -47,7 +47,7 @@ it('a rolling update is undone and repeated in larger groups, and both branches 
 	await page.getByRole('button', { name: timeMachine.open(2) }).click();
 	const dialog = page.getByRole('dialog', { name: branches.title });
 	const row = dialog.getByRole('row', { name: /^uber-svc/ });
-	// It opens at a moment at which six replicas are missing in the new branch.
+	// The comparison opens at a moment when six replicas are missing in the new branch.
 	await expect.poll(() => row.innerText()).toMatch(/\t1[12] of 12[^\t]*\t6 of 12/);
 	await site.picture(page, 'going-back-updates');
 	await dialog.getByRole('slider', { name: branches.slider }).press('Home');
@@ -66,7 +66,7 @@ it('a network is split again in another way, and this time the swarm can be chan
 	const splits = (all: readonly string[]): number => all.filter((act) => act.startsWith('partition')).length;
 	let left = await acts();
 	expect(splits(left)).toBe(1);
-	// As the lesson says: "until you've taken it back".
+	// Undo until the partition is gone, as the lesson says.
 	while (splits(left) > 0) {
 		await page.getByRole('button', { name: timeMachine.undo }).click();
 		left = left.slice(0, -1);
@@ -86,7 +86,7 @@ it('a network is split again in another way, and this time the swarm can be chan
 	await page.locator('#lesson button', { hasText: /heal/ }).click();
 	await expect.poll(() => reached(page)).toBe(2);
 	await page.locator('#lesson').getByText('the old one is kept').waitFor();
-	// Both splits have been repaired, so the comparison has to look back.
+	// Both partitions have healed, so the comparison has to show an earlier moment.
 	await page.getByRole('button', { name: timeMachine.open(2) }).click();
 	const dialog = page.getByRole('dialog', { name: branches.title });
 	const cells = (label: string): Promise<string[]> =>

@@ -12,7 +12,7 @@ const requestedFiles = (): string[] => site.served.requested.filter((path) => FI
 const type = (page: Page, line: string): Promise<void> =>
 	page.evaluate((keys) => window.swarmlab.type(keys), `${line}\r`);
 
-/** A sandbox whose requests for the shell's programs go wrong, always or so many times. */
+/** Opens a sandbox in which requests for the shell's programs fail `times` times, or always. */
 async function openSandbox(refuse: (route: Route) => Promise<void>, times?: number): Promise<Page> {
 	const page = await site.open('#/sandbox');
 	await page.context().route(PROGRAMS, refuse, times === undefined ? {} : { times });
@@ -20,8 +20,8 @@ async function openSandbox(refuse: (route: Route) => Promise<void>, times?: numb
 	return page;
 }
 
-describe("the worker's parts", () => {
-	it('are each requested once, even if the first commands come before them', async () => {
+describe("the worker's lazy modules", () => {
+	it('are each requested once, even if commands are typed before they load', async () => {
 		const page = await site.open('#/class');
 		site.served.requested.length = 0;
 		let arrive = (): void => {};
@@ -34,7 +34,7 @@ describe("the worker's parts", () => {
 		await type(page, 'docker swarm init --advertise-addr 192.168.1.1');
 		arrive();
 		await shows(page, 'mgr1', /not a swarm manager[^]*Swarm initialized/);
-		// The rest comes by itself, but nothing that only other lessons need.
+		// The lesson's remaining modules are preloaded, but not those that only other lessons need.
 		await expect
 			.poll(() =>
 				requestedFiles()
@@ -56,7 +56,7 @@ describe("the worker's parts", () => {
 		expect(requestedFiles()).toEqual([...new Set(requestedFiles())]);
 	});
 
-	it('are requested once more if the connection breaks off for a moment', async () => {
+	it('are requested again after a brief network failure', async () => {
 		let refused = 0;
 		const page = await openSandbox((route) => (refused++, route.abort()), 1);
 		await type(page, "echo 20 | awk '{ print $1 * 21 }'");
@@ -65,7 +65,7 @@ describe("the worker's parts", () => {
 		site.complaints = site.complaints.filter((complaint) => !complaint.includes('ERR_FAILED'));
 	});
 
-	it('stop the simulation if one stays away, and the learner can go on when it is back', async () => {
+	it("stop the simulation if one can't be loaded, and let the learner continue once it can", async () => {
 		const page = await openSandbox((route) => route.abort());
 		await type(page, "echo 20 | awk '{ print $1 * 21 }'");
 		await page.getByText(en.fileMissing.text).waitFor();

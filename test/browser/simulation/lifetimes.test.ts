@@ -16,8 +16,8 @@ async function sandbox(): Promise<Page> {
 
 const go = (page: Page, hash: string): Promise<unknown> => page.evaluate((to) => (location.hash = to), hash);
 
-describe('work that was begun for one session', () => {
-	it('stays with it: a file that is dropped on the editor, and the Share menu', async () => {
+describe('pending work', () => {
+	it('stays with its session, for a file dropped on the editor and for the Share menu', async () => {
 		const page = await sandbox();
 		let release = (): void => {};
 		const released = new Promise<void>((resolve) => (release = resolve));
@@ -45,7 +45,7 @@ describe('work that was begun for one session', () => {
 		await expect.poll(note).toBe('hello');
 	});
 
-	it('is finished after its menu has closed: a picture', async () => {
+	it('finishes saving a picture after its menu has closed', async () => {
 		const page = await sandbox();
 		await page.getByRole('button', { name: en.top.share }).click();
 		await page.getByRole('button', { name: share.saveAs.saveAs }).click();
@@ -57,7 +57,7 @@ describe('work that was begun for one session', () => {
 		expect(svg).not.toContain('NaN');
 	});
 
-	it('waits for its cluster: a script that runs a command right after a recording was opened', async () => {
+	it('waits for the cluster if a script runs a command right after a recording was opened', async () => {
 		const page = await sandbox();
 		await page.evaluate(() => window.swarmlab.run('echo saved > note.txt', { node: 'wrk1' }));
 		const recording = await page.evaluate(() => window.swarmlab.recording());

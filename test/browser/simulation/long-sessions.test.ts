@@ -8,7 +8,7 @@ import { trackWorkerCalls } from '../support/worker.ts';
 const site = useSite().withoutMotion();
 const LESSON = '#/lesson/first-swarm';
 
-/** Reloads the page, and holds back its simulation. @returns lets it go on */
+/** Reloads the page with its simulation held back, and returns a function that releases it. */
 async function reloadSlowly(page: Page): Promise<() => Promise<unknown>> {
 	await page.addInitScript(() => {
 		const released = new Promise((resolve) => addEventListener('release', resolve));
@@ -22,7 +22,7 @@ async function reloadSlowly(page: Page): Promise<() => Promise<unknown>> {
 	return () => page.evaluate(() => dispatchEvent(new Event('release')));
 }
 
-it('shows the work before the cluster has caught up, and loses no key, even to another reload', async () => {
+it('shows the saved work during the replay, and loses no keystroke, even across another reload', async () => {
 	const page = await site.open(LESSON);
 	await enterTerminal(page, 'mgr1');
 	await typeLine(page, 'docker swarm init');
@@ -71,7 +71,7 @@ it("keeps a phone's command until the cluster has caught up", async () => {
 	await shows(page, 'mgr1', 'after-0');
 });
 
-it('rests in a hidden tab and without input, and goes on with a pointer, a key or a call', async () => {
+it('suspends in a hidden or idle tab, and resumes on a pointer move, a key or an API call', async () => {
 	const page = await site.open(LESSON);
 	await page.clock.install();
 	await page.addInitScript(() => {

@@ -8,7 +8,7 @@ import { advanceWorkerClock } from '../support/worker.ts';
 const site = useSite().withoutMotion();
 
 describe('window.swarmlab', () => {
-	it('has what is documented and nothing else', async () => {
+	it('has exactly the documented members', async () => {
 		const page = await site.open();
 		expect(await page.evaluate(() => Object.keys(window.swarmlab).sort())).toEqual([
 			'fault',
@@ -28,7 +28,7 @@ describe('window.swarmlab', () => {
 		]);
 	});
 
-	it('run: answers with code, stdout and stderr, in a shell that remembers', async () => {
+	it("run: returns code, stdout and stderr, and keeps the shell's state between calls", async () => {
 		const page = await site.open();
 		const run = (command: string, node?: string) =>
 			page.evaluate(([line, name]) => window.swarmlab.run(line!, name ? { node: name } : {}), [command, node]);
@@ -38,7 +38,7 @@ describe('window.swarmlab', () => {
 		expect(await run('docker node ls', 'pi1')).toMatchObject({ code: 1, stdout: '' });
 	});
 
-	it('type and screen: as a person types, and what a person sees', async () => {
+	it('type and screen: type into a terminal and read its visible text', async () => {
 		const page = await site.open();
 		await page.evaluate(() => window.swarmlab.type('echo $HOSTNAME\r', { node: 'pi1' }));
 		await shows(page, 'pi1', /^root@pi1 \$ echo \$HOSTNAME\npi1\nroot@pi1 \$$/);
@@ -46,7 +46,7 @@ describe('window.swarmlab', () => {
 		expect(await page.evaluate(() => window.swarmlab.screen())).toContain('echo $HOSTNAME');
 	});
 
-	it('fault: the words after fault, and what the command would say of others', async () => {
+	it("fault: injects a fault, and rejects invalid arguments with the command's error", async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page, 3, 1);
 		await page.evaluate(() => window.swarmlab.fault('stop wrk1'));
@@ -63,7 +63,7 @@ describe('window.swarmlab', () => {
 		expect(said).toMatch(/^fault: /);
 	});
 
-	it('pause, play, speed, now', async () => {
+	it('pause, play, speed and now: control and read virtual time', async () => {
 		const page = await site.open();
 		await pauseClock(page);
 		const then = await page.evaluate(() => window.swarmlab.now);
@@ -76,7 +76,7 @@ describe('window.swarmlab', () => {
 		await expect.poll(() => page.evaluate(() => window.swarmlab.now)).toBeGreaterThan(then + 10_000);
 	});
 
-	it('goto: plays the steps before, by ID or by number; unknown ones are named', async () => {
+	it('goto: plays up to a step given by ID or number, and reports unknown steps', async () => {
 		const page = await site.open();
 		await page.evaluate(() => window.swarmlab.goto('scale'));
 		expect(await page.locator('h1').textContent()).toBe('Run five containers');
@@ -98,7 +98,7 @@ describe('window.swarmlab', () => {
 		expect(said).toMatch(/no step nowhere.*before, version/);
 	});
 
-	it('reset: same machines, same seed, nothing done', async () => {
+	it('reset: starts over with the same machines and seed', async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page, 1, 1);
 		await page.evaluate(() => window.swarmlab.run('docker service create -d --name web nginx', { node: 'mgr1' }));
@@ -127,13 +127,13 @@ describe('window.swarmlab', () => {
 		expect(again).toBe(hash);
 	});
 
-	it('opens a lesson for a program that comes to the start page', async () => {
+	it("opens a lesson if it's called on the start page", async () => {
 		const page = await site.open('');
 		expect(await page.evaluate(() => window.swarmlab.run('hostname'))).toMatchObject({ stdout: 'mgr1\n', code: 0 });
 		expect(new URL(page.url()).hash).toMatch(/^#\/lesson\//);
 	});
 
-	it('takes orders on the start page, too', async () => {
+	it('accepts playback calls on the start page too', async () => {
 		const page = await site.open('');
 		const before = await page.evaluate(() => {
 			const { swarmlab } = window;
@@ -148,7 +148,7 @@ describe('window.swarmlab', () => {
 		await expect.poll(() => page.locator('.controls .speed').textContent()).toContain('5×');
 	});
 
-	it('says which machine there is not, and that there is no world yet', async () => {
+	it('throws for an unknown machine, and if no cluster is running', async () => {
 		const page = await site.open();
 		const said = await page.evaluate(() =>
 			window.swarmlab.run('ls', { node: 'pi9' }).then(

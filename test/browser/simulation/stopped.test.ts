@@ -10,13 +10,13 @@ import { axe, prompted, shows, startSandbox, textOf, useSite } from '../support/
 import { waitForMachines, waitForPage } from '../support/waits.ts';
 import { openMenu } from '../support/workspace.ts';
 
-/** A worker that hangs or crashes never locks the page, and never costs any work. */
+/** A worker that hangs or crashes must not freeze the page or lose work. */
 const site = useSite(faultySite()).withoutMotion();
 const offer = (page: Page): Locator => page.locator('.stopped');
 const type = (page: Page, line: string): Promise<void> =>
 	page.evaluate((keys) => window.swarmlab.type(keys), `${line}\r`);
 
-/** A page whose timers the test can hurry. The worker's aren't affected. */
+/** Opens a page with a fake clock, which doesn't affect the worker. */
 async function open(hash: string): Promise<Page> {
 	const page = await site.open('#/class');
 	await page.context().clock.install();
@@ -25,7 +25,7 @@ async function open(hash: string): Promise<Page> {
 	return page;
 }
 
-/** Waits until the page has noted that the simulation is busy after so many inputs, or any. */
+/** Waits until the page has saved a marker that the worker is unresponsive, optionally after `reached` inputs. */
 async function waitForRisk(page: Page, reached?: number): Promise<void> {
 	const risks = (): Promise<string[]> =>
 		page.evaluate(() => Object.entries(localStorage).flatMap(([key, text]) => (key.includes('risk.') ? text : [])));
@@ -33,7 +33,7 @@ async function waitForRisk(page: Page, reached?: number): Promise<void> {
 	else await expect.poll(risks).toEqual([String(reached)]);
 }
 
-/** Lets the page run out of patience. */
+/** Advances the fake clock until the watchdog stops the worker and the page offers to recover. */
 async function waitForOffer(page: Page): Promise<void> {
 	await expect.poll(() => page.clock.runFor(2000).then(() => offer(page).count())).toBe(1);
 }
@@ -53,7 +53,7 @@ async function saved(page: Page, place: Locator): Promise<string> {
 	return textOf(await download);
 }
 
-it('stops a sandbox that hangs, offers the same after a reload, and keeps the rest as a branch', async () => {
+it('stops a sandbox that hangs, offers recovery again after a reload, and keeps the later inputs as a branch', async () => {
 	const page = await open('#/sandbox');
 	await startSandbox(page, 1, 0);
 	await page.evaluate(() => window.swarmlab.run('echo mine > notes'));
@@ -71,19 +71,19 @@ it('stops a sandbox that hangs, offers the same after a reload, and keeps the re
 	await page.reload();
 	await waitForPage(page);
 	await shows(page, 'mgr1', /cat notes\nmine\n/);
-	// Comparing doesn't run into it again.
+	// Comparing branches must not trigger the hang again.
 	await page.getByRole('button', { name: /branches/i }).click();
 	await page.getByRole('dialog').getByRole('table').waitFor();
 	expect(await page.getByRole('dialog').textContent()).toContain('x=hangs');
 });
 
-it("doesn't repeat the input of a lesson after it has taken the whole tab with it", async () => {
+it("doesn't replay a lesson's input that crashed the tab", async () => {
 	const page = await site.open('#/lesson/first-swarm');
 	await prompted(page, 'mgr1');
 	await page.evaluate(() => window.swarmlab.run('echo mine > notes'));
 	await type(page, BUGS.hangs);
 	await waitForRisk(page);
-	// Nothing of a page runs after this, as when it's out of memory.
+	// Crash the tab without running any unload handler, as running out of memory does.
 	const crashed = page.waitForEvent('crash');
 	(await page.context().newCDPSession(page)).send('Page.crash').catch(() => {});
 	await crashed;

@@ -8,7 +8,7 @@ import { enterTerminal, prompted, screen, shows, startSandbox, typeLine, useSite
 import { pauseClock, waitForPage, waitVirtual } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
 
-/** Looking back, undoing, and branches: in the sandbox and in lessons. */
+/** Viewing history, undoing and branching, in the sandbox and in lessons. */
 const site = useSite().withoutMotion();
 
 const bar = (page: Page) => page.getByRole('slider', { name: timeMachine.slider });
@@ -18,7 +18,7 @@ const isPast = (page: Page, wanted: boolean) =>
 	expect.poll(() => page.locator('.clock.past, .time-tools .past').count()).toBe(wanted ? 1 : 0);
 const replicas = (page: Page): Promise<string> => page.locator('#diagram [role=tabpanel]').innerText();
 
-/** A swarm with a service, after a fault: enough to look back at. */
+/** Opens a sandbox whose history has a new service and a fault. */
 async function busySandbox(): Promise<Page> {
 	const page = await site.open('#/sandbox', { permissions: ['clipboard-read', 'clipboard-write'] });
 	await startSandbox(page, 3, 2);
@@ -37,7 +37,7 @@ async function busySandbox(): Promise<Page> {
 	return page;
 }
 
-describe('looking back', () => {
+describe('viewing history', () => {
 	it('shows diagrams and terminals of the moment to which the timeline is dragged, and goes back to now', async () => {
 		const page = await busySandbox();
 		const before = await screen(page, 'mgr1');
@@ -55,13 +55,13 @@ describe('looking back', () => {
 		await isPast(page, false);
 		await expect.poll(() => replicas(page)).toContain('web.1');
 		await expect.poll(() => screen(page, 'mgr1')).toBe(before);
-		// Time goes on as it did before.
+		// Playback resumes in the present.
 		await waitVirtual(page, 300);
 	});
 
 	it('goes to a command and a fault with one click', async () => {
 		const page = await busySandbox();
-		// The marks stand still then.
+		// Pause, so that the timeline's marks stop moving.
 		await pauseClock(page);
 		const mark = async (hasText: string): Promise<void> => {
 			const box = (await page.locator('.timeline path', { hasText }).boundingBox())!;
@@ -109,7 +109,7 @@ describe('looking back', () => {
 		await isPast(page, false);
 	});
 
-	it('plays the past until it is the present', async () => {
+	it('plays history until it reaches the present', async () => {
 		const page = await busySandbox();
 		await bar(page).focus();
 		await page.keyboard.press('ArrowLeft');
@@ -119,7 +119,7 @@ describe('looking back', () => {
 		await waitVirtual(page, 200);
 	});
 
-	it('shows the goals of that moment in a lesson', async () => {
+	it("shows a lesson's goals as they were at the selected moment", async () => {
 		const page = await site.open('#/lesson/first-swarm/service');
 		await openExtra(page, 'timeline');
 		await page.evaluate(() => window.swarmlab.run('docker service create --detach --name web nginx', { node: 'mgr1' }));
@@ -189,7 +189,7 @@ describe('changing the past', () => {
 		await expect.poll(() => undo.isDisabled()).toBe(true);
 	});
 
-	it('takes two quick Ctrl+Z and a line that is typed at once one after another', async () => {
+	it('handles two quick Ctrl+Z presses and a line typed right after them in order', async () => {
 		const page = await busySandbox();
 		await page.locator('#diagram').focus();
 		await page.keyboard.press('Control+z');
@@ -202,7 +202,7 @@ describe('changing the past', () => {
 		await isPast(page, false);
 	});
 
-	it('undoes, names and keeps what is done while time is paused', async () => {
+	it('undoes, labels and keeps actions that were made while paused', async () => {
 		const page = await busySandbox();
 		const faults = async (): Promise<string[]> => {
 			const { inputs } = await page.evaluate(() => window.swarmlab.recording());

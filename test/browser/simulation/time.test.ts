@@ -6,7 +6,7 @@ import { enterTerminal, prompted, shows, startSandbox, typeLine, useSite } from 
 import { openExtra } from '../support/workspace.ts';
 import { advanceWorkerClock } from '../support/worker.ts';
 
-/** The time bar: the one clock that can be stopped, stepped and made faster, and the story it shows. */
+/** The time bar: pausing, stepping, changing the speed, and the timeline. */
 const site = useSite();
 
 const now = (page: Page): Promise<number> => page.evaluate(() => window.swarmlab.now);
@@ -19,7 +19,7 @@ async function sandbox(): Promise<Page> {
 }
 
 describe('the clock', () => {
-	it('stands while paused, though a line can be typed, and goes on with play', async () => {
+	it('stops while paused, still lets you type, and resumes with Play', async () => {
 		const page = await sandbox();
 		await page.getByRole('button', { name: 'Pause' }).click();
 		await expect.poll(() => page.locator('.clock span').textContent()).toBe('paused');
@@ -33,7 +33,7 @@ describe('the clock', () => {
 		await expect.poll(() => now(page)).toBeGreaterThan(then + 200);
 	});
 
-	it('goes one thing forward by a step, and by the full stop key', async () => {
+	it('advances by one event with the step button or its shortcut', async () => {
 		const page = await sandbox();
 		await pauseClock(page);
 		let seen = await now(page);
@@ -48,20 +48,20 @@ describe('the clock', () => {
 		expect(await page.locator('.clock span').textContent()).toBe('paused');
 	});
 
-	// test/app/simulation/worker/driver.test.ts has how much time passes at a speed, and `npm run bench` measures it in a page.
-	it('takes each of its speeds from 0.1 to 100', async () => {
+	// test/app/simulation/worker/driver.test.ts checks the pace at each speed, and `npm run bench` measures it in a page.
+	it('runs at each speed from 0.1 to 100', async () => {
 		const page = await sandbox();
 		for (const speed of [0.1, 0.25, 0.5, 1, 2, 5, 10, 25, 100]) {
 			await page.locator('.controls .speed').click();
 			await page.locator('.controls .marks button', { hasText: new RegExp(`^${speed}$`) }).click();
 			await page.keyboard.press('Escape');
-			// It shows the speed that the simulation reports.
+			// The button shows the speed that the simulation reports.
 			await expect.poll(() => page.locator('.controls .speed').textContent()).toContain(`${speed}×`);
 			await waitVirtual(page, 200 * speed);
 		}
 	});
 
-	it('obeys the slider by arrow keys', async () => {
+	it('changes speed with arrow keys on the slider', async () => {
 		const page = await sandbox();
 		await page.locator('.controls .speed').focus();
 		await page.keyboard.press('Enter');

@@ -4,15 +4,15 @@ import { join } from 'node:path';
 import { afterAll } from 'vitest';
 import { DIST } from './site.ts';
 
-/** Lines for a terminal that run into the bugs of the faulty site. On the real one, they print a word. */
+/** Commands that trigger the faulty site's planted bugs. On the real site, they print a word. */
 export const BUGS = {
 	hangs: 'x=hangs; echo ${x@U}',
 	throws: 'x=throws; echo ${x@U}',
-	/** The browser reports an error of the worker, which never answers again. */
+	/** The worker fires an error event, and never responds again. */
 	dies: 'x=dies; echo ${x@U}'
 };
 
-/** Bash's `${x@U}` comes here. */
+/** Code that's prepended to the worker. The shell's `${x@U}` calls `toUpperCase`, which triggers the bugs. */
 const PLANTED = `{
 	const { toUpperCase } = String.prototype;
 	String.prototype.toUpperCase = function () {
@@ -23,7 +23,7 @@ const PLANTED = `{
 	};
 }`;
 
-/** To be called at the top of a test file. @returns makes a copy of the built site whose worker has bugs, and returns its folder */
+/** Call this at the top of a test file. The returned function copies the built site, plants the bugs, and returns the folder. */
 export function faultySite(): () => string {
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-faulty-'));
 	afterAll(() => rmSync(folder, { recursive: true }));

@@ -56,7 +56,7 @@ export class RandomUser {
 	private readonly rng: Rng;
 	/** The files that the user can choose in a file dialog: a stack file, and what they've downloaded. */
 	private readonly files = [STACK_FILE];
-	/** How many more actions follow each other without a pause. */
+	/** The number of upcoming actions to perform without a pause. */
 	private burst = 0;
 	/** Each kind of action with its weight. */
 	private readonly kinds: [number, () => Promise<void>][] = [

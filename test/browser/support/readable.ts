@@ -1,6 +1,6 @@
 import type { Page } from 'playwright';
 
-/** What was found in the diagrams that are on the screen. */
+/** The result of measuring the labels in the visible diagrams. */
 export interface Labels {
 	count: number;
 	/** Labels that are cut off, or that overlap another one. */
@@ -11,7 +11,7 @@ export async function labelFaults(page: Page): Promise<string[]> {
 	return (await labelsIn(page)).faults;
 }
 
-/** Measures each piece of text in the diagrams. What the learner can scroll to isn't cut off. */
+/** Measures each label in the diagrams. A label that can be scrolled into view doesn't count as clipped. */
 export function labelsIn(page: Page): Promise<Labels> {
 	return page.evaluate(() => {
 		interface Box {
@@ -20,9 +20,9 @@ export function labelsIn(page: Page): Promise<Labels> {
 			top: number;
 			bottom: number;
 		}
-		/** Pixels by which rounding can be off. */
+		/** The tolerance for rounding, in pixels. */
 		const SLACK = 1;
-		/** A line's box is higher than its letters: this share of it is empty, above and below. */
+		/** The fraction of a line box that's empty above and below the letters. */
 		const LEADING = 0.2;
 		const pictures = [...document.querySelectorAll('#diagram :is(.focus, .small-picture)')];
 		const faults = new Set<string>();
@@ -40,7 +40,7 @@ export function labelsIn(page: Page): Promise<Labels> {
 		});
 		const isEmpty = ({ left, right, top, bottom }: Box): boolean => right - left <= SLACK || bottom - top <= SLACK;
 
-		/** The part of a label that isn't scrolled out of a part of its picture. */
+		/** Clips a label's box to the scroll containers inside its diagram. */
 		function visiblePart(text: string, box: Box, owner: Element, picture: Element): Box {
 			const scrolls = { x: false, y: false };
 			for (let around: Element | null = owner; around; around = around.parentElement) {
@@ -60,7 +60,7 @@ export function labelsIn(page: Page): Promise<Labels> {
 			return box;
 		}
 
-		/** In a drawing, nothing clips a label that's too long for the box in which it begins. */
+		/** Returns true if a label overflows the box that it starts in, which SVG doesn't clip. */
 		function leavesItsBox(box: Box, owner: Element): boolean {
 			const boxes = [...(owner.closest('[data-mark]')?.querySelectorAll(':scope > rect:not(.ring)') ?? [])];
 			return boxes.some((rect) => {

@@ -13,7 +13,7 @@ export function shortenFileList(site: string): void {
 	const used = new Set(files.map(([name]) => name).filter((name) => USED.test(name)));
 	for (const name of used)
 		for (const [, imported] of read(name).matchAll(/(?:from|import)"\.\/([^"]+\.js)"/g)) used.add(`assets/${imported}`);
-	// A chunk's styles have its name, with another hash.
+	// A chunk's stylesheet has the same name as the chunk, with a different hash.
 	const names = new Set([...used].map(withoutHash));
 	const listed = files.filter(([name]) => !name.startsWith('assets/') || names.has(withoutHash(name)));
 	writeFileSync(join(site, 'files.json'), JSON.stringify(Object.fromEntries(listed)));

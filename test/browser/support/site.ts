@@ -3,19 +3,19 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Browser, BrowserContextOptions, ConsoleMessage, Download, Locator, Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, expect, type TestContext } from 'vitest';
-// What window.swarmlab is, for all tests of the page.
+// Declares the type of window.swarmlab for all browser tests.
 import type {} from '../../../src/app/api/window-swarmlab.ts';
 import { serveStatic, type StaticSite } from '../../harness/static-site.ts';
 import { waitForPanes, waitForPage, throttled, waitForAnimations } from './waits.ts';
 import { IS_FULL } from '../../tiers.ts';
 import { connectToChromium, LITTLE_MOTION, type Motion } from './shared-browser.ts';
 
-/** Where the built site is; $SWARMLAB_DIST names another one. */
+/** The folder of the built site. Set $SWARMLAB_DIST to override it. */
 export const DIST = resolve(process.env['SWARMLAB_DIST'] ?? 'dist');
-/** Pictures of what was tested, to be looked at. */
+/** The folder for screenshots. */
 export const OUTPUT = resolve('test/output/browser');
 
-/** Some files build a site of their own first. */
+/** The timeout for setup, in which some test files build their own site. */
 const BUILD_TIMEOUT_MS = 300_000;
 
 /** Any error or warning on the console, except for xterm's remark that the machine is busy. */
@@ -24,18 +24,18 @@ export const isComplaint = (message: ConsoleMessage): boolean =>
 	!/^task queue exceeded allotted deadline by \d+ms$/.test(message.text());
 
 /**
- * A built page, served as any static host would, and a Chromium before it. Every test also demands: nothing on the
- * console, no file missing, no request off the origin.
+ * A static server for the built site, and a browser to visit it. A test fails on any console error or warning, missing file, or
+ * request to another origin.
  */
 export class Site {
 	browser!: Browser;
 	served!: StaticSite;
-	/** What nobody should have to read; a test that provokes some takes it out. */
+	/** Errors collected during the current test. A test that causes one on purpose has to remove it. */
 	complaints: string[] = [];
 
 	reducedMotion: Motion = 'no-preference';
 
-	/** For files that aren't about what moves: their pages don't spend time on animations, except in a full run. */
+	/** Turns on reduced motion to save time, except in a full run. Use it unless the file tests animations. */
 	withoutMotion(): this {
 		this.reducedMotion = LITTLE_MOTION;
 		return this;
@@ -45,12 +45,12 @@ export class Site {
 		return this.served.origin;
 	}
 
-	/** A page of its own in a fresh browser profile, at a fragment such as '#/sandbox', once its world has started. */
+	/** Opens a fragment such as '#/sandbox' in a fresh browser profile, and waits until the page is ready. */
 	open(hash = '#/lesson/pi-swarm-mode', options: BrowserContextOptions = {}): Promise<Page> {
 		return this.visit(this.complaints, hash, options);
 	}
 
-	/** The same for tests that run side by side: each hears its own complaints, and closes its page. */
+	/** Like `open`, but collects errors in `complaints`, so that concurrent tests can keep theirs apart. */
 	async visit(complaints: string[], hash = '', options: BrowserContextOptions = {}): Promise<Page> {
 		const context = await this.browser.newContext({
 			viewport: { width: 1440, height: 900 },
@@ -62,7 +62,7 @@ export class Site {
 			if (origin !== this.origin && !['blob:', 'data:'].includes(protocol))
 				complaints.push(`off the origin: ${request.url()}`);
 		});
-		// Otherwise, each page would store the whole site (../loading/offline.test.ts).
+		// Disable the service worker, or each page would cache the whole site. ../loading/offline.test.ts covers caching.
 		await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
 		const page = await context.newPage();
 		page.on('console', (message) => {
@@ -77,12 +77,12 @@ export class Site {
 		return page;
 	}
 
-	/** Takes a picture of the page, if PICTURES=1 asks for them. There are hundreds. */
+	/** Takes a screenshot, but only with PICTURES=1, because there are hundreds. */
 	async picture(page: Page, name: string): Promise<void> {
 		if (process.env['PICTURES']) await this.pictureOf(page, name);
 	}
 
-	/** Takes a picture in any case, such as of a failure. */
+	/** Takes a screenshot regardless of $PICTURES, for example of a failure. */
 	async pictureOf(page: Page, name: string): Promise<void> {
 		const path = join(OUTPUT, `${name}.png`);
 		mkdirSync(dirname(path), { recursive: true });
@@ -107,7 +107,7 @@ export function useSite(prepare: () => Promise<string> | string = builtSite): Si
 	return site;
 }
 
-/** The same where tests run side by side: each visits the site by `beside` alone. */
+/** Like `useSite`, but without cleanup after each test. Concurrent tests use it, and open their pages with `beside`. */
 export function serveSite(prepare: () => Promise<string> | string = builtSite): Site {
 	const site = new Site();
 	beforeAll(async () => {
@@ -121,7 +121,7 @@ export function serveSite(prepare: () => Promise<string> | string = builtSite): 
 	return site;
 }
 
-/** Opens a page for one of several tests that run side by side, and closes it when that has ended. */
+/** Opens a page for a concurrent test, and closes it when the test ends. */
 export async function beside(
 	site: Site,
 	{ task, expect, onTestFinished }: TestContext,
@@ -145,18 +145,18 @@ function builtSite(): string {
 	return DIST;
 }
 
-/** The text visible in a terminal; of the machine shown when none is named. */
+/** Returns the visible text of a machine's terminal, by default the active one. */
 export function screen(page: Page, node?: string): Promise<string> {
 	return page.evaluate((name) => window.swarmlab.screen(name), node);
 }
 
-/** Waits until a terminal shows it. */
+/** Waits until a machine's terminal shows `text`. */
 export async function shows(page: Page, node: string, text: string | RegExp): Promise<void> {
 	const polled = expect.poll(() => screen(page, node));
 	await (typeof text === 'string' ? polled.toContain(text) : polled.toMatch(text));
 }
 
-/** Waits until the shell of a machine asks for the next line: a prompt with nothing behind it. */
+/** Waits until a machine's terminal ends with an empty prompt. */
 export async function prompted(page: Page, node: string): Promise<void> {
 	await shows(page, node, new RegExp(`root@${node} \\$$`));
 }
@@ -204,7 +204,7 @@ export async function startSandbox(page: Page, managers: 1 | 3 | 5 | 7, workers:
 	await prompted(page, 'mgr1');
 }
 
-/** Presses Tab (or Shift+Tab) until the focus is on it, as somebody without a mouse has to. */
+/** Presses Tab (or Shift+Tab) until `target` has the focus, and returns the number of presses. */
 export async function tabTo(
 	page: Page,
 	target: Locator,
@@ -213,7 +213,7 @@ export async function tabTo(
 ): Promise<number> {
 	let presses = 0;
 	if (key === 'Tab') {
-		// Where nothing is amiss this many lead there; looking after each of them would take longer than pressing.
+		// Press the expected number of times first, because checking the focus after each press is slow.
 		for (const expected = await stopsBefore(target); presses < expected; presses++) await page.keyboard.press(key);
 	}
 	for (; presses <= limit; presses++) {
@@ -223,7 +223,7 @@ export async function tabTo(
 	throw new Error(`${limit} times ${key} did not lead to ${String(target)}`);
 }
 
-/** How many places take the focus between where it is and the target; 0 where the target lies before it. */
+/** Counts the tab stops from the focused element to `target`. Returns 0 if `target` comes first. */
 async function stopsBefore(target: Locator): Promise<number> {
 	if ((await target.count()) === 0) return 0;
 	return target.first().evaluate((element) => {
@@ -243,9 +243,9 @@ export async function isFocused(target: Locator): Promise<boolean> {
 
 let axeSource: string | undefined;
 
-/** What axe-core finds serious or critical on the page as it is: rule and element. */
+/** Returns axe-core's serious and critical violations, each with its rule and element. */
 export async function axe(page: Page): Promise<string[]> {
-	// Colours that are still fading don't count. Reduced motion keeps the running simulation from starting new animations.
+	// Let colour transitions finish before checking contrast. Reduced motion keeps the simulation from starting new ones.
 	const wasReduced = await page.evaluate(() => matchMedia('(prefers-reduced-motion: reduce)').matches);
 	await page.emulateMedia({ reducedMotion: 'reduce' });
 	await waitForAnimations(page);
@@ -276,7 +276,7 @@ export async function axe(page: Page): Promise<string[]> {
 	return found;
 }
 
-/** The Chromium that all files share is a remote one to this process: its downloads come as a stream. */
+/** Reads a download as a stream, because `download.path()` isn't available with the shared, remote Chromium. */
 export async function textOf(download: Download): Promise<string> {
 	return streamText(await download.createReadStream());
 }

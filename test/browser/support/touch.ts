@@ -5,14 +5,14 @@ export interface Point {
 	y: number;
 }
 
-/** Where a phone and a tablet lie in somebody's hands. */
+/** Browser options that emulate a phone and a tablet. */
 export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 export const TABLET = { viewport: { width: 1024, height: 768 }, hasTouch: true, isMobile: true };
 
 /** A drag is backdated by this much, so that the finger seems to rest at the end. A fling would swallow the next tap. */
 const REST_MS = 150;
 
-/** A finger goes along these points without leaving the screen in between. */
+/** Performs one continuous touch drag through the points. */
 export async function dragFinger(page: Page, first: Point, ...others: Point[]): Promise<void> {
 	const devtools = await page.context().newCDPSession(page);
 	const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', touchPoints: Point[], ageMs = 0) =>

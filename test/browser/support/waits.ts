@@ -1,18 +1,18 @@
 import type { Browser, Frame, Page } from 'playwright';
 
 /**
- * What to wait for before a test reads the page or presses a key. Anything that depends on the simulation's worker, on fonts
- * and code that are still loading, or on the next frame can take a while on a busy machine.
+ * Conditions to wait for before a test reads the page or presses a key. Never wait for a fixed time: the worker, fonts, lazy
+ * code and the next frame can all be late on a busy machine.
  */
 
-/** The longest that tests wait for anything. It's no performance goal, only a way to end a test that hangs. */
+/** The timeout for every wait. It only exists to end a test that hangs, and isn't a performance goal. */
 export const WAIT_TIMEOUT_MS = Number(process.env['WAIT_MS'] ?? 90_000);
 
 const SLOWDOWN = Number(process.env['SLOW'] ?? 1);
 
 /** Waits until a page or an embedded lab has its machines. */
 export async function waitForMachines(page: Page | Frame): Promise<void> {
-	// By default, Playwright looks again with each animation frame. An iframe that's out of sight gets none.
+	// Poll on a timer, because Playwright's default uses animation frames, which an off-screen iframe doesn't get.
 	await page.waitForFunction(() => 'swarmlab' in window, undefined, { polling: 20 });
 	await page.evaluate(() => window.swarmlab.ready);
 }
@@ -36,8 +36,8 @@ export async function waitForPanes(page: Page): Promise<void> {
 }
 
 /**
- * Everything that an element says from now on. Some messages are only shown for a few seconds, which a busy machine can miss.
- * @returns asks for the texts
+ * Records an element's text on every change, because polling can miss a short-lived message on a busy machine.
+ * @returns a function that returns the texts so far
  */
 export async function listenTo(page: Page, selector: string): Promise<() => Promise<string[]>> {
 	const texts = await page.locator(selector).evaluateHandle((element) => {

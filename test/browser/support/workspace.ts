@@ -4,7 +4,7 @@ import type { DiagramName } from '../../../src/core/lesson/lesson-types.ts';
 import { LANGUAGE_INFO, type Language } from '../../../src/core/locale/languages.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 
-// Ways to what the page keeps closed or in a menu, as a learner takes them. They work in every layout and language.
+// Helpers that open the page's panels and menus as a learner would. They work in every layout and language.
 
 /** Opens the time bar, the small diagrams, Raft's log or the managers' beliefs, unless it's open. The last two show Raft. */
 export async function openExtra(page: Page, extra: OptionalPanel): Promise<void> {
@@ -54,7 +54,7 @@ export async function fromMenu(page: Page, text: string): Promise<void> {
 	if ((await menu.count()) > 0) await page.keyboard.press('Escape');
 }
 
-/** What the menu says about the cluster: its size, Docker's version and the seed. */
+/** Returns the menu's summary of the cluster: its size, Docker version and seed. */
 export async function clusterChip(page: Page): Promise<string> {
 	const text = await (await openMenu(page)).locator('.chip').innerText();
 	await page.keyboard.press('Escape');

@@ -7,7 +7,7 @@ import { Engines } from '../../cli/real/engines.ts';
 import { FakeEngine, html, swarmAnswers } from '../../cli/real/fake-engine.ts';
 import { axe, isComplaint, useSite } from '../support/site.ts';
 
-/** The page of `swarmlab connect`, here in front of simulated engines. test/cli/real/connect-page.ts has real ones. */
+/** The page of `swarmlab connect`, with simulated engines. test/cli/real/connect-page.ts tests it with real ones. */
 const site = useSite().withoutMotion();
 const engines = new Engines(['mgr1', 'wrk1', 'wrk2'], 5);
 let shown: Awaited<ReturnType<typeof showSwarm>>;
@@ -34,7 +34,7 @@ async function open(address = shown.address): Promise<Page> {
 	return page;
 }
 
-/** Types a command of the lesson by a click, and runs it by another one. */
+/** Clicks a command card twice, to type and run it. */
 async function run(page: Page, text: string): Promise<void> {
 	const command = page.locator('#lesson .command .body', { hasText: text });
 	await command.click();
@@ -43,7 +43,7 @@ async function run(page: Page, text: string): Promise<void> {
 }
 
 describe('a real swarm in the page', () => {
-	it('follows a lesson on the machines, and never learns their tokens', async () => {
+	it('follows a lesson on the machines, and never receives their tokens', async () => {
 		const page = await open();
 		expect(await page.locator('.real').textContent()).toContain('This is a real swarm.');
 		await page.locator('header select').selectOption('first-swarm');
@@ -103,7 +103,7 @@ describe('a real swarm in the page', () => {
 	it("says which goals of a challenge it can't test", async () => {
 		const page = await open();
 		await page.locator('header select').selectOption('first-swarm');
-		// Until it has begun again, the page shows the step that an earlier test has reached.
+		// Until the lesson has restarted, the page shows the step that an earlier test reached.
 		await expect.poll(() => page.locator('#lesson').textContent()).toContain('Step 1 of');
 		const title = page.locator('#lesson h1');
 		for (let now = await title.textContent(); now !== 'Use the machine again'; now = await title.textContent()) {
@@ -121,7 +121,7 @@ describe('a real swarm in the page', () => {
 		await site.picture(page, 'connect-untested');
 	});
 
-	it('names the requests that a proxy refuses, for as long as it does', async () => {
+	it('lists the requests that a proxy refuses, until it allows them', async () => {
 		const engine = await new FakeEngine({ ...swarmAnswers(), '/secrets': html(403) }).open();
 		const behind = await showSwarm([hostEndpoint(engine.host)], { port: 0, lessons: ['lessons/first-swarm'] });
 		try {

@@ -56,7 +56,7 @@ it('drills an opened file, points to the line and the lesson, and plays a run', 
 	await page.locator('.cm-line', { hasText: 'mariadb:11' }).waitFor();
 });
 
-it('applies tested patches and takes them back, and keeps what has been typed since', async () => {
+it('applies and reverts tested patches, and keeps later edits', async () => {
 	const page = await site.open('#/drill');
 	const service = (name: string, port: number): string =>
 		`  ${name}:\n    image: nginx:1.28-alpine\n    ports: ["${port}:80"]\n`;
@@ -90,7 +90,7 @@ it('applies tested patches and takes them back, and keeps what has been typed si
 	await expect.poll(() => edited(page)).toBe(`${text}    init: true`);
 });
 
-it('says a warning once for all its services, and names the hint that allows its patch', async () => {
+it('shows a warning once for all affected services, and names the hint that allows its patch', async () => {
 	const page = await site.open('#/drill');
 	const text = 'services:\n  a: {image: example.com/a}\n  b: {image: example.com/b}\n';
 	await choose(page, t.open, { 'compose.yaml': text });
@@ -104,7 +104,7 @@ it('says a warning once for all its services, and names the hint that allows its
 	expect(await axe(page)).toEqual([]);
 });
 
-it('asks which Dockerfile is whose', async () => {
+it('asks which service each Dockerfile belongs to', async () => {
 	const page = await site.open('#/drill');
 	const text =
 		'services:\n  a: {image: example.com/a, build: ./a}\n  b: {image: example.com/b, build: b, deploy: {replicas: 0}}\n';
@@ -167,7 +167,7 @@ it('is found by the search, shows its progress, and can be stopped', async () =>
 	expect(await page.locator('[data-test]').count()).toBeLessThan(47);
 });
 
-it("fits a phone in Chinese, and keeps what's in the file as text", async () => {
+it("fits a phone in Chinese, and treats the file's content as plain text", async () => {
 	const page = await site.open('#/drill', { locale: 'zh-CN', viewport: { width: 320, height: 700 } });
 	await page.getByRole('textbox', { name: zh.stackFile }).click();
 	await page.keyboard.insertText('services:\n  a:\n    image: nginx\n    <img src=x>: 1\n');

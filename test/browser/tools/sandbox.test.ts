@@ -6,7 +6,7 @@ import { sandbox as sandboxWords } from '../../../src/languages/en/sandbox.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, tabTo, typeLine, useSite } from '../support/site.ts';
 import { clusterChip, fromMenu, openExtra } from '../support/workspace.ts';
 
-/** The sandbox with three managers and two workers: what breaks, what goes on, and what the page says of it. */
+/** Faults in a sandbox with three managers and two workers, and how the page shows them. */
 const site = useSite().withoutMotion();
 
 const SPEED = 5;
@@ -30,14 +30,14 @@ async function look(page: Page, name: 'replicas' | 'raft' | 'ingress'): Promise<
 	);
 }
 
-/** Names of managers with a role, from the picture itself. */
+/** Returns the names of the managers that the diagram shows in a role. */
 function withRole(page: Page, role: string): Promise<string[]> {
 	return page
 		.locator(`.focus [data-role=${role}]`)
 		.evaluateAll((marks) => marks.map((mark) => mark.getAttribute('data-machine') ?? ''));
 }
 
-/** Does one thing of a machine's menu by its key. */
+/** Chooses an item in a machine's menu by its shortcut key. */
 async function byMenu(page: Page, machine: string, key: string): Promise<void> {
 	await page.locator(`.focus [data-machine=${machine}]`).first().click();
 	await page.waitForSelector('[role=menu]');
@@ -45,7 +45,7 @@ async function byMenu(page: Page, machine: string, key: string): Promise<void> {
 	await page.waitForSelector('[role=menu]', { state: 'detached' });
 }
 
-/** The same without a mouse: Tab into the diagram, arrows from mark to mark, Enter. */
+/** Like `byMenu`, but opens the menu by keyboard. */
 async function byMenuAndKeys(page: Page, machine: string, key: string): Promise<void> {
 	await page.locator('.diagrams [role=tab][aria-selected=true]').focus();
 	await page.keyboard.press('Tab');
@@ -63,7 +63,7 @@ async function byMenuAndKeys(page: Page, machine: string, key: string): Promise<
 	expect(await here()).toBe(machine);
 }
 
-/** Text of the diagram in focus as table and sentence; the picture comes back afterwards. */
+/** Reads the main diagram's text version, and then switches back to the picture. */
 async function textAlternative(page: Page): Promise<string> {
 	const button = page.getByRole('button', { name: en.diagram.asText });
 	await button.click();
@@ -74,8 +74,8 @@ async function textAlternative(page: Page): Promise<string> {
 }
 
 /**
- * The first call after a manager has lost the others may hang for 20 s and fail by its deadline, as recorded of a real
- * swarm; every call after it is told at once that there is no leader.
+ * Checks the errors after a loss of quorum. As on a real swarm, the first call may hang for 20 s and exceed its deadline. Later
+ * calls fail immediately, saying that there's no leader.
  */
 async function saysThatTheQuorumIsLost(page: Page, node: string): Promise<void> {
 	const noLeader =
@@ -93,7 +93,7 @@ async function saysThatTheQuorumIsLost(page: Page, node: string): Promise<void> 
 describe('a new sandbox', () => {
 	const editor = (page: Page): Promise<string> => page.locator('#editor .cm-content').innerText();
 
-	it('starts five machines with one click, and suggests stacks, whose command it only types', async () => {
+	it("starts five machines with one click, and types a suggested stack's command without running it", async () => {
 		const page = await site.open('#/sandbox');
 		await page.getByRole('button', { name: sandboxWords.start.go }).click();
 		await prompted(page, 'mgr1');
@@ -108,7 +108,7 @@ describe('a new sandbox', () => {
 		await shows(page, 'mgr1', 'Creating service website_web');
 	});
 
-	it("starts with the learner's own file however it was saved, but not with one that isn't text", async () => {
+	it("starts with the learner's own file however it was saved, but rejects a binary file", async () => {
 		const page = await site.open('#/sandbox');
 		const choose = async (name: string, buffer: Buffer): Promise<void> => {
 			const dialog = page.waitForEvent('filechooser');
@@ -150,7 +150,7 @@ describe('three managers and two workers', () => {
 		await site.picture(page, 'sandbox-3m2w');
 	});
 
-	it('elect another leader when the leader is stopped by its mark, and the service runs on', async () => {
+	it('elect a new leader when the old one is stopped from the diagram, and the service keeps running', async () => {
 		const page = await swarm();
 		await enterTerminal(page, 'mgr2');
 		await typeLine(page, 'docker service create --name web --replicas 4 -p 8080:80 nginx:alpine');
@@ -170,7 +170,7 @@ describe('three managers and two workers', () => {
 		expect(nextTerm).toBeGreaterThan(term);
 		expect(await withRole(page, 'stopped')).toEqual(['mgr1']);
 		expect(await textAlternative(page)).toContain(`${next} is the leader in term ${nextTerm}`);
-		// The band of terms in the time bar, and the sentence that says why.
+		// The time bar shows the Raft terms, and the explanation gives the cause.
 		await openExtra(page, 'timeline');
 		await expect
 			.poll(() => page.locator('.timeline .reign title').allTextContents())
@@ -195,7 +195,7 @@ describe('three managers and two workers', () => {
 		await expect.poll(() => withRole(page, 'stopped')).toEqual([]);
 	});
 
-	it('say in Docker’s words that the quorum is lost when two of three are stopped, and mend when one is back', async () => {
+	it('report Docker’s quorum error when two of three managers stop, and recover when one returns', async () => {
 		const page = await swarm();
 		await enterTerminal(page, 'mgr3');
 		await typeLine(
@@ -222,7 +222,7 @@ describe('three managers and two workers', () => {
 		await shows(page, 'mgr3', /web\s+replicated\s+2\/2/);
 	});
 
-	it('show both sides of a partition, named, and come together again when it heals', async () => {
+	it('label both sides of a partition, and rejoin when it heals', async () => {
 		const page = await swarm();
 		await look(page, 'raft');
 		await typeIn(page, 'wrk1', 'fault partition mgr1 \\| mgr2 mgr3 wrk1 wrk2');
@@ -236,12 +236,12 @@ describe('three managers and two workers', () => {
 		await typeIn(page, 'wrk1', 'fault heal');
 		await page.waitForSelector('.focus [data-side]', { state: 'detached' });
 		await expect.poll(() => withRole(page, 'follower')).toContain('mgr1');
-		// It may follow nobody yet.
+		// Retry, because mgr1 may not know the new leader yet.
 		await typeIn(page, 'mgr1', 'clear; until docker node ls; do sleep 1; done');
 		await shows(page, 'mgr1', /Leader/);
 	});
 
-	it('move tasks off a node that is drained, by new boxes in other columns', async () => {
+	it("replace a drained node's tasks with new tasks on other nodes", async () => {
 		const page = await swarm();
 		await typeIn(page, 'mgr1', 'docker service create --detach --name web --replicas 5 nginx:alpine');
 		const running = () =>
@@ -285,8 +285,8 @@ describe('the internet', () => {
 	});
 });
 
-describe('what is refused', () => {
-	it('is told in Docker’s words, with its exit codes', async () => {
+describe('a rejected command', () => {
+	it('has Docker’s error message and exit code', async () => {
 		const page = await swarm();
 		const api = (command: string) => page.evaluate((line) => window.swarmlab.run(line, { node: 'mgr1' }), command);
 		expect(await api('docker frobnicate')).toMatchObject({
@@ -315,14 +315,14 @@ async function typeIn(page: Page, machine: string, line: string): Promise<void> 
 	await typeLine(page, line);
 }
 
-/** The text wherever a terminal breaks its lines. */
+/** Returns a pattern that matches `text` wherever the terminal wraps it. */
 function wrapped(text: string): RegExp {
 	const characters = [...text.replace(/\s+/g, '')].map((c) => c.replace(/[\\^$.|?*+()[\]{}]/g, '\\$&'));
 	return new RegExp(characters.join('\\s*'));
 }
 
 describe('the top bar', () => {
-	it('counts the managers and workers that there are now', async () => {
+	it('shows the current number of managers and workers', async () => {
 		const page = await swarm();
 		const chip = expect.poll(() => clusterChip(page));
 		await chip.toMatch(/^3 managers, 2 workers /);
