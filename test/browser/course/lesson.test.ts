@@ -11,7 +11,7 @@ import { byTier } from '../../tiers.ts';
  * A learner without a mouse goes through the whole Pi lesson: predictions, commands, Next. Every goal must be reached, and
  * every diagram must show what the text says it shows, in the picture and in its text alternative.
  */
-const site = useSite();
+const site = useSite().withoutMotion();
 const { files, course } = guidedLessons();
 const lesson: Lesson = readLesson(
 	files.find(({ id, language }) => id === 'pi-swarm-mode' && language === 'en')!,
@@ -108,7 +108,7 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 		await expect.poll(async () => [...(await learner.running()).values()]).toEqual(Array(5).fill('pi6'));
 		const now = await learner.running();
 		const stayed = [...now.keys()].filter((id) => learner.beforeLeave.has(id));
-		expect(stayed.length, 'what ran on pi6 stays, the rest are new tasks').toBe(
+		expect(stayed.length, 'the tasks on pi6 stay, and the rest are new').toBe(
 			[...learner.beforeLeave.values()].filter((on) => on === 'pi6').length
 		);
 		for (const id of stayed) expect(learner.beforeLeave.get(id)).toBe('pi6');
@@ -130,7 +130,6 @@ const AFTER: Record<string, (learner: PiLearner) => Promise<void>> = {
 /** Switches to Chinese and back while paused, and checks that the simulation's state doesn't change. */
 async function switchLanguages(learner: PiLearner): Promise<void> {
 	const { page } = learner;
-	await learner.pause();
 	const state = async (): Promise<unknown> => ({
 		hash: await page.evaluate(() => window.swarmlab.hash()),
 		recording: await page.evaluate(() => window.swarmlab.recording()),
@@ -154,7 +153,6 @@ async function switchLanguages(learner: PiLearner): Promise<void> {
 		expect(await state(), language).toEqual(before);
 		await site.picture(page, `lesson-language-${lang}`);
 	}
-	await learner.resume();
 }
 
 describe('the Pi lesson, by keyboard alone', () => {
@@ -185,6 +183,8 @@ describe('the Pi lesson, by keyboard alone', () => {
 				goals += checksOf(step).length;
 				if (question >= 0) await page.locator('.kept .outcome').waitFor();
 				await AFTER[step.id]?.(learner);
+				// A running simulation keeps redrawing the page, which slows down everything below.
+				await learner.pause();
 				await learner.toLesson();
 				await site.picture(page, `lesson-${String(index + 1).padStart(2, '0')}-${step.id}`);
 				if (WITH_AXE.includes(step.id)) {

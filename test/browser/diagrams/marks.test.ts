@@ -11,7 +11,7 @@ import { axe, textOf, useSite } from '../support/site.ts';
 import { chooseLanguage } from '../support/workspace.ts';
 
 /** Teachers can override the computed marks. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 const { files, course } = findLessons(['lessons/first-swarm']);
 const LESSON = readLesson(files[0]!, course);

@@ -3,7 +3,7 @@ import { useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
 
 /** The Networks diagram and the quiz in the networking lessons. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 it('opens the Networks diagram by shortcut, with arrow key navigation and a text version', async () => {
 	const page = await site.open('#/lesson/access-discovery/ping');

@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { chromium, type Browser, type BrowserContextOptions, type FrameLocator, type Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, expect, inject, it, onTestFinished } from 'vitest';
@@ -8,7 +7,7 @@ import { figureFrame } from '../../../src/languages/en/figure-frame.ts';
 import { figure as zh } from '../../../src/languages/zh-CN/figure.ts';
 import { serveStatic } from '../../harness/static-site.ts';
 import { NONCE, serveBlog, serveLab, type Served } from '../blog/blog.ts';
-import { DIST, isComplaint, OUTPUT, textOf } from '../support/site.ts';
+import { DIST, isComplaint, textOf, picture } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS, throttled } from '../support/waits.ts';
 
 /** Figures in a blog with a strict policy. Unless a test says otherwise, their host sends no CORS headers. */
@@ -79,7 +78,7 @@ it("a figure takes its own height, and follows the page's width, theme and langu
 	const height = await fitted(frame);
 	// The history only has the blank tab and the post.
 	expect(await page.evaluate(() => history.length)).toBe(2);
-	await page.screenshot({ path: join(OUTPUT, 'embedded figure.png') });
+	await picture(page, 'embedded figure');
 	await frame.getByText(en.asText).click();
 	expect(await fitted(frame)).toBeGreaterThan(height);
 	await frame.getByText(en.asText).click();
@@ -161,7 +160,7 @@ it('an error names its line, and a misspelled name gets a suggestion', async () 
 	await frameIn(page, 1).getByText(figureFrame.nearest('quorum')).waitFor();
 	await expect.poll(() => heard.error).toHaveLength(2);
 	await fitted(frameIn(page));
-	await page.screenshot({ path: join(OUTPUT, 'embedded mistakes.png') });
+	await picture(page, 'embedded mistakes');
 });
 
 it('a command that fails is listed below the figure', async () => {
@@ -182,7 +181,7 @@ it('figures also play inline, without a frame', async () => {
 	await expect.poll(() => heard.result).toContain('Running: 4');
 	await frameIn(inline, 1).locator('[data-figure=awake]').waitFor();
 	await fitted(frameIn(inline, 1));
-	await inline.screenshot({ path: join(OUTPUT, 'embedded inline figures.png') });
+	await picture(inline, 'embedded inline figures');
 	expect(complaints).toEqual([]);
 });
 

@@ -8,7 +8,7 @@ import { drillPage } from '../../../src/languages/en/drill-page.ts';
 import { incident } from '../../../src/languages/en/incident.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
 import { serveBlog, type Served } from '../blog/blog.ts';
-import { DIST, OUTPUT } from '../support/site.ts';
+import { DIST, picture } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS, throttled } from '../support/waits.ts';
 
 /** Everything that can be embedded, from a host that sends no CORS headers. */
@@ -147,7 +147,7 @@ it('an incident can be repaired in a post', async () => {
 	const frame = page.frameLocator('iframe');
 	await frame.locator('button.fixed.primary').waitFor();
 	await frame.locator('[data-mark]').first().waitFor();
-	await page.screenshot({ path: join(OUTPUT, 'embed incident.png') });
+	await picture(page, 'embed incident');
 	expect(await frame.getByRole('link', { name: 'Full page' }).getAttribute('href')).toBe(
 		'./#/lesson/incident-old-prices/2'
 	);
@@ -162,7 +162,7 @@ it('an incident can be repaired in a post', async () => {
 		frame.getByRole('button', { name: incident.diagnosis.skip }).click()
 	]);
 	await frame.locator('#debrief').waitFor();
-	await page.screenshot({ path: join(OUTPUT, 'embed debrief.png') });
+	await picture(page, 'embed debrief');
 	expect(errors).toEqual([]);
 });
 
@@ -176,9 +176,9 @@ it("the fire drill tests a post's stack file, shows a run, and comes back", asyn
 	await frame.getByText(drillPage.tests).click();
 	await frame.locator('[data-test="power web"] .watch').click();
 	await frame.locator('[data-machine]').first().waitFor();
-	await page.screenshot({ path: join(OUTPUT, 'embed drill run.png') });
+	await picture(page, 'embed drill run');
 	await frame.getByRole('button', { name: drillPage.back }).click();
 	await frame.locator('[data-test="power web"]').waitFor();
-	await page.screenshot({ path: join(OUTPUT, 'embed drill.png') });
+	await picture(page, 'embed drill');
 	expect(errors).toEqual([]);
 });

@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { NONCE, serveBlog, serveLab, type Served } from '../blog/blog.ts';
 import { startFirefox } from '../engines/firefox.ts';
 import type { Visitor } from '../engines/visitor.ts';
-import { axe, DIST, isComplaint, OUTPUT } from '../support/site.ts';
+import { axe, DIST, isComplaint, OUTPUT, picture } from '../support/site.ts';
 import { waitForMachines, throttled } from '../support/waits.ts';
 import { browsers } from '../engines/browsers.ts';
 import { connectToChromium, LITTLE_MOTION } from '../support/shared-browser.ts';
@@ -167,7 +167,7 @@ describe("a lab that hasn't been started", () => {
 			.evaluateAll((labs) => labs.map((lab) => lab.getBoundingClientRect().height));
 		expect(heights).toEqual([520, 520, 600]);
 		await page.locator('swarm-lab').first().scrollIntoViewIfNeeded();
-		await page.screenshot({ path: join(OUTPUT, 'embed preview.png') });
+		await picture(page, 'embed preview');
 		expect(complaints).toEqual([]);
 	});
 });
@@ -203,7 +203,7 @@ describe('a running lesson', () => {
 		await expect.poll(() => frame.locator('.xterm-rows').first().textContent()).not.toContain('root@manager');
 		expect(await scrolled()).toBe(before + 60);
 
-		await page.screenshot({ path: join(OUTPUT, 'embed running.png') });
+		await picture(page, 'embed running');
 
 		// Tab leaves the terminal after two Esc, and then the frame.
 		await page.keyboard.press('Escape');
@@ -229,7 +229,7 @@ describe('a running lesson', () => {
 		await page.waitForFunction(() => 'swarmlab' in window);
 		await page.evaluate(() => window.swarmlab.ready);
 		await page.waitForSelector(width < 640 ? '.scroll' : '#diagram svg');
-		await page.screenshot({ path: join(OUTPUT, `embed ${name}.png`) });
+		await picture(page, `embed ${name}`);
 		expect(await axe(page)).toEqual([]);
 		expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
 	});
@@ -730,7 +730,10 @@ describe.each(browsers('Chromium'))('in %s', (name, start) => {
 			});
 		await expect.poll(inside).toMatchObject({ src: '', hasDiagram: true, kept: 0 });
 		await expect.poll(async () => (await inside()).height).toBeGreaterThan(15);
-		writeFileSync(join(OUTPUT, `embed inline ${name}.png`), await visitor.picture());
+		if (process.env['PICTURES']) {
+			mkdirSync(OUTPUT, { recursive: true });
+			writeFileSync(join(OUTPUT, `embed inline ${name}.png`), await visitor.picture());
+		}
 	});
 });
 

@@ -12,7 +12,7 @@ import { offline } from '../../../src/languages/en/offline.ts';
 import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
 import { writeFileList } from '../../../src/site/file-list.ts';
 import { serveFolder, mimeTypeOf } from '../../../src/site/file-server.ts';
-import { DIST, enterTerminal, OUTPUT, prompted, shows, typeLine } from '../support/site.ts';
+import { DIST, enterTerminal, prompted, shows, typeLine, picture } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS, waitForPage, throttled } from '../support/waits.ts';
 import { chooseLanguage, fromMenu } from '../support/workspace.ts';
 import { browsers } from '../engines/browsers.ts';
@@ -178,8 +178,7 @@ it('asks before caching anything in data saver mode', async () => {
 	await context.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
 	const page = await open('some/path/');
 	await expect.poll(() => page.locator(NOTE).textContent()).toContain(offline.savingData);
-	mkdirSync(OUTPUT, { recursive: true });
-	await page.screenshot({ path: join(OUTPUT, 'offline-save-data.png') });
+	await picture(page, 'offline-save-data');
 	await comeBack(page);
 	expect(requested.filter((url) => /files\.json|service-worker/.test(url))).toEqual([]);
 	await page.getByRole('button', { name: offline.store }).click();
@@ -285,8 +284,7 @@ describe('an update', () => {
 		publishNext('some/path');
 		await comeBack(page);
 		await expect.poll(() => page.locator(NOTE).textContent()).toContain(offline.title);
-		mkdirSync(OUTPUT, { recursive: true });
-		await page.screenshot({ path: join(OUTPUT, 'offline-update.png') });
+		await picture(page, 'offline-update');
 		expect(await page.locator(NOTE).getAttribute('role')).toBe('status');
 		// This part of the old version hasn't been loaded yet, and the server doesn't have it any more.
 		await fromMenu(page, en.top.keys);
@@ -391,7 +389,6 @@ describe('a host that changes files', () => {
 		await expect.poll(() => page.locator(NOTE).textContent()).toContain(offline.noCopy);
 		expect(await page.locator(NOTE).textContent()).toMatch(/assets\/\S+\.css/);
 		expect(await stored(page)).toBe(0);
-		mkdirSync(OUTPUT, { recursive: true });
-		await page.screenshot({ path: join(OUTPUT, 'offline-no-copy.png') });
+		await picture(page, 'offline-no-copy');
 	});
 });

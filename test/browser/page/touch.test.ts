@@ -8,7 +8,7 @@ import { openExtra } from '../support/workspace.ts';
 import { byTier } from '../../tiers.ts';
 
 /** Using the timeline by touch, on phones and tablets. */
-const site = useSite();
+const site = useSite().withoutMotion();
 
 const bar = (page: Page) => page.getByRole('slider', { name: timeMachine.slider });
 const told = (page: Page): Promise<string | null> => bar(page).getAttribute('aria-valuetext');

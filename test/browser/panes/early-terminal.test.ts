@@ -10,7 +10,7 @@ import { browsers } from '../engines/browsers.ts';
 
 /** A lesson's page accepts typing before the app has loaded. No keystroke may be lost, duplicated or reordered. */
 const LESSON = 'first-swarm.html';
-const site = useSite();
+const site = useSite().withoutMotion();
 
 /** Serves the built site, but holds the simulation back until it's released. */
 let server: Server;

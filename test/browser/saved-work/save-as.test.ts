@@ -110,6 +110,7 @@ describe('"Save as"', () => {
 			page.getByRole('menuitem', { name: 'SVG' }).click()
 		]);
 		const svg = await textOf(download);
+		mkdirSync(OUTPUT, { recursive: true });
 		writeFileSync(join(OUTPUT, 'boxes.svg'), svg);
 		const said = [...svg.matchAll(/>([^<]*)<\/text>/g)].map(([, text]) => text).join(' ');
 		const shown = await page.locator('.lesson figure').locator('.box, figcaption').allTextContents();

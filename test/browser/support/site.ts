@@ -1,6 +1,6 @@
 import { text as streamText } from 'node:stream/consumers';
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import type { Browser, BrowserContextOptions, ConsoleMessage, Download, Locator, Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, expect, type TestContext } from 'vitest';
 // Declares the type of window.swarmlab for all browser tests.
@@ -77,17 +77,16 @@ export class Site {
 		return page;
 	}
 
-	/** Takes a screenshot, but only with PICTURES=1, because there are hundreds. */
-	async picture(page: Page, name: string): Promise<void> {
-		if (process.env['PICTURES']) await this.pictureOf(page, name);
-	}
+	readonly picture = picture;
+}
 
-	/** Takes a screenshot regardless of $PICTURES, for example of a failure. */
-	async pictureOf(page: Page, name: string): Promise<void> {
-		const path = join(OUTPUT, `${name}.png`);
-		mkdirSync(dirname(path), { recursive: true });
-		await page.screenshot({ path });
-	}
+/** Takes a screenshot, but only with PICTURES=1, because there are hundreds. */
+export async function picture(target: Page | Locator, name: string): Promise<void> {
+	if (process.env['PICTURES']) await saveScreenshot(target, name);
+}
+
+async function saveScreenshot(target: Page | Locator, name: string): Promise<void> {
+	await target.screenshot({ path: join(OUTPUT, `${name}.png`) });
 }
 
 /** To be called at the top of a test file. `prepare` returns the directory to serve. */
@@ -96,7 +95,7 @@ export function useSite(prepare: () => Promise<string> | string = builtSite): Si
 	afterEach(async ({ task }) => {
 		for (const context of site.browser?.contexts() ?? []) {
 			if (task.result?.state === 'fail') {
-				for (const page of context.pages()) await site.pictureOf(page, failed(task.name));
+				for (const page of context.pages()) await saveScreenshot(page, failed(task.name));
 			}
 			await context.close();
 		}
@@ -131,7 +130,7 @@ export async function beside(
 	const complaints: string[] = [];
 	const page = await site.visit(complaints, hash, options);
 	onTestFinished(async () => {
-		if (task.result?.state === 'fail') await site.pictureOf(page, failed(task.name));
+		if (task.result?.state === 'fail') await saveScreenshot(page, failed(task.name));
 		await page.context().close();
 		expect(complaints).toEqual([]);
 	});
