@@ -1,6 +1,7 @@
 // Generates goals for a post's steps. A failed command or deployment must never satisfy a goal.
 import { holds } from '../../../core/lesson/expressions/evaluate.ts';
 import {
+	answeredBy,
 	suggestFiles,
 	suggestGoals,
 	suggestRuns,
@@ -8,6 +9,9 @@ import {
 	type Suggestion
 } from '../../../core/lesson/draft/suggest.ts';
 import type { RehearsedAction } from './rehearsal.ts';
+
+/** The kinds of goal that are about a service's tasks or settings. */
+const SERVICE_KINDS: readonly Suggestion['kind'][] = ['runs', 'image', 'port'];
 
 /** Suggests goals based on how the commands changed the swarm. */
 export function stateGoals(actions: readonly RehearsedAction[], texts: GoalTexts): Suggestion[] {
@@ -18,27 +22,23 @@ export function stateGoals(actions: readonly RehearsedAction[], texts: GoalTexts
 	// starts.
 	const leftovers = actions.flatMap((action) =>
 		suggestGoals(action.before, action.after, texts)
-			.map(({ that }) => that)
 			.filter(
-				(that) =>
-					action.hasFailed ||
-					(that.startsWith("'") && action.programs.some(({ name }) => name === 'docker stack deploy'))
+				({ kind }) =>
+					action.hasFailed || (kind === 'exists' && action.programs.some(({ name }) => name === 'docker stack deploy'))
 			)
+			.map(({ that }) => that)
 	);
 	return suggestGoals(before, after, texts)
-		.filter(
-			({ that }) =>
-				!leftovers.includes(that) && !(isNewSwarm && that.startsWith('!(')) && !/^'.*' in services$/.test(that)
-		)
-		.flatMap(({ goal, that }) => {
-			const service = /\bservices(?:\.(\w+)|\['(.*?)'\])/.exec(that)?.slice(1).find(Boolean);
-			if (service) return broken.includes(service) ? [] : { goal, that: `${that} && converged('${service}')` };
-			return { goal, that: that.replace('r.ok', 'r.ok && r.status < 400') };
+		.filter(({ kind, that }) => !leftovers.includes(that) && !(isNewSwarm && kind === 'gone'))
+		.filter(({ kind, collection }) => !(kind === 'exists' && collection === 'services'))
+		.flatMap((suggestion) => {
+			const { kind, name, that } = suggestion;
+			if (kind === 'answered') return { ...suggestion, that: answeredBy(name, 'r.ok && r.status < 400') };
+			if (!SERVICE_KINDS.includes(kind)) return suggestion;
+			return broken.includes(name) ? [] : { ...suggestion, that: `${that} && converged('${name}')` };
 		})
-		.filter(({ that }) =>
-			that.startsWith('requests')
-				? after.requests.some(({ ok, status }) => ok && status < 400)
-				: holds(that, after, before)
+		.filter(({ kind, that }) =>
+			kind === 'answered' ? after.requests.some(({ ok, status }) => ok && status < 400) : holds(that, after, before)
 		);
 }
 
@@ -52,15 +52,15 @@ export function actionGoals(actions: readonly RehearsedAction[], texts: GoalText
 		good.map(({ programs }) => programs),
 		texts
 	)
-		.filter(({ that }) => that.includes('p.code == 0'))
+		.filter(({ kind }) => kind === 'ran')
 		// Skip `docker rm`, because with `-f` it succeeds even if the container doesn't exist.
-		.filter(({ that }) => !that.includes("'docker rm'"))
-		.flatMap(({ goal, that }) => {
-			if (!/stack deploy|service (?:create|update|scale|rollback)/.test(that)) return { goal, that };
+		.filter(({ name }) => name !== 'docker rm')
+		.flatMap((suggestion) => {
+			if (!/stack deploy|service (?:create|update|scale|rollback)/.test(suggestion.name)) return suggestion;
 			// These commands can succeed without any task starting, so also require the services to converge.
 			const { after } = actions.at(-1)!;
 			const all = 'services.all(s, converged(s))';
-			return holds(all, after, after) ? { goal, that: `${that} && ${all}` } : [];
+			return holds(all, after, after) ? { ...suggestion, that: `${suggestion.that} && ${all}` } : [];
 		});
 	return [
 		...runs,

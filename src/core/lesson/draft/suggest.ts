@@ -6,6 +6,11 @@ import type { Snapshot } from '../snapshot/snapshot.ts';
 
 /** A suggested goal for a step in a generated lesson draft. */
 export interface Suggestion {
+	kind: keyof GoalTexts;
+	/** The object, program or file that the goal is about, or '' if it's about the whole swarm. */
+	name: string;
+	/** For a swarm object that the goal expects to exist, the snapshot's collection that contains it. */
+	collection?: 'services' | 'networks' | 'secrets' | 'configs';
 	goal: string;
 	/** The goal's CEL condition. */
 	that: string;
@@ -42,14 +47,17 @@ const BUILT_IN: readonly string[] = ['ingress', 'bridge', 'host'];
 /** Suggests goals for getting from one state to the other. Returns none if nothing has changed. */
 export function suggestGoals(before: Snapshot, after: Snapshot, texts: GoalTexts): Suggestion[] {
 	const goals: Suggestion[] = [];
-	const add = (word: keyof GoalTexts, that: string, name = '', n: number | string = 0): void => {
-		goals.push({ goal: texts[word](name, n), that });
+	const add = (kind: keyof GoalTexts, that: string, name = '', n: number | string = 0): void => {
+		goals.push({ kind, name, goal: texts[kind](name, n), that });
+	};
+	const addExists = (collection: NonNullable<Suggestion['collection']>, name: string): void => {
+		goals.push({ kind: 'exists', name, collection, goal: texts.exists(name, 0), that: `'${name}' in ${collection}` });
 	};
 	for (const [name, service] of Object.entries(after.services)) {
 		const was = before.services[name];
 		// Don't suggest a temporary drop in running tasks as a goal, because the swarm replaces lost tasks.
 		const isNew = was?.desired !== service.desired;
-		if (!was && service.running === 0) add('exists', `'${name}' in services`, name);
+		if (!was && service.running === 0) addExists('services', name);
 		else if (isNew || (was.running !== service.running && service.running === service.desired))
 			add('runs', `${member('services', name)}.running == ${service.running}`, name, service.running);
 		if (was && was.image !== service.image)
@@ -57,15 +65,16 @@ export function suggestGoals(before: Snapshot, after: Snapshot, texts: GoalTexts
 		for (const port of service.ports)
 			if (was && !was.ports.includes(port)) add('port', `${port} in ${member('services', name)}.ports`, name, port);
 	}
-	for (const kind of ['services', 'networks'] as const) {
-		for (const name of Object.keys(before[kind]))
-			if (!after[kind][name] && !BUILT_IN.includes(name)) add('gone', `!('${name}' in ${kind})`, name);
+	for (const collection of ['services', 'networks'] as const) {
+		for (const name of Object.keys(before[collection]))
+			if (!after[collection][name] && !BUILT_IN.includes(name)) add('gone', `!('${name}' in ${collection})`, name);
 	}
 	for (const name of Object.keys(after.networks))
-		if (!before.networks[name] && !BUILT_IN.includes(name)) add('exists', `'${name}' in networks`, name);
-	for (const kind of ['secrets', 'configs'] as const) {
-		for (const name of after[kind]) if (!before[kind].includes(name)) add('exists', `'${name}' in ${kind}`, name);
-		for (const name of before[kind]) if (!after[kind].includes(name)) add('gone', `!('${name}' in ${kind})`, name);
+		if (!before.networks[name] && !BUILT_IN.includes(name)) addExists('networks', name);
+	for (const collection of ['secrets', 'configs'] as const) {
+		for (const name of after[collection]) if (!before[collection].includes(name)) addExists(collection, name);
+		for (const name of before[collection])
+			if (!after[collection].includes(name)) add('gone', `!('${name}' in ${collection})`, name);
 	}
 	if (after.swarm.nodes !== before.swarm.nodes)
 		add('nodes', `swarm.nodes == ${after.swarm.nodes}`, '', after.swarm.nodes);
@@ -92,9 +101,14 @@ export function suggestGoals(before: Snapshot, after: Snapshot, texts: GoalTexts
 		of.requests.filter((request) => request.ok && request.service === service).length;
 	for (const name of Object.keys(after.services)) {
 		if (answered(after, name) === answered(before, name)) continue;
-		add('answered', `requests.exists(r, r.ok && r.service == '${name}')`, name);
+		add('answered', answeredBy(name), name);
 	}
 	return goals;
+}
+
+/** Returns the condition that `service` has answered a request `r` that passes `test`. */
+export function answeredBy(service: string, test = 'r.ok'): string {
+	return `requests.exists(r, ${test} && r.service == '${service}')`;
 }
 
 /**
@@ -102,13 +116,16 @@ export function suggestGoals(before: Snapshot, after: Snapshot, texts: GoalTexts
  * @param commands for each command, the programs that it ran, in the order in which they exited
  */
 export function suggestRuns(commands: readonly (readonly ProgramFacts[])[], texts: GoalTexts): Suggestion[] {
-	const goals = commands.flatMap((programs) => {
+	const goals = commands.flatMap((programs): Suggestion | [] => {
 		const own = programs.filter(({ name }) => !['sudo', 'sleep'].includes(name));
 		const main = own.findLast(({ name }) => /^(docker |curl$)/.test(name)) ?? own.at(-1);
 		if (!main) return [];
 		const { name, code } = main;
+		const kind = code === 0 ? 'ran' : 'tried';
 		return {
-			goal: texts[code === 0 ? 'ran' : 'tried'](name, 0),
+			kind,
+			name,
+			goal: texts[kind](name, 0),
 			that: `programs.exists(p, p.name == ${literal(name)}${code === 0 ? ' && p.code == 0' : ''})`
 		};
 	});
@@ -121,8 +138,11 @@ export function suggestFiles(changes: readonly FileChange[], texts: GoalTexts): 
 		.filter((change) => changes.find((one) => isSameLocation(one, change)) === change)
 		.map(({ machine, path, isNew }) => {
 			const name = literal(`${machine}:${shortPath(path)}`);
+			const kind = isNew ? 'exists' : 'edited';
 			return {
-				goal: texts[isNew ? 'exists' : 'edited'](shortPath(path), 0),
+				kind,
+				name: shortPath(path),
+				goal: texts[kind](shortPath(path), 0),
 				that: isNew ? `files[${name}].text != ''` : `files[${name}].text != before.files[${name}].text`
 			};
 		});
