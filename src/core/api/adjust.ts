@@ -355,7 +355,7 @@ function serviceToV112(service: Json, context: VersionContext): void {
 	portsToV112(endpoint);
 	portsToV112(at(endpoint, 'Spec'));
 	// UpdateStatus was added in 1.12.0-rc2.
-	if (!context.era.capabilities.joinTokens) return drop(service, 'UpdateStatus');
+	if (!context.era.capabilities.updateStatus) return drop(service, 'UpdateStatus');
 	service['UpdateStatus'] = { StartedAt: ZERO_TIME, CompletedAt: ZERO_TIME, ...at(service, 'UpdateStatus') };
 	reorder(service['UpdateStatus'] as Json, ['State', 'StartedAt', 'CompletedAt', 'Message']);
 }
@@ -364,7 +364,7 @@ function serviceSpecToV112(spec: Json, context: VersionContext): void {
 	dropIfEmpty(spec, 'Labels');
 	drop(spec, 'RollbackConfig');
 	drop(at(spec, 'UpdateConfig'), 'Monitor', 'MaxFailureRatio', 'Order');
-	if (!context.era.capabilities.joinTokens) drop(at(spec, 'UpdateConfig'), 'FailureAction');
+	if (!context.era.capabilities.updateStatus) drop(at(spec, 'UpdateConfig'), 'FailureAction');
 	const template = at(spec, 'TaskTemplate');
 	drop(template, 'Runtime');
 	taskSpecToV112(template);

@@ -25,6 +25,16 @@ const CAPABILITIES = {
 
 	/** Joining a swarm requires a token (since 1.12.0-rc5). Earlier versions use acceptance policies. */
 	joinTokens: { since: '1.12.3' },
+	/** Services have an `UpdateStatus`, and a `FailureAction` for their updates. 1.12.0-rc1 has neither. */
+	updateStatus: { since: '1.12.3' },
+	/** The task filter is spelled `desired-state`. In 1.12.0-rc1, it's `desired_state`. */
+	hyphenatedTaskFilter: { since: '1.12.3' },
+	/** The client lists stopped tasks by default. 1.12.0-rc1 only lists them with `--all`. */
+	listsStoppedTasks: { since: '1.12.3' },
+	/** The 1.12 client prints tables, `info` and `inspect --pretty` in the layout of the release, rather than of rc1. */
+	releasedSwarmOutput: { since: '1.12.3' },
+	/** The 1.12 client exits with 125 after a bad flag in any command. In 1.12.0-rc1, most commands exit with 1. */
+	flagErrorsExit125: { since: '1.12.3' },
 	/** A service's virtual IP responds to pings from anywhere on its network (since 1.13). */
 	pingableVips: { since: '19.03' },
 	/**

@@ -60,15 +60,15 @@ function describe(info: SystemInfo, { era, isDebug }: CommandContext): string {
 		` Network: ${(info.Plugins?.Network ?? []).join(' ')}`
 	);
 	lines.push(`Swarm: ${info.Swarm?.LocalNodeState ?? ''}`);
-	const hasTokens = era.capabilities.joinTokens;
+	const isFinal = era.capabilities.releasedSwarmOutput;
 	if (info.Swarm && info.Swarm.LocalNodeState !== 'inactive')
-		lines.push(...(hasTokens ? finalSwarm : rc1Swarm)(info.Swarm));
+		lines.push(...(isFinal ? finalSwarm : rc1Swarm)(info.Swarm));
 	const runtimes = Object.keys((info['Runtimes'] as Record<string, unknown> | null | undefined) ?? {});
 	if (runtimes.length > 0) {
 		lines.push(`Runtimes: ${runtimes.join(' ')}`, `Default Runtime: ${String(info['DefaultRuntime'] ?? '')}`);
 	}
 	const security = (info['SecurityOptions'] as string[] | null | undefined) ?? [];
-	if (hasTokens) lines.push(`Security Options:${security.length > 0 ? ` ${security.join(' ')}` : ''}`);
+	if (isFinal) lines.push(`Security Options:${security.length > 0 ? ` ${security.join(' ')}` : ''}`);
 	add('Kernel Version', info.KernelVersion);
 	add('Operating System', info.OperatingSystem);
 	add('OSType', info.OSType);

@@ -74,7 +74,7 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 	if (group) {
 		const path = `${group.path} ${rest[0] ?? ''}`;
 		command = group.commands.find((row) => row.path === path || row.aliases?.includes(path));
-		if (!command) return yield* printGroup(sys, group, rest, era.capabilities.joinTokens ? 125 : 1);
+		if (!command) return yield* printGroup(sys, group, rest, era.capabilities.flagErrorsExit125 ? 125 : 1);
 		args = rest.slice(1);
 	} else {
 		command = topCommand(name!, era.id, yield* loadModernCommands());
@@ -85,7 +85,9 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 	}
 	const path = `docker ${command.path}`;
 	const exitCode =
-		era.capabilities.joinTokens || MFLAG_COMMANDS.includes(command.path) || ['run', 'create'].includes(command.path)
+		era.capabilities.flagErrorsExit125 ||
+		MFLAG_COMMANDS.includes(command.path) ||
+		['run', 'create'].includes(command.path)
 			? 125
 			: 1;
 	const { flags } = command;

@@ -60,7 +60,7 @@ const row: Command = {
 		const self = (yield* context.engine.get<SystemInfo>('/info')).Swarm.NodeID;
 		yield* printList(context, {
 			format: '',
-			table: context.era.capabilities.joinTokens ? FINAL_TABLE : RC1_TABLE,
+			table: context.era.capabilities.releasedSwarmOutput ? FINAL_TABLE : RC1_TABLE,
 			columns,
 			rows: nodes.map((node) => ({ node, isSelf: node.ID === self })),
 			typeName: '',

@@ -10,7 +10,7 @@ import type { Node } from '../../api/wire/node.ts';
  */
 export function describeNode(node: Node, { capabilities }: Era): string {
 	const { Description: description, Spec: spec, Status: status, ManagerStatus: manager } = node;
-	const isFinal = capabilities.joinTokens;
+	const isFinal = capabilities.releasedSwarmOutput;
 	const lines = [`ID:\t\t\t${node.ID}`];
 	const add = (head: string, value: string | undefined): void => {
 		if (value) lines.push(head + value);

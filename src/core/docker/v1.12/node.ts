@@ -49,7 +49,7 @@ function* changeNode(context: CommandContext, name: string, change: (node: Node)
 	change(node);
 	yield* context.engine.post(`/nodes/${node.ID}/update`, { version: String(node.Version.Index) }, node.Spec);
 	// Docker 1.12.0-rc1 also prints the node's name on a separate line.
-	if (!context.era.capabilities.joinTokens) yield* context.printLine(name);
+	if (!context.era.capabilities.releasedSwarmOutput) yield* context.printLine(name);
 	yield* context.printLine(done);
 }
 
@@ -115,7 +115,7 @@ const oldInspect: Command = {
 		if (format !== '') throw new CliError('--format is incompatible with human friendly format');
 		for (const [i, name] of context.args.entries()) {
 			const isLast = i + 1 === context.args.length;
-			const after = isLast ? (context.era.capabilities.joinTokens ? '\n' : '') : '\n\n';
+			const after = isLast ? (context.era.capabilities.releasedSwarmOutput ? '\n' : '') : '\n\n';
 			yield* context.print(describeNode(yield* fetch(name), context.era) + after);
 		}
 		return 0;

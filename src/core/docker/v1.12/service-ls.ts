@@ -54,7 +54,7 @@ const row: Command = {
 		});
 		const quiet = context.flags.bool('quiet');
 		const running =
-			quiet || !context.era.capabilities.joinTokens
+			quiet || !context.era.capabilities.releasedSwarmOutput
 				? new Map<string, number>()
 				: yield* countRunning(context, services);
 		yield* printList(context, {

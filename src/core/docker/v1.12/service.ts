@@ -39,7 +39,7 @@ export const create = oldCommand(createRow, {
 		spec.UpdateConfig = {
 			Parallelism: flags.number('update-parallelism'),
 			...(flags.number('update-delay') ? { Delay: flags.number('update-delay') } : {}),
-			...(era.capabilities.joinTokens ? { FailureAction: flags.string('update-failure-action') } : {}),
+			...(era.capabilities.updateStatus ? { FailureAction: flags.string('update-failure-action') } : {}),
 			MaxFailureRatio: 0
 		};
 		const { Networks: networks, ...template } = spec.TaskTemplate;
@@ -93,7 +93,7 @@ const oldInspect = oldCommand(inspectRow, {
 });
 
 function* printPretty(context: CommandContext, fetch: (name: string) => Process<Service>): Process<number> {
-	const describe = context.era.capabilities.joinTokens ? describeServiceFinal : describeServiceRc1;
+	const describe = context.era.capabilities.releasedSwarmOutput ? describeServiceFinal : describeServiceRc1;
 	for (const [i, name] of context.args.entries()) {
 		const text = describe(yield* fetch(name), context.nowMs);
 		yield* context.print(text + (i + 1 < context.args.length ? '\n\n' : ''));

@@ -64,7 +64,7 @@ const LONGEST_ERROR = 30;
 
 /** Adds the default filter of 1.12.0-rc1, which hides stopped tasks unless `--all` is set. */
 export function filterDesired(context: CommandContext, filters: Record<string, readonly string[]>): void {
-	if (context.era.capabilities.joinTokens) return;
+	if (context.era.capabilities.listsStoppedTasks) return;
 	// In 1.12.0-rc1, the filter name has an underscore instead of a hyphen.
 	if (!context.flags.bool('all') && !filters['desired_state']) filters['desired_state'] = ['running', 'accepted'];
 }
@@ -92,7 +92,7 @@ export function* printTasks(context: CommandContext, tasks: readonly Task[]): Pr
 	}
 	yield* printList(context, {
 		format: '',
-		table: context.era.capabilities.joinTokens ? FINAL_TABLE : RC1_TABLE,
+		table: context.era.capabilities.releasedSwarmOutput ? FINAL_TABLE : RC1_TABLE,
 		columns,
 		rows,
 		typeName: '',

@@ -13,7 +13,7 @@ import { inIndexOrder, lookUp, lookUpTask, taskName } from './lookup.ts';
 export function* listTasks(options: ClusterOptions, given: Filters): Process<ApiTask[]> {
 	const { desired_state: asSpelledThen, ...rest } = given;
 	// The Docker 1.12 release candidate spelled this filter `desired_state`.
-	const usesLegacyKey = !options.era.capabilities.joinTokens && asSpelledThen !== undefined;
+	const usesLegacyKey = !options.era.capabilities.hyphenatedTaskFilter && asSpelledThen !== undefined;
 	const filters = usesLegacyKey ? { ...rest, 'desired-state': asSpelledThen } : given;
 	validateFilters(options.era, filters, ACCEPTED_FILTERS.tasks);
 	const control = options.swarm.control();
