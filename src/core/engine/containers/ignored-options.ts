@@ -22,6 +22,7 @@ const IGNORED: readonly (readonly [field: string, what: string, applies: Check])
 	['Ulimits', '--ulimit', isSet],
 	['Devices', '--device', isSet],
 	['OomKillDisable', '--oom-kill-disable', isSet],
+	['OomScoreAdj', '--oom-score-adj', isSet],
 	['PidMode', 'sharing processes with --pid', except()],
 	['IpcMode', 'sharing memory with --ipc', except('private', 'shareable', 'none')],
 	['UTSMode', 'sharing the host name with --uts', except()],

@@ -113,6 +113,7 @@ export function containerRequest(task: Task, spec: ContainerSpec, nodeId: string
 			...(passed['CapabilityAdd'] !== undefined && { CapAdd: passed['CapabilityAdd'] as string[] }),
 			...(passed['CapabilityDrop'] !== undefined && { CapDrop: passed['CapabilityDrop'] as string[] }),
 			...(passed['Ulimits'] !== undefined && { Ulimits: passed['Ulimits'] }),
+			...(passed['OomScoreAdj'] !== undefined && { OomScoreAdj: passed['OomScoreAdj'] }),
 			...(limits?.pids !== undefined && { PidsLimit: limits.pids }),
 			...(dns && { Dns: dns.nameservers ?? null, DnsSearch: dns.search ?? null, DnsOptions: dns.options ?? null })
 		}
