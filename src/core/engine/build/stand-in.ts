@@ -50,12 +50,12 @@ export class SkippedCommands {
 		const { image, usual } = this;
 		const programs = { ...image.programs };
 		const tools = this.hasLanguage ? [STAND_IN_COMMAND, ...LANGUAGE_TOOLS, ...(image.missing ?? [])] : [];
-		for (const name of tools) programs[name] = programNamed(name, (world) => this.skip(name, world));
+		for (const name of tools) programs[name] = programNamed(name, (sys) => this.skip(name, sys));
 		for (const name of PACKAGE_MANAGERS) {
 			const manager = hasCommand(image, files, name) && usual.program(name, 'installed');
-			if (manager) programs[name] = programNamed(name, (world) => this.install(manager, world));
+			if (manager) programs[name] = programNamed(name, (sys) => this.install(manager, sys));
 		}
-		const anyProgram = programNamed('', (world) => this.skip(world.argv[0] ?? '', world));
+		const anyProgram = programNamed('', (sys) => this.skip(sys.argv[0] ?? '', sys));
 		return { ...image, programs, ...(image.anyProgram && { anyProgram }) };
 	}
 
@@ -74,40 +74,40 @@ export class SkippedCommands {
 		return isUnsupported;
 	}
 
-	private *skip(name: string, world: ContainerSys): Process<number> {
-		const words = world.argv.slice(1);
+	private *skip(name: string, sys: ContainerSys): Process<number> {
+		const words = sys.argv.slice(1);
 		const own = this.image.missing ? undefined : programOf(this.image, name);
-		if (own && words.length === 1 && VERSION.test(words[0]!)) return yield* own.main(world);
+		if (own && words.length === 1 && VERSION.test(words[0]!)) return yield* own.main(sys);
 		const operands = words.filter((word) => !word.startsWith('-'));
 		const command = [...(name === STAND_IN_COMMAND ? [] : [name]), ...operands.slice(0, 1)].join(' ');
 		this.commands.push(command);
 		if (['install', 'add', 'i'].includes(operands[0] ?? '')) this.addMissingPrograms(operands.slice(1));
 		const output = words.includes('-o') ? words[words.indexOf('-o') + 1] : undefined;
 		if (output !== undefined && ['go', 'gcc', 'g++', 'cc', 'rustc'].includes(name)) {
-			const { files, sim } = world.machine;
-			unpackTree(files, '/', placeholder(files, absolutePath(world.cwd, output), sim.wallMs));
+			const { files, sim } = sys.machine;
+			unpackTree(files, '/', placeholder(files, absolutePath(sys.cwd, output), sim.wallMs));
 		}
-		yield* world.stderr.write(`swarmlab does not simulate ${command}\n`);
+		yield* sys.stderr.write(`swarmlab does not simulate ${command}\n`);
 		return 0;
 	}
 
 	/** Runs a package manager. If it fails on packages that we don't simulate, retries without them. */
-	private *install(manager: Program, world: ContainerSys): Process<number> {
+	private *install(manager: Program, sys: ContainerSys): Process<number> {
 		let errorOutput = '';
 		const stderr = {
 			close: () => {},
 			*write(text: string): Process<void> {
 				errorOutput += text;
-				yield* world.stderr.write(text);
+				yield* sys.stderr.write(text);
 			}
 		};
-		const code = yield* manager.run(Object.assign(Object.create(world) as ContainerSys, { stderr }));
+		const code = yield* manager.run(Object.assign(Object.create(sys) as ContainerSys, { stderr }));
 		const unknown = [...errorOutput.matchAll(UNKNOWN_PACKAGE)].map((match) => match[1]!);
 		if (code === 0 || unknown.length === 0) return code;
 		this.commands.push(...unknown.map((name) => `the package ${name}`));
 		this.addMissingPrograms(unknown);
-		const argv = world.argv.filter((word) => !unknown.includes(word) && !unknown.includes(word.split('=', 1)[0]!));
-		return yield* manager.run(Object.assign(Object.create(world) as ContainerSys, { argv }));
+		const argv = sys.argv.filter((word) => !unknown.includes(word) && !unknown.includes(word.split('=', 1)[0]!));
+		return yield* manager.run(Object.assign(Object.create(sys) as ContainerSys, { argv }));
 	}
 
 	private addMissingPrograms(packages: readonly string[]): void {
@@ -139,15 +139,15 @@ export function placeholder(files: Files, path: string, mtimeMs: number): TarEnt
  * Runs a stub HTTP server in place of a program that the simulated build couldn't produce.
  * @param exposed the image's exposed TCP ports
  */
-export function* runStandIn(world: ContainerSys, exposed: readonly number[]): Process<number> {
+export function* runStandIn(sys: ContainerSys, exposed: readonly number[]): Process<number> {
 	// Strip the launcher from argv. It may be /bin/sh, because images without a shell run placeholder scripts through
 	// this function.
-	const words = [STAND_IN_COMMAND, '/bin/sh'].includes(world.argv[0]!) ? world.argv.slice(1) : world.argv;
+	const words = [STAND_IN_COMMAND, '/bin/sh'].includes(sys.argv[0]!) ? sys.argv.slice(1) : sys.argv;
 	const command = words.slice(0, 2).join(' ');
-	if (world.memory.has(STAND_IN_COMMAND) || VERSION.test(words[1] ?? '')) {
-		yield* world.stderr.write(`swarmlab does not simulate ${command}\n`);
+	if (sys.memory.has(STAND_IN_COMMAND) || VERSION.test(words[1] ?? '')) {
+		yield* sys.stderr.write(`swarmlab does not simulate ${command}\n`);
 		return 1;
 	}
-	world.memory.set(STAND_IN_COMMAND, true);
-	return yield* serveStandIn(world, command, [...new Set([...exposed, ...world.published])]);
+	sys.memory.set(STAND_IN_COMMAND, true);
+	return yield* serveStandIn(sys, command, [...new Set([...exposed, ...sys.published])]);
 }

@@ -24,8 +24,8 @@ export function withStandIns(userland: Userland, { ExposedPorts }: ContainerConf
 	const exposed = Object.keys(ExposedPorts ?? {})
 		.filter((port) => port.endsWith('/tcp'))
 		.map((port) => parseInt(port, 10));
-	const program = lazyProgram({ name: 'stand-in', handles: ['SIGTERM', 'SIGINT', 'SIGQUIT'] }, builder, (code, world) =>
-		code.runStandIn(world, exposed)
+	const program = lazyProgram({ name: 'stand-in', handles: ['SIGTERM', 'SIGINT', 'SIGQUIT'] }, builder, (code, sys) =>
+		code.runStandIn(sys, exposed)
 	);
 	const names = [STAND_IN_COMMAND, ...LANGUAGE_TOOLS, ...userland.missing];
 	const programs = { ...userland.programs, ...Object.fromEntries(names.map((name) => [name, program])) };

@@ -189,7 +189,7 @@ export class ContainerInstance {
 	begin(): void {
 		const { spec } = this;
 		const stdin = this.terminal?.reader ?? this.stdin?.reader ?? emptyInput();
-		const world = this.createSys({
+		const sys = this.createSys({
 			argv: spec.argv,
 			env: spec.env,
 			cwd: spec.cwd,
@@ -198,9 +198,9 @@ export class ContainerInstance {
 			terminal: this.terminal,
 			user: spec.user
 		});
-		const { program: run, argv } = this.find(world, spec.image.anyProgram);
+		const { program: run, argv } = this.find(sys, spec.image.anyProgram);
 		this.handles = run.handles;
-		this.main = this.scope.spawn(limited(this.run(run, derive(world, { argv })), world), {
+		this.main = this.scope.spawn(limited(this.run(run, derive(sys, { argv })), sys), {
 			name: spec.argv[0] ?? '',
 			budget: this.newBudget(),
 			onExit: (code) => whenShown(this.terminal, this.pendingWrites, () => this.handleExit(code))
@@ -284,7 +284,7 @@ export class ContainerInstance {
 			? this.createTerminal(spec.size, (text) => output('stdout', text), pendingWrites)
 			: undefined;
 		const pipe = spec.stdin && !terminal ? new Pipe() : undefined;
-		const world = this.createSys({
+		const sys = this.createSys({
 			argv: spec.argv,
 			env: spec.env,
 			cwd: spec.cwd,
@@ -293,11 +293,11 @@ export class ContainerInstance {
 			terminal,
 			user: spec.user
 		});
-		const { program, argv } = this.find(world, this.spec.image.anyTool);
+		const { program, argv } = this.find(sys, this.spec.image.anyTool);
 		const group = new ProcGroup();
 		if (terminal) terminal.foreground = group;
-		const ended = world.machine.started?.(spec.argv, spec.cwd);
-		const proc = this.scope.spawn(limited(this.run(program, derive(world, { argv })), world), {
+		const ended = sys.machine.started?.(spec.argv, spec.cwd);
+		const proc = this.scope.spawn(limited(this.run(program, derive(sys, { argv })), sys), {
 			name: spec.argv[0] ?? '',
 			group,
 			budget: this.newBudget()
@@ -544,7 +544,7 @@ export class ContainerInstance {
 		const program = (name: string): Runnable | undefined => {
 			const own = programOf(this.spec.image, name);
 			const common = own || name === '' ? undefined : this.commonProgram(name);
-			return own ?? (common && { handles: [], main: (world) => common.run(world) });
+			return own ?? (common && { handles: [], main: (sys) => common.run(sys) });
 		};
 		const { refusedCode } = this.spec;
 		return findExecutable(
@@ -622,7 +622,7 @@ export class ContainerInstance {
 	*run(program: Runnable, sys: Sys): Process<number> {
 		const proc = yield* self();
 		if (proc === this.main) this.handles = program.handles;
-		const world: ContainerSys = derive(sys, {
+		const containerSys: ContainerSys = derive(sys, {
 			hostname: this.spec.hostname,
 			memory: this.memory,
 			published: this.spec.published,
@@ -638,7 +638,7 @@ export class ContainerInstance {
 		});
 		this.running.set(proc, program);
 		try {
-			return yield* program.main(world);
+			return yield* program.main(containerSys);
 		} finally {
 			this.running.delete(proc);
 		}

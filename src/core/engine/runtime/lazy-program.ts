@@ -6,12 +6,12 @@ import type { ContainerProgram, ContainerSys } from './program.ts';
 export function lazyProgram<Part extends object>(
 	head: Omit<ContainerProgram, 'main'>,
 	module: LazyModule<Part>,
-	main: (module: Part, world: ContainerSys) => Process<number>
+	main: (module: Part, sys: ContainerSys) => Process<number>
 ): ContainerProgram {
 	return {
 		...head,
-		*main(world) {
-			return yield* main(yield* module.load(), world);
+		*main(sys) {
+			return yield* main(yield* module.load(), sys);
 		}
 	};
 }

@@ -4,16 +4,16 @@ import { ListenError, type ContainerSys } from './program.ts';
 
 /** Listens on all given ports. If a bind fails, prints the error and returns false. */
 export function* listen(
-	world: ContainerSys,
+	sys: ContainerSys,
 	ports: readonly number[],
 	handler: (connection: Connection) => Process<number>
 ): Process<boolean> {
 	for (const port of ports) {
 		try {
-			world.listen(port, handler);
+			sys.listen(port, handler);
 		} catch (error) {
 			if (!(error instanceof ListenError)) throw error;
-			yield* world.stderr.write(`listen tcp 0.0.0.0:${port}: bind: ${error.text.toLowerCase()}\n`);
+			yield* sys.stderr.write(`listen tcp 0.0.0.0:${port}: bind: ${error.text.toLowerCase()}\n`);
 			return false;
 		}
 	}

@@ -58,5 +58,5 @@ export interface ContainerProgram {
 	/** Command lines of child processes to show in `ps` and `docker top`. */
 	readonly children?: readonly string[];
 	/** Runs the program and returns its exit code. May throw Signal. */
-	main(world: ContainerSys): Process<number>;
+	main(sys: ContainerSys): Process<number>;
 }

@@ -4,21 +4,21 @@ import type { ContainerSys } from './program.ts';
 import { listen } from './listen.ts';
 
 /** Serves a one-line HTTP response in place of a program that we can't simulate. */
-export function* serveStandIn(world: ContainerSys, what: string, ports: readonly number[]): Process<number> {
-	const { sim } = world.machine;
-	const isOpen = yield* listen(world, ports, (connection) =>
+export function* serveStandIn(sys: ContainerSys, what: string, ports: readonly number[]): Process<number> {
+	const { sim } = sys.machine;
+	const isOpen = yield* listen(sys, ports, (connection) =>
 		serveHttp(connection, () => ({
 			status: 200,
 			headers: [
 				['Date', httpDate(sim.wallMs)],
 				['Content-Type', 'text/plain; charset=utf-8']
 			],
-			body: `Swarmlab is standing in for ${what} in container ${world.hostname}.\n`
+			body: `Swarmlab is standing in for ${what} in container ${sys.hostname}.\n`
 		}))
 	);
 	if (!isOpen) return 1;
 	const where = ports.length === 0 ? 'No ports are published.' : `Listening on port ${ports.join(', ')}.`;
-	yield* world.stdout.write(`Swarmlab is standing in for ${what}, which it can't run. ${where}\n`);
-	yield* world.signal();
+	yield* sys.stdout.write(`Swarmlab is standing in for ${what}, which it can't run. ${where}\n`);
+	yield* sys.signal();
 	return 0;
 }

@@ -99,15 +99,15 @@ export function withCapabilityChecks(image: ImageSource): ImageSource {
 	if (!program) return image;
 	const checked: ContainerProgram = {
 		...program,
-		*main(world) {
-			const word = baseName(world.argv[1] ?? '');
+		*main(sys) {
+			const word = baseName(sys.argv[1] ?? '');
 			const startsServer = word === server || /^-|\.conf$|^mysqld$/.test(word);
-			const applies = rule.file !== undefined || (startsServer && world.machine.files.user.uid === 0);
+			const applies = rule.file !== undefined || (startsServer && sys.machine.files.user.uid === 0);
 			const failure = applies
-				? (dataAccessError(rule, image, world) ?? missingCapabilityError(rule, image, world))
+				? (dataAccessError(rule, image, sys) ?? missingCapabilityError(rule, image, sys))
 				: undefined;
-			if (!failure) return yield* program.main(world);
-			yield* world.stderr.write(failure.message);
+			if (!failure) return yield* program.main(sys);
+			yield* sys.stderr.write(failure.message);
 			return failure.code;
 		}
 	};
@@ -127,14 +127,14 @@ function isForVersion({ since = '0', before }: CapabilityRule, content: string):
 function dataAccessError(
 	{ closed }: CapabilityRule,
 	{ config }: ImageSource,
-	world: ContainerSys
+	sys: ContainerSys
 ): StartupError | undefined {
-	const { files } = world.machine;
-	const directory = world.env.get('PGDATA') ?? config.volumes?.[0];
+	const { files } = sys.machine;
+	const directory = sys.env.get('PGDATA') ?? config.volumes?.[0];
 	if (closed === undefined || directory === undefined) return undefined;
-	if (world.lacks('CHOWN') && (!files.isDirectory(directory) || files.stat(directory).uid === 0))
+	if (sys.lacks('CHOWN') && (!files.isDirectory(directory) || files.stat(directory).uid === 0))
 		return new StartupError([`chown: changing ownership of '${directory}': Operation not permitted`]);
-	const isShutOut = world.lacks('DAC_OVERRIDE') && world.lacks('DAC_READ_SEARCH');
+	const isShutOut = sys.lacks('DAC_OVERRIDE') && sys.lacks('DAC_READ_SEARCH');
 	if (isShutOut && files.isDirectory(directory) && files.list(directory).length > 0)
 		return new StartupError([`find: '${directory}${closed}': Permission denied`]);
 	return undefined;
@@ -143,9 +143,9 @@ function dataAccessError(
 function missingCapabilityError(
 	{ needs = [], account, file }: CapabilityRule,
 	{ name }: ImageSource,
-	world: ContainerSys
+	sys: ContainerSys
 ): StartupError | undefined {
-	const missing = needs.filter((capability) => world.lacks(capability));
+	const missing = needs.filter((capability) => sys.lacks(capability));
 	if (missing.length === 0) return undefined;
 	if (file) return new StartupError([`exec ${file}: operation not permitted`], 255);
 	if (account) return new StartupError([`error: failed switching to "${account}": operation not permitted`]);

@@ -13,17 +13,17 @@ const DNS_ATTEMPTS = 10;
  * Waits until the program's dependencies are reachable.
  * @returns an error message if it gives up, or undefined on success
  */
-export function* waitForDependencies(service: MainProgram, world: ContainerSys): Process<string | undefined> {
+export function* waitForDependencies(service: MainProgram, sys: ContainerSys): Process<string | undefined> {
 	for (const wait of service.facts.waitsFor ?? []) {
-		const name = world.env.get(wait.env) ?? wait.default;
+		const name = sys.env.get(wait.env) ?? wait.default;
 		const [variable = '', value] = wait.unless?.split('=') ?? [];
-		const isNeeded = wait.unless === undefined || world.env.get(variable) !== value;
+		const isNeeded = wait.unless === undefined || sys.env.get(variable) !== value;
 		// Also skip addresses with a <placeholder>. The real program derives those from its own service name.
 		if (!isNeeded || !appliesToTag(wait, service) || name.includes('<')) continue;
 		const { host, port } = addressOf(name, wait);
 		const tries = wait.tries ?? (wait.for === 'dns' ? DNS_ATTEMPTS : Infinity);
-		for (let i = 0; !(yield* isReachable(wait, host, port, world)); i++) {
-			if (i === 0 && wait.for !== 'dns') yield* world.stdout.write(`Waiting for ${host}:${port}\n`);
+		for (let i = 0; !(yield* isReachable(wait, host, port, sys)); i++) {
+			if (i === 0 && wait.for !== 'dns') yield* sys.stdout.write(`Waiting for ${host}:${port}\n`);
 			if (i + 1 >= tries) return `${host} can't be reached.`;
 			yield* sleep((wait.everySeconds ?? 1) * 1000);
 		}
@@ -40,9 +40,9 @@ function addressOf(text: string, { for: kind }: Dependency): { host: string; por
 	return { host, port: Number(port ?? (kind === 'mysql' ? MYSQL_PORT : 80)) };
 }
 
-function* isReachable({ for: kind }: Dependency, host: string, port: number, world: ContainerSys): Process<boolean> {
-	if (kind === 'dns') return world.machine.net.resolve(host).length > 0;
-	return yield* canConnect(world, host, port, CONNECT_MS);
+function* isReachable({ for: kind }: Dependency, host: string, port: number, sys: ContainerSys): Process<boolean> {
+	if (kind === 'dns') return sys.machine.net.resolve(host).length > 0;
+	return yield* canConnect(sys, host, port, CONNECT_MS);
 }
 
 /** Returns true if a TCP connection to the host and port succeeds. */

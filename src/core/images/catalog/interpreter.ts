@@ -35,35 +35,35 @@ export function interpreter({ name, version, running }: MainProgram): ContainerP
 	return {
 		name,
 		handles: [],
-		*main(world) {
-			const words = world.argv.slice(1);
+		*main(sys) {
+			const words = sys.argv.slice(1);
 			if (/^(--?version|-[vV])$/.test(words[0] ?? '')) {
-				yield* world.stdout.write(`${name === 'node' ? 'v' : `${name.replace(/^python3?$/, 'Python')} `}${version}\n`);
+				yield* sys.stdout.write(`${name === 'node' ? 'v' : `${name.replace(/^python3?$/, 'Python')} `}${version}\n`);
 				return 0;
 			}
 			const inline = words.find((word) => /^-(c|e|p|r|E|-eval|-print)$/.test(word));
 			if (inline !== undefined) {
-				yield* world.stderr.write(`swarmlab does not simulate ${name} ${inline}\n`);
+				yield* sys.stderr.write(`swarmlab does not simulate ${name} ${inline}\n`);
 				return 1;
 			}
 			const isWeb = words[0] === '-m' && words[1] === 'http.server';
-			if (isWeb) return yield* serveStandIn(world, name, [Number(words[2] ?? 8000) || 8000]);
+			if (isWeb) return yield* serveStandIn(sys, name, [Number(words[2] ?? 8000) || 8000]);
 			const script = words.find((word) => !word.startsWith('-'));
-			if (script === undefined || !known) return yield* prompt(world, name, running.endsWith ?? 0);
-			const path = joinPath(world.cwd, script);
-			if (world.machine.files.exists(path)) {
-				world.machine.sim.notes.show(
+			if (script === undefined || !known) return yield* prompt(sys, name, running.endsWith ?? 0);
+			const path = joinPath(sys.cwd, script);
+			if (sys.machine.files.exists(path)) {
+				sys.machine.sim.notes.show(
 					`Swarmlab can't run \`${name} ${script}\`. A stand-in answers on the published ports instead.`
 				);
-				return yield* serveStandIn(world, `${name} ${script}`, world.published);
+				return yield* serveStandIn(sys, `${name} ${script}`, sys.published);
 			}
-			yield* world.stderr.write(`${known[0](path)}\n`);
+			yield* sys.stderr.write(`${known[0](path)}\n`);
 			return known[1];
 		}
 	};
 }
 
-function* prompt(world: ContainerSys, name: string, code: number): Process<number> {
-	if (world.terminal(0)) yield* world.stderr.write(`swarmlab does not simulate ${name}\n`);
+function* prompt(sys: ContainerSys, name: string, code: number): Process<number> {
+	if (sys.terminal(0)) yield* sys.stderr.write(`swarmlab does not simulate ${name}\n`);
 	return code;
 }

@@ -19,20 +19,20 @@ export function launcher(name: string, program: string): ContainerProgram {
 	return {
 		name,
 		handles: [],
-		*main(world) {
-			let argv = world.argv.slice(1);
+		*main(sys) {
+			let argv = sys.argv.slice(1);
 			if (INITS.includes(name)) {
 				const at = argv.indexOf('--');
 				argv = at >= 0 ? argv.slice(at + 1) : argv.filter((word, i) => !word.startsWith('-') || i > 0);
 			}
 			const first = argv[0] ?? '';
-			const isProgram = world.machine.program(first.slice(first.lastIndexOf('/') + 1)) !== undefined;
+			const isProgram = sys.machine.program(first.slice(first.lastIndexOf('/') + 1)) !== undefined;
 			// In the `docker` image, subcommands go to the docker CLI. Only options go to dockerd.
 			if (program === 'dockerd' && !isProgram && /^\w/.test(first))
-				return yield* world.exec(['docker', first.replace(/^docker-/, ''), ...argv.slice(1)]);
+				return yield* sys.exec(['docker', first.replace(/^docker-/, ''), ...argv.slice(1)]);
 			const isArgument =
 				first === '' || first.startsWith('-') || /\.ya?ml$/.test(first) || ACCEPT_SUBCOMMANDS.includes(program);
-			return yield* world.exec(!isProgram && isArgument ? [program, ...argv] : argv);
+			return yield* sys.exec(!isProgram && isArgument ? [program, ...argv] : argv);
 		}
 	};
 }

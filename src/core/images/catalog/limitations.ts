@@ -30,9 +30,9 @@ export function infoCommandOf({ name }: MainProgram, { argv }: ContainerSys): 'v
 /**
  * Warns the user that the image is only partly simulated, and lists the variables, options and files that are ignored.
  */
-export function noteLimitations(service: MainProgram, world: ContainerSys): void {
+export function noteLimitations(service: MainProgram, sys: ContainerSys): void {
 	const { facts, running } = service;
-	const { notes } = world.machine.sim;
+	const { notes } = sys.machine.sim;
 	if (WITH_DATABASE.test(facts.name))
 		notes.show(
 			`Swarmlab only simulates how ${facts.name} starts and stops. It doesn't use its database here, so a page that loads or a task that runs doesn't show that the connection works.`
@@ -41,7 +41,7 @@ export function noteLimitations(service: MainProgram, world: ContainerSys): void
 		notes.show(
 			`Swarmlab only simulates how ${facts.name} starts and stops. It answers every request with a placeholder.`
 		);
-	const unused = [...unusedVariables(service, world), ...unusedOptions(service, world), ...unusedFiles(service, world)];
+	const unused = [...unusedVariables(service, sys), ...unusedOptions(service, sys), ...unusedFiles(service, sys)];
 	if (unused.length > 0)
 		notes.show(
 			`Swarmlab doesn't simulate how ${facts.name} uses ${listOf(unused)}, so ${unused.length === 1 ? 'it has' : 'they have'} no effect here.`

@@ -20,9 +20,9 @@ const UNSIMULATED_TOOLS =
 const zsh: ContainerProgram = {
 	name: 'zsh',
 	handles: [],
-	*main(world) {
-		world.machine.sim.notes.show("Swarmlab doesn't have zsh, so you get bash instead.");
-		return yield* world.exec(['bash', ...world.argv.slice(1)]);
+	*main(sys) {
+		sys.machine.sim.notes.show("Swarmlab doesn't have zsh, so you get bash instead.");
+		return yield* sys.exec(['bash', ...sys.argv.slice(1)]);
 	}
 };
 

@@ -8,19 +8,19 @@ const CHECKS = /health|ping|ready|alive|status|metrics/;
 /** Returns a placeholder response for an application whose web pages aren't simulated. */
 export function placeholderResponse(
 	{ facts, version }: MainProgram,
-	world: ContainerSys,
+	sys: ContainerSys,
 	{ target }: HttpRequest
 ): HttpResponse {
 	const isSearch = facts.name.includes('elasticsearch');
 	const [type, body] = isSearch
-		? ['application/json', elasticsearchStatus(world, version)]
+		? ['application/json', elasticsearchStatus(sys, version)]
 		: CHECKS.test(target)
 			? ['text/plain', 'OK\n']
-			: ['text/html; charset=utf-8', page(facts.name, version, world.hostname)];
+			: ['text/html; charset=utf-8', page(facts.name, version, sys.hostname)];
 	return {
 		status: 200,
 		headers: [
-			['Date', httpDate(world.machine.sim.wallMs)],
+			['Date', httpDate(sys.machine.sim.wallMs)],
 			['Content-Type', type]
 		],
 		body
@@ -42,8 +42,8 @@ function page(name: string, version: string, container: string): string {
 `;
 }
 
-function elasticsearchStatus(world: ContainerSys, version: string): string {
-	const cluster = world.env.get('cluster.name') ?? 'docker-cluster';
-	const answer = { name: world.hostname, cluster_name: cluster, status: 'green', version: { number: version } };
+function elasticsearchStatus(sys: ContainerSys, version: string): string {
+	const cluster = sys.env.get('cluster.name') ?? 'docker-cluster';
+	const answer = { name: sys.hostname, cluster_name: cluster, status: 'green', version: { number: version } };
 	return `${JSON.stringify(answer)}\n`;
 }

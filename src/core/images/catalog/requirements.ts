@@ -5,19 +5,16 @@ import { appliesToTag, type MainProgram } from './server.ts';
 /**
  * Returns a message and an exit code for the first unmet startup requirement. The message isn't the real image's text.
  */
-export function unmetRequirement(
-	service: MainProgram,
-	world: ContainerSys
-): { text: string; exit: number } | undefined {
+export function unmetRequirement(service: MainProgram, sys: ContainerSys): { text: string; exit: number } | undefined {
 	for (const need of (service.facts.needs ?? []).filter((each) => appliesToTag(each, service))) {
-		const text = checkRequirement(need, world);
+		const text = checkRequirement(need, sys);
 		if (text !== undefined) return { text, exit: need.exit };
 	}
 	return undefined;
 }
 
-function checkRequirement(need: Requirement, world: ContainerSys): string | undefined {
-	const { env, machine } = world;
+function checkRequirement(need: Requirement, sys: ContainerSys): string | undefined {
+	const { env, machine } = sys;
 	const isSet = (name: string): boolean => (env.get(name) ?? '') !== '';
 	const names = need.oneOf ?? need.together ?? [];
 	for (const name of names.filter((each) => each.endsWith('_FILE') && isSet(each))) {
@@ -33,8 +30,8 @@ function checkRequirement(need: Requirement, world: ContainerSys): string | unde
 		return `Set these variables together: ${need.together.join(', ')}.`;
 	if (need.file !== undefined && !machine.files.exists(need.file))
 		return `${need.file} doesn't exist. Mount it into the container.`;
-	if (need.arg !== undefined && !world.argv.some((word) => word.startsWith(need.arg!)))
+	if (need.arg !== undefined && !sys.argv.some((word) => word.startsWith(need.arg!)))
 		return `The option ${need.arg} is missing.`;
-	if (need.privileged && !world.isPrivileged) return 'This container has to be privileged.';
+	if (need.privileged && !sys.isPrivileged) return 'This container has to be privileged.';
 	return undefined;
 }

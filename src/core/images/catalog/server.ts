@@ -57,32 +57,32 @@ export function genericServer(service: MainProgram): ContainerProgram {
 	return {
 		name: service.name,
 		handles: running.exitOnSigterm === 137 ? [] : ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGWINCH'],
-		*main(world) {
-			const first = world.memory.get(SERVER) as { isReady: boolean } | undefined;
-			const infoCommand = infoCommandOf(service, world);
-			if (first && infoCommand !== 'version' && infoCommand !== 'help') return probe(service, world, first.isReady);
-			if (infoCommand !== undefined) return yield* runInfoCommand(service, world, infoCommand);
-			if (isProbe(service, world)) return probe(service, world, false);
-			const problem = unmetRequirement(service, world);
+		*main(sys) {
+			const first = sys.memory.get(SERVER) as { isReady: boolean } | undefined;
+			const infoCommand = infoCommandOf(service, sys);
+			if (first && infoCommand !== 'version' && infoCommand !== 'help') return probe(service, sys, first.isReady);
+			if (infoCommand !== undefined) return yield* runInfoCommand(service, sys, infoCommand);
+			if (isProbe(service, sys)) return probe(service, sys, false);
+			const problem = unmetRequirement(service, sys);
 			if (problem) {
-				yield* world.stderr.write(genericStartupError(`${service.facts.name} can't start. ${problem.text}`).message);
+				yield* sys.stderr.write(genericStartupError(`${service.facts.name} can't start. ${problem.text}`).message);
 				return problem.exit;
 			}
-			if (running.endsByItself && !world.argv.includes('server')) {
-				yield* world.stdout.write(ONE_SHOT_OUTPUT[service.facts.name] ?? '');
+			if (running.endsByItself && !sys.argv.includes('server')) {
+				yield* sys.stdout.write(ONE_SHOT_OUTPUT[service.facts.name] ?? '');
 				return running.endsWith ?? 0;
 			}
-			noteLimitations(service, world);
+			noteLimitations(service, sys);
 			const state = { isReady: false };
-			world.memory.set(SERVER, state);
+			sys.memory.set(SERVER, state);
 			try {
-				return yield* run(service, world, state);
+				return yield* run(service, sys, state);
 			} catch (error) {
 				// The server was stopped by a signal during startup.
 				if (error instanceof Signal) return exitCode(service);
 				throw error;
 			} finally {
-				world.memory.delete(SERVER);
+				sys.memory.delete(SERVER);
 			}
 		}
 	};
@@ -98,55 +98,55 @@ function isProbe({ running }: MainProgram, { argv }: ContainerSys): boolean {
  * Returns 0 if the server is ready, and 1 otherwise. Warns that the command isn't simulated, unless it's the image's
  * built-in health check.
  */
-function probe({ running, facts }: MainProgram, world: ContainerSys, isReady: boolean): number {
-	const command = world.argv.slice(0, 2).join(' ');
+function probe({ running, facts }: MainProgram, sys: ContainerSys, isReady: boolean): number {
+	const command = sys.argv.slice(0, 2).join(' ');
 	if (!running.healthcheck?.test.includes(command))
-		world.machine.sim.notes.show(`Swarmlab doesn't simulate \`${command}\`. It succeeds whenever ${facts.name} is up.`);
+		sys.machine.sim.notes.show(`Swarmlab doesn't simulate \`${command}\`. It succeeds whenever ${facts.name} is up.`);
 	return isReady ? 0 : 1;
 }
 
-function* runInfoCommand({ name, version }: MainProgram, world: ContainerSys, infoCommand: string): Process<number> {
-	const command = [name, ...world.argv.slice(1)].join(' ');
+function* runInfoCommand({ name, version }: MainProgram, sys: ContainerSys, infoCommand: string): Process<number> {
+	const command = [name, ...sys.argv.slice(1)].join(' ');
 	if (infoCommand !== 'version') {
-		yield* world.stderr.write(`swarmlab does not simulate ${command}\n`);
+		yield* sys.stderr.write(`swarmlab does not simulate ${command}\n`);
 		return 1;
 	}
-	world.machine.sim.notes.show(
+	sys.machine.sim.notes.show(
 		`Swarmlab only prints the image's version for \`${command}\`, not the program's own text.`
 	);
-	yield* world.stdout.write(`${name} ${version}\n`);
+	yield* sys.stdout.write(`${name} ${version}\n`);
 	return 0;
 }
 
-function* run(service: MainProgram, world: ContainerSys, state: { isReady: boolean }): Process<number> {
+function* run(service: MainProgram, sys: ContainerSys, state: { isReady: boolean }): Process<number> {
 	const { running, facts } = service;
-	const problem = yield* waitForDependencies(service, world);
+	const problem = yield* waitForDependencies(service, sys);
 	if (problem !== undefined) {
-		yield* world.stderr.write(genericStartupError(`${facts.name} can't start. ${problem}`).message);
+		yield* sys.stderr.write(genericStartupError(`${facts.name} can't start. ${problem}`).message);
 		return 1;
 	}
 	yield* sleep((running.startsSeconds ?? 1) * 1000);
-	const ports = [...listenPorts(running, world), ...(CONFIGURED.includes(facts.name) ? world.published : [])];
-	const handler = running.speaks === 'http' ? httpHandler(service, world) : discardInput;
-	if (!(yield* listen(world, [...new Set(ports)], handler))) return 1;
+	const ports = [...listenPorts(running, sys), ...(CONFIGURED.includes(facts.name) ? sys.published : [])];
+	const handler = running.speaks === 'http' ? httpHandler(service, sys) : discardInput;
+	if (!(yield* listen(sys, [...new Set(ports)], handler))) return 1;
 	state.isReady = true;
-	yield* readyLine(service, world, ports);
+	yield* readyLine(service, sys, ports);
 	const stop = running.stopSignal ?? 'SIGTERM';
 	for (;;) {
-		const signal = yield* world.signal();
+		const signal = yield* sys.signal();
 		if (signal === stop || !['SIGHUP', 'SIGWINCH'].includes(signal)) return exitCode(service);
 	}
 }
 
 /** Returns the TCP ports to listen on. If the image defines the PORT variable, its value replaces the first port. */
-function listenPorts(running: RuntimeFacts, world: ContainerSys): number[] {
+function listenPorts(running: RuntimeFacts, sys: ContainerSys): number[] {
 	const ports = (running.ports ?? []).filter((port) => port.endsWith('/tcp')).map((port) => Number.parseInt(port));
-	const given = running.env?.['PORT'] === undefined ? undefined : Number(world.env.get('PORT'));
+	const given = running.env?.['PORT'] === undefined ? undefined : Number(sys.env.get('PORT'));
 	return given ? [given, ...ports.slice(1)] : ports;
 }
 
-function httpHandler(service: MainProgram, world: ContainerSys): (connection: Connection) => Process<number> {
-	return (connection) => serveHttp(connection, (request) => placeholderResponse(service, world, request));
+function httpHandler(service: MainProgram, sys: ContainerSys): (connection: Connection) => Process<number> {
+	return (connection) => serveHttp(connection, (request) => placeholderResponse(service, sys, request));
 }
 
 /** Discards incoming data until the client disconnects. ZooKeeper's `ruok` health check gets the reply `imok`. */
@@ -160,11 +160,11 @@ function* discardInput(connection: Connection): Process<number> {
 	}
 }
 
-function* readyLine({ name, running }: MainProgram, world: ContainerSys, ports: readonly number[]): Process<void> {
-	const at = new Date(world.machine.sim.wallMs).toISOString();
+function* readyLine({ name, running }: MainProgram, sys: ContainerSys, ports: readonly number[]): Process<void> {
+	const at = new Date(sys.machine.sim.wallMs).toISOString();
 	const port = running.mainPort ?? ports[0];
-	if (port === undefined) yield* world.stdout.write(`${at} ${name} is running\n`);
-	else yield* world.stdout.write(`${at} ${name} is listening on port ${[...new Set(ports)].join(', ')}\n`);
+	if (port === undefined) yield* sys.stdout.write(`${at} ${name} is running\n`);
+	else yield* sys.stdout.write(`${at} ${name} is listening on port ${[...new Set(ports)].join(', ')}\n`);
 }
 
 /** Returns the exit code after a stop signal. The default is 143 (128 + SIGTERM) for Java and 0 for other programs. */

@@ -27,21 +27,21 @@ export function standIn(reference: ImageReference, release: ImageRelease): Image
 	const program: ContainerProgram = {
 		name: PROGRAM,
 		handles: ['SIGTERM', 'SIGINT', 'SIGQUIT'],
-		*main(world) {
-			const [first = '', ...rest] = world.argv[0] === PROGRAM ? world.argv.slice(1) : [];
+		*main(sys) {
+			const [first = '', ...rest] = sys.argv[0] === PROGRAM ? sys.argv.slice(1) : [];
 			// Run standard commands such as `sh` and `sleep` normally, because almost every image has them.
-			if (first !== '' && world.machine.program(first.slice(first.lastIndexOf('/') + 1)))
-				return yield* world.exec([first, ...rest]);
+			if (first !== '' && sys.machine.program(first.slice(first.lastIndexOf('/') + 1)))
+				return yield* sys.exec([first, ...rest]);
 			const tool = TOOLS.exec(reference.path)?.[1];
 			// Run the tool if it's simulated, as in `docker run curlimages/curl http://web`.
-			if (tool !== undefined && world.machine.program(tool)) return yield* world.exec([tool, ...world.argv.slice(1)]);
-			const args = (world.argv[0] === PROGRAM ? world.argv.slice(1) : world.argv).join(' ');
+			if (tool !== undefined && sys.machine.program(tool)) return yield* sys.exec([tool, ...sys.argv.slice(1)]);
+			const args = (sys.argv[0] === PROGRAM ? sys.argv.slice(1) : sys.argv).join(' ');
 			if (tool !== undefined || INFO_ARGS.test(args)) {
 				const isWhole = /^[^-]\S* -/.test(args) && tool === undefined;
-				yield* world.stderr.write(`swarmlab does not simulate ${isWhole ? '' : `${tool ?? image} `}${args}\n`);
+				yield* sys.stderr.write(`swarmlab does not simulate ${isWhole ? '' : `${tool ?? image} `}${args}\n`);
 				return 1;
 			}
-			return yield* serveStandIn(world, image, world.published);
+			return yield* serveStandIn(sys, image, sys.published);
 		}
 	};
 	const { domain, path } = reference;

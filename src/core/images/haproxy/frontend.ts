@@ -38,7 +38,7 @@ export class Frontend {
 	private count = 0;
 
 	constructor(
-		private readonly world: ContainerSys,
+		private readonly sys: ContainerSys,
 		private readonly config: ProxyConfig,
 		private readonly backends: readonly Backend[],
 		private readonly requests: OpenRequests,
@@ -80,12 +80,12 @@ export class Frontend {
 	}
 
 	private *relayTcp(near: Connection, context: AclContext): Process {
-		const { world } = this;
+		const { sys } = this;
 		const { scope } = yield* self();
 		const backend = this.backendFor(context);
 		if (!backend) return 0;
 		yield* backend.withServer(context, undefined, function* (upstream) {
-			const far = yield* connectTo(world, upstream);
+			const far = yield* connectTo(sys, upstream);
 			return typeof far === 'string'
 				? far
 				: yield* relay(scope, near, far, { onRequest: () => {}, onResponse: () => {}, onNoResponse: () => {} });
@@ -94,7 +94,7 @@ export class Frontend {
 	}
 
 	private *respond(client: Client, request: HttpRequest, context: AclContext): Process<HttpResponse> {
-		const startedMs = this.world.machine.sim.wallMs;
+		const startedMs = this.sys.machine.sim.wallMs;
 		const headers = endToEndHeaders(request.headerLines.map(parseHeader)).map(([name, value]): Header => [
 			name.toLowerCase(),
 			value
@@ -121,7 +121,7 @@ export class Frontend {
 		if (early) return early;
 		const backend = this.backendFor(context);
 		if (!backend) {
-			recordRefusal(this.world.machine.sim, 'no proxy route');
+			recordRefusal(this.sys.machine.sim, 'no proxy route');
 			return { response: builtInPage(503), state: 'SC' };
 		}
 		const { section } = backend;
@@ -135,11 +135,9 @@ export class Frontend {
 			(server) => isUsable(server) && server.cookie && cookies.includes(`${section.cookie}=${server.cookie}`)
 		);
 		const upstreamRequest = { ...request, target: context.target, headers: context.headers };
-		const used = yield* backend.withServer(context, sticky, (upstream) =>
-			forward(this.world, upstream, upstreamRequest)
-		);
+		const used = yield* backend.withServer(context, sticky, (upstream) => forward(this.sys, upstream, upstreamRequest));
 		if (!used) {
-			recordRefusal(this.world.machine.sim, 'no server');
+			recordRefusal(this.sys.machine.sim, 'no server');
 			return { response: builtInPage(503), backend: section.name, state: 'SC' };
 		}
 		const { server, result } = used;
@@ -191,7 +189,7 @@ export class Frontend {
 		const { name, logsTo, options } = this.section;
 		const target = logsTo === 'global' ? this.config.globalLog : logsTo;
 		if (target === undefined || !options.includes('httplog')) return;
-		const ms = this.world.machine.sim.wallMs - startedMs;
+		const ms = this.sys.machine.sim.wallMs - startedMs;
 		const date = `${logDate(startedMs).replace(/ .*/, '')}.${String(startedMs % 1000).padStart(3, '0')}`;
 		const bytes = response.headers.reduce(
 			(sum, header) => sum + header.join(': ').length + 2,
@@ -202,6 +200,6 @@ export class Frontend {
 			`0/0/${state === '--' ? `0/${ms}` : '-1/-1'}/${ms} ${response.status} ${bytes} - - ${state}-- 1/1/0/0/0 0/0`,
 			`"${request.method} ${request.target} ${client.versionOf(request)}"\n`
 		];
-		yield* (/stderr|2/.test(target) ? this.world.stderr : this.world.stdout).write(line.join(' '));
+		yield* (/stderr|2/.test(target) ? this.sys.stderr : this.sys.stdout).write(line.join(' '));
 	}
 }

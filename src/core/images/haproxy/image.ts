@@ -12,16 +12,16 @@ const HAPROXY_PROGRAMS: Readonly<Record<string, ContainerProgram>> = {
 	'docker-entrypoint.sh': {
 		name: 'docker-entrypoint.sh',
 		handles: [],
-		*main(world) {
-			const argv = world.argv.slice(1);
+		*main(sys) {
+			const argv = sys.argv.slice(1);
 			if (argv[0]?.startsWith('-')) argv.unshift('haproxy');
-			return yield* world.exec(argv[0] === 'haproxy' ? ['haproxy', '-W', '-db', ...argv.slice(1)] : argv);
+			return yield* sys.exec(argv[0] === 'haproxy' ? ['haproxy', '-W', '-db', ...argv.slice(1)] : argv);
 		}
 	},
 	haproxy: lazyProgram(
 		{ name: 'haproxy', handles: ['SIGTERM', 'SIGINT', 'SIGUSR1', 'SIGUSR2', 'SIGHUP'] },
 		haproxyModule,
-		(code, world) => code.runHaproxy(world)
+		(code, sys) => code.runHaproxy(sys)
 	)
 };
 

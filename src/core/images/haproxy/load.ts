@@ -23,15 +23,15 @@ export interface LoadedConfig {
 /**
  * Reads the configuration files and resolves the servers' addresses. On failure, logs the errors and returns undefined.
  */
-export function* load(world: ContainerSys, paths: readonly string[]): Process<LoadedConfig | undefined> {
+export function* load(sys: ContainerSys, paths: readonly string[]): Process<LoadedConfig | undefined> {
 	const fail = function* (...lines: string[]): Process<undefined> {
-		for (const line of lines) yield* alert(world, 'ALERT', `config : ${line}`);
+		for (const line of lines) yield* alert(sys, 'ALERT', `config : ${line}`);
 		return undefined;
 	};
-	const config = new ProxyConfig(world.env);
+	const config = new ProxyConfig(sys.env);
 	for (const given of paths) {
 		try {
-			for (const [file, text] of readConfigFiles(world, given)) {
+			for (const [file, text] of readConfigFiles(sys, given)) {
 				config.read(text, file);
 				if (config.errors.length > 0)
 					return yield* fail(...config.errors, `Error(s) found in configuration file : ${file}`, FATAL);
@@ -43,21 +43,21 @@ export function* load(world: ContainerSys, paths: readonly string[]): Process<Lo
 	}
 	const certificates = new Map<string, Certificate>();
 	for (const [port, { file, place }] of config.sections.flatMap(({ tls }) => [...tls])) {
-		const certificate = loadCertificate(world, file);
+		const certificate = loadCertificate(sys, file);
 		if (typeof certificate === 'string')
 			return yield* fail(`parsing [${place}] : 'bind :${port}' : ${certificate}`, FATAL);
 		certificates.set(file, certificate);
 	}
 	const untimed = config.sections.filter(lacksTimeouts);
-	for (const section of untimed) yield* alert(world, 'WARNING', `config : ${timeoutsWarning(section)}`);
+	for (const section of untimed) yield* alert(sys, 'WARNING', `config : ${timeoutsWarning(section)}`);
 	const broken = config.brokenReferences();
 	if (broken.length > 0) return yield* fail(...broken, FATAL);
-	const backends = config.sections.map((section) => new Backend(world, section));
+	const backends = config.sections.map((section) => new Backend(sys, section));
 	const problems = [];
 	for (const backend of backends) problems.push(...(yield* backend.resolveInitialAddresses()));
-	for (const { level, text } of problems) yield* alert(world, level, `config : ${text}`);
+	for (const { level, text } of problems) yield* alert(sys, level, `config : ${text}`);
 	if (problems.some(({ level }) => level === 'ALERT')) return yield* fail('Failed to initialize server(s) addr.');
-	for (const what of config.unsupported) world.machine.sim.notes.ignored(`HAProxy's ${what}`);
+	for (const what of config.unsupported) sys.machine.sim.notes.ignored(`HAProxy's ${what}`);
 	return { config, backends, certificates, hasWarnings: untimed.length + problems.length > 0 };
 }
 

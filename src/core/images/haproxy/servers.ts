@@ -49,7 +49,7 @@ export class Backend {
 	private readonly roundRobin = new RoundRobin<ServerState>();
 
 	constructor(
-		private readonly world: ContainerSys,
+		private readonly sys: ContainerSys,
 		readonly section: ProxySection
 	) {
 		// A server starts as up, but is marked down if its first check fails.
@@ -69,7 +69,7 @@ export class Backend {
 		for (const server of this.servers) {
 			const { host, initAddr, place, name } = server;
 			const usesLibc = isIpAddress(host) || initAddr.includes('libc');
-			server.address = (usesLibc ? yield* resolveHost(this.world, host) : [])[0] ?? initAddr.find(isIpAddress);
+			server.address = (usesLibc ? yield* resolveHost(this.sys, host) : [])[0] ?? initAddr.find(isIpAddress);
 			if (server.address !== undefined || !usesLibc) continue;
 			const text = `[${place}] : 'server ${this.section.name}/${name}' : could not resolve address '${host}'`;
 			problems.push(
@@ -135,7 +135,7 @@ export class Backend {
 
 	/** Runs periodic health checks on a server, and marks it up or down. */
 	*runHealthChecks(server: ServerState, everyMs: number): Process {
-		const { sim } = this.world.machine;
+		const { sim } = this.sys.machine;
 		for (;;) {
 			yield* sleep(everyMs);
 			if (server.address === undefined || server.isDisabled) continue;
@@ -163,13 +163,13 @@ export class Backend {
 			answerMs: timeouts.check ?? limitMs
 		};
 		if (!options.includes('httpchk')) {
-			const connection = yield* connectTo(this.world, upstream);
+			const connection = yield* connectTo(this.sys, upstream);
 			if (typeof connection === 'string') return { isGood: false, why: PROBLEMS[connection] };
 			connection.close();
 			return { isGood: true, why: 'Layer4 check passed' };
 		}
 		const { method, path, headers, expected: [kind, wanted = ''] = [] } = httpCheck;
-		const answer = yield* forward(this.world, upstream, { method, target: path, headers, version: 'HTTP/1.0' });
+		const answer = yield* forward(this.sys, upstream, { method, target: path, headers, version: 'HTTP/1.0' });
 		if (typeof answer === 'string') return { isGood: false, why: PROBLEMS[answer] };
 		const { status, body } = answer;
 		if (kind === 'string' && !body.includes(wanted))
@@ -189,10 +189,10 @@ export class Backend {
 	 * snr_resolution_cb.
 	 */
 	*runResolver(host: string, resolversName: string, { nameServer, everyMs, holdMs }: Resolvers): Process {
-		const { sim } = this.world.machine;
+		const { sim } = this.sys.machine;
 		const servers = this.servers.filter((server) => server.host === host && server.resolvers === resolversName);
 		for (let knownAt = -Infinity; ; yield* sleep(everyMs)) {
-			const answer = yield* queryNameServer(this.world, nameServer.address, host);
+			const answer = yield* queryNameServer(this.sys, nameServer.address, host);
 			const addresses = answer === 'no answer' ? [] : answer;
 			if (addresses.length > 0) knownAt = sim.now;
 			else if (sim.now - knownAt < holdMs) continue;
@@ -222,11 +222,11 @@ export class Backend {
 		server.address = address;
 		if (address === undefined)
 			return old === undefined ? undefined : yield* this.report(server, `is going DOWN for maintenance (${whyNone}).`);
-		yield* alert(this.world, 'WARNING', `${name} changed its IP from ${old ?? '(none)'} to ${address} by ${source}.`);
+		yield* alert(this.sys, 'WARNING', `${name} changed its IP from ${old ?? '(none)'} to ${address} by ${source}.`);
 		if (old !== undefined) return;
 		Object.assign(server, { isUp: true, contrary: server.fall - 1 });
-		yield* alert(this.world, 'WARNING', `Server ${name} ('${server.host}') is UP/READY (resolves again).`);
-		yield* alert(this.world, 'WARNING', `Server ${name} administratively READY thanks to valid DNS answer.`);
+		yield* alert(this.sys, 'WARNING', `Server ${name} ('${server.host}') is UP/READY (resolves again).`);
+		yield* alert(this.sys, 'WARNING', `Server ${name} administratively READY thanks to valid DNS answer.`);
 	}
 
 	private *report(server: ServerState, change: string): Process<void> {
@@ -237,8 +237,8 @@ export class Backend {
 			? `${counts} online. 0 sessions requeued, 0 total in queue.`
 			: `${counts} left. ${server.open} sessions active, 0 requeued, 0 remaining in queue.`;
 		const { kind, name } = this.section;
-		yield* alert(this.world, 'WARNING', `Server ${name}/${server.name} ${change} ${tail}`);
+		yield* alert(this.sys, 'WARNING', `Server ${name}/${server.name} ${change} ${tail}`);
 		if (up.length === 0)
-			yield* alert(this.world, 'ALERT', `${kind === 'listen' ? 'proxy' : kind} '${name}' has no server available!`);
+			yield* alert(this.sys, 'ALERT', `${kind === 'listen' ? 'proxy' : kind} '${name}' has no server available!`);
 	}
 }

@@ -37,35 +37,34 @@ export function errorLogDate(ms: number): string {
  * Runs `httpd`, `httpd-foreground` or `apachectl`. The server serves static files, and logs requests to stdout and
  * errors to stderr.
  */
-export function* runHttpd(world: ContainerSys): Process<number> {
-	const version = world.env.get('HTTPD_VERSION') ?? '2.4.63';
-	const [program = '', ...args] = world.argv;
-	const { files, sim } = world.machine;
+export function* runHttpd(sys: ContainerSys): Process<number> {
+	const version = sys.env.get('HTTPD_VERSION') ?? '2.4.63';
+	const [program = '', ...args] = sys.argv;
+	const { files, sim } = sys.machine;
 	if (args.includes('-v')) {
-		yield* world.stdout.write(`Server version: Apache/${version} (Unix)\n`);
+		yield* sys.stdout.write(`Server version: Apache/${version} (Unix)\n`);
 		return 0;
 	}
 	const listing = args.find((arg) => /^(-[VMSlLh]|DUMP_\w+|-DDUMP_\w+|(full)?status)$/.test(arg));
 	if (listing) {
-		yield* world.stderr.write(`swarmlab does not simulate httpd ${listing}\n`);
+		yield* sys.stderr.write(`swarmlab does not simulate httpd ${listing}\n`);
 		return 1;
 	}
 	const isChanged = !files.exists(CONFIG) || files.isDirectory(CONFIG) || files.read(CONFIG) !== HTTPD_FILES[CONFIG];
 	if (isChanged || args.some((arg) => /^-[fcCd]$/.test(arg)))
 		sim.notes.show(`Swarmlab's httpd doesn't read or check your configuration. It always serves ${ROOT} on port 80.`);
 	if (args.includes('-t') || args.includes('configtest')) {
-		yield* world.stderr.write('Syntax OK\n');
+		yield* sys.stderr.write('Syntax OK\n');
 		return 0;
 	}
-	const running = world.memory.get(RUNNING) as ((signal: SignalName) => void) | undefined;
+	const running = sys.memory.get(RUNNING) as ((signal: SignalName) => void) | undefined;
 	const signal = args.map((arg) => SIGNALS.get(arg)).find(Boolean);
 	if (running && signal) running(signal);
-	else if (running) yield* world.stdout.write('httpd (pid 1) already running\n');
-	else if (signal === 'SIGTERM' || signal === 'SIGWINCH')
-		yield* world.stdout.write('httpd (no pid file) not running\n');
+	else if (running) yield* sys.stdout.write('httpd (pid 1) already running\n');
+	else if (signal === 'SIGTERM' || signal === 'SIGWINCH') yield* sys.stdout.write('httpd (no pid file) not running\n');
 	else
 		return yield* serve(
-			world,
+			sys,
 			version,
 			program.endsWith('foreground') || args.some((arg) => /FOREGROUND$|^-X$/.test(arg))
 		);
@@ -76,41 +75,41 @@ export function* runHttpd(world: ContainerSys): Process<number> {
  * Starts the web server.
  * @param isForeground if false, the command returns immediately, which stops the container if it's the main process
  */
-function* serve(world: ContainerSys, version: string, isForeground: boolean): Process {
-	const sim = world.machine.sim;
+function* serve(sys: ContainerSys, version: string, isForeground: boolean): Process {
+	const sim = sys.machine.sim;
 	const note = (id: string, text: string): Process<void> =>
-		world.stderr.write(`[${errorLogDate(sim.wallMs)}] [mpm_event:notice] [pid 1:tid 1] ${id}: ${text}\n`);
+		sys.stderr.write(`[${errorLogDate(sim.wallMs)}] [mpm_event:notice] [pid 1:tid 1] ${id}: ${text}\n`);
 	const resume = (): Process<void> =>
 		note('AH00489', `Apache/${version} (Unix) configured -- resuming normal operations`);
 	let close: () => void;
 	try {
-		close = world.listen(80, (connection) =>
+		close = sys.listen(80, (connection) =>
 			serveHttp(
 				connection,
-				(request) => respond(world, version, request),
-				(request, response) => world.stdout.write(accessLine(sim.wallMs, connection.remote, request, response))
+				(request) => respond(sys, version, request),
+				(request, response) => sys.stdout.write(accessLine(sim.wallMs, connection.remote, request, response))
 			)
 		);
 	} catch (error) {
 		if (!(error instanceof ListenError)) throw error;
-		yield* world.stderr.write(
+		yield* sys.stderr.write(
 			`(${error.errno})${error.text}: AH00072: make_sock: could not bind to address 0.0.0.0:80\nno listening sockets available, shutting down\n`
 		);
 		return 1;
 	}
-	if (!(yield* writePid(world))) return 1;
-	if (!(yield* startChildren(world))) return 0;
+	if (!(yield* writePid(sys))) return 1;
+	if (!(yield* startChildren(sys))) return 0;
 	const isRestart = (signal: SignalName): boolean => signal === 'SIGHUP' || signal === 'SIGUSR1';
 	const proc = yield* self();
-	world.memory.set(RUNNING, (signal: SignalName) => {
+	sys.memory.set(RUNNING, (signal: SignalName) => {
 		if (isForeground) proc.kill(signal);
 		if (isRestart(signal)) return;
 		close();
-		world.memory.delete(RUNNING);
+		sys.memory.delete(RUNNING);
 	});
 	yield* resume();
 	while (isForeground) {
-		const signal = yield* world.signal();
+		const signal = yield* sys.signal();
 		if (signal === 'SIGHUP') yield* note('AH00494', 'SIGHUP received.  Attempting to restart');
 		else if (signal === 'SIGUSR1') yield* note('AH00493', 'SIGUSR1 received.  Doing graceful restart');
 		else if (signal === 'SIGWINCH') yield* note('AH00492', 'caught SIGWINCH, shutting down gracefully');
@@ -126,14 +125,14 @@ function* serve(world: ContainerSys, version: string, isForeground: boolean): Pr
  * is missing, Apache exits.
  * @returns false if Apache must exit
  */
-export function* startChildren(world: ContainerSys): Process<boolean> {
-	const { files, sim } = world.machine;
+export function* startChildren(sys: ContainerSys): Process<boolean> {
+	const { files, sim } = sys.machine;
 	const alert = (part: string, pid: number, text: string): Process<void> =>
-		world.stderr.write(`[${errorLogDate(sim.wallMs)}] [${part}:alert] [pid ${pid}:tid ${pid}] ${text}\n`);
+		sys.stderr.write(`[${errorLogDate(sim.wallMs)}] [${part}:alert] [pid ${pid}:tid ${pid}] ${text}\n`);
 	if (files.user.uid !== 0) return true;
-	if (world.lacks('SETGID'))
+	if (sys.lacks('SETGID'))
 		yield* alert('unixd', 8, '(1)Operation not permitted: AH02156: setgid: unable to set group id to Group 33');
-	else if (world.lacks('SETUID')) {
+	else if (sys.lacks('SETUID')) {
 		yield* alert('unixd', 8, '(1)Operation not permitted: AH02162: setuid: unable to change to uid: 33');
 		yield* alert('core', 1, 'AH00050: Child 8 returned a Fatal error... Apache is exiting!');
 		return false;
@@ -158,9 +157,9 @@ function* writePid({ machine: { files, sim }, stderr }: ContainerSys): Process<b
 	}
 }
 
-function respond(world: ContainerSys, version: string, request: HttpRequest): HttpResponse {
+function respond(sys: ContainerSys, version: string, request: HttpRequest): HttpResponse {
 	const base: [string, string][] = [
-		['Date', httpDate(world.machine.sim.wallMs)],
+		['Date', httpDate(sys.machine.sim.wallMs)],
 		['Server', `Apache/${version} (Unix)`]
 	];
 	const failed = (status: number): HttpResponse => ({
@@ -169,7 +168,7 @@ function respond(world: ContainerSys, version: string, request: HttpRequest): Ht
 		body: `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>${status} ${reason(status)}</title>\n</head><body>\n<h1>${reason(status)}</h1>\n</body></html>\n`
 	});
 	if (request.method !== 'GET' && request.method !== 'HEAD') return failed(405);
-	const found = findPage(world.machine.files, ROOT, request.target);
+	const found = findPage(sys.machine.files, ROOT, request.target);
 	if (typeof found === 'number') return failed(found);
 	return {
 		status: 200,

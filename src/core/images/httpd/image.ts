@@ -11,7 +11,7 @@ const httpdModule = new LazyModule<typeof Code>('Apache httpd');
 const httpd = lazyProgram(
 	{ name: 'httpd-foreground', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH', 'SIGHUP', 'SIGUSR1'] },
 	httpdModule,
-	(code, world) => code.runHttpd(world)
+	(code, sys) => code.runHttpd(sys)
 );
 
 function httpdImages(): ImageSource[] {

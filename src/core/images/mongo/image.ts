@@ -17,16 +17,14 @@ function equip(image: ImageSource, service: MainProgram): ImageSource {
 	const version = versionNumber(service);
 	const major = Number.parseInt(version);
 	const shell = (isOld: boolean): ContainerProgram =>
-		lazyProgram({ name: 'mongosh', handles: [] }, mongoModule, (code, world) =>
-			code.runMongosh(world, version, { isOld })
-		);
+		lazyProgram({ name: 'mongosh', handles: [] }, mongoModule, (code, sys) => code.runMongosh(sys, version, { isOld }));
 	return withPrograms(image, {
 		...unsimulated(UNSIMULATED_TOOLS),
 		// `mongosh` was added in version 5, and the legacy `mongo` shell was removed in version 6.
 		...(major < 6 && { mongo: shell(true) }),
 		...(major >= 5 && { mongosh: shell(false) }),
-		[service.name]: lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, mongoModule, (code, world) =>
-			code.runServer(world, service, code.mongoServer)
+		[service.name]: lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, mongoModule, (code, sys) =>
+			code.runServer(sys, service, code.mongoServer)
 		)
 	});
 }

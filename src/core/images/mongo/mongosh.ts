@@ -22,13 +22,13 @@ const OPTIONS: OptionTable = {
  * @param version the image's MongoDB version
  * @param options.isOld true to imitate the legacy `mongo` shell instead of `mongosh`
  */
-export function* runMongosh(world: ContainerSys, version: string, { isOld = false } = {}): Process<number> {
-	const options = getopt(world.argv.slice(1), OPTIONS);
+export function* runMongosh(sys: ContainerSys, version: string, { isOld = false } = {}): Process<number> {
+	const options = getopt(sys.argv.slice(1), OPTIONS);
 	if (options.unknown !== undefined) {
 		const what = /^--(json|tls|ssl|shell|nodb|retryWrites|api\w*|aws\w*|build-info|help|deep-inspect)/.test(
 			options.unknown
 		);
-		yield* world.stderr.write(
+		yield* sys.stderr.write(
 			what
 				? `mongosh: swarmlab does not simulate ${options.unknown}\n`
 				: `MongoshUnimplementedError: [COMMON-10001] Error parsing command line: unrecognized option: ${options.unknown}\n`
@@ -36,17 +36,17 @@ export function* runMongosh(world: ContainerSys, version: string, { isOld = fals
 		return 1;
 	}
 	const { host, port, database, scripts, ...credentials } = addressOf(options);
-	const connection = yield* DatabaseConnection.open(world, host, port);
+	const connection = yield* DatabaseConnection.open(sys, host, port);
 	if (typeof connection === 'string') {
-		if (isOld) yield* world.stdout.write(`Error: couldn't connect to server ${host}:${port}\n`);
+		if (isOld) yield* sys.stdout.write(`Error: couldn't connect to server ${host}:${port}\n`);
 		else if (connection === 'unknown host')
-			yield* world.stderr.write(`MongoServerSelectionError: getaddrinfo ENOTFOUND ${host}\n`);
-		else yield* world.stderr.write(`MongoNetworkError: connect ECONNREFUSED ${host}:${port}\n`);
+			yield* sys.stderr.write(`MongoServerSelectionError: getaddrinfo ENOTFOUND ${host}\n`);
+		else yield* sys.stderr.write(`MongoNetworkError: connect ECONNREFUSED ${host}:${port}\n`);
 		return 1;
 	}
 	const login = yield* connection.request<Reply>({ ...credentials, database, command: 'login' } satisfies MongoRequest);
 	if (login?.error !== undefined) {
-		yield* world.stderr.write(`MongoServerError: ${login.error}\n`);
+		yield* sys.stderr.write(`MongoServerError: ${login.error}\n`);
 		return 1;
 	}
 	const shell = new MongoShell(connection, credentials, database, { version, isOld });
@@ -54,8 +54,7 @@ export function* runMongosh(world: ContainerSys, version: string, { isOld = fals
 		.filter(({ letter }) => letter === 'e' || letter === 'f')
 		.map(({ letter, value }) => ({ isFile: letter === 'f', value }));
 	const all = [...given, ...scripts.map((value) => ({ isFile: true, value }))];
-	const code =
-		all.length > 0 ? yield* runAll(world, shell, all) : yield* runRepl(world, shell, options.has('q'), isOld);
+	const code = all.length > 0 ? yield* runAll(sys, shell, all) : yield* runRepl(sys, shell, options.has('q'), isOld);
 	connection.close();
 	return code;
 }
@@ -94,20 +93,20 @@ function addressOf(options: Options): Target {
 }
 
 function* runAll(
-	world: ContainerSys,
+	sys: ContainerSys,
 	shell: MongoShell,
 	all: readonly { isFile: boolean; value: string }[]
 ): Process<number> {
 	for (const [i, { isFile, value }] of all.entries()) {
 		try {
-			const text = isFile ? world.machine.files.read(joinPath(world.cwd, value)) : value;
-			const printed = yield* shell.run(text, (line) => world.stdout.write(`${line}\n`));
+			const text = isFile ? sys.machine.files.read(joinPath(sys.cwd, value)) : value;
+			const printed = yield* shell.run(text, (line) => sys.stdout.write(`${line}\n`));
 			// Like mongosh, only print the result of the last `--eval`.
-			if (printed !== undefined && i === all.length - 1 && !isFile) yield* world.stdout.write(`${printed}\n`);
+			if (printed !== undefined && i === all.length - 1 && !isFile) yield* sys.stdout.write(`${printed}\n`);
 		} catch (error) {
 			if (error instanceof Quit) return error.code;
 			if (!(error instanceof ShellError || error instanceof FileError)) throw error;
-			yield* world.stderr.write(
+			yield* sys.stderr.write(
 				`${error instanceof FileError ? `Error: ENOENT: no such file or directory, open '${value}'` : error.message}\n`
 			);
 			return 1;
@@ -117,13 +116,13 @@ function* runAll(
 }
 
 /** Reads and runs commands from stdin, one line at a time. mongosh prints its prompt even without a terminal. */
-function* runRepl(world: ContainerSys, shell: MongoShell, isQuiet: boolean, isOld: boolean): Process<number> {
-	if (!isQuiet && world.terminal(0)) yield* world.stdout.write("Type 'exit' to leave.\n\n");
+function* runRepl(sys: ContainerSys, shell: MongoShell, isQuiet: boolean, isOld: boolean): Process<number> {
+	if (!isQuiet && sys.terminal(0)) yield* sys.stdout.write("Type 'exit' to leave.\n\n");
 	let rest = '';
 	let hitUnsimulated = false;
-	const input = lineBuffered(world.stdin);
+	const input = lineBuffered(sys.stdin);
 	for (;;) {
-		if (world.terminal(0) || !isOld) yield* world.stdout.write(isOld ? '> ' : `${shell.database}> `);
+		if (sys.terminal(0) || !isOld) yield* sys.stdout.write(isOld ? '> ' : `${shell.database}> `);
 		while (!rest.includes('\n')) {
 			const chunk = yield* input.read();
 			if (chunk === undefined) return hitUnsimulated ? 1 : 0;
@@ -134,13 +133,13 @@ function* runRepl(world: ContainerSys, shell: MongoShell, isQuiet: boolean, isOl
 		if (/^(exit|quit)(\(\))?;?$/.test(line)) return hitUnsimulated ? 1 : 0;
 		if (line === '') continue;
 		try {
-			const printed = yield* shell.run(line, (text) => world.stdout.write(`${text}\n`));
-			if (printed !== undefined) yield* world.stdout.write(`${printed}\n`);
+			const printed = yield* shell.run(line, (text) => sys.stdout.write(`${text}\n`));
+			if (printed !== undefined) yield* sys.stdout.write(`${printed}\n`);
 		} catch (error) {
 			if (error instanceof Quit) return error.code;
 			if (!(error instanceof ShellError)) throw error;
 			hitUnsimulated ||= error.isUnsimulated;
-			yield* world.stderr.write(`${error.message}\n`);
+			yield* sys.stderr.write(`${error.message}\n`);
 		}
 	}
 }

@@ -82,7 +82,7 @@ interface MongoSettings {
 }
 
 export function startMongo(
-	world: ContainerSys,
+	sys: ContainerSys,
 	{ files, directory, version, root }: MongoSettings
 ): OpenDatabase['handler'] {
 	const store = new Store<Cluster>(files, directory);
@@ -90,7 +90,7 @@ export function startMongo(
 		files.write(`${directory}/WiredTiger`, 'WiredTiger\n', 0o600);
 		store.write({ version: compatibleVersions(version).at(-1)!, databases: {}, ...(root && { root }) });
 	}
-	return jsonLineHandler(world, (request) => handleRequest(request as MongoRequest, store, world, version));
+	return jsonLineHandler(sys, (request) => handleRequest(request as MongoRequest, store, sys, version));
 }
 
 /** Returns the stored data's featureCompatibilityVersion, or undefined if there is no data yet. */

@@ -33,12 +33,12 @@ export const mongoServer: DatabaseServer = {
 };
 
 function* open(startup: Startup): Process<OpenDatabase> {
-	const { world, version } = startup;
-	const args = world.argv.slice(1).flatMap((word) => (word.startsWith('--') ? word.split('=') : [word]));
+	const { sys, version } = startup;
+	const args = sys.argv.slice(1).flatMap((word) => (word.startsWith('--') ? word.split('=') : [word]));
 	const option = (name: string): string | undefined => (args.includes(name) ? args[args.indexOf(name) + 1] : undefined);
 	const directory = option('--dbpath') ?? startup.directory;
 	// Read the secrets as the mongodb user, because the real entrypoint drops root first.
-	const settings = readSettings(world, filesAsUser(world.machine.files, 'mongodb'), ROOT);
+	const settings = readSettings(sys, filesAsUser(sys.machine.files, 'mongodb'), ROOT);
 	const [user, password] = ROOT.map((name) => settings.get(name));
 	if ((user === undefined) !== (password === undefined))
 		throw new StartupError([
@@ -47,31 +47,31 @@ function* open(startup: Startup): Process<OpenDatabase> {
 			'       both must be specified for a user to be created',
 			''
 		]);
-	const files = prepareDirectory(world, directory, 'mongodb');
+	const files = prepareDirectory(sys, directory, 'mongodb');
 	const isKnown = (word: string): boolean =>
 		KNOWN_OPTIONS.test(word) ||
 		(word === '--auth' && user !== undefined) ||
 		(word === '--bind_ip' && option(word) === '0.0.0.0');
 	noteIgnored(
-		world,
+		sys,
 		"MongoDB's option",
 		args.filter((word) => word.startsWith('-') && !isKnown(word))
 	);
-	if (!startup.isOfficial) noteIgnored(world, "MongoDB's variable", unknownVariables(world, /^MONGODB_/, /^$/));
+	if (!startup.isOfficial) noteIgnored(sys, "MongoDB's variable", unknownVariables(sys, /^MONGODB_/, /^$/));
 	if (!files.canAccess(directory, 'write'))
 		throw genericStartupError(`MongoDB can't write to ${directory}.`, CANNOT_START);
 	useMegabytes(startup, MEMORY_MB);
 	if (!(yield* tryLock(files, `${directory}/mongod.lock`))) throw inUse(startup, directory);
 	const found = dataVersion(files, directory);
-	if (found === undefined) noteInitScripts(world);
+	if (found === undefined) noteInitScripts(sys);
 	else if (!compatibleVersions(version).includes(found)) throw wrongVersion(startup, found);
 	yield* sleep(startup.startupMs);
 	const root = user === undefined || password === undefined ? undefined : { user, password };
 	const port = portOf(option('--port'), PORT);
-	const log = (entry: LogEntry): Process<void> => world.stdout.write(`${logLine(startup, entry)}\n`);
+	const log = (entry: LogEntry): Process<void> => sys.stdout.write(`${logLine(startup, entry)}\n`);
 	return {
 		ports: [port],
-		handler: startMongo(world, { files, directory, version, root }),
+		handler: startMongo(sys, { files, directory, version, root }),
 		ready: () => log(['I', 'NETWORK', 23016, 'listener', 'Waiting for connections', { port, ssl: 'off' }]),
 		stop: () => log(['I', 'CONTROL', 23138, 'SignalHandler', 'Shutting down', { exitCode: 0 }])
 	};
@@ -80,8 +80,8 @@ function* open(startup: Startup): Process<OpenDatabase> {
 type LogEntry = [severity: string, part: string, id: number, thread: string, message: string, more: object];
 
 /** Formats a log entry: as JSON from MongoDB 4.4, and as plain text in older versions. */
-function logLine({ world, version }: Startup, [severity, part, id, thread, message, more]: LogEntry): string {
-	const time = new Date(world.machine.sim.wallMs).toISOString().replace('Z', '+00:00');
+function logLine({ sys, version }: Startup, [severity, part, id, thread, message, more]: LogEntry): string {
+	const time = new Date(sys.machine.sim.wallMs).toISOString().replace('Z', '+00:00');
 	if (isOlder(version, '4.4'))
 		return `${time} ${severity}  ${part.padEnd(8)} [${thread}] ${message}: ${Object.values(more).join(' ')}`;
 	const rest = JSON.stringify({ ctx: thread, msg: message, attr: more }).slice(1);

@@ -29,36 +29,36 @@ export interface ClientInfo {
 }
 
 /** Prints MySQL's warning about passwords on the command line. MariaDB has no such warning. */
-export function* warnAboutPassword(world: ContainerSys, options: Options, { isMaria }: ClientInfo): Process<void> {
+export function* warnAboutPassword(sys: ContainerSys, options: Options, { isMaria }: ClientInfo): Process<void> {
 	if (!isMaria && options.value('p'))
-		yield* world.stderr.write(
-			`${world.argv[0]}: [Warning] Using a password on the command line interface can be insecure.\n`
+		yield* sys.stderr.write(
+			`${sys.argv[0]}: [Warning] Using a password on the command line interface can be insecure.\n`
 		);
 }
 
 /** Runs the `mysql` or `mariadb` command-line client. */
-export function* runClient(world: ContainerSys, facts: ClientInfo): Process<number> {
-	const options = getopt(world.argv.slice(1), OPTIONS);
-	const program = world.argv[0]!;
+export function* runClient(sys: ContainerSys, facts: ClientInfo): Process<number> {
+	const options = getopt(sys.argv.slice(1), OPTIONS);
+	const program = sys.argv[0]!;
 	if (options.has('V')) {
-		yield* world.stdout.write(`${program}  Ver ${facts.version} for Linux on x86_64\n`);
+		yield* sys.stdout.write(`${program}  Ver ${facts.version} for Linux on x86_64\n`);
 		return 0;
 	}
-	yield* warnAboutPassword(world, options, facts);
+	yield* warnAboutPassword(sys, options, facts);
 	if (options.unknown !== undefined) {
-		yield* world.stderr.write(
+		yield* sys.stderr.write(
 			facts.isMaria
 				? `${program}: unknown option '${options.unknown}'\n`
 				: `${program}: [ERROR] unknown option '${options.unknown}'.\n`
 		);
 		return 2;
 	}
-	const link = yield* MysqlConnection.open(world, options, options.value('D') ?? options.operands[0], facts.isMaria);
+	const link = yield* MysqlConnection.open(sys, options, options.value('D') ?? options.operands[0], facts.isMaria);
 	if (!(link instanceof MysqlConnection)) {
-		yield* world.stderr.write(`${formatError(link)}\n`);
+		yield* sys.stderr.write(`${formatError(link)}\n`);
 		return 1;
 	}
-	const code = yield* new Session(world, link, options, facts).run();
+	const code = yield* new Session(sys, link, options, facts).run();
 	link.close();
 	return code;
 }
@@ -67,30 +67,30 @@ class Session {
 	private readonly isInteractive: boolean;
 
 	constructor(
-		private readonly world: ContainerSys,
+		private readonly sys: ContainerSys,
 		private readonly link: MysqlConnection,
 		private readonly options: Options,
 		private readonly facts: ClientInfo
 	) {
-		this.isInteractive = !options.has('e') && world.terminal(0) !== undefined;
+		this.isInteractive = !options.has('e') && sys.terminal(0) !== undefined;
 	}
 
 	*run(): Process<number> {
-		const { world, options, facts } = this;
+		const { sys, options, facts } = this;
 		const given = options.value('e');
 		if (given !== undefined) return yield* this.lines(`${given}\n`, 1, () => nothing());
 		if (this.isInteractive) {
 			const name = facts.isMaria ? 'MariaDB' : 'MySQL';
-			yield* world.stdout.write(
+			yield* sys.stdout.write(
 				`Welcome to the ${name} monitor.  Commands end with ; or \\g.\nServer version: ${this.link.version}\n\nType 'exit' to leave.\n\n`
 			);
 		}
-		const input = lineBuffered(world.stdin);
+		const input = lineBuffered(sys.stdin);
 		return yield* this.lines('', 1, () => input.read());
 	}
 
 	private *lines(given: string, first: number, more: () => Process<string | undefined>): Process<number> {
-		const { world } = this;
+		const { sys } = this;
 		let pending = '';
 		let unread = given;
 		/** The line number on which the pending statement starts. */
@@ -98,13 +98,13 @@ class Session {
 		for (let number = first; ;) {
 			const end = unread.indexOf('\n');
 			if (end < 0) {
-				if (this.isInteractive) yield* world.stdout.write(this.prompt(pending));
+				if (this.isInteractive) yield* sys.stdout.write(this.prompt(pending));
 				const chunk = yield* more();
 				if (chunk !== undefined) {
 					unread += chunk;
 					continue;
 				}
-				if (this.isInteractive) yield* world.stdout.write('Bye\n');
+				if (this.isInteractive) yield* sys.stdout.write('Bye\n');
 				const last = (pending + unread).trim();
 				return last === '' ? 0 : yield* this.execute(last, startLine);
 			}
@@ -113,7 +113,7 @@ class Session {
 			if (pending === '') startLine = number;
 			number++;
 			if (pending === '' && /^\s*(exit|quit|\\q)\s*(?:;\s*)?$/i.test(line)) {
-				if (this.isInteractive) yield* world.stdout.write('Bye\n');
+				if (this.isInteractive) yield* sys.stdout.write('Bye\n');
 				return 0;
 			}
 			// USE needs no semicolon.
@@ -133,17 +133,17 @@ class Session {
 	}
 
 	private *execute(statement: string, line: number): Process<number> {
-		const { world, options, facts } = this;
+		const { sys, options, facts } = this;
 		const isVertical = statement.endsWith('\\G');
 		const place = this.isInteractive ? '' : ` at line ${line}`;
 		if (isVertical && !this.isInteractive && !facts.isMaria && Number.parseFloat(facts.version) >= NO_COMMANDS_SINCE) {
-			yield* world.stderr.write(`ERROR${place}: Unknown command '\\G'.\n`);
+			yield* sys.stderr.write(`ERROR${place}: Unknown command '\\G'.\n`);
 			return 1;
 		}
 		const query = statement.replace(/(;|\\G)$/, '');
 		const isOwn = this.isInteractive || facts.isMaria || Number.parseFloat(facts.version) < NO_COMMANDS_SINCE;
 		if (isOwn && CLIENT_COMMANDS.test(query)) {
-			yield* world.stderr.write(`swarmlab does not simulate ${query}\n`);
+			yield* sys.stderr.write(`swarmlab does not simulate ${query}\n`);
 			return 1;
 		}
 		const reply = yield* this.link.query(query);
@@ -156,11 +156,11 @@ class Session {
 				facts.isMaria && !this.isInteractive && !/^use\b/i.test(query)
 					? `--------------\n${query}\n--------------\n\n`
 					: '';
-			yield* world.stderr.write(`${repeated}${text}\n`);
+			yield* sys.stderr.write(`${repeated}${text}\n`);
 			return 1;
 		}
-		if (options.has('v')) yield* world.stdout.write(`--------------\n${query}\n--------------\n\n`);
-		if (reply.answer) yield* world.stdout.write(this.formatResult(reply.answer, isVertical || options.has('E')));
+		if (options.has('v')) yield* sys.stdout.write(`--------------\n${query}\n--------------\n\n`);
+		if (reply.answer) yield* sys.stdout.write(this.formatResult(reply.answer, isVertical || options.has('E')));
 		return 0;
 	}
 
@@ -170,7 +170,7 @@ class Session {
 	}
 
 	private formatResult(answer: QueryResult, isVertical: boolean): string {
-		const { options, world } = this;
+		const { options, sys } = this;
 		const { columns, rows = [], tag, use } = answer;
 		if (!columns) {
 			if (!this.isInteractive) return '';
@@ -186,7 +186,7 @@ class Session {
 		if (rows.length === 0) return footer;
 		if (isVertical) return formatVertical(answer) + footer;
 		const hasNames = !options.has('N');
-		if (options.has('t') || (world.terminal(1) && !options.has('B') && !options.has('s')))
+		if (options.has('t') || (sys.terminal(1) && !options.has('B') && !options.has('s')))
 			return formatTable(answer, hasNames) + footer;
 		const lines = rows.map((row) => row.map((cell) => (cell === null ? 'NULL' : escaped(cell))));
 		if (hasNames && !options.has('s')) lines.unshift(columns.map(({ name }) => escaped(name)));

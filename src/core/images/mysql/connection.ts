@@ -42,28 +42,26 @@ export class MysqlConnection {
 	}
 
 	static *open(
-		world: ContainerSys,
+		sys: ContainerSys,
 		options: Options,
 		database: string | undefined,
 		isMaria: boolean
 	): Process<MysqlConnection | ConnectError> {
-		const host = options.value('h') ?? (isMaria ? undefined : world.env.get('MYSQL_HOST')) ?? 'localhost';
+		const host = options.value('h') ?? (isMaria ? undefined : sys.env.get('MYSQL_HOST')) ?? 'localhost';
 		const defaultSocket = isMaria ? SOCKET : `/var${SOCKET}`;
-		const socket = options.value('S') ?? world.env.get('MYSQL_UNIX_PORT') ?? defaultSocket;
+		const socket = options.value('S') ?? sys.env.get('MYSQL_UNIX_PORT') ?? defaultSocket;
 		const isSocket = host === 'localhost' && options.value('Z')?.toLowerCase() !== 'tcp';
-		const port = isSocket
-			? socketPort(world, PORT)
-			: Number(options.value('P') ?? world.env.get('MYSQL_TCP_PORT') ?? PORT);
+		const port = isSocket ? socketPort(sys, PORT) : Number(options.value('P') ?? sys.env.get('MYSQL_TCP_PORT') ?? PORT);
 		noteIgnored(
-			world,
+			sys,
 			"the MySQL client's option",
-			world.argv.flatMap((word) => /^--defaults-(extra-)?file/.exec(word)?.[0] ?? [])
+			sys.argv.flatMap((word) => /^--defaults-(extra-)?file/.exec(word)?.[0] ?? [])
 		);
-		const password = yield* passwordOf(world, options);
+		const password = yield* passwordOf(sys, options);
 		const link =
 			isSocket && !socket.endsWith(SOCKET)
 				? 'refused'
-				: yield* DatabaseConnection.open(world, isSocket ? 'localhost' : host, port);
+				: yield* DatabaseConnection.open(sys, isSocket ? 'localhost' : host, port);
 		if (typeof link === 'string') {
 			const program = isMaria ? 'mariadbd' : 'mysqld';
 			const socketHint = `Check that ${program} is running and that the socket: '${socket}' exists!`;
@@ -102,8 +100,8 @@ export class MysqlConnection {
 			};
 		}
 		const login: MysqlRequest = {
-			user: options.value('u') ?? (isMaria ? undefined : world.env.get('USER')) ?? world.machine.user?.name ?? 'root',
-			from: isSocket || /^127\./.test(host) ? 'localhost' : sourceAddressFor(world, host),
+			user: options.value('u') ?? (isMaria ? undefined : sys.env.get('USER')) ?? sys.machine.user?.name ?? 'root',
+			from: isSocket || /^127\./.test(host) ? 'localhost' : sourceAddressFor(sys, host),
 			...(password === undefined ? {} : { password }),
 			...(database === undefined ? {} : { database })
 		};
@@ -139,16 +137,16 @@ export function sourceAddressFor({ machine: { net, hostname }, addresses }: Cont
 }
 
 /** Returns the password from -p or MYSQL_PWD. If -p has no value, prompts for the password. */
-function* passwordOf(world: ContainerSys, options: Options): Process<string | undefined> {
+function* passwordOf(sys: ContainerSys, options: Options): Process<string | undefined> {
 	const given = options.value('p');
-	if (given !== '') return given ?? world.env.get('MYSQL_PWD');
+	if (given !== '') return given ?? sys.env.get('MYSQL_PWD');
 	if (options.given.some(({ letter, hasEquals }) => letter === 'p' && hasEquals)) return '';
-	yield* world.stderr.write('Enter password: ');
-	const terminal = world.terminal(0);
+	yield* sys.stderr.write('Enter password: ');
+	const terminal = sys.terminal(0);
 	if (!terminal) return undefined;
 	const restore = terminal.setNoEcho();
-	const line = yield* world.stdin.read();
+	const line = yield* sys.stdin.read();
 	restore();
-	yield* world.stderr.write('\n');
+	yield* sys.stderr.write('\n');
 	return line?.replace(/\n.*/s, '');
 }

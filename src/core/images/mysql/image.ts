@@ -20,20 +20,14 @@ function equip(image: ImageSource, service: MainProgram): ImageSource {
 	const isMaria = (service.facts.like ?? service.facts.name) === 'mariadb';
 	const facts = { isMaria, version };
 	const hasOldNames = Number.parseInt(version) < NO_MYSQL_NAMES_SINCE;
-	const client = lazyProgram({ name: 'mysql', handles: [] }, mysqlModule, (code, world) =>
-		code.runClient(world, facts)
+	const client = lazyProgram({ name: 'mysql', handles: [] }, mysqlModule, (code, sys) => code.runClient(sys, facts));
+	const admin = lazyProgram({ name: 'mysqladmin', handles: [] }, mysqlModule, (code, sys) => code.runAdmin(sys, facts));
+	const show = lazyProgram({ name: 'mysqlshow', handles: [] }, mysqlModule, (code, sys) => code.runShow(sys, facts));
+	const health = lazyProgram({ name: 'healthcheck.sh', handles: [] }, mysqlModule, (code, sys) =>
+		code.runHealthcheck(sys)
 	);
-	const admin = lazyProgram({ name: 'mysqladmin', handles: [] }, mysqlModule, (code, world) =>
-		code.runAdmin(world, facts)
-	);
-	const show = lazyProgram({ name: 'mysqlshow', handles: [] }, mysqlModule, (code, world) =>
-		code.runShow(world, facts)
-	);
-	const health = lazyProgram({ name: 'healthcheck.sh', handles: [] }, mysqlModule, (code, world) =>
-		code.runHealthcheck(world)
-	);
-	const server = lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, mysqlModule, (code, world) =>
-		code.runServer(world, service, isMaria ? code.mariaServer : code.mysqlServer)
+	const server = lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, mysqlModule, (code, sys) =>
+		code.runServer(sys, service, isMaria ? code.mariaServer : code.mysqlServer)
 	);
 	return withPrograms(image, {
 		...((!isMaria || hasOldNames) && {

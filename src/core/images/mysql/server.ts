@@ -74,13 +74,13 @@ export interface InitialAccounts {
  * @returns the connection handler and the init scripts' log lines
  */
 export function startMysql(
-	world: ContainerSys,
+	sys: ContainerSys,
 	settings: MysqlSettings,
 	{ rootPassword, rootHost, database, user, password }: InitialAccounts
 ): { handler: OpenDatabase['handler']; log: string[] } {
 	const store = new Store<Cluster>(settings.files, settings.directory);
-	const answer = (request: MysqlRequest): Reply => handleRequest(request, store, world, settings);
-	const handler = jsonLineHandler(world, (request) => answer(request as MysqlRequest));
+	const answer = (request: MysqlRequest): Reply => handleRequest(request, store, sys, settings);
+	const handler = jsonLineHandler(sys, (request) => answer(request as MysqlRequest));
 	if (store.exists) return { handler, log: [] };
 	const accounts = [...new Set([LOCAL, rootHost])].map((host) => ({
 		user: 'root',
@@ -92,7 +92,7 @@ export function startMysql(
 	if (user !== undefined && password !== undefined) accounts.push({ user, host: '%', password, databases: own });
 	store.write({ accounts, databases: Object.fromEntries(own.map((name) => [name, {}])) });
 	let chosen = database;
-	const log = runInitScripts(world, 'mysql', (query) => {
+	const log = runInitScripts(sys, 'mysql', (query) => {
 		const reply = answer({
 			user: 'root',
 			password: rootPassword,
@@ -109,14 +109,14 @@ export function startMysql(
 function handleRequest(
 	request: MysqlRequest,
 	store: Store<Cluster>,
-	world: ContainerSys,
+	sys: ContainerSys,
 	settings: MysqlSettings
 ): Reply {
 	const cluster = store.read();
 	const { user, password, database, query, from } = request;
 	const account = accountFor(cluster.accounts, user, from);
 	if (!account || account.password !== (password ?? '')) {
-		recordRefusal(world.machine.sim, 'refused login');
+		recordRefusal(sys.machine.sim, 'refused login');
 		const text = `Access denied for user '${user}'@'${from}' (using password: ${password ? 'YES' : 'NO'})`;
 		return { error: { code: 1045, state: '28000', message: text } };
 	}
@@ -141,11 +141,11 @@ function handleRequest(
 		dialect: 'mysql',
 		databases: cluster.databases,
 		database,
-		nowMs: world.machine.sim.wallMs,
+		nowMs: sys.machine.sim.wallMs,
 		facts: {
 			version: `${settings.version}${settings.isMaria ? '-MariaDB-ubu2404' : ''}`,
 			'@@version': settings.version,
-			'@@hostname': world.hostname,
+			'@@hostname': sys.hostname,
 			database: database ?? null,
 			user: `${user}@${from}`,
 			current_user: grantee.replaceAll("'", '')

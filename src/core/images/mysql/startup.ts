@@ -52,9 +52,9 @@ export const mariaServer = serverOf(true);
 
 function serverOf(isMaria: boolean): DatabaseServer {
 	return {
-		versionLine: ({ world, version }) =>
+		versionLine: ({ sys, version }) =>
 			isMaria
-				? `${world.argv[0]}  Ver ${version}-MariaDB-ubu2404 for debian-linux-gnu on x86_64 (mariadb.org binary distribution)`
+				? `${sys.argv[0]}  Ver ${version}-MariaDB-ubu2404 for debian-linux-gnu on x86_64 (mariadb.org binary distribution)`
 				: `/usr/sbin/mysqld  Ver ${version} for Linux on x86_64 (MySQL Community Server - GPL)`,
 		open: (startup) => new MysqlStartup(startup, isMaria).open(),
 		alreadyRunningError: (startup) => new MysqlStartup(startup, isMaria).secondServerError()
@@ -75,11 +75,11 @@ class MysqlStartup {
 
 	*open(): Process<OpenDatabase> {
 		const { startup, isMaria } = this;
-		const { world, version } = startup;
-		const options = readServerOptions(world);
+		const { sys, version } = startup;
+		const options = readServerOptions(sys);
 		const setting = this.readSettings();
 		const directory = options.get('datadir') || startup.directory;
-		const files = prepareDirectory(world, directory, 'mysql');
+		const files = prepareDirectory(sys, directory, 'mysql');
 		this.noteIgnoredSettings(options);
 		const isNew = !files.exists(`${directory}/ibdata1`);
 		const accounts = isNew ? yield* this.initialAccounts(setting) : undefined;
@@ -91,13 +91,13 @@ class MysqlStartup {
 		if (!isNew) yield* this.upgrade(files, directory);
 		yield* sleep(isNew ? startup.startupMs : Math.min(startup.startupMs, RESTART_MS));
 		const first = accounts ?? { rootPassword: setting('ROOT_PASSWORD') ?? '', ...accountSettings(setting) };
-		const { handler, log } = startMysql(world, { files, directory, version, isMaria }, first);
+		const { handler, log } = startMysql(sys, { files, directory, version, isMaria }, first);
 		if (isNew) log.push(this.entrypointLine('Note', `${this.name} init process done. Ready for start up.`));
-		for (const line of log) yield* world.stdout.write(`${line}\n`);
-		const port = portOf(options.get('port') ?? world.env.get('MYSQL_TCP_PORT'), PORT);
-		world.memory.set(SOCKET_PORT, port);
+		for (const line of log) yield* sys.stdout.write(`${line}\n`);
+		const port = portOf(options.get('port') ?? sys.env.get('MYSQL_TCP_PORT'), PORT);
+		sys.memory.set(SOCKET_PORT, port);
 		const writeLog = (code: string, text: string): Process<void> =>
-			world.stderr.write(`${this.logLine(isMaria ? 'Note' : 'System', code, 'Server', text)}\n`);
+			sys.stderr.write(`${this.logLine(isMaria ? 'Note' : 'System', code, 'Server', text)}\n`);
 		const program = isMaria ? 'mariadbd' : '/usr/sbin/mysqld';
 		const ready = isMaria
 			? `\nVersion: '${version}-MariaDB-ubu2404'  socket: '/run/mysqld/mysqld.sock'  port: ${port}  mariadb.org binary distribution`
@@ -115,7 +115,7 @@ class MysqlStartup {
 	}
 
 	secondServerError(): StartupError {
-		if (this.startup.world.machine.files.user.uid !== 0) return this.abortError([this.lockedLine()]);
+		if (this.startup.sys.machine.files.user.uid !== 0) return this.abortError([this.lockedLine()]);
 		return this.isMaria
 			? this.abortError(['mariadbd: Please consult the MariaDB Documentation to find out how to run mariadbd as root!'])
 			: this.abortError([
@@ -128,23 +128,22 @@ class MysqlStartup {
 
 	/** Returns a function that looks up an environment setting by name, without its MYSQL_ or MARIADB_ prefix. */
 	private readSettings(): (name: string) => string | undefined {
-		const { world } = this.startup;
+		const { sys } = this.startup;
 		const prefixes = this.isMaria ? ['MARIADB_', 'MYSQL_'] : ['MYSQL_'];
 		const settings = readSettings(
-			world,
-			world.machine.files,
+			sys,
+			sys.machine.files,
 			prefixes.flatMap((prefix) => WITH_FILE_FORM.map((name) => prefix + name)),
 			{
 				line: this.isMaria ? 33 : 39,
 				both: (name) => this.entrypointLine('ERROR', `Both ${name} and ${name}_FILE are set (but are exclusive)`)
 			}
 		);
-		return (name) =>
-			prefixes.map((prefix) => settings.get(prefix + name) ?? world.env.get(prefix + name)).find(Boolean);
+		return (name) => prefixes.map((prefix) => settings.get(prefix + name) ?? sys.env.get(prefix + name)).find(Boolean);
 	}
 
 	private *initialAccounts(setting: (name: string) => string | undefined): Process<InitialAccounts> {
-		const { world, isOfficial } = this.startup;
+		const { sys, isOfficial } = this.startup;
 		const ways = ['ROOT_PASSWORD', 'ALLOW_EMPTY_PASSWORD', 'RANDOM_ROOT_PASSWORD'];
 		if (this.isMaria) ways.push('ALLOW_EMPTY_ROOT_PASSWORD', 'ROOT_PASSWORD_HASH', 'ROOT_PASSWORD_HASH_FILE');
 		const failure = (text: string): StartupError => new StartupError([this.entrypointLine('ERROR', text)]);
@@ -165,27 +164,26 @@ class MysqlStartup {
 			);
 		if (!this.isMaria && setting('USER') && !setting('PASSWORD')) {
 			const text = 'MYSQL_USER specified, but missing MYSQL_PASSWORD; MYSQL_USER will not be created';
-			yield* world.stderr.write(`${this.entrypointLine('Warn', text)}\n`);
+			yield* sys.stderr.write(`${this.entrypointLine('Warn', text)}\n`);
 		}
-		const generated = setting('RANDOM_ROOT_PASSWORD') && world.machine.rng.hex(32);
-		if (generated)
-			yield* world.stdout.write(`${this.entrypointLine('Note', `GENERATED ROOT PASSWORD: ${generated}`)}\n`);
+		const generated = setting('RANDOM_ROOT_PASSWORD') && sys.machine.rng.hex(32);
+		if (generated) yield* sys.stdout.write(`${this.entrypointLine('Note', `GENERATED ROOT PASSWORD: ${generated}`)}\n`);
 		return { rootPassword: generated ?? setting('ROOT_PASSWORD') ?? '', ...accountSettings(setting) };
 	}
 
 	private noteIgnoredSettings(options: ReadonlyMap<string, string>): void {
-		const { world, isOfficial } = this.startup;
+		const { sys, isOfficial } = this.startup;
 		const ignored = [...options].filter(
 			([name, value]) => !KNOWN_OPTIONS.test(name) && !(name === 'bind-address' && /^(0\.0\.0\.0|\*|::)$/.test(value))
 		);
 		noteIgnored(
-			world,
+			sys,
 			`${this.name}'s option`,
 			ignored.map(([name]) => name)
 		);
 		const own = isOfficial ? UNSIMULATED_VARIABLES : /^(MYSQL|MARIADB)_/;
-		noteIgnored(world, `${this.name}'s variable`, unknownVariables(world, own, KNOWN_VARIABLES));
-		noteReadOnly(world, this.name, ['/run/mysqld', '/tmp']);
+		noteIgnored(sys, `${this.name}'s variable`, unknownVariables(sys, own, KNOWN_VARIABLES));
+		noteReadOnly(sys, this.name, ['/run/mysqld', '/tmp']);
 	}
 
 	private rejectRemovedOptions(options: ReadonlyMap<string, string>): void {
@@ -229,7 +227,7 @@ class MysqlStartup {
 		const seconds = this.isMaria ? 30 : 100;
 		for (let second = 0; !(yield* tryLock(files, `${directory}/ibdata1`)); second++) {
 			if (second === seconds) throw this.abortError([]);
-			if (second === 0 || !this.isMaria) yield* this.startup.world.stderr.write(`${this.lockedLine(directory)}\n`);
+			if (second === 0 || !this.isMaria) yield* this.startup.sys.stderr.write(`${this.lockedLine(directory)}\n`);
 			yield* sleep(1000);
 		}
 	}
@@ -252,7 +250,7 @@ class MysqlStartup {
 		const [from, to] = [versionId(data.version), versionId(this.startup.version)];
 		if (this.isMaria || from >= to || to < 80000) return;
 		const line = this.logLine('System', '013381', 'Server', `Server upgrade from '${from}' to '${to}' completed.`);
-		yield* this.startup.world.stderr.write(`${line}\n`);
+		yield* this.startup.sys.stderr.write(`${line}\n`);
 	}
 
 	private versionConflictError(data: Release): StartupError | undefined {
@@ -318,7 +316,7 @@ class MysqlStartup {
 
 	/** Formats a server log line. The error code and subsystem only appear in MySQL 8 and later. */
 	private logLine(level: string, code: string, subsystem: string, text: string): string {
-		const time = new Date(this.startup.world.machine.sim.wallMs).toISOString();
+		const time = new Date(this.startup.sys.machine.sim.wallMs).toISOString();
 		if (this.isMaria) return `${time.slice(0, 10)} ${time.slice(11, 19).replace(/^0/, ' ')} 0 [${level}] ${text}`;
 		const head = `${time.replace('Z', '000Z')} 0`;
 		if (versionId(this.startup.version) >= 80000) return `${head} [${level}] [MY-${code}] [${subsystem}] ${text}`;
@@ -326,7 +324,7 @@ class MysqlStartup {
 	}
 
 	private entrypointLine(level: string, text: string): string {
-		const time = new Date(this.startup.world.machine.sim.wallMs).toISOString().slice(0, 19).replace('T', ' ');
+		const time = new Date(this.startup.sys.machine.sim.wallMs).toISOString().slice(0, 19).replace('T', ' ');
 		return `${time}+00:00 [${level}] [Entrypoint]: ${text}`;
 	}
 }

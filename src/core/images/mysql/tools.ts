@@ -24,22 +24,22 @@ const UNSIMULATED_COMMANDS =
  * Runs `mysqladmin` or `mariadb-admin`. Supports ping, create, drop, password and version. As in the real tool, ping
  * succeeds even if access is denied.
  */
-export function* runAdmin(world: ContainerSys, facts: ClientInfo): Process<number> {
-	const options = getopt(world.argv.slice(1), OPTIONS);
-	const program = world.argv[0]!;
+export function* runAdmin(sys: ContainerSys, facts: ClientInfo): Process<number> {
+	const options = getopt(sys.argv.slice(1), OPTIONS);
+	const program = sys.argv[0]!;
 	/** The real tool starts its error messages with a BEL character. */
 	const bell = `\x07${program}`;
 	const [command, ...names] = options.operands;
 	const fail = function* (text: string) {
-		yield* world.stderr.write(`${text}\n`);
+		yield* sys.stderr.write(`${text}\n`);
 		return 1;
 	};
-	yield* warnAboutPassword(world, options, facts);
+	yield* warnAboutPassword(sys, options, facts);
 	if (command === undefined) {
-		yield* world.stdout.write(`${program}: a command is missing, such as ping\n`);
+		yield* sys.stdout.write(`${program}: a command is missing, such as ping\n`);
 		return 1;
 	}
-	const connection = yield* MysqlConnection.open(world, options, undefined, facts.isMaria);
+	const connection = yield* MysqlConnection.open(sys, options, undefined, facts.isMaria);
 	if (!(connection instanceof MysqlConnection)) {
 		const isAlive = command === 'ping' && connection.code === ACCESS_DENIED;
 		const lines = [
@@ -47,21 +47,21 @@ export function* runAdmin(world: ContainerSys, facts: ClientInfo): Process<numbe
 			`error: '${connection.message}'`,
 			...connection.hints
 		];
-		if (!options.has('s')) yield* world.stderr.write(lines.map((line) => `${line}\n`).join(''));
+		if (!options.has('s')) yield* sys.stderr.write(lines.map((line) => `${line}\n`).join(''));
 		return isAlive ? 0 : 1;
 	}
 	if (command === 'ping') {
-		yield* world.stdout.write(`mysqld is alive\n`);
+		yield* sys.stdout.write(`mysqld is alive\n`);
 		return 0;
 	}
 	if (command === 'version') {
-		yield* world.stdout.write(`Server version\t\t${connection.version}\n`);
+		yield* sys.stdout.write(`Server version\t\t${connection.version}\n`);
 		return 0;
 	}
 	if (command === 'password') {
 		if (names[0] === undefined)
 			return yield* fail(`swarmlab does not simulate ${program} password without the new password`);
-		if (!facts.isMaria) yield* world.stderr.write(PLAIN_TEXT);
+		if (!facts.isMaria) yield* sys.stderr.write(PLAIN_TEXT);
 		// mariadb-admin first turns off the query log. Use FLUSH PRIVILEGES to test for that privilege, because the
 		// simulation treats both alike.
 		else if ((yield* connection.query('flush privileges'))?.error) return yield* fail(`${bell}: ${NO_SUPER}`);
@@ -72,7 +72,7 @@ export function* runAdmin(world: ContainerSys, facts: ClientInfo): Process<numbe
 		const reply = yield* connection.query(`${command} database \`${names[0] ?? ''}\``);
 		if (reply?.error)
 			return yield* fail(`${bell}: ${command.toUpperCase()} DATABASE failed; error: '${reply.error.message}'`);
-		if (command === 'drop') yield* world.stdout.write(`Database "${names[0]}" dropped\n`);
+		if (command === 'drop') yield* sys.stdout.write(`Database "${names[0]}" dropped\n`);
 		return 0;
 	}
 	return yield* fail(
@@ -83,28 +83,28 @@ export function* runAdmin(world: ContainerSys, facts: ClientInfo): Process<numbe
 }
 
 /** Runs `mysqlshow` or `mariadb-show`, which lists all databases or one database's tables. */
-export function* runShow(world: ContainerSys, facts: ClientInfo): Process<number> {
-	const options = getopt(world.argv.slice(1), OPTIONS);
+export function* runShow(sys: ContainerSys, facts: ClientInfo): Process<number> {
+	const options = getopt(sys.argv.slice(1), OPTIONS);
 	const [database, more] = options.operands;
-	yield* warnAboutPassword(world, options, facts);
+	yield* warnAboutPassword(sys, options, facts);
 	if (more !== undefined) {
-		yield* world.stderr.write(`swarmlab does not simulate ${world.argv[0]} with a table\n`);
+		yield* sys.stderr.write(`swarmlab does not simulate ${sys.argv[0]} with a table\n`);
 		return 1;
 	}
-	const connection = yield* MysqlConnection.open(world, options, database, facts.isMaria);
+	const connection = yield* MysqlConnection.open(sys, options, database, facts.isMaria);
 	const reply =
 		connection instanceof MysqlConnection
 			? yield* connection.query(database === undefined ? 'show databases' : 'show tables')
 			: { error: connection };
 	if (!reply?.answer) {
-		yield* world.stderr.write(`${world.argv[0]}: ${reply?.error?.message ?? 'Lost connection to server'}\n`);
+		yield* sys.stderr.write(`${sys.argv[0]}: ${reply?.error?.message ?? 'Lost connection to server'}\n`);
 		return 1;
 	}
 	const name = database === undefined ? 'Databases' : 'Tables';
 	const width = Math.max(name.length, ...reply.answer.rows!.map(([cell]) => cell!.length));
 	const space = width - name.length;
 	const title = ' '.repeat(Math.trunc(space / 2)) + name;
-	yield* world.stdout.write(
+	yield* sys.stdout.write(
 		(database === undefined ? '' : `Database: ${database}\n`) +
 			formatTable({ ...reply.answer, columns: [{ name: title, kind: 'text', isRequired: true }] })
 	);
@@ -112,6 +112,6 @@ export function* runShow(world: ContainerSys, facts: ClientInfo): Process<number
 }
 
 /** Runs MariaDB's healthcheck.sh. It ignores its arguments, and only checks that the server accepts connections. */
-export function* runHealthcheck(world: ContainerSys): Process<number> {
-	return (yield* canConnect(world, 'localhost', socketPort(world, PORT), CONNECT_MS)) ? 0 : 1;
+export function* runHealthcheck(sys: ContainerSys): Process<number> {
+	return (yield* canConnect(sys, 'localhost', socketPort(sys, PORT), CONNECT_MS)) ? 0 : 1;
 }

@@ -23,7 +23,7 @@ export function* logAccess(request: Request): Process<void> {
 	let logs = logCache.get(request.settings);
 	if (!logs) logCache.set(request.settings, (logs = logsOf(request)));
 	for (const { path, format, shown } of logs)
-		yield* writeLog(request.visit.world, path, `${expand(format, request, shown)}\n`);
+		yield* writeLog(request.visit.sys, path, `${expand(format, request, shown)}\n`);
 }
 
 function logsOf({ settings, config }: Request): AccessLog[] {

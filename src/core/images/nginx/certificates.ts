@@ -10,19 +10,19 @@ import { ConfigError } from './syntax.ts';
  * Loads a server block's TLS certificate, if one is configured. The error messages match nginx with OpenSSL 3.0.
  * @throws ConfigError
  */
-export function loadCertificate(world: ContainerSys, settings: Settings, directory: string): Certificate | undefined {
+export function loadCertificate(sys: ContainerSys, settings: Settings, directory: string): Certificate | undefined {
 	const [certificateName, keyName] = [settings.value('ssl_certificate'), settings.value('ssl_certificate_key')];
 	if (certificateName === undefined) return undefined;
 	if (keyName === undefined)
 		throw new ConfigError(`no "ssl_certificate_key" is defined for certificate "${certificateName}"`);
 	const [certificatePath, keyPath] = [absolutePath(directory, certificateName), absolutePath(directory, keyName)];
-	const certificate = readCertificate(readPem(world, 'certificate', certificatePath));
+	const certificate = readCertificate(readPem(sys, 'certificate', certificatePath));
 	if (!certificate) {
 		throw new ConfigError(
 			`cannot load certificate "${certificatePath}": PEM_read_bio_X509_AUX() failed (SSL: error:0480006C:PEM routines::no start line:Expecting: TRUSTED CERTIFICATE)`
 		);
 	}
-	const key = readPrivateKey(readPem(world, 'certificate key', keyPath));
+	const key = readPrivateKey(readPem(sys, 'certificate key', keyPath));
 	if (key === 'encrypted')
 		throw new ConfigError(`swarmlab does not simulate keys with a pass phrase, such as "${keyPath}"`);
 	if (!key) {
@@ -38,9 +38,9 @@ export function loadCertificate(world: ContainerSys, settings: Settings, directo
 	return certificate;
 }
 
-function readPem(world: ContainerSys, what: string, path: string): string {
+function readPem(sys: ContainerSys, what: string, path: string): string {
 	try {
-		return world.machine.files.read(path);
+		return sys.machine.files.read(path);
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
 		if (error.code === 'EISDIR') return '';

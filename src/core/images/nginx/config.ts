@@ -72,13 +72,13 @@ export class Config {
 	private asWorker: Files | undefined;
 
 	constructor(
-		private readonly world: ContainerSys,
+		private readonly sys: ContainerSys,
 		readonly version: string,
 		readonly file: string
 	) {
 		this.directory = absolutePath(file, '..');
-		this.reader = new ConfigReader(world.machine.files, this.directory, version);
-		this.upstreams = new Upstreams(world);
+		this.reader = new ConfigReader(sys.machine.files, this.directory, version);
+		this.upstreams = new Upstreams(sys);
 	}
 
 	/**
@@ -88,7 +88,7 @@ export class Config {
 	 */
 	*load(globals: string): Process<void> {
 		const directives = [...this.reader.commandLine(globals), ...this.reader.file(this.file, 'm')];
-		noteIgnored(this.world, "nginx's directive", checkDirectives(directives, this.world.machine.sim.notes));
+		noteIgnored(this.sys, "nginx's directive", checkDirectives(directives, this.sys.machine.sim.notes));
 		this.main = new Settings(directives);
 		const http = this.main.own('http')[0]?.block ?? [];
 		this.http = new Settings(http, new Settings(this.main.own('error_log')));
@@ -96,13 +96,13 @@ export class Config {
 		const servers = this.http.own('server').map((server) => this.addServer(server));
 		for (const upstream of this.http.own('upstream')) yield* this.upstreams.define(upstream);
 		for (const server of servers) yield* this.resolveUpstreams(server);
-		checkVariables(http, this.captureNames, this.world.machine.sim.notes);
+		checkVariables(http, this.captureNames, this.sys.machine.sim.notes);
 		if (this.main.own('events').length === 0) throw new ConfigError('no "events" section in configuration');
 	}
 
 	/** The file system as the worker processes see it. Workers drop root, so they can't read root-only files. */
 	get workerFiles(): Files {
-		const { files, user } = this.world.machine;
+		const { files, user } = this.sys.machine;
 		return (user?.uid ?? 0) === 0 && this.main.value('user') !== 'root'
 			? (this.asWorker ??= files.as(NGINX_USER))
 			: files;
@@ -123,7 +123,7 @@ export class Config {
 	private addMap({ args: [source = '', variable = ''], block = [] }: Directive): void {
 		const entries = block.flatMap((line) => {
 			const { name: key, args } = line;
-			if (key === 'hostnames') this.world.machine.sim.notes.ignored("hostnames in nginx's map");
+			if (key === 'hostnames') this.sys.machine.sim.notes.ignored("hostnames in nginx's map");
 			if (args.length === 0) return [];
 			const [, star, regex] = /^~(\*?)(.*)/s.exec(key) ?? [];
 			return [
@@ -145,7 +145,7 @@ export class Config {
 						: { text: text.toLowerCase() }
 				)
 			);
-		const certificate = loadCertificate(this.world, settings, this.directory);
+		const certificate = loadCertificate(this.sys, settings, this.directory);
 		const server: Server = {
 			...block,
 			source: directive,
@@ -160,7 +160,7 @@ export class Config {
 
 	private addListen(server: Server, listen: Directive): void {
 		const [address = '', ...options] = listen.args;
-		const { notes } = this.world.machine.sim;
+		const { notes } = this.sys.machine.sim;
 		// Skip IPv6-only listeners, because simulated containers only have IPv4.
 		if (address.startsWith('[') && !options.includes('ipv6only=off')) return;
 		if (address.startsWith('unix:') || options.includes('quic'))
@@ -169,7 +169,7 @@ export class Config {
 		const number = Number(digits);
 		if (number < 1 || number > 65535)
 			throw new ConfigError(`invalid port in "${address}" of the "listen" directive`, listen);
-		if (!/^([\d.]*|\*|localhost|\[::\])$/.test(host) && this.world.machine.net.resolve(host).length === 0)
+		if (!/^([\d.]*|\*|localhost|\[::\])$/.test(host) && this.sys.machine.net.resolve(host).length === 0)
 			throw new ConfigError(`host not found in "${address}" of the "listen" directive`, listen);
 		if (!['', '*', '0.0.0.0', '[::]'].includes(host))
 			notes.show(`Swarmlab's nginx listens on all addresses of its container, and not only on ${host}.`);

@@ -14,52 +14,52 @@ const ENVSUBST = '20-envsubst-on-templates.sh';
  * Runs the official image's /docker-entrypoint.sh. It expands templates, runs the scripts in /docker-entrypoint.d, and
  * then execs its arguments.
  */
-export function* runEntrypoint(world: ContainerSys): Process {
-	const argv = world.argv.slice(1);
+export function* runEntrypoint(sys: ContainerSys): Process {
+	const argv = sys.argv.slice(1);
 	if (argv[0] === 'nginx' || argv[0] === 'nginx-debug') {
-		const hooks = filesUnder(world.machine.files, HOOKS).filter((name) => name !== ENVSUBST);
+		const hooks = filesUnder(sys.machine.files, HOOKS).filter((name) => name !== ENVSUBST);
 		for (const name of [...hooks, ENVSUBST].sort((a, b) => parseInt(a) - parseInt(b) || (a < b ? -1 : 1))) {
-			const code = name === ENVSUBST ? yield* expandTemplates(world) : yield* runHook(world, `${HOOKS}/${name}`);
+			const code = name === ENVSUBST ? yield* expandTemplates(sys) : yield* runHook(sys, `${HOOKS}/${name}`);
 			if (code !== 0) return code;
 		}
-		yield* log(world, '/docker-entrypoint.sh: Configuration complete; ready for start up');
+		yield* log(sys, '/docker-entrypoint.sh: Configuration complete; ready for start up');
 	}
-	return yield* world.exec(argv);
+	return yield* sys.exec(argv);
 }
 
-function* log(world: ContainerSys, line: string): Process<void> {
-	if (!world.env.get('NGINX_ENTRYPOINT_QUIET_LOGS')) yield* world.stdout.write(`${line}\n`);
+function* log(sys: ContainerSys, line: string): Process<void> {
+	if (!sys.env.get('NGINX_ENTRYPOINT_QUIET_LOGS')) yield* sys.stdout.write(`${line}\n`);
 }
 
-function* runHook(world: ContainerSys, path: string): Process {
-	const { files, sim } = world.machine;
+function* runHook(sys: ContainerSys, path: string): Process {
+	const { files, sim } = sys.machine;
 	const isScript = /\.(env)?sh$/.test(path);
 	if (!isScript || (files.stat(path).mode & 0o111) === 0) {
-		yield* log(world, `/docker-entrypoint.sh: Ignoring ${path}${isScript ? ', not executable' : ''}`);
+		yield* log(sys, `/docker-entrypoint.sh: Ignoring ${path}${isScript ? ', not executable' : ''}`);
 		return 0;
 	}
 	if (path.endsWith('.envsh')) {
 		sim.notes.ignored(`sourcing ${path} when nginx starts`);
 		return 0;
 	}
-	yield* log(world, `/docker-entrypoint.sh: Launching ${path}`);
-	return yield* waitFor(world.spawn(singleQuoted(path), {}));
+	yield* log(sys, `/docker-entrypoint.sh: Launching ${path}`);
+	return yield* waitFor(sys.spawn(singleQuoted(path), {}));
 }
 
 /**
  * Substitutes environment variables into the configuration templates. Unset variables are left alone, so nginx
  * variables such as $host survive.
  */
-function* expandTemplates(world: ContainerSys): Process {
-	const { files } = world.machine;
-	const env = new Map(world.env);
+function* expandTemplates(sys: ContainerSys): Process {
+	const { files } = sys.machine;
+	const env = new Map(sys.env);
 	if (env.get('NGINX_ENTRYPOINT_LOCAL_RESOLVERS')) env.set('NGINX_LOCAL_RESOLVERS', DOCKER_DNS);
-	const from = absolutePath(world.cwd, env.get('NGINX_ENVSUBST_TEMPLATE_DIR') || '/etc/nginx/templates');
-	const to = absolutePath(world.cwd, env.get('NGINX_ENVSUBST_OUTPUT_DIR') || '/etc/nginx/conf.d');
+	const from = absolutePath(sys.cwd, env.get('NGINX_ENVSUBST_TEMPLATE_DIR') || '/etc/nginx/templates');
+	const to = absolutePath(sys.cwd, env.get('NGINX_ENVSUBST_OUTPUT_DIR') || '/etc/nginx/conf.d');
 	const suffix = env.get('NGINX_ENVSUBST_TEMPLATE_SUFFIX') || '.template';
 	const filter = regexIfValid(env.get('NGINX_ENVSUBST_FILTER') ?? '');
 	for (const name of filesUnder(files, from)) {
-		if (name.endsWith('.stream-template')) world.machine.sim.notes.ignored("nginx's directive stream");
+		if (name.endsWith('.stream-template')) sys.machine.sim.notes.ignored("nginx's directive stream");
 		if (!name.endsWith(suffix)) continue;
 		const output = `${to}/${name.slice(0, -suffix.length)}`;
 		try {
@@ -76,10 +76,10 @@ function* expandTemplates(world: ContainerSys): Process {
 			files.save(output, text);
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
-			yield* log(world, `${ENVSUBST}: ERROR: ${from} exists, but ${to} is not writable`);
+			yield* log(sys, `${ENVSUBST}: ERROR: ${from} exists, but ${to} is not writable`);
 			return 0;
 		}
-		yield* log(world, `${ENVSUBST}: Running envsubst on ${from}/${name} to ${output}`);
+		yield* log(sys, `${ENVSUBST}: Running envsubst on ${from}/${name} to ${output}`);
 	}
 	return 0;
 }

@@ -29,8 +29,8 @@ export function systemError(error: FileError): string {
 }
 
 /** Formats an error log line, such as '2025/06/16 09:00:00 [notice] 1#1: text'. */
-export function errorLine(world: ContainerSys, level: Level, pid: number, text: string): string {
-	const date = new Date(world.machine.sim.wallMs).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/');
+export function errorLine(sys: ContainerSys, level: Level, pid: number, text: string): string {
+	const date = new Date(sys.machine.sim.wallMs).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/');
 	return `${date} [${level}] ${pid}#${pid}: ${text}\n`;
 }
 
@@ -38,12 +38,12 @@ export function errorLine(world: ContainerSys, level: Level, pid: number, text: 
  * Appends a line to a log. In the real image, access.log and error.log are symlinks to stdout and stderr. Empty files
  * represent those symlinks here, so a mount can still hide them.
  */
-export function* writeLog(world: ContainerSys, path: string, line: string): Process<void> {
-	const { files } = world.machine;
+export function* writeLog(sys: ContainerSys, path: string, line: string): Process<void> {
+	const { files } = sys.machine;
 	const isLink = (path === ACCESS_LOG || path === ERROR_LOG) && files.exists(path) && files.read(path) === '';
 	if (isLink ? path === ACCESS_LOG : /^\/(dev\/stdout|proc\/\w+\/fd\/1)$/.test(path))
-		return yield* world.stdout.write(line);
-	if (isLink || /^(stderr|\/dev\/stderr|\/proc\/\w+\/fd\/2)$/.test(path)) return yield* world.stderr.write(line);
+		return yield* sys.stdout.write(line);
+	if (isLink || /^(stderr|\/dev\/stderr|\/proc\/\w+\/fd\/2)$/.test(path)) return yield* sys.stderr.write(line);
 	try {
 		files.requireSpace(path, line);
 		if (path !== '/dev/null') files.append(path, line);

@@ -11,12 +11,12 @@ const nginxModule = new LazyModule<typeof Code>('nginx');
 const nginx = lazyProgram(
 	{ name: 'nginx', handles: ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGUSR1', 'SIGWINCH'] },
 	nginxModule,
-	(code, world) => code.runNginx(world)
+	(code, sys) => code.runNginx(sys)
 );
 
 const NGINX_PROGRAMS: Readonly<Record<string, ContainerProgram>> = {
-	'docker-entrypoint.sh': lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, nginxModule, (code, world) =>
-		code.runEntrypoint(world)
+	'docker-entrypoint.sh': lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, nginxModule, (code, sys) =>
+		code.runEntrypoint(sys)
 	),
 	nginx,
 	'nginx-debug': nginx

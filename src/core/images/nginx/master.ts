@@ -40,7 +40,7 @@ export class Master {
 
 	/** @param load rereads the configuration for a reload, and throws ConfigError if it's invalid */
 	constructor(
-		private readonly world: ContainerSys,
+		private readonly sys: ContainerSys,
 		private readonly scope: Scope,
 		private config: Config,
 		private readonly load: () => Process<Config>
@@ -64,7 +64,7 @@ export class Master {
 	 */
 	signal(signal: SignalName, sender?: number): void {
 		if (!ACTIONS[signal] || this.ended.isSettled) return;
-		const work = withinLimits(this.handle(signal, sender), (text) => this.world.stderr.write(text));
+		const work = withinLimits(this.handle(signal, sender), (text) => this.sys.stderr.write(text));
 		this.scope.spawn(work, { name: 'nginx' });
 	}
 
@@ -79,7 +79,7 @@ export class Master {
 		if (signal === 'SIGQUIT' && !this.requests.isIdle) yield* this.requests.drain();
 		yield* this.log('notice', 'exit');
 		try {
-			this.world.machine.files.unlink(pidFileOf(this.config));
+			this.sys.machine.files.unlink(pidFileOf(this.config));
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
 			yield* this.log('alert', `unlink() "${pidFileOf(this.config)}" failed (${systemError(error)})`);
@@ -108,19 +108,19 @@ export class Master {
 
 	private *startWorkers(): Process<void> {
 		yield* this.log('notice', 'start worker processes');
-		const { world, config } = this;
+		const { sys, config } = this;
 		const worker = this.worker++;
 		yield* this.log('notice', `start worker process ${worker}`);
 		const { uid } = config.workerFiles.user;
-		const refused = ['setgid', 'setuid'].find((call) => world.lacks(call.toUpperCase()));
-		this.hasWorkers = refused === undefined || uid === world.machine.files.user.uid;
+		const refused = ['setgid', 'setuid'].find((call) => sys.lacks(call.toUpperCase()));
+		this.hasWorkers = refused === undefined || uid === sys.machine.files.user.uid;
 		if (this.hasWorkers) return;
-		yield* logError(world, config.main, 'emerg', worker, `${refused}(${uid}) failed (1: Operation not permitted)`);
+		yield* logError(sys, config.main, 'emerg', worker, `${refused}(${uid}) failed (1: Operation not permitted)`);
 		yield* this.log('alert', `worker process ${worker} exited with fatal code 2 and cannot be respawned`);
 	}
 
 	private log(level: Level, text: string): Process<void> {
-		return logError(this.world, this.config.main, level, 1, text);
+		return logError(this.sys, this.config.main, level, 1, text);
 	}
 
 	private *listen(config: Config): Process<void> {
@@ -129,7 +129,7 @@ export class Master {
 				try {
 					this.closers.set(
 						port,
-						this.world.listen(port, (connection) => this.serve(port, connection))
+						this.sys.listen(port, (connection) => this.serve(port, connection))
 					);
 				} catch (error) {
 					if (!(error instanceof ListenError)) throw error;
@@ -153,13 +153,13 @@ export class Master {
 
 	/** Serves one connection. A reload doesn't affect connections that are already open. */
 	private *serve(number: number, connection: Connection): Process {
-		const { config, world } = this;
+		const { config, sys } = this;
 		const port = config.ports.get(number);
 		if (!port) return 0;
 		// Without workers, nginx accepts connections but never responds.
 		while (!this.hasWorkers) if ((yield* connection.read()) === undefined) return 0;
 		const client = new Client(connection);
-		const visit = { world, client, port: number, number: ++this.connections };
+		const visit = { sys, client, port: number, number: ++this.connections };
 		if (port.isTls) {
 			const defaultCertificate =
 				(port.preferred ?? port.servers[0]!).certificate ??

@@ -18,28 +18,28 @@ const NOT_ROOT = 'the "user" directive makes sense only if the master process ru
 
 type Options = ReadonlyMap<string, string>;
 
-export function* runNginx(world: ContainerSys): Process {
-	const options = parseOptions(world.argv.slice(1));
+export function* runNginx(sys: ContainerSys): Process {
+	const options = parseOptions(sys.argv.slice(1));
 	if (typeof options === 'string') {
-		yield* world.stderr.write(`nginx: ${options}\n`);
+		yield* sys.stderr.write(`nginx: ${options}\n`);
 		return 1;
 	}
 	const has = (...letters: string[]): boolean => letters.some((letter) => options.has(letter));
 	if (has('v', 'V', 'h', '?')) {
-		yield* world.stderr.write(`nginx version: nginx/${versionOf(world)}\n${has('h', '?') ? USAGE : ''}`);
-		if (has('V')) world.machine.sim.notes.show("Swarmlab's nginx isn't compiled, so nginx -V has no options to show.");
+		yield* sys.stderr.write(`nginx version: nginx/${versionOf(sys)}\n${has('h', '?') ? USAGE : ''}`);
+		if (has('V')) sys.machine.sim.notes.show("Swarmlab's nginx isn't compiled, so nginx -V has no options to show.");
 		if (!has('t', 'T')) return 0;
 	}
-	for (const letter of ['p', 'e']) if (has(letter)) world.machine.sim.notes.ignored(`nginx's option -${letter}`);
+	for (const letter of ['p', 'e']) if (has(letter)) sys.machine.sim.notes.ignored(`nginx's option -${letter}`);
 	try {
-		const config = yield* load(world, options);
-		if (!has('q')) for (const warning of config.warnings) yield* logStartupProblem(world, 'warn', warning);
-		if (has('t', 'T')) return yield* test(world, config, options);
-		return has('s') ? yield* sendSignal(world, config, options.get('s')!) : yield* serve(world, config, options);
+		const config = yield* load(sys, options);
+		if (!has('q')) for (const warning of config.warnings) yield* logStartupProblem(sys, 'warn', warning);
+		if (has('t', 'T')) return yield* test(sys, config, options);
+		return has('s') ? yield* sendSignal(sys, config, options.get('s')!) : yield* serve(sys, config, options);
 	} catch (error) {
 		if (!(error instanceof ConfigError)) throw error;
-		yield* logStartupProblem(world, 'emerg', error.message);
-		if (has('t', 'T')) yield* world.stderr.write(`nginx: configuration file ${configFileOf(options)} test failed\n`);
+		yield* logStartupProblem(sys, 'emerg', error.message);
+		if (has('t', 'T')) yield* sys.stderr.write(`nginx: configuration file ${configFileOf(options)} test failed\n`);
 		return 1;
 	}
 }
@@ -55,59 +55,59 @@ function pidOf({ machine, memory }: ContainerSys): number {
  * Reports a startup problem to both the error log and stderr. As in the real image, it appears twice, because the error
  * log links to stderr.
  */
-function* logStartupProblem(world: ContainerSys, level: Level, text: string): Process<void> {
-	yield* writeLog(world, ERROR_LOG, errorLine(world, level, pidOf(world), text));
-	yield* world.stderr.write(`nginx: [${level}] ${text}\n`);
+function* logStartupProblem(sys: ContainerSys, level: Level, text: string): Process<void> {
+	yield* writeLog(sys, ERROR_LOG, errorLine(sys, level, pidOf(sys), text));
+	yield* sys.stderr.write(`nginx: [${level}] ${text}\n`);
 }
 
-function* load(world: ContainerSys, options: Options): Process<Config> {
-	const config = new Config(world, versionOf(world), configFileOf(options));
+function* load(sys: ContainerSys, options: Options): Process<Config> {
+	const config = new Config(sys, versionOf(sys), configFileOf(options));
 	yield* config.load(options.get('g') ?? '');
 	const [user] = config.main.own('user');
-	if (user && (world.machine.user?.uid ?? 0) !== 0) config.warnings.unshift(`${NOT_ROOT} in ${user.file}:${user.line}`);
+	if (user && (sys.machine.user?.uid ?? 0) !== 0) config.warnings.unshift(`${NOT_ROOT} in ${user.file}:${user.line}`);
 	return config;
 }
 
-function* test(world: ContainerSys, config: Config, options: Options): Process {
+function* test(sys: ContainerSys, config: Config, options: Options): Process {
 	const isQuiet = options.has('q');
-	if (!isQuiet) yield* world.stderr.write(`nginx: the configuration file ${config.file} syntax is ok\n`);
-	withFile('open', pidFileOf(config), (path) => world.machine.files.append(path, ''));
-	makeDirectories(world, config);
-	if (!isQuiet) yield* world.stderr.write(`nginx: configuration file ${config.file} test is successful\n`);
+	if (!isQuiet) yield* sys.stderr.write(`nginx: the configuration file ${config.file} syntax is ok\n`);
+	withFile('open', pidFileOf(config), (path) => sys.machine.files.append(path, ''));
+	makeDirectories(sys, config);
+	if (!isQuiet) yield* sys.stderr.write(`nginx: configuration file ${config.file} test is successful\n`);
 	if (!options.has('T')) return 0;
-	for (const [path, text] of config.reader.texts) yield* world.stdout.write(`# configuration file ${path}:\n${text}\n`);
+	for (const [path, text] of config.reader.texts) yield* sys.stdout.write(`# configuration file ${path}:\n${text}\n`);
 	return 0;
 }
 
-function* sendSignal(world: ContainerSys, config: Config, name: string): Process {
-	yield* writeLog(world, ERROR_LOG, errorLine(world, 'notice', pidOf(world), 'signal process started'));
-	const master = world.memory.get(MASTER) as Master | undefined;
+function* sendSignal(sys: ContainerSys, config: Config, name: string): Process {
+	yield* writeLog(sys, ERROR_LOG, errorLine(sys, 'notice', pidOf(sys), 'signal process started'));
+	const master = sys.memory.get(MASTER) as Master | undefined;
 	if (!master || master.ended.isSettled) {
 		const path = pidFileOf(config);
 		// The PID file can exist without a server, because `nginx -t` creates an empty one.
-		const exists = world.machine.files.exists(path);
+		const exists = sys.machine.files.exists(path);
 		yield* logStartupProblem(
-			world,
+			sys,
 			'error',
 			exists ? `invalid PID number "" in "${path}"` : `open() "${path}" failed (2: No such file or directory)`
 		);
 		return 1;
 	}
-	master.signal(SIGNALS.get(name)!, pidOf(world));
+	master.signal(SIGNALS.get(name)!, pidOf(sys));
 	return 0;
 }
 
-function* serve(world: ContainerSys, config: Config, options: Options): Process {
+function* serve(sys: ContainerSys, config: Config, options: Options): Process {
 	const { scope } = yield* self();
-	const master = new Master(world, scope, config, () => load(world, options));
-	makeDirectories(world, config);
+	const master = new Master(sys, scope, config, () => load(sys, options));
+	makeDirectories(sys, config);
 	try {
-		yield* master.start(() => withFile('open', pidFileOf(config), (path) => world.machine.files.write(path, '1\n')));
+		yield* master.start(() => withFile('open', pidFileOf(config), (path) => sys.machine.files.write(path, '1\n')));
 	} catch (error) {
 		master.closeAllBut([]);
 		throw error;
 	}
-	world.memory.set(MASTER, master);
+	sys.memory.set(MASTER, master);
 	// In daemon mode, the command exits and nginx runs in the background. If the command is PID 1, this stops the
 	// container.
 	if (config.main.isOn('daemon', true)) return 0;
@@ -125,15 +125,15 @@ function* serve(world: ContainerSys, config: Config, options: Options): Process 
  * Creates nginx's temporary directories. This fails on a read-only file system, for a non-root user, or without the
  * CHOWN capability.
  */
-function makeDirectories(world: ContainerSys, config: Config): void {
-	const { files } = world.machine;
+function makeDirectories(sys: ContainerSys, config: Config): void {
+	const { files } = sys.machine;
 	const { uid } = config.workerFiles.user;
 	if (config.main.own('http').length === 0) return;
 	for (const kind of TEMP_PATH_KINDS) {
 		const defaultPath = `/var/cache/nginx/${kind.replace('_body', '')}_temp`;
 		const path = absolutePath(PREFIX, config.http.value(`${kind}_temp_path`) ?? defaultPath);
 		if (!files.exists(path)) withFile('mkdir', path, () => files.mkdir(path, { mode: 0o700 }));
-		if (files.user.uid === 0 && world.lacks('CHOWN') && files.stat(path).uid !== uid)
+		if (files.user.uid === 0 && sys.lacks('CHOWN') && files.stat(path).uid !== uid)
 			throw new ConfigError(`chown("${path}", ${uid}) failed (1: Operation not permitted)`);
 	}
 }

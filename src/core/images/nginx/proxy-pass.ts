@@ -116,7 +116,7 @@ function* tryPeers(
 	request: Request
 ): Process<ClientResponse | Outcome> {
 	const { settings, visit } = request;
-	const { sim } = visit.world.machine;
+	const { sim } = visit.sys.machine;
 	const retried = settings.all('proxy_next_upstream')[0]?.args ?? ['error', 'timeout'];
 	const tries = Number(settings.value('proxy_next_upstream_tries')) || group.peers.length;
 	const canRepeat = !['POST', 'PATCH', 'LOCK'].includes(upstreamRequest.method) || retried.includes('non_idempotent');
@@ -165,17 +165,17 @@ function* tryPeer(
 	const { address, port } = peer;
 	const connectMs = settings.ms('proxy_connect_timeout', TIMEOUT_MS);
 	const answerMs = settings.ms('proxy_read_timeout', TIMEOUT_MS);
-	const startedMs = visit.world.machine.sim.now;
+	const startedMs = visit.sys.machine.sim.now;
 	peer.open++;
 	const response = yield* forward(
-		visit.world,
+		visit.sys,
 		{ address, port, isTls, connectMs, answerMs },
 		upstreamRequest,
 		visit.client
 	);
 	peer.open--;
 	const status = response === 'client gone' ? '-' : typeof response === 'string' ? statusOf(response) : response.status;
-	recordAttempt(request, `${address}:${port}`, status, visit.world.machine.sim.now - startedMs, isFirst);
+	recordAttempt(request, `${address}:${port}`, status, visit.sys.machine.sim.now - startedMs, isFirst);
 	return response;
 }
 
@@ -197,7 +197,7 @@ function recordAttempt(
 
 function failureText(failure: Failure, url: ProxyUrl, request: Request): string {
 	if (failure === 'garbage' && url.isTls) return NO_TLS;
-	if (!request.visit.world.machine.hasBusybox) return FAILURES[failure];
+	if (!request.visit.sys.machine.hasBusybox) return FAILURES[failure];
 	return MUSL.reduce((text: string, [glibc, musl]) => text.replace(glibc, musl), FAILURES[failure]);
 }
 

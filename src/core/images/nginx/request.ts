@@ -13,7 +13,7 @@ import { memoized } from '../../sim/memo.ts';
 
 /** A connection to one of nginx's ports. */
 export interface ConnectionContext {
-	world: ContainerSys;
+	sys: ContainerSys;
 	client: Client;
 	port: number;
 	/** The connection's serial number, shown in the error log. */
@@ -57,7 +57,7 @@ export class Request {
 		this.uri = uri ?? '';
 		this.args = args;
 		this.method = http.method;
-		this.startedMs = visit.world.machine.sim.now;
+		this.startedMs = visit.sys.machine.sim.now;
 		this.host = hostIn(http.headers.get('host') ?? '');
 		this.server = chooseServer(port, this.host, (pattern) => this.matches(pattern, this.host));
 		this.settings = this.server.settings;
@@ -103,7 +103,7 @@ export class Request {
 	 * @param upstream the upstream URL, if the request was proxied
 	 */
 	*log(level: Level, text: string, upstream?: string): Process<void> {
-		const { world, client, number } = this.visit;
+		const { sys, client, number } = this.visit;
 		const { method, target, headers } = this.http;
 		const details = [
 			`*${number} ${text}`,
@@ -114,13 +114,13 @@ export class Request {
 			...(headers.has('host') ? [`host: "${headers.get('host')}"`] : []),
 			...(headers.has('referer') ? [`referrer: "${headers.get('referer')}"`] : [])
 		];
-		yield* logError(world, this.settings, level, WORKER_PID, details.join(', '));
+		yield* logError(sys, this.settings, level, WORKER_PID, details.join(', '));
 	}
 }
 
 /** Writes a message to each configured error log, unless `level` is below that log's threshold. */
 export function* logError(
-	world: ContainerSys,
+	sys: ContainerSys,
 	settings: Settings,
 	level: Level,
 	pid: number,
@@ -129,7 +129,7 @@ export function* logError(
 	const logs = settings.all('error_log').map(({ args }) => args);
 	for (const [path = ERROR_LOG, min = 'error'] of logs.length > 0 ? logs : [[]]) {
 		if (LEVELS.indexOf(level) < LEVELS.indexOf(min as Level)) continue;
-		yield* writeLog(world, path === 'stderr' ? path : absolutePath(PREFIX, path), errorLine(world, level, pid, text));
+		yield* writeLog(sys, path === 'stderr' ? path : absolutePath(PREFIX, path), errorLine(sys, level, pid, text));
 	}
 }
 

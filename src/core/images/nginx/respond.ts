@@ -191,7 +191,7 @@ function* checkAccess(request: Request): Process<Outcome | undefined> {
 		const hash = lines.find((line) => line.startsWith(`${given.user}:`))?.split(':')[1];
 		if (
 			hash !== undefined &&
-			(hash === `{PLAIN}${given.password}` || verifyPassword(given.password, hash, visit.world.machine.sim.notes))
+			(hash === `{PLAIN}${given.password}` || verifyPassword(given.password, hash, visit.sys.machine.sim.notes))
 		)
 			return undefined;
 		yield* request.log(
@@ -254,7 +254,7 @@ function serverName({ settings, config }: Request): string {
 /** Adds the Server and Date headers, and the headers from `expires` and `add_header`. */
 function finish(request: Request, response: HttpResponse): HttpResponse {
 	const { settings, http } = request;
-	const { wallMs, notes } = request.visit.world.machine.sim;
+	const { wallMs, notes } = request.visit.sys.machine.sim;
 	const { status } = response;
 	request.response = response;
 	const headers: Header[] = [['Server', serverName(request)], ['Date', httpDate(wallMs)], ...response.headers];
@@ -271,7 +271,7 @@ function finish(request: Request, response: HttpResponse): HttpResponse {
 }
 
 function expiry({ settings, visit }: Request): Header[] {
-	const { wallMs, notes } = visit.world.machine.sim;
+	const { wallMs, notes } = visit.sys.machine.sim;
 	const value = settings.value('expires')!;
 	const ms = parseMs(value.replace(/^[-+]/, ''));
 	if (value === 'max')

@@ -98,7 +98,7 @@ export class Upstreams {
 	private readonly implicit = new Map<string, UpstreamGroup>();
 	private readonly dnsCache = new Map<string, { addresses: readonly string[]; untilMs: number }>();
 
-	constructor(private readonly world: ContainerSys) {}
+	constructor(private readonly sys: ContainerSys) {}
 
 	/**
 	 * Registers an `upstream` block and resolves its servers.
@@ -118,7 +118,7 @@ export class Upstreams {
 			);
 			if (invalid !== undefined) throw new ConfigError(`invalid parameter "${invalid}"`, server);
 			for (const option of options.filter((each) => /^(drain|max_conns|service|route)/.test(each)))
-				this.world.machine.sim.notes.ignored(`${option} in nginx's upstream`);
+				this.sys.machine.sim.notes.ignored(`${option} in nginx's upstream`);
 			if (!options.includes('resolve')) group.peers.push(...(yield* this.find(authority, 80, server)));
 			else if (group.settings.own('zone').length === 0)
 				throw new ConfigError(
@@ -166,7 +166,7 @@ export class Upstreams {
 		// Shuffle the addresses, because nginx's resolver starts at a random address each time.
 		return new UpstreamGroup(
 			url.host,
-			peersOf(addresses.length > 1 ? this.world.machine.rng.shuffle([...addresses]) : addresses, portOf(url))
+			peersOf(addresses.length > 1 ? this.sys.machine.rng.shuffle([...addresses]) : addresses, portOf(url))
 		);
 	}
 
@@ -180,7 +180,7 @@ export class Upstreams {
 		const { host, port = defaultPort } = splitAuthority(authority);
 		if (!isPort(port)) throw new ConfigError(`invalid port in upstream "${authority}"`, at);
 		if (host === '') throw new ConfigError(`no host in upstream "${authority}"`, at);
-		const addresses = yield* resolveHost(this.world, host);
+		const addresses = yield* resolveHost(this.sys, host);
 		if (addresses.length === 0)
 			throw new ConfigError(`host not found in upstream "${at.name === 'server' ? authority : host}"`, at);
 		return peersOf(addresses, port, at.args);
@@ -211,10 +211,10 @@ export class Upstreams {
 	private *resolve(host: string, settings: Settings, failureMs = 0): Process<readonly string[] | string> {
 		const args = settings.all('resolver')[0]?.args;
 		if (!args) return `no resolver defined to resolve ${host}`;
-		const { sim } = this.world.machine;
+		const { sim } = this.sys.machine;
 		let answer = this.dnsCache.get(host);
 		if (!answer || answer.untilMs <= sim.now) {
-			const addresses = yield* queryNameServer(this.world, splitAuthority(args[0]!).host, host);
+			const addresses = yield* queryNameServer(this.sys, splitAuthority(args[0]!).host, host);
 			if (addresses === 'no answer') {
 				yield* sleep(settings.ms('resolver_timeout', 30_000));
 				return `${host} could not be resolved (110: Operation timed out)`;

@@ -12,7 +12,7 @@ import { memoized } from '../../sim/memo.ts';
 
 const VARIABLE = /\$(?:([1-9])|\{(\w+)\}|(\w+))/g;
 
-const wallMs = ({ visit }: Request): number => visit.world.machine.sim.wallMs;
+const wallMs = ({ visit }: Request): number => visit.sys.machine.sim.wallMs;
 
 const VARIABLES: Readonly<Record<string, (request: Request) => string | number | undefined>> = {
 	args: ({ args }) => args,
@@ -23,7 +23,7 @@ const VARIABLES: Readonly<Record<string, (request: Request) => string | number |
 	document_root: ({ root }) => root,
 	document_uri: ({ uri }) => uri,
 	host: ({ host, server }) => host || server.names[0]!.text,
-	hostname: ({ visit }) => visit.world.hostname,
+	hostname: ({ visit }) => visit.sys.hostname,
 	https: ({ visit }) => (visit.client.tls ? 'on' : ''),
 	is_args: ({ args }) => (args === '' ? '' : '?'),
 	msec: (request) => (wallMs(request) / 1000).toFixed(3),
@@ -37,16 +37,16 @@ const VARIABLES: Readonly<Record<string, (request: Request) => string | number |
 	request: ({ http, visit }) => `${http.method} ${http.target} ${visit.client.versionOf(http)}`,
 	request_body: ({ http }) => http.body || undefined,
 	request_filename: (request) => request.fileOf(request.uri),
-	request_id: ({ visit, startedMs }) => sha256Hex(`${visit.world.hostname} ${visit.number} ${startedMs}`).slice(0, 32),
+	request_id: ({ visit, startedMs }) => sha256Hex(`${visit.sys.hostname} ${visit.number} ${startedMs}`).slice(0, 32),
 	request_method: ({ method }) => method,
-	request_time: ({ visit, startedMs }) => ((visit.world.machine.sim.now - startedMs) / 1000).toFixed(3),
+	request_time: ({ visit, startedMs }) => ((visit.sys.machine.sim.now - startedMs) / 1000).toFixed(3),
 	request_uri: ({ http }) => http.target,
 	scheme: ({ visit }) => (visit.client.tls ? 'https' : 'http'),
-	server_addr: ({ visit: { world, client } }) => {
+	server_addr: ({ visit: { sys, client } }) => {
 		const network = client.remote.replace(/(?<!\d)\d+$/, '');
 		return network === '127.0.0.'
 			? '127.0.0.1'
-			: (world.addresses().find((own) => own.startsWith(network)) ?? world.addresses().at(-1));
+			: (sys.addresses().find((own) => own.startsWith(network)) ?? sys.addresses().at(-1));
 	},
 	server_name: ({ server }) => server.names[0]!.text,
 	server_port: ({ visit }) => visit.port,

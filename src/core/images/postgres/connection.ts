@@ -69,13 +69,13 @@ export class PostgresConnection {
 	 * @returns the connection, or libpq's error message
 	 */
 	static *open(
-		world: ContainerSys,
+		sys: ContainerSys,
 		target: Target,
 		askPassword: () => Process<string | undefined>
 	): Process<PostgresConnection | string> {
 		const { host, port } = target;
-		const { net, hostname, hasBusybox } = world.machine;
-		const link = yield* DatabaseConnection.open(world, host ?? 'localhost', port);
+		const { net, hostname, hasBusybox } = sys.machine;
+		const link = yield* DatabaseConnection.open(sys, host ?? 'localhost', port);
 		const socket = `connection to server on socket "${SOCKETS}/.s.PGSQL.${port}" failed: `;
 		if (host === undefined && typeof link === 'string') return `${socket}No such file or directory${HINT_SOCKET}`;
 		if (link === 'unknown host') {

@@ -23,14 +23,12 @@ function equip(image: ImageSource, given: MainProgram): ImageSource {
 	const version = versionNumber(service);
 	return withPrograms(image, {
 		...unsimulated(UNSIMULATED_TOOLS),
-		psql: lazyProgram({ name: 'psql', handles: [] }, postgresModule, (code, world) => code.runPsql(world, version)),
-		pg_isready: lazyProgram({ name: 'pg_isready', handles: [] }, postgresModule, (code, world) =>
-			code.runIsReady(world)
-		),
-		createdb: lazyProgram({ name: 'createdb', handles: [] }, postgresModule, (code, world) => code.runCreatedb(world)),
-		dropdb: lazyProgram({ name: 'dropdb', handles: [] }, postgresModule, (code, world) => code.runDropdb(world)),
-		[service.name]: lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, postgresModule, (code, world) =>
-			code.runServer(world, service, code.postgresServer)
+		psql: lazyProgram({ name: 'psql', handles: [] }, postgresModule, (code, sys) => code.runPsql(sys, version)),
+		pg_isready: lazyProgram({ name: 'pg_isready', handles: [] }, postgresModule, (code, sys) => code.runIsReady(sys)),
+		createdb: lazyProgram({ name: 'createdb', handles: [] }, postgresModule, (code, sys) => code.runCreatedb(sys)),
+		dropdb: lazyProgram({ name: 'dropdb', handles: [] }, postgresModule, (code, sys) => code.runDropdb(sys)),
+		[service.name]: lazyProgram({ name: service.name, handles: SERVER_SIGNALS }, postgresModule, (code, sys) =>
+			code.runServer(sys, service, code.postgresServer)
 		)
 	});
 }

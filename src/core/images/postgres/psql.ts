@@ -33,9 +33,9 @@ const SCRIPT_STOPPED = 3;
  * Runs `psql`.
  * @param version the image's PostgreSQL version, such as '18.6'
  */
-export function* runPsql(world: ContainerSys, version: string): Process<number> {
-	const options = getopt(world.argv.slice(1), OPTIONS);
-	const printError = (text: string): Process<void> => world.stderr.write(`${text}\n`);
+export function* runPsql(sys: ContainerSys, version: string): Process<number> {
+	const options = getopt(sys.argv.slice(1), OPTIONS);
+	const printError = (text: string): Process<void> => sys.stderr.write(`${text}\n`);
 	if (options.unknown !== undefined) {
 		const isLong = options.unknown.startsWith('--');
 		yield* printError(
@@ -47,7 +47,7 @@ export function* runPsql(world: ContainerSys, version: string): Process<number> 
 		return FAILED;
 	}
 	if (options.has('V')) {
-		yield* world.stdout.write(`psql (PostgreSQL) ${version}\n`);
+		yield* sys.stdout.write(`psql (PostgreSQL) ${version}\n`);
 		return 0;
 	}
 	const unsimulated = options.given.find(({ letter }) => UNSIMULATED.test(letter))?.letter;
@@ -55,17 +55,17 @@ export function* runPsql(world: ContainerSys, version: string): Process<number> 
 		yield* printError(`psql: swarmlab does not simulate -${unsimulated}`);
 		return FAILED;
 	}
-	const target = targetOf(world, options, options.operands);
+	const target = targetOf(sys, options, options.operands);
 	const link = yield* PostgresConnection.open(
-		world,
+		sys,
 		options.has('l') ? { ...target, database: 'postgres' } : target,
-		() => (options.has('w') ? nothing() : askPassword(world, target.user))
+		() => (options.has('w') ? nothing() : askPassword(sys, target.user))
 	);
 	if (typeof link === 'string') {
 		yield* printError(`psql: error: ${link}`);
 		return NO_CONNECTION;
 	}
-	const session = new Session(world, link, options, version);
+	const session = new Session(sys, link, options, version);
 	const code = yield* session.run();
 	session.close();
 	return code;
@@ -76,12 +76,12 @@ function* nothing(): Process<undefined> {
 }
 
 /** Prompts for a password on stderr, and reads it from the first line of stdin. */
-export function* askPassword(world: ContainerSys, user: string): Process<string | undefined> {
-	yield* world.stderr.write(`Password for user ${user}: `);
-	const restore = world.terminal(0)?.setNoEcho();
-	const line = yield* world.stdin.read();
+export function* askPassword(sys: ContainerSys, user: string): Process<string | undefined> {
+	yield* sys.stderr.write(`Password for user ${user}: `);
+	const restore = sys.terminal(0)?.setNoEcho();
+	const line = yield* sys.stdin.read();
 	restore?.();
-	yield* world.stderr.write('\n');
+	yield* sys.stderr.write('\n');
 	return line?.replace(/\n.*/s, '');
 }
 
@@ -95,7 +95,7 @@ class Session {
 	private hitUnsimulated = false;
 
 	constructor(
-		private readonly world: ContainerSys,
+		private readonly sys: ContainerSys,
 		private link: PostgresConnection,
 		private readonly options: Options,
 		private readonly version: string
@@ -140,10 +140,10 @@ class Session {
 
 	private *readFile(path: string): Process<string | undefined> {
 		try {
-			return this.world.machine.files.read(joinPath(this.world.cwd, path));
+			return this.sys.machine.files.read(joinPath(this.sys.cwd, path));
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
-			yield* this.world.stderr.write(`psql: error: ${path}: ${error.text}\n`);
+			yield* this.sys.stderr.write(`psql: error: ${path}: ${error.text}\n`);
 			return undefined;
 		}
 	}
@@ -154,26 +154,25 @@ class Session {
 
 	/** Runs statements from stdin, showing a prompt if stdin is a terminal. */
 	private *runRepl(): Process<number> {
-		const { world } = this;
-		if (world.terminal(0) && !this.isQuiet)
-			yield* world.stdout.write(`psql (${this.version})\nType "help" for help.\n\n`);
-		const input = lineBuffered(world.stdin);
+		const { sys } = this;
+		if (sys.terminal(0) && !this.isQuiet) yield* sys.stdout.write(`psql (${this.version})\nType "help" for help.\n\n`);
+		const input = lineBuffered(sys.stdin);
 		return yield* this.lines('', () => input.read());
 	}
 
 	private *lines(given: string, more: () => Process<string | undefined>): Process<number> {
-		const { world } = this;
-		const isTerminal = world.terminal(0) !== undefined && given === '';
+		const { sys } = this;
+		const isTerminal = sys.terminal(0) !== undefined && given === '';
 		let pending = '';
 		let unread = given;
 		for (;;) {
 			let end = unread.indexOf('\n');
 			if (end < 0) {
-				if (isTerminal) yield* world.stdout.write(this.prompt(pending));
+				if (isTerminal) yield* sys.stdout.write(this.prompt(pending));
 				const chunk = yield* more();
 				if (chunk === undefined) {
 					const last = pending + unread;
-					if (isTerminal) yield* world.stdout.write('\\q\n');
+					if (isTerminal) yield* sys.stdout.write('\\q\n');
 					else if (last.trim() !== '' && (yield* this.line(last)) === 'failed' && this.stopsOnError)
 						return SCRIPT_STOPPED;
 					return this.hitUnsimulated ? FAILED : 0;
@@ -186,7 +185,7 @@ class Session {
 			unread = unread.slice(end + 1);
 			if (isTerminal && pending === '' && /^(exit|quit)\s*(?:;\s*)?$/.test(line)) return 0;
 			if (isTerminal && pending === '' && line.trim() === 'help') {
-				yield* world.stdout.write(
+				yield* sys.stdout.write(
 					'Type SQL statements that end with a semicolon, \\l or \\dt for lists, or \\q to quit.\n'
 				);
 				continue;
@@ -216,7 +215,7 @@ class Session {
 	private *query(text: string): Process<Outcome> {
 		const reply = yield* this.link.request({ query: text });
 		if (!reply) {
-			yield* this.world.stderr.write('server closed the connection unexpectedly\n');
+			yield* this.sys.stderr.write('server closed the connection unexpectedly\n');
 			return 'failed';
 		}
 		for (const answer of reply.answers) yield* this.show(answer);
@@ -226,7 +225,7 @@ class Session {
 	}
 
 	private *show({ columns, rows = [], tag, notice }: QueryResult): Process<void> {
-		const { stdout, stderr } = this.world;
+		const { stdout, stderr } = this.sys;
 		if (notice) {
 			const what = /DATABASE/.test(tag) ? 'database' : notice.kind === 'exists' ? 'relation' : 'table';
 			yield* stderr.write(
@@ -249,12 +248,12 @@ class Session {
 			...(at === undefined || isOurs ? [] : formatErrorPosition(query, at)),
 			...(detail === undefined ? [] : [`DETAIL:  ${detail}`])
 		];
-		yield* this.world.stderr.write(lines.map((line) => `${line}\n`).join(''));
+		yield* this.sys.stderr.write(lines.map((line) => `${line}\n`).join(''));
 	}
 
 	/** Runs a psql backslash command. `text` doesn't include the backslash. */
 	private *command(text: string): Process<Outcome> {
-		const { stdout, stderr } = this.world;
+		const { stdout, stderr } = this.sys;
 		const [word = '', name = ''] = text.replace(/;$/, '').split(/\s+/);
 		const { target } = this.link;
 		switch (word) {
@@ -280,7 +279,7 @@ class Session {
 		if (!found) {
 			const isKnown = word === 'conninfo' || word === 'l+' || UNSIMULATED_COMMANDS.test(word);
 			if (isKnown) this.hitUnsimulated = true;
-			const hint = !isKnown && this.world.terminal(0) ? '\nTry \\? for help.' : '';
+			const hint = !isKnown && this.sys.terminal(0) ? '\nTry \\? for help.' : '';
 			yield* stderr.write(isKnown ? `swarmlab does not simulate \\${word}\n` : `invalid command \\${word}${hint}\n`);
 			return 'failed';
 		}
@@ -293,15 +292,15 @@ class Session {
 	}
 
 	private *connect(target: Target): Process<Outcome> {
-		const link = yield* PostgresConnection.open(this.world, target, nothing);
+		const link = yield* PostgresConnection.open(this.sys, target, nothing);
 		if (typeof link === 'string') {
-			yield* this.world.stderr.write(`${link}\n${this.world.terminal(0) ? 'Previous connection kept\n' : ''}`);
+			yield* this.sys.stderr.write(`${link}\n${this.sys.terminal(0) ? 'Previous connection kept\n' : ''}`);
 			return 'failed';
 		}
 		this.link.close();
 		this.link = link;
 		if (!this.isQuiet)
-			yield* this.world.stdout.write(
+			yield* this.sys.stdout.write(
 				`You are now connected to database "${target.database}" as user "${target.user}".\n`
 			);
 		return 'done';

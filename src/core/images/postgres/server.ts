@@ -69,30 +69,30 @@ export interface PostgresSettings {
  * @returns the connection handler and the init scripts' log lines
  */
 export function startPostgres(
-	world: ContainerSys,
+	sys: ContainerSys,
 	settings: PostgresSettings
 ): { handler: (connection: Connection) => Process<number>; log: string[] } {
 	const { owner, password, database, isTrusting } = settings;
 	const store = new Store<Cluster>(settings.files, settings.directory);
 	const isNew = !store.exists;
 	if (isNew) store.write({ roles: { [owner]: password }, databases: { postgres: {}, [database]: {} }, isTrusting });
-	const answer = (request: PostgresRequest): Reply => handleRequest(request, store, world, settings);
+	const answer = (request: PostgresRequest): Reply => handleRequest(request, store, sys, settings);
 	const log = isNew
-		? runInitScripts(world, 'postgres', (query) => failure(answer({ user: owner, database, isLocal: true, query })))
+		? runInitScripts(sys, 'postgres', (query) => failure(answer({ user: owner, database, isLocal: true, query })))
 		: [];
-	return { handler: jsonLineHandler(world, (request) => answer(request as PostgresRequest)), log };
+	return { handler: jsonLineHandler(sys, (request) => answer(request as PostgresRequest)), log };
 }
 
 function handleRequest(
 	request: PostgresRequest,
 	store: Store<Cluster>,
-	world: ContainerSys,
+	sys: ContainerSys,
 	settings: PostgresSettings
 ): Reply {
 	const cluster = store.read();
 	const { user, database, query } = request;
 	const refusal = checkLogin(request, cluster);
-	if (refusal?.startsWith('password')) recordRefusal(world.machine.sim, 'refused login');
+	if (refusal?.startsWith('password')) recordRefusal(sys.machine.sim, 'refused login');
 	if (refusal !== undefined) return { refusal, answers: [] };
 	if (request.isCatalog) {
 		return {
@@ -113,7 +113,7 @@ function handleRequest(
 		isBytewise: settings.isAlpine || /^(C|POSIX)\b/.test(settings.locale),
 		databases: cluster.databases,
 		database,
-		nowMs: world.machine.sim.wallMs,
+		nowMs: sys.machine.sim.wallMs,
 		facts: {
 			version: `PostgreSQL ${settings.version} on x86_64-pc-linux-${settings.isAlpine ? 'musl' : 'gnu'}, 64-bit`,
 			current_database: database,

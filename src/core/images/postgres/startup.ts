@@ -29,7 +29,7 @@ export const postgresServer: DatabaseServer = {
 	open,
 	alreadyRunningError: (startup) =>
 		new StartupError(
-			startup.world.machine.files.user.uid === 0
+			startup.sys.machine.files.user.uid === 0
 				? [
 						'"root" execution of the PostgreSQL server is not permitted.',
 						'The server must be started under an unprivileged user ID to prevent',
@@ -41,23 +41,23 @@ export const postgresServer: DatabaseServer = {
 };
 
 function* open(startup: Startup): Process<OpenDatabase> {
-	const { world, version, isOfficial } = startup;
-	const settings = readSettings(world, world.machine.files, isOfficial ? SETTINGS : [...SETTINGS, ...BITNAMI]);
+	const { sys, version, isOfficial } = startup;
+	const settings = readSettings(sys, sys.machine.files, isOfficial ? SETTINGS : [...SETTINGS, ...BITNAMI]);
 	const directory = directoryOf(startup);
-	const files = prepareDirectory(world, directory, 'postgres');
+	const files = prepareDirectory(sys, directory, 'postgres');
 	const port = readOptions(startup);
 	const password = settings.get('POSTGRES_PASSWORD') ?? settings.get('POSTGRESQL_PASSWORD');
 	const isOpen = isOfficial && password === undefined && !needsPassword(version);
-	const isTrusting = isOpen || world.env.get('POSTGRES_HOST_AUTH_METHOD') === 'trust';
+	const isTrusting = isOpen || sys.env.get('POSTGRES_HOST_AUTH_METHOD') === 'trust';
 	const isNew = !files.exists(`${directory}/PG_VERSION`);
 	if (isNew && isOfficial) {
 		if (password === undefined && !isTrusting) throw new StartupError(NO_PASSWORD);
-		if (isOpen) yield* world.stderr.write('WARNING: No password has been set for the database.\n');
+		if (isOpen) yield* sys.stderr.write('WARNING: No password has been set for the database.\n');
 		rejectOldDataDirectories(startup, files, directory);
 	}
 	if (isNew) initdb(startup, files, directory);
 	else {
-		yield* world.stdout.write(
+		yield* sys.stdout.write(
 			'\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n'
 		);
 		checkData(startup, files, directory);
@@ -65,20 +65,20 @@ function* open(startup: Startup): Process<OpenDatabase> {
 	useMegabytes(startup, MEMORY_MB);
 	yield* sleep(startup.startupMs);
 	const owner = settings.get('POSTGRES_USER') ?? settings.get('POSTGRESQL_USERNAME') ?? 'postgres';
-	const { handler, log } = startPostgres(world, {
+	const { handler, log } = startPostgres(sys, {
 		files,
 		directory,
 		version,
 		isAlpine: startup.isAlpine,
-		locale: world.env.get('LANG') ?? 'en_US.utf8',
+		locale: sys.env.get('LANG') ?? 'en_US.utf8',
 		owner,
 		password: password ?? '',
 		database: settings.get('POSTGRES_DB') ?? settings.get('POSTGRESQL_DATABASE') ?? owner,
 		isTrusting
 	});
 	if (isNew) log.push('', 'PostgreSQL init process complete; ready for start up.', '');
-	for (const line of log) yield* world.stdout.write(`${line}\n`);
-	const writeLog = (text: string): Process<void> => world.stderr.write(`${logLine(startup, 'LOG', text)}\n`);
+	for (const line of log) yield* sys.stdout.write(`${line}\n`);
+	const writeLog = (text: string): Process<void> => sys.stderr.write(`${logLine(startup, 'LOG', text)}\n`);
 	return {
 		ports: [port],
 		handler,
@@ -114,8 +114,8 @@ const NO_PASSWORD = [
 	'       connections without a password. This is *not* recommended.'
 ];
 
-function logLine({ world }: Startup, level: string, text: string): string {
-	const time = new Date(world.machine.sim.wallMs).toISOString().replace('T', ' ').replace('Z', ' UTC');
+function logLine({ sys }: Startup, level: string, text: string): string {
+	const time = new Date(sys.machine.sim.wallMs).toISOString().replace('T', ' ').replace('Z', ' UTC');
 	return `${time} [1] ${level}:  ${text}`;
 }
 
@@ -124,28 +124,28 @@ function majorOf(version: string): string {
 	return version.split('.', Number.parseInt(version) < 10 ? 2 : 1).join('.');
 }
 
-function directoryOf({ world, directory }: Startup): string {
-	return world.env.get('PGDATA') || directory;
+function directoryOf({ sys, directory }: Startup): string {
+	return sys.env.get('PGDATA') || directory;
 }
 
 /** Parses the server's options, warns about those that aren't simulated, and returns the port to listen on. */
-function readOptions({ world, isOfficial }: Startup): number {
+function readOptions({ sys, isOfficial }: Startup): number {
 	// --name=value is another way to write -c name=value.
-	const args = world.argv.map((word) => word.replace(/^--(?=.)/, '-c'));
+	const args = sys.argv.map((word) => word.replace(/^--(?=.)/, '-c'));
 	const options = getopt(args.slice(1), { short: 'B:c:d:D:eEFh:ik:lN:p:sS:', long: {} });
 	const given = options.given.map(({ letter, value }) => (letter === 'c' ? value : `-${letter}=${value}`));
 	const port = given.map((text) => /^(?:port|-p)=(.*)/.exec(text)?.[1]).findLast((value) => value !== undefined);
 	const ignored = given.filter((text) => !/^(port=|-p=|-i=|(listen_addresses|-h)='?(\*|0\.0\.0\.0))/.test(text));
 	const names = ignored.map((text) => text.split('=')[0]!);
-	noteIgnored(world, "PostgreSQL's option", options.unknown === undefined ? names : [...names, options.unknown]);
+	noteIgnored(sys, "PostgreSQL's option", options.unknown === undefined ? names : [...names, options.unknown]);
 	const variables = isOfficial
-		? unknownVariables(world, /^POSTGRES_INITDB_/, /^$/)
-		: unknownVariables(world, /^(POSTGRES(QL)?|REPMGR)_/, KNOWN_BITNAMI);
-	if (!/^(|trust|md5|password|scram-sha-256)$/.test(world.env.get('POSTGRES_HOST_AUTH_METHOD') ?? ''))
+		? unknownVariables(sys, /^POSTGRES_INITDB_/, /^$/)
+		: unknownVariables(sys, /^(POSTGRES(QL)?|REPMGR)_/, KNOWN_BITNAMI);
+	if (!/^(|trust|md5|password|scram-sha-256)$/.test(sys.env.get('POSTGRES_HOST_AUTH_METHOD') ?? ''))
 		variables.push('POSTGRES_HOST_AUTH_METHOD');
-	noteIgnored(world, "PostgreSQL's variable", variables);
-	noteReadOnly(world, 'PostgreSQL', ['/run/postgresql']);
-	return portOf(port ?? world.env.get('PGPORT'), PORT);
+	noteIgnored(sys, "PostgreSQL's variable", variables);
+	noteReadOnly(sys, 'PostgreSQL', ['/run/postgresql']);
+	return portOf(port ?? sys.env.get('PGPORT'), PORT);
 }
 
 /**
@@ -210,5 +210,5 @@ function checkData(startup: Startup, files: Files, directory: string): void {
 		);
 	if (!files.canAccess(directory, 'write')) throw new FileError('EROFS', directory);
 	const configs = ['postgresql.conf', 'pg_hba.conf'].filter((name) => files.exists(`${directory}/${name}`));
-	noteIgnored(startup.world, "PostgreSQL's file", configs);
+	noteIgnored(startup.sys, "PostgreSQL's file", configs);
 }

@@ -11,8 +11,8 @@ const rabbitmqModule = new LazyModule<typeof Code>("RabbitMQ's tools");
 const UNSIMULATED_TOOLS = 'rabbitmq-plugins rabbitmq-queues rabbitmq-streams rabbitmq-upgrade';
 
 function equip(image: ImageSource): ImageSource {
-	const control = lazyProgram({ name: 'rabbitmqctl', handles: [] }, rabbitmqModule, (code, world) =>
-		code.runControl(world)
+	const control = lazyProgram({ name: 'rabbitmqctl', handles: [] }, rabbitmqModule, (code, sys) =>
+		code.runControl(sys)
 	);
 	return withPrograms(image, {
 		...unsimulated(UNSIMULATED_TOOLS),

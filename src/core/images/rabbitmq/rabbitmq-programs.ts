@@ -38,16 +38,16 @@ interface Outcome {
  * Runs `rabbitmqctl` or `rabbitmq-diagnostics`. Supports health checks, users and virtual hosts, but not queues. The
  * output was checked against RabbitMQ 4.2 (test/testdata/databases).
  */
-export function* runControl(world: ContainerSys): Process<number> {
-	const options = getopt(world.argv.slice(1), {
+export function* runControl(sys: ContainerSys): Process<number> {
+	const options = getopt(sys.argv.slice(1), {
 		short: 'qn:p:t:sl',
 		long: { quiet: 'q', node: 'n', vhost: 'p', timeout: 't', silent: 'q', longnames: 'l' }
 	});
 	const [command = '', ...args] = options.operands;
-	const node = options.value('n') ?? `rabbit@${world.hostname}`;
-	const isUp = yield* canConnect(world, 'localhost', PORT, CONNECT_MS);
-	const outcome = isUp ? run(command, args, options.value('p') ?? '/', node, world) : nodeDown(command, node);
-	return yield* printOutcome(world, outcome, options.has('q'));
+	const node = options.value('n') ?? `rabbit@${sys.hostname}`;
+	const isUp = yield* canConnect(sys, 'localhost', PORT, CONNECT_MS);
+	const outcome = isUp ? run(command, args, options.value('p') ?? '/', node, sys) : nodeDown(command, node);
+	return yield* printOutcome(sys, outcome, options.has('q'));
 }
 
 function* printOutcome(
@@ -72,7 +72,7 @@ function nodeDown(command: string, node: string): Outcome {
 	};
 }
 
-function run(command: string, args: readonly string[], host: string, node: string, world: ContainerSys): Outcome {
+function run(command: string, args: readonly string[], host: string, node: string, sys: ContainerSys): Outcome {
 	const [name = '', value = ''] = args;
 	switch (command) {
 		case 'ping':
@@ -98,8 +98,8 @@ function run(command: string, args: readonly string[], host: string, node: strin
 			return { intro: `Timeout: 60.0 seconds ...\nListing queues for vhost ${host} ...` };
 		default:
 	}
-	const store = new Store<Broker>(world.machine.files, world.env.get('RABBITMQ_DATA_DIR') ?? '/var/lib/rabbitmq');
-	const broker = store.exists ? store.read() : initialBroker(world);
+	const store = new Store<Broker>(sys.machine.files, sys.env.get('RABBITMQ_DATA_DIR') ?? '/var/lib/rabbitmq');
+	const broker = store.exists ? store.read() : initialBroker(sys);
 	const outcome = runAdminCommand(command, name, value, args, host, broker);
 	if (!outcome) {
 		return /^[a-z]+(_[a-z]+)*$/.test(command) && COMMANDS.test(command)
@@ -115,10 +115,10 @@ const COMMANDS =
 	/^(activate|add|authenticate|await|cancel|change|check|clear|close|cluster|command|consume|deactivate|decode|decommission|decrypt|delete|disable|discover|enable|encode|encrypt|environment|erlang|eval|exec|export|force|forget|has|hash|help|import|is|join|list|log|maybe|memory|metadata|node|observer|os|purge|reconcile|remote|remove|rename|report|reset|restart|resolve|resume|rotate|runtime|schema|server|set|shutdown|start|status|stop|suspend|sync|tls|trace|update|version|wait)(_|$)/;
 
 /** Returns the broker's initial state, based on the RABBITMQ_DEFAULT_* environment variables. */
-function initialBroker(world: ContainerSys): Broker {
-	const user = world.env.get('RABBITMQ_DEFAULT_USER') || 'guest';
-	const host = world.env.get('RABBITMQ_DEFAULT_VHOST') || '/';
-	const password = world.env.get('RABBITMQ_DEFAULT_PASS') || 'guest';
+function initialBroker(sys: ContainerSys): Broker {
+	const user = sys.env.get('RABBITMQ_DEFAULT_USER') || 'guest';
+	const host = sys.env.get('RABBITMQ_DEFAULT_VHOST') || '/';
+	const password = sys.env.get('RABBITMQ_DEFAULT_PASS') || 'guest';
 	return {
 		users: { [user]: { password, tags: ['administrator'], permissions: { [host]: ['.*', '.*', '.*'] } } },
 		hosts: [host]

@@ -23,12 +23,12 @@ const HARMLESS_VALUES =
 	/^(bind (?=.*(0\.0\.0\.0|\*)).*|protected-mode no|daemonize no|cluster-enabled no|maxmemory 0|timeout 0|databases 16|logfile |notify-keyspace-events )$/;
 
 /** Warns the user about Redis settings that aren't simulated. */
-export function noteSettings(world: ContainerSys, settings: Iterable<readonly [name: string, value: string]>): void {
+export function noteSettings(sys: ContainerSys, settings: Iterable<readonly [name: string, value: string]>): void {
 	const ignored = [...settings].filter(
 		([name, value]) => !HARMLESS.test(name) && !HARMLESS_VALUES.test(`${name} ${value}`)
 	);
 	noteIgnored(
-		world,
+		sys,
 		"Redis' setting",
 		ignored.map(([name]) => name)
 	);
@@ -37,8 +37,8 @@ export function noteSettings(world: ContainerSys, settings: Iterable<readonly [n
 /**
  * Warns that REDIS_* and VALKEY_* variables are ignored. Only third-party images use such variables for configuration.
  */
-export function noteVariables(world: ContainerSys): void {
-	noteIgnored(world, "this Redis image's variable", unknownVariables(world, /^(REDIS|VALKEY)_/, /_VERSION$/));
+export function noteVariables(sys: ContainerSys): void {
+	noteIgnored(sys, "this Redis image's variable", unknownVariables(sys, /^(REDIS|VALKEY)_/, /_VERSION$/));
 }
 
 /**

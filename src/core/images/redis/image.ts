@@ -8,16 +8,16 @@ import type * as Code from './redis-programs.ts';
 
 const redisModule = new LazyModule<typeof Code>('Redis');
 
-const redisServer = lazyProgram({ name: 'redis-server', handles: ['SIGTERM', 'SIGINT'] }, redisModule, (code, world) =>
-	code.runRedis(world)
+const redisServer = lazyProgram({ name: 'redis-server', handles: ['SIGTERM', 'SIGINT'] }, redisModule, (code, sys) =>
+	code.runRedis(sys)
 );
-const redisEntrypoint = lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, redisModule, (code, world) =>
-	code.runEntrypoint(world)
+const redisEntrypoint = lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, redisModule, (code, sys) =>
+	code.runEntrypoint(sys)
 );
-export const redisCli = lazyProgram({ name: 'redis-cli', handles: [] }, redisModule, (code, world) =>
-	code.runRedisCli(world)
+export const redisCli = lazyProgram({ name: 'redis-cli', handles: [] }, redisModule, (code, sys) =>
+	code.runRedisCli(sys)
 );
-export const vendorServer = lazyProgram(redisServer, redisModule, (code, world) => code.runVendorRedis(world));
+export const vendorServer = lazyProgram(redisServer, redisModule, (code, sys) => code.runVendorRedis(sys));
 
 /** The `redis-cli` command that is installed on every simulated machine. */
 export const redisCliProgram: Program = {

@@ -10,16 +10,16 @@ export { runRedis };
  * Runs the official image's docker-entrypoint.sh. If the first argument is an option or a .conf file, it prepends
  * `redis-server`.
  */
-export function* runEntrypoint(world: ContainerSys): Process<number> {
-	const argv = world.argv.slice(1);
+export function* runEntrypoint(sys: ContainerSys): Process<number> {
+	const argv = sys.argv.slice(1);
 	const isArgument = argv[0]?.startsWith('-') || argv[0]?.endsWith('.conf');
 	const command = isArgument ? ['redis-server', ...argv] : argv;
-	if (command[0] === 'redis-server') switchToAccount(world);
-	return yield* world.exec(command);
+	if (command[0] === 'redis-server') switchToAccount(sys);
+	return yield* sys.exec(command);
 }
 
 /** Runs the Redis server in a third-party image. */
-export function runVendorRedis(world: ContainerSys): Process<number> {
-	noteVariables(world);
-	return runRedis(world);
+export function runVendorRedis(sys: ContainerSys): Process<number> {
+	noteVariables(sys);
+	return runRedis(sys);
 }

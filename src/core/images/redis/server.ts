@@ -33,24 +33,24 @@ function logLine(version: string, ms: number, role: string, level: string, text:
 }
 
 /** Runs `redis-server`. Source of the log messages: Redis 8.8, and published logs of 3.2 and 6.0. */
-export function* runRedis(world: ContainerSys): Process<number> {
-	const { sim } = world.machine;
-	const version = world.env.get('REDIS_VERSION') ?? '8.0.2';
-	const first = world.argv[1] ?? '';
+export function* runRedis(sys: ContainerSys): Process<number> {
+	const { sim } = sys.machine;
+	const version = sys.env.get('REDIS_VERSION') ?? '8.0.2';
+	const first = sys.argv[1] ?? '';
 	if (first === '-v' || first === '--version') {
-		yield* world.stdout.write(`Redis server v=${version} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64\n`);
+		yield* sys.stdout.write(`Redis server v=${version} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64\n`);
 		return 0;
 	}
-	if (OTHER_MODES.test(first) || world.argv.includes('--sentinel')) {
-		yield* world.stderr.write(`swarmlab does not simulate ${world.argv.join(' ')}\n`);
+	if (OTHER_MODES.test(first) || sys.argv.includes('--sentinel')) {
+		yield* sys.stderr.write(`swarmlab does not simulate ${sys.argv.join(' ')}\n`);
 		return 1;
 	}
-	const files = world.memory.has(AS_REDIS) ? filesAsUser(world.machine.files, 'redis') : world.machine.files;
+	const files = sys.memory.has(AS_REDIS) ? filesAsUser(sys.machine.files, 'redis') : sys.machine.files;
 	const log = (level: string, text: string, role = 'M'): Process<void> =>
-		world.stdout.write(logLine(version, sim.wallMs, role, level, text));
+		sys.stdout.write(logLine(version, sim.wallMs, role, level, text));
 	let config: Map<string, string>;
 	try {
-		config = readConfig(world, files);
+		config = readConfig(sys, files);
 	} catch (error) {
 		if (!(error instanceof FileError)) throw error;
 		yield* log('#', `Fatal error, can't open config file '${error.path}': ${error.text}`, 'C');
@@ -58,12 +58,12 @@ export function* runRedis(world: ContainerSys): Process<number> {
 	}
 	if (!files.isDirectory(config.get('dir')!)) {
 		const what = `>>> 'dir "${config.get('dir')}"'\nNo such file or directory`;
-		yield* world.stderr.write(`\n*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\n${what}\n`);
+		yield* sys.stderr.write(`\n*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\n${what}\n`);
 		return 1;
 	}
-	noteSettings(world, config);
-	world.useMemory(MEMORY_BYTES);
-	const isConfigured = world.argv.length > 1;
+	noteSettings(sys, config);
+	sys.useMemory(MEMORY_BYTES);
+	const isConfigured = sys.argv.length > 1;
 	const isRedis3 = isOlder(version, '4');
 	const isBefore7 = isOlder(version, '7');
 	const notice = isBefore7 ? '#' : '*';
@@ -79,7 +79,7 @@ export function* runRedis(world: ContainerSys): Process<number> {
 			'C'
 		);
 	const port = Number(config.get('port'));
-	const snapshot = new Snapshot(files, config, formatOf(world.argv[0]!.includes('valkey') ? '7.2' : version));
+	const snapshot = new Snapshot(files, config, formatOf(sys.argv[0]!.includes('valkey') ? '7.2' : version));
 	const loaded = snapshot.load();
 	if (typeof loaded === 'number') {
 		yield* log('#', `Can't handle RDB format version ${loaded}`);
@@ -112,7 +112,7 @@ export function* runRedis(world: ContainerSys): Process<number> {
 			nowMs: () => sim.wallMs,
 			lastSaveMs: () => lastSaveMs,
 			save,
-			onSet: (name, value) => noteSettings(world, [[name, value]]),
+			onSet: (name, value) => noteSettings(sys, [[name, value]]),
 			shutDown: (isSaving) => {
 				isShutDown = isSaving;
 				stopping.notifyAll();
@@ -122,7 +122,7 @@ export function* runRedis(world: ContainerSys): Process<number> {
 		loaded
 	);
 	try {
-		world.listen(port, (connection) =>
+		sys.listen(port, (connection) =>
 			serve(connection, database, config, { sim, changed }, () => {
 				if (snapshot.isAppendOnly) failureOf(() => snapshot.append(database.keys));
 				changed.notifyAll();
@@ -152,7 +152,7 @@ export function* runRedis(world: ContainerSys): Process<number> {
 		}
 	} catch (error) {
 		if (!(error instanceof Signal)) throw error;
-		yield* world.stdout.write(
+		yield* sys.stdout.write(
 			`1:signal-handler (${Math.trunc(sim.wallMs / 1000)}) Received ${error.signal} scheduling shutdown...\n`
 		);
 	}
@@ -162,7 +162,7 @@ export function* runRedis(world: ContainerSys): Process<number> {
 		if (!save()) {
 			yield* logFailure();
 			yield* log('#', "Error trying to save the DB, can't exit.");
-			for (;;) yield* world.signal();
+			for (;;) yield* sys.signal();
 		}
 		yield* log('*', 'DB saved on disk');
 	}

@@ -26,18 +26,18 @@ http:
 const entrypoint: ContainerProgram = {
 	name: 'entrypoint.sh',
 	handles: [],
-	main(world) {
-		const words = world.argv.slice(1);
+	main(sys) {
+		const words = sys.argv.slice(1);
 		const first = words[0] ?? '';
-		if (/\.ya?ml$/.test(first)) return world.exec(['registry', 'serve', ...words]);
-		return world.exec(/^(serve$|garbage-collect$|help$|-)/.test(first) ? ['registry', ...words] : words);
+		if (/\.ya?ml$/.test(first)) return sys.exec(['registry', 'serve', ...words]);
+		return sys.exec(/^(serve$|garbage-collect$|help$|-)/.test(first) ? ['registry', ...words] : words);
 	}
 };
 
 function equip(image: ImageSource): ImageSource {
 	const version = image.content;
-	const registry = lazyProgram({ name: 'registry', handles: ['SIGTERM', 'SIGINT'] }, registryModule, (code, world) =>
-		code.runRegistry(world, version)
+	const registry = lazyProgram({ name: 'registry', handles: ['SIGTERM', 'SIGINT'] }, registryModule, (code, sys) =>
+		code.runRegistry(sys, version)
 	);
 	return {
 		...image,

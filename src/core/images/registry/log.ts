@@ -13,7 +13,7 @@ export class RegistryLog {
 	private readonly shownLevels: number;
 
 	constructor(
-		private readonly world: ContainerSys,
+		private readonly sys: ContainerSys,
 		private readonly settings: Settings,
 		/** The fields appended to a message that doesn't specify its own. */
 		private readonly defaultFields: Readonly<Record<string, string>>
@@ -24,11 +24,11 @@ export class RegistryLog {
 
 	*write(level: (typeof LEVELS)[number], message: string, fields = this.defaultFields): Process<void> {
 		if (LEVELS.indexOf(level) >= this.shownLevels) return;
-		const all = { time: rfc3339Nano(this.world.machine.sim.wallMs), level, msg: message, ...fields };
+		const all = { time: rfc3339Nano(this.sys.machine.sim.wallMs), level, msg: message, ...fields };
 		const pairs = Object.entries(all).map(
 			([key, value]) => `${key}=${/^[\w./@^+-]+$/.test(value) ? value : goQuote(value)}`
 		);
-		yield* this.world.stderr.write(`${pairs.join(' ')}\n`);
+		yield* this.sys.stderr.write(`${pairs.join(' ')}\n`);
 	}
 
 	*request(remote: string, { method, target, version, headers }: HttpRequest, response: HttpResponse): Process<void> {
@@ -50,8 +50,8 @@ export class RegistryLog {
 		if (error && status !== 401) yield* this.write('error', 'response completed with error', { ...error, ...fields });
 		else if (!error && target !== '/') yield* this.write('info', 'response completed', fields);
 		if (this.settings.get('log.accesslog.disabled') === 'true') return;
-		const when = logDate(this.world.machine.sim.wallMs);
+		const when = logDate(this.sys.machine.sim.wallMs);
 		const line = `${remote} - - [${when}] "${method} ${target} ${version}" ${status} ${byteLength(body)} "" ${goQuote(agent)}`;
-		yield* this.world.stdout.write(`${line}\n`);
+		yield* this.sys.stdout.write(`${line}\n`);
 	}
 }

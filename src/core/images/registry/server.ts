@@ -31,27 +31,27 @@ const NOT_TLS = 'HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to 
  * Runs the `registry` command.
  * @param version the image's version, such as '2.8.3'
  */
-export function* runRegistry(world: ContainerSys, version: string): Process<number> {
-	const [, command = '', path = world.env.get('REGISTRY_CONFIGURATION_PATH')] = world.argv;
+export function* runRegistry(sys: ContainerSys, version: string): Process<number> {
+	const [, command = '', path = sys.env.get('REGISTRY_CONFIGURATION_PATH')] = sys.argv;
 	if (command === '--version' || command === '-v') {
 		const module = version.startsWith('2') ? 'docker/distribution' : 'distribution/distribution/v3';
-		yield* world.stdout.write(`registry github.com/${module} ${version}\n`);
+		yield* sys.stdout.write(`registry github.com/${module} ${version}\n`);
 		return 0;
 	}
 	if (command !== 'serve') {
-		yield* world.stderr.write(`swarmlab does not simulate ${world.argv.slice(0, 2).join(' ')}\n`);
+		yield* sys.stderr.write(`swarmlab does not simulate ${sys.argv.slice(0, 2).join(' ')}\n`);
 		return 1;
 	}
 	let settings: Settings;
 	try {
 		if (path === undefined) throw new SettingsError('configuration path unspecified');
-		settings = readSettings(world, path);
+		settings = readSettings(sys, path);
 	} catch (error) {
 		if (!(error instanceof SettingsError)) throw error;
-		yield* world.stderr.write(`configuration error: ${error.message}\nUsage:\n  registry serve <config> [flags]\n`);
+		yield* sys.stderr.write(`configuration error: ${error.message}\nUsage:\n  registry serve <config> [flags]\n`);
 		return 1;
 	}
-	return yield* new RegistryServer(world, settings, version).run();
+	return yield* new RegistryServer(sys, settings, version).run();
 }
 
 class RegistryServer {
@@ -59,12 +59,12 @@ class RegistryServer {
 	private readonly server: Server;
 
 	constructor(
-		private readonly world: ContainerSys,
+		private readonly sys: ContainerSys,
 		private readonly settings: Settings,
 		version: string
 	) {
-		const { files, rng } = world.machine;
-		this.log = new RegistryLog(world, settings, { 'instance.id': uuid(rng), service: 'registry', version });
+		const { files, rng } = sys.machine;
+		this.log = new RegistryLog(sys, settings, { 'instance.id': uuid(rng), service: 'registry', version });
 		this.server = {
 			storage: new Storage(files, this.pathOf('storage.filesystem.rootdirectory') ?? '/var/lib/registry'),
 			rng,
@@ -76,24 +76,24 @@ class RegistryServer {
 	}
 
 	*run(): Process<number> {
-		const { world, settings, log } = this;
-		world.useMemory(MEMORY_BYTES);
+		const { sys, settings, log } = this;
+		sys.useMemory(MEMORY_BYTES);
 		if (!settings.get('http.secret')) yield* log.write('warning', NO_SECRET);
 		yield* log.write('info', 'redis not configured');
 		const lacking = this.requiresAuth && ['realm', 'path'].find((name) => !settings.get(`auth.htpasswd.${name}`));
 		if (lacking) {
 			const why = `"${lacking}" must be set for htpasswd access controller`;
-			yield* world.stderr.write(`panic: unable to configure authorization (htpasswd): ${why}\n`);
+			yield* sys.stderr.write(`panic: unable to configure authorization (htpasswd): ${why}\n`);
 			return 2;
 		}
 		const address = settings.get('http.addr') ?? ':5000';
 		const [, host = '', port = '5000'] = /^(.*):(\d+)$/.exec(address) ?? [];
 		if (!['', '0.0.0.0', '[::]'].includes(host))
-			world.machine.sim.notes.ignored(`the host in the registry's address ${address}`);
+			sys.machine.sim.notes.ignored(`the host in the registry's address ${address}`);
 		try {
 			if (this.requiresAuth) yield* this.ensureHtpasswd();
 			const certificate = this.certificate();
-			world.listen(Number(port), (connection) => this.serve(connection, certificate));
+			sys.listen(Number(port), (connection) => this.serve(connection, certificate));
 			this.emitImages();
 			yield* log.write('info', `listening on [::]:${port}${certificate ? ', tls' : ''}`);
 		} catch (error) {
@@ -105,7 +105,7 @@ class RegistryServer {
 			else throw error;
 			return 1;
 		}
-		yield* world.signal();
+		yield* sys.signal();
 		// The real registry has no signal handler. A Go program running as PID 1 then exits with code 2.
 		return 2;
 	}
@@ -113,7 +113,7 @@ class RegistryServer {
 	/** Emits a trace event that lists the stored images, for the diagrams. */
 	private emitImages(): void {
 		const { storage } = this.server;
-		const { machine, containerId: container } = this.world;
+		const { machine, containerId: container } = this.sys;
 		try {
 			const images = storage.repositories().flatMap((repository) =>
 				(storage.tags(repository) ?? []).map((tag) => ({
@@ -135,12 +135,12 @@ class RegistryServer {
 
 	private pathOf(setting: string): string | undefined {
 		const path = this.settings.get(setting);
-		return path ? absolutePath(this.world.cwd, path) : undefined;
+		return path ? absolutePath(this.sys.cwd, path) : undefined;
 	}
 
 	/** Creates the htpasswd file with a default user and a random password, if the file doesn't exist. */
 	private *ensureHtpasswd(): Process<void> {
-		const { files, rng } = this.world.machine;
+		const { files, rng } = this.sys.machine;
 		const path = this.pathOf('auth.htpasswd.path')!;
 		if (files.exists(path)) return;
 		const password = rng.hex(43);
@@ -157,7 +157,7 @@ class RegistryServer {
 	 * @throws SettingsError, FileError
 	 */
 	private certificate(): Certificate | undefined {
-		const { files } = this.world.machine;
+		const { files } = this.sys.machine;
 		const path = this.pathOf('http.tls.certificate');
 		if (path === undefined) return undefined;
 		const certificate = readCertificate(files.read(path));
@@ -203,7 +203,7 @@ class RegistryServer {
 		const more: Header[] =
 			path === '/' ? [] : [['Docker-Distribution-Api-Version', 'registry/2.0'], ...(path === '/v2' ? [] : own)];
 		const headers = [...response.headers, ...more].sort(([a], [b]) => (a < b ? -1 : 1));
-		return { ...response, headers: [...headers, ['Date', httpDate(this.world.machine.sim.wallMs)]] };
+		return { ...response, headers: [...headers, ['Date', httpDate(this.sys.machine.sim.wallMs)]] };
 	}
 
 	/**
@@ -211,7 +211,7 @@ class RegistryServer {
 	 * bcrypt hashes are accepted.
 	 */
 	private *checkAuth({ method, headers }: HttpRequest, path: string): Process<HttpResponse | undefined> {
-		const { files, sim } = this.world.machine;
+		const { files, sim } = this.sys.machine;
 		const credentials = basicCredentials(headers.get('authorization'));
 		const lines = files.read(this.pathOf('auth.htpasswd.path')!).split('\n');
 		const hash =

@@ -23,7 +23,7 @@ const SIMULATED =
  * distribution configuration/parser.go.
  * @throws SettingsError
  */
-export function readSettings(world: ContainerSys, path: string): Settings {
+export function readSettings(sys: ContainerSys, path: string): Settings {
 	const settings = new Map<string, string>();
 	const put = (key: string, value: unknown): void => {
 		// Enforce the memory limit, because YAML aliases can expand a short file into a huge one.
@@ -33,10 +33,10 @@ export function readSettings(world: ContainerSys, path: string): Settings {
 			for (const [name, inner] of Object.entries(value))
 				nest(() => put(`${key}${key && '.'}${name.toLowerCase()}`, inner));
 	};
-	put('', parsed(world, path));
+	put('', parsed(sys, path));
 	if (settings.get('version') !== '0.1')
 		throw new SettingsError(`error parsing ${path}: unsupported version: "${settings.get('version') ?? ''}"`);
-	for (const [name, value] of world.env) {
+	for (const [name, value] of sys.env) {
 		const key = name.slice('REGISTRY_'.length).toLowerCase().replaceAll('_', '.');
 		if (!name.startsWith('REGISTRY_') || key === 'version') continue;
 		// For these keys, the value selects a driver, as in REGISTRY_AUTH=htpasswd.
@@ -45,7 +45,7 @@ export function readSettings(world: ContainerSys, path: string): Settings {
 	}
 	for (const key of settings.keys())
 		if (SECTIONS.test(key) && !SIMULATED.test(key))
-			world.machine.sim.notes.ignored(
+			sys.machine.sim.notes.ignored(
 				`the registry's setting ${key
 					.split('.')
 					.slice(0, key.startsWith('http.tls') ? 3 : 2)

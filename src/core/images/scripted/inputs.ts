@@ -35,39 +35,39 @@ export function fillPlaceholders(text: string, values: ReadonlyMap<string, strin
  * @returns the first required input that is unavailable, after logging its error message
  */
 export function* readInputs<Input extends ScriptedSetting | ScriptedFile | ScriptedCall>(
-	world: ContainerSys,
+	sys: ContainerSys,
 	inputs: readonly Input[],
 	values: Values
 ): Process<Input | undefined> {
 	for (const input of inputs) {
-		const outcome = yield* get(world, input, values);
+		const outcome = yield* get(sys, input, values);
 		const value = 'value' in outcome ? outcome.value : input.default;
 		if (value !== undefined) values.set(input.name, value);
 		else {
-			yield* logFailure(world, input, outcome, values);
+			yield* logFailure(sys, input, outcome, values);
 			return input;
 		}
 	}
 	return undefined;
 }
 
-function* logFailure(world: ContainerSys, input: ScriptedInput, outcome: Outcome, values: Values): Process<void> {
+function* logFailure(sys: ContainerSys, input: ScriptedInput, outcome: Outcome, values: Values): Process<void> {
 	if ('error' in outcome) values.set('error', outcome.error);
 	if (input.says !== '')
-		yield* world.stderr.write(`${fillPlaceholders(input.says, new Map(values).set('name', input.name))}\n`);
+		yield* sys.stderr.write(`${fillPlaceholders(input.says, new Map(values).set('name', input.name))}\n`);
 }
 
 function* get(
-	world: ContainerSys,
+	sys: ContainerSys,
 	input: ScriptedSetting | ScriptedFile | ScriptedCall,
 	values: Values
 ): Process<Outcome> {
-	if ('hasFileForm' in input) return readSetting(world, input);
-	if ('path' in input) return readFile(world, fillPlaceholders(input.path, values));
+	if ('hasFileForm' in input) return readSetting(sys, input);
+	if ('path' in input) return readFile(sys, fillPlaceholders(input.path, values));
 	for (let tries = 1; ; tries++) {
-		const outcome = yield* call(world, fillPlaceholders(input.to, values), input.timeoutMs);
+		const outcome = yield* call(sys, fillPlaceholders(input.to, values), input.timeoutMs);
 		if ('value' in outcome || tries === input.tries) return outcome;
-		yield* logFailure(world, input, outcome, values);
+		yield* logFailure(sys, input, outcome, values);
 		yield* sleep(input.everyMs);
 	}
 }
@@ -76,12 +76,12 @@ function* get(
  * Reads a setting from NAME or NAME_FILE. As in the official images, an empty variable counts as unset, and a file's
  * trailing newlines are stripped.
  */
-function readSetting(world: ContainerSys, { name, hasFileForm }: ScriptedSetting): Outcome {
-	const value = world.env.get(name);
+function readSetting(sys: ContainerSys, { name, hasFileForm }: ScriptedSetting): Outcome {
+	const value = sys.env.get(name);
 	if (value) return { value };
-	const path = hasFileForm && world.env.get(`${name}_FILE`);
+	const path = hasFileForm && sys.env.get(`${name}_FILE`);
 	if (!path) return { error: 'not set' };
-	const outcome = readFile(world, path);
+	const outcome = readFile(sys, path);
 	return 'value' in outcome ? { value: outcome.value.replace(/(?<![\r\n])[\r\n]+$/, '') } : outcome;
 }
 
@@ -98,16 +98,16 @@ function readFile({ machine, cwd }: ContainerSys, path: string): Outcome {
  * Connects to an address, and sends a GET request if it's an HTTP URL. The timeout covers both the connection and the
  * response.
  */
-function* call(world: ContainerSys, address: string, timeoutMs: number): Process<Outcome> {
+function* call(sys: ContainerSys, address: string, timeoutMs: number): Process<Outcome> {
 	const [, isHttp, host, port, target = '/'] = ADDRESS.exec(address) ?? [];
 	if (host === undefined) return { error: `${address}: invalid address` };
-	const deadline = world.machine.sim.now + timeoutMs;
+	const deadline = sys.machine.sim.now + timeoutMs;
 	let connection: Connection | undefined;
 	try {
-		connection = yield* dial(world.machine, host, Number(port ?? HTTP_PORT), timeoutMs);
+		connection = yield* dial(sys.machine, host, Number(port ?? HTTP_PORT), timeoutMs);
 		if (!isHttp) return { value: '' };
 		const authority = port === undefined ? host : `${host}:${port}`;
-		const answer = yield* withTimeout(deadline - world.machine.sim.now, httpGet(connection, authority, target));
+		const answer = yield* withTimeout(deadline - sys.machine.sim.now, httpGet(connection, authority, target));
 		const outcome = answer ?? { error: NET_ERRORS.timeout };
 		return 'value' in outcome ? outcome : { error: `${address}: ${outcome.error}` };
 	} catch (error) {

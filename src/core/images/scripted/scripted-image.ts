@@ -108,7 +108,7 @@ export function scriptedImage(image: ScriptedImage, createdMs: number): ImageSou
 	const program = lazyProgram(
 		{ name: PROGRAM, handles: image.stopping?.signals ?? ['SIGTERM', 'SIGINT'] },
 		scriptedModule,
-		(code, world) => code.runScripted(image, world)
+		(code, sys) => code.runScripted(image, sys)
 	);
 	return {
 		name: image.name,

@@ -14,8 +14,8 @@ const MINUTE_MS = 60_000;
 const GROWTH_MS = 1000;
 
 /** Runs the program of an image defined in images.yaml. */
-export function runScripted(image: ScriptedImage, world: ContainerSys): Process<number> {
-	return new ScriptedProgram(image, world).run();
+export function runScripted(image: ScriptedImage, sys: ContainerSys): Process<number> {
+	return new ScriptedProgram(image, sys).run();
 }
 
 class ScriptedProgram {
@@ -27,26 +27,26 @@ class ScriptedProgram {
 
 	constructor(
 		private readonly image: ScriptedImage,
-		private readonly world: ContainerSys
+		private readonly sys: ContainerSys
 	) {
 		this.values = new Map([
-			['container', world.hostname],
+			['container', sys.hostname],
 			['version', image.tags[0] ?? 'latest'],
 			['path', '']
 		]);
 	}
 
 	*run(): Process<number> {
-		const { image, world } = this;
+		const { image, sys } = this;
 		const failure = yield* this.start();
 		if (failure !== undefined) return failure;
 		try {
 			if (image.ends) {
 				yield* sleep(image.ends.afterMs);
-				if (image.ends.says) yield* world.stderr.write(`${fillPlaceholders(image.ends.says, this.values)}\n`);
+				if (image.ends.says) yield* sys.stderr.write(`${fillPlaceholders(image.ends.says, this.values)}\n`);
 				return image.ends.code;
 			}
-			yield* world.signal();
+			yield* sys.signal();
 		} catch (error) {
 			if (!(error instanceof Signal) || !image.stopping) throw error;
 		}
@@ -56,23 +56,23 @@ class ScriptedProgram {
 
 	/** Reads the startup inputs and starts listening. Returns an exit code on failure, or undefined on success. */
 	private *start(): Process<number | undefined> {
-		const { image, world, values } = this;
+		const { image, sys, values } = this;
 		yield* this.allocateMemory();
-		const unknown = image.needs?.names.find((name) => world.machine.net.find(name) === undefined);
+		const unknown = image.needs?.names.find((name) => sys.machine.net.find(name) === undefined);
 		if (image.needs && unknown !== undefined) {
-			yield* world.stderr.write(`${fillPlaceholders(image.needs.says, new Map(values).set('name', unknown))}\n`);
+			yield* sys.stderr.write(`${fillPlaceholders(image.needs.says, new Map(values).set('name', unknown))}\n`);
 			return image.needs.code;
 		}
-		const missing = yield* readInputs(world, [...(image.settings ?? []), ...this.inputsAt('start')], values);
+		const missing = yield* readInputs(sys, [...(image.settings ?? []), ...this.inputsAt('start')], values);
 		if (missing) return missing.code;
 		const atOnce = image.port > 0 && image.startsMs > 0 ? Math.max(0, image.log.length - 1) : image.log.length;
 		yield* this.print(image.log.slice(0, atOnce));
 		if (image.startsMs > 0) yield* sleep(image.startsMs);
 		try {
-			if (image.port > 0) this.closePort = world.listen(image.port, (connection) => this.serve(connection));
+			if (image.port > 0) this.closePort = sys.listen(image.port, (connection) => this.serve(connection));
 		} catch (error) {
 			if (!(error instanceof ListenError)) throw error;
-			yield* world.stderr.write(`port ${image.port}: ${error.text}\n`);
+			yield* sys.stderr.write(`port ${image.port}: ${error.text}\n`);
 			return 1;
 		}
 		yield* this.print(image.log.slice(atOnce));
@@ -81,7 +81,7 @@ class ScriptedProgram {
 
 	/** Shuts down gracefully. Further signals don't shorten the shutdown. */
 	private *stop({ says, takesMs, finishesRequests }: NonNullable<ScriptedImage['stopping']>): Process<void> {
-		const { sim } = this.world.machine;
+		const { sim } = this.sys.machine;
 		if (says !== '') yield* this.print([says]);
 		const until = sim.now + takesMs;
 		while (sim.now < until) yield* untilDoneOrSignal(sleep(until - sim.now));
@@ -102,7 +102,7 @@ class ScriptedProgram {
 
 	private grow(mb: number): void {
 		this.memoryMb += mb;
-		this.world.useMemory(Math.round(this.memoryMb * MB));
+		this.sys.useMemory(Math.round(this.memoryMb * MB));
 	}
 
 	private inputsAt(when: 'start' | 'request'): (ScriptedFile | ScriptedCall)[] {
@@ -111,7 +111,7 @@ class ScriptedProgram {
 	}
 
 	private *print(lines: readonly string[], values = this.values): Process<void> {
-		for (const line of lines) yield* this.world.stdout.write(`${fillPlaceholders(line, values)}\n`);
+		for (const line of lines) yield* this.sys.stdout.write(`${fillPlaceholders(line, values)}\n`);
 	}
 
 	private serve(connection: Connection): Process<number> {
@@ -132,13 +132,13 @@ class ScriptedProgram {
 	}
 
 	private *respond({ target }: HttpRequest, values: Values): Process<HttpResponse> {
-		const { image, world } = this;
+		const { image, sys } = this;
 		if (image.memory?.requestMb) this.grow(image.memory.requestMb);
 		const key = entryOf(image.replies, target) ? target : '*';
 		const own = entryOf(image.replies, key);
 		if (!own) return this.response(404, 'text/plain', `no ${target} here\n`);
 		const inputs = this.inputsAt('request').filter(({ paths }) => paths?.includes(key) ?? true);
-		const reply = (yield* readInputs(world, inputs, values))?.fails ?? own;
+		const reply = (yield* readInputs(sys, inputs, values))?.fails ?? own;
 		if (reply.takesMs) yield* sleep(reply.takesMs);
 		return this.response(reply.status, reply.type, this.bodyOf(reply, values));
 	}
@@ -157,7 +157,7 @@ class ScriptedProgram {
 
 	private response(status: number, type: string, body: string): HttpResponse {
 		const headers: [string, string][] = [
-			['Date', httpDate(this.world.machine.sim.wallMs)],
+			['Date', httpDate(this.sys.machine.sim.wallMs)],
 			['Content-Type', type]
 		];
 		return { status, headers: this.isClosing ? [...headers, ['Connection', 'close']] : headers, body };

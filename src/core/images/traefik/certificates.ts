@@ -46,7 +46,7 @@ export class Certificates {
 	private load({ certFile = '', keyFile = '' }: KeyPair): Certificate | undefined {
 		// Like Traefik, treat a value that isn't a readable file as inline PEM content.
 		const textOf = (name: string): string => {
-			const text = attempt(() => readFile(this.traefik.world, name));
+			const text = attempt(() => readFile(this.traefik.sys, name));
 			return text instanceof TraefikError ? name : text;
 		};
 		const certificate = readCertificate(textOf(certFile));
@@ -63,7 +63,7 @@ export class Certificates {
 	}
 
 	private generate(): Certificate {
-		const { hostname, machine } = this.traefik.world;
+		const { hostname, machine } = this.traefik.sys;
 		const hex = sha256Hex(hostname);
 		const subject = 'CN=TRAEFIK DEFAULT CERT';
 		const from = machine.sim.wallMs - 1000;

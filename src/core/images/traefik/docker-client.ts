@@ -19,7 +19,7 @@ export class DockerClient {
 		private readonly endpoint: string,
 		private readonly traefik: Instance
 	) {
-		const { files, net, hostname } = traefik.world.machine;
+		const { files, net, hostname } = traefik.sys.machine;
 		const address = /^(tcp|http):/.test(endpoint) ? parseAddress(endpoint.replace(/^\w+:\/\//, '')) : undefined;
 		if (endpoint.startsWith('unix://')) this.api = dialSocket(files, endpoint.slice('unix://'.length));
 		else if (address) this.api = dialTcp({ net, from: hostname, address, nameServer: () => DOCKER_DNS });

@@ -35,8 +35,8 @@ export class DockerProvider {
 
 	/** Watches the engine, and retries with backoff after errors. Existing routes stay active in the meantime. */
 	*run(): Process {
-		const { log, version, world } = this.traefik;
-		const { sim, rng } = world.machine;
+		const { log, version, sys } = this.traefik;
+		const { sim, rng } = sys.machine;
 		for (let pauseMs = BACKOFF.firstMs; ; pauseMs = Math.min(BACKOFF.mostMs, pauseMs * 1.5)) {
 			const startedMs = sim.now;
 			try {

@@ -20,9 +20,9 @@ export function* provideFiles(
 	traefik: Instance,
 	deliver: (configuration: DynamicConfiguration) => Process<void>
 ): Process {
-	const { world, log } = traefik;
-	const path = absolutePath(world.cwd, settings.directory || settings.filename || '');
-	if (!world.machine.files.exists(path)) {
+	const { sys, log } = traefik;
+	const path = absolutePath(sys.cwd, settings.directory || settings.filename || '');
+	if (!sys.machine.files.exists(path)) {
 		yield* log.write('error', 'Cannot start the provider *file.Provider', {
 			error: 'error adding file watcher: no such file or directory'
 		});
@@ -30,7 +30,7 @@ export function* provideFiles(
 	}
 	for (let last: string | undefined; ; yield* sleep(POLL_MS)) {
 		const texts = attempt(() =>
-			(settings.directory ? pathsUnder(traefik, path) : [path]).map((each) => [each, readFile(world, each)] as const)
+			(settings.directory ? pathsUnder(traefik, path) : [path]).map((each) => [each, readFile(sys, each)] as const)
 		);
 		const now = texts instanceof TraefikError ? texts.message : JSON.stringify(texts);
 		if (now === last) continue;
@@ -50,7 +50,7 @@ export function* provideFiles(
 
 function pathsUnder(
 	{
-		world: {
+		sys: {
 			machine: { files }
 		}
 	}: Instance,
@@ -73,10 +73,10 @@ function pathsUnder(
  */
 function decodeAll(
 	texts: readonly (readonly [path: string, text: string])[],
-	{ world, version }: Instance,
+	{ sys, version }: Instance,
 	isDirectory: boolean
 ): DynamicConfiguration {
-	const { notes } = world.machine.sim;
+	const { notes } = sys.machine.sim;
 	const schema = dynamicSchema(version);
 	const all = texts.map(([path, text]) => {
 		if (text.includes('{{')) notes.show(`Swarmlab doesn't fill in the Go templates in Traefik's file ${path}.`);

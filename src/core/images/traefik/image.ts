@@ -15,15 +15,15 @@ function equip(image: ImageSource): ImageSource {
 	const traefik: ContainerProgram = version.startsWith('1')
 		? {
 				...plain,
-				main(world) {
-					world.machine.sim.notes.show(
+				main(sys) {
+					sys.machine.sim.notes.show(
 						"Swarmlab simulates Traefik 2 and 3. Version 1 starts here, but it doesn't route anything."
 					);
-					return plain.main(world);
+					return plain.main(sys);
 				}
 			}
-		: lazyProgram({ name: 'traefik', handles: ['SIGTERM', 'SIGINT'] }, traefikModule, (code, world) =>
-				code.runTraefik(world, version)
+		: lazyProgram({ name: 'traefik', handles: ['SIGTERM', 'SIGINT'] }, traefikModule, (code, sys) =>
+				code.runTraefik(sys, version)
 			);
 	return { ...image, programs: { ...image.programs, traefik } };
 }

@@ -6,7 +6,7 @@ import type { Version } from './version.ts';
 
 /** State shared by all components of a running Traefik. */
 export interface Instance {
-	readonly world: ContainerSys;
+	readonly sys: ContainerSys;
 	readonly version: Version;
 	readonly configuration: StaticConfiguration;
 	readonly entryPoints: Readonly<Record<string, EntryPoint>>;

@@ -83,7 +83,7 @@ export class LabelReader {
 			.sort()
 			.filter((label) => schema.some(({ name }) => label.toLowerCase().startsWith(`traefik.${name}`)))
 			.map((label) => [label.slice('traefik.'.length), labels[label]!] as const);
-		return new Decoder(this.traefik.world.machine.sim.notes, 'dynamic').decode(treeOf(pairs), schema);
+		return new Decoder(this.traefik.sys.machine.sim.notes, 'dynamic').decode(treeOf(pairs), schema);
 	}
 
 	private providerLabels(labels: Target['labels']): NetworkLabels & { enable: boolean } {
@@ -170,8 +170,7 @@ export class LabelReader {
 		if (networks.has(wanted)) return networks.get(wanted);
 		if (isInHostNetwork) return '127.0.0.1';
 		const all = [...networks];
-		const [chosen, address] =
-			all[all.length > 1 ? this.traefik.world.machine.rng.int(GO_MAP_SLOTS) : 0] ?? all[0] ?? [];
+		const [chosen, address] = all[all.length > 1 ? this.traefik.sys.machine.rng.int(GO_MAP_SLOTS) : 0] ?? all[0] ?? [];
 		if (wanted !== '' && chosen !== undefined) {
 			const container = `container ${goQuote(name)}`;
 			this.log(

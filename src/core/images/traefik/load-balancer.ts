@@ -54,7 +54,7 @@ export class Balancer {
 			hash: cookie ? sha256Hex(url).slice(0, 16) : ''
 		}));
 		if ((settings.strategy ?? 'wrr') !== 'wrr')
-			traefik.world.machine.sim.notes.ignored(`Traefik's strategy ${settings.strategy}`);
+			traefik.sys.machine.sim.notes.ignored(`Traefik's strategy ${settings.strategy}`);
 	}
 
 	*handle(request: Request): Process<HttpResponse> {
@@ -63,7 +63,7 @@ export class Balancer {
 		const sticky = this.cookie && up.find(({ hash }) => cookies.includes(`${this.cookie!.name}=${hash}`));
 		const server = sticky ?? this.roundRobin.choose(up, ({ weight }) => weight);
 		if (!server) {
-			recordRefusal(this.traefik.world.machine.sim, 'no server');
+			recordRefusal(this.traefik.sys.machine.sim, 'no server');
 			return this.traefik.version.since('3.1') ? textError(503, 'no available server') : statusResponse(503);
 		}
 		request.serverUrl = server.url;
@@ -73,7 +73,7 @@ export class Balancer {
 	}
 
 	private *proxyTo(url: string, request: Request): Process<HttpResponse> {
-		const { world, configuration } = this.traefik;
+		const { sys, configuration } = this.traefik;
 		const { method, body, client } = request;
 		const upstream = yield* this.upstreamOf(url);
 		request.wasNotSent = true;
@@ -87,7 +87,7 @@ export class Balancer {
 			headers.push(['Accept-Encoding', 'gzip']);
 		const answerMs = configuration.serversTransport?.forwardingTimeouts?.responseHeaderTimeout || undefined;
 		const answer = yield* forward(
-			world,
+			sys,
 			{ ...upstream, answerMs },
 			{ method, target: targetOf(request), headers, body },
 			client
@@ -108,9 +108,9 @@ export class Balancer {
 		url: string,
 		{ scheme: otherScheme, port: otherPort }: HealthCheck = {}
 	): Process<Upstream | undefined> {
-		const { world, configuration } = this.traefik;
+		const { sys, configuration } = this.traefik;
 		const [, scheme, host = '', port] = /^(\w+):\/\/([^:/]*)(?::(\d+))?/.exec(url) ?? [];
-		const [address] = yield* resolveHost(world, host);
+		const [address] = yield* resolveHost(sys, host);
 		if (address === undefined) return undefined;
 		const { insecureSkipVerify, forwardingTimeouts } = configuration.serversTransport ?? {};
 		const isTls = (otherScheme ?? scheme) === 'https';
@@ -119,7 +119,7 @@ export class Balancer {
 			port: otherPort ?? Number(port ?? (isTls ? 443 : 80)),
 			isTls,
 			trusts: (certificate) =>
-				insecureSkipVerify === true || !goCertificateError(certificate, host, world.machine.sim.wallMs),
+				insecureSkipVerify === true || !goCertificateError(certificate, host, sys.machine.sim.wallMs),
 			connectMs: forwardingTimeouts?.dialTimeout || DIAL_MS
 		};
 	}
@@ -154,7 +154,7 @@ export class Balancer {
 		];
 		const request = { method: check.method ?? 'GET', target: check.path || '/', headers };
 		const answer = yield* forward(
-			this.traefik.world,
+			this.traefik.sys,
 			{ ...upstream, connectMs: limitMs, answerMs: limitMs, isCheck: true },
 			request
 		);

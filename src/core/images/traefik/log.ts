@@ -19,14 +19,14 @@ export class Log {
 	private lines: string[] = [];
 
 	constructor(
-		private readonly world: ContainerSys,
+		private readonly sys: ContainerSys,
 		private readonly version: Version,
 		private readonly settings: NonNullable<StaticConfiguration['log']> = {}
 	) {}
 
 	add(level: keyof typeof SHORT, message: string, fields: Fields = {}): void {
 		if (LEVELS.indexOf(level) < LEVELS.indexOf((this.settings.level ?? 'error').toLowerCase())) return;
-		const time = `${new Date(this.world.machine.sim.wallMs).toISOString().slice(0, 19)}Z`;
+		const time = `${new Date(this.sys.machine.sim.wallMs).toISOString().slice(0, 19)}Z`;
 		if (this.settings.format === 'json') {
 			this.lines.push(
 				JSON.stringify({
@@ -57,7 +57,7 @@ export class Log {
 	}
 
 	*flush(): Process<void> {
-		for (const line of this.lines.splice(0)) yield* writeLine(this.world, this.settings.filePath, line);
+		for (const line of this.lines.splice(0)) yield* writeLine(this.sys, this.settings.filePath, line);
 	}
 
 	*write(...entry: Parameters<Log['add']>): Process<void> {
@@ -72,11 +72,11 @@ function formatField(value: string | readonly string[]): string {
 }
 
 /** Appends a line to a log file, or writes it to stdout if no file is configured. */
-export function* writeLine(world: ContainerSys, file: string | undefined, line: string): Process<void> {
-	if (!file || file === '/dev/stdout') return yield* world.stdout.write(`${line}\n`);
-	if (file === '/dev/stderr') return yield* world.stderr.write(`${line}\n`);
-	const { files } = world.machine;
-	const path = absolutePath(world.cwd, file);
+export function* writeLine(sys: ContainerSys, file: string | undefined, line: string): Process<void> {
+	if (!file || file === '/dev/stdout') return yield* sys.stdout.write(`${line}\n`);
+	if (file === '/dev/stderr') return yield* sys.stderr.write(`${line}\n`);
+	const { files } = sys.machine;
+	const path = absolutePath(sys.cwd, file);
 	try {
 		files.mkdir(absolutePath(path, '..'), { parents: true });
 		files.requireSpace(path, line);

@@ -16,7 +16,7 @@ const ATTEMPTS_MAX = 100;
  * Wraps a handler in a middleware. Middlewares that aren't simulated pass requests through unchanged.
  * @throws TraefikError
  */
-export function applyMiddleware(middleware: Middleware, next: Handler, world: ContainerSys): Handler {
+export function applyMiddleware(middleware: Middleware, next: Handler, sys: ContainerSys): Handler {
 	const {
 		addPrefix,
 		stripPrefix,
@@ -60,7 +60,7 @@ export function applyMiddleware(middleware: Middleware, next: Handler, world: Co
 		const replaced = replacer(redirectRegex);
 		return redirectHandler((request) => replaced(urlOf(request)), redirectRegex.permanent, next);
 	}
-	if (basicAuth) return basicAuthHandler(basicAuth, next, world);
+	if (basicAuth) return basicAuthHandler(basicAuth, next, sys);
 	if (retry) return retryHandler(retry, next);
 	if (headers) return headersHandler(headers, next);
 	const list = middleware.ipAllowList ?? middleware.ipWhiteList;
@@ -124,10 +124,10 @@ function redirectHandler(
 	};
 }
 
-function basicAuthHandler(settings: NonNullable<Middleware['basicAuth']>, next: Handler, world: ContainerSys): Handler {
+function basicAuthHandler(settings: NonNullable<Middleware['basicAuth']>, next: Handler, sys: ContainerSys): Handler {
 	const { users = [], usersFile, realm = 'traefik', removeHeader, headerField } = settings;
 	const lines = usersFile
-		? readFile(world, usersFile)
+		? readFile(sys, usersFile)
 				.split('\n')
 				.map((line) => line.trim())
 		: [];
@@ -141,7 +141,7 @@ function basicAuthHandler(settings: NonNullable<Middleware['basicAuth']>, next: 
 		const credentials = basicCredentials(headerOf(request.headers, 'authorization'));
 		if (credentials) request.user = credentials.user;
 		const hash = credentials && hashes.get(credentials.user);
-		if (!credentials || hash === undefined || !verifyPassword(credentials.password, hash, world.machine.sim.notes))
+		if (!credentials || hash === undefined || !verifyPassword(credentials.password, hash, sys.machine.sim.notes))
 			return {
 				status: 401,
 				headers: [

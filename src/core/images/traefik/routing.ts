@@ -171,7 +171,7 @@ export class Routing {
 			const handler = attempt(() =>
 				inner
 					? nest(() => this.chain(inner, next, [...outer, name]))
-					: applyMiddleware(middleware.settings, next, this.traefik.world)
+					: applyMiddleware(middleware.settings, next, this.traefik.sys)
 			);
 			if (!(handler instanceof TraefikError)) return handler;
 			disable(middleware, handler.message);

@@ -57,7 +57,7 @@ export class Server {
 	 * @throws TraefikError if an address is invalid or can't be bound
 	 */
 	listen(): void {
-		const { world, entryPoints } = this.traefik;
+		const { sys, entryPoints } = this.traefik;
 		for (const [name, entryPoint] of Object.entries(entryPoints)) {
 			const { address = '' } = entryPoint;
 			const port = portOf(entryPoint);
@@ -71,11 +71,11 @@ export class Server {
 			if (!(Number(port) < 65536))
 				throw failed(/^\d+$/.test(port) ? `: address ${port}: invalid port` : `: lookup tcp/${port}: unknown port`);
 			if (!/^(0\.0\.0\.0|\[::\])?:/.test(address))
-				world.machine.sim.notes.show(
+				sys.machine.sim.notes.show(
 					`Swarmlab's Traefik listens on all addresses of its container, and not only on ${address}.`
 				);
 			try {
-				this.closers.push(world.listen(Number(port), (connection) => this.serve(name, connection)));
+				this.closers.push(sys.listen(Number(port), (connection) => this.serve(name, connection)));
 			} catch (error) {
 				throw error instanceof ListenError ? failed(` ${address}: bind: ${error.text.toLowerCase()}`) : error;
 			}
@@ -121,7 +121,7 @@ export class Server {
 
 	private spawn(process: Process): Proc {
 		return this.scope.spawn(
-			withinLimits(process, (text) => this.traefik.world.stderr.write(text)),
+			withinLimits(process, (text) => this.traefik.sys.stderr.write(text)),
 			{ name: 'traefik' }
 		);
 	}
@@ -156,14 +156,14 @@ export class Server {
 	}
 
 	private *respond(entryPoint: string, client: Client, http: HttpRequest): Process<HttpResponse> {
-		const { sim } = this.traefik.world.machine;
+		const { sim } = this.traefik.sys.machine;
 		const startedMs = sim.wallMs;
 		const [path, query] = splitTarget(http.target);
 		const host = http.headers.get('host') ?? '';
 		const headers = this.forwardedHeaders(entryPoint, client, host, http);
 		const request: Request = { client, method: http.method, host, path, query, headers, body: http.body };
 		const route = this.routing.find(entryPoint, request);
-		if (!route) recordRefusal(this.traefik.world.machine.sim, 'no proxy route');
+		if (!route) recordRefusal(this.traefik.sys.machine.sim, 'no proxy route');
 		const response = route ? yield* route.handler(request) : NOT_FOUND;
 		if (this.isLogged(route?.name, response.status)) {
 			const line = [
@@ -171,7 +171,7 @@ export class Server {
 				`${response.status} ${byteLength(response.body)} "-" "-" ${++this.count}`,
 				`"${route?.name ?? '-'}" "${request.serverUrl ?? '-'}" ${sim.wallMs - startedMs}ms`
 			];
-			yield* writeLine(this.traefik.world, this.traefik.configuration.accessLog!.filePath, line.join(' '));
+			yield* writeLine(this.traefik.sys, this.traefik.configuration.accessLog!.filePath, line.join(' '));
 		}
 		const date: Header[] = headerOf(response.headers, 'date') ? [] : [['Date', httpDate(sim.wallMs)]];
 		return { ...response, headers: [...response.headers, ...date].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)) };
@@ -192,7 +192,7 @@ export class Server {
 			['X-Forwarded-Host', host],
 			['X-Forwarded-Port', /:(\d+)$/.exec(host)?.[1] ?? (scheme === 'https' ? '443' : '80')],
 			['X-Forwarded-Proto', scheme],
-			['X-Forwarded-Server', this.traefik.world.hostname],
+			['X-Forwarded-Server', this.traefik.sys.hostname],
 			['X-Real-Ip', client.remote]
 		];
 		return [...given, ...withoutHeaders(own, ...given.map(([name]) => name))];

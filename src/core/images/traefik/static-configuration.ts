@@ -21,18 +21,18 @@ export interface LoadedConfig {
  * aren't merged.
  * @throws TraefikError
  */
-export function loadStatic(world: ContainerSys, args: readonly string[], version: Version): LoadedConfig {
+export function loadStatic(sys: ContainerSys, args: readonly string[], version: Version): LoadedConfig {
 	const schema = staticSchema(version);
-	const decoder = new Decoder(world.machine.sim.notes, 'static');
+	const decoder = new Decoder(sys.machine.sim.notes, 'static');
 	const flags = parseFlags(args, schema);
-	const path = findFile(world, flags.find(([name]) => name.toLowerCase() === 'configfile')?.[1]);
+	const path = findFile(sys, flags.find(([name]) => name.toLowerCase() === 'configfile')?.[1]);
 	if (path !== undefined)
 		return {
-			configuration: decoder.decode(treeOfFile(path, readFile(world, path), schema), schema),
+			configuration: decoder.decode(treeOfFile(path, readFile(sys, path), schema), schema),
 			source: 'file',
 			path
 		};
-	const variables = [...world.env]
+	const variables = [...sys.env]
 		.map(([name, value]) => [name.toLowerCase().split('_'), value] as const)
 		.filter(([[prefix, first = '']]) => prefix === 'traefik' && fieldNamed(schema, first))
 		.map(([names, value]) => [names.slice(1).join('.'), value] as const);

@@ -14,31 +14,31 @@ const START_MS = 1000;
 const MEMORY_BYTES = 30 << 20;
 const PING_MS = 5000;
 
-export function* runTraefik(world: ContainerSys, versionText: string): Process {
+export function* runTraefik(sys: ContainerSys, versionText: string): Process {
 	const version = new Version(versionText);
-	const args = world.argv.slice(1);
+	const args = sys.argv.slice(1);
 	const command = args[0]?.startsWith('-') === false ? args.shift()! : '';
 	if (command === 'version') {
-		yield* world.stdout.write(`Version:      ${versionText}\nOS/Arch:      linux/amd64\n`);
+		yield* sys.stdout.write(`Version:      ${versionText}\nOS/Arch:      linux/amd64\n`);
 		return 0;
 	}
 	if (args.includes('--help') || args.includes('-h')) {
-		yield* world.stderr.write("swarmlab does not simulate Traefik's help. Its commands are version and healthcheck.\n");
+		yield* sys.stderr.write("swarmlab does not simulate Traefik's help. Its commands are version and healthcheck.\n");
 		return 1;
 	}
 	// Until Traefik has loaded its configuration, it logs JSON to stderr.
-	const early = new Log(world, version, { format: 'json', filePath: '/dev/stderr' });
+	const early = new Log(sys, version, { format: 'json', filePath: '/dev/stderr' });
 	try {
 		if (command !== '' && command !== 'healthcheck') throw new TraefikError(`command not found: ${command}`);
-		const loaded = loadStatic(world, args, version);
+		const loaded = loadStatic(sys, args, version);
 		if (!version.isV2 && loaded.configuration.providers?.docker?.swarmMode !== undefined) {
 			early.add('error', swarmModeMessage(version), { loader: loaded.source });
 			throw new TraefikError('incompatible deprecated install configuration option found');
 		}
-		return command === '' ? yield* serve(world, version, loaded) : yield* checkHealth(world, loaded.configuration);
+		return command === '' ? yield* serve(sys, version, loaded) : yield* checkHealth(sys, loaded.configuration);
 	} catch (error) {
 		if (!(error instanceof TraefikError)) throw error;
-		return yield* fail(world, version, early, error);
+		return yield* fail(sys, version, early, error);
 	}
 }
 
@@ -46,18 +46,18 @@ function swarmModeMessage({ minor }: Version): string {
 	return `Docker provider \`swarmMode\` option has been removed in v3, please use the Swarm Provider instead. For more information please read the migration guide: https://doc.traefik.io/traefik/v${minor}/migrate/v2-to-v3-details/#swarmmode`;
 }
 
-function* fail(world: ContainerSys, version: Version, log: Log, { message }: TraefikError): Process {
+function* fail(sys: ContainerSys, version: Version, log: Log, { message }: TraefikError): Process {
 	const error = `command traefik error: ${message}`;
-	const date = new Date(world.machine.sim.wallMs).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/');
-	if (version.isV2) yield* world.stderr.write(`${date} ${error}\n`);
+	const date = new Date(sys.machine.sim.wallMs).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/');
+	if (version.isV2) yield* sys.stderr.write(`${date} ${error}\n`);
 	else yield* log.write('error', 'Command error', { error });
 	return 1;
 }
 
-function* serve(world: ContainerSys, version: Version, { configuration, source, path }: LoadedConfig): Process {
-	const log = new Log(world, version, configuration.log);
+function* serve(sys: ContainerSys, version: Version, { configuration, source, path }: LoadedConfig): Process {
+	const log = new Log(sys, version, configuration.log);
 	const traefik: Instance = {
-		world,
+		sys,
 		version,
 		configuration,
 		entryPoints: entryPointsOf(configuration),
@@ -66,10 +66,10 @@ function* serve(world: ContainerSys, version: Version, { configuration, source, 
 		isStopping: false
 	};
 	noteUnsimulatedValues(traefik);
-	world.useMemory(MEMORY_BYTES);
+	sys.useMemory(MEMORY_BYTES);
 	const origin = { file: `file: ${path}`, args: 'flags.', env: 'environment variables.' }[source];
 	if (version.isV2)
-		yield* new Log(world, version, { level: 'info' }).write('info', `Configuration loaded from ${origin}`);
+		yield* new Log(sys, version, { level: 'info' }).write('info', `Configuration loaded from ${origin}`);
 	yield* log.write('info', `Traefik version ${version.text}`, version.isV2 ? {} : { version: version.text });
 	yield* sleep(START_MS);
 	const server = new Server(traefik, (yield* self()).scope);
@@ -77,11 +77,11 @@ function* serve(world: ContainerSys, version: Version, { configuration, source, 
 		server.listen();
 	} catch (error) {
 		if (!(error instanceof TraefikError)) throw error;
-		return yield* fail(world, version, log, error);
+		return yield* fail(sys, version, log, error);
 	}
 	server.startProviders();
 	yield* log.flush();
-	yield* world.signal();
+	yield* sys.signal();
 	try {
 		yield* server.stop();
 	} catch (error) {
@@ -91,8 +91,8 @@ function* serve(world: ContainerSys, version: Version, { configuration, source, 
 }
 
 /** Warns about setting values that aren't simulated. The schema can only flag whole settings. */
-function noteUnsimulatedValues({ world, configuration: { accessLog, log } }: Instance): void {
-	const { notes } = world.machine.sim;
+function noteUnsimulatedValues({ sys, configuration: { accessLog, log } }: Instance): void {
+	const { notes } = sys.machine.sim;
 	if (accessLog && (accessLog.format ?? 'common') !== 'common')
 		notes.ignored(`the format ${accessLog.format} of Traefik's access log`);
 	if (/^(debug|trace)$/i.test(log?.level ?? ''))
@@ -103,9 +103,9 @@ function noteUnsimulatedValues({ world, configuration: { accessLog, log } }: Ins
  * Runs `traefik healthcheck`. The command can't see the server's flags, so ping must be enabled in a file, the
  * environment or its own flags.
  */
-function* checkHealth(world: ContainerSys, configuration: StaticConfiguration): Process {
+function* checkHealth(sys: ContainerSys, configuration: StaticConfiguration): Process {
 	const report = function* (line: string, code = 1): Process {
-		yield* world.stdout.write(`${line}\n`);
+		yield* sys.stdout.write(`${line}\n`);
 		return code;
 	};
 	if (!configuration.ping) return yield* report('Error calling healthcheck: please enable `ping` to use health check');
@@ -114,7 +114,7 @@ function* checkHealth(world: ContainerSys, configuration: StaticConfiguration): 
 	if (!entryPoint) return yield* report(`Error calling healthcheck: ping: missing ${name} entry point`);
 	const { address = '' } = entryPoint;
 	const upstream = { address: '127.0.0.1', port: Number(portOf(entryPoint)), connectMs: PING_MS, answerMs: PING_MS };
-	const response = yield* forward(world, upstream, { method: 'HEAD', target: '/ping', headers: [['Host', address]] });
+	const response = yield* forward(sys, upstream, { method: 'HEAD', target: '/ping', headers: [['Host', address]] });
 	const url = `http://${address}/ping`;
 	if (typeof response === 'string') {
 		const why =

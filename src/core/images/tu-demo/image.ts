@@ -9,8 +9,8 @@ import type * as Code from './tu-demo-programs.ts';
 const tuDemoModule = new LazyModule<typeof Code>('tu-demo');
 
 const tuDemo = (version: 'v1' | 'v2'): ContainerProgram =>
-	lazyProgram({ name: 'tu-demo', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH'] }, tuDemoModule, (code, world) =>
-		code.runTuDemo(world, version)
+	lazyProgram({ name: 'tu-demo', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH'] }, tuDemoModule, (code, sys) =>
+		code.runTuDemo(sys, version)
 	);
 
 export const TU_DEMO: Application<typeof Code> = {

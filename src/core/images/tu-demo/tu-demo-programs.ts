@@ -18,25 +18,25 @@ const POLLS: Readonly<Record<'v1' | 'v2', Poll>> = {
  * Runs nigelpoulton/tu-demo, a web poll. Votes are kept in memory, so each replica has its own count, which an update
  * resets. Clients that don't request HTML, such as curl, get one line with the version and container name.
  */
-export function* runTuDemo(world: ContainerSys, version: 'v1' | 'v2'): Process<number> {
-	yield* world.stdout.write(`tu-demo ${version}\n`);
+export function* runTuDemo(sys: ContainerSys, version: 'v1' | 'v2'): Process<number> {
+	yield* sys.stdout.write(`tu-demo ${version}\n`);
 	const poll = POLLS[version];
 	const votes = poll.choices.map(() => 0);
 	try {
-		world.listen(80, (connection) => serveHttp(connection, (request) => respond(world, version, poll, votes, request)));
+		sys.listen(80, (connection) => serveHttp(connection, (request) => respond(sys, version, poll, votes, request)));
 	} catch (error) {
 		if (!(error instanceof ListenError)) throw error;
-		yield* world.stderr.write(`bind: ${error.text}\n`);
+		yield* sys.stderr.write(`bind: ${error.text}\n`);
 		return 1;
 	}
-	yield* world.stdout.write('listening on port 80\n');
-	yield* world.signal();
-	yield* world.stdout.write('stopping\n');
+	yield* sys.stdout.write('listening on port 80\n');
+	yield* sys.signal();
+	yield* sys.stdout.write('stopping\n');
 	return 0;
 }
 
 function respond(
-	world: ContainerSys,
+	sys: ContainerSys,
 	version: 'v1' | 'v2',
 	poll: Poll,
 	votes: number[],
@@ -51,10 +51,10 @@ function respond(
 	return {
 		status: 200,
 		headers: [
-			['Date', httpDate(world.machine.sim.wallMs)],
+			['Date', httpDate(sys.machine.sim.wallMs)],
 			['Content-Type', 'text/html']
 		],
-		body: wantsPage ? page(world.hostname, version, poll, votes) : `tu-demo ${version} on ${world.hostname}\n`
+		body: wantsPage ? page(sys.hostname, version, poll, votes) : `tu-demo ${version} on ${sys.hostname}\n`
 	};
 }
 

@@ -5,7 +5,7 @@ import type * as Code from './visualizer-programs.ts';
 
 const code = new LazyModule<typeof Code>('the visualizer');
 
-const node = lazyProgram({ name: 'node', handles: ['SIGTERM', 'SIGINT'] }, code, (app, world) => app.runNode(world));
+const node = lazyProgram({ name: 'node', handles: ['SIGTERM', 'SIGINT'] }, code, (app, sys) => app.runNode(sys));
 
 export const VISUALIZER: Application<typeof Code> = {
 	code,

@@ -26,48 +26,48 @@ const READY = 'ready';
  * Runs the visualizer's server or its health check. Source: server.js and healthcheck.js in
  * dockersamples/docker-swarm-visualizer.
  */
-export function* runNode(world: ContainerSys): Process<number> {
-	const script = world.argv[1]?.replace(/^.*\//m, '');
-	if (script === 'healthcheck.js') return world.memory.has(READY) ? 0 : 1;
+export function* runNode(sys: ContainerSys): Process<number> {
+	const script = sys.argv[1]?.replace(/^.*\//m, '');
+	if (script === 'healthcheck.js') return sys.memory.has(READY) ? 0 : 1;
 	if (script !== 'server.js') {
-		yield* world.stderr.write(`swarmlab does not simulate ${world.argv.join(' ')}\n`);
+		yield* sys.stderr.write(`swarmlab does not simulate ${sys.argv.join(' ')}\n`);
 		return 1;
 	}
-	if (world.env.get('DOCKER_TLS_VERIFY')) world.machine.sim.notes.ignored("visualizer's variable DOCKER_TLS_VERIFY");
+	if (sys.env.get('DOCKER_TLS_VERIFY')) sys.machine.sim.notes.ignored("visualizer's variable DOCKER_TLS_VERIFY");
 	yield* sleep(STARTUP_MS);
-	if (!(yield* listen(world, [PORT], (connection) => serveHttp(connection, (request) => respond(world, request)))))
+	if (!(yield* listen(sys, [PORT], (connection) => serveHttp(connection, (request) => respond(sys, request)))))
 		return 1;
-	world.memory.set(READY, true);
-	yield* world.stdout.write(`${world.env.get('DOCKER_HOST') ?? 'undefined'}\n`);
-	return (yield* world.signal()) === 'SIGINT' ? 130 : 143;
+	sys.memory.set(READY, true);
+	yield* sys.stdout.write(`${sys.env.get('DOCKER_HOST') ?? 'undefined'}\n`);
+	return (yield* sys.signal()) === 'SIGINT' ? 130 : 143;
 }
 
-function* respond(world: ContainerSys, { method, target }: HttpRequest): Process<HttpResponse> {
-	const root = `/${world.env.get('CTX_ROOT') ?? ''}/`.replace(/\/+/g, '/');
+function* respond(sys: ContainerSys, { method, target }: HttpRequest): Process<HttpResponse> {
+	const root = `/${sys.env.get('CTX_ROOT') ?? ''}/`.replace(/\/+/g, '/');
 	const [path] = splitTarget(target);
 	const reply = (status: number, body: string, type = 'text/html'): HttpResponse => ({
 		status,
 		headers: [
 			['X-Powered-By', 'Express'],
 			['Content-Type', `${type}; charset=utf-8`],
-			['Date', httpDate(world.machine.sim.wallMs)]
+			['Date', httpDate(sys.machine.sim.wallMs)]
 		],
 		body
 	});
 	const isGet = method === 'GET' || method === 'HEAD';
-	if (isGet && [path, `${path}/`].includes(root)) return reply(200, yield* page(world, root));
+	if (isGet && [path, `${path}/`].includes(root)) return reply(200, yield* page(sys, root));
 	if (!isGet || !path.startsWith(`${root}apis/`)) return reply(404, escapeHtml(`Cannot ${method} ${path}\n`));
 	// Like the real visualizer, forward any GET under /apis/ to Docker without authentication.
-	const objects = yield* dockerGet(world, path.slice(`${root}apis`.length));
+	const objects = yield* dockerGet(sys, path.slice(`${root}apis`.length));
 	// The real visualizer never responds if Docker is unreachable.
 	while (objects === undefined) yield* sleep(3_600_000);
 	return reply(200, JSON.stringify({ objects }), 'application/json');
 }
 
-function* page(world: ContainerSys, root: string): Process<string> {
+function* page(sys: ContainerSys, root: string): Process<string> {
 	const lists: never[][] = [];
 	for (const path of ['/nodes', '/services', '/tasks']) {
-		const list = yield* withTimeout(LIST_MS, dockerGet(world, path));
+		const list = yield* withTimeout(LIST_MS, dockerGet(sys, path));
 		if (!Array.isArray(list)) return emptyPage(root, (list as { message?: string } | undefined)?.message);
 		lists.push(list as never[]);
 	}
@@ -78,15 +78,15 @@ function* page(world: ContainerSys, root: string): Process<string> {
  * Sends a GET request to Docker. Returns the response body, even for an error status, or undefined if Docker is
  * unreachable.
  */
-function* dockerGet(world: ContainerSys, path: string): Process<unknown> {
-	const host = world.env.get('DOCKER_HOST');
-	const response = yield* engineAt(world, host)({ method: 'GET', path });
+function* dockerGet(sys: ContainerSys, path: string): Process<unknown> {
+	const host = sys.env.get('DOCKER_HOST');
+	const response = yield* engineAt(sys, host)({ method: 'GET', path });
 	response.stream?.close();
 	if (response.status !== 0) return response.body;
-	const code = host || world.machine.files.exists(SOCKET) ? 'ECONNREFUSED' : 'ENOENT';
+	const code = host || sys.machine.files.exists(SOCKET) ? 'ECONNREFUSED' : 'ENOENT';
 	const isUnknown = String(response.body).includes('lookup ');
 	const why = isUnknown ? `getaddrinfo ENOTFOUND ${host?.split(':')[0]}` : `connect ${code} ${host || SOCKET}`;
-	yield* world.stdout.write(`problem with request: ${why}\n`);
+	yield* sys.stdout.write(`problem with request: ${why}\n`);
 	return undefined;
 }
 

@@ -20,18 +20,18 @@ export const STARTUP_MS = 1_000;
 export const MB = 1024 * 1024;
 
 /** Connects to PostgreSQL, logging and retrying every second. Returns undefined if all attempts fail. */
-export function* waitForDatabase(world: ContainerSys, tries: number): Process<PostgresConnection | undefined> {
+export function* waitForDatabase(sys: ContainerSys, tries: number): Process<PostgresConnection | undefined> {
 	for (let i = 0; i < tries; i++) {
-		const link = yield* openDatabase(world);
+		const link = yield* openDatabase(sys);
 		if (link) return link;
-		yield* world.stderr.write('Waiting for db\n');
+		yield* sys.stderr.write('Waiting for db\n');
 		yield* sleep(RETRY_MS);
 	}
 	return undefined;
 }
 
-export function* openDatabase(world: ContainerSys): Process<PostgresConnection | undefined> {
-	const link = yield* PostgresConnection.open(world, DATABASE, function* () {
+export function* openDatabase(sys: ContainerSys): Process<PostgresConnection | undefined> {
+	const link = yield* PostgresConnection.open(sys, DATABASE, function* () {
 		return undefined;
 	});
 	return typeof link === 'string' ? undefined : link;

@@ -22,16 +22,12 @@ const SERVICES = new Map<string, readonly [program: string, code: string, handle
 function equip(image: ImageSource): ImageSource {
 	const part = image.name.replace(/^.*_/, '');
 	const [program, code, handles] = SERVICES.get(part)!;
-	const main = lazyProgram({ name: program, handles }, votingModule, function* (app, world) {
-		if (!world.argv.includes(code)) {
-			yield* world.stderr.write(`swarmlab does not simulate ${world.argv.join(' ')}\n`);
+	const main = lazyProgram({ name: program, handles }, votingModule, function* (app, sys) {
+		if (!sys.argv.includes(code)) {
+			yield* sys.stderr.write(`swarmlab does not simulate ${sys.argv.join(' ')}\n`);
 			return 1;
 		}
-		return yield* part === 'vote'
-			? app.runVote(world)
-			: part === 'worker'
-				? app.runWorker(world)
-				: app.runResult(world);
+		return yield* part === 'vote' ? app.runVote(sys) : part === 'worker' ? app.runWorker(sys) : app.runResult(sys);
 	});
 	return { ...image, programs: { ...image.programs, [program]: main }, also: part === 'worker' ? [] : ['curl'] };
 }

@@ -18,46 +18,44 @@ const COUNT_MS = 1_000;
  * Runs the result service. It serves its page while waiting for the database, but exits if an established connection is
  * lost. Source: result/server.js in dockersamples/example-voting-app.
  */
-export function* runResult(world: ContainerSys): Process<number> {
-	const port = Number(world.env.get('PORT')) || DEFAULT_PORT;
+export function* runResult(sys: ContainerSys): Process<number> {
+	const port = Number(sys.env.get('PORT')) || DEFAULT_PORT;
 	let isConnected = false;
-	world.useMemory(MEMORY_MB * MB);
+	sys.useMemory(MEMORY_MB * MB);
 	yield* sleep(STARTUP_MS);
 	try {
-		world.listen(port, (connection) => serveHttp(connection, (request) => respond(world, request, isConnected)));
+		sys.listen(port, (connection) => serveHttp(connection, (request) => respond(sys, request, isConnected)));
 	} catch (error) {
 		if (!(error instanceof ListenError)) throw error;
 		const why = error.errno === 13 ? 'EACCES: permission denied' : 'EADDRINUSE: address already in use';
-		yield* world.stderr.write(`Error: listen ${why} :::${port}\n`);
+		yield* sys.stderr.write(`Error: listen ${why} :::${port}\n`);
 		return 1;
 	}
-	yield* world.stdout.write(`App running on port ${port}\n`);
-	const database = yield* waitForDatabase(world, TRIES);
+	yield* sys.stdout.write(`App running on port ${port}\n`);
+	const database = yield* waitForDatabase(sys, TRIES);
 	if (!database) {
-		yield* world.stderr.write('Giving up\n');
-		yield* world.signal();
+		yield* sys.stderr.write('Giving up\n');
+		yield* sys.signal();
 		return 143;
 	}
 	try {
 		isConnected = true;
-		yield* world.stdout.write('Connected to db\n');
-		yield* waitForTable(world, database);
+		yield* sys.stdout.write('Connected to db\n');
+		yield* waitForTable(sys, database);
 		yield* database.closed();
 	} finally {
 		database.close();
 	}
-	yield* world.stderr.write(
-		"      throw er; // Unhandled 'error' event\n\nError: Connection terminated unexpectedly\n"
-	);
+	yield* sys.stderr.write("      throw er; // Unhandled 'error' event\n\nError: Connection terminated unexpectedly\n");
 	return 1;
 }
 
 /** Waits until the worker service has created the `votes` table. */
-function* waitForTable(world: ContainerSys, database: PostgresConnection): Process<void> {
+function* waitForTable(sys: ContainerSys, database: PostgresConnection): Process<void> {
 	for (;;) {
 		const error = (yield* database.request({ query: QUERY }))?.error;
 		if (!error) return;
-		yield* world.stderr.write(`Error performing query: error: ${error.message}\n`);
+		yield* sys.stderr.write(`Error performing query: error: ${error.message}\n`);
 		yield* sleep(RETRY_MS);
 	}
 }
@@ -66,9 +64,9 @@ function* waitForTable(world: ContainerSys, database: PostgresConnection): Proce
  * Renders the results with the counts embedded and a reload link. The real page receives the counts over a WebSocket
  * instead.
  */
-function* respond(world: ContainerSys, { target }: HttpRequest, isConnected: boolean): Process<HttpResponse> {
-	if (!['/', '/index.html'].includes(splitTarget(target)[0])) return page(world, 404, 'Error', '<h1>Not Found</h1>');
-	const rows = (isConnected ? yield* withTimeout(COUNT_MS, countVotes(world)) : undefined) ?? [];
+function* respond(sys: ContainerSys, { target }: HttpRequest, isConnected: boolean): Process<HttpResponse> {
+	if (!['/', '/index.html'].includes(splitTarget(target)[0])) return page(sys, 404, 'Error', '<h1>Not Found</h1>');
+	const rows = (isConnected ? yield* withTimeout(COUNT_MS, countVotes(sys)) : undefined) ?? [];
 	const [cats = 0, dogs = 0] = ['a', 'b'].map((key) => Number(rows.find(([vote]) => vote === key)?.[1] ?? 0));
 	const total = cats + dogs;
 	const percent = total === 0 ? 50 : Math.round((100 * cats) / total);
@@ -76,11 +74,11 @@ function* respond(world: ContainerSys, { target }: HttpRequest, isConnected: boo
 		`<p>${name} ${share.toFixed(1)}%<progress max="100" value="${share}"></progress></p>\n`;
 	const sum = total === 0 ? 'No votes yet' : `${total} vote${total === 1 ? '' : 's'}`;
 	const body = `<h1>Cats vs Dogs</h1>\n${bar('Cats', percent)}${bar('Dogs', 100 - percent)}<p>${sum}</p>\n<p><a href="/">Reload</a></p>`;
-	return page(world, 200, 'Cats vs Dogs -- Result', body);
+	return page(sys, 200, 'Cats vs Dogs -- Result', body);
 }
 
-function* countVotes(world: ContainerSys): Process<(string | null)[][] | undefined> {
-	const database = yield* openDatabase(world);
+function* countVotes(sys: ContainerSys): Process<(string | null)[][] | undefined> {
+	const database = yield* openDatabase(sys);
 	try {
 		return database && (yield* database.request({ query: QUERY }))?.answers[0]?.rows;
 	} finally {

@@ -29,41 +29,41 @@ const REDIS_ERRORS: Readonly<Record<NetError['kind'], string>> = {
  * Runs the vote service. It only needs Redis when a vote is submitted. Source: vote/app.py in
  * dockersamples/example-voting-app.
  */
-export function* runVote(world: ContainerSys): Process<number> {
-	const { argv, machine } = world;
+export function* runVote(sys: ContainerSys): Process<number> {
+	const { argv, machine } = sys;
 	const bind = argv.find((_, i) => /^(-b|--bind)$/.test(argv[i - 1] ?? ''));
 	const port = Number(/:(\d+)$/.exec(bind ?? '')?.[1] ?? GUNICORN_PORT);
 	noteIgnored(
-		world,
+		sys,
 		"Gunicorn's option",
 		argv.filter((word) => word.startsWith('-') && !KNOWN_OPTIONS.includes(word))
 	);
-	world.useMemory(MEMORY_MB * MB);
+	sys.useMemory(MEMORY_MB * MB);
 	yield* sleep(STARTUP_MS);
 	const requests = new OpenRequests();
 	let close: () => void;
 	try {
-		close = world.listen(port, (connection) =>
+		close = sys.listen(port, (connection) =>
 			requests.serve(
 				connection,
-				(request) => respond(world, request),
+				(request) => respond(sys, request),
 				({ method, target, version, headers }, { status, body }) =>
-					world.stdout.write(
+					sys.stdout.write(
 						`${connection.remote} - - [${logDate(machine.sim.wallMs)}] "${method} ${target} ${version}" ${status} ${byteLength(body)} "${headers.get('referer') ?? '-'}" "${headers.get('user-agent') ?? '-'}"\n`
 					)
 			)
 		);
 	} catch (error) {
 		if (!(error instanceof ListenError)) throw error;
-		yield* log(world, 'ERROR', `Can't connect to ('0.0.0.0', ${port})`);
+		yield* log(sys, 'ERROR', `Can't connect to ('0.0.0.0', ${port})`);
 		return 1;
 	}
-	yield* log(world, 'INFO', `Listening at: http://0.0.0.0:${port} (1)`);
-	const signal = yield* world.signal();
-	yield* log(world, 'INFO', `Handling signal: ${signal.slice('SIG'.length).toLowerCase()}`);
+	yield* log(sys, 'INFO', `Listening at: http://0.0.0.0:${port} (1)`);
+	const signal = yield* sys.signal();
+	yield* log(sys, 'INFO', `Handling signal: ${signal.slice('SIG'.length).toLowerCase()}`);
 	close();
 	if (signal === 'SIGTERM') yield* requests.drain();
-	yield* log(world, 'INFO', 'Shutting down: Master');
+	yield* log(sys, 'INFO', 'Shutting down: Master');
 	return 0;
 }
 
@@ -72,23 +72,23 @@ function log({ machine, stderr }: ContainerSys, level: string, text: string): Pr
 	return stderr.write(`[${time} +0000] [1] [${level}] ${text}\n`);
 }
 
-function* respond(world: ContainerSys, request: HttpRequest): Process<HttpResponse> {
+function* respond(sys: ContainerSys, request: HttpRequest): Process<HttpResponse> {
 	const failed = (status: number): HttpResponse =>
-		page(world, status, `${status} ${reason(status)}`, `<h1>${reason(status)}</h1>`);
+		page(sys, status, `${status} ${reason(status)}`, `<h1>${reason(status)}</h1>`);
 	if (splitTarget(request.target)[0] !== '/') return failed(404);
 	if (!['GET', 'HEAD', 'POST'].includes(request.method)) return failed(405);
-	const voter = parseCookies(request).get('voter_id') || world.machine.rng.hex(15);
+	const voter = parseCookies(request).get('voter_id') || sys.machine.rng.hex(15);
 	const vote = request.method === 'POST' ? parseForm(request.body).get('vote') : undefined;
 	if (request.method === 'POST' && vote === undefined) return failed(400);
 	if (vote !== undefined) {
-		yield* log(world, 'INFO', `Received vote for ${vote}`);
-		const error = yield* push(world, `{"voter_id": ${JSON.stringify(voter)}, "vote": ${JSON.stringify(vote)}}`);
+		yield* log(sys, 'INFO', `Received vote for ${vote}`);
+		const error = yield* push(sys, `{"voter_id": ${JSON.stringify(voter)}, "vote": ${JSON.stringify(vote)}}`);
 		if (error !== undefined) {
-			yield* log(world, 'ERROR', `Exception on / [POST]\nredis.exceptions.${error}`);
+			yield* log(sys, 'ERROR', `Exception on / [POST]\nredis.exceptions.${error}`);
 			return failed(500);
 		}
 	}
-	const response = ballot(world, vote);
+	const response = ballot(sys, vote);
 	return {
 		...response,
 		headers: [['Server', 'gunicorn'], ...response.headers, ['Set-Cookie', `voter_id=${urlEncode(voter)}; Path=/`]]
@@ -96,10 +96,10 @@ function* respond(world: ContainerSys, request: HttpRequest): Process<HttpRespon
 }
 
 /** Appends a vote to the Redis queue. Returns an error message, or undefined on success. */
-function* push(world: ContainerSys, entry: string): Process<string | undefined> {
+function* push(sys: ContainerSys, entry: string): Process<string | undefined> {
 	let redis: RedisConnection | undefined;
 	try {
-		redis = yield* RedisConnection.open(world, REDIS);
+		redis = yield* RedisConnection.open(sys, REDIS);
 		const reply = yield* redis.send(['RPUSH', QUEUE, entry]);
 		if (reply === 'closed') return REDIS_ERRORS.reset;
 		if (reply === 'timeout') return 'TimeoutError: Timeout reading from socket';
@@ -115,8 +115,8 @@ function* push(world: ContainerSys, entry: string): Process<string | undefined> 
 	}
 }
 
-function ballot(world: ContainerSys, vote: string | undefined): HttpResponse {
-	const options = { a: world.env.get('OPTION_A') ?? 'Cats', b: world.env.get('OPTION_B') ?? 'Dogs' };
+function ballot(sys: ContainerSys, vote: string | undefined): HttpResponse {
+	const options = { a: sys.env.get('OPTION_A') ?? 'Cats', b: sys.env.get('OPTION_B') ?? 'Dogs' };
 	const title = `${options.a} vs ${options.b}!`;
 	const buttons = Object.entries(options).map(
 		([key, name]) =>
@@ -124,9 +124,9 @@ function ballot(world: ContainerSys, vote: string | undefined): HttpResponse {
 	);
 	const form = `<form method="POST" action="/">\n${buttons.join('')}</form>\n<p>Vote again to change your mind.</p>`;
 	return page(
-		world,
+		sys,
 		200,
 		title,
-		`<h1>${escapeHtml(title)}</h1>\n${form}\n<p>Processed by container ID ${escapeHtml(world.hostname)}</p>`
+		`<h1>${escapeHtml(title)}</h1>\n${form}\n<p>Processed by container ID ${escapeHtml(sys.hostname)}</p>`
 	);
 }

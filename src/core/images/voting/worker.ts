@@ -24,24 +24,24 @@ class Crash extends Error {
  * Runs the worker service, which moves votes from Redis to PostgreSQL. It exits if the host `redis` doesn't resolve or
  * the database connection is lost. Source: worker/Program.cs in dockersamples/example-voting-app.
  */
-export function* runWorker(world: ContainerSys): Process<number> {
-	world.useMemory(MEMORY_MB * MB);
+export function* runWorker(sys: ContainerSys): Process<number> {
+	sys.useMemory(MEMORY_MB * MB);
 	yield* sleep(STARTUP_MS);
-	const database = (yield* waitForDatabase(world, Infinity))!;
+	const database = (yield* waitForDatabase(sys, Infinity))!;
 	let redis: RedisConnection | undefined;
 	try {
-		yield* world.stderr.write('Connected to db\n');
+		yield* sys.stderr.write('Connected to db\n');
 		yield* mustRun(database, TABLE);
 		for (;;) {
-			redis = yield* waitForRedis(world);
-			yield* moveVotes(world, redis, database);
+			redis = yield* waitForRedis(sys);
+			yield* moveVotes(sys, redis, database);
 			redis.close();
 			yield* sleep(PAUSE_MS);
-			yield* world.stdout.write('Reconnecting Redis\n');
+			yield* sys.stdout.write('Reconnecting Redis\n');
 		}
 	} catch (error) {
 		if (!(error instanceof Crash)) throw error;
-		yield* world.stderr.write(`${error.message}\n`);
+		yield* sys.stderr.write(`${error.message}\n`);
 		return 1;
 	} finally {
 		redis?.close();
@@ -50,22 +50,22 @@ export function* runWorker(world: ContainerSys): Process<number> {
 }
 
 /** Connects to Redis. Like the real worker, it resolves the name only once, and keeps retrying that address. */
-function* waitForRedis(world: ContainerSys): Process<RedisConnection> {
-	const address = world.machine.net.find(REDIS, world.machine.hostname)?.address;
+function* waitForRedis(sys: ContainerSys): Process<RedisConnection> {
+	const address = sys.machine.net.find(REDIS, sys.machine.hostname)?.address;
 	if (address === undefined)
 		throw new Crash('System.AggregateException: One or more errors occurred. (Name or service not known)');
-	yield* world.stdout.write(`Found redis at ${address}\n`);
+	yield* sys.stdout.write(`Found redis at ${address}\n`);
 	for (;;) {
-		yield* world.stderr.write('Connecting to redis\n');
+		yield* sys.stderr.write('Connecting to redis\n');
 		try {
-			const redis = yield* RedisConnection.open(world, address);
+			const redis = yield* RedisConnection.open(sys, address);
 			const reply = yield* redis.send(['PING']);
 			if (typeof reply === 'object' && reply.type === 'status') return redis;
 			redis.close();
 		} catch (error) {
 			if (!(error instanceof NetError)) throw error;
 		}
-		yield* world.stderr.write('Waiting for redis\n');
+		yield* sys.stderr.write('Waiting for redis\n');
 		yield* sleep(RETRY_MS);
 	}
 }
@@ -74,7 +74,7 @@ function* waitForRedis(world: ContainerSys): Process<RedisConnection> {
  * Processes votes until the Redis connection is lost. The real worker polls ten times a second, which is expensive to
  * simulate. This version blocks with BLMOVE until a vote arrives, checks the database, and then pops the vote.
  */
-function* moveVotes(world: ContainerSys, redis: RedisConnection, database: PostgresConnection): Process<void> {
+function* moveVotes(sys: ContainerSys, redis: RedisConnection, database: PostgresConnection): Process<void> {
 	for (;;) {
 		yield* sleep(PAUSE_MS);
 		const first = yield* redis.send(
@@ -88,14 +88,14 @@ function* moveVotes(world: ContainerSys, redis: RedisConnection, database: Postg
 		if (typeof entry === 'string') return;
 		if (entry.type === 'error')
 			throw new Crash(`System.AggregateException: One or more errors occurred. (${entry.text})`);
-		if (entry.type === 'bulk' && entry.text !== undefined) yield* storeVote(world, database, entry.text);
+		if (entry.type === 'bulk' && entry.text !== undefined) yield* storeVote(sys, database, entry.text);
 	}
 }
 
 /** Stores a vote. Each voter has one row, so a second vote replaces the first. */
-function* storeVote(world: ContainerSys, database: PostgresConnection, entry: string): Process<void> {
+function* storeVote(sys: ContainerSys, database: PostgresConnection, entry: string): Process<void> {
 	const { voter, vote } = readVote(entry);
-	yield* world.stdout.write(`Processing vote for '${vote}' by '${voter}'\n`);
+	yield* sys.stdout.write(`Processing vote for '${vote}' by '${voter}'\n`);
 	const [id, value] = [quoted(voter, 'postgres'), quoted(vote, 'postgres')];
 	const error = yield* run(database, `insert into votes (id, vote) values (${id}, ${value})`);
 	if (error !== undefined) yield* mustRun(database, `update votes set vote = ${value} where id = ${id}`);

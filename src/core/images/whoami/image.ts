@@ -8,11 +8,9 @@ import type * as Code from './whoami-programs.ts';
 const whoamiModule = new LazyModule<typeof Code>('whoami');
 
 const SIGNALS = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT'] as const;
-const rpiWhoami = lazyProgram({ name: 'http', handles: SIGNALS }, whoamiModule, (code, world) =>
-	code.runRpiWhoami(world)
-);
-const traefikWhoami = lazyProgram({ name: 'whoami', handles: SIGNALS }, whoamiModule, (code, world) =>
-	code.runTraefikWhoami(world)
+const rpiWhoami = lazyProgram({ name: 'http', handles: SIGNALS }, whoamiModule, (code, sys) => code.runRpiWhoami(sys));
+const traefikWhoami = lazyProgram({ name: 'whoami', handles: SIGNALS }, whoamiModule, (code, sys) =>
+	code.runTraefikWhoami(sys)
 );
 
 export const WHOAMI: Application<typeof Code> = {

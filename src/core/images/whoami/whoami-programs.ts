@@ -43,32 +43,32 @@ interface Page {
 }
 
 function* serve(
-	world: ContainerSys,
+	sys: ContainerSys,
 	port: number,
 	pageFor: (request: HttpRequest, remote: string) => Process<Page>
 ): Process {
 	const respond = function* (request: HttpRequest, remote: string): Process<HttpResponse> {
 		const { status = 200, type = TEXT, body } = yield* pageFor(request, remote);
-		const date = ['Date', httpDate(world.machine.sim.wallMs)] as const;
+		const date = ['Date', httpDate(sys.machine.sim.wallMs)] as const;
 		return { status, headers: body === '' ? [date] : [date, ['Content-Type', type]], body };
 	};
 	try {
-		world.listen(port, (connection) => serveHttp(connection, (request) => respond(request, connection.remote)));
+		sys.listen(port, (connection) => serveHttp(connection, (request) => respond(request, connection.remote)));
 	} catch (error) {
 		if (!(error instanceof ListenError)) throw error;
-		yield* world.stderr.write(`listen tcp :${port}: bind: ${error.text.toLowerCase()}\n`);
+		yield* sys.stderr.write(`listen tcp :${port}: bind: ${error.text.toLowerCase()}\n`);
 		return 1;
 	}
-	yield* world.signal();
+	yield* sys.signal();
 	return GO_EXIT_ON_SIGNAL;
 }
 
 /** Runs hypriot/rpi-whoami, which responds with the container's host name: `I'm 1b6df814c654`. */
-export function* runRpiWhoami(world: ContainerSys): Process<number> {
-	const port = Number(world.env.get('PORT') ?? 8000);
-	yield* world.stdout.write(`Listening on :${port}\n`);
-	return yield* serve(world, port, function* () {
-		return { body: `I'm ${world.hostname}\n` };
+export function* runRpiWhoami(sys: ContainerSys): Process<number> {
+	const port = Number(sys.env.get('PORT') ?? 8000);
+	yield* sys.stdout.write(`Listening on :${port}\n`);
+	return yield* serve(sys, port, function* () {
+		return { body: `I'm ${sys.hostname}\n` };
 	});
 }
 
@@ -76,18 +76,18 @@ export function* runRpiWhoami(world: ContainerSys): Process<number> {
  * Runs traefik/whoami, which responds with the container's host name, its addresses and the request. Source: app.go in
  * traefik/whoami.
  */
-export function* runTraefikWhoami(world: ContainerSys): Process<number> {
-	const { sim } = world.machine;
-	const flags = parseFlags(world.argv.slice(1));
+export function* runTraefikWhoami(sys: ContainerSys): Process<number> {
+	const { sim } = sys.machine;
+	const flags = parseFlags(sys.argv.slice(1));
 	if (typeof flags === 'string') {
-		yield* world.stderr.write(flags + USAGE);
+		yield* sys.stderr.write(flags + USAGE);
 		return flags === '' ? 0 : 2;
 	}
 	if (flags.has('cert') && flags.has('key')) sim.notes.ignored('TLS in traefik/whoami');
-	const port = flags.get('port') ?? world.env.get('WHOAMI_PORT_NUMBER') ?? '80';
-	const name = flags.get('name') ?? world.env.get('WHOAMI_NAME') ?? '';
+	const port = flags.get('port') ?? sys.env.get('WHOAMI_PORT_NUMBER') ?? '80';
+	const name = flags.get('name') ?? sys.env.get('WHOAMI_NAME') ?? '';
 	const log = (text: string): Process<void> =>
-		world.stderr.write(
+		sys.stderr.write(
 			`${new Date(sim.wallMs).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/')} ${text}\n`
 		);
 	yield* log(`Starting up on port ${port}`);
@@ -100,10 +100,10 @@ export function* runTraefikWhoami(world: ContainerSys): Process<number> {
 		return 1;
 	}
 	const health = { status: 200 };
-	return yield* serve(world, Number(port), function* (request, remote) {
+	return yield* serve(sys, Number(port), function* (request, remote) {
 		const [path] = splitTarget(request.target);
 		const page =
-			path === '/health' ? yield* healthPage(world, request, health) : yield* otherPage(world, request, remote, name);
+			path === '/health' ? yield* healthPage(sys, request, health) : yield* otherPage(sys, request, remote, name);
 		if (flags.get('verbose') === 'true')
 			yield* log(`${remote} - - [${logDate(sim.wallMs)}] "${request.method} ${path} ${request.version}" - -`);
 		return page;
@@ -126,16 +126,16 @@ function parseFlags(args: string[]): Map<string, string> | string {
 }
 
 /** Serves /health. A POST sets the status code that later requests receive. */
-function* healthPage(world: ContainerSys, { method, body }: HttpRequest, health: { status: number }): Process<Page> {
+function* healthPage(sys: ContainerSys, { method, body }: HttpRequest, health: { status: number }): Process<Page> {
 	if (method !== 'POST') return { status: health.status, body: '' };
 	if (!/^\s*[1-9]\d\d\s*$/.test(body))
 		return { status: 400, body: body === '' ? 'EOF\n' : 'swarmlab only takes a status code here, such as 500\n' };
 	health.status = Number(body);
-	yield* world.stdout.write(`Update health check status code [${health.status}]\n`);
+	yield* sys.stdout.write(`Update health check status code [${health.status}]\n`);
 	return { body: '' };
 }
 
-function* otherPage(world: ContainerSys, request: HttpRequest, remote: string, name: string): Process<Page> {
+function* otherPage(sys: ContainerSys, request: HttpRequest, remote: string, name: string): Process<Page> {
 	const { method, target, body } = request;
 	const [path, query] = splitTarget(target);
 	if (path === '/bench') return { type: 'text/plain', body: '1' };
@@ -146,8 +146,8 @@ function* otherPage(world: ContainerSys, request: HttpRequest, remote: string, n
 			.split('&')
 			.find((pair) => pair.startsWith(`${key}=`))
 			?.slice(key.length + 1) ?? '';
-	const env = /^(1|t|true)$/i.test(parameter('env')) ? [...world.env] : [];
-	const ip = ['127.0.0.1', ...world.addresses()];
+	const env = /^(1|t|true)$/i.test(parameter('env')) ? [...sys.env] : [];
+	const ip = ['127.0.0.1', ...sys.addresses()];
 	const host = request.headers.get('host') ?? '';
 	const headers = request.headerLines
 		.map(parseHeader)
@@ -160,7 +160,7 @@ function* otherPage(world: ContainerSys, request: HttpRequest, remote: string, n
 		);
 		const extra = env.length > 0 && { environ: Object.fromEntries(env.sort()) };
 		const data = {
-			hostname: world.hostname,
+			hostname: sys.hostname,
 			ip,
 			headers: byName,
 			url: target,
@@ -181,7 +181,7 @@ function* otherPage(world: ContainerSys, request: HttpRequest, remote: string, n
 	];
 	const lines = [
 		...(name === '' ? [] : [`Name: ${name}`]),
-		`Hostname: ${world.hostname}`,
+		`Hostname: ${sys.hostname}`,
 		...ip.map((address) => `IP: ${address}`),
 		`RemoteAddr: ${remote}`,
 		`${method} ${target} HTTP/1.1`,

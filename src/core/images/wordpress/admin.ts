@@ -37,7 +37,7 @@ function* changePost(site: SiteContext, user: Row): Process<HttpResponse> {
 	const action = sent.get('action') ?? query.get('action');
 	const id = sent.get('post_ID') ?? query.get('post') ?? '';
 	if (action === undefined) return redirect(`${siteUrl}/wp-admin/edit.php`);
-	if (!['edit', 'editpost', 'post'].includes(action)) return notSimulated(site.world, `WordPress's action ${action}`);
+	if (!['edit', 'editpost', 'post'].includes(action)) return notSimulated(site.sys, `WordPress's action ${action}`);
 	if (action !== 'edit' && sent.get('_wpnonce') !== nonceOf(site, user, id))
 		return page('Something went wrong.', paragraph('The link you followed has expired.'), { status: 403 });
 	const [post] = /^\d{1,15}$/.test(id) ? yield* database.select('posts', { ID: id }) : [];

@@ -39,50 +39,50 @@ const CONFIGS = /^\/(etc\/apache2|usr\/local\/etc|var\/www\/html\/\.htaccess)/;
  * Runs Apache with mod_php, as configured in the WordPress image. Source: Debian's Apache 2.4 and the image's
  * Dockerfile.
  */
-export function* runApache(world: ContainerSys): Process<number> {
-	const { sim, files } = world.machine;
-	if (world.argv.slice(1).some((word) => word !== '-DFOREGROUND')) {
-		yield* world.stderr.write(`swarmlab does not simulate ${world.argv.join(' ')}\n`);
+export function* runApache(sys: ContainerSys): Process<number> {
+	const { sim, files } = sys.machine;
+	if (sys.argv.slice(1).some((word) => word !== '-DFOREGROUND')) {
+		yield* sys.stderr.write(`swarmlab does not simulate ${sys.argv.join(' ')}\n`);
 		return 1;
 	}
 	const log = (part: string, text: string): Process<void> =>
-		world.stderr.write(`[${errorLogDate(sim.wallMs)}] [${part}] [pid 1:tid 1] ${text}\n`);
+		sys.stderr.write(`[${errorLogDate(sim.wallMs)}] [${part}] [pid 1:tid 1] ${text}\n`);
 	const mounts = files.mountTable().map(([path]) => path);
 	noteIgnored(
-		world,
+		sys,
 		"Apache's and PHP's configuration file",
 		mounts.filter((path) => CONFIGS.test(path))
 	);
-	noteReadOnly(world, 'Apache', ['/run/apache2', '/tmp']);
-	world.useMemory(MEMORY_MB.idle * MB);
+	noteReadOnly(sys, 'Apache', ['/run/apache2', '/tmp']);
+	sys.useMemory(MEMORY_MB.idle * MB);
 	const requests = new OpenRequests();
 	const own = filesAsUser(files, 'www-data');
 	let close: () => void;
 	try {
 		yield* sleep(STARTUP_MS);
-		close = world.listen(80, (connection) =>
+		close = sys.listen(80, (connection) =>
 			requests.serve(
 				connection,
-				(request) => respond(world, own, request, (text) => log('php:warn', `[client ${connection.remote}:0] ${text}`)),
-				(request, response) => world.stdout.write(accessLine(sim.wallMs, connection.remote, request, response))
+				(request) => respond(sys, own, request, (text) => log('php:warn', `[client ${connection.remote}:0] ${text}`)),
+				(request, response) => sys.stdout.write(accessLine(sim.wallMs, connection.remote, request, response))
 			)
 		);
 	} catch (error) {
 		if (error instanceof Signal) return 0;
 		if (!(error instanceof ListenError)) throw error;
-		yield* world.stderr.write(
+		yield* sys.stderr.write(
 			`(${error.errno})${error.text}: AH00072: make_sock: could not bind to address 0.0.0.0:80\nno listening sockets available, shutting down\n`
 		);
 		return 1;
 	}
-	yield* world.stderr.write(
-		`AH00558: apache2: Could not reliably determine the server's fully qualified domain name, using ${world.addresses()[0] ?? '127.0.0.1'}. Set the 'ServerName' directive globally to suppress this message\n`
+	yield* sys.stderr.write(
+		`AH00558: apache2: Could not reliably determine the server's fully qualified domain name, using ${sys.addresses()[0] ?? '127.0.0.1'}. Set the 'ServerName' directive globally to suppress this message\n`
 	);
 	yield* log('mpm_prefork:notice', `AH00163: ${APACHE} ${PHP} configured -- resuming normal operations`);
 	yield* log('core:notice', "AH00094: Command line: 'apache2 -D FOREGROUND'");
-	if (!(yield* startChildren(world))) return 1;
-	let signal = yield* world.signal();
-	while (signal === 'SIGHUP' || signal === 'SIGUSR1') signal = yield* world.signal();
+	if (!(yield* startChildren(sys))) return 1;
+	let signal = yield* sys.signal();
+	while (signal === 'SIGHUP' || signal === 'SIGUSR1') signal = yield* sys.signal();
 	if (signal === 'SIGWINCH') {
 		yield* log('mpm_prefork:notice', 'AH00170: caught SIGWINCH, shutting down gracefully');
 		close();
@@ -92,32 +92,32 @@ export function* runApache(world: ContainerSys): Process<number> {
 }
 
 /** Runs php-fpm for the `fpm` tags. It opens its port, but FastCGI isn't simulated. */
-export function* runFpm(world: ContainerSys): Process<number> {
-	world.machine.sim.notes.show(
+export function* runFpm(sys: ContainerSys): Process<number> {
+	sys.machine.sim.notes.show(
 		"Swarmlab doesn't simulate FastCGI, so wordpress:fpm serves no pages. The tags with Apache do."
 	);
 	try {
-		world.listen(9000, function* () {
+		sys.listen(9000, function* () {
 			return 0;
 		});
 	} catch (error) {
 		if (!(error instanceof ListenError)) throw error;
-		yield* world.stderr.write(`swarmlab does not simulate a second php-fpm\n`);
+		yield* sys.stderr.write(`swarmlab does not simulate a second php-fpm\n`);
 		return 1;
 	}
-	world.useMemory(MEMORY_MB.idle * MB);
-	yield* world.signal();
+	sys.useMemory(MEMORY_MB.idle * MB);
+	yield* sys.signal();
 	return 0;
 }
 
 function* respond(
-	world: ContainerSys,
+	sys: ContainerSys,
 	files: Files,
 	request: HttpRequest,
 	warn: (text: string) => Process<void>
 ): Process<HttpResponse> {
-	const response = yield* route(world, files, request, warn);
-	const date = httpDate(world.machine.sim.wallMs);
+	const response = yield* route(sys, files, request, warn);
+	const date = httpDate(sys.machine.sim.wallMs);
 	return { ...response, headers: [['Date', date], ['Server', APACHE], ...response.headers] };
 }
 
@@ -126,7 +126,7 @@ function* respond(
  * specifies.
  */
 function* route(
-	world: ContainerSys,
+	sys: ContainerSys,
 	files: Files,
 	request: HttpRequest,
 	warn: (text: string) => Process<void>
@@ -135,10 +135,10 @@ function* route(
 	if (!path.startsWith('/') || path.split('/').includes('..')) return errorPage(400);
 	const named = [ROOT, ...path.split('/').filter((name) => name !== '' && name !== '.')].join('/');
 	if (/\/\.ht[^/]*$/.test(path)) return errorPage(403);
-	if (CORE_DIRECTORIES.test(path) && !files.exists(named)) return notSimulated(world, `WordPress's ${path}`);
+	if (CORE_DIRECTORIES.test(path) && !files.exists(named)) return notSimulated(sys, `WordPress's ${path}`);
 	const isDirectory = files.isDirectory(named);
 	if (isDirectory && !path.endsWith('/'))
-		return errorPage(301, `http://${request.headers.get('host') ?? world.hostname}${path}/${query && `?${query}`}`);
+		return errorPage(301, `http://${request.headers.get('host') ?? sys.hostname}${path}/${query && `?${query}`}`);
 	const script = isDirectory ? `${named}/index.php` : files.exists(named) ? named : `${ROOT}/index.php`;
 	if (!script.endsWith('.php') || !files.exists(script)) {
 		const found = findPage(files, ROOT, path);
@@ -149,10 +149,10 @@ function* route(
 	if (!files.canAccess(script, 'read') || files.isDirectory(script)) return errorPage(403);
 	if (SILENT_SCRIPTS.test(script))
 		return { status: 200, headers: [['Content-Type', 'text/html; charset=UTF-8']], body: '' };
-	if (files.read(script) !== SCRIPT_MARK) return notSimulated(world, `PHP of your own, such as ${script}`);
-	world.useMemory(MEMORY_MB.used * MB);
+	if (files.read(script) !== SCRIPT_MARK) return notSimulated(sys, `PHP of your own, such as ${script}`);
+	sys.useMemory(MEMORY_MB.used * MB);
 	yield* sleep(SCRIPT_MS);
-	const response = yield* runScript({ world, files, root: ROOT, script: script.slice(ROOT.length), request, warn });
+	const response = yield* runScript({ sys, files, root: ROOT, script: script.slice(ROOT.length), request, warn });
 	return { ...response, headers: [['X-Powered-By', PHP], ...response.headers] };
 }
 

@@ -16,7 +16,7 @@ const UNSIMULATED_VIEWS = ['rest_route', 'feed', 's', 'cat', 'author', 'paged'];
 export function* showBlog(site: SiteContext): Process<HttpResponse> {
 	const { query, database, title, home, request } = site;
 	const view = UNSIMULATED_VIEWS.find((name) => query.has(name));
-	if (view !== undefined) return notSimulated(site.world, `WordPress's ?${view}=`);
+	if (view !== undefined) return notSimulated(site.sys, `WordPress's ?${view}=`);
 	const id = query.get('p') ?? query.get('page_id');
 	const posts =
 		id === undefined

@@ -64,12 +64,12 @@ export function plainConfig(constants: ReadonlyMap<string, string>): string {
  * Extracts the constants from wp-config.php without running PHP, and warns about any that aren't simulated.
  * @param files the file system, accessed as the web server's user
  */
-export function readConfig(world: ContainerSys, files: Files, text: string): Config {
+export function readConfig(sys: ContainerSys, files: Files, text: string): Config {
 	const config: Config = { constants: new Map(), warnings: [] };
 	const variable = (name: string): string | undefined => {
-		const path = world.env.get(`${name}_FILE`);
+		const path = sys.env.get(`${name}_FILE`);
 		try {
-			return path ? files.read(path).replace(/(?<![\r\n])[\r\n]+$/, '') : world.env.get(name);
+			return path ? files.read(path).replace(/(?<![\r\n])[\r\n]+$/, '') : sys.env.get(name);
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
 			config.warnings.push(`file_get_contents(${path}): Failed to open stream: ${error.text}`);
@@ -94,8 +94,8 @@ export function readConfig(world: ContainerSys, files: Files, text: string): Con
 		.map(([, name]) => name!)
 		.filter((name) => name !== 'ABSPATH');
 	if (text.includes(EXTRA) && read(variable(EXTRA) ?? '').trim() !== '')
-		world.machine.sim.notes.show(`Swarmlab doesn't run PHP. In ${EXTRA}, it only follows define() with a plain value.`);
-	noteIgnored(world, "WordPress's constant", [
+		sys.machine.sim.notes.show(`Swarmlab doesn't run PHP. In ${EXTRA}, it only follows define() with a plain value.`);
+	noteIgnored(sys, "WordPress's constant", [
 		...unread,
 		...[...config.constants.keys()].filter((name) => !KNOWN.test(name))
 	]);

@@ -7,7 +7,7 @@ import type { Database } from './database.ts';
 
 /** The parameters for running a WordPress script. */
 export interface ScriptContext {
-	world: ContainerSys;
+	sys: ContainerSys;
 	/** The file system, accessed as the web server's user. */
 	files: Files;
 	/** The document root. */

@@ -58,11 +58,11 @@ export class Database {
 		private readonly prefix: string
 	) {}
 
-	static *open(world: ContainerSys, constants: ReadonlyMap<string, string>): Process<Database> {
+	static *open(sys: ContainerSys, constants: ReadonlyMap<string, string>): Process<Database> {
 		const [host = '', port = ''] = (constants.get('DB_HOST') || 'localhost').split(':');
 		// PHP treats 'localhost' as a Unix socket, which doesn't exist in the WordPress container.
 		if (host === 'localhost') throw new DatabaseError(NO_CONNECTION, 'No such file or directory');
-		const link = yield* DatabaseConnection.open(world, host, Number(port) || PORT, TIMEOUT_MS);
+		const link = yield* DatabaseConnection.open(sys, host, Number(port) || PORT, TIMEOUT_MS);
 		if (link === 'unknown host')
 			throw new DatabaseError(
 				NO_CONNECTION,
@@ -73,7 +73,7 @@ export class Database {
 			user: constants.get('DB_USER') ?? '',
 			password: constants.get('DB_PASSWORD') ?? '',
 			database: constants.get('DB_NAME') ?? '',
-			from: sourceAddressFor(world, host)
+			from: sourceAddressFor(sys, host)
 		};
 		return new Database(link, login, constants.get('table_prefix') ?? 'wp_');
 	}

@@ -32,30 +32,30 @@ const READS_VARIABLES_SINCE = '5.7';
 const tarFailure = (why: string): string => `tar: ${why}\ntar: Exiting with failure status due to previous errors\n`;
 
 /** Copies WordPress into an empty document root and configures it. Source: docker-entrypoint.sh of docker-library/wordpress. */
-export function* runEntrypoint(world: ContainerSys, version: string): Process<number> {
-	const argv = world.argv.slice(1);
+export function* runEntrypoint(sys: ContainerSys, version: string): Process<number> {
+	const argv = sys.argv.slice(1);
 	if (/^(apache2|php-fpm$)/.test(argv[0] ?? '')) {
 		if (isOlder(version, READS_VARIABLES_SINCE))
-			world.machine.sim.notes.show(
+			sys.machine.sim.notes.show(
 				`Swarmlab starts WordPress ${version} as today's image does. The real one connects as root by default, creates its database, and ends if it can't connect.`
 			);
 		try {
-			if (!(yield* copy(world, version))) return 2;
-			yield* configure(world);
+			if (!(yield* copy(sys, version))) return 2;
+			yield* configure(sys);
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
-			const name = error.path.replace(`${world.cwd}/`, './');
-			yield* world.stderr.write(tarFailure(`${name}: Cannot open: ${error.text}`));
+			const name = error.path.replace(`${sys.cwd}/`, './');
+			yield* sys.stderr.write(tarFailure(`${name}: Cannot open: ${error.text}`));
 			return 2;
 		}
 	}
-	return yield* world.exec(argv);
+	return yield* sys.exec(argv);
 }
 
 /** Copies WordPress into the document root, unless it's already there. Returns false on failure. */
-function* copy(world: ContainerSys, version: string): Process<boolean> {
-	const { cwd, stderr } = world;
-	const { files } = world.machine;
+function* copy(sys: ContainerSys, version: string): Process<boolean> {
+	const { cwd, stderr } = sys;
+	const { files } = sys.machine;
 	if (files.exists(`${cwd}/index.php`) || files.exists(`${cwd}/${VERSION_FILE}`)) return true;
 	yield* stderr.write(`WordPress not found in ${cwd} - copying now...\n`);
 	if (files.list(cwd).some((name) => name !== 'wp-content'))
@@ -64,7 +64,7 @@ function* copy(world: ContainerSys, version: string): Process<boolean> {
 	for (const name of STATIC_FILES) create(files, joinPath(cwd, name), `Swarmlab's placeholder for ${name}\n`, cwd);
 	// WordPress omits a trailing '.0' from its version number.
 	create(files, `${cwd}/${VERSION_FILE}`, `<?php\n$wp_version = '${version.replace(/^(\d+\.\d+)\.0$/, '$1')}';\n`, cwd);
-	if (files.user.uid === 0 && world.lacks('CHOWN')) {
+	if (files.user.uid === 0 && sys.lacks('CHOWN')) {
 		const { uid, gid } = filesAsUser(files, 'www-data').user;
 		yield* stderr.write(
 			tarFailure(`./index.php: Cannot change ownership to uid ${uid}, gid ${gid}: Operation not permitted`)

@@ -14,8 +14,8 @@ const LATEST = '7.1.0';
 /** Adds the programs for the image's variant: Apache, `fpm` or `cli`. */
 function equip(image: ImageSource): ImageSource {
 	const version = /^\d+(\.\d+)*/.exec(image.content)?.[0] ?? LATEST;
-	const entrypoint = lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, wordpressModule, (code, world) =>
-		code.runEntrypoint(world, version)
+	const entrypoint = lazyProgram({ name: 'docker-entrypoint.sh', handles: [] }, wordpressModule, (code, sys) =>
+		code.runEntrypoint(sys, version)
 	);
 	const shared = { ...unsimulated('php docker-php-ext-install'), 'docker-entrypoint.sh': entrypoint };
 	const { stopSignal: _, exposedPorts: __, ...config } = image.config;
@@ -26,7 +26,7 @@ function equip(image: ImageSource): ImageSource {
 		const fpm = lazyProgram(
 			{ name: 'php-fpm', handles: ['SIGTERM', 'SIGINT', 'SIGQUIT'] },
 			wordpressModule,
-			(code, world) => code.runFpm(world)
+			(code, sys) => code.runFpm(sys)
 		);
 		return {
 			...image,
@@ -38,7 +38,7 @@ function equip(image: ImageSource): ImageSource {
 	const apache: ContainerProgram = lazyProgram(
 		{ name: 'apache2', handles: ['SIGTERM', 'SIGINT', 'SIGWINCH', 'SIGHUP', 'SIGUSR1'] },
 		wordpressModule,
-		(code, world) => code.runApache(world)
+		(code, sys) => code.runApache(sys)
 	);
 	const control = unsimulated('apachectl apache2ctl a2enmod a2ensite');
 	return { ...image, programs: { ...shared, ...control, 'apache2-foreground': apache, apache2: apache }, ...owned };

@@ -19,7 +19,7 @@ const SETUP_FIELDS = [
 
 /** Serves install.php, which creates the tables and saves the URL that it was opened at as the site's address. */
 export function* install(site: SiteContext, isInstalled: boolean): Process<HttpResponse> {
-	const { database, world, siteUrl } = site;
+	const { database, sys, siteUrl } = site;
 	const logIn = `<p>${link(`${siteUrl}/wp-login.php`, 'Log In')}</p>`;
 	if (isInstalled)
 		return page(TITLE, heading('Already Installed') + paragraph('The database already has a site.') + logIn);
@@ -38,7 +38,7 @@ export function* install(site: SiteContext, isInstalled: boolean): Process<HttpR
 		return page(TITLE, heading('Welcome') + message(problem) + form('install.php?step=2', fields, button));
 	}
 	const [user, email] = [given('user_name'), given('admin_email')];
-	const password = given('admin_password') || world.machine.rng.hex(12);
+	const password = given('admin_password') || sys.machine.rng.hex(12);
 	const options = { siteurl: siteUrl, home: siteUrl, blogname: given('weblog_title'), admin_email: email };
 	yield* database.createTables();
 	yield* database.insert(
@@ -48,7 +48,7 @@ export function* install(site: SiteContext, isInstalled: boolean): Process<HttpR
 	yield* database.insert('users', [
 		{
 			user_login: user,
-			user_pass: hashPassword(password, world.machine.rng.hex(8)),
+			user_pass: hashPassword(password, sys.machine.rng.hex(8)),
 			user_email: email,
 			display_name: user
 		}
@@ -93,7 +93,7 @@ function validateForm(given: (name: string) => string): string | undefined {
  * Serves setup-config.php, the form that writes wp-config.php when no WORDPRESS_* variables are set. The file is stored
  * in the document root.
  */
-export function* setUpConfig({ world, files, root, query, form: sent }: RequestContext): Process<HttpResponse> {
+export function* setUpConfig({ sys, files, root, query, form: sent }: RequestContext): Process<HttpResponse> {
 	const path = `${root}/wp-config.php`;
 	const next = `<p>${link('install.php', 'Run the installation')}</p>`;
 	if (files.exists(path))
@@ -115,7 +115,7 @@ export function* setUpConfig({ world, files, root, query, form: sent }: RequestC
 		return formPage('"Table Prefix" can only contain numbers, letters, and underscores.');
 	let database: Database | undefined;
 	try {
-		database = yield* Database.open(world, constants);
+		database = yield* Database.open(sys, constants);
 		yield* database.select('options');
 	} catch (error) {
 		if (!(error instanceof DatabaseError)) throw error;
@@ -124,7 +124,7 @@ export function* setUpConfig({ world, files, root, query, form: sent }: RequestC
 		database?.close();
 	}
 	if (!files.canAccess(root, 'write')) return page(SETUP_TITLE, paragraph('Unable to write to wp-config.php file.'));
-	for (const key of KEYS) constants.set(key, world.machine.rng.hex(40));
+	for (const key of KEYS) constants.set(key, sys.machine.rng.hex(40));
 	files.write(path, plainConfig(constants));
 	return page(SETUP_TITLE, heading('Successful database connection') + next);
 }

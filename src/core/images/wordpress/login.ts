@@ -12,14 +12,14 @@ const SESSION_SECONDS = 2 * 86_400;
 
 /** Serves wp-login.php. */
 export function* logIn(site: SiteContext): Process<HttpResponse> {
-	const { form: sent, query, siteUrl, request, world } = site;
+	const { form: sent, query, siteUrl, request, sys } = site;
 	if (query.get('action') === 'logout')
 		return withCookie(redirect(`${siteUrl}/wp-login.php?loggedout=true`), `${cookieName(site)}=; Max-Age=0; path=/`);
 	const wanted = sent.get('redirect_to') ?? query.get('redirect_to') ?? '';
 	const target = wanted.startsWith(`${siteUrl}/`) ? wanted : `${siteUrl}/wp-admin/`;
 	const outcome = request.method === 'POST' ? yield* authenticate(site) : undefined;
 	if (typeof outcome === 'object') {
-		const until = String(Math.trunc(world.machine.sim.wallMs / 1000) + SESSION_SECONDS);
+		const until = String(Math.trunc(sys.machine.sim.wallMs / 1000) + SESSION_SECONDS);
 		const value = [outcome['user_login'], until, signature(site, outcome, until)].join('|');
 		return withCookie(redirect(target), `${cookieName(site)}=${urlEncode(value)}; path=/; HttpOnly`);
 	}
@@ -64,7 +64,7 @@ export function hashPassword(password: string, salt: string): string {
  */
 export function* currentUser(site: SiteContext): Process<Row | undefined> {
 	const [name, until = '', signed] = parseCookies(site.request).get(cookieName(site))?.split('|') ?? [];
-	if (name === undefined || !(Number(until) * 1000 > site.world.machine.sim.wallMs)) return undefined;
+	if (name === undefined || !(Number(until) * 1000 > site.sys.machine.sim.wallMs)) return undefined;
 	const [user] = yield* site.database.select('users', { user_login: name });
 	return user && signature(site, user, until) === signed ? user : undefined;
 }

@@ -19,7 +19,7 @@ const ADMIN = /^\/wp-admin\/(index|edit|post|post-new)\.php$/;
  * WordPress 6.1 with the image's wp-config.php (test/testdata/applications).
  */
 export function* runScript(run: ScriptContext): Process<HttpResponse> {
-	const { world, files, root, script, request } = run;
+	const { sys, files, root, script, request } = run;
 	const path = `${root}/wp-config.php`;
 	const text = files.canAccess(path, 'read') && !files.isDirectory(path) ? files.read(path) : undefined;
 	const isHttps =
@@ -28,7 +28,7 @@ export function* runScript(run: ScriptContext): Process<HttpResponse> {
 		...run,
 		query: parseForm(splitTarget(request.target)[1]),
 		form: parseForm(request.method === 'POST' ? request.body : ''),
-		origin: `${isHttps ? 'https' : 'http'}://${request.headers.get('host') ?? world.hostname}`
+		origin: `${isHttps ? 'https' : 'http'}://${request.headers.get('host') ?? sys.hostname}`
 	};
 	if (script === SETUP) return yield* setUpConfig(context);
 	if (text === undefined && files.exists(path)) {
@@ -36,11 +36,11 @@ export function* runScript(run: ScriptContext): Process<HttpResponse> {
 		return { status: 500, headers: [], body: '' };
 	}
 	if (text === undefined) return redirect(context.origin + SETUP);
-	const config = readConfig(world, files, text);
+	const config = readConfig(sys, files, text);
 	for (const warning of config.warnings) yield* run.warn(`PHP Warning:  ${warning} in ${path}`);
 	let database: Database | undefined;
 	try {
-		database = yield* Database.open(world, config.constants);
+		database = yield* Database.open(sys, config.constants);
 		return yield* route(context, config, database);
 	} catch (error) {
 		if (!(error instanceof DatabaseError)) throw error;
@@ -71,7 +71,7 @@ function* route(context: RequestContext, config: Config, database: Database): Pr
 	if (script === INSTALL) return yield* install(site, isInstalled);
 	if (!isInstalled) return redirect(site.siteUrl + INSTALL);
 	if (script === '/index.php') return yield* showBlog(site);
-	if (script !== '/wp-login.php' && !ADMIN.test(script)) return notSimulated(context.world, `WordPress's ${script}`);
+	if (script !== '/wp-login.php' && !ADMIN.test(script)) return notSimulated(context.sys, `WordPress's ${script}`);
 	// This causes a redirect loop behind a TLS proxy that doesn't send X-Forwarded-Proto, as in real WordPress.
 	const needsHttps = config.constants.has('FORCE_SSL_ADMIN')
 		? isOn(config, 'FORCE_SSL_ADMIN')

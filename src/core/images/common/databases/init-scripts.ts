@@ -10,13 +10,13 @@ const SCRIPTS = '/docker-entrypoint-initdb.d';
  * @param run executes one statement, and returns an error message if it fails
  */
 export function runInitScripts(
-	world: ContainerSys,
+	sys: ContainerSys,
 	dialect: Dialect,
 	run: (statement: string) => string | undefined
 ): string[] {
-	const { files, sim } = world.machine;
-	noteInitScripts(world, (path) => !path.endsWith('.sql'));
-	return scriptsOf(world).flatMap((path) => {
+	const { files, sim } = sys.machine;
+	noteInitScripts(sys, (path) => !path.endsWith('.sql'));
+	return scriptsOf(sys).flatMap((path) => {
 		if (!path.endsWith('.sql')) return [`swarmlab does not simulate ${path}`];
 		const { statements, rest } = splitStatements(files.read(path), dialect);
 		const failures = [...statements, rest].flatMap((statement) => run(statement) ?? []);
@@ -28,8 +28,8 @@ export function runInitScripts(
 	});
 }
 
-export function noteInitScripts(world: ContainerSys, isLeftOut: (path: string) => boolean = () => true): void {
-	noteIgnored(world, 'the init script', scriptsOf(world).filter(isLeftOut));
+export function noteInitScripts(sys: ContainerSys, isLeftOut: (path: string) => boolean = () => true): void {
+	noteIgnored(sys, 'the init script', scriptsOf(sys).filter(isLeftOut));
 }
 
 function scriptsOf({ machine: { files } }: ContainerSys): string[] {

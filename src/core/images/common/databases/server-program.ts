@@ -14,25 +14,25 @@ const ONE_OFF_OPTIONS =
 	/^(-\?|-C|--help|--describe-config|--print-defaults|--validate-config|--check|--single|--initialize.*|--repair|--shutdown|--sysinfo|--outputConfig)$/;
 
 /** Runs a database server. Handles the options, startup errors and signals that are common to all databases. */
-export function* runServer(world: ContainerSys, service: MainProgram, server: DatabaseServer): Process<number> {
+export function* runServer(sys: ContainerSys, service: MainProgram, server: DatabaseServer): Process<number> {
 	const { name, facts, running, tag, version } = service;
 	const startup: Startup = {
-		world,
+		sys,
 		version: versionNumber(service),
 		isAlpine: /alpine/.test(`${tag} ${version}`),
 		directory: running.volumes?.[0] ?? '/data',
 		startupMs: (running.startsSeconds ?? 1) * 1000,
 		isOfficial: (facts.needs ?? []).length > 0
 	};
-	const args = world.argv.slice(1);
+	const args = sys.argv.slice(1);
 	if (args.some((word) => VERSION.test(word))) {
-		yield* world.stdout.write(`${server.versionLine(startup)}\n`);
+		yield* sys.stdout.write(`${server.versionLine(startup)}\n`);
 		return 0;
 	}
 	try {
 		const job = args.find((word) => ONE_OFF_OPTIONS.test(word));
 		if (job !== undefined) throw new StartupError([`swarmlab does not simulate ${name} ${job}`]);
-		if (world.memory.has(RUNNING)) throw server.alreadyRunningError(startup);
+		if (sys.memory.has(RUNNING)) throw server.alreadyRunningError(startup);
 		return yield* run(server, startup);
 	} catch (error) {
 		// The server was stopped by a signal during startup.
@@ -40,23 +40,23 @@ export function* runServer(world: ContainerSys, service: MainProgram, server: Da
 		const failure =
 			error instanceof FileError ? genericStartupError(`${name} can't use ${error.path}: ${error.text}.`) : error;
 		if (!(failure instanceof StartupError)) throw error;
-		yield* world.stderr.write(failure.message);
+		yield* sys.stderr.write(failure.message);
 		return failure.code;
 	}
 }
 
 function* run(server: DatabaseServer, startup: Startup): Process<number> {
-	const { world } = startup;
-	world.memory.set(RUNNING, true);
+	const { sys } = startup;
+	sys.memory.set(RUNNING, true);
 	try {
 		const database = yield* server.open(startup);
-		if (!(yield* listen(world, database.ports, database.handler))) return 1;
+		if (!(yield* listen(sys, database.ports, database.handler))) return 1;
 		yield* database.ready();
-		let signal = yield* world.signal();
-		while (signal === 'SIGHUP') signal = yield* world.signal();
+		let signal = yield* sys.signal();
+		while (signal === 'SIGHUP') signal = yield* sys.signal();
 		yield* database.stop(signal);
 		return 0;
 	} finally {
-		world.memory.delete(RUNNING);
+		sys.memory.delete(RUNNING);
 	}
 }

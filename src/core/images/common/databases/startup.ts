@@ -8,7 +8,7 @@ import { filesAsUser, chownRecursive } from '../service-account.ts';
 
 /** The parameters for starting a database server. */
 export interface Startup {
-	world: ContainerSys;
+	sys: ContainerSys;
 	/** The server's version, such as '15.19'. */
 	version: string;
 	isAlpine: boolean;
@@ -133,8 +133,8 @@ export function* tryLock(files: Files, path: string): Process<boolean> {
 	return true;
 }
 
-export function useMegabytes({ world }: Startup, megabytes: number): void {
-	world.useMemory(megabytes * 1024 * 1024);
+export function useMegabytes({ sys }: Startup, megabytes: number): void {
+	sys.useMemory(megabytes * 1024 * 1024);
 }
 
 /** Parses a port number, falling back to the default if `text` isn't a number. */

@@ -11,7 +11,7 @@ const CONNECT_MS = 10_000;
  * JSON. The handler closes the connection on malformed input or a file error.
  */
 export function jsonLineHandler(
-	world: ContainerSys,
+	sys: ContainerSys,
 	handle: (request: unknown, remote: string) => unknown
 ): (connection: Connection) => Process<number> {
 	return function* (connection) {
@@ -32,7 +32,7 @@ export function jsonLineHandler(
 				yield* connection.write(`${JSON.stringify(handle(request, connection.remote))}\n`);
 			} catch (error) {
 				if (!(error instanceof FileError)) throw error;
-				yield* world.stderr.write(`swarmlab: the database can't use ${error.path}: ${error.text}\n`);
+				yield* sys.stderr.write(`swarmlab: the database can't use ${error.path}: ${error.text}\n`);
 				return 0;
 			}
 		}

@@ -18,11 +18,11 @@ export function* resolveHost({ machine }: ContainerSys, host: string): Process<r
  * respond.
  */
 export function* queryNameServer(
-	world: ContainerSys,
+	sys: ContainerSys,
 	server: string,
 	host: string
 ): Process<readonly string[] | 'no answer'> {
-	if (server === DOCKER_DNS) return host === 'localhost' ? [] : yield* resolveHost(world, host);
+	if (server === DOCKER_DNS) return host === 'localhost' ? [] : yield* resolveHost(sys, host);
 	if (server.startsWith('127.')) return 'no answer';
-	return world.machine.net.resolve(host).length > 0 || host === 'localhost' ? [] : yield* resolveHost(world, host);
+	return sys.machine.net.resolve(host).length > 0 || host === 'localhost' ? [] : yield* resolveHost(sys, host);
 }

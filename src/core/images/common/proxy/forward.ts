@@ -56,7 +56,7 @@ export function* connectTo({ machine }: ContainerSys, upstream: Upstream): Proce
  * @param client the client's connection; the request is aborted if it closes
  */
 export function* forward(
-	world: ContainerSys,
+	sys: ContainerSys,
 	upstream: Upstream,
 	request: ClientRequest,
 	client?: Client
@@ -64,7 +64,7 @@ export function* forward(
 	const { scope } = yield* self();
 	const outcome = new Deferred<UpstreamResponse | Failure | 'client gone'>();
 	const send = function* (): Process {
-		const connection = yield* connectTo(world, upstream);
+		const connection = yield* connectTo(sys, upstream);
 		if (typeof connection === 'string') {
 			outcome.resolve(connection);
 			return 0;

@@ -25,13 +25,13 @@ export class AcmeClient {
 
 	/** Checks that the container can reach the certificate authority over the internet. */
 	*checkReachable(): Process<void> {
-		const { world } = this.traefik;
+		const { sys } = this.traefik;
 		const { directory, host } = this.authority;
 		const failed = (why: string): TraefikError =>
 			new TraefikError(`get directory at '${directory}': Get "${directory}": dial tcp${why}`);
-		const [address] = yield* resolveHost(world, host);
+		const [address] = yield* resolveHost(sys, host);
 		if (address === undefined) throw failed(`: lookup ${host} on ${DOCKER_DNS}:53: server misbehaving`);
-		const connection = yield* connectTo(world, { address, port: 443, connectMs: CONNECT_MS, isCheck: true });
+		const connection = yield* connectTo(sys, { address, port: 443, connectMs: CONNECT_MS, isCheck: true });
 		if (typeof connection === 'string')
 			throw failed(` ${address}:443: ${connection === 'refused' ? 'connect: connection refused' : 'i/o timeout'}`);
 		connection.close();
@@ -58,7 +58,7 @@ export class AcmeClient {
 		}
 		if (problems) throw new TraefikError(`error: one or more domains had a problem:\n${problems}`);
 		yield* sleep(ORDER_MS);
-		const { publicKey, bytes } = newKey(this.traefik.world.machine.rng, keyTypeOf(this.settings));
+		const { publicKey, bytes } = newKey(this.traefik.sys.machine.rng, keyTypeOf(this.settings));
 		const key = pemOf(`${publicKey.curve ? 'EC' : 'RSA'} PRIVATE KEY`, bytes);
 		return { certificate: base64(this.authority.issue(names, publicKey)), key: base64(key) };
 	}

@@ -18,13 +18,13 @@ type Deliver = (providerName: string, configuration: DynamicConfiguration) => Pr
 
 /** Creates the configured certificate resolvers. A resolver whose storage file is unusable is logged and skipped. */
 export function createResolvers(traefik: Instance, deliver: Deliver): Resolver[] {
-	const { configuration, world, log, version } = traefik;
+	const { configuration, sys, log, version } = traefik;
 	const stores = new Map<string, Store>();
 	return Object.entries(configuration.certificatesResolvers ?? {}).flatMap(([name, { acme }]) => {
 		if (!acme) return [];
 		const { storage = 'acme.json' } = acme;
 		const resolver = attempt(() => {
-			if (!stores.has(storage)) stores.set(storage, new Store(world, storage));
+			if (!stores.has(storage)) stores.set(storage, new Store(sys, storage));
 			return new Resolver(name, acme, stores.get(storage)!, traefik, deliver);
 		});
 		if (resolver instanceof Resolver) return [resolver];
@@ -70,13 +70,13 @@ export class Resolver {
 
 	/** Publishes the stored certificates, and then checks daily whether any need renewal. */
 	*run(): Process {
-		const { log, world } = this.traefik;
+		const { log, sys } = this.traefik;
 		if (this.stored.Certificates) yield* this.publish();
 		for (;;) {
 			yield* log.write('info', 'Testing certificate renew...', this.fields);
 			if (!this.client) return 0;
 			for (const { domain, certificate } of this.stored.Certificates ?? []) {
-				if ((readCertificate(fromBase64(certificate))?.until ?? 0) > world.machine.sim.wallMs + RENEW_MS) continue;
+				if ((readCertificate(fromBase64(certificate))?.until ?? 0) > sys.machine.sim.wallMs + RENEW_MS) continue;
 				const shown = `{Main:${domain.main} SANs:[${domain.sans?.join(' ') ?? ''}]}`;
 				yield* log.write('info', `Renewing ACME certificate: ${shown}`, this.fields);
 				yield* this.order(namesOf(domain), `Error renewing ACME certificate: ${shown}`, {});
@@ -118,7 +118,7 @@ export class Resolver {
 
 	/** Creates the ACME client, or returns undefined if this setup isn't simulated. */
 	private newClient(): AcmeClient | undefined {
-		const { net: own, sim } = this.traefik.world.machine;
+		const { net: own, sim } = this.traefik.sys.machine;
 		const net = own instanceof ContainerNet ? own.outside : own;
 		const { dnsChallenge, tlsChallenge, httpChallenge } = this.settings;
 		if (!net.all().some(({ publicAddress, isOutside }) => publicAddress && !isOutside)) {
@@ -163,12 +163,12 @@ export class Resolver {
 	}
 
 	private register(): void {
-		const { log, world } = this.traefik;
+		const { log, sys } = this.traefik;
 		log.add('info', 'Register...', { providerName: this.fields.providerName });
 		this.stored.Account = {
 			Email: this.settings.email ?? '',
 			Registration: { body: { status: 'valid' }, uri: this.client!.register() },
-			PrivateKey: bytesToBase64(newKey(world.machine.rng, '4096').bytes),
+			PrivateKey: bytesToBase64(newKey(sys.machine.rng, '4096').bytes),
 			KeyType: keyTypeOf(this.settings)
 		};
 		this.save();

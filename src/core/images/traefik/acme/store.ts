@@ -22,17 +22,17 @@ export class Store {
 
 	/** @throws TraefikError if the file is unreadable or invalid, or its permissions are too open */
 	constructor(
-		private readonly world: ContainerSys,
+		private readonly sys: ContainerSys,
 		private readonly path: string
 	) {
 		const mode = this.withFile((fullPath) => {
-			const { files } = world.machine;
+			const { files } = sys.machine;
 			if (!files.exists(fullPath)) files.write(fullPath, '', MODE);
 			return files.stat(fullPath).mode & 0o777;
 		});
 		if (mode & 0o077)
 			throw new TraefikError(`permissions ${mode.toString(8)} for ${path} are too open, please use 600`);
-		const text = readFile(world, path) || '{}';
+		const text = readFile(sys, path) || '{}';
 		const fault = jsonSyntaxError(text);
 		if (fault !== undefined) throw new TraefikError(fault);
 		this.resolvers = new Map(Object.entries((JSON.parse(text) ?? {}) as Record<string, StoredData>));
@@ -55,12 +55,12 @@ export class Store {
 	 */
 	save(resolver: string, stored: StoredData): void {
 		const text = JSON.stringify(Object.fromEntries(this.resolvers.set(resolver, stored)), undefined, 2);
-		this.withFile((fullPath) => this.world.machine.files.save(fullPath, text, MODE));
+		this.withFile((fullPath) => this.sys.machine.files.save(fullPath, text, MODE));
 	}
 
 	private withFile<Result>(use: (fullPath: string) => Result): Result {
 		try {
-			return use(absolutePath(this.world.cwd, this.path));
+			return use(absolutePath(this.sys.cwd, this.path));
 		} catch (error) {
 			throw error instanceof FileError ? new TraefikError(`open ${this.path}: ${error.text.toLowerCase()}`) : error;
 		}
