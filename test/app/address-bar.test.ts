@@ -8,7 +8,7 @@ test.each([
 	['wrk1:8081', { machine: 'wrk1', port: 8081, path: '/' }],
 	['10.0.0.2:80/a?b', { machine: 'wrk1', port: 80, path: '/a?b' }],
 	['blog.test:8082', { machine: 'mgr1', host: 'blog.test', port: 8082, path: '/' }]
-])('the address bar takes %s', (text, address) => {
+])('the address bar accepts %s', (text, address) => {
 	expect(parseAddress(text, MACHINES, 'mgr1')).toEqual({ ...address, isSecure: false });
 });
 
@@ -19,6 +19,6 @@ test.each(['wrk1', 'wrk1:8081/a?b', 'blog.test', 'https://blog.test/a', 'https:/
 	}
 );
 
-test.each(['/about', 'two words', 'mailto:1@example.org'])('%s is no address', (text) => {
+test.each(['/about', 'two words', 'mailto:1@example.org'])('%s is rejected as an address', (text) => {
 	expect(parseAddress(text, MACHINES, 'mgr1')).toBeUndefined();
 });

@@ -29,7 +29,7 @@ test.each([
 	'docker network inspect ingress | grep 10.0.0.2',
 	'docker exec box ping 10.0.0.2',
 	'ssh 192.168.1.2 ping 10.0.0.1'
-])("%j doesn't mean a moved machine", (line) => {
+])("%j isn't treated as a moved machine's address", (line) => {
 	expect(today().command(line)).toBe(line);
 });
 

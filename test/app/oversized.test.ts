@@ -9,7 +9,10 @@ import { sandboxRecording } from '../../src/app/tools/sandbox/start-shape.ts';
 import { readRecordingFile } from '../../src/app/simulation/session/branched-recording.ts';
 import { sha256Hex } from '../../src/core/formats/sha256.ts';
 
-/** Small links, codes and files that would become huge. The tests' time limit and the memory of their process are the caps. */
+/**
+ * Tests small links, codes and files that expand to a huge size. A missing limit shows up as a timeout or as an out-of-memory
+ * crash.
+ */
 const EMPTY = sandboxRecording({ managers: 1, workers: 0, formed: true, era: '28.2', seed: 7 });
 
 /** A megabyte of deflate that inflates to a gigabyte of spaces. */
@@ -57,7 +60,7 @@ it('refuses a zip file that unpacks to too much, also if its sizes are wrong', a
 	const refusal = { reports: [], refused: [{ why: 'largeZip' }] };
 	expect(await importFiles([zipOf(zipSync(many, { level: 0 }))], new Map())).toMatchObject(refusal);
 
-	// It's stored as it is, and then both headers are made to say that it's 1,000 deflated bytes.
+	// Store the data uncompressed, then patch both headers to claim that it's deflated and unpacks to 1,000 bytes.
 	const zip = Buffer.from(zipSync({ 'a.json': gigabyte() }, { level: 0 }));
 	for (const method of [8, zip.lastIndexOf('PK\x01\x02') + 10]) {
 		zip.writeUInt16LE(8, method);

@@ -58,7 +58,7 @@ it('codes are found in a chat, whatever is around them', () => {
 	expect(found.map((code) => Object.keys(readCode(code, steps).lessons).length)).toEqual([1, 2, 3]);
 });
 
-it('a code that was changed or cut off isn’t taken for one', () => {
+it('a modified or truncated code is rejected', () => {
 	const code = writeCode(of(2), signature, steps);
 	for (let at = 12; at < code.length; at++) {
 		const other = code[at] === 'a' ? 'b' : 'a';
@@ -68,7 +68,7 @@ it('a code that was changed or cut off isn’t taken for one', () => {
 	expect(() => readCode(code.replace('-2', '-3'), steps)).toThrow('newer');
 });
 
-it('a lesson with other steps is left out of a code, and the others aren’t', () => {
+it('reading a code only skips the lessons whose steps have changed', () => {
 	const [[first, ids]] = [...steps] as [[string, string[]]];
 	const other = new Map([...steps, [first, ['new', ...ids]] as const]);
 	const { lessons, unknown } = readCode(writeCode(of(3), signature, steps), other);
@@ -76,7 +76,7 @@ it('a lesson with other steps is left out of a code, and the others aren’t', (
 	expect(lessons).toEqual(Object.fromEntries(Object.entries(of(3)).slice(1)));
 });
 
-it('a checksum shows changes to the content, not to its form', () => {
+it('a checksum detects changes to the content, and ignores formatting', () => {
 	const text = signedFile(of(2), signature);
 	const file = JSON.parse(text) as { checksum: string; learner: { name: string } };
 	expect(file.checksum).toMatch(/^[0-9A-Z]{4}-[0-9A-Z]{2}$/);

@@ -8,7 +8,7 @@ import type { Progress } from '../../src/classroom/progress/progress.ts';
 import { triesOf } from '../../src/app/simulation/session/tries.ts';
 import type { Lesson } from '../../src/core/lesson/lesson-types.ts';
 
-it('a class link has everything that was chosen, whatever the class is called', () => {
+it("a class link preserves all settings, whatever the class's name is", () => {
 	const plans: ClassPlan[] = [
 		{ name: 'Networks, Friday group (3/4) & more = #1 50%+', lessons: ['b', 'a-1'], language: 'zh-CN', size: 150 },
 		{ name: '计算机网络 三班', lessons: [], size: 100 }
@@ -22,7 +22,7 @@ it('a class link has everything that was chosen, whatever the class is called', 
 	for (const broken of ['', 'learners', 'name=', 'lessons=a']) expect(readPlan(broken)).toBeUndefined();
 });
 
-it('a class link that is cut short anywhere is recognised, and an old one wherever that can be told', () => {
+it('truncation is always detected in a class link, and where possible in the old link format', () => {
 	const course = ['first-swarm', 'access-mesh', 'deep-dive-scale'];
 	const link = writePlan({ name: 'Ops 运维', lessons: course, language: 'zh-CN', size: 125 });
 	const starts = (text: string): string[] => Array.from({ length: text.length }, (_, i) => text.slice(0, i));
@@ -37,7 +37,7 @@ it('a class link that is cut short anywhere is recognised, and an old one wherev
 	const old = 'name=A%E8%BF%90&lang=zh-CN&size=125&lessons=first-swarm.access-mesh';
 	for (const whole of [old, 'name=50%25', 'name=A&lessons=gone'])
 		expect(detectTruncation(whole, course)).toBeUndefined();
-	// Each of these is also a whole link.
+	// These prefixes are valid links themselves, so their truncation can't be detected.
 	expect(unnoticed(old)).toEqual([
 		'name=A',
 		'name=A%E8%BF%90',
@@ -48,7 +48,7 @@ it('a class link that is cut short anywhere is recognised, and an old one wherev
 	console.log(`${link.length + old.length} places to cut`);
 });
 
-it('a class has its lessons in its order, and chapters stay together where they follow one another', () => {
+it('a class lists its lessons in its own order, and groups consecutive lessons by chapter', () => {
 	const course = ['a1', 'a2', 'b1', 'b2'].map((id) => ({ id, chapter: { id: id.charAt(0) } }));
 	const plan = (...lessons: string[]): ClassPlan => ({ name: 'A', lessons, size: 100 });
 	const chapters = (...lessons: string[]) =>
@@ -58,7 +58,7 @@ it('a class has its lessons in its order, and chapters stay together where they 
 	expect(courseOf(course, plan('gone'))).toBe(course);
 });
 
-it('large type is in the address, next to whatever else is there', () => {
+it('the large-type setting is added to the URL without affecting other parameters', () => {
 	expect([
 		withDeck('', true),
 		withDeck('?deck=150&a=b', false),
@@ -67,7 +67,7 @@ it('large type is in the address, next to whatever else is there', () => {
 	]).toEqual(['?deck', '?a=b', '?a=b&deck', '?deck']);
 });
 
-it('a learning platform gets the whole progress, or of a lesson with many steps what fits', () => {
+it('a learning platform gets all progress, or as much as fits for a lesson with many steps', () => {
 	const learner = { id: '00af31', name: 'Ana', plan: '' };
 	for (const count of [5, 1000]) {
 		const ids = Array.from({ length: count }, (_, i) => `step-${i}`);
@@ -81,7 +81,7 @@ it('a learning platform gets the whole progress, or of a lesson with many steps 
 	expect(readSuspendData('swarmlab-1xx', 'one', new Map())).toBeUndefined();
 });
 
-it('commands count until the goals of a step are reached, unless they ran by themselves', () => {
+it("commands count as tries until the step's goals are reached, unless they were autoplayed", () => {
 	const state = (done: boolean, at?: number) => ({ done, checks: [{ at }] });
 	const played = {
 		timeline: { moments: [0, 10, 20].map((t, i) => ({ kind: 'step', t, text: String(i + 1) })) },

@@ -24,7 +24,7 @@ const progress = (step: string, more: Partial<Progress> = {}): Progress => ({
 });
 const read = (text: string): Report => readReportFile({ path: 'a', bytes: Buffer.from(text), changedAt: 0 }, STEPS)[0]!;
 
-it('files and codes say which step was open, whatever is left to do or was reached last', () => {
+it('files and codes record the open step, regardless of which steps are complete', () => {
 	const lessons = {
 		one: progress('h', { done: ['h'] }),
 		two: progress('y', { done: ['x'], reached: { x: Date.now() } })
@@ -36,7 +36,7 @@ it('files and codes say which step was open, whatever is left to do or was reach
 	expect(findBottleneck(standings)).toBeUndefined();
 });
 
-it('a time that is no date is ignored', () => {
+it('an invalid timestamp is ignored', () => {
 	const report = read(signedFile({ one: progress('a', { reached: { a: 1e300, b: 5 } }) }, SIGNATURE));
 	expect(standingOf(report, LESSONS).lastAt).toBe(5);
 });

@@ -44,14 +44,14 @@ function tableOf(reports: Report[]) {
 	};
 }
 
-it('namesakes are two rows with a question, and one learner at two computers is one', () => {
+it('two learners with the same name get two flagged rows, and one learner on two computers gets one row', () => {
 	const question = { Points: '10', Findings: t.marks.findings.namesake('Li Na') };
 	expect(tableOf([file('Li Na', 'a'), file('Li Na', 'b')]).csv()).toMatchObject([question, question]);
 	const lessons = { one: { ...PROGRESS.one, reached: { a: 1_798_513_914_635 } } };
 	expect(labelsOf(file('Li Na', 'a', { lessons }), file('li  na', 'b', { lessons }))).toEqual(['Li Na']);
 });
 
-it("a student number says who it is, but a mistyped one takes nobody's row", () => {
+it("a student number identifies a learner, but a mistyped one doesn't replace another learner's row", () => {
 	const li = file('Li Na', 'a', { number: '17' });
 	expect(tableOf([li, file('Li Na', 'b', { number: '007' })]).csv()).toMatchObject([
 		{ 'Student number': '17', Findings: '' },
@@ -62,7 +62,7 @@ it("a student number says who it is, but a mistyped one takes nobody's row", () 
 });
 
 it.each(['week_3_files/NAME.json', 'hw_1_2_NAME.json', 'NAME_2027_11_12_final.json', 'submission_1/NAME.json'])(
-	"%s isn't taken for a platform's path",
+	"%s isn't mistaken for a learning platform's path",
 	(path) => {
 		const names = ['Ana', 'Ben'];
 		expect(labelsOf(...names.map((name) => file(name, name, { source: path.replace('NAME', name) })))).toEqual(names);
@@ -73,7 +73,7 @@ it("one learner's files in two of the teacher's folders aren't two accounts", ()
 	expect(labelsOf(...[3, 4].map((n) => file('Ana', 'a', { source: `week_${n}_files/p.json` })))).toEqual(['Ana']);
 });
 
-it('a correction stays when a newer file comes, and only holds for its assignment', () => {
+it("a teacher's correction survives a newer file, and only applies to its assignment", () => {
 	const reports = [file('Ana', 'a', { state: 'edited' })];
 	const { now, decide, csv, decisions } = tableOf(reports);
 	const { changes } = t.marks;
@@ -103,7 +103,7 @@ it('rows can be merged, split, removed and put back', () => {
 	expect(shown()).toEqual([`Nana: ${apart}`]);
 	decide(setRemoved(now().removed[0]!, false));
 	expect(shown()).toEqual([`Ana: ${apart}`, `Nana: ${apart}`]);
-	// Stored decisions rely on it.
+	// The key must stay stable, because the teacher's stored decisions refer to it.
 	expect(reportKey(ana)).toMatchInlineSnapshot(`"809a0c823e62fdc18985"`);
 });
 

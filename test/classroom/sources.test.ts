@@ -1,4 +1,4 @@
-// Which of a learner's files counts for a lesson. The replays are stand-ins that confirm what a file claims.
+// Tests which of a learner's files counts for a lesson. The replays are fakes that confirm whatever a file claims.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readCode, writeCode } from '../../src/classroom/progress/code.ts';
@@ -29,7 +29,10 @@ const attempt = (steps: number, ...keys: string[]): object => ({
 	recording: { inputs: [OPENING, ...keys.map((key) => [1, 0, key])] }
 });
 
-/** A file from a browser of its own. @param work the number of steps in each lesson */
+/**
+ * Returns a progress file from a separate browser.
+ * @param work the number of steps in each lesson
+ */
 function file(savedAt: number, work: Record<string, number>, more: Partial<Report> = {}): Report {
 	const each = <T>(make: (steps: number) => T): Record<string, T> =>
 		Object.fromEntries(Object.entries(work).map(([lesson, steps]) => [lesson, make(steps)]));
@@ -105,7 +108,7 @@ it('each lesson comes from the newest file that has begun it, in any order of th
 	expect(lower).toBeGreaterThan(0);
 });
 
-it('new work after the due date is late, and a solution that was seen since shows both marks', () => {
+it('new work after the due date is late, and both marks are shown if a solution was viewed since', () => {
 	expect(marks([SOLVED, file(100, { two: 1 })])).toEqual(['verified 10 2.5 late otherFile']);
 	const seen = file(2, { one: 4 }, { lessons: { one: ticks(4, { assisted: ['d'] }) } });
 	expect(marks([SOLVED, seen])).toEqual(['verified 7.5 0 fewerPoints']);
@@ -124,7 +127,7 @@ it('an earlier file is only replayed if it could be worth more', () => {
 	expect(marks([SOLVED, newer], failing)).toEqual(['mismatch 2.5 0 missed fewerPoints']);
 });
 
-it("files that are edited, for another assignment or a classmate's add nothing", () => {
+it('files add no points if they were edited, are for another assignment, or belong to a classmate', () => {
 	const own = file(2, { two: 1 });
 	for (const more of [{ state: 'edited' as const }, { assignment: { ...WEEK, title: 'Week 2' } }])
 		expect(marks([{ ...SOLVED, ...more }, own])).toEqual(['verified 0 2.5']);

@@ -37,8 +37,8 @@ const report = (name: string, lessons: Record<string, Progress>, more: Partial<R
 });
 const standing = (name: string, lessons: Record<string, Progress>) => standingOf(report(name, lessons), LESSONS);
 
-describe('where somebody is', () => {
-	it('is the first step to do in the lesson that was used last', () => {
+describe("a learner's position", () => {
+	it('is the first incomplete step of the most recently used lesson', () => {
 		const cases: [Record<string, Progress>, object | undefined][] = [
 			[{}, { lesson: 0, step: 0 }],
 			[{ one: progress('b', ['a']) }, { lesson: 0, step: 1 }],
@@ -54,7 +54,7 @@ describe('where somebody is', () => {
 		for (const [lessons, at] of cases) expect(standing('Ana', lessons).at, JSON.stringify(lessons)).toEqual(at);
 	});
 
-	it('is where most are, if they’re held up', () => {
+	it("is the class's bottleneck if it's the step at which most learners are stuck", () => {
 		const at = (step: string, done: string[], tries: number) =>
 			standing('Ana', { one: progress(step, done, { tries: { [step]: tries } }) });
 		expect(findBottleneck([at('a', [], 2)])).toBeUndefined();
@@ -91,7 +91,7 @@ describe('a file', () => {
 		{ learner: { id: '00af31', name: '李娜' }, class: 'Networks', saved: '2026-12-24T10:52:00.000Z' }
 	);
 
-	it('is the same however an editor has saved it', () => {
+	it('is read the same way, however an editor has saved it', () => {
 		const utf16 = new Uint8Array(Buffer.from(`\ufeff${signed}`, 'utf16le'));
 		for (const form of [signed, `\ufeff${signed.replaceAll('\n', '\r\n')}`, JSON.stringify(JSON.parse(signed)), utf16])
 			expect(read(form)).toMatchObject({ name: '李娜', class: 'Networks', state: 'intact' });
@@ -104,7 +104,7 @@ describe('a file', () => {
 		expect(read(JSON.stringify(old))).toMatchObject({ state: 'no checksum', name: 'Ana', savedAt: 7 });
 	});
 
-	it('that is none says why', () => {
+	it("that isn't a progress file is rejected with a reason", () => {
 		const reasons: [string | Uint8Array, string][] = [
 			['', 'json'],
 			[signed.slice(0, 200), 'json'],
@@ -120,7 +120,7 @@ describe('a file', () => {
 		for (const [text, kind] of reasons) expect(() => read(text), String(text).slice(0, 60)).toThrow(kind);
 	});
 
-	it('without a name takes it from its path', () => {
+	it("without a learner's name gets the name from its path", () => {
 		for (const [path, name] of [
 			['Ana.json', 'Ana'],
 			['swarmlab-progress-Ana.json', 'Ana'],
@@ -135,7 +135,7 @@ describe('a file', () => {
 it.each([
 	['English', classTexts],
 	['Chinese', chinese]
-])('a real parser reads the CSV as it was meant (%s)', (_language, t) => {
+])('a real CSV parser reads the exported values correctly (%s)', (_language, t) => {
 	const names = ['=1+1', '李娜', 'O"Neil, "Ben"', '-Ana', '007', '＝SUM(1)', 'two\nlines', '@x', 'Zoë'];
 	const csv = classCsv(
 		markAll(

@@ -6,6 +6,6 @@ test.each([
 	['(<code>a</code> or <code>b</code>),', '[(<code>a</code>] or [<code>b</code>),]'],
 	['（<code>a</code>、<code>b</code>）', '[（<code>a</code>、][<code>b</code>）]'],
 	['Run <code>a.</code> now.', 'Run <code>a.</code> now.']
-])('ties the punctuation in %s', (html, tied) => {
+])('keeps the punctuation attached in %s', (html, tied) => {
 	expect(tiePunctuation(html)).toBe(tied.replaceAll('[', '<span class="tied">').replaceAll(']', '</span>'));
 });

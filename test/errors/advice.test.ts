@@ -46,7 +46,7 @@ it("only names a command that can erase a swarm in order to warn against it, unl
 	expect(named.filter((sentence) => !/Don't|fails/.test(sentence))).toEqual([]);
 });
 
-it('never takes `Is Manager: false` for proof of a worker, or suggests a network above /24', () => {
+it('never treats `Is Manager: false` as proof of a worker, or suggests a network above /24', () => {
 	const prose = entries.flatMap(proseOf);
 	expect(prose.filter((text) => /Is Manager: false` means|to a larger network/.test(text))).toEqual([]);
 });

@@ -21,7 +21,7 @@ const LATER: Readonly<Record<string, string>> = {
 	'deadline-exceeded': 'no-leader'
 };
 
-/** A message letter by letter, without the matcher's tolerance. */
+/** Returns a pattern that matches a message exactly, without the matcher's tolerance. */
 const exactly = (message: string): RegExp =>
 	new RegExp(
 		message
@@ -48,7 +48,7 @@ test.each(playable.map((entry) => [entry.id, entry] as const))('%s appears, stay
 
 	const played = reproduceError(example, world);
 	expect(played.filter(({ result }) => result.stderr)).toEqual([]);
-	// The page opens the recording, and stores it.
+	// The recording must survive a round trip, because the page opens and stores it.
 	const replayed = new World(readRecording(JSON.stringify(world.recording())));
 	replayed.sim.runUntil(world.sim.now);
 	expect(replayed.sim.trace.hash()).toBe(world.sim.trace.hash());
@@ -59,7 +59,7 @@ test.each(playable.map((entry) => [entry.id, entry] as const))('%s appears, stay
 	if (example.probe.text.startsWith('docker service ps'))
 		expect(offered(run({ node: 'mgr1', text: 'docker service ps $(docker service ls -q)' }))).toBe(id);
 
-	// A reader takes a while, and time alone mustn't be the fix.
+	// Wait as a reader would, to check that the error doesn't go away by itself.
 	playNow(machines.wait(60_000));
 	const first = run(entry.first);
 	expect(first.code).not.toBe(TIMED_OUT);

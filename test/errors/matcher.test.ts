@@ -24,7 +24,7 @@ const JOINS: readonly ((rows: string[]) => string)[] = [
 const wrapped = (text: string, width: number, join = JOINS[0]!): string =>
 	join(text.match(new RegExp(`.{1,${width}}`, 'g'))!);
 
-it("finds every wording with somebody's own names, in a log line, and wrapped", () => {
+it('finds every wording with other object names, inside a log line, and wrapped', () => {
 	const cases = entries.flatMap(({ id, messages }) =>
 		messages.flatMap((message) => {
 			const own = withOwnNames(message);
@@ -63,7 +63,7 @@ it.each([
 	['Failed  "task: non-zero exit (137)"', 'exit-137'],
 	['{"stderr": "Creating a\\nnetwork \\u0022a\\u0022 not found"}', 'network-not-found'],
 	['rpc error: code = Unknown desc = too few managers are online', 'no-leader']
-])('%j finds %s wherever it breaks', (text, id) => {
+])('%j finds %s wherever the line is wrapped', (text, id) => {
 	for (let width = 1; width < text.length; width++) expect(first(wrapped(text, width)), `width ${width}`).toBe(id);
 });
 
@@ -142,7 +142,7 @@ it.each([
 });
 
 it.each(['docker swarm init', 'join token', 'rolling update', 'docker swarm leave --force', 'max_replicas_per_node'])(
-	"%j isn't taken for an error, so lessons come first",
+	"%j isn't treated as an error, so lessons rank first",
 	(text) => {
 		expect(matcher.find(text).filter(({ isQuoted }) => isQuoted)).toEqual([]);
 	}

@@ -33,7 +33,7 @@ wrk1$ docker node ls
 ~~~
 `.replaceAll('~~~', '```');
 
-it('offers no entry before a prediction has turned out, in an open incident, or in an assignment', () => {
+it("offers no entry before a prediction's result is known, in an unsolved incident, or in an assignment", () => {
 	const lesson = parseLesson(LESSON, 'ask', 'en', 'en.md', { chapter: '' });
 	const learner = new Guided(new LessonPlay(lesson));
 	learner.play.enter(0);

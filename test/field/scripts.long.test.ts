@@ -1,4 +1,4 @@
-// Scripts that people bring, with regular expressions for what must (+) and must not (-) be printed.
+// Runs scripts like those that users bring, with regular expressions for what must (+) and must not (-) be printed.
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ const SCRIPTS = ['everyday', 'apps', 'siblings', 'limits', 'machines', 'coursewo
 
 test.for(SCRIPTS)('$name', async ({ path }) => {
 	const { stdout, stderr } = await swarmlab('exec', path);
-	// What was typed is printed, too.
+	// Remove the echoed commands, so that patterns only match their output.
 	const printed = `${stdout}\n${stderr}`
 		.split('\n')
 		.filter((line) => !/^\w+\$ |^# |^> /.test(line))

@@ -2,12 +2,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import ts from 'typescript';
 
-/** Stands for a value that's only known when the note is told. */
+/** A placeholder for a value that's only known at runtime. */
 export const VALUE = '§';
 
 const ignored = (what: string): string => `Swarmlab doesn't simulate ${what}, so it has no effect here.`;
 
-/** The functions that tell notes, as `file function`, with the argument that has the words, and the notes that they become. */
+/** The functions that emit notes: a pattern for `file function`, the index of the text argument, and the resulting notes. */
 const CALLS: readonly [call: RegExp, argument: number, notes: (words: string) => string[]][] = [
 	[/notes\.show$/, 0, (text) => [text]],
 	[/login\.ts printNote$/, 1, (text) => [text]],
@@ -22,7 +22,7 @@ const CALLS: readonly [call: RegExp, argument: number, notes: (words: string) =>
 	]
 ];
 
-/** These calls only pass on words that are found elsewhere. */
+/** These calls only forward texts that are extracted elsewhere. */
 const PASSING_ON =
 	/^(ignored-options\.ts what|machine\.ts advice|(ignored|session|pages)\.ts .*\$\{what\}.*|\S+ NO_UDP)$/;
 
@@ -32,7 +32,7 @@ function nodesOf(node: ts.Node, all: ts.Node[] = []): ts.Node[] {
 	return all;
 }
 
-/** Every text that an expression can be. */
+/** Returns every string that an expression can evaluate to. */
 function textsOf(node: ts.Node, nodes: readonly ts.Node[]): string[] {
 	if (ts.isStringLiteralLike(node)) return [node.text];
 	if (ts.isConditionalExpression(node)) return [...textsOf(node.whenTrue, nodes), ...textsOf(node.whenFalse, nodes)];
@@ -64,7 +64,7 @@ function notesAt(node: ts.Node, path: string, nodes: readonly ts.Node[]): string
 	return [];
 }
 
-/** Each note, with a file that tells it. */
+/** Maps each note to a file that emits it. */
 export function notesInCore(): Map<string, string> {
 	const paths = readdirSync('src/core', { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.ts'));
 	return new Map(

@@ -13,7 +13,7 @@ it(`none of the ${sources.length} files outside src/languages and core/locale na
 	expect(where(new RegExp(`\\b(${LANGUAGES.filter((tag) => tag !== SOURCE_LANGUAGE).join('|')})\\b`))).toEqual([]);
 });
 
-it('nothing that users run asks whether a language is a certain one', () => {
+it('no production code compares the language with a specific one', () => {
 	const asking = where(new RegExp(`[lL]ang(uage)? [!=]== '(${LANGUAGES.join('|')})'`));
 	expect(asking.filter((path) => !path.startsWith('harness/'))).toEqual([]);
 });

@@ -57,7 +57,7 @@ import { elsewhere as elsewhereZhCN } from '../../src/languages/zh-CN/elsewhere.
 import { editor as editorZhCN } from '../../src/languages/zh-CN/editor.ts';
 import { page as zhCN } from '../../src/languages/zh-CN/page.ts';
 
-/** Where numbers are no plausible arguments. */
+/** Sample arguments for the text functions that can't be called with numbers. */
 const ARGUMENTS: Readonly<Record<string, unknown[]>> = {
 	'.breaking.look.obstacle': [{ why: 'down', machine: 'wrk1' }],
 	'.inEditor.odd': ['1.', true],
@@ -86,7 +86,7 @@ const argumentsFor = (path: string): unknown[] =>
 function strings(value: unknown, path = ''): Map<string, string> {
 	const found = new Map<string, string>();
 	const walk = (node: unknown, at: string): void => {
-		// Those are names for TextDecoder.
+		// These are encoding names for TextDecoder, not UI texts.
 		if (at === '.givenFiles.encodings') return;
 		if (typeof node === 'string') found.set(at, node);
 		else if (typeof node === 'function')
@@ -160,11 +160,11 @@ const chinese = strings({
 	errors: errorsZhCN,
 	inEditor: { ...editorZhCN, phrases: {} }
 });
-/** May be the same in both, or empty where a language needs no such word. */
+/** The paths of texts that may be identical in both languages, or empty in one. */
 const SAME =
 	/^\.(product|diagramNames\.raft\.\d|sandbox\.(docker|kind)|recording\.fileName|contents\.progressFile|keys\.groups\.\d+\.rows\.\d+\.0|sandbox\.examples\.(wordpress|traefik)\.title)$/;
 
-it(`says the same ${english.size} things in both languages`, () => {
+it(`has the same ${english.size} texts in both languages`, () => {
 	expect(english.size).toBeGreaterThan(150);
 	expect([...chinese.keys()]).toEqual([...english.keys()]);
 	const untranslated = [...english].filter(
@@ -179,7 +179,7 @@ it('never scolds, praises or exclaims', () => {
 	for (const [path, text] of chinese) expect.soft(text, path).not.toMatch(/[！!您]|错误答案|请(?!求)/);
 });
 
-it('writes Chinese with a space beside Latin letters and digits, and with full-width signs', () => {
+it('writes Chinese with spaces around Latin letters and digits, and with full-width punctuation', () => {
 	for (const [path, text] of chinese) {
 		if (path.startsWith('.keys.groups') || path === '.top.cluster' || path === '.top.machines') continue;
 		expect.soft(text, path).not.toMatch(/\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u);
@@ -187,7 +187,7 @@ it('writes Chinese with a space beside Latin letters and digits, and with full-w
 	}
 });
 
-it('takes the first of the browser’s languages that it speaks', () => {
+it("chooses the first supported language from the browser's list", () => {
 	expect(preferredLanguage(['fr', 'zh-TW', 'en'])).toBe('zh-CN');
 	expect(preferredLanguage(['de-DE', 'en-GB'])).toBe('en');
 	expect(preferredLanguage([])).toBe('en');

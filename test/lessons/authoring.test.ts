@@ -9,7 +9,7 @@ import { testLesson } from '../../src/cli/lessons/test.ts';
 import { textsIn } from '../../src/languages/all.ts';
 import { LANGUAGES, type Language } from '../../src/core/locale/languages.ts';
 
-/** What somebody did in a sandbox of one manager and one worker. */
+/** A recorded session in a sandbox with one manager and one worker. */
 const PLAYED: Recording = {
 	version: RECORDING_VERSION,
 	seed: 3,
@@ -28,7 +28,7 @@ const lessonOf = (language: Language): string =>
 const parsed = (language: Language) =>
 	parseLesson(lessonOf(language), 'recorded', language, 'recorded.md', { chapter: '' });
 
-test('what was played in the sandbox becomes a lesson: its commands in steps, with goals that hold', () => {
+test('a sandbox session becomes a lesson, with its commands in steps and goals that pass', () => {
 	const lesson = parsed('en');
 	expect(lesson.steps.map((step) => step.solutions[0]!.actions.map(formatAction))).toEqual([
 		['mgr1$ docker service create -d --name web --replicas 2 nginx', '# wait 25s'],
@@ -37,17 +37,17 @@ test('what was played in the sandbox becomes a lesson: its commands in steps, wi
 	]);
 	const report = testLesson(lesson, { seeds: 1 });
 	expect(report.checks).toBe(3);
-	// An author has still to ask the learner what will happen.
+	// The draft has no predictions, because the author has to add those.
 	expect(report.problems.filter((problem) => !problem.includes('no `predict`'))).toEqual([]);
 });
 
-test('it is recorded in either language, with the same machine parts', () => {
+test('the draft has the same solutions in both languages', () => {
 	const [en, zh] = LANGUAGES.map(parsed);
 	expect(zh!.steps.map((step) => step.solutions)).toEqual(en!.steps.map((step) => step.solutions));
 	expect(lessonOf('zh-CN')).toContain('`web` 有 2 个任务在运行');
 });
 
-test('a solution with a command too many is told', () => {
+test('reports an unnecessary command in a solution', () => {
 	const text = lessonOf('en').replaceAll('mgr1$ docker node update', 'mgr1$ docker node ls\nmgr1$ docker node update');
 	const lesson = parseLesson(text, 'recorded', 'en', 'recorded.md', { chapter: '' });
 	const { mutations, needless } = testLesson(lesson, { seeds: 0, mutate: () => true });

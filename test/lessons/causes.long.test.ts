@@ -1,4 +1,4 @@
-// Follows the causes in 200 random worlds. SEEDS=7-7 lives through one world; `PRINT=1` shows what's done there.
+// Checks the causes of events in 200 random worlds. `SEEDS=7-7` runs a single world, and `PRINT=1` prints its actions.
 import { expect, test } from 'vitest';
 import { causeChecks } from './checkers/causes.ts';
 import { randomWorld } from './random-world.ts';

@@ -2,7 +2,7 @@ import { IS_FULL, SAMPLES } from '../tiers.ts';
 
 const named = process.env['LESSON']?.split(',');
 
-/** Whether a slow test plays a lesson. It plays its sample, all in a full run, or those that LESSON=id,id names. */
+/** Returns true if a slow test should play the lesson: by default its sample, in a full run all, or those in `LESSON=id,id`. */
 export function isChosen(id: string, sample = SAMPLES.lessons): boolean {
 	return named?.includes(id) ?? (IS_FULL || sample.includes(id));
 }

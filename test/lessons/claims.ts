@@ -1,7 +1,7 @@
 import { isRunning } from '../../src/core/engine/containers/record.ts';
 import type { World } from '../../src/core/world/world.ts';
 
-/** What a goal's expression says about the machines. It can be compared with the machines themselves, without the trace. */
+/** A statement about the machines, taken from a goal's expression. It's checked against the machines, not the trace. */
 export type Claim =
 	| { about: 'service'; service: string; node: string; is: '==' | '>='; count: number }
 	| { about: 'container'; container: string; node: string }
@@ -9,10 +9,10 @@ export type Claim =
 
 const SERVICE = String.raw`services(?:\.(\w+)|\['([\w-]+)'\])`;
 
-/** The claims that every way to reach the goal has in common; expressions with alternatives have none. */
+/** Returns the claims that must be true however the goal was reached. An expression with alternatives has none. */
 export function claimsOf(expression: string): Claim[] {
 	const claims: Claim[] = [];
-	// What's between parentheses may be an alternative, or is about something that has been.
+	// Only use top-level terms, because a parenthesised one may be an alternative or refer to the past.
 	const parts = topLevel(expression);
 	if (parts.length === 0) return [];
 	for (const part of parts) {
@@ -45,7 +45,7 @@ export function claimsOf(expression: string): Claim[] {
 	return claims;
 }
 
-/** The parts between the outermost `&&`; none if there's an `||` among them. */
+/** Splits an expression at its top-level `&&` operators. Returns nothing if it has a top-level `||`. */
 function topLevel(expression: string): string[] {
 	const parts: string[] = [];
 	let depth = 0;
@@ -63,7 +63,7 @@ function topLevel(expression: string): string[] {
 	return [...parts, expression.slice(from)];
 }
 
-/** @returns what isn't true, for people */
+/** @returns a readable message for each false claim */
 export function falseClaims(world: World, claims: readonly Claim[]): string[] {
 	return claims.flatMap((claim) => {
 		if (claim.about === 'port') {

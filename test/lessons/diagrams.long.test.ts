@@ -1,6 +1,6 @@
-// The diagrams agree with the terminal, after each step of all lessons and in random worlds: what they show of nodes, services,
-// tasks and containers is what Docker prints there. SEEDS=7-7 lives through one world; `PRINT=1` shows what's done there.
-// Asking Docker takes time and can reach goals, so these plays aren't those of lessons.test.ts.
+// Compares the diagrams' nodes, services, tasks and containers with Docker's output, after each lesson step and in random
+// worlds. `SEEDS=7-7` runs a single world, and `PRINT=1` prints its actions. The extra Docker commands take time and can reach
+// goals, so these tests can't share the runs of lessons.test.ts.
 import { afterAll, expect, test } from 'vitest';
 import { formatAction } from '../../src/core/lesson/lesson-types.ts';
 import { isUnnoticed } from '../../src/core/view/machine-mark.ts';
@@ -22,7 +22,7 @@ const tally = { moments: 0, nodes: 0, services: 0, tasks: 0, containers: 0, mach
 const shapeOf = (): 'worker' => 'worker';
 const short = (id: string): string => id.slice(0, 12);
 
-/** What is shown of each thing, by what it is. */
+/** Maps an object's kind and name to its displayed state. */
 type Facts = Map<string, string>;
 
 function drawn({ view }: World): Facts {
@@ -33,7 +33,7 @@ function drawn({ view }: World): Facts {
 		const { machine, nodeId, away, state } = mark;
 		const isMember = nodeId === '' ? away !== '' : away !== 'left';
 		const isManager = managers.some((one) => one.machine === machine);
-		// Of a node that's down the diagram doesn't say whether it has left. A machine that has joined again is two nodes.
+		// The diagram doesn't show whether a down node has left. A machine that has rejoined appears as two nodes.
 		if (state !== 'down' && (isMember || !facts.has(`machine ${machine}`)))
 			facts.set(`machine ${machine}`, `${isMember ? 'active' : 'inactive'} ${isManager}`);
 		if (nodeId === '') continue;
@@ -41,7 +41,7 @@ function drawn({ view }: World): Facts {
 		for (const task of [...tasks, ...history]) {
 			if (!task.container) continue;
 			const isRunning = task.state === 'running' || task.lost === 'runs';
-			// A manager hears of a start or an end a little later, unless it hears nothing of the node any more.
+			// A manager learns of a container's start or exit with a delay, or never if it has lost contact with the node.
 			const there = [...view.machines.get(machine)!.containers.values()].find(({ id }) => short(id) === task.container);
 			const isChanging = isRunning !== (there?.state === 'running') && state !== 'down' && !isUnnoticed(mark);
 			facts.set(
@@ -89,7 +89,7 @@ function printed(world: World): Facts {
 			const count =
 				/\((.* completed)\)/.exec(row['REPLICAS'] ?? '')?.[1] ?? /^\d+\/\d+/.exec(row['REPLICAS'] ?? '')?.[0];
 			if (count) facts.set(`service ${name}`, row['MODE'] === 'global' ? count.split('/')[0]! : count);
-			// The first clients with swarm mode have another command for it.
+			// The earliest swarm mode clients list tasks with a different command.
 			const tasks =
 				ask(world, leader, `docker service ps --no-trunc ${name}`) ??
 				ask(world, leader, `docker service tasks ${name}`);
@@ -101,7 +101,7 @@ function printed(world: World): Facts {
 			}
 		}
 	}
-	// Another machine each time.
+	// Check a different machine each time.
 	const { hostname } = world.machines[tally.moments % world.machines.length]!;
 	const info = ask(world, hostname, 'docker info') ?? '';
 	const swarm = /^ *Swarm: (active|inactive)$/m.exec(info)?.[1];
@@ -122,7 +122,7 @@ function problemsOf(world: World, when: string): string[] {
 	tally.moments++;
 	const problems: string[] = [];
 	for (const [key, text] of told) {
-		// The diagrams say nothing of a machine whose swarm they don't show.
+		// The diagrams omit machines that belong to another swarm.
 		if (!after.has(key) && key.startsWith('machine ')) continue;
 		if (before.get(key) !== after.get(key) || after.get(key) === 'changing') {
 			tally.changing++;

@@ -6,7 +6,7 @@ import { COURSE, courseLesson } from './course.ts';
 const lessons = COURSE.files.map(courseLesson);
 const byId = new Map(lessons.map((lesson) => [lesson.id, lesson]));
 
-it("today's edition of each lesson is kept, and is the same in all languages", () => {
+it("each lesson's current edition is archived, and is the same in all languages", () => {
 	const missing = lessons.filter(
 		(lesson) => !savedEditions(lesson.id).some(({ name }) => name === editionName(lesson))
 	);
@@ -17,7 +17,7 @@ it("today's edition of each lesson is kept, and is the same in all languages", (
 	for (const lesson of lessons) expect(editionName(lesson), lesson.id).toBe(editionName(byId.get(lesson.id)!));
 });
 
-it("each kept edition can be restored, whatever today's lesson is like", () => {
+it('each archived edition can be restored, regardless of the current lesson', () => {
 	const ids = [...editionFiles().keys()].map((name) => name.replace('.jsonl', ''));
 	expect(
 		ids.filter((id) => !byId.has(id)),

@@ -3,7 +3,7 @@ import ts from 'typescript';
 
 const SNAPSHOT = 'src/core/lesson/snapshot/snapshot.ts';
 const TEST = 'src/core/lesson/run/test-goal.ts';
-/** With these, the compiler needn't read the whole simulation. */
+/** Listing these files saves the compiler from reading the whole simulation. */
 const PARTS = [
 	'src/core/trace-events.ts',
 	'src/core/lesson/snapshot/programs.ts',

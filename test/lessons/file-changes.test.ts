@@ -1,4 +1,4 @@
-// A step's change to a file, in files that learners have changed themselves.
+// Tests applying a step's file change to a file that the learner has already edited.
 import { expect, test } from 'vitest';
 import { applyChange } from '../../src/core/lesson/files/apply-change.ts';
 import type { ChangeResult } from '../../src/core/lesson/files/change.ts';
@@ -105,7 +105,7 @@ test('a new file never replaces one with other content', () => {
 	expect(texts.map((text) => applyChange(change, text).is)).toEqual(['new', 'new', 'there', 'exists']);
 });
 
-test('the editor gets the numbers of the lines', () => {
+test('the editor gets the numbers of the changed lines', () => {
 	expect(applied(`${SCALE}\n@@\n${PIN}`, FILE)).toMatchObject({ lines: [7, 12, 13] });
 	expect(findLineNumbers(['db:', '  image: mysql:8.4'], wide(FILE))).toEqual([9, 10]);
 	expect(findLineNumbers(['deploy:'], FILE)).toEqual([]);

@@ -25,7 +25,7 @@ const COMPOSE = readFileSync(`${FOLDER}/files/mgr1/compose.yaml`, 'utf8');
 const scratch = mkdtempSync(join(tmpdir(), 'swarmlab-files-'));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-/** The lesson with other files, and without its list of them. */
+/** Returns the lesson with different files, and without its file list. */
 function changed(files: Record<string, string | Uint8Array>, markdown = MARKDOWN): Lesson {
 	const folder = join(mkdtempSync(join(scratch, 'course-')), 'with-files');
 	cpSync(`${FOLDER}/files`, `${folder}/files`, { recursive: true });
@@ -38,7 +38,7 @@ function changed(files: Record<string, string | Uint8Array>, markdown = MARKDOWN
 const written = (from: string, to: string): Lesson => changed({}, MARKDOWN.replace(from, to));
 const lineOf = (text: string): number => MARKDOWN.slice(0, MARKDOWN.indexOf(text)).split('\n').length;
 
-/** At the step that changes the file. */
+/** Plays the lesson up to the step that changes the file. */
 function atScale(): LessonPlay {
 	const play = new LessonPlay(lesson);
 	play.enter(0);
@@ -66,7 +66,7 @@ test('the lesson passes its tests in both languages, and its goals need every ch
 });
 
 describe('authors', () => {
-	test('get the same files however they were saved, without what editors leave behind', () => {
+	test("get the same files however they were saved, without editors' temporary files", () => {
 		const windows = `\ufeff${COMPOSE.replaceAll('\n', '\r\n')}`;
 		for (const content of [windows, Buffer.from(windows, 'utf16le')]) {
 			const litter = { 'files/.DS_Store': '\0', 'files/mgr1/compose.yaml~': 'old' };
@@ -119,7 +119,7 @@ describe('authors', () => {
 		],
 		['    image: nginx', '    image: httpd', "these lines aren't in mgr1:/root/compose.yaml"],
 		['```yaml file=compose.yaml\n```', '```diff file=compose.yaml\n+a: 1\n```', 'no `solution` or `wrong` block makes']
-	])("learn from the test what doesn't fit: %#", (from, to, message) => {
+	])("get a report of each mismatch from the lesson's test: %#", (from, to, message) => {
 		expect(testLesson(written(from, to), { seeds: 0 }).problems.join('\n')).toContain(message);
 	});
 
@@ -154,11 +154,11 @@ describe('goals', () => {
 		expect(goals(play)).toEqual(['The file still asks for another number.', "Three replicas aren't running yet."]);
 		edit(play);
 		expect(goals(play)).toEqual(EDITED);
-		// Otherwise, the page doesn't show the reason.
+		// The page only shows the reason once the step is marked as tried.
 		expect(play.runner.state.steps[1]!.tried).toBe(true);
 	});
 
-	test("a file is only deployed by a command that reads it and works, and a comment doesn't change that", () => {
+	test("a file only counts as deployed after a successful command has read it, and editing a comment doesn't change that", () => {
 		const play = atScale();
 		run(play, "echo '# mine' >> compose.yaml");
 		expect(goals(play)[1]).toBe("Three replicas aren't running yet.");
@@ -190,7 +190,7 @@ describe('a recording', () => {
 	}
 	const OWN = COMPOSE.replace('redis', 'redis:alpine').replace('replicas: 2', 'replicas: 3');
 
-	test('has what was saved in `vi` once, and no command that would wait for keys', () => {
+	test('contains a file saved in `vi` once, and no interactive commands', () => {
 		const play = atScale();
 		play.world.terminal('mgr1').input('vi notes\r');
 		wait(play, 1000);

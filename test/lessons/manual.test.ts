@@ -38,7 +38,7 @@ it("has an example and its translation that pass a lesson's tests", () => {
 	]);
 });
 
-it.each(PAGES)('%s is short, and its links lead somewhere', (page) => {
+it.each(PAGES)('%s is short, and has no broken links', (page) => {
 	expect(read(page).match(/\S*\w\S*/g)!.length).toBeLessThan(2000);
 	const prose = read(page).replace(/`[^`\n]*`/g, '');
 	for (const [link, file, anchor] of prose.matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)/g)) {

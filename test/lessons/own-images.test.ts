@@ -8,7 +8,7 @@ import { testLesson } from '../../src/cli/lessons/test.ts';
 
 const FOLDER = 'test/lessons/own-images';
 
-test('every key of images.yaml does what a command of the lesson beside it sees', () => {
+test('the sample lesson uses every key of images.yaml, and its commands print the expected output', () => {
 	const table = loadYaml(readFileSync(`${FOLDER}/images.yaml`, 'utf8')) as Record<string, object>;
 	expect([...new Set(Object.values(table).flatMap((image) => Object.keys(image)))].sort()).toEqual(
 		[...IMAGE_KEYS].sort()

@@ -1,4 +1,4 @@
-// There's one lesson player. Whatever `swarmlab lesson test` accepts has to work on the other machines, too.
+// Every action that `swarmlab lesson test` accepts must also work in the page's autoplay and in exports.
 import { expect, it } from 'vitest';
 import { Driver } from '../../src/app/simulation/worker/driver.ts';
 import { scheduleTimeout } from '../../src/app/simulation/worker/host.ts';

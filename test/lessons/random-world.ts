@@ -5,7 +5,7 @@ import { World } from '../../src/common/eager-world.ts';
 
 const STEPS = 9;
 
-/** A small swarm in which random commands are run and random things break, some of them in a hurry. `PRINT=1` shows them. */
+/** Runs random commands and faults on a small swarm, some in quick succession. `PRINT=1` prints them. */
 export function randomWorld(
 	seed: number,
 	afterStep: (world: World) => void = () => {},
@@ -26,7 +26,7 @@ export function randomWorld(
 		if (process.env['PRINT']) console.log(`${world.sim.now} ms ${isCommand ? `${machine}$` : 'fault'} ${line}`);
 		if (isCommand) world.run(machine, line, () => {});
 		else world.fault(line);
-		// A third of it is done in a hurry.
+		// A third of the actions are followed by the next one within 300 ms.
 		world.sim.runUntil(world.sim.now + rng.int(rng.int(3) === 0 ? 300 : 12_000));
 		afterStep(world);
 	}

@@ -1,9 +1,9 @@
 import type { World } from '../../src/core/world/world.ts';
 
-/** How long somebody waits for an answer. */
+/** The timeout for a command, in virtual ms. */
 const PATIENCE_MS = 3000;
 
-/** What a command prints on a machine; undefined if it fails or takes too long. Time goes on meanwhile. */
+/** Runs a command, advancing virtual time. Returns its output, or undefined if it fails or times out. */
 export function ask(world: World, machine: string, command: string): string | undefined {
 	let answer: string | undefined;
 	let isDone = false;

@@ -12,12 +12,12 @@ const LAB = '<swarm-lab for="prev" id="lab"></swarm-lab>';
 const codeOfLab = (html: string): string | undefined => codeFor(pageOf(html).querySelector('#lab')!)?.text;
 
 describe('a code block', () => {
-	// Each file is what the real highlighter made of code.txt, with line numbers if it has them.
+	// Each file is a real highlighter's output for code.txt, with line numbers if it supports them.
 	const read = (name: string): string => readFileSync(`test/testdata/highlighters/${name}`, 'utf8');
 	const code = read('code.txt').trimEnd();
 	const files = readdirSync('test/testdata/highlighters').filter((name) => name.endsWith('.html'));
 
-	it('has markup from 15 settings of highlighters', () => expect(files).toHaveLength(15));
+	it('is tested with markup from 15 highlighter configurations', () => expect(files).toHaveLength(15));
 
 	it.each(files)("has the author's text in %s", (name) => {
 		const html = read(name);
@@ -91,7 +91,7 @@ describe('a page', () => {
 		]);
 	});
 
-	it("has a post that doesn't include its comments", () => {
+	it("has its post extracted without the readers' comments", () => {
 		const page = pageOf(
 			'<main><article id="post"><pre>ls</pre></article><article id="reply"><pre>id</pre></article></main>'
 		);

@@ -12,7 +12,7 @@ const plan = (...post: Post): PostPlan => planPost(post.map((part) => (typeof pa
 const shown = (action: PostAction): string =>
 	`${action.machine}: ${action.type === 'file' ? `save ${action.name}` : [action.text, ...(action.typed ?? [])].join(' < ')}`;
 const actions = (...post: Post): string[] => plan(...post).blocks.flatMap((block) => block.actions.map(shown));
-/** Managers have a star. */
+/** Lists the planned machines, marking managers with an asterisk. */
 const machines = (...post: Post): string =>
 	plan(...post)
 		.cluster.machines.map(
@@ -72,7 +72,7 @@ it.each<[string, Post]>([
 	expect(file!.text.replace('# a.yml\n', '')).toBe(`${STACK}\n`);
 });
 
-it('saves a file where it is used, and no excerpt over it', () => {
+it("saves a file on the machine that uses it, and doesn't overwrite it with an excerpt", () => {
 	expect(
 		actions('m$ docker node ls', code('a', '', 'a.conf'), say('Add this to a.conf:'), 'b', 'm$ ls', 'w$ wc a.conf')
 	).toEqual(['m: docker node ls', 'w: save a.conf', 'm: ls', 'w: wc a.conf']);

@@ -61,7 +61,7 @@ describe("a post's cluster", () => {
 		expect(JSON.stringify(replay.sim.trace.retained)).toBe(JSON.stringify(world.sim.trace.retained));
 	});
 
-	test('says which addresses no machine can have', () => {
+	test("reports addresses that can't be assigned to a machine", () => {
 		expect(movedMachines(clusterOf('a=127.0.0.1 b=10.1.1.253 c=10.1.1.253 d=1.2.3.400 e'))).toEqual([
 			{ name: 'a', wanted: '127.0.0.1', address: '10.1.1.2' },
 			{ name: 'c', wanted: '10.1.1.253', address: '10.1.1.3' },

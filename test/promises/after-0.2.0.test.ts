@@ -1,4 +1,4 @@
-// Formats that came after 0.2.0 keep their meaning, too. Never make the files in after-0.2.0 again with a newer version.
+// Formats introduced after 0.2.0 must stay readable too. Never regenerate the files in after-0.2.0 with a newer version.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -20,7 +20,7 @@ const read = (name: string): string => readFileSync(fixture(name), 'utf8');
 const LINKS = JSON.parse(read('links.json')) as { session: string; class: string };
 
 const BOTH = { nodes: { mgr1: 'manager ready', wrk1: 'worker ready' }, secrets: ['pw'] };
-/** The branch in view, and the one that was undone. */
+/** The expected clusters of the current branch, and of the branch that was undone. */
 const CLUSTERS = [
 	{ ...BOTH, services: { cache: 'redis 1/1' } },
 	{ ...BOTH, services: { web: 'nginx 2/2' } }
@@ -48,7 +48,7 @@ it('a recording of version 2 has both branches, and export says which one it tak
 	expect(stderr).toContain('several branches');
 });
 
-it('a recording and a session link of version 3 have the files that were there, and those that were saved', async () => {
+it('a recording and a session link of version 3 restore both initial and saved files', async () => {
 	const data = await readLink(read('files-link.txt').trim().replace('#/session/', ''));
 	const sessions = [readRecordingFile(read('files.json')), await unpackSession(data, () => Promise.resolve(undefined))];
 	for (const { recording } of sessions) {
@@ -67,7 +67,7 @@ it("a class link of version 2 has the class's name, lessons, language and text s
 	expect(detectTruncation(link, lessons)).toBeUndefined();
 });
 
-it("the browser's storage has the work of two tabs, and leads from one to the other", () => {
+it("the browser's storage restores the work of two tabs, and links one to the other", () => {
 	const box = new TestBox((JSON.parse(read('two-tabs.json')) as { localStorage: Record<string, string> }).localStorage);
 	const worlds = new WorldStore(new PageStorage(() => box));
 	const [last] = worlds.of('first-swarm');

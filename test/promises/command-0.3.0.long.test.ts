@@ -1,4 +1,4 @@
-// What 0.3.0 handed out keeps its meaning for the command. browser/saved-work/promises-0.3.0.test.ts has the page's part.
+// The CLI must stay compatible with files from 0.3.0. browser/saved-work/promises-0.3.0.test.ts tests the page.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

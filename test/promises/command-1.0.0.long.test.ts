@@ -1,4 +1,4 @@
-// What 1.0.0 handed out keeps its meaning for the command. browser/saved-work/promises-1.0.0.test.ts has the page's part.
+// The CLI must stay compatible with files from 1.0.0. browser/saved-work/promises-1.0.0.test.ts tests the page.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

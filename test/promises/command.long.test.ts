@@ -1,4 +1,5 @@
-// What was written for the command and the package of 0.2.0 keeps working. browser/saved-work/promises.test.ts has the page's part.
+// Files and programs written for the CLI and package of 0.2.0 must keep working. browser/saved-work/promises.test.ts tests the
+// page.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,7 +19,7 @@ const rowsOf = (text: string): unknown[] =>
 		.split('\n')
 		.map((line): unknown => JSON.parse(line));
 
-it("a program that imports 'swarmlab' prints what it printed", async () => {
+it("a program that imports 'swarmlab' prints the same as with 0.2.0", async () => {
 	const log = vi.spyOn(console, 'log').mockImplementation(() => {});
 	await import(fixture('world.mjs'));
 	const [printed] = log.mock.lastCall as [string];
@@ -52,7 +53,7 @@ describe.each(['sandbox', 'faults'] as const)('the recording %s.json', (name) =>
 });
 
 describe('exec', () => {
-	it('ends with 0 even if a simulated command fails', async () => {
+	it('exits with 0 even if a simulated command fails', async () => {
 		const { code, stdout } = await swarmlab('exec', '--json', fixture('cli/script.txt'));
 		expect(rowsOf(stdout)).toMatchObject([
 			{ machine: 'mgr1', code: 0, command: 'docker service create --detach --name web --replicas 2 nginx' },

@@ -1,4 +1,5 @@
-// The courses of earlier versions, as they were: `git archive --format=zip COMMIT:lessons`. Never make them again.
+// Plays the courses of earlier versions, archived with `git archive --format=zip COMMIT:lessons`. Never regenerate the
+// archives.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -22,7 +23,7 @@ describe.each([
 	const ids = [...new Set(files.map(({ id }) => id))];
 	const total = { steps: 0, goals: 0 };
 
-	// The oldest course is always played as a whole. Later ones have most of its lessons.
+	// Always play the oldest course in full. Later courses share most of its lessons, so a sample is enough.
 	const played = ids.filter((id) => version === '0.1.0' || isChosen(id));
 
 	test.each(played)('%s can be finished', (id) => {
@@ -37,7 +38,7 @@ describe.each([
 		total.goals += report.tally['CI-2'];
 	});
 
-	test('all of it is there, and goals were reached', () => {
+	test('has all of its lessons, and their goals were reached', () => {
 		console.log(`${version}: ${played.length} of ${ids.length} lessons, ${total.steps} steps, ${total.goals} goals`);
 		expect(ids).toHaveLength(count);
 		expect(total.goals).toBeGreaterThan(0);

@@ -1,5 +1,5 @@
-// These were typed when `swarmlab drill` had five machines of its own and no patches: two with 0.3.0, and two in the edition after it.
-// Each command follows the one before without a pause.
+// These attempts were recorded when `swarmlab drill` used five machines of its own and had no patches: two with 0.3.0, and two
+// with the next edition. Their commands follow each other without pauses.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { unpackAttempts } from '../../src/classroom/progress/attempts.ts';
@@ -27,7 +27,7 @@ it.each([0, 1, 2, 3])('confirms all steps of the earlier hand-in %i', (index) =>
 	expect(replayed).toMatchObject({ done: STEPS, doubts: [] });
 });
 
-it.each([2, 3])("gives recording %i its ticks in today's lesson", (index) => {
+it.each([2, 3])('recording %i still reaches its goals in the current lesson', (index) => {
 	const { recording } = attempts[index]!;
 	const world = new World(recording);
 	const runner = attachRunner(world, seededLesson(lesson, recording.seed));

@@ -1,4 +1,4 @@
-// What the expressions in lessons mean is a promise. The values are those that 0.2.0 gave.
+// Lesson expressions must keep their meaning across versions. The expected values come from 0.2.0.
 import { expect, test } from 'vitest';
 import { count, holds } from '../../src/core/lesson/expressions/evaluate.ts';
 import type { Snapshot } from '../../src/core/lesson/snapshot/snapshot.ts';
@@ -11,7 +11,7 @@ const programs = [
 const full = { time: 12.5, services: { web }, nodes: { mgr1: { leader: true } }, programs, configs: ['a'], tasks: [] };
 const empty = { time: 0, services: {}, nodes: {}, programs: [], configs: [], tasks: [] };
 
-/** True, the number that a goal would count, or false. */
+/** Evaluates an expression to true, to the number that a goal would count, or to false. */
 function meaning(expression: string, now: object, before: object): boolean | number {
 	const snapshots = [now, before] as [Snapshot, Snapshot];
 	return holds(expression, ...snapshots) || count(expression, ...snapshots) || false;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { csvParse } from 'd3';
 import type { Snapshot } from '../../src/core/lesson/snapshot/snapshot.ts';
 
-/** What a cluster has, without IDs, the leader or where tasks run. These may change between versions. */
+/** A cluster's state without IDs, the leader and task placement, which may change between versions. */
 export interface Summary {
 	nodes: string;
 	services: Record<string, string>;
@@ -78,7 +78,7 @@ export function rowsLike(expected: Readonly<Record<string, object>>, csv: string
 	const keys = Object.keys(Object.values(expected)[0]!) as (keyof typeof COLUMNS)[];
 	const read = (cell = ''): string | number => (/^[\d.]+$/.test(cell) ? Number(cell) : cell);
 	const named = rows.map((row): [string, object] => [
-		// One learner has typed two spaces.
+		// Collapse spaces, because one learner's name contains two in a row.
 		row[rows.columns[0]!]!.replace(/ +/g, ' '),
 		Object.fromEntries(keys.map((key) => [key, read(row[COLUMNS[key]])]))
 	]);

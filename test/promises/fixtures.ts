@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Snapshot } from '../../src/core/lesson/snapshot/snapshot.ts';
 
-/** What a cluster has, without IDs, the leader or where tasks run. These may change between versions. */
+/** A cluster's state without IDs, the leader and task placement, which may change between versions. */
 export interface Summary {
 	nodes: Record<string, string>;
 	services: Record<string, string>;

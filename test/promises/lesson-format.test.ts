@@ -72,13 +72,13 @@ const SWARM_MODE: readonly Row[] = [
 		['mgr1$ curl -s mgr1', '# fault power off wrk1', '# wait 1s'],
 		[
 			"requests.size() == 1 && commands.size() == 2 && !programs.exists(p, p.name == 'ls') && before.programs.size() == 0",
-			// What really runs, although the manager doesn't know yet.
+			// `running` reflects the actual containers, although the manager hasn't noticed the power cut yet.
 			"nodes.wrk1.state == 'ready' && services.web.running == 1 && services.web.fewest == 1 && machines.wrk1.containers == 0",
 			"tasks.exists(t, t.node == 'wrk1' && t.state == 'running' && !t.running)",
 			'!machines.wrk1.up && machines.wrk1.since > before.time && nodes.wrk1.since < before.time',
 			'services.web.mostDown == 1 && clock >= time && machines.mgr1.node == nodes.mgr1.id',
 			'before.services.web.running == 2 && before.machines.wrk1.up',
-			// As lessons for 0.1.0 count what has happened in a step.
+			// Lessons for 0.1.0 use this idiom to count a step's requests and commands.
 			'requests.size() - before.requests.size() == 1 && commands.size() - before.commands.size() == 2',
 			'before.requests.size() == 2 && requests.size() == 3 && commands.size() == 2',
 			"requests[before.requests.size()].via == 'mgr1'",
@@ -254,7 +254,7 @@ describe('expressions', () => {
 		expect([...fields].filter((field) => !all.some((one) => new RegExp(`\\b${field}\\b`).test(one)))).toEqual([]);
 	});
 
-	test('`before` is the first time that a step began, and what was done in other steps never counts', () => {
+	test('`before` is the state when the step was first entered, and actions in other steps never count', () => {
 		const step = (id: string, that: string): string =>
 			`## A {#${id}}\n${fence('solution', 'mgr1$ true')}${fence('check', 'goal: A', `that: ${that}`)}`;
 		const twice = 'commands.size() - before.commands.size() == 2 && time - before.time > 5.0';
@@ -273,7 +273,7 @@ describe('settings and fences', () => {
 	const machinesOf = ({ cluster }: Lesson): string[] =>
 		cluster.machines.map(({ name, role, host }) => `${name} ${role} ${cluster.network}${host}`);
 
-	test('what a lesson gets without asking', () => {
+	test("a lesson's default settings stay the same", () => {
 		const lesson = lessonOf('', '## A {#a}\n');
 		expect(lesson).toMatchObject({ era: '28.2', minutes: 10, seed: 1, seedFixed: false, cluster: { formed: true } });
 		expect(lesson.view[0]).toBe('replicas');
@@ -286,13 +286,13 @@ describe('settings and fences', () => {
 		]);
 	});
 
-	test('machines with names of their own are in no swarm', () => {
+	test('machines with custom names start outside any swarm', () => {
 		const lesson = lessonOf('cluster: { machines: { a: 7, b: 9 }, network: "192.168.1.", seed: fixed }', '## A {#a}\n');
 		expect(lesson).toMatchObject({ seed: 1, seedFixed: true, cluster: { formed: false } });
 		expect(machinesOf(lesson)).toEqual(['a manager 192.168.1.7', 'b worker 192.168.1.9']);
 	});
 
-	test('what a step shows is its solution, `reveal` counts from 1, and a goal has a minute', () => {
+	test("a step's commands are its default solution, `reveal` counts from 1, and a goal times out after a minute", () => {
 		const body = [
 			'## A {#a}\n',
 			fence('predict', 'ask: A', 'choices: [B, "[x] C => D"]', 'reveal: 1'),

@@ -10,7 +10,7 @@ import '../../src/common/eager-world.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { LINKS } from './fixtures-0.3.0.ts';
 
-// With another hash, the page warns that details may differ. What's only reported for diagrams is no reason for that.
+// If the hash differs, the page warns that the replay may differ. Events that only serve the diagrams must not cause that.
 it.each(Object.entries(LINKS.sessions))('the session link "%s" of 0.3.0 replays with its hash', async (_, link) => {
 	let lesson: Lesson | undefined;
 	const { recording, hash } = await unpackSession(await readLink(link.replace('#/session/', '')), (id, seed) => {

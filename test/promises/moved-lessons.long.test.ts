@@ -1,4 +1,4 @@
-// A lesson can move to a newer version of Docker. Whoever has begun it on the old one can go on there.
+// When a lesson moves to a newer Docker version, learners who began on the old version must be able to continue on it.
 import { describe, expect, test } from 'vitest';
 import { packSession, unpackSession } from '../../src/app/work/links/link-data.ts';
 import { readLink } from '../../src/app/work/links/link.ts';
@@ -32,7 +32,7 @@ describe.each(MOVED)('%s, begun on Docker %s', (id, era) => {
 	const lesson = lessonNamed(id);
 	const recording = readRecording(JSON.stringify({ ...lessonRecording(lesson), era }));
 
-	test('is continued from the storage, unless its machines are others', () => {
+	test("resumes from storage, unless the lesson's machines have changed", () => {
 		expect(matchesLesson(recording, lesson)).toBe(true);
 		expect(matchesLesson({ ...recording, seed: recording.seed + 1 }, lesson)).toBe(false);
 	});

@@ -1,4 +1,4 @@
-// A progress code names steps by their place. If a lesson gets other steps, the codes that people have for it can't be read any more.
+// A progress code identifies steps by position, so changing a lesson's steps makes its existing codes unreadable.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';

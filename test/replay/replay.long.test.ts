@@ -1,6 +1,6 @@
-// Goal: a simulated swarm of engines 20.10 answers as the recorded real one did, to the clients that were recorded.
-// Method: the commands of every recorded scenario are run in a world of the same six machines, at their times and with
-// the same faults, and every output is compared line by line. The table of differences is written with REWRITE=1.
+// Checks that a simulated Docker 20.10 swarm responds like the recorded real one. Each scenario's commands and faults are
+// replayed at their recorded times on the same six machines, and all output is compared line by line. `REWRITE=1` updates the
+// table of differences.
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
@@ -9,19 +9,19 @@ import { RECORDINGS } from '../harness/replay/recording-files.ts';
 
 const FILE = fileURLToPath(new URL('./differences.txt', import.meta.url));
 
-/** Share of lines that are equal. Raise it when more are. */
+/** The minimum share of matching lines. Raise it when the simulation improves. */
 const LEAST_EQUAL = 0.97;
 
 /**
- * Share of the recorded sequences of task states that one of our tasks went through, too: with the usual seed, or all of
- * a case with another one. Raise it when more are.
+ * The minimum share of recorded task state sequences that the simulation reproduces, either with the default seed or, for a
+ * whole case, with another seed. Raise it when the simulation improves.
  */
 const LEAST_SEQUENCES: Readonly<Record<string, number>> = { updates: 0.985, failures: 1 };
 
-/** Share of durations that lie in the recorded range. */
+/** The minimum share of durations that fall within the recorded range. */
 const LEAST_TIMINGS = 0.95;
 
-test('recorded commands of a real swarm have the recorded answers', { timeout: 300_000 }, () => {
+test('recorded commands of a real swarm give the same output in the simulation', { timeout: 300_000 }, () => {
 	const results = replayAll(RECORDINGS);
 	console.log(figures(results).join('\n'));
 	if (process.env['REWRITE']) writeFileSync(FILE, differencesText(results));

@@ -1,16 +1,15 @@
-// Goal: what nobody looked at while our swarm was written comes out as in a real one, too.
-// Method: stories of a teacher's day (testdata/stories) were told to a real swarm of six and are replayed; every output is
-// compared line by line, and what differs must have a reason that is chance.
+// Replays the scenarios in testdata/stories, which were written after the simulation and recorded on a real six-node swarm. All
+// output is compared line by line, and every difference must be explained by randomness.
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { differencesText, figures, replayAll, totals, unexplained } from '../harness/replay.ts';
 
 const STORIES = fileURLToPath(new URL('../testdata/stories', import.meta.url));
 
-/** Share of lines that are equal. Raise it when more are. */
+/** The minimum share of matching lines. Raise it when the simulation improves. */
 const LEAST_EQUAL = 0.97;
 
-test('stories that were told to a real swarm go as they did there', { timeout: 120_000 }, () => {
+test('scenarios recorded on a real swarm give the same output in the simulation', { timeout: 120_000 }, () => {
 	const results = replayAll(STORIES);
 	console.log(figures(results).join('\n'));
 	expect(results.map(({ file }) => file)).toEqual(['everywhere', 'looking', 'managers', 'rotation']);

@@ -1,10 +1,10 @@
-// Goal: whatever a real swarm was measured at when a leader or a worker was lost, or until an update was called
-// completed, ours takes as long. Method: the recorder's measurements are taken again, by the same questions to daemons.
+// Checks that recovering from a lost leader or worker, and completing an update, take as long as on a real swarm. It repeats
+// the recorder's measurements with the same API requests.
 import { expect, test } from 'vitest';
 import { RECORDINGS } from '../harness/replay/recording-files.ts';
 import { measureAll, timingTable } from '../harness/replay/timings.ts';
 
-/** Repeats of each measurement; `swarmlab replay --only timing` takes all that were recorded. */
+/** How often each measurement is repeated. `swarmlab replay --only timing` uses all recorded repeats. */
 const REPEATS = 9;
 
 test('losses and updates last as long as in a real swarm', { timeout: 180_000 }, () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readAttempt, resultToReport, type Attempt } from '../../../src/app/class/scorm/scorm-attempt.ts';
 
-/** @param core what the platform has in `cmi.core` */
+/** @param core the platform's `cmi.core` values */
 function launch(core: Record<string, string>, suspended = ''): Attempt {
 	const values: Record<string, string> = { lesson_status: 'not attempted', lesson_mode: 'normal', ...core };
 	const get = (element: string): string =>
@@ -20,7 +20,7 @@ it.each([
 	['one with a progress code', { entry: 'resume', lesson_status: 'incomplete' }, 'swarmlab-1', '', 'swarmlab-1'],
 	['a review', { lesson_mode: 'review', lesson_status: 'completed' }, '2:old:{}', 'old', '{}'],
 	['a preview', { lesson_mode: 'browse', lesson_status: 'incomplete' }, '2:old:{}', 'old-preview', '{}']
-])('knows the attempt in %s', (_, core, suspended, id, data) => {
+])("reads the attempt's ID and data in %s", (_, core, suspended, id, data) => {
 	expect(launch(core, suspended)).toMatchObject({ id, data });
 });
 

@@ -17,7 +17,7 @@ function texts(value: unknown, path = ''): [string, string][] {
 	return [[path, call(...some)]];
 }
 
-it('classes and learners are spoken of in both languages, in the page’s voice', () => {
+it("the texts about classes and learners exist in both languages, and follow the page's style", () => {
 	const english = texts([classTexts, learnerTexts, stepLinkTexts]);
 	const chinese = texts([chineseClass, chineseLearner, chineseLink]);
 	expect(chinese.map(([path]) => path)).toEqual(english.map(([path]) => path));

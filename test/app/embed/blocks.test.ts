@@ -78,7 +78,7 @@ it("finds machines for prompts whose names the lab doesn't have", () => {
 	expect(actionsIn('\n', machines, 'mgr2')).toEqual([]);
 });
 
-it('says why it refuses a cluster or a block', () => {
+it('explains why it rejects a cluster or a block', () => {
 	const cluster = { machines: [{ name: 'a', role: 'manager' }], isFormed: false };
 	const read = (change: object): unknown => readPostCluster(JSON.stringify({ ...cluster, ...change }));
 	expect(read({})).toEqual(cluster);

@@ -12,7 +12,7 @@ export const TWO_MACHINES = postRecording({
 	isFormed: true
 });
 
-/** A real simulation in this thread. Its clock goes on by one frame with every tick of a timer. */
+/** Runs a real simulation in this thread. Its clock advances by one frame per timer tick. */
 export function localSource(): Source {
 	const desk = new Desk();
 	const listeners = new Set<SourceListener>();

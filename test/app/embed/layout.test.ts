@@ -11,7 +11,7 @@ it('opens a narrow lesson with its text, whichever part the author has chosen', 
 		expect(shownIn(390, 520, `?view=${view}`)).toBe('lesson');
 });
 
-it('shows both the diagram and the terminal where there is room, and else the part that the author has chosen', () => {
+it("shows both the diagram and the terminal if there's room, and otherwise the pane that the author chose", () => {
 	expect(shownIn(720, 520, '')).toBe('both');
 	expect(shownIn(720, 300, '')).toBe('terminal');
 	expect(shownIn(720, 300, '?panels=raft')).toBe('diagram');

@@ -4,7 +4,7 @@ import { commandsIn } from '../../../src/post/commands.ts';
 import { machineNamed } from '../../../src/app/embed/machine-names.ts';
 import { readOptions } from '../../../src/app/embed/options.ts';
 
-it('reads what a post wants to have embedded', () => {
+it("parses an embed's options from its URL", () => {
 	expect(readOptions('')).toEqual({
 		lesson: '',
 		variant: '',
@@ -36,7 +36,7 @@ it('reads what a post wants to have embedded', () => {
 	});
 	expect(readOptions('?lesson=access-mesh&watch').watch).toBe(true);
 	expect(readOptions('?lesson=access-mesh&watch&sync=a').watch).toBe(false);
-	// One step alone is the first and the last.
+	// A single step is both the start and the end of the range.
 	expect(readOptions('?step=drain').steps).toEqual({ first: 'drain', last: 'drain' });
 	expect(readOptions('?steps=drain..').steps).toEqual({ first: 'drain', last: '' });
 	expect(readOptions('?nodes=mgr1,+worker2').nodes).toEqual(['mgr1', 'worker2']);
@@ -56,7 +56,7 @@ it('reads how many machines a sandbox has', () => {
 	expect(readCluster('many')).toEqual({ managers: 1, workers: 0 });
 });
 
-it('finds the machine that a post means', () => {
+it("resolves a post's machine names", () => {
 	const named = (text: string): string | undefined =>
 		machineNamed(
 			[

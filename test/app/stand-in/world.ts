@@ -8,8 +8,8 @@ import type { MachineInfo } from '../../../src/common/machine-info.ts';
 import type { WorldApi } from '../../../src/app/simulation/worker/world-api.ts';
 
 /**
- * A world just deep enough to hold the page against: lines are echoed, commands take 300 ms, machines form a swarm, a fault
- * ends a leader. Nothing in it is Docker.
+ * A minimal fake world for testing the page. It echoes lines, takes 300 ms per command, forms a swarm, and loses its leader on
+ * a fault. It doesn't simulate Docker.
  */
 export function createWorld(recording: Recording): WorldApi {
 	const sim = new Sim(recording.seed, v28_2.epochMs);
@@ -165,7 +165,7 @@ export function createWorld(recording: Recording): WorldApi {
 		dropPlanned() {},
 		snapshot: () => ({ leader, machines: machines.map(({ name }) => ({ name, daemon: power.get(name) })) })
 	};
-	// Each input after everything else of its millisecond, as it was given.
+	// Replay each input after all other events of its millisecond, which is when it was recorded.
 	const give = (index: number): void => {
 		const input = recording.inputs[index];
 		if (!input) return;

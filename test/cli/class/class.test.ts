@@ -65,7 +65,7 @@ const status = (call: string, key: string, body?: unknown, headers: object = {})
 			.end(JSON.stringify(body));
 	});
 
-it('only the teacher reads results and leads the class, and only from its own page', async () => {
+it("only the teacher can read results and lead the class, and only from the server's own page", async () => {
 	const { secret } = room.file.head;
 	for (const [call, body] of [['results'], ['hand-in?id=0'], ['plan', 'name=A'], ['offer', STEP]] as const) {
 		for (const key of ['', KEY, secret.slice(1)]) expect(await status(call, key, body)).toBe(403);
@@ -77,7 +77,7 @@ it('only the teacher reads results and leads the class, and only from its own pa
 	expect(await status('offer', secret, { ...STEP, step: 'z' })).toBe(400);
 });
 
-it('limits forms, sizes, rates and seats', async () => {
+it('validates requests, and limits their size, their rate and the number of learners', async () => {
 	for (const body of [null, [], work(' '), work('x'.repeat(61)), work('Ana', { done: 1 })])
 		expect(await status('work', KEY, body)).toBe(400);
 	expect(await status('work', KEY, work('Ana', { step: 'x'.repeat(LIMITS.bytes) }))).toBe(413);
@@ -95,7 +95,7 @@ it('limits forms, sizes, rates and seats', async () => {
 	expect(keptNames()[0]).toBe('Ana Lima');
 });
 
-it('a page sends its work again if the server could not save it, or has an older one', async () => {
+it("a page resends its work if the server couldn't save it or has an older version", async () => {
 	const told = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
 	const line = new LearnerClient(base, KEY, () => work('New'));
 	const tick = (): Promise<void> => (vi.advanceTimersByTime(2000), line.tick());
@@ -112,7 +112,7 @@ it('a page sends its work again if the server could not save it, or has an older
 	expect(keptNames()).toEqual(['New']);
 });
 
-it('the file stays small, survives half a line, and keeps lessons that are not served today', () => {
+it("the class file stays small, survives a half-written line, and keeps lessons that aren't currently served", () => {
 	for (let i = 0; i < 100; i++) room.saveWork(KEY, '', work(`Ana ${i}`, { step: 'x'.repeat(50_000) }));
 	expect(statSync(path).size).toBeLessThan(1_200_000);
 	appendFileSync(path, '{"seat":"ab');
@@ -175,7 +175,7 @@ it('keeps earlier hand-ins for as long as they have work that the last one lacks
 	expect(readdirSync(`${path}.hand-ins`)).toHaveLength(1);
 });
 
-it("never confirms a hand-in that it hasn't kept", async () => {
+it("never confirms a hand-in that it hasn't saved", async () => {
 	room.setPlan(week('1'));
 	expect(await handIn(base, KEY, fileFor('1'))).toBe('refused');
 	room.saveWork(KEY, '', work('Ana'));
@@ -211,7 +211,7 @@ it.each([1, 2])('opens a class of version %i', (version) => {
 	expect([file.head, ...file.seats.values()]).toEqual([{ ...head, version: 3 }, seat]);
 });
 
-it('leaves alone a file that is damaged, newer, something else or in use', async () => {
+it("doesn't touch a class file that is corrupt, newer, of another type or in use", async () => {
 	const head = readFileSync(path, 'utf8');
 	for (const [text, message] of [
 		[`${head}oops\n`, 'class.jsonl:2: this line is damaged'],

@@ -17,10 +17,10 @@ const STEPS = LESSONS.flatMap((lesson) =>
 		step
 	}))
 );
-/** Each learner does something this often. */
+/** The interval between a learner's actions. */
 const PACE_MS = 5000;
 
-/** Their name ends with the number of their changes, so the teacher's table shows which one it has. */
+/** A simulated learner. Their name ends with a change counter, so the teacher's table shows which change it has received. */
 class Learner {
 	readonly key = randomBytes(16).toString('hex');
 	readonly work: Work;
@@ -57,17 +57,17 @@ class Learner {
 
 export interface Outcome {
 	changes: number;
-	/** Learners whose work in the file isn't what they have. */
+	/** The number of learners whose saved work differs from their own copy. */
 	lost: number;
 	/** Changes that never reached the teacher's table. */
 	unseen: number;
-	/** Attempts to get at somebody else's results, and those that worked. */
+	/** The number of attempts to access somebody else's results. `breaches` counts the successful ones. */
 	attempts: number;
 	breaches: number;
-	/** From a change to the table, while the server is running. */
+	/** The delay until a change appears in the teacher's table, while the server is running. */
 	behindMs: { median: number; p99: number; most: number };
 	downMs: number;
-	/** From the restart until the table has what was done meanwhile. */
+	/** The time from the server's restart until the table shows the work that was done during the outage. */
 	catchUpMs: number;
 	fileBytes: number;
 }
@@ -91,7 +91,7 @@ export async function playClass(teacher: Page, size: number, seconds: number): P
 		const shown = learners.map(({ shownAt }) => shownAt.length);
 		await server.stop('SIGKILL');
 		const killedAt = Date.now();
-		// Learners would send it again, so look before they can.
+		// Read the file now, before the learners can resend their work.
 		const survived = worksIn(file);
 		const forgotten = shown.filter((count, i) => Number(survived.get(String(i))?.name.split(' ')[2] ?? 0) < count);
 		server = await startClass(...argv, '--port', server.port);
@@ -134,7 +134,7 @@ export async function playClass(teacher: Page, size: number, seconds: number): P
 	}
 }
 
-/** By the learner's ID. If several claim one, it's the work of the first. */
+/** Returns the saved work by learner ID. If several learners claim an ID, the first one wins. */
 function worksIn(path: string): Map<string, Work> {
 	const file = new ClassFile(path);
 	file.close();
@@ -155,13 +155,16 @@ async function watchTable(page: Page, { teacher }: RunningClass, learners: reado
 		new MutationObserver(() => {
 			const names = [...document.querySelectorAll('tbody .name')].map(({ textContent }) => textContent);
 			const { shown } = window as unknown as { shown(names: unknown, time: number): void };
-			// After the next frame.
+			// Take the time after the next frame has been painted.
 			requestAnimationFrame(() => setTimeout(() => shown(names, Date.now())));
 		}).observe(document.querySelector('main')!, { subtree: true, childList: true, characterData: true })
 	);
 }
 
-/** Everybody tries to read the results, and a tenth to replace a neighbour's. @returns whether each attempt worked */
+/**
+ * Has every learner try to read the results, and every tenth try to overwrite a neighbour's.
+ * @returns whether each attempt succeeded
+ */
 async function meddle({ base, secret }: RunningClass, learners: readonly Learner[]): Promise<boolean[]> {
 	const teacher = new TeacherClient(base, secret);
 	await teacher.tick();

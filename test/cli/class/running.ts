@@ -4,11 +4,11 @@ import { once } from 'node:events';
 export interface RunningClass {
 	printed: string;
 	port: string;
-	/** The two addresses that it has printed. */
+	/** The URLs that the command printed for learners (`link`) and for the teacher. */
 	link: string;
 	teacher: string;
 	secret: string;
-	/** Where pages send their requests. */
+	/** The base URL for the pages' requests. */
 	base: string;
 	stop(signal?: NodeJS.Signals): Promise<void>;
 }

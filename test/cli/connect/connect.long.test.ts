@@ -22,7 +22,7 @@ afterAll(() => {
 	engines.close();
 });
 
-test('only the page itself gets answers, and only with the whole address', async () => {
+test('the server only answers its own page, and only at the full URL', async () => {
 	const { origin, host, port } = new URL(address);
 	const post = (path: string, headers: Record<string, string>): ReturnType<typeof ask> =>
 		ask(`${address}${path}`, { method: 'POST', headers, body: '[]' });
@@ -91,7 +91,7 @@ test('the page gets no tokens, but can type them', async () => {
 	tab.close();
 });
 
-test("a lesson's goals are checked while somebody works, and its faults wait for a confirmation", async () => {
+test("a lesson's goals are checked as the user works, and its faults require confirmation", async () => {
 	const tab = new TestTab(address, 'd');
 	await tab.act({ type: 'lesson', id: 'first-swarm' });
 	await expect.poll(() => tab.last('whole')?.lesson?.lesson).toBe('first-swarm');
@@ -104,7 +104,7 @@ test("a lesson's goals are checked while somebody works, and its faults wait for
 	tab.close();
 });
 
-test('the oldest tab gives its place to a new one when there are too many', async () => {
+test('the oldest tab is disconnected when too many are open', async () => {
 	const tabs = ['1', '2', '3', '4', '5'].map((name) => new TestTab(address, name));
 	await expect.poll(() => tabs.filter(({ isOver }) => isOver).length).toBe(1);
 	expect(tabs.filter((tab) => tab.last('replaced')).length).toBe(1);

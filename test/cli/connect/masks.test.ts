@@ -19,13 +19,13 @@ const store = world.view.bestStore()!;
 const swarm = store.swarm!;
 const container = [...store.tasks.values()][0]!.containerId.slice(0, 12);
 
-/** An event as the page gets it. */
+/** Returns an event as the page receives it, after masking. */
 function told<T extends object>(event: T, keep = new KeepList(), lesson?: Lesson): T {
 	const message: FromServer = { type: 'frame', now: 0, events: [event as SeenEvent] };
 	return (decodeMessage(new Masks(world.view, keep).line(message, lesson)) as { events: T[] }).events[0]!;
 }
 
-test('the page can type secrets that it never gets', () => {
+test('the page can type secrets without ever receiving them', () => {
 	for (const keep of [new KeepList(), new KeepList([], true)]) {
 		const shown = told(swarm, keep);
 		expect(shown.workerToken).toBe('SWMTKN-1-•••-worker');
@@ -70,7 +70,7 @@ test.each([
 	expect(told({ line }).line).toBe(shown);
 });
 
-test('commands within commands end somewhere', () => {
+test('masking terminates on deeply nested commands', () => {
 	const words = 'docker run a '.repeat(20_000).split(' ');
 	const rule = new Redactor({ mask: '•••', keep: new KeepList(), names: new Set() });
 	expect(redactArgv(words, rule)).toEqual(words.map(() => '•••'));
@@ -82,7 +82,7 @@ test('--keep shows the values that it names', () => {
 	expect(told({ line }, new KeepList([], true)).line).toBe(line);
 });
 
-test("errors keep Docker's own words, and lose what they quote", () => {
+test("errors keep Docker's wording, but their quoted values are masked", () => {
 	const task = [...store.tasks.values()][0]!;
 	for (const err of [
 		'task: non-zero exit (137): dockerexec: unhealthy container',

@@ -6,7 +6,7 @@ import {
 	type FromServer
 } from '../../../src/common/connect-protocol.ts';
 
-/** Any request, also one that no browser would send. */
+/** Sends an arbitrary request, including ones that no browser would send. */
 export function ask(
 	address: string,
 	options: { method?: string; headers?: Record<string, string>; body?: string } = {}
@@ -26,7 +26,7 @@ export function ask(
 /** A tab of the page, without a browser. */
 export class TestTab {
 	readonly heard: FromServer[] = [];
-	/** All that has come, as it was sent. */
+	/** The raw text of everything that the server has sent. */
 	text = '';
 	/** What each terminal has printed. */
 	readonly printed: Record<string, string> = {};

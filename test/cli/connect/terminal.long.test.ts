@@ -25,13 +25,13 @@ afterEach(() => {
 	engine.close();
 });
 
-/** Takes the place of one of this computer's programs, which is `$real` in the script. */
+/** Shadows an installed program with a script, in which `$real` is the original program. */
 function replace(name: string, script: string): void {
 	const real = execFileSync('sh', ['-c', `command -v ${name}`], { encoding: 'utf8' }).trim();
 	writeFileSync(join(engine.dir, name), `#!/bin/bash\nreal=${real}\n${script}\n`, { mode: 0o755 });
 }
 
-/** Where the programs of macOS differ. Source: apple-oss-distributions/shell_cmds, script/script.c; stty(1). */
+/** Emulates the macOS versions of the programs. Source: apple-oss-distributions/shell_cmds, script/script.c; stty(1). */
 function beMacOs(): void {
 	replace(
 		'script',
@@ -56,7 +56,7 @@ async function run(line: string): Promise<string> {
 test.each([
 	['Linux', () => {}],
 	['macOS', beMacOs]
-])('a terminal on %s has a size, tells what runs in it, and ends with its shell', async (_, prepare) => {
+])('a terminal on %s has a size, reports its running commands, and ends with its shell', async (_, prepare) => {
 	prepare();
 	const programs: string[] = [];
 	swarm.sim.observer = {

@@ -6,7 +6,7 @@ import type { ServiceSummary } from '../../../src/core/trace-events.ts';
 import { appView } from '../../../src/core/view/app/app.ts';
 import { Story } from '../../core/view/story.ts';
 
-test('the page learns the links of a real swarm, but no variable, label or path', () => {
+test("the page receives a real swarm's links between services, but no variables, labels or paths", () => {
 	const { world } = Story.swarm(1, 0)
 		.do('printf private | docker secret create key -', 5)
 		.do('for name in db postgres; do docker service create -d --name $name redis; done')

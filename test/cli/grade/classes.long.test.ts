@@ -13,13 +13,13 @@ const lesson = readLesson(files[0]!, course);
 const STEP = String(Math.round(1000 / lesson.steps.length) / 100);
 const [GOOD, COPIED, DAMAGED] = [`Verified ${STEP}`, 'Copied 0', 'Damaged 0'];
 
-/** The first step, typed by this person under this name. */
+/** Returns a hand-in for the first step, typed by `person` and submitted under `name`. */
 const work = (name: string, person = name, id = person): string =>
 	handedIn(PLAN, name, [new Typist(lesson, PLAN, name, person).solve(0, 1).kept], { id });
 const marksIn = (rows: readonly Record<string, string>[]): string[] =>
 	rows.map((row) => `${row['Verdict']} ${row['Points']}`);
 
-/** Each line has ways to write one name. */
+/** Each row lists spellings of the same name. */
 const SPELLINGS = [
 	['Jürgen Müller', 'Juergen Mueller', 'MULLER Jurgen', 'Jürgen Müller'.normalize('NFD')],
 	['María García López', 'Maria Garcia', 'Mari'],
@@ -83,7 +83,7 @@ describe.each(['Moodle', 'Canvas', 'Gradescope'] as const)('on %s', (layout) => 
 		});
 	const [anas, dans, mikes] = [work('Ana Lima'), work('Dan Smith'), work('Mike Chen')];
 
-	it('copies are caught, and whoever did the work keeps their points', async () => {
+	it("copies are detected, and the original's author keeps their points", async () => {
 		const cases: [string, string, string, string, string[]][] = [
 			['Ana Lima', anas, 'Dan Smith', anas, [GOOD, COPIED]],
 			['Michael Chen', mikes, 'Dan Smith', mikes, [GOOD, COPIED]],
@@ -103,7 +103,7 @@ describe.each(['Moodle', 'Canvas', 'Gradescope'] as const)('on %s', (layout) => 
 			).toEqual(marks);
 	});
 
-	it('another name is a question, and every bad upload has its row', async () => {
+	it('a mismatched name is flagged for review, and every bad upload gets a row', async () => {
 		const bad = [
 			'',
 			'7z\xbc\xaf',
@@ -120,7 +120,7 @@ describe.each(['Moodle', 'Canvas', 'Gradescope'] as const)('on %s', (layout) => 
 	});
 });
 
-it('catches the same recording twice, even with too few keys for a rhythm', async () => {
+it('detects a duplicate recording, even with too few keystrokes to compare their timing', async () => {
 	const { kept } = new Typist(lesson, PLAN, 'Ana').solve(0, 1);
 	const inputs = kept.recording.inputs.map((input) => (input.type === 'key' ? { ...input, t: 20_000 } : input));
 	const files = { 'p.json': handedIn(PLAN, 'Ana', [{ ...kept, recording: { ...kept.recording, inputs } }]) };

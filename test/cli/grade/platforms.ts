@@ -1,4 +1,4 @@
-// Downloads as learning platforms lay them out, and what `swarmlab grade` makes of them.
+// Builds downloads in the layouts of learning platforms, and grades them with `swarmlab grade`.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,7 +20,7 @@ export type Files = Record<string, string | Uint8Array>;
 
 export interface Upload {
 	id: string;
-	/** On the platform. */
+	/** The learner's name on the platform. */
 	name: string;
 	files: Files;
 }
@@ -33,7 +33,7 @@ const sortable = (name: string): string =>
 		.toLowerCase()
 		.replace(/[^\p{L}\p{M}]/gu, '');
 
-/** What comes before the name of each file. */
+/** The prefix that each platform adds to an uploaded file's name. */
 export const LAYOUTS = {
 	Moodle: ({ name, id }) => `${name}_${id}_assignsubmission_file/`,
 	'Moodle without folders': ({ name, id }) => `${name}_${id}_assignsubmission_file_`,

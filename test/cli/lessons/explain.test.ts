@@ -58,7 +58,7 @@ describe('lesson lint', () => {
 		);
 	});
 
-	it('goes on to the other files, also for --json', async () => {
+	it('continues with the remaining files, also with --json', async () => {
 		saved('all/a/en.md', 'Only text.');
 		saved('all/b/en.md', lesson('mgr9$ ls', 'true').replace('managers: 1', 'managers: 9'));
 		saved('all/c/en.md', `${HEAD}## A {#a}\n[lost](#b)`);
@@ -87,7 +87,7 @@ describe('lesson lint', () => {
 });
 
 describe('lesson test', () => {
-	it('explains an open goal once, as the manual shows it', async () => {
+	it('explains an unmet goal once, as the manual shows it', async () => {
 		const text = lesson(`${CREATE}\nmgr1$ docker service scale wbe=3`, 'swarm.quorum && services.web.running == 3');
 		const { code, stdout } = await swarmlab('lesson', 'test', saved('lessons/scale/en.md', text));
 		expect(code).toBe(1);

@@ -85,7 +85,7 @@ it('starts a translation of each kind of figure, without the commands', async ()
 	expect((await swarmlab('lesson', 'test', folder)).code).toBe(0);
 });
 
-it("says where a translation doesn't fit", async () => {
+it("reports where a translation doesn't match its original", async () => {
 	const { stdout } = await swarmlab(
 		'lesson',
 		'lint',
@@ -94,7 +94,7 @@ it("says where a translation doesn't fit", async () => {
 	expect(stdout).toMatch(/zh-CN.md:9: .*there's no control `cat`. Did you mean `cut`/);
 });
 
-it('keeps an essay out of the course, and tests it all the same', async () => {
+it('leaves an essay out of the course, but still tests it', async () => {
 	const course = dirname(lessonWith(figure(DIAL), 'essay'));
 	expect(findLessons([course])).toMatchObject({ files: [], essays: [{ id: 'my-lesson' }] });
 	expect((await swarmlab('lesson', 'test', course)).stdout).toMatch(/n=2[^]*0 problems/);

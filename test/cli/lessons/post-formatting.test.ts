@@ -9,6 +9,6 @@ it.each([
 		'docker service create -d --name web --replicas 2 --init nginx'
 	],
 	['docker ps –a', 'docker ps -a']
-])("gives the options in a post's %j their own number of hyphens", (written, repaired) => {
+])("restores the right number of hyphens for the options in a post's %j", (written, repaired) => {
 	expect(withAsciiPunctuation(written)).toBe(repaired);
 });

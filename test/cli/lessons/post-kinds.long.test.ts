@@ -1,4 +1,4 @@
-// What real posts do that's hard for `lesson from`.
+// Tests patterns from real posts that are hard for `lesson from`.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ writeFileSync(
 );
 afterAll(() => rmSync(root, { recursive: true }));
 
-/** What the command lists, and the lesson. */
+/** Converts a post, and returns the command's output together with the generated lesson. */
 async function convert(text: string): Promise<string> {
 	const out = mkdtempSync(join(root, 'a-'));
 	writeFileSync(`${out}.md`, text);
@@ -158,7 +158,7 @@ it('joins another machine if all have the same prompt', async () => {
 	expect(result).not.toContain('only shown');
 });
 
-it("keeps the one of Hugo's tabs that's for Linux", async () => {
+it('only keeps the Linux tab from a set of Hugo tabs', async () => {
 	const tab = (language: string, code: string): string =>
 		`    {{< tab lang="${language}" >}}\n    ${code}\n    {{< /tab >}}\n`;
 	const result = await convert(
@@ -168,7 +168,7 @@ it("keeps the one of Hugo's tabs that's for Linux", async () => {
 	expect(result).not.toMatch(/docker info|\{\{</);
 });
 
-it("lends a swarm to what comes before the post's own", async () => {
+it('provides a temporary swarm for commands that come before the post creates its own', async () => {
 	const result = await convert(`    ${WEB}\n\nNow from the start.\n\n    docker swarm init\n`);
 	expect(result).toMatch(/:1: .* `docker swarm init`[^]*:5: .*leave --force[^]*web.running == 1/);
 	expect(result).not.toMatch(/only shown|has been removed/);

@@ -6,7 +6,7 @@ import { readTranscript } from '../../../src/cli/lessons/post/transcript.ts';
 import { swarmlab } from '../swarmlab.ts';
 
 const POSTS = 'test/testdata/posts';
-/** `POST_SEEDS=32` plays them as the commands do by default. */
+/** `POST_SEEDS=32` uses as many seeds as the commands do by default. */
 const SEEDS = process.env['POST_SEEDS'] ?? '1';
 
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-post-'));
@@ -34,7 +34,7 @@ const fenced = (commands: string): string => `\`\`\`sh\n${commands}\n\`\`\`\n`;
 
 describe('posts in different styles', { timeout: 300_000 }, () => {
 	it.each(readdirSync(POSTS).filter((name) => name.endsWith('.md')))(
-		'%s passes, also as Windows saves it',
+		'%s passes, also when saved on Windows',
 		async (name) => {
 			const text = readFileSync(join(POSTS, name), 'utf8');
 			const { code, said, lesson, out } = await convert(text);
@@ -87,7 +87,7 @@ describe('posts in different styles', { timeout: 300_000 }, () => {
 		);
 	});
 
-	it('gives a post with several managers as many', async () => {
+	it('creates as many managers as the post uses', async () => {
 		const { said, lesson } = await convert(
 			fenced('a@east:~$ docker node ls\na@west:~$ docker node update --availability drain east')
 		);

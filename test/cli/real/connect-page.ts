@@ -32,7 +32,7 @@ async function docker(command: string): Promise<Rows> {
 	return lines.map((line) => line.split('|'));
 }
 
-/** The cluster as a tab knows it: everything at first, and then what happens. */
+/** Rebuilds the cluster from a tab's messages: the initial state, followed by the updates. */
 function clusterOf(tab: TestTab): ClusterView {
 	const from = tab.heard.findLastIndex(({ type }) => type === 'whole');
 	const whole = tab.heard[from];
@@ -43,7 +43,7 @@ function clusterOf(tab: TestTab): ClusterView {
 	return cluster;
 }
 
-/** A table of the text version. */
+/** Returns a table from the Replicas diagram's text alternative. */
 function table(tab: TestTab, caption: string): Rows {
 	const { tables } = replicasText(
 		replicasView(clusterOf(tab), () => 'worker'),
@@ -84,7 +84,7 @@ async function compareTasks(tab: TestTab): Promise<[Rows, Rows]> {
 
 let failures = 0;
 
-/** Both keep changing for a while, so they're compared until they agree. */
+/** The page and Docker both take a while to settle, so retry the comparison until they agree. */
 async function expectSame(what: string, compare: () => Promise<[Rows, Rows]>): Promise<void> {
 	const until = Date.now() + PATIENCE_MS;
 	let [said, shown] = await compare();
@@ -108,7 +108,7 @@ const tab = new TestTab(page.address, 'a');
 try {
 	while (!tab.last('whole')) await sleep(50);
 	await expectSame('docker node ls', () => compareNodes(tab));
-	/** What's typed into the page's terminal, and what docker says once that has begun. */
+	/** Each step has a line to type into the page's terminal, and Docker's output once that line has taken effect. */
 	const steps: [what: string, line: string, begun: string][] = [
 		['created', 'docker service create -d --name web --replicas 4 -p 8080:80 httpd:2.2.31', '/4 httpd:2.2.31'],
 		['scaled', 'docker service scale -d web=7', '/7 httpd:2.2.31'],

@@ -42,7 +42,7 @@ function revealed({ machines, swarm: { term, ...rest }, nodes, services, secrets
 	};
 }
 
-/** Both keep changing for a moment, so we wait until they agree. */
+/** The API's view and the trace both take a moment to settle, so wait until they agree. */
 async function expectSameFacts(): Promise<void> {
 	await vi.waitFor(
 		async () => {
@@ -53,7 +53,7 @@ async function expectSameFacts(): Promise<void> {
 	);
 }
 
-test("the API's facts are those of the simulation's own trace", async () => {
+test("the state read from the API matches the simulation's own trace", async () => {
 	await expectSameFacts();
 	const created = await swarm.run(
 		'mgr1',
@@ -69,7 +69,7 @@ test("the API's facts are those of the simulation's own trace", async () => {
 	expect(takeSnapshot(swarm.view).services).toEqual({});
 });
 
-test('a lost manager, a new leader and a lost quorum show', async () => {
+test('detects a lost manager, a new leader and a lost quorum', async () => {
 	const leader = swarm.view.leader()!.machine;
 	engines.enter((world) => world.fault(`stop ${leader}`));
 	await expect.poll(() => swarm.view.leader()?.machine ?? leader).not.toBe(leader);
@@ -85,7 +85,7 @@ test('a lost manager, a new leader and a lost quorum show', async () => {
 	await expect.poll(() => takeSnapshot(swarm.view).swarm).toMatchObject({ quorum: true, reachable: 3 });
 });
 
-test('one manager tells about all nodes, but what nobody says stays open', async () => {
+test('one manager is enough to list all nodes, and unavailable details keep their defaults', async () => {
 	const alone = await connect([hostEndpoint(`boss=${engines.host('mgr1')}`)]);
 	try {
 		const { nodes, swarm: facts, machines } = takeSnapshot(alone.view);
@@ -97,7 +97,7 @@ test('one manager tells about all nodes, but what nobody says stays open', async
 	}
 });
 
-test('programs are known with their arguments and exit codes, however they were started', async () => {
+test('records programs with their arguments and exit codes, however they were started', async () => {
 	const ran: [string, number][] = [];
 	swarm.sim.observer = {
 		started: ({ argv }) => {
@@ -134,7 +134,7 @@ test('^C ends a program that goes on forever', async () => {
 	expect(stdout).toBe('first\n');
 });
 
-test('contexts lead to their engines, also with TLS', async () => {
+test('connects to engines through Docker contexts, also with TLS', async () => {
 	const folder = join(engines.dir, 'docker');
 	const tls = join(folder, 'pem');
 	mkdirSync(tls, { recursive: true });
@@ -190,10 +190,10 @@ test('contexts lead to their engines, also with TLS', async () => {
 	expect(() => contextEndpoint('near', environment)).toThrow(/no Docker context called `near`/);
 });
 
-test('ssh leads to an engine, and to a shell on its machine', async () => {
+test('connects over ssh to an engine, and to a shell on its machine', async () => {
 	const programs = join(engines.dir, 'bin');
 	mkdirSync(programs);
-	// What ssh does, without another machine: it runs the words after the host's name.
+	// A fake ssh that runs the arguments after the hostname locally.
 	const ssh = `#!/bin/bash
 while [ "$1" != -- ]; do shift; done
 shift 2
@@ -209,7 +209,7 @@ DOCKER_HOST=${engines.host('wrk1')} exec bash -c "$*"
 	vi.unstubAllEnvs();
 });
 
-test('an engine that nobody can reach is named', async () => {
+test('names an unreachable engine in the error', async () => {
 	const nowhere = hostEndpoint(`unix://${engines.dir}/nobody.sock`);
 	await expect(connect([hostEndpoint(engines.host('mgr1')), nowhere])).rejects.toThrow(/can't reach .*nobody\.sock/);
 	const twice = [engines.host('mgr1'), `mgr1=${engines.host('mgr2')}`].map((text) => hostEndpoint(text));

@@ -18,14 +18,14 @@ afterEach(() => {
 	engine.close();
 });
 
-/** What the engine at this address calls itself. */
+/** Returns the name that the engine at this address reports. */
 async function nameAt(...given: Parameters<typeof hostEndpoint>): Promise<string | undefined> {
 	const swarm = await connect([hostEndpoint(...given)]);
 	swarm.close();
 	return swarm.machines[0]?.name;
 }
 
-test('the default engine is the one that the docker client takes', () => {
+test('the default engine is the one that the docker client uses', () => {
 	const host = (environment: Record<string, string>, platform: NodeJS.Platform = 'linux'): string =>
 		contextEndpoint('default', { DOCKER_CONFIG: engine.dir, ...environment }, platform).host;
 	expect(host({})).toBe('unix:///var/run/docker.sock');
@@ -43,12 +43,12 @@ test("Docker Desktop's context on Windows leads to its named pipe", async () => 
 	const folder = join(engine.dir, 'contexts/meta', createHash('sha256').update('desktop-linux').digest('hex'));
 	mkdirSync(folder, { recursive: true });
 	writeFileSync(join(folder, 'meta.json'), JSON.stringify({ Endpoints: { docker: { Host } } }));
-	// As PowerShell saves it.
+	// PowerShell saves files with a byte order mark.
 	writeFileSync(join(engine.dir, 'config.json'), '\ufeff{ "currentContext": "desktop-linux" }\r\n');
 	const environment = { DOCKER_CONFIG: engine.dir };
 	expect(contextEndpoint(currentContext(environment), environment, 'win32').host).toBe(Host);
 	expect(() => hostEndpoint(Host, {}, 'linux')).toThrow(/only exist on Windows/);
-	// Node opens pipes like sockets. Here, the name of the pipe is that of a file.
+	// Node opens named pipes like sockets, so a symlink with the pipe's name can stand in for one.
 	symlinkSync(engine.socket, join(engine.dir, String.raw`\\.\pipe\dockerDesktopLinuxEngine`));
 	const before = process.cwd();
 	process.chdir(engine.dir);
@@ -59,7 +59,7 @@ test("Docker Desktop's context on Windows leads to its named pipe", async () => 
 	}
 });
 
-test("a broken file of the docker client is named, and a missing one isn't a problem", () => {
+test('reports a corrupt config file of the docker client by name, and tolerates a missing one', () => {
 	const environment = { DOCKER_CONFIG: engine.dir };
 	expect(currentContext(environment)).toBe('default');
 	writeFileSync(join(engine.dir, 'config.json'), '');
@@ -73,7 +73,7 @@ test('the path of an ssh address chooses the engine, for requests and for shells
 	const socket = join(engine.dir, "it's mine.sock");
 	symlinkSync(rootless.socket, socket);
 	const program = (name: string, text: string): void => writeFileSync(join(engine.dir, name), text, { mode: 0o755 });
-	// Like ssh, it gives the words after the host's name to a shell.
+	// Like the real ssh, this fake passes the arguments after the hostname to a shell.
 	program('ssh', '#!/bin/sh\nwhile [ "$1" != -- ]; do shift; done\nshift 2\nexec sh -c "$*"\n');
 	program(
 		'docker',
@@ -96,7 +96,7 @@ process.stdin.pipe(require('node:net').connect(host.slice(7))).pipe(process.stdo
 test("a line talks to its machine's engine, whichever one ~/.bashrc chooses", async () => {
 	writeFileSync(join(engine.dir, '.bashrc'), `export DOCKER_HOST=unix://${engine.dir}/other.sock\n`);
 	vi.stubEnv('HOME', engine.dir);
-	// As when no shell has started Swarmlab. Then bash also reads that file if its input is a socket.
+	// Pretend that Swarmlab wasn't started from a shell. In that case, bash also reads ~/.bashrc if its input is a socket.
 	vi.stubEnv('SHLVL', '0');
 	const swarm = await connect([hostEndpoint(engine.host)]);
 	try {
@@ -106,7 +106,7 @@ test("a line talks to its machine's engine, whichever one ~/.bashrc chooses", as
 	}
 });
 
-test('the path of a tcp address comes before the path of each request', async () => {
+test("the path of a tcp address is prepended to each request's path", async () => {
 	const behind = Object.entries(swarmAnswers()).map(([path, answer]) => [`/swarm-a${path}`, answer] as const);
 	const proxy = new FakeEngine({ ...Object.fromEntries(behind), '/info': { Name: 'other', Swarm: {} } });
 	await new Promise<void>((resolve) => proxy.server.listen(0, '127.0.0.1', resolve));
@@ -129,7 +129,7 @@ test.each([
 	['ssh://h/docker.sock?a=b', /\?/],
 	['ssh://me:hunter2@h', /password/],
 	['ssh://me:hunter2@x/y@h:abc', /password/]
-])('%s is refused in one line', async (host, why) => {
+])('%s is rejected with a one-line error', async (host, why) => {
 	expect(() => hostEndpoint(host, {})).toThrow(why);
 	const { code, stderr } = await swarmlab('import', '--host', host);
 	expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringMatching(/^swarmlab import: [^\n]+\n$/) });

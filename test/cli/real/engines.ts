@@ -7,7 +7,7 @@ import { looseShape, formedShape } from '../../../src/cli/script.ts';
 import { ServedWorld } from '../../../src/cli/serve/served-world.ts';
 import { WallClock } from '../../../src/cli/serve/wall-clock.ts';
 
-/** Simulated engines that answer on sockets like real ones, next to what the simulation knows of itself. */
+/** Serves simulated engines on sockets, like real ones, and exposes their world for comparison. */
 export class Engines {
 	readonly dir = mkdtempSync(join(tmpdir(), 'swl-real-'));
 	readonly world: World;
@@ -36,17 +36,17 @@ export class Engines {
 		this.clock.catchUp();
 	}
 
-	/** As `--host` takes it. */
+	/** Returns a machine's address in the format of `--host`. */
 	host(machine: string): string {
 		return `unix://${join(this.dir, `${machine}.sock`)}`;
 	}
 
-	/** Does something to the machines. */
+	/** Runs a function that changes the world. */
 	enter(run: (world: World) => void): void {
 		this.clock.enter(() => run(this.world));
 	}
 
-	/** As a program that causes faults. */
+	/** Injects a fault, and returns the result as an external fault program would. */
 	fault(words: string): Promise<{ code: number; stdout: string }> {
 		let error: string | undefined;
 		this.enter((world) => ({ error } = world.fault(words)));

@@ -16,16 +16,15 @@ import { causeFault } from '../../../src/cli/real/faults.ts';
 import { Lab } from '../../../src/cli/real/lab.ts';
 import { prepare } from '../../../src/cli/real/prepare.ts';
 
-/** Their goals only need what the lab can do. */
-/** Their goals don't need the routing mesh, which carries no traffic in a lab without IPVS. */
+/** These lessons' goals don't need the routing mesh, which carries no traffic in a lab without IPVS. */
 const LESSONS = ['lessons/deep-dive-services', 'lessons/deep-dive-lock'];
-/** Until we've read what the script has printed before it runs a command. */
+/** How long to wait for the output that the script printed before it ran a command. */
 const ARRIVAL_MS = 50;
 
-/** Stands between a script and the machines, so that the lesson's goals hear of what it does. */
+/** Proxies a script's commands to the machines, so that the lesson's goals can observe them. */
 class ScriptRun {
 	commands = 0;
-	/** What the script has printed, and how much of it we've understood. */
+	/** The script's output so far. `read` is the offset up to which it has been parsed. */
 	private printed = '';
 	private read = 0;
 	private readonly server: Server;
@@ -78,7 +77,7 @@ printf %s "${words}" | curl -s --unix-socket '${join(this.folder, 'socket')}' --
 				await causeFault(this.swarm, text, this.lab.fault);
 				return { code: 0, stdout: '' };
 			}
-			// The script asks for many things while it waits. Only what it shows is a command of the lesson.
+			// The script also polls while it waits. Only the commands that it echoes belong to the lesson.
 			if (!this.printed.endsWith(`\n${machine}$ ${text}\n`)) return await this.ask(machine, text);
 			this.commands++;
 			const ended = await this.swarm.run(machine, text);
@@ -98,7 +97,7 @@ printf %s "${words}" | curl -s --unix-socket '${join(this.folder, 'socket')}' --
 		});
 	}
 
-	/** Follows the script from step to step. */
+	/** Parses the script's new output for step headings and faults. */
 	private async understand(): Promise<void> {
 		const marks = /\n(?:== (.+)|# fault (kill task .+))\n/g;
 		marks.lastIndex = this.read;
@@ -109,7 +108,7 @@ printf %s "${words}" | curl -s --unix-socket '${join(this.folder, 'socket')}' --
 				this.swarm.emit({ type: 'fault', text: fault });
 				continue;
 			}
-			// Whatever isn't reached by now is missing.
+			// Poll once more before leaving the step. Goals that are still unmet then count as missed.
 			await this.swarm.poll();
 			this.runner.enter(this.runner.lesson.steps.findIndex(({ id }) => step!.startsWith(`${id}: `)));
 		}

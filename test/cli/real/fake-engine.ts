@@ -3,10 +3,10 @@ import { createServer, type ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** What an engine answers, by path: JSON, or a function that writes the response. */
+/** An engine's responses by path: either JSON, or a function that writes the response. */
 export type Answers = Record<string, unknown>;
 
-/** An engine that says whatever a test wants, also what no simulated one would. */
+/** An engine with scripted responses, including ones that a simulated engine would never give. */
 export class FakeEngine {
 	readonly dir = mkdtempSync(join(tmpdir(), 'swl-fake-'));
 	readonly socket = join(this.dir, 'engine.sock');
@@ -37,7 +37,7 @@ export class FakeEngine {
 	}
 }
 
-/** The page of a proxy in front of the engine. */
+/** Responds with an HTML error page, like a proxy in front of the engine. */
 export const html =
 	(status: number) =>
 	(response: ServerResponse): void =>
@@ -51,8 +51,8 @@ const AT = '2026-01-01T00:00:00Z';
 const meta = (ID: string): object => ({ ID, Version: { Index: 1 }, CreatedAt: AT, UpdatedAt: AT });
 
 /**
- * A swarm of one manager, with one object of each kind.
- * @param text gives the value of each field in which people or programs can write anything
+ * Returns the responses of a swarm with one manager and one object of each kind.
+ * @param text supplies the value of each free-text field
  */
 export function swarmAnswers(text: (field: string) => string = () => 'text'): Answers {
 	const pairs = (field: string): Record<string, string> => ({ note: text(field), 'db.pass': text(field) });
@@ -68,9 +68,9 @@ export function swarmAnswers(text: (field: string) => string = () => 'text'): An
 			Labels: pairs('container labels'),
 			Env: [
 				...VARIABLES.map((name) => `${name}=${text('environment')}`),
-				// As in a stack file that mixes the two ways to write them.
+				// A stack file produces this if it mixes the list and map syntax for variables.
 				`DB_PASS: ${text('variable without =')}`,
-				// As in an env file with a key of several lines.
+				// An env file produces this if it contains a multi-line key.
 				`Key${text('variable without =').replaceAll('=', '')}==`
 			],
 			Hostname: text('hostname'),

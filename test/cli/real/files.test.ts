@@ -1,4 +1,4 @@
-// A lesson's files on a real machine, whose place a folder takes.
+// Tests how a lesson's files are copied to a real machine. A local folder stands in for the machine.
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ afterAll(() => rmSync(home, { recursive: true }));
 
 const { lesson } = readLessons(['test/testdata/lessons/with-files']).lessons[0]!;
 
-test("files go into the user's home folder, and never destroy one that's there", async () => {
+test("files go into the user's home folder, and never destroy an existing file", async () => {
 	const swarm: Pick<RealSwarm, 'machines' | 'view' | 'shell'> = {
 		machines: [{ name: 'mgr1', host: '' }],
 		view: new ClusterView(),
@@ -38,7 +38,7 @@ test("files go into the user's home folder, and never destroy one that's there",
 	expect(files.readFile('mgr1', '/root/compose.yaml')).toContain('replicas: 2');
 });
 
-test("without ssh, the files would end up on this computer, so the lesson isn't played", async () => {
+test('refuses to play the lesson without ssh, because its files would end up on this computer', async () => {
 	const endpoints = ['mgr1', 'wrk1'].map((name) => hostEndpoint(`${name}=unix://${home}/${name}.sock`));
 	const played = compareLesson(lesson, { endpoints: () => Promise.resolve(endpoints), reset: false });
 	await expect(played).rejects.toThrow('--host mgr1=ssh://');

@@ -8,7 +8,7 @@ const hosts = (...names: string[]): string[] => names.flatMap((name) => ['--host
 beforeAll(() => engines.open());
 afterAll(() => engines.close());
 
-test('flags that lead nowhere are refused before anything happens', async () => {
+test('unusable flags are rejected before anything runs', async () => {
 	const use = async (...words: string[]): Promise<string> => {
 		const { code, stderr } = await swarmlab('lesson', 'test', '--real', ...words);
 		expect(code, stderr).toBeGreaterThan(0);

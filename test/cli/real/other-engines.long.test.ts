@@ -7,7 +7,7 @@ import { takeSnapshot } from '../../../src/core/lesson/snapshot/snapshot.ts';
 import { swarmlab } from '../swarmlab.ts';
 import { FakeEngine, html, swarmAnswers } from './fake-engine.ts';
 
-/** Engines of other versions and makers, and engines behind proxies. */
+/** Tests engines of other versions and vendors, and engines behind proxies. */
 let engine: FakeEngine;
 let swarm: RealSwarm | undefined;
 
@@ -19,7 +19,7 @@ afterEach(() => {
 	engine.close();
 });
 
-/** @returns also the states of mgr1's daemon that are told from now on */
+/** @returns the connected swarm, and a log of the states that are reported for mgr1's daemon from now on */
 async function watch(): Promise<{ swarm: RealSwarm; states: string[] }> {
 	swarm?.close();
 	swarm = await connect([hostEndpoint(engine.host)], { everyMs: 20 });
@@ -35,7 +35,7 @@ const seen = ({ view }: RealSwarm): object => {
 const HEALTHY = { up: true, leader: 'mgr1' };
 const askedFor = (path: string): number => engine.asked.filter((one) => one === path).length;
 
-/** The ways to all lists and objects in a value, which Go sends as null if they're nil. */
+/** Returns the paths of all arrays and objects in a value. Go sends each of them as null if it's nil. */
 function waysIn(value: unknown, way: readonly string[] = []): (readonly string[])[] {
 	if (typeof value !== 'object' || value === null) return [];
 	if (Array.isArray(value)) return waysIn(value[0], [...way, '0']);
@@ -45,7 +45,7 @@ function waysIn(value: unknown, way: readonly string[] = []): (readonly string[]
 }
 
 test('any list or object may be null', async () => {
-	// Without these, it really isn't a manager that leads.
+	// Without these fields, the engine can't be recognised as the leading manager.
 	const needed = ['/info Swarm', '/info Swarm Cluster', '/nodes', '/nodes 0 ManagerStatus'];
 	const ways = waysIn(swarmAnswers()).filter((way) => way.length > 1 || Array.isArray(swarmAnswers()[way[0]!]));
 	const { swarm, states } = await watch();
@@ -83,7 +83,7 @@ test.each([
 });
 
 test.each(['/secrets', '/configs', '/networks', '/swarm', '/swarm/unlockkey', '/tasks', '/containers/json', '/_ping'])(
-	'a 403 on %s is told as what it is, and the rest is shown',
+	'a 403 on %s is reported, and the remaining data is shown',
 	async (path) => {
 		engine.answers[path] = html(403);
 		const { swarm } = await watch();
@@ -97,7 +97,7 @@ test.each(['/secrets', '/configs', '/networks', '/swarm', '/swarm/unlockkey', '/
 );
 
 test.each(['/secrets', '/tasks', '/containers/json'])(
-	"a proxy's 502 on %s is told as what it is, and what was known stays",
+	"a proxy's 502 on %s is reported, and the last known data is kept",
 	async (path) => {
 		const { swarm, states } = await watch();
 		const known = (): unknown => {
@@ -128,7 +128,7 @@ test('a machine stays up if its proxy closes a connection just as we use it agai
 	expect(closed).toBeGreaterThan(0);
 });
 
-test('only a manager that says so has no leader', async () => {
+test('the leader only counts as lost if a manager reports that, not if a proxy refuses the request', async () => {
 	const { swarm } = await watch();
 	engine.answers['/nodes'] = html(403);
 	await swarm.poll();

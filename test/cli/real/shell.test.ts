@@ -17,7 +17,7 @@ function run(line: string, memory: ShellMemory, programs: ShellProgram[] = []): 
 	});
 }
 
-test('lines with the same memory keep their folder and their variables', async () => {
+test('lines that share their shell state keep their directory and variables', async () => {
 	const memory = { script: '' };
 	expect((await run('mkdir staff; cd staff; TEA_A="Mint tea" TEA_B=Assam; false', memory)).code).toBe(1);
 	await run('export TEA_A', memory);

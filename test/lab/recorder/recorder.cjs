@@ -600,7 +600,7 @@ async function emptied(lab, n = 'mgr1', ms = 60000) {
 	return until(async () => (await tasksOf(lab, null, n)).length === 0, ms, 80);
 }
 async function rmAll(lab, n = 'mgr1') {
-	// removes every service, waits until their tasks are gone (not tasks on Down nodes, nor those that jobs leave behind) and no task container runs
+	// Removes every service, and waits until its tasks are gone. Doesn't wait for tasks of jobs or on nodes that are down.
 	const r = await lab.api(n, 'GET', '/services'),
 		ids = new Set();
 	for (const s of Array.isArray(r.body) ? r.body : []) {

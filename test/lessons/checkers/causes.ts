@@ -1,5 +1,5 @@
-// Every change to a task, a node or the leader has a cause in the past, and following the causes leads to something that the
-// learner did. What one command did isn't put down to another one that was typed just before or after it.
+// Every change to a task, a node or the leader must have an earlier cause, and the chain of causes must end at a learner's
+// action. One command's effects must not be attributed to another command that ran just before or after it.
 import { afterAll, expect } from 'vitest';
 import type { TracedEvent } from '../../../src/core/sim/trace.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
@@ -17,11 +17,11 @@ const CHANGES: readonly TracedEvent['type'][] = [
 	'raft.role'
 ];
 
-/** @param since the time when the learner was let in; what happened before began with the world */
+/** @param since the time at which the learner took over. Earlier events belong to the world's setup. */
 function problemsOf({ sim: { trace } }: World, since: number, tally: typeof NOTHING_YET): string[] {
 	const problems: string[] = [];
 	const events = new Map(trace.retained.map((event) => [event.seq, event]));
-	/** Where the causes of each event lead. */
+	/** The root cause of each event, by sequence number. */
 	const roots = new Map<number, TracedEvent>();
 	tally.worlds++;
 	for (const event of trace.retained) {
@@ -39,7 +39,7 @@ function problemsOf({ sim: { trace } }: World, since: number, tally: typeof NOTH
 		else if (root.type === 'fault') tally.ofFaults++;
 		else problem(`it leads back to "${explain(root, 'en')}"`);
 		if (!isAbout(event, root)) problem(`it is put down to "${explain(root, 'en')}"`);
-		// Some sentences have their reason in themselves.
+		// Some explanations already include their reason.
 		const isTold = reasonsOf(event, (seq) => events.get(seq)).length > 0 || explain(event, 'en').includes(' because ');
 		if (isTold) tally.reasons++;
 		else if (cause?.type === 'node.state' && event.type === 'node.state') tally.luck++;
@@ -48,7 +48,7 @@ function problemsOf({ sim: { trace } }: World, since: number, tally: typeof NOTH
 	return problems;
 }
 
-/** A command about one service changes nothing of another. */
+/** Returns false if an event of one service is attributed to a command that doesn't name that service. */
 function isAbout(event: TracedEvent, root: TracedEvent): boolean {
 	if (root.type !== 'command' || !/docker service \w+/.test(root.line)) return true;
 	const service = 'service' in event ? event.service : '';
@@ -57,8 +57,8 @@ function isAbout(event: TracedEvent, root: TracedEvent): boolean {
 }
 
 /**
- * Moments of the lessons at which the page once gave a wrong reason or none: what happens there, and what the learner did
- * to bring it about. All lines like it have to lead back to that.
+ * Regression cases by lesson: an effect, and the learner's action that causes it. Every explanation that matches the effect
+ * must lead back to that action.
  */
 const FOUND: Readonly<Record<string, readonly (readonly [effect: RegExp, deed: RegExp])[]>> = {
 	'quick-start-swarm': [
@@ -82,7 +82,7 @@ const FOUND: Readonly<Record<string, readonly (readonly [effect: RegExp, deed: R
 	]
 };
 
-/** @returns how often the page was right */
+/** @returns the number of correctly attributed events */
 function checkFound(lesson: string, { sim: { trace } }: World, since: number): number {
 	const events = new Map(trace.retained.map((event) => [event.seq, event]));
 	const rootOf = (event: TracedEvent): TracedEvent => {
@@ -101,7 +101,7 @@ function checkFound(lesson: string, { sim: { trace } }: World, since: number): n
 	return count;
 }
 
-/** For one test file, after which it prints its counts. */
+/** Creates the checks for one test file, and prints their counts when the file ends. */
 export function causeChecks(): { ofWorld: (world: World, since: number) => string[]; checker: Checker } {
 	const tally = { ...NOTHING_YET };
 	afterAll(() => {

@@ -15,17 +15,20 @@ const CLAIMS = await Promise.all(
 		.filter((name) => ONLY?.includes(name) ?? true)
 		.map(async (name) => ({ name, ...((await import(`../claims/${name}.claims.ts`)) as { claims: Claims }) }))
 );
-/** It's out of step with the simulation's own timers, so that it meets updates in all their phases. */
+/** The interval between checks. It isn't aligned with the simulation's timers, so checks hit every phase of an update. */
 const LOOK_MS = 1733;
 export const MOST_SHOWN = 20;
 
 export const onlyLooks = (action: Action): boolean =>
 	action.type === 'command' && /^(docker .*\b(ls|ps|info|inspect|logs)\b|curl)/.test(action.text);
 
-/** Checks the claims while time goes by. @returns what checks them at once */
+/**
+ * Checks the claims periodically as virtual time passes.
+ * @returns a function that checks them immediately
+ */
 type Watch = (world: World, problems: string[], label?: string) => () => void;
 
-/** For one test file, after which it prints its counts. */
+/** Creates the checks for one test file, and prints their counts when the file ends. */
 export function diagramChecks(): { watch: Watch; checker: Checker } {
 	const compared = new Map<string, number>();
 	beforeAll(watchManagers);

@@ -8,7 +8,7 @@ const matcher = new ErrorMatcher(readErrors('lessons', 'en'));
 /** Signs that a command reports a problem, or asks for tasks' errors, although it succeeds. */
 const TROUBLE = /error|fail|rejected|pending|no suitable node|emerg|ignoring|could not|bad address/i;
 
-/** The terminal offers no error's entry for the output of a command that went well. */
+/** Checks that the terminal doesn't offer an error entry for the output of a successful command. */
 export const errorOffers: Checker = (play) => ({
 	afterAction(action, [played]) {
 		if (action.type !== 'command' || played?.result.code !== 0) return;

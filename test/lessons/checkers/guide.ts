@@ -19,8 +19,8 @@ function isHidden(learner: Guided, action: Action): boolean {
 }
 
 /**
- * Whoever follows a step sees all of it, and can go on. This learner waits until the page shows the next command. From the
- * first wait on, they have a copy of the world to themselves.
+ * Checks that a learner who follows a step sees all of its blocks, and can continue. The learner waits until the page shows
+ * each command. Waiting changes the world, so the checker switches to a copy at the first wait.
  */
 export const guide: Checker = (play) => {
 	const { id, steps } = play.lesson;

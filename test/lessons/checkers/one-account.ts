@@ -75,7 +75,7 @@ function checkScreen(screen: Screen, world: World, check: Check): void {
 		check('App and Browser count alike', failedIn(label) === failedIn(browser), [label, browser]);
 }
 
-/** For one test file, after which it prints its counts. */
+/** Creates the checker for one test file, and prints its counts when the file ends. */
 export function accountChecks(): Checker {
 	const counts = new Map<string, { checked: number; broken: number }>();
 	let screens = 0;

@@ -1,4 +1,4 @@
-// What App says about services, their belongings, links, failures and counts.
+// Checks the App diagram's services, attached resources, links, failures and counts.
 import { vi, type MockInstance } from 'vitest';
 import { arrange } from '../../../src/app/cluster/diagrams/app/arrange.ts';
 import { overlap } from '../../../src/app/cluster/diagrams/layout/boxes.ts';
@@ -19,8 +19,8 @@ let starts: MockInstance<Manager['start']>;
 const managers = new WeakMap<Manager['api'], Manager>();
 
 /**
- * An engine only hands out its manager's API, and asking that would take time in the simulation.
- * @returns what ends it
+ * Spies on managers as they start. An engine only exposes its manager's API, and calling that would take virtual time.
+ * @returns a function that removes the spy
  */
 export function watchManagers(): () => void {
 	starts = vi.spyOn(Manager.prototype, 'start');
@@ -36,7 +36,7 @@ function managerOf(api: Manager['api']): Manager {
 export const claims: Claims = (world, compare) => {
 	let step = world.view.step.number;
 	let visits = 0;
-	/** Since the step began, only visitors have sent requests from outside, and nothing has been changed. */
+	/** True while only visitors have sent external requests in this step, and nothing has been changed. */
 	let isCountable = true;
 	let last: { failure?: VisitFailure; t: number } | undefined;
 	let changedAt = 0;
@@ -114,7 +114,7 @@ export const claims: Claims = (world, compare) => {
 					networksOf(a).filter((id) => networksOf(b).includes(id))
 				);
 		}
-		// A link goes with its service's ports, and so does its count, even while the old tasks are still answering.
+		// A link and its count disappear with the service's ports, even while the old tasks are still answering.
 		const before = publishers;
 		publishers = services.flatMap(({ id, endpoint }) => (endpoint?.ports?.length ? id : []));
 		if (before.some((id) => !publishers.includes(id))) isCountable = false;

@@ -1,4 +1,4 @@
-// The firewalls in Ingress against the way that the network takes for real connections between the world's machines.
+// Compares the firewalls in the Ingress diagram with how the network treats connections between the machines.
 import type { Host } from '../../../src/core/sim/net/host.ts';
 import { hostInterfaces } from '../../../src/core/sim/net/packet.ts';
 import { blockedFromOutside } from '../../../src/core/view/ingress/firewall.ts';
@@ -15,7 +15,7 @@ export const firewallClaims: Claims = (world, compare) => () => {
 	for (const { machine } of rows.filter((row) => view.machines.has(row.machine))) {
 		const { host, isOn } = world.machine(machine);
 		if (!isOn || host.isOutside) continue;
-		// The sender is given by its address, which leaves its own firewall out.
+		// Pass the sender as an address, so that its own firewall isn't applied.
 		const stops = (from: Host, key: string, address: string): boolean =>
 			net.blockingRule(from.address, machine, key, { address }) !== undefined;
 		const cards = access[machine]?.cards ?? [];

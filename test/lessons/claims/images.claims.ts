@@ -1,4 +1,4 @@
-// The images that Replicas shows are those on the engines' disks, and the tags those in the registries' files.
+// Checks that the Replicas diagram's images match the engines' disks, and that its tags match the registries' files.
 import { Storage } from '../../../src/core/images/registry/storage.ts';
 import { imagesView } from '../../../src/core/view/replicas/images.ts';
 import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';

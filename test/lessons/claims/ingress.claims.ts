@@ -1,4 +1,4 @@
-// Ingress against the wires: every connection that the network opens is noted here, without the journeys.
+// Compares the Ingress diagram with a log of all connections that the network opens, which is independent of journey events.
 import type { Connection } from '../../../src/core/sim/net/connection.ts';
 import type { Process } from '../../../src/core/sim/process.ts';
 import { ingressView, isOpen } from '../../../src/core/view/ingress/ingress.ts';
@@ -12,7 +12,7 @@ interface Wire {
 	port: number;
 	at: number;
 	step: number;
-	/** Who has the address that it went to. */
+	/** The task that owns the connection's destination address. */
 	task: { id: string; name: string; serviceId: string } | undefined;
 	isOfMesh: boolean;
 	state: 'waiting' | 'refused' | 'answered';
@@ -20,7 +20,7 @@ interface Wire {
 	answeredAt: number;
 }
 
-/** Within this time, an answer may still be on its way back. */
+/** How long a response may still be in transit. */
 const QUIET_MS = 300;
 
 function tap({ net, sim, view }: World): Wire[] {
@@ -96,7 +96,7 @@ export const claims: Claims = (world, compare) => {
 		for (const { port, nodes } of ports) {
 			for (const { machine, state } of nodes) {
 				const { isOn, host } = world.machine(machine);
-				// Somebody else may have taken the port.
+				// Another process may be using the port.
 				const isTaken = view.machine(machine).ports.some((one) => one.port === port) && !isOpen(state) && isOn;
 				if (!isTaken) compare('ports', `${machine}:${port}`, isOpen(state), isOn && host.isListening(`tcp/${port}`));
 			}
@@ -116,7 +116,7 @@ export const claims: Claims = (world, compare) => {
 			}
 		}
 		if (!flight || flight.isWaiting) return;
-		// The published port hears of a request a little after it was sent.
+		// A request reaches the published port slightly after it was sent.
 		const during = wires.filter(({ at }) => at >= flight.t - flight.ms - QUIET_MS && at <= flight.t);
 		for (const [i, { from, to, port, status, failure }] of flight.path.entries()) {
 			if (!to) continue;

@@ -1,4 +1,4 @@
-// Whoever Raft draws as a worker is a member of the managers' swarm, as its own engine has it.
+// Checks that every worker in the Raft diagram belongs to the managers' swarm, according to its own engine.
 import { raftView } from '../../../src/core/view/raft/raft.ts';
 import type { Claims } from './claims.ts';
 
@@ -10,7 +10,7 @@ export const claims: Claims = (world, compare) => () => {
 		const local = isOn && !engine['daemon']?.isShuttingDown ? engine.swarm?.local() : undefined;
 		if (!local || local.localNodeState === 'locked' || managers.some(({ machine }) => machine === hostname)) continue;
 		const node = world.view.bestStore()?.nodes.get(local.nodeId);
-		// After a restart, a member is pending until it has reconnected. Who has never got in has no name in the list.
+		// After a restart, a member is pending until it reconnects. A node that never joined has no hostname in the node list.
 		const isBack = local.localNodeState === 'pending' && node?.hostname === hostname;
 		const isMember = isBack || (local.localNodeState === 'active' && node !== undefined);
 		const isShown = workers.some(({ mark }) => mark.machine === hostname);

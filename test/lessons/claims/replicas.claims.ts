@@ -1,4 +1,4 @@
-// What Replicas says about containers, new tasks, failures, versions and visitors.
+// Checks the Replicas diagram's containers, new tasks, failures, versions and visitors.
 import { isNewTask } from '../../../src/app/cluster/diagrams/glyphs/task-style.ts';
 import { replicasView, type TaskMark } from '../../../src/core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';

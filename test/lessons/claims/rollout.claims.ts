@@ -2,16 +2,16 @@ import { rolloutView, type TaskBar, type Rollout } from '../../../src/core/view/
 import type { World } from '../../../src/core/world/world.ts';
 import type { Claims, Compare } from './claims.ts';
 
-/** How much later than its timer something may show in the store, which takes a Raft commit. */
+/** The allowed delay between a timer and its effect in the store, which needs a Raft commit. */
 const COMMIT_MS = 1000;
 
-/** An engine's private parts. */
+/** Returns the engine's private daemon object, if the machine is on. */
 const daemonOf = ({ engine, isOn }: World['machines'][number]) => (isOn ? engine['daemon'] : undefined);
 
 export const claims: Claims = (world, compare) => {
 	const { sim, view } = world;
 	const failures: { site: string; t: number }[] = [];
-	/** When each countdown that was shown runs out, by its kind and subject. */
+	/** The time at which each displayed countdown ends, by its kind and subject. */
 	const promised = new Map<string, number>();
 	const happened = (kind: string, subject: string): void => {
 		const at = promised.get(`${kind} ${subject}`);
@@ -26,14 +26,14 @@ export const claims: Claims = (world, compare) => {
 	};
 	sim.trace.listen((event) => {
 		if (event.type === 'visit' && event.failure) failures.push(event);
-		// Nobody can foresee these.
+		// These events are unpredictable, so they invalidate the countdowns.
 		else if (['fault', 'raft.role', 'service.change', 'net.drop'].includes(event.type)) {
 			if (event.type !== 'net.drop' || event.why === 'loss') promised.clear();
 		} else if (event.type === 'dispatcher.register') promised.delete(`unnoticed ${event.node}`);
 		else if (event.type === 'node.state' && event.node.state === 'down') happened('unnoticed', event.node.hostname);
 		else if (event.type === 'container' && event.exitCode === 137) happened('grace', event.taskId);
 		else if (event.type === 'task.state' && event.wasDesired === 'ready' && event.task.desired === 'running') {
-			// It also waits for its predecessor to stop.
+			// A replacement task also waits for its predecessor to stop.
 			if (view.bestStore()?.tasks.get(event.task.replaces)?.state !== 'shutdown') happened('restart', event.task.id);
 		} else if (event.type === 'task.state' && event.was === 'none' && !view.startsAt.has(event.task.id))
 			happened('delay', event.task.serviceId);
@@ -72,7 +72,7 @@ export const claims: Claims = (world, compare) => {
 	};
 };
 
-/** A picture at rest says that nothing has changed since, so its right edge has to be true now, too. */
+/** Checks a bar's right edge against the present. A chart that has stopped claims that nothing has changed, so it's checked too. */
 function checkBar(world: World, compare: Compare, { to, isLive }: Rollout, bar: TaskBar): void {
 	const machine = world.machines.find(({ hostname }) => hostname === bar.machine);
 	if (!machine) return;
@@ -80,7 +80,7 @@ function checkBar(world: World, compare: Compare, { to, isLive }: Rollout, bar: 
 	const phase = bar.end ? 'ended' : bar.phases.at(-1)!.phase;
 	const isShownRunning = !['ended', 'waiting', 'pulling'].includes(phase);
 	const isRouted = bar.routed.at(-1)?.to === to;
-	// What has ended in this very millisecond reaches the edge, too.
+	// A span that ended in this very millisecond also reaches the edge, which makes the bar ambiguous.
 	const isClear = !isLive || !world.view.rollouts!.lives.get(bar.id)!.routed.some((span) => span.to === to);
 	if (!machine.isOn) {
 		compare('tasks without power', what, isShownRunning, false);

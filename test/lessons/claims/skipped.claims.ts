@@ -1,5 +1,6 @@
-// After "Skip the wait", the page has only been told some of the events, and after an undo, it goes on from a copy of the facts.
-// The diagrams say the same as if it had watched it all. app/simulation/worker/history.long.test.ts does this through the worker, and reloads.
+// After "Skip the wait", the page has only received some of the events, and after an undo, it continues from a copy of the
+// state. In both cases, the diagrams must match those built from all events. app/simulation/worker/history.long.test.ts tests
+// this through the worker, and with reloads.
 import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { reviveView } from '../../../src/core/view/revive.ts';

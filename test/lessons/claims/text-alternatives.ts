@@ -11,7 +11,7 @@ import { raftText, replicasText } from '../../../src/languages/narration/text-al
 
 const shapeOf = (): 'worker' => 'worker';
 
-/** What the diagrams say as text, a line for each sentence and row. */
+/** Returns the diagrams' text alternatives, with one line per sentence or table row. */
 export function textAlternativesOf(view: ClusterView, now: number): string[] {
 	const alternatives = {
 		replicas: replicasText(replicasView(view, shapeOf), 'en'),

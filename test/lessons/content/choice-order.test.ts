@@ -27,7 +27,7 @@ const questionsIn = (language: string) =>
 			)
 		);
 
-it('no position is a good guess in the course, and both languages agree', () => {
+it("correct answers don't favour any position, and both languages use the same order", () => {
 	const questions = questionsIn('en');
 	expect(questionsIn('zh-CN')).toEqual(questions);
 	for (const size of [2, 3]) {

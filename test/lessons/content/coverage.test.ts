@@ -4,7 +4,7 @@ import { findLessons } from '../../../src/site/find-lessons.ts';
 import { coverageRows, isSkill, syllabusSkills } from './coverage.ts';
 import { courseLesson } from '../course.ts';
 
-/** Articles that have their lessons: every row of coverage.yaml must be taught. */
+/** The articles that the course covers. Each of their rows in coverage.yaml must be taught. */
 const ARTICLES = ['pi-swarm-mode', 'swarm-mode-quick-start', 'deep-dive', 'classic-swarm', 'accessing-services'];
 const { files } = findLessons(['lessons']);
 const lessons = files.map(courseLesson);

@@ -1,4 +1,4 @@
-// What lessons end with, and the question before each debrief.
+// Tests the lessons' endings, and the question before each incident's debrief.
 import { expect, test } from 'vitest';
 import { expectedResult } from '../../../src/core/lesson/questions/judge.ts';
 import { missedPredictions } from '../../../src/app/course/lesson/ending/missed.ts';
@@ -49,7 +49,7 @@ function shownIn(lesson: Lesson): string[] {
 	];
 }
 
-/** Looking around changes nothing, and hints name those commands. Flags that only shorten the wait or the output are optional. */
+/** These needn't have been taught: read-only commands, which hints name, and flags that only shorten the wait or the output. */
 const OPTIONAL = /^tcpdump$|^docker (\w+ )?(ls|ps|inspect|logs|info|version|images|stats)\b| --(detach|quiet)$/;
 
 /** For each fix of a cause: the commands, flags and stack keys that it needs. */
@@ -114,7 +114,7 @@ test('each prediction that was missed comes back with its answer and a reason', 
 	expect(count).toBeGreaterThan(0);
 });
 
-test.each(LANGUAGES)("in %s, neither its length nor its place tells an incident's cause", (language) => {
+test.each(LANGUAGES)("in %s, neither a choice's length nor its position gives away an incident's cause", (language) => {
 	const wins = new Map<string, number>();
 	let causes = 0;
 	for (const { id, incident } of all.filter((one) => one.language === language)) {

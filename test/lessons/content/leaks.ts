@@ -1,7 +1,7 @@
 import type { Block, Lesson, Prediction, Step } from '../../../src/core/lesson/lesson-types.ts';
 import { htmlToText } from '../../../src/cli/lessons/lint.ts';
 
-/** Words that say nothing about an answer. */
+/** Stop words, which can't give away an answer. */
 const EMPTY = new Set(
 	`a an the and or but if so then than that this these those there here it its is are was were be been being am do does did done has have had
 	can could will would may might must should of in on at to for from by with without as into onto out up down about after before when while
@@ -33,7 +33,7 @@ const SEGMENTERS = {
 	'zh-CN': new Intl.Segmenter('zh-CN', { granularity: 'word' })
 };
 
-/** The words that carry the meaning, without their endings. */
+/** Returns the stems of a text's content words. */
 function words(text: string, language: Lesson['language']): Set<string> {
 	const found = [...SEGMENTERS[language].segment(text.toLowerCase().replaceAll('’', "'"))]
 		.filter(({ isWordLike }) => isWordLike)
@@ -76,13 +76,13 @@ function textOf(block: Block): string {
 		case 'hint':
 		case 'remember':
 			return '';
-		// Of any other block, learners may have read everything.
+		// For all other block types, assume that learners read the whole text.
 		default:
 			return textsIn(block).map(htmlToText).join('\n');
 	}
 }
 
-/** When learners read: before they answer, between their answer and the experiment, or when the step is over. */
+/** The point in a step: before the answer, between the answer and the experiment, or after the step is over. */
 type Moment = 'asked' | 'answered' | 'over';
 
 function shownAt({ blocks, gates = [] }: Step, prediction: Prediction, moment: Moment): Block[] {
@@ -90,7 +90,7 @@ function shownAt({ blocks, gates = [] }: Step, prediction: Prediction, moment: M
 	const asked = blocks.indexOf(prediction);
 	if (moment === 'asked') return blocks.slice(0, asked);
 	const end = gates.find(({ from }) => from > asked)?.from ?? blocks.length;
-	// Goals are in view wherever they stand.
+	// Goals are always visible, wherever they appear in the step.
 	return blocks.filter(({ type }, i) => i < end || type === 'check');
 }
 
@@ -108,7 +108,7 @@ function visibleAt(lesson: Lesson, index: number, prediction: Prediction, moment
 }
 
 export interface Leak {
-	/** What the visible sentence says already. */
+	/** The part of the prediction that the visible sentence gives away. */
 	of: 'answer' | 'reason';
 	sentence: string;
 	common: string[];

@@ -23,8 +23,8 @@ const questions: Question[] = lessons.flatMap((lesson) =>
 const nameOf = ({ lesson, index, prediction }: Question): string =>
 	`${lesson.id}/${lesson.language} ${lesson.steps[index]!.id}: ${htmlToText(prediction.ask)}`;
 
-// Whether the answers are judged rightly is checked while the lessons are played: CI-13 in ../lessons.test.ts.
-describe('predictions stay open until the learner has answered', () => {
+// Check CI-13 in ../lessons.test.ts verifies that answers are judged correctly.
+describe("predictions aren't given away before the learner answers", () => {
 	it('nothing that can be seen before the experiment contains the answer, or the reason for it', () => {
 		const given = questions.flatMap((question) => {
 			const { lesson, index, prediction } = question;
@@ -42,7 +42,7 @@ describe('predictions stay open until the learner has answered', () => {
 			`in ${new Set(lessons.map(({ id }) => id)).size} lessons; ${given.length} answered beforehand, ${unhidden.length} if the page hid nothing`
 		);
 		expect(given).toEqual([]);
-		// Otherwise the comparison of words sees nothing.
+		// As a control, the detector must find leaks when nothing is hidden.
 		expect(unhidden.length).toBeGreaterThan(5);
 	});
 
@@ -80,7 +80,7 @@ describe('predictions stay open until the learner has answered', () => {
 		for (const one of leaking) expect(leaksOf(one, index, prediction).map(({ sentence }) => sentence)).toHaveLength(1);
 	});
 
-	it('each question says what shows its answer, and only answers that can come true explain themselves', () => {
+	it('each question specifies what reveals its answer, and only possible outcomes have explanations', () => {
 		const idle = questions.filter(
 			({ lesson, index, prediction }) =>
 				prediction.reveal === -1 && !lesson.steps[index]!.blocks.some(({ type }) => type === 'experiment')
@@ -96,7 +96,7 @@ describe('predictions stay open until the learner has answered', () => {
 	});
 });
 
-describe('a learner who goes another way is judged by what happened', () => {
+describe('a prediction is judged by the actual outcome if the learner runs another command', () => {
 	/** Plays a lesson up to a step, then this command instead of the step's own. @returns the choices that came true */
 	function cameTrue(id: string, step: string, node: string, text: string): readonly number[] | undefined {
 		const lesson = lessons.find((one) => one.id === id && one.language === 'en')!;

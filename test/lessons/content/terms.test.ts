@@ -5,8 +5,8 @@ import { loadCourse } from '../../../src/site/find-lessons.ts';
 import { guidedLessons } from '../guided.ts';
 
 /**
- * Words that a beginner meets first, by term of the glossary. A lesson that uses one of them in its text links it once.
- * The lessons on the standalone Swarm are left out: there the same words mean other things.
+ * Patterns for the basic glossary terms. A lesson that uses one must link it once. The lessons on standalone Swarm are exempt,
+ * because the same words mean other things there.
  */
 const COMMON: Readonly<Record<string, Readonly<Record<Language, RegExp>>>> = {
 	swarm: { en: /\bswarm\b(?! mode)/, 'zh-CN': /集群/u },
@@ -28,7 +28,7 @@ const COMMON: Readonly<Record<string, Readonly<Record<Language, RegExp>>>> = {
 	raft: { en: /\bRaft\b/, 'zh-CN': /Raft/u }
 };
 
-/** What is read as running text: no head, no headings, no fences, no code, no links. */
+/** Returns a lesson's prose, without front matter, headings, fences, code and links. */
 function prose(text: string): string {
 	return text
 		.replace(/^---\n[^]*?\n---\n/, '')

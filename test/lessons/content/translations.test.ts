@@ -114,8 +114,8 @@ const withoutLines = (value: unknown): string => JSON.stringify(value).replace(/
 const en = (old: string, now: string): Files => ({ 'en.md': ORIGINAL.replace(old, now) });
 const zh = (old: string | RegExp, now: string): Files => ({ 'zh-CN.md': TRANSLATION.replace(old, now) });
 
-describe('a translation that only has words', () => {
-	it('is the same lesson as a complete one', () => {
+describe('a text-only translation', () => {
+	it('gives the same lesson as a complete translation', () => {
 		const words =
 			'Scale=扩容|More replicas.=更多副本。|Start=开始|How many?=有几个？|Two=两个|You asked for two.=你要了两个。|One=一个|Run this:=执行：|Well done.=很好。|It runs=正在运行|Wrong number.=数量不对。|Wait.=等一等。|Wrong number=数量不对';
 		const complete = words
@@ -125,7 +125,7 @@ describe('a translation that only has words', () => {
 		expect(withoutLines(lint())).toBe(withoutLines(lint({ 'zh-CN.md': complete })));
 	});
 
-	it('starts with the words of the original, follows its logic, and is told when its words change', () => {
+	it("starts from the original's text, inherits its logic, and is flagged when the original's text changes", () => {
 		const folder = folderWith({ 'zh-CN.md': undefined });
 		expect(startTranslations(folder, undefined)).toContain('Created');
 		expect(startTranslations(folder, undefined)).toContain('nothing was written');
@@ -156,7 +156,7 @@ describe('a translation that only has words', () => {
 		[29, 'the fence `hint` comes next (en.md:42)', en('~~~wrong', '~~~hint\nLook.\n~~~\n~~~wrong')],
 		[32, "this is text, which en.md:9 doesn't have here", zh(/$/, '多余。')],
 		[7, "a translation's heading can't have `.challenge`. Allowed: #id", zh('#start', '#start .challenge')]
-	])('keeps the original step if it does not fit: line %i, %s', (line, problem, files) => {
+	])("falls back to the original step if it doesn't match: line %i, %s", (line, problem, files) => {
 		const { problems, lessons } = lint(files);
 		expect(problems).toEqual([
 			expect.stringContaining(`zh-CN.md:${line}: step \`start\` doesn't fit en.md: ${problem}`)
@@ -179,7 +179,7 @@ describe('a translation that only has words', () => {
 		expect(lint(files).problems).toEqual([expect.stringMatching(message)]);
 	});
 
-	it('can be the English file, but not both', () => {
+	it("can be the English file, but both files can't be text-only", () => {
 		const english = { 'en.md': TRANSLATION.replace('en.md', 'zh-CN.md') };
 		expect(lint({ ...english, 'zh-CN.md': ORIGINAL })).toMatchObject({
 			problems: [],
@@ -188,7 +188,7 @@ describe('a translation that only has words', () => {
 		expect(lint(english).problems[0]).toContain('zh-CN.md is a translation, too');
 	});
 
-	it('is previewed again with its original, and only interrupts whoever saves the translation', () => {
+	it('is reloaded with its original, and a mismatch only throws when the translation itself is saved', () => {
 		const { files, course } = findLessons([folderWith(zh('[console]', ''))]);
 		const [original, translation] = [files[0]!, files[1]!];
 		expect(lessonsAffectedBy(original.path, files)).toEqual(files);
@@ -197,7 +197,7 @@ describe('a translation that only has words', () => {
 		expect(() => readEdited(translation, course, translation.path)).toThrow("doesn't fit");
 	});
 
-	it('is what the whole course has, and all of them fit', () => {
+	it('is used throughout the course, and always matches its original', () => {
 		const { files } = findLessons(['lessons']);
 		const translations = files.filter(({ language }) => language !== 'en');
 		expect(translations.filter((file) => !readOriginal(file))).toEqual([]);
@@ -212,7 +212,7 @@ describe('a translation that only has words', () => {
 describe('shared advice', () => {
 	const reasons = (files?: Files): unknown[] => lint(files).lessons.map(({ steps }) => checksOf(steps[0]!)[0]!.else[0]);
 
-	it('has its blanks filled in, in each language', () => {
+	it('has its placeholders filled in, in each language', () => {
 		const when = '!has(services.web)';
 		expect(reasons()).toEqual([
 			{ when, say: 'No web.' },
@@ -220,7 +220,7 @@ describe('shared advice', () => {
 		]);
 	});
 
-	it("gives way to an item's own `when` and to the lesson's own file", () => {
+	it("is overridden by an item's own `when` and by the lesson's own file", () => {
 		expect(reasons(en('web }', 'web, when: "false" }'))[1]).toEqual({ when: 'false', say: '没有 web。' });
 		const own = { 'advice.yaml': 'missing:\n  en: Try {service} with ${tag} or {{end}}' };
 		expect(reasons(own)[1]).toEqual({ say: 'Try web with ${tag} or {{end}}' });
@@ -233,7 +233,7 @@ describe('shared advice', () => {
 		['en.md:36: this advice is too long', en('web }', `${'w'.repeat(2000)} }`)],
 		['en.md:36: the advice `missing` needs an advice.yaml', { '../advice.yaml': undefined }],
 		['advice.yaml:1: `missing`: unknown key `say`', { '../advice.yaml': 'missing: { say: No. }' }]
-	])('says %s', (message, files) => {
+	])('reports %s', (message, files) => {
 		expect(lint(files).problems).toEqual([expect.stringContaining(message)]);
 	});
 });

@@ -5,7 +5,7 @@ import { chosen } from '../chosen.ts';
 import { guidedLessons } from '../guided.ts';
 import { courseLesson } from '../course.ts';
 
-/** Of how many commands of a solution one is left out, to see whether a goal misses it (all: `lesson test --mutate`). */
+/** One in this many solution commands is omitted, to check that a goal then fails. `lesson test --mutate` tries all of them. */
 const MUTATED = 10;
 
 /** Commands that the check reports as needless, although their lesson needs them. */
@@ -18,7 +18,7 @@ const FALSE_REPORTS: Readonly<Record<string, string[]>> = {
 
 const { files } = guidedLessons();
 
-test.each(chosen(files.filter(({ language }) => language === 'en')))('$id holds, in every language', ({ id }) => {
+test.each(chosen(files.filter(({ language }) => language === 'en')))('$id passes in every language', ({ id }) => {
 	const reports = testLanguages(files.filter((file) => file.id === id).map(courseLesson), {
 		seeds: 0,
 		mutate: (nth) => nth % MUTATED === MUTATED - 1

@@ -57,7 +57,7 @@ describe('a goal with `holds`', () => {
 		expect(type(begin(lessonOf(RUNS.replace('true', 'false'), LISTED)), ...lines).untilDone()).toBe(true);
 	});
 
-	it("is open again if it's broken after the last step, which stays earned", () => {
+	it("becomes unmet if it's broken after the last step, but the step stays complete", () => {
 		const play = type(begin(lessonOf(RUNS)), CREATE, 'docker service rm web');
 		expect(play.untilDone()).toBe(false);
 		expect(play.kept.done).toEqual(['web']);
@@ -90,7 +90,7 @@ describe('a goal with a `test`', () => {
 		expect(stateOf(type(play, FRAGILE))).toMatchObject({ done: true, checks: [{}, { isUntested: true }] });
 	});
 
-	it('decides about wrong attempts and other solutions', () => {
+	it('rejects wrong attempts and accepts alternative solutions', () => {
 		const problems = (more: string): string =>
 			testLesson(lessonOf(RUNS, SURVIVES, fence('hint', 'Think.'), more), { seeds: 0 }).problems.join();
 		expect(problems(fence('wrong', `mgr1$ ${FRAGILE}`, '# => stayed down'))).toBe('');
@@ -98,7 +98,7 @@ describe('a goal with a `test`', () => {
 		expect(problems(fence('solution alt', `mgr1$ ${FRAGILE}`))).toContain('It stayed down.');
 	});
 
-	it('needs another goal, and has no `holds`', () => {
+	it("requires another goal, and can't be combined with `holds`", () => {
 		expect(() => lessonOf(SURVIVES)).toThrow('also needs a goal without a `test`');
 		expect(() => lessonOf(RUNS, SURVIVES.replace('within: 0s', 'holds: true'))).toThrow("can't have `holds`");
 	});
@@ -113,7 +113,7 @@ describe('grading', () => {
 			})
 		).done;
 
-	it('repeats the test at the moment that has passed', () => {
+	it('repeats the test at the time at which it passed', () => {
 		const play = type(begin(TESTED), FRAGILE);
 		play.untilDone();
 		type(play, 'docker service update --restart-condition any web').untilDone();
@@ -124,7 +124,7 @@ describe('grading', () => {
 		[FRAGILE, [TEST_MARKS.begun, TEST_MARKS.passed]],
 		[FRAGILE, [TEST_MARKS.passed]],
 		['true', [TEST_MARKS.begun, TEST_MARKS.passed]]
-	])("doesn't believe `%s` with the marks %j", (line, marks) => {
+	])("doesn't trust `%s` with the marks %j", (line, marks) => {
 		const { kept } = marks.reduce((play, mark) => play.note(mark), type(begin(TESTED), line));
 		expect(kept.done).toEqual(['web']);
 		expect(graded(kept)).toEqual([]);

@@ -1,7 +1,6 @@
-// The curious learner leaves the path in every step, and must still reach the end by doing what the page says. Whenever a
-// goal is ticked on the way, what it says about containers and ports must be true on the machines themselves, and what it
-// says about the learner must have happened in that step. `LESSON=id,id` plays only some lessons, and `PLAYS=1,2` chooses
-// the plays.
+// The "curious learner" deviates from the instructions in every step, and must still be able to finish by following the page.
+// Whenever a goal passes, its claims about containers and ports must be true on the machines, and its claims about the
+// learner's actions must refer to that step. `LESSON=id,id` plays only some lessons, and `PLAYS=1,2` chooses the runs.
 import { afterAll, expect, test } from 'vitest';
 import { testCurious } from '../../../src/cli/lessons/curious/curious-learner.ts';
 import type { LessonPlay } from '../../../src/cli/lessons/play.ts';

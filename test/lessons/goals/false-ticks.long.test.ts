@@ -1,5 +1,5 @@
-// A goal about what the learner has seen must not tick for a command that showed something else. `LESSON=id,id` plays
-// only some lessons.
+// A goal that requires the learner to see some output must not pass for a command that printed something else. `LESSON=id,id`
+// plays only some lessons.
 import { afterAll, expect, test } from 'vitest';
 import { SAMPLES } from '../../tiers.ts';
 import { isChosen } from '../chosen.ts';
@@ -10,7 +10,7 @@ import { courseLesson } from '../course.ts';
 const { files } = guidedLessons();
 let slips = 0;
 
-/** These goals only say that something has answered, and it has, whatever became of the answer. */
+/** These goals only require a response, which the mistyped command still gets. */
 const TRUE_ANYWAY = [
 	'quick-start-pitfalls restart, goal 1: mistyped',
 	'ship-images registry, goal 2: mistyped',
@@ -23,7 +23,7 @@ const slipped = files
 	.filter(({ id, language }) => language === 'en' && isChosen(id, SAMPLES.slipped))
 	.map(courseLesson);
 
-test.each(slipped)('$id: a look that is too early or mistyped ticks nothing', (lesson) => {
+test.each(slipped)('$id: no goal passes for an inspection command that is mistyped or run too early', (lesson) => {
 	const found = findFalseTicks(lesson);
 	slips += found.slips;
 	expect(found.falseTicks.filter((one) => !TRUE_ANYWAY.some((known) => one.startsWith(known)))).toEqual([]);

@@ -1,4 +1,4 @@
-// Finds goals that tick for a command which didn't show what it shows in the solution.
+// Finds goals that pass although their command printed something other than it does in the solution.
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import {
 	checksOf,
@@ -14,15 +14,15 @@ import type { ActionResult } from '../../../src/core/lesson/run/player.ts';
 const COMMAND_LIMIT_MS = 90_000;
 const SETTLE: Action = { type: 'wait', ms: 20_000 };
 
-/** A solution up to the command that ticks a goal, with one mistake. */
+/** A solution up to the command that satisfies a goal, with one mistake added. */
 interface Slip {
 	name: string;
 	actions: Action[];
-	/** What has become of that command. */
+	/** The goal's command, as it appears in `actions`. */
 	look: Action;
 }
 
-/** What they mustn't have done doesn't count. A name from `define` is in parentheses here. */
+/** Returns true if a goal requires an action by the learner. Negated terms don't count, including `!(…)` from `define`. */
 export function isAboutLearner({ that }: Check): boolean {
 	return /(?<!!\(?)\b(programs|requests|commands|classic\.(refused|answers))\.|(?<!!\(?)\b(ran|runs|successes|printed)\(/.test(
 		that
@@ -57,7 +57,7 @@ function slipsOf(earlier: readonly ActionResult[], look: Action & { type: 'comma
 	];
 }
 
-/** Plays each command that ticks a goal about the learner too early, mistyped, and without one of the changes before it. */
+/** Tries each command that satisfies such a goal in three wrong ways: too early, mistyped, and with an earlier change omitted. */
 export function findFalseTicks(lesson: Lesson): { slips: number; falseTicks: string[] } {
 	const found = { slips: 0, falseTicks: [] as string[] };
 	const play = new LessonPlay(lesson);
@@ -74,7 +74,7 @@ export function findFalseTicks(lesson: Lesson): { slips: number; falseTicks: str
 				found.slips++;
 				const copy = new LessonPlay(lesson, entry, COMMAND_LIMIT_MS);
 				const own = copy.attempt({ actions: [...actions, SETTLE] })[actions.indexOf(look)]!;
-				// A look before a fault tells nothing about the fault, even if it prints the same.
+				// A command that runs before a fault shows nothing about the fault, even if its output is the same.
 				const isBeforeFault = name === 'first' && actions.some(({ type }) => type === 'fault');
 				if (!isBeforeFault && showsTheSame(own, intended)) continue;
 				for (const i of ticked)

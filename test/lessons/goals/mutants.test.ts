@@ -32,7 +32,7 @@ it('finds each kind of wrong solution that a goal lets through', () => {
 	]);
 });
 
-it('only finds a real solution if the goal holds and is tested', () => {
+it('only finds a valid solution if the goal has `holds` and a test', () => {
 	expect(
 		survivorsOf(
 			["that: converged('web', 2) && nodes.mgr1.availability == 'drain'", 'holds: true'],

@@ -1,7 +1,7 @@
 import { dump, load } from 'js-yaml';
 import { respelled } from '../../../src/cli/lessons/curious/respell.ts';
 
-/** Other commands that do the same. Every rule that fits is applied. */
+/** Rules that rewrite a command into an equivalent one. Every matching rule is applied. */
 const RULES: readonly [RegExp, string][] = [
 	[/ && sleep \d+$|^sleep \d+; | --detach=false| --raw| --pretty/g, ''],
 	[/service scale (\w+)=(\d+)/, 'service update --replicas $2 $1'],

@@ -7,7 +7,7 @@ import { guidedLessons } from '../guided.ts';
 import { courseLesson } from '../course.ts';
 import { byTier } from '../../tiers.ts';
 
-/** `lesson test` plays 32; CI has time for these. ../lessons.test.ts plays seed 1 and the lesson's own. */
+/** The number of seeds, reduced from the 32 of `lesson test` to save time. ../lessons.test.ts plays seed 1 and the lesson's own. */
 const SEEDS = Number(process.env['SEEDS'] ?? byTier(2, 8));
 
 const { files } = guidedLessons();
@@ -16,7 +16,7 @@ const lessons = files
 	.map(courseLesson)
 	.filter(({ seedFixed }) => !seedFixed);
 
-test(`there are ${lessons.length} lessons for any seed`, () => expect(lessons.length).toBeGreaterThan(0));
+test(`${lessons.length} lessons are meant to work with any seed`, () => expect(lessons.length).toBeGreaterThan(0));
 
 test.for(chosen(lessons))(`$id can be solved with the seeds up to ${SEEDS}`, (lesson) => {
 	const report = newReport(lesson);

@@ -16,7 +16,7 @@ import { reformatted, rephrased } from './respell.ts';
 const CHAPTERS = ['ship-your-app', 'go-live'];
 const ARTICLES = ['deep-dive', 'accessing-services', 'classic-swarm', 'pi-swarm-mode', 'quick-start'];
 
-/** In the course's order. Projects show no commands, so they're left out. */
+/** Returns the chapters' lessons in course order. Projects show no commands, so they're left out. */
 const lessonsOf = (...chapters: string[]): Lesson[] =>
 	COURSE.course.chapters
 		.filter(({ id }) => chapters.includes(id))
@@ -113,7 +113,10 @@ test('the lessons from the five articles show all their commands', () => {
 	expect(steps.filter(({ blocks }) => blocks.some(({ type }) => type === 'turn'))).toEqual([]);
 });
 
-/** Plays a step, and writes what its turns ask for in another way. @returns how many cards that was */
+/**
+ * Plays a step, answering its turns with equivalent commands and files.
+ * @returns the number of cards that were rewritten
+ */
 function writeOwnWay(learner: Guided, step: Step): number {
 	const { play } = learner;
 	const waitUntil = (isReady: () => boolean): void => {
@@ -125,7 +128,7 @@ function writeOwnWay(learner: Guided, step: Step): number {
 		);
 	const save = ({ machine, path }: FileChange, text: string): void =>
 		void play.attempt({ actions: [{ type: 'command', node: machine, text: `cat > ${path} <<'EOF'\n${text}EOF` }] });
-	/** By path: the files that the learner has formatted their own way, as the lesson would have them. */
+	/** The files that the learner has reformatted, by path, with their text in the lesson's own formatting. */
 	const usual = new Map<string, [FileChange, string]>();
 	const used: Block[] = [];
 	for (const action of solutionOf(step)) {
@@ -140,7 +143,7 @@ function writeOwnWay(learner: Guided, step: Step): number {
 			const text = rephrased(action.text);
 			expect(text).not.toBe(action.text);
 			play.attempt({ actions: [{ ...action, text }] });
-			// The turn says to wait.
+			// The rewritten command doesn't wait, so wait here, as the turn tells the learner to.
 			if (action.text.includes('--detach=false')) waitUntil(isRunning);
 			if (/&& sleep|--detach=false/.test(action.text)) learner.wait(20);
 		} else if (card?.turn && action.type === 'change' && action.path.endsWith('.yaml')) {

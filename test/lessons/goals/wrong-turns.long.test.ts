@@ -9,10 +9,10 @@ import { isChosen } from '../chosen.ts';
 import { guidedLessons } from '../guided.ts';
 import { courseLesson } from '../course.ts';
 
-/** Until a learner looks at the goals. */
+/** The time that a learner takes to look at the goals. */
 const REACTION_MS = 1000;
 
-/** Plays the solutions up to a step, and turns to it. */
+/** Plays the solutions up to a step, and enters that step. */
 function playTo(lesson: Lesson, id: string): LessonPlay {
 	const play = new LessonPlay(lesson);
 	for (const [index, step] of lesson.steps.entries()) {
@@ -55,7 +55,7 @@ const turns = readFileSync('test/lessons/wrong-turns.txt', 'utf8')
 	})
 	.filter(({ id }) => isChosen(id));
 
-test.each(turns)('$id, $step: after a wrong turn, the goals say what to do now', ({ id, step, lines }) => {
+test.each(turns)('$id, $step: after a mistake, the goals say what to do next', ({ id, step, lines }) => {
 	const play = playTo(
 		chosen.find((lesson) => lesson.id === id)!,
 		step

@@ -1,4 +1,4 @@
-// What an author can write in an incident, and what the tools make of it.
+// Tests the incident format, and how the authoring tools handle it.
 import { describe, expect, test } from 'vitest';
 import { lastUndoableAction } from '../../../src/core/lesson/guide/undoable-action.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
@@ -78,7 +78,7 @@ test('a seed always gives the same variant, and swaps whole words everywhere', (
 });
 
 describe('lesson test', () => {
-	test('passes an incident that keeps its promises', () => {
+	test('passes a valid incident', () => {
 		expect(problemsOf(SOURCE)).toBe('');
 	});
 
@@ -112,17 +112,17 @@ test.each([
 	['## Drained', fence('diagnosis', 'A', '- B') + '## Drained', 'write each choice on one line'],
 	[fence('cause', 'spoilers: [drain]'), '', 'needs a `cause` fence'],
 	[fence('hint', 'Remove the constraint.'), fence('fault', 'stop wrk1'), "can't have a fault block"]
-])('an author who writes %j as %j is told', (from, to, message) => {
+])('reports an error if %j is replaced with %j', (from, to, message) => {
 	expect(() => read(SOURCE.replace(from, to))).toThrow(message);
 });
 
-test("a lesson can't use what only incidents have", () => {
+test("an ordinary lesson can't use incident-only features", () => {
 	const head = '---\ntitle: A\nformat: 1\nsummary: B\nsource: C\n---\n## A {#a}\n' + fence('console', 'mgr1$ ls');
 	expect(() => read(head + fence('history', 'mgr1$ ls'))).toThrow('only incidents can have this');
 	expect(() => read(head + fence('check', 'goal: A', 'that: test.code == 0'))).toThrow('reads `test`, but has none');
 });
 
-describe('a learner who has arrived', () => {
+describe('a learner who has taken over an incident', () => {
 	const play = new LessonPlay(variantOf(read(), 1));
 	play.begin();
 	play.until(() => false, 5000);
@@ -137,7 +137,7 @@ describe('a learner who has arrived', () => {
 		expect(drawn(incidentView(play.world.view))).not.toMatch(/no suitable node|"no task"/);
 	});
 
-	test('is only done when a test has passed, and a replay knows', () => {
+	test('is only done once a test has passed, which a replay confirms', () => {
 		play.attempt(play.lesson.steps[0]!.solutions[0]!);
 		expect(play.copy().testFix().isFixed).toBe(true);
 		expect(play.untilDone()).toBe(false);

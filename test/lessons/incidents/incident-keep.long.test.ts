@@ -39,7 +39,7 @@ const SOURCE = [
 ].join('\n');
 
 const read = (source = SOURCE): Lesson => parseLesson(source, 'down', 'en', 'en.md', { chapter: '' });
-// As grading has it.
+// Restore the lesson from its edition, as grading does.
 const lesson = variantOf(restoreLesson(editionOf(read()), { ...read(), steps: [] }), 1);
 
 function outcomeOf(text: string): string {
@@ -87,6 +87,6 @@ test.each([
 	['visited: true', 'replicas: many', '`replicas` must be a number'],
 	['visited: true', 'exact: true', 'exact'],
 	['# reboot', '# reboot wrk9', "there's no machine `wrk9`"]
-])('an author who writes %j as %j is told', (from, to, message) => {
+])('reports an error if %j is replaced with %j', (from, to, message) => {
 	expect(() => read(SOURCE.replace(from, to))).toThrow(message);
 });

@@ -1,4 +1,4 @@
-// How the incidents are written. incidents.long.test.ts plays them.
+// Static checks of the incidents. incidents.long.test.ts plays them.
 import { expect, test } from 'vitest';
 import { actionRowsOf } from '../../../src/app/course/lesson/incident/debrief-data.ts';
 import { eventsOf } from '../../../src/core/lesson/incident/events.ts';
@@ -23,7 +23,7 @@ test('the course lists its incidents in every language, from the easiest to the 
 	for (const { languages } of all) expect(languages.map(({ language }) => language)).toEqual(LANGUAGES);
 });
 
-test.each(all)('$id varies, and leads to lessons that exist', ({ languages }) => {
+test.each(all)('$id has variants, and links to lessons that exist', ({ languages }) => {
 	const [written] = languages;
 	const variants = Array.from({ length: 16 }, (_, seed) => variantOf(written!, seed + 1));
 	expect(new Set(variants.map(({ steps }) => JSON.stringify(steps))).size).toBeGreaterThan(3);

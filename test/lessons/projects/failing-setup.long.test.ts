@@ -54,7 +54,7 @@ test('a failure stops the script, also in loops, lists, pipes and other shells',
 	expect(new Set(servers.run().log.match(/(?<=^call \w+ docker volume create )\w+/gm)).size).toBe(36);
 }, 300_000);
 
-test("what failed in the session doesn't stop the script, but any other failure does", () => {
+test("a command that also failed in the session doesn't stop the script, but any other failure does", () => {
 	const play = session(
 		[
 			'ssh mgr2 docker network create taken',
@@ -99,7 +99,7 @@ test("what failed in the session doesn't stop the script, but any other failure 
 	]);
 }, 300_000);
 
-test('only their owner can read files with passwords', () => {
+test('files with passwords are only readable by their owner', () => {
 	const play = session(
 		[
 			'echo plum-kayak-71 > lostfound/pw.txt',
@@ -129,7 +129,7 @@ test('only their owner can read files with passwords', () => {
 		expect(servers.file(path).text, path).not.toBe('');
 	}
 	expect(servers.file('mgr1/empty.txt')).toEqual({ mode: '644', text: '' });
-	// Only the script's own file is protected afterwards. The others never have another mode.
+	// Only the file that the script generates needs a chmod. The others are created with the right mode.
 	expect(log.match(/chmod go-rwx -- .*/g)).toEqual(['chmod go-rwx -- made-key.txt']);
 	expect(folder[0]!.text).toMatch(/- mgr1:lostfound\/pw\.txt\n[^]*- mgr2:copy\.txt\n[^]*bind mount/);
 });

@@ -1,4 +1,5 @@
-// What learners take from "Go live" to their own servers. The suite lab-firewall runs the firewall script with the real tools.
+// Tests the files that learners copy from "Go live" to their own servers. The lab-firewall suite runs the firewall script with
+// the real tools.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { unpackSession } from '../../../src/app/work/links/link-data.ts';
@@ -125,7 +126,7 @@ test.each([
 	expect(run(`cat ${folder}/certs.d/registry.example.com:5000/ca.crt`)).toBe('certificate\n');
 });
 
-test("we don't hand out images that are known to get no more fixes", () => {
+test("the lessons don't use images that are known to be unmaintained", () => {
 	const files = readdirSync('lessons', { recursive: true, encoding: 'utf8' })
 		.map((name) => `lessons/${name}`)
 		.filter((path) => statSync(path).isFile())

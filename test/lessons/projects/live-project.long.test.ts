@@ -12,7 +12,7 @@ import { byTier, IS_FULL } from '../../tiers.ts';
 import { COURSE, courseLesson } from '../course.ts';
 
 const languages = COURSE.files.filter(({ id }) => id === 'live-project').map(courseLesson);
-/** On every commit, lessons.long and project-folder.long each play one whole design. */
+/** A sample is enough here, because lessons.long and project-folder.long each play a whole design on every commit. */
 const sampled = (steps: Step[]): Step[] =>
 	byTier(
 		steps.slice(0, 1).map((step) => ({ ...step, solutions: step.solutions.slice(0, 1) })),

@@ -1,4 +1,5 @@
-// People don't type solutions: they log in with ssh, mistype, look around, paste passwords and start again.
+// Tests exporting a realistic session, in which the learner uses ssh, mistypes, looks around, pastes passwords and starts
+// again.
 import { expect, test } from 'vitest';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { COURSE, courseLesson } from '../course.ts';
@@ -126,7 +127,7 @@ secrets:
 	);
 });
 
-test('passwords and keys stay out, however they were written', () => {
+test("passwords and keys aren't exported, however they were entered", () => {
 	const play = new LessonPlay(lesson);
 	const lines = [
 		'docker swarm init',
@@ -200,7 +201,7 @@ test('a stack file that was edited in the shell is deployed in its last version'
 	expect(run(runFolder(folder, lesson), 'srv1', check).code).toBe(0);
 });
 
-// With a quadratic pattern, this takes many minutes.
+// A regular expression with quadratic running time would make this test take many minutes.
 test('minified files are exported', () => {
 	const play = new LessonPlay(lesson);
 	const texts = ['a=b(c);', 'login user curl ', ' ', 'a://b:', 'echo ', '~ ', 'for n in 1'].map(

@@ -1,4 +1,4 @@
-// What other lessons don't have: attempts in other variants, and work that's graded in the learner's variant.
+// Tests what is specific to projects: attempts in other variants, and grading in the learner's variant.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

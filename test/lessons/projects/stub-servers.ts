@@ -9,7 +9,7 @@ import type { FolderFile } from '../../../src/core/lesson/export/folder/setup.ts
 const REAL =
 	'awk base64 bash cat chmod cut dirname fold grep head mkdir rm sed sh sort tail tee touch tr wc xargs yes cp env seq';
 const STUBS = 'ssh scp docker ufw apt-get apt-mark systemctl exportfs openssl htpasswd hostname id sleep';
-/** Fails if `FAIL` is its call, or if `FAILING` has a line with the start of its call. */
+/** A stub program. It fails if its command line equals `FAIL`, or starts with a line of `FAILING`. */
 const STUB = String.raw`#!/bin/sh
 name=${'$'}{0##*/}
 if [ $name = ssh ]; then
@@ -36,16 +36,16 @@ scp*:) for to; do :; done; to=${'$'}{to#*@}; for file; do [ ! -f $file ] || cp $
 esac
 case "$name $*" in *-keyout*) touch registry/registry.crt ;; esac
 `;
-/** Lets time pass for the script's waiting loops. */
+/** Replaces `sleep`, so that the script's polling loops time out without really waiting. */
 const START_UP = 'sleep() { SECONDS=$((SECONDS + 100 * $1)); }';
 const SUCCESS = /All (services are running|steps are done)/;
-/** Matches the script's own questions to the swarm. Any manager may answer them. */
+/** Matches the script's own read-only queries, which any manager may answer. */
 const QUESTION = /docker (swarm join-token -q \w+$|service (ls|inspect --format))/;
 
 export class StubServers {
 	private readonly top = mkdtempSync(join(tmpdir(), 'swarmlab-servers-'));
 
-	/** @param failing the starts of calls that always fail, as in the session, such as `srv1 docker rm` */
+	/** @param failing prefixes of the calls that always fail, as they did in the session, such as `srv1 docker rm` */
 	constructor(
 		folder: readonly FolderFile[],
 		private readonly failing: readonly string[] = []
@@ -70,7 +70,7 @@ export class StubServers {
 	private adapted(path: string, text: string): string {
 		if (path === 'settings.sh')
 			return text.replace(/^(\w+)=$/gm, (line, name: string) => line + name.split('_').at(-1)!.toLowerCase());
-		// These two need real answers. They have tests of their own.
+		// Stub these two scripts, because they need real output from their programs. They have their own tests.
 		if (/\/(firewall|install-docker)\.sh$/.test(path)) return `set -e\nufw ${path}\n`;
 		return text.replace(/(?<![\w/.}!])(?=\/(etc|srv|var|opt|mnt|home|root|tmp)\b)/g, this.top);
 	}

@@ -36,7 +36,7 @@ const application = fc.array(service, { minLength: 1, maxLength: 20, size: 'max'
 const overlapping = (all: Box[]): Box[] => all.filter((a) => all.some((b) => a !== b && overlap(a, b)));
 const numRuns = 15;
 
-it(`lays out ${numRuns} random applications without overlaps, also with links in circles`, () => {
+it(`lays out ${numRuns} random applications without overlaps, including ones with cyclic links`, () => {
 	fc.assert(
 		fc.property(application, (view) => {
 			for (const width of [360, 1200]) {

@@ -6,7 +6,7 @@ type Items = Map<string, { state: string }>;
 const items = (text: string): Items => new Map(text.match(/\w\w/g)?.map((one) => [one[0]!, { state: one[1]! }]));
 const textOf = (all: Items): string => [...all].map(([key, { state }]) => key + state).join(' ');
 
-it('gets from what is drawn to what is wanted, a few items at a time and in the wanted order', () => {
+it('updates the drawn items to the target list in small batches, keeping the target order', () => {
 	const wanted = items('f1 a2 b1 g1 d2 e2');
 	const first = nextBatch(items('a1 b1 c1 d1 e1'), wanted, 2);
 	expect(textOf(first.items)).toBe('f1 a2 b1 d1 e1');
@@ -29,7 +29,7 @@ it('gets to the last item while the first ones keep changing', () => {
 	expect(portion.next).toBe(0);
 });
 
-it('goes on in a list that has become shorter or empty', () => {
+it('continues after the list has shrunk or become empty', () => {
 	expect(textOf(nextBatch(items('a1 b1'), items('a2 b2'), 2, 7).items)).toBe('a2 b2');
 	expect(nextBatch(items('a1'), items(''), 2, 7)).toEqual({ items: items(''), changed: 0, next: undefined });
 });

@@ -9,7 +9,7 @@ import { scheduleViewModel } from '../../../../src/core/view/classic/schedule.ts
 import { classicText, discoveryText, scheduleText } from '../../../../src/languages/narration/classic-text.ts';
 import { ClassicWorld } from '../../../harness/vectors/classic/world.ts';
 
-/** Pictures of classic Swarm against their text alternatives, mark by mark, while a cluster grows from nothing. */
+/** Compares classic Swarm's diagrams with their text alternatives, element by element, while a cluster is being built. */
 
 const all = (html: string, attribute: string): string[] =>
 	[...html.matchAll(new RegExp(` ${attribute}="([^"]*)"`, 'g'))].map((m) => m[1]!);
@@ -18,7 +18,7 @@ const unescape = (text: string): string =>
 const LANGUAGES = ['en', 'zh-CN'] as const;
 const SIZES = ['focus', 'phone', 'peek'] as const;
 
-/** What is done, and what the pictures show after it. */
+/** The stages of building the cluster, each with its name and the actions that lead to it. */
 const STAGES: readonly (readonly [string, (world: ClassicWorld) => void])[] = [
 	['nothing', () => {}],
 	[

@@ -6,10 +6,10 @@ import { serviceStyle } from '../../../../src/app/cluster/diagrams/glyphs/servic
 const css = readFileSync('src/app/ui/styles/tokens.css', 'utf8');
 /** Neighbouring hues, such as pink or yellow beside orange, are less than this many degrees apart. */
 const APART = 80;
-/** A colour with less chroma is grey. */
+/** Colours with a chroma below this value count as grey. */
 const GREY = 5;
 
-it.each([1, 2])('gives no service a hue near that of failure (colour %i of light-dark)', (theme) => {
+it.each([1, 2])('no service colour has a hue close to the failure colour (colour %i of light-dark)', (theme) => {
 	const colourOf = (value: string) => {
 		const token = /--[\w-]+/.exec(value)![0];
 		return hcl(new RegExp(`${token}: light-dark\\((#\\w+), (#\\w+)\\)`).exec(css)![theme]!);

@@ -8,7 +8,7 @@ import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts
 import { CASES, viewOf } from '../../../cases/cases.ts';
 import { Story } from '../../../cases/story.ts';
 
-/** Where the Replicas diagram puts things: everything is whole, inside its node, and clear of the rest. */
+/** Tests the Replicas diagram's layout: nothing is truncated, leaves its node or overlaps. */
 
 function spread(nodes: number, name: string, replicas: number, stack?: string): ReplicasViewModel {
 	const story = new Story(1, nodes - 1).at(1000).form('mgr1');
@@ -44,7 +44,7 @@ const overlaps = (boxes: Box[]): boolean =>
 			.some((b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height)
 	);
 
-it('has whole names, in boxes that are inside their nodes and clear of each other', () => {
+it("shows full names, in boxes that stay inside their nodes and don't overlap", () => {
 	const views = [
 		...CASES.filter(({ diagrams }) => diagrams.includes('replicas')).map(({ build }) =>
 			replicasView(viewOf(build()), () => 'worker')
@@ -111,7 +111,7 @@ it('uses the width, and is only as high as its content', () => {
 	expect(boxesOf(places).map(({ state }) => state)).toEqual(Array(6).fill('beside'));
 });
 
-it('puts tasks side by side, and then leaves out their states, before it gets too high', () => {
+it('saves height by putting tasks side by side, and then by omitting their states', () => {
 	const view = spread(3, 'web', 45);
 	const states = [400, 260, 200].map((height) => {
 		const places = placesOf(view, 1048, height);
@@ -121,14 +121,14 @@ it('puts tasks side by side, and then leaves out their states, before it gets to
 	expect([states[0], states.at(-1)]).toEqual(['beside', 'none']);
 });
 
-it("leaves out the stack's name before it wraps a task's, and uses fewer columns, too", () => {
+it("omits the stack prefix and uses fewer columns before it wraps a task's name", () => {
 	const names = (view: ReplicasViewModel, width: number): string[] => boxesOf(placesOf(view, width, 340))[0]!.name;
 	expect(names(spread(3, 'monitoring_grafana', 3, 'monitoring'), 1048)).toEqual(['monitoring_grafana.3']);
 	expect(names(spread(3, 'monitoring_grafana', 3, 'monitoring'), 560)).toEqual(['grafana.3']);
 	expect(names(spread(6, 'monitoring_grafana', 6), 800)).toEqual(['monitoring_grafana.6']);
 });
 
-it('at the side, names all nodes or none', () => {
+it('labels either all nodes or none in a thumbnail', () => {
 	const named = (nodes: number): boolean[] => {
 		const places = smallLayout(spread(nodes, 'web', nodes * 2), { width: 244, height: 90 });
 		expect(places.height).toBeLessThanOrEqual(90);

@@ -12,7 +12,7 @@ import { Story } from '../../../cases/story.ts';
 import { Story as Swarm } from '../../../core/view/story.ts';
 import { startMachines } from '../../../core/world/started-machines.ts';
 
-/** @param chosen the task that answers each request, from 0 */
+/** @param chosen the zero-based index of the task that answers each request */
 function mesh(workers: number, replicas: number, chosen: readonly number[]): IngressViewModel {
 	const story = new Story(1, workers).at(1000).form('mgr1', 2);
 	story.service('web', { replicas, ports: [{ protocol: 'tcp', target: 80, published: 8080, mode: 'ingress' }] });
@@ -41,7 +41,7 @@ test('nothing overlaps or leaves the picture, and the task that answered is alwa
 	console.log(`${pictures} pictures`);
 });
 
-test('tasks use the room that there is, and bars are to scale', () => {
+test('tasks fill the available space, and bars are to scale', () => {
 	const view = mesh(1, 5, [0, 0, 0, 0, 0, 0, 0, 1]);
 	const tasks = laneLayout(view, view.rows, { width: 960, height: 230 }, words)!.stops.filter(({ stop }) => stop.task);
 	expect(tasks.map(({ label }) => label)).toEqual(['web.1', 'web.2', 'web.3', 'web.4', 'web.5']);
@@ -49,7 +49,7 @@ test('tasks use the room that there is, and bars are to scale', () => {
 	expect(tasks[2]!.bar).toBe(0);
 });
 
-test('the small form has a lane for the port and the task of the request, and everything fits', () => {
+test("the thumbnail has a lane for the request's port and task, and everything fits", () => {
 	for (const workers of [1, 2, 5, 20]) {
 		for (const replicas of [1, 5, 12, 200]) {
 			const { stops, hops, height, lanes } = smallLaneLayout(
@@ -89,7 +89,7 @@ test('a request that failed earlier keeps its cross', () => {
 test('the drawn visit fails for the reason that the caption gives', () => {
 	const story = Swarm.swarm(1, 2).do('docker service create -d --name web -p 8080:80 --replicas 3 nginx');
 	story.do('visitors mgr1:8080', 10).do('fault block wrk1 4789', 0).do('fault block wrk2 4789', 30);
-	// Only the way to the port and to the task on mgr1 still work.
+	// Only two paths still carry traffic: to the published port, and to the task on mgr1.
 	expect(ingressView(story.world.view, () => 'worker').traffic).toHaveLength(2);
 	for (let i = 0; i < 20; i++) {
 		const { flight } = ingressView(story.do('true', 1).world.view, () => 'worker');
@@ -98,7 +98,7 @@ test('the drawn visit fails for the reason that the caption gives', () => {
 	}
 });
 
-test('without room for lanes, the small form lists the stops of the request', () => {
+test("the thumbnail lists the request's hops if there's no room for lanes", () => {
 	const { labels } = thumbnailLayout(mesh(1, 1, [0]), { width: 244, height: 120 }, words);
 	expect(labels.map(({ text }) => text)).toEqual(['client ← 200', 'mgr1:8080', 'web.1 on wrk1']);
 });

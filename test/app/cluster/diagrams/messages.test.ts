@@ -21,7 +21,7 @@ const message = (sentAt: number, latencyMs: number, facts: Partial<MessageMark> 
 	...facts
 });
 
-test('time runs down to scale, and long pauses are cut short', () => {
+test('the vertical time axis is to scale, except that long pauses are compressed', () => {
 	const scale = timeScale([1000, 1002, 1003, 2003, 2005], 10);
 	expect(scale.yOf(1002) - scale.yOf(1000)).toBe(20);
 	expect(scale.yOf(2005) - scale.yOf(2003)).toBe(20);
@@ -31,14 +31,14 @@ test('time runs down to scale, and long pauses are cut short', () => {
 	expect(timeScale([], 10).yOf(5)).toBe(0);
 });
 
-test('every pause is followed by a time', () => {
+test('every pause is followed by a time label', () => {
 	const scale = timeScale([0, 10, 5000, 5100, 9000], 3);
 	const ticks = ticksOf(scale);
 	for (const gap of scale.gaps) expect(ticks.some(({ y }) => y === gap.y + gap.height)).toBe(true);
 	expect(ticks.map(({ t }) => Math.round(t))).toContain(5000);
 });
 
-test('the bar for the zoom stands for a round time and always fits', () => {
+test('the scale bar shows a round duration and fits at every zoom level', () => {
 	for (const zoom of ZOOMS) {
 		const { ms, height } = scaleBar(zoom);
 		expect(String(ms)).toMatch(/^[125]0*$/);
@@ -67,7 +67,7 @@ test('the longer a message takes, the more its arrow slants; a lost one ends on 
 	expect(back!.to.x).toBeLessThan(back!.from.x);
 });
 
-test('from afar, messages that would lie on top of one another are one arrow, and letters leave each other room', () => {
+test("when zoomed out, overlapping messages merge into one arrow, and labels don't collide", () => {
 	const messages = Array.from({ length: 900 }, (_, i) => message(i * 200, 1, { kind: 'H' }));
 	const times = messages.flatMap(({ sentAt, endsAt }) => [sentAt, endsAt]);
 	const far = arrowsOf(messages, timeScale(times, ZOOMS[0]!), xOf);

@@ -8,7 +8,7 @@ import { textsIn } from '../../../../src/languages/all.ts';
 import { Story } from '../../../core/view/story.ts';
 import { ask } from '../../../lessons/terminal.ts';
 
-/** Picture and text are made from one object; here the two are compared, mark by mark. */
+/** The drawing and its text alternative share a view model. These tests compare them element by element. */
 const shop = Story.swarm(1, 2)
 	.do('docker network create -d overlay --attachable shop', 5)
 	.do('docker service create -d --name api --network shop --replicas 4 nginx:alpine')
@@ -91,7 +91,7 @@ it("shows containers on each machine's bridge, and on docker_gwbridge once they 
 });
 
 describe('the table of diagrams', () => {
-	it.each([undefined, { classic: {} }])('gives each diagram of a world a key of its own', (cluster) => {
+	it.each([undefined, { classic: {} }])("gives each of a world's diagrams a unique key", (cluster) => {
 		const keys = Array.from({ length: 9 }, (_, i) => diagramOfKey(cluster, String(i + 1)));
 		expect(keys.filter((name) => name !== undefined)).toEqual(diagramsOf(cluster));
 		expect(keys[3]).toBe(cluster ? undefined : 'messages');

@@ -43,7 +43,7 @@ const overlap = (a: Box, b: Box): boolean =>
 	a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 describe('the grid', () => {
-	it('is chosen by the number of nodes, and by the tasks there should be rather than those there are', () => {
+	it('is chosen by the number of nodes and of desired tasks, not of existing tasks', () => {
 		const chosen = (managers: number, workers: number, replicas: number, existing?: number): boolean =>
 			needsGrid(viewFrom(spread(managers, workers, replicas, existing)));
 		expect(chosen(5, 7, 12)).toBe(false);
@@ -73,7 +73,7 @@ describe('the grid', () => {
 					boxes.slice(1).forEach((box, n) => expect(overlap(boxes[n]!, box), where).toBe(false));
 					tasks += own.length;
 				});
-				// A pointer has to hit a cell, and a finger needs a larger one.
+				// Cells must be large enough to click, and larger on touch screens.
 				if (size !== 'peek') expect(grid.task.height, where).toBeGreaterThanOrEqual(size === 'phone' ? 14 : 10);
 			}
 		}
@@ -119,8 +119,8 @@ describe('the legend', () => {
 	});
 });
 
-describe('a new view', () => {
-	it('has new tasks after those that were there, so that these stay in their places', () => {
+describe('a rebuilt view model', () => {
+	it('appends new tasks, so that existing ones keep their positions', () => {
 		const story = spread(3, 22, 100);
 		const before = oldestFirst(viewFrom(story)).columns[0]!.tasks.map(({ id }) => id);
 		story.at(70_000).service('web', { replicas: 101 }, ['mgr1']);
@@ -130,7 +130,7 @@ describe('a new view', () => {
 		expect(after).toHaveLength(before.length + 1);
 	});
 
-	it('keeps the objects of all tasks and nodes that have not changed', () => {
+	it('reuses the objects of unchanged tasks and nodes', () => {
 		const story = spread(3, 22, 1000);
 		const before = viewFrom(story);
 		story.at(70_000).task('web', 500, story.machines[0]!, 'failed', { desired: 'shutdown' }, ['mgr1']);
@@ -142,7 +142,7 @@ describe('a new view', () => {
 		expect(changed.map(({ name, state }) => `${name} ${state}`)).toEqual(['web.500 failed']);
 	});
 
-	it('is not changed by keeping objects', () => {
+	it('has the same content after objects have been reused', () => {
 		const story = spread(3, 22, 200);
 		const before = viewFrom(story);
 		story.at(70_000).setNode('wrk3', { availability: 'drain' }, ['mgr1']);

@@ -20,7 +20,7 @@ const PANES = [
 ] as const;
 const texts = CLUSTER_TEXTS.en;
 
-/** @param first so many managers are on one side of a cut; 0: the network is whole */
+/** @param first the number of managers on one side of a partition, or 0 for no partition */
 function swarm(managers: number, workers: number, first = 0): RaftViewModel {
 	const { events } = new Story(managers, workers).at(1000).form('mgr1');
 	const view = raftView(viewOf({ events, now: 2000 }), () => 'worker');
@@ -36,7 +36,7 @@ function swarm(managers: number, workers: number, first = 0): RaftViewModel {
 	return { ...view, partition: { at: 1, sides, seq: undefined } };
 }
 
-/** The machines and all words around them. */
+/** Returns the bounding boxes of the machines and their labels. */
 function boxesOf({ managers, workers, sides, radius, log }: RaftLayout): Box[] {
 	return [
 		...[...managers.values()].flatMap((place) => [
@@ -85,7 +85,7 @@ it('nothing overlaps or sticks out, from one manager to the largest sandbox, how
 	expect(faults).toEqual([]);
 });
 
-it("the lessons' swarms fit into the height of their place, and don't take more than they need", () => {
+it("the lessons' swarms fit the panel's height, and take no more than they need", () => {
 	const places = [
 		{ width: 1047, height: 376, hasLog: true },
 		{ width: 973, height: 316, hasLog: true },
@@ -107,7 +107,7 @@ it("the lessons' swarms fit into the height of their place, and don't take more 
 	expect(heightOf(swarm(3, 3))).toBeLessThan(260);
 });
 
-it("messages don't come to rest on a name, on the delay of a link, or on each other", () => {
+it("messages don't stop on top of a name, a link's delay label or each other", () => {
 	const view = swarm(4, 0);
 	const slow = { delayMs: 200, loss: 0, isCut: false };
 	view.troubles = [

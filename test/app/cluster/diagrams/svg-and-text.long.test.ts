@@ -12,7 +12,7 @@ import { raftText, replicasText } from '../../../../src/languages/narration/text
 import { CASES, viewOf } from '../../../cases/cases.ts';
 import { LARGE_CASES } from '../../../cases/large.ts';
 
-/** Picture and text are made from one object; here the two are compared, mark by mark. */
+/** The drawing and its text alternative share a view model. These tests compare them element by element. */
 
 const LANGUAGES = ['en', 'zh-CN'] as const;
 const SIZES = ['focus', 'phone', 'peek'] as const;
@@ -97,7 +97,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 		expect(marks).toBeGreaterThan(6000);
 	});
 
-	it('ingress: a tab on every node whose port the text alternative calls open, and the hops of the request', () => {
+	it("ingress: draws a tab on every node whose port is open in the text alternative, and the request's hops", () => {
 		let tabs = 0;
 		for (const one of cases('ingress')) {
 			const cluster = viewOf(one.build());
@@ -140,7 +140,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 	});
 });
 
-it('of hundreds of appends at once, the newest travel, and so do all votes and lost messages', () => {
+it('with hundreds of appends in flight, animates the newest ones, plus all votes and lost messages', () => {
 	const cluster = cases('raft')
 		.map((one) => viewOf(one.build()))
 		.find(({ rafts }) => rafts.size > 1)!;

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { firstThatFits, textWidth, wrap, wrapName } from '../../../../src/app/cluster/diagrams/layout/text.ts';
 
-/** At 10 px, a letter of the typewriter face is 6 px wide. */
+/** At 10 px, a character of the monospace font is 6 px wide. */
 const letters = (count: number): number => count * 6 + 1;
 
-it('a label is the first wording that fits, or absent', () => {
+it('a label uses the first wording that fits, and is omitted if none does', () => {
 	const label = (width: number): string => firstThatFits(['shop_web.1', 'web.1'], letters(width), 10, 'mono');
 	expect([10, 9, 4].map(label)).toEqual(['shop_web.1', 'web.1', '']);
 });
 
-it('a name breaks after its punctuation, else anywhere, and loses nothing', () => {
+it('a name wraps after punctuation if possible, otherwise anywhere, and loses no characters', () => {
 	expect(wrapName('shop_web-server.12', letters(9), 10)).toEqual(['shop_web-', 'server.12']);
 	expect(wrapName('wordpress', letters(5), 10)).toEqual(['wordp', 'ress']);
 });

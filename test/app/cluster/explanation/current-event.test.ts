@@ -18,7 +18,7 @@ function withWeb() {
 	return { world: story.world, after };
 }
 
-test('a request stays while you look around, and goes when you do something else', () => {
+test('a request stays in the explanation line during read-only commands, until the learner does something else', () => {
 	const { after } = withWeb();
 	const line = after('curl mgr1/nope');
 	expect(line).toMatch(/^web\.\d on \w+ answered your request to mgr1 with status 404$/);
@@ -38,14 +38,14 @@ test('names the firewall that stops a plain connection', () => {
 });
 
 test.each(['echo a > b; CMD', 'docker node ls && CMD && docker service ls', 'CMD; sleep 1; docker ps', 'false || CMD'])(
-	'names the command that mattered in: %s',
+	'names the relevant command in: %s',
 	(line) => {
 		const command = 'docker service scale -d web=3';
 		expect(withWeb().after(line.replace('CMD', command), 15)).toContain(`because you ran ${command} on mgr1`);
 	}
 );
 
-test("a health check's request isn't the learner's", () => {
+test("a health check's request isn't attributed to the learner", () => {
 	const { after } = withWeb();
 	expect(after('docker run -d --name own --health-cmd "curl localhost" --health-interval 1s nginx', 9)).toMatch(
 		/^Container own started/
@@ -75,7 +75,7 @@ test('the browser suggests the visited port first, and no database', () => {
 	expect(suggestedAddresses(world.view)).toEqual(['mgr1:90', 'mgr1', 'wrk1:90', 'wrk1']);
 });
 
-test('a service without tasks is the reason, for you and for visitors', () => {
+test("a service without tasks is given as the reason, both for the learner's requests and for visitors", () => {
 	const { after } = withWeb();
 	after('docker service scale -d web=0', 20);
 	expect(after('curl mgr1')).toBe('Your request to mgr1 failed because web had no running task');
@@ -96,14 +96,14 @@ test("a wrong page isn't blamed on the service that used to have the port", () =
 	expect(after('docker service create -d --name other -p 80:80 traefik/whoami', 40)).toMatch(/page from other\.1/);
 });
 
-test("a repaired task isn't running because of the command with the typo", () => {
+test("a repaired task's start isn't attributed to the command with the typo", () => {
 	const story = Story.swarm(3, 2).do('docker service create -d --name agent --mode global reddis', 3);
 	const { line } = watchScreen(story.do('docker service update -d --image redis agent', 60).world)();
 	expect(line).toMatch(/^agent is running/);
 	expect(line).not.toContain('reddis');
 });
 
-test.each(['', '-d'])("a container doesn't exit because of docker run %s", (flags) => {
+test.each(['', '-d'])("a container's exit isn't attributed to docker run %s", (flags) => {
 	const { after } = withWeb();
 	expect(after(`docker run ${flags} --name lb haproxy`, 30)).toBe('Container lb exited on mgr1 with code 1');
 	expect(after('docker run -d --name own nginx; docker stop own', 30)).toContain('because you ran docker stop own');
@@ -118,7 +118,7 @@ test('only says that visitors have stopped if the learner stopped them', () => {
 	expect(after('ls')).toBe('');
 });
 
-test("a refused certificate is a reason, and asking for a password isn't a failure", () => {
+test("a rejected certificate is given as the reason for a failure, and a password prompt isn't a failure", () => {
 	const { after, world } = withWeb();
 	const labels = [
 		'routers.web.rule=PathPrefix(`/`)',
@@ -143,7 +143,7 @@ test("a refused certificate is a reason, and asking for a password isn't a failu
 	expect(failures()).toEqual([]);
 });
 
-test('an election stays in the line while the nodes report to the new leader', () => {
+test('an election stays in the explanation line while the nodes report to the new leader', () => {
 	const story = Story.swarm(3, 2);
 	const read = watchScreen(story.world);
 	story.do('fault power off mgr1', 0);

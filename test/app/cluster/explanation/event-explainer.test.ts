@@ -12,13 +12,13 @@ test('a command of several lines is quoted whole, as in the history of bash', ()
 	expect(commandText('cat > a <<END\none\nEND')).toBe('cat > a <<END …');
 });
 
-test('a power cut, a lost node and a new leader end what the pointer only rests on', () => {
+test('a power cut, a lost node and a new leader are urgent events', () => {
 	const { world } = Story.swarm(3, 1).do('docker service create -d --name web nginx').do('fault power off mgr1', 60);
 	const urgent = world.sim.trace.retained.filter((event) => event.t > 30_000 && isUrgent(event));
 	expect(urgent.map(({ type }) => type)).toEqual(['fault', 'machine', 'raft.role', 'node.state']);
 });
 
-test("a test's request isn't called the learner's", () => {
+test("a goal test's request isn't attributed to the learner", () => {
 	const { world } = Story.swarm(1, 0).do('docker run -d -p 80:80 nginx', 30).do('curl mgr1').do('curl mgr1:81');
 	const own = [...world.sim.trace.retained];
 	const tested = own.map((event) => (event.type === 'command' ? { ...event, isHistory: true as const } : event));

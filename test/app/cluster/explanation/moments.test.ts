@@ -90,7 +90,7 @@ it("keeps a task's failure as the headline, and ends its moments with it", () =>
 	expect(sentences().at(-1)).toBe(headline());
 });
 
-it('tells how a lost node is noticed, and its task replaced', () => {
+it('explains how a lost node is detected and its task is replaced', () => {
 	const { story, headline, sentences } = swarm();
 	story.do('docker service scale -d web=5').do('fault power off wrk1', 40);
 	expect(headline()).toBe('wrk1 is Down, and its task has been replaced on another node');
@@ -109,7 +109,7 @@ it('tells how a lost node is noticed, and its task replaced', () => {
 });
 
 describe('an update', () => {
-	it('only says that it has finished once it has', () => {
+	it("isn't reported as finished until it has finished", () => {
 		const { story, headline, sentences } = swarm();
 		story.do('docker service update -d --image nginx:1.27 web', 15);
 		expect(headline()).not.toContain('has replaced');
@@ -126,7 +126,7 @@ describe('an update', () => {
 		);
 	});
 
-	it('that starts first and fails ends with its rollback', () => {
+	it('with start-first order that fails ends with its rollback', () => {
 		const { story, sentences } = swarm();
 		story.do(
 			'docker service update -d --image nginx:nope --update-order start-first --update-failure-action rollback web'

@@ -25,7 +25,7 @@ function cluster(facts: { power?: 'on' | 'off'; paused?: boolean; daemon?: 'up' 
 	return view;
 }
 
-it('offers what can befall a machine, and the cure where it has befallen', () => {
+it("offers a machine's possible faults, and a repair for each active one", () => {
 	const words = (view: ClusterView) => machineActions(view, 'mgr1').map(({ key, textKey: word }) => `${key} ${word}`);
 	expect(words(cluster({}))).toEqual(['S stop', 'P powerOff', 'Z pause', 'C partition', 'I offline']);
 	expect(words(cluster({ daemon: 'down' }))).toEqual(['S start', 'P powerOff', 'Z pause', 'C partition', 'I offline']);
@@ -41,7 +41,7 @@ it('offers to repair a network that has a blocked port', () => {
 	expect(machineActions(view, 'mgr1').map(({ textKey: word }) => word)).not.toContain('heal');
 });
 
-it('every row is a fault that the fault command takes', () => {
+it('the fault command accepts the fault of every menu row', () => {
 	let counted = 0;
 	for (const daemon of ['up', 'down'] as const) {
 		for (const power of ['on', 'off'] as const) {

@@ -10,7 +10,7 @@ import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cl
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
-/** The commands in the menus of tasks and volumes are run, on the machine that the menu chooses. */
+/** Runs the commands from the task and volume menus, each on the machine that the menu chooses. */
 
 class Swarm {
 	readonly world: World;
@@ -24,7 +24,7 @@ class Swarm {
 		this.world.sim.runUntil(this.world.sim.now + seconds * 1000);
 	}
 
-	/** @returns what it printed, if it has succeeded in that time */
+	/** @returns the command's output, if it succeeds within `seconds` */
 	run(machine: string, command: string, seconds = 3): string {
 		let printed = `${command} hasn't ended`;
 		this.world.run(machine, command, ({ code, stdout, stderr }) => {
@@ -46,7 +46,7 @@ class Swarm {
 		return taskInspections(this.world.view, task, [preferred]);
 	}
 
-	/** What each of them prints, or why it can't be run. */
+	/** Returns each inspection's output, or the reason why it can't be run. */
 	answers(looks: Inspection[]): Record<string, string> {
 		return Object.fromEntries(
 			looks.map((look) => [look.what, 'command' in look ? this.run(look.machine, look.command) : look.obstacle.why])
@@ -83,7 +83,7 @@ it('a task without a node shows why it waits, and has no logs', () => {
 	});
 });
 
-it('commands go to a manager that can answer and is free, or else to the node', () => {
+it("commands run on a responsive, idle manager, or else on the task's node", () => {
 	const swarm = new Swarm('29', 3);
 	const { world } = swarm;
 	swarm.create(WEB);
@@ -97,7 +97,7 @@ it('commands go to a manager that can answer and is free, or else to the node', 
 	world.terminal('mgr2').input('sleep 1000\r');
 	swarm.wait(1);
 	expect(placesOf(swarm.looks(isWeb))).toEqual(['busy', 'busy', 'busy']);
-	// At once: the leader hasn't even noticed that it has lost its majority.
+	// Check immediately, before the leader has noticed that it has lost its majority.
 	world.fault('power off mgr3');
 	swarm.wait(0.1);
 	expect(swarm.answers(swarm.looks(isWeb))).toEqual({

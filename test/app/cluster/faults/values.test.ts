@@ -1,4 +1,4 @@
-// The page takes the values that the fault command takes, and no others.
+// The page must accept exactly the values that the fault command accepts.
 import { expect, it } from 'vitest';
 import { DEFAULT_VALUES, RANGES, faultArguments, type ValueFault } from '../../../../src/app/cluster/faults/values.ts';
 import { parseFault } from '../../../../src/core/world/fault.ts';

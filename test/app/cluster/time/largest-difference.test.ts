@@ -5,7 +5,7 @@ import { factsOf } from '../../../../src/core/view/compare.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 import { Story } from '../../../core/view/story.ts';
 
-/** A swarm with four managers in which each fault is followed by so many seconds. */
+/** Builds a branch of a swarm with four managers. Each fault comes with the seconds to wait after it. */
 function branch(...faults: (readonly [string, number])[]): Branch {
 	const story = Story.swarm(4, 0).do('true', 10);
 	const moments = faults.map(([text, seconds], seq) => {
@@ -22,14 +22,14 @@ function factsAt({ recording }: Branch, t: number) {
 	return Promise.resolve(factsOf(world.view, () => 'manager'));
 }
 
-it('compares two splits while they last, although both have been repaired', async () => {
+it('compares two branches during their partitions, even if both were repaired later', async () => {
 	const even = branch(['partition mgr1 mgr2 | mgr3 mgr4', 60], ['heal', 150]);
 	const uneven = branch(['partition mgr4 | mgr1 mgr2 mgr3', 50], ['heal', 150]);
 	const t = await timeOfLargestDifference([even, uneven], 10_000, factsAt);
 	expect([(await factsAt(even, t)).canChange, (await factsAt(uneven, t)).canChange]).toEqual([false, true]);
 });
 
-it('compares the ends if one branch was left before anything differed', async () => {
+it('compares the final states if one branch was abandoned before anything differed', async () => {
 	const pair = [branch(['power off mgr4', 30]), branch()] as const;
 	expect(await timeOfLargestDifference(pair, 9000, (one, t) => factsAt(one, t === Infinity ? t : t - 1))).toBe(
 		Infinity

@@ -22,7 +22,7 @@ describe('the timeline as text', () => {
 			expect(text).toMatch(/[\u4e00-\u9fff]/);
 	});
 
-	it('shows the newest and says that there are earlier ones; what is added later comes on top', () => {
+	it('shows the newest rows, reports that earlier ones exist, and adds later events at the top', () => {
 		const story = told('leader-replaced');
 		const rows = new TimelineRows(story, 'en');
 		const { rows: three, more } = rows.newest(3);

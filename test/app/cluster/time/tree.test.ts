@@ -14,7 +14,7 @@ const branch = (id: number, from: Branch['from'], ...moments: TimelineEntry[]): 
 	clicks: {}
 });
 
-it('names branches that part within a millisecond after what only they have, and leaves out `undo`', () => {
+it('names branches that fork within one millisecond after their distinct actions, ignoring `undo`', () => {
 	const lines = treeOf([
 		branch(
 			1,

@@ -13,7 +13,7 @@ it('always has room for the diagram, and changes rarely while it grows', () => {
 	expect(heights.size).toBeLessThanOrEqual(10);
 });
 
-it('only shrinks when it may, and when the terminal gains several rows', () => {
+it('only shrinks when shrinking is allowed and the terminal gains several rows', () => {
 	expect(panelHeight(360, 100, false)).toBe(360);
 	expect(panelHeight(360, 320, true)).toBe(360);
 	expect(panelHeight(360, 100, true)).toBeLessThan(140);

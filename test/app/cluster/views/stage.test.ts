@@ -23,7 +23,7 @@ function subject({ world }: Story, events: readonly SeenEvent[], main: DiagramNa
 	return subjectOf(events, { main, managers: world.view.managers().length, leaderTerms });
 }
 
-describe('the diagram that an event brings', () => {
+describe('the diagram that an event selects', () => {
 	it('is Ingress for a request through the mesh, and for no other', () => {
 		const story = Story.swarm(1, 2);
 		expect(subject(story, eventsOf(story, PUBLISH), 'ingress')).toBe('back');
@@ -42,7 +42,7 @@ describe('the diagram that an event brings', () => {
 		}
 	});
 
-	it("is Raft for an election, but not for a swarm's first leader or for campaigns without end", () => {
+	it("is Raft for an election, but not for a swarm's first leader or for endless failed elections", () => {
 		const fresh = Story.swarm(1, 1, false);
 		expect(subject(fresh, eventsOf(fresh, 'docker swarm init'))).toBeUndefined();
 		const story = Story.swarm(3, 0);
@@ -64,7 +64,7 @@ describe('the small diagrams', () => {
 		isIncident: false
 	};
 
-	it('come as soon as they have something to show, and stay away where they would be in the way', () => {
+	it('appear as soon as they have content, and are hidden where they would be in the way', () => {
 		const story = Story.swarm(1, 0, false);
 		const peeks = (changes: Partial<PeekSituation> = {}): string =>
 			peeksFor(story.world.view, { ...usual, ...changes }).join();

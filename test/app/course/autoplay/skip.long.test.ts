@@ -12,8 +12,8 @@ import { guidedLessons } from '../../../lessons/guided.ts';
 import { courseLesson } from '../../../lessons/course.ts';
 
 /**
- * A learner skips a step, and the next one works with the commands that it shows. Every second step is skipped in one life of a
- * lesson, and the others in the next. They're left untouched, or in the middle of their commands.
+ * After a learner skips a step, the next step's commands must still work. One run of a lesson skips every second step, and
+ * another run skips the rest. Steps are skipped either untouched or halfway through their commands.
  */
 const { files } = guidedLessons();
 const withFiles = findLessons(['test/testdata/lessons/with-files']);
@@ -73,11 +73,11 @@ class Learner {
 
 	isDone(index: number): boolean {
 		const state = this.play.runner.state.steps[index]!;
-		// The page runs a step's tests by itself.
+		// The page runs a step's tests automatically, so run them here too.
 		return state.testRound === undefined ? state.done : this.play.untilDone();
 	}
 
-	/** Does what the step shows, in the terminals. */
+	/** Types the step's solution into the terminals. `share` is the fraction of it to play. */
 	async follow(index: number, share = 1): Promise<void> {
 		const actions = solutionOf(this.lesson.steps[index]!);
 		await typeActions(this.session, actions.slice(0, Math.ceil(actions.length * share)));
@@ -89,7 +89,7 @@ class Learner {
 		);
 	}
 
-	/** Starts again, as the page does where a step can't be finished any more. */
+	/** Restarts at a step, as the page does when a step can no longer be finished. */
 	async restarted(index: number): Promise<Learner> {
 		const other = new Learner(this.lesson);
 		for (let i = 0; i < index; i++) {
@@ -130,6 +130,6 @@ it.each(lessons)('$id: the step after a skipped one works', async (lesson) => {
 		}
 	}
 	console.log(`${skipped} steps of ${lesson.id} skipped; machines restarted for: ${restarts.join('; ') || 'none'}`);
-	// Who has done nothing in a step keeps the machines.
+	// Skipping an untouched step must never require a restart.
 	expect(restarts.filter((where) => where.endsWith('untouched'))).toEqual([]);
 });

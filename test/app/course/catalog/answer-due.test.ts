@@ -5,7 +5,7 @@ import { checksOf, predictionsOf } from '../../../../src/core/lesson/lesson-type
 import { guidedLessons } from '../../../lessons/guided.ts';
 import { courseLesson } from '../../../lessons/course.ts';
 
-test('a step is over once it has said how its questions turned out', () => {
+test('a step is over once the results of its predictions have been shown', () => {
 	const { files } = guidedLessons();
 	const steps = files.flatMap((file) => courseLesson(file).steps);
 	let late = 0;
@@ -24,7 +24,7 @@ test('a step is over once it has said how its questions turned out', () => {
 	expect(late).toBeGreaterThan(0);
 });
 
-test('a step is not over while a command runs whose end tells the answer, unless it takes too long', () => {
+test("a step isn't over while the command that reveals the answer is running, unless it takes too long", () => {
 	const { files } = guidedLessons();
 	const step = courseLesson(files.find(({ id, language }) => id === 'deep-dive-managers' && language === 'en')!)
 		.steps[0]!;

@@ -34,7 +34,7 @@ describe('the contents', () => {
 		expect(chapters[0]!.rows[0]!.cells.map(({ state }) => state)).toEqual(['todo', 'todo', 'challenge']);
 	});
 
-	it('show what was reached, with help or without, and where one left', () => {
+	it('show which steps were completed, with or without help, and where the learner stopped', () => {
 		const kept: Record<string, Progress> = {
 			quorum: progress('c', ['a', 'b'], ['b']),
 			lock: progress('a', ['a', 'b', 'c'])
@@ -51,8 +51,8 @@ describe('the contents', () => {
 	});
 });
 
-describe('a file of progress', () => {
-	it('is read as it was written, and other files are not taken for one', () => {
+describe('a progress file', () => {
+	it('survives a round trip, and other files are rejected', () => {
 		const lessons = { quorum: progress('b', ['a']) };
 		expect(readProgressFile(writeProgressFile(lessons))).toEqual(lessons);
 		for (const text of [
@@ -67,13 +67,13 @@ describe('a file of progress', () => {
 		}
 	});
 
-	it('leaves out what is no progress', () => {
+	it('ignores invalid progress entries', () => {
 		const text =
 			'{"swarmlab":"progress","version":1,"lessons":{"quorum":{"step":3},"lock":{"step":"a","done":[],"assisted":[],"answers":{}}}}';
 		expect(Object.keys(readProgressFile(text)!)).toEqual(['lock']);
 	});
 
-	it('adds to what was reached here', () => {
+	it("is merged with this browser's progress", () => {
 		expect(mergeProgress(progress('a', ['a'], ['a']), progress('c', ['b']))).toEqual(progress('c', ['a', 'b'], ['a']));
 		expect(mergeProgress(undefined, progress('c', ['b']))).toEqual(progress('c', ['b']));
 	});

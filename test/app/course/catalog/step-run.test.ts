@@ -19,13 +19,13 @@ const ran = (machine: string, line: string, at: number): CommandView => ({
 	endedAt: at + 10
 });
 
-it('a command that stands twice in a step is done when it has run twice', () => {
+it('a command that appears twice in a step is done when it has run twice', () => {
 	const twice = step(['a', 'docker ps'], ['b', 'docker ps'], ['a', 'docker ps']);
 	expect([...runsOf(twice, [ran('a', 'docker ps', 5)], 0).keys()]).toEqual([0]);
 	expect([...runsOf(twice, [ran('a', 'docker ps', 5), ran('a', 'docker ps', 9)], 0).keys()]).toEqual([0, 2]);
 });
 
-it('a result belongs to the command that was clicked, also when the same one stands before it', () => {
+it('a result belongs to the clicked command, even if an identical command precedes it', () => {
 	const twice = { ...step(['a', 'docker ps'], ['b', 'docker ps'], ['a', 'docker ps']), id: 'two' };
 	const runs = [ran('a', 'ls', 1), ran('b', 'ls', 2), ran('a', 'docker ps', 5), ran('a', 'docker ps', 9)];
 	// Clicked after the first command, while another machine was busy.
@@ -35,16 +35,16 @@ it('a result belongs to the command that was clicked, also when the same one sta
 		[2, 5],
 		[0, 9]
 	]);
-	// What was typed gave way to another command.
+	// The learner clicked a command, but then ran a different one instead.
 	expect([...runsOf(twice, runs, 0, { [clickKey('a', 0)]: 'two/2' }).keys()]).toEqual([0, 2]);
 });
 
-it('what ran before the step was entered, or on another machine, does not count', () => {
+it("commands that ran before the step began, or on another machine, don't count", () => {
 	const one = step(['a', 'docker ps']);
 	expect(runsOf(one, [ran('a', 'docker ps', 5), ran('b', 'docker ps', 20)], 10).size).toBe(0);
 });
 
-it('a command is the same however it is broken into lines', () => {
+it('commands match regardless of their line breaks', () => {
 	expect(isSameCommand('docker service create \\\n  --name web nginx', 'docker service create --name web nginx')).toBe(
 		true
 	);

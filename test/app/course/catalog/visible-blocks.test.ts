@@ -12,7 +12,7 @@ const steps: Step[] = files.flatMap((file) => courseLesson(file).steps);
 const happened = (): boolean => true;
 const isRepair = (block: Block): boolean => block.type === 'fault' && /^(heal|power on)/.test(block.text);
 
-it('what follows a prediction is shown once every prediction before it was answered or skipped', () => {
+it('blocks after a prediction appear once all earlier predictions have been answered or skipped', () => {
 	let held = 0;
 	for (const step of steps) {
 		const answers: Record<string, unknown> = {};
@@ -42,7 +42,7 @@ it('a step that is done shows everything, but one without goals is never done', 
 	}
 });
 
-it('a repair never waits for an answer: what is broken when the question comes up can be mended at once', () => {
+it('a repair is never hidden behind an unanswered prediction', () => {
 	const waiting = steps.flatMap((step) =>
 		step.blocks.flatMap((block, i) => {
 			if (block.type !== 'predict') return [];

@@ -67,7 +67,7 @@ test('after a round, the offer moves on to another lesson, and later to an incid
 	expect(offer(day(3), practised, work(INCIDENT, { reached: { incident: day(3) } }))).toBeUndefined();
 });
 
-test("nothing is offered that the learner hasn't learned, and no project", () => {
+test("never offers a project, or material that the learner hasn't covered", () => {
 	const { entry, ...rest } = work('ship-stack');
 	expect(offer(day(9), work('classic-swarm'), work('first-swarm', { done: ['init'] }))).toBeUndefined();
 	expect(offer(day(9), { ...rest, entry: { ...entry, isProject: true } })).toBeUndefined();

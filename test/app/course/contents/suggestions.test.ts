@@ -49,7 +49,7 @@ test('a newcomer begins with the first lesson', () => {
 	expect(next?.id).toBe('first');
 });
 
-test('in a course without stages, each chapter is one', () => {
+test('in a course without stages, each chapter is a stage', () => {
 	expect(stages({})).toMatchObject([
 		{ id: 'begin', number: 1 },
 		{ id: 'deep', number: 2, title: 'deep', summary: 'About deep.', done: 0, minutes: 20 },
@@ -75,12 +75,12 @@ test('the route only leads through an optional stage if the learner has gone the
 	expect(choices({ older: done, old: done }, 'old', ROUTE).next?.id).toBe('first');
 });
 
-test('a lesson that was only opened leaves the choice as it is', () => {
+test("merely opening a lesson doesn't change the suggestion", () => {
 	expect(choices({}, 'one').goOn).toBeUndefined();
 	expect(choices({ one: at('a') }, 'one').goOn).toBeUndefined();
 });
 
-test('a returning visitor goes on at the step that was left', () => {
+test('a returning visitor resumes at the step where they stopped', () => {
 	expect(choices({ one: at('b', 'a') }, 'one').goOn).toEqual({
 		lesson: 'one',
 		title: 'Step b',
@@ -91,7 +91,7 @@ test('a returning visitor goes on at the step that was left', () => {
 	});
 });
 
-test("after a complete lesson, the next one that isn't complete follows, and after the last one the first", () => {
+test('after a completed lesson, suggests the next incomplete one, wrapping around at the end', () => {
 	const done = at('b', 'a', 'b');
 	expect(choices({ first: done }, 'first').goOn).toMatchObject({ lesson: 'one', step: 1, resumed: false });
 	expect(choices({ first: done, one: done, two: done }, 'first').goOn).toMatchObject({ lesson: 'old' });

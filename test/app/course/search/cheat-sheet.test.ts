@@ -37,7 +37,7 @@ it('finds no entry if only some words are in its name', () => {
 	expect(found('en', 'leaked token')).toEqual([]);
 });
 
-it('gives each entry an address of its own', () => {
+it('gives each entry a unique URL', () => {
 	const ids = entries.en.map(({ id }) => id);
 	expect(new Set(ids).size).toBe(ids.length);
 	for (const entry of ids.filter(Boolean))

@@ -94,7 +94,7 @@ describe('the search', () => {
 			expect(stepsFor('en', typed).sort()).toEqual(stepsFor('en', 'scale').sort());
 	});
 
-	it('finds words from their first letters', () => {
+	it('finds words by prefix', () => {
 		expect(termsFor('en', 'quo')).toContain('quorum');
 		expect(termsFor('en', 'replic')[0]).toBe('replica');
 		expect(stepsFor('en', 'firew').length).toBeGreaterThan(0);
@@ -115,7 +115,7 @@ describe('the search', () => {
 		expect(termsFor('zh-CN', '副本数')).toContain('replica');
 	});
 
-	it('puts current lessons before history', () => {
+	it('ranks current lessons above historical ones', () => {
 		const history = indexes.en.lessons.map(({ id }) => id).filter((id) => /^(classic|pi|quick-start)-/.test(id));
 		const search = new Search(indexes.en, history);
 		for (const typed of ['firewall', 'install docker', 'docker login', 'registry', 'token', 'constraint']) {
@@ -124,7 +124,7 @@ describe('the search', () => {
 		}
 	});
 
-	it('finds nothing where there is nothing to find', () => {
+	it('returns no results if nothing matches', () => {
 		for (const typed of ['', '  ', '?!', 'xylophone', '钢琴']) {
 			for (const language of LANGUAGES)
 				expect(searches[language].find(typed), typed).toEqual({ terms: [], entries: [], steps: [] });

@@ -63,7 +63,7 @@ it('steps back and forth without repeating an action, and stays where it has ste
 	}
 	expect(seen).toMatchObject({ shown: ['0', '1', '0 again', '0 again', '1 again'], actions: 1, beforeFirst: 1 });
 	expect(seen.isRunning).toBe(false);
-	// A second press hurries the action.
+	// A second press fast-forwards the action.
 	director.step(1);
 	await pass(10);
 	director.step(1);

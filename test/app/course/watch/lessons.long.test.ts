@@ -28,7 +28,7 @@ it.each(files.flatMap((file) => paces.map((pace) => ({ file, id: file.id, pace }
 			stage.holds.length = 0;
 			const cues = planOf(step);
 			const script = scriptOf(step, page, () => Promise.resolve(void (page.notes.measured[step.id] = true)));
-			// The page runs a step's tests by itself.
+			// The page runs a step's tests automatically, so run them here too.
 			const isDone = (): boolean => seemsDone(play.runner.state.steps[index]) && play.untilDone();
 			expect(await playCues(cues, { ...script, isDone }, stage), step.id).toBe(true);
 			page.notes.played[step.id] = true;

@@ -16,7 +16,7 @@ export class WorldStage implements Stage {
 	readonly refused: string[] = [];
 	private readonly machines: TypingMachines;
 
-	/** @param isReading true if time passes during holds and typing. It doesn't for somebody who steps through. */
+	/** @param isReading true if time passes during holds and typing, and false for a viewer who steps through manually */
 	constructor(
 		private readonly world: World,
 		private readonly isReading: boolean

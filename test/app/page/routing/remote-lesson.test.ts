@@ -25,7 +25,7 @@ it('reads the address of a lesson on another site, and a step in it', () => {
 	);
 });
 
-it('takes nothing else for one', () => {
+it("rejects addresses that aren't remote lessons", () => {
 	for (const hash of [
 		'',
 		'#/from/',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseRoute, writeRoute } from '../../../../src/app/page/routing/route.ts';
 
-test('every address leads where it always did, and one without a fragment to the start page', () => {
+test('existing URLs keep their routes, and a URL without a fragment opens the start page', () => {
 	const lesson = (id: string, step = '') => ({ page: 'lesson', lesson: id, step });
 	for (const [hash, route] of [
 		['', { page: 'home' }],

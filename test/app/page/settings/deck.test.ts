@@ -3,7 +3,7 @@ import { deckScale } from '../../../../src/app/page/settings/deck.ts';
 import { numberLinks } from '../../../../src/app/course/lesson/print/print-links.ts';
 import { isProgress } from '../../../../src/classroom/progress/progress.ts';
 
-it('a wall is asked for in the address, and by no other way', () => {
+it('only the `deck` URL parameter turns on the projector scale', () => {
 	expect([deckScale('', 3840), deckScale('?deck', 1440), deckScale('?deck', 2560), deckScale('?deck', 3840)]).toEqual([
 		1, 1.25, 1.5, 1.75
 	]);
@@ -12,7 +12,7 @@ it('a wall is asked for in the address, and by no other way', () => {
 	]);
 });
 
-it('links on paper have numbers, the same target the same number', () => {
+it('printed links are numbered, and links with the same target share a number', () => {
 	const targets: string[] = [];
 	const html = numberLinks(
 		'<a href="https://a" target="_blank">A</a> <a href="https://b">B</a> <a href="https://a">C</a>',
@@ -22,7 +22,7 @@ it('links on paper have numbers, the same target the same number', () => {
 	expect(targets).toEqual(['https://a', 'https://b']);
 });
 
-it('a progress is taken for one only if it is one', () => {
+it('only well-formed progress passes validation', () => {
 	const good = { step: 'join', done: ['init'], assisted: [], answers: { 'five/0': { choice: 2, sure: 'fairly' } } };
 	expect(isProgress(good)).toBe(true);
 	for (const bad of [

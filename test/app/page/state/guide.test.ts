@@ -63,14 +63,14 @@ describe('text that explains a result', () => {
 		expect([textOf(learner), learner.guide.isOver]).toEqual(['B', true]);
 	});
 
-	it('takes the place of a question that the learner has run past', () => {
+	it('replaces a prediction whose command the learner ran without answering', () => {
 		const learner = begin(question, create, fence('after', 'prediction'), 'B', isRunning);
 		learner.type('mgr1', CREATE, 30);
 		const { guide } = learner;
 		expect([guide.question, textOf(learner), guide.isOver]).toEqual([undefined, 'B', true]);
 	});
 
-	it('about a branch is only for those who went back, and nobody has to', () => {
+	it('with `after branch` only appears after branching, which is optional', () => {
 		const learner = begin(create, isRunning, fence('after', 'branch'), 'B');
 		learner.type('mgr1', CREATE);
 		expect([textOf(learner), learner.guide.isOver]).toEqual(['', true]);
@@ -89,12 +89,12 @@ describe('text that explains a result', () => {
 		[[create, fence('after', 'prediction')], /the prediction above it/],
 		[[create, fence('after', 'goals')], /has no `check`/],
 		[[create, fence('after', 'goal 2'), isRunning], /goal 2 .* has 1 goal/]
-	])('is refused if it would wait for ever (%#)', (parts, message) => {
+	])('is rejected if it could never appear (%#)', (parts, message) => {
 		expect(() => lessonOf(parts)).toThrow(message);
 	});
 });
 
-it('a heading says what the step wants to be shown', () => {
+it("a step's heading specifies which views to show", () => {
 	expect(lessonOf([], '{#one show="log diagram"}').steps.map(({ show }) => show)).toEqual([
 		['log', 'diagram'],
 		undefined
@@ -102,8 +102,8 @@ it('a heading says what the step wants to be shown', () => {
 	expect(() => lessonOf([], '{#one show="timline"}')).toThrow('Did you mean `timeline`?');
 });
 
-describe('with the goals reached, Next is open, and the page points out', () => {
-	it('no line that sets up the shell, because Next runs it', () => {
+describe('once the goals are reached, Next is enabled, and the page', () => {
+	it("doesn't point out a line that sets up the shell, because Next runs it", () => {
 		const learner = begin(fence('console', `mgr1$ ${CREATE}`, 'mgr1$ export NAME=web'), isRunning);
 		learner.type('mgr1', CREATE);
 		const left = () => leftOver(learner.play.lesson, 0, presentFacts(learner.session)).actions;
@@ -112,7 +112,7 @@ describe('with the goals reached, Next is open, and the page points out', () => 
 		expect(left()).toEqual([]);
 	});
 
-	it('a change that the step shows, unless the learner has found another way', () => {
+	it('points out an unapplied change, unless the learner has found another way', () => {
 		const parts = [fence('console', `mgr1$ ${CREATE}`, 'mgr1$ docker network create -d overlay back'), isRunning];
 		const [following, other] = [begin(...parts), begin(...parts)];
 		following.type('mgr1', CREATE);
@@ -120,26 +120,29 @@ describe('with the goals reached, Next is open, and the page points out', () => 
 		expect([following.guide.todo?.kind, following.guide.canLeave, other.guide.isOver]).toEqual(['left', true, true]);
 	});
 
-	it.each(['console', 'solution'])('no change in a `%s` that a later one has overtaken', (name) => {
-		const scale = (replicas: number): string => `docker service scale web=${replicas}`;
-		const hasThree = fence('check', 'goal: Three', 'that: services.web.running == 3');
-		const learner = begin(fence(name, ...[CREATE, scale(2), scale(3)].map((line) => `mgr1$ ${line}`)), hasThree);
-		learner.type('mgr1', CREATE);
-		learner.type('mgr1', scale(3));
-		const { lesson, world, runner } = learner.play;
-		const timeline = timelineAt(world.sim.trace.retained, Infinity);
-		expect(learner.guide.isOver).toBe(true);
-		expect(leftOver(lesson, 0, { cluster: world.view, timeline, lessonState: runner.state }).actions).toEqual([]);
-	});
+	it.each(['console', 'solution'])(
+		"doesn't point out a change in a `%s` that a later change has superseded",
+		(name) => {
+			const scale = (replicas: number): string => `docker service scale web=${replicas}`;
+			const hasThree = fence('check', 'goal: Three', 'that: services.web.running == 3');
+			const learner = begin(fence(name, ...[CREATE, scale(2), scale(3)].map((line) => `mgr1$ ${line}`)), hasThree);
+			learner.type('mgr1', CREATE);
+			learner.type('mgr1', scale(3));
+			const { lesson, world, runner } = learner.play;
+			const timeline = timelineAt(world.sim.trace.retained, Infinity);
+			expect(learner.guide.isOver).toBe(true);
+			expect(leftOver(lesson, 0, { cluster: world.view, timeline, lessonState: runner.state }).actions).toEqual([]);
+		}
+	);
 
-	it('a change in a step without goals', () => {
+	it('points out a change in a step without goals', () => {
 		const learner = begin(create);
 		expect([learner.guide.todo?.kind, learner.guide.canLeave]).toEqual(['left', true]);
 		learner.type('mgr1', CREATE);
 		expect(learner.guide.isOver).toBe(true);
 	});
 
-	it('a program in a terminal that the next step needs', () => {
+	it('points out a program that occupies a terminal which the next step needs', () => {
 		const learner = begin(create, isRunning);
 		learner.type('mgr1', CREATE);
 		learner.type('wrk1', 'ping mgr1', 1);
@@ -149,7 +152,7 @@ describe('with the goals reached, Next is open, and the page points out', () => 
 		expect(learner.guide.canLeave).toBe(true);
 	});
 
-	it('the repair of what the learner has broken, but not of what the step has', () => {
+	it("points out the repair for a fault that the learner caused, but not for the step's own faults", () => {
 		const learner = begin(create, fence('fault', 'power off wrk1'), isRunning);
 		learner.type('mgr1', CREATE);
 		learner.fault('power off wrk1', 60);
@@ -160,7 +163,7 @@ describe('with the goals reached, Next is open, and the page points out', () => 
 		expect(learner.guide.isOver).toBe(true);
 	});
 
-	it('nothing to somebody who has done the step before it began', () => {
+	it("points out nothing if the learner did the step's work before it began", () => {
 		const lesson = lessonOf([
 			fence('console', 'mgr1$ docker node ls'),
 			'## Web {#web}',
@@ -195,8 +198,8 @@ it('knows when an earlier step ended, once the cluster has moved on', () => {
 	expect([learner.guide.movedOnAt, learner.guide.canLeave]).toEqual([end, true]);
 });
 
-describe('Next is locked again by', () => {
-	it('a goal that the learner has undone, with its reason', () => {
+describe('the Next button', () => {
+	it('is disabled again, with a reason, if the learner undoes a goal', () => {
 		const learner = begin(create, isRunning);
 		learner.type('mgr1', CREATE);
 		learner.type('mgr1', 'docker service rm web');
@@ -206,7 +209,7 @@ describe('Next is locked again by', () => {
 		expect(learner.guide.isOver).toBe(true);
 	});
 
-	it('no goal that the step itself undoes', () => {
+	it('stays enabled if the step itself undoes a goal', () => {
 		const learner = begin(fence('console', `mgr1$ ${CREATE}`, 'mgr1$ docker service rm web'), isRunning);
 		learner.type('mgr1', CREATE);
 		learner.type('mgr1', 'docker service rm web');
@@ -214,7 +217,7 @@ describe('Next is locked again by', () => {
 	});
 });
 
-it("a goal's count only tells something once it has moved", () => {
+it("a goal's progress count is only marked as moved once it has changed", () => {
 	const learner = begin(
 		create,
 		fence('check', 'goal: Nine', 'that: nodes.size() == 9', 'progress: nodes.size() + services.size() of 9')
@@ -237,7 +240,7 @@ it('asks a learner who looked too early to look again, and only then explains th
 	expect([textOf(learner), learner.guide.isOver]).toEqual(['B', true]);
 });
 
-it('only counts what was run while the condition of a goal was true', () => {
+it("only counts commands that ran while the goal's condition was true", () => {
 	const learner = begin(
 		fence('console', 'mgr1$ docker node ls'),
 		fence('check', 'goal: G', 'while: 4789 in machines.wrk1.blocked', "that: printed('docker node ls', 'wrk1*Ready')")

@@ -10,7 +10,7 @@ import type { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 
 await GUIDANCE.request();
 
-/** A lesson that's played without a page, and what the page would make of it. */
+/** Plays a lesson without a page, and exposes the state that the page would show. */
 export class Guided {
 	readonly notes = new LessonNotes();
 	readonly branches = new Branches();

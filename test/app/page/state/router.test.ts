@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Route } from '../../../../src/app/page/routing/route.ts';
 import { Router } from '../../../../src/app/page/state/router.svelte.ts';
 
-it('the last click wins, also if the place before it takes longer to open', async () => {
+it('the last navigation wins, even if an earlier one takes longer to load', async () => {
 	const loaded = new Map<Route['page'], () => void>();
 	const address = {
 		route: { page: 'home' } as const,

@@ -46,7 +46,7 @@ it.each([
 	expect(warnings.unsaved).toMatchObject({ why: 'full', ...work });
 });
 
-it("says nothing about the page's bookkeeping, or if an old lesson has made room", async () => {
+it("doesn't warn about internal keys, or if evicting an old lesson has freed enough space", async () => {
 	await save('old', 'one');
 	box.room = [...box.texts].flat().join('').length + 5;
 	await save('new', 'two');
@@ -100,7 +100,7 @@ it.each([
 	['(iPad) AppleWebKit/605.1.15 (KHTML, like Gecko) FxiOS/139.0 Mobile/15E148 Safari/605.1.15', 'recording'],
 	['(Macintosh) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/137.0.0.0 Safari/537.36', undefined],
 	['(Macintosh; rv:139.0) Gecko/20100101 Firefox/139.0', undefined]
-])('mentions the seven days only in WebKit, and only until that is dismissed: %s', (userAgent, expiring) => {
+])("only warns about the seven-day storage limit in WebKit, until it's dismissed: %s", (userAgent, expiring) => {
 	vi.stubGlobal('navigator', { userAgent });
 	vi.stubGlobal('window', globalThis);
 	vi.stubGlobal('parent', globalThis);

@@ -30,7 +30,7 @@ function begin(...parts: string[]): Guided {
 const ticksOf = ({ guide }: Guided): boolean[] =>
 	guide.step.blocks.filter(({ turn }) => turn).map((card) => isTurnTaken(card, guide.state));
 
-it("doesn't name the command that it's waiting for, and takes an alias on another manager", () => {
+it("doesn't reveal the expected command, and accepts an alias on another manager", () => {
 	const learner = begin(ask, list, fence('after', 'command'), 'More');
 	const { todo, askedFor } = learner.guide;
 	expect(todoText(todo!, page.goals, askedFor)).toBe(page.goals.todo.turn);
@@ -38,7 +38,7 @@ it("doesn't name the command that it's waiting for, and takes an alias on anothe
 	expect([ticksOf(learner), learner.guide.open.length, learner.guide.isOver]).toEqual([[true], 3, true]);
 });
 
-it('needs the same values, success, and a run for each card', () => {
+it('requires matching values, a successful exit, and one run per card', () => {
 	const learner = begin(ask, fence('console', LABEL, LABEL));
 	for (const slip of ['--label-add zone=b mgr2', '--label-add zone=a mgr1', '--label zone=a mgr2', '--help'])
 		learner.type('mgr1', `docker node update ${slip}`, 1);
@@ -47,7 +47,7 @@ it('needs the same values, success, and a run for each card', () => {
 	expect(ticksOf(learner)).toEqual([true, false]);
 });
 
-it('needs the same machine for what only affects that machine', () => {
+it('requires the same machine for commands that only affect that machine', () => {
 	const learner = begin(ask, fence('console', 'mgr2$ docker volume create data'));
 	learner.type('mgr1', 'docker volume create data', 1);
 	expect(ticksOf(learner)).toEqual([false]);
@@ -55,7 +55,7 @@ it('needs the same machine for what only affects that machine', () => {
 	expect(ticksOf(learner)).toEqual([true]);
 });
 
-it("leaves nothing over when another spelling has failed as it's meant to", () => {
+it('counts another spelling of a command as done if it fails as intended', () => {
 	const learner = begin(ask, fence('console fails', 'mgr1$ docker node rm mgr2'));
 	expect(learner.guide.isOver).toBe(false);
 	learner.type('mgr1', 'docker node remove mgr2', 1);

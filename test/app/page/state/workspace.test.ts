@@ -10,7 +10,7 @@ beforeEach(() => {
 	step = undefined;
 });
 
-it('opens an extra for the step that asks for it, and for no other', () => {
+it('opens an optional view only for the step that requests it', () => {
 	const workspace = open();
 	step = { key: 'one', show: ['log'] };
 	expect([workspace.isOpen('log'), workspace.isOpen('timeline')]).toEqual([true, false]);
@@ -18,7 +18,7 @@ it('opens an extra for the step that asks for it, and for no other', () => {
 	expect(workspace.isOpen('log')).toBe(false);
 });
 
-it('keeps closed what the learner has closed, until another step asks for it', () => {
+it('keeps a view closed after the learner closes it, until another step requests it', () => {
 	const workspace = open();
 	step = { key: 'one', show: ['timeline'] };
 	workspace.setOpen('timeline', false);
@@ -36,7 +36,7 @@ it("remembers the learner's choice, and ignores anything else that's stored", ()
 	expect(open().isOpen('log')).toBe(false);
 });
 
-it('has the small diagrams open until the learner switches them off, and then for a step that asks', () => {
+it('shows the thumbnails until the learner turns them off, and after that only if a step requests them', () => {
 	expect([open().isOpen('peeks'), open().peekDemand]).toEqual([true, 'default']);
 	saveValue('extras', ['peeks']);
 	expect([open().isOpen('peeks'), open().peekDemand]).toEqual([true, 'learner']);
@@ -50,7 +50,7 @@ it('has the small diagrams open until the learner switches them off, and then fo
 	expect(open().isOpen('peeks')).toBe(true);
 });
 
-it('lets events bring a diagram, unless the learner has chosen one in this step', () => {
+it('lets events select a diagram, unless the learner has chosen one in this step', () => {
 	const workspace = open();
 	step = { key: 'one', show: [] };
 	workspace.focus = 'raft';

@@ -18,7 +18,7 @@ import { readRecording, type Input, type Recording } from '../../../../src/core/
 import { World } from '../../../../src/common/eager-world.ts';
 import { page } from '../../../../src/languages/en/page.ts';
 
-/** Edits are inputs like any other. */
+/** File edits are recorded and replayed like all other inputs. */
 const EMPTY: Recording = {
 	version: 1,
 	seed: 3,
@@ -45,7 +45,7 @@ function printed(world: World, command: string): string {
 }
 
 describe('a saved file', () => {
-	it('is the one that commands see, whatever they have done to it in between', () => {
+	it('is what commands read, even if they changed the file between saves', () => {
 		const world = new World(EMPTY);
 		world.writeFile('mgr1', 'site/a.txt', 'one two\n');
 		expect(printed(world, 'sed -i s/one/1/ site/a.txt; cat site/a.txt')).toBe('1 two\n');
@@ -57,7 +57,7 @@ describe('a saved file', () => {
 		expect(again.sim.trace.hash()).toBe(world.sim.trace.hash());
 	});
 
-	it('can be there from the start, and then a change is all that a recording needs', () => {
+	it('can exist from the start, in which case the recording only stores the change', () => {
 		const files = [{ machine: 'mgr1', path: '/srv/hi', text: '#!/bin/sh\necho hi\n', executable: true as const }];
 		const world = new World({ ...EMPTY, cluster: { ...EMPTY.cluster, files } });
 		expect(world.recording().version).toBe(3);
@@ -124,7 +124,7 @@ it("a link keeps its lesson's files, whatever the author has done to them since"
 	expect(replayed(recording).readFile(FILE.machine, FILE.path)).toBe('replicas: 3\n');
 });
 
-describe('version 3', () => {
+describe('recording format 3', () => {
 	const saving: Input = { t: 9000, type: 'file', ...FILE, text: 'a' };
 	const head = { name: '', from: undefined };
 	const other = { ...head, id: 1, moments: [], clicks: {}, same: 0, inputs: [], end: 9000 };
@@ -145,7 +145,7 @@ describe('version 3', () => {
 		}
 	});
 
-	it('is the newest, and damaged edits are refused', () => {
+	it('is the newest format, and corrupt edits are rejected', () => {
 		const why = (changed: object): string => {
 			try {
 				return `opened ${readRecording(JSON.stringify({ ...EMPTY, end: 9000, ...changed })).version}`;
@@ -184,7 +184,7 @@ describe('the worker', () => {
 		return file.kind === 'text' ? file.text : file.kind;
 	};
 
-	it('shows a file as it was, in any order', async () => {
+	it("returns a file's content at past times, requested in any order", async () => {
 		const driver = await started(INPUTS);
 		const texts: string[] = [];
 		for (const at of [12_000, 9999, 11_900, 10_000, undefined]) texts.push(await textAt(driver, at));

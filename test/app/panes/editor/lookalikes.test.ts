@@ -19,7 +19,7 @@ it.each([
 	);
 });
 
-it('leaves alone what is meant: comments, quoted texts, sentences and blocks', () => {
+it('ignores intentional characters in comments, quoted strings, sentences and blocks', () => {
 	const text =
 		'# “注意”：\u00a0\na: "x: “y”\u00a0"\nb: it’s “fine”\nc: 标题：你好\u3000世界\nd: |\n  \tcode\n  “quote”\n';
 	expect(findLookalikes(text, 'yaml')).toEqual([]);
@@ -27,7 +27,7 @@ it('leaves alone what is meant: comments, quoted texts, sentences and blocks', (
 	expect(findLookalikes('A=“x”\n', 'settings')).toHaveLength(2);
 });
 
-it('knows a file by its name, or else by its text', () => {
+it("detects a file's type from its name, or else from its content", () => {
 	const files = [
 		['/a/Dockerfile.dev'],
 		['/a/.env'],

@@ -29,7 +29,7 @@ describe('the text of a file', () => {
 			expect(decodeText(Buffer.from(western, 'latin1'), encodings)).toBe(western);
 	});
 
-	it("isn't made up for pictures", () => {
+	it('is absent for images', () => {
 		expect(() =>
 			decodeText(
 				Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0, 0, 13),
@@ -43,19 +43,19 @@ describe('the command for stack files', () => {
 	const commandFor = (...names: string[]): string | undefined =>
 		stackCommand(names.map((name) => ({ name, text: STACK })));
 
-	it("names the stack after its file, unless that's what everybody's is called", () => {
+	it('names the stack after its file, unless the file has a generic name', () => {
 		expect(commandFor('voting.yml')).toBe('docker stack deploy -c voting.yml voting');
 		for (const name of ['docker-compose.yml', 'compose.yaml', 'stack.yml', 'docker-stack.prod.yml'])
 			expect(commandFor(name), name).toBe(`docker stack deploy -c ${name} app`);
 	});
 
-	it('takes any name for a file', () => {
+	it('accepts any file name', () => {
 		expect(commandFor("it's $HOME.yml")).toBe(`docker stack deploy -c 'it'\\''s $HOME.yml' it-s-HOME`);
 		expect(commandFor('-rf.yml')).toBe('docker stack deploy -c ./-rf.yml rf');
 		expect(commandFor('投票.yml')).toBe("docker stack deploy -c '投票.yml' app");
 	});
 
-	it('uses several files in their order, and leaves out what has no services', () => {
+	it('passes several files in order, and omits files without services', () => {
 		const files = [
 			{ name: 'docker-compose.override.yml', text: STACK },
 			{ name: 'docker-compose.yml', text: `version: "3.8"\n${STACK}` },

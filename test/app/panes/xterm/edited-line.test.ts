@@ -16,7 +16,7 @@ it.each([
 	expect(editedIn(lines)).toEqual({ text, isCommand: true });
 });
 
-it("doesn't take a here-document for a command, nor a search for a line", () => {
+it("doesn't mistake a here-document for a command, or a history search for an input line", () => {
 	expect(editedIn(['> 你好，世界'])).toEqual({ text: '你好，世界', isCommand: false });
 	expect(editedIn(["(reverse-i-search)`no': docker node ls"])).toBeUndefined();
 });

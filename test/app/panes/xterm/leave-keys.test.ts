@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LeaveKeys } from '../../../../src/app/panes/xterm/leave-keys.ts';
 
-/** What the shell gets of a row of keys, and which keys the browser may have. */
+/** Presses the keys, and returns what was sent to the shell and whether the focus left the terminal. */
 function press(...keys: string[]): { sent: string[]; left: boolean } {
 	const leave = new LeaveKeys();
 	const sent: string[] = [];
@@ -16,7 +16,7 @@ function press(...keys: string[]): { sent: string[]; left: boolean } {
 }
 
 describe('keys in a terminal', () => {
-	it('Esc Esc Tab leaves, and the shell hears nothing of it', () => {
+	it('Esc Esc Tab leaves the terminal without sending anything to the shell', () => {
 		expect(press('Escape', 'Escape', 'Tab')).toEqual({ sent: [], left: true });
 		expect(press('Escape', 'Escape', 'Shift', 'Tab').left).toBe(true);
 	});
@@ -31,7 +31,7 @@ describe('keys in a terminal', () => {
 		expect(press('Escape', 'Enter')).toEqual({ sent: ['Enter'], left: false });
 		expect(press('l', 's', 'Escape', 'Escape', 'Enter').sent).toEqual(['l', 's', 'Enter']);
 	});
-	it('after leaving was begun and given up, Tab completes again', () => {
+	it('Tab completes again after an abandoned Esc Esc sequence', () => {
 		expect(press('Escape', 'Escape', 'a', 'Tab')).toEqual({ sent: ['a', 'Tab'], left: false });
 	});
 });

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { LocalEcho } from '../../../../src/app/panes/xterm/local-echo.ts';
 
-/** One row of a terminal, as far as a line editor uses it. */
+/** A fake terminal row, with only the features that a line editor uses. */
 class Row {
 	cols = 40;
 	cells: string[] = [];
@@ -58,7 +58,7 @@ describe('the echo of typed letters', () => {
 		expect(row.text).toBe('$ ls -l');
 	});
 
-	it('gives way to what the shell prints instead', () => {
+	it('is replaced if the shell prints something else', () => {
 		echo.type('l');
 		echo.type('s');
 		prints('l\r(search)');
@@ -68,7 +68,7 @@ describe('the echo of typed letters', () => {
 		expect(row.text).toBe('(search) s');
 	});
 
-	it('waits for the shell until it has printed a letter as it was typed', () => {
+	it('is off until the shell has echoed a character unchanged', () => {
 		echo.type('x');
 		prints('y');
 		expect(row.text).toBe('$ y');
@@ -86,7 +86,7 @@ describe('the echo of typed letters', () => {
 		expect(row.at).toBe(2);
 	});
 
-	it('is left to the shell within a line, for other keys, and for programs that read', () => {
+	it('is off in the middle of a line, for other keys, and while a program is reading input', () => {
 		prints('ab\b');
 		echo.type('x');
 		expect(row.text).toBe('$ ab');

@@ -13,7 +13,7 @@ import { mayNeedRepair } from '../../../../src/app/panes/xterm/pasted-prompt.ts'
 
 const needsRepair = (text: string): boolean => repaired(text) !== text;
 
-/** What is pasted, and what the learner meant; the signs are those of the five articles and of Chinese keyboards. */
+/** Pasted text and its intended form. The characters come from the five articles and from Chinese keyboards. */
 const TRAPS: readonly (readonly [name: string, pasted: string, meant: string])[] = [
 	['curly double quotes', 'echo “tables created”', 'echo "tables created"'],
 	[
@@ -64,7 +64,7 @@ const TRAPS: readonly (readonly [name: string, pasted: string, meant: string])[]
 	['an ellipsis', 'echo a…b', 'echo a...b']
 ];
 
-test.each(TRAPS)('%s is recognised when pasted, and put right', (_name, pasted, meant) => {
+test.each(TRAPS)('%s is recognised when pasted, and corrected', (_name, pasted, meant) => {
 	expect([mayNeedRepair(pasted), needsRepair(pasted)]).toEqual([true, true]);
 	expect(repaired(pasted)).toBe(meant);
 	expect(needsRepair(meant)).toBe(false);
@@ -95,13 +95,13 @@ test('every full-width form of ASCII is recognised', () => {
 	console.log(`${plain.length} full-width forms`);
 });
 
-test('what stands in plain quotes is meant', () => {
+test('text inside plain quotes is left unchanged', () => {
 	expect(needsRepair('echo "你好，世界。" \'（—）\'')).toBe(false);
 	expect(needsRepair('echo "Swarm 很好，真的！"')).toBe(false);
 	expect(needsRepair('echo 你好')).toBe(false);
 });
 
-test('undoes what phones do to quotes and hyphens while one types, and nothing else', () => {
+test("reverts a phone keyboard's smart quotes and dashes while typing, and nothing else", () => {
 	expect(plainQuotes('docker ps —format “{{.Names}}” ‘x’')).toBe(`docker ps --format "{{.Names}}" 'x'`);
 	expect(plainQuotes('echo 你好，世界')).toBe('echo 你好，世界');
 });
@@ -120,7 +120,7 @@ test.each([
 	'systemctl enable --now docker; journalctl -xeu docker --no-pager',
 	'head -20 a; kill -9 1; kill -SIGHUP 2; tail -n5 b',
 	'docker run \\\n  -dit \\\n  --name a alpine'
-])('gives each option its own dashes: %s', (meant) => {
+])('restores the right number of hyphens for each option: %s', (meant) => {
 	for (const dash of '–−') expect(repaired(meant.replace(/(?<=\s)--?/g, dash))).toBe(meant);
 	expect(repaired(meant.replace(/(?<=\s)--?(?=\w)/g, '—'))).toBe(meant);
 	expect(repaired(meant.replaceAll(' --', ' –-'))).toBe(meant);

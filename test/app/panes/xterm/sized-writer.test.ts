@@ -83,7 +83,7 @@ it('commands read the same at any size: while they are typed, and when they are 
 	expect(commands).toBeGreaterThan(0);
 });
 
-it('the end of a long past still says which size it was printed for', () => {
+it('truncated terminal history keeps its last size marker', () => {
 	const history = new History(new ClusterView());
 	const mark = sizeMark({ columns: 42, rows: 20 });
 	history.print('mgr1', 0, sizeMark({ columns: 100, rows: 24 }) + mark);
@@ -93,7 +93,7 @@ it('the end of a long past still says which size it was printed for', () => {
 	expect(text.slice(0, mark.length)).toBe(mark);
 });
 
-it('begins a new line with the prompt after progress that was too long for its row', async () => {
+it('starts the prompt on a new line after a progress line that overflowed its row', async () => {
 	const { terminal, draw } = newScreen({ columns: 30, rows: 3 });
 	const progress = (text: string): string => `\x1b[1A\x1b[2K\r${text}\r\x1b[1B`;
 	await draw('\r\n\r\n' + progress('verify: Waiting 1 seconds to verify that tasks are stable'));
@@ -101,7 +101,7 @@ it('begins a new line with the prompt after progress that was too long for its r
 	expect(linesOf(terminal)).toEqual(['verify: Service web converged', PROMPT.trim()]);
 });
 
-it('has nothing behind the prompt after the terminal has become wider', async () => {
+it('leaves no stray text after the prompt when the terminal gets wider', async () => {
 	for (let length = 31; length < 150; length += 20) {
 		const { terminal, writer, draw } = newScreen({ columns: 30, rows: 3 });
 		await draw(`${'x'.repeat(length)}\r\n`.repeat(4) + PROMPT);

@@ -19,7 +19,7 @@ it('finds the command that Docker 28 prints for other machines', () => {
 	});
 });
 
-it('tells the command for managers from the one for workers', () => {
+it("distinguishes the manager's join command from the worker's", () => {
 	const lines = (role: string) => [
 		`To add a ${role} to this swarm, run the following command:`,
 		'',
@@ -67,7 +67,7 @@ it('offers an unlock key only to a program that asks for it', () => {
 	expect(tokenFor('mgr2', tokens, true)).toMatchObject({ from: 'mgr1' });
 });
 
-it('inserts the whole command at a prompt, and the token alone into a line that was begun', () => {
+it('inserts the whole command at an empty prompt, and only the token into a partly typed line', () => {
 	const found = { token: 'T', text: 'docker swarm join --token T mgr1:2377', isTyped: false };
 	expect(textToInsert(found, 'root@wrk1 $ ')).toBe(found.text);
 	expect(textToInsert(found, 'root@wrk1 $ docker swarm join --token ')).toBe('T');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { TypedLine } from '../../../../src/app/panes/xterm/early/typed-line.ts';
 
-/** What the line shows after some keys, with its cursor as `|`. */
+/** Returns the line's text after the keys, with `|` for the cursor. */
 function after(...keys: string[]): string {
 	const line = new TypedLine();
 	for (const text of keys) line.take({ text });

@@ -3,8 +3,8 @@ import { expect, it, vi } from 'vitest';
 import { linesFrom } from '../../../../src/app/panes/xterm/buffer-lines.ts';
 import { writeInChunks } from '../../../../src/app/panes/xterm/write-in-chunks.ts';
 
-it('a long text comes out the same, wherever its characters and colours are cut', async () => {
-	// Its length is odd, so each place in it is cut at some time.
+it('long output renders the same wherever chunks split its characters and escape sequences', async () => {
+	// The line's length is odd, so a chunk boundary eventually falls on every position in it.
 	const line = '.\x1b[31m🐳\x1b[0m 中文\r\n';
 	expect(line.length % 2).toBe(1);
 	const text = line.repeat(1024);

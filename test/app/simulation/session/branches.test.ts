@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Branches } from '../../../../src/app/simulation/session/branches.svelte.ts';
 import { Story } from '../../../core/view/story.ts';
 
-it('a branch that begins at a pull has a whole event number, as stored branches need', () => {
+it('a branch that begins at an image pull has an integer event number, which stored branches require', () => {
 	const { world } = Story.swarm(1, 0).do('docker pull nginx');
 	const { t, seq } = world.sim.trace.retained.find(({ type }) => type === 'image.transfer')!;
 	const branches = new Branches();

@@ -22,21 +22,21 @@ describe('terminals side by side', () => {
 		expect(show(split(three, ALL))).toBe('mgr2 [wrk1] mgr3');
 	});
 
-	it('begins again at the first machine after the last', () => {
+	it('wraps around to the first machine after the last', () => {
 		expect(show(split({ machines: ['wrk1'], active: 'wrk1' }, ALL))).toBe('wrk1 [mgr1]');
 	});
 
-	it('offers none where every machine is shown', () => {
+	it('offers no machine if all are already shown', () => {
 		expect(nextColumn({ machines: ['pi6', 'pi1'], active: 'pi6' }, ['pi6', 'pi1'])).toBeUndefined();
 	});
 
-	it('shows a machine where it stands, and any other in the place of the active one', () => {
+	it("activates a visible machine's column, and shows any other machine in the active column", () => {
 		const two = split(one, ALL);
 		expect(show(showIn(two, 'mgr2'))).toBe('[mgr2] mgr3');
 		expect(show(showIn(two, 'mgr1'))).toBe('mgr2 [mgr1]');
 	});
 
-	it('gives the left neighbour the keys when the active one is closed, and never closes the last', () => {
+	it('activates the left neighbour when the active column is closed, and never closes the last column', () => {
 		const two = split(one, ALL);
 		expect(show(closeColumn(two, 'mgr3'))).toBe('[mgr2]');
 		expect(show(closeColumn(two, 'mgr2'))).toBe('[mgr3]');

@@ -6,7 +6,7 @@ import type { World } from '../../../../src/core/world/world.ts';
 import { findLessons, readLesson } from '../../../../src/site/find-lessons.ts';
 import { Story } from '../../../core/view/story.ts';
 
-/** What the explanation line says, whether you've watched it all or are looking back. */
+/** Returns the explanation line, which must be the same live and when viewing history. */
 function lineOf({ world }: { world: World }): string {
 	const past = new Told(world.sim.trace.retained);
 	const live = new Headline();
@@ -18,7 +18,7 @@ function lineOf({ world }: { world: World }): string {
 
 const withWeb = (): Story => Story.swarm(1, 2).do('docker service create -d --name web --replicas 3 -p 80:80 nginx');
 
-test('a pause and a rollback stay in the line while tasks come and go, until the learner wants something else', () => {
+test("a paused update and a rollback stay in the explanation line while tasks change, until the learner's next change", () => {
 	const story = withWeb().do('docker service update -d --image nginx:nosuch web', 60);
 	expect(lineOf(story)).toMatch(/^The update of web was paused because \w+ rejected web\.\d/);
 	story.do('docker service rollback -d web', 1).do('docker service ps web', 60);
@@ -34,7 +34,7 @@ test('a failed health check stays with its output, until the check passes', () =
 	expect(lineOf(story.do('docker service update -d --health-cmd true api'))).toMatch(/^api\.1 is running/);
 });
 
-test('a failed --force-new-cluster stays in the line', () => {
+test('a failed --force-new-cluster stays in the explanation line', () => {
 	const story = Story.swarm(1, 0).do('docker swarm init --force-new-cluster --advertise-addr nope', 15);
 	expect(lineOf(story)).toMatch(/--force-new-cluster.* failed on mgr1/);
 });
@@ -43,7 +43,7 @@ test.each([
 	['ship-secrets', 'rotate', /login/],
 	['ship-updates', 'rollback', /rolled back/],
 	['deep-dive-backup', 'force', /^mgr2 is back in the swarm because .*--force-new-cluster/]
-])('%s, %s: the line comes to rest on %s', (id, last, expected) => {
+])('%s, %s: the explanation line settles on %s', (id, last, expected) => {
 	const { files, course } = findLessons([`lessons/${id}`]);
 	const play = new LessonPlay(readLesson(files[0]!, course));
 	const lines: string[] = [];

@@ -23,7 +23,7 @@ function run(machine: string, line: string): string {
 	return result.stdout;
 }
 
-/** Every name that has a mark, in guillemets, with what it stands for after the line. */
+/** Wraps each recognised name in guillemets, and appends the objects that they refer to to the line. */
 function marked(output: string): string {
 	const names = new NameIndex(world.view);
 	return output
@@ -46,7 +46,7 @@ function marked(output: string): string {
 		.join('\n');
 }
 
-it('finds the mark of every ID and name that commands print, old tasks apart from new ones', async () => {
+it('resolves every ID and name that commands print, and distinguishes old tasks from new ones', async () => {
 	run('mgr1', 'docker service create --detach --name web --replicas 3 -p 8080:80 nginx:alpine');
 	world.sim.runUntil(world.sim.now + 20_000);
 	const [container] = run('wrk1', 'docker ps -q').split('\n');
@@ -63,7 +63,7 @@ it('finds the mark of every ID and name that commands print, old tasks apart fro
 	expect(text.match(/«/g)?.length).toBe(24);
 });
 
-it('rings all tasks of a service, one task, or a machine', () => {
+it('highlights all tasks of a service, one task, or a machine', () => {
 	const names = new NameIndex(world.view);
 	const web = highlightsFor([names.find('web')!], world.view);
 	expect([web.machines.size, web.tasks.size]).toEqual([0, 4]);
@@ -72,13 +72,13 @@ it('rings all tasks of a service, one task, or a machine', () => {
 	expect(lastChangeSeq(names.find('web.1')!, world.view)).toBeGreaterThan(0);
 	expect(lastChangeSeq({ kind: 'machine', machine: 'wrk1' }, world.view)).toBeGreaterThan(0);
 	expect(names.find('nothing')).toBeUndefined();
-	// Short words that happen to begin an ID are no IDs.
+	// A short word must not match just because it's a prefix of an ID.
 	const id = [...world.view.bestStore()!.tasks.keys()][0]!;
 	expect(names.find(id.slice(0, 11))).toBeUndefined();
 	expect(names.find(id.slice(0, 12))).toEqual({ kind: 'task', task: id });
 });
 
-it('understands what a hint points at', () => {
+it('resolves the objects that a hint links to', () => {
 	expect(resolveMarkLink('raft/leader', world.view)).toEqual({
 		diagram: 'raft',
 		things: [{ kind: 'machine', machine: 'mgr1' }]

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Playback, type HistoryPlayer } from '../../../../src/app/simulation/session/playback.svelte.ts';
 import type { Call } from '../../../../src/app/simulation/worker/protocol.ts';
 
-/** A live world's playback, and what it asks of the worker from then on. */
+/** Returns the playback of a live world, and a log of its later calls to the worker. */
 function live(past?: HistoryPlayer): { playback: Playback; calls: string[] } {
 	const calls: string[] = [];
 	const call = ((...words: unknown[]) => Promise.resolve(void calls.push(words.join(' ')))) as Call;
@@ -12,7 +12,7 @@ function live(past?: HistoryPlayer): { playback: Playback; calls: string[] } {
 	return { playback, calls };
 }
 
-it('time stands still on other pages, and only goes on again if it did before', () => {
+it('pauses on other pages, and only resumes if it was playing before', () => {
 	const { playback, calls } = live();
 	playback.leave();
 	expect(playback.shouldResume).toBe(true);
@@ -24,7 +24,7 @@ it('time stands still on other pages, and only goes on again if it did before', 
 	expect(calls).not.toContain('play');
 });
 
-it('time goes on in a world that was started over from another page', () => {
+it('plays a world that was restarted from another page', () => {
 	const { playback, calls } = live();
 	playback.leave();
 	expect(playback.begin(true, 1, false).playing).toBe(false);
@@ -33,7 +33,7 @@ it('time goes on in a world that was started over from another page', () => {
 	expect(calls).toEqual(['pause', 'play']);
 });
 
-it('a pause during the start is kept', () => {
+it('stays paused if it was paused during startup', () => {
 	const { playback, calls } = live();
 	playback.begin(true, 1, true);
 	playback.pause();
@@ -43,7 +43,7 @@ it('a pause during the start is kept', () => {
 	expect(playback.isPlaying).toBe(false);
 });
 
-it('after a hurry, time goes as the learner had chosen', async () => {
+it("restores the learner's playback settings after a fast-forward", async () => {
 	const { playback, calls } = live();
 	playback.setSpeed(4);
 	playback.pause();
@@ -55,7 +55,7 @@ it('after a hurry, time goes as the learner had chosen', async () => {
 	expect(calls).toEqual(['setSpeed 100', 'play', 'setSpeed 4', 'pause']);
 });
 
-it('while the past is in view, the buttons play the past', () => {
+it('the playback buttons control the history while the past is displayed', () => {
 	const played: string[] = [];
 	const { playback, calls } = live({
 		isPlaying: false,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-// Otherwise, parts would still be loading when this file ends, and would fail for the next ones.
+// Load all modules eagerly. A lazy import that is still pending when this file ends would fail in later test files.
 import '../../../../src/common/eager-world.ts';
 import { RecordingCopy } from '../../../../src/app/simulation/session/recording-copy.ts';
 import { sandboxRecording } from '../../../../src/app/tools/sandbox/start-shape.ts';
@@ -13,7 +13,7 @@ import { readRecording, type Input, type Recording } from '../../../../src/core/
 const EMPTY = sandboxRecording({ managers: 1, workers: 1, formed: true, era: '28.2', seed: 7 });
 const key = (t: number, data: string): Input => ({ t, type: 'key', machine: 'mgr1', data });
 
-/** A paused simulation and a page that only listens. Frames are never due. */
+/** Sets up a paused simulation and a page that only receives messages. The frame timer never fires. */
 async function listening(recording: Recording) {
 	const page = { copy: new RecordingCopy(recording), posted: [] as FromWorker[] };
 	const driver = new Driver(loadWorldFactory, {
@@ -31,8 +31,8 @@ async function listening(recording: Recording) {
 	return { driver, page };
 }
 
-it('has every kind of input as soon as the simulation has taken it', async () => {
-	// Otherwise, the world stands still at the first page until the browser's code is there.
+it('contains every kind of input as soon as the simulation has accepted it', async () => {
+	// Preload the simulated browser, or the world would block on its first page request.
 	await loadModule(outsideModule);
 	const { driver, page } = await listening({ ...EMPTY, inputs: [key(20_000, 'echo before\r')], end: 21_000 });
 	const acts = [
@@ -50,7 +50,7 @@ it('has every kind of input as soon as the simulation has taken it', async () =>
 	}
 });
 
-it('is told each input once, and before what a terminal prints for it', async () => {
+it('receives each input once, before the terminal output that it causes', async () => {
 	const { driver, page } = await listening(EMPTY);
 	page.posted.length = 0;
 	for (const text of 'ab') driver.receive({ type: 'input', machine: 'mgr1', text });
@@ -62,7 +62,7 @@ it('is told each input once, and before what a terminal prints for it', async ()
 	]);
 });
 
-it('knows how far a replay has got before each input takes effect, and keeps the rest if it stops there', async () => {
+it("tracks a replay's position before each input takes effect, and keeps the remaining inputs if it stops", async () => {
 	const inputs = [key(20_000, 'echo one\r'), key(20_000, 'echo two\r'), key(21_000, 'echo three\r')];
 	const { driver, page } = await listening({ ...EMPTY, inputs, end: 22_000 });
 	const told = page.posted.filter((message) => message.type === 'recorded');
@@ -83,15 +83,15 @@ it('follows a branch from where it begins', async () => {
 	expect(page.copy.confirmed(20_500).inputs).toEqual([key(20_000, 'a'), key(20_500, 'd')]);
 });
 
-it('stores keys that are on their way exactly once', () => {
+it('stores in-flight keystrokes exactly once', () => {
 	const copy = new RecordingCopy(EMPTY);
-	// The simulation has typed this by itself, to get to a later step of a lesson.
+	// Autoplay typed this command, to reach a later step of a lesson.
 	const played = key(10, 'docker swarm init\r');
 	copy.type('mgr1', 'l');
 	copy.type('mgr1', 'l');
 	copy.add(0, [played]);
 	expect(copy.withTyped(30).inputs).toEqual([played, key(30, 'l'), key(30, 'l')]);
-	// The same key arrives in an answer first, and then in the stream.
+	// The same keystroke arrives twice: first in a call's response, then in the stream.
 	copy.update({ ...EMPTY, inputs: [played, key(20, 'l')], end: 20 });
 	copy.add(1, [key(20, 'l')]);
 	expect(copy.withTyped(30).inputs).toEqual([played, key(20, 'l'), key(30, 'l')]);

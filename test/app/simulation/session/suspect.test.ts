@@ -21,12 +21,12 @@ it.each<[string, Input[], string]>([
 	expect(suspect).toMatchObject({ index: inputs.length, t: 2000, text });
 });
 
-it('suspects the first command if the page has heard of none, and nothing without inputs', () => {
+it('suspects the first command if no input was acknowledged, and nothing if there are no inputs', () => {
 	expect(suspectIn(of(...keys(1000, 'a', '\r', 'b', '\r')), 0)?.index).toBe(1);
 	expect(suspectIn(of(), 0)).toBeUndefined();
 });
 
-it('goes on before an input with what came in the same millisecond, and with an empty line', () => {
+it('truncating before an input keeps earlier commands of the same millisecond, and clears the typed line', () => {
 	const recording = recordingBefore(of(...keys(1000, 'echo one\r', 'echo two', '\x1b[D', '\r')), 3);
 	const world = new World(recording);
 	world.sim.runUntil(recording.end);

@@ -23,7 +23,7 @@ function timelineOf(...events: SeenEvent[]): Timeline {
 }
 
 describe('the timeline', () => {
-	it('shows who leads from when to when, and the time in which nobody does', () => {
+	it("shows each leader's term of office, and the gaps without a leader", () => {
 		const timeline = timelineOf(
 			role(100, 'mgr1', 'leader', 2),
 			{
@@ -47,7 +47,7 @@ describe('the timeline', () => {
 		]);
 	});
 
-	it('lets the newer term count while an old leader is cut off', () => {
+	it('prefers the newer term while an old leader is cut off', () => {
 		const timeline = timelineOf(
 			role(100, 'mgr1', 'leader', 2),
 			role(900, 'mgr2', 'leader', 3),
@@ -80,7 +80,7 @@ describe('the timeline', () => {
 		expect(new Set(ticks.map(({ x }) => x)).size).toBe(ticks.length);
 	});
 
-	it('always leaves room ahead of the present, and changes its span seldom', () => {
+	it('always leaves room after the present, and rarely changes its span', () => {
 		const spans = new Set<number>();
 		for (let now = 0; now < 3_600_000; now += 500) {
 			const span = spanOf(now);

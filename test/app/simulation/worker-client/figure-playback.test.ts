@@ -91,7 +91,7 @@ it('gives the same result when a button is pressed early', async () => {
 	expect(watched.seen.ends).toHaveLength(1);
 });
 
-it('goes on without motion, even if the worker has forgotten the world', async () => {
+it('continues with reduced motion, even if the worker has discarded the world', async () => {
 	const watched = watch(true);
 	await expectAsInNode(watched, []);
 	worker = new Figures();
@@ -99,7 +99,7 @@ it('goes on without motion, even if the worker has forgotten the world', async (
 	await expectAsInNode(watched, ['cut']);
 });
 
-it('tells of a failure, and of nothing once it has been closed', async () => {
+it('reports a failure, and reports nothing after it has been closed', async () => {
 	const closed = watch();
 	closed.playback.close();
 	vi.spyOn(worker, 'resume').mockRejectedValue(new Error('broken'));

@@ -22,7 +22,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.useRealTimers());
 
-it('says at once that an input has no answer, and after its patience that the worker hangs', () => {
+it('reports an unanswered input as late, then as stuck, and as a hang after the timeout', () => {
 	dog.handleMessage({ type: 'recorded' });
 	pass(0.5);
 	expect(told).toEqual(['late']);
@@ -32,7 +32,7 @@ it('says at once that an input has no answer, and after its patience that the wo
 	expect(told).toEqual(['late', 'stuck', 'hang']);
 });
 
-it('waits for a replay that only gets from one input to the next', () => {
+it("doesn't report a hang while a slow replay keeps reaching new inputs", () => {
 	for (let i = 0; i < 100; i++) {
 		dog.handleMessage({ type: 'recorded' });
 		pass(HANG_TIMEOUT_S - 1);
@@ -42,7 +42,7 @@ it('waits for a replay that only gets from one input to the next', () => {
 	expect(dog.pulse).toBe('answering');
 });
 
-it('waits longer while a world is being made, but not for ever', () => {
+it('allows a longer, but finite, timeout while a world is being created', () => {
 	dog.handleMessage({ type: 'making' });
 	pass(60);
 	expect(told).not.toContain('hang');

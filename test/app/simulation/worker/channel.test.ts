@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import type { FromWorker } from '../../../../src/app/simulation/worker/protocol.ts';
 import { Receiver, Sender } from '../../../../src/app/simulation/worker/channel.ts';
 
-/** Whichever way is faster or missing, each output arrives once and in order. */
+/** Output travels over two channels. Each piece must arrive once and in order, even if a channel is slow or missing. */
 let end = (): void => {};
 afterEach(() => {
 	end();
@@ -47,7 +47,7 @@ it('never delivers output of a new world before the message that the world has s
 	expect(heard).toEqual(expected);
 });
 
-it('loses nothing while the shortcut is closed at either end', async () => {
+it('loses no output while the direct channel is closed at either end', async () => {
 	const { sender, receiver, heard } = connected();
 	for (const [i, text] of numbers.entries()) {
 		if (i === 5) receiver.setBroadcast(false);

@@ -2,13 +2,13 @@ import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
 import { loadWorldFactory } from '../../../../src/app/simulation/worker/world-factory.ts';
 import type { FromWorker, StartRequest, Status } from '../../../../src/app/simulation/worker/protocol.ts';
 import type { WorldFactory, WorldApi } from '../../../../src/app/simulation/worker/world-api.ts';
-// Otherwise, parts would still be loading when a test file ends, and would fail for the next ones.
+// Load all modules eagerly. A lazy import that is still pending when a test file ends would fail in later files.
 import '../../../../src/common/eager-world.ts';
 
-/** A driver with a real clock that the test moves by hand. */
+/** A driver whose wall clock is advanced manually by the test. */
 export class Desk {
 	now = 0;
-	/** Milliseconds that each look at the clock takes. With 0, no slice ever ends early. */
+	/** The ms by which each read of the clock advances it. With 0, no time slice ever ends early. */
 	tick = 0;
 	posted: FromWorker[] = [];
 	wakings = 0;
@@ -37,7 +37,7 @@ export class Desk {
 		});
 	}
 
-	/** Lets real milliseconds pass. */
+	/** Advances the wall clock by `ms`, and runs the timers that become due. */
 	pass(ms: number): void {
 		const end = this.now + ms;
 		for (;;) {
@@ -51,7 +51,7 @@ export class Desk {
 		this.now = this.tick > 0 ? Math.max(this.now, end) : end;
 	}
 
-	/** Runs the timers that are due until a call has its answer. */
+	/** Runs due timers until `call` settles. */
 	async answer<T>(call: Promise<T>): Promise<T> {
 		const isPending = Symbol();
 		const turn = (): Promise<symbol> => new Promise((resolve) => setImmediate(resolve, isPending));
@@ -63,7 +63,7 @@ export class Desk {
 		this.driver.receive({ type: 'input', machine, text });
 	}
 
-	/** The work of all worlds together. */
+	/** The total number of simulation steps across all worlds. */
 	get steps(): number {
 		return this.worlds.reduce((sum, { sim }) => sum + sim.steps, 0);
 	}

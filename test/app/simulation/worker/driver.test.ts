@@ -29,7 +29,7 @@ describe('the driver of a world', () => {
 		await desk.driver.start({ recording, playing: true, speed: 1 });
 	});
 
-	it('tells what each command printed on its terminal, from its start to its end', () => {
+	it("reports each command's complete terminal output", () => {
 		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'hostname\r' });
 		desk.pass(1000);
 		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'echo two\r' });
@@ -42,7 +42,7 @@ describe('the driver of a world', () => {
 		expect(new Set(printed.map(({ id }) => id)).size).toBe(2);
 	});
 
-	it('says where the old world ends: what comes before "started" is of that one', async () => {
+	it('posts "started" between the old world\'s messages and the new world\'s', async () => {
 		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'echo old\r' });
 		const started = desk.driver.start({ recording, playing: true, speed: 1 });
 		desk.pass(1000);
@@ -77,7 +77,7 @@ describe('the driver of a world', () => {
 		expect(desk.status.now - slow).toBeLessThan(120);
 	});
 
-	it('stands still while paused, but still echoes what is typed', () => {
+	it("doesn't advance time while paused, but still echoes input", () => {
 		desk.pass(500);
 		desk.driver.pause();
 		const then = desk.status.now;
@@ -87,7 +87,7 @@ describe('the driver of a world', () => {
 		expect(desk.output('mgr1')).toMatch(/ls$/);
 	});
 
-	it('echoes more while paused than a terminal sends in a millisecond', async () => {
+	it("keeps echoing while paused, beyond a terminal's output limit per millisecond", async () => {
 		const real = new Desk(standInMakers);
 		real.makers = loadWorldFactory;
 		await real.driver.start({ recording, playing: true, speed: 1 });
@@ -102,7 +102,7 @@ describe('the driver of a world', () => {
 		expect(real.status.now - then).toBeLessThan(10);
 	});
 
-	it('steps to the next thing a learner can see', () => {
+	it('steps to the next visible event', () => {
 		desk.driver.pause();
 		const events = () => desk.posted.flatMap((message) => (message.type === 'frame' ? message.events : []));
 		const before = events().length;
@@ -111,7 +111,7 @@ describe('the driver of a world', () => {
 		expect(desk.status.playing).toBe(false);
 	});
 
-	it('waits when a terminal is more than 128 KiB behind, takes Ctrl-C meanwhile, and goes on once it has drawn', () => {
+	it('waits while a terminal is more than 128 KiB behind, still accepts Ctrl-C, and resumes once it has drawn', () => {
 		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'flood\r' });
 		desk.pass(2000);
 		expect(desk.status.waiting).toBe(true);
@@ -126,22 +126,22 @@ describe('the driver of a world', () => {
 		expect(desk.status.now).toBeGreaterThan(stuck + 800);
 	});
 
-	it('drops the arrears of a machine that slept', () => {
+	it("keeps posting frames after the computer wakes from an hour's sleep", () => {
 		desk.pass(100);
 		desk.now += 3_600_000;
 		desk.pass(1000);
-		// The stand-in is so quick that the hour may be caught up with in slices; it must not be caught up with at once.
+		// The fake world is fast enough to catch up on the hour in slices. The driver just must not do so in one blocking run.
 		const frames = desk.posted.filter((message) => message.type === 'frame');
 		expect(frames.length).toBeGreaterThan(10);
 	});
 
-	it('answers a command run beside the terminals when it ends in virtual time', async () => {
+	it('resolves a `run` call when its command ends in virtual time', async () => {
 		const result = desk.driver.run('mgr2', 'false');
 		desk.pass(1000);
 		expect(await result).toMatchObject({ code: 1 });
 	});
 
-	it('stops, with the input told, when our own code throws, and answers nothing more', async () => {
+	it('reports the input and stops responding when the simulation throws', async () => {
 		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'throw\r' });
 		const stopped = desk.posted.find((message) => message.type === 'stopped');
 		expect(stopped).toMatchObject({ stopped: { message: 'Error: the stand-in was told to throw' } });
@@ -149,7 +149,7 @@ describe('the driver of a world', () => {
 		await expect(desk.driver.run('mgr1', 'ls')).rejects.toThrow('told to throw');
 	});
 
-	it('stops a world that works on one millisecond for half a minute, but not one that is only slow', async () => {
+	it('stops a world that spends 30 s on one virtual millisecond, but not one that is merely slow', async () => {
 		for (const delay of [0, 1]) {
 			const own = new Desk(standInMakers);
 			const world = createWorld(recording);
@@ -168,8 +168,8 @@ describe('the driver of a world', () => {
 		}
 	});
 
-	describe('waits for a part of the simulation', () => {
-		/** A world that needs a part after 100 ms. */
+	describe('while a lazy module is loading, the driver', () => {
+		/** Starts a world that needs a lazy module after 100 ms. */
 		async function waiting(load: () => Promise<void>, part: LazyModule): Promise<Desk> {
 			const own = new Desk(standInMakers);
 			const world = createWorld(recording);
@@ -181,7 +181,7 @@ describe('the driver of a world', () => {
 			return own;
 		}
 
-		it('and has told the page once of the key that needs it', async () => {
+		it('reports the keystroke that needs the module exactly once', async () => {
 			const part = new LazyModule('a table');
 			const own = new Desk(standInMakers);
 			const world = createWorld(recording);
@@ -210,7 +210,7 @@ describe('the driver of a world', () => {
 			expect(keys()).toMatchObject([{ type: 'key', data: '\r' }]);
 		});
 
-		it("with the clock held, and doesn't make up for the wait", async () => {
+		it("holds the clock, and doesn't catch up afterwards", async () => {
 			const part = new LazyModule('a table');
 			const requests: (() => void)[] = [];
 			const own = await waiting(() => new Promise((resolve) => requests.push(resolve)), part);
@@ -225,7 +225,7 @@ describe('the driver of a world', () => {
 			expect(own.status.now).toBe(1100);
 		});
 
-		it('and stops there if it stays away', async () => {
+		it('stops the world if the module fails to load', async () => {
 			const own = await waiting(() => Promise.reject(new Error('Failed to fetch')), new LazyModule('a table'));
 			await new Promise(setImmediate);
 			expect(own.posted.filter(({ type }) => type === 'stopped')).toMatchObject([
@@ -233,7 +233,7 @@ describe('the driver of a world', () => {
 			]);
 		});
 
-		it("and says so if it's missing from the start", async () => {
+		it('reports a load failure during startup', async () => {
 			const own = new Desk(standInMakers);
 			own.makers = () => Promise.reject(new Error('Failed to fetch'));
 			expect(await own.driver.start({ recording, playing: true, speed: 1 })).toEqual([]);
@@ -241,7 +241,7 @@ describe('the driver of a world', () => {
 		});
 	});
 
-	it('makes only the world of the last start, however long the one before takes to fetch', async () => {
+	it('only creates the world of the latest start, however long an earlier one takes to load', async () => {
 		let arrive = (): void => undefined;
 		const waiting = new Promise<void>((resolve) => (arrive = resolve));
 		const driver = new Driver(
@@ -260,7 +260,7 @@ describe('the driver of a world', () => {
 		expect(driver.recording().seed).toBe(8);
 	});
 
-	it('lives through its own recording again: same events, same trace', async () => {
+	it('replays its own recording with the same events and trace', async () => {
 		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'ls' });
 		desk.pass(700);
 		desk.driver.receive({ type: 'input', machine: 'mgr1', text: ' -l\r' });
@@ -282,7 +282,7 @@ describe('the driver of a world', () => {
 		expect(other.driver.recording()).toEqual(recording);
 	});
 
-	it('tells no heartbeats at ten times the speed and more', () => {
+	it('omits heartbeats at speed 10 and above', () => {
 		desk.driver.setSpeed(25);
 		desk.posted = [];
 		desk.pass(2000);
@@ -302,7 +302,7 @@ describe('the driver of a world', () => {
 		expect(frames().length).toBeLessThanOrEqual(64);
 	});
 
-	it('wakes up twice a second when the page rests, and keeps its time', async () => {
+	it('wakes up twice a second while the page is idle, without losing virtual time', async () => {
 		// Real managers send heartbeats all the time.
 		desk.makers = loadWorldFactory;
 		await desk.driver.start({ recording, playing: true, speed: 1 });
@@ -317,7 +317,7 @@ describe('the driver of a world', () => {
 		expect(desk.status.now - begun).toBe(90_000);
 	});
 
-	it('posts ten frames a second while only time passes, soon one a second, and later one in five seconds', () => {
+	it('posts ten frames a second while only time passes, then slows to one per second, and later to one per five seconds', () => {
 		desk.posted = [];
 		desk.pass(1000);
 		expect(frames()).toHaveLength(10);
@@ -330,7 +330,7 @@ describe('the driver of a world', () => {
 		desk.pass(50_000);
 		expect(frames()).toHaveLength(10);
 		for (const frame of frames()) expect(frame.status.now % 5000).toBeLessThan(20);
-		// Whoever types isn't kept waiting.
+		// Typing must get a prompt response, even at the lowest frame rate.
 		const before = desk.status.now;
 		desk.posted = [];
 		desk.pass(500);

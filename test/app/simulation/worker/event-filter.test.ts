@@ -18,19 +18,19 @@ const sent = (id: number, isNoise = false): SeenEvent =>
 const arrived = (id: number): SeenEvent => stamped({ type: 'net.recv', id, from: 'mgr1', to: 'mgr2' });
 const timer = (where: string): SeenEvent => stamped({ type: 'raft.timer', where, left: 1, of: 10 });
 
-describe('what is told at high speed', () => {
-	it('is the last timer of each manager', () => {
+describe('at high speed, the event filter', () => {
+	it("keeps each manager's last timer", () => {
 		const [early, other, late] = [timer('mgr1'), timer('mgr2'), timer('mgr1')];
 		expect(new EventFilter().thin([early, other, late])).toEqual([other, late]);
 	});
 
-	it('is no heartbeat, but each message that carries something, from its sending to its end', () => {
+	it('drops heartbeats, but keeps all events of messages that have a payload', () => {
 		const [heartbeat, append] = [sent(1, true), sent(2)];
 		const [ofHeartbeat, ofAppend] = [arrived(1), arrived(2)];
 		expect(new EventFilter().thin([heartbeat, append, ofHeartbeat, ofAppend])).toEqual([append, ofAppend]);
 	});
 
-	it('is the arrival of a heartbeat that was seen to leave at low speed', () => {
+	it('keeps the arrival of a heartbeat that was sent at low speed', () => {
 		const collapse = new EventFilter();
 		const heartbeat = sent(1, true);
 		expect(collapse.passAll([heartbeat])).toEqual([heartbeat]);
@@ -39,7 +39,7 @@ describe('what is told at high speed', () => {
 		expect(collapse.thin([arrived(1)])).toEqual([]);
 	});
 
-	it('is no arrival of what another world sent', () => {
+	it('drops the arrival of a message from a previous world', () => {
 		const collapse = new EventFilter();
 		collapse.passAll([sent(1)]);
 		collapse.clear();

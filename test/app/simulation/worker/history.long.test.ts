@@ -13,7 +13,7 @@ import { textAlternativesOf } from '../../../lessons/claims/text-alternatives.ts
 import { guidedLessons } from '../../../lessons/guided.ts';
 import { byTier } from '../../../tiers.ts';
 
-/** Somebody works, then looks back at any moment, and everything is as it was then. */
+/** Viewing any past moment of a session must show exactly the state that it had at that time. */
 const SEED = Number(process.env['SEED'] ?? 1);
 const LIVES = [
 	'pi-swarm-mode',
@@ -24,7 +24,7 @@ const LIVES = [
 	'ship-stack'
 ];
 const MOMENTS = byTier(36, 200);
-/** So many of them are gone back to as well, which simulates everything up to there. */
+/** The number of moments at which the test also starts a branch, which replays everything up to that moment. */
 const BRANCHES = 12;
 
 interface Moment {
@@ -39,7 +39,7 @@ const { files, course } = guidedLessons();
 let looks = 0;
 let branches = 0;
 
-/** Types the lesson's commands by hand, with pauses, and remembers some moments. */
+/** Types the lesson's commands with pauses, and takes snapshots at random moments. */
 function live(lesson: Lesson, rng: Rng): { play: LessonPlay; moments: Moment[] } {
 	const play = new LessonPlay(lesson);
 	const { world, runner } = play;
@@ -60,7 +60,7 @@ function live(lesson: Lesson, rng: Rng): { play: LessonPlay; moments: Moment[] }
 				alternatives: textAlternativesOf(view, sim.now),
 				steps: JSON.stringify(runner.state)
 			};
-		// What's typed next belongs to a later millisecond.
+		// Advance the clock, so that the next input isn't part of this snapshot's millisecond.
 		sim.runUntil(sim.now + 1);
 	};
 	for (const [index, { solutions }] of lesson.steps.entries()) {
@@ -79,7 +79,7 @@ function live(lesson: Lesson, rng: Rng): { play: LessonPlay; moments: Moment[] }
 	return { play, moments };
 }
 
-/** Lets a driver live through a recording to its end, as after a reload. */
+/** Replays a whole recording in a new driver, as after a reload. */
 async function replayed(play: LessonPlay, lesson: Lesson): Promise<Driver> {
 	let now = 0;
 	const page = new ClusterView();
@@ -104,12 +104,12 @@ async function replayed(play: LessonPlay, lesson: Lesson): Promise<Driver> {
 function compare(past: PastState, view: ClusterView, moment: Moment, where: string): void {
 	expect(JSON.stringify(past.lesson), where).toBe(moment.steps);
 	expect(textAlternativesOf(view, moment.t), where).toEqual(moment.alternatives);
-	// Where the swarm isn't formed yet, the first prompt came before anybody listened.
+	// In a lesson that starts without a swarm, the first prompt is printed before the test starts listening.
 	for (const [machine, text] of Object.entries(moment.texts))
 		expect(past.output[machine]!.endsWith(text), `${machine}, ${where}`).toBe(true);
 }
 
-it.each(LIVES)(`%s: shows ${MOMENTS} random moments as they were, and goes back to ${BRANCHES}`, async (id) => {
+it.each(LIVES)(`%s: restores ${MOMENTS} random moments, and branches from ${BRANCHES}`, async (id) => {
 	const lesson = readLesson(
 		files.find((file) => file.id === id && file.language === 'en')!,
 		course

@@ -9,12 +9,12 @@ import { guidedLessons } from '../../../lessons/guided.ts';
 import { courseLesson } from '../../../lessons/course.ts';
 
 /**
- * Going to a step plays the steps before it. The page does it in slices of real time and a headless play in one go; both must
- * live through the same run, so that what a lesson's tests have shown holds for whoever jumps.
+ * Jumping to a step autoplays the steps before it. The page does so in time slices, and lesson tests in one go. Both must
+ * produce the same run, so that the tests' results also apply to learners who jump.
  */
 const { files } = guidedLessons();
 
-/** Jumps differ in how far they go: one into the middle, and one to the last step, which passes through all others. */
+/** Returns the steps to jump to: the middle one, and the last one, which autoplays all others. */
 function jumpsOf({ steps }: Lesson): number[] {
 	return [...new Set([Math.ceil((steps.length - 1) / 2), steps.length - 1])].filter((index) => index > 0);
 }
@@ -22,7 +22,7 @@ function jumpsOf({ steps }: Lesson): number[] {
 function createDriver(): Driver {
 	const real = { now: 0 };
 	return new Driver(loadWorldFactory, {
-		// A clock by which every look takes a millisecond: slices end in the middle of things.
+		// Each read advances the clock by 1 ms, so that time slices end in the middle of the work.
 		clock: () => real.now++,
 		after: (_ms, run) => {
 			const timer = setImmediate(run);
@@ -39,7 +39,7 @@ async function jump(lesson: Lesson, index: number): Promise<Driver> {
 }
 
 it.each(chosen(files.map(courseLesson).filter(({ language }) => language === 'en')))(
-	'going to a step of $id in the page is the run that its tests play',
+	"jumping to a step of $id produces the same run as the lesson's tests",
 	async (lesson) => {
 		const play = new LessonPlay(lesson);
 		const jumps = jumpsOf(lesson);
@@ -58,7 +58,7 @@ it.each(chosen(files.map(courseLesson).filter(({ language }) => language === 'en
 	}
 );
 
-it('keeps a fault for the machines as they are after the jump', async () => {
+it('defers a fault that arrives during a jump until the jump has finished', async () => {
 	const lesson = courseLesson(files.find(({ id, language }) => id === 'first-swarm' && language === 'en')!);
 	const { inputs, end } = (await jump(lesson, 2)).recording();
 	const driver = createDriver();

@@ -21,7 +21,7 @@ beforeEach(async () => {
 	await desk.driver.start({ recording, playing: true, speed: 1 });
 });
 
-/** @returns the virtual seconds that a night adds */
+/** @returns the virtual seconds that pass while the page is unattended overnight */
 function leaveOvernight(): number {
 	desk.pass(40_000);
 	desk.driver.setAttended(false);
@@ -31,7 +31,7 @@ function leaveOvernight(): number {
 	return Math.round((desk.driver.recording().end - end) / 1000);
 }
 
-it('rests without waking up, and goes on where it was', async () => {
+it('suspends without any timer wake-ups, and resumes where it stopped', async () => {
 	expect(leaveOvernight()).toBe(0);
 	const { wakings, status } = desk;
 	desk.pass(NIGHT_MS);
@@ -64,7 +64,7 @@ it.each([
 	'sleep infinity',
 	'cat',
 	'docker service create --constraint node.labels.a==b nginx'
-])('rests during `%s`, which never ends', (line) => {
+])('suspends during `%s`, which never ends', (line) => {
 	desk.type('mgr1', `${line}\r`);
 	expect(leaveOvernight()).toBe(0);
 });
@@ -74,7 +74,7 @@ it.each([
 	['sleep 70m', 4160],
 	['timeout 100 docker events', 60],
 	['for i in 1 2 3; do sleep 60; done', 140]
-])('finishes `%s` first', (line, seconds) => {
+])('finishes `%s` before suspending', (line, seconds) => {
 	desk.type('mgr1', `${line}; echo $((6*7))nd\r`);
 	expect(leaveOvernight()).toBeCloseTo(seconds, -1);
 	expect(desk.output('mgr1')).toContain('42nd');
@@ -85,7 +85,7 @@ it("gives up on a loop after an hour, if it can't tell that it's endless", () =>
 	expect(leaveOvernight()).toBeCloseTo(3600, -1);
 });
 
-it('answers a program even if its command looks endless', async () => {
+it('finishes a `run` call even if its command looks endless', async () => {
 	const result = desk.driver.run('mgr1', 'while true; do sleep 200; break; done; echo done');
 	expect(leaveOvernight()).toBeCloseTo(160, -1);
 	expect((await result).stdout).toBe('done\n');

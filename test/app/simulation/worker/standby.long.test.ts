@@ -34,7 +34,7 @@ async function quietSession(isSmallDevice = false): Promise<Desk> {
 	return desk;
 }
 
-/** @returns the steps that it has simulated */
+/** @returns the number of simulation steps that the undo took */
 async function undo(desk: Desk): Promise<number> {
 	desk.driver.pause();
 	const { steps } = desk;
@@ -50,13 +50,13 @@ async function expectSameAsReplay(desk: Desk): Promise<void> {
 	expect(sim.trace.hash()).toBe(moment.hash);
 }
 
-it('undoes two commands without simulating anything, with three followers', async () => {
+it('undoes two commands without simulating anything, given three standby worlds', async () => {
 	const desk = await quietSession();
 	expect([await undo(desk), await undo(desk), desk.worlds.length]).toEqual([0, 0, 4]);
 	await expectSameAsReplay(desk);
 });
 
-it("doesn't replay the pause before a command that's undone at once, also with a phone's two followers", async () => {
+it("doesn't replay the pause before a command that's undone at once, even with a phone's two standby worlds", async () => {
 	const desk = await quietSession(true);
 	desk.type('mgr1', 'docker service rm web\r');
 	desk.pass(100);
@@ -65,7 +65,7 @@ it("doesn't replay the pause before a command that's undone at once, also with a
 	await expectSameAsReplay(desk);
 });
 
-it('is the same run as a replay, wherever commands, looks, branches and undos interrupt the followers', async () => {
+it('matches a plain replay, wherever commands, seeks, branches and undos interrupt the standby worlds', async () => {
 	const desk = await quietSession();
 	const rng = createRng(7);
 	const rounds = 16;

@@ -17,7 +17,7 @@ import { Desk } from './desk.ts';
 const lessonNamed = (name: string): Lesson =>
 	courseLesson(COURSE.files.find(({ id, language }) => id === name && language === 'en')!);
 
-/** The copy that a teacher's replay tests. */
+/** Replays a recording as grading does, to get the copy on which a step's test runs. */
 function replayed(lesson: Lesson, recording: Recording) {
 	const world = new World(recording);
 	const runner = attachRunner(world, lesson);
@@ -27,7 +27,7 @@ function replayed(lesson: Lesson, recording: Recording) {
 
 const hashes = (desk: Desk): string[] => desk.worlds.map(({ sim }) => sim.trace.hash());
 
-it("tests a challenge on a copy that's ready, says what it's trying, and runs as a teacher's replay does", async () => {
+it("tests a challenge on a prepared copy, reports its progress, and matches a teacher's replay", async () => {
 	const lesson = lessonNamed('first-swarm');
 	const step = lesson.steps.findIndex(({ challenge }) => challenge);
 	checksOf(lesson.steps[step]!)
@@ -56,7 +56,7 @@ it("tests a challenge on a copy that's ready, says what it's trying, and runs as
 	expect(told).toContainEqual({ kind: 'reboot', machines: ['wrk1', 'wrk2'] });
 });
 
-it("gives an incident the report of a teacher's replay, and stops its test for another world", async () => {
+it("gives an incident the same report as a teacher's replay, and cancels the test when another world starts", async () => {
 	const lesson = variantOf(lessonNamed('incident-complaints-at-every-release'), 1);
 	const start = { recording: lessonRecording(lesson), lesson, playing: false, speed: 1 };
 	const desk = new Desk();

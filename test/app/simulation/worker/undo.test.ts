@@ -21,7 +21,7 @@ const BEGINNING = new World(EMPTY).sim.now;
 async function replayed(inputs: Input[]): Promise<{ driver: Driver; posted: FromWorker[] }> {
 	const posted: FromWorker[] = [];
 	const driver = new Driver(loadWorldFactory, {
-		// Frames are never due by themselves.
+		// The clock is frozen, so no frame ever becomes due.
 		clock: () => 0,
 		after(ms, run) {
 			const timer = ms === 0 ? setImmediate(run) : undefined;
@@ -30,14 +30,14 @@ async function replayed(inputs: Input[]): Promise<{ driver: Driver; posted: From
 		post: (message) => posted.push(message)
 	});
 	const start = { recording: { ...EMPTY, inputs, end: inputs.at(-1)!.t }, playing: false, speed: 1 };
-	// After a first start, it isn't time for the next frame yet.
+	// Start twice, because the next frame isn't due yet after the first start.
 	await driver.start(start);
 	posted.length = 0;
 	await driver.start(start);
 	return { driver, posted };
 }
 
-it.each([BEGINNING, BEGINNING + 500])('takes back one thing after the other at %i ms', async (t) => {
+it.each([BEGINNING, BEGINNING + 500])('undoes actions one by one at %i ms', async (t) => {
 	const inputs: Input[] = [
 		{ t, type: 'key', machine: 'mgr1', data: 'echo one\r' },
 		{ t, type: 'fault', text: 'power off wrk1' },

@@ -23,7 +23,7 @@ const recording: Recording = {
 
 const pass = ({ sim }: World, seconds: number): void => void sim.runUntil(sim.now + seconds * 1000);
 
-/** @param faults happen before the line is typed on mgr1 */
+/** @param faults the faults to inject before the line is typed on mgr1 */
 function typed(line: string, ...faults: string[]): World {
 	const world = new World(recording);
 	pass(world, 1);
@@ -61,14 +61,14 @@ describe('a command that hangs', () => {
 		}
 		world.terminal('mgr1').input('\x03');
 		pass(world, 1);
-		// As the page does it: Docker only hears of Ctrl-C when its input has ended.
+		// Send Ctrl-D as the page does, because Docker only handles Ctrl-C once its input has ended.
 		if (world.terminal('mgr1').isRead()) world.terminal('mgr1').input('\x04');
 		pass(world, 1);
 		expect(waitsIn(world).hangs).toEqual({});
 	});
 
 	it.each([`${create} --replicas 6 nginx`, 'ping -c 8 mgr2', 'sleep 40', 'docker run -it alpine sh', 'nano a.txt'])(
-		'%s is left alone',
+		"%s isn't reported as hanging",
 		(line) => {
 			const world = typed(line);
 			for (let seconds = 0; seconds < 45; seconds++) {
@@ -80,7 +80,7 @@ describe('a command that hangs', () => {
 });
 
 describe('a wait', () => {
-	it('is under way until the swarm has dealt with a fault, and never in a swarm at rest', () => {
+	it('lasts until the swarm has recovered from a fault, and never starts in an idle swarm', () => {
 		const world = typed('docker service create --name web --replicas 4 nginx');
 		const after = (seconds: number): boolean => (pass(world, seconds), waitsIn(world).isUnderWay);
 		expect([after(2), after(60)]).toEqual([true, false]);
@@ -128,7 +128,7 @@ describe('a wait', () => {
 		expect(waitsIn(world).isUnderWay).toBe(helps);
 	});
 
-	it("isn't ended by yet another try with an image that doesn't exist", () => {
+	it("isn't ended by another retry of a nonexistent image", () => {
 		const world = typed('docker service create -d --name web ngnix');
 		pass(world, 20);
 		const skip = new WaitSkip(world, undefined);

@@ -9,7 +9,7 @@ import { takeSnapshot } from '../../../../src/core/lesson/snapshot/snapshot.ts';
 import { WorldMachines } from '../../../../src/core/lesson/run/world-machines.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
-/** What's on the pages that the file's first lines name, in their order. */
+/** The expected content of the pages that each stack file's header lists, in the same order. */
 const PAGES: Readonly<Record<ExampleName, readonly RegExp[]>> = {
 	website: [/Hello from replica [123]<[^]*running on the node with the ID \w{25}/],
 	wordpress: [/install\.php/],

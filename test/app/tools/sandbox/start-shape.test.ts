@@ -11,17 +11,17 @@ import {
 	WORKER_COUNTS
 } from '../../../../src/app/tools/sandbox/start-shape.ts';
 
-it('takes whole numbers of 32 bits as seeds and nothing else', () => {
+it('only accepts 32-bit integers as seeds', () => {
 	expect(['0', '7', ' 42 ', '4294967295'].map(parseSeed)).toEqual([0, 7, 42, 4294967295]);
 	expect(['', '-1', '1.5', 'abc', '4294967296', '1e3'].map(parseSeed)).toEqual(Array(6).fill(undefined));
 });
 
-it('takes whole numbers of workers up to 25 and nothing else', () => {
+it('only accepts an integer number of workers, up to 25', () => {
 	expect(['0', '6', ' 25 '].map(parseWorkers)).toEqual([0, 6, 25]);
 	expect(['', '26', '-1', '2.5', 'ten', '1e1', '007000'].map(parseWorkers)).toEqual(Array(7).fill(undefined));
 });
 
-it('every choice of the start page is a recording that can be saved and opened again', () => {
+it('every option on the start page gives a recording that can be saved and reopened', () => {
 	let counted = 0;
 	for (const managers of MANAGER_COUNTS) {
 		for (const workers of [...WORKER_COUNTS, MAX_WORKERS]) {
@@ -38,7 +38,7 @@ it('every choice of the start page is a recording that can be saved and opened a
 	expect(counted).toBe(168);
 });
 
-it('an address leads back to where it was written', () => {
+it('routes survive a round trip through their URLs', () => {
 	const routes = [
 		{ page: 'start' },
 		{ page: 'sandbox' },

@@ -1,8 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
-/** A lesson's page brings the styles of its first step, and they stay: `.first` once laid a sheet over a terminal's wide table. */
-it('no component has the class of the first step', () => {
+/**
+ * A lesson page's styles for its prerendered first step are global and stay loaded, so they would also apply to any component
+ * that used the class `first`.
+ */
+it("no component uses the prerendered first step's CSS class", () => {
 	expect(readFileSync('src/app/ui/styles/first-step.css', 'utf8')).toMatch(/^\.first \{/m);
 	const files = readdirSync('src/app', { recursive: true, encoding: 'utf8' }).filter((file) =>
 		file.endsWith('.svelte')

@@ -20,7 +20,7 @@ const SHOWN: Recording = {
 	end: 9000
 };
 
-/** Parts from the branch in view after so many keys. */
+/** Returns a branch that forks from the current one after `same` keystrokes. */
 function branchAfter(same: number): SavedBranch {
 	const moments = [{ t: 6000, seq: 40, kind: 'command' as const, text: 'mgr1$ ls' }];
 	const inputs = typed(1000 + 100 * same - 50, 'x\rls\r');
@@ -49,7 +49,7 @@ function lived(recording: Recording): World {
 const hashOf = ({ same, inputs, end }: SavedBranch, shown: Recording): string =>
 	lived({ ...shown, inputs: [...shown.inputs.slice(0, same), ...inputs], end }).sim.trace.hash();
 
-it('a link brings back each branch with the same trace, wherever it has parted', async () => {
+it('a link restores each branch with the same trace, wherever it forked', async () => {
 	const isAtPrompt = promptsOf(lived(SHOWN).view);
 	const inputs = { typed: SHOWN.inputs, whole: mergeKeystrokes(SHOWN.inputs, isAtPrompt) };
 	const branches = { ...BRANCHES, others: BRANCHES.others.map((branch) => compactBranch(branch, inputs, isAtPrompt)) };
@@ -62,7 +62,7 @@ it('a link brings back each branch with the same trace, wherever it has parted',
 	console.log(`${branches.others.length} branches`);
 });
 
-it('a file has version 2 only if it has branches, and commands read the branch in view', () => {
+it('a file only has version 2 if it has branches, and the CLI reads its current branch', () => {
 	const file = serializeRecording({ recording: SHOWN, branches: BRANCHES });
 	expect(JSON.parse(file)).toMatchObject({ version: 2 });
 	expect(readRecordingFile(file)).toEqual({ recording: SHOWN, branches: BRANCHES });

@@ -26,7 +26,7 @@ import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
 
-/** Links bring back the same session, to the byte, and stay short. */
+/** Links must restore a session byte for byte, and stay short. */
 const SEED = Number(process.env['SEED'] ?? 1);
 const { files, course } = guidedLessons();
 const lessonNamed = (id: string): Lesson =>
@@ -71,7 +71,7 @@ const sandbox: Recording = {
 	end: 0
 };
 
-/** What somebody might show in a blog post. */
+/** Fifteen commands that are typical of a blog post. */
 const FIFTEEN: readonly [machine: string, line: string][] = [
 	['mgr1', 'docker node ls'],
 	['mgr1', 'docker network create --driver overlay --attachable backend'],
@@ -91,7 +91,7 @@ const FIFTEEN: readonly [machine: string, line: string][] = [
 ];
 
 describe('a link', () => {
-	it('has room for fifteen commands in 2 kB, and brings them back to the byte', async () => {
+	it('fits fifteen commands into 2 kB, and restores them byte for byte', async () => {
 		const rng = createRng(`${SEED}/link`);
 		const world = new World(sandbox);
 		for (const { name } of sandbox.cluster.machines) world.terminal(name).resize(132, 14);
@@ -114,7 +114,7 @@ describe('a link', () => {
 	});
 
 	it.each(['classic-swarm', 'pi-swarm-mode', 'quick-start-services', 'access-updates', 'deep-dive-managers'])(
-		'brings back the whole lesson %s',
+		'restores the whole lesson %s',
 		async (id) => {
 			const lesson = lessonNamed(id);
 			const rng = createRng(`${SEED}/${id}`);
@@ -150,7 +150,7 @@ describe('a link', () => {
 		}
 	);
 
-	it('that is damaged, newer, or of a lesson that has changed is refused', async () => {
+	it("is rejected if it's corrupt, has a newer format, or belongs to a lesson that has changed", async () => {
 		const start = lessonRecording(lessonNamed('pi-swarm-mode'));
 		const session: SharedSession = { recording: start, hash: '0'.repeat(16), note: '', terminals: ['pi6'] };
 		const data = packSession(session, true);
@@ -159,7 +159,7 @@ describe('a link', () => {
 		for (const bad of ['', '1/', link.slice(0, -3), link.replace('1/', '1/e'), '1/AAAA', 'x/AAAA'])
 			await expect(readLink(bad), bad).rejects.toMatchObject({ name: LinkError.name, kind: 'damaged' });
 		await expect(readLink(link.replace('1/', '4/'))).rejects.toMatchObject({ kind: 'newer', version: 4 });
-		// A later version may add something, and programs add what comes after an address.
+		// Later versions may add fields, and other programs may append text to a URL.
 		const more = await writeLink(JSON.stringify({ ...JSON.parse(data), at: 12 }));
 		expect(await unpackSession(await readLink(`${more}).`), lessonStart)).toMatchObject({ terminals: ['pi6'] });
 		await expect(unpackSession(data, () => Promise.resolve(undefined))).rejects.toThrow(LessonMissingError);

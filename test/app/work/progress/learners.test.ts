@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { PageStorage } from '../../../../src/app/work/storage/storage.ts';
 import { TestBox } from '../storage/box.ts';
 
-it('each learner has progress and machines of their own, and the browser’s settings are everybody’s', () => {
+it('progress and machines are stored per learner, and settings are shared', () => {
 	const box = new TestBox({ 'swarmlab.version': '2', 'swarmlab.progress.one': '"first"', 'swarmlab.theme': '"dark"' });
 	const first = new PageStorage(() => box);
 	const second = first.of('00af31');

@@ -4,10 +4,10 @@ import { readProgressFile } from '../../../../src/classroom/progress/progress-fi
 import { findLessons } from '../../../../src/site/find-lessons.ts';
 import { courseLesson } from '../../../lessons/course.ts';
 
-// A learner of Swarmlab 0.1.0 who has finished every lesson up to its last step: nothing of that may get lost.
+// Progress from Swarmlab 0.1.0, with every lesson finished up to its last step. None of it may be lost.
 const FILE = new URL('../../../testdata/progress.json', import.meta.url);
 
-test('progress saved by version 0.1.0 still belongs to steps and questions of the lessons', () => {
+test("progress saved by version 0.1.0 still maps to the lessons' steps and questions", () => {
 	const progress = readProgressFile(readFileSync(FILE, 'utf8')) ?? {};
 	const { files } = findLessons(['lessons']);
 	const lessons = new Map(files.map(courseLesson).map((lesson) => [lesson.id, lesson]));

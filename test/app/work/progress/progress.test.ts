@@ -20,7 +20,7 @@ it('answers stored by the number of their block still belong to their step’s p
 	});
 });
 
-it('a file of version 1 has no answers to questions that have other choices now', () => {
+it('a version 1 file loses its answers to questions whose choices have changed', () => {
 	const answer = { choice: 1, sure: 'fairly' };
 	expect(read(1, 'access-mesh', { 'cost/predict': answer, 'mesh/predict': answer })).toEqual({
 		'mesh/predict': answer
@@ -39,7 +39,7 @@ it('an answer stays with its question when another one is put before it', () => 
 	};
 	const [old] = Object.values(keysOf(question('Old')));
 	expect(keysOf(question('New', 'id: new'), question('Old', 'id: predict'))).toEqual({ New: 'join/new', Old: old });
-	// Without names, the place counts.
+	// Unnamed questions are identified by their position.
 	expect(keysOf(question('Old'), question('New'))).toEqual({ Old: old, New: 'join/predict-2' });
 	const answers: Progress['answers'] = { 'join/new': { choice: 0, sure: 'certain' } };
 	const lessons = { mine: { step: 'join', done: [], assisted: [], answers } };

@@ -22,7 +22,7 @@ const ticks = (...done: string[]): Record<string, Progress> => ({
 	one: { step: 'a', done, assisted: [], answers: {} }
 });
 
-/** A key each second. */
+/** Returns a recording with one keystroke per second. */
 const typed = (keys: string, more: Partial<Recording> = {}): Recording => ({
 	version: 1,
 	madeBy: '0.3.0',
@@ -35,7 +35,7 @@ const typed = (keys: string, more: Partial<Recording> = {}): Recording => ({
 	...more
 });
 
-/** What a browser keeps. */
+/** Creates the stores of one browser. */
 function browser(box = new TestBox()) {
 	const storage = new PageStorage(() => box);
 	const all: Record<string, Progress> = {};
@@ -61,7 +61,7 @@ it('only a link with a due date and lessons is an assignment, and has version 3'
 		expect(assignmentOf(readPlan(text)), text).toBeUndefined();
 });
 
-it('each step stays in one kept recording, and no more of them are kept than that takes', () => {
+it('keeps a recording for each completed step, and no more recordings than necessary', () => {
 	const { worlds, storage } = browser();
 	const keep = (keys: string, done: string, more?: Partial<Recording>): string[] => {
 		saveAttempt(worlds, 'one', SEED, { recording: typed(keys, more), done: [...done] });
@@ -78,7 +78,7 @@ it('each step stays in one kept recording, and no more of them are kept than tha
 	expect(recordedSteps(new WorldStore(storage.of('ben')), 'one', SEED)).toEqual([]);
 });
 
-it("what's handed in has the learner's last try, without hours of waiting and without other people's sessions", () => {
+it("a hand-in has the learner's last attempt, without hours of idle time or other people's sessions", () => {
 	const { worlds } = browser();
 	const store = (id: string, at: number, recording: Recording, isShared = false): void =>
 		worlds.save({ id, by: '', at, isShared }, recording, '{}');
@@ -110,7 +110,7 @@ it("an attempt keeps its edition, and doesn't replace one of another edition", (
 	]);
 });
 
-it('kept attempts stay when the storage is full', () => {
+it("saved attempts aren't evicted when the storage is full", () => {
 	const box = new TestBox();
 	const { worlds } = browser(box);
 	saveAttempt(worlds, 'one', SEED, { recording: typed('xx'), done: ['a'] });
@@ -126,7 +126,7 @@ const anas = signedFile(
 	{ one: [packAttempt({ recording: typed('xx'), done: ['a'] })] }
 );
 
-it("a file brings its recordings to its owner, and marks anybody else's progress", () => {
+it("importing a file restores its owner's recordings, and flags progress that belongs to somebody else", () => {
 	const cases: [file: string, who: Learner | undefined, others: string[], recorded: string[]][] = [
 		[anas, learner(' ANA'), [], ['a']],
 		[anas, undefined, [], ['a']],
@@ -140,7 +140,7 @@ it("a file brings its recordings to its owner, and marks anybody else's progress
 	}
 });
 
-it('the mark goes on through files and codes, also by way of a browser without a name', () => {
+it("the flag on somebody else's progress survives files and codes, even via a browser without a learner's name", () => {
 	const steps = new Map([['one', ['a', 'b']]]);
 	const nameless = browser();
 	loadProgress(ticks('a'), 'Ana', nameless.allProgress, undefined);
@@ -156,7 +156,7 @@ it('the mark goes on through files and codes, also by way of a browser without a
 	expect(writeCode(nameless.all, signature, steps)).toBe(writeCode(ticks('a'), signature, steps));
 });
 
-it("a classmate's progress that adds nothing leaves no mark", () => {
+it("a classmate's progress isn't flagged if it adds nothing", () => {
 	const { allProgress } = browser();
 	allProgress.importAll(ticks('a', 'b'));
 	expect(loadProgress(ticks('a'), 'Ana', allProgress, learner('Ben')).others).toEqual([]);

@@ -63,7 +63,7 @@ it('keeps both if two tabs store at the same moment, and neither sees the other'
 	expect(stored()).toEqual(['0a', '0b']);
 });
 
-it('neither replaces nor copies anything for a tab that is only open', () => {
+it("doesn't replace or copy anything for an idle tab", () => {
 	const a = openTab();
 	a.type('0');
 	const b = openTab(a.keeper.id);
@@ -73,7 +73,7 @@ it('neither replaces nor copies anything for a tab that is only open', () => {
 	expect(stored()).toEqual(['0a']);
 });
 
-it('keeps five tabs of a lesson, and leads from each one to another', () => {
+it('keeps the sessions of five tabs for one lesson, and links each to another', () => {
 	const first = openTab(undefined, 'one');
 	first.type('0');
 	const tabs = [first, ...[1, 2, 3, 4].map(() => openTab(first.keeper.id, 'one'))];
@@ -82,7 +82,7 @@ it('keeps five tabs of a lesson, and leads from each one to another', () => {
 	for (const { keeper } of tabs) expect(worlds.concurrentWith(keeper.id)).not.toEqual([]);
 });
 
-it('notes a risk only beside a stored simulation, and removes it with that', () => {
+it('stores a crash marker together with its simulation, and removes both together', () => {
 	const { keeper } = openTab();
 	keeper.setCrashMarker(3);
 	expect([worlds.get(keeper.id)?.id, worlds.risk(keeper.id)]).toEqual([keeper.id, 3]);
@@ -90,7 +90,7 @@ it('notes a risk only beside a stored simulation, and removes it with that', () 
 	expect(worlds.risk(keeper.id)).toBeUndefined();
 });
 
-it("keeps sandboxes and links, however many errors' examples are opened", () => {
+it('keeps sandboxes and links, however many error examples are opened', () => {
 	const store = (id: string, isShared: boolean, desk: Partial<UiState> = {}): void => {
 		new Autosaver(worlds, () => ({ recording: EMPTY, desk: desk as UiState }), id, undefined, isShared).saveNow();
 	};

@@ -12,7 +12,7 @@ function recording(services: Record<string, string>, nodes: Record<string, strin
 	return { ...saved, inputs: [], end: 1, outcome: { nodes, services } };
 }
 
-test('a replay that ends the same way needs no note, and nothing is known about one without an outcome', () => {
+test('shows no note if a replay has the same outcome, or if no outcome was saved', () => {
 	const { outcome: _, ...old } = recording({ web: '3/3' });
 	expect(replayNote(recording({ web: '3/3' }), recording({ web: '3/3' }), en.recording.differs)).toBeUndefined();
 	expect(replayNote(old, recording({ web: '3/3' }), en.recording.differs)).toBeUndefined();
@@ -30,7 +30,7 @@ test('a replay that ends differently is explained in both languages', () => {
 	expect(chinese.text).toContain('web 当时是 3/3，现在是 2/3');
 });
 
-test('a long list is cut', () => {
+test('truncates a long list of differences', () => {
 	const many = Object.fromEntries(Array.from({ length: 30 }, (_, i) => [`service${i}`, '1/1']));
 	expect(replayNote(recording(many), recording({}), en.recording.differs)!.text.length).toBeLessThan(250);
 });

@@ -1,6 +1,6 @@
 import type { StorageBackend } from '../../../../src/app/work/storage/storage.ts';
 
-/** A browser's storage in memory, with room for so many characters. */
+/** An in-memory fake of the browser's storage, with a quota in characters. */
 export class TestBox implements StorageBackend {
 	readonly texts = new Map<string, string>();
 

@@ -14,8 +14,8 @@ import { guidedLessons } from '../../../lessons/guided.ts';
 import { byTier } from '../../../tiers.ts';
 
 /**
- * Somebody works, and the page is reloaded at any moment: between two keys, while a command runs, in the middle of a fault. What
- * the page has stored must bring back the same trace, to the byte, and the same text on every terminal.
+ * Reloads the page at random moments: between two keys, during a command, or during a fault. The stored session must restore
+ * exactly the same trace, and the same text in every terminal.
  */
 const SEED = Number(process.env['SEED'] ?? 1);
 const LIVES = ['pi-swarm-mode', 'classic-swarm', 'deep-dive-build', 'quick-start-services', 'access-updates'];
@@ -30,7 +30,7 @@ interface Moment {
 
 const { files, course } = guidedLessons();
 
-/** Types the lesson's commands by hand, with pauses, and remembers some moments. */
+/** Types the lesson's commands with pauses, and takes snapshots at random moments. */
 function live(lesson: Lesson, rng: Rng): Moment[] {
 	const play = new LessonPlay(lesson);
 	const { world, runner } = play;
@@ -42,7 +42,7 @@ function live(lesson: Lesson, rng: Rng): Moment[] {
 	let seen = 0;
 	const pause = (most: number): void => {
 		sim.runUntil(sim.now + 1 + rng.int(most));
-		// Every moment has the same chance, however many there will be.
+		// Reservoir sampling gives every moment the same chance, without knowing their number in advance.
 		const place = moments.length < MOMENTS ? moments.length : rng.int(++seen + MOMENTS);
 		if (place >= MOMENTS) return;
 		moments[place] = {
@@ -94,7 +94,7 @@ async function reload({ stored }: Moment, lesson: Lesson): Promise<Omit<Moment, 
 	};
 }
 
-it.each(LIVES)(`%s: a reload at ${MOMENTS} random moments brings everything back`, async (id) => {
+it.each(LIVES)(`%s: a reload at ${MOMENTS} random moments restores everything`, async (id) => {
 	const lesson = readLesson(
 		files.find((file) => file.id === id && file.language === 'en')!,
 		course
@@ -106,7 +106,7 @@ it.each(LIVES)(`%s: a reload at ${MOMENTS} random moments brings everything back
 		const after = await reload(moment, lesson);
 		expect({ hash: after.hash, steps: after.steps }, where).toEqual({ hash: moment.hash, steps: moment.steps });
 		for (const [machine, text] of Object.entries(moment.texts)) {
-			// Where the swarm isn't formed yet, the first prompt came before anybody listened.
+			// In a lesson that starts without a swarm, the first prompt is printed before the test starts listening.
 			const [first = '', rest] = [
 				after.texts[machine]?.slice(0, -text.length),
 				after.texts[machine]?.slice(-text.length)

@@ -24,7 +24,7 @@ const NAMES = [
 	'typed-by-hand'
 ];
 
-/** What a browser has that used Swarmlab at commit 08d44cf, and what it had until yesterday: written as those versions did. */
+/** Returns a browser's storage in the formats of early versions, such as commit 08d44cf. */
 function oldBox(answers: Record<string, unknown>): TestBox {
 	const progress = { step: 'leave', done: ['init', 'join'], assisted: ['join'], answers };
 	return new TestBox({
@@ -38,11 +38,11 @@ function oldBox(answers: Record<string, unknown>): TestBox {
 	});
 }
 
-describe('what an older version stored', () => {
+describe('data stored by an older version', () => {
 	it.each([
 		['08d44cf', 'join/0'],
 		['yesterday', 'join/predict']
-	])('is complete in today’s form (%s)', (_version, key) => {
+	])('is fully migrated to the current format (%s)', (_version, key) => {
 		const box = oldBox({ [key]: { choice: 1, sure: 'certain' } });
 		const storage = new PageStorage(() => box);
 		expect(storage.read('language')).toBe('"zh-CN"');
@@ -64,13 +64,13 @@ describe('what an older version stored', () => {
 		expect(box.texts.has('swarmlab.sandbox')).toBe(false);
 		expect(box.texts.get('swarmlab.version')).toBe('2');
 		expect(box.texts.get('another page')).toBe('untouched');
-		// Nothing is left to do for the next visit.
+		// The next visit must not need another migration.
 		const before = new Map(box.texts);
 		expect(new PageStorage(() => box).read('theme')).toBe('"dark"');
 		expect(box.texts).toEqual(before);
 	});
 
-	it('loses only the answers to questions that have other choices now', () => {
+	it('only loses the answers to questions whose choices have changed', () => {
 		const answers = { 'cost/2': { choice: 1, sure: 'guess' }, 'drain/0': { choice: 0, sure: 'guess' } };
 		const box = new TestBox({
 			'swarmlab.progress.access-mesh': JSON.stringify({ step: 'cost', done: ['drain'], assisted: [], answers })
@@ -80,7 +80,7 @@ describe('what an older version stored', () => {
 		expect(JSON.stringify(progress)).not.toContain('cost/');
 	});
 
-	it('is complete if that version’s page has stored it', () => {
+	it("is fully migrated from a dump of that version's real storage", () => {
 		const stored = readFileSync(new URL('../../../testdata/storage-1.json', import.meta.url), 'utf8');
 		const box = new TestBox(JSON.parse(stored) as Record<string, string>);
 		const old = readRecording(JSON.parse(box.texts.get('swarmlab.sandbox')!) as string);
@@ -92,7 +92,7 @@ describe('what an older version stored', () => {
 		expect(storage.read('lesson')).toBe('"deep-dive-build"');
 	});
 
-	it('stays where it is if there’s no room for the new form, and is there all the same', () => {
+	it("stays in the old format, and is still readable, if there's no room to migrate it", () => {
 		const box = oldBox({});
 		const old = box.texts.get('swarmlab.sandbox');
 		box.room = [...box.texts].reduce((sum, [key, text]) => sum + key.length + text.length, 0) + 50;
@@ -106,7 +106,7 @@ describe('what an older version stored', () => {
 		expect(loadSavedRecording(later, later.of('')[0]!.id)).toEqual(recorded('typed-by-hand'));
 	});
 
-	it('may be damaged: the rest still counts', () => {
+	it('is still migrated if some entries are corrupt', () => {
 		const box = oldBox({});
 		box.texts.set('swarmlab.sandbox', '"{half');
 		box.texts.set('swarmlab.progress.deep-dive-lock', '{half');
@@ -116,8 +116,8 @@ describe('what an older version stored', () => {
 	});
 });
 
-describe('storage that the browser refuses', () => {
-	it('keeps everything until the page is closed', () => {
+describe('when the browser refuses writes, the storage', () => {
+	it('keeps everything in memory until the page is closed', () => {
 		const storage = new PageStorage(() => {
 			throw new DOMException('cookies are blocked', 'SecurityError');
 		});
@@ -129,7 +129,7 @@ describe('storage that the browser refuses', () => {
 		expect(storage.keys('th')).toEqual([]);
 	});
 
-	it('is no longer a refusal once there’s room again', () => {
+	it("clears its error once there's room again", () => {
 		const box = new TestBox({}, 40);
 		const storage = new PageStorage(() => box);
 		expect(storage.write('long', 'x'.repeat(100))).toBe(false);
@@ -142,21 +142,21 @@ describe('storage that the browser refuses', () => {
 
 const head = (id: string, at: number) => ({ id, at, by: 'this page' });
 
-describe('kept simulations', () => {
-	it.each(NAMES)('have the recording to the last byte, in a fraction of the room: %s', (name) => {
+describe('saved simulations', () => {
+	it.each(NAMES)('are compressed to a fraction of their size without loss: %s', (name) => {
 		const recording = recorded(name);
 		const packed = packRecording(recording);
 		expect(unpackRecording(packed)).toEqual(recording);
 		expect(packed.length).toBeLessThan(JSON.stringify(recording).length);
 	});
 
-	it('are the last ten sandboxes, with their names', () => {
+	it('are limited to the ten most recent sandboxes, which keep their names', () => {
 		const box = new TestBox();
 		const worlds = new WorldStore(new PageStorage(() => box));
 		const recording = { ...recorded('typed-by-hand'), lesson: '' };
 		for (let i = 1; i <= 13; i++) {
 			worlds.save(head(`w${i}`, i), recording, '{}');
-			// Whatever is used stays.
+			// Saving w1 again keeps it among the most recently used.
 			worlds.save(head('w1', i + 0.5), recording, '{}');
 			if (i === 1) worlds.rename('w1', 'Mine');
 		}
@@ -168,7 +168,7 @@ describe('kept simulations', () => {
 		expect([...box.texts.keys()].filter((key) => key.includes('w1') && !/w1\d/.test(key))).toEqual([]);
 	});
 
-	it('of another tab stay when this one stores its own', () => {
+	it('from another tab survive when this tab saves', () => {
 		const box = new TestBox();
 		const [one, two] = [0, 1].map(() => new WorldStore(new PageStorage(() => box))) as [WorldStore, WorldStore];
 		const recording = recorded('lesson');
@@ -179,7 +179,7 @@ describe('kept simulations', () => {
 		expect(one.uiState('b')).toBe('{"tab":2}');
 	});
 
-	it('of a project stay when later lessons need room', () => {
+	it("of projects aren't evicted for later lessons", () => {
 		const recording = recorded('typed-by-hand');
 		const box = new TestBox({}, packRecording(recording).length * 2.5);
 		const worlds = new WorldStore(new PageStorage(() => box));
@@ -189,7 +189,7 @@ describe('kept simulations', () => {
 		expect(ids.filter((id) => worlds.get(id))).toEqual(['project', 'c']);
 	});
 
-	it('of other lessons make room for a sandbox, but no sandbox is lost', () => {
+	it("of other lessons are evicted for a sandbox, but sandboxes aren't evicted", () => {
 		const recording = recorded('typed-by-hand');
 		const size = packRecording(recording).length;
 		const box = new TestBox({}, size * 3.5);

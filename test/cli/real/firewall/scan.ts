@@ -115,7 +115,7 @@ run(
 for (const { machine } of SERVERS) run(machine, LISTEN);
 checkOpen('without a firewall', second, '80 5001 5003/udp 7001 7003/udp 7946 8081 8083/udp', '6001 6003/udp');
 
-// The second server has a history: the lesson's first attempt, a released script, and rules of its owner.
+// The second server already has rules: from the lesson's first attempt, from a released script, and from its owner.
 upload(second.machine, 'attempt.sh', readFileSync(`${FIRST_LESSON}/firewall.sh`, 'utf8'));
 upload(
 	second.machine,

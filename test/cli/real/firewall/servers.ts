@@ -6,7 +6,7 @@ import { singleQuoted } from '../../../../src/core/formats/shell-quote.ts';
 
 export interface Server {
 	machine: string;
-	/** The last part of all its addresses. */
+	/** The host part of all of the server's IP addresses. */
 	host: number;
 	publicInterface: string;
 	privateInterface: string;

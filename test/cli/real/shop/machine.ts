@@ -4,8 +4,8 @@ import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 /**
- * @param folder the machine's, in the lab
- * @returns a function that equips the machine, unless it's off or has been equipped since it last started
+ * @param folder the machine's folder in the lab
+ * @returns a function that installs the tools, unless the machine is off or has received them since its last boot
  */
 export function equipper(folder: string, cache: string): () => void {
 	const key = join(dirname(folder), 'id_ed25519');

@@ -8,7 +8,7 @@ import type { Network } from '../../../../src/core/api/wire/network.ts';
 import { hostEndpoint } from '../../../../src/cli/real/endpoint.ts';
 import { EngineClient } from '../../../../src/cli/real/engine-client.ts';
 
-/** The ingress sandbox is the first thing on docker_gwbridge. */
+/** The ingress sandbox gets the first container address on docker_gwbridge. */
 const SANDBOX = '172.18.0.2';
 
 /** The kernel has no ESP either, so encrypted networks would carry nothing. Without Docker's rules for them, they work unencrypted. */
@@ -42,7 +42,7 @@ function linesFor({ Id, Ingress, Services = {} }: Network, leaving: ReadonlySet<
 	const enter = `nsenter --net=/run/docker/netns/${Ingress ? 'ingress_sbox' : `lb_${Id.slice(0, 9)}`}`;
 	const services = Object.entries(Services).flatMap(([name, service]) => {
 		const staying = service.Tasks.filter(({ Name }) => !leaving.has(Name.replace(/.*\./, '')));
-		// The manager may tell of a task's end before this engine has heard of its successor.
+		// The manager may report that a task is stopping before this engine knows its replacement.
 		return name === '' ? [] : [{ ...service, Tasks: staying.length > 0 ? staying : service.Tasks }];
 	});
 	const translated = '-m conntrack --ctstate DNAT';
@@ -87,7 +87,7 @@ function linesFor({ Id, Ingress, Services = {} }: Network, leaving: ReadonlySet<
 const clientOf = (folder: string): EngineClient =>
 	new EngineClient(hostEndpoint(`unix://${join(folder, 'run/docker.sock')}`));
 
-/** IPVS sends a task no new connections once it's told to stop, but engines list it until it has ended. Only a manager knows. */
+/** Asks a manager which tasks are stopping. IPVS sends them no new connections, but engines list them until they exit. */
 async function leavingTasks(manager: EngineClient): Promise<Set<string>> {
 	const filters = encodeURIComponent(JSON.stringify({ 'desired-state': ['shutdown', 'remove'] }));
 	const tasks = await manager.text('GET', `/tasks?filters=${filters}`, undefined, 2000).catch(() => '[]');
@@ -107,7 +107,7 @@ export function followEngine(folder: string, managerFolder: string): void {
 		const lines = networks
 			.filter(({ Containers }) => Containers)
 			.flatMap((network) => linesFor(network, leaving).map((line) => `${line} # ${init} ${network.Id}`));
-		// Docker stops a task two seconds after it has taken it out of the mesh, so there's only time for what has changed.
+		// Docker stops a task two seconds after removing it from the mesh, so there's only time to install the changed rules.
 		const changed = lines.filter((line) => !installed.has(line));
 		// Docker adds its rules again whenever a node joins the network.
 		const isEncrypted = networks.some(({ Options }) => Options?.['encrypted'] !== undefined);
@@ -115,7 +115,7 @@ export function followEngine(folder: string, managerFolder: string): void {
 		if (script !== '') await promisify(execFile)('nsenter', ['-t', init, '-m', '-n', '-p', 'sh', '-ec', script]);
 		installed = new Set(lines);
 	};
-	// Machines are switched off, and networks come and go between two questions. The next round puts that right.
+	// Ignore errors: machines power off and networks disappear between two requests. The next round corrects the rules.
 	const again = (): void => void setTimeout(() => void update().then(again, again), 250);
 	again();
 }

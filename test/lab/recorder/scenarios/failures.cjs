@@ -27,7 +27,7 @@ const { Lab, Rec, sleep, until, nodesOf, tasksOf, converged, rmAll, formSwarm } 
 			60000,
 			100
 		);
-	// kase: act while (a) a 100 ms diff poll and (b) the real CLI every 250 ms from `ask`
+	// Records one case: runs `act` while polling the API for changes every 100 ms, and the CLI on `ask` every 250 ms.
 	const kase = async (name, ask, ms, act, cmds = ['docker node ls', 'docker service ps web']) => {
 		r.event('case: ' + name);
 		const w = r.watch(ask, { every: 100, services: false });
@@ -203,7 +203,7 @@ const { Lab, Rec, sleep, until, nodesOf, tasksOf, converged, rmAll, formSwarm } 
 	}
 	await sleep(3000);
 	await ready();
-	// partition {mgr1,mgr2} | {mgr3, wrk1..3}: done with two bridges? -> links of mgr1 and mgr2 moved to a second bridge
+	// Partition mgr1 and mgr2 from the other machines, by moving their links to a second bridge.
 	const sw = 'rl-' + lab.id + '-sw',
 		ip = (...a) => require('child_process').spawnSync('ip', ['-n', sw, ...a]);
 	ip('link', 'add', 'br1', 'type', 'bridge');

@@ -1,4 +1,4 @@
-// placement: replicas 1..20 x REP repeats; then scale up/down; drained nodes; background load
+// Records task placement for 1 to 20 replicas, after scaling, with drained nodes, and with other services running.
 const { Lab, Rec, sleep, until, nodesOf, tasksOf, formSwarm, rmAll, NODES, converged } = require('../recorder.cjs');
 (async () => {
 	const lab = new Lab(process.argv[2] || 'e'),
@@ -52,7 +52,7 @@ const { Lab, Rec, sleep, until, nodesOf, tasksOf, formSwarm, rmAll, NODES, conve
 		}
 		console.log('rep', rep, r.t());
 	}
-	// scale up and down: which slots/nodes go
+	// Record which slots and nodes lose their tasks when scaling down.
 	for (let rep = 0; rep < 10; rep++)
 		for (const seq of [
 			[3, 9, 4],
@@ -106,7 +106,7 @@ const { Lab, Rec, sleep, until, nodesOf, tasksOf, formSwarm, rmAll, NODES, conve
 		}
 		await clean();
 	}
-	// drained and back
+	// Drain a node, and make it active again.
 	for (let rep = 0; rep < 6; rep++) {
 		const d = NODES[rep % 6],
 			id = Object.keys(hn).find((k) => hn[k] === d);

@@ -1,4 +1,4 @@
-// when does UpdateStatus become completed?  last task Running -> completed, for several delay/monitor pairs; run side by side
+// Measures the time from the last task's start until UpdateStatus is "completed", for several delay and monitor settings.
 const { Lab, Rec, sleep, until, nodesOf, tasksOf, converged, rmAll } = require('../recorder.cjs');
 (async () => {
 	const lab = new Lab(process.argv[2] || 'g'),

@@ -1,4 +1,4 @@
-// quiet machine: (1) service create -> Running; (2) scale; (3) rolling update step times; (4) restart after docker kill; (5) drain; with 40 ms polls. API + CLI
+// Times creating, scaling, updating, restarting and draining on an idle computer, by polling every 40 ms.
 const { Lab, Rec, sleep, until, nodesOf, tasksOf, formSwarm, converged, rmAll, NODES } = require('../recorder.cjs');
 (async () => {
 	const lab = new Lab(process.argv[2] || 'a'),

@@ -1,4 +1,5 @@
-// leader kill -> new leader, N repeats. modes: dkill (SIGKILL dockerd), poweroff (link down + SIGKILL everything), dterm (graceful)
+// Measures the time from losing the leader to electing a new one. The modes are dkill (SIGKILL to dockerd), poweroff (link
+// down, and all processes killed) and dterm (graceful stop).
 const { Lab, Rec, sleep, until, nodesOf, formSwarm, NODES } = require('../recorder.cjs');
 (async () => {
 	const lab = new Lab(process.argv[2] || 'b'),

@@ -1,4 +1,5 @@
-// worker lost -> Down -> replacement Running. modes: poweroff (link down, everything killed), dkill (dockerd SIGKILL), dterm (graceful stop), linkdown (partition of one worker; processes stay)
+// Measures the time from losing a worker until it's Down and its tasks are replaced. The modes are poweroff (link down, and all
+// processes killed), dkill (SIGKILL to dockerd), dterm (graceful stop) and linkdown (processes keep running).
 const { Lab, Rec, sleep, until, nodesOf, tasksOf, formSwarm, converged } = require('../recorder.cjs');
 (async () => {
 	const lab = new Lab(process.argv[2] || 'c'),

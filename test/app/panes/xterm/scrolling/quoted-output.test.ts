@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { rowToShow } from '../../../../../src/app/panes/xterm/scrolling/quoted-output.ts';
 
-/** A terminal after commands that printed lines of these names, and its next prompt. */
+/** Builds a terminal that shows a command, one output line per name, and the next prompt. */
 function printed(...names: string[]) {
 	const texts = ['root@mgr1 $ docker info', ...names, 'root@mgr1 $ '];
 	return texts.map((text, row) => ({ text, row }));
@@ -17,12 +17,12 @@ it('shows a long output from its beginning', () => {
 	expect(rowToShow(printed(...numbers(1, 30)), 12, ['line 5'])).toBe(0);
 });
 
-it('shows what the step quotes', () => {
+it('scrolls to the output that the step quotes', () => {
 	expect(rowToShow(printed(...numbers(1, 14), 'Swarm: active', ...numbers(16, 60)), 12, ['Swarm: active'])).toBe(13);
 	expect(rowToShow(printed(...numbers(1, 30)), 12, ['line 30'])).toBe(20);
 });
 
-it("doesn't take the next prompt for a quote of the machine's name", () => {
+it("doesn't mistake the next prompt for a quote of the machine's name", () => {
 	expect(rowToShow(printed(...numbers(1, 30)), 12, ['mgr1'])).toBe(0);
 });
 

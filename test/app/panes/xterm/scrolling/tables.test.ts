@@ -17,7 +17,7 @@ WARNING: No swap limit support`;
 const LINES = SCREEN.split('\n');
 const seen = (left: number, width: number, rows = LINES.length): WideRows => new WideRows(LINES, rows, { left, width });
 
-it('keeps what tells the rows of each table apart, and nothing of other lines', () => {
+it("keeps each table's identifying column in view, and nothing of other lines", () => {
 	const kept = (left: number): string[] => seen(left, 40).pinned.map((part) => part.trimEnd());
 	expect(kept(0).join('')).toBe('');
 	const containers = ['', 'CONTAINER ID', 'e83ad20f60c8', 'c56d7ddddcd2', ''];
@@ -26,17 +26,17 @@ it('keeps what tells the rows of each table apart, and nothing of other lines', 
 	expect(kept(30)).toEqual([...containers, 'NAME', 'pi6', 'pi1', '', '']);
 });
 
-it('marks the rows that go on, and names the hidden columns of the lowest table that has any', () => {
+it('marks clipped rows, and names the hidden columns of the lowest table that has any', () => {
 	const names = (rows: WideRows): string[] => rows.hidden.map(({ name }) => name);
 	expect(seen(0, 40).clipped).toEqual([1, 2, 3, 5, 6, 7, 8]);
 	expect(names(seen(0, 40))).toEqual(['MEMBERSHIP', 'STATUS']);
 	expect(names(seen(0, 60))).toEqual(['NAMES']);
 	expect(seen(0, 90).clipped).toEqual([]);
-	// Its head has scrolled away, so the heading is no reason to name a column.
+	// The header row has scrolled out of view, so a clipped heading alone doesn't make a column count as hidden.
 	expect(names(seen(0, 42, 4))).toEqual(['STATUS']);
 });
 
-it('shows every character on the way to the right, and gets back to the start', () => {
+it('reveals every character while scrolling right, and returns to the start', () => {
 	const table = LINES.slice(0, 4);
 	const longest = Math.max(...table.map((line) => line.length));
 	let steps = 0;
@@ -58,7 +58,7 @@ it('shows every character on the way to the right, and gets back to the start', 
 	expect(steps).toBeGreaterThan(0);
 });
 
-it('knows how wide the widest table is, and takes long sentences for none', () => {
+it("measures the widest table, and doesn't mistake long sentences for tables", () => {
 	const error = `Error response from daemon: ${'x'.repeat(300)}`;
 	expect(widestTable([error, 'root@mgr1 $ docker ps', ''], 80)).toBe(0);
 	const table = [`ID             NAME        IMAGE`, `r1d2kuiu0wv4   web.1       ${'y'.repeat(120)}   `];
