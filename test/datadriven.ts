@@ -2,18 +2,18 @@ import { readFileSync, writeFileSync } from 'node:fs';
 
 /** One case of a data file. */
 export interface Case {
-	/** Comment lines before it, with their #. */
+	/** The comment lines above the case, including the #. */
 	comment: string;
 	/** Everything above the ----, one or more lines. */
 	input: string;
-	/** Everything below it, up to the next blank line (or the closing ---- when it holds blank lines). */
+	/** The output below the ----, up to the next blank line. Output that contains blank lines ends at a closing ----. */
 	expected: string;
 	line: number;
 }
 
 /**
- * Reads a file of cases: `# comment`, input lines, `----`, output lines, blank line. Output that holds blank lines is
- * closed by a line of ---- of its own, and opened by two: `----` twice.
+ * Parses a file of cases. Each case has a `# comment`, input lines, `----`, output lines and a blank line. If the output contains
+ * blank lines, it starts with two `----` lines and ends with one.
  */
 export function readCases(path: string): Case[] {
 	const lines = readFileSync(path, 'utf8').split('\n');
@@ -48,8 +48,8 @@ export function readCases(path: string): Case[] {
 }
 
 /**
- * Runs every case of a file and compares. With REWRITE=1 the file is written anew with what came out: read the diff
- * before you commit it. @returns how many cases ran and which differ.
+ * Runs every case in a file and compares its output with the expected text. REWRITE=1 saves the actual output instead, so read
+ * the diff before you commit. @returns how many cases ran and which ones differ
  */
 export function runDataFile(path: string, run: (input: string) => string): { count: number; differences: string[] } {
 	const cases = readCases(path);

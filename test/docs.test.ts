@@ -10,7 +10,7 @@ const PAGES = [
 ].filter((path) => path.endsWith('.md') && existsSync(path));
 
 const withoutFences = (page: string): string => readFileSync(page, 'utf8').replace(/^(`{3,})[^]*?^\1$/gm, '');
-/** As GitHub names them. */
+/** The anchors that GitHub generates for a page's headings. */
 const anchorsOf = (page: string): string[] =>
 	(withoutFences(page).match(/(?<=^#+ ).*/gm) ?? []).map((title) =>
 		title
@@ -29,7 +29,7 @@ test('no page of the manual has more than 2,000 words', () => {
 	expect(PAGES.filter((page) => words(page) > 2000)).toEqual([]);
 });
 
-test('each link leads to a file, and to a heading that it has', () => {
+test('every link points to an existing file and heading', () => {
 	const links = PAGES.flatMap((page) =>
 		(
 			withoutFences(page)

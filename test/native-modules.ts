@@ -14,8 +14,8 @@ const STAMPS = join(COMPILED, 'stamps.json');
 const compiledPath = (source: string): string => join(COMPILED, source.replace(/\.ts$/, '.mjs'));
 
 /**
- * Lets Node load the simulation as ordinary modules. Vitest's own runner turns each use of an import into a call of a getter,
- * which makes the simulation a third slower. Watch mode does without, because Vitest only watches what it runs itself.
+ * Lets Node load the simulation as native modules. Vitest's runner turns each use of an import into a getter call, which makes
+ * the simulation a third slower. Disabled in watch mode, because Vitest only watches the modules that it loads.
  */
 export function nativeModules(): Plugin | false {
 	if (!process.argv.some((word) => word === 'run' || word === '--run')) return false;
@@ -56,7 +56,7 @@ function compileFile(source: string): void {
 	write(to, `${renamed}//# sourceMappingURL=${basename(to)}.map\n`);
 }
 
-/** Replaces a file in one step, because another run may be reading it. */
+/** Replaces a file atomically, because another run may be reading it. */
 function write(path: string, text: string): void {
 	mkdirSync(dirname(path), { recursive: true });
 	writeFileSync(`${path}.${process.pid}`, text);

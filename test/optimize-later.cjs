@@ -1,5 +1,5 @@
-// Preloaded into tests and linters. V8 optimizes hot functions on a spare core, but they keep all cores busy, and much of that work
-// never pays off. This flag of Node 20 makes it wait about seven times as long. Other versions keep their defaults.
+// Preloaded into tests and linters. V8 optimizes hot functions in the background, which often doesn't pay off when all cores are
+// busy. On Node 20, this flag makes V8 wait about seven times as long before optimizing. Other versions keep their defaults.
 const { setFlagsFromString } = require('node:v8');
 const { isMainThread } = require('node:worker_threads');
 

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import type { UserConsoleLog } from 'vitest';
 import type { Reporter, TestCase, TestModule, Vitest } from 'vitest/node';
 
-/** A line for each file that has run: its seconds and its path. `.ci/run` empties it first, and lists the slowest at the end. */
+/** Lists each test file's duration in seconds and its path. `.ci/run` clears the list first, and prints the slowest at the end. */
 const TIMES = 'test/output/times.tsv';
 const LOGS = 'test/output/logs';
 
@@ -14,7 +14,7 @@ function describeTest(test: TestCase): string {
 	return `${Math.round(test.diagnostic()?.duration ?? 0)} ms\t${state}\t${test.fullName}\n${details.join('')}`;
 }
 
-/** For whole runs: it keeps what each test file has printed, such as its counts, and how long it took. */
+/** A reporter for whole suites, which saves each test file's console output and duration. */
 class RunLog implements Reporter {
 	private vitest!: Vitest;
 	private readonly printed = new Map<string, string>();

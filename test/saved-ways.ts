@@ -1,7 +1,7 @@
 const MARK = '\ufeff';
 const swapped = (text: string): Buffer => Buffer.from(text, 'utf16le').swap16();
 
-/** The same text as editors, version control and careless hands leave it. */
+/** Ways in which editors and version control can change a file's encoding or whitespace. */
 export const WAYS: Readonly<Record<string, (text: string) => Buffer>> = {
 	'Windows line ends': (text) => Buffer.from(text.replaceAll('\n', '\r\n')),
 	'old Mac line ends': (text) => Buffer.from(text.replaceAll('\n', '\r')),
@@ -17,7 +17,7 @@ export const WAYS: Readonly<Record<string, (text: string) => Buffer>> = {
 	'a blank at the end of each line': (text) => Buffer.from(text.replaceAll('\n', ' \n'))
 };
 
-/** Names in encodings of older systems. The last one is nearly UTF-8. */
+/** Names in legacy encodings. The last one is almost valid UTF-8. */
 export const OLD_ENCODINGS: Readonly<Record<string, Buffer>> = {
 	'Windows-1252': Buffer.from('J\xfcrgen', 'latin1'),
 	'GBK: 你好': Buffer.from('c4e3bac3', 'hex'),

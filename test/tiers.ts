@@ -1,14 +1,14 @@
-// `.ci/run` and `npm run test:full` run the same test files. This decides how much of everything they try.
+// `.ci/run` and `npm run test:full` run the same test files. This module sets how many cases each of them covers.
 
-/** `npm run test:full` sets it. */
+/** True under `npm run test:full`. */
 export const IS_FULL = process.env['FULL'] === '1';
 
-/** How many seeds, or which sizes or browsers a test takes: on every commit, and in a full run. */
+/** Picks a test's seeds, sizes or browsers: `full` in a full run, and `usual` otherwise. */
 export const byTier = <T>(usual: T, full: T): T => (IS_FULL ? full : usual);
 
-/** Except in a full run, slow tests that go through all lessons or scripts only take these. */
+/** The lessons and scripts that slow tests use by default. A full run uses all of them. */
 export const SAMPLES = {
-	/** Lessons and incidents with wrong attempts, jumps, skipped steps, other seeds and earlier editions. */
+	/** Lessons and incidents to test with wrong attempts, jumps, skipped steps, other seeds and earlier editions. */
 	lessons: [
 		'first-swarm',
 		'deep-dive-backup',
@@ -18,19 +18,19 @@ export const SAMPLES = {
 		'incident-complaints-at-every-release',
 		'incident-no-leader'
 	],
-	/** Lessons that the curious learner plays. */
+	/** Lessons for lessons/goals/curious.long.test.ts. */
 	curious: ['first-swarm', 'deep-dive-backup', 'deep-dive-services', 'classic-swarm', 'ship-stack'],
-	/** Lessons whose commands are run too early or mistyped, to find false ticks. */
+	/** Lessons whose commands are run too early or mistyped, to find goals that pass when they shouldn't. */
 	slipped: ['deep-dive-networks', 'quick-start-pitfalls'],
-	/** Lessons in which the commands that they ask for are spelled differently. */
+	/** Lessons to test with alternative spellings of their commands. */
 	respelled: ['ship-changes', 'ship-proxy', 'live-domain'],
-	/** Lessons that Watch plays. */
+	/** Lessons to play in Watch mode. */
 	watched: ['first-swarm', 'deep-dive-lock', 'pi-swarm-mode'],
 	/** Lessons that are played in the page, besides the Raspberry Pi lesson. */
 	played: ['ship-changes'],
-	/** Lessons that are read in every size. */
+	/** Lessons whose layout is checked at every screen size. */
 	read: ['deep-dive-scale'],
-	/** Scripts that are compared with the real clients. core/docker also repeats what those have printed before. */
+	/** Scripts to compare with the real clients. core/docker also tests against recorded client output. */
 	client28: ['services.txt'],
 	client29: ['new-in-29.txt', 'mistakes.txt']
 };

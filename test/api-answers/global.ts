@@ -8,18 +8,18 @@ import type { Answer } from '../harness/api-description/judge.ts';
 
 export interface KeptAnswer extends Answer {
 	readonly version: string;
-	/** The test in which it was seen first. */
+	/** The test file that first produced this response. */
 	readonly file: string;
 }
 
 declare module 'vitest' {
 	interface ProvidedContext {
-		/** Folder for the answers that the tests' engines gave. */
+		/** Folder that collects the simulated engines' API responses. */
 		apiAnswers: string;
 	}
 }
 
-/** Before all tests: a folder for their answers. After them: every answer is one that Docker describes. */
+/** Creates the folder for API responses. The returned teardown validates them against Docker's API description. */
 export default function setUp(project: TestProject): () => void {
 	const dir = mkdtempSync(join(tmpdir(), 'api-answers-'));
 	project.provide('apiAnswers', dir);
@@ -27,7 +27,7 @@ export default function setUp(project: TestProject): () => void {
 		try {
 			judgeAll(dir);
 		} catch (error) {
-			// What a teardown throws is printed, but vitest would still say that all is well.
+			// Vitest prints an error thrown during teardown, but would still exit with 0.
 			process.exitCode = 1;
 			throw error;
 		} finally {
@@ -66,8 +66,8 @@ function judgeAll(dir: string): void {
 		}
 	}
 	console.log(
-		`answers of engines: ${seen} given, ${answers.size} of different shape, ${held} of them held against Docker's description, ${operations.size} operations`
+		`API responses: ${seen} seen, ${answers.size} distinct shapes, ${held} validated against Docker's API description, ${operations.size} operations`
 	);
 	if (wrong.size > 0)
-		throw new Error(`${wrong.size} answers that Docker does not describe:\n${[...wrong.values()].join('\n')}`);
+		throw new Error(`${wrong.size} responses don't match Docker's API description:\n${[...wrong.values()].join('\n')}`);
 }

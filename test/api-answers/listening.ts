@@ -5,10 +5,10 @@ import type { ApiRequest, ApiResponse, ApiStream } from '../../src/core/api/wire
 import type { KeptAnswer } from './global.ts';
 import { shapeOf } from '../harness/api-description/shape.ts';
 
-/** Streams of objects that are described: events, samples of stats, and the progress of a pull and a push. */
+/** Routes that stream JSON objects with a known schema: events, stats, and pull and push progress. */
 const STREAMS = /\/(events|containers\/[^/]+\/stats|images\/create|images\/.+\/push)(\?|$)/;
 
-/** Looks at every answer and keeps one of each shape. */
+/** Collects one sample of each shape of API response. */
 export class Listening {
 	private kept = new Map<string, KeptAnswer>();
 	private count = 0;
@@ -19,7 +19,7 @@ export class Listening {
 		return { ...response, stream: this.overheard(request, response, apiVersion) };
 	};
 
-	/** Writes what was heard to a new file of a folder. @param file the test that made the engines answer */
+	/** Writes the samples to a new file in `dir`. @param file the test file that produced them */
 	save(dir: string, file: string): void {
 		if (this.count === 0) return;
 		const lines = [...this.kept].map(([key, answer]) => JSON.stringify([key, { ...answer, file }]));
@@ -29,7 +29,7 @@ export class Listening {
 		this.count = 0;
 	}
 
-	/** The same stream; of one that sends JSON, each object is an answer. */
+	/** Passes a stream through unchanged, and collects each JSON object in it as a separate response. */
 	private overheard(request: ApiRequest, { status, stream }: ApiResponse, version: string): ApiStream {
 		const note = (body: unknown): void => this.note(request, { status, headers: {}, body }, version, true);
 		let rest = '';
@@ -39,7 +39,7 @@ export class Listening {
 				if (chunk?.kind !== 'raw') return chunk;
 				const lines = `${rest}${chunk.text}`.split('\n');
 				rest = lines.pop()!;
-				// A terminal's output, an archive: nothing to be held against anything.
+				// Terminal output and archives have no schema to validate against.
 				if (!rest.startsWith('{')) rest = '';
 				for (const line of lines) {
 					if (!line.startsWith('{')) continue;
@@ -65,13 +65,13 @@ export class Listening {
 		const prefixed = /^\/v(\d[\d.]*)(\/[^?]*)/.exec(full);
 		const version = prefixed?.[1] ?? engineVersion;
 		const path = prefixed?.[2] ?? full.split('?')[0]!;
-		// What stands in a place of the path says nothing about the answer, but what follows does.
+		// Ignore the object's ID or name in the path, because it doesn't affect the response's schema.
 		const route = `${version} ${method} ${path.replace(/^(\/\w+\/)(?!json$|create$|prune$|get$|df$|init$).+?(\/\w+)?$/, '$1*$2')} ${status}`;
 		const parts: unknown[] = Array.isArray(body) && body.length > 0 ? body.map((part: unknown) => [part]) : [body];
 		for (const part of parts) {
 			const key = `${route}${isLine ? ' line' : ''} ${shapeOf(part)}`;
 			if (this.kept.has(key)) continue;
-			// A copy, because a client may change what it has got, and send it back.
+			// Serialize now, because a client may modify the response object later.
 			const answer = JSON.stringify({ version, method, path, status, body: part, isLine, file: '' });
 			this.kept.set(key, JSON.parse(answer) as KeptAnswer);
 		}

@@ -1,5 +1,4 @@
-// `swarmlab` with an ear at the API of its engines, for tests that run it in a process of its own. What it hears goes to
-// the folder $API_ANSWERS.
+// Runs `swarmlab` and saves its engines' API responses to the folder $API_ANSWERS. Used by tests that need a subprocess.
 import { main } from '../../src/cli/main.ts';
 import { setResponseHook } from '../../src/core/api/response-hook.ts';
 import { Listening } from './listening.ts';
@@ -7,7 +6,7 @@ import { Listening } from './listening.ts';
 const words = process.argv.slice(2);
 const listening = new Listening();
 setResponseHook(listening.listener);
-// The command's chunks import this module, so it mustn't wait for them at its top level.
+// The command's chunks import this module, so a top-level await would deadlock.
 void main(words).then((code) => {
 	process.exitCode = code;
 	listening.save(process.env['API_ANSWERS']!, `swarmlab ${words[0]}`);

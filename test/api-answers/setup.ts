@@ -1,5 +1,5 @@
-// Every answer that a simulated engine gives to whatever test is looked at: each shape of answer is kept once, and all
-// of them are held against Docker's description of its API when the tests have run (global.ts).
+// Collects one sample of each shape of API response during the tests. Afterwards, global.ts validates the samples against
+// Docker's API description.
 import { afterAll, expect, inject } from 'vitest';
 import { setResponseHook } from '../../src/core/api/response-hook.ts';
 import { HAS_DESCRIPTION } from '../harness/api-description/description.ts';

@@ -1,18 +1,18 @@
 import { WAIT_TIMEOUT_MS } from './support/waits.ts';
 
-/** A whole lesson. `npm test` runs this file, and `.ci/run` all others. */
+/** The only browser test in `npm test`, which plays a whole lesson. `.ci/run` runs the others too. */
 export const MAIN_PATHS = ['test/browser/course/lesson.test.ts'];
 
 /** Vitest's settings for tests that use a browser. */
 export const IN_BROWSER = {
 	globalSetup: 'test/browser/support/chromium.ts',
 	setupFiles: 'test/languages/setup.ts',
-	// Lessons are played side by side, as many as two processors can draw.
+	// Two cores can render about three lessons at once.
 	maxConcurrency: 3,
 	expect: { poll: { timeout: WAIT_TIMEOUT_MS, interval: 50 } },
 	testTimeout: 300_000,
 	hookTimeout: 120_000,
-	// Playwright and the lessons are read once in each process.
+	// Load Playwright and the lessons only once per process.
 	isolate: false,
 	experimental: { fsModuleCache: true }
 };

@@ -5,7 +5,7 @@ import { LongestFirst } from '../slowest.ts';
 import { IN_BROWSER, MAIN_PATHS } from './settings.ts';
 import { byTier } from '../tiers.ts';
 
-/** In a full run, each of these uses both processors by itself. */
+/** Test files that need both cores in a full run, and so run one at a time. */
 const ALONE = ['play', 'every-step'].map((name) => `test/browser/lessons/${name}.test.ts`);
 
 export default defineConfig({
@@ -23,7 +23,7 @@ export default defineConfig({
 					name: 'others',
 					include: ['test/browser/**/*.test.ts'],
 					exclude: [...MAIN_PATHS, ...ALONE],
-					// Pages often wait for a clock, so two cores carry three.
+					// Pages often wait for timers, so two cores can handle three workers.
 					maxWorkers: 3,
 					sequence: { groupOrder: 1 }
 				}

@@ -40,12 +40,12 @@ it.each(['dril', 'constructor', '__proto__'])('%s is an unknown command', async 
 	});
 });
 
-it('a command follows its switch', async () => {
+it('--json=true and --json=false switch the output format', async () => {
 	expect((await swarmlab('drill', 'package.json', '--json=true')).stdout).toMatch(/^\{/);
 	expect((await swarmlab('drill', 'package.json', '--json=false')).stdout).toMatch(/^package\.json:\d+: error/m);
 });
 
-it.each(['18.20.8', '20.9.0'])('Node.js %s is told which version it takes', (version) => {
+it.each(['18.20.8', '20.9.0'])('on Node.js %s, the error names the required version', (version) => {
 	const pretend = `data:text/javascript,Object.defineProperty(process.versions,'node',{value:'${version}'})`;
 	expect(
 		spawnSync(process.execPath, ['--import', pretend, 'src/cli/swarmlab.mjs'], { encoding: 'utf8' })

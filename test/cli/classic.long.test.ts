@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Served } from './served.ts';
 
-/** A manager of classic Swarm 1.2.5 before two engines of 1.12, and the real docker client of today before it. */
+/** A classic Swarm 1.2.5 manager with two Docker 1.12 engines, served to the real docker client. */
 const served = new Served(
 	'--era',
 	'1.12.3',
@@ -28,15 +28,15 @@ interface Ended {
 }
 
 /**
- * What `docker run -d` of today may say before an API older than 1.30: it listens for the container's end, gives up
- * when it has nothing to wait for, and at times its listener is heard complaining before the process is gone.
+ * An error that a current `docker run -d` sometimes prints with an API older than 1.30. The client starts waiting for the
+ * container to exit and then cancels the wait, which may log an error before the process ends.
  */
 const GAVE_UP_LISTENING = /^time="[^"]*" level=error msg="error getting events from daemon: context canceled"\n/;
 
-/** `docker -H tcp://127.0.0.1:PORT …`, ended after `limitMs` or as soon as stdout matches `until`. */
+/** Runs `docker -H tcp://127.0.0.1:PORT …`, and stops it after `limitMs` or as soon as stdout matches `until`. */
 function client(argv: readonly string[], until?: RegExp, limitMs = 60_000): Promise<Ended> {
 	return new Promise((resolve) => {
-		// The manager speaks API 1.22; clients of today refuse what is so old unless they are told.
+		// The manager uses API 1.22, which current clients reject unless DOCKER_API_VERSION is set.
 		const env = { ...process.env, HOME: served.dir, DOCKER_API_VERSION: '1.24' };
 		const child = spawn('docker', ['-H', `tcp://${manager}`, ...argv], { stdio: 'pipe', env });
 		const text = { stdout: '', stderr: '' };
@@ -54,8 +54,8 @@ function client(argv: readonly string[], until?: RegExp, limitMs = 60_000): Prom
 	});
 }
 
-describe('the real docker client before a manager of classic Swarm', () => {
-	test('docker info shows the cluster as one Docker', async () => {
+describe('the real docker client connected to a classic Swarm manager', () => {
+	test('docker info shows the cluster as a single engine', async () => {
 		const { code, stdout, stderr } = await client(['info']);
 		expect(stderr).not.toMatch(/error/i);
 		expect(code).toBe(0);
@@ -70,7 +70,7 @@ describe('the real docker client before a manager of classic Swarm', () => {
 			expect(stdout).toContain(line);
 	});
 
-	test('run, ps, logs, inspect, images and rm work on a container somewhere in it', async () => {
+	test('run, ps, logs, inspect, images and rm work through the manager', async () => {
 		const ran = await client(['run', '-d', '--name', 'web', '-e', 'constraint:storage==ssd', 'nginx']);
 		expect(ran.stderr.replace(GAVE_UP_LISTENING, '')).toBe('');
 		expect(ran.stdout).toMatch(/^[0-9a-f]{64}\n$/);
@@ -85,11 +85,11 @@ describe('the real docker client before a manager of classic Swarm', () => {
 		expect((await client(['ps', '-aq'])).stdout).toBe('');
 	});
 
-	test('events of all engines come through one stream, and say of which node they are', async () => {
+	test('events from all engines arrive in one stream and name their node', async () => {
 		const started = /container start .*node\.name=node-[12]/;
 		let isTold = false;
 		const listening = client(['events'], started).finally(() => (isTold = true));
-		// Nothing tells from outside that the listener is there: containers are run until it hears of one.
+		// We can't tell when `docker events` has connected, so run containers until it reports one.
 		while (!isTold) await client(['run', '-d', 'nginx']);
 		expect((await listening).stdout).toMatch(started);
 	});

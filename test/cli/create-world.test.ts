@@ -3,7 +3,7 @@ import { createWorld, replay } from '../../src/cli/create-world.ts';
 
 /** The module that programs import: `import { createWorld } from 'swarmlab'`. */
 describe('a world', () => {
-	it('runs commands, lets time pass and breaks things', () => {
+	it('runs commands, advances time and injects faults', () => {
 		const world = createWorld({ cluster: '3m1w' });
 		expect(world.machines).toEqual(['mgr1', 'mgr2', 'mgr3', 'wrk1']);
 		expect(world.run('docker service create --detach --name web --replicas 4 nginx').code).toBe(0);
@@ -19,13 +19,13 @@ describe('a world', () => {
 		expect(world.run('pwd', { node: 'mgr2' }).stdout).toBe('/tmp\n');
 	});
 
-	it('starts without a swarm if it gets names', () => {
+	it('starts without a swarm when given machine names', () => {
 		const world = createWorld({ cluster: ['one', 'two'], era: '1.12.0-rc1' });
 		expect(world.run('docker node ls')).toMatchObject({ code: 1, stdout: '' });
 		expect(world.run('docker --version', { node: 'two' }).stdout).toContain('1.12.0-rc1');
 	});
 
-	it('can be repeated, and continued from there', () => {
+	it('can be replayed and then continued', () => {
 		const world = createWorld({ cluster: '3m0w', seed: 5 });
 		world.run('docker service create --detach --name web nginx');
 		world.fault('power off mgr3');
@@ -38,7 +38,7 @@ describe('a world', () => {
 		expect(createWorld({ cluster: '3m0w', seed: 6 }).hash()).not.toBe(createWorld({ cluster: '3m0w' }).hash());
 	});
 
-	it("says what it can't do", () => {
+	it('rejects invalid calls with an explanation', () => {
 		const world = createWorld();
 		expect(() => world.run('ls', { node: 'mgr2' })).toThrow(
 			"there's no machine called `mgr2`. Available machines: mgr1"

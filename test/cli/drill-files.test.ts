@@ -34,7 +34,7 @@ function saved(name: string, content: string | Buffer): string {
 	return join(folder, name);
 }
 
-test.for(Object.entries(FORMS))('--fix and --diff keep the form: %s', { tags: 'git' }, ([name, form]) => {
+test.for(Object.entries(FORMS))("--fix and --diff preserve the file's format: %s", { tags: 'git' }, ([name, form]) => {
 	const after = readStackFiles([saved(name, form(AFTER))]);
 	const path = saved(name, form(BEFORE));
 	const files = readStackFiles([path]);

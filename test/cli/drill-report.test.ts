@@ -50,7 +50,7 @@ test('findings come first, with their lines and patches, and the counts agree', 
 	for (const absent of ['hunter2', '\x1b']) expect(text).not.toContain(absent);
 });
 
-test("after --fix, a finding that's still there isn't called fixed", () => {
+test("after --fix, a remaining finding isn't reported as fixed", () => {
 	const heads = (findings: Report['fileFindings']): unknown =>
 		reportText({ ...report, patched: { sources: patched, findings } }, sources, { isFixed: true }).match(
 			/(?<=^a\.yaml:)\d: \w+/gm
@@ -59,7 +59,7 @@ test("after --fix, a finding that's still there isn't called fixed", () => {
 	expect(heads([error, warning])).toEqual(['5: improved', '5: error', '4: warning']);
 });
 
-test('the rest is folded away, unless a finding rests on it', () => {
+test('details only appear in verbose mode, unless a finding depends on them', () => {
 	const shown = (isVerbose: boolean): string[] =>
 		['`edge`', '`key`', 'For Compose.', 'Updated `web`'].filter((one) =>
 			reportText(report, sources, { isVerbose }).includes(one)
@@ -68,7 +68,7 @@ test('the rest is folded away, unless a finding rests on it', () => {
 	expect(shown(true)).toHaveLength(4);
 });
 
-test('a terminal gets the advice for similar warnings once, and a pipe a whole message for each that differs', () => {
+test('similar warnings share their advice on a terminal, but each is printed in full to a pipe', () => {
 	const fileFindings = [2, 3, 4].flatMap((line) => [
 		finding('ignored', 'warning', line, { name: 'links' }),
 		finding('unknownHint', 'warning', line, { name: `hint${line}`, detail: 'job' })
@@ -91,7 +91,7 @@ const stayed: Report = {
 	]
 };
 
-test.for([undefined, 120])('the same warning for several services is said once, at width %s', (width) => {
+test.for([undefined, 120])('a warning that applies to several services is printed once, at width %s', (width) => {
 	const text = reportText(stayed, sources, { width }).replace(/\s+/g, ' ');
 	for (const once of [
 		'The broken release stayed',
@@ -110,7 +110,7 @@ test('after --fix, JSON names the keys that have changed', () => {
 	]);
 });
 
-test('JSON names the hint of a suggestion, and SARIF doubles its braces', () => {
+test("JSON includes a suggestion's hint, and SARIF escapes braces by doubling them", () => {
 	const now = finalStateOf(stayed, sources);
 	expect(asJson(stayed, sources, now)).toHaveProperty('findings.1.suggestion.hints', { rollback: true });
 	const sarif = JSON.stringify(asSarif([{ ...sources[0]!, bytes: new Uint8Array(), path: undefined }], now));
@@ -118,7 +118,7 @@ test('JSON names the hint of a suggestion, and SARIF doubles its braces', () => 
 	expect(sarif).toContain('{{accept: [no-answer]}}');
 });
 
-test.for([40, 80])('it fits %i columns, with whole words, in colour or not', (width) => {
+test.for([40, 80])('the report fits %i columns without splitting words, with or without colour', (width) => {
 	const look = { width, isVerbose: true };
 	const text = reportText(report, sources, look);
 	expect(text.split('\n').filter((line) => line.length > width)).toEqual([]);
@@ -135,7 +135,7 @@ test.for<[boolean, object, boolean]>([
 	[true, { TERM: 'dumb' }, false],
 	[true, { FORCE_COLOR: '0' }, false],
 	[false, { FORCE_COLOR: '1' }, true]
-])('terminal: %s, with %j, has colour: %s', ([isTTY, variables, isColored]) => {
+])('with isTTY %s and environment %j, colour is %s', ([isTTY, variables, isColored]) => {
 	for (const [name, value] of Object.entries({ NO_COLOR: '', FORCE_COLOR: '', TERM: 'xterm', ...variables }))
 		vi.stubEnv(name, value);
 	expect(outputStyleOf({ isTTY, columns: 70, write: () => true })).toEqual({

@@ -41,7 +41,7 @@ test('--diff and --fix make the same change to two files, and a second run chang
 	expect(texts()).toEqual(applied);
 });
 
-test('SARIF has paths from the top of the repository, and no accepted findings', async () => {
+test('SARIF uses paths relative to the repository root, and omits accepted findings', async () => {
 	vi.stubEnv('GITHUB_WORKSPACE', folder);
 	const hints = '    x-swarmlab: {accept: {ignored-key: For Compose.}, jbo: true}';
 	const path = saved(

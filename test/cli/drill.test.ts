@@ -15,7 +15,7 @@ function saved(name: string, content: string | Buffer): string {
 
 const STUCK = 'test/testdata/drill/update-stuck.yaml';
 
-test('findings have their file and line, and --fail-on lets a warning fail', async () => {
+test('findings name their file and line, and --fail-on makes a warning fail the run', async () => {
 	const { code, stdout } = await swarmlab(
 		'drill',
 		STUCK,
@@ -30,7 +30,7 @@ test('findings have their file and line, and --fail-on lets a warning fail', asy
 	expect(stdout).toMatch(/The drill ran 4 tests and found 0 errors and 1 warning\.\n$/);
 });
 
-test('--cluster changes what happens', async () => {
+test("--cluster affects the drill's result", async () => {
 	const { code, stdout } = await swarmlab('drill', STUCK, '--cluster', '1m1w', '--json', '--no-patches');
 	expect(code).toBe(1);
 	expect(JSON.parse(stdout).findings).toEqual([
@@ -45,7 +45,7 @@ test('--cluster changes what happens', async () => {
 	]);
 });
 
-test('warnings leave the exit code at 0, and files from Windows are read, with those that they name', async () => {
+test('warnings exit with 0, and stack files saved on Windows load along with the files they reference', async () => {
 	saved('job.env', 'CODE=0\r\n');
 	const lines = ['\ufeffservices:', '  job:', '    image: alpine', '    restart: always', '    env_file: job.env'];
 	const text = [...lines, '    command: sh -c "exit $${CODE:-1}"', '    deploy: {mode: replicated-job}'].join('\r\n');
@@ -54,7 +54,7 @@ test('warnings leave the exit code at 0, and files from Windows are read, with t
 	expect(code).toBe(0);
 });
 
-test('--from deploys over the stack that a swarm already has, and says what that swarm lacks', async () => {
+test("--from deploys over a saved swarm's existing stack, and reports what's missing from that swarm", async () => {
 	const world = createWorld({ cluster: '1m2w' });
 	world.run('docker node update --label-add tier=web wrk2');
 	world.run('docker service create -q --name shop_web --label com.docker.stack.namespace=shop -p 80:80 nginx');

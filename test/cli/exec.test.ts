@@ -15,13 +15,13 @@ function exec(script: string): ReturnType<typeof swarmlab> {
 	return swarmlab('exec', file);
 }
 
-test('a command that never ends makes way for the next one', async () => {
+test('a command that never ends times out, and the next one runs', async () => {
 	const { stdout } = await exec('mgr1$ while sleep 60; do :; done\nmgr1$ echo next\n');
 	expect(stdout).toContain('swarmlab: still running after 600 virtual seconds.');
 	expect(stdout).toContain('mgr1$ echo next\nnext\n');
 });
 
-test('a bug of ours is one line that names the line of the script', async () => {
+test("an internal error is reported in one line, with the script's line number", async () => {
 	vi.spyOn(World.prototype, 'fault').mockImplementation(() => {
 		throw new TypeError('planted\nin two lines');
 	});

@@ -45,7 +45,7 @@ test('recordings become transcripts and casts', async () => {
 	expect(events.map(([, , text]) => text).join('')).toMatch(/1\/1/);
 });
 
-test("what can't be exported is said in one line", async () => {
+test("input that can't be exported gives a one-line error", async () => {
 	expect(await swarmlab('export')).toMatchObject({ code: 2, stdout: '' });
 	expect(await swarmlab('export', '--as', 'pdf', 'lessons/first-swarm')).toMatchObject({ code: 2 });
 	expect((await swarmlab('export', 'lessons')).stderr).toMatch(/isn't the folder of one lesson/);

@@ -25,7 +25,7 @@ const PLAN: ClassPlan = {
 	due: Date.UTC(2027, 0, 8)
 };
 const LINK = `https://example.org/swarmlab/#/class/${writePlan(PLAN)}`;
-/** One of so many steps. */
+/** Points per step, in a lesson worth 10 points. */
 const STEP = Math.round(1000 / lesson.steps.length) / 100;
 
 const work = (name: string, steps = 1) => new Typist(lesson, PLAN, name).solve(0, steps).kept;
@@ -44,7 +44,7 @@ function folder(given: Readonly<Record<string, string | Uint8Array>>): string {
 	return path;
 }
 
-/** What's printed about each learner: the line with the name, and the findings below it. */
+/** Parses the output into each learner's summary row and the findings below it. */
 function rowsIn(stdout: string): Record<string, string[]> {
 	const rows = [...stdout.matchAll(/^(\S.*?) +([\d.?]+ of \d+|\d+ ticked) {2}(.*)\n((?: {4}.*\n)*)/gm)];
 	return Object.fromEntries(
@@ -52,7 +52,7 @@ function rowsIn(stdout: string): Record<string, string[]> {
 	);
 }
 
-it('gives honest, forged, copied and damaged files their verdicts', async () => {
+it('gives the right verdict for honest, forged, copied and damaged files', async () => {
 	const bens = work('Ben');
 	const cleos = handedIn(PLAN, 'Cleo', [work('Cleo')], { assisted: [lesson.steps[0]!.id] });
 	const all = lesson.steps.map(({ id }) => id);
@@ -90,7 +90,7 @@ it('gives honest, forged, copied and damaged files their verdicts', async () => 
 	expect(table).toMatch(/^'=Hana/m);
 });
 
-it('finds a copy whose seed and checksum were made to fit', async () => {
+it('detects a copy with a forged seed and checksum', async () => {
 	const bens = work('Ben', 2);
 	const copy = {
 		...bens,
@@ -108,7 +108,7 @@ it('finds a copy whose seed and checksum were made to fit', async () => {
 	expect(stdout).toMatch(/^Networks: Week 3, due 2027-01-0.*\nThat's what the files say/);
 });
 
-it("tells who has uploaded a classmate's file to Moodle", async () => {
+it("reports who uploaded a classmate's file to Moodle", async () => {
 	const bens = strToU8(handedIn(PLAN, 'Ben', [work('Ben')]));
 	const zip = zipSync({
 		'Ben Ito_1_assignsubmission_file/a.json': bens,
@@ -120,7 +120,7 @@ it("tells who has uploaded a classmate's file to Moodle", async () => {
 	});
 });
 
-it('opens the files and codes of 0.2.0 as not verified', async () => {
+it('accepts files and codes from 0.2.0, but marks them as not verified', async () => {
 	const { codes } = JSON.parse(readFileSync('test/promises/0.2.0/links.json', 'utf8')) as {
 		codes: Record<string, string>;
 	};
@@ -134,7 +134,7 @@ it('opens the files and codes of 0.2.0 as not verified', async () => {
 	}
 });
 
-describe('a learner who has changed seats', () => {
+describe('a learner who hands in files from several computers', () => {
 	// This lesson's first step has no goals, so opening it records a step.
 	const pi = readLesson(findLessons(['lessons/pi-swarm-mode']).files[0]!, course);
 	const plan = { ...PLAN, lessons: [lesson.id, pi.id] };
@@ -156,7 +156,7 @@ describe('a learner who has changed seats', () => {
 		return { stdout, csv: [...csvParse(readFileSync(csv, 'utf8'))] };
 	}
 
-	it('keeps the lessons that newer files have left out or only opened', async () => {
+	it('keeps the points for lessons that are missing or only opened in newer files', async () => {
 		const { stdout, csv } = await graded({ ...given, 'opened.json': at(2, [piWork(1)]) });
 		expect(rowsIn(stdout)).toEqual({
 			'Ana Lima': ['Verified', `${10 + PI} of 20`, expect.stringMatching(/is taken from another file .*a\.json/)]
@@ -165,14 +165,14 @@ describe('a learner who has changed seats', () => {
 		expect(csv).toMatchObject([{ Points: String(10 + PI), [t.csv.pointsIn(title)]: '10', 'Steps done': '8' }]);
 	});
 
-	it('gets the points of the newest work, and the teacher sees both', async () => {
+	it('gets the points for the newest attempt, and the teacher sees both scores', async () => {
 		const { stdout, csv } = await graded({ 'a.json': given['a.json'], 'c.json': at(-1, [work('Ana Lima')]) });
 		const both = expect.stringMatching(`worth ${STEP} points .*c.json.* is worth 10 .*a.json`) as string;
 		expect(rowsIn(stdout)).toEqual({ 'Ana Lima': ['Verified', `${STEP} of 20`, both] });
 		expect(csv).toMatchObject([{ Points: String(STEP), Findings: both }]);
 	});
 
-	it("gets the same in Gradescope, where a classmate's file adds nothing", async () => {
+	it("gets the same points in Gradescope, and none for a classmate's file", async () => {
 		const metadata = join(folder({ 'm.json': '{"users":[{"id":1,"name":"Ana Lima"}]}' }), 'm.json');
 		const cases: [Record<string, string>, string[], number][] = [
 			[given, [], 10 + PI],
@@ -187,13 +187,13 @@ describe('a learner who has changed seats', () => {
 	});
 });
 
-describe("a replay that's cut short", () => {
+describe('an interrupted replay', () => {
 	const away = (days: number): string => handedIn(PLAN, 'Ana Lima', [withPause(anasWork, days * DAY_MS)]);
 	const bens = handedIn(PLAN, 'Ben', [work('Ben')]);
 	const UNGRADED = ['Not graded yet', '? of 10'];
 	const BEN = ['Verified', `${STEP} of 10`];
 
-	it('by --seconds leaves its cells empty, and the others their marks', async () => {
+	it("leaves only that learner's CSV cells empty when --seconds runs out", async () => {
 		const path = folder({ 'ana.json': away(30), 'ben.json': bens });
 		const csv = join(path, 'marks.csv');
 		const { code, stdout } = await swarmlab('grade', path, '--seconds', '4', '--csv', csv);
@@ -210,7 +210,7 @@ describe("a replay that's cut short", () => {
 		]);
 	});
 
-	it('by the limit has no score in Gradescope', async () => {
+	it('has no score in Gradescope when it hits the limit', async () => {
 		const path = folder({ 'ana.json': away(30) });
 		const out = join(folder({}), 'results.json');
 		expect((await swarmlab('grade', path, '--assignment', LINK, '--gradescope', out)).code).toBe(0);
@@ -221,8 +221,8 @@ describe("a replay that's cut short", () => {
 		});
 	});
 
-	it("by the end of its thread doesn't affect the others", async () => {
-		// The shorter one is replayed first.
+	it("doesn't affect other replays when its worker thread dies", async () => {
+		// The shorter recording is replayed first.
 		const spy = vi.spyOn(Worker.prototype, 'postMessage').mockImplementationOnce(function (this: Worker) {
 			void this.terminate();
 		});
@@ -235,7 +235,7 @@ describe("a replay that's cut short", () => {
 		});
 	});
 
-	it('by Ctrl+C is still listed', async () => {
+	it('is still listed after Ctrl+C', async () => {
 		const others = process.listeners('SIGINT');
 		const running = swarmlab('grade', folder({ 'ana.json': away(6) }));
 		const interrupt = await vi.waitUntil(
@@ -271,14 +271,14 @@ describe("Gradescope's results", () => {
 		});
 	});
 
-	it('keep the points if only the name differs, and ask about it', async () => {
+	it("keep the points if only the learner's name differs, and point out the mismatch", async () => {
 		expect(await results(bens, 'Cleo')).toMatchObject({
 			score: STEP,
 			output: `Verified\n${t.findings.otherName('Cleo', 'Ben')}`
 		});
 	});
 
-	it('have no score if the set-up is wrong, and leave none from an earlier run', async () => {
+	it('have no score if the setup is wrong, not even one from an earlier run', async () => {
 		const path = folder({ 'ana.json': anas });
 		const linkTo = (more: Partial<ClassPlan>): string[] => [path, '--assignment', writePlan({ ...PLAN, ...more })];
 		const upload = (given: Record<string, string>): string[] => [folder(given), '--assignment', LINK];
@@ -324,7 +324,7 @@ describe("Gradescope's results", () => {
 		console.log(`${cases.length} wrong set-ups`);
 	});
 
-	it('give nothing for another kind of file, and say why', async () => {
+	it('give no points for the wrong kind of file, and say why', async () => {
 		expect(await results('{}', 'Cleo')).toMatchObject({
 			score: 0,
 			output: expect.stringContaining('a different kind of file') as string

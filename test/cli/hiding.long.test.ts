@@ -10,18 +10,18 @@ const engine = new FakeEngine({});
 beforeAll(() => engine.open());
 afterAll(() => engine.close());
 
-/** How passwords look, and what's around them. `§` stands for the marker. */
+/** Templates for text that contains a password. `§` is replaced with a unique marker. */
 const FORMS = [
 	...['§', '$§', '${§}', '/§', '/data/§', '/run/secrets/§', '-§', '--§', '§==', 'a=§', '§ x', 'true §', '1§'],
 	...["it's §", '"§', '`§`', '$(§)', '# §', 'a\n§', '; §', '{{§}}', '{{.Task.Slot}}-§', 'Bearer §', 'web:§', '§.web'],
 	...['postgres://me:p@§@db/x', 'redis://:§@cache:6379', 'http://web/§', 'http://web/?key=§', 'https://§.example'],
 	...['<password>§</password>', 'key: |\n  §', '{"auth":"§"}', '密码§', '§: permission denied', 'No such image: §']
 ];
-/** Letters and digits in both cases, only small letters, or a PIN. Nothing else in a file or an event looks like them. */
+/** Marker generators: mixed case with digits, lowercase only, and a PIN. No other text in the output resembles a marker. */
 const MARKERS = [(n: number) => `Zq${n}xW`, (n: number) => `zqxw${'k'.repeat(n % 5)}`, (n: number) => `7391846${n}`];
 const ANY_MARKER = /.{0,60}(?:Zq\d+xW|zqxw|7391846).{0,20}/gi;
 
-/** Lines that people type. */
+/** Realistic command lines that contain a password. */
 const LINES = [
 	...['§', 'echo § | docker secret create key -', 'docker secret create key - <<< §', 'docker secret create key §'],
 	...['cat > app.conf <<EOF\n§\nEOF', 'export APP_KEY=§', 'DB_PASS=§ ./deploy.sh §', 'docker login -u § -p §'],
@@ -32,13 +32,13 @@ const LINES = [
 	...['docker service create --network name=back,driver-opt=key=§ nginx', 'docker run -e DB_PASS:§ nginx']
 ];
 
-/** Plants a marker wherever it's called. */
+/** Generates field values that each contain a marker. */
 function planter(choices: Iterator<number, number>): { text(field: string): string; fields: string[] } {
 	const fields: string[] = [];
 	const pick = <T>(all: readonly T[]): T => all[choices.next().value % all.length]!;
 	const text = (field: string): string => {
 		const form = pick(FORMS);
-		// After two hyphens, small letters are the name of an option.
+		// Lowercase letters after `--` would be read as an option's name.
 		const marker = form === '--§' ? MARKERS[0]! : pick(MARKERS);
 		return form.replace('§', marker(fields.push(field)));
 	};
@@ -61,7 +61,7 @@ async function check(runs: number, leaksOf: (text: (field: string) => string) =>
 	expect(new Set(planted).size).toBeGreaterThan(40);
 }
 
-test("no marker reaches import's file or its report, and all services start", () =>
+test('import leaks no password marker into its file or report, and all services start', () =>
 	check(3, async () => {
 		const { code, stdout, stderr } = await swarmlab('import', '--host', engine.host);
 		expect(code, stderr).toBe(0);
@@ -73,7 +73,7 @@ test("no marker reaches import's file or its report, and all services start", ()
 		return stdout + stderr;
 	}));
 
-test("no marker reaches connect's events", () =>
+test('connect leaks no password marker into its events', () =>
 	check(20, async (text) => {
 		const swarm = await connect([hostEndpoint(engine.host)]);
 		const shared = new SharedSwarm(swarm, [], undefined);
@@ -81,7 +81,7 @@ test("no marker reaches connect's events", () =>
 		const tab = (): void => void shared.join({ send: (line) => (sent += `${line}\n`), close: () => {} });
 		try {
 			tab();
-			// Everything changes while the first tab is open, and the second one is told afterwards.
+			// The first tab receives these changes live. The second tab connects after them.
 			engine.answers = swarmAnswers(text);
 			await swarm.poll();
 			const quoted = (): string => `'${text('typed line').replaceAll("'", `'\\''`)}'`;

@@ -15,7 +15,7 @@ import { swarmlab } from './swarmlab.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swl-import-'));
 const file = join(folder, 'sandbox.json');
-/** They answer on sockets like real ones. */
+/** Simulated engines that listen on sockets, in place of a real swarm. */
 const engines = new Engines('2m2w', 1);
 let said = '';
 let recording: Recording;
@@ -59,7 +59,7 @@ afterAll(() => {
 	rmSync(folder, { recursive: true, force: true });
 });
 
-describe('a sandbox with the state of a swarm', () => {
+describe('a sandbox imported from a swarm', () => {
 	it('has the same nodes, and services with the same settings', async () => {
 		const world = new World(recording);
 		world.sim.runUntil(recording.end);
@@ -74,7 +74,7 @@ describe('a sandbox with the state of a swarm', () => {
 		expect(nodes).toBe(realNodes);
 		const [web, api] = specs(services);
 		const [realWeb, realApi] = specs(realServices);
-		/** Objects have other IDs there. */
+		/** Normalizes a spec for comparison, because objects get new IDs in the sandbox. */
 		const comparable = (spec: ServiceSpec | undefined): unknown =>
 			JSON.parse(
 				JSON.stringify(spec, (key, value: unknown) =>
@@ -94,18 +94,18 @@ describe('a sandbox with the state of a swarm', () => {
 		expect(recording.outcome!.services).toEqual({ web: '2/2', api: '3/3' });
 	});
 
-	it('knows no secret', () => {
+	it('contains no secret values', () => {
 		expect(readFileSync(file, 'utf8')).not.toMatch(/hunter2|SWMTKN/);
 		expect(JSON.stringify(recording.inputs)).toContain('docker secret create --label team=hidden db-password -');
 		expect(said).toMatch(/^Copied 4 nodes, 2 services, 1 network, 1 config, 1 secret\./);
 		expect(said).toMatch(/api has no health check/);
 	});
 
-	it('can only be read by its owner, even if the file was there before', () => {
+	it('is only readable by its owner, even if the file already existed', () => {
 		expect(statSync(file).mode & 0o777).toBe(0o600);
 	});
 
-	it('comes with a list of all that was kept', () => {
+	it('comes with a list of the values that were kept', () => {
 		expect(said).toContain('- --keep typo has no effect');
 		expect(said.slice(said.indexOf('Also kept')).split('\n').slice(1, -2)).toEqual([
 			'- node wrk2: label zone=a',
@@ -114,7 +114,7 @@ describe('a sandbox with the state of a swarm', () => {
 		]);
 	});
 
-	it('is where a script for an update begins', async () => {
+	it('can be the starting state for `exec --from`', async () => {
 		const script = join(folder, 'update.txt');
 		writeFileSync(
 			script,
@@ -125,14 +125,14 @@ describe('a sandbox with the state of a swarm', () => {
 		expect(await swarmlab('exec', '--from', file, '--cluster', '3m', script)).toMatchObject({ code: 2 });
 	});
 
-	it("can't be made without a manager", async () => {
+	it("can't be created without a manager", async () => {
 		expect(await swarmlab('import')).toMatchObject({ code: 2, stderr: expect.stringMatching(/--host or --context/) });
 		const refused = await swarmlab('import', '--host', engines.host('wrk1'));
 		expect(refused).toMatchObject({ code: 1, stderr: expect.stringMatching(/wrk1 .*is a worker/) });
 	});
 });
 
-it('renames machines in constraints, however many blanks they have', () => {
+it('renames machines in constraints, regardless of whitespace', () => {
 	const blanks = ' '.repeat(100_000);
 	const command = (constraint: string): string => {
 		const TaskTemplate = { ContainerSpec: { Image: 'nginx' }, Placement: { Constraints: [constraint] } };
@@ -140,15 +140,15 @@ it('renames machines in constraints, however many blanks they have', () => {
 		const machines = new Map([['abc', 'db-1']]).set('DB_1.example.com', 'db-1');
 		return serviceCommand(service, { machines, networks: new Map(), images: new Map() });
 	};
-	// A pattern that backtracks would need days for this one.
+	// A backtracking regex would take days on this input.
 	expect(command(`node.id ==${blanks}a\nb`)).toContain('a\nb');
 	expect(command(` node.id${blanks}!= abc `)).toContain("--constraint 'node.hostname != db-1'");
-	// Swarm ignores the case of both sides.
+	// Swarm compares both the key and the value case-insensitively.
 	expect(command('Node.Hostname==db_1.example.com')).toContain("--constraint 'node.hostname == db-1'");
 	expect(command('node.labels.id == abc')).toContain("--constraint 'node.labels.id == abc'");
 });
 
-it('finds machines for nodes with any names, addresses and versions', () => {
+it('maps nodes to simulated machines, whatever their names, addresses and versions', () => {
 	const node = (ID: string, Hostname: string, Addr: string, State: 'ready' | 'down', isManager = false): Node => ({
 		ID,
 		Version: { Index: 1 },

@@ -19,8 +19,8 @@ import { serveStatic } from '../harness/static-site.ts';
 import { IS_FULL } from '../tiers.ts';
 
 /**
- * Installs Swarmlab in an empty folder and uses everything that it offers there: `tsx test/cli/installed.ts PACKAGE`, where
- * the package can be a file from `npm pack` or `git+file://…`.
+ * Installs Swarmlab in an empty folder and tries its features there. Run it with `tsx test/cli/installed.ts PACKAGE`, where
+ * PACKAGE is a file from `npm pack` or a `git+file://…` URL.
  */
 const project = resolve('.');
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-installed-'));
@@ -35,7 +35,7 @@ const run = (program: string, args: readonly string[], input = ''): string =>
 	execFileSync(program, args, { cwd: folder, input, encoding: 'utf8', stdio: ['pipe', 'pipe', 'inherit'] });
 const swarmlab = (args: string, input?: string): string =>
 	run('npx', ['--no-install', 'swarmlab', ...args.split(' ')], input);
-/** The first example in one of the project's pages. */
+/** Extracts the first matching code example from a page of the docs. */
 const example = (page: string, start: RegExp): string => {
 	const found = [...readFileSync(join(project, page), 'utf8').matchAll(/^```\w*\n([^]*?)^```$/gm)];
 	return found.map(([, text]) => text!).find((text) => start.test(text))!;
@@ -60,7 +60,7 @@ try {
 		const kB = sizeOf(some) / count / 1000;
 		check(`its ${count} ${kind} have ${kB.toFixed(1)} kB on average, which is less than ${most}`, kB < most);
 	}
-	// The docs send readers to these two files, which describe the page's API and the messages of frames.
+	// Two source files count as docs, because the manual links to them for the page's API and the iframe messages.
 	const isDoc = (name: string): boolean => /\.(md|png|webp)$|\/(api\/window-swarmlab|embed\/protocol)\.ts$/.test(name);
 	const docs = names.filter((name) => isDoc(name) && !sources.includes(name));
 	check(`its docs have ${(sizeOf(docs) / 1e6).toFixed(2)} MB, which is less than 1`, sizeOf(docs) < 1e6);
@@ -75,7 +75,7 @@ try {
 		['unbash', 'js-yaml', 'fflate', 'markdown-it'].every((name) => listed.includes(`=\n${name} `))
 	);
 	const bytes = sizeOf(names) - sizeOf(sources) - sizeOf(docs) - editions - notices;
-	// The aim is 5 MB. The simulation is in it twice, for Node and for the page, and one copy for both would take a build of our own.
+	// The target is 5 MB, but the simulation is bundled twice, for Node and for the page. Sharing it would need a custom build.
 	check(`the rest has ${(bytes / 1e6).toFixed(2)} MB, which is less than 8`, bytes < 8e6);
 	check(
 		'it has no other TypeScript sources and no tests',
@@ -210,7 +210,7 @@ function checkPages(): void {
 	);
 }
 
-/** What a page in the folder says once its scripts have run. */
+/** Returns a page's text after its scripts have run. */
 async function textOfPage(name: string): Promise<string> {
 	const served = await serveStatic(folder);
 	const browser = await launchBrowser('any');
@@ -224,7 +224,7 @@ async function textOfPage(name: string): Promise<string> {
 	}
 }
 
-/** Starts `swarmlab serve`, asks the first engine whether it's there, and stops it with Ctrl-C. */
+/** Starts `swarmlab serve`, pings the first engine, and stops the server with Ctrl-C. */
 async function ping(): Promise<string> {
 	const server = spawn('node_modules/.bin/swarmlab', ['serve', '--json', '--cluster', '1m', '--dir', 'sockets'], {
 		cwd: folder,

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
-/** The name isn't ours on npm, so a command that downloads it could run a stranger's program. */
+/** We don't own the name `swarmlab` on npm, so a command that downloads that package could run a stranger's code. */
 const DOWNLOADS =
 	/\b(?:npx|pnpx|bunx|(?:npm|pnpm|yarn|bun)\s+(?:exec|x|dlx|i|install|add))\s+(?:(?!--no-install\s)-\S+\s+)*swarmlab(?![\w/-]|\.\w)/g;
 

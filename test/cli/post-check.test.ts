@@ -101,12 +101,12 @@ describe('swarmlab post check', () => {
 		expect(problemsIn(post)).toEqual(expected);
 	});
 
-	test("says so if a built page doesn't have the tag", () => {
+	test('reports a built page that lacks the <swarm-lab> tag', () => {
 		const lacksTag = (html: string): boolean => readPost('post.html', html).lacksTag;
 		expect(['<!-- raw HTML omitted -->', '<swarm-lab post></swarm-lab>'].map(lacksTag)).toEqual([true, false]);
 	});
 
-	test('exit codes, encodings and --json', async () => {
+	test('sets the exit code, handles encodings and supports --json', async () => {
 		const folder = mkdtempSync(join(tmpdir(), 'swarmlab-post-'));
 		const stdout = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
 		const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
@@ -126,14 +126,14 @@ describe('swarmlab post check', () => {
 	});
 });
 
-test('suggests a hint that works if no block joins the workers', () => {
+test('suggests a working hint if no code block joins the workers to the swarm', () => {
 	const [init, list] = [`I have three servers.\n\n${fence('docker swarm init')}`, fence('docker node ls')];
 	const [advice] = /<div.*swarm join.*/.exec(reportText(reportOn('post.md', init + list)))!;
 	const { nodes, lacksJoin } = reportOn('post.md', `${init}${advice}\n\n${list}`);
 	expect([nodes.length, lacksJoin]).toEqual([3, false]);
 });
 
-test("says that another swarm port isn't simulated, and still forms the swarm", () => {
+test("reports that a custom swarm port isn't simulated, and still forms the swarm", () => {
 	const init = 'a$ docker swarm init --listen-addr 10.1.0.5:2733 --advertise-addr 10.1.0.5:2733';
 	const report = reportOn('post.md', fence(`${init}\nb$ docker swarm join --token X 10.1.0.5:2733`));
 	expect(report.nodes).toHaveLength(2);

@@ -19,7 +19,7 @@ const file = (name: string, content: string | Buffer): string => {
 
 const LESSONS = ['quick-start-services', 'deep-dive-logs'];
 
-/** All lessons of a course, with what its YAML files add to them. */
+/** Loads a course's lessons and YAML files, and serializes them for comparison. */
 function loadedCourse(way?: (text: string) => Buffer): string {
 	const course = mkdtempSync(join(folder, 'course-'));
 	const names = ['course.yaml', 'glossary.yaml', 'advice.yaml', 'images.yaml', 'deep-dive-logs/images.yaml'];
@@ -40,7 +40,7 @@ function loadedCourse(way?: (text: string) => Buffer): string {
 	]);
 }
 
-test('lessons, course, glossary and images mean the same, however they were saved', () => {
+test('lessons, course, glossary and images load the same with any supported encoding or line ending', () => {
 	const clean = loadedCourse();
 	expect(clean).toContain('"images":[');
 	const ways = {
@@ -63,7 +63,7 @@ mgr1$ cat <<END
 mgr1$ docker service ls
 `;
 
-test('a script prints the same, however it was saved', async () => {
+test('a script prints the same output with any supported encoding or line ending', async () => {
 	const clean = await swarmlab('exec', file('script.txt', SCRIPT));
 	expect(clean).toMatchObject({ code: 0, stderr: '', stdout: expect.stringMatching(/你好[^]*2\/2/) as string });
 	const ways = {
@@ -76,7 +76,7 @@ test('a script prints the same, however it was saved', async () => {
 	console.log(`${Object.keys(ways).length} ways to save a script`);
 });
 
-test('recordings and progress files open, however they were saved', () => {
+test('recordings and progress files open with any supported encoding or line ending', () => {
 	const recording = JSON.stringify(recordingUntil(60_000), null, 1);
 	const progress = writeProgressFile({
 		'deep-dive-logs': {
@@ -92,7 +92,7 @@ test('recordings and progress files open, however they were saved', () => {
 	}
 });
 
-test('a file in an old encoding is refused with the line and the reason', async () => {
+test('a file in a legacy encoding is rejected with a line number and a reason', async () => {
 	for (const [encoding, name] of Object.entries(OLD_ENCODINGS)) {
 		const old = Buffer.concat([Buffer.from('# first\n# '), name, Buffer.from('\n')]);
 		expect(() => decodeTextFile(old), encoding).toThrow(EncodingError);
@@ -108,7 +108,7 @@ test('a file in an old encoding is refused with the line and the reason', async 
 	expect(() => readLesson(files[0]!, course)).toThrow(/en\.md:2: .*UTF-8/);
 });
 
-test('a new lesson keeps the line ends of course.yaml', () => {
+test('adding a lesson preserves the line endings of course.yaml', () => {
 	const home = process.cwd();
 	mkdirSync(join(folder, 'author/lessons'), { recursive: true });
 	cpSync('lessons/course.yaml', join(folder, 'author/lessons/course.yaml'));
@@ -134,7 +134,7 @@ const recordingUntil = (end: number): object => ({
 	end
 });
 
-test('a recording that ends in sixty days opens, and one that ends years from now is refused at once', async () => {
+test('a recording that spans sixty days opens, but one that spans years is rejected immediately', async () => {
 	expect(readRecording(JSON.stringify(recordingUntil(MAX_RECORDING_MS))).end).toBe(60 * DAY_MS);
 	const endless = JSON.stringify(recordingUntil(Date.UTC(2026, 0)));
 	expect(() => readRecording(endless)).toThrow(RecordingError);
@@ -163,7 +163,7 @@ test('a comment that looks like a directive gets a warning', async () => {
 	console.log(`${ignored.length + 1} near misses, ${comments.length} comments`);
 });
 
-test('an impossible cluster ends the run, and the message says what is allowed', async () => {
+test("an invalid cluster stops the run with a message that says what's allowed", async () => {
 	const impossible = [
 		'cluster 0m2w',
 		'cluster 99m',

@@ -7,7 +7,7 @@ import { scormContents } from '../../src/cli/scorm-contents.ts';
 import { writeScormPackage } from '../../src/cli/scorm.ts';
 import { swarmlab } from './swarmlab.ts';
 
-// What a package does in a learning platform: test/browser/class/scorm.test.ts.
+// test/browser/class/scorm.test.ts tests how a package behaves in a learning platform.
 it("says what's wrong with the lesson or the file", async () => {
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-scorm-'));
 	onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -37,7 +37,7 @@ it.each([
 	expect(scormContents(names, words).ids).toEqual(ids);
 });
 
-it("keeps characters that XML can't hold out of the manifest", () => {
+it('omits characters that are invalid in XML from the manifest', () => {
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-scorm-'));
 	onTestFinished(() => rmSync(folder, { recursive: true }));
 	const out = join(folder, 'lesson.zip');

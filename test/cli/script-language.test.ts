@@ -1,4 +1,4 @@
-// The same lines mean the same in a script file, a solution and a figure.
+// Checks that directives work the same way in script files, lesson solutions and figures.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -55,13 +55,13 @@ test('`exec` obeys every directive', async () => {
 	expect(stdout).toMatch(/4 commands, 1[0-4]\d\.\d virtual seconds/);
 });
 
-test('so does a solution', () => {
+test('a solution obeys every directive', () => {
 	const lesson = lessonWith('solution', SCRIPT);
 	expect(new LessonPlay(lesson).attempt(lesson.steps[0]!.solutions[0]!).at(-1)!.result.stdout).toContain(LAST_OUTPUT);
 	expect(warningsOf(lesson)).toEqual([]);
 });
 
-test('so does a figure', () => {
+test('a figure obeys every directive', () => {
 	expect(playFigure(parseFigure(figureText(SCRIPT), 'figure')).facts().output).toContain(LAST_OUTPUT);
 });
 
@@ -79,7 +79,7 @@ test.each([
 	['# wait 1m 30s', 'Did you mean `# wait 1m30s`?'],
 	['# sleep 5', 'Did you mean `# wait 5s`?'],
 	['# interrupt 5s', 'only works in `swarmlab conformance`']
-])('%j gets a warning from `exec`, which goes on', async (line, warning) => {
+])('`exec` warns about %j and continues', async (line, warning) => {
 	const { code, stdout, stderr } = await exec(`${line}\n  mgr1$ echo next`);
 	expect(code).toBe(0);
 	expect(stdout).toContain('\nnext\n');
@@ -87,7 +87,7 @@ test.each([
 	expect(stderr).toContain(warning);
 });
 
-test("a figure's comments never fail, and those that look like directives get a warning", () => {
+test('comments in a figure are never errors, but get a warning if they look like directives', () => {
 	const lines = '# machines are slow\n# Reboot wrk1\n# cluster 3m2w\nmgr1$ true';
 	expect(warningsOf(lessonWith('figure', figureText(lines)))).toEqual([
 		expect.stringMatching(/en.md:14: .*Did you mean `# reboot wrk1`/),

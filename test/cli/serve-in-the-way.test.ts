@@ -12,7 +12,7 @@ import { publishedPorts } from '../../src/cli/serve/setup.ts';
 import { startServing } from '../../src/cli/serve.ts';
 import { swarmlab } from './swarmlab.ts';
 
-/** `swarmlab serve` when its port, socket or folder can't be used: one line says why, and other servers keep running. */
+/** If `swarmlab serve` can't use its port, socket or folder, it must print a one-line error and leave other servers running. */
 let dir: string;
 beforeEach(() => (dir = mkdtempSync(join(tmpdir(), 'swl-way-'))));
 afterEach(() => rmSync(dir, { recursive: true, force: true }));
@@ -25,7 +25,7 @@ async function machineOn(socketPath: string): Promise<string> {
 	return ((await json(response)) as { Name: string }).Name;
 }
 
-/** Runs `swarmlab serve`, which must give up with one line. */
+/** Runs `swarmlab serve`, and expects it to fail with a one-line error. */
 async function refusal(...argv: string[]): Promise<string> {
 	const { code, stdout, stderr } = await swarmlab('serve', ...SMALL, ...argv);
 	expect(code).toBe(1);
@@ -62,7 +62,7 @@ it('replaces a socket that a killed server has left behind', async () => {
 	serving.close();
 });
 
-it("doesn't delete a file that has the name of a socket", async () => {
+it("doesn't delete a regular file at the socket's path", async () => {
 	const file = join(dir, 'mgr1.sock');
 	writeFileSync(file, 'my notes');
 	expect(await refusal('--dir', dir)).toContain("there's already a file with this name");
@@ -72,7 +72,7 @@ it("doesn't delete a file that has the name of a socket", async () => {
 	);
 });
 
-it('says that a port is taken, and closes what it has opened', async () => {
+it("reports a port that's in use, and closes the listeners it has opened", async () => {
 	const other = createServer().listen(0, '127.0.0.1');
 	await once(other, 'listening');
 	const { port } = other.address() as AddressInfo;
@@ -95,7 +95,7 @@ it('says that the path of a socket is too long', async () => {
 	);
 });
 
-it('takes the ports of each --publish, and the later one where two are in the way of each other', () => {
+it('merges repeated --publish options, and the later port wins a conflict', () => {
 	const ports = publishedPorts(['a:1=10,b:1=11,c:1', 'd:1=11', 'a:1=12,e:1']);
 	expect(ports.map(({ machine, outside }) => `${machine}=${outside}`)).toEqual(['c=0', 'd=11', 'a=12', 'e=0']);
 });

@@ -37,7 +37,7 @@ function run(program: string, argv: readonly string[], input = ''): Promise<Ende
 
 const client = (...argv: string[]): Promise<Ended> => run('docker', ['-H', `unix://${served.socket('mgr1')}`, ...argv]);
 
-/** The real client on a terminal of python's; keys are typed when `prompt` has been shown. */
+/** Runs the real client in a Python pseudo-terminal, and types `keys` once `prompt` appears. */
 function onTerminal(argv: readonly string[], keys: string, prompt: string): Promise<Ended> {
 	const script = [
 		'import os, pty, sys',
@@ -65,7 +65,7 @@ describe('dockerode', () => {
 		expect(names.sort()).toEqual(['mgr1', 'wrk1']);
 	});
 
-	test('creates a service, follows the logs of its container and hears of its end', async () => {
+	test("creates a service, follows its container's logs and sees the container exit", async () => {
 		await docker.createService({
 			Name: 'talker',
 			TaskTemplate: {
@@ -97,7 +97,7 @@ describe('dockerode', () => {
 		(events as unknown as { destroy(): void }).destroy();
 	});
 
-	test('talks with a program through exec', async () => {
+	test('exchanges input and output with a program through exec', async () => {
 		await docker.pull('alpine').then((stream: NodeJS.ReadableStream) => {
 			return new Promise((resolve) => docker.modem.followProgress(stream, resolve));
 		});
@@ -117,7 +117,7 @@ describe('dockerode', () => {
 		expect((await exec.inspect()).ExitCode).toBe(0);
 	});
 
-	test('makes networks, volumes, secrets and configs, finds them by filter, and removes them', async () => {
+	test('creates, filters and removes networks, volumes, secrets and configs', async () => {
 		const network = await docker.createNetwork({ Name: 'over', Driver: 'overlay', Attachable: true });
 		await docker.createVolume({ Name: 'vol', Labels: { of: 'test' } });
 		const secret = (await docker.createSecret({ Name: 'sec', Data: Buffer.from('s').toString('base64') })) as {
@@ -136,7 +136,7 @@ describe('dockerode', () => {
 		expect(await docker.listNetworks({ filters: { name: ['over'] } })).toEqual([]);
 	});
 
-	test('tags and removes images, and is told what a pull of none says', async () => {
+	test('tags and removes images, and gets 404 when pulling an unknown image', async () => {
 		await docker.getImage('alpine').tag({ repo: 'mine', tag: 'one' });
 		const tags = (await docker.listImages()).flatMap(({ RepoTags }) => RepoTags ?? []);
 		expect(tags).toContain('mine:one');
@@ -170,7 +170,7 @@ describe('dockerode', () => {
 		err.on('data', (bytes: Buffer) => (text.err += bytes.toString()));
 		while (text.out === '' || text.err === '') await new Promise((resolve) => setTimeout(resolve, 50));
 		expect(text).toEqual({ out: 'from the config\n', err: 'bad\n' });
-		// The client goes away in the middle of the stream; the engine minds nothing.
+		// The engine must tolerate a client that disconnects mid-stream.
 		logs.destroy();
 		await docker.getService('reader').remove();
 		await docker.getConfig(ConfigID).remove();
@@ -194,7 +194,7 @@ describe('dockerode', () => {
 		expect(await state()).toBe('active');
 	});
 
-	test('scales a service by its version, and hears of it', async () => {
+	test('scales a service using its current version, and receives an event', async () => {
 		const events = await docker.getEvents({ filters: { type: ['service'] } });
 		const heard = new Promise<string>((resolve) => {
 			let text = '';
@@ -215,7 +215,7 @@ describe('dockerode', () => {
 		const lines = (await heard).trim().split('\n');
 		expect(lines.map((line) => (JSON.parse(line) as { Action: string }).Action)).toEqual(['create', 'update']);
 		(events as unknown as { destroy(): void }).destroy();
-		// The same version again: somebody else has changed it since.
+		// The first update made this version stale, so reusing it must fail.
 		await expect(service.update(more)).rejects.toMatchObject({
 			statusCode: 500,
 			json: { message: 'rpc error: code = Unknown desc = update out of sequence' }
@@ -230,13 +230,13 @@ describe('dockerode', () => {
 		await service.remove();
 	});
 
-	test('reads the swarm, and may not begin another', async () => {
+	test("inspects the swarm, and can't initialize a second one", async () => {
 		const { JoinTokens } = (await docker.swarmInspect()) as { JoinTokens: { Worker: string } };
 		expect(JoinTokens.Worker).toMatch(/^SWMTKN-1-[0-9a-z]{50}-[0-9a-z]{25}$/);
 		await expect(docker.swarmInit({ ListenAddr: '0.0.0.0:2377' })).rejects.toMatchObject({ statusCode: 503 });
 	});
 
-	test('is told what is wrong', async () => {
+	test('gets error messages for invalid requests', async () => {
 		await expect(docker.getService('nosuch').inspect()).rejects.toMatchObject({
 			statusCode: 404,
 			json: { message: 'service nosuch not found' }
@@ -245,7 +245,7 @@ describe('dockerode', () => {
 });
 
 describe('curl', () => {
-	test('negotiates by the headers of the ping', async () => {
+	test('gets the headers for version negotiation from /_ping', async () => {
 		const { stdout } = await run('curl', ['-si', '--unix-socket', served.socket('mgr1'), 'http://docker/_ping']);
 		expect(stdout).toMatch(/^HTTP\/1\.1 200 OK\r\n/);
 		expect(stdout).toMatch(/^Api-Version: 1\.50\r$/im);
@@ -272,7 +272,7 @@ describe('curl', () => {
 		expect(stdout).toMatch(/^\{.*"Name":"chunked".*\}\n201$/);
 	});
 
-	test('asks with HEAD and gets no body', async () => {
+	test('gets no body for a HEAD request', async () => {
 		const { stdout } = await ask('-I', 'http://docker/_ping');
 		expect(stdout).toMatch(/^HTTP\/1\.1 200 OK\r\n/);
 		expect(stdout).toMatch(/\r\n\r\n200$/);
@@ -284,8 +284,8 @@ describe('curl', () => {
 			'client version 1.23 is too old. Minimum supported API version is 1.24, please upgrade your client to a newer version'
 		],
 		['/v1.99/info', 'client version 1.99 is too new. Maximum supported API version is 1.50']
-	])('is told at %s which versions there are', async (path, message) => {
-		// Who speaks an API before 1.24 is told in plain text.
+	])('gets an unsupported-version error from %s', async (path, message) => {
+		// Before API 1.24, errors are plain text instead of JSON.
 		const told = path.startsWith('/v1.23/') ? message : JSON.stringify({ message });
 		expect((await ask(`http://docker${path}`)).stdout).toBe(`${told}\n400`);
 	});
@@ -294,7 +294,7 @@ describe('curl', () => {
 		['v1.41', 'plain', 'raw'],
 		['v1.50', 'plain', 'multiplexed'],
 		['v1.50', 'terminal', 'raw']
-	])('is told at %s that what %s printed is a %s stream', async (version, name, kind) => {
+	])('at %s, gets the output of %s as a %s stream', async (version, name, kind) => {
 		await client('run', ...(name === 'terminal' ? ['-t'] : []), '--name', name, 'alpine', 'echo', 'hello');
 		const type = ['-o', '/dev/null', '-w', '%{http_code} %{content_type}'];
 		const { stdout } = await run('curl', [
@@ -312,19 +312,19 @@ describe('curl', () => {
 });
 
 describe('the real client', () => {
-	test('pipes a script into run -i and has its exit code', async () => {
+	test("pipes a script into run -i and returns the script's exit code", async () => {
 		const argv = ['-H', `unix://${served.socket('mgr1')}`, 'run', '--rm', '-i', 'alpine', 'sh'];
 		expect(await run('docker', argv, 'echo in\nexit 4\n')).toMatchObject({ code: 4, stdout: 'in\n' });
 	});
 
-	test('exec -it has a terminal to type at', async () => {
+	test('exec -it opens an interactive terminal', async () => {
 		await client('run', '-d', '--name', 'shell', 'alpine', 'sleep', '1000');
 		const { code, stdout } = await onTerminal(['exec', '-it', 'shell', 'sh'], 'echo $((6*7)); exit 5\r', '# ');
 		expect(stdout).toMatch(/\r42\r\n/);
 		expect(code).toBe(5);
 	});
 
-	test('run -it ends with the program', async () => {
+	test('run -it exits when the program does', async () => {
 		const { code, stdout } = await onTerminal(['run', '-it', '--rm', 'alpine', 'sh'], 'hostname; exit 3\r', '# ');
 		expect(stdout).toMatch(/\r[0-9a-f]{12}\r\n/);
 		expect(code).toBe(3);
@@ -340,7 +340,7 @@ describe('swarmlab serve', () => {
 	const start = (...argv: string[]): ReturnType<typeof spawn> =>
 		spawn(process.execPath, ['src/cli/swarmlab.mjs', 'serve', ...argv], { stdio: ['ignore', 'pipe', 'pipe'] });
 
-	test('says where the nodes are, and ends well by ^C', async () => {
+	test("prints the nodes' addresses, and exits cleanly on ^C", async () => {
 		const child = start('--cluster', '1m0w', '--json', '--dir', join(served.dir, 'other'));
 		const line = await new Promise<string>((resolve) =>
 			child.stdout!.once('data', (bytes: Buffer) => resolve(bytes.toString()))
@@ -351,7 +351,7 @@ describe('swarmlab serve', () => {
 		expect(await ended).toBe(0);
 	});
 
-	test('refuses a cluster that is none', async () => {
+	test('rejects an invalid cluster', async () => {
 		await expect(startServing(['--cluster', 'x'])).rejects.toThrow("`x` isn't a cluster size");
 	});
 });

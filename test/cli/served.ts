@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startServing, type Serving } from '../../src/cli/serve.ts';
 
-/** How much faster than the clock on the wall the served worlds live: nobody waits for a pull. */
+/** Simulation speed relative to real time, so that tests don't wait long for image pulls. */
 const SPEED = 20;
 
 /**
- * What `swarmlab serve` does, in the process of the test: so that answers of these engines, too, are kept for the judgement
- * (api-answers/setup.ts), and nobody waits for a program to be compiled.
+ * Runs the equivalent of `swarmlab serve` in the test's process. This avoids compiling the command, and lets api-answers/setup.ts
+ * collect the engines' responses for validation.
  */
 export class Served {
 	readonly dir = mkdtempSync(join(tmpdir(), 'swl-test-'));
@@ -18,7 +18,7 @@ export class Served {
 		this.serving = startServing(['--dir', this.dir, '--speed', String(SPEED), ...options]);
 	}
 
-	/** Where the nodes are, once all listen. */
+	/** Resolves to the nodes' addresses once they're all listening. */
 	async ready(): Promise<Record<string, string[]>> {
 		const found: Record<string, string[]> = {};
 		for (const { name, address } of (await this.serving).nodes) (found[name] ??= []).push(address);

@@ -5,19 +5,19 @@ import { pagesWorkflow } from '../../src/cli/site-workflow.ts';
 import { swarmlab } from './swarmlab.ts';
 
 // installed.ts runs the workflow's commands.
-it("passes on a folder's name as it is", { tags: 'gnu' }, () => {
+it("quotes special characters in a folder's name for the workflow", { tags: 'gnu' }, () => {
 	const name = "./it's my 课程 $HOME ${{ x }}";
 	const [, word] = / site (.*) --out/.exec(pagesWorkflow([name]))!;
 	expect(word).not.toContain('${{');
 	expect(execFileSync('bash', ['-c', `printf %s ${word!}`], { encoding: 'utf8' })).toBe(name);
 });
 
-it("refuses lessons that GitHub won't have, and a repository that has a site", () => {
+it('rejects lessons outside the repository, and a repository that already publishes a site', () => {
 	expect(() => setUpPages(['..'], false)).toThrow('is outside');
 	expect(() => setUpPages(['lessons'], false)).toThrow('pages.yml already publishes');
 });
 
-it('says when an option is left out or replaced', async () => {
+it('reports repeated and conflicting options', async () => {
 	const { code, stderr } = await swarmlab('site', '--pages', '--out', 'a', '--out', 'b');
 	expect(code).toBe(2);
 	expect(stderr).toMatch(/--out takes one value, so only the last one is used: b\n.*without --out/);

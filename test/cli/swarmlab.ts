@@ -19,7 +19,7 @@ export async function swarmlab(...argv: string[]): Promise<{ code: number; stdou
 	}
 }
 
-/** Runs `swarmlab` in a process of its own, as it's run in a clone. */
+/** Runs `swarmlab` in a subprocess, the same way as in a clone. */
 export function spawnSwarmlab(argv: readonly string[], cwd = '.'): SpawnSyncReturns<string> {
 	return spawnSync(process.execPath, [resolve('src/cli/swarmlab.mjs'), ...argv], { cwd, encoding: 'utf8' });
 }

@@ -39,7 +39,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(clone, { recursive: true }));
 
-test('the command is compiled once, also if two calls start together', async () => {
+test('the command is compiled only once, even if two runs start at the same time', async () => {
 	expect(await Promise.all([command(), command()])).toEqual(['one', 'one']);
 	rmSync(join(clone, 'node_modules/rolldown'));
 	expect(await command()).toBe('one');
@@ -56,7 +56,7 @@ test('the command never runs stale code', async () => {
 	await expect(command()).rejects.toThrow("elsewhere.ts wouldn't be noticed");
 });
 
-test("npx doesn't build the package first, which would fail here", async () => {
+test('npx runs the command without building the package first', async () => {
 	expect(await run('npx --no-install swarmlab')).toBe('one');
 });
 

@@ -1,5 +1,5 @@
-// What real engines answer that Docker's description of the API does not say (exceptions.txt) is what they were recorded
-// to answer, no more and no less. REWRITE=1 writes the list anew; which API versions of ours may use a line is kept.
+// exceptions.txt lists where real engines deviate from Docker's API description. This test checks the list against recorded
+// responses. REWRITE=1 regenerates the list, but keeps the API versions that each exception applies to.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { EXCEPTIONS_FILE, readExceptions, strictJudge, type Exception } from './api-description/judges.ts';
@@ -14,7 +14,7 @@ interface Exchange {
 	responseBody?: string;
 }
 
-/** Versions of the API and the description in which the recorded engine's 1.41 was looked up for them. */
+/** Maps each API version to the version of the description that we validate the recorded responses against. */
 const DESCRIPTIONS = { '1.40': '1.40', '1.41': '1.50' } as const;
 
 const HEAD = `# What real engines answer though Docker's description of their API does not say so: API versions of ours that may
@@ -24,7 +24,7 @@ const HEAD = `# What real engines answer though Docker's description of their AP
 # asked as 1.40 and as 1.41) or the source shows.
 `;
 
-test('real engines differ from the description of the API where exceptions.txt says', () => {
+test('exceptions.txt lists exactly where real engines deviate from the API description', () => {
 	const found = new Map<string, Exception>();
 	const before = readExceptions();
 	const byHand = new Map(before.map(({ rule, versions }) => [rule, versions]));
@@ -66,7 +66,7 @@ test('real engines differ from the description of the API where exceptions.txt s
 	expect(readFileSync(EXCEPTIONS_FILE, 'utf8')).toBe(text);
 });
 
-/** Undefined for what was cut by the recorder, and for an empty body. */
+/** Parses a response body. Returns undefined if it's empty or the recorder truncated it. */
 function bodyOf({ responseHeaders }: Exchange, text: string): unknown {
 	if (text === '') return undefined;
 	if (!(responseHeaders['Content-Type'] ?? '').includes('json')) return text;
@@ -85,7 +85,7 @@ function* recordedExchanges(): Generator<{ name: string; seq: number; exchange: 
 			const { seq, http } = JSON.parse(line) as { seq: number; http: Exchange[] };
 			for (const exchange of http) {
 				const { method, path, status, responseBody } = exchange;
-				// Where an answer equals an earlier one of the same command it was not recorded again.
+				// The recorder omits a response that repeats an earlier one from the same command.
 				if (responseBody === undefined) continue;
 				const text = `${method} ${path} ${status} ${responseBody}`;
 				if (texts.has(text)) continue;

@@ -1,4 +1,4 @@
-// A slice of the fuzz, the same every time; `swarmlab fuzz commands|requests --runs 100000` plays all of it.
+// Runs a small, fixed sample of the fuzzers. For a long run, use `swarmlab fuzz commands|requests --runs 100000`.
 import { describe, expect, test } from 'vitest';
 import { CommandGame } from './fuzz/command-game.ts';
 import { telltale } from './fuzz/findings.ts';
@@ -12,7 +12,7 @@ const SEED = Number(process.env['SEED'] ?? 1);
 test.each([
 	['command lines', new CommandGame()],
 	['requests', new RequestGame()]
-] as const)('no crash, no hang, no nonsense after random %s', (name, game) => {
+] as const)('random %s cause no crashes, hangs or garbage output', (name, game) => {
 	const found: string[] = [];
 	const { runs, failures } = playGame(game, {
 		seed: SEED,
@@ -26,8 +26,8 @@ test.each([
 	expect(runs).toBe(SLICE);
 });
 
-describe('the fuzz itself', () => {
-	/** Fails at b when there was an a before. */
+describe('the fuzzer', () => {
+	/** A fake game in which move b fails if move a came before it. */
 	const game: Game = {
 		choose: (_, index): Move => ({ text: 'xxaxxxxbxx'[index % 10]! }),
 		open() {
@@ -42,13 +42,13 @@ describe('the fuzz itself', () => {
 		summary: () => ''
 	};
 
-	test('what fails is told with its index and the few moves that are needed', () => {
+	test('reports a failure with its index and the minimal moves to reproduce it', () => {
 		const found: string[] = [];
 		playGame(game, { seed: 1, from: 0, runs: 10, mostFailures: 5, onFailure: (text) => found.push(text) });
 		expect(found).toEqual(['--seed 1 --from 7 --runs 1\nb after a\n  a\n  b']);
 	});
 
-	test('a failure is found again alone', () => {
+	test('reproduces a failure in isolation', () => {
 		const found: string[] = [];
 		playGame(game, { seed: 1, from: 7, runs: 1, mostFailures: 5, onFailure: (text) => found.push(text) });
 		expect(found).toHaveLength(1);

@@ -4,7 +4,7 @@ import { HAS_DESCRIPTION, NOT_VALIDATED } from './api-description/description.ts
 import { fuzzCluster } from './fuzz/cluster/fuzz-cluster.ts';
 import { playCapped } from './fuzz/play-capped.ts';
 
-/** What can be tried. */
+/** The subcommands of `swarmlab fuzz`. */
 export const FUZZ_FORMS = [
 	['commands', 'docker command lines: does one of them crash, hang, take all memory or print garbage?'],
 	['requests', "requests to the engines' API: the same"],
@@ -53,7 +53,7 @@ export async function fuzz(argv: readonly string[]): Promise<number> {
 	return failures > 0 ? 1 : 0;
 }
 
-/** Breaks and repairs random clusters, and checks what must always hold. */
+/** Breaks and repairs random clusters while checking the invariants. */
 function cluster(options: Options): number {
 	const seed = options.count('seed', 1) + options.count('from', 0);
 	const runs = options.count('runs', 300, 1);
@@ -71,7 +71,7 @@ function cluster(options: Options): number {
 	return tally.failures > 0 ? 1 : 0;
 }
 
-/** Shows that the invariants notice mistakes. */
+/** Checks that the invariants catch each seeded bug. */
 async function seededBugs(): Promise<number> {
 	const [{ buildBuggySimulation }, { SEEDED_BUGS }, { hunt, isFindable, MOST_SEEDS }] = await Promise.all([
 		import('./fuzz/cluster/seeded-bugs/build.ts'),

@@ -1,9 +1,8 @@
-// Random clusters: commands, faults and repairs, while the invariants of test/harness/fuzz/cluster are checked. A
-// recording, played again, gives the same trace. SEEDS=7-7 tries one seed; `npx --no-install swarmlab fuzz cluster` also makes failures shorter.
+// Runs random commands, faults and repairs while checking the invariants in fuzz/cluster, and checks that replays give the same
+// trace. SEEDS=7-7 runs one seed. To minimize a failure, use `npx --no-install swarmlab fuzz cluster`.
 //
-// Do the invariants notice mistakes? Each of the bugs in test/harness/fuzz/cluster/seeded-bugs is one line of the simulation, and has
-// to be found with 200 seeds. The seed that found it last is tried first. Everything here uses the build with these bugs, in which
-// they're switched off: it's much faster than the sources in vitest.
+// The invariants must also catch each one-line bug in fuzz/cluster/seeded-bugs within 200 seeds, starting with its known seed.
+// The other tests use the same bundle with the bugs disabled, because it's much faster than running the sources in Vitest.
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,7 +16,7 @@ import { hunt, isFindable } from './fuzz/cluster/seeded-bugs/hunt.ts';
 import { byTier } from '../tiers.ts';
 
 const [FIRST, LAST] = (process.env['SEEDS'] ?? byTier('1-45', '1-300')).split('-').map(Number) as [number, number];
-/** How many of them are also replayed. */
+/** The share of runs that are also replayed from their recording. */
 const REPLAYED = 1 / 15;
 
 let simulation: BuggySimulation;
@@ -26,7 +25,7 @@ beforeAll(async () => {
 	simulation = await buildBuggySimulation();
 }, 120_000);
 
-test('clusters keep their promises whatever happens to them, and get to where they should be once repaired', () => {
+test('random clusters never violate an invariant, and reach their desired state once repaired', () => {
 	const { live, planOf, readRecording, World } = simulation;
 	const tally = new simulation.Tally();
 	let replays = 0;
@@ -56,10 +55,10 @@ test('clusters keep their promises whatever happens to them, and get to where th
 	if (LAST - FIRST >= 299) expect(tally.missing(), 'never tried or never checked').toEqual(uncheckable);
 });
 
-/** What random clusters once found, made as short as possible. */
+/** Minimized recordings of bugs that the fuzzer has found. */
 const FOUND = join(import.meta.dirname, '../testdata/clusters');
 
-test.each(readdirSync(FOUND).filter((name) => name.endsWith('.json')))('once found: %s', (name) => {
+test.each(readdirSync(FOUND).filter((name) => name.endsWith('.json')))('regression: %s', (name) => {
 	const recording = simulation.readRecording(readFileSync(join(FOUND, name), 'utf8'));
 	expect(simulation.watchedRecording(recording).problems.map(problemText)).toEqual([]);
 });
@@ -76,7 +75,7 @@ describe('seeded bugs', () => {
 		if (found!.seed !== bug.seed) console.log(`${bug.name}: write seed ${found!.seed} into bugs.ts, to find it faster`);
 	});
 
-	test('a failure prints its seed, and what is needed for it is saved as a recording', () => {
+	test('a failure prints its seed and is saved as a minimized recording', () => {
 		const bug = SEEDED_BUGS.find(({ name }) => name === 'the scheduler ignores constraints')!;
 		const { seed = 0 } = hunt(simulation, bug, [bug.seed]) ?? {};
 		const folder = mkdtempSync(join(tmpdir(), 'clusters-'));

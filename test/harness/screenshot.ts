@@ -10,9 +10,8 @@ import { filmFigure } from './moving-picture.ts';
 import { KEEP_NAMES, launchChromium, serveStatic } from './static-site.ts';
 
 /**
- * Takes the picture for the README: a lesson with default settings, in which a request has brought Ingress to the front.
- * The lesson, seed and keystrokes are always the same, so a picture only changes if the page does. It also films a figure
- * of the essay.
+ * Takes the README's screenshot: a lesson with default settings, showing the Ingress diagram after a request. The lesson, seed
+ * and keystrokes are fixed, so the image only changes if the page does. Also records an animation of a figure in the essay.
  */
 const OPTIONS: readonly OptionRow[] = [
 	{ name: 'dist', value: 'DIR', text: 'folder with the built site (default dist)' },
@@ -30,7 +29,7 @@ async function screenshot(argv: readonly string[]): Promise<void> {
 	const only = options.text('only', 'both');
 	if (!['both', 'lesson', 'figure'].includes(only)) throw new UsageError(`--only takes lesson or figure, not ${only}`);
 	mkdirSync(out, { recursive: true });
-	// For the language button.
+	// The language button has a Chinese label.
 	provideChineseFont();
 	const [site, browser] = await Promise.all([serveStatic(dist), launchChromium()]);
 	try {

@@ -13,7 +13,7 @@ export function courseLesson(file: LessonFile): Lesson {
 	return structuredClone(parsed.get(file.path)!);
 }
 
-/** What `readLessons` gives for the course, without the essays. */
+/** Like `readLessons` for the built-in course, but without the essays. */
 export function wholeCourse(): Omit<ReturnType<typeof readLessons>, 'essays'> {
 	return { lessons: COURSE.files.map((file) => ({ file, lesson: courseLesson(file) })), course: COURSE.course };
 }

@@ -26,9 +26,12 @@ export const GUIDED_IDS = [...new Set(guidedLessons().files.map(({ id }) => id))
 /** Whether `npm test` plays a lesson. */
 export const isQuickLesson = (id: string): boolean => QUICK_CHAPTERS.includes(COURSE.course.defaults.get(id)!.chapter);
 
-/** Gets every check here. For the others, wrong attempts, other solutions and left-out commands are in goals/attempts.long.test.ts. */
+/**
+ * The only lesson that gets every check here. For the others, goals/attempts.long.test.ts tries wrong attempts, alternative
+ * solutions and omitted commands.
+ */
 const IN_FULL = 'first-swarm';
-/** How much each lesson had of everything when this file was last looked at; REWRITE=1 raises it. */
+/** Each lesson's minimum number of steps, checks and so on. REWRITE=1 raises the minimums to the current counts. */
 const FLOOR = 'test/lessons/floor.txt';
 const COUNTED = ['steps', 'checks', 'predictions', 'alternatives', 'wrongs', 'expects'] as const;
 type Counts = Record<(typeof COUNTED)[number], number>;
@@ -65,7 +68,7 @@ export function playLessons(ids: readonly string[]): LessonReport[] {
 	];
 	afterAll(() => console.log(`\n${renderReports(reports)}\n${renderSteps(reports)}\n${renderTally(reports)}`));
 
-	test.each(ids)('%s holds, in every language', (id) => {
+	test.each(ids)('%s passes its checks in every language', (id) => {
 		const languages = COURSE.files.filter((file) => file.id === id).map(courseLesson);
 		const own = testWith(
 			checkers,
@@ -81,7 +84,7 @@ export function playLessons(ids: readonly string[]): LessonReport[] {
 		}
 	});
 
-	test('no lesson promises less than it did', () => {
+	test('no lesson has fewer steps or checks than floor.txt requires', () => {
 		const floors = parseFloors(readFileSync(FLOOR, 'utf8'));
 		expect(floors.size).toBeGreaterThan(0);
 		expect(reports.length).toBeGreaterThan(0);

@@ -11,7 +11,7 @@ const NOT_SIMULATED = 'not simulated: ';
 interface Rule {
 	section: string;
 	text: string;
-	/** Changes with the text, so that somebody looks at the tests again. */
+	/** A fingerprint of the rule's text. Editing the rule changes it, which forces a review of the rule's tests. */
 	print: string;
 }
 
@@ -42,7 +42,7 @@ function rulesOf(markdown: string): Rule[] {
 
 const isLineOfHeader = (line = ''): boolean => /^\|[-| ]+\|$/.test(line);
 
-/** What covers each rule, by fingerprint. */
+/** Maps each rule's fingerprint to the tests that cover it. */
 function readTable(): Map<string, string[]> {
 	const table = new Map<string, string[]>();
 	let covers: string[] = [];
@@ -54,7 +54,7 @@ function readTable(): Map<string, string[]> {
 	return table;
 }
 
-/** `file: beginning of the test's name`, or any words of a data file. */
+/** Checks a reference of the form `file: text`, where the text is the start of a test title or a phrase from a data file. */
 function exists(cover: string): boolean {
 	const colon = cover.indexOf(': ');
 	const path = resolve('test', cover.slice(0, colon));

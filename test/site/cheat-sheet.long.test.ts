@@ -13,7 +13,7 @@ import { lessonFiles } from '../../src/site/lesson-files.ts';
 import { readLessons } from '../../src/site/read-lessons.ts';
 import { wholeCourse } from '../lessons/course.ts';
 
-/** The sheets that a site with these lessons gets. */
+/** Builds the cheat sheets for a site with these lessons. */
 function siteOf({ lessons, course }: ReturnType<typeof wholeCourse>): { lessons: Lesson[]; sheets: CheatSheet[] } {
 	const { index, files, shown } = lessonFiles(lessons, course);
 	const sheets = LANGUAGES.map((language) => JSON.parse(files.get(index.cheatSheet[language]) as string) as CheatSheet);
@@ -69,7 +69,7 @@ describe('commands', () => {
 describe('stack keys', () => {
 	const paths = (text: string): string[] => keysIn(text).map(({ path }) => path.join('.'));
 
-	it("are only those that Docker knows, without the author's names", () => {
+	it('only include Compose keywords, not names that the author chose', () => {
 		expect(paths('services:\n  web:\n    imgae: a\n    constructor: b\n    environment: {A: b}\nx-y: 1')).toEqual([
 			'services',
 			'services.NAME',
@@ -77,11 +77,11 @@ describe('stack keys', () => {
 		]);
 	});
 
-	it('are found through anchors, even one that contains itself', () => {
+	it('are found through YAML anchors, even recursive ones', () => {
 		expect(paths('x-all: &all {init: true, <<: *all}\nservices: {web: {<<: *all}}')).toContain('services.NAME.init');
 	});
 
-	it("aren't found in other files", () => {
+	it("aren't collected from files other than stack files", () => {
 		for (const text of ['', 'http:\n  services: {a: {}}', 'services: [', '<h1>Hi</h1>'])
 			expect(paths(text)).toEqual([]);
 	});
@@ -90,7 +90,7 @@ describe('stack keys', () => {
 describe("the sheet of an author's lessons", () => {
 	const DEPLOY = 'mgr1$ docker stack deploy -c compose.yaml shop';
 
-	it('has the keys of files that steps use, show and change, as one tree', () => {
+	it('merges the keys of all files that steps use, show or change into one tree', () => {
 		const { keys } = sheetOf({
 			'shop/files/mgr1/compose.yaml':
 				'services:\n  web:\n    image: nginx\n    restart: always\n    ports: ["80:80"]\n    init: true\n',
@@ -149,7 +149,7 @@ describe("the sheet of an author's lessons", () => {
 		]);
 	});
 
-	it('leads to the step that changes a key, or else to the one whose script uses its file', () => {
+	it('links a key to the step that changes it, or else to the step that uses its file', () => {
 		const sheet = sheetOf({
 			'shop/files/mgr1/compose.yaml':
 				'services:\n  web:\n    init: true\n    networks: [front]\nnetworks:\n  back:\n    driver: overlay\n',
@@ -172,7 +172,7 @@ describe("the sheet of an author's lessons", () => {
 		]);
 	});
 
-	it('leads to the first step with each command and flag, and leaves out Docker 1.12', () => {
+	it('links each command and flag to the first step that uses it, ignoring Docker 1.12', () => {
 		const { topics, lessons } = sheetOf({
 			'a/en.md': lesson('1.12.3', { old: [fence('console', 'mgr1$ docker node ls', 'mgr1$ docker service ls')] }),
 			'b/en.md': lesson('29', {
@@ -205,7 +205,7 @@ describe("the sheet of an author's lessons", () => {
 describe("the course's sheet", () => {
 	const { lessons, sheets } = siteOf(wholeCourse());
 
-	/** What a step types or writes, and the files that it names. */
+	/** The text of a step's commands and edits, and of the files that it mentions. */
 	function textOf(lesson: Lesson, step: Step): string {
 		const parts = step.blocks.flatMap((block) => (block.type === 'file' ? [block.file] : []));
 		const own = [...commandsOf(step), ...solutionOf(step), ...parts]
@@ -231,7 +231,7 @@ describe("the course's sheet", () => {
 				expect(lesson.era).not.toMatch(/^1\.12/);
 				return textOf(lesson, step);
 			};
-			// Goals have a way of their own to tell a command's name.
+			// Cross-check with the separate parser that goals use for command names.
 			const namesIn = (text: string): string[] =>
 				[...text.matchAll(/(?=docker +(.*))/g)].map(([, rest]) => dockerCommand(rest!.split(/[\s;)'"]+/)).name);
 			const commands = topics.flatMap((topic) => topic.commands);

@@ -27,7 +27,7 @@ function previewIn(site: string, name: string): PreviewData {
 	return JSON.parse(/^document\.currentScript\.preview=(.*);\n$/.exec(script)![1]!) as PreviewData;
 }
 
-it('previews the machines of each lesson as they are when it begins', () => {
+it("previews each lesson's machines in their initial state", () => {
 	const site = newSite();
 	writeEmbedFiles(site, lessons);
 	for (const lesson of lessons.filter(({ language }) => language === 'en')) {
@@ -45,7 +45,7 @@ it('previews the machines of each lesson as they are when it begins', () => {
 	}
 });
 
-it('escapes titles in images, and only writes oEmbed answers for a site with an address', () => {
+it('escapes titles in images, and only writes oEmbed files if the site has a URL', () => {
 	const site = newSite();
 	const lesson = lessons.find(({ id, language }) => id === 'first-swarm' && language === 'en')!;
 	const odd = { ...lesson, title: '<b>"$&" & co</b>' };

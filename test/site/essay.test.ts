@@ -22,12 +22,12 @@ function essayWith(text: string): ReadLesson {
 const prose = (text: string): string =>
 	proseHtml(essayWith(text).lesson.intro, { mark: (kind) => `(${kind})`, offer: (id) => `Try ${id}` });
 
-test('a mark stays with the first word after it', () => {
+test('a legend symbol stays on the same line as the word after it', () => {
 	expect(prose('It is [starting up](#legend-starting).')).toContain('(starting)starting</span> up.');
 	expect(prose('[管理节点](#legend-manager)')).toContain('(manager)管</span>理节点');
 });
 
-test('only links to lessons that stand alone become cards', () => {
+test('only standalone lesson links become cards', () => {
 	expect(prose('[A](#/lesson/a) · [B](#/lesson/b/c)')).toContain(
 		'<a href="./a.html"><small>Try a</small> A</a><a href="./b.html#/lesson/b/c"><small>Try b</small> B</a>'
 	);

@@ -34,7 +34,7 @@ it('gives each lesson a small page with its first step in both languages, but wi
 	}
 });
 
-it('escapes what a lesson says, and leaves the rest of the page as it is', () => {
+it("escapes a lesson's text, and leaves the rest of the page unchanged", () => {
 	const lesson = lessonsOf('first-swarm')[0]!;
 	const odd = '<b>"$&" & co</b>';
 	const steps = [
@@ -56,7 +56,7 @@ it('escapes what a lesson says, and leaves the rest of the page as it is', () =>
 	expect(page).toContain(/<script>[^]*?<\/script>/.exec(index)![0]);
 });
 
-/** What the script in index.html decides before anything is drawn, as the attributes of <html>. */
+/** Runs the inline script of index.html, and returns the attributes that it sets on <html> before the first paint. */
 function decided(hash: string, languages: readonly string[], stored: Record<string, unknown> = {}): object {
 	const script = /<script>[^]*?(\(function[^]*?\}\)\(\);)/.exec(index)![1]!;
 	const attributes: Record<string, string> = { 'data-lesson': 'first-swarm', 'data-step': 'init' };
@@ -82,13 +82,13 @@ function decided(hash: string, languages: readonly string[], stored: Record<stri
 	return { lang, theme, opens };
 }
 
-it('chooses the language before the first paint as the page does', () => {
+it('chooses the same language before the first paint as the app does later', () => {
 	for (const languages of [['en-GB'], ['zh'], ['zh-TW', 'en'], ['de', 'zh-CN', 'en'], ['EN', 'zh'], ['enm', 'zh-Hans']])
 		expect(decided('', languages), languages.join()).toMatchObject({ lang: preferredLanguage(languages) });
 	expect(decided('', ['en'], { language: 'zh-CN', theme: 'dark' })).toMatchObject({ lang: 'zh-CN', theme: 'dark' });
 });
 
-it("only shows the first step if that's what opens", () => {
+it('only shows the prerendered first step if the app will open that step', () => {
 	for (const hash of ['', '#/lesson/first-swarm', '#/lesson/first-swarm/init'])
 		expect(decided(hash, ['en']), hash).toMatchObject({ opens: 'first' });
 	for (const hash of ['#/', '#/contents', '#/lesson/first-swarm/join', '#/lesson/deep-dive-scale'])

@@ -18,23 +18,26 @@ const plansOf = (language: Language, files = COURSE.files, essays = COURSE.essay
 		essays: read(essays, language)
 	});
 
-test.each(LANGUAGES)('the plans fill their time, and say how to teach each lesson (%s)', (language) => {
-	const plans = plansOf(language);
-	const ends = plans.map(({ days }) => days.map((day) => day.at(-1)!.start + day.at(-1)!.minutes));
-	expect(ends).toEqual([[90], [240], [420, 420]]);
-	const minutes = new Map(read(COURSE.files, language).map((lesson) => [lesson.id, lesson.minutes]));
-	const slots = plans.flatMap(({ days }) => days.flat()).filter(({ lesson }) => lesson);
-	console.log(`${plans.length} plans with ${slots.length} lessons`);
-	expect(slots.length).toBeGreaterThan(0);
-	for (const slot of slots) {
-		expect(slot.minutes, slot.lesson).toBeGreaterThan(minutes.get(slot.lesson!)!);
-		for (const text of [slot.discuss, slot.stuck])
-			expect(text, slot.lesson).toMatch(language === 'zh-CN' ? /\p{Script=Han}/u : /[a-z]/);
+test.each(LANGUAGES)(
+	'the teaching plans fill their allotted time, and say how to teach each lesson (%s)',
+	(language) => {
+		const plans = plansOf(language);
+		const ends = plans.map(({ days }) => days.map((day) => day.at(-1)!.start + day.at(-1)!.minutes));
+		expect(ends).toEqual([[90], [240], [420, 420]]);
+		const minutes = new Map(read(COURSE.files, language).map((lesson) => [lesson.id, lesson.minutes]));
+		const slots = plans.flatMap(({ days }) => days.flat()).filter(({ lesson }) => lesson);
+		console.log(`${plans.length} plans with ${slots.length} lessons`);
+		expect(slots.length).toBeGreaterThan(0);
+		for (const slot of slots) {
+			expect(slot.minutes, slot.lesson).toBeGreaterThan(minutes.get(slot.lesson!)!);
+			for (const text of [slot.discuss, slot.stuck])
+				expect(text, slot.lesson).toMatch(language === 'zh-CN' ? /\p{Script=Han}/u : /[a-z]/);
+		}
+		for (const { days } of plans) expect(days.flat().flatMap(({ figures }) => figures).length).toBeGreaterThan(2);
 	}
-	for (const { days } of plans) expect(days.flat().flatMap(({ figures }) => figures).length).toBeGreaterThan(2);
-});
+);
 
-test('a site with a part of the course only offers what it has', () => {
+test('a site with part of the course only offers plans for the lessons it includes', () => {
 	const lessons = lessonsOfPlan(plansOf('en')[0]!);
 	const files = COURSE.files.filter(({ id }) => lessons.includes(id));
 	const plans = plansOf('en', files, []);
@@ -63,7 +66,7 @@ test.each([
 	['  intro:\n', '  outro:\n', 9, 'needs a `title`'],
 	['    title: Short\n', '', 2, '`title` is missing'],
 	['[Deploy]', 'Deploy', 5, 'needs a list']
-])('an author who replaces %j with %j is sent to line %i', (right, mistake, line, problem) => {
+])('replacing %j with %j reports an error on line %i', (right, mistake, line, problem) => {
 	const parse = (): unknown =>
 		parsePlans(FILE.replace(right, mistake), 'plans.yaml', { lessons: ['intro'], figures: ['essay/mesh'] });
 	expect(parse).toThrow(`plans.yaml:${line}:`);

@@ -10,7 +10,7 @@ import { swarmlab } from '../cli/swarmlab.ts';
 const lesson = (title: string): string =>
 	`---\nformat: 1\ntitle: ${title}\nsummary: s\nsource: https://example.org\n---\n\n## Begin {#begin}\n\nHello.\n`;
 
-/** A folder of lessons by ID, with other files by name. */
+/** Creates a folder with the given lessons (keyed by ID) and other files (keyed by name). */
 function folder(lessons: Readonly<Record<string, string>>, files: Readonly<Record<string, string>> = {}): string {
 	const root = mkdtempSync(join(tmpdir(), 'swarmlab-lessons-'));
 	onTestFinished(() => rmSync(root, { recursive: true }));
@@ -28,7 +28,7 @@ function entriesOf(paths: readonly string[]): CourseEntry[] {
 	return JSON.parse(files.get(index.course) as string) as CourseEntry[];
 }
 
-it("puts somebody's own lessons before the course, and lets them replace its lessons", () => {
+it('lists custom lessons before the built-in course, and lets them replace built-in lessons', () => {
 	const entries = entriesOf([folder({ mine: 'Mine', 'first-swarm': 'My first swarm' }), 'lessons']);
 	expect(entries.slice(0, 2).map(({ id }) => id)).toEqual(['mine', 'first-swarm']);
 	expect(entries[0]!.chapter!.title).toEqual({ en: 'Lessons', 'zh-CN': '课程' });
@@ -37,7 +37,7 @@ it("puts somebody's own lessons before the course, and lets them replace its les
 	expect(entries.map(({ id }) => id)).toContain('deep-dive-scale');
 });
 
-it('takes chapters with texts in a single language, and a single lesson without any', () => {
+it('accepts chapter titles in one language, and a single lesson without a chapter', () => {
 	const course = 'chapters:\n  - id: all\n    title: Everything\n    lessons: [two]\n';
 	const root = folder({ one: 'One', two: 'Two' }, { 'course.yaml': course });
 	const titles = entriesOf([root]).map(({ id, chapter }) => [id, chapter?.title['zh-CN']]);
@@ -77,11 +77,11 @@ it.each([
 	],
 	['chapters:\n  - id: x\n    source: https://example.org', '3: `source` needs a `title`'],
 	['chapters:\n  - id: x\n    source:\n      title: T\n      url: example.org', '5: `url` must begin with']
-])('names the line of a mistake in the route: %j', (course, message) => {
+])('reports the line of an error in the course outline: %j', (course, message) => {
 	expect(() => readLessons([folder({ one: 'One' }, { 'course.yaml': course })])).toThrow(`course.yaml:${message}`);
 });
 
-it("keeps old versions of Docker in the course's optional stage, under titles with their year", () => {
+it("lists old Docker versions in the course's optional stage, with the year in each title", () => {
 	const old = entriesOf(['lessons']).filter(({ era, chapter }) => era.startsWith('1.12') || chapter!.stage?.optional);
 	expect(old).toHaveLength(7);
 	for (const { chapter, languages } of old) {
@@ -90,7 +90,7 @@ it("keeps old versions of Docker in the course's optional stage, under titles wi
 	}
 });
 
-it('keeps text that looks like HTML within the index', () => {
+it("escapes HTML in the site index, so that it can't close the script tag", () => {
 	const root = folder({ odd: 'x' }, { 'course.yaml': 'chapters: [{ id: a, title: "</script><b>", lessons: [odd] }]' });
 	const { lessons, course } = readLessons([root]);
 	const { index } = lessonFiles(lessons, course);
@@ -111,7 +111,7 @@ it("says what's wrong with the arguments or with the course", async () => {
 	expect(readFileSync('package.json', 'utf8')).toContain('"name": "swarmlab"');
 });
 
-it('finds files whatever the case of their names', () => {
+it('finds files case-insensitively', () => {
 	const root = folder(
 		{ one: 'One' },
 		{ 'COURSE.YAML': 'chapters:\n  - { id: all, lessons: [one] }\n', 'one/zh-cn.md': lesson('一') }

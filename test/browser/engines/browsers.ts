@@ -11,7 +11,7 @@ export const ALL_BROWSERS: [name: string, start: () => Promise<Visitor>][] = [
 ];
 if (hasWebKit) ALL_BROWSERS.push(['WebKitGTK', startWebKit]);
 
-/** One browser on every commit, and all of them in a full run. engines.test.ts always takes Firefox and WebKitGTK. */
+/** Returns all browsers in a full run, and otherwise only `usual`. engines.test.ts always uses Firefox and WebKitGTK. */
 export function browsers(usual: 'Chromium' | 'Firefox'): typeof ALL_BROWSERS {
 	return byTier(
 		ALL_BROWSERS.filter(([name]) => name === usual),

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { runTopic } from '../../harness/vectors/files.ts';
 import { sharedPath } from '../../reference/shared-path.ts';
 
-/** How many there are of each at least: a file that shrank would test less without a word. */
+/** The minimum number of vectors per topic, so that a truncated file can't go unnoticed. */
 const TOPICS: readonly (readonly [string, number])[] = [
 	['affinities', 24],
 	['api', 56],
@@ -18,7 +18,7 @@ const TOPICS: readonly (readonly [string, number])[] = [
 	['strategies', 15]
 ];
 
-describe('classic Swarm does what its own tests and binaries said', () => {
+describe("classic Swarm matches the results of upstream's tests and binaries", () => {
 	test.each(TOPICS)(
 		'%s',
 		(topic, least) => {

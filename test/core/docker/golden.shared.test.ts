@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { runGoldens } from '../../harness/vectors/docker/golden.ts';
 import { sharedPath } from '../../reference/shared-path.ts';
 
-test("docker/cli's golden outputs and formats are ours, from the same inputs", () => {
+test("our output matches docker/cli's golden files for the same inputs", () => {
 	const topics = runGoldens(sharedPath('reference', 'cli-golden'));
 	const results = topics.flatMap((topic) => topic.results);
 	console.log(topics.map((topic) => `${topic.topic} ${topic.results.length}`).join(', '));

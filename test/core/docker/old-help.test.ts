@@ -6,13 +6,13 @@ import type { EraId } from '../../../src/core/era/era.ts';
 import { runDocker } from './replay.ts';
 
 /**
- * Goal: `--help` of every command prints what the client of the era printed. Method: old-help/ERA.txt holds the real
- * client's screens, of an engine of its era; beside `swarmlab serve --era 19.03`, this asks it again:
+ * Checks every command's `--help` against old-help/ERA.txt, which was recorded from the real client of that version. To record it
+ * again, start `swarmlab serve --era 19.03` and run:
  * `REWRITE=1 DOCKER_HOST=unix://… DOCKER_19_03=/path/to/docker npx vitest run test/core/docker/old-help.test.ts`.
  */
 const CLIENTS = ['1.12.0-rc1', '1.12.3', '19.03'] as const;
 
-/** What differs and why; a pattern of command lines. */
+/** Known differences per version: a pattern that matches the commands, and the reason. */
 const DIFFERENT: Readonly<Record<EraId, readonly (readonly [commands: RegExp, why: string])[]>> = {
 	'1.12.0-rc1': [[/^docker (build|commit|export|import|load|save|search)\b/, 'left out as a whole']],
 	'1.12.3': [[/^docker (build|commit|export|import|load|save|search)\b/, 'left out as a whole']],
@@ -35,7 +35,7 @@ function fileOf(era: EraId): URL {
 	return new URL(`old-help/${era}.txt`, import.meta.url);
 }
 
-/** Every command that the client names on its screens. */
+/** Records the real client's help for every command that its help screens list. */
 function askRealClient(client: string): Screen[] {
 	const ask = (words: string[]): Screen => ({
 		command: ['docker', ...words].join(' '),
@@ -67,7 +67,7 @@ function read(era: EraId): Screen[] {
 		});
 }
 
-test.each(CLIENTS)('help screens of the client %s are the real ones', (era) => {
+test.each(CLIENTS)('help screens match those of the real client %s', (era) => {
 	const client = process.env[`DOCKER_${era.toUpperCase().replace(/[.-]/g, '_')}`];
 	if (process.env['REWRITE'] && client) {
 		const screens = askRealClient(client);

@@ -13,7 +13,7 @@ function recordingOf(inputs: Input[], end: number): Recording {
 	return { version: 1, seed: 5, era: '28.2', cluster: formedShape('1m1w'), lesson: '', inputs, end };
 }
 
-/** Types a line when a second has passed since the one before. */
+/** Records a session in which the lines are typed one second apart. */
 function typed(...lines: [machine: string, line: string][]): Recording {
 	const start = new World(recordingOf([], 0)).sim.now;
 	const inputs = lines.flatMap(([machine, data], i): Input[] => {
@@ -33,7 +33,7 @@ const save = (recording: Recording, form: ExportFormat): string =>
 		steps: {}
 	});
 
-describe('a session that was typed', () => {
+describe('a recorded terminal session', () => {
 	const awkward = `echo "it's" '\`\`\`' $((6*7)) \\$HOME 中文`;
 	const recording = typed(
 		['mgr1', 'docker service create -d --name web nginx'],
@@ -44,7 +44,7 @@ describe('a session that was typed', () => {
 		['mgr1', 'pwd']
 	);
 
-	it('is lived through exactly as it was', () => {
+	it('replays exactly', () => {
 		let again: World | undefined;
 		sessionLog(recording, (beginning) => (again = new World(beginning)));
 		const world = new World(recording);
@@ -52,25 +52,25 @@ describe('a session that was typed', () => {
 		expect(again!.sim.trace.hash()).toBe(world.sim.trace.hash());
 	});
 
-	it('becomes a script in which everything typed stays text', () => {
+	it('exports to a script that safely quotes all typed text', () => {
 		const script = save(recording, 'sh');
 		expect(script).toContain(`run mgr1 'echo "it'\\''s" '\\''\`\`\`'\\'' $((6*7)) \\$HOME 中文'`);
 		expect(script).toContain('# This one is supposed to fail.\ntry wrk1 "curl -s $address_mgr1:80"');
 		expect(script).toContain("run mgr1 'cd /tmp || exit\npwd'");
 		expect(script).toContain('wait_until service_has web 1 nginx:latest');
 		expect(script).toContain('run wrk1 "docker swarm join --token $(token worker) $address_mgr1:2377"');
-		// A title can't leave its comment.
+		// A newline in the title must not break out of the comment.
 		expect(script.split('\n')[1]).toBe('# A *title* rm -rf $HOME');
 	});
 
-	it('becomes Markdown in which nothing ends a code block too early', () => {
+	it('exports to Markdown without closing a code block too early', () => {
 		const text = save(recording, 'md');
 		expect(text.split('\n')[0]).toBe('# A \\*title\\* rm -rf $HOME');
 		expect(text).toContain(`\nmgr1$ ${awkward}\nit's \`\`\` 42 $HOME 中文\n`);
 		expect(text.match(/^`{3,}.*$/gm)).toEqual(['````console', '````']);
 	});
 
-	it('becomes an asciicast that shows the terminal in use', () => {
+	it('exports to an asciicast that shows the active terminal', () => {
 		const [header, ...events] = save(recording, 'cast')
 			.trimEnd()
 			.split('\n')
@@ -100,12 +100,12 @@ describe('a script', () => {
 			'sh'
 		);
 
-	it('only repeats the part of a line that changed the shell', () => {
+	it("only repeats the part of a line that changed the shell's state", () => {
 		expect(script().match(/for f in/g)).toHaveLength(1);
 		expect(script()).toContain("try mgr1 'cd /tmp\nexport A=1\ndocker service ls | grep -v web'");
 	});
 
-	it('stops when a command fails that worked in the session', { tags: 'gnu' }, () => {
+	it('stops if a command that succeeded in the session fails', { tags: 'gnu' }, () => {
 		const text = script();
 		const withFailing = (failing: string): number | null => {
 			const stubs = `docker() {
@@ -120,10 +120,10 @@ describe('a script', () => {
 	});
 });
 
-it('tells by hand what every fault is', () => {
+it('has instructions for causing each fault manually', () => {
 	const machines = ['mgr1', 'mgr2', 'wrk1', 'A', 'B', 'C', 'D'];
 	for (const usage of FAULT_USAGE) {
-		// The explanations are a column of their own.
+		// Cut off the usage text's second column, which has the explanation.
 		const text = usage
 			.slice('fault '.length, FAULT_USAGE[0]!.indexOf('stop the'))
 			.trim()
@@ -136,6 +136,6 @@ it('tells by hand what every fault is', () => {
 	);
 });
 
-it('reads a screen as it was in the end', () => {
+it('screenText applies escape sequences and returns the final screen', () => {
 	expect(screenText('one\r\ntwo\r\n\x1b[2A\x1b[2K\rONE\r\x1b[2B\x1b[31mthree\x1b[0m\b\b!')).toBe('ONE\ntwo\nthr!e');
 });

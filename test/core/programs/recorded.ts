@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Runner } from '../shell/machine.ts';
 
-/** Files of command lines, each with what the real programs of Debian 12 printed for it in a folder of its own. */
+/** A command line and its recorded output from Debian 12, where each case ran in a separate folder. */
 interface Case {
 	readonly line: string;
 	readonly expected: string;
@@ -20,7 +20,7 @@ export function cases(text: string): Case[] {
 		});
 }
 
-/** Each line of output after `> `, of the standard error after `> ! `; a last line without a newline ends with ⏎. */
+/** Formats a result. Stdout lines start with `> `, stderr lines with `> ! `, and ⏎ marks a missing final newline. */
 function told({ code, stdout, stderr }: { code: number; stdout: string; stderr: string }): string {
 	const marked = (text: string, mark: string): string[] =>
 		text === ''
@@ -41,7 +41,7 @@ export function real(line: string): string {
 	return told({ code: result.status ?? -1, stdout: result.stdout, stderr: result.stderr });
 }
 
-/** Plays all lines with the real programs, and writes the file again. @param prepare runs before each line */
+/** Runs all cases with the real programs and rewrites the file. @param prepare shell code to run before each case */
 export function record(file: URL, prepare: string): void {
 	const text = readFileSync(file, 'utf8');
 	const head = text.slice(0, text.search(/^\$ /m));
@@ -52,7 +52,7 @@ export function record(file: URL, prepare: string): void {
 	writeFileSync(file, head + blocks.join('\n'));
 }
 
-/** Where ours print something else. */
+/** Lists the cases in which our programs' output differs from the recording. */
 export function differences(lines: readonly Case[], prepare: string): string[] {
 	const { machine } = new Runner();
 	return lines.flatMap(({ line, expected }, i) => {

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { renderResults, runDirectory } from '../../harness/raft-scripts/run-directory.ts';
 import { publicData } from '../../reference/paths.ts';
 
-/** It has testdata/, quorum/ and confchange/ of etcd/raft v3.6.0. */
+/** The folder with testdata/, quorum/ and confchange/ from etcd/raft v3.6.0. */
 const ETCD = publicData('raft');
 
-/** What SwarmKit's use of Raft touches, by etcd's file names (README of the scripts, §5). */
+/** The etcd scripts that cover the Raft features used by SwarmKit. */
 const NEEDED = [
 	'testdata/campaign.txt',
 	'testdata/single_node.txt',
@@ -31,7 +31,7 @@ describe("etcd's scripts", () => {
 	const results = runDirectory(ETCD);
 	const absent = NEEDED.filter((file) => !results.some((result) => result.file === file));
 
-	test('print what passed, and why the others are left out', () => {
+	test('report how many passed, and why the others were skipped', () => {
 		const missing = absent.map((file) => `${file}  not in this copy\n`).join('');
 		console.log(renderResults(results) + missing);
 		expect(results.filter(({ status }) => status === 'failed')).toEqual([]);
@@ -42,7 +42,7 @@ describe("etcd's scripts", () => {
 		const result = results.find((one) => one.file === file)!;
 		expect(result.failures).toEqual([]);
 		expect(result.compared).toBeGreaterThan(0);
-		// Of single directives only those about learners, which SwarmKit does not have, may be left out.
+		// A directive may only be skipped if it involves Raft learners, which SwarmKit doesn't use.
 		expect(result.reasons.filter((reason) => reason !== 'learners')).toEqual([]);
 		expect(['passed', 'passed in part']).toContain(result.status);
 	});

@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { Runner } from './machine.ts';
 
 /**
- * The same snippets through the bash of this machine and through ours (`bash -c`), in an empty folder: standard
- * output, standard error and exit code have to be equal. The snippets are pure language and coreutils.
+ * Runs each snippet with `bash -c` in an empty folder, in both the real bash and our shell. Stdout, stderr and the exit code must
+ * match. The snippets only use shell syntax and coreutils.
  */
 const BASH = '/bin/bash';
 
@@ -46,13 +46,13 @@ function ours(snippet: string): { code: number; stdout: string; stderr: string }
 	files.mkdir('/work-folder');
 	files.write('/snippet', snippet);
 	runner.run('cd /work-folder; unset LOGNAME SHELL OLDPWD');
-	// As bash writes $0 of -c: its own name.
+	// Use `bash -c`, so that $0 is "bash" here too.
 	const { code, stdout, stderr } = runner.run('bash -c "$(cat /snippet)"');
 	return { code, stdout, stderr };
 }
 
 for (const file of ['language.txt', 'syntax-errors.txt', 'programs.txt']) {
-	test(`bash and ours agree on every snippet of ${file}`, () => {
+	test(`our shell matches bash on every snippet in ${file}`, () => {
 		expect(existsSync(BASH), `${BASH} is needed for this test`).toBe(true);
 		expect(execFileSync(BASH, ['--version'], { encoding: 'utf8' })).toContain('GNU bash');
 		const all = snippets(file);

@@ -12,7 +12,7 @@ export interface SwaggerSchema {
 /** One API route. */
 export interface Operation {
 	readonly method: string;
-	/** '/services/{id}' */
+	/** For example, '/services/{id}'. */
 	readonly path: string;
 	readonly summary: string;
 	/** The body's schema for each status; undefined if there's no body. */
@@ -23,7 +23,7 @@ export interface Operation {
 
 /** Docker's description of one version of its API. */
 export interface Description {
-	/** '1.50' */
+	/** For example, '1.50'. */
 	readonly version: string;
 	readonly definitions: Readonly<Record<string, SwaggerSchema>>;
 	readonly operations: readonly Operation[];

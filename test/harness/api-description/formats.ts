@@ -6,7 +6,7 @@ const inRange = (least: number, most: number) => ({
 const isTime = (text: string): boolean =>
 	/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$/.test(text) && !Number.isNaN(Date.parse(text));
 
-/** Addresses as Go prints them. If there's none, the text is empty. */
+/** An IP address as Go prints it, or an empty string for no address. */
 const ADDRESS = /^$|^[0-9a-f.:]+$/;
 const SUBNET = /^[0-9a-f.:]+\/\d+$/;
 

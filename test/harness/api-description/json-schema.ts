@@ -14,7 +14,7 @@ export class SchemaMaker {
 	/** A readable name for each schema, such as 'TaskSpec.Networks[]'. */
 	readonly places = new Map<object, string>();
 
-	/** @param id the validator knows the definitions by this ID */
+	/** @param id the ID under which the definitions are registered with the validator */
 	constructor(
 		private readonly definitions: Schemas,
 		private readonly id: string

@@ -7,12 +7,12 @@ import { SchemaMaker } from './json-schema.ts';
 /** An engine's response, and which request it's for. */
 export interface Answer {
 	readonly method: string;
-	/** Without the version and the query: '/services/web'. */
+	/** The request path without the version and query, such as '/services/web'. */
 	readonly path: string;
 	readonly status: number;
 	/** JSON value or text; undefined if there's no body. */
 	readonly body: unknown;
-	/** The response is a stream of objects, and this is one of them. */
+	/** True if `body` is a single object from a JSON stream. */
 	readonly isLine?: boolean;
 }
 
@@ -35,7 +35,7 @@ export interface Judgement {
 
 const ID = 'docker';
 
-/** The objects in streams whose schema doesn't say so; the description only mentions them in its text. */
+/** Schemas for streamed objects that Docker's description only mentions in prose. */
 const LINES: Readonly<Record<string, string>> = {
 	'POST /images/create': 'CreateImageInfo',
 	'POST /images/{name}/push': 'PushImageInfo'
@@ -88,7 +88,7 @@ export class Judge {
 				: line !== undefined && this.definitions[line]
 					? this.lineOf(line)
 					: operation.responses.get(status);
-		// Text is the start of a stream or an archive.
+		// On a non-JSON route, a string body is the start of a stream or archive.
 		const isText = typeof body === 'string' && operation.produces[0] !== 'application/json';
 		const mayBeEmpty = isEmpty && (!schema || schema['type'] === 'string');
 		if (!schema || ((isText || mayBeEmpty) && status < 400)) return { ...found(), isDescribed: false };

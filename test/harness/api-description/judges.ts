@@ -4,8 +4,8 @@ import { descriptionFile, readDescription } from './description.ts';
 import { Judge, type Answer, type Judgement } from './judge.ts';
 
 /**
- * The description to use for an API version. We have two of them. 1.41 is compared with 1.50, which still has most of what 1.41
- * added. For any other version, there's none.
+ * Picks the description for an API version, if there is one. We only have 1.40 and 1.50. API 1.41 is validated against 1.50,
+ * which still has most of what 1.41 added.
  */
 export function describedVersion(version: string): '1.40' | '1.50' | undefined {
 	if (version === '1.40') return '1.40';
@@ -16,10 +16,10 @@ export const EXCEPTIONS_FILE = resolve(import.meta.dirname, 'exceptions.txt');
 
 /** A line of exceptions.txt: something that real engines do differently from the description. */
 export interface Exception {
-	/** API versions in which this is allowed. */
+	/** The API versions that the exception applies to. */
 	readonly versions: readonly string[];
 	readonly rule: string;
-	/** Where it was first seen: the file and number of a recorded command, or a source file. */
+	/** Evidence for the exception: the file and number of a recorded command, or a source file. */
 	readonly recording: string;
 }
 
@@ -41,7 +41,7 @@ export interface VersionJudge {
 const described = new Map<string, Judge>();
 const judges = new Map<string, VersionJudge>();
 
-/** Allows no exceptions. */
+/** Returns a validator that ignores exceptions.txt. */
 export function strictJudge(description: '1.40' | '1.50'): Judge {
 	let judge = described.get(description);
 	if (!judge) {
@@ -51,7 +51,7 @@ export function strictJudge(description: '1.40' | '1.50'): Judge {
 	return judge;
 }
 
-/** @param version one that has a description */
+/** @param version an API version for which `describedVersion` finds a description */
 export function judgeOf(version: string): VersionJudge {
 	let judge = judges.get(version);
 	if (!judge) {

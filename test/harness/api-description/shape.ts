@@ -1,12 +1,12 @@
-/** A word that may be one of an enumeration. */
+/** Matches strings that could be enum values. */
 const WORD = /^[a-z][a-z_-]{0,23}$/i;
 const TIME = /^\d{4}-\d\d-\d\dT/;
-/** Longer than a word or a time: most texts are, and every text of every answer comes through here. */
+/** Longer strings can't be enum values or timestamps, so they skip the regexes on this hot path. */
 const LONG = 40;
 
 /**
- * What a validator can tell of a value: two values of one shape are both good or both bad, but for numbers out of their
- * range and texts that only seem to be times.
+ * Reduces a value to the features that matter for validation. Values with the same shape are either all valid or all invalid,
+ * except for out-of-range numbers and malformed timestamps.
  */
 export function shapeOf(value: unknown): string {
 	switch (typeof value) {

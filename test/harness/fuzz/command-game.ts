@@ -9,12 +9,12 @@ import { runWhile, StageGame, Tally, type Machine, type Player } from './stage-g
 import type { Stage, StageEra } from './stage.ts';
 import { pick } from './words.ts';
 
-/** A command that takes longer than this, or more steps, gets ^C … */
+/** A command gets ^C once it exceeds this much virtual time or this many steps. */
 const PATIENCE = { ms: 60_000, steps: 3000 };
-/** Endless loops are recognised sooner. */
+/** Matches loops, which may be endless and so are interrupted sooner. */
 const LOOP = /\b(while|until)\b/;
 const PATIENCE_WITH_LOOPS = { ms: 60_000, steps: 400 };
-/** … several times: a program that catches ^C exits normally, and a loop around it continues, as in bash. */
+/** The waits after each ^C. One ^C may not be enough: as in bash, a loop continues if its program catches the signal. */
 const AFTER_INTERRUPT = [20_000, 20_000, 2000, 2000, 2000, 2000].map((ms) => ({ ms, steps: 3000 }));
 /**
  * Loops around programs that catch ^C and exit by themselves, so that bash continues the loop. Measured with bash 5.2: docker
@@ -25,7 +25,7 @@ const ENDLESS = /\b(while|until)\b[^]*\b(watch|docker|ping)\b/;
 
 const TERMINAL_SHARE = 0.25;
 const TERMINAL = { columns: 80, rows: 24 };
-/** How long a person looks before typing. */
+/** How long the simulated user waits before typing. */
 const GLANCE = { ms: 700, steps: 1000 };
 const TYPED = [
 	'',
@@ -48,7 +48,7 @@ const AFTER_KEYS = { ms: 15_000, steps: 600 };
 
 interface CommandTurn {
 	readonly line: string;
-	/** Run it on a terminal and type these keys. */
+	/** If set, the command runs on a terminal and receives these keys. */
 	readonly typed?: string;
 }
 
@@ -119,7 +119,7 @@ export class CommandGame extends StageGame<CommandTurn> {
 			if (code === undefined) {
 				shell.scope.end();
 				shells.delete(machine.hostname);
-				// A program on a terminal may only react to other keys.
+				// Programs on a terminal are exempt, because they may ignore ^C and need another key to quit.
 				if (!terminal && !ENDLESS.test(line))
 					return `still running after Ctrl-C was pressed ${AFTER_INTERRUPT.length} times`;
 				this.leftAlone++;

@@ -11,7 +11,7 @@ import type { StageEra } from './stage.ts';
 import { NAMES, pick, quoted, shellWord, word } from './words.ts';
 
 const DEPTH = 3;
-/** Of lines, and of their words. */
+/** The probability that a generated line or word is oversized. */
 const OVERSIZED_SHARE = 0.02;
 const PROGRAMS = [...shellPrograms.map(({ name }) => name), ...builtins.keys()];
 const FORMS = [pipe, redirected, list, background, loop, condition, group, heredoc, jobs, assignment];
@@ -27,7 +27,7 @@ export function commandLine(rng: Rng, era: StageEra): string {
 	return rng.chance(0.02) ? garbage(rng) : line(rng, { depth: 0, commands: commandsOf(era) });
 }
 
-/** Clients since 19.03 get today's commands. The older ones don't have all of them, which is worth trying, too. */
+/** Clients from 19.03 on use the current command list, which also tests commands that they don't support yet. */
 function commandsOf(era: StageEra): readonly Command[] {
 	return eraOf(era).commandLine === 'mflag' ? oldTree(era, COMMAND_TREE.commands).commands : COMMAND_TREE.commands;
 }

@@ -13,7 +13,7 @@ const TELLTALE: readonly (readonly [RegExp, string])[] = [
 ];
 
 /**
- * Looks for such text in an output. The output may repeat what was in the input.
+ * Searches output for the TELLTALE patterns, ignoring those that also occur in the input.
  * @returns what was found, or undefined
  */
 export function telltale(text: string, asked: string): string | undefined {
@@ -28,7 +28,7 @@ function around(text: string, at: number): string {
 	return JSON.stringify(text.slice(Math.max(0, at - 80), at + 120));
 }
 
-/** An exception in one line, with the top of the stack trace that is in our own code. */
+/** Formats an exception as one line, with the top stack frames from our own code. */
 export function thrown(error: unknown): string {
 	if (!(error instanceof Error)) return String(error);
 	const places = (error.stack ?? '')

@@ -1,14 +1,14 @@
 import { createRng, type Rng } from '../../../src/core/sim/rng.ts';
 import { shortestThat } from './shorter.ts';
 
-/** Number of moves on one stage before the next one is built. */
+/** The number of moves in an act. Each act runs on a fresh test swarm, called a stage (stage.ts). */
 export const ACT_LENGTH = 60;
 
-/** Random moves on a stage, and the checks that follow each of them. */
+/** A fuzz target, which generates random inputs (moves) and checks the result of each. */
 export interface Game {
 	/** Chooses a random move. */
 	choose(rng: Rng, index: number): Move;
-	/** Builds a stage. The same seed and act always give the same one. */
+	/** Builds the test swarm for an act. The result only depends on the seed and the act's number. */
 	open(seed: string, act: number): Play;
 	/** Statistics to print at the end. */
 	summary(): string;
@@ -29,13 +29,13 @@ export interface PlayOptions {
 	runs: number;
 	mostFailures: number;
 	onFailure: (text: string) => void;
-	/** Called before each move, and again for each one that's repeated to shorten its failure. */
+	/** Called before each move, including moves that are replayed to minimize a failure. */
 	onMove?: (index: number, text: string) => void;
 }
 
 /**
- * Plays moves `from` to `from + runs`. Every ACT_LENGTH moves share a stage, whose seed depends only on their position, so a
- * failure can be repeated by itself. After a failure, the stage is replaced.
+ * Runs moves `from` to `from + runs`. Each batch of ACT_LENGTH moves gets a fresh swarm that doesn't depend on earlier batches,
+ * so a failure can be reproduced in isolation. The swarm is also replaced after a failure.
  */
 export function playGame(game: Game, options: PlayOptions): { runs: number; failures: number } {
 	const { seed, from, mostFailures } = options;
@@ -70,7 +70,7 @@ export function playGame(game: Game, options: PlayOptions): { runs: number; fail
 	return { runs, failures };
 }
 
-/** How to repeat a failure, what went wrong, and the moves that lead to it. */
+/** Formats a failure: how to reproduce it, what went wrong, and the moves that led to it. */
 export function failureText(seed: number, index: number, wrong: string, moves: readonly string[]): string {
 	const lines = moves.map((text) => {
 		// Oversized input would fill the screen.

@@ -1,4 +1,4 @@
-// Plays a game for play-capped.ts.
+// The subprocess in which play-capped.ts runs a fuzzer.
 import { answerQuestions } from '../capped.ts';
 import { CommandGame } from './command-game.ts';
 import type { Note, Question } from './play-capped.ts';

@@ -8,7 +8,7 @@ import { randomRequest } from './requests.ts';
 import { runWhile, StageGame, Tally, type Player } from './stage-game.ts';
 import type { Stage } from './stage.ts';
 
-/** How long to wait for a response. Some responses only come when something ends. */
+/** How long to wait for a response. Some requests block, for example until a container exits. */
 const PATIENCE = { ms: 30_000, steps: 200_000 };
 const MOST_CHUNKS = 20;
 

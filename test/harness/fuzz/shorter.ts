@@ -1,7 +1,7 @@
 /**
- * Leaves out as much of a list as possible, large pieces first (Zeller's delta debugging).
- * @param fails whether what's left still shows the failure
- * @param kept how many at the end have to stay
+ * Minimizes a failing list by removing chunks, largest first (Zeller's delta debugging).
+ * @param fails whether the remaining items still cause the failure
+ * @param kept the number of trailing items that must not be removed
  */
 export function shortestThat<T>(items: readonly T[], fails: (tried: readonly T[]) => boolean, kept = 0): readonly T[] {
 	let left = [...items];

@@ -5,7 +5,7 @@ import { thrown } from './findings.ts';
 import { ACT_LENGTH, type Game, type Move, type Play } from './play.ts';
 import { createStage, eraOfAct, randomFault, type Stage, type StageEra } from './stage.ts';
 
-/** A turn on one of the machines, or a fault. */
+/** Either a turn (a command or request on one machine) or a fault. */
 interface StageMove<Turn> extends Move {
 	readonly fault?: number;
 	readonly machine: number;
@@ -17,7 +17,7 @@ export type Machine = ReturnType<World['machine']>;
 /** Plays one turn. @returns what went wrong, or undefined */
 export type Player<Turn> = (machine: Machine, turn: Turn) => string | undefined;
 
-/** Random turns on random machines of a running swarm, with an occasional fault. Each act uses the next Docker version. */
+/** Sends random input to a swarm's machines, with an occasional fault. Each new swarm uses the next Docker version. */
 export abstract class StageGame<Turn> implements Game {
 	private faults = 0;
 
@@ -25,7 +25,7 @@ export abstract class StageGame<Turn> implements Game {
 
 	protected abstract chooseTurn(rng: Rng, era: StageEra): Turn;
 	protected abstract textOf(turn: Turn, machine: number): string;
-	/** A new act begins. */
+	/** Called for each fresh swarm. Returns the function that runs turns on it. */
 	protected abstract begin(stage: Stage): Player<Turn>;
 	protected abstract counts(): string;
 

@@ -14,7 +14,7 @@ export interface Stage {
 	readonly era: StageEra;
 }
 
-/** Each act uses the next of these Docker versions. */
+/** The Docker versions that successive test swarms cycle through. */
 const STAGE_ERAS = ['28.2', '20.10', '1.12.3', '29', '19.03', '28.2', '1.12.0-rc1'] as const;
 
 export type StageEra = (typeof STAGE_ERAS)[number];
@@ -54,7 +54,7 @@ const BEFORE = [
 	...FILES
 ];
 
-/** By then, the tasks are running. */
+/** Enough time for the initial tasks to start. */
 const SETTLE_MS = 6000;
 
 export function createStage(seed: string, era: StageEra): Stage {

@@ -148,7 +148,7 @@ const ODD = [
 	'10m'
 ] as const;
 
-/** The name of something that exists, or an odd text. */
+/** The name of an existing object, or an unusual string. */
 export function word(rng: Rng): string {
 	return rng.chance(0.5) ? pick(rng, NAMES) : pick(rng, ODD);
 }

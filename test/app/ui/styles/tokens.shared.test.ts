@@ -26,12 +26,12 @@ function contrast(a: string, b: string): number {
 }
 
 describe('tokens', () => {
-	/** The specification has pink and yellow services, which look like failures (../../cluster/diagrams/colours.test.ts). */
+	/** We replaced the design's pink and yellow service colours, which look like failures (../../cluster/diagrams/colours.test.ts). */
 	const replaced = ['--d2', '--d2-soft', '--d5'];
 	const rows = [...spec.matchAll(/^\| `(--[\w-]+)` \| `(#\w+)` \|[^|]*\| `(#\w+)`/gm)].filter(
 		([, name]) => !replaced.includes(name!)
 	);
-	it(`are the ${rows.length} of the specification, to the digit`, () => {
+	it(`match the ${rows.length} values in the specification exactly`, () => {
 		expect(rows.length).toBeGreaterThan(35);
 		for (const [, name, light, dark] of rows)
 			expect(tokens.get(name!), name).toEqual({ light: light!.toLowerCase(), dark: dark!.toLowerCase() });
@@ -39,7 +39,7 @@ describe('tokens', () => {
 
 	const grounds = ['--paper', '--panel', '--sunk', '--raise'];
 	const texts = ['--ink', '--ink-2', '--ok-ink', '--bad-ink'];
-	it('keep every text colour at 4.5 or more on every ground, in both themes', () => {
+	it('give every text colour a contrast of at least 4.5 on every background, in both themes', () => {
 		for (const theme of ['light', 'dark'] as const) {
 			for (const ground of grounds) {
 				for (const text of texts) {
@@ -52,7 +52,7 @@ describe('tokens', () => {
 		}
 	});
 
-	it('keep all sixteen terminal colours legible on their ground', () => {
+	it("keep all sixteen terminal colours legible on the terminal's background", () => {
 		const names = ['black', 'red', 'green', 'yellow', 'blue', 'magenta', 'cyan', 'white'] as const;
 		let counted = 0;
 		for (const theme of ['light', 'dark'] as const) {

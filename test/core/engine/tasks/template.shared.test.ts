@@ -1,4 +1,4 @@
 import { it } from 'vitest';
 import { expectTopic } from '../../swarm/orchestrator/ground-truth.ts';
 
-it('placeholders of a container are filled in alike', () => expectTopic('template-expand', 4));
+it('templates in a container spec expand as in SwarmKit', () => expectTopic('template-expand', 4));

@@ -1,4 +1,4 @@
-// The table of public images is what remains of the reference's facts when everything the simulation doesn't use is left out.
+// facts.json is generated from the reference data on public images, by dropping the fields that the simulation doesn't use.
 import { pathToFileURL } from 'node:url';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -13,7 +13,7 @@ interface Reference {
 	needs?: { host?: string; else: { exit: number } }[];
 }
 
-/** Sources, notes and what only matters to people who look for sizes; talking to others while running fails nobody. */
+/** Fields to drop: sources, notes, size details, and connections that an image doesn't need in order to start. */
 const UNUSED = [
 	'popularity',
 	'source',
@@ -26,7 +26,7 @@ const UNUSED = [
 	'uses'
 ];
 
-/** Since version 5 a Ghost in production has no SQLite to fall back on. */
+/** Since version 5, Ghost needs MySQL in production and can't fall back on SQLite. */
 const GHOST = [
 	{
 		for: 'mysql',
@@ -47,8 +47,8 @@ test('the table of public images is up to date with the reference', () => {
 		row.tags = Object.entries(image.tags)
 			.map(([tag, content]) => (tag === content ? tag : `${tag}=${content}`))
 			.join(' ');
-		// The simulated machines have the kernel settings that Elasticsearch asks for.
 		if (image.name === 'ghost') row.waitsFor = GHOST;
+		// Drop host requirements, such as Elasticsearch's kernel settings, because simulated machines always meet them.
 		const needs = (image.needs ?? []).filter((need) => need.host === undefined);
 		delete row.needs;
 		if (needs.length > 0) row.needs = needs.map(({ else: { exit }, ...need }) => ({ ...need, exit }));

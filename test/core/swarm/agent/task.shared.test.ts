@@ -1,5 +1,4 @@
 import { it } from 'vitest';
 import { expectTopic } from '../orchestrator/ground-truth.ts';
 
-it("each step of a task does what SwarmKit's exec.Do and exec.Resolve did", () =>
-	expectTopic('task-state-machine', 127));
+it("task state transitions match SwarmKit's exec.Do and exec.Resolve", () => expectTopic('task-state-machine', 127));

@@ -1,9 +1,9 @@
 import { describe, it } from 'vitest';
 import { expectScenarios, expectTopic } from '../orchestrator/ground-truth.ts';
 
-describe('what upstream gives out, our allocator gives out', () => {
-	it('pools and addresses', () => expectTopic('ipam', 9));
-	it('subnets, virtual IPs and addresses of tasks', () => expectTopic('network-allocator', 11));
-	it('published ports', () => expectTopic('port-allocator', 24));
-	it('it writes the same history into the store', () => expectScenarios('allocator', 10));
+describe("our allocator, compared with SwarmKit's", () => {
+	it('allocates the same pools and addresses', () => expectTopic('ipam', 9));
+	it('allocates the same subnets, virtual IPs and task addresses', () => expectTopic('network-allocator', 11));
+	it('allocates the same published ports', () => expectTopic('port-allocator', 24));
+	it('makes the same store changes', () => expectScenarios('allocator', 10));
 });

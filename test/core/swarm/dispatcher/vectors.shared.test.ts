@@ -1,5 +1,5 @@
 import { it } from 'vitest';
 import { expectTopic } from '../orchestrator/ground-truth.ts';
 
-it('nodes that are silent become unknown, down and orphaned in the same times', () =>
+it('silent nodes become unknown, down and orphaned after the same delays as in SwarmKit', () =>
 	expectTopic('dispatcher-timing', 6));

@@ -5,10 +5,10 @@ import { sharedPath } from '../../../reference/shared-path.ts';
 
 const vectors = (): string => sharedPath('reference/swarmkit/vectors');
 
-/** Ids (after the last slash) that go otherwise, each with the reason why that is so. */
+/** Vectors that are known to fail. Maps the last segment of each ID to the reason. */
 export type Known = Readonly<Record<string, string>>;
 
-/** All vectors of the topic pass, but those known. A known one that passes must be taken off the list. */
+/** Expects all vectors of a topic to pass, except those in `known`, which must still fail. */
 export function expectTopic(topic: string, atLeast: number, known: Known = {}): void {
 	judge(topic, runTopic(vectors(), topic), atLeast, known);
 }
@@ -33,7 +33,7 @@ function judge(
 	expect(failed.map(({ id }) => key(id)).sort(), `${name}: known to fail`).toEqual(Object.keys(known).sort());
 }
 
-/** The recording's lines. */
+/** Parses each line of a recording. */
 export function readRecording<T>(name: string): T[] {
 	const lines = linesOf(name);
 	expect(lines.length).toBeGreaterThan(0);

@@ -1,20 +1,19 @@
 import { describe, it } from 'vitest';
 import { expectScenarios, expectTopic } from './ground-truth.ts';
 
-describe('what upstream decides about tasks, our orchestrators decide', () => {
-	it('which tasks an update must replace', () => expectTopic('task-dirty', 18));
-	it('which tasks the restart policy restarts', () => expectTopic('restart-should-restart', 43));
-	it('which slots live', () => expectTopic('updatable-slot', 49));
-	it('how many failures stop an update', () => expectTopic('updater-failure-threshold', 58));
-	it('what an update says of itself', () => expectTopic('updater-status', 10));
-	it('which old tasks are deleted', () => expectTopic('reaper-history', 11));
-	it('identifiers are made alike', () => expectTopic('id', 15));
-	it('join tokens are made and read alike, and certificates renewed in the same window', () =>
-		expectTopic('join-token', 23));
-	it('replicated services have the same history', () => expectScenarios('replicated-orchestrator', 13));
-	it('global services have the same history', () => expectScenarios('global-orchestrator', 13));
-	it('updates have the same history', () => expectScenarios('updater', 3));
-	it('the reaper writes the same history', () => expectScenarios('task-reaper', 6));
-	it('the constraint enforcer writes the same history', () => expectScenarios('constraint-enforcer', 4));
-	it('jobs have the same history', () => expectScenarios('jobs-orchestrator', 24));
+describe("our orchestrators, compared with SwarmKit's", () => {
+	it('replace the same tasks in an update', () => expectTopic('task-dirty', 18));
+	it('restart the same tasks under each restart policy', () => expectTopic('restart-should-restart', 43));
+	it('treat the same slots as updatable', () => expectTopic('updatable-slot', 49));
+	it('stop an update after the same number of failures', () => expectTopic('updater-failure-threshold', 58));
+	it('report the same update status', () => expectTopic('updater-status', 10));
+	it('delete the same old tasks', () => expectTopic('reaper-history', 11));
+	it('generate IDs in the same way', () => expectTopic('id', 15));
+	it('use the same join token format and certificate renewal window', () => expectTopic('join-token', 23));
+	it('make the same store changes for replicated services', () => expectScenarios('replicated-orchestrator', 13));
+	it('make the same store changes for global services', () => expectScenarios('global-orchestrator', 13));
+	it('make the same store changes during updates', () => expectScenarios('updater', 3));
+	it('make the same store changes when reaping tasks', () => expectScenarios('task-reaper', 6));
+	it('make the same store changes when enforcing constraints', () => expectScenarios('constraint-enforcer', 4));
+	it('make the same store changes for jobs', () => expectScenarios('jobs-orchestrator', 24));
 });

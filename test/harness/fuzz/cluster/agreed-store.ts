@@ -12,8 +12,8 @@ export type AgreedChange = {
 type AllTables = { [K in Kind]: Map<string, Tables[K]> };
 
 /**
- * What the managers have agreed on: the objects in the committed entries of their logs, read from their disks. It doesn't use
- * SwarmKit's store, so it's right even if that's broken.
+ * The committed cluster state, rebuilt from the Raft logs on the managers' disks. It's independent of the simulation's store, so
+ * a bug in the store can't affect it.
  */
 export class AgreedStore {
 	readonly tables = Object.fromEntries(KINDS.map((kind) => [kind, new Map()])) as unknown as AllTables;
@@ -22,7 +22,7 @@ export class AgreedStore {
 
 	constructor(private readonly world: World) {}
 
-	/** Told of each transaction once, when the first manager has applied it. */
+	/** Calls the listener once per transaction, when the first manager has applied it. */
 	onCommit(listener: (changes: readonly AgreedChange[]) => void): void {
 		this.listeners.push(listener);
 	}

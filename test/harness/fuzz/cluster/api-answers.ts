@@ -5,7 +5,7 @@ import { describedVersion, judgeOf } from '../../api-description/judges.ts';
 import { shapeOf } from '../../api-description/shape.ts';
 import type { Findings } from './invariants.ts';
 
-/** What was found out about each form of response: '' for a valid one, undefined if the description doesn't have it. */
+/** Cached validation results by response shape: an error, '' if valid, or undefined if there's no schema. */
 const judged = new Map<string, string | undefined>();
 
 /** Compares every response of every engine with Docker's description of its API. */
@@ -26,7 +26,7 @@ function whatIsWrong(request: ApiRequest, { status, body }: ApiResponse, engineV
 	const { method } = request;
 	const [, version = engineVersion, path = ''] = /^(?:\/v(\d[\d.]*))?(\/[^?]*)/.exec(request.path) ?? [];
 	if (!HAS_DESCRIPTION || describedVersion(version) === undefined) return undefined;
-	// What stands in a place of the path says nothing about the response, but what follows does.
+	// Ignore the object's ID or name in the path, because it doesn't affect the response's schema.
 	const route = path.replace(/^(\/\w+\/)(?!json$|create$|prune$|get$|df$|init$).+?(\/\w+)?$/, '$1*$2');
 	const key = `${version} ${method} ${route} ${status} ${shapeOf(body)}`;
 	if (!judged.has(key)) {

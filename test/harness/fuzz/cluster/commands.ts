@@ -1,21 +1,21 @@
 import type { Rng } from '../../../../src/core/sim/rng.ts';
 
-/** What a command line is made from. */
+/** Random values for building a command line. */
 interface Dice {
 	readonly rng: Rng;
-	/** 0 to 2: picks a port, an image, a network, a secret and so on, so that commands often mean the same thing. */
+	/** Picks a port, image, network, secret and so on. It's only 0 to 2, so that commands often refer to the same object. */
 	readonly n: number;
-	/** Any machine. */
+	/** The name of a random machine. */
 	readonly node: string;
 	readonly worker: string;
 	readonly manager: string;
 	/** A service that might exist. */
 	readonly service: string;
-	/** One of those with replicas. */
+	/** A replicated service that might exist. */
 	readonly replicated: string;
 }
 
-/** In place of these words, the command gets what the swarm's managers say at that moment. */
+/** Placeholders that are replaced with the swarm's current values when the command runs. */
 export const WORKER_TOKEN = 'WORKER-TOKEN';
 export const UNLOCK_KEY = 'UNLOCK-KEY';
 
@@ -23,8 +23,8 @@ const IMAGES = ['nginx', 'httpd', 'redis'] as const;
 const AVAILABILITIES = ['active', 'drain', 'pause', 'drain'] as const;
 
 /**
- * All that people do with a swarm, by Docker's name for it. Only one thing is left out: `--force`, with which you give up what
- * you were promised (`swarm leave`, `swarm init --force-new-cluster`).
+ * Argument generators for each swarm command. `swarm leave --force` and `swarm init --force-new-cluster` are excluded, because
+ * they deliberately give up the guarantees that we check.
  */
 const COMMANDS: Readonly<Record<string, readonly ((dice: Dice) => string)[]>> = {
 	'service create': [
@@ -105,17 +105,17 @@ const COMMANDS: Readonly<Record<string, readonly ((dice: Dice) => string)[]>> = 
 	'swarm ca': [() => '', () => '-d --rotate'],
 	'swarm unlock': [() => `echo ${UNLOCK_KEY} | docker swarm unlock`],
 	'swarm unlock-key': [() => '-q', () => '--rotate'],
-	// What isn't a command for swarms, but gives one something to do.
+	// These aren't swarm commands, but the swarm has to react to them.
 	run: [({ n }) => `-d --name alone --network net${n} nginx`],
 	kill: [() => '$(docker ps -q | head -1)']
 };
 
 export const COMMAND_NAMES = Object.keys(COMMANDS);
 
-/** These only look, and do so in the same way every time. */
+/** Commands that rarely or never change anything, and so get the lowest weight. */
 const LOOKS = /(ls|ps|inspect|logs|services|config|ca|join-token|unlock-key|init|unlock)$/;
 
-/** So many times as often as the others: most of what happens to a cluster follows from these. */
+/** Weight multipliers for the commands that cause the most activity in a cluster. */
 const OFTEN: Readonly<Record<string, number>> = {
 	'service create': 10,
 	'service scale': 6,
@@ -136,11 +136,11 @@ export interface Deed {
 	command: string;
 }
 
-/** @param isLossy calls get lost at present */
+/** @param isLossy whether the network is currently dropping messages */
 export function randomCommand(names: readonly string[], isLossy: boolean, rng: Rng): Deed {
 	let name = WEIGHTED[rng.int(WEIGHTED.length)]!;
-	// A single manager that has taken a second one into its Raft waits for it for ever if the answer to the newcomer was lost:
-	// so it is in SwarmKit, where nobody can join without a leader.
+	// If a lone manager adds a second Raft member and its reply is lost, it loses quorum for good: the new member can't retry
+	// without a leader. SwarmKit has the same problem, so avoid this case.
 	if (isLossy && name === 'node promote') name = 'node ls';
 	const pick = (from: readonly string[]): string => from[rng.int(from.length)]!;
 	const managers = names.filter((machine) => machine.startsWith('mgr'));
@@ -159,9 +159,9 @@ export function randomCommand(names: readonly string[], isLossy: boolean, rng: R
 	const forms = COMMANDS[name]!;
 	const line = forms[rng.int(forms.length)]!(dice);
 	const command = line.includes('| docker ') ? line : `docker ${name} ${line}`.trimEnd();
-	// Workers refuse most commands. That's tried, too, but less often.
+	// Workers reject most commands, so we usually pick a manager.
 	const machine = /^swarm (join|leave)$/.test(name) ? worker : rng.int(8) > 0 ? dice.manager : pick(names);
-	// The first manager never leaves. Any other machine could begin a swarm of its own, with terms and entries of its own.
+	// Only run `swarm init` on the first manager, which never leaves. Elsewhere it could start a second swarm with its own Raft log.
 	const [first = machine] = names;
 	if (name === 'swarm init') return { name, machine: first, command };
 	return { name, machine: name === 'swarm leave' && machine === first ? names.at(-1)! : machine, command };

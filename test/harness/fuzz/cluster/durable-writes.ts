@@ -1,7 +1,7 @@
 import type { AgreedStore } from './agreed-store.ts';
 import type { CreateRule } from './rule.ts';
 
-/** What a command line changes: a fact and its new value; undefined if nobody can say beforehand what it will be. */
+/** A fact that a command changes, and its new value. The value is undefined if it can't be predicted. */
 type Write = readonly [fact: string, value: string | undefined, canComeLater?: true];
 
 /** The facts about a node, which a new member with the same name doesn't inherit. */
@@ -24,7 +24,7 @@ function writesOf(line: string): Write[] {
 			return [[`replicas ${name}`, replicas]];
 		}
 		case 'service update':
-			// If this or a later one fails, everything goes back, whatever was changed meanwhile.
+			// If this update or a later one fails, the rollback also undoes other changes, so the replica count is unpredictable.
 			return rest.includes('=rollback') ? [[`replicas ${last}`, undefined, true]] : [];
 		case 'service rollback':
 			return [[`replicas ${last}`, undefined]];
@@ -74,7 +74,7 @@ function writesOf(line: string): Write[] {
 	}
 }
 
-/** How it is now; undefined if there's no such thing. */
+/** Returns a fact's current value, or undefined if the object doesn't exist. */
 function factOf({ tables }: AgreedStore, fact: string): string | undefined {
 	const [what = '', name = ''] = fact.split(' ');
 	const named = <T extends { spec: { annotations: { name: string } } }>(table: ReadonlyMap<string, T>): T | undefined =>
@@ -104,19 +104,19 @@ function factOf({ tables }: AgreedStore, fact: string): string | undefined {
 interface Order {
 	value: string | undefined;
 	from: number;
-	/** Infinity while it's running. */
+	/** When the command ended, or Infinity while it's running. */
 	to: number;
 	isDone: boolean;
-	/** The swarm may do it at any time from now on. */
+	/** True if the write may take effect at any later time. */
 	canComeLater: boolean;
 }
 
-/** A command that was told of an error may still have its way for so long: the request may be waiting for a leader. */
+/** How long a failed command may still take effect, because its request may be waiting for a leader. */
 const LATE_MS = 30_000;
 
 /**
- * What a client was told has been done is still so after any crash of a minority. If somebody changes the same thing at the
- * same time, either may come last.
+ * Checks that acknowledged writes survive a crash of any minority of managers. If two writes to the same fact overlap, either may
+ * win.
  */
 export const writesAreDurable: CreateRule = ({ agreed, findings }) => {
 	const orders = new Map<string, Order[]>();
@@ -156,7 +156,7 @@ export const writesAreDurable: CreateRule = ({ agreed, findings }) => {
 				for (const { fact, order } of running.get(event.id) ?? []) {
 					order.isDone = event.code === 0;
 					if (!order.canComeLater) order.to = event.t + (order.isDone ? 0 : LATE_MS);
-					// It has been committed by now.
+					// A successful command's write must already be committed.
 					if (order.isDone) check(fact);
 				}
 			}

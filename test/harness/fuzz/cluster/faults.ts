@@ -12,7 +12,7 @@ interface Dice {
 const link = ({ node, other }: Dice): string => `${node}-${other}`;
 const port = ({ node, rng }: Dice): string => `${node} ${FAULT_PORTS[rng.int(FAULT_PORTS.length)]}`;
 
-/** The texts of faults, as the `fault` command takes them. About a third of them repair something. */
+/** Generators for the arguments of the `fault` command. About a third of them repair something. */
 const FAULTS: Readonly<Record<string, (dice: Dice) => string>> = {
 	stop: ({ node }) => node,
 	start: ({ node }) => node,
@@ -50,10 +50,10 @@ const FAULTS: Readonly<Record<string, (dice: Dice) => string>> = {
 
 export const FAULT_NAMES = Object.keys(FAULTS);
 
-/** These need two machines. */
+/** Faults that need two machines. */
 const BETWEEN = ['partition', 'heal link', 'cut', 'drop link', 'delay'];
 
-/** What repairs comes more often, so that not everything is broken all the time. */
+/** Repairs get extra weight, so that the cluster isn't broken all the time. */
 const WEIGHTED = [...FAULT_NAMES, 'start', 'start', 'power on', 'resume', 'heal', 'heal', 'partition', 'kill', 'pause'];
 
 export function randomFault(names: readonly string[], rng: Rng): { name: string; fault: string } {

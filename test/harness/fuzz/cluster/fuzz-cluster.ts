@@ -9,7 +9,7 @@ import { deedText, planOf, type Plan } from './plan.ts';
 
 const zeros = (names: readonly string[]): Map<string, number> => new Map(names.map((name) => [name, 0]));
 
-/** Counts what was done to random clusters, and what was checked. */
+/** Counts the commands, faults and invariant checks across runs. */
 export class Tally {
 	seeds = 0;
 	failures = 0;
@@ -26,7 +26,7 @@ export class Tally {
 		for (const [name, times] of Object.entries(checks)) count(this.checks, name, times);
 	}
 
-	/** Commands, faults and invariants that never had their turn. */
+	/** Lists the commands, faults and invariants that were never exercised. */
 	missing(): string[] {
 		return [this.commands, this.faults, this.checks].flatMap((counts) =>
 			[...counts].filter(([, times]) => times === 0).map(([name]) => name)
@@ -53,9 +53,8 @@ function count(counts: Map<string, number>, name: string, times: number): void {
 }
 
 /**
- * Lives through random clusters, one for each seed. A failure is made as short as possible and saved as a recording that the page
- * can open.
- * @param folder for these recordings
+ * Runs one random cluster per seed. Each failure is minimized and saved as a recording that the page can open.
+ * @param folder where to save the recordings
  */
 export function fuzzCluster(
 	seed: number,
@@ -83,7 +82,7 @@ export function fuzzCluster(
 	return tally;
 }
 
-/** What's needed to break the same rule in the same way. */
+/** Shrinks a plan to the steps that are needed to reproduce the same violation. */
 export function shortened(plan: Plan, { problems }: Pick<Life, 'problems'>): Plan {
 	const rule = kindOf(problems[0]!);
 	const isSame = (deeds: Plan['deeds']): boolean =>
@@ -91,6 +90,6 @@ export function shortened(plan: Plan, { problems }: Pick<Life, 'problems'>): Pla
 	return { ...plan, deeds: shortestThat(plan.deeds, isSame) };
 }
 
-/** A problem without its moment, names and numbers. */
+/** Strips the time, names and numbers from a problem, so that similar problems compare equal. */
 const kindOf = ({ invariant, what }: Problem): string =>
 	`${invariant} ${what.replace(/\b(?:mgr|wrk|web|app|glob|shop|net|secret|config)[\w.]*|\d+/g, '…')}`;

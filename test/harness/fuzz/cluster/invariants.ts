@@ -1,4 +1,4 @@
-/** What always holds in a swarm, whatever happens to it. */
+/** Properties that a swarm must keep under any commands and faults. */
 export const INVARIANTS = [
 	'one leader per term',
 	'one vote per manager and term',
@@ -24,9 +24,9 @@ export const INVARIANTS = [
 
 export type Invariant = (typeof INVARIANTS)[number];
 
-/** Something that must never happen, and has. */
+/** An invariant violation or a crash. */
 export interface Problem {
-	/** Nothing for a crash of the simulation. */
+	/** Undefined if the simulation crashed. */
 	readonly invariant: Invariant | undefined;
 	/** Virtual milliseconds. */
 	readonly at: number;
@@ -36,14 +36,14 @@ export interface Problem {
 export const problemText = ({ at, what, invariant }: Problem): string =>
 	`${(at / 1000).toFixed(1)} s: ${what}${invariant === undefined ? '' : ` (${invariant})`}`;
 
-/** Notes which invariants were checked, how often, and what was wrong. */
+/** Counts the checks of each invariant, and collects violations. */
 export class Findings {
 	readonly problems: Problem[] = [];
 	readonly checks = Object.fromEntries(INVARIANTS.map((name) => [name, 0])) as Record<Invariant, number>;
 
 	constructor(private readonly clock: { readonly now: number }) {}
 
-	/** @param what says what's wrong; only asked if it is */
+	/** @param what builds the failure message; only called if the check fails */
 	check(invariant: Invariant, holds: boolean, what: () => string): void {
 		this.checks[invariant]++;
 		if (!holds) this.note(what(), invariant);

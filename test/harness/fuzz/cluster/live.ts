@@ -8,28 +8,31 @@ import type { Plan } from './plan.ts';
 import { unmetGoals } from './settled.ts';
 import { watched } from './watch.ts';
 
-/** After the last repair: an old leader's Unknown, a restart delay, an update, and a retry of each. */
+/**
+ * Time to converge after the last repair. It covers an old leader's Unknown state, a restart delay, an update, and a retry of
+ * each.
+ */
 const SETTLE_MS = 300_000;
-/** A cluster that has been fine for so long is left alone. */
+/** The run ends once the cluster has been healthy for this long. */
 const FINE_MS = 15_000;
 const LOOK_MS = 1000;
-/** How often we look whether it's fine: that takes longer. */
+/** Interval between checks of the cluster's health, which are relatively slow. */
 const FINE_LOOK_MS = 5000;
 
 export interface Life {
 	world: World;
-	/** Invariants that were broken. Empty is good. */
+	/** Invariant violations. Empty if the run passed. */
 	problems: readonly Problem[];
 	/** How often each invariant was checked. */
 	checks: Readonly<Record<Invariant, number>>;
-	/** Entries that the managers agreed on. */
+	/** The number of committed Raft entries. */
 	commits: number;
 	recording: Recording;
 }
 
 /**
- * Does everything in a plan to a cluster, repairs it, and gives it time to settle. Invariants are checked all the time.
- * @param onFormed called when the cluster is there and nothing has happened to it yet
+ * Runs a plan on a cluster, repairs the cluster and lets it settle. Invariants are checked throughout.
+ * @param onFormed called after the cluster has formed, before the plan's first step
  */
 export function live({ seed, managers, workers, deeds }: Plan, onFormed = (): void => {}): Life {
 	const cluster = { machines: numberedMachines(managers, workers), formed: true, network: DEFAULT_NETWORK };
@@ -56,13 +59,13 @@ export function live({ seed, managers, workers, deeds }: Plan, onFormed = (): vo
 	return { world, problems, checks, commits, recording: world.recording() };
 }
 
-/** Puts in what only the swarm knows. */
+/** Replaces placeholders, such as join tokens, with the swarm's current values. */
 function withSecrets(command: string, { view }: World): string {
 	const { workerToken = 'none', unlockKey = 'none' } = view.bestStore()?.swarm ?? {};
 	return command.replace(WORKER_TOKEN, workerToken).replace(UNLOCK_KEY, unlockKey);
 }
 
-/** Lets time pass until the cluster has been fine for a while. */
+/** Advances time until the cluster has been healthy for FINE_MS. */
 function settle(world: World, look: (calmMs: number) => void): void {
 	const { sim, view } = world;
 	const calmSince = sim.now;

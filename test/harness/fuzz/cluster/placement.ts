@@ -3,7 +3,7 @@ import { isAfter, isAtMost, isBefore } from '../../../../src/core/swarm/task-sta
 import type { CreateRule } from './rule.ts';
 import { nameOfTask } from './task-rules.ts';
 
-/** Our own reading of the constraints that the workload uses: `node.role`, `node.hostname` and `node.labels.…`. */
+/** Evaluates constraints independently of the scheduler. Supports `node.role`, `node.hostname` and `node.labels.…`. */
 function brokenConstraint(node: SwarmNode, constraints: readonly string[] = []): string | undefined {
 	return constraints.find((constraint) => {
 		const [, key = '', operator, value] = /^(\S+?)\s*(==|!=)\s*(\S+)$/.exec(constraint) ?? [];
@@ -17,13 +17,13 @@ function brokenConstraint(node: SwarmNode, constraints: readonly string[] = []):
 	});
 }
 
-/** As many failures make the scheduler avoid a node. */
+/** The scheduler avoids a node after this many task failures. */
 const MAX_FAILURES = 5;
 
-/** Tasks go where they may, to a node with the fewest of their service; and at the end they're all where they may be. */
+/** Checks that each task goes to an eligible node with the fewest tasks of its service, and that constraints hold at the end. */
 export const placementIsRight: CreateRule = ({ agreed, findings }) => {
 	const { task: tasks, node: nodes, service: services } = agreed.tables;
-	/** By service and node. */
+	/** Task failure counts by service and node. */
 	const failures = new Map<string, number>();
 	const countOn = (node: SwarmNode, { serviceId, id }: Task): number => {
 		let count = 0;
@@ -73,7 +73,7 @@ export const placementIsRight: CreateRule = ({ agreed, findings }) => {
 				() =>
 					`${nameOfTask(task)} went to ${node?.description?.hostname ?? 'no node'}, which ${constraint === undefined ? 'takes no new tasks' : `isn't ${constraint}`}`
 			);
-			// Several at once are evened out only up to a point, and global services have no choice.
+			// Skip the spread check for batches, which are only roughly balanced, and for global services.
 			const isAlone = assigned.filter(({ serviceId }) => serviceId === task.serviceId).length === 1;
 			if (node && isAlone && task.slot > 0 && !task.jobIteration) checkSpread(task, node);
 		}
@@ -83,9 +83,9 @@ export const placementIsRight: CreateRule = ({ agreed, findings }) => {
 			for (const task of tasks.values()) {
 				const node = nodes.get(task.nodeId ?? '');
 				if (!node || task.status.state !== 'RUNNING' || isAfter(task.desiredState, 'RUNNING')) continue;
-				// Nobody touches the tasks of a paused node.
+				// Constraints aren't enforced on a paused node.
 				if (node.spec.availability !== 'ACTIVE') continue;
-				// One that was left in place still has its old constraints, and one that has yet to be updated doesn't have the new.
+				// A task's constraints can be older than its service's, so it only fails the check if it violates both sets.
 				const service = services.get(task.serviceId ?? '');
 				const constraint =
 					brokenConstraint(node, task.spec.placement?.constraints) &&

@@ -3,10 +3,10 @@ import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { randomCommand } from './commands.ts';
 import { randomFault } from './faults.ts';
 
-/** Something that's done to the cluster, and how long it's left alone afterwards. */
+/** One step of a plan: a command or fault, and how long to wait after it. */
 export type Deed = { name: string; waitMs: number } & ({ machine: string; command: string } | { fault: string });
 
-/** A cluster, and everything that happens to it. Deeds can be left out, so a failure can be made shorter. */
+/** A cluster's size and the steps to run on it. Any step can be removed to minimize a failure. */
 export interface Plan {
 	seed: number;
 	managers: number;
@@ -17,7 +17,7 @@ export interface Plan {
 const MANAGERS = [1, 3, 3, 3, 3, 3, 5] as const;
 const DEEDS = 11;
 const LONGEST_WAIT_MS = 7_000;
-/** What's left of it if somebody is in a hurry. */
+/** A shorter maximum wait, used for a third of the steps so that operations overlap. */
 const HURRIED_MS = 300;
 
 /** The same seed always gives the same plan. */
@@ -42,7 +42,7 @@ export function planOf(seed: number): Plan {
 	return { seed, managers, workers, deeds };
 }
 
-/** Without tasks there's little to lose. */
+/** Every plan starts by creating a service, so that faults have tasks to affect. */
 function firstService(names: readonly string[], rng: Rng): Deed {
 	const port = ['', '-p 80 ', '-p 8000:80 '][rng.int(3)]!;
 	const command = `docker service create -d --name web --replicas ${1 + rng.int(5)} ${port}nginx`;

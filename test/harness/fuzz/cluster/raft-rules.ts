@@ -7,10 +7,10 @@ interface Entry {
 	label: string;
 }
 
-/** A manager's log as the trace tells it. */
+/** A manager's Raft log, rebuilt from trace events. */
 class Log {
 	readonly entries = new Map<number, Entry>();
-	/** Everything up to here is in the snapshot. */
+	/** The last index that the snapshot covers. */
 	snapshot = 0;
 	last = 0;
 
@@ -25,19 +25,19 @@ class Log {
 	}
 }
 
-/** So many of the newest committed entries are looked at when a manager becomes leader. */
+/** How many of the latest committed entries to check when a manager becomes leader. */
 const NEWEST = 200;
 
 /**
- * What Raft promises about its log: entries with the same index and term are the same, and so are all before them; what is
- * committed is on the disks of a majority, stays, and is in the log of every later leader.
+ * Checks Raft's log guarantees. If two logs have an entry with the same index and term, they're identical up to that entry. A
+ * committed entry is on a majority of disks, is never lost, and is in the log of every later leader.
  * Source: Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", figure 3.
  */
 export const logsAgree: CreateRule = ({ world, findings }) => {
 	const logs = new Map<string, Log>();
 	const committed = new Map<number, Entry>();
 	let highest = 0;
-	/** The members as each manager knows them. */
+	/** Each manager's view of the Raft membership. */
 	const members = new Map<string, readonly string[]>();
 	const logOf = (where: string): Log => {
 		const log = logs.get(where) ?? new Log();
@@ -65,7 +65,7 @@ export const logsAgree: CreateRule = ({ world, findings }) => {
 	};
 	const isOnMajority = (voters: readonly string[], index: number, term: number): boolean =>
 		voters.length === 0 || voters.filter((voter) => isOnDisk(voter, index, term)).length > voters.length / 2;
-	/** Commits by fewer managers than we know of. When one of them has just been removed, that's told in the same moment. */
+	/** Commits that seem to lack a majority. We check them again later, because a member's removal may be traced at the same instant. */
 	let doubts: { t: number; where: string; index: number; term: number }[] = [];
 	const resolveDoubts = (): void => {
 		for (const { where, index, term } of doubts) {
@@ -152,7 +152,7 @@ export const logsAgree: CreateRule = ({ world, findings }) => {
 	};
 };
 
-/** A vote and an acknowledgement are promises. A crash must not break them, so they're on the disk before they're told. */
+/** Checks that votes and acknowledged entries are on disk before the reply is sent, so that they survive a crash. */
 export const promisesAreOnDisk: CreateRule = ({ world, findings }) => ({
 	see(event) {
 		if (event.type !== 'net.send' || event.reply !== '+' || (event.kind !== 'V' && event.kind !== 'A')) return;
@@ -170,7 +170,7 @@ export const promisesAreOnDisk: CreateRule = ({ world, findings }) => ({
 	}
 });
 
-/** A term has one leader, and nobody votes for two candidates in it, not even after a restart. */
+/** Checks that each term has at most one leader, and that no manager votes for two candidates in a term, even after a restart. */
 export const electionsAreFair: CreateRule = ({ findings }) => {
 	const votes = new Map<string, string>();
 	const leaders = new Map<number, string>();
@@ -185,7 +185,7 @@ export const electionsAreFair: CreateRule = ({ findings }) => {
 					() => `${other} and ${event.where} are leaders in term ${event.term}`
 				);
 			}
-			// Whoever stands for election votes for itself.
+			// A candidate votes for itself.
 			const isCandidate = event.type === 'raft.role' && event.role === 'candidate';
 			if (!isCandidate && !(event.type === 'raft.vote' && event.granted)) return;
 			const candidate = event.type === 'raft.vote' ? event.candidate : event.where;
@@ -204,12 +204,12 @@ export const electionsAreFair: CreateRule = ({ findings }) => {
 /** Every manager makes the same changes at the same index. */
 export const storesAgree: CreateRule = ({ findings }) => {
 	const changesAt = new Map<number, Extract<TracedEvent, { type: 'store.apply' }>>();
-	/** Managers whose store was emptied and comes back whole, from a snapshot or the disk. */
+	/** Managers whose store was reset and is about to be restored from a snapshot or from disk. */
 	const whole = new Set<string>();
 	return {
 		see(event) {
 			if (event.type === 'store.reset') whole.add(event.where);
-			// What follows a reset tells the whole store at once, as no single entry does.
+			// Skip the first event after a reset, which contains the whole store instead of one entry's changes.
 			if (event.type !== 'store.apply' || whole.delete(event.where)) return;
 			const first = changesAt.get(event.index);
 			if (!first) {

@@ -13,14 +13,14 @@ const CHANGES: ReadonlySet<TracedEvent['type']> = new Set([
 	'raft.role'
 ]);
 
-/** What the page says after "because" has happened before, is about the same thing, and leads back to what somebody did. */
+/** Checks each cause that the page shows: it must precede its effect, concern the same object, and trace back to a user action. */
 export const reasonsAreTrue: CreateRule = ({ world, findings }) => {
 	const since = world.sim.now;
 	return {
 		end() {
 			const { retained: kept } = world.sim.trace;
 			const events = new Map(kept.map((event) => [event.seq, event]));
-			/** Where the causes of each event lead. */
+			/** The root cause of each event. */
 			const roots = new Map<number, TracedEvent>();
 			const find = (seq: number): TracedEvent | undefined => events.get(seq);
 			for (const event of kept) {
@@ -51,7 +51,7 @@ function whatIsWrong(
 	const [reason] = reasonsOf(event, find);
 	if (reason)
 		return isAbout(event, reason) && isAbout(event, root) ? undefined : `not because "${explain(reason, 'en')}"`;
-	// Some sentences have their reason in themselves, and some nodes come back by luck, on a network that loses messages.
+	// No separate cause is needed if the message explains itself, or if a node reconnects by chance on a lossy network.
 	const isLuck = event.type === 'node.state' && cause?.type === 'node.state';
 	return isLuck || explain(event, 'en').includes(' because ') ? undefined : 'the page gives no reason';
 }
@@ -62,7 +62,7 @@ function serviceOf(event: TracedEvent): string {
 	return typeof event.service === 'string' ? event.service : event.service.name;
 }
 
-/** One task ends because of its own container, and a command about one service changes nothing of another. */
+/** Whether a cause is relevant: a container can only explain its own task, and a service command only its own service. */
 function isAbout(event: TracedEvent, reason: TracedEvent): boolean {
 	const service = serviceOf(event);
 	switch (reason.type) {

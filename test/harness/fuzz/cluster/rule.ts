@@ -5,7 +5,7 @@ import type { Findings } from './invariants.ts';
 
 /** Checks one or more invariants. */
 export interface Rule {
-	/** Gets every event, apart from the noise. */
+	/** Called for every trace event that isn't classified as noise. */
 	see?(event: TracedEvent): void;
 	/** Called every second once everything has been repaired. */
 	look?(calmMs: number): void;

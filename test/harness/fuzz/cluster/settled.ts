@@ -5,18 +5,18 @@ import type { World } from '../../../../src/core/world/world.ts';
 import type { CreateRule } from './rule.ts';
 
 /**
- * How long a slot may have two running containers while nothing is wrong: a task that must go leaves load balancing (2 s)
- * and gets its grace period (10 s); reports and assignments take the rest.
+ * How long a slot may have two running containers in a healthy cluster. The old task needs 2 s to leave load balancing and has a
+ * 10 s grace period. The rest allows for status reports and assignments.
  */
 const DOUBLE_MAX_MS = 20_000;
 
-/** So long it takes until all nodes are back. */
+/** Time allowed for all nodes to reconnect after a repair. */
 const RECOVERY_MS = 60_000;
 
-/** No heartbeat can fail as soon after a registration. */
+/** A node that goes Down this close to registering can't have missed a heartbeat (see `isForgotten`). */
 const FORGOTTEN_MS = 2000;
 
-/** While nothing is wrong, no slot has two running containers for long. */
+/** Checks that no slot in a healthy cluster has two running containers for long. */
 export const slotsRunOnce: CreateRule = ({ world, findings }) => {
 	const doubleSince = new Map<string, number>();
 	let leader = '';
@@ -29,7 +29,7 @@ export const slotsRunOnce: CreateRule = ({ world, findings }) => {
 		},
 		look(calmMs) {
 			const { now } = world.sim;
-			// An election can fail several times, and nobody tells the nodes anything before the next leader does.
+			// Only count time with a leader: elections can fail repeatedly, and nodes get no assignments until one succeeds.
 			const ledMs = Math.min(calmMs, now - ledSince);
 			const doubles = new Set(doubleSlots(world));
 			for (const slot of doubleSince.keys()) if (!doubles.has(slot)) doubleSince.delete(slot);
@@ -51,7 +51,7 @@ export const slotsRunOnce: CreateRule = ({ world, findings }) => {
 	};
 };
 
-/** Once everything has been repaired, the swarm gets to where it should be. */
+/** Checks that the swarm reaches its desired state once everything has been repaired. */
 export const settles: CreateRule = ({ world, findings }) => ({
 	end() {
 		const problems = [...unmetGoals(world), ...differences(world)];
@@ -59,7 +59,7 @@ export const settles: CreateRule = ({ world, findings }) => ({
 		const store = world.view.bestStore();
 		for (const node of store?.nodes.values() ?? []) {
 			if (node.availability !== 'drain' || node.state !== 'ready') continue;
-			// People's own containers stay.
+			// Standalone containers are expected to remain.
 			const left = [...store!.tasks.values()].filter(
 				(task) => task.nodeId === node.id && task.serviceId !== '' && isAlive(task)
 			);
@@ -72,14 +72,14 @@ export const settles: CreateRule = ({ world, findings }) => ({
 	}
 });
 
-/** A machine that was removed from the swarm while it was cut off goes on with what it has. */
+/** Whether a machine is still a member. If it was removed during a partition, it keeps running its old tasks. */
 function isNode(world: World, { name, swarm, nodeId }: MachineView, store: StoreView | undefined): boolean {
 	return swarm === 'active' && store?.nodes.has(nodeId) === true && !isRefused(world, name);
 }
 
 /**
- * Nobody talks to a node whose certificate isn't valid yet. It's one from a leader whose clock was more than an hour ahead
- * (swarmkit ca/certificates.go, CertBackdate), and correcting the clock doesn't change it.
+ * A node can't connect while its certificate isn't valid yet. This happens if the issuing leader's clock was over an hour ahead
+ * (swarmkit ca/certificates.go, CertBackdate). Correcting the clock doesn't fix the certificate.
  */
 function isRefused(world: World, machine: string): boolean {
 	return (world.machine(machine).swarmDisk.validity?.fromMs ?? 0) > world.sim.wallMs;
@@ -100,7 +100,7 @@ function doubleSlots(world: World): string[] {
 	return [...running].filter(([, count]) => count > 1).map(([name]) => name);
 }
 
-/** What a world that was mended and left alone still lacks. Empty is good. */
+/** Lists how a repaired cluster still differs from its desired state. Empty once it has converged. */
 export function unmetGoals(world: World): string[] {
 	const { view } = world;
 	const problems: string[] = [];
@@ -147,7 +147,7 @@ function isForgotten({ sim: { trace }, view }: World, nodeId: string): boolean {
 	return registered !== undefined && Math.abs(downAt - registered.t) < FORGOTTEN_MS;
 }
 
-/** One that was demoted and crashed before it knew joins Raft once more, and stays a member without taking part. */
+/** Excludes managers that crashed before learning of their demotion. They rejoin Raft, but never take part in it. */
 function activeManagers(world: World): string[] {
 	const { view } = world;
 	return view.managers().filter((name) => view.machines.get(name)?.manager && !isRefused(world, name));
@@ -167,25 +167,25 @@ function differences(world: World): string[] {
 }
 
 function unmetGoal(service: ServiceSummary, tasks: readonly TaskSummary[], nodes: readonly NodeSummary[]): string[] {
-	// A job ends; a program that always fails is started again and again, and so is one whose image doesn't exist. An update to
-	// that isn't always rolled back: nobody watches the task that took the place of an updated one on a node that went down.
+	// Skip services without a stable task count: jobs, programs that always fail, and missing images. An update to a missing image
+	// isn't always rolled back, because the updater doesn't monitor a task that replaces one from a failed node.
 	if (service.mode.endsWith('job') || service.name === 'flaky' || service.image.includes('nosuch')) return [];
 	const own = tasks.filter(({ serviceId, desired }) => serviceId === service.id && desired === 'running');
 	const alive = own.filter(({ state }) => state === 'running');
 	const running = isHalfUpdated(service) ? new Set(alive.map(({ name }) => name)).size : alive.length;
 	const active = nodes.filter(({ availability, state }) => availability === 'active' && state === 'ready').length;
-	// A global service keeps what it has on a paused node, and starts nothing there.
+	// On a paused node, a global service keeps its existing task but starts no new one.
 	const kept = alive.filter(({ nodeId }) => nodes.find(({ id }) => id === nodeId)?.availability === 'pause').length;
 	const wanted = service.mode === 'global' ? active + kept : active === 0 ? running : service.replicas;
-	// Its constraints may leave no node for the others. (For rules about constraints, see placement.ts.)
+	// Some tasks may stay pending because no node meets their constraints. placement.ts checks the constraints.
 	const isLimited = own.some(({ state, nodeId }) => state === 'pending' && nodeId === '');
 	return running === wanted || (isLimited && running < wanted) ? [] : [`${service.name} runs ${running} of ${wanted}`];
 }
 
 /**
- * An update that starts new tasks first can leave both tasks of a slot: if it's paused in the middle; if the new task's node goes
- * down, for then it waits for that task until it's orphaned, a day later (swarmkit updater.go, "Consider adding a timeout here");
- * or if the same settings were applied once more before it failed.
+ * A start-first update can leave two tasks in a slot in three cases. (1) The update is paused midway. (2) The new task's node
+ * goes down, so the updater waits a day for the task to be orphaned (swarmkit updater.go, "Consider adding a timeout here"). (3)
+ * The same settings were applied again before the update failed.
  */
 function isHalfUpdated(service: ServiceSummary | undefined): boolean {
 	if (!service) return false;
@@ -198,7 +198,7 @@ function isAlive(task: TaskSummary): boolean {
 	return ['assigned', 'accepted', 'preparing', 'ready', 'starting', 'running'].includes(task.state);
 }
 
-/** The same text for the same objects, in whatever order they came. */
+/** Serializes objects independently of their insertion order. */
 function inOrder(objects: ReadonlyMap<string, unknown>): string {
 	return JSON.stringify([...objects].sort(([a], [b]) => (a < b ? -1 : 1)));
 }

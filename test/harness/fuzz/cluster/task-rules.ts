@@ -9,7 +9,7 @@ const isPast = (state: TaskState, other: TaskState): boolean => orderOf(state) >
 export const nameOfTask = ({ serviceAnnotations, slot, nodeId, id }: Task): string =>
 	`${serviceAnnotations.name || id}.${slot > 0 ? slot : (nodeId ?? '')}`;
 
-/** A task goes through its states in one direction, and so does what's desired of it. */
+/** Checks that a task's current state and desired state never move backwards. */
 export const statesGoForward: CreateRule = ({ agreed, findings }) => {
 	agreed.onCommit((changes) => {
 		for (const { kind, old, object } of changes) {
@@ -26,7 +26,7 @@ export const statesGoForward: CreateRule = ({ agreed, findings }) => {
 	return {};
 };
 
-/** A slot has one task that should run, unless its service starts new tasks before it stops the old ones. */
+/** Checks that at most one task per slot is meant to be running, unless the service uses start-first updates. */
 export const oneTaskPerSlot: CreateRule = ({ agreed, findings }) => {
 	const startsFirst = new Set<string>();
 	const isWanted = ({ desiredState, status }: Task): boolean =>
@@ -56,12 +56,12 @@ export const oneTaskPerSlot: CreateRule = ({ agreed, findings }) => {
 	return {};
 };
 
-/** Something that only one object can have at a time. */
+/** Tracks the owners of exclusive resources, such as addresses and ports. */
 class Claims {
 	private readonly owners = new Map<string, string>();
 	private readonly claimed = new Map<string, readonly string[]>();
 
-	/** @returns what somebody else has already */
+	/** @returns any conflict with another owner's claim */
 	claim(owner: string, keys: readonly string[]): { key: string; by: string } | undefined {
 		for (const key of this.claimed.get(owner) ?? []) if (this.owners.get(key) === owner) this.owners.delete(key);
 		this.claimed.set(owner, keys);
@@ -77,7 +77,7 @@ class Claims {
 
 const withoutMask = (address: string): string => address.replace(/\/.*/, '');
 
-/** A task keeps its addresses until it has ended and should have. */
+/** The addresses that an object holds. A task releases its addresses once its current and desired states are both past RUNNING. */
 function addressesOf({ kind, object }: AgreedChange): string[] {
 	const attachments =
 		kind === 'task'
@@ -107,8 +107,8 @@ const nameOf = (object: SwarmNode | Service | Task): string =>
 	'serviceAnnotations' in object ? nameOfTask(object) : object.spec.annotations.name || object.id;
 
 /**
- * No two tasks, services or nodes have the same address on a network, and no two services the same published port. What one
- * gives back in a transaction, another one can get in the same.
+ * Checks that addresses are unique within a network, and that no two services publish the same port. An address or port may be
+ * released and reused in the same transaction.
  */
 export const nothingIsSharedTwice: CreateRule = ({ agreed, findings }) => {
 	const addresses = new Claims();

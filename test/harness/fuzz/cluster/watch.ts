@@ -30,13 +30,13 @@ const RULES: readonly CreateRule[] = [
 ];
 
 export interface Watched {
-	/** Entries that the managers have agreed on. */
+	/** The number of committed Raft entries. */
 	commits: number;
 	findings: Findings;
 }
 
 /**
- * Checks all invariants while something happens to a world.
+ * Checks all invariants while `happen` drives the world.
  * @param happen gets a function to call every second once everything has been repaired
  */
 export function watched(world: World, happen: (look: (calmMs: number) => void) => void): Watched {
@@ -66,7 +66,7 @@ export function watched(world: World, happen: (look: (calmMs: number) => void) =
 	return { commits: agreed.index, findings };
 }
 
-/** Lives through a recording that ends with a repaired cluster. */
+/** Replays a recording and checks the invariants. The recording must end with a repaired cluster. */
 export function watchedRecording(recording: Recording): Findings {
 	const world = new World(recording);
 	return watched(world, () => void world.sim.runUntil(recording.end)).findings;

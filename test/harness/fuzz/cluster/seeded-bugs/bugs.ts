@@ -3,15 +3,15 @@ import type { Invariant } from '../invariants.ts';
 /** A mistake that somebody could make in one line of the simulation. */
 export interface SeededBug {
 	readonly name: string;
-	/** In src/core. */
+	/** Path relative to src/core. */
 	readonly file: string;
-	/** Part of a line; it's in the file exactly once. */
+	/** The correct code: part of a line that occurs exactly once in the file. */
 	readonly right: string;
-	/** What stands there instead. */
+	/** The buggy code that replaces `right`. */
 	readonly wrong: string;
-	/** Invariants that the bug breaks, one of them at least. */
+	/** The bug must violate at least one of these invariants. */
 	readonly breaks: readonly (Invariant | 'no crash')[];
-	/** A seed that finds it. If the simulation has changed, others are tried; `swarmlab fuzz cluster --bugs` prints the new ones. */
+	/** A seed that exposes the bug. If it stops working, others are tried, and `swarmlab fuzz cluster --bugs` prints the new one. */
 	readonly seed: number;
 }
 

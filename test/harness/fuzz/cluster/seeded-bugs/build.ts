@@ -4,19 +4,19 @@ import { bundle } from '../../../bundle.ts';
 import { SEEDED_BUGS, type SeededBug } from './bugs.ts';
 import type * as entry from './entry.ts';
 
-/** Where the build looks for the name of the bug that's switched on. */
+/** The global variable that holds the name of the active bug. */
 const SWITCH = 'globalThis.swarmlabSeededBug';
 
 export type Simulation = typeof entry;
 
 export interface BuggySimulation extends Simulation {
-	/** Only one bug is there at a time. */
+	/** Enables one bug and disables all others. */
 	switchOn(bug: SeededBug | undefined): void;
 }
 
 /**
- * Builds the simulation once more, with a switch in each line that has a bug. The sources know nothing about it.
- * @throws Error if one of the lines doesn't exist any more
+ * Bundles the simulation with a runtime switch for each seeded bug. The source files aren't modified.
+ * @throws Error if the line that a bug replaces no longer exists
  */
 export async function buildBuggySimulation(): Promise<BuggySimulation> {
 	const found = new Set<SeededBug>();

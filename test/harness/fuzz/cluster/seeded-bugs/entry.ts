@@ -1,4 +1,4 @@
-/** What the build with the seeded bugs offers (build.ts). */
+/** Entry point of the bundle with seeded bugs (build.ts). */
 export { readRecording } from '../../../../../src/core/world/recording.ts';
 export { World } from '../../../../../src/core/world/world.ts';
 export { loadLanguages } from '../../../../../src/languages/all.ts';

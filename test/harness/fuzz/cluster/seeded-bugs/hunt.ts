@@ -3,7 +3,7 @@ import type { Problem } from '../invariants.ts';
 import type { BuggySimulation } from './build.ts';
 import type { SeededBug } from './bugs.ts';
 
-/** Each bug has to be found with so many seeds. */
+/** Each bug must be found within this many seeds. */
 export const MOST_SEEDS = 200;
 
 export interface Catch {
@@ -14,7 +14,7 @@ export interface Catch {
 }
 
 /**
- * Switches a bug on and lives through random clusters until one of its invariants is broken.
+ * Enables a bug and runs random clusters until one of the expected invariants is violated.
  * @param first seeds to try before 1, 2, 3 …
  */
 export function hunt(simulation: BuggySimulation, bug: SeededBug, first: readonly number[] = []): Catch | undefined {
@@ -31,6 +31,6 @@ export function hunt(simulation: BuggySimulation, bug: SeededBug, first: readonl
 	return undefined;
 }
 
-/** False for a bug that only Docker's API description would reveal, if that hasn't been downloaded. */
+/** False if finding the bug needs Docker's API description, and the description hasn't been downloaded. */
 export const isFindable = ({ breaks }: SeededBug): boolean =>
 	HAS_DESCRIPTION || breaks.some((invariant) => invariant !== 'every API response is valid');
