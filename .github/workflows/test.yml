@@ -20,9 +20,10 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: ubuntu-latest, node: 20 }
-          - { os: ubuntu-latest, node: 22 }
-          - { os: ubuntu-latest, node: 26 }
+          # Not ubuntu-latest, because newer versions of Ubuntu replace GNU's coreutils.
+          - { os: ubuntu-24.04, node: 20 }
+          - { os: ubuntu-24.04, node: 22 }
+          - { os: ubuntu-24.04, node: 26 }
           - { os: macos-latest, node: 24 }
           - { os: windows-latest, node: 24 }
     steps:

@@ -1,4 +1,5 @@
 // Gives every docker command in our advice to the real client, whose engine is a socket that doesn't exist.
+// @module-tag docker-29
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,7 +8,7 @@ import { forEachChild, parse, type SyntaxNode } from 'unbash';
 import { afterAll, expect, test } from 'vitest';
 import { LANGUAGES } from '../../src/core/locale/languages.ts';
 import { readErrors } from '../../src/site/errors/read-errors.ts';
-import { CLIENT_29, hasClient29 } from '../harness/install/docker-29.ts';
+import { CLIENT_29, hasClient29, NO_CLIENT_29 } from '../harness/install/docker-29.ts';
 import { COURSE } from '../lessons/course.ts';
 import { commandsIn, proseOf, unguardedCommands } from './printed.ts';
 
@@ -29,9 +30,7 @@ function dockerCalls(line: string): string[][] {
 
 /** Returns the client's complaints about the calls' flags and arguments. */
 function refused(calls: string[][]): string[] {
-	expect(hasClient29(), 'The client 29 is missing. `npx tsx test/harness/install/docker-29.ts` installs it.').toBe(
-		true
-	);
+	expect(hasClient29(), NO_CLIENT_29).toBe(true);
 	const env = { DOCKER_HOST: `unix://${folder}/none.sock`, DOCKER_CONFIG: folder };
 	const distinct = [...new Map(calls.map((args) => [args.join(' '), args])).values()];
 	console.log(`${distinct.length} commands`);

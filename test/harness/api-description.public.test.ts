@@ -17,11 +17,11 @@ interface Exchange {
 /** Maps each API version to the version of the description that we validate the recorded responses against. */
 const DESCRIPTIONS = { '1.40': '1.40', '1.41': '1.50' } as const;
 
-const HEAD = `# What real engines answer though Docker's description of their API does not say so: API versions of ours that may
-# do so, rule, recording in which it was seen first. REWRITE=1 npx vitest run test/harness/api-description.public.test.ts writes
-# this anew from the recordings of engine 20.10 (1.41; it is held against both descriptions, 1.40 and 1.50). Those of 1.50
-# are added by hand where a real 28.2 answers as 20.10 did, and so are answers that only the laboratory (lab 20.10,
-# asked as 1.40 and as 1.41) or the source shows.
+const HEAD = `# Responses of real engines that Docker's API description doesn't allow. The columns are the API versions in which we allow
+# the same, the rule that's broken, and the first recording that shows it.
+# REWRITE=1 npx vitest run test/harness/api-description regenerates this file from the recordings of Docker 20.10 (API 1.41),
+# which are compared with the descriptions of both 1.40 and 1.50. Two things have to be added manually: version 1.50, if
+# Docker 28.2 behaves like 20.10, and responses that are only known from the lab or from Docker's source.
 `;
 
 test('exceptions.txt lists exactly where real engines deviate from the API description', () => {

@@ -1,11 +1,10 @@
 // A class under load, on loopback: npx tsx test/cli/class/load.ts [LEARNERS] [SECONDS]
 // Learners run the page's own code for the connection. The teacher has the real page in Chromium.
-import { chromium } from 'playwright';
-import { CHROMIUM_FLAGS, findHeadlessChromium } from '../../harness/install/chromium.ts';
+import { launchBrowser } from '../../harness/install/browser.ts';
 import { playClass } from './play-class.ts';
 
 const [learners = 200, seconds = 600] = process.argv.slice(2).map(Number);
-const browser = await chromium.launch({ executablePath: findHeadlessChromium()!, args: [...CHROMIUM_FLAGS] });
+const browser = await launchBrowser('any');
 try {
 	const outcome = await playClass(await browser.newPage(), learners, seconds);
 	console.log(outcome);

@@ -9,7 +9,7 @@ import { NGINX_FILES } from '../../../src/core/images/nginx/image.ts';
 import { recordedCommands } from './catalog/recording.ts';
 import { comparable, givenFiles, isDefinition, RECORDINGS } from './recorded.ts';
 
-/** recordings.test.ts has the same functions for containers. */
+/** recordings.long.test.ts has the same functions for containers. */
 const FUNCTIONS = `
 once() { if [ $1 = nginx ]; then shift; set -- nginx -p /etc/nginx/ -e /var/log/nginx/error.log "$@"; fi; \${EXEC:-timeout 3} env -u DOCKER_HOST "$@"; }
 start() { name=$1; shift; EXEC=exec once "$@" >> /run/$name.log 2>&1 & echo $! > /run/$name.job; sleep 2; }

@@ -3,7 +3,7 @@ import { runDataFile } from '../../datadriven.ts';
 import { Runner } from './machine.ts';
 
 test('commands on a fresh machine print the output in testdata/shell/transcript.txt', () => {
-	const path = new URL('../../testdata/shell/transcript.txt', import.meta.url).pathname;
+	const path = 'test/testdata/shell/transcript.txt';
 	const { count, differences } = runDataFile(path, (input) => {
 		const { both, code } = new Runner().run(input);
 		return code === 0 ? both : `${both}${both === '' || both.endsWith('\n') ? '' : '\n'}[${code}]`;

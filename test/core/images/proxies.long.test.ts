@@ -1,4 +1,4 @@
-// Tests proxies in a swarm. recordings.test.ts compares them with the real programs on a single machine.
+// Tests proxies in a swarm. recordings.long.test.ts compares them with the real programs on a single machine.
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_ERA, type EraId } from '../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
