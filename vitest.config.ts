@@ -24,8 +24,9 @@ export default defineConfig({
 		tags,
 		// `npm run bench -- --against` keeps other versions there, with their tests.
 		exclude: ['test/output/**'],
-		// The timeout is only meant to catch hangs. It's long because a busy machine can be many times slower.
+		// The timeouts are only meant to catch hangs. They're long because a busy machine can be many times slower.
 		testTimeout: 600_000,
+		hookTimeout: 120_000,
 		// Poll for a long time, so that browser tests also pass on a busy machine.
 		expect: { poll: { timeout: 90_000, interval: 50 } },
 		// Use all cores. By default Vitest reserves one, which is half of a two-core machine.

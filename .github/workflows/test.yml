@@ -32,9 +32,11 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      # macOS has bash 3.2 and no `timeout`. In CI, a test that can't run counts as failed.
+      # macOS has bash 3.2 and BSD's tools. In CI, a test that can't run counts as failed.
       - if: runner.os == 'macOS'
-        run: brew install bash coreutils
+        run: |
+          brew install bash coreutils
+          echo "$(brew --prefix coreutils)/libexec/gnubin" >> "$GITHUB_PATH"
       - run: npm ci
       # Each runner comes with Google Chrome, which the tests find.
       - run: npm test

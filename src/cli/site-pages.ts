@@ -7,6 +7,7 @@ import { filesIn } from '../site/file-list.ts';
 import { InputError } from '../site/input-error.ts';
 import { isInProject } from './project.ts';
 import { COPY, pagesWorkflow, updatedWorkflow } from './site-workflow.ts';
+import { shownPath } from '../site/shown-path.ts';
 
 const WORKFLOWS = '.github/workflows';
 const WORKFLOW = 'swarmlab.yml';
@@ -20,7 +21,7 @@ const WORKFLOW = 'swarmlab.yml';
 export function setUpPages(paths: readonly string[], withCourse: boolean): string {
 	const root = repositoryAround(process.cwd()) ?? process.cwd();
 	const text = pagesWorkflow([...paths.map((path) => within(root, path)), ...(withCourse ? ['--course'] : [])]);
-	const shown = (...parts: string[]): string => relative('.', join(root, ...parts));
+	const shown = (...parts: string[]): string => shownPath(join(root, ...parts));
 	const [folder, workflow, copy] = [shown(WORKFLOWS), shown(WORKFLOWS, WORKFLOW), shown(COPY)];
 	const other = (existsSync(folder) ? readdirSync(folder) : [])
 		.filter((name) => /\.ya?ml$/.test(name) && name !== WORKFLOW)

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
+import { basename, dirname, extname, join, resolve, sep } from 'node:path';
 import { ADVICE_FILES, mayUseAdvice, parseAdvice, type Advice } from '../core/lesson/course/advice.ts';
 import { parseCourse, type Course } from '../core/lesson/course/course.ts';
 import type { ScriptedImage } from '../core/images/scripted/scripted-image.ts';
@@ -17,6 +17,7 @@ import { EncodingError, decodeTextFile } from '../core/formats/file-text.ts';
 import { LANGUAGE_INFO, LANGUAGES, SOURCE_LANGUAGE, type Language } from '../core/locale/languages.ts';
 import { InputError } from './input-error.ts';
 import { savedFiles } from './lesson-folder.ts';
+import { shownPath } from './shown-path.ts';
 
 /** The names that a lesson's files can have. */
 export const LESSON_FILES = LANGUAGES.map((language) => `${language}.md`);
@@ -57,9 +58,9 @@ const NO_COURSE: LessonDefaults = { chapter: '' };
 /** Reads course.yaml and glossary.yaml in a folder of lessons; both may be missing. @throws LessonError */
 export function loadCourse(folder: string): Course {
 	const file = fileIn(folder, 'course.yaml');
-	const course = file ? parseCourse(readText(file), shown(file)) : noCourse();
+	const course = file ? parseCourse(readText(file), shownPath(file)) : noCourse();
 	const terms = fileIn(folder, 'glossary.yaml');
-	return terms ? { ...course, glossary: parseGlossary(readText(terms), shown(terms)) } : course;
+	return terms ? { ...course, glossary: parseGlossary(readText(terms), shownPath(terms)) } : course;
 }
 
 function noCourse(): Course {
@@ -95,7 +96,7 @@ export function findLessons(paths: readonly string[]): { files: LessonFile[]; es
 			for (const language of LANGUAGES) {
 				const file = fileIn(folder, `${language}.md`);
 				if (!file) continue;
-				files.push({ id: basename(folder), language, path: file, shown: shown(file) });
+				files.push({ id: basename(folder), language, path: file, shown: shownPath(file) });
 				if (folder !== path) unnamed.add(files.at(-1)!);
 			}
 		}
@@ -116,9 +117,9 @@ function isEssay({ path }: LessonFile): boolean {
  */
 function singleFile(path: string): LessonFile {
 	if (!/\.(md|markdown|mdx|txt)$/i.test(path))
-		throw new InputError(`${shown(path)} isn't a lesson. Name a Markdown file, or the folder of a lesson.`);
+		throw new InputError(`${shownPath(path)} isn't a lesson. Name a Markdown file, or the folder of a lesson.`);
 	const name = basename(path, extname(path));
-	const place = { path, shown: shown(path) };
+	const place = { path, shown: shownPath(path) };
 	const language = languageOfName(`${name}.md`);
 	if (language) return { id: basename(dirname(path)), language, ...place };
 	return { id: name, language: languageOfText(readText(path)), ...place };
@@ -199,7 +200,7 @@ export function readOriginal(file: LessonFile, own = textOf(file)): LessonText |
 	const language = originalOf(own);
 	if (!language) return undefined;
 	const path = fileIn(dirname(file.path), `${language}.md`);
-	return path ? { text: readText(path), language, file: shown(path) } : missingOriginal(own, language);
+	return path ? { text: readText(path), language, file: shownPath(path) } : missingOriginal(own, language);
 }
 
 /** Returns the lesson files affected by a change to `path`, including their translations. */
@@ -208,7 +209,7 @@ export function lessonsAffectedBy(path: string, files: readonly LessonFile[]): L
 		(file) =>
 			file.path === path ||
 			path.startsWith(join(dirname(file.path), FILES_FOLDER, sep)) ||
-			(dirname(file.path) === dirname(path) && readOriginal(file)?.file === shown(path))
+			(dirname(file.path) === dirname(path) && readOriginal(file)?.file === shownPath(path))
 	);
 }
 
@@ -226,11 +227,11 @@ export function readEdited(file: LessonFile, course: Course, savedPath: string):
 
 function readAdvice(folder: string): Advice {
 	const files = ADVICE_FILES.flatMap((name) => fileIn(join(folder, dirname(name)), basename(name)) ?? []);
-	return new Map(files.flatMap((file) => [...parseAdvice(readText(file), shown(file))]));
+	return new Map(files.flatMap((file) => [...parseAdvice(readText(file), shownPath(file))]));
 }
 
 function readImages(file: string | undefined): ScriptedImage[] {
-	return file ? parseImages(readText(file), shown(file)) : [];
+	return file ? parseImages(readText(file), shownPath(file)) : [];
 }
 
 /** True if the folder directly contains a lesson file. */
@@ -247,12 +248,8 @@ export function readText(path: string): string {
 		return decodeTextFile(readFileSync(path));
 	} catch (error) {
 		if (!(error instanceof EncodingError)) throw error;
-		throw new LessonError(shown(path), error.line, error.message);
+		throw new LessonError(shownPath(path), error.line, error.message);
 	}
-}
-
-function shown(path: string): string {
-	return relative(process.cwd(), path) || path;
 }
 
 /**

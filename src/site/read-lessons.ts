@@ -1,9 +1,10 @@
-import { relative, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import type { Course } from '../core/lesson/course/course.ts';
 import { LessonError } from '../core/lesson/lesson-error.ts';
 import { byLanguage, LANGUAGE_INFO } from '../core/locale/languages.ts';
 import { fileIn, findLessons, hasLesson, loadCourse, readLesson, readText, LESSON_FILES } from './find-lessons.ts';
 import type { ReadLesson } from './lesson-files.ts';
+import { shownPath } from './shown-path.ts';
 
 /**
  * Reads all lessons and essays in these folders. A path may also be a single lesson's folder.
@@ -46,7 +47,7 @@ function missingLesson(folder: string, id: string): LessonError {
 	const lines = readText(file).split('\n');
 	const line = lines.findIndex((text) => text.split(/[^a-z0-9-]+/).includes(id)) + 1;
 	return new LessonError(
-		relative(process.cwd(), file),
+		shownPath(file),
 		line,
 		`the course lists the lesson \`${id}\`, but its folder has no ${LESSON_FILES.join(' or ')}.`
 	);

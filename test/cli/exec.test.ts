@@ -33,7 +33,7 @@ test("an internal error is reported in one line, with the script's line number",
 	expect(code).toBe(1);
 });
 
-test('a script that never ends is refused', async () => {
+test('a script that never ends is refused', { tags: 'unix' }, async () => {
 	expect(await swarmlab('exec', '/dev/zero')).toEqual({
 		code: 1,
 		stdout: '',

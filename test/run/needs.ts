@@ -64,10 +64,10 @@ export const NEEDS = {
 	},
 	gnu: {
 		what: "bash 5 and GNU's coreutils",
-		remedy: 'On macOS, run `brew install bash coreutils`. On Windows, use WSL.',
+		remedy: 'On macOS, run `brew install bash coreutils`, and put the gnubin folder on your PATH. On Windows, use WSL.',
 		provide: () =>
 			Number(outputOf('bash', '-c', 'echo $BASH_VERSINFO')) >= 5 &&
-			outputOf('timeout', '--version').includes('(GNU coreutils)'),
+			outputOf('mktemp', '--version').includes('(GNU coreutils)'),
 		isUnixOnly: true
 	},
 	tools: {

@@ -1,4 +1,4 @@
-import { dirname, relative } from 'node:path';
+import { dirname } from 'node:path';
 import { lessonsOfPlan, type PlanSlot, type ReadyPlan } from '../../app/course/catalog/ready-plan.ts';
 import type { Course } from '../../core/lesson/course/course.ts';
 import { figuresOf } from '../../core/lesson/figure/figure.ts';
@@ -7,6 +7,7 @@ import { inLanguage, type Language } from '../../core/locale/languages.ts';
 import { essayPageName } from '../essay/page-name.ts';
 import { fileIn, readText, type LessonFile } from '../find-lessons.ts';
 import { parsePlans, type WrittenPlan } from './parse-plans.ts';
+import { shownPath } from '../shown-path.ts';
 
 /** A site's content in one language. */
 interface Site {
@@ -41,7 +42,7 @@ export function readyPlans(files: readonly LessonFile[], { language, course, les
 	};
 	return [...new Set(files.map(({ path }) => dirname(dirname(path))))]
 		.flatMap((folder) => fileIn(folder, 'class-plans.yaml') ?? [])
-		.flatMap((path) => parsePlans(readText(path), relative(process.cwd(), path), known))
+		.flatMap((path) => parsePlans(readText(path), shownPath(path), known))
 		.map(({ id, title, summary, objectives, days, homework }) => ({
 			id,
 			title: inLanguage(title, language),

@@ -1,3 +1,4 @@
+// @module-tag unix
 import { createHash } from 'node:crypto';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
@@ -68,7 +69,7 @@ test('reports a corrupt config file of the docker client by name, and tolerates 
 	expect(() => currentContext(environment)).toThrow(/^[^\n]*config\.json isn't valid JSON$/);
 });
 
-test('the path of an ssh address chooses the engine, for requests and for shells', async () => {
+test('the path of an ssh address chooses the engine, for requests and for shells', { tags: 'gnu' }, async () => {
 	const rootless = await new FakeEngine({ ...swarmAnswers(), '/info': { Name: 'rootless', Swarm: {} } }).open();
 	const socket = join(engine.dir, "it's mine.sock");
 	symlinkSync(rootless.socket, socket);
@@ -93,7 +94,7 @@ process.stdin.pipe(require('node:net').connect(host.slice(7))).pipe(process.stdo
 	}
 });
 
-test("a line talks to its machine's engine, whichever one ~/.bashrc chooses", async () => {
+test("a line talks to its machine's engine, whichever one ~/.bashrc chooses", { tags: 'gnu' }, async () => {
 	writeFileSync(join(engine.dir, '.bashrc'), `export DOCKER_HOST=unix://${engine.dir}/other.sock\n`);
 	vi.stubEnv('HOME', engine.dir);
 	// Pretend that Swarmlab wasn't started from a shell. In that case, bash also reads ~/.bashrc if its input is a socket.

@@ -16,7 +16,7 @@ afterAll(() => rmSync(home, { recursive: true }));
 
 const { lesson } = readLessons(['test/testdata/lessons/with-files']).lessons[0]!;
 
-test("files go into the user's home folder, and never destroy an existing file", async () => {
+test("files go into the user's home folder, and never destroy an existing file", { tags: 'gnu' }, async () => {
 	const swarm: Pick<RealSwarm, 'machines' | 'view' | 'shell'> = {
 		machines: [{ name: 'mgr1', host: '' }],
 		view: new ClusterView(),

@@ -1,3 +1,4 @@
+// @module-tag unix
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { swarmlab } from '../swarmlab.ts';
 import { Engines } from './engines.ts';

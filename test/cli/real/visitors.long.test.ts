@@ -32,7 +32,7 @@ test.each(['PORT/menu', 'http://shop.test:PORT/menu'])(
 			server.close();
 		});
 		const last = (visit: object): Promise<void> =>
-			expect.poll(() => events.at(-1), { timeout: 10_000 }).toMatchObject(visit);
+			expect.poll(() => events.at(-1)).toMatchObject(visit);
 
 		visitors.follow(
 			parseVisitorsArgs([site.replace('PORT', String(port)), '--every', '100ms', '--expect', "y's oolong"])
