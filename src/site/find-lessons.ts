@@ -175,7 +175,7 @@ export function readLesson(
 		? parseTranslation(own, { ...original, isChecked }, file.id, defaults, course.glossary, found)
 		: parseLesson(text, file.id, file.language, file.shown, defaults, course.glossary, found);
 	const mistakes = new Mistakes(complete, found);
-	const saved = savedFiles(folder, shown);
+	const saved = savedFiles(folder, shownPath);
 	const names = saved.map(({ name }) => name).join(', ');
 	if (parsed.listedFiles && parsed.listedFiles.join(', ') !== names)
 		mistakes.report(
