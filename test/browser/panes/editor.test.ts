@@ -63,7 +63,7 @@ describe('the editor', () => {
 		// Ctrl+Z in the editor undoes typing, while the page's Undo reverts all edits since the last command.
 		await page.locator('#editor .cm-line').last().click();
 		await keyboard.type('0');
-		await keyboard.press('Control+z');
+		await keyboard.press('ControlOrMeta+z');
 		await hasText(page, three);
 		await keyboard.type('00');
 		await page.getByRole('button', { name: /^Undo the last/ }).click();

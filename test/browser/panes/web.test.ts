@@ -81,7 +81,7 @@ describe('the browser', () => {
 		// The pane is loaded on demand.
 		await page.waitForSelector('.web input');
 		await tabTo(page, page.locator('.web input:focus'), 'Tab', 8);
-		await page.keyboard.press('Control+a');
+		await page.keyboard.press('ControlOrMeta+a');
 		await page.keyboard.type('/missing');
 		await page.keyboard.press('Enter');
 		await expect.poll(() => page.locator('.web .foot').textContent()).toContain('404');

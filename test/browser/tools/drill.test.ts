@@ -79,9 +79,9 @@ it('applies and reverts tested patches, and keeps later edits', async () => {
 
 	await page.getByRole('button', { name: t.applyAll }).press('Enter');
 	await expect.poll(() => edited(page)).toMatch(/start-first.*start-first/s);
-	await page.getByRole('textbox', { name: t.stackFile }).press('Control+z');
+	await page.getByRole('textbox', { name: t.stackFile }).press('ControlOrMeta+z');
 	await expect.poll(() => edited(page)).toBe(text);
-	await page.keyboard.press('Control+End');
+	await page.keyboard.press('ControlOrMeta+End');
 	await page.keyboard.insertText('    init: true');
 	await b.getByText(t.editedSince).waitFor();
 	await a.getByRole('button', { name: t.apply }).press('Enter');
