@@ -106,7 +106,9 @@ function folderWith(changed: Files = {}): string {
 function lint(changed?: Files): { lessons: Lesson[]; problems: string[]; warnings: string[] } {
 	const { lessons, mistakes } = readAll([folderWith(changed)]);
 	const reports = lintLanguages(lessons);
-	const problems = [...mistakes, ...reports.flatMap((one) => one.problems)].map((text) => text.replace(/^[^:]*\//, ''));
+	const problems = [...mistakes, ...reports.flatMap((one) => one.problems)].map((text) =>
+		text.replace(/^(?:\w:)?[^:]*\//, '')
+	);
 	return { lessons, problems, warnings: reports.flatMap((one) => one.warnings) };
 }
 
