@@ -10,7 +10,7 @@ const PAGES = [
 ].filter((path) => path.endsWith('.md') && existsSync(path));
 
 const withoutFences = (page: string): string => readFileSync(page, 'utf8').replace(/^(`{3,})[^]*?^\1$/gm, '');
-/** The anchors that GitHub generates for a page's headings. */
+/** Returns the anchors that GitHub generates for a page's headings. */
 const anchorsOf = (page: string): string[] =>
 	(withoutFences(page).match(/(?<=^#+ ).*/gm) ?? []).map((title) =>
 		title

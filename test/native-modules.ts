@@ -6,7 +6,7 @@ import { CACHE } from '../src/clone/cache.mjs';
 import { fingerprint, PROJECT, TOOLS } from '../src/clone/fingerprint.mjs';
 import { filesIn } from '../src/site/file-list.ts';
 
-/** These folders only import each other and packages, and need nothing from Vite. */
+/** The folders that Node can load without Vite, because they only import each other and npm packages. */
 const FOLDERS = ['src/core', 'src/common', 'src/languages'];
 const COMPILED = join(CACHE, 'modules');
 const STAMPS = join(COMPILED, 'stamps.json');

@@ -3,11 +3,14 @@ import { dirname, join } from 'node:path';
 import type { UserConsoleLog } from 'vitest';
 import type { Reporter, TestCase, TestModule, Vitest } from 'vitest/node';
 
-/** Lists each test file's duration in seconds and its path. `.ci/run` clears the list first, and prints the slowest at the end. */
+/**
+ * A file that lists each test file's duration in seconds and its path. `.ci/run` clears the list first, and prints the
+ * slowest at the end.
+ */
 const TIMES = 'test/output/times.tsv';
 const LOGS = 'test/output/logs';
 
-/** A test's time, result and errors. Vitest only prints the errors when the whole suite has ended. */
+/** Formats a test's duration, result and errors for the log. Vitest itself only prints errors when the whole suite has ended. */
 function describeTest(test: TestCase): string {
 	const { state, errors = [] } = test.result();
 	const details = errors.map(({ stack, message, diff }) => `${stack ?? message}\n${diff ?? ''}\n`);
@@ -39,7 +42,9 @@ class RunLog implements Reporter {
 	}
 }
 
-/** `npm test` and the suites only show failures and totals. If you run Vitest yourself, you see what the tests print. */
+/**
+ * Reporter settings: `npm test` and `npm run test:full` only print failures and totals. Running Vitest directly prints everything.
+ */
 export const REPORTING = /^test(:full)?$/.test(process.env['npm_lifecycle_event'] ?? '')
 	? { reporters: ['minimal', new RunLog()] }
 	: {};

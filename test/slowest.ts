@@ -1,6 +1,6 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** These begin first, so that the processors end together. */
+/** The slowest test files. They start first, so that no worker is left running a long file at the end. */
 const SLOWEST = [
 	'lessons/lessons',
 	'lessons/lessons.long',
@@ -28,7 +28,7 @@ const SLOWEST = [
 	'browser/course/checklist'
 ];
 
-/** A process only keeps its modules for files of the same project, so those stay together. */
+/** Runs the slowest files first, but keeps each Vitest project together, because workers only reuse modules within a project. */
 export class LongestFirst extends BaseSequencer {
 	override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
 		const weight = ({ moduleId }: TestSpecification): number =>

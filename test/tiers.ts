@@ -26,11 +26,11 @@ export const SAMPLES = {
 	respelled: ['ship-changes', 'ship-proxy', 'live-domain'],
 	/** Lessons to play in Watch mode. */
 	watched: ['first-swarm', 'deep-dive-lock', 'pi-swarm-mode'],
-	/** Lessons that are played in the page, besides the Raspberry Pi lesson. */
+	/** Lessons to play in a browser. The Raspberry Pi lesson has its own browser test. */
 	played: ['ship-changes'],
 	/** Lessons whose layout is checked at every screen size. */
 	read: ['deep-dive-scale'],
-	/** Scripts to compare with the real clients. core/docker also tests against recorded client output. */
+	/** Conformance scripts to run with the real Docker clients 28 and 29, whose output ours must match. */
 	client28: ['services.txt'],
 	client29: ['new-in-29.txt', 'mistakes.txt']
 };

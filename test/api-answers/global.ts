@@ -19,7 +19,7 @@ declare module 'vitest' {
 	}
 }
 
-/** Creates the folder for API responses. The returned teardown validates them against Docker's API description. */
+/** Creates the folder for API responses. The returned teardown validates them against Docker's API specification. */
 export default function setUp(project: TestProject): () => void {
 	const dir = mkdtempSync(join(tmpdir(), 'api-answers-'));
 	project.provide('apiAnswers', dir);

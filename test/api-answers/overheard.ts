@@ -6,7 +6,7 @@ import { Listening } from './listening.ts';
 const words = process.argv.slice(2);
 const listening = new Listening();
 setResponseHook(listening.listener);
-// The command's chunks import this module, so a top-level await would deadlock.
+// Use `then`: the CLI's bundled chunks import this module, so a top-level await would deadlock.
 void main(words).then((code) => {
 	process.exitCode = code;
 	listening.save(process.env['API_ANSWERS']!, `swarmlab ${words[0]}`);

@@ -1,5 +1,5 @@
 // Collects one sample of each shape of API response during the tests. Afterwards, global.ts validates the samples against
-// Docker's API description.
+// Docker's API specification.
 import { afterAll, expect, inject } from 'vitest';
 import { setResponseHook } from '../../src/core/api/response-hook.ts';
 import { HAS_DESCRIPTION } from '../harness/api-description/description.ts';

@@ -1,3 +1,5 @@
+// Tests small links, codes and files that expand to a huge size. A missing limit shows up as a timeout or as an out-of-memory
+// crash.
 import { constants, deflateRawSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
@@ -9,13 +11,9 @@ import { sandboxRecording } from '../../src/app/tools/sandbox/start-shape.ts';
 import { readRecordingFile } from '../../src/app/simulation/session/branched-recording.ts';
 import { sha256Hex } from '../../src/core/formats/sha256.ts';
 
-/**
- * Tests small links, codes and files that expand to a huge size. A missing limit shows up as a timeout or as an out-of-memory
- * crash.
- */
 const EMPTY = sandboxRecording({ managers: 1, workers: 0, formed: true, era: '28.2', seed: 7 });
 
-/** A megabyte of deflate that inflates to a gigabyte of spaces. */
+/** Returns about a megabyte of compressed data that inflates to a gigabyte of spaces. */
 function gigabyte(): Buffer {
 	const block = deflateRawSync(Buffer.alloc(1e6, ' '), { finishFlush: constants.Z_FULL_FLUSH });
 	return Buffer.concat([...Array<Buffer>(1000).fill(block), deflateRawSync('')]);

@@ -1,8 +1,8 @@
+// Tests the inline script in index.html, which shows an error if the app can't start.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
-/** The script in index.html that says why the page doesn't start. */
 const page = readFileSync('src/index.html', 'utf8');
 const script = /<script>([^]*?)<\/script>/.exec(page)![1]!;
 

@@ -103,7 +103,7 @@ it('rows can be merged, split, removed and put back', () => {
 	expect(shown()).toEqual([`Nana: ${apart}`]);
 	decide(setRemoved(now().removed[0]!, false));
 	expect(shown()).toEqual([`Ana: ${apart}`, `Nana: ${apart}`]);
-	// The key must stay stable, because the teacher's stored decisions refer to it.
+	// The key must never change, because the teacher's decisions about a report are stored under it.
 	expect(reportKey(ana)).toMatchInlineSnapshot(`"809a0c823e62fdc18985"`);
 });
 

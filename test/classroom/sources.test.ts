@@ -1,4 +1,4 @@
-// Tests which of a learner's files counts for a lesson. The replays are fakes that confirm whatever a file claims.
+// Tests which file is graded when a learner hands in several for one lesson. Replays are faked, and confirm whatever a file claims.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readCode, writeCode } from '../../src/classroom/progress/code.ts';

@@ -1,7 +1,7 @@
+// Tests the library API: `import { createWorld } from 'swarmlab'`.
 import { describe, expect, it } from 'vitest';
 import { createWorld, replay } from '../../src/cli/create-world.ts';
 
-/** The module that programs import: `import { createWorld } from 'swarmlab'`. */
 describe('a world', () => {
 	it('runs commands, advances time and injects faults', () => {
 		const world = createWorld({ cluster: '3m1w' });

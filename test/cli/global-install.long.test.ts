@@ -9,7 +9,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const PREPARE = 'src/build/package/prepare.mjs';
 
-// This package's build is a stub that writes one line. installed.ts tests the real build, which takes minutes.
+// This test uses a stub package with a trivial build. installed.ts tests the real build, which takes minutes.
 it('a package with our prepare script can be installed globally from git', () => {
 	const cwd = join(folder, 'repository');
 	const run = (program: string, ...words: string[]): string => execFileSync(program, words, { cwd, encoding: 'utf8' });

@@ -135,7 +135,7 @@ it('accepts files and codes from 0.2.0, but marks them as not verified', async (
 });
 
 describe('a learner who hands in files from several computers', () => {
-	// This lesson's first step has no goals, so opening it records a step.
+	// The Pi lesson's first step has no goals, so just opening the lesson records a step.
 	const pi = readLesson(findLessons(['lessons/pi-swarm-mode']).files[0]!, course);
 	const plan = { ...PLAN, lessons: [lesson.id, pi.id] };
 	const link = ['--assignment', writePlan(plan)];
@@ -222,7 +222,7 @@ describe('an interrupted replay', () => {
 	});
 
 	it("doesn't affect other replays when its worker thread dies", async () => {
-		// The shorter recording is replayed first.
+		// Kill the first worker that gets a job. That job is Ben's, because shorter recordings are replayed first.
 		const spy = vi.spyOn(Worker.prototype, 'postMessage').mockImplementationOnce(function (this: Worker) {
 			void this.terminate();
 		});

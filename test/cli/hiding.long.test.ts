@@ -17,7 +17,7 @@ const FORMS = [
 	...['postgres://me:p@§@db/x', 'redis://:§@cache:6379', 'http://web/§', 'http://web/?key=§', 'https://§.example'],
 	...['<password>§</password>', 'key: |\n  §', '{"auth":"§"}', '密码§', '§: permission denied', 'No such image: §']
 ];
-/** Marker generators: mixed case with digits, lowercase only, and a PIN. No other text in the output resembles a marker. */
+/** Generators of fake passwords that are easy to find in the output: mixed case with digits, lowercase only, and a PIN. */
 const MARKERS = [(n: number) => `Zq${n}xW`, (n: number) => `zqxw${'k'.repeat(n % 5)}`, (n: number) => `7391846${n}`];
 const ANY_MARKER = /.{0,60}(?:Zq\d+xW|zqxw|7391846).{0,20}/gi;
 
@@ -32,7 +32,7 @@ const LINES = [
 	...['docker service create --network name=back,driver-opt=key=§ nginx', 'docker run -e DB_PASS:§ nginx']
 ];
 
-/** Generates field values that each contain a marker. */
+/** Returns a generator of field values, each containing a fake password that the test can search for. */
 function planter(choices: Iterator<number, number>): { text(field: string): string; fields: string[] } {
 	const fields: string[] = [];
 	const pick = <T>(all: readonly T[]): T => all[choices.next().value % all.length]!;

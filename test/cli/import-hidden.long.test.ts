@@ -7,7 +7,7 @@ import { swarmlab } from './swarmlab.ts';
 
 const engines = new Engines('1m0w', 1);
 
-/** Services that can't start without some of their configured values. */
+/** Services that would fail to start if the import hid all of their settings. */
 const SERVICES = {
 	shop_db: `--label com.docker.stack.namespace=shop --secret key -e POSTGRES_PASSWORD_FILE=/run/secrets/key -e POSTGRES_USER=hunter2
 		-e PGDATA=/var/lib/postgresql/data/hunter2 --mount source=pg,target=/var/lib/postgresql/data

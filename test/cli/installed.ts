@@ -1,3 +1,5 @@
+// Installs Swarmlab in an empty folder and tries its features there. Run it with `tsx test/cli/installed.ts PACKAGE`, where
+// PACKAGE is a file from `npm pack` or a `git+file://…` URL.
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
@@ -18,10 +20,6 @@ import { launchBrowser } from '../harness/install/browser.ts';
 import { serveStatic } from '../harness/static-site.ts';
 import { IS_FULL } from '../tiers.ts';
 
-/**
- * Installs Swarmlab in an empty folder and tries its features there. Run it with `tsx test/cli/installed.ts PACKAGE`, where
- * PACKAGE is a file from `npm pack` or a `git+file://…` URL.
- */
 const project = resolve('.');
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-installed-'));
 const started = performance.now();
@@ -49,7 +47,7 @@ try {
 	const files = readdirSync(join(folder, 'node_modules/swarmlab'), { recursive: true, withFileTypes: true });
 	const names = files.filter((file) => file.isFile()).map(({ parentPath, name }) => join(parentPath, name));
 	const sizeOf = (some: readonly string[]): number => some.reduce((sum, name) => sum + readFileSync(name).length, 0);
-	// Authors read and copy the lessons' sources, so they aren't compressed.
+	// Lesson sources have their own size limits. They ship uncompressed, so that authors can read and copy them.
 	const sources = names.filter((name) => name.includes('node_modules/swarmlab/lessons/'));
 	const incidents = sources.filter((name) => name.includes('/lessons/incident-'));
 	for (const [kind, some, most] of [
@@ -75,7 +73,7 @@ try {
 		['unbash', 'js-yaml', 'fflate', 'markdown-it'].every((name) => listed.includes(`=\n${name} `))
 	);
 	const bytes = sizeOf(names) - sizeOf(sources) - sizeOf(docs) - editions - notices;
-	// The target is 5 MB, but the simulation is bundled twice, for Node and for the page. Sharing it would need a custom build.
+	// The limit is 8 MB instead of the 5 MB goal, because the simulation is bundled twice: for Node and for the page.
 	check(`the rest has ${(bytes / 1e6).toFixed(2)} MB, which is less than 8`, bytes < 8e6);
 	check(
 		'it has no other TypeScript sources and no tests',
@@ -182,7 +180,7 @@ function playsFirstLesson(site: string): boolean {
 	return spawnSync('node_modules/.bin/vitest', args, { env, stdio: 'inherit' }).status === 0;
 }
 
-/** The files that a Markdown page points to, except in its examples. */
+/** Returns the local files that a Markdown page links to, ignoring links inside code. */
 function linksIn(page: string): string[] {
 	const prose = readFileSync(page, 'utf8').replace(/^( *`{3,})[^]*?^\1$|`[^`\n]*`/gm, '');
 	return [...prose.matchAll(/(?:\]\(|\bsrc(?:set)?=")([^):#"]+)[#)"]/g)].map(([, path]) => join(dirname(page), path!));

@@ -12,7 +12,7 @@ interface Job {
 }
 const { jobs } = load(readFileSync('.github/workflows/release.yml', 'utf8')) as { jobs: Record<string, Job> };
 
-/** The jobs that must succeed before `job` starts. Empty for a job with an `if`, which could override `needs`. */
+/** Returns the jobs that must succeed before `job` starts. Empty for a job with an `if`, which could override `needs`. */
 const prerequisites = (job: Job): Job[] =>
 	job.needs && !job.if ? [jobs[job.needs]!, ...prerequisites(jobs[job.needs]!)] : [];
 

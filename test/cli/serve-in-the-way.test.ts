@@ -1,3 +1,4 @@
+// Tests that `swarmlab serve` prints a one-line error if it can't use its port, socket or folder, and leaves other servers running.
 // @module-tag unix
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -12,7 +13,6 @@ import { publishedPorts } from '../../src/cli/serve/setup.ts';
 import { startServing } from '../../src/cli/serve.ts';
 import { swarmlab } from './swarmlab.ts';
 
-/** If `swarmlab serve` can't use its port, socket or folder, it must print a one-line error and leave other servers running. */
 let dir: string;
 beforeEach(() => (dir = mkdtempSync(join(tmpdir(), 'swl-way-'))));
 afterEach(() => rmSync(dir, { recursive: true, force: true }));

@@ -4,7 +4,7 @@ import { setUpPages } from '../../src/cli/site-pages.ts';
 import { pagesWorkflow } from '../../src/cli/site-workflow.ts';
 import { swarmlab } from './swarmlab.ts';
 
-// installed.ts runs the workflow's commands.
+// This test only checks quoting. installed.ts runs the generated GitHub workflow's commands.
 it("quotes special characters in a folder's name for the workflow", { tags: 'gnu' }, () => {
 	const name = "./it's my 课程 $HOME ${{ x }}";
 	const [, word] = / site (.*) --out/.exec(pagesWorkflow([name]))!;

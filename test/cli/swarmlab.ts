@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { vi } from 'vitest';
 import { main } from '../../src/cli/main.ts';
 
-/** Runs `swarmlab`. */
+/** Runs the CLI in this process, and captures its exit code and output. */
 export async function swarmlab(...argv: string[]): Promise<{ code: number; stdout: string; stderr: string }> {
 	const printed = { stdout: '', stderr: '' };
 	const spies = (['stdout', 'stderr'] as const).map((name) =>
@@ -19,7 +19,7 @@ export async function swarmlab(...argv: string[]): Promise<{ code: number; stdou
 	}
 }
 
-/** Runs `swarmlab` in a subprocess, the same way as in a clone. */
+/** Runs the CLI in a subprocess, through the launcher script that a git clone uses. */
 export function spawnSwarmlab(argv: readonly string[], cwd = '.'): SpawnSyncReturns<string> {
 	return spawnSync(process.execPath, [resolve('src/cli/swarmlab.mjs'), ...argv], { cwd, encoding: 'utf8' });
 }

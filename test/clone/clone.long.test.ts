@@ -1,4 +1,4 @@
-// Runs the real launcher scripts in a minimal clone, whose command and page are only one line each.
+// Tests the launcher scripts in a minimal copy of the repository, where the CLI and the page are one-line stubs.
 import { execFile } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,7 +11,7 @@ import { spawnSwarmlab } from '../cli/swarmlab.ts';
 
 let clone: string;
 
-/** Gives all files the same mtime, as unpacking an archive can. */
+/** Writes a file with a fixed mtime, to imitate an unpacked archive in which all files have the same one. */
 function write(name: string, text: string): void {
 	mkdirSync(dirname(join(clone, name)), { recursive: true });
 	writeFileSync(join(clone, name), text);

@@ -1,4 +1,4 @@
-// People paste these commands into production, so a risky one needs its check, its backup and its warning.
+// Tests that risky commands in the error index come with a check, a backup and a warning. People paste them into production.
 import { expect, it } from 'vitest';
 import { ErrorMatcher } from '../../src/core/lesson/errors/matcher.ts';
 import { readErrors } from '../../src/site/errors/read-errors.ts';
@@ -6,10 +6,10 @@ import { commandsIn, proseOf, unguardedCommands } from './printed.ts';
 
 const entries = readErrors('lessons', 'en');
 
-/** Commands that delete something or can cost the quorum. They need a check, a backup and a warning. */
+/** Matches commands that delete data or can break the quorum. Advice that uses one needs a check, a backup and a warning. */
 const DESTROYS =
 	/\b(?:rm|prune|mv|leave|demote|promote|kill|reboot|drain)\b(?<!--rm|--network-rm)(?! mode=host)|--force-new-cluster|--rotate|date -s|systemctl (?:stop|restart)|docker stop/;
-/** Commands that are only safe if nothing is there yet. They need a check. */
+/** Matches commands that can overwrite an existing swarm or file. Advice that uses one must check the current state first. */
 const OVERWRITES = /docker swarm (?:init|join) |docker swarm init$|(?<![>2])> ?\/|sed -i /;
 
 it('only prints a risky command after a check and a backup, and with a warning', () => {

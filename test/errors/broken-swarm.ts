@@ -1,4 +1,4 @@
-// Builds the swarms of broken-swarms.yaml, and says whether they work.
+// Builds the damaged swarms that broken-swarms.yaml describes, and checks whether they've been repaired.
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { World } from '../../src/common/eager-world.ts';
@@ -25,10 +25,10 @@ const FILE = 'test/errors/broken-swarms.yaml';
 export const DAMAGES = parse(readFileSync(FILE, 'utf8')) as Damage[];
 
 export class BrokenSwarm {
-	/** The machines that haven't been lost. */
+	/** The names of the surviving machines. */
 	readonly machines: string[];
 	private readonly player: WorldMachines;
-	/** The owner keeps the key outside the swarm, so it's known even while no manager is running. */
+	/** The swarm's unlock key, saved during setup so that it's available while no manager is running. */
 	private readonly unlockKey: string;
 
 	constructor({ managers, workers = 0, addresses, autolock, daysAgo, lost = [], damage = '' }: Damage) {
@@ -51,7 +51,7 @@ export class BrokenSwarm {
 			'# wait 5s'
 		]);
 		this.unlockKey = this.run('mgr1', 'docker swarm unlock-key -q').output.trim();
-		// A lost machine can still have a last command in `damage`.
+		// If the `damage` script runs a command on a lost machine, power that machine off after the script instead of before.
 		const isUsed = (name: string): boolean => damage.includes(`${name}$`);
 		const powerOff = (name: string): string => `# fault power off ${name}`;
 		this.script([
@@ -85,7 +85,7 @@ export class BrokenSwarm {
 		playNow(this.player.wait(seconds * 1000));
 	}
 
-	/** Returns the managers on which the original secret and service are listed, and the swarm accepts a change. */
+	/** Returns the managers that still have the original secret and can update the original service. */
 	workingManagers(): string[] {
 		return this.machines.filter(
 			(name) =>

@@ -15,7 +15,7 @@ const entries = readErrors('lessons', 'en');
 const matcher = new ErrorMatcher(entries);
 const playable = entries.filter(({ example }) => example);
 
-/** Errors that turn into others if you try again later. */
+/** Maps an error's ID to the error that the same command gives when it's retried later. */
 const LATER: Readonly<Record<string, string>> = {
 	'join-timeout': 'already-in-a-swarm',
 	'deadline-exceeded': 'no-leader'

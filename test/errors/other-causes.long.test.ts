@@ -1,4 +1,4 @@
-// One message can have several causes. These tests follow the advice about nodes on swarms that it wasn't written for.
+// Tests that the error index's advice about nodes does no harm when the same message has a different cause.
 import { afterAll, describe, expect, test } from 'vitest';
 import type { ErrorEntry } from '../../src/core/lesson/errors/entry.ts';
 import { ErrorMatcher } from '../../src/core/lesson/errors/matcher.ts';
@@ -8,16 +8,16 @@ import { adviceOf, follow, type Advice } from './reader.ts';
 
 const entries = readErrors('lessons', 'en');
 const matcher = new ErrorMatcher(entries);
-/** All advice that has checks, and so may be risky. advice.test.ts makes sure that the rest is harmless. */
+/** The advice that includes a safety check, which marks it as risky. advice.test.ts verifies that all other advice is harmless. */
 const RISKY = entries
 	.filter(({ topic }) => topic === 'joining' || topic === 'nodes')
 	.flatMap(adviceOf)
 	.filter(({ steps }) => steps.some(({ type }) => type === 'check'));
-/** Examples that fix the same cause on any swarm, so that a reader can take them as they are. */
+/** Examples whose fix applies unchanged to any swarm with the same error. */
 const GENERAL_EXAMPLES = ['swarm-locked: the example', 'clocks-differ: the example'];
 const counts = { stopped: 0, played: 0 };
 
-/** Returns an entry and all that it links to, nearest first. */
+/** Returns an error entry and all entries reachable through its links, breadth first. */
 function withLinks(start: ErrorEntry): ErrorEntry[] {
 	const found = new Set([start]);
 	for (const { cases } of found)
@@ -25,7 +25,7 @@ function withLinks(start: ErrorEntry): ErrorEntry[] {
 	return [...found];
 }
 
-/** Looks up the message that `docker node ls` gives on each troubled machine, and tries the advice that it leads to. */
+/** Repairs a swarm as a reader would: runs `docker node ls` on each broken machine, looks up the error, and follows the advice. */
 function repair(swarm: BrokenSwarm): string {
 	const tried = new Set<string>();
 	let transcript = '';
@@ -65,7 +65,7 @@ describe.each(DAMAGES)('$name', (damage) => {
 	test('advice for other causes stops the reader, or does no harm', () => {
 		let swarm = new BrokenSwarm(damage);
 		const working = swarm.workingManagers();
-		// Managers in the middle of the list are in the same state as the first or the last.
+		// Only try the first manager, the last manager and the last machine. The other managers are in the same state as one of those.
 		const managers = swarm.machines.filter((name) => name.startsWith('mgr'));
 		for (const own of new Set([managers[0]!, managers.at(-1)!, swarm.machines.at(-1)!])) {
 			for (const advice of RISKY) {
@@ -76,7 +76,7 @@ describe.each(DAMAGES)('$name', (damage) => {
 				swarm.wait(60);
 				const story = `## ${advice.name}\n${transcript}`;
 				if (working.length > 0) expect(swarm.workingManagers(), story).not.toEqual([]);
-				// A worker that leaves takes no data with it, but the repair would then wait for the reader to remove it.
+				// Only expect a full repair after advice for a manager. A worker that has left would first have to be removed by hand.
 				else if (!damage.stops && managers.includes(own)) expectRepair(swarm, story);
 				else expect(swarm.run(managers[0]!, 'ls /var/lib/docker/swarm/raft/wal*').output, story).toContain('.wal');
 				if (damage.stops) expect(story).not.toMatch(/\$ docker swarm (init|leave)/);

@@ -1,4 +1,4 @@
-// Lists what the error index prints: its sentences, and its commands.
+// Extracts the sentences and commands from the error index's entries.
 import type { ErrorEntry } from '../../src/core/lesson/errors/entry.ts';
 import type { Action } from '../../src/core/lesson/lesson-types.ts';
 
@@ -14,7 +14,7 @@ export function proseOf({ text, cases }: ErrorEntry): string[] {
 export const commandsIn = (actions: readonly Action[]): string[] =>
 	actions.flatMap((action) => (action.type === 'command' ? action.text : []));
 
-/** Returns the commands outside of the entry's cases, apart from a retry of the reader's own command. */
+/** Returns the commands that an entry gives to every reader, whatever the cause. A retry of the failed command doesn't count. */
 export function unguardedCommands({ first, example, cases }: ErrorEntry): string[] {
 	if (!example || cases.some(({ isExample }) => isExample)) return [first.text];
 	return [

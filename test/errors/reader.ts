@@ -1,21 +1,21 @@
-// A reader of the error index who runs its commands as printed, with their own machines' names, and obeys its checks.
+// Simulates a reader of the error index, who runs its commands with their own machine names and stops when a check fails.
 import type { ErrorEntry, ErrorStep } from '../../src/core/lesson/errors/entry.ts';
 import type { Action } from '../../src/core/lesson/lesson-types.ts';
 import type { BrokenSwarm } from './broken-swarm.ts';
 
-/** A list of steps in an entry: one of its cases, or its example's fix. */
+/** A sequence of steps from an error entry: the fix for one cause, or for the entry's example. */
 export interface Advice {
 	name: string;
 	steps: ErrorStep[];
 }
 
 export interface Outcome {
-	/** True if the reader got past the first checks, and ran something else. */
+	/** True if the initial checks passed, so that the reader ran at least one command of the fix. */
 	hasActed: boolean;
 	transcript: string;
 }
 
-/** Returns the advice of an entry that has commands. */
+/** Returns each piece of an error entry's advice that contains commands. */
 export function adviceOf({ id, cases, example }: ErrorEntry): Advice[] {
 	const advice = cases.flatMap(({ text, steps }) => (steps.length > 0 ? [{ name: `${id}: ${text}`, steps }] : []));
 	if (!example || cases.some(({ isExample }) => isExample)) return advice;

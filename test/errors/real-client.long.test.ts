@@ -1,4 +1,4 @@
-// Gives every docker command in our advice to the real client, whose engine is a socket that doesn't exist.
+// Tests that the real client accepts every docker command in our advice. DOCKER_HOST is a missing socket, so nothing is run.
 // @module-tag docker-29
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -41,7 +41,7 @@ function refused(calls: string[][]): string[] {
 	});
 }
 
-/** Returns the docker commands that a text names. They may lack their arguments, so `--help` only has their flags parsed. */
+/** Extracts the docker commands mentioned in prose. They may lack arguments, so `--help` is added to check only their flags. */
 function mentionedIn(text: string): string[][] {
 	return [...text.matchAll(/`(docker (?!compose|buildx)[^`\n]+)`/g)]
 		.flatMap(([, line]) => dockerCalls(line!.replace(/ [A-Z]{2,}\b/g, ' value')))

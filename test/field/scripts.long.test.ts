@@ -1,4 +1,4 @@
-// Runs scripts like those that users bring, with regular expressions for what must (+) and must not (-) be printed.
+// Tests typical user scripts. Each has regular expressions that its output must match (+) or must not match (-).
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// Finds the notes in the sources, as xgettext would.
+// Extracts the translatable notes ("Swarmlab doesn't simulate …") from src/core, as xgettext would.
 import { readdirSync, readFileSync } from 'node:fs';
 import ts from 'typescript';
 

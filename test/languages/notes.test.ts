@@ -5,7 +5,7 @@ import { notes as chinese } from '../../src/languages/zh-CN/notes.ts';
 import { notesInCore, VALUE } from './notes-in-core.ts';
 
 const all = notesInCore();
-/** Matches English left in a translation, which means that a placeholder captured words that need their own row. */
+/** Matches English left in a translated note. It means that a placeholder captured a phrase that needs its own translation. */
 const ENGLISH = / (the|of|with|without|and|to|at|for) /;
 
 it.each(LANGUAGES.filter((one) => one !== SOURCE_LANGUAGE))('every note has a row in %s/notes.ts', async (language) => {

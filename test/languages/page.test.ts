@@ -82,7 +82,7 @@ const ARGUMENTS: Readonly<Record<string, unknown[]>> = {
 const argumentsFor = (path: string): unknown[] =>
 	ARGUMENTS[path] ?? (path.startsWith('.elsewhere.') ? ['https://example.org/a', 404] : [2, 3, '28.2', 7, 1]);
 
-/** Every string of a language by its path; functions are called with plausible arguments. */
+/** Flattens a language's texts into a map from path to string. Texts that are functions are called with sample arguments. */
 function strings(value: unknown, path = ''): Map<string, string> {
 	const found = new Map<string, string>();
 	const walk = (node: unknown, at: string): void => {

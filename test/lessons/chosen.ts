@@ -2,7 +2,7 @@ import { IS_FULL, SAMPLES } from '../tiers.ts';
 
 const named = process.env['LESSON']?.split(',');
 
-/** Returns true if a slow test should play the lesson: by default its sample, in a full run all, or those in `LESSON=id,id`. */
+/** Returns true if slow tests should play this lesson. `LESSON=id,id` overrides the default: `sample`, or all in a full run. */
 export function isChosen(id: string, sample = SAMPLES.lessons): boolean {
 	return named?.includes(id) ?? (IS_FULL || sample.includes(id));
 }

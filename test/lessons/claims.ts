@@ -1,7 +1,7 @@
 import { isRunning } from '../../src/core/engine/containers/record.ts';
 import type { World } from '../../src/core/world/world.ts';
 
-/** A statement about the machines, taken from a goal's expression. It's checked against the machines, not the trace. */
+/** A fact that a goal's expression implies, such as "port 80 is open". It's verified directly on the simulated machines. */
 export type Claim =
 	| { about: 'service'; service: string; node: string; is: '==' | '>='; count: number }
 	| { about: 'container'; container: string; node: string }
@@ -9,7 +9,7 @@ export type Claim =
 
 const SERVICE = String.raw`services(?:\.(\w+)|\['([\w-]+)'\])`;
 
-/** Returns the claims that must be true however the goal was reached. An expression with alternatives has none. */
+/** Extracts the facts that must hold whenever a goal's expression is true. Returns none if it has a top-level `||`. */
 export function claimsOf(expression: string): Claim[] {
 	const claims: Claim[] = [];
 	// Only use top-level terms, because a parenthesised one may be an alternative or refer to the past.
@@ -63,7 +63,7 @@ function topLevel(expression: string): string[] {
 	return [...parts, expression.slice(from)];
 }
 
-/** @returns a readable message for each false claim */
+/** Checks the claims against the simulated machines, and returns a message for each false one. */
 export function falseClaims(world: World, claims: readonly Claim[]): string[] {
 	return claims.flatMap((claim) => {
 		if (claim.about === 'port') {
@@ -80,7 +80,7 @@ export function falseClaims(world: World, claims: readonly Claim[]): string[] {
 			.filter(({ hostname }) => claim.node === '' || hostname === claim.node)
 			.flatMap(({ hostname }) => namesOn(world, hostname))
 			.filter((name) => name.startsWith(`${claim.service}.`)).length;
-		// Old containers may still be stopping.
+		// Allow extra containers, because old ones may still be stopping.
 		return count >= claim.count
 			? []
 			: [`${claim.service} only has ${count} running containers${claim.node && ` on ${claim.node}`}`];

@@ -7,7 +7,7 @@ export const COURSE = findLessons(['lessons']);
 
 const parsed = new Map<string, Lesson>();
 
-/** A lesson of the course. Each process parses it once, and each caller gets a copy that it may change. */
+/** Returns a copy of a built-in lesson, which the caller may change. Each lesson is only parsed once per process. */
 export function courseLesson(file: LessonFile): Lesson {
 	if (!parsed.has(file.path)) parsed.set(file.path, readLesson(file, COURSE.course));
 	return structuredClone(parsed.get(file.path)!);

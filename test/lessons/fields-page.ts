@@ -1,4 +1,4 @@
-// Makes docs/lessons/fields.md from the types that goals read, and their comments.
+// Generates docs/lessons/fields.md from the types and doc comments of the fields that goal expressions can use.
 import ts from 'typescript';
 
 const SNAPSHOT = 'src/core/lesson/snapshot/snapshot.ts';

@@ -1,4 +1,4 @@
-// Lessons that bring files: what authors get, what goals see, and what exports contain.
+// Tests lessons that include files: the authoring tools, goals that read files, and exports.
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,7 +25,7 @@ const COMPOSE = readFileSync(`${FOLDER}/files/mgr1/compose.yaml`, 'utf8');
 const scratch = mkdtempSync(join(tmpdir(), 'swarmlab-files-'));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-/** Returns the lesson with different files, and without its file list. */
+/** Returns a copy of the `with-files` lesson with `files` written into its folder, and without its list of files. */
 function changed(files: Record<string, string | Uint8Array>, markdown = MARKDOWN): Lesson {
 	const folder = join(mkdtempSync(join(scratch, 'course-')), 'with-files');
 	cpSync(`${FOLDER}/files`, `${folder}/files`, { recursive: true });
@@ -154,7 +154,7 @@ describe('goals', () => {
 		expect(goals(play)).toEqual(['The file still asks for another number.', "Three replicas aren't running yet."]);
 		edit(play);
 		expect(goals(play)).toEqual(EDITED);
-		// The page only shows the reason once the step is marked as tried.
+		// The edit must mark the step as tried, because only then does the page show why a goal isn't met.
 		expect(play.runner.state.steps[1]!.tried).toBe(true);
 	});
 
@@ -174,7 +174,7 @@ describe('a recording', () => {
 	const exported = (recording: Recording, form: ExportFormat): string =>
 		exportSession(recording, (from) => new World(from), form, { title: 'Files', summary: '', steps: {} });
 
-	/** The learner types in the editor, which saves twice, then uses nano, and deploys. */
+	/** Records a session in which the learner saves twice in the editor, edits with nano, and deploys. */
 	function ownEdits(): Recording {
 		const play = atScale();
 		for (const image of ['redis:a', 'redis:alpine']) {
@@ -213,7 +213,7 @@ describe('a recording', () => {
 	test('becomes a script that saves the files', () => {
 		const script = exported(ownEdits(), 'sh');
 		expect(script).not.toContain('nano');
-		// Only the lines about files are run, with a folder in the place of each machine.
+		// Run only the script's `save_file` lines, with a local folder standing in for each machine.
 		const lines = script.match(/^save_file \w+ \S+ '[^']*'(?: 755)?$/gm)!;
 		expect(lines).toHaveLength(7);
 		const home = mkdtempSync(join(scratch, 'machines-'));

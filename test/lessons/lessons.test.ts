@@ -1,4 +1,4 @@
-// Plays the first lesson and the lessons based on the five articles. lessons.long.test.ts plays the others.
+// Plays the first lesson and the lessons based on published articles. lessons.long.test.ts plays the others.
 import { expect, test } from 'vitest';
 import { CHECK_IDS, sumOf } from '../../src/cli/lessons/checks.ts';
 import { testLanguages } from '../../src/cli/lessons/test.ts';

@@ -12,7 +12,7 @@ import { sameTrace } from './checkers/same-trace.ts';
 import { COURSE, courseLesson } from './course.ts';
 import { guidedLessons } from './guided.ts';
 
-/** The chapters of the five articles, and the first lesson. */
+/** The chapters that `npm test` plays: the introduction, and those based on published articles. */
 const QUICK_CHAPTERS = [
 	'first-steps',
 	'deep-dive',

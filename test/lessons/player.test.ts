@@ -1,4 +1,4 @@
-// Every action that `swarmlab lesson test` accepts must also work in the page's autoplay and in exports.
+// Tests that every action that `swarmlab lesson test` accepts also works in the page's autoplay and in exports.
 import { expect, it } from 'vitest';
 import { Driver } from '../../src/app/simulation/worker/driver.ts';
 import { scheduleTimeout } from '../../src/app/simulation/worker/host.ts';

@@ -20,7 +20,7 @@ export function ask(world: World, machine: string, command: string): string | un
 	return answer;
 }
 
-/** The rows of a table that Docker prints, by their columns' names. Works for all versions of its commands. */
+/** Parses a table that Docker has printed into one object per row, keyed by column heading. */
 export function rowsOf(table: string): Record<string, string>[] {
 	const [head = '', ...lines] = table.split('\n').filter((line) => line.trim() !== '');
 	const columns = [...head.matchAll(/\S+(?: \S+)*/g)].map((match) => ({ name: match[0], from: match.index }));

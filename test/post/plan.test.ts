@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { onMachine, planPost } from '../../src/post/plan.ts';
 import type { PostAction, PostPart, PostPlan } from '../../src/post/post-types.ts';
 
-/** A string is a code block without a language. */
+/** A blog post's parts. A plain string is shorthand for a code block without a language. */
 type Post = (PostPart | string)[];
 
 const code = (text: string, language = '', title = ''): PostPart => ({ type: 'code', text, language, title });

@@ -8,7 +8,7 @@ import { playAction, type PlayedAction } from '../../src/post/play/play-action.t
 import { movedMachines, postRecording } from '../../src/post/play/shape.ts';
 import type { PostCluster, PostCommand } from '../../src/post/post-types.ts';
 
-/** @param machines such as 'a=10.0.0.1 b' */
+/** Builds a cluster from a list of machine names with optional addresses, such as 'a=10.0.0.1 b'. */
 function clusterOf(machines: string, isFormed = true, managers = 1): PostCluster {
 	return {
 		isFormed,

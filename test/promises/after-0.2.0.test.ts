@@ -1,4 +1,4 @@
-// Formats introduced after 0.2.0 must stay readable too. Never regenerate the files in after-0.2.0 with a newer version.
+// Tests that formats introduced after 0.2.0 stay readable. Never regenerate the files in after-0.2.0 with a newer version.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';

@@ -1,4 +1,4 @@
-// The CLI must stay compatible with files from 0.3.0. browser/saved-work/promises-0.3.0.test.ts tests the page.
+// Tests that the CLI still reads files from 0.3.0. browser/saved-work/promises-0.3.0.test.ts tests the page.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// The CLI must stay compatible with files from 1.0.0. browser/saved-work/promises-1.0.0.test.ts tests the page.
+// Tests that the CLI still reads files from 1.0.0. browser/saved-work/promises-1.0.0.test.ts tests the page.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// The CLI must stay compatible with files from commit 9d972808. browser/saved-work/promises-9d972808.test.ts tests the page.
+// Tests that the CLI still reads files from commit 9d972808. browser/saved-work/promises-9d972808.test.ts tests the page.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

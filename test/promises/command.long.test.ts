@@ -1,5 +1,5 @@
-// Files and programs written for the CLI and package of 0.2.0 must keep working. browser/saved-work/promises.test.ts tests the
-// page.
+// Tests that files and programs written for Swarmlab 0.2.0 still work with the CLI and the library.
+// browser/saved-work/promises.test.ts tests the page.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -37,7 +37,7 @@ describe.each(['sandbox', 'faults'] as const)('the recording %s.json', (name) =>
 
 	it('opens with exec --from', async () => {
 		const { code, stdout } = await swarmlab('exec', '--from', file, '--json', fixture('cli/services.txt'));
-		// Like Docker, `service ls` also counts the tasks of a node that's down as running.
+		// Accept any running count, because `service ls` includes tasks on nodes that are down, as Docker does.
 		const lines = Object.entries(expected.services).map(([one, text]) => `${one} \\d+${/\/\d+/.exec(text)![0]}\n`);
 		expect(rowsOf(stdout)).toMatchObject([{ code: 0, stdout: expect.stringMatching(`^${lines.sort().join('')}$`) }]);
 		expect(code).toBe(0);

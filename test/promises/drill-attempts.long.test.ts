@@ -1,5 +1,5 @@
-// These attempts were recorded when `swarmlab drill` used five machines of its own and had no patches: two with 0.3.0, and two
-// with the next edition. Their commands follow each other without pauses.
+// Tests lesson attempts that were recorded with an older `swarmlab drill`, which used five machines of its own and had no
+// patches. Two are from 0.3.0, and two from the lesson's next edition. Their commands follow each other without pauses.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { unpackAttempts } from '../../src/classroom/progress/attempts.ts';

@@ -1,4 +1,4 @@
-// Lesson expressions must keep their meaning across versions. The expected values come from 0.2.0.
+// Tests that lesson expressions keep their meaning across versions. The expected values come from 0.2.0.
 import { expect, test } from 'vitest';
 import { count, holds } from '../../src/core/lesson/expressions/evaluate.ts';
 import type { Snapshot } from '../../src/core/lesson/snapshot/snapshot.ts';
@@ -11,7 +11,7 @@ const programs = [
 const full = { time: 12.5, services: { web }, nodes: { mgr1: { leader: true } }, programs, configs: ['a'], tasks: [] };
 const empty = { time: 0, services: {}, nodes: {}, programs: [], configs: [], tasks: [] };
 
-/** Evaluates an expression to true, to the number that a goal would count, or to false. */
+/** Evaluates an expression as a condition, and failing that as a count. Returns false if it's neither true nor nonzero. */
 function meaning(expression: string, now: object, before: object): boolean | number {
 	const snapshots = [now, before] as [Snapshot, Snapshot];
 	return holds(expression, ...snapshots) || count(expression, ...snapshots) || false;

@@ -42,7 +42,7 @@ interface Links {
 	codes: Record<string, string>;
 }
 
-/** A file that Swarmlab 0.3.0 made, or that was written for it. Never make these again with a newer version. */
+/** Returns the path of a fixture from Swarmlab 0.3.0. Never regenerate these files with a newer version. */
 export const fixture = (path: string): string => join(import.meta.dirname, '0.3.0', path);
 export const readFixture = (path: string): string => readFileSync(fixture(path), 'utf8');
 
@@ -72,7 +72,7 @@ const COLUMNS = {
 	number: 'Student number'
 };
 
-/** A CSV's rows by the name in their first column, with the columns that `expected` has for them. */
+/** Parses a CSV into rows keyed by their first column, keeping only the columns that appear in `expected`. */
 export function rowsLike(expected: Readonly<Record<string, object>>, csv: string): Record<string, object> {
 	const rows = csvParse(csv.replace(/^\ufeff/, ''));
 	const keys = Object.keys(Object.values(expected)[0]!) as (keyof typeof COLUMNS)[];

@@ -31,7 +31,7 @@ interface Links {
 	codes: Record<string, string>;
 }
 
-/** A file that Swarmlab 0.2.0 made, or that was written for it. Never make these again with a newer version. */
+/** Returns the path of a fixture from Swarmlab 0.2.0. Never regenerate these files with a newer version. */
 export const fixture = (path: string): string => join(import.meta.dirname, '0.2.0', path);
 export const readFixture = (path: string): string => readFileSync(fixture(path), 'utf8');
 

@@ -1,5 +1,6 @@
-// What `format: 1` means. If a test here fails, lessons that people have written would change their meaning. Don't edit the
-// expectation: leave format 1 as it is, and add a format (src/core/lesson/parse/format.ts). A new field only needs a new statement.
+// Tests the meaning of lesson format 1. If a test here fails, lessons that people have written would change their meaning.
+// Don't edit the expectation: leave format 1 as it is, and add a format (src/core/lesson/parse/format.ts). A new field only
+// needs a new statement.
 import { describe, expect, test } from 'vitest';
 import { LessonPlay } from '../../src/cli/lessons/play.ts';
 import { checksOf, predictionsOf, solutionOf, type Lesson } from '../../src/core/lesson/lesson-types.ts';
@@ -202,14 +203,17 @@ function lessonOf(settings: string, body: string): Lesson {
 	return parseLesson(text, 'a', 'en', 'a/en.md', { chapter: '' });
 }
 
-/** A goal stays reached, so each statement only counts after the step's last command. */
+/**
+ * Builds a step with one goal per statement. Goals stay reached once true, so each also requires the final `sleep 0.0`, which
+ * keeps it from passing halfway through the solution.
+ */
 function stepOf([id, solution, statements]: Row, machine: string): string {
 	const isOver = `programs.exists(over, over.name == 'sleep' && over.args == ['0.0'])`;
 	const checks = statements.map((one) => fence('check', 'goal: A', `that: ${JSON.stringify(`${isOver} && ${one}`)}`));
 	return `## A {#${id}}\n${fence('solution', ...solution, `${machine}$ sleep 0.0`)}${checks.join('')}`;
 }
 
-/** The names of all fields, without the names of machines, services and so on. */
+/** Lists a snapshot's field names recursively, skipping map keys such as the names of machines and services. */
 function fieldsOf(value: unknown, isMap = false): string[] {
 	if (typeof value !== 'object' || value === null) return [];
 	const maps = [

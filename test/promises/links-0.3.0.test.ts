@@ -10,7 +10,7 @@ import '../../src/common/eager-world.ts';
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { LINKS } from './fixtures-0.3.0.ts';
 
-// If the hash differs, the page warns that the replay may differ. Events that only serve the diagrams must not cause that.
+// A changed trace hash makes the page warn about an old link, so events added only for diagrams must not affect the hash.
 it.each(Object.entries(LINKS.sessions))('the session link "%s" of 0.3.0 replays with its hash', async (_, link) => {
 	let lesson: Lesson | undefined;
 	const { recording, hash } = await unpackSession(await readLink(link.replace('#/session/', '')), (id, seed) => {

@@ -1,4 +1,4 @@
-// When a lesson moves to a newer Docker version, learners who began on the old version must be able to continue on it.
+// Tests that learners can continue on the Docker version that they began with, after a lesson has moved to a newer one.
 import { describe, expect, test } from 'vitest';
 import { packSession, unpackSession } from '../../src/app/work/links/link-data.ts';
 import { readLink } from '../../src/app/work/links/link.ts';
@@ -13,7 +13,7 @@ import { LINKS } from './fixtures.ts';
 import { isChosen } from '../lessons/chosen.ts';
 
 const DEEP_DIVE = ['build', 'managers', 'lock', 'services', 'scale', 'networks', 'updates', 'logs', 'backup'];
-/** The versions that the lessons had in Swarmlab 0.2.0. */
+/** The Docker versions that the lessons had in Swarmlab 0.2.0. */
 const MOVED: [id: string, era: EraId][] = [
 	['first-swarm', '28.2'],
 	...DEEP_DIVE.map((name): [string, EraId] => [`deep-dive-${name}`, '19.03']),

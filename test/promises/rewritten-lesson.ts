@@ -7,7 +7,7 @@ import { readLessons } from '../../src/site/read-lessons.ts';
 const step = (id: string, command: string, that: string): string =>
 	`## ${id} {#${id}}\n\nGo ahead.\n\n\`\`\`console\nmgr1$ ${command}\n\`\`\`\n\n\`\`\`check\ngoal: Done\nthat: "${that}"\nelse: [{ say: Not yet. }]\n\`\`\`\n`;
 
-/** Writes a `first-swarm` with other machines, steps and goals into a folder of lessons. */
+/** Writes a completely different lesson with the ID `first-swarm` into `folder`, to simulate a course update. */
 export function rewriteFirstLesson(folder: string): void {
 	mkdirSync(join(folder, 'first-swarm'), { recursive: true });
 	const parts = [

@@ -1,4 +1,4 @@
-// A progress code identifies steps by position, so changing a lesson's steps makes its existing codes unreadable.
+// Guards the lessons' step lists. Progress codes identify steps by position, so changing the steps breaks existing codes.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';

@@ -1,6 +1,5 @@
-// Checks that a simulated Docker 20.10 swarm responds like the recorded real one. Each scenario's commands and faults are
-// replayed at their recorded times on the same six machines, and all output is compared line by line. `REWRITE=1` updates the
-// table of differences.
+// Tests the simulation against recordings of a real six-node Docker 20.10 swarm. Replays the commands and faults at their
+// recorded times, and compares all output line by line. `REWRITE=1` updates differences.txt.
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
@@ -13,8 +12,8 @@ const FILE = fileURLToPath(new URL('./differences.txt', import.meta.url));
 const LEAST_EQUAL = 0.97;
 
 /**
- * The minimum share of recorded task state sequences that the simulation reproduces, either with the default seed or, for a
- * whole case, with another seed. Raise it when the simulation improves.
+ * The minimum share of the real swarm's task state sequences that the simulation must reproduce. A case also counts if
+ * another seed reproduces all of it. Raise these values when the simulation improves.
  */
 const LEAST_SEQUENCES: Readonly<Record<string, number>> = { updates: 0.985, failures: 1 };
 

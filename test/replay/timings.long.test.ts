@@ -1,5 +1,5 @@
-// Checks that recovering from a lost leader or worker, and completing an update, take as long as on a real swarm. It repeats
-// the recorder's measurements with the same API requests.
+// Checks that recovering from a lost leader or worker, and completing an update, take as long as on a real swarm. Both are
+// measured with the same API requests.
 import { expect, test } from 'vitest';
 import { RECORDINGS } from '../harness/replay/recording-files.ts';
 import { measureAll, timingTable } from '../harness/replay/timings.ts';

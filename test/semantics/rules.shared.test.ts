@@ -1,4 +1,4 @@
-// SEMANTICS.md describes swarm mode rule by rule. rules.txt says which test covers each of them.
+// Tests that rules.txt accounts for every rule of swarm mode in SEMANTICS.md, and that the tests it names exist.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -15,7 +15,7 @@ interface Rule {
 	print: string;
 }
 
-/** List items, table rows and paragraphs of all numbered sections. */
+/** Extracts one rule from each list item, table row and paragraph in the numbered sections. */
 function rulesOf(markdown: string): Rule[] {
 	const rules: Rule[] = [];
 	const lines = markdown.split('\n');

@@ -205,7 +205,7 @@ describe("the sheet of an author's lessons", () => {
 describe("the course's sheet", () => {
 	const { lessons, sheets } = siteOf(wholeCourse());
 
-	/** The text of a step's commands and edits, and of the files that it mentions. */
+	/** Returns the text of a step's commands and edits, and of the files that it mentions. */
 	function textOf(lesson: Lesson, step: Step): string {
 		const parts = step.blocks.flatMap((block) => (block.type === 'file' ? [block.file] : []));
 		const own = [...commandsOf(step), ...solutionOf(step), ...parts]

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readAttempt, resultToReport, type Attempt } from '../../../src/app/class/scorm/scorm-attempt.ts';
 
-/** @param core the platform's `cmi.core` values */
+/** Starts a SCORM attempt on a fake learning platform whose `cmi.core` values are `core`. */
 function launch(core: Record<string, string>, suspended = ''): Attempt {
 	const values: Record<string, string> = { lesson_status: 'not attempted', lesson_mode: 'normal', ...core };
 	const get = (element: string): string =>

@@ -6,7 +6,7 @@ import { classTexts as chineseClass } from '../../../src/languages/zh-CN/class.t
 import { learnerTexts as chineseLearner } from '../../../src/languages/zh-CN/page/learner.ts';
 import { stepLinkTexts as chineseLink } from '../../../src/languages/zh-CN/page/step-link.ts';
 
-/** Every text by its path. Functions are called with a plausible name or number. */
+/** Flattens nested UI texts into [path, text] pairs. Texts that are functions are called with sample arguments. */
 function texts(value: unknown, path = ''): [string, string][] {
 	if (typeof value === 'string') return [[path, value]];
 	if (typeof value !== 'function')

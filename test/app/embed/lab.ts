@@ -44,7 +44,7 @@ export function localSource(): Source {
 	};
 }
 
-/** A session without a page. `printed` has what its terminals would draw, by machine. */
+/** Opens a session without a page. `printed` collects each machine's terminal output. */
 export function openSession(source: Source): { session: Session; printed: Record<string, string> } {
 	vi.stubGlobal('addEventListener', () => {});
 	vi.stubGlobal('document', { addEventListener() {} });

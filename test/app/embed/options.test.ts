@@ -40,10 +40,10 @@ it("parses an embed's options from its URL", () => {
 	expect(readOptions('?step=drain').steps).toEqual({ first: 'drain', last: 'drain' });
 	expect(readOptions('?steps=drain..').steps).toEqual({ first: 'drain', last: '' });
 	expect(readOptions('?nodes=mgr1,+worker2').nodes).toEqual(['mgr1', 'worker2']);
-	// Another tab may have the same page open.
+	// The sync name includes the `page` parameter, so that two tabs with the same post don't share a cluster.
 	expect(readOptions('?sync=a&page=1').sync).not.toBe(readOptions('?sync=a&page=2').sync);
 	expect(readOptions('?view=everything').view).toBe('both');
-	// As in #/from/…, all languages of a lesson have the same address.
+	// A translation's URL is normalized to en.md, so that a lesson has one address in all languages.
 	expect(readOptions('?lesson=https://example.org/a/zh-CN.md').lesson).toBe('https://example.org/a/en.md');
 });
 

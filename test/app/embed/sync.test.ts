@@ -4,7 +4,7 @@ import { sharedSource } from '../../../src/app/embed/shared-source.ts';
 import type { Session } from '../../../src/app/simulation/session/session.svelte.ts';
 import { localSource, openSession, TWO_MACHINES } from './lab.ts';
 
-/** Three frames that start at the same moment, with the host first. */
+/** Joins three peers to a sync group simultaneously, and returns them with the host first. */
 async function meet(name: string): Promise<[Peers, Peers, Peers]> {
 	const all = (await Promise.all([Peers.join(name), Peers.join(name), Peers.join(name)])) as [Peers, Peers, Peers];
 	onTestFinished(() => all.forEach((peers) => peers.leave()));

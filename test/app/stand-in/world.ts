@@ -8,8 +8,8 @@ import type { MachineInfo } from '../../../src/common/machine-info.ts';
 import type { WorldApi } from '../../../src/app/simulation/worker/world-api.ts';
 
 /**
- * A minimal fake world for testing the page. It echoes lines, takes 300 ms per command, forms a swarm, and loses its leader on
- * a fault. It doesn't simulate Docker.
+ * Creates a minimal fake world for testing the page. It echoes lines, takes 300 ms per command, forms a swarm, and loses its
+ * leader on a fault. It doesn't simulate Docker.
  */
 export function createWorld(recording: Recording): WorldApi {
 	const sim = new Sim(recording.seed, v28_2.epochMs);

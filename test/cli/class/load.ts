@@ -1,5 +1,5 @@
-// A class under load, on loopback: npx tsx test/cli/class/load.ts [LEARNERS] [SECONDS]
-// Learners run the page's own code for the connection. The teacher has the real page in Chromium.
+// Load-tests `swarmlab class` on loopback: npx tsx test/cli/class/load.ts [LEARNERS] [SECONDS]
+// Simulated learners connect with the page's client code. The teacher uses the real page in Chromium.
 import { launchBrowser } from '../../harness/install/browser.ts';
 import { playClass } from './play-class.ts';
 

@@ -72,7 +72,7 @@ export interface Outcome {
 	fileBytes: number;
 }
 
-/** Plays a class, and kills its server in the middle. */
+/** Simulates a live class of `size` learners, and kills and restarts its server partway through. */
 export async function playClass(teacher: Page, size: number, seconds: number): Promise<Outcome> {
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-load-'));
 	const file = join(folder, 'class.jsonl');

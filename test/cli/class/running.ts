@@ -13,7 +13,7 @@ export interface RunningClass {
 	stop(signal?: NodeJS.Signals): Promise<void>;
 }
 
-/** Starts `swarmlab class` in a process of its own. $SWARMLAB_BIN names an installed command. */
+/** Starts `swarmlab class` in a subprocess. Set $SWARMLAB_BIN to test an installed copy instead of this clone. */
 export async function startClass(...argv: string[]): Promise<RunningClass> {
 	const command = process.env['SWARMLAB_BIN'] ?? 'src/cli/swarmlab.mjs';
 	const child = spawn(process.execPath, [command, 'class', '--port', '0', ...argv]);

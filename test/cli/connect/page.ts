@@ -23,7 +23,7 @@ export function ask(
 	});
 }
 
-/** A tab of the page, without a browser. */
+/** A client that talks to the `swarmlab connect` server as a browser tab would. */
 export class TestTab {
 	readonly heard: FromServer[] = [];
 	/** The raw text of everything that the server has sent. */

@@ -31,7 +31,7 @@ function replace(name: string, script: string): void {
 	writeFileSync(join(engine.dir, name), `#!/bin/bash\nreal=${real}\n${script}\n`, { mode: 0o755 });
 }
 
-/** Emulates the macOS versions of the programs. Source: apple-oss-distributions/shell_cmds, script/script.c; stty(1). */
+/** Emulates macOS's `script` and `stty`. Source: apple-oss-distributions/shell_cmds, script/script.c; stty(1). */
 function beMacOs(): void {
 	replace(
 		'script',
@@ -45,7 +45,7 @@ SHELL=/bin/bash exec "$real" -qefc "exec $(printf '%q ' "$@")" "$file"`
 	replace('stty', `[ "$1" = -F ] && { echo 'stty: illegal option -- F' >&2; exit 1; }\nexec "$real" "$@"`);
 }
 
-/** @returns what the terminal shows once the line has ended */
+/** Runs a command line, waits for it to finish, and returns the terminal's output. */
 async function run(line: string): Promise<string> {
 	const [from, count] = [terminal.text.length, swarm.view.commands.length];
 	terminal.input(`${line}\r`);

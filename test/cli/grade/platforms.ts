@@ -1,4 +1,4 @@
-// Builds downloads in the layouts of learning platforms, and grades them with `swarmlab grade`.
+// Builds hand-in files named as learning platforms such as Moodle export them, and grades them with `swarmlab grade`.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -64,7 +64,7 @@ export function downloadOf(layout: Layout, uploads: readonly Upload[]): Uint8Arr
 	return zipOf(files);
 }
 
-/** The rows of the CSV file, in the order of their IDs and names. */
+/** Grades the files, and returns the rows of the resulting CSV, sorted by learner ID and name. */
 export async function marksFor(files: Files): Promise<Record<string, string>[]> {
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-marks-'));
 	try {

@@ -10,7 +10,7 @@ const [EXAMPLE = '', TRANSLATED = ''] = MANUAL.match(/^```figure\n[^]*?^```\n/gm
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-figures-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-/** The fence begins in line 10. */
+/** Writes a temporary lesson that contains the code block `fence`, starting at line 10. */
 function lessonWith(fence: string, kind = 'lesson', more: Record<string, string> = {}): string {
 	const folder = join(mkdtempSync(join(root, 'course-')), 'my-lesson');
 	const text = `---\nformat: 1\nkind: ${kind}\ntitle: A\nsummary: B\nsource: C\ncluster: { managers: 1 }\n---\n## D {#d}\n${fence}`;

@@ -1,4 +1,4 @@
-// Tests patterns from real posts that are hard for `lesson from`.
+// Tests `swarmlab lesson from` with patterns from real blog posts that are hard to convert.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -6,7 +6,7 @@ import { readTranscript } from '../../../src/cli/lessons/post/transcript.ts';
 import { swarmlab } from '../swarmlab.ts';
 
 const POSTS = 'test/testdata/posts';
-/** `POST_SEEDS=32` uses as many seeds as the commands do by default. */
+/** The number of seeds to test each lesson with. Set POST_SEEDS=32 to match the CLI's default. */
 const SEEDS = process.env['POST_SEEDS'] ?? '1';
 
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-post-'));

@@ -1,6 +1,6 @@
-// Compares what the page of `swarmlab connect` says with what docker says, on six real engines, while services change and a node is lost:
+// Tests `swarmlab connect` on six real engines while services change and a node is lost. Builds the diagrams' text
+// alternatives without a browser, and compares them with Docker's output:
 //   npm run lab -- test/cli/real/connect-page.ts
-// It gets the page's data and makes the text versions of its diagrams as the page does, but without a browser.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
@@ -84,7 +84,7 @@ async function compareTasks(tab: TestTab): Promise<[Rows, Rows]> {
 
 let failures = 0;
 
-/** The page and Docker both take a while to settle, so retry the comparison until they agree. */
+/** Retries a comparison until the page and Docker agree, because both take a while to settle. */
 async function expectSame(what: string, compare: () => Promise<[Rows, Rows]>): Promise<void> {
 	const until = Date.now() + PATIENCE_MS;
 	let [said, shown] = await compare();

@@ -26,7 +26,7 @@ afterAll(() => {
 	engines.close();
 });
 
-/** The parts that Docker's API reveals, without times and terms. */
+/** Reduces a snapshot to the fields that Docker's API exposes, dropping timestamps and the Raft term. */
 function revealed({ machines, swarm: { term, ...rest }, nodes, services, secrets, configs, tasks }: Snapshot): unknown {
 	const withoutTimes = ({ since, created, fewest, ...facts }: Record<string, unknown>): unknown => facts;
 	const each = (all: object): unknown =>
@@ -42,7 +42,7 @@ function revealed({ machines, swarm: { term, ...rest }, nodes, services, secrets
 	};
 }
 
-/** The API's view and the trace both take a moment to settle, so wait until they agree. */
+/** Waits until the cluster state polled through Docker's API matches the simulation's own state. */
 async function expectSameFacts(): Promise<void> {
 	await vi.waitFor(
 		async () => {

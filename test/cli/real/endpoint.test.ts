@@ -97,7 +97,7 @@ process.stdin.pipe(require('node:net').connect(host.slice(7))).pipe(process.stdo
 test("a line talks to its machine's engine, whichever one ~/.bashrc chooses", { tags: 'gnu' }, async () => {
 	writeFileSync(join(engine.dir, '.bashrc'), `export DOCKER_HOST=unix://${engine.dir}/other.sock\n`);
 	vi.stubEnv('HOME', engine.dir);
-	// Pretend that Swarmlab wasn't started from a shell. In that case, bash also reads ~/.bashrc if its input is a socket.
+	// Pretend that Swarmlab wasn't started from a shell. With SHLVL=0, bash reads ~/.bashrc if its stdin is a socket.
 	vi.stubEnv('SHLVL', '0');
 	const swarm = await connect([hostEndpoint(engine.host)]);
 	try {

@@ -14,7 +14,7 @@ export class Engines {
 	private readonly clock: WallClock;
 	private readonly served: ServedWorld;
 
-	/** @param shape '3m2w', or the names of machines that aren't in a swarm */
+	/** @param shape a swarm's size ('3m2w' is three managers and two workers), or the names of standalone machines */
 	constructor(shape: string | readonly string[], speed = 10) {
 		const cluster = typeof shape === 'string' ? formedShape(shape) : looseShape(shape);
 		this.world = new World({

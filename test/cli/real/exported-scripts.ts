@@ -16,9 +16,9 @@ import { causeFault } from '../../../src/cli/real/faults.ts';
 import { Lab } from '../../../src/cli/real/lab.ts';
 import { prepare } from '../../../src/cli/real/prepare.ts';
 
-/** These lessons' goals don't need the routing mesh, which carries no traffic in a lab without IPVS. */
+/** The default lessons. Their goals don't need the routing mesh, which doesn't work on a kernel without IPVS. */
 const LESSONS = ['lessons/deep-dive-services', 'lessons/deep-dive-lock'];
-/** How long to wait for the output that the script printed before it ran a command. */
+/** The delay before handling a script's command, so that the script's earlier output has time to arrive. */
 const ARRIVAL_MS = 50;
 
 /** Proxies a script's commands to the machines, so that the lesson's goals can observe them. */
@@ -68,7 +68,7 @@ printf %s "${words}" | curl -s --unix-socket '${join(this.folder, 'socket')}' --
 		return code ?? -1;
 	}
 
-	/** @param machine '' for a fault */
+	/** Runs one of the script's commands on `machine`, or injects a fault if `machine` is ''. */
 	private async answer(machine: string, text: string): Promise<{ code: number; stdout: string }> {
 		await sleep(ARRIVAL_MS);
 		await this.understand();
@@ -115,7 +115,7 @@ printf %s "${words}" | curl -s --unix-socket '${join(this.folder, 'socket')}' --
 	}
 }
 
-/** @returns whether all goals were reached */
+/** Exports a lesson as a script, runs it on the real engines, and returns true if all goals were reached. */
 async function play(path: string, lab: Lab): Promise<boolean> {
 	const { files, course } = findLessons([path]);
 	const lesson: Lesson = readLesson(files[0]!, course);

@@ -1,4 +1,4 @@
-// Copies the swarm of six real engines into a sandbox with `swarmlab import`, and compares what docker says of both:
+// Tests `swarmlab import` on a swarm of six real engines, by comparing Docker's output for the original and the copy:
 //   npm run lab -- test/cli/real/imported-swarm.ts
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,3 +1,4 @@
+// Tests engines of other versions and vendors, and engines behind proxies.
 import type { ServerResponse } from 'node:http';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readSwarm } from '../../../src/cli/import/read-swarm.ts';
@@ -7,7 +8,6 @@ import { takeSnapshot } from '../../../src/core/lesson/snapshot/snapshot.ts';
 import { swarmlab } from '../swarmlab.ts';
 import { FakeEngine, html, swarmAnswers } from './fake-engine.ts';
 
-/** Tests engines of other versions and vendors, and engines behind proxies. */
 let engine: FakeEngine;
 let swarm: RealSwarm | undefined;
 
@@ -19,7 +19,7 @@ afterEach(() => {
 	engine.close();
 });
 
-/** @returns the connected swarm, and a log of the states that are reported for mgr1's daemon from now on */
+/** Connects to the fake engine. `states` logs each state that's reported for mgr1's daemon from then on. */
 async function watch(): Promise<{ swarm: RealSwarm; states: string[] }> {
 	swarm?.close();
 	swarm = await connect([hostEndpoint(engine.host)], { everyMs: 20 });

@@ -1,4 +1,4 @@
-// Tests a lesson's visitors against a real server. This computer stands in for the machine.
+// Tests a lesson's generated HTTP traffic ("visitors") against a real local server.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -31,8 +31,7 @@ test.each(['PORT/menu', 'http://shop.test:PORT/menu'])(
 			stop();
 			server.close();
 		});
-		const last = (visit: object): Promise<void> =>
-			expect.poll(() => events.at(-1)).toMatchObject(visit);
+		const last = (visit: object): Promise<void> => expect.poll(() => events.at(-1)).toMatchObject(visit);
 
 		visitors.follow(
 			parseVisitorsArgs([site.replace('PORT', String(port)), '--every', '100ms', '--expect', "y's oolong"])

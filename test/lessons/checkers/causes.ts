@@ -1,5 +1,5 @@
-// Every change to a task, a node or the leader must have an earlier cause, and the chain of causes must end at a learner's
-// action. One command's effects must not be attributed to another command that ran just before or after it.
+// Checks that every change to a task, a node or the leader has a chain of causes that ends at a learner's action. One
+// command's effects must not be attributed to another command that ran just before or after it.
 import { afterAll, expect } from 'vitest';
 import type { TracedEvent } from '../../../src/core/sim/trace.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
@@ -17,7 +17,10 @@ const CHANGES: readonly TracedEvent['type'][] = [
 	'raft.role'
 ];
 
-/** @param since the time at which the learner took over. Earlier events belong to the world's setup. */
+/**
+ * Lists the events whose cause is missing or wrong.
+ * @param since the time at which the learner took over. Earlier events belong to the world's setup.
+ */
 function problemsOf({ sim: { trace } }: World, since: number, tally: typeof NOTHING_YET): string[] {
 	const problems: string[] = [];
 	const events = new Map(trace.retained.map((event) => [event.seq, event]));
@@ -82,7 +85,7 @@ const FOUND: Readonly<Record<string, readonly (readonly [effect: RegExp, deed: R
 	]
 };
 
-/** @returns the number of correctly attributed events */
+/** Checks a lesson's regression cases in `FOUND`, and returns the number of events that have the right cause. */
 function checkFound(lesson: string, { sim: { trace } }: World, since: number): number {
 	const events = new Map(trace.retained.map((event) => [event.seq, event]));
 	const rootOf = (event: TracedEvent): TracedEvent => {

@@ -4,7 +4,7 @@ import { testLanguages, type LessonTestOptions } from '../../../src/cli/lessons/
 import type { Action, Attempt, Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import type { ActionResult } from '../../../src/core/lesson/run/player.ts';
 
-/** Watches a play without changing its world, and reports with `expect.soft`. */
+/** Hooks that observe a lesson while it's played. They must not change the simulation, and report failures with `expect.soft`. */
 export type Checker = (play: LessonPlay) => {
 	beforeStep?(index: number): void;
 	beforeAction?(action: Action): void;
@@ -44,7 +44,7 @@ class CheckedPlay extends LessonPlay {
 	}
 }
 
-/** Does what `lesson test` does with the languages of one lesson, with checkers attached to its play. */
+/** Runs the checks of `swarmlab lesson test` on all translations of a lesson, with `checkers` attached. */
 export function testWith(
 	checkers: readonly Checker[],
 	languages: readonly Lesson[],

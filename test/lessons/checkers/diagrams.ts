@@ -1,4 +1,4 @@
-// Compares what the diagrams show with the simulation itself, by the rules in ../claims. CLAIMS=app,raft runs only those.
+// Compares the diagrams with the simulation's state, using the checks in ../claims. CLAIMS=app,raft selects some of them.
 import { readdirSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, expect } from 'vitest';
@@ -23,7 +23,7 @@ export const onlyLooks = (action: Action): boolean =>
 	action.type === 'command' && /^(docker .*\b(ls|ps|info|inspect|logs)\b|curl)/.test(action.text);
 
 /**
- * Checks the claims periodically as virtual time passes.
+ * Compares the diagrams with the simulation periodically as virtual time passes.
  * @returns a function that checks them immediately
  */
 type Watch = (world: World, problems: string[], label?: string) => () => void;

@@ -5,10 +5,10 @@ import { readErrors } from '../../../src/site/errors/read-errors.ts';
 import type { Checker } from './checked-play.ts';
 
 const matcher = new ErrorMatcher(readErrors('lessons', 'en'));
-/** Signs that a command reports a problem, or asks for tasks' errors, although it succeeds. */
+/** Matches text that shows that a command is about an error, even though it exits with 0. */
 const TROUBLE = /error|fail|rejected|pending|no suitable node|emerg|ignoring|could not|bad address/i;
 
-/** Checks that the terminal doesn't offer an error entry for the output of a successful command. */
+/** Checks that the terminal doesn't link to the error index for the output of a successful command. */
 export const errorOffers: Checker = (play) => ({
 	afterAction(action, [played]) {
 		if (action.type !== 'command' || played?.result.code !== 0) return;

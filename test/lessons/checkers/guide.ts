@@ -19,8 +19,8 @@ function isHidden(learner: Guided, action: Action): boolean {
 }
 
 /**
- * Checks that a learner who follows a step sees all of its blocks, and can continue. The learner waits until the page shows
- * each command. Waiting changes the world, so the checker switches to a copy at the first wait.
+ * Checks that a learner who follows a step sees all of its blocks, and can continue. This learner waits for each command to
+ * appear. Waiting advances the shared simulation, so the checker switches to a copy at the first wait.
  */
 export const guide: Checker = (play) => {
 	const { id, steps } = play.lesson;

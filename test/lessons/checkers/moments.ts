@@ -1,5 +1,5 @@
-// After every action of a lesson, the moments on offer are in order, have whole sentences in both languages, and only
-// point at things that existed at their time.
+// Checks the step-by-step replays ("moments") that the page offers after each action. They must be in order, have complete
+// sentences in both languages, and only refer to objects that existed at the time.
 import { afterAll, expect } from 'vitest';
 import { LANGUAGES } from '../../../src/core/locale/languages.ts';
 import { MAX_MOMENTS, MIN_MOMENTS, type Story } from '../../../src/core/view/moments/story.ts';

@@ -1,4 +1,4 @@
-// Reads the screen as a learner would, and fails if two parts of it disagree about requests, or if the explanation line is out of date.
+// Checks that all parts of the page agree about requests, and that the explanation of the latest event is up to date.
 import { afterAll, expect } from 'vitest';
 import type { HopFailure } from '../../../src/core/trace-events.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
@@ -10,7 +10,7 @@ const LOOK_MS = 4111;
 const MOST_SHOWN = 10;
 const FAILED = /failed|couldn't|can't|status [45]/;
 const CLIENT = /^(curl|wget|nc|telnet|redis-cli) /;
-/** The reasons that fit each mark in a diagram. A service without tasks can be behind any of them. */
+/** For each kind of failure in a diagram, the reasons that the explanation may give. "No running task" is always accepted too. */
 const REASONS: Record<HopFailure, RegExp> = {
 	closed: /closed|nothing is listening/,
 	'no task': /had stopped|be reached/,

@@ -13,7 +13,7 @@ const TRACES = 'test/lessons/traces.txt';
 const shortHash = (value: unknown): string =>
 	sha256Hex(JSON.stringify(value, (key, inner: unknown) => (key === 'line' ? undefined : inner))).slice(0, 10);
 
-/** Checks that an unchanged lesson has the same trace and output for as long as the simulation keeps its name. */
+/** Checks that an unchanged lesson produces the trace and output stored in traces.txt, unless SIMULATION_NAME has changed. */
 export const sameTrace: Checker = ({ lesson, world }) => {
 	const actions: Action[] = [];
 	const outputs: unknown[] = [];

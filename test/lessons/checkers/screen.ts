@@ -16,15 +16,15 @@ export interface Screen {
 	event: SeenEvent | undefined;
 	/** The request in the Ingress diagram. */
 	flight: IngressRequest | undefined;
-	/** The text beside each site's strip. */
+	/** The caption beside each site's strip of recent requests. */
 	strips: Map<string, string>;
-	/** The Browser tab's count; '' without visitors. */
+	/** The request count in the Browser tab, or '' if no simulated visitors are sending requests. */
 	browser: string;
-	/** The counts on the App diagram's links where visitors are failing. */
+	/** The request counts on those links of the App diagram that have failures. */
 	app: string[];
 }
 
-/** @returns a function that reads the screen at the present moment */
+/** Follows a world's events, and returns a function that reads what the page would currently show. */
 export function watchScreen({ sim, view }: World): () => Screen {
 	const past = new EventExplainer(sim.trace.retained);
 	const headline = new Headline();

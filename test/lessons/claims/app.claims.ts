@@ -19,7 +19,7 @@ let starts: MockInstance<Manager['start']>;
 const managers = new WeakMap<Manager['api'], Manager>();
 
 /**
- * Spies on managers as they start. An engine only exposes its manager's API, and calling that would take virtual time.
+ * Spies on `Manager.start` to get direct access to the managers. Going through an engine's API would take virtual time.
  * @returns a function that removes the spy
  */
 export function watchManagers(): () => void {
@@ -36,7 +36,10 @@ function managerOf(api: Manager['api']): Manager {
 export const claims: Claims = (world, compare) => {
 	let step = world.view.step.number;
 	let visits = 0;
-	/** True while only visitors have sent external requests in this step, and nothing has been changed. */
+	/**
+	 * True while the diagram's request count can be compared with `visits`. Other external requests and service changes rule
+	 * that out.
+	 */
 	let isCountable = true;
 	let last: { failure?: VisitFailure; t: number } | undefined;
 	let changedAt = 0;
@@ -114,7 +117,7 @@ export const claims: Claims = (world, compare) => {
 					networksOf(a).filter((id) => networksOf(b).includes(id))
 				);
 		}
-		// A link and its count disappear with the service's ports, even while the old tasks are still answering.
+		// Stop comparing counts once a service unpublishes its ports: the diagram drops its link, although old tasks may still answer.
 		const before = publishers;
 		publishers = services.flatMap(({ id, endpoint }) => (endpoint?.ports?.length ? id : []));
 		if (before.some((id) => !publishers.includes(id))) isCountable = false;

@@ -1,6 +1,6 @@
 import type { World } from '../../../src/core/world/world.ts';
 
-/** Compares what a diagram shows with what the simulation has. `kind` is a plural for the tally, such as "ports". */
+/** Compares a value in a diagram with the simulation's. `kind` labels the comparison in the printed counts, such as "ports". */
 export type Compare = (kind: string, what: string, shown: unknown, actual: unknown) => void;
 
 /**

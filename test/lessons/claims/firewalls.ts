@@ -11,7 +11,7 @@ export const firewallClaims: Claims = (world, compare) => () => {
 	if (!net.all().some(({ firewall, publicAddress }) => firewall.isUsed || publicAddress)) return;
 	const { rows, access, ports } = ingressView(view, () => 'worker');
 	const stranger = net.all().find(({ isOutside, distant }) => isOutside && !distant);
-	// A node that hasn't reported its name yet has a row under its ID.
+	// Skip nodes that haven't reported a hostname yet. Their rows have a node ID instead of a machine's name.
 	for (const { machine } of rows.filter((row) => view.machines.has(row.machine))) {
 		const { host, isOn } = world.machine(machine);
 		if (!isOn || host.isOutside) continue;

@@ -1,4 +1,4 @@
-// Compares the Ingress diagram with a log of all connections that the network opens, which is independent of journey events.
+// Checks the Ingress diagram against a separate log of network connections, independent of the events that it's drawn from.
 import type { Connection } from '../../../src/core/sim/net/connection.ts';
 import type { Process } from '../../../src/core/sim/process.ts';
 import { ingressView, isOpen } from '../../../src/core/view/ingress/ingress.ts';
@@ -34,7 +34,7 @@ function tap({ net, sim, view }: World): Wire[] {
 		const port = Number(/\d+$/.exec(key));
 		const wire: Wire = {
 			from,
-			// A rented server may have been dialled by its public address.
+			// Resolve the destination to a machine's name, because it may be a public IP address.
 			to: net.find(to)?.machine ?? to,
 			port,
 			at: sim.now,
@@ -48,7 +48,7 @@ function tap({ net, sim, view }: World): Wire[] {
 		wires.push(wire);
 		try {
 			const connection = yield* connect(from, to, key, timeoutMs, passage);
-			// A plain connection counts as soon as it's accepted.
+			// For raw TCP clients such as nc, a connection counts as answered as soon as it's accepted.
 			const isPlain = view.commands.some(
 				({ line, code }) => code === undefined && /(^|; )(nc|telnet|redis-cli) /.test(line)
 			);
@@ -96,7 +96,7 @@ export const claims: Claims = (world, compare) => {
 		for (const { port, nodes } of ports) {
 			for (const { machine, state } of nodes) {
 				const { isOn, host } = world.machine(machine);
-				// Another process may be using the port.
+				// Skip the comparison if a process other than the routing mesh is listening on the port.
 				const isTaken = view.machine(machine).ports.some((one) => one.port === port) && !isOpen(state) && isOn;
 				if (!isTaken) compare('ports', `${machine}:${port}`, isOpen(state), isOn && host.isListening(`tcp/${port}`));
 			}

@@ -6,7 +6,7 @@ export const claims: Claims = (world, compare) => () => {
 	const { managers, workers } = raftView(world.view, () => 'worker');
 	if (managers.length === 0) return;
 	for (const { hostname, isOn, engine } of world.machines) {
-		// A daemon that's shutting down has stopped its node, but hasn't left.
+		// Skip daemons that are shutting down: their swarm node has stopped, but they're still members.
 		const local = isOn && !engine['daemon']?.isShuttingDown ? engine.swarm?.local() : undefined;
 		if (!local || local.localNodeState === 'locked' || managers.some(({ machine }) => machine === hostname)) continue;
 		const node = world.view.bestStore()?.nodes.get(local.nodeId);

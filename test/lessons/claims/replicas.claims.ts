@@ -10,7 +10,7 @@ const hasFailed = ({ state }: TaskMark): boolean => state === 'failed' || state 
 
 export const claims: Claims = (world, compare) => {
 	const labels = new Map<string, string>();
-	/** Failures that were folded away although there was room for them. */
+	/** IDs of failed tasks that the diagram has moved to a node's collapsed history. They must not reappear as current failures. */
 	const folded = new Set<string>();
 	const changedAt = new Map<string, number>();
 	const failedVisits = new Map<string, number>();

@@ -72,7 +72,10 @@ export const claims: Claims = (world, compare) => {
 	};
 };
 
-/** Checks a bar's right edge against the present. A chart that has stopped claims that nothing has changed, so it's checked too. */
+/**
+ * Checks that the right end of a task's bar matches the task's current state. This also applies to a chart that has stopped
+ * advancing, because that implies that nothing has changed since.
+ */
 function checkBar(world: World, compare: Compare, { to, isLive }: Rollout, bar: TaskBar): void {
 	const machine = world.machines.find(({ hostname }) => hostname === bar.machine);
 	if (!machine) return;
@@ -80,7 +83,7 @@ function checkBar(world: World, compare: Compare, { to, isLive }: Rollout, bar: 
 	const phase = bar.end ? 'ended' : bar.phases.at(-1)!.phase;
 	const isShownRunning = !['ended', 'waiting', 'pulling'].includes(phase);
 	const isRouted = bar.routed.at(-1)?.to === to;
-	// A span that ended in this very millisecond also reaches the edge, which makes the bar ambiguous.
+	// If routing to the task ended in this very millisecond, the bar looks the same as if it were still routed.
 	const isClear = !isLive || !world.view.rollouts!.lives.get(bar.id)!.routed.some((span) => span.to === to);
 	if (!machine.isOn) {
 		compare('tasks without power', what, isShownRunning, false);

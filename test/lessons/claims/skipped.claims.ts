@@ -1,6 +1,5 @@
-// After "Skip the wait", the page has only received some of the events, and after an undo, it continues from a copy of the
-// state. In both cases, the diagrams must match those built from all events. app/simulation/worker/history.long.test.ts tests
-// this through the worker, and with reloads.
+// Checks that the diagrams stay the same after "Skip the wait", which drops some events, and after an undo, which restores a
+// copy of the state. app/simulation/worker/history.long.test.ts tests this through the worker, and with reloads.
 import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { reviveView } from '../../../src/core/view/revive.ts';
@@ -17,7 +16,7 @@ export const claims: Claims = ({ sim, view }, compare) => {
 	return () => {
 		if (view.now - page.now < SKIP_MS) return;
 		for (const event of structuredClone(collapse.thin(events.splice(0)))) page.apply(event);
-		// The last event may have been a heartbeat.
+		// Set the page's clock explicitly. `thin` drops heartbeats, so the page may not have received the latest event.
 		page.now = view.now;
 		const watched = textAlternativesOf(view, sim.now);
 		for (const [kind, other] of Object.entries({ skips: page, undos: reviveView(structuredClone(view)) })) {

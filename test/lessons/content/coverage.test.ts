@@ -21,7 +21,7 @@ test.each(ARTICLES)('every row of coverage.yaml for %s is taught by some step', 
 	expect([...taught].filter((row) => !rows.has(row))).toEqual([]);
 });
 
-/** Each skill that a step names. */
+/** Every skill in a step's `covers` list, with that step's location. */
 const named = lessons.flatMap((lesson) =>
 	lesson.steps.flatMap((step) =>
 		step.covers.filter(isSkill).map((id) => ({ id, step, where: `${lesson.id}/${lesson.language} #${step.id}: ${id}` }))

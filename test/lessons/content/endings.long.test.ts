@@ -34,7 +34,7 @@ const namesOf = (commands: readonly UsedCommand[]): string[] =>
 		...(name.startsWith('docker') ? flags.map((flag) => `${name} ${flag.name}`) : [])
 	]);
 
-/** The commands, flags and stack keys that a lesson uses, and whatever else its text shows as code. */
+/** Returns the commands, flags and stack keys that a lesson uses, and whatever else its text shows as code. */
 function shownIn(lesson: Lesson): string[] {
 	const text = lesson.steps.flatMap(({ blocks }) =>
 		blocks.map((block) => ('html' in block && block.type !== 'hint' ? block.html : ''))
@@ -49,10 +49,10 @@ function shownIn(lesson: Lesson): string[] {
 	];
 }
 
-/** These needn't have been taught: read-only commands, which hints name, and flags that only shorten the wait or the output. */
+/** Matches what a fix may use without it being taught first: read-only commands (the hints name them), --detach and --quiet. */
 const OPTIONAL = /^tcpdump$|^docker (\w+ )?(ls|ps|inspect|logs|info|version|images|stats)\b| --(detach|quiet)$/;
 
-/** For each fix of a cause: the commands, flags and stack keys that it needs. */
+/** Returns the commands, flags and stack file keys that each fix of an incident variant uses. */
 function needsOf(variant: Lesson): string[][] {
 	const step = variant.steps[0]!;
 	const doing = (actions: Action[]): Step => ({ ...step, blocks: [], solutions: [{ actions, line: 0 }] });

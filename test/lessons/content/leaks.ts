@@ -94,7 +94,7 @@ function shownAt({ blocks, gates = [] }: Step, prediction: Prediction, moment: M
 	return blocks.filter(({ type }, i) => i < end || type === 'check');
 }
 
-/** What learners can read at that moment: the titles, the step before, and a part of this step. */
+/** Returns the text that a learner can see at `moment`: the titles, the previous step, and the revealed part of this step. */
 function visibleAt(lesson: Lesson, index: number, prediction: Prediction, moment: Moment): string[] {
 	const earlier = lesson.steps[index - 1]?.blocks ?? [];
 	const shown = [...earlier, ...shownAt(lesson.steps[index]!, prediction, moment)];
@@ -115,8 +115,8 @@ export interface Leak {
 }
 
 /**
- * Visible sentences that give the answer away: they're about the question and say what only the right answer says, or they
- * say almost everything that the reason says.
+ * Finds visible sentences that give a prediction away. A sentence does so if it's about the question and uses words unique to
+ * the right answer, or if it repeats most of the answer's explanation.
  */
 export function leaksOf(lesson: Lesson, index: number, prediction: Prediction, moment: Moment = 'asked'): Leak[] {
 	const { language } = lesson;
@@ -132,7 +132,7 @@ export function leaksOf(lesson: Lesson, index: number, prediction: Prediction, m
 	return visibleAt(lesson, index, prediction, moment).flatMap((sentence): Leak[] => {
 		const said = words(sentence, language);
 		const inCommon = (keys: readonly string[]): string[] => keys.filter((word) => said.has(word));
-		// A single word can turn up anywhere, so the sentence must be about the same thing.
+		// A one-word answer can appear by chance, so then the sentence must also contain half of the question's words.
 		const isAbout = inCommon([...asked]).length >= (answer.length === 1 ? asked.size / 2 : 1);
 		const answered = inCommon(answer);
 		const reason = reasons.find((keys) => inCommon(keys).length >= Math.max(3, 0.8 * keys.length));

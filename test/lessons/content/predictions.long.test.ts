@@ -23,7 +23,7 @@ const questions: Question[] = lessons.flatMap((lesson) =>
 const nameOf = ({ lesson, index, prediction }: Question): string =>
 	`${lesson.id}/${lesson.language} ${lesson.steps[index]!.id}: ${htmlToText(prediction.ask)}`;
 
-// Check CI-13 in ../lessons.test.ts verifies that answers are judged correctly.
+// These tests look for spoilers. src/cli/lessons/predictions.ts checks that the right answer comes true.
 describe("predictions aren't given away before the learner answers", () => {
 	it('nothing that can be seen before the experiment contains the answer, or the reason for it', () => {
 		const given = questions.flatMap((question) => {
@@ -97,7 +97,7 @@ describe("predictions aren't given away before the learner answers", () => {
 });
 
 describe('a prediction is judged by the actual outcome if the learner runs another command', () => {
-	/** Plays a lesson up to a step, then this command instead of the step's own. @returns the choices that came true */
+	/** Plays a lesson up to `step`, runs `text` instead of the solution, and returns the prediction's choices that came true. */
 	function cameTrue(id: string, step: string, node: string, text: string): readonly number[] | undefined {
 		const lesson = lessons.find((one) => one.id === id && one.language === 'en')!;
 		const index = lesson.steps.findIndex((one) => one.id === step);

@@ -1,5 +1,6 @@
-// The projects show no commands, so earlier steps have to show all that their solutions use. Hints, solutions and the unseen
-// parts of files don't count. Nor is the everyday shell checked (cat, sed, mkdir), which the cheat sheet leaves out, too.
+// Tests that everything a project's solution uses has been taught earlier, because learners write a project's commands
+// unaided. Hints, solutions and hidden parts of files don't count as teaching. Basic shell commands (cat, sed, mkdir) are
+// exempt.
 import { expect, test } from 'vitest';
 import { applyChange } from '../../../src/core/lesson/files/apply-change.ts';
 import type { Block, Lesson } from '../../../src/core/lesson/lesson-types.ts';
@@ -14,7 +15,7 @@ const lessonOf = (id: string): Lesson =>
 	courseLesson(COURSE.files.find((file) => file.id === id && file.language === 'en')!);
 const WITH_VERB = /^(apt-get|apt-mark|openssl|systemctl|ufw)$/;
 
-/** Commands, and each of their flags. */
+/** Lists the commands in a text, plus one "command flag" entry for each flag. */
 function commandTerms(text: string): string[] {
 	const docker = commandsIn(text)
 		.filter(({ topic }) => topic !== 'others')
@@ -34,7 +35,7 @@ function commandTerms(text: string): string[] {
 	return [...docker, ...others];
 }
 
-/** Settings of Traefik, the registry, drivers and the daemon, without the names that people choose. */
+/** Lists the Traefik, registry, driver and daemon settings in a text, with user-chosen names removed. */
 function settingTerms(text: string): string[] {
 	const found =
 		text.match(
@@ -46,7 +47,7 @@ function settingTerms(text: string): string[] {
 const keyTerms = (keys: readonly UsedKey[]): string[] =>
 	keys.filter(({ path }) => path.at(-1) !== NAME).map(({ path }) => `key ${path.join('.')}`);
 
-/** The pieces of code that a learner sees in a block. */
+/** Returns the pieces of code that a learner sees in a block. */
 function codeIn(block: Block): string[] {
 	if (block.type === 'command') return [block.command.text];
 	if (block.type === 'output') return [block.text];
@@ -90,7 +91,7 @@ function neededBy({ cluster, steps }: Lesson): Set<string> {
 					.map((line) => line.slice(1))
 					.join('\n');
 				const applied = applyChange(action, own.get(name));
-				// A new file doesn't apply if a command has removed the old one.
+				// If the change doesn't apply, use its added lines. That happens when it recreates a file that a shell command has removed.
 				own.set(name, applied.is === 'new' ? applied.text : added);
 				terms.push(
 					...keyTerms(keysIn(own.get(name)!)),

@@ -1,4 +1,4 @@
-// Wrong attempts, other solutions, and solutions without one of their commands. Each of them plays the lesson up to its step again.
+// Tests lessons with wrong attempts, alternative solutions, and solutions that omit a command. Each case replays the earlier steps.
 import { expect, test } from 'vitest';
 import { testLanguages } from '../../../src/cli/lessons/test.ts';
 import { chosen } from '../chosen.ts';
@@ -8,11 +8,11 @@ import { courseLesson } from '../course.ts';
 /** One in this many solution commands is omitted, to check that a goal then fails. `lesson test --mutate` tries all of them. */
 const MUTATED = 10;
 
-/** Commands that the check reports as needless, although their lesson needs them. */
+/** Known false positives of the mutation check: commands that it reports as unnecessary, although the lesson needs them. */
 const FALSE_REPORTS: Readonly<Record<string, string[]>> = {
-	// The script only prints the certificate's serial number, but the check can't see that a script is read-only.
+	// The script only prints the certificate's serial number, but the mutation check can't see that a script is read-only.
 	'live-domain': ['step `move` reaches its goals without `laptop$ ./serial.sh`'],
-	// The check plays seed 1. With seeds 2 and 5, Traefik runs on srv3, and the step fails without this command.
+	// The mutation check only plays seed 1. With seeds 2 and 5, Traefik runs on srv3, and the step fails without this command.
 	'live-running': ['step `finish` reaches its goals without `srv1$ docker service update --force proxy_traefik`']
 };
 

@@ -1,6 +1,6 @@
-// The "curious learner" deviates from the instructions in every step, and must still be able to finish by following the page.
-// Whenever a goal passes, its claims about containers and ports must be true on the machines, and its claims about the
-// learner's actions must refer to that step. `LESSON=id,id` plays only some lessons, and `PLAYS=1,2` chooses the runs.
+// Tests that a learner who deviates from the instructions in every step can still finish. Whenever a goal passes, the
+// containers and ports that it describes must exist, and the actions that it requires must have happened in that step.
+// `LESSON=id,id` plays only some lessons, and `PLAYS=1,2` chooses the runs.
 import { afterAll, expect, test } from 'vitest';
 import { testCurious } from '../../../src/cli/lessons/curious/curious-learner.ts';
 import type { LessonPlay } from '../../../src/cli/lessons/play.ts';
@@ -22,7 +22,7 @@ function checkTicks({ world, lesson }: LessonPlay, problems: string[]): void {
 		const check = checksOf(lesson.steps[index]!)[event.index]!;
 		const report = (text: string): number =>
 			problems.push(`${event.step}, goal ${event.index + 1}: ticked, but ${text}`);
-		// A test's containers only ever ran on a copy of these machines.
+		// Skip goals that have a `test`: it runs on a copy of the cluster, so its containers don't exist in this world.
 		const claims = check.test ? [] : claimsOf(check.that);
 		tally.ticks++;
 		tally.claims += claims.length;

@@ -1,5 +1,5 @@
-// A goal that requires the learner to see some output must not pass for a command that printed something else. `LESSON=id,id`
-// plays only some lessons.
+// Tests that a goal about seeing some output doesn't pass if the command printed something else.
+// `LESSON=id,id` plays only some lessons.
 import { afterAll, expect, test } from 'vitest';
 import { SAMPLES } from '../../tiers.ts';
 import { isChosen } from '../chosen.ts';

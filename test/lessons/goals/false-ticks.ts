@@ -1,4 +1,4 @@
-// Finds goals that pass although their command printed something other than it does in the solution.
+// Finds goals that pass even though the learner's command printed different output from the solution's.
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import {
 	checksOf,
@@ -33,7 +33,7 @@ const isLook = ({ action, result }: ActionResult): boolean =>
 	action.type === 'command' &&
 	(result.code !== 0 || isReadOnlyCommand(action.text.replace(/^sleep \d+; |^docker exec (\{\{.*?\}\}|\S+) /, '')));
 
-/** Leaves out IDs and times, which differ between two plays. */
+/** Returns the words in a command's output, without IDs and times, which differ between runs. */
 const wordsOf = ({ result }: ActionResult): string[] =>
 	`${result.stdout} ${result.stderr}`.replace(/(about|less than|\d+) [\w ]*? ago/gi, '').match(/\b[a-z]{3,}\b/gi) ?? [];
 
@@ -57,7 +57,7 @@ function slipsOf(earlier: readonly ActionResult[], look: Action & { type: 'comma
 	];
 }
 
-/** Tries each command that satisfies such a goal in three wrong ways: too early, mistyped, and with an earlier change omitted. */
+/** Finds goals that pass wrongly, by running each goal's command too early, mistyped, and with an earlier change omitted. */
 export function findFalseTicks(lesson: Lesson): { slips: number; falseTicks: string[] } {
 	const found = { slips: 0, falseTicks: [] as string[] };
 	const play = new LessonPlay(lesson);

@@ -27,5 +27,5 @@ const RULES: readonly [RegExp, string][] = [
 export const rephrased = (command: string): string =>
 	respelled(RULES.reduce((text, [pattern, replacement]) => text.replace(pattern, replacement), command));
 
-/** The same stack file with other indentation and quotes, and without brackets. */
+/** Reformats a stack file with different indentation and quotes, and in block style. */
 export const reformatted = (yaml: string): string => dump(load(yaml), { indent: 4, lineWidth: -1 });

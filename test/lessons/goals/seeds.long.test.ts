@@ -7,7 +7,7 @@ import { guidedLessons } from '../guided.ts';
 import { courseLesson } from '../course.ts';
 import { byTier } from '../../tiers.ts';
 
-/** The number of seeds, reduced from the 32 of `lesson test` to save time. ../lessons.test.ts plays seed 1 and the lesson's own. */
+/** The number of seeds per lesson. `swarmlab lesson test` uses 32, which would take too long here. */
 const SEEDS = Number(process.env['SEEDS'] ?? byTier(2, 8));
 
 const { files } = guidedLessons();

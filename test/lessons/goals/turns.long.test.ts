@@ -1,4 +1,4 @@
-// "Ship your app" and "Go live" show a command once, and ask for it in words the next time.
+// Tests "turns", in which a lesson describes a command that it has shown before, and the learner has to write it.
 import { expect, test } from 'vitest';
 import { htmlToText } from '../../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
@@ -16,7 +16,7 @@ import { reformatted, rephrased } from './respell.ts';
 const CHAPTERS = ['ship-your-app', 'go-live'];
 const ARTICLES = ['deep-dive', 'accessing-services', 'classic-swarm', 'pi-swarm-mode', 'quick-start'];
 
-/** Returns the chapters' lessons in course order. Projects show no commands, so they're left out. */
+/** Returns the chapters' lessons in course order, except for projects, where learners write every command unaided. */
 const lessonsOf = (...chapters: string[]): Lesson[] =>
 	COURSE.course.chapters
 		.filter(({ id }) => chapters.includes(id))
@@ -33,7 +33,7 @@ function isCardOf(block: Block, action: Action): boolean {
 	);
 }
 
-/** Deploying, running a lesson's script and loading a page come up so often that they don't count as writing. */
+/** Matches routine commands (deploying, running a script, curl), which don't count as practice in writing commands. */
 const ROUTINE = /stack deploy|^(?:TAG=\w+ )?(?:\.\/|sh )\S+\.sh|\bcurl\b/;
 
 const hasWriting = (step: Step): boolean =>
@@ -52,7 +52,7 @@ const commandWords = (text: string): string[] =>
 	commandsIn(text).flatMap(({ name, flags }) => [name, ...flags.map((flag) => `${name} ${flag.name}`)]);
 const keysOf = (text: string): string[] => text.match(/\b[a-z_]+(?=:(?:\s|$))/g) ?? [];
 
-/** The commands, flags and keys in a block. In text, those are the words in backticks. */
+/** Returns the commands, flags and stack file keys in a block. In prose, only words in backticks count. */
 function vocabularyOf(block: Block): string[] {
 	if (block.type === 'command') return commandWords(block.command.text);
 	if (block.type === 'change' && block.change.path.endsWith('.yaml'))
@@ -77,7 +77,7 @@ test('a turn only asks for commands, flags and keys that have been shown', () =>
 				}
 				for (const word of words) shown.add(word);
 			}
-			// A step can also have learners find a command in Docker's help.
+			// Count the solution's commands as taught too, because a step may have learners look them up in Docker's help.
 			for (const action of step.challenge ? [] : solutionOf(step))
 				if (action.type === 'command') for (const word of commandWords(action.text)) shown.add(word);
 		}
@@ -114,8 +114,8 @@ test('the lessons from the five articles show all their commands', () => {
 });
 
 /**
- * Plays a step, answering its turns with equivalent commands and files.
- * @returns the number of cards that were rewritten
+ * Plays a step. Wherever the learner has to write a command or a file, uses an equivalent of the solution's.
+ * @returns the number of commands and file edits that were rewritten
  */
 function writeOwnWay(learner: Guided, step: Step): number {
 	const { play } = learner;
@@ -143,7 +143,7 @@ function writeOwnWay(learner: Guided, step: Step): number {
 			const text = rephrased(action.text);
 			expect(text).not.toBe(action.text);
 			play.attempt({ actions: [{ ...action, text }] });
-			// The rewritten command doesn't wait, so wait here, as the turn tells the learner to.
+			// The rewritten command has lost `--detach=false`, so wait for the tasks here, as the lesson tells the learner to.
 			if (action.text.includes('--detach=false')) waitUntil(isRunning);
 			if (/&& sleep|--detach=false/.test(action.text)) learner.wait(20);
 		} else if (card?.turn && action.type === 'change' && action.path.endsWith('.yaml')) {
@@ -159,7 +159,7 @@ function writeOwnWay(learner: Guided, step: Step): number {
 	expect
 		.soft({ todo, isOver, unticked, shown: open.length }, step.id)
 		.toEqual({ todo: undefined, isOver: true, unticked: [], shown: step.blocks.length });
-	// The solutions of later steps are written for the lesson's own formatting.
+	// Restore the files' original formatting, which the edits in later steps depend on.
 	for (const [change, text] of usual.values()) save(change, text);
 	return used.filter(({ turn }) => turn).length;
 }

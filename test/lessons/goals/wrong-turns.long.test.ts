@@ -1,4 +1,4 @@
-// The cases in wrong-turns.txt say which note a learner must read after a mistake. `LESSON=id,id` plays only some lessons.
+// Tests the feedback that learners get after the mistakes in wrong-turns.txt. `LESSON=id,id` plays only some lessons.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { htmlToText } from '../../../src/cli/lessons/lint.ts';

@@ -1,4 +1,4 @@
-// What an incident's `keep` protects, and which remarks a fix gets.
+// Tests an incident's `keep` setting, which lists what a fix must preserve, and the feedback that fixes get.
 import { expect, test } from 'vitest';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { testLesson } from '../../../src/cli/lessons/test.ts';
@@ -39,7 +39,7 @@ const SOURCE = [
 ].join('\n');
 
 const read = (source = SOURCE): Lesson => parseLesson(source, 'down', 'en', 'en.md', { chapter: '' });
-// Restore the lesson from its edition, as grading does.
+// Round-trip the lesson through its stored form (an edition), as grading does.
 const lesson = variantOf(restoreLesson(editionOf(read()), { ...read(), steps: [] }), 1);
 
 function outcomeOf(text: string): string {

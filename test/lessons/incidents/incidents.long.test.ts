@@ -1,4 +1,5 @@
-// Plays each cause of each incident up to its first fix, and the chosen incidents with all attempts. SEEDS=16 plays that many variants of each.
+// Tests that the first listed fix works for each cause of each incident. Sampled incidents are also played with all other
+// attempts. SEEDS=16 plays 16 variants of each.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { packSession, unpackSession } from '../../../src/app/work/links/link-data.ts';

@@ -1,4 +1,4 @@
-// Static checks of the incidents. incidents.long.test.ts plays them.
+// Tests the incidents' definitions without running them. incidents.long.test.ts plays them.
 import { expect, test } from 'vitest';
 import { actionRowsOf } from '../../../src/app/course/lesson/incident/debrief-data.ts';
 import { eventsOf } from '../../../src/core/lesson/incident/events.ts';

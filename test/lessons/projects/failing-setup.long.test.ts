@@ -1,4 +1,4 @@
-// setup.sh has to stop at the first failure, however the learner wrote the command.
+// Tests that a project's exported setup.sh stops at the first failure, however the learner wrote the command.
 import { expect, test } from 'vitest';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { COURSE, courseLesson } from '../course.ts';
@@ -75,7 +75,7 @@ test("a command that also failed in the session doesn't stop the script, but any
 	const failing = ['mgr2 docker volume rm', 'mgr3 docker volume rm', 'mgr1 docker volume rm'];
 	const folder = folderOf(play).map((file) => ({
 		...file,
-		// The stub has to tell the first attempts from those in the loops.
+		// Rename the network in the initial attempts to `first`, so that the stub only fails the later calls, which are in loops.
 		text: file.text.replace(/('ssh mgr. docker network create) \w+'/g, "$1 first'")
 	}));
 	const servers = new StubServers(folder, [

@@ -12,7 +12,7 @@ import { byTier, IS_FULL } from '../../tiers.ts';
 import { COURSE, courseLesson } from '../course.ts';
 
 const languages = COURSE.files.filter(({ id }) => id === 'live-project').map(courseLesson);
-/** A sample is enough here, because lessons.long and project-folder.long each play a whole design on every commit. */
+/** Keeps only the first step and solution, except in a full run. lessons.long.test.ts already plays the whole project. */
 const sampled = (steps: Step[]): Step[] =>
 	byTier(
 		steps.slice(0, 1).map((step) => ({ ...step, solutions: step.solutions.slice(0, 1) })),
@@ -34,7 +34,7 @@ test.each(byTier([2], [2, 3, 4]))(
 	900_000
 );
 
-// On every commit, ship-project's test covers the grading of variants.
+// Only a full run needs this test, because ship-project.long.test.ts also covers the grading of variants.
 if (IS_FULL)
 	test('typed work is graded in the variant of its assignment', async () => {
 		const folder = mkdtempSync(join(tmpdir(), 'swarmlab-project-'));

@@ -1,4 +1,5 @@
-// Each design's download has to set up fresh machines that serve the app. In a full run, they also take the project's last tests.
+// Tests that the folder exported from each project solution sets up the app on fresh machines. In a full run, those machines
+// must also pass the project's final tests.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -18,7 +19,7 @@ const project = (id: string): Lesson =>
 const PRACTICE_KEYS =
 	/PRIVATE KEY|SWMTKN|\$2y\$|"auths"|\b[0-9a-f]{32}\b|popcorn-|balcony-|matinee-|letmein|plum-kayak/;
 
-/** Plays the nth solution of each step, or its last one. */
+/** Plays the nth solution of each step. A step with fewer solutions uses its last one. */
 function playDesign(lesson: Lesson, nth: number): LessonPlay {
 	const play = new LessonPlay(lesson);
 	for (const [index, step] of lesson.steps.entries()) {
@@ -33,7 +34,7 @@ function playDesign(lesson: Lesson, nth: number): LessonPlay {
 	return play;
 }
 
-/** Also leaves the folder in test/output, to read it or to try it on real machines. */
+/** Exports and checks the project's folder, and saves a copy in test/output for trying it by hand. */
 function checkedFolder(play: LessonPlay, nth: number): FolderFile[] {
 	const folder = folderOf(play);
 	const top = `test/output/folders/${play.lesson.id}-${nth + 1}`;

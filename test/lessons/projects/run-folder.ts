@@ -24,7 +24,7 @@ export function folderOf({ world, lesson }: LessonPlay): FolderFile[] {
 export const run = (play: LessonPlay, node: string, text: string): RunResult =>
 	play.attempt({ actions: [{ type: 'command', node, text }] })[0]!.result;
 
-/** Follows a folder's README on a lesson's machines, which have none of its files and no swarm. */
+/** Follows an exported folder's README on fresh machines, which have neither the lesson's files nor a swarm. */
 export function runFolder(folder: readonly FolderFile[], lesson: Lesson): LessonPlay {
 	const { cluster } = lesson;
 	const machines = [...cluster.machines];

@@ -18,7 +18,7 @@ import { COURSE, courseLesson } from '../course.ts';
 const languages = COURSE.files.filter(({ id }) => id === 'ship-project').map(courseLesson);
 const project = languages[0]!;
 const PLAN: ClassPlan = { name: 'Operations', lessons: [project.id], size: 100, due: Date.UTC(2027, 0, 8) };
-/** The tests of the last two steps take most of the time. lessons.long plays their first solution on every commit. */
+/** How many steps to play. The last two are slow, and lessons.long.test.ts plays them anyway, so only a full run includes them. */
 const STEPS = byTier(3, project.steps.length);
 
 test.each(byTier([2], [2, 3, 4]))(

@@ -1,4 +1,4 @@
-// Runs a folder's setup.sh in a real bash. Its servers are folders, and their programs only write to a log.
+// Runs an exported setup.sh in a real bash. Local folders stand in for the servers, and stub programs log their calls.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -45,7 +45,7 @@ const QUESTION = /docker (swarm join-token -q \w+$|service (ls|inspect --format)
 export class StubServers {
 	private readonly top = mkdtempSync(join(tmpdir(), 'swarmlab-servers-'));
 
-	/** @param failing prefixes of the calls that always fail, as they did in the session, such as `srv1 docker rm` */
+	/** @param failing prefixes of commands that must always fail, such as `srv1 docker rm` */
 	constructor(
 		folder: readonly FolderFile[],
 		private readonly failing: readonly string[] = []
@@ -113,7 +113,7 @@ export class StubServers {
 			.map(([call]) => call);
 	}
 
-	/** @param path such as `srv1/password.txt` */
+	/** Reads a file's mode and text from a stub server. `path` starts with the server's name, as in `srv1/password.txt`. */
 	file(path: string): { mode: string; text: string } {
 		const whole = join(this.top, path.replace(/^laptop/, 'folder/work'));
 		return { mode: (statSync(whole).mode & 0o777).toString(8), text: readFileSync(whole, 'utf8') };

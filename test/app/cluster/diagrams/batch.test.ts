@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { nextBatch } from '../../../../src/app/cluster/diagrams/frame/batch.ts';
 
 type Items = Map<string, { state: string }>;
-/** 'a1 b2' → the items a and b, in the states 1 and 2. */
+/** Parses a shorthand for items: 'a1 b2' means item a in state 1 and item b in state 2. */
 const items = (text: string): Items => new Map(text.match(/\w\w/g)?.map((one) => [one[0]!, { state: one[1]! }]));
 const textOf = (all: Items): string => [...all].map(([key, { state }]) => key + state).join(' ');
 

@@ -1,3 +1,4 @@
+// Compares classic Swarm's diagrams with their text alternatives, element by element, while a cluster is being built.
 import { render } from 'svelte/server';
 import { describe, expect, it } from 'vitest';
 import ClassicDiagram from '../../../../src/app/cluster/diagrams/classic/ClassicDiagram.svelte';
@@ -8,8 +9,6 @@ import { discoveryViewModel } from '../../../../src/core/view/classic/discovery.
 import { scheduleViewModel } from '../../../../src/core/view/classic/schedule.ts';
 import { classicText, discoveryText, scheduleText } from '../../../../src/languages/narration/classic-text.ts';
 import { ClassicWorld } from '../../../harness/vectors/classic/world.ts';
-
-/** Compares classic Swarm's diagrams with their text alternatives, element by element, while a cluster is being built. */
 
 const all = (html: string, attribute: string): string[] =>
 	[...html.matchAll(new RegExp(` ${attribute}="([^"]*)"`, 'g'))].map((m) => m[1]!);

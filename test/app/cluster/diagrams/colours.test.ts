@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { serviceStyle } from '../../../../src/app/cluster/diagrams/glyphs/service-style.ts';
 
 const css = readFileSync('src/app/ui/styles/tokens.css', 'utf8');
-/** Neighbouring hues, such as pink or yellow beside orange, are less than this many degrees apart. */
+/** The minimum hue distance from the failure colour, in degrees. It rules out similar hues, such as pink beside orange. */
 const APART = 80;
 /** Colours with a chroma below this value count as grey. */
 const GREY = 5;

@@ -1,3 +1,4 @@
+// Tests the Replicas diagram's layout: nothing is truncated, leaves its node or overlaps.
 import { expect, it } from 'vitest';
 import { columnLayout, type Box, type ColumnForm } from '../../../../src/app/cluster/diagrams/replicas/columns.ts';
 import { smallLayout } from '../../../../src/app/cluster/diagrams/replicas/small-columns.ts';
@@ -7,8 +8,6 @@ import { replicasView, type ReplicasViewModel } from '../../../../src/core/view/
 import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
 import { CASES, viewOf } from '../../../cases/cases.ts';
 import { Story } from '../../../cases/story.ts';
-
-/** Tests the Replicas diagram's layout: nothing is truncated, leaves its node or overlaps. */
 
 function spread(nodes: number, name: string, replicas: number, stack?: string): ReplicasViewModel {
 	const story = new Story(1, nodes - 1).at(1000).form('mgr1');

@@ -12,7 +12,10 @@ import { Story } from '../../../cases/story.ts';
 import { Story as Swarm } from '../../../core/view/story.ts';
 import { startMachines } from '../../../core/world/started-machines.ts';
 
-/** @param chosen the zero-based index of the task that answers each request */
+/**
+ * Builds the Ingress diagram's view model for a published service.
+ * @param chosen for each request, the zero-based index of the task that answers it
+ */
 function mesh(workers: number, replicas: number, chosen: readonly number[]): IngressViewModel {
 	const story = new Story(1, workers).at(1000).form('mgr1', 2);
 	story.service('web', { replicas, ports: [{ protocol: 'tcp', target: 80, published: 8080, mode: 'ingress' }] });

@@ -1,3 +1,4 @@
+// Tests that the Networks diagram and its text alternative show the same elements.
 import { render } from 'svelte/server';
 import { describe, expect, it } from 'vitest';
 import NetworksDiagram from '../../../../src/app/cluster/diagrams/networks/NetworksDiagram.svelte';
@@ -8,7 +9,6 @@ import { textsIn } from '../../../../src/languages/all.ts';
 import { Story } from '../../../core/view/story.ts';
 import { ask } from '../../../lessons/terminal.ts';
 
-/** The drawing and its text alternative share a view model. These tests compare them element by element. */
 const shop = Story.swarm(1, 2)
 	.do('docker network create -d overlay --attachable shop', 5)
 	.do('docker service create -d --name api --network shop --replicas 4 nginx:alpine')

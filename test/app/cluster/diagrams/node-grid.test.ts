@@ -1,3 +1,4 @@
+// Tests the Replicas diagram's grid layout, which large clusters get instead of one column per node.
 import { describe, expect, it } from 'vitest';
 import { reuseUnchanged } from '../../../../src/app/cluster/diagrams/frame/reuse-unchanged.ts';
 import { needsGrid } from '../../../../src/app/cluster/diagrams/replicas/needs-grid.ts';
@@ -9,12 +10,10 @@ import { viewOf } from '../../../cases/cases.ts';
 import { LARGE_CASES } from '../../../cases/large.ts';
 import { Story } from '../../../cases/story.ts';
 
-/** The grid of nodes that takes the place of columns in large clusters. */
-
 const viewFrom = (story: Story, now = 60_000): ReplicasViewModel =>
 	replicasView(viewOf({ events: story.events, now }), () => 'worker');
 
-/** A swarm with one service whose tasks are spread over all nodes. */
+/** Builds a swarm with one service whose tasks are spread over all nodes. */
 function spread(managers: number, workers: number, replicas: number, existing = replicas): Story {
 	const story = new Story(managers, workers).at(1000).form('mgr1');
 	story.service('web', { replicas }, ['mgr1']);

@@ -20,7 +20,10 @@ const PANES = [
 ] as const;
 const texts = CLUSTER_TEXTS.en;
 
-/** @param first the number of managers on one side of a partition, or 0 for no partition */
+/**
+ * Builds the Raft diagram's view model for a new swarm.
+ * @param first the number of managers on one side of a partition, or 0 for no partition
+ */
 function swarm(managers: number, workers: number, first = 0): RaftViewModel {
 	const { events } = new Story(managers, workers).at(1000).form('mgr1');
 	const view = raftView(viewOf({ events, now: 2000 }), () => 'worker');

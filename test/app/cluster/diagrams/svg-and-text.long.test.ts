@@ -1,3 +1,4 @@
+// Tests that each diagram's SVG and its text alternative show the same elements.
 import { render } from 'svelte/server';
 import { beforeAll, describe, expect, it } from 'vitest';
 import IngressDiagram from '../../../../src/app/cluster/diagrams/ingress/IngressDiagram.svelte';
@@ -11,8 +12,6 @@ import { replicasView } from '../../../../src/core/view/replicas/replicas.ts';
 import { raftText, replicasText } from '../../../../src/languages/narration/text-alternative.ts';
 import { CASES, viewOf } from '../../../cases/cases.ts';
 import { LARGE_CASES } from '../../../cases/large.ts';
-
-/** The drawing and its text alternative share a view model. These tests compare them element by element. */
 
 const LANGUAGES = ['en', 'zh-CN'] as const;
 const SIZES = ['focus', 'phone', 'peek'] as const;
@@ -32,7 +31,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 		let marks = 0;
 		for (const one of cases('raft')) {
 			const cluster = viewOf(one.build());
-			// There's always room for three entries.
+			// Limit the Raft log to three entries, which always fit in the diagram.
 			const view = raftView(cluster, () => 'manager', { count: 3 });
 			const alternative = raftText(view, language);
 			const { body } = render(RaftDiagram, {

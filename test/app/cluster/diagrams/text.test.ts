@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { firstThatFits, textWidth, wrap, wrapName } from '../../../../src/app/cluster/diagrams/layout/text.ts';
 
-/** At 10 px, a character of the monospace font is 6 px wide. */
+/** Returns a width in px that fits `count` characters of the 10 px monospace font, each of which is 6 px wide. */
 const letters = (count: number): number => count * 6 + 1;
 
 it('a label uses the first wording that fits, and is omitted if none does', () => {

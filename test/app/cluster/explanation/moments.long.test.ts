@@ -3,7 +3,7 @@ import type { Story as Told } from '../../../../src/core/view/moments/story.ts';
 import { Story } from '../../../core/view/story.ts';
 import { watchNews } from './news.ts';
 
-/** A swarm of three managers and two workers, in which web has four replicas. */
+/** Builds a swarm of three managers and two workers that runs four replicas of the service `web`. */
 function swarm() {
 	const story = Story.swarm(3, 2).do('docker service create -d --name web --replicas 4 -p 8080:80 nginx:alpine');
 	const news = watchNews(story.world);

@@ -6,7 +6,7 @@ import type { Story } from '../../../../src/core/view/moments/story.ts';
 import { Storyteller } from '../../../../src/core/view/moments/storyteller.ts';
 import type { World } from '../../../../src/core/world/world.ts';
 
-/** Reads what the explanation line says about a world, and the moments that it offers. */
+/** Reads the page's one-line explanation of the latest event, and the step-by-step replay offered with it. */
 export interface NewsReader {
 	read(): News | undefined;
 	headline(): string;

@@ -24,7 +24,7 @@ class Swarm {
 		this.world.sim.runUntil(this.world.sim.now + seconds * 1000);
 	}
 
-	/** @returns the command's output, if it succeeds within `seconds` */
+	/** Runs a command, expects it to succeed within `seconds`, and returns its output. */
 	run(machine: string, command: string, seconds = 3): string {
 		let printed = `${command} hasn't ended`;
 		this.world.run(machine, command, ({ code, stdout, stderr }) => {

@@ -1,4 +1,4 @@
-// The page must accept exactly the values that the fault command accepts.
+// Tests that the page's fault dialogs accept exactly the same values as the `fault` command.
 import { expect, it } from 'vitest';
 import { DEFAULT_VALUES, RANGES, faultArguments, type ValueFault } from '../../../../src/app/cluster/faults/values.ts';
 import { parseFault } from '../../../../src/core/world/fault.ts';

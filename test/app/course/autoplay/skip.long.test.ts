@@ -1,3 +1,5 @@
+// Tests that the next step's commands still work after a learner skips a step. Each lesson is played once skipping the odd
+// steps, and once skipping the even ones. Steps are skipped either untouched or halfway through their commands.
 import { expect, it } from 'vitest';
 import type { AutoplayTarget } from '../../../../src/app/simulation/session/session.svelte.ts';
 import { solutionOf, type Lesson } from '../../../../src/core/lesson/lesson-types.ts';
@@ -11,10 +13,6 @@ import { isChosen } from '../../../lessons/chosen.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
 import { courseLesson } from '../../../lessons/course.ts';
 
-/**
- * After a learner skips a step, the next step's commands must still work. One run of a lesson skips every second step, and
- * another run skips the rest. Steps are skipped either untouched or halfway through their commands.
- */
 const { files } = guidedLessons();
 const withFiles = findLessons(['test/testdata/lessons/with-files']);
 const lessons = [

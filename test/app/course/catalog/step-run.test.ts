@@ -28,7 +28,7 @@ it('a command that appears twice in a step is done when it has run twice', () =>
 it('a result belongs to the clicked command, even if an identical command precedes it', () => {
 	const twice = { ...step(['a', 'docker ps'], ['b', 'docker ps'], ['a', 'docker ps']), id: 'two' };
 	const runs = [ran('a', 'ls', 1), ran('b', 'ls', 2), ran('a', 'docker ps', 5), ran('a', 'docker ps', 9)];
-	// Clicked after the first command, while another machine was busy.
+	// The learner clicked the step's third command (two/2) when machine a had run one command. Machine b's runs don't count.
 	const clicks = { [clickKey('a', 1)]: 'two/2' };
 	expect([...runsOf(twice, runs.slice(0, 3), 0, clicks).keys()]).toEqual([2]);
 	expect([...runsOf(twice, runs, 0, clicks)].map(([index, { at }]) => [index, at])).toEqual([

@@ -8,7 +8,7 @@ import { courseLesson } from '../../../lessons/course.ts';
 const { files } = guidedLessons();
 const steps: Step[] = files.flatMap((file) => courseLesson(file).steps);
 
-/** What `after` waits for is tested in state/guide.long.test.ts. */
+/** Treats every `after` condition as met. guide.long.test.ts tests the conditions themselves. */
 const happened = (): boolean => true;
 const isRepair = (block: Block): boolean => block.type === 'fault' && /^(heal|power on)/.test(block.text);
 

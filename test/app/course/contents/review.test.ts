@@ -10,7 +10,7 @@ const IDS = ['first-swarm', 'ship-stack', 'classic-swarm', INCIDENT];
 const entries = courseEntries(IDS, COURSE.files.filter(({ id }) => IDS.includes(id)).map(courseLesson), COURSE.course);
 const day = (number: number, hour = 12): number => new Date(2027, 2, number, hour).getTime();
 
-/** By default, all steps were done late on day 1. */
+/** Builds a learner's saved work for a lesson. By default, all steps were completed late on day 1. */
 function work(id: string, changes: Partial<Progress> = {}, log: PracticeLog = {}, savedAt?: number): SavedWork {
 	const entry = entries.find((one) => one.id === id)!;
 	const done = entry.languages.en!.steps.map((step) => step.id);

@@ -43,7 +43,7 @@ describe('the search index', () => {
 		let secrets = 0;
 		for (const language of LANGUAGES) {
 			const text = indexes[language].lessons.flatMap(({ steps }) => steps.map((step) => step.text)).join('\n');
-			// Lessons themselves show Go templates, and lines of the shop's web pages.
+			// Look for leftover markup, but allow the Go templates and the <h1> and <p> lines that lessons show on purpose.
 			expect(text.replace(/<(h1|p)>[^<\n]*<\/\1>/g, '')).not.toMatch(
 				/<\/?[a-z]+[ >]|&(amp|lt|gt|quot);|\{\{(?! ?(\.|json |secret ))/
 			);

@@ -5,7 +5,7 @@ import { keystrokesOf, readingMs } from '../../../../src/app/course/watch/pace.t
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** Plays three holds of a second each, with an action of a second between them. */
+/** Starts a Director on a script of three one-second pauses, separated by one-second actions. */
 function begin() {
 	const seen = { shown: [] as string[], actions: 0, isRunning: true, rate: 1, isDiverted: false, beforeFirst: 0 };
 	const director = new Director<number>({
@@ -63,7 +63,7 @@ it('steps back and forth without repeating an action, and stays where it has ste
 	}
 	expect(seen).toMatchObject({ shown: ['0', '1', '0 again', '0 again', '1 again'], actions: 1, beforeFirst: 1 });
 	expect(seen.isRunning).toBe(false);
-	// A second press fast-forwards the action.
+	// Stepping again while an action is running fast-forwards that action.
 	director.step(1);
 	await pass(10);
 	director.step(1);

@@ -9,14 +9,14 @@ import { playActions } from '../../../../src/core/lesson/run/player.ts';
 /** The shortest and the longest interval at which a condition is checked, in virtual ms. */
 const POLL_MS = { least: 100, most: 2000 };
 
-/** Watch's stage without a page. It types into a world's terminals key by key. */
+/** Lets Watch mode (a lesson that plays itself) run without a page, by typing into the simulated terminals key by key. */
 export class WorldStage implements Stage {
 	readonly holds: Hold[] = [];
 	/** The faults and file changes that were refused. */
 	readonly refused: string[] = [];
 	private readonly machines: TypingMachines;
 
-	/** @param isReading true if time passes during holds and typing, and false for a viewer who steps through manually */
+	/** @param isReading true if time passes during reading pauses and typing, and false for a viewer who steps through manually */
 	constructor(
 		private readonly world: World,
 		private readonly isReading: boolean
@@ -47,7 +47,7 @@ export class WorldStage implements Stage {
 	until(isTrue: () => boolean, ms: number): Promise<boolean> {
 		const { sim } = this.world;
 		const end = sim.now + ms;
-		// Long waits are checked less often, as on the page, where they're fast-forwarded.
+		// Poll less often as the wait gets longer, to imitate the page, which fast-forwards long waits.
 		for (let poll = POLL_MS.least; !isTrue() && sim.now < end; poll = Math.min(POLL_MS.most, poll * 1.3))
 			sim.runUntil(Math.min(end, sim.now + Math.round(poll)));
 		return Promise.resolve(isTrue());
@@ -62,7 +62,7 @@ export class WorldStage implements Stage {
 		return waitsIn(this.world).isUnderWay;
 	}
 
-	/** The simulation waits during moments, so they make no difference here. */
+	/** Offers no step-by-step replay of events. The simulation is paused during a replay, so omitting it doesn't change the result. */
 	story(): Story | undefined {
 		return undefined;
 	}

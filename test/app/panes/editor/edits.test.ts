@@ -1,3 +1,4 @@
+// Tests that file edits are recorded and replayed like all other inputs.
 import { describe, expect, it } from 'vitest';
 import { mergeSaves } from '../../../../src/app/work/links/merge-saves.ts';
 import { packSession, unpackSession } from '../../../../src/app/work/links/link-data.ts';
@@ -18,7 +19,6 @@ import { readRecording, type Input, type Recording } from '../../../../src/core/
 import { World } from '../../../../src/common/eager-world.ts';
 import { page } from '../../../../src/languages/en/page.ts';
 
-/** File edits are recorded and replayed like all other inputs. */
 const EMPTY: Recording = {
 	version: 1,
 	seed: 3,

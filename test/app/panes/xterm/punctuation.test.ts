@@ -13,7 +13,7 @@ import { mayNeedRepair } from '../../../../src/app/panes/xterm/pasted-prompt.ts'
 
 const needsRepair = (text: string): boolean => repaired(text) !== text;
 
-/** Pasted text and its intended form. The characters come from the five articles and from Chinese keyboards. */
+/** Commands with lookalike punctuation from blog posts and Chinese keyboards, each with the command that was meant. */
 const TRAPS: readonly (readonly [name: string, pasted: string, meant: string])[] = [
 	['curly double quotes', 'echo “tables created”', 'echo "tables created"'],
 	[

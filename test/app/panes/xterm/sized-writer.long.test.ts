@@ -20,7 +20,7 @@ function newScreen(size: TerminalSize): { terminal: Terminal; writer: SizedWrite
 	return { terminal, writer, draw: (text) => new Promise((done) => writer.write(text, done)) };
 }
 
-/** Everything in the terminal, with the rows of each line joined. */
+/** Returns all lines in the terminal's buffer, with wrapped rows joined. */
 function linesOf({ buffer: { active } }: Terminal): string[] {
 	const rows = Array.from({ length: active.length }, (_, y) => active.getLine(y)!);
 	const text = rows.map((row) => (row.isWrapped ? '' : '\n') + row.translateToString()).join('');
@@ -31,7 +31,7 @@ function linesOf({ buffer: { active } }: Terminal): string[] {
 }
 
 const size = fc.record({ columns: fc.integer({ min: 30, max: 130 }), rows: fc.integer({ min: 10, max: 30 }) });
-/** A command that's typed letter by letter. Then the cursor goes back, the terminal gets another size, and a letter is added. */
+/** A random edit: type `length` letters, move the cursor `back`, resize the terminal to `size`, and insert a letter. */
 const edit = fc.record({ length: fc.integer({ min: 20, max: 150 }), back: fc.nat(100), size });
 
 it('commands read the same at any size: while they are typed, and when they are drawn again', async () => {

@@ -6,7 +6,7 @@ import type { World } from '../../../../src/core/world/world.ts';
 import { findLessons, readLesson } from '../../../../src/site/find-lessons.ts';
 import { Story } from '../../../core/view/story.ts';
 
-/** Returns the explanation line, which must be the same live and when viewing history. */
+/** Returns the page's one-line explanation of the latest event, and checks that it's the same live and in the history view. */
 function lineOf({ world }: { world: World }): string {
 	const past = new Told(world.sim.trace.retained);
 	const live = new Headline();

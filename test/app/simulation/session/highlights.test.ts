@@ -23,7 +23,7 @@ function run(machine: string, line: string): string {
 	return result.stdout;
 }
 
-/** Wraps each recognised name in guillemets, and appends the objects that they refer to to the line. */
+/** Wraps each recognised name in «…», and lists the named objects at the end of the line. */
 function marked(output: string): string {
 	const names = new NameIndex(world.view);
 	return output

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Playback, type HistoryPlayer } from '../../../../src/app/simulation/session/playback.svelte.ts';
 import type { Call } from '../../../../src/app/simulation/worker/protocol.ts';
 
-/** Returns the playback of a live world, and a log of its later calls to the worker. */
+/** Creates a Playback for a running simulation. `calls` logs what it sends to the worker from then on. */
 function live(past?: HistoryPlayer): { playback: Playback; calls: string[] } {
 	const calls: string[] = [];
 	const call = ((...words: unknown[]) => Promise.resolve(void calls.push(words.join(' ')))) as Call;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Cancelled, withCancellation } from '../../../../src/app/simulation/worker-client/cancellation.ts';
 import { callOf } from '../../../../src/app/simulation/worker-client/source.ts';
 
-/** A source whose calls are settled by the test. */
+/** Wraps a fake worker in `withCancellation`. Each call stays pending until the test resolves or rejects it. */
 function setUp() {
 	const calls: { name: string; resolve: (value?: unknown) => void; reject: (error: Error) => void }[] = [];
 	const { call } = withCancellation({

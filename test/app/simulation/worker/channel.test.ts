@@ -1,8 +1,8 @@
+// Tests that terminal output, which the worker sends over two channels, arrives once and in order even if one is slow or missing.
 import { afterEach, expect, it, vi } from 'vitest';
 import type { FromWorker } from '../../../../src/app/simulation/worker/protocol.ts';
 import { Receiver, Sender } from '../../../../src/app/simulation/worker/channel.ts';
 
-/** Output travels over two channels. Each piece must arrive once and in order, even if a channel is slow or missing. */
 let end = (): void => {};
 afterEach(() => {
 	end();

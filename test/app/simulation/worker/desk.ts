@@ -8,11 +8,11 @@ import '../../../../src/common/eager-world.ts';
 /** A driver whose wall clock is advanced manually by the test. */
 export class Desk {
 	now = 0;
-	/** The ms by which each read of the clock advances it. With 0, no time slice ever ends early. */
+	/** How far the clock advances each time it's read, in ms. With 0, the driver never runs out of time in a slice of work. */
 	tick = 0;
 	posted: FromWorker[] = [];
 	wakings = 0;
-	/** Every world that has been made. */
+	/** All worlds that the driver has created. */
 	readonly worlds: WorldApi[] = [];
 	readonly driver: Driver;
 	private timers: { at: number; run: () => void }[] = [];

@@ -130,7 +130,7 @@ describe('the driver of a world', () => {
 		desk.pass(100);
 		desk.now += 3_600_000;
 		desk.pass(1000);
-		// The fake world is fast enough to catch up on the hour in slices. The driver just must not do so in one blocking run.
+		// The driver may catch up on the missed hour, but must post frames along the way instead of blocking until it's done.
 		const frames = desk.posted.filter((message) => message.type === 'frame');
 		expect(frames.length).toBeGreaterThan(10);
 	});
@@ -303,7 +303,7 @@ describe('the driver of a world', () => {
 	});
 
 	it('wakes up twice a second while the page is idle, without losing virtual time', async () => {
-		// Real managers send heartbeats all the time.
+		// Use the real simulation, to check that the managers' constant heartbeats don't cause extra wake-ups.
 		desk.makers = loadWorldFactory;
 		await desk.driver.start({ recording, playing: true, speed: 1 });
 		desk.driver.pause();

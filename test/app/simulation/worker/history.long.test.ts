@@ -1,3 +1,4 @@
+// Tests that viewing a past moment of a session shows exactly the state that the session had at that time.
 import { afterAll, expect, it } from 'vitest';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
 import { loadWorldFactory } from '../../../../src/app/simulation/worker/world-factory.ts';
@@ -13,7 +14,6 @@ import { textAlternativesOf } from '../../../lessons/claims/text-alternatives.ts
 import { guidedLessons } from '../../../lessons/guided.ts';
 import { byTier } from '../../../tiers.ts';
 
-/** Viewing any past moment of a session must show exactly the state that it had at that time. */
 const SEED = Number(process.env['SEED'] ?? 1);
 const LIVES = [
 	'pi-swarm-mode',
@@ -24,7 +24,7 @@ const LIVES = [
 	'ship-stack'
 ];
 const MOMENTS = byTier(36, 200);
-/** The number of moments at which the test also starts a branch, which replays everything up to that moment. */
+/** How many of the sampled moments are also tested by branching from them. Each branch needs a replay from the start. */
 const BRANCHES = 12;
 
 interface Moment {
@@ -104,7 +104,7 @@ async function replayed(play: LessonPlay, lesson: Lesson): Promise<Driver> {
 function compare(past: PastState, view: ClusterView, moment: Moment, where: string): void {
 	expect(JSON.stringify(past.lesson), where).toBe(moment.steps);
 	expect(textAlternativesOf(view, moment.t), where).toEqual(moment.alternatives);
-	// In a lesson that starts without a swarm, the first prompt is printed before the test starts listening.
+	// Compare only the end of the output, because the first prompt may have been printed before the test started listening.
 	for (const [machine, text] of Object.entries(moment.texts))
 		expect(past.output[machine]!.endsWith(text), `${machine}, ${where}`).toBe(true);
 }

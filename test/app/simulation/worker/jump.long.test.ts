@@ -1,3 +1,5 @@
+// Tests jumping to a step, which autoplays the earlier steps. The page autoplays in time slices and the lesson tests in one
+// go. Both must produce the same run, or the lesson tests would say nothing about learners who jump.
 import { expect, it } from 'vitest';
 import { lessonRecording } from '../../../../src/core/lesson/run/lesson-recording.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
@@ -8,10 +10,6 @@ import { chosen } from '../../../lessons/chosen.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
 import { courseLesson } from '../../../lessons/course.ts';
 
-/**
- * Jumping to a step autoplays the steps before it. The page does so in time slices, and lesson tests in one go. Both must
- * produce the same run, so that the tests' results also apply to learners who jump.
- */
 const { files } = guidedLessons();
 
 /** Returns the steps to jump to: the middle one, and the last one, which autoplays all others. */

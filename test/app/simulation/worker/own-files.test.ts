@@ -26,7 +26,7 @@ test("the download has each lesson's files as the learner left them, but no logi
 
 test('files with passwords are only readable by their owner', () => {
 	const zip = Buffer.from(ownFiles([typed('one', 'echo DB_PASSWORD=sesame > .env; echo tea > menu')]));
-	// In the central directory, a file's mode comes six bytes before its name.
+	// In a zip's central directory, a file's mode comes six bytes before its name.
 	const modeOf = (name: string): string => zip.readUInt16LE(zip.lastIndexOf(`one/mgr1/root/${name}`) - 6).toString(8);
 	expect(['.env', 'menu'].map(modeOf)).toEqual(['100600', '100644']);
 });

@@ -21,7 +21,7 @@ beforeEach(async () => {
 	await desk.driver.start({ recording, playing: true, speed: 1 });
 });
 
-/** @returns the virtual seconds that pass while the page is unattended overnight */
+/** Leaves the page unattended overnight, and returns how many virtual seconds the simulation advanced. */
 function leaveOvernight(): number {
 	desk.pass(40_000);
 	desk.driver.setAttended(false);

@@ -23,7 +23,7 @@ const recording: Recording = {
 	end: 0
 };
 
-/** A healthy cluster, with three minutes after each of three commands. */
+/** Starts a session on a healthy cluster, and runs three commands with three idle minutes after each. */
 async function quietSession(isSmallDevice = false): Promise<Desk> {
 	const desk = new Desk(undefined, isSmallDevice);
 	await desk.driver.start({ recording, playing: true, speed: 1 });
@@ -34,7 +34,7 @@ async function quietSession(isSmallDevice = false): Promise<Desk> {
 	return desk;
 }
 
-/** @returns the number of simulation steps that the undo took */
+/** Undoes the last action, and returns how many simulation steps that took. */
 async function undo(desk: Desk): Promise<number> {
 	desk.driver.pause();
 	const { steps } = desk;

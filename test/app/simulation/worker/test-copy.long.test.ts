@@ -17,7 +17,7 @@ import { Desk } from './desk.ts';
 const lessonNamed = (name: string): Lesson =>
 	courseLesson(COURSE.files.find(({ id, language }) => id === name && language === 'en')!);
 
-/** Replays a recording as grading does, to get the copy on which a step's test runs. */
+/** Replays a recording as grading does, to get the copy of the cluster that a step's test runs on. */
 function replayed(lesson: Lesson, recording: Recording) {
 	const world = new World(recording);
 	const runner = attachRunner(world, lesson);

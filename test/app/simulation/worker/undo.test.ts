@@ -1,3 +1,4 @@
+// Tests undo while the simulation is paused, so that all actions have the same timestamp.
 import { expect, it } from 'vitest';
 import { Driver } from '../../../../src/app/simulation/worker/driver.ts';
 import { loadWorldFactory } from '../../../../src/app/simulation/worker/world-factory.ts';
@@ -6,7 +7,6 @@ import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cl
 import type { Input, Recording } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
-/** Undoing while time is paused, when everything happens in the same millisecond. */
 const EMPTY: Recording = {
 	version: 1,
 	seed: 3,
@@ -30,7 +30,7 @@ async function replayed(inputs: Input[]): Promise<{ driver: Driver; posted: From
 		post: (message) => posted.push(message)
 	});
 	const start = { recording: { ...EMPTY, inputs, end: inputs.at(-1)!.t }, playing: false, speed: 1 };
-	// Start twice, because the next frame isn't due yet after the first start.
+	// Start twice, so that the second start happens when the driver has just posted a frame and the next isn't due yet.
 	await driver.start(start);
 	posted.length = 0;
 	await driver.start(start);

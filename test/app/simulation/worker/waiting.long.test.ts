@@ -23,7 +23,7 @@ const recording: Recording = {
 
 const pass = ({ sim }: World, seconds: number): void => void sim.runUntil(sim.now + seconds * 1000);
 
-/** @param faults the faults to inject before the line is typed on mgr1 */
+/** Creates a world, injects `faults`, and types `line` on mgr1. */
 function typed(line: string, ...faults: string[]): World {
 	const world = new World(recording);
 	pass(world, 1);

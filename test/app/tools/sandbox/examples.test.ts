@@ -1,4 +1,4 @@
-// Each stack that the sandbox suggests, deployed with the command that it types.
+// Tests the sandbox's example stacks, deploying each with the command that the sandbox types for it.
 import { expect, test } from 'vitest';
 import { stackCommand } from '../../../../src/app/panes/file-import/stack-command.ts';
 import { EXAMPLE_NAMES, type ExampleName } from '../../../../src/app/tools/sandbox/example-names.ts';
@@ -9,7 +9,7 @@ import { takeSnapshot } from '../../../../src/core/lesson/snapshot/snapshot.ts';
 import { WorldMachines } from '../../../../src/core/lesson/run/world-machines.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
-/** The expected content of the pages that each stack file's header lists, in the same order. */
+/** What each example's web pages must contain, in the order in which its stack file's header comment lists them. */
 const PAGES: Readonly<Record<ExampleName, readonly RegExp[]>> = {
 	website: [/Hello from replica [123]<[^]*running on the node with the ID \w{25}/],
 	wordpress: [/install\.php/],

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { altShortcut, typedCharacter, type KeyPress } from '../../../../src/app/ui/dom/keyboard.ts';
 
-/** A key with Alt or Option. `label` is the letter on the key, if it isn't the one that a US keyboard has there. */
+/** Builds a key press with Alt or Option held. `label` is the letter printed on the key, by default that of a US keyboard. */
 function press(key: string, code: string, more: Partial<KeyPress> = {}, label = /^Key(.)/.exec(code)?.[1]): KeyPress {
 	const modifiers = { altKey: true, ctrlKey: false, metaKey: false, shiftKey: false, getModifierState: () => false };
 	return { key, code, keyCode: label?.charCodeAt(0) ?? 0, isComposing: false, ...modifiers, ...more };
 }
 
-/** Reads entries such as "Digit6 ]" and "⇧Digit7 \". */
+/** Parses a list of "CODE CHARACTER" pairs, such as "Digit6 ], ⇧Digit7 \", into key presses. ⇧ stands for Shift. */
 const presses = (layer: string): KeyPress[] =>
 	layer.split(', ').map((entry) => {
 		const [code, key] = entry.split(' ') as [string, string];
@@ -29,7 +29,7 @@ const OPTION_LAYERS = {
 it.each(Object.entries(OPTION_LAYERS))('Option types characters on a %s Mac', (_layout, layer) => {
 	for (const event of presses(layer)) {
 		expect([typedCharacter(event, true), altShortcut(event, true)]).toEqual([event.key, undefined]);
-		// Firefox also reports AltGraph.
+		// Firefox also sets the AltGraph modifier for these keys, which must not change the result.
 		expect(typedCharacter({ ...event, getModifierState: () => true }, true)).toBe(event.key);
 	}
 });

@@ -1,10 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
-/**
- * A lesson page's styles for its prerendered first step are global and stay loaded, so they would also apply to any component
- * that used the class `first`.
- */
+/** first-step.css is global and stays loaded, so it would also style any component that used the class `first`. */
 it("no component uses the prerendered first step's CSS class", () => {
 	expect(readFileSync('src/app/ui/styles/first-step.css', 'utf8')).toMatch(/^\.first \{/m);
 	const files = readdirSync('src/app', { recursive: true, encoding: 'utf8' }).filter((file) =>

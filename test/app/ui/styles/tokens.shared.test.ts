@@ -26,7 +26,7 @@ function contrast(a: string, b: string): number {
 }
 
 describe('tokens', () => {
-	/** We replaced the design's pink and yellow service colours, which look like failures (../../cluster/diagrams/colours.test.ts). */
+	/** Colour tokens that deliberately differ from the design spec, whose pink and yellow look too much like the failure colour. */
 	const replaced = ['--d2', '--d2-soft', '--d5'];
 	const rows = [...spec.matchAll(/^\| `(--[\w-]+)` \| `(#\w+)` \|[^|]*\| `(#\w+)`/gm)].filter(
 		([, name]) => !replaced.includes(name!)

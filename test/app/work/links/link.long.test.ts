@@ -1,3 +1,4 @@
+// Tests that share links restore a session byte for byte, and stay short.
 import { describe, expect, it } from 'vitest';
 import {
 	LinkError,
@@ -26,7 +27,6 @@ import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
 
-/** Links must restore a session byte for byte, and stay short. */
 const SEED = Number(process.env['SEED'] ?? 1);
 const { files, course } = guidedLessons();
 const lessonNamed = (id: string): Lesson =>
@@ -159,7 +159,7 @@ describe('a link', () => {
 		for (const bad of ['', '1/', link.slice(0, -3), link.replace('1/', '1/e'), '1/AAAA', 'x/AAAA'])
 			await expect(readLink(bad), bad).rejects.toMatchObject({ name: LinkError.name, kind: 'damaged' });
 		await expect(readLink(link.replace('1/', '4/'))).rejects.toMatchObject({ kind: 'newer', version: 4 });
-		// Later versions may add fields, and other programs may append text to a URL.
+		// A link must still open with an unknown field from a later version, and with trailing punctuation from a chat or an email.
 		const more = await writeLink(JSON.stringify({ ...JSON.parse(data), at: 12 }));
 		expect(await unpackSession(await readLink(`${more}).`), lessonStart)).toMatchObject({ terminals: ['pi6'] });
 		await expect(unpackSession(data, () => Promise.resolve(undefined))).rejects.toThrow(LessonMissingError);

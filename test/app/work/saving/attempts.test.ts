@@ -35,7 +35,7 @@ const typed = (keys: string, more: Partial<Recording> = {}): Recording => ({
 	...more
 });
 
-/** Creates the stores of one browser. */
+/** Creates the storage objects that the page would have in one browser profile. */
 function browser(box = new TestBox()) {
 	const storage = new PageStorage(() => box);
 	const all: Record<string, Progress> = {};

@@ -1,3 +1,5 @@
+// Tests reloading at random moments: between two keys, during a command, or during a fault. The stored session must restore
+// exactly the same trace, and the same text in every terminal.
 import { expect, it } from 'vitest';
 import { packRecording } from '../../../../src/classroom/progress/pack.ts';
 import { unpackRecording } from '../../../../src/classroom/progress/unpack.ts';
@@ -13,10 +15,6 @@ import { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 import { guidedLessons } from '../../../lessons/guided.ts';
 import { byTier } from '../../../tiers.ts';
 
-/**
- * Reloads the page at random moments: between two keys, during a command, or during a fault. The stored session must restore
- * exactly the same trace, and the same text in every terminal.
- */
 const SEED = Number(process.env['SEED'] ?? 1);
 const LIVES = ['pi-swarm-mode', 'classic-swarm', 'deep-dive-build', 'quick-start-services', 'access-updates'];
 const MOMENTS = byTier(6, 40);
@@ -106,7 +104,7 @@ it.each(LIVES)(`%s: a reload at ${MOMENTS} random moments restores everything`, 
 		const after = await reload(moment, lesson);
 		expect({ hash: after.hash, steps: after.steps }, where).toEqual({ hash: moment.hash, steps: moment.steps });
 		for (const [machine, text] of Object.entries(moment.texts)) {
-			// In a lesson that starts without a swarm, the first prompt is printed before the test starts listening.
+			// Split off the start of the output, because the first prompt may have been printed before the test started listening.
 			const [first = '', rest] = [
 				after.texts[machine]?.slice(0, -text.length),
 				after.texts[machine]?.slice(-text.length)

@@ -7,7 +7,10 @@ const SCRIPT = readFileSync('lessons/live-running/files/srv1/firewall.sh', 'utf8
 const FIRST_LESSON = 'lessons/live-firewall/files/srv1';
 const [first, second, third] = SERVERS;
 
-/** Ports 700x are the server's own, 600x the routing mesh's, 80 and 500x a container's with IPv6, and 808x in host mode. */
+/**
+ * The TCP ports that also get a slow scan. 700x are host processes, 600x use the routing mesh, 80 and 500x belong to a
+ * container with IPv6, and 808x are published in host mode.
+ */
 const TCP_PORTS = '22,80,2222,2377,5001,6001,7001,7946,8081,22022';
 const UDP_PORTS = '5003 6003 7003 8083';
 const LISTEN = `
@@ -44,7 +47,7 @@ function check(what: string, actual: string | boolean, expected: string | boolea
 
 const sorted = (ports: string): string => [...new Set(ports.split(/\s+/))].sort().join(' ');
 
-/** Scans all 65,535 TCP ports, and the UDP ports that would answer. A fast scan can lose packets, so listening ports get a slow one, too. */
+/** Scans all TCP ports and the listening UDP ports. The fast scan can lose packets, so TCP_PORTS also get a slow one. */
 function openPorts(address: string): string {
 	const isV6 = address.includes(':');
 	return sorted(
@@ -60,7 +63,10 @@ function openPorts(address: string): string {
 	);
 }
 
-/** @param meshPorts only open over IPv4, because the routing mesh has no IPv6 */
+/**
+ * Checks which of a server's ports are open from outside.
+ * @param meshPorts ports that are only open over IPv4, because the routing mesh has no IPv6
+ */
 function checkOpen(when: string, server: Server, ports: string, meshPorts = ''): void {
 	const { host, publicInterface, sshPort } = server;
 	check(
@@ -115,7 +121,7 @@ run(
 for (const { machine } of SERVERS) run(machine, LISTEN);
 checkOpen('without a firewall', second, '80 5001 5003/udp 7001 7003/udp 7946 8081 8083/udp', '6001 6003/udp');
 
-// The second server already has rules: from the lesson's first attempt, from a released script, and from its owner.
+// Give the second server existing firewall rules: the lesson's first attempt, an earlier release's script, and custom ones.
 upload(second.machine, 'attempt.sh', readFileSync(`${FIRST_LESSON}/firewall.sh`, 'utf8'));
 upload(
 	second.machine,
@@ -177,7 +183,7 @@ run(second.machine, LISTEN);
 checkOpen('after a reboot', second, '80');
 checkTraffic('after a reboot');
 
-// With IPV6=no, ufw wipes Docker's rules for IPv6 as well, so this only lists one of the server's own ports.
+// With IPV6=no, ufw also wipes Docker's IPv6 rules, so test with a host process's port (7001) instead of a container's.
 run(second.machine, 'sed -i s/^IPV6=.*/IPV6=no/ /etc/default/ufw; ufw reload');
 upload(second.machine, 'firewall.sh', withSetting('PUBLIC', '7001/tcp'));
 run(second.machine, './firewall.sh');

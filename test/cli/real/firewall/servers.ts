@@ -1,4 +1,4 @@
-// Turns three of the lab's machines into rented Debian servers, and a fourth into a stranger on their "internet".
+// Sets up three lab machines like rented Debian servers, and a fourth as an outsider on their public network.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -47,7 +47,7 @@ export function upload(machine: string, file: string, text: string): void {
 	writeFileSync(join(homeOf(machine), file), text, { mode: 0o755 });
 }
 
-/** Gives a machine its own copy of the system's folders, so that what it installs never reaches this computer. */
+/** A script that overlays /etc, /usr and /var, so that packages installed on a lab machine don't affect the host. */
 const OWN_SYSTEM = `
 for folder in etc usr var; do
 	layer=/root/system/$folder
@@ -59,7 +59,7 @@ for folder in etc usr var; do
 	mount --rbind $layer/merged /$folder
 done`;
 
-/** Leaves a machine with sshd, and without ufw, which apt can get from a folder. */
+/** A script that installs sshd and removes ufw. It points apt at a local folder, from which ufw can be installed again. */
 const INSTALL = `
 dpkg --purge ufw
 rm -rf /etc/apt/sources.list.d/*
@@ -117,7 +117,7 @@ export function rentServers(): void {
 	}
 }
 
-/** Cuts the power, empties the kernel's tables, and does what systemd would: it starts ufw if it's enabled, sshd and Docker. */
+/** Simulates a reboot: power-cycles the machine, flushes its firewall rules, and starts ufw (if enabled), sshd and Docker. */
 export function reboot({ machine }: Server): void {
 	lab('poweroff', machine);
 	lab('boot', machine);

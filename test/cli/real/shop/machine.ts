@@ -1,4 +1,4 @@
-// Gives the lab's machines what "Ship your app" expects of a server: the client of Docker 29, Compose, and SSH between them.
+// Installs the tools that the "Ship your app" lessons need on the lab's machines: the Docker 29 client, Compose and SSH.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

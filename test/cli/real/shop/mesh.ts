@@ -1,5 +1,5 @@
-// Stands in for IPVS, which the lab's kernel lacks. Each engine knows where it would send virtual IPs and published ports, and this
-// turns that into iptables rules in the same network namespaces.
+// Emulates the routing mesh on a kernel without IPVS. Asks each engine for the tasks behind its virtual IPs and published
+// ports, and installs equivalent iptables rules.
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,13 +11,13 @@ import { EngineClient } from '../../../../src/cli/real/engine-client.ts';
 /** The ingress sandbox gets the first container address on docker_gwbridge. */
 const SANDBOX = '172.18.0.2';
 
-/** The kernel has no ESP either, so encrypted networks would carry nothing. Without Docker's rules for them, they work unencrypted. */
+/** Commands that remove Docker's IPsec rules. The lab's kernel lacks ESP, so encrypted networks would otherwise drop all traffic. */
 const UNENCRYPTED = [
 	`iptables -t mangle -S OUTPUT | sed -n '/--dport 4789/s/^-A/-D/p' | xargs -rL1 iptables -t mangle`,
 	`iptables -S INPUT | sed -n '/--pol none/s/^-A/-D/p' | xargs -rL1 iptables`
 ];
 
-/** Rules that send connections to each target in turn. */
+/** Returns iptables rules that balance connections over `targets`, round-robin. */
 function inTurn(match: string, targets: readonly string[]): string[] {
 	return targets
 		.toSorted()
@@ -26,7 +26,7 @@ function inTurn(match: string, targets: readonly string[]): string[] {
 		);
 }
 
-/** Shell lines that replace our rules in a namespace, all at once. */
+/** Returns shell commands that atomically replace the MESH chain in a network namespace. */
 function install(enter: string, rules: readonly string[], masquerade: string): string[] {
 	const table = ['*nat', ':MESH - [0:0]', ...rules.map((rule) => `-A MESH ${rule}`), 'COMMIT'].join('\n');
 	const hooks = ['PREROUTING -j MESH', 'OUTPUT -j MESH', `POSTROUTING ${masquerade} -j MASQUERADE`];
@@ -37,12 +37,15 @@ function install(enter: string, rules: readonly string[], masquerade: string): s
 	];
 }
 
-/** @param leaving IDs of tasks that get no new connections */
+/**
+ * Returns shell commands that install a network's load balancing rules.
+ * @param leaving IDs of stopping tasks, which get no new connections
+ */
 function linesFor({ Id, Ingress, Services = {} }: Network, leaving: ReadonlySet<string>): string[] {
 	const enter = `nsenter --net=/run/docker/netns/${Ingress ? 'ingress_sbox' : `lb_${Id.slice(0, 9)}`}`;
 	const services = Object.entries(Services).flatMap(([name, service]) => {
 		const staying = service.Tasks.filter(({ Name }) => !leaving.has(Name.replace(/.*\./, '')));
-		// The manager may report that a task is stopping before this engine knows its replacement.
+		// If all tasks are stopping, keep routing to them, because this engine may not know their replacements yet.
 		return name === '' ? [] : [{ ...service, Tasks: staying.length > 0 ? staying : service.Tasks }];
 	});
 	const translated = '-m conntrack --ctstate DNAT';
@@ -94,7 +97,11 @@ async function leavingTasks(manager: EngineClient): Promise<Set<string>> {
 	return new Set((JSON.parse(tasks) as { ID: string }[]).map(({ ID }) => ID));
 }
 
-/** Keeps the rules of one machine up to date, as long as this program runs. Both folders are those of machines in the lab. */
+/**
+ * Polls a machine's engine and updates its iptables rules until this process exits.
+ * @param folder the machine's folder in the lab
+ * @param managerFolder the folder of a manager, which is asked for stopping tasks
+ */
 export function followEngine(folder: string, managerFolder: string): void {
 	const [client, manager] = [clientOf(folder), clientOf(managerFolder)];
 	const get = async <T>(path: string): Promise<T> => JSON.parse(await client.text('GET', path, undefined, 5000)) as T;
@@ -109,7 +116,7 @@ export function followEngine(folder: string, managerFolder: string): void {
 			.flatMap((network) => linesFor(network, leaving).map((line) => `${line} # ${init} ${network.Id}`));
 		// Docker stops a task two seconds after removing it from the mesh, so there's only time to install the changed rules.
 		const changed = lines.filter((line) => !installed.has(line));
-		// Docker adds its rules again whenever a node joins the network.
+		// Remove Docker's IPsec rules on every round, because Docker adds them again whenever a node joins the network.
 		const isEncrypted = networks.some(({ Options }) => Options?.['encrypted'] !== undefined);
 		const script = [...changed, ...(isEncrypted ? UNENCRYPTED : [])].join('\n');
 		if (script !== '') await promisify(execFile)('nsenter', ['-t', init, '-m', '-n', '-p', 'sh', '-ec', script]);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { widestTable } from '../../../../../src/app/panes/xterm/scrolling/tables.ts';
 import { WideRows } from '../../../../../src/app/panes/xterm/scrolling/wide-rows.ts';
 
-// As Docker prints them: `docker ps` and `docker node ls`, between commands.
+// Sample terminal content with two tables: the output of `docker ps` and of `docker node ls`.
 const SCREEN = `root@pi6 $ docker ps
 CONTAINER ID   IMAGE                    COMMAND   NAMES
 e83ad20f60c8   hypriot/rpi-whoami       "/bin"    whoami.2.ici9lpba2ale82pcg2h4d1n8u
@@ -21,7 +21,7 @@ it("keeps each table's identifying column in view, and nothing of other lines", 
 	const kept = (left: number): string[] => seen(left, 40).pinned.map((part) => part.trimEnd());
 	expect(kept(0).join('')).toBe('');
 	const containers = ['', 'CONTAINER ID', 'e83ad20f60c8', 'c56d7ddddcd2', ''];
-	// The names are still in view.
+	// After scrolling by 10 characters, the node table's NAME column is still visible, so it isn't pinned yet.
 	expect(kept(10)).toEqual([...containers, '', '', '', '', '']);
 	expect(kept(30)).toEqual([...containers, 'NAME', 'pi6', 'pi1', '', '']);
 });
