@@ -16,7 +16,7 @@ function ending(story: Story, now: number): ReturnType<Case['build']> {
 	return { events: story.events, now, managers: story.managers };
 }
 
-/** Returns the cluster's view at the end of a case. */
+/** Applies a case's events and returns the resulting ClusterView. */
 export function viewOf({ events, now }: { events: SeenEvent[]; now: number }): ClusterView {
 	const view = new ClusterView();
 	for (const event of events) view.apply(event);
@@ -30,7 +30,7 @@ function webFe(story: Story, replicas = 5): void {
 		.service('web-fe', { replicas, ports: [{ protocol: 'tcp', target: 80, published: 8080, mode: 'ingress' }] });
 }
 
-/** The leader was stopped and came back; its task has failed, a new one runs elsewhere. */
+/** Builds a trace in which the leader stops and comes back. Its task fails and is replaced on another node. */
 function leaderReplaced(): ReturnType<Case['build']> {
 	const story = new Story(3, 3).at(1000).form('mgr1', 3);
 	webFe(story);
@@ -83,7 +83,7 @@ function leaderReplaced(): ReturnType<Case['build']> {
 	return ending(story, 101_400);
 }
 
-/** A request to a node without a replica is on its way over the overlay. */
+/** Builds a trace in which a node without a replica is forwarding a request over the overlay network. */
 function ingressFlight(): ReturnType<Case['build']> {
 	const story = new Story(3, 3).at(1000).form('mgr2', 2);
 	webFe(story);
@@ -119,7 +119,7 @@ function ingressAnswered(): ReturnType<Case['build']> {
 	return { ...base, events: [...base.events, reply], now: base.now + 3 };
 }
 
-/** One manager and one worker are cut off; the majority has elected a leader and changed something. */
+/** Builds a trace in which a manager and a worker are cut off, while the majority elects a leader and commits a change. */
 function partition(): ReturnType<Case['build']> {
 	const story = new Story(3, 3).at(1000).form('mgr1', 4);
 	const majority = ['mgr2', 'mgr3'];
@@ -182,7 +182,7 @@ function partition(): ReturnType<Case['build']> {
 	return ending(story, 139_300);
 }
 
-/** A rolling update replaces two of six tasks at a time. Earlier tasks are collapsed. */
+/** Builds a trace of a rolling update that replaces six tasks, two at a time. */
 function rollingUpdate(): ReturnType<Case['build']> {
 	const story = new Story(3, 3).at(1000).form('mgr2', 2);
 	const image = 'nginx:1.26';
@@ -259,7 +259,7 @@ const STATES: readonly (readonly [TaskStateName, string])[] = [
 	['orphaned', '']
 ];
 
-/** Every state a task can be in; nodes that are drained, down, unknown, paused, locked. */
+/** Builds a trace with a task in every state, and with drained, down, unknown, paused and locked nodes. */
 function everyState(): ReturnType<Case['build']> {
 	const story = new Story(2, 4).at(1000).form('mgr1', 2);
 	story.at(2000).service('web', { replicas: 15 });
@@ -282,7 +282,7 @@ function everyState(): ReturnType<Case['build']> {
 	return ending(story, 54_000);
 }
 
-/** Five services, each with its own colour, pattern and letter. One is global. */
+/** Builds a trace with five services (one of them global), to show that each gets its own colour, pattern and letter. */
 function fiveServices(): ReturnType<Case['build']> {
 	const story = new Story(1, 4).at(1000).form('mgr1', 2);
 	['web', 'api', 'cache', 'queue', 'agent'].forEach((name, order) => {
@@ -302,7 +302,7 @@ function fiveServices(): ReturnType<Case['build']> {
 	return ending(story, 64_000);
 }
 
-/** The leader and another manager are down, so there's no quorum. */
+/** Builds a trace in which the leader and another manager are down, so there's no quorum. */
 function lostQuorum(): ReturnType<Case['build']> {
 	const story = new Story(3, 2).at(1000).form('mgr1', 2);
 	webFe(story, 3);
@@ -346,7 +346,7 @@ function fiveManagers(): ReturnType<Case['build']> {
 	return ending(story, 3020);
 }
 
-/** An isolated leader rejoins, and its uncommitted entries are overwritten. */
+/** Builds a trace in which an isolated leader rejoins, and its uncommitted entries are overwritten. */
 function overwritten(): ReturnType<Case['build']> {
 	const story = new Story(3, 0).at(1000).form('mgr1', 2);
 	story.commit('new web', []);
@@ -361,7 +361,7 @@ function overwritten(): ReturnType<Case['build']> {
 	return ending(story, 30_400);
 }
 
-/** The two machines of the Raspberry Pi lesson, before they form a swarm. */
+/** Builds a trace with the two machines of the Raspberry Pi lesson, before they form a swarm. */
 function bareMachines(): ReturnType<Case['build']> {
 	return ending(new Story(['pi6'], ['pi1']), 3000);
 }
@@ -408,7 +408,7 @@ function timedOut(): ReturnType<Case['build']> {
 	return ending(story, 131_000);
 }
 
-/** A service published with mode=host, whose port is only open on nodes that have a task. */
+/** Builds a trace with a service published with mode=host, whose port is only open on nodes that have a task. */
 function hostMode(): ReturnType<Case['build']> {
 	const story = new Story(1, 3).at(1000).form('mgr1', 2);
 	story

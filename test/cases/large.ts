@@ -15,7 +15,7 @@ interface Spread {
 /** Spreads the tasks of each service over all nodes. */
 function largeCluster(managers: number, workers: number, services: readonly Spread[]): ReturnType<Case['build']> {
 	const story = new Story(managers, workers).at(1000).form('mgr1');
-	// One manager's store is enough: the diagram draws the leader's.
+	// Only fill the leader's store, because the diagram doesn't read the other managers' stores.
 	const stores = ['mgr1'];
 	services.forEach(({ service, image = 'nginx:alpine', replicas }) =>
 		story.service(service, { replicas, image }, stores)
@@ -33,7 +33,7 @@ function largeCluster(managers: number, workers: number, services: readonly Spre
 
 const failed = { state: 'failed' as const, facts: { err: 'task: non-zero exit (1)' } };
 
-/** The sandbox's largest cluster, with a few tasks on each node. */
+/** Builds the sandbox's largest cluster, with a few tasks on each node. */
 function manyNodes(): ReturnType<Case['build']> {
 	const ended = largeCluster(7, 25, [
 		{ service: 'web', replicas: 60, state: (n) => (n > 56 ? { state: 'preparing' } : n === 12 ? failed : undefined) },
@@ -42,7 +42,7 @@ function manyNodes(): ReturnType<Case['build']> {
 	return ended;
 }
 
-/** A thousand tasks of three services in every state that occurs. */
+/** Builds a cluster with three services and a thousand tasks in a mix of states. */
 function thousandTasks(managers: number, workers: number): ReturnType<Case['build']> {
 	const coming = ['assigned', 'preparing', 'ready', 'starting'] as const;
 	return largeCluster(managers, workers, [

@@ -71,7 +71,7 @@ export class Story {
 		});
 	}
 
-	/** All machines become one swarm under `leader`. */
+	/** Joins all machines into one swarm, led by `leader`. */
 	form(leader: string, term = 2): this {
 		this.leader = leader;
 		this.term = term;
@@ -254,7 +254,7 @@ export class Story {
 		return task;
 	}
 
-	/** Publishes a service's port, and sets its load balancer's rotation on the machines in `on`. */
+	/** Publishes a service's port, and sets the load balancer's backend tasks on the machines in `on`. */
 	publish(service: string, port: number, mode: 'ingress' | 'host' = 'ingress', on = this.machines): this {
 		const known = this.services.get(service)!;
 		const tasks = [...this.tasks.values()]
@@ -271,7 +271,10 @@ export class Story {
 		return this;
 	}
 
-	/** Emits request number `n` to the machine `to`, up to the stage `until`. `chosen` selects the task in the rotation. */
+	/**
+	 * Emits the events of request number `n` to the machine `to`, stopping at the stage `until`. `chosen` selects the task
+	 * that the load balancer picks.
+	 */
 	request(
 		n: number,
 		to: string,

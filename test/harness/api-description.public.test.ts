@@ -1,5 +1,5 @@
-// exceptions.txt lists where real engines deviate from Docker's API description. This test checks the list against recorded
-// responses. REWRITE=1 regenerates the list, but keeps the API versions that each exception applies to.
+// Tests exceptions.txt, the list of real engines' deviations from Docker's API specification, against recorded responses.
+// REWRITE=1 regenerates the list, but keeps the API versions that each exception applies to.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { EXCEPTIONS_FILE, readExceptions, strictJudge, type Exception } from './api-description/judges.ts';
@@ -14,7 +14,7 @@ interface Exchange {
 	responseBody?: string;
 }
 
-/** Maps each API version to the version of the description that we validate the recorded responses against. */
+/** Maps each recorded API version to the version of Docker's API specification that its responses are validated against. */
 const DESCRIPTIONS = { '1.40': '1.40', '1.41': '1.50' } as const;
 
 const HEAD = `# Responses of real engines that Docker's API description doesn't allow. The columns are the API versions in which we allow

@@ -1,3 +1,5 @@
+// Measures Swarmlab's size and speed for `npm run bench`, and prints tables or, with --json, one object. Ratios compare
+// measurements from the same run, so that a slow machine doesn't look like slow code.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -24,10 +26,6 @@ import { costsOf, hourOfVisitors, jumpToLastStep, type Cost } from './bench/spee
 import { findLessons, readLesson } from '../../src/site/find-lessons.ts';
 import { launchChromium, serveStatic } from './static-site.ts';
 
-/**
- * `npm run bench` measures size and speed. Ratios compare things from the same run, so a slow machine doesn't look like slow
- * code. Prints tables, or one object with --json.
- */
 const OPTIONS: readonly OptionRow[] = [
 	{ name: 'json', text: 'print one JSON object instead of tables' },
 	{ name: 'dist', value: 'DIR', text: 'folder with the built site (default dist)' },
@@ -57,7 +55,7 @@ const OPTIONS: readonly OptionRow[] = [
 	{ name: 'only', value: 'NAME', text: 'with --page, only measure the pages whose name contains this' }
 ];
 
-/** Nodes and tasks of the clusters that are measured. */
+/** The cluster sizes to benchmark. */
 const SCALES: readonly (readonly [nodes: number, tasks: number])[] = [
 	[10, 100],
 	[10, 1000],
@@ -74,7 +72,7 @@ interface Figure {
 	what: string;
 	value: number;
 	unit: string;
-	/** The goal, and whether it's reached. A missed goal is marked, but the benchmark never fails. */
+	/** The target for this measurement. Missing it sets `met` to false, but doesn't fail the benchmark. */
 	aim?: string;
 	met?: boolean;
 }
@@ -322,7 +320,7 @@ async function bench(argv: readonly string[]): Promise<void> {
 	}
 }
 
-/** @returns a temporary folder with a page that has nothing but a terminal */
+/** Builds a baseline page that only has a terminal, and returns its temporary folder. */
 async function buildBare(): Promise<string> {
 	const outDir = mkdtempSync(join(tmpdir(), 'swarmlab-bare-'));
 	await build({
@@ -335,14 +333,17 @@ async function buildBare(): Promise<string> {
 	return outDir;
 }
 
-/** The simulation, bundled as for the page. Running it with tsx would be up to a third slower, because tsx keeps function names. */
+/**
+ * Bundles and imports the simulation benchmarks. Running them with tsx would be up to a third slower, because tsx keeps
+ * function names.
+ */
 async function asShipped(): Promise<typeof InNode> {
 	return (await import(pathToFileURL(await bundled('in-node')).href)) as typeof InNode;
 }
 
 /**
- * @param sources another version's `src`
- * @returns path of the bundle; it's inside node_modules, so that it finds the packages it imports
+ * Bundles a benchmark and returns the bundle's path, which is inside node_modules so that package imports resolve.
+ * @param sources another version's `src` folder, to benchmark that version instead
  */
 async function bundled(name: string, others: Record<string, string> = {}, sources?: string): Promise<string> {
 	const outDir = resolve(`node_modules/.cache/swarmlab-bench/${name}${sources ? '-other' : ''}`);
@@ -368,7 +369,7 @@ async function bundled(name: string, others: Record<string, string> = {}, source
 
 /** Returns aliases that redirect a benchmark's imports to another version's `src`. */
 function aliasesTo(sources: string): Record<string, string> {
-	// Versions before 1.0 have eager-world.ts under this name.
+	// Before version 1.0, eager-world.ts was called whole-world.ts.
 	const oldWorld = join(sources, 'core/world/whole-world.ts');
 	return {
 		...(existsSync(oldWorld) ? { '../../../src/common/eager-world.ts': oldWorld } : {}),
@@ -389,7 +390,10 @@ async function timeMachineCost(): Promise<TimeMachineCost> {
 	return JSON.parse(execFileSync(process.execPath, [program], { encoding: 'utf8' })) as TimeMachineCost;
 }
 
-/** @param sites the built site of this version, and optionally of another one, which needs its `src` next to it */
+/**
+ * Runs the simulation speed benchmarks.
+ * @param sites this version's built site, optionally followed by another version's, whose `src` folder must be next to it
+ */
 async function speedFigures(browser: Browser, sites: readonly string[], times: number): Promise<Figure[]> {
 	const programs = [await bundled('visitors')];
 	const sources = sites[1] && resolve(sites[1], '../src');

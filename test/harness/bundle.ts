@@ -30,7 +30,10 @@ export async function bundle(entry: string, plugins: readonly Plugin[] = []): Pr
 	return { file: pathToFileURL(join(outDir, 'bundle.mjs')), remove };
 }
 
-/** Preserves source files' original paths in the bundle, because Docker's API description is located relative to one. */
+/**
+ * Preserves each source file's original path in the bundle, because some modules find their data files by a
+ * relative path.
+ */
 function placesOfFiles(): Plugin {
 	return {
 		name: 'places-of-files',

@@ -64,7 +64,7 @@ export class CappedProcess<Question, Answer, Note = never> {
 	}
 }
 
-/** The child's side of a CappedProcess. Each note resets the parent's timeout. */
+/** Handles a CappedProcess's requests in the child process. Calling `note` reports progress and resets the parent's timeout. */
 export async function answerQuestions<Question, Answer, Note = never>(
 	answerTo: (question: Question, note: (note: Note) => void) => Answer
 ): Promise<void> {

@@ -3,13 +3,13 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, inject, test } from 'vitest';
-// Declares the setting that says where API responses are saved.
+// This import only adds the type of the Vitest setting that names the folder for saved API responses.
 import type {} from '../api-answers/global.ts';
 import { compile } from '../../src/clone/compile.mjs';
 import type { Tag } from '../run/tags.ts';
 
 export const CORPUS = 'test/conformance';
-/** Number of runs. A difference only counts if it appears in all of them. */
+/** Maximum number of runs per script. A difference between the clients only counts if it appears in every run. */
 const PLAYS = 3;
 interface FileResult {
 	file: string;
@@ -20,7 +20,7 @@ interface FileResult {
 }
 
 export async function conformance(argv: readonly string[], env: NodeJS.ProcessEnv = process.env): Promise<Ended> {
-	// This wrapper saves the engines' responses, so that they're checked against Docker's API description too.
+	// overheard.ts runs the CLI and saves the engines' responses, so that they're checked against Docker's API specification too.
 	const command = [fileURLToPath(await compile('test/api-answers/overheard.ts')), 'conformance', ...argv];
 	return new Promise((resolve) => {
 		execFile(
@@ -47,7 +47,7 @@ async function results(argv: readonly string[]): Promise<FileResult[]> {
 		.map((line) => JSON.parse(line) as FileResult);
 }
 
-/** Runs differing files again. Differences that don't repeat come from the virtual clock's timing, so they're only logged. */
+/** Reruns the scripts whose output differed. Differences that don't repeat are timing noise, so they're only logged. */
 async function withoutChance(first: FileResult[], flags: readonly string[]): Promise<FileResult[]> {
 	let known = first;
 	for (let play = 2; play <= PLAYS; play++) {

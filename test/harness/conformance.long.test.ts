@@ -17,7 +17,7 @@ compareWith('the client 29', {
 test('a difference is reported, and the exit code is 1', async () => {
 	const dir = mkdtempSync(join(tmpdir(), 'swl-test-'));
 	const file = join(dir, 'wrong.txt');
-	// This error differs between the two shells, because bash includes the line number.
+	// Provoke a difference: for a missing file, the real bash's error includes a line number, and ours doesn't.
 	writeFileSync(file, 'mgr1$ cat < nosuch\nmgr1$ docker node ls\n');
 	const { code, stdout } = await conformance([file]);
 	rmSync(dir, { recursive: true });

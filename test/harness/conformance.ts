@@ -78,7 +78,11 @@ export async function conformance(argv: readonly string[]): Promise<number> {
 	return isClean && commands > 0 ? 0 : 1;
 }
 
-/** @param given the client's path, or '' to search the PATH. @throws UsageError */
+/**
+ * Finds the real docker client and reads its version.
+ * @param given the client's path, or '' to search the PATH
+ * @throws UsageError
+ */
 function realClient(given: string): { path: string; version: string; commit: string } {
 	if (given !== '') {
 		// The file must be named `docker`, because scripts call it by that name.

@@ -27,7 +27,7 @@ test.each([
 });
 
 describe('the fuzzer', () => {
-	/** A fake game in which move b fails if move a came before it. */
+	/** A fake fuzz target that fails on input b if it has already seen input a. */
 	const game: Game = {
 		choose: (_, index): Move => ({ text: 'xxaxxxxbxx'[index % 10]! }),
 		open() {

@@ -27,7 +27,7 @@ export const FUZZ_OPTIONS: readonly OptionRow[] = [
 	}
 ];
 
-/** `swarmlab fuzz commands|requests|cluster`. @returns 1 if anything failed */
+/** Runs `swarmlab fuzz commands|requests|cluster`. Returns 1 if anything failed. */
 export async function fuzz(argv: readonly string[]): Promise<number> {
 	const options = parseOptions(argv, FUZZ_OPTIONS);
 	const [what = ''] = options.positionals;

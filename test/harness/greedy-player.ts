@@ -1,4 +1,4 @@
-// A fake fuzzer for capped.long.test.ts. Move 3 hangs, and move 65 runs out of memory.
+// A fake fuzzer for capped.long.test.ts. Input 3 hangs, and input 65 runs out of memory.
 import { answerQuestions } from './capped.ts';
 import type { Note, Question } from './fuzz/play-capped.ts';
 import { playGame, type Game } from './fuzz/play.ts';

@@ -15,7 +15,7 @@ export const LEFT_OUT_OPTIONS: readonly OptionRow[] = [
 	}
 ];
 
-/** `swarmlab left-out` */
+/** Runs `swarmlab left-out`, which generates the lists of unsupported commands, flags and API routes. */
 export function leftOut(argv: readonly string[]): number {
 	const options = parseOptions(argv, LEFT_OUT_OPTIONS);
 	const directory = options.text('dir', 'docs');
@@ -87,7 +87,7 @@ export function routesPage({ operations }: Description): { text: string; served:
 	return { text, served, total: rows.length };
 }
 
-/** Finds the route for a path of the description, by filling in its parameters and matching it as a request. */
+/** Finds our route for a path template from Docker's API specification, such as '/services/{id}'. */
 function routeFor(method: string, path: string): Route | undefined {
 	const sample = path.replace(/\{[^}]*\}/g, 'x');
 	return ROUTES.find((route) => {

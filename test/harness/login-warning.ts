@@ -1,3 +1,3 @@
-/** Removes the one line that our client adds on purpose: the warning of `docker login` against real passwords. */
+/** Removes the warning against using real passwords, which our `docker login` prints and the real one doesn't. */
 export const withoutLoginWarning = (output: string): string =>
 	output.replace(/^\S*Swarmlab only simulates registries, .*\r?\n/m, '');

@@ -15,7 +15,7 @@ interface Frame {
 	ms: number;
 }
 
-/** Films an update without a health check and with one, as an animated WebP. It needs img2webp, from the package `webp`. */
+/** Records an animated WebP of a rolling update, with and without a health check. Needs img2webp from the `webp` package. */
 export async function filmFigure(browser: Browser, origin: string, path: string): Promise<void> {
 	const page = await browser.newPage({ viewport: { width: WIDTH, height: 900 }, locale: 'en-US' });
 	page.setDefaultTimeout(120_000);
@@ -26,7 +26,7 @@ export async function filmFigure(browser: Browser, origin: string, path: string)
 	const { height } = (await page.locator('figure').boundingBox())!;
 	await page.setViewportSize({ width: WIDTH, height: Math.ceil(height) + 8 });
 	const frames = [...(await film(page, 'off')), ...(await film(page, 'on'))];
-	// Put the result first, for viewers that only show the first frame.
+	// Move the last frame to the front, because some image viewers only show the first frame.
 	frames.unshift(frames.pop()!);
 	await page.close();
 

@@ -5,7 +5,7 @@ import { renderResults, runDirectory } from './raft-scripts/run-directory.ts';
 
 export const RAFT_OPTIONS: readonly OptionRow[] = [{ name: 'json', text: 'print the results as JSON' }];
 
-/** `swarmlab raft DIR` @returns 0 if at least one script ran and none failed */
+/** Runs `swarmlab raft DIR`. Returns 0 if at least one script ran and none failed. */
 export function raftScripts(argv: readonly string[]): number {
 	const options = parseOptions(argv, RAFT_OPTIONS);
 	const directory = options.positionals[0];

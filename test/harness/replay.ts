@@ -28,7 +28,7 @@ interface ScenarioResult {
 	unasked: readonly string[];
 	leftOut: ReadonlyMap<string, number>;
 	sequences?: ReturnType<typeof compareSequences>;
-	/** Fewer commands were compared than expected. */
+	/** True if fewer commands were compared than expected. */
 	tooFew: boolean;
 	differences: { command: string; difference: string }[];
 }
@@ -82,8 +82,8 @@ function sequencesOf(directory: string, scenario: Scenario, playback: Playback):
 }
 
 /**
- * Repeats the scenarios with other seeds, to prove that a difference is really random.
- * @returns for each output that differs with the usual seed, how many of the other seeds give the recorded one
+ * Replays the scenarios with other seeds, to find out whether differences from the real swarm are due to chance.
+ * @returns for each differing output, how many of the other seeds reproduce the real output
  */
 function chances(directory: string, only: string, seeds: number): string[] {
 	const rows: string[] = [];
@@ -111,7 +111,7 @@ function chances(directory: string, only: string, seeds: number): string[] {
 	return [...rows, `${met} of ${met + never} differences disappear with at least one of ${seeds} other seeds`];
 }
 
-/** The recorded and the simulated output of a command, with nothing masked. */
+/** Formats the recorded and the simulated output of a command, with nothing masked. */
 function shown(directory: string, only: string, number: number): string {
 	return scenariosOf(directory, only)
 		.filter(({ from, to }) => from <= number && number <= to)
@@ -129,7 +129,7 @@ function shown(directory: string, only: string, number: number): string {
 		.join('\n');
 }
 
-/** `swarmlab replay [DIR]` @returns 0 if at least 97% of all lines are the same and every scenario was complete */
+/** Runs `swarmlab replay [DIR]`. Returns 0 if at least 97% of output lines match and every scenario was complete. */
 export function replay(argv: readonly string[]): number {
 	const options = parseOptions(argv, REPLAY_OPTIONS);
 	const directory = options.positionals[0] ?? RECORDINGS;
@@ -156,7 +156,7 @@ export function replay(argv: readonly string[]): number {
 	return isAlike ? 0 : 1;
 }
 
-/** Share of lines that must be the same. */
+/** The fraction of output lines that must match the real swarm's. */
 const LEAST_EQUAL = 0.97;
 
 export function totals(
@@ -172,7 +172,7 @@ export function totals(
 	};
 }
 
-/** Commands whose output differs for an unknown reason. */
+/** Lists the commands whose output differs for an unknown reason. */
 export function unexplained(results: readonly ScenarioResult[]): string[] {
 	return results.flatMap(({ file, sequences, differences }) =>
 		[...sequenceDifferences(file, sequences), ...differences]
@@ -214,7 +214,7 @@ export function figures(results: readonly ScenarioResult[]): string[] {
 	];
 }
 
-/** The text of test/replay/differences.txt: every command whose output differs, with the reason. */
+/** Generates the text of test/replay/differences.txt: every command whose output differs, with the reason. */
 export function differencesText(results: readonly ScenarioResult[]): string {
 	let text = '';
 	for (const { name, file, differences, sequences } of results) {

@@ -1,18 +1,17 @@
+// Takes the README's screenshot: a lesson with default settings, showing the Ingress diagram after a request. The lesson,
+// seed and keystrokes are fixed, so the image only changes if the page does. Also records an animation of a figure in the
+// essay page.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { provideChineseFont } from './install/chinese-font.ts';
 import { parseOptions, type OptionRow } from '../../src/cli/arguments.ts';
 import { UsageError } from '../../src/cli/usage-error.ts';
-// For the type of window.swarmlab.
+// This import only adds the type of window.swarmlab.
 import type {} from '../../src/app/api/window-swarmlab.ts';
 import { filmFigure } from './moving-picture.ts';
 import { KEEP_NAMES, launchChromium, serveStatic } from './static-site.ts';
 
-/**
- * Takes the README's screenshot: a lesson with default settings, showing the Ingress diagram after a request. The lesson, seed
- * and keystrokes are fixed, so the image only changes if the page does. Also records an animation of a figure in the essay.
- */
 const OPTIONS: readonly OptionRow[] = [
 	{ name: 'dist', value: 'DIR', text: 'folder with the built site (default dist)' },
 	{ name: 'out', value: 'DIR', text: 'folder for the pictures (default docs)' },
@@ -29,7 +28,7 @@ async function screenshot(argv: readonly string[]): Promise<void> {
 	const only = options.text('only', 'both');
 	if (!['both', 'lesson', 'figure'].includes(only)) throw new UsageError(`--only takes lesson or figure, not ${only}`);
 	mkdirSync(out, { recursive: true });
-	// The language button has a Chinese label.
+	// Even the English page needs a Chinese font, for the label of its language button.
 	provideChineseFont();
 	const [site, browser] = await Promise.all([serveStatic(dist), launchChromium()]);
 	try {

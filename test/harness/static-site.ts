@@ -42,8 +42,11 @@ export async function serveStatic(directory: string): Promise<StaticSite> {
 	};
 }
 
-/** @throws if this computer has no browser */
+/** Launches Chromium. Throws if it isn't installed. */
 export const launchChromium = (): Promise<Browser> => launchBrowser('full');
 
-/** tsx uses a helper to keep function names. Functions that we send to a page need it there, too. */
+/**
+ * A script that defines `__name` in a page. tsx adds calls to this helper to functions, including those that we evaluate
+ * in the page.
+ */
 export const KEEP_NAMES = 'globalThis.__name = (given) => given';

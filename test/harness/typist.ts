@@ -1,4 +1,4 @@
-// A simulated learner who types the solutions. The grading tests and benchmark use it.
+// Simulates a learner who types a lesson's solutions, for the grading tests and benchmark.
 import { signedFile } from '../../src/classroom/progress/checksum.ts';
 import { assignmentOf, writePlan, type ClassPlan } from '../../src/classroom/class-plan.ts';
 import type { Progress } from '../../src/classroom/progress/progress.ts';
@@ -57,7 +57,7 @@ export class Typist extends LessonPlay {
 		return this;
 	}
 
-	/** The attempt as the page would save it. */
+	/** Returns the learner's work on this lesson, as the page would save it. */
 	get kept(): Attempt {
 		return {
 			recording: this.world.recording(),
@@ -93,7 +93,7 @@ class Hands extends WorldMachines {
 	}
 }
 
-/** The attempt as if the learner had been away before its last step. */
+/** Returns a copy of the attempt in which the learner takes a break of `ms` before the last step. */
 export function withPause(attempt: Attempt, ms: number, afterInputs = 0): Attempt {
 	const { recording } = attempt;
 	const from = recording.inputs.findLastIndex(entersStep) + afterInputs;

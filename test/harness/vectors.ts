@@ -15,7 +15,7 @@ interface Tally {
 	failed: { id: string; why: string }[];
 }
 
-/** `swarmlab vectors DIR` @returns 0 if at least one vector ran and none failed */
+/** Runs `swarmlab vectors DIR`. Returns 0 if at least one test vector ran and none failed. */
 export function vectors(argv: readonly string[]): number {
 	const options = parseOptions(argv, VECTORS_OPTIONS);
 	const directory = options.positionals[0];

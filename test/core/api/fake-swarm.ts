@@ -143,13 +143,13 @@ export interface Bench {
 	sim: Sim;
 	swarm: FakeSwarm;
 	api: ApiHandler;
-	/** Runs one request to its end. */
+	/** Sends a request and returns the response. */
 	ask(request: Partial<ApiRequest> & { path: string }): ApiResponse;
 	/** Sends a request given as `METHOD /path`, and prefixes the path with the engine's API version. */
 	call(line: string, body?: unknown, headers?: Record<string, string>): ApiResponse;
 }
 
-/** The API of an engine with a fake swarm behind it, and no containers at all. */
+/** Creates an engine API that's backed by a FakeSwarm and has no containers. */
 export function bench(options: { era?: Era; scope?: (sim: Sim) => Scope; backend?: Partial<Backend> } = {}): Bench {
 	const era = options.era ?? v28_2;
 	const sim = new Sim(1, era.epochMs);

@@ -3,7 +3,7 @@ import { capabilitiesOf } from '../../../src/core/era/capabilities.ts';
 import type { Era } from '../../../src/core/era/era.ts';
 import { recordingsIn, linesOf } from '../../harness/replay/recording-files.ts';
 
-/** The engine that the recordings were made with. */
+/** The Docker version that produced test/recordings. */
 export const recordedEra: Era = {
 	...v28_2,
 	id: '20.10',

@@ -98,7 +98,7 @@ describe('errors match the recordings', () => {
 		deadline: new SwarmError('DeadlineExceeded', 'context deadline exceeded')
 	};
 
-	/** Errors that come from the API and the cluster backend alone, whatever the state of the swarm. */
+	/** Patterns for errors that the router and the cluster backend produce themselves, so a fake swarm can reproduce them. */
 	const OURS = [
 		/^\S+ not found$/,
 		/^(service|node|secret|config|task|network) \S+ not found$/,
@@ -116,7 +116,7 @@ describe('errors match the recordings', () => {
 		for (const exchange of exchanges()) {
 			if (exchange.status < 400 || exchange.method === 'HEAD') continue;
 			if (!/^\/(services|nodes|tasks|secrets|configs|networks|swarm|plugins)/.test(exchange.path)) continue;
-			// These requests are validated by the swarm or the engine's network code, which this test doesn't have.
+			// Skip requests that are validated by SwarmKit or the engine's network code, because this test includes neither.
 			if (/^\/(swarm\/(init|join|leave|update|unlock)|networks\/(create|.*\/connect))/.test(exchange.path)) continue;
 			const { message } = JSON.parse(exchange.body) as { message: string };
 			const [, refusal] =

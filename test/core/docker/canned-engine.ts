@@ -5,7 +5,7 @@ export const NO_ENGINE: Canned = () => ({ status: 500, body: { message: 'no engi
 
 const STAMPS = { Version: { Index: 42 }, CreatedAt: '2026-11-20T10:00:00Z', UpdatedAt: '2026-11-20T10:00:00Z' };
 
-/** A fake swarm in which every network, secret and config exists. Its services are defined by `specs`. */
+/** Creates a fake engine that finds any network, secret or config it's asked for. `specs` defines its services. */
 export function cannedSwarm(specs: Readonly<Record<string, unknown>>): Canned {
 	return (method, path) => {
 		const url = new URL(path, 'http://engine');

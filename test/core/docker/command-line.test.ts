@@ -13,7 +13,7 @@ import { Sim } from '../../../src/core/sim/sim.ts';
 import type { MachineApi } from '../../../src/core/sim/sys.ts';
 import { runDocker } from './replay.ts';
 
-/** An engine with two nodes, two services and a container; the service never gets its second task. */
+/** Creates a fake engine with two nodes, two services and a container. It never reports a service's second task. */
 function engine(requests: ApiRequest[] = []): ApiHandler {
 	return function* (request) {
 		requests.push(request);

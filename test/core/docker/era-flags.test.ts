@@ -1,3 +1,5 @@
+// Tests that each client version has exactly the flags of the real one. era-flags.txt lists each command's flags, taken
+// from the help screens of the clients 1.12.0-rc1, 1.12.3 and 19.03.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Command } from '../../../src/core/docker/command.ts';
@@ -7,10 +9,6 @@ import { oldTree } from '../../../src/core/docker/v1.12/tree.ts';
 import type { EraId } from '../../../src/core/era/era.ts';
 import { isInEra } from '../../../src/core/era/rows.ts';
 
-/**
- * Checks that each client version has exactly the flags of the real one. era-flags.txt lists each command's flags, taken
- * from the help screens of the clients 1.12.0-rc1, 1.12.3 and 19.03.
- */
 const SECTIONS = readFileSync(new URL('era-flags.txt', import.meta.url), 'utf8')
 	.split(/^== /m)
 	.slice(1);

@@ -12,7 +12,7 @@ describe.each(Object.entries(CLIENTS))('help screens of the client %s', (client,
 		(record) =>
 			record.client === client &&
 			record.cmd !== 'docker build --help' &&
-			// `docker info` lists runtimes in the random order of a Go map.
+			// Skip `docker info`, because it lists runtimes in the random order of a Go map.
 			record.cmd !== 'docker info' &&
 			/ (--help|-h|help)\b|^docker( \w+)?$/.test(record.cmd)
 	);

@@ -1,3 +1,6 @@
+// Tests every command's `--help` against old-help/ERA.txt, which was recorded from the real client of that version.
+// To record it again, start `swarmlab serve --era 19.03` and run:
+// `REWRITE=1 DOCKER_HOST=unix://… DOCKER_19_03=/path/to/docker npx vitest run test/core/docker/old-help.test.ts`.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -5,11 +8,6 @@ import { eraOf } from '../../../src/core/era/eras.ts';
 import type { EraId } from '../../../src/core/era/era.ts';
 import { runDocker } from './replay.ts';
 
-/**
- * Checks every command's `--help` against old-help/ERA.txt, which was recorded from the real client of that version. To record it
- * again, start `swarmlab serve --era 19.03` and run:
- * `REWRITE=1 DOCKER_HOST=unix://… DOCKER_19_03=/path/to/docker npx vitest run test/core/docker/old-help.test.ts`.
- */
 const CLIENTS = ['1.12.0-rc1', '1.12.3', '19.03'] as const;
 
 /** Known differences per version: a pattern that matches the commands, and the reason. */

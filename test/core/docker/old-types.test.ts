@@ -1,3 +1,4 @@
+// Tests that `--format` templates see the same fields, in the same order, as in each version of the real client.
 import { expect, test } from 'vitest';
 import type { EraId } from '../../../src/core/era/era.ts';
 import { v20_10 } from '../../../src/core/era/v20.10.ts';
@@ -6,9 +7,7 @@ import { loadRecordings } from './recordings.ts';
 import { replay } from './replay.ts';
 import { shellWords } from './shell-words.ts';
 
-/** Checks that `--format` sees exactly the fields of the client's version, in that version's order. */
-
-/** A manager with a container `one` on a network of its own, and a service `web`. */
+/** Starts a manager with a service `web`, and a container `one` on the network `own`. Returns a function that runs commands. */
 function machine(era: EraId): (command: string) => string {
 	const { run } = startMachines(era);
 	run('docker network create own');

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Canned } from './canned-engine.ts';
 
-/** The real docker client, for filling in expected outputs: REAL_DOCKER=/usr/local/bin/docker REWRITE=1. */
+/** Path of the real docker client. To record expected outputs, set REAL_DOCKER=/usr/local/bin/docker REWRITE=1. */
 export const REAL_DOCKER = process.env['REAL_DOCKER'];
 
 export interface ClientRun {

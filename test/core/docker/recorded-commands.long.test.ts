@@ -1,3 +1,5 @@
+// Tests our docker client by running each command in test/recordings against the recorded engine responses. Our client's
+// stdout, stderr and exit code must match the real client's byte for byte.
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Era } from '../../../src/core/era/era.ts';
@@ -7,18 +9,17 @@ import { loadRecordings, type RecordedCommand } from './recordings.ts';
 import { replay, type Outcome } from './replay.ts';
 import { shellWords } from './shell-words.ts';
 
-/**
- * Runs each recorded command against its recorded engine responses. Our client's stdout, stderr and exit code must match
- * the real client's byte for byte.
- */
-
 const LEFT_OUT = /^docker (buildx|compose|build|system df|image history)\b/;
-/** The recordings lack the wall-clock time, so we try these offsets from the latest timestamp in a response. */
+/**
+ * Output such as "5 seconds ago" depends on the time, which wasn't recorded. We guess the time by adding each of these
+ * offsets to the latest timestamp in the engine's responses.
+ */
 const OFFSETS_MS = [30, 0, 100, 250, 500, 750, 950, 1500];
 
 /**
- * Minimum number of matching commands. Raise it when more match. The others depend on Go's map order (runtimes in `info`,
- * labels in `ps`), on responses that weren't recorded, or on the recorder's clock.
+ * How many commands must match the recorded output, per client version. Raise it when more match. The remaining commands
+ * depend on Go's map order (runtimes in `info`, labels in `ps`), on responses that weren't recorded, or on the recorder's
+ * clock.
  */
 const FLOOR = { '28.2.2': 1826, '20.10.24': 450 } as const;
 
@@ -78,7 +79,7 @@ test.each([
 	expect(differentBodies).toBeLessThanOrEqual(5);
 });
 
-/** Some answers were not recorded, or cut at 120,000 characters. */
+/** Returns true if a command's responses weren't recorded, or were truncated at 120,000 characters. */
 function lacksAnswers(record: RecordedCommand): boolean {
 	if (record.http.length === 0)
 		return record.exit === 0 && !/^docker (-|help\b|context|\S+( \S+)? --help)/.test(record.cmd);
@@ -143,15 +144,15 @@ function isEqual(record: RecordedCommand, outcome: Outcome): boolean {
 	return normal(outcome.stdout, record) === normal(record.stdout, record) && outcome.stderr === record.stderr;
 }
 
-/** Docker creates a stack's objects in the random order of a Go map, so line order is ignored. */
+/** Sorts output lines, because Docker creates a stack's objects in the random order of a Go map. */
 function sortedLines(text: string): string {
 	return text.split('\n').sort().join('\n');
 }
 
-/** Docker draws progress bars in the random order of a Go map, so they're compared as a set. */
+/** Normalizes the order of progress bars, because Docker draws them in the random order of a Go map. */
 function normal(text: string, record: RecordedCommand): string {
 	if (!record.tty || !/overall progress|job progress/.test(text)) return text;
-	// A task's row and number also depend on the map order.
+	// Ignore each task's row and number, which also depend on Go's random map order.
 	const drawn = text.replaceAll('^C', '').split(/(?<=\u001b\[\d+B)/);
 	const isTask = (piece: string): boolean => /\r(\d+\/\d+|[a-z0-9]{12,25}): /.test(piece);
 	const pieces = drawn.map((piece) =>

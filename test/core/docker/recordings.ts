@@ -1,6 +1,5 @@
+// Loads the docker commands that were recorded on a real swarm (test/recordings).
 import { recordingsIn, linesOf } from '../../harness/replay/recording-files.ts';
-
-/** The recorded commands of a real swarm. */
 
 export interface Exchange {
 	ms: number;

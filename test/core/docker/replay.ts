@@ -1,3 +1,4 @@
+// Runs our docker client against a fake engine that replays recorded responses.
 import '../../../src/common/eager-world.ts';
 import type { ApiHandler, ApiRequest, ApiResponse, StreamChunk } from '../../../src/core/api/wire/http.ts';
 import { dockerProgram } from '../../../src/core/docker/lazy.ts';
@@ -8,8 +9,6 @@ import { park, sleep, WaitQueue, type Process } from '../../../src/core/sim/proc
 import { Sim } from '../../../src/core/sim/sim.ts';
 import type { Sys, TerminalControl } from '../../../src/core/sim/sys.ts';
 import type { Exchange, RecordedCommand } from './recordings.ts';
-
-/** Runs a docker command line against an engine that only repeats recorded answers. */
 
 export interface Outcome {
 	stdout: string;
@@ -152,7 +151,7 @@ class RecordedEngine {
 		);
 		const at = named >= 0 ? named : this.left.findIndex(fits);
 		if (at < 0) {
-			// Polls that came faster or later than the recorded ones get the last answer again.
+			// Our client may poll more often than the real one did, so reuse the last recorded response to this request.
 			const again = [...this.record.http]
 				.reverse()
 				.find((exchange) => exchange.method === request.method && sameKey(exchange, wanted));
@@ -209,7 +208,7 @@ class RecordedEngine {
 	}
 }
 
-/** The path of a request with its query decoded, as recorded. */
+/** Builds a lookup key from a request path, by removing the API version and decoding the query. */
 function keyOf(path: string): string {
 	const [plain, query] = path.replace(/^\/v[\d.]+/, '').split('?');
 	const pairs = (query ?? '')

@@ -1,3 +1,6 @@
+// Tests that every flag has the same effect on requests as in the real client. sent/*.txt has command lines with the
+// requests and output of the real client 28.2.2, run against canned responses. REAL_DOCKER=/usr/local/bin/docker
+// REWRITE=1 records them again.
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
@@ -7,12 +10,6 @@ import { cannedSwarm, type Canned } from './canned-engine.ts';
 import { outcomeText, parseCase } from './compose/case-input.ts';
 import { REAL_DOCKER, runRealClient, type ClientOutcome } from './real-client.ts';
 import { runDocker } from './replay.ts';
-
-/**
- * Checks that every flag has the same effect on requests as in the real client. sent/*.txt has command lines with the
- * requests and output of the real client 28.2.2, run against canned responses.
- * REAL_DOCKER=/usr/local/bin/docker REWRITE=1 records them again.
- */
 
 const DIRECTORY = resolve(import.meta.dirname, 'sent');
 const FILES = readdirSync(DIRECTORY).filter((name) => name.endsWith('.txt'));

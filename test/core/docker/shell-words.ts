@@ -1,4 +1,4 @@
-/** A recorded shell line as argv; undefined when it needs a real shell. */
+/** Splits a command line into arguments. Returns undefined if it uses syntax that needs a shell. */
 export function shellWords(line: string): string[] | undefined {
 	const words: string[] = [];
 	let word: string | undefined;

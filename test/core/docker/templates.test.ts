@@ -1,3 +1,6 @@
+// Tests that --format templates give the same output and errors as with the real client. templates/*.txt has command
+// lines with the output of the real client 28.2.2 for the objects in objects.json. REAL_DOCKER=/usr/local/bin/docker
+// REWRITE=1 records them again.
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
@@ -8,17 +11,11 @@ import { outcomeText, parseCase } from './compose/case-input.ts';
 import { REAL_DOCKER, runRealClient, type ClientOutcome } from './real-client.ts';
 import { runDocker } from './replay.ts';
 
-/**
- * Checks that --format templates give the same output and errors as with the real client. templates/*.txt has command lines
- * with the output of the real client 28.2.2 for the objects in objects.json.
- * REAL_DOCKER=/usr/local/bin/docker REWRITE=1 records them again.
- */
-
 const DIRECTORY = resolve(import.meta.dirname, 'templates');
 const FILES = readdirSync(DIRECTORY).filter((name) => name.endsWith('.txt'));
 const OBJECTS = JSON.parse(readFileSync(resolve(DIRECTORY, 'objects.json'), 'utf8')) as Record<string, unknown>;
 
-/** Pointer addresses differ from run to run. */
+/** Matches Go pointer addresses, which differ from run to run. */
 const ADDRESS = /0xc[0-9a-f]{9}/g;
 
 const canned: Canned = (_method, path) => {

@@ -1,12 +1,9 @@
+// Tests that the 1.12.0-rc1 client prints the output shown in the article that the pi-swarm-mode lesson is based on. The
+// client talks to a fake engine with one service and two nodes.
 import { describe, expect, test } from 'vitest';
 import type { ApiHandler, ApiRequest } from '../../../src/core/api/wire/http.ts';
 import { v1_12_0_rc1 } from '../../../src/core/era/v1.12.0-rc1.ts';
 import { runDocker } from './replay.ts';
-
-/**
- * Goal: the client of 1.12.0-rc1 prints what the article shows (articles/pi-swarm-mode.txt, layout from its English
- * original). Method: a small engine that knows one service and two nodes.
- */
 
 const now = Date.UTC(2016, 5, 20, 9, 0, 0);
 const ago = (seconds: number): string => new Date(now - seconds * 1000).toISOString();

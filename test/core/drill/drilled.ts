@@ -19,7 +19,7 @@ export const orderOf = (text: string, more: Partial<DrillInput> = {}): DrillInpu
 	...more
 });
 
-/** @param runs maximum number of runs */
+/** Runs a fire drill on a stack file and returns its report, stopping early after `runs` runs. */
 export function drilled(text: string, more: Partial<DrillInput> = {}, runs = Infinity): Report {
 	const steps = drill(orderOf(text, more));
 	for (;;) {

@@ -1,4 +1,5 @@
-// The images of public stack files, each with a port and no settings. Many can't start like that, and the drill has to say why.
+// Tests fire drills on images from public stack files, each deployed with a port but no other settings. Many images can't
+// start without settings, and the drill must report why.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { messageOf } from '../../../src/core/drill/output/describe.ts';
@@ -10,7 +11,7 @@ import { byTier } from '../../tiers.ts';
 const SETS = Object.entries(
 	JSON.parse(readFileSync('test/field/images-by-stack.json', 'utf8')) as Record<string, string[]>
 );
-/** A sample of the sets, because running them all takes more than a minute. */
+/** The quick test run only uses every sixth set of images, because running them all takes more than a minute. */
 const CHOSEN = SETS.filter((_, i) => i % byTier(6, 1) === 0);
 
 test.for(CHOSEN)('%s', ([, images]) => {
@@ -21,7 +22,7 @@ test.for(CHOSEN)('%s', ([, images]) => {
 		const failure = findings.find(({ service, kind }) => service === `s${i}` && kind === 'never-starts');
 		const tests = report.runs.filter(({ service }) => service === `s${i}`).map(({ type }) => type);
 		expect(tests, image).toEqual(failure ? [] : ['update', 'release', 'power']);
-		// Consul's official image has lost its tag `latest`. All others exist.
+		// Only consul may be reported as missing, because its official image no longer has a `latest` tag.
 		expect(image === 'consul' ? ['noImage'] : ['exits', 'ends', undefined], image).toContain(failure?.cause);
 	}
 	for (const one of findings) {

@@ -56,6 +56,6 @@ test('a stack that depends on private resources starts, and the report lists eac
 			'proxy script'
 		])
 	);
-	// PostgreSQL got a password, so it didn't have to be replaced by a stand-in.
+	// PostgreSQL was given a password, so the drill must be able to run the image instead of substituting a placeholder.
 	expect(guesses).not.toContain('cannotRun postgres:16-alpine');
 });

@@ -74,7 +74,7 @@ const userland: Program[] = [
 		yield* sys.stdout.write(sys.machine.hostname + '\n');
 		return 0;
 	}),
-	/** sh -c 'exit N' and sh -c 'echo words' only. */
+	/** A fake shell that only supports `sh -c 'exit N'` and `sh -c 'echo words'`. */
 	program('sh', function* (sys) {
 		const line = sys.argv[2] ?? '';
 		const exit = /exit (\d+)$/.exec(line);
@@ -88,7 +88,7 @@ export const commands: CommandTable = {
 	names: () => userland.map(({ name }) => name).sort()
 };
 
-/** Programs that fail in the same ways as the lab's images. Source: lab/images.sh. */
+/** A program that crashes like the test image used on the real swarm (see lab/images.sh). */
 const crash: ContainerProgram = {
 	name: 'crash',
 	handles: [],
@@ -229,7 +229,7 @@ export class Lab {
 		return machine;
 	}
 
-	/** Switches a machine on again, with the disk it had. */
+	/** Powers a machine off for `offMs`, and then boots it from the same disk. */
 	powerCycle(name: string, offMs: number, era: Era = v28_2): TestMachine {
 		const old = this.machine(name);
 		old.host.isUp = false;
@@ -266,12 +266,12 @@ export class Lab {
 		return complete(this.sim, body);
 	}
 
-	/** A request to the engine's API, with the newest version. */
+	/** Sends a request to a machine's engine, using API version 1.50. */
 	api(machine: TestMachine, method: ApiRequest['method'], path: string, body?: unknown): ApiResponse {
 		return this.do(machine.engine.handler({ method, path: `/v1.50${path}`, ...(body === undefined ? {} : { body }) }));
 	}
 
-	/** GET over HTTP/1.1 as curl does it. */
+	/** Sends an HTTP/1.1 GET request, as curl would. */
 	*get(from: string, to: string, port: number, timeoutMs = 130_000): Process<{ status: number; body: string }> {
 		const connection = yield* this.net.connect(from, to, `tcp/${port}`, timeoutMs);
 		yield* connection.write(
@@ -317,7 +317,7 @@ export class Lab {
 
 let tasks = 0;
 
-/** A task as a manager would assign it. */
+/** Builds a task that's assigned to `machine`. */
 export function task(
 	machine: TestMachine,
 	image: string,

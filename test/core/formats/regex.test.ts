@@ -26,7 +26,8 @@ test('random patterns give the same matches as RegExp', () => {
 		const source = rng.chance(0.1) ? `([ab]+)(?:${pattern(rng, 1)})\\1` : pattern(rng, 2);
 		const flags = pick(rng, ['', '', 'i', 'm', 's', 'u', 'isu']);
 		for (let i = 0; i < 5; i++) {
-			// With `u`, V8 finds empty matches in the middle of an emoji.
+			// Leave out the emoji if the pattern may match the empty string: V8 finds empty matches inside an emoji, even with the
+			// `u` flag.
 			const characters = [...'aaabbcA 1.\né', ...(/[?*]|\\B|!/.test(source) ? [] : ['😀'])];
 			const text = Array.from({ length: rng.int(12) }, () => pick(rng, characters)).join('');
 			const found = (all: Iterable<readonly (string | undefined)[] & { index: number }>): unknown[] =>

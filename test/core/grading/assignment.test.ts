@@ -9,7 +9,7 @@ const WEEK: Assignment = { class: 'Networks', title: 'Week 3', due: 1, lessons: 
 
 it('a seed only depends on the class, the title, the name and the lesson', () => {
 	const seed = assignedSeed(WEEK, 'Ana Lima', 'one');
-	// Submitted files depend on this value, so it must never change.
+	// The seed must never change, because files that learners have already submitted depend on it.
 	expect(seed).toMatchInlineSnapshot(`887795275`);
 	expect(assignedSeed({ ...WEEK, due: 2, lessons: ['two', 'one'] }, ' ａna  LIMA', 'one')).toBe(seed);
 	const others = [

@@ -60,7 +60,7 @@ const edited = (attempt: Attempt, change: Partial<Recording>): Attempt => ({
 	...attempt,
 	recording: { ...attempt.recording, ...change }
 });
-/** The same attempt with the simulation name of release 9d972808. */
+/** Returns a copy of the attempt that claims to come from an older simulation (the SIMULATION_NAME of commit 9d972808). */
 const onOldSimulation = (attempt: Attempt): Attempt => ({ ...attempt, simulation: '91f6ad5ae2' });
 const having = (...lessons: Lesson[]): Partial<ReplayOptions> => ({
 	editions: lessons.map((lesson) => ({ version: 1, name: editionName(lesson), edition: editionOf(lesson) }))

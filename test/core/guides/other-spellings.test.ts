@@ -1,4 +1,4 @@
-// Commands and images that public tutorials assume will work.
+// Tests commands and images that public tutorials assume will work.
 import { expect, test } from 'vitest';
 import { smallSwarm } from '../images/small-swarm.ts';
 

@@ -1,8 +1,9 @@
-// The examples of Docker's guide to secrets (docker/docs, engine/swarm/secrets.md), step by step, with names and files of our own.
+// Tests the examples of Docker's guide to secrets (docker/docs, engine/swarm/secrets.md), step by step, with names and
+// files of our own.
 import { expect, test } from 'vitest';
 import { smallSwarm, type SmallSwarm } from '../images/small-swarm.ts';
 
-/** `must` runs a command that has to succeed, and returns what it prints. */
+/** Starts a single-node swarm. Its `must` method runs a command, asserts that it succeeds, and returns the output. */
 function oneNode(): SmallSwarm & { must(command: string, seconds?: number): string } {
 	const swarm = smallSwarm();
 	return {
@@ -113,7 +114,8 @@ test('WordPress keeps its post while the password of its database is rotated', (
 	expect(front()).toMatch(/First flush[^]*200$/);
 
 	must('openssl rand -base64 20 | docker secret create db_pass_v2 -');
-	// The guide doesn't say so, but the entrypoint reads MYSQL_PASSWORD_FILE at every start. So MySQL is down until the next update.
+	// Removing the secret breaks MySQL until the next update, because its entrypoint reads MYSQL_PASSWORD_FILE at every
+	// start. Docker's guide doesn't mention this.
 	run('docker service update --secret-rm db_pass mysql');
 	expect(must('docker service logs mysql 2>&1')).toContain('/run/secrets/db_pass: No such file or directory');
 	must(

@@ -12,7 +12,7 @@ const COMPOSE_FILE = `services:
     image: redis:alpine
 `;
 
-/** A counter that our shell can run. */
+/** A visit counter, written as a shell script so that the simulation can run it. */
 const SHELL_APP = {
 	'count.sh': `#!/bin/sh
 while read -r line && [ "\${#line}" -gt 1 ]; do :; done
@@ -25,7 +25,7 @@ CMD ["nc", "-lk", "-p", "8000", "-e", "/app/count.sh"]
 `
 };
 
-/** A Python application like the guide's. Swarmlab can't run Python. */
+/** A Python application like the one in Docker's guide. Swarmlab can't run its Python code. */
 const PYTHON_APP = {
 	'app.py': 'import flask, redis\n\nflask.Flask("counter").run("0.0.0.0", 8000)\n',
 	'requirements.txt': 'flask\nredis\n',
@@ -38,7 +38,10 @@ CMD ["python", "app.py"]
 `
 };
 
-/** @returns five responses: two from Compose, then three from the stack, each through a different node */
+/**
+ * Runs the steps of Docker's guide, and returns five HTTP responses: two from the app under Compose, and three from the
+ * deployed stack (one through each node).
+ */
 function followGuide(machines: StartedMachines, app: Record<string, string>): string[] {
 	const run = (command: string): string => {
 		const output = machines.run(`{ ${command}; } 2>&1; echo "exit $?"`);

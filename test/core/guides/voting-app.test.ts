@@ -1,4 +1,4 @@
-// Docker's sample voting app, deployed with the services, networks and ports of its docker-stack.yml.
+// Tests Docker's sample voting app, deployed with the services, networks and ports of its docker-stack.yml.
 import { expect, test } from 'vitest';
 import { smallSwarm, type SmallSwarm } from '../images/small-swarm.ts';
 

@@ -9,9 +9,9 @@ const spelledOut = (flags: string): string => flags.replace(/(^| )@/g, ' --certi
 
 interface Server extends StartedMachines {
 	route(rule: string, tls?: string): void;
-	/** Replaces the container. @returns its log */
+	/** Restarts Traefik in a new container with these flags, and returns its log. */
 	start(flags: string, options?: string, version?: string): string;
-	/** Returns curl's output on the laptop. The service behind the router responds with 418. */
+	/** Runs curl on the laptop and returns its output. Status 418 means that the request reached the service behind Traefik. */
 	visit(name?: string): string;
 }
 

@@ -1,4 +1,4 @@
-// Garbage sent to a port must not crash the server or the simulation.
+// Tests that garbage sent to a port crashes neither the server nor the simulation.
 import { expect, test } from 'vitest';
 import { createWorld } from '../../../src/cli/create-world.ts';
 

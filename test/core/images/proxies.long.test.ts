@@ -5,7 +5,7 @@ import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/clust
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 
-/** A manager and a worker, with the network `front`. */
+/** Starts a swarm with a manager, a worker and the network `front`. */
 function startSwarm(era: EraId = DEFAULT_ERA) {
 	const cluster = { machines: numberedMachines(1, 1), formed: true, network: DEFAULT_NETWORK };
 	const world = new World({ version: RECORDING_VERSION, seed: 1, era, cluster, lesson: '', inputs: [], end: 0 });

@@ -1,7 +1,7 @@
-// Runs the commands of a recording in test/testdata/proxies with the real nginx, haproxy and traefik, and writes what they print:
+// Runs the commands in test/testdata/proxies with the real nginx, haproxy and traefik, and saves their output:
 //   tsx test/core/images/record.ts NAME...
-// It needs root, for namespaces of its own in which it mounts over /srv and /etc/nginx. For traefik-swarm.txt, DOCKER_HOST
-// has to be the Unix socket of a manager.
+// Needs root, because it mounts over /srv and /etc/nginx in a private namespace.
+// For traefik-swarm.txt, DOCKER_HOST must be the Unix socket of a manager.
 import { execSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -9,7 +9,7 @@ import { NGINX_FILES } from '../../../src/core/images/nginx/image.ts';
 import { recordedCommands } from './catalog/recording.ts';
 import { comparable, givenFiles, isDefinition, RECORDINGS } from './recorded.ts';
 
-/** recordings.long.test.ts has the same functions for containers. */
+/** Shell functions that the recorded commands call. recordings.long.test.ts defines equivalents that use containers. */
 const FUNCTIONS = `
 once() { if [ $1 = nginx ]; then shift; set -- nginx -p /etc/nginx/ -e /var/log/nginx/error.log "$@"; fi; \${EXEC:-timeout 3} env -u DOCKER_HOST "$@"; }
 start() { name=$1; shift; EXEC=exec once "$@" >> /run/$name.log 2>&1 & echo $! > /run/$name.job; sleep 2; }
@@ -23,7 +23,7 @@ if (!process.env.HAS_NAMESPACES) {
 	const again = ['--mount', '--net', process.execPath, ...process.execArgv, ...process.argv.slice(1)];
 	process.exit(spawnSync('unshare', again, { stdio: 'inherit', env: { ...process.env, HAS_NAMESPACES: '1' } }).status);
 }
-// The address of mgr1 in the simulation.
+// Use the same address as the simulated mgr1, so that addresses in the output match.
 execSync('ip link set lo up && ip address add 10.0.0.1/32 dev lo');
 for (const name of process.argv.slice(2)) {
 	for (const folder of ['/srv', '/run', '/etc/nginx', '/var/log/nginx'])

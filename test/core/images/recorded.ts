@@ -13,7 +13,7 @@ export function givenFiles(): [path: string, text: string][] {
 	return names.map((name) => [`/srv/${name}`, readFileSync(join(folder, name), 'utf8')]);
 }
 
-/** A shell function that a command defines stays available to all later commands. */
+/** Returns true if a command defines a shell function, which must stay available to later commands. */
 export const isDefinition = (command: string): boolean => /^\w+\(\) \{/.test(command);
 
 /** Replacements that mask output that differs from run to run. */
@@ -30,7 +30,10 @@ const VARYING: readonly (readonly [RegExp, string])[] = [
 	[/\b\d+ms\b/g, 'Nms']
 ];
 
-/** Sorts headers, because we always send Content-Length last. Drops Connection, because we only send it when closing. */
+/**
+ * Normalizes output for comparison. It sorts HTTP headers and drops Connection, because our servers always send
+ * Content-Length last, and only send Connection when closing.
+ */
 export function comparable({ stdout, stderr, code }: { stdout: string; stderr: string; code: number }): string[] {
 	const plain = (text: string): string =>
 		VARYING.reduce((result, [pattern, word]) => result.replace(pattern, word), text).replace(

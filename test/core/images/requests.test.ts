@@ -1,4 +1,4 @@
-// Tests forms of HTTP requests that only clients other than browsers send.
+// Tests kinds of HTTP requests that browsers never send, but other clients do.
 import { beforeAll, expect, test } from 'vitest';
 import { smallSwarm } from './small-swarm.ts';
 

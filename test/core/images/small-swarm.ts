@@ -16,7 +16,7 @@ export interface SmallSwarm {
 	browse(url: string, body?: string): PageResult;
 }
 
-/** One manager with its workers. */
+/** Starts a swarm with one manager and the given number of workers. */
 export function smallSwarm({ workers = 0, images }: { workers?: number; images?: ScriptedImage[] } = {}): SmallSwarm {
 	const world = new World({
 		version: RECORDING_VERSION,

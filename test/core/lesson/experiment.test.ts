@@ -4,7 +4,7 @@ import { runsOfExperiment } from '../../../src/core/lesson/experiment/experiment
 import { measure } from '../../../src/core/lesson/experiment/measure.ts';
 import { summarise } from '../../../src/core/lesson/experiment/summary.ts';
 
-/** Runs a lesson's experiment with fewer worlds than the page uses. */
+/** Measures one data point of a lesson's experiment, using fewer simulation runs than the page does. */
 const at = (id: 'agreement' | 'elections' | 'split', parameter: number, x: number): number[] =>
 	measure(id, parameter, { x, seed: 1 }).values;
 

@@ -13,7 +13,7 @@ function recordingOf(inputs: Input[], end: number): Recording {
 	return { version: 1, seed: 5, era: '28.2', cluster: formedShape('1m1w'), lesson: '', inputs, end };
 }
 
-/** Records a session in which the lines are typed one second apart. */
+/** Builds a recording in which the lines are typed five seconds apart. */
 function typed(...lines: [machine: string, line: string][]): Recording {
 	const start = new World(recordingOf([], 0)).sim.now;
 	const inputs = lines.flatMap(([machine, data], i): Input[] => {

@@ -41,7 +41,7 @@ const lesson = lessonOf(
 const solved = new LessonPlay(lesson);
 const runs = playNow(runSolutions(solved.runner, solved.machines));
 
-/** Starts at a step, and performs commands on mgr1 and faults. */
+/** Starts the lesson at step `id`, and runs each line as a fault or as a command on mgr1. */
 function after(id: string, ...lines: string[]): TerminalPlay {
 	const index = lesson.steps.findIndex((one) => one.id === id);
 	const play = TerminalPlay.at(lesson, index);

@@ -21,13 +21,13 @@ const ALIASES = ['&a0 lol', ...Array.from({ length: 10 }, (_, n) => tenfold(n))]
 	.join('');
 const AS = 'a'.repeat(60);
 
-/** The setting is in line 6, and the body begins in line 9 if the setting has one line. */
+/** Parses a minimal lesson. In error messages, `setting` is on line 6, and `body` starts on line 9 if `setting` is one line. */
 function lesson(body: string, setting = 'cluster: { managers: 1 }'): Lesson {
 	const text = `---\nformat: 1\ntitle: A\nsummary: B\nsource: none\n${setting}\n---\n## A {#a}\n${body}`;
 	return parseLesson(text, 'a', 'en', 'en.md', { chapter: '' });
 }
 
-/** The expression is in line 11. */
+/** Parses a lesson with one goal. In error messages, the expression `that` is on line 11. */
 const goal = (that: string): Lesson =>
 	lesson(fence('check', `goal: G\nthat: ${JSON.stringify(that)}`) + fence('console', `mgr1$ : ${AS}!`));
 

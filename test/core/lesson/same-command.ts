@@ -6,12 +6,13 @@ import { dockerWords } from '../../../src/core/lesson/snapshot/programs.ts';
 import { PLACEHOLDER } from '../../../src/core/lesson/script/placeholders.ts';
 import { simpleCommands } from '../../../src/core/lesson/script/simple-commands.ts';
 
-/** Marks a placeholder in a command card. */
+/** Replaces placeholders in a lesson's command during comparison, and matches any value. */
 const ANY = 'PLACEHOLDER';
 
 /**
- * Returns true if a typed command line runs the same programs as a card. Docker commands may be spelled differently, and
- * a placeholder of the card matches any value. It needs the docker client's code, so only call it after the line has run.
+ * Returns true if a typed command line runs the same programs as `card`, a command shown in a lesson. Docker commands may
+ * be spelled differently, and a placeholder in `card` matches any value. It needs the docker client's code, so only call
+ * it after the line has run.
  */
 export function isSameCommand(typed: string, card: string, era: EraId): boolean {
 	if (typed === card) return true;

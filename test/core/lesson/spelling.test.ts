@@ -8,7 +8,7 @@ import { isSameCommand } from './same-command.ts';
 import { Evidence } from '../../../src/core/lesson/snapshot/evidence.ts';
 import { takeSnapshot } from '../../../src/core/lesson/snapshot/snapshot.ts';
 
-/** Each command line, with expressions that are true after it. */
+/** Each case has a command line, followed by goal expressions that must be true once it has run. */
 const STATEMENTS: [string, ...string[]][] = [
 	[
 		`echo 'services: { a: { image: nginx } }' > a.yaml; docker stack up shop -dca.yaml --prune=true`,

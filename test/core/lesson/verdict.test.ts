@@ -36,7 +36,7 @@ that: has(services.web)
 `;
 const parse = (text: string): ReturnType<typeof parseLesson> => parseLesson(text, 'a', 'en', 'a.md', { chapter: 'a' });
 
-/** The verdict after a command. */
+/** Plays the first step with the given number of replicas, and returns the verdict. */
 function verdictAfter(replicas: number): unknown {
 	const play = new LessonPlay(parse(LESSON));
 	play.enter(0);

@@ -1,10 +1,13 @@
-/** A command line, and what it prints. `exit N` follows the output. Real answers are those of bash 5.2, GNU's tools and docker 28.2.2. */
+/**
+ * A command line, and a pattern for its output followed by `exit N`. Real tools' messages come from bash 5.2, the GNU
+ * utilities and docker 28.2.2.
+ */
 export type Case = readonly [line: string, outcome: RegExp];
 
 const A = 'a'.repeat(60);
 const nested = (open: string, inner: string, close: string, depth = 20_000): string =>
 	open.repeat(depth) + inner + close.repeat(depth);
-/** A variable of 2^n characters. */
+/** Returns shell code that sets $a to `text` repeated 2^n times. */
 const doubled = (n: number, text = 'a'): string => `a='${text}'; for i in {1..${n}}; do a=$a$a; done`;
 const stack = (yaml: string, command = 'config -c c.yml'): string =>
 	`cat > c.yml <<'E'\n${yaml}\nE\ndocker stack ${command}`;
@@ -312,7 +315,7 @@ export const NUMBERS: readonly Case[] = [
 	['history 99999999999; shift 99999999999; echo a | head -n 99999999999', prints('a')]
 ];
 
-/** Names that are properties of every JavaScript object, and the empty string. */
+/** Cases that could confuse a lookup in a JavaScript object, using names such as "constructor" or the empty string. */
 export const NAMES: readonly Case[] = [
 	['getent hasOwnProperty web', /^Unknown database: hasOwnProperty\n[^]*exit 1$/],
 	["umask ''", prints("bash: umask: `\\0': invalid symbolic mode operator", 1)],

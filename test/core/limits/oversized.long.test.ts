@@ -1,4 +1,5 @@
-// No input may stop the simulation. Each command line must finish within the time and memory caps, and leave the machine usable.
+// Tests that oversized input can't hang or crash the simulation. Each command line must finish within the time and memory
+// caps, and leave the machine usable.
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { compile } from '../../../src/clone/compile.mjs';
@@ -12,7 +13,7 @@ const player = new CappedProcess<string, Played>(file, { megabytes: 1024, second
 afterAll(() => player.close());
 
 describe.each(Object.entries(CASES))('%s', (kind, all) => {
-	// Lines of these two kinds run until they reach a limit, which takes seconds.
+	// MEMORY and LOOPS cases take seconds to reach their limit, so the quick test run only uses every sixth one.
 	const cases = ['MEMORY', 'LOOPS'].includes(kind) ? all.filter((_, i) => i % byTier(6, 1) === 0) : all;
 	afterAll(() => console.log(`${kind}: ${cases.length} of ${all.length} oversized lines`));
 

@@ -1,4 +1,4 @@
-// Plays the lines of oversized.long.test.ts, each on a new swarm.
+// Runs in a subprocess of oversized.long.test.ts, and executes each command line on a new swarm.
 import { runToEnd } from '../../../src/cli/run-to-end.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
@@ -7,7 +7,7 @@ import { answerQuestions } from '../../harness/capped.ts';
 
 export interface Played {
 	outcome: string;
-	/** What the next command on the same machine prints. */
+	/** The output of a follow-up command, which shows whether the machine is still usable. */
 	afterwards: string;
 }
 

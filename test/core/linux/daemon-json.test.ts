@@ -108,7 +108,7 @@ test('json-file drops its oldest file when max-size and max-file are reached', (
 	run(
 		`docker run -d --name full --log-opt max-size=1k --log-opt max-file=2 alpine sh -c 'for i in $(seq 1 100); do echo line $i; done; sleep 100'`
 	);
-	// A real Docker 20.10 kept lines 79 to 100.
+	// Log rotation should keep about as much as a real Docker 20.10 did, which was lines 79 to 100.
 	const lines = run('sleep 1; docker logs full').trim().split('\n');
 	expect(lines.at(-1)).toBe('line 100');
 	expect(lines.length).toBeGreaterThan(14);

@@ -22,7 +22,7 @@ test('the kernel log distinguishes container OOM kills from host OOM kills, and 
 	expect(run('dmesg; journalctl | grep -c Killed')).toBe('2\n');
 });
 
-// The lines are those of a real Docker 20.10.
+// The expected log lines come from a real Docker 20.10.
 test("the leader's journal says why tasks stay New", () => {
 	const { run, wait } = startMachines('29');
 	run(

@@ -5,7 +5,10 @@ import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 import { smallSwarm } from '../images/small-swarm.ts';
 
-/** The messages of ssh and scp are those of OpenSSH 9.2; the columns of ss, netstat and ip are from a real swarm. */
+/**
+ * Runs each command line and checks its output. The expected ssh and scp messages come from OpenSSH 9.2, and the columns
+ * of ss, netstat and ip come from a real swarm.
+ */
 function check(swarm: ReturnType<typeof smallSwarm>, cases: readonly [line: string, printed: string | RegExp][]): void {
 	for (const [line, printed] of cases) {
 		if (typeof printed === 'string') expect(swarm.text(line), line).toBe(printed);

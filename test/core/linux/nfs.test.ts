@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { startMachines, type StartedMachines } from '../world/started-machines.ts';
 
-/** wrk2 exports /srv/share. */
+/** Starts a swarm in which wrk2 exports /srv/share over NFS. */
 function withServer(options: string): StartedMachines {
 	const machines = startMachines('28.2', { workers: 2 });
 	const exports = `/srv/share 10.0.0.0/24(${options},no_subtree_check)`;
@@ -10,7 +10,9 @@ function withServer(options: string): StartedMachines {
 	return machines;
 }
 
-/** Runs alpine with a new NFS volume. Mount it at /nfs for a path that the image lacks, or at /srv for an existing one. */
+/**
+ * Runs a command in an alpine container with a new NFS volume. Tests mount it at /nfs (not in the image) or /srv (in the image).
+ */
 function inVolume(
 	{ run }: StartedMachines,
 	o: string,
@@ -68,7 +70,7 @@ test('the options of an export decide who may write', () => {
 	expect(touch('/srv')).toContain('chmod /var/lib/docker/volumes/share/_data: operation not permitted');
 	run('chown nobody:nogroup /srv/share', 'wrk2');
 	expect(touch()).toBe('65534\n');
-	// Because of the space before "(rw)", that option applies to all other hosts instead.
+	// With a space before "(rw)", the option applies to all other hosts, so 10.0.0.1 only gets read access.
 	run("echo '/srv/share 10.0.0.1 (rw)' > /etc/exports; exportfs -r", 'wrk2');
 	expect(touch()).toBe('touch: /nfs/a: Read-only file system\n');
 	run("echo '/srv *(rw,fsid=0)' > /etc/exports; exportfs -r", 'wrk2');
@@ -92,7 +94,7 @@ test('a machine mounts an export, also from /etc/fstab after both have restarted
 	expect(run('cat /mnt/a', 'wrk1')).toBe('kept\n');
 });
 
-/** Source: nfs-utils 2.6.2, with the same file. */
+/** The expected output comes from running nfs-utils 2.6.2 on the same file. */
 test('exportfs reads /etc/exports as the real one does', () => {
 	const { run } = startMachines('28.2', { formed: false });
 	const file = [

@@ -5,7 +5,10 @@ import { isKeyOf, readCertificate, readPrivateKey } from '../../../src/core/form
 import { acceptTls, commonNameOf } from '../../../src/core/formats/tls/tls.ts';
 import { Runner } from '../shell/machine.ts';
 
-/** The expected texts are those of curl 7.88.1 and wget 1.21.3, against a real server with the same kinds of certificates. */
+/**
+ * A script that creates the test certificates. The expected messages below come from running curl 7.88.1 and wget 1.21.3
+ * against a real server with the same kinds of certificates.
+ */
 const MAKE = `
 	new() { name=$1; shift; openssl req -nodes -newkey rsa:2048 -keyout $name.key "$@" 2> /dev/null; }
 	sign() { openssl x509 -req -CA ca.crt -CAkey ca.key "$@" 2> /dev/null; }
@@ -16,7 +19,7 @@ const MAKE = `
 	new old -subj /CN=localhost | sign -days -1 > old.crt`;
 const PORTS = { self: 441, site: 442, old: 443 };
 
-/** A machine with a server for each certificate, and one without TLS on port 80. Each server echoes the request. */
+/** Creates a machine with a server for each certificate, and one without TLS on port 80. Each server echoes the request. */
 function servers(): Runner {
 	const runner = new Runner();
 	const { files, net, hostname, scope } = runner.machine;

@@ -6,7 +6,7 @@ const UP = '\x1b[A';
 const DOWN = '\x1b[B';
 const HOME = '\x1b[H';
 
-/** Opens nano, types, and shows what's on the screen and in the file. */
+/** Opens nano and presses the keys. Returns the screen, and a function that reads the file. */
 function edit(file: string | undefined, ...keys: string[]): { screen: string; text: () => string; terminal: Terminal } {
 	const terminal = new Terminal(createMachine(), { columns: 80, rows: 12 });
 	const { files } = terminal.machine;

@@ -5,7 +5,7 @@ import { sleep, type Process } from '../../../src/core/sim/process.ts';
 import { Sim } from '../../../src/core/sim/sim.ts';
 import { EPOCH_MS, Runner, Terminal, TestMachine, type Outcome } from '../shell/machine.ts';
 
-/** Creates pi6 and pi1, with several kinds of servers on pi1. Expected output was recorded with curl 7.88.1. */
+/** Creates the machines pi6 and pi1, with several kinds of servers on pi1. Expected output was recorded with curl 7.88.1. */
 function world(): { pi6: TestMachine; pi1: TestMachine; run: (line: string) => Outcome; requests: string[] } {
 	const sim = new Sim(3, EPOCH_MS);
 	const net = new Net(sim);

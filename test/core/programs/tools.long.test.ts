@@ -21,7 +21,10 @@ const SERVICES = [
 	{ ID: 'b', Spec: { Name: 'db', Labels: {}, Mode: { Global: {} } }, Env: [], Ports: null, Memory: 5 }
 ];
 
-/** REWRITE=1 runs all commands with the real programs and writes the files again; review the difference. */
+/**
+ * Files with recorded commands, and the setup that each needs. REWRITE=1 regenerates them with the real programs; review
+ * the diff.
+ */
 const FILES = [
 	{ name: 'tools.txt', prepare: "printf 'a\\nb\\nc\\n' > f; mkdir -p d/e; echo 1 > d/x.yml; : > d/e/Y.txt; " },
 	{ name: 'openssl.txt', prepare: '' },

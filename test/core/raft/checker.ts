@@ -27,7 +27,7 @@ export class Checker {
 	private readonly votes = new Map<string, PeerId>();
 	private readonly checkedCommit = new Map<PeerId, number>();
 
-	/** Checks a member. Call this after any operation that may change it. */
+	/** Checks the safety properties for one Raft member. Call this after any operation that may change its state. */
 	member(raft: Raft, isLogChanged: boolean, others: readonly Raft[]): void {
 		if (isLogChanged) this.logMatching(raft);
 		if (raft.role === 'leader') this.electionSafety(raft);
@@ -72,7 +72,10 @@ export class Checker {
 		);
 	}
 
-	/** If each (term, index) has the same content and predecessor in all logs, then by induction whole prefixes are equal. */
+	/**
+	 * Checks Raft's Log Matching property. It's enough to compare each entry's content and previous term across logs: by
+	 * induction, all earlier entries then match too.
+	 */
 	private logMatching(raft: Raft): void {
 		const first = raft.log.firstIndex();
 		const entries = raft.log.slice(first, raft.lastIndex + 1, Number.MAX_SAFE_INTEGER) ?? [];
@@ -123,7 +126,7 @@ export class Checker {
 		}
 	}
 
-	/** The host of `id` has applied up to `index`; `digest` covers everything applied so far. */
+	/** Checks that member `id` has the same state digest as every other member had after applying entry `index`. */
 	appliedTo(id: PeerId, index: number, digest: number): void {
 		const known = this.applied[index];
 		demand(

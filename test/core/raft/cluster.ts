@@ -7,7 +7,7 @@ import { MemoryStorage } from '../../../src/core/raft/storage.ts';
 import { Checker } from './checker.ts';
 import { Rng } from './rng.ts';
 
-/** A state machine that keeps a digest of all that was applied. */
+/** The replicated state: a digest of all entries applied so far. */
 interface State {
 	index: number;
 	digest: number;
@@ -51,9 +51,9 @@ function stateOf({ index, data, confState }: Snapshot): State {
 /** Deliberate bugs that canary tests inject, to prove that the checker catches them. */
 export interface Breakage {
 	raft?: new (config: RaftConfig) => Raft;
-	/** The host sends messages before it persists its state, and may crash in between. */
+	/** If true, the host sends messages before it persists its state, and may crash in between. */
 	sendsBeforeWriting?: boolean;
-	/** The host doesn't persist its vote. */
+	/** If true, the host doesn't persist its vote. */
 	forgetsVote?: boolean;
 }
 
@@ -83,7 +83,8 @@ export class Cluster {
 		const voters = Array.from({ length: size }, (_, i) => String(i + 1));
 		const isGrown = this.rng.chance(0.3);
 		for (const id of voters) {
-			// Either all know each other from their first snapshot, or number 1 starts alone and the others are added.
+			// If `isGrown`, member 1 starts alone and adds the others later. Otherwise, each member starts from a snapshot that
+			// lists all voters.
 			const machine = this.addMachine(id);
 			if (isGrown) continue;
 			const data: State = { index: 1, digest: 0, confState: { voters } };
@@ -193,7 +194,7 @@ export class Cluster {
 		sender?.raft?.reportSnapshot(message.to, this.rng.chance(0.5));
 	}
 
-	/** Processes a Ready step by step. The machine may crash between any two steps. */
+	/** Persists, sends and applies Raft's pending output (a Ready). The machine may crash between any two steps. */
 	private processReady(machine: Machine, crash: number): void {
 		const { raft, storage } = machine;
 		if (!raft) return;
@@ -268,7 +269,7 @@ export class Cluster {
 		if (rng.chance(faults.transfer)) raft.transferLeadership(rng.pick(this.machines).id);
 		if (rng.chance(faults.campaign)) raft.campaign();
 		if (rng.chance(faults.unreachable)) raft.reportUnreachable(rng.pick(this.machines).id);
-		// Only the leader knows the members for certain; a stale proposal could remove the last one.
+		// Only propose membership changes on the leader. A follower's member list may be stale, so it could remove the last member.
 		if (rng.chance(faults.membership) && raft.role === 'leader') {
 			this.attempt(() => raft.proposeConfChange(this.someChange(raft)));
 		}
@@ -335,7 +336,7 @@ export class Cluster {
 		}
 	}
 
-	/** The leader of the newest term; others may not have noticed yet that they no longer lead. */
+	/** Returns the leader with the highest term. Deposed leaders may still believe that they lead. */
 	leader(): Raft | undefined {
 		const leaders = this.machines.flatMap(({ raft }) => (raft?.role === 'leader' ? raft : []));
 		return leaders.sort((a, b) => b.term - a.term)[0];

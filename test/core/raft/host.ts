@@ -10,7 +10,7 @@ export const ELECTION_TICKS = 10;
 
 export interface HostOptions extends Partial<Omit<RaftConfig, 'id' | 'storage' | 'trace'>> {
 	voters?: readonly PeerId[];
-	/** Terms of the entries that are on the disk, from index 1 on. */
+	/** The initial log on disk, given as the term of each entry, starting at index 1. */
 	log?: readonly number[];
 	hardState?: Partial<HardState>;
 	storage?: MemoryStorage;
@@ -51,7 +51,6 @@ export class Host {
 		});
 	}
 
-	/** Processes one Ready. */
 	processReady(): Ready {
 		const ready = deepFreeze(this.raft.ready());
 		if (ready.hardState) this.storage.setHardState(ready.hardState);
@@ -98,7 +97,7 @@ export class Host {
 		return this;
 	}
 
-	/** The follower `from` acknowledges everything up to `index`. */
+	/** Delivers an acknowledgement of all entries up to `index` from the follower `from`, and returns the outgoing messages. */
 	acknowledged(from: PeerId, index: number): Message[] {
 		return this.receive({ type: 'MsgAppResp', from, term: this.raft.term, index });
 	}
@@ -143,7 +142,7 @@ export function settle(hosts: readonly Host[], isLost: (message: Message) => boo
 	}
 }
 
-/** Members 1..n with the same configuration. */
+/** Creates Raft members with the IDs 1 to `size`, all with the same options. */
 export function cluster(size: number, options: HostOptions = {}): Host[] {
 	const voters = Array.from({ length: size }, (_, i) => String(i + 1));
 	return voters.map((id) => new Host(id, { voters, ...options }));

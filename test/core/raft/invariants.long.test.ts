@@ -1,10 +1,7 @@
-/**
- * Checks that Raft's safety properties hold under any mix of faults, and that the cluster recovers.
- *
- * Each seed picks a cluster, its limits and its faults. The properties are checked after every step. Then all faults are
- * repaired, and a single leader must emerge whose proposals are applied everywhere.
- * To run one seed: SEED=123 npx vitest run test/core/raft/invariants. To run more: SEEDS=10000.
- */
+// Tests that Raft's safety properties hold under any mix of faults, and that the cluster recovers.
+// Each seed picks a cluster, its limits and its faults. The properties are checked after every step. Then all faults are
+// repaired, and a single leader must emerge whose proposals are applied everywhere.
+// To run one seed: SEED=123 npx vitest run test/core/raft/invariants. To run more: SEEDS=10000.
 import { expect, test } from 'vitest';
 import { NONE } from '../../../src/core/raft/message.ts';
 import type { Message } from '../../../src/core/raft/message.ts';
@@ -87,7 +84,7 @@ test.each<[string, Breakage]>([
 	throw new Error(`${MOST_TRIES} seeds did not catch it`);
 });
 
-/** A broken Raft that commits entries of earlier terms by counting replicas (figure 8). */
+/** A broken Raft that commits entries of earlier terms by counting replicas (figure 8 of the Raft paper). */
 class CommitsOldTerms extends Raft {
 	override maybeCommit(): boolean {
 		const index = this.members.committedIndex();
@@ -95,7 +92,7 @@ class CommitsOldTerms extends Raft {
 	}
 }
 
-/** Random runs rarely produce figure 8, so this test scripts it, and uses the same checker. */
+/** Random runs rarely produce the scenario in figure 8 of the Raft paper, so this test sets it up by hand. */
 test.each([
 	['a leader that commits entries of earlier terms by counting is caught', CommitsOldTerms, true],
 	['a correct leader passes in the same situation', Raft, false]

@@ -1,7 +1,5 @@
-/**
- * One test per rule of the Raft paper ("In Search of an Understandable Consensus Algorithm", extended version) that is
- * implemented, and of Ongaro's thesis ("Consensus: Bridging Theory and Practice") where SwarmKit's settings use it.
- */
+// Tests each rule that we implement from the Raft paper ("In Search of an Understandable Consensus Algorithm", extended
+// version). Also tests the rules that SwarmKit uses from Ongaro's thesis ("Consensus: Bridging Theory and Practice").
 import { describe, expect, test } from 'vitest';
 import { ProposalDropped } from '../../../src/core/raft/errors.ts';
 import { NONE } from '../../../src/core/raft/message.ts';
@@ -93,7 +91,7 @@ describe('§5.2 leader election', () => {
 		}
 	);
 
-	// Votes of the others: y grants, n refuses.
+	// Each case has the cluster size, the other members' votes (y = granted, n = refused), and the candidate's expected role.
 	test.each([
 		[1, '', 'leader'],
 		[2, 'y', 'leader'],
@@ -259,7 +257,7 @@ describe('§5.3 log replication', () => {
 		});
 	});
 
-	// Which followers acknowledge, and whether that is a majority together with the leader.
+	// Each case has the cluster size, the followers that acknowledge an entry, and whether the entry is then committed.
 	test.each([
 		[1, [], true],
 		[3, [], false],
@@ -293,7 +291,7 @@ describe('§5.3 log replication', () => {
 	});
 
 	test('§5.3 a follower commits no further than the last entry the message vouches for', () => {
-		// Entries 2 and 3 come from an old leader and may still be overwritten.
+		// The follower must not commit entries 2 and 3, because they come from an old leader and may still be overwritten.
 		const host = new Host('2', { log: [1, 1, 1] });
 		host.receive({ type: 'MsgApp', from: '1', term: 2, logTerm: 0, index: 0, entries: [entry(1, 1)], commit: 3 });
 		expect(host.raft.commitIndex).toBe(1);
@@ -343,7 +341,7 @@ describe('§5.3 log replication', () => {
 		expect(host.terms).toEqual([1, 1, 1]);
 	});
 
-	// Figure 7, the followers a to f.
+	// The logs of followers (a) to (f) in figure 7 of the Raft paper, given as the term of each entry.
 	test.each([
 		['a', [1, 1, 1, 4, 4, 5, 5, 6, 6]],
 		['b', [1, 1, 1, 4]],
@@ -454,13 +452,13 @@ describe('§5.4 safety', () => {
 
 	test('§5.4.2, figure 8: an old entry on a majority can be overwritten, so it must not have been applied', () => {
 		const voters = ['1', '2', '3', '4', '5'];
-		// (c) S1 leads term 4 and has copied its entry of term 2 to S2 and S3, when it crashes.
+		// Figure 8(c) of the Raft paper: S1 leads term 4, and crashes after replicating its term 2 entry to S2 and S3.
 		const one = new Host('1', { voters, log: [1, 2], hardState: { term: 3, commit: 1 } }).elect();
 		one.acknowledged('2', 2);
 		one.acknowledged('3', 2);
 		expect(one.raft.term).toBe(4);
 		expect(one.raft.commitIndex).toBe(1);
-		// (d) S5, with an entry of term 3, is elected by S2 to S4 and overwrites it.
+		// Figure 8(d) of the Raft paper: S2 to S4 elect S5, which overwrites the term 2 entry with its own from term 3.
 		const two = new Host('2', { voters, log: [1, 2], hardState: { term: 4, commit: 1 } });
 		const three = new Host('3', { voters, log: [1, 2], hardState: { term: 4, commit: 1 } });
 		const four = new Host('4', { voters, log: [1], hardState: { term: 4, commit: 1 } });
@@ -691,7 +689,7 @@ describe('§7 log compaction', () => {
 		leader.acknowledged('2', 4);
 		leader.snapshotAt(4);
 		leader.storage.compact(4);
-		// From here on member 3 is silent.
+		// Member 3 stops responding, so the leader must stop sending it entries until it answers a heartbeat.
 		leader.tick(ELECTION_TICKS);
 		leader.raft.reportUnreachable('3');
 		expect(leader.propose('d').filter(({ to }) => to === '3')).toEqual([]);

@@ -1,4 +1,4 @@
-/** Tests Raft's contract with its host: errors, restarts, serializable state, determinism and tracing. */
+// Tests Raft's contract with its host: errors, restarts, serializable state, determinism and tracing.
 import { describe, expect, test } from 'vitest';
 import {
 	Compacted,

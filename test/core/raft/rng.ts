@@ -14,7 +14,7 @@ export class Rng {
 		return ((t ^ (t >>> 14)) >>> 0) / 4294967296;
 	}
 
-	/** An integer in 0..n-1. */
+	/** Returns a random integer from 0 to n - 1. */
 	readonly below = (n: number): number => Math.floor(this.next() * n);
 
 	chance(probability: number): boolean {

@@ -1,7 +1,5 @@
-/**
- * Checks that our Raft behaves like etcd/raft, message by message. The scripts in test/testdata/raft use etcd's format.
- * After an intended change, run `REWRITE=1 npx vitest run test/core/raft/scripts` and review the diff.
- */
+// Tests that our Raft behaves like etcd/raft, message by message. The scripts in test/testdata/raft use etcd's format.
+// After an intended change, run `REWRITE=1 npx vitest run test/core/raft/scripts` and review the diff.
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';

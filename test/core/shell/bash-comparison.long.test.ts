@@ -1,3 +1,5 @@
+// Tests our shell against bash. Runs each snippet with `bash -c` in an empty folder, in both the real bash and our shell.
+// Stdout, stderr and the exit code must match. The snippets only use shell syntax and coreutils.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -5,10 +7,6 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Runner } from './machine.ts';
 
-/**
- * Runs each snippet with `bash -c` in an empty folder, in both the real bash and our shell. Stdout, stderr and the exit code must
- * match. The snippets only use shell syntax and coreutils.
- */
 const BASH = '/bin/bash';
 
 function snippets(name: string): string[] {
@@ -46,7 +44,7 @@ function ours(snippet: string): { code: number; stdout: string; stderr: string }
 	files.mkdir('/work-folder');
 	files.write('/snippet', snippet);
 	runner.run('cd /work-folder; unset LOGNAME SHELL OLDPWD');
-	// Use `bash -c`, so that $0 is "bash" here too.
+	// Use `bash -c`, so that $0 is "bash", as it is in the real shell.
 	const { code, stdout, stderr } = runner.run('bash -c "$(cat /snippet)"');
 	return { code, stdout, stderr };
 }

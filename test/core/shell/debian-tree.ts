@@ -4,11 +4,11 @@ export interface DebianOptions {
 	hostname: string;
 	/** Extra entries for /etc/hosts, as host names by address. */
 	hosts: Readonly<Record<string, readonly string[]>>;
-	/** Programs that get a placeholder file in /usr/bin, so that `ls` and Tab show them. The machine implements them. */
+	/** Programs that get a placeholder file in /usr/bin, so that `ls` and Tab show them. */
 	programNames?: readonly string[];
 }
 
-/** The commonly used files of a fresh Debian 12. */
+/** Returns the commonly used files of a fresh Debian 12. */
 export function debianTree({ hostname, hosts, programNames = [] }: DebianOptions): FileTree {
 	const known = Object.entries(hosts).map(([address, names]) => `${address}\t${names.join(' ')}\n`);
 	const programs = Object.fromEntries(programNames.map((name) => [`/usr/bin/${name}`, { content: '', mode: 0o755 }]));

@@ -29,7 +29,7 @@ test('typed text is echoed unchanged, and Enter runs it', () => {
 	expect(terminal.type('\r')).toBe(`\r\n\x1b[?2004l\rhi\r\n\x1b[?2004h${PROMPT}`);
 });
 
-/** Each case in EDITS has the keys to press and the resulting output, checked against GNU readline 8.2. */
+/** Escape sequences of the arrow keys. The expected output in EDITS below was checked against GNU readline 8.2. */
 const LEFT = '\x1b[D';
 const RIGHT = '\x1b[C';
 const EDITS: [name: string, keys: string, output: string][] = [

@@ -4,7 +4,7 @@ import { createMachine, Terminal } from './machine.ts';
 
 const PROMPT = '\x1b[?2004h\x1b[1;32mroot@pi6 $\x1b[0m ';
 
-/** Starts a line, lets it run for two virtual seconds, presses ^C. @returns the output after ^C */
+/** Runs a command line for two virtual seconds, and then presses ^C. `after` is the output from then on. */
 function interrupt(line: string): { after: string; terminal: Terminal } {
 	const terminal = new Terminal();
 	terminal.type(`${line}\r`, 2000);

@@ -11,7 +11,7 @@ function drawnAtOnce(prompt: string, text: string, columns: number): { text: str
 	const places: [number, number][] = [];
 	const place = (): [number, number] => {
 		const { row, column } = screen;
-		// A cursor that waits at the margin belongs at the start of the next row.
+		// After a row's last column is written, the terminal delays wrapping. Report that position as the start of the next row.
 		const atMargin = (screen as unknown as { wraps: boolean }).wraps;
 		return atMargin ? [row + 1, 0] : [row, column];
 	};

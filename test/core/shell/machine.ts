@@ -11,7 +11,6 @@ import { shellPrograms } from '../../../src/core/programs/table.ts';
 import { HeadlessShell, startLoginShell } from '../../../src/core/shell/shell.ts';
 import { Tty } from '../../../src/core/shell/terminal/tty.ts';
 
-/** 2026-11-05 10:00:00 UTC */
 export const EPOCH_MS = Date.UTC(2026, 10, 5, 10);
 
 /** A machine with nothing but a disk, a shell and a network card. */
@@ -107,7 +106,7 @@ export class Terminal {
 		this.settle();
 	}
 
-	/** Types, and lets a little virtual time pass. @returns the new output */
+	/** Types the text, advances virtual time by `ms`, and returns the new output. */
 	type(text: string, ms = 50): string {
 		const before = this.raw.length;
 		this.tty.input(text);

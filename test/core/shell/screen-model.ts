@@ -5,7 +5,7 @@ export class Screen {
 	rows: string[][] = [[]];
 	row = 0;
 	column = 0;
-	/** The last column was written; the next character wraps. */
+	/** True if the last column has just been written, so the next character goes on a new row. */
 	private wraps = false;
 	private rest = '';
 	bells = 0;

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { Trace } from '../../../src/core/sim/trace.ts';
 
-/** @param asked indexes of the events after which the hash is read */
+/**
+ * Emits events for `texts`, and returns the trace's final hash.
+ * @param asked indexes after which the hash is also read along the way
+ */
 function hashOf(texts: readonly string[], asked: readonly number[] = []): string {
 	const trace = new Trace({ now: 0 });
 	for (const [i, text] of texts.entries()) {

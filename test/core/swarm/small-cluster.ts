@@ -232,7 +232,7 @@ export class SmallCluster {
 		this.run(this.at(name).swarm.join({ ...JOIN, remoteAddrs: [remote], token, manager: role === 'manager' }));
 	}
 
-	/** mgr1 initialises; mgrN join as managers, all others as workers. */
+	/** Forms a swarm on the first machine. Machines named mgr… join as managers, and the rest as workers. */
 	form(): this {
 		const [first, ...others] = [...this.machines.keys()];
 		this.init(first!);

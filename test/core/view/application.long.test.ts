@@ -1,3 +1,4 @@
+// Tests how the Replicas diagram shows an application's stacks, health, volumes and visitors.
 import { describe, expect, it } from 'vitest';
 import { headlineAt } from '../../../src/app/simulation/session/headline.ts';
 import { EventFilter } from '../../../src/app/simulation/worker/event-filter.ts';
@@ -11,8 +12,6 @@ import { replicasText } from '../../../src/languages/narration/text-alternative.
 import { visitorsStrips } from '../../../src/core/view/requests/visitors.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { Story } from './story.ts';
-
-/** What the Replicas diagram shows of an application: its stacks, health, volumes and visitors. */
 
 const shapeOf = (): 'worker' => 'worker';
 const modelOf = ({ world }: Story): ReplicasViewModel => replicasView(world.view, shapeOf);
@@ -31,7 +30,7 @@ const ON_WORKERS = '--constraint node.role==worker';
 const POSTGRES = '-e POSTGRES_PASSWORD=x postgres:16';
 const TABLE = `psql -U postgres -c "create table notes (n int); insert into notes values (1), (2), (3)"`;
 
-/** A service db on one of two workers, in whose container a command has been run. */
+/** Starts the service `db` on one of two workers, and runs `command` in its container. */
 function database(options: string, command: string): { story: Story; first: string; second: string } {
 	const story = Story.swarm(1, 2).do('wrk1$ mkdir -p /srv/db', 1).do('wrk2$ mkdir -p /srv/db', 1);
 	story.do(`docker service create -d --name db ${ON_WORKERS} ${options}`, 90);
@@ -70,7 +69,7 @@ describe('volumes', () => {
 			`留在了 ${first} 上，它在 ${second} 上用一个空的数据卷启动了，因为`
 		);
 
-		// The later event "db.1 is running" must not replace this headline until the learner's next action.
+		// The headline must stay on the empty volume until the learner's next action, even though "db.1 is running" happens later.
 		const { retained: kept } = story.world.sim.trace;
 		expect(headlineAt(kept).event?.type).toBe('volume.empty');
 		story.do('docker service scale -d db=0');
@@ -128,7 +127,7 @@ describe('volumes', () => {
 		const second = nodeOf(story, 'db.1');
 		story.do(`${second}$ touch /var/lib/docker/volumes/site/_data/mine`, 1);
 		story.do('docker service update -d --force db', 60);
-		// Another replica has a volume of its own.
+		// db.2 uses the volume on the first node, so no data should be reported as left behind.
 		story.do(`docker node update --availability active ${first}`, 5).do('docker service scale -d db=2', 60);
 		expect(nodeOf(story, 'db.2')).toBe(first);
 		expect(leftBehind(story)).toEqual([]);

@@ -1,4 +1,4 @@
-// Checks that the explanation line gives the right cause in situations from the lessons.
+// Tests that the line explaining each event gives the right cause, in situations from the lessons.
 import { expect, test } from 'vitest';
 import { isSignificant } from '../../../src/app/cluster/explanation/event-explainer.ts';
 import { classicShape } from '../../../src/core/world/cluster-shape.ts';

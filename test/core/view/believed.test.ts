@@ -1,3 +1,4 @@
+// Tests that the diagrams only show what one manager knows when a view such as "Seen by mgr1" is selected.
 import { describe, expect, it } from 'vitest';
 import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
 import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
@@ -6,7 +7,6 @@ import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { raftText } from '../../../src/languages/narration/text-alternative.ts';
 import { CASES, viewOf } from '../../cases/cases.ts';
 
-// With "Seen by mgr1" selected, the diagrams must only show what that manager knows.
 const facts = (name: string) => viewOf(CASES.find((one) => one.name === name)!.build());
 const shape = (): 'manager' => 'manager';
 

@@ -33,7 +33,7 @@ describe('the diagrams of classic Swarm', () => {
 		const model = classicViewModel(view, sim.now);
 		expect(model.managers).toEqual([]);
 		expect(model.clients).toEqual(['laptop']);
-		// A machine without an engine is not down: commands can be typed there.
+		// The laptop has no Docker engine, but counts as up because you can still run commands on it.
 		expect(conditionOf(view, 'laptop')).toBe('up');
 		expect(model.nodes.map(({ name, state }) => [name, state])).toEqual([
 			['node-0', 'unknown'],

@@ -1,4 +1,4 @@
-// Elections must be attributed to current faults, not to faults that were repaired long ago. SEEDS=7-7 runs a single world.
+// Tests that elections are attributed to current faults, not to faults that were repaired long ago. SEEDS=7-7 runs a single seed.
 import { expect, test } from 'vitest';
 import { createRng } from '../../../src/core/sim/rng.ts';
 import type { TracedEvent } from '../../../src/core/sim/trace.ts';

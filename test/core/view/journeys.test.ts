@@ -11,7 +11,7 @@ const CREATE = 'docker service create -d';
 const ON_WORKER = '--constraint node.role==worker';
 const ON_MANAGER = '--constraint node.role==manager';
 
-/** Describes the last journey: the receiver of each hop, and any failure. */
+/** Formats the last request's path: the receiver of each hop, and any failure. */
 function lastWay({ world }: Story): string {
 	const { from, hops } = [...world.view.journeys.ways.values()].at(-1)!;
 	const stops = hops.map(({ to, name, failure }) => `${to?.name ?? name}${failure ? ` (${failure})` : ''}`);

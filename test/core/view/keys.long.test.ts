@@ -1,3 +1,5 @@
+// Tests that every diagram's list keys stay unique throughout a lesson in which a machine rejoins with a new node ID. A
+// duplicate key would stop the diagram from rendering.
 import { expect, it } from 'vitest';
 import { ingressText } from '../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
@@ -8,10 +10,6 @@ import { readLesson } from '../../../src/site/find-lessons.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
 
-/**
- * A duplicate key stops a diagram from rendering. That could happen when a machine rejoins with a new node ID, so this test
- * checks every key of every diagram throughout such a lesson.
- */
 const { files, course } = guidedLessons();
 const lesson = readLesson(
 	files.find(({ language }) => language === 'en')!,

@@ -1,15 +1,15 @@
+// Tests that the Networks diagram matches the output of Docker's commands in the same swarm.
 import { describe, expect, it } from 'vitest';
 import { managerView } from '../../../src/core/view/perspectives/manager-view.ts';
 import { networksView, type NetworkMark, type NetworksViewModel } from '../../../src/core/view/networks.ts';
 import { attachedTo, networksText } from '../../../src/languages/narration/networks-text.ts';
 import { Story } from './story.ts';
 
-/** The Networks diagram must match the output of Docker's commands in the same swarm. */
 const shapeOf = (): 'worker' => 'worker';
 const view = ({ world }: Story): NetworksViewModel => networksView(world.view, shapeOf);
 const named = ({ networks }: NetworksViewModel, name: string): NetworkMark =>
 	networks.find((network) => network.name === name)!;
-/** Connected containers as "web.1 on wrk1 10.0.1.3". */
+/** Lists a network's containers in the form "web.1 on wrk1 10.0.1.3". */
 const places = (network: NetworkMark): string[] =>
 	attachedTo(network)
 		.map(({ name, node, address }) => `${name} on ${node} ${address}`)
@@ -119,7 +119,7 @@ describe('while the network is split', () => {
 
 	it('says who can reach whom, and that containers on the other side are still connected', () => {
 		const seen = view(split);
-		// Side A is the one that can still change the swarm, as in the Raft diagram.
+		// The side of the partition that has the quorum comes first, as in the Raft diagram.
 		expect(seen.sides).toEqual([['mgr1', 'mgr2', 'mgr3', 'wrk1'], ['wrk2']]);
 		const lost = attachedTo(named(seen, 'shop')).find(({ node }) => node === 'wrk2')!;
 		expect(lost).toMatchObject({ isRunning: true, task: { lost: 'runs' } });

@@ -1,4 +1,5 @@
-// The explanation line reports networks, secrets, configs and volumes that are created or removed, and names the command.
+// Tests that the explanation line reports networks, secrets, configs and volumes that are created or removed, and names
+// the command.
 import { expect, test } from 'vitest';
 import { isSignificant } from '../../../src/app/cluster/explanation/event-explainer.ts';
 import { Story } from './story.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { reasonsOf } from '../../../src/core/view/diagnosis/reasons.ts';
 import { Story } from './story.ts';
 
-/** Commands and faults in a swarm of three managers and a worker. */
+/** A swarm of three managers and a worker, after the commands and faults that the tests below explain. */
 const story = Story.swarm(3, 1)
 	.do('', 17)
 	.do('mgr2$ docker service create -d --name web --replicas 2 nginx')

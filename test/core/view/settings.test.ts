@@ -1,4 +1,4 @@
-// Diagrams show the setting that causes a service's trouble, except in an open incident.
+// Tests that diagrams show the setting that causes a service's trouble, unless that would give away an unsolved incident.
 import { expect, test } from 'vitest';
 import { readClueValues } from '../../../src/core/lesson/incident/clues.ts';
 import type { Clue } from '../../../src/core/lesson/incident/incident.ts';

@@ -28,7 +28,7 @@ test('a node that has left is listed as Ready for a while, and the diagram says 
 		"The managers still list 3 of 3 as running. wrk1 has left the swarm, but the swarm hasn't noticed yet."
 	);
 	expect(replicasText(view, 'zh-CN').sentence).toContain('wrk1 已离开集群，但集群还没有发现。');
-	// The manager itself sees nothing unusual.
+	// mgr1 hasn't noticed the failure yet, so its view still has three running tasks.
 	const believed = replicasView(managerView(story.world.view, 'mgr1'), shapeOf);
 	expect(believed.services[0]).toMatchObject({ running: 3, isUnnoticed: false });
 	story.do('', 30);

@@ -1,4 +1,4 @@
-// Checks diagram texts that could easily mislead a newcomer.
+// Tests diagram texts that could easily mislead a newcomer.
 import { expect, test } from 'vitest';
 import type { SeenEvent } from '../../../src/core/view/cluster.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
@@ -27,7 +27,7 @@ test('an update names the image only if it changes it, and a rollback has its ow
 	expect(headline(story)).toBe('updating, 2 tasks at a time, 10 s apart, old task stops first');
 	expect(replicasText(replicasView(story.world.view, shapeOf), 'en').sentence).toContain('web is being updated, 2');
 	expect(replicasText(replicasView(story.world.view, shapeOf), 'zh-CN').sentence).toContain('服务 web 正在更新，');
-	// Not all tasks count as updated, even though they all have this image already.
+	// This update only adds a port, so a task must not count as updated just because it has the right image.
 	expect(bandIn(story).update!.updated).toBeLessThan(4);
 	story.do('', 60);
 	expect(bandIn(story).update).toBeUndefined();

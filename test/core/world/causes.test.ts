@@ -1,4 +1,4 @@
-// A task's state must be attributed to its own container, even if an agent reports several tasks in one message.
+// Tests that a task's state is attributed to its own container, even if an agent reports several tasks in one message.
 import { expect, test } from 'vitest';
 import type { TracedEvent } from '../../../src/core/sim/trace.ts';
 import { explain } from '../../../src/languages/narration/explain.ts';
@@ -38,8 +38,9 @@ test('a running task is attributed to its own container, even if others start at
 	expect(told).toBe(6);
 });
 
-// The new leader can't remove the old one until it has a connection to the third manager. It retries when the old leader's
-// session updates its node in the store. Reproduces `swarmlab fuzz cluster --seed 15484`.
+// The demotion is delayed because the new leader can't remove the old one from Raft until it has a connection to the
+// third manager. It retries when the old leader's session updates its node in the store. Reproduces `swarmlab fuzz
+// cluster --seed 15484`.
 test("a leader's delayed demotion is still attributed to the demote command", () => {
 	const world = formedWorld(3, 3);
 	const leader = world.view.leader()!.machine;

@@ -1,4 +1,4 @@
-// Every fault can be undone with one command, which the list of active faults provides.
+// Tests that every fault can be undone with one command, which the list of active faults provides.
 import { expect, test } from 'vitest';
 import { fillCommand } from '../../../src/core/lesson/script/placeholders.ts';
 import { activeFaults } from '../../../src/core/view/diagnosis/active-faults.ts';

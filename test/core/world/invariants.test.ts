@@ -1,4 +1,4 @@
-// Checks the swarm's invariants in unusual situations.
+// Tests the swarm's invariants in unusual situations.
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { InvariantChecker } from '../../../src/core/world/invariants.ts';

@@ -1,4 +1,4 @@
-// The page loads the simulation's lazy modules on demand. Loading them must not affect the run.
+// Tests that loading the simulation's lazy modules on demand, as the page does, doesn't change the result of a run.
 import { expect, test, vi } from 'vitest';
 import { FIRST_COMMAND, modulesOf } from '../../../src/app/simulation/worker/lazy.ts';
 import type { EraId } from '../../../src/core/era/era.ts';

@@ -1,21 +1,21 @@
+// Tests that recordings saved with Swarmlab 0.1.0 still open and reach the same final state. Each file in
+// testdata/recordings includes the output that some commands gave at its end. Files named page-… were saved in the
+// browser.
+// In 0.1.0, Docker commands took no time, so some pasted lines failed with "update out of sequence". They must fail again
+// in the replay, or the services would end up with a different number of replicas.
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { readRecording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 
-// Goal: recordings that people saved with Swarmlab 0.1.0 still open and end the same way.
-// Method: testdata/recordings has such recordings, each with the output of some commands at its end, as 0.1.0 printed it.
-// Those named page-… were saved by its page, after playing a lesson's steps or typing in the sandbox.
-// Docker commands took no time then, so some pasted lines failed with "update out of sequence". They have to fail again,
-// or the services would end up with a different number of replicas.
 const FOLDER = fileURLToPath(new URL('../../testdata/recordings/', import.meta.url));
 
 interface Saved {
 	recording: unknown;
 	/** The machine on which the commands in `ends` run after the replay. */
 	machine: string;
-	/** Command → its output. */
+	/** Maps each command to its expected output after the replay. */
 	ends: Record<string, string>;
 }
 

@@ -45,7 +45,8 @@ test('a recording stores the version that made it and how it ended, and a replay
 });
 
 test('a recording of version 0.1.0 can be continued, saved and opened again', () => {
-	// Remove the fields that 0.1.0 didn't have. Its commands took no time, so scaling the service failed.
+	// Imitate a recording from Swarmlab 0.1.0 by removing newer fields. Commands took no time in that version, so scaling a
+	// service right after creating it failed.
 	const { madeBy: _, outcome: __, ...old } = { ...start(), end: 24_000 };
 	const lines = `${CREATE}\rdocker service scale -d web=3\r`;
 	const world = replay(reopened({ ...old, inputs: [{ t: 4000, type: 'key', machine: 'mgr1', data: lines }] }));

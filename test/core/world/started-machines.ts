@@ -12,7 +12,7 @@ export interface StartedMachines {
 	view: World['view'];
 }
 
-/** Managers mgr1, mgr2 … and workers wrk1, wrk2 …, as one swarm unless `formed` is false. */
+/** Starts managers (mgr1, mgr2 …) and workers (wrk1, wrk2 …), and joins them into a swarm unless `formed` is false. */
 export function startMachines(
 	era: EraId,
 	{

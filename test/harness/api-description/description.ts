@@ -12,7 +12,7 @@ export interface SwaggerSchema {
 /** One API route. */
 export interface Operation {
 	readonly method: string;
-	/** For example, '/services/{id}'. */
+	/** The path template, such as '/services/{id}'. */
 	readonly path: string;
 	readonly summary: string;
 	/** The body's schema for each status; undefined if there's no body. */
@@ -21,9 +21,9 @@ export interface Operation {
 	readonly produces: readonly string[];
 }
 
-/** Docker's description of one version of its API. */
+/** One version of Docker's API specification (a Swagger file). */
 export interface Description {
-	/** For example, '1.50'. */
+	/** The API version, such as '1.50'. */
 	readonly version: string;
 	readonly definitions: Readonly<Record<string, SwaggerSchema>>;
 	readonly operations: readonly Operation[];
@@ -31,7 +31,7 @@ export interface Description {
 
 export const descriptionFile = (version: string): string => join(publicData('api'), `v${version}.yaml`);
 
-/** False in a plain clone until `npm run test:data` has run. Tests and fuzzers then don't validate API responses. */
+/** True if `npm run test:data` has downloaded Docker's API specification. Without it, API responses aren't validated. */
 export const HAS_DESCRIPTION = existsSync(descriptionFile('1.50'));
 export const NOT_VALIDATED =
 	"API responses aren't compared with Docker's API description. `npm run test:data` downloads it.";
@@ -48,7 +48,7 @@ interface SwaggerOperation {
 export function readDescription(file: string): Description {
 	if (!existsSync(file))
 		throw new InputError(`can't find ${file}. \`npm run test:data\` downloads Docker's API description.`);
-	// Docker doesn't indent the closing brackets of its examples far enough for js-yaml.
+	// Indent the closing brackets in the file's examples further, because js-yaml rejects them otherwise.
 	const text = readFileSync(file, 'utf8').replace(/^ *[}\]]$/gm, '  $&');
 	const document = loadYaml(text) as {
 		info: { version: string };

@@ -6,13 +6,13 @@ const inRange = (least: number, most: number) => ({
 const isTime = (text: string): boolean =>
 	/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$/.test(text) && !Number.isNaN(Date.parse(text));
 
-/** An IP address as Go prints it, or an empty string for no address. */
+/** Matches an IP address as Go prints it, or an empty string for no address. */
 const ADDRESS = /^$|^[0-9a-f.:]+$/;
 const SUBNET = /^[0-9a-f.:]+\/\d+$/;
 
 /**
- * The formats in Docker's description, as Go writes them. Our numbers are floats, so for 64-bit integers we can only check the
- * range.
+ * Validators for the `format` values in Docker's API specification. JavaScript numbers are floats, so 64-bit integers
+ * only get a range check.
  */
 export const FORMATS = {
 	'date-time': isTime,

@@ -49,10 +49,7 @@ export class SchemaMaker {
 		return result;
 	}
 
-	/**
-	 * Docker uses `allOf` to add fields to a definition, or to describe it differently. This merges the parts into one
-	 * schema.
-	 */
+	/** Merges the parts of an `allOf` into one schema. Docker uses `allOf` to add fields or a new description to a definition. */
 	private merged(schema: SwaggerSchema): SwaggerSchema {
 		const { allOf, ...own } = schema;
 		const parts = allOf as SwaggerSchema[];

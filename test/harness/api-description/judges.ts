@@ -4,8 +4,8 @@ import { descriptionFile, readDescription } from './description.ts';
 import { Judge, type Answer, type Judgement } from './judge.ts';
 
 /**
- * Picks the description for an API version, if there is one. We only have 1.40 and 1.50. API 1.41 is validated against 1.50,
- * which still has most of what 1.41 added.
+ * Picks the version of Docker's API specification to validate against, if any. We only have 1.40 and 1.50. API 1.41 is
+ * validated against 1.50, which still has most of what 1.41 added.
  */
 export function describedVersion(version: string): '1.40' | '1.50' | undefined {
 	if (version === '1.40') return '1.40';
@@ -14,7 +14,7 @@ export function describedVersion(version: string): '1.40' | '1.50' | undefined {
 
 export const EXCEPTIONS_FILE = resolve(import.meta.dirname, 'exceptions.txt');
 
-/** A line of exceptions.txt: something that real engines do differently from the description. */
+/** A line of exceptions.txt: something that real engines do differently from Docker's API specification. */
 export interface Exception {
 	/** The API versions that the exception applies to. */
 	readonly versions: readonly string[];
@@ -33,7 +33,7 @@ export function readExceptions(): Exception[] {
 		});
 }
 
-/** Checks the responses of one API version, and allows the exceptions. */
+/** Validates the responses of one API version, allowing the deviations in exceptions.txt. */
 export interface VersionJudge {
 	judge(answer: Answer): Judgement;
 }
@@ -51,7 +51,7 @@ export function strictJudge(description: '1.40' | '1.50'): Judge {
 	return judge;
 }
 
-/** @param version an API version for which `describedVersion` finds a description */
+/** Returns a cached validator that allows the deviations in exceptions.txt. `describedVersion` must support `version`. */
 export function judgeOf(version: string): VersionJudge {
 	let judge = judges.get(version);
 	if (!judge) {

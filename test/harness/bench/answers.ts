@@ -12,7 +12,7 @@ const OTHERS = [
 	['docker ps -a', /CONTAINER\s+ID/]
 ] as const;
 
-/** The metrics. `most` is the target, as a multiple of the time in version 0.3.0. */
+/** The response times to measure. `most` is the upper limit for each, as a multiple of its time in Swarmlab 0.3.0. */
 const ROWS = {
 	typing: { what: 'prompt takes keys', most: { fast: 1.15, slow: 1.15 } },
 	first: { what: 'docker swarm init, typed at once, has answered', most: { fast: 1.05, slow: 0.85 } },
@@ -22,7 +22,7 @@ const ROWS = {
 type Row = keyof typeof ROWS;
 const NAMES = Object.keys(ROWS) as Row[];
 
-/** Medians, in real milliseconds. */
+/** The median of each response time, in real milliseconds. */
 export type Answers = Record<Row, Pair>;
 
 /** Measures the first lesson's response times in each built site. The sites alternate, so that load spikes affect them equally. */
@@ -30,7 +30,7 @@ export async function answerTimes(browser: Browser, sites: readonly string[], ti
 	const visits = sites.map(() => ({ fast: [] as Record<Row, number>[], slow: [] as Record<Row, number>[] }));
 	for (const speed of ['fast', 'slow'] as const) {
 		const hosts = await Promise.all(sites.map((site) => hostOver(site, speed === 'fast' ? FAST : SLOW)));
-		// Warm up the hosts, which compress each file on its first request.
+		// Warm up the web servers, which compress each file on its first request.
 		if (speed === 'fast') for (const host of hosts) await visit(browser, host, false);
 		for (let round = 0; round < times; round++)
 			for (const [i, host] of hosts.entries()) visits[i]![speed].push(await visit(browser, host, speed === 'slow'));

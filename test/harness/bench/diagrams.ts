@@ -13,7 +13,7 @@ const STACK = `services:
   files: { image: httpd }
 configs: { site: { file: site.conf } }`;
 
-/** The commands that set each scene up, and those that keep it busy. */
+/** The benchmark scenarios. Each has setup commands, and commands that keep the diagram changing during the measurement. */
 const SCENES = {
 	app: {
 		setup: [
@@ -55,13 +55,16 @@ export async function diagramCosts(browser: Browser, site: StaticSite): Promise<
 	return costs;
 }
 
-/** Frames a second with the small diagrams beside the main one, and without them. */
+/** Frames per second with the two small preview diagrams beside the main one (`three`), and without them (`one`). */
 export interface PeekCost {
 	three: number;
 	one: number;
 }
 
-/** Measures Replicas during an update with visitors. The order is on, off, off, on, so that a drift affects both alike. */
+/**
+ * Measures the Replicas diagram's frame rate during a rolling update with traffic. The preview diagrams are switched on,
+ * off, off and on, so that a gradual change in load affects both results equally.
+ */
 export async function peekCost(browser: Browser, site: StaticSite): Promise<PeekCost> {
 	const page = await sandbox(browser, site, 3, 0);
 	await run(page, 'docker service create --quiet --name web --replicas 9 --publish 80:80 nginx:alpine');

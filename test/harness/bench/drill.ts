@@ -1,5 +1,5 @@
-// Prints how many seconds a fire drill takes in a new process. These stacks fail nearly every check, so the drill can
-// rarely reuse a copy of the swarm.
+// Measures how many seconds a fire drill takes in a new process. The stacks are a worst case: they fail nearly every
+// check, so the drill can rarely reuse a swarm for the next one.
 import { readFileSync } from 'node:fs';
 import { runDrill } from '../../../src/cli/drill/run.ts';
 import { emptySwarm } from '../../../src/core/drill/input.ts';

@@ -6,17 +6,20 @@ import { ask, freshPage, until } from './fresh-page.ts';
 import { FAST, hostOver, SLOW } from './slow-host.ts';
 
 const PAGE = 'how-swarm-works.html';
-/** Chromium collects garbage for up to 20 seconds after a page has gone quiet. */
+/** Time to wait before measuring an idle page, because Chromium keeps collecting garbage for up to 20 seconds. */
 const SETTLE_MS = 30_000;
 const REST_MS = 5000;
 
 export interface EssayCost {
-	/** Compressed kB until the first paint on a slow connection. This includes all still images, as the host sends files whole. */
+	/**
+	 * Compressed kB downloaded before the first paint on a slow connection. This includes all still images, because the test
+	 * server sends each file in one piece.
+	 */
 	first: number;
 	/** Cumulative layout shift, while the page loads and while each figure plays. */
 	shift: number;
 	figures: number;
-	/** Milliseconds from changing a control to the first picture of its run. */
+	/** Milliseconds from changing a figure's control until the figure shows the first frame of the new run. */
 	start: { median: number; most: number };
 	/** Memory of the page's process and its worker right after the last figure, in MB. Only available on Linux. */
 	memory: number;
@@ -34,7 +37,7 @@ function watchShifts(): void {
 	}).observe({ type: 'layout-shift', buffered: true });
 }
 
-/** Loads the essay, lets every figure play to its end, and then changes a control of each. */
+/** Measures the essay page: loads it, plays every interactive figure to its end, and then changes a control in each. */
 export async function essayCost(browser: Browser, dist: string): Promise<EssayCost> {
 	const [slow, fast] = await Promise.all([hostOver(dist, SLOW), hostOver(dist, FAST)]);
 	try {
@@ -78,7 +81,7 @@ async function lookAt(figure: Locator): Promise<void> {
 	await sleep(1000);
 }
 
-/** Runs in the page. @returns nothing for a figure without a switch or a slider */
+/** Runs in the page. Changes a figure's switch or slider and times the response. Returns [] if the figure has neither. */
 async function changeControl(figure: HTMLElement): Promise<number[]> {
 	const control = figure.querySelector<HTMLElement>('[role=radio][aria-checked=false], input[type=range]');
 	if (!control) return [];

@@ -6,7 +6,7 @@ import { withoutOffline } from './whole-lesson.ts';
 /** Slowdown factor. DevTools can't throttle a worker, so we repeatedly suspend the whole process instead. */
 const SLOWDOWN = 4;
 const TURN_MS = 4;
-/** Time for a new profile's processes to start, so that they don't compete with the page for the CPU. */
+/** Time for a new browser profile's processes to start, so that they don't compete with the page for the CPU. */
 const SETTLE_MS = 1000;
 
 /** A measurement at full speed, and on a slow machine with a slow connection. */
@@ -23,7 +23,7 @@ export interface FreshPage {
 }
 
 /**
- * Measures something in a new profile without a service worker.
+ * Runs `measure` in a new browser profile without a service worker.
  * @param watch runs in the page before its own scripts
  */
 export async function freshPage<Result>(

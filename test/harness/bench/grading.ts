@@ -10,10 +10,10 @@ export const SUBMISSIONS = 200;
 
 export interface GradingCost {
 	lessons: readonly string[];
-	/** Time from dropping the zip file to the last mark. `cpuSeconds` is the browser's CPU time in that period. */
+	/** Time from dropping the zip file until all submissions are graded. `cpuSeconds` is the browser's CPU time in that period. */
 	seconds: number;
 	cpuSeconds: number;
-	/** Milliseconds of the page's longest task during grading. */
+	/** The duration of the longest main-thread task during grading, in milliseconds. */
 	longest: number;
 	verified: number;
 }
@@ -34,7 +34,7 @@ export async function gradingCost(
 	const system = await browser.newBrowserCDPSession();
 	const cpu = async (): Promise<number> =>
 		(await system.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
-	// Ignore tasks before the event, which are Playwright's overhead.
+	// Only observe main-thread tasks once the file has been selected, because earlier ones are Playwright's overhead.
 	const tasks = await button.evaluateHandle((input) => {
 		const durations: number[] = [];
 		const observer = new PerformanceObserver((list) =>

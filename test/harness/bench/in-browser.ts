@@ -46,11 +46,11 @@ export interface Glyphs {
 
 export interface GlyphComparison {
 	bare: Glyphs;
-	/** A lesson with two machines. */
+	/** Typing latency in a lesson with two machines. */
 	lesson: Glyphs;
-	/** The sandbox with six machines, while its Raft diagram is moving. */
+	/** Typing latency in the sandbox with six machines, while its Raft diagram is moving. */
 	sandbox: Glyphs;
-	/** The page's p99 divided by the bare terminal's. */
+	/** The page's p99 typing latency, divided by that of a baseline page with only a terminal. */
 	lessonRatio: number;
 	sandboxRatio: number;
 }
@@ -107,10 +107,10 @@ async function measureKeys(page: Page, taken: number[], round: number): Promise<
 		let pressed = 0;
 		addEventListener('keydown', (event) => (pressed = event.timeStamp), true);
 		const { port1, port2 } = new MessageChannel();
-		// The message arrives after the browser has drawn the current frame.
+		// Stop the timer in a MessageChannel handler, which runs after the browser has painted the current frame.
 		port1.onmessage = ({ data }: MessageEvent<number>) => found.glyphs.push(performance.now() - data);
 		new MutationObserver((changes) => {
-			// A blinking cursor also changes the rows, but it doesn't add a letter.
+			// Only count DOM changes that contain the typed letter, because the blinking cursor also causes changes.
 			const letter = changes.some(({ target }) => target.textContent?.includes('x'));
 			if (!letter || pressed === 0) return;
 			port2.postMessage(pressed);
@@ -122,11 +122,11 @@ async function measureKeys(page: Page, taken: number[], round: number): Promise<
 		const before = await count();
 		await page.keyboard.press('x');
 		while ((await count()) === before) await page.waitForTimeout(4);
-		// Press each key at a different moment between two frames.
+		// Vary the delay, so that key presses aren't synchronized with the browser's frames.
 		await page.waitForTimeout(13 + ((i * 7 + round * 3) % 17));
 	}
 	taken.push(...(await page.evaluate(() => (window as unknown as { glyphs: number[] }).glyphs.splice(0))));
-	// Clear the line. These keys don't count.
+	// Clear the command line, and discard the timings of these key presses.
 	await page.keyboard.press('Control+c');
 	await page.keyboard.press('Enter');
 	await page.waitForTimeout(200);
@@ -139,7 +139,7 @@ const PROGRAMS = {
 	fastFlood: { line: 'yes swarm', speed: 100 }
 } as const;
 
-/** Real milliseconds from Ctrl-C to the next prompt, for programs that never wait. */
+/** Measures the real milliseconds from Ctrl-C to the next prompt, for programs that never wait. */
 export async function interrupts(browser: Browser, site: StaticSite): Promise<Record<keyof typeof PROGRAMS, number>> {
 	const taken = { loop: 0, flood: 0, fastFlood: 0 };
 	for (const [name, { line, speed }] of Object.entries(PROGRAMS)) {
@@ -208,7 +208,7 @@ export interface Replacing {
 	longest: number;
 }
 
-/** Replaces all tasks of the largest sandbox at once. */
+/** Measures how the page performs when all tasks in a 32-node sandbox are replaced at once. */
 export async function replacing(browser: Browser, site: StaticSite): Promise<Replacing> {
 	const page = await sandbox(browser, site, 7, 25);
 	const result = await page.evaluate(async (tasks) => {

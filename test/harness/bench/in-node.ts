@@ -63,7 +63,9 @@ export interface EventCost {
 	fold: number;
 }
 
-/** Emits the events of an idle swarm and of a lesson again, without the simulation. */
+/**
+ * Measures the cost per trace event, by capturing events from an idle swarm and a lesson, and processing them again in isolation.
+ */
 export function eventCost(lesson: Lesson): EventCost {
 	const events: TracedEvent[] = [];
 	const world = idleWorld();

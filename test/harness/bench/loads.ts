@@ -22,20 +22,23 @@ const OPENED = [
 
 /** Performance targets, in milliseconds and bytes. */
 const GOALS = {
-	/** A third of the unoptimized page's time, or 40 % on a slow machine. */
+	/** Target time until the page accepts typing: a third of what it took without load optimizations (40 % on a slow machine). */
 	usable: { fast: 380, slow: 2240 },
 	bytes: 250_000,
 	longest: 50,
-	/** The blocking time of the best comparable site with a terminal. */
+	/** Target for total blocking time, in ms: no worse than the best of the other websites that embed a terminal. */
 	blocked: { fast: 196, slow: 867 },
-	/** One frame. */
+	/** Target for extra typing latency: one frame at 60 Hz. */
 	key: 1000 / 60,
 	idle: 0.01
 } as const;
 
-/** An idle page rests after 20 seconds (app/simulation/worker/frame-sender.ts), and then V8 collects its garbage for the last time. */
+/**
+ * Time to wait before measuring idle CPU use. The page reduces its activity after 20 idle seconds (see
+ * app/simulation/worker/frame-sender.ts), and V8 then runs a final garbage collection.
+ */
 const REST_MS = 32_000;
-/** CPU time is counted in steps of 10 ms. Over a shorter period, the rounding error would be half of the target. */
+/** How long to measure idle CPU use. CPU time has a resolution of 10 ms, so a short period would have a large rounding error. */
 const IDLE_MS = 40_000;
 
 export interface Load {
@@ -52,7 +55,7 @@ export interface Load {
 	longest: Pair;
 	/** Total blocking time while loading: the sum of each task's time beyond 50 ms. */
 	blocked: Pair;
-	/** The longest task at full speed while a lesson jumps to its last step, and then shows each of the others. */
+	/** The longest main-thread task while jumping to a lesson's last step and then viewing the other steps, without throttling. */
 	longestLater: number | undefined;
 	/** Time until a command that's typed immediately has finished. Undefined for a page without commands. */
 	command: Pair | undefined;
@@ -63,6 +66,7 @@ export interface Load {
 }
 
 /**
+ * Measures the loading of each page in OPENED.
  * @param isQuick skips the idle measurement, which takes more than a minute per page
  * @param only only load pages whose name contains this text
  */
@@ -141,7 +145,7 @@ async function load(
 		const bytes = host.sent((await ask(own, 'performance.timeOrigin')) + usable);
 		let ended = NaN;
 		if (command) {
-			// The `d` has been typed already. If any key is lost, the command fails.
+			// `watch` has already typed the `d` of `docker`. If the page loses a key while loading, the command fails.
 			await page.keyboard.type('ocker node ls');
 			await page.keyboard.press('Enter');
 			ended = await until(own, 'document.documentElement.dataset.ended');
@@ -215,7 +219,7 @@ function watch(): void {
 	requestAnimationFrame(look);
 }
 
-/** Runs the command that comes next, and waits until everything that it needs has been loaded. */
+/** Types a command, and waits until the modules that it needs have loaded. */
 async function run(page: Page, host: Host, command: string): Promise<void> {
 	await page.keyboard.type(command);
 	await page.keyboard.press('Enter');
@@ -232,13 +236,13 @@ async function run(page: Page, host: Host, command: string): Promise<void> {
 
 const KEYS = 15;
 
-/** Types letters into the terminal, or into an input field beside it. @returns median of milliseconds until one is on the screen */
+/** Types letters into the terminal or a plain input field, and returns the median milliseconds until a letter appears. */
 async function measureKeys(page: Page, where: 'terminal' | 'field'): Promise<number> {
 	await page.evaluate((place) => {
 		const taken: number[] = [];
 		let pressed = 0;
 		const { port1, port2 } = new MessageChannel();
-		// The message arrives once the browser has drawn the frame.
+		// Stop the timer in a MessageChannel handler, which runs after the browser has painted the current frame.
 		port1.onmessage = ({ data }: MessageEvent<number>) => {
 			taken.push(performance.now() - data);
 			document.documentElement.dataset['keys'] = JSON.stringify(taken);

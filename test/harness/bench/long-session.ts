@@ -6,14 +6,14 @@ import { serveStatic } from '../static-site.ts';
 import { freshPage } from './fresh-page.ts';
 import { lessonOf } from './whole-lesson.ts';
 
-/** Waiting times at a lesson's challenge, in seconds. */
+/** How long a learner waits for various actions at the end of a long lesson, in seconds. */
 export interface SessionCost {
-	/** From Ctrl+Z until the next command has ended. */
+	/** Time from Ctrl+Z until the next command has ended. */
 	undo: number;
 	check: number;
-	/** From a reload until the step and the terminal's text are visible. */
+	/** Time from a reload until the step and the terminal's text are visible. */
 	visible: number;
-	/** From a reload until commands run. */
+	/** Time from a reload until the cluster accepts commands. */
 	reload: number;
 	/** The heaps of the page and its workers after a garbage collection, in MB. */
 	memory: number;
@@ -33,7 +33,7 @@ export function sessionCost(browser: Browser, dist: string, id: string, minutes:
 		const challenge = steps.findIndex((step) => step.challenge);
 		for (let index = 1; index <= challenge; index++) {
 			await passUntil(page, (minutes * 30_000 * index) / challenge);
-			// The page types the commands of a step that's skipped.
+			// Navigate to the step. The page then runs the commands of any skipped steps itself.
 			await page.evaluate((hash) => (location.hash = hash), `#/lesson/${id}/${steps[index]!.id}`);
 			await page.locator('#lesson h1', { hasText: steps[index]!.title }).waitFor();
 		}
@@ -74,8 +74,8 @@ export function sessionCost(browser: Browser, dist: string, id: string, minutes:
 }
 
 /**
- * Hides the tab of a lesson with visitors for three minutes.
- * @returns the seconds added to its recording, and the final CPU use in per cent
+ * Measures a lesson with simulated traffic while its tab is hidden for three minutes.
+ * @returns the virtual seconds that passed, and the final CPU use in per cent
  */
 export function hiddenCost(browser: Browser, dist: string): Promise<{ added: number; cpu: number }> {
 	return inLesson(browser, dist, 'ship-updates', async (page, system) => {
@@ -173,7 +173,7 @@ async function heaps(system: CDPSession): Promise<number> {
 	let bytes = 0;
 	for (const { url, targetId } of (await system.send('Target.getTargets')).targetInfos) {
 		if (!url.startsWith('http')) continue;
-		// Playwright has no DevTools session for a worker.
+		// Attach to the worker through the raw DevTools protocol, because Playwright has no DevTools session for workers.
 		const { sessionId } = await system.send('Target.attachToTarget', { targetId });
 		const send = (method: string): Promise<{ usedSize: number }> =>
 			new Promise((resolve, reject) => {

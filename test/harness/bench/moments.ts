@@ -13,7 +13,7 @@ export interface MomentCost {
 	undo: number;
 }
 
-/** Scales a service several times. Each time, it steps through the moments, and then undoes the command. */
+/** Measures stepping and undo. It repeatedly scales a service, steps through the resulting events, and undoes the command. */
 export async function momentCost(browser: Browser, site: StaticSite): Promise<MomentCost> {
 	const page = await sandbox(browser, site, 3, 2);
 	const run = (line: string): Promise<unknown> =>

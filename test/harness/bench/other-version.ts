@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { UsageError } from '../../../src/cli/usage-error.ts';
 
 /**
- * The built site of another version. A commit is built once, in `test/output/versions`.
+ * Returns the folder with another version's built site. A commit is built once, in `test/output/versions`.
  * @param name a commit of this repository, or a folder with a built site
  */
 export function otherVersion(name: string): string {

@@ -10,9 +10,9 @@ export interface ScaleCost {
 	tasks: number;
 	/** Time to start the machines and form the swarm. */
 	form: number;
-	/** From `docker service create` until all tasks are running. */
+	/** Time from `docker service create` until all tasks are running. */
 	start: number;
-	/** `start`, measured in virtual seconds. */
+	/** Virtual seconds from `docker service create` until all tasks are running. */
 	startVirtual: number;
 	/** Time to simulate an idle minute. */
 	minute: number;
@@ -23,7 +23,7 @@ export interface ScaleCost {
 const LIMIT_MS = 600_000;
 const MANAGERS = 3;
 
-/** Run as `scale.mjs NODES TASKS`. Each size gets its own process, so that its peak memory can be measured. */
+/** Measures one cluster size. Each size runs in its own process (`scale.mjs NODES TASKS`), to isolate its peak memory. */
 function scaleCost(nodes: number, tasks: number): ScaleCost {
 	const forming = stopwatch();
 	const world = new World({

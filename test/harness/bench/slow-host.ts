@@ -21,9 +21,12 @@ export const SLOW: Line = { latencyMs: 150, bytesPerMs: 200 };
 export interface Host {
 	origin: string;
 	directory: string;
-	/** Bytes sent since the last call, compressed. @param until only up to then, in milliseconds since 1970 */
+	/**
+	 * Returns the compressed bytes sent since the last call.
+	 * @param until ignore bytes sent after this Unix time, in milliseconds
+	 */
 	sent(until?: number): number;
-	/** Settles when nothing has been sent for half a second. */
+	/** Resolves when nothing has been sent for half a second. */
 	rest(): Promise<void>;
 	close(): void;
 }

@@ -26,7 +26,10 @@ export async function costsOf(
 	}));
 }
 
-/** @param program visitors.ts, bundled */
+/**
+ * Measures an hour of simulated traffic in a new process.
+ * @param program path of the bundled visitors.ts
+ */
 export function hourOfVisitors(program: string): Cost {
 	return JSON.parse(execFileSync(process.execPath, [program], { encoding: 'utf8' })) as Cost;
 }

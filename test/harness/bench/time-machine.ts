@@ -13,11 +13,11 @@ import { median, percentile } from './figures.ts';
 /** The cost of rewinding in a busy one-hour session. Times are real milliseconds. */
 export interface TimeMachineCost {
 	commands: number;
-	/** Time to show a random moment, including copying its state for the page. */
+	/** Time to display a random point in the past, including copying its state for the page. */
 	look: { median: number; p99: number };
-	/** Time to start a branch at a random moment that hasn't been viewed yet. */
+	/** Time to resume the simulation from a random point in the past that hasn't been viewed yet. */
 	branch: { median: number; most: number };
-	/** The simulation's reachable memory after the hour, in MB. */
+	/** The simulation's live heap after one simulated hour, in MB. */
 	memory: number;
 	/** Length of a link to a moment within the first 15 commands, in characters. */
 	link: number;
@@ -40,7 +40,9 @@ const COMMANDS = [
 	'docker service rm web'
 ];
 
-/** Somebody runs a command every 20 seconds, a machine fails every ten minutes, and two visitors come each second. */
+/**
+ * Builds a one-hour recording with a command every 20 seconds, a machine failure every ten minutes, and two requests per second.
+ */
 function busyHour(): Recording {
 	const inputs: Input[] = [{ t: 4000, type: 'run', machine: 'mgr2', command: 'visitors 8080', n: 1 }];
 	for (let t = 5000, n = 0; t < HOUR_MS; t += EVERY_MS, n++) {
@@ -103,7 +105,7 @@ async function measure(): Promise<TimeMachineCost> {
 	await settled();
 	const memory = usedMemory();
 	const branches: number[] = [];
-	// Go from the latest moment to the earliest, because each branch drops everything after its start.
+	// Branch at the latest time first, because branching discards all history after that time.
 	for (const at of Array.from({ length: BRANCHES }, () => HOUR_MS / 2 + rng.int(HOUR_MS / 2)).sort((a, b) => b - a)) {
 		const begun = performance.now();
 		await driver.branch(at);

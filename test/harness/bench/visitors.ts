@@ -1,4 +1,5 @@
-// Prints what an hour of visitors costs, in a new process. It's also bundled with the sources of other commits.
+// Measures the time needed to simulate an hour of HTTP traffic. bench.ts also bundles this file with other commits'
+// sources, to compare versions.
 import { DEFAULT_ERA } from '../../../src/core/era/era.ts';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';

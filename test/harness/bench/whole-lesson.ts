@@ -8,7 +8,7 @@ import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 /** Matches requests for offline caching, which aren't part of a lesson. Versions before 1.0 name the chunk keep-site. */
 export const FOR_OFFLINE = /(cache|keep)-site-|files\.json$/;
 
-/** Keeps a page from storing the whole site, which it does once it's idle. */
+/** Disables the service worker, so that an idle page doesn't download the whole site for offline use. */
 export async function withoutOffline(page: Page): Promise<void> {
 	await page.addInitScript(() => {
 		if ('serviceWorker' in navigator) navigator.serviceWorker.register = () => new Promise(() => {});
@@ -23,7 +23,7 @@ export async function lessonOf(page: Page, dist: string): Promise<Lesson> {
 	return JSON.parse(readFileSync(join(dist, files.en!), 'utf8')) as Lesson;
 }
 
-/** Returns the addresses of the lesson's steps. */
+/** Returns the URL fragments of the lesson's steps. */
 export async function stepsOf(page: Page, dist: string): Promise<string[]> {
 	const { id, steps } = await lessonOf(page, dist);
 	return steps.map((step) => `#/lesson/${id}/${step.id}`);

@@ -18,7 +18,7 @@ function lines(text: string): string[] {
 	return text === '' ? [] : text.split(/(?<=\n)/);
 }
 
-/** Where to start showing a long line, so that the difference is visible. */
+/** Returns the offset from which to print two long lines, so that their first difference is visible. */
 function commonStart(real: string, ours: string): number {
 	if (Math.max(real.length, ours.length) <= LONGEST) return 0;
 	let same = 0;
@@ -26,7 +26,10 @@ function commonStart(real: string, ours: string): number {
 	return Math.max(0, same - LONGEST / 4);
 }
 
-/** @param from where to start in the first line */
+/**
+ * Formats up to SHOWN lines of one client's output.
+ * @param from the offset at which to start printing the first line
+ */
 function shown(whose: string, rest: readonly string[], from: number): string {
 	if (rest.length === 0) return `    ${whose}: nothing\n`;
 	const more = rest.length > SHOWN ? `    ${whose}: … ${rest.length - SHOWN} more lines\n` : '';

@@ -2,7 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
-/** What driver.py reports; its header explains the messages. */
+/** A message from driver.py. The comment at the top of that file describes the protocol. */
 export type DriverReport = { waits: number } | { out: 1 | 2; data: string } | { over: number };
 
 export interface RunOrder {
@@ -16,7 +16,7 @@ export interface RunOrder {
 
 export type DriverOrder = RunOrder | { go: number } | { type: string } | { interrupt: true } | { kill: true };
 
-/** The process that runs real programs in virtual time. */
+/** Controls driver.py, a subprocess that runs real programs on a virtual clock. */
 export class Driver {
 	private readonly child: ChildProcess;
 	private readonly reports: DriverReport[] = [];
@@ -38,7 +38,7 @@ export class Driver {
 		this.child.stdin!.write(`${JSON.stringify(order)}\n`);
 	}
 
-	/** The next report; undefined if there is none within this many real milliseconds. */
+	/** Waits for the next message from driver.py. Returns undefined after `withinMs` real milliseconds. */
 	async report(withinMs: number): Promise<DriverReport | undefined> {
 		if (this.reports.length === 0 && this.ended === undefined) {
 			await new Promise<void>((resolve) => {

@@ -5,7 +5,7 @@ import type { World } from '../../../src/core/world/world.ts';
 import { withoutLoginWarning } from '../login-warning.ts';
 import { LIMIT_MS, schedule, STILL_RUNNING, TERMINAL, type Line, type Outcome, type Side } from './side.ts';
 
-/** Our own docker command line, in our own shell. */
+/** Runs commands with the simulated docker client and shell. */
 export class OurSide implements Side {
 	private readonly shells = new Map<string, HeadlessShell>();
 
@@ -54,7 +54,7 @@ export class OurSide implements Side {
 			}
 			sim.step();
 		}
-		// Flush what the terminal is still holding back.
+		// Advance time until the terminal has flushed all buffered output.
 		for (let shown = -1; terminal && shown !== outcome.stdout.length;) {
 			shown = outcome.stdout.length;
 			sim.runUntil(sim.now + 1);

@@ -9,15 +9,15 @@ import { Driver } from './driver.ts';
 import { Recorder } from './recorded-command.ts';
 import { LIMIT_MS, schedule, STILL_RUNNING, TERMINAL, type Line, type Outcome, type Side } from './side.ts';
 
-/** A client that reports nothing for this long, in real time, is stuck. */
+/** Timeout, in real milliseconds, after which a silent client is considered stuck. */
 const PATIENCE_MS = 30_000;
 
-/** Keeps variables from one line to the next, as a single shell would. */
+/** A wrapper script that saves shell variables to $KEPT and restores them, because each command line runs in a new bash. */
 const SHELL = `[ -f "$KEPT" ] && . "$KEPT" 2>/dev/null; eval "$1"; code=$?; [ -n "$2" ] && set >"$KEPT"; exit $code`;
 
 /**
- * The real docker client, in a real bash, connected to simulated engines. Virtual time only moves while every program on
- * the line is waiting. It stops when something is written to one of them, or when the first timeout expires.
+ * Runs commands with the real docker client and bash, against simulated engines. Virtual time only advances while all of
+ * a command's processes are blocked, and stops as soon as one receives data or its timer expires.
  */
 export class RealSide implements Side, ClockDriver {
 	private readonly driver = new Driver();
@@ -111,7 +111,8 @@ export class RealSide implements Side, ClockDriver {
 	}
 
 	/**
-	 * @param seconds until the first timeout expires; negative if nobody has a timeout
+	 * Advances virtual time while the client is blocked.
+	 * @param seconds time until the client's first timer expires, or negative if it has none
 	 * @returns false if nothing has happened for too long
 	 */
 	private async letTimePass(seconds: number, acts: { at: number; keys?: string }[], limit: number): Promise<boolean> {
@@ -134,7 +135,7 @@ export class RealSide implements Side, ClockDriver {
 
 	private act({ keys }: { keys?: string }): void {
 		this.driver.order(keys === undefined ? { interrupt: true } : { type: keys });
-		// Let waiting programs check their input.
+		// Treat the keys as new data, so that blocked programs wake up and read them.
 		this.hasWritten = true;
 	}
 
@@ -148,7 +149,7 @@ export class RealSide implements Side, ClockDriver {
 	}
 }
 
-/** Gives Node time to finish what its sockets have pending: accept, read, handle, write. */
+/** Yields to Node's event loop a few times, so that pending socket I/O can finish. */
 async function settle(): Promise<void> {
 	for (let i = 0; i < 5; i++) await new Promise((resolve) => setImmediate(resolve));
 }

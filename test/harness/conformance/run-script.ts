@@ -20,7 +20,7 @@ export interface Difference {
 
 export interface ScriptResult {
 	commands: number;
-	/** Commands that are meant for a newer client. */
+	/** The number of commands skipped because they need a newer client. */
 	skipped: number;
 	equal: number;
 	differences: Difference[];
@@ -41,10 +41,10 @@ export interface ConformanceOptions {
 	onRecorded?: (command: RecordedCommand) => void;
 }
 
-/** Source: docker/cli cli/version/version.go. */
+/** The placeholders that a docker client reports if it was built without metadata. Source: docker/cli cli/version/version.go. */
 const UNKNOWN_BUILD = { gitCommit: 'unknown-commit', built: 'unknown-buildtime', platform: '' };
 
-/** Runs one script with both clients. */
+/** Runs one script with the real docker client and with ours, and compares their output. */
 export async function runScript(steps: readonly ScriptStep[], options: ConformanceOptions): Promise<ScriptResult> {
 	const result: ScriptResult = { commands: 0, skipped: 0, equal: 0, differences: [], problems: [] };
 	let sides: [RealSide, Side] | undefined;
@@ -122,7 +122,7 @@ async function compare(
 	const found = differences(theirs, own).map((difference) => ({ line: number, command: line.command, ...difference }));
 	if (found.length === 0) result.equal++;
 	result.differences.push(...found);
-	// Both worlds continue from the same moment, whichever side took longer.
+	// Synchronize the two simulations' clocks, because the command may have taken longer with one client.
 	const now = Math.max(real.world.sim.now, ours.world.sim.now);
 	for (const { world } of [real, ours]) world.sim.runUntil(now);
 }
@@ -135,7 +135,7 @@ function differences(real: Outcome, ours: Outcome): Omit<Difference, 'line' | 'c
 	return found;
 }
 
-/** Some builds of the real client, such as conda-forge's, lack build metadata. In that case, ours omits it too. */
+/** Creates the world for our client. If the real client lacks build metadata, as conda-forge's does, ours omits it too. */
 function ourWorld(cluster: ClusterShape, options: ConformanceOptions): World {
 	const world = createWorld(cluster, options);
 	if (options.clientCommit !== UNKNOWN_BUILD.gitCommit) return world;
@@ -149,7 +149,7 @@ function createWorld(cluster: ClusterShape, { era, engines, seed }: ConformanceO
 	const client = engines === era ? {} : { client: era };
 	return new World({
 		version: RECORDING_VERSION,
-		// The real client's clock stands still while it starts, so ours takes no time either.
+		// Disable our client's startup delay, because no virtual time passes while the real client starts.
 		commandsTakeTimeFrom: Infinity,
 		seed,
 		era: engines,
@@ -161,19 +161,18 @@ function createWorld(cluster: ClusterShape, { era, engines, seed }: ConformanceO
 	});
 }
 
-/** One task's line in the progress of a service: as plain text, and as drawn on a terminal with cursor movements. */
+/** Patterns for one task's line in a service's progress output, with and without cursor movements. */
 const LABEL = String.raw`(?:[0-9]+/[0-9]+|[a-z0-9]{12}|[a-z0-9]{25}): [^\r\n]*`;
 const TASK = String.raw`${LABEL}\n|\x1b\[\d+A\x1b\[2K\r${LABEL}\r\x1b\[\d+B(?:\r\n)?`;
 const TASKS = new RegExp(`(?:${TASK})+`, 'g');
 const ONE_TASK = new RegExp(TASK, 'g');
 
-/** Rows of `docker images` for one image under several names. */
+/** Matches consecutive rows of `docker images` that have the same image ID. */
 const SAME_IMAGE = /^\S+ +\S+ +([0-9a-f]{12}|sha256:\w+) .*\n(?:\S+ +\S+ +\1 .*\n)+/gm;
 
 /**
- * The real client iterates over a Go map, so the tasks of one refresh come in random order and can end up on any line.
- * This sorts each refresh and drops the line numbers. `docker info` lists its runtimes from a Go map, too.
- * The repositories of one image come in random order as well.
+ * Sorts the output that the real client prints in random Go map order: task progress lines (whose positions and numbers
+ * are also removed), the runtimes in `docker info`, and an image's repositories.
  * Source: docker/cli cli/command/service/progress/progress.go, `tasksBySlot`, `tasksByNode`; cli/command/system/info.go;
  * cli/command/formatter/image.go, `repoTags`.
  */
@@ -181,7 +180,7 @@ function inOrder(text: string): string {
 	const sorted = text
 		.replace(/^ Runtimes: (.*)$/gm, (_, names: string) => ` Runtimes: ${names.split(' ').sort().join(' ')}`)
 		.replace(SAME_IMAGE, (rows) => `${rows.trimEnd().split('\n').sort().join('\n')}\n`);
-	// When a line is drawn for the first time, the previous line's end comes after it.
+	// Before sorting, remove the extra newline that's printed when a task's progress line is first drawn.
 	return sorted
 		.replace(/\r\n(?=\x1b\[\d+A\x1b\[2K\r(?:[0-9]+\/[0-9]+|[a-z0-9]{12}|[a-z0-9]{25}): )/g, '')
 		.replace(TASKS, (tasks) =>
@@ -193,7 +192,7 @@ function inOrder(text: string): string {
 		);
 }
 
-/** '20.10.24+dfsg1' is older than '28.2'. */
+/** Compares versions numerically. For example, '20.10.24+dfsg1' is older than '28.2'. */
 function isOlder(version: string, than: string): boolean {
 	const numbers = (text: string): number[] => text.split(/[.+]/).map((part) => Number.parseInt(part, 10) || 0);
 	const left = numbers(version);

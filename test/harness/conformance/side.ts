@@ -17,7 +17,7 @@ export interface Line {
 	keys: readonly { ms: number; text: string }[];
 }
 
-/** A world, and a docker client that runs commands in it. */
+/** One side of the comparison: a docker client (real or simulated) and the world that it talks to. */
 export interface Side {
 	readonly world: World;
 	run(line: Line): Promise<Outcome>;
@@ -31,7 +31,7 @@ export const LIMIT_MS = 600_000;
 
 export const STILL_RUNNING: Outcome = { code: -1, stdout: '', stderr: 'still running after ten virtual minutes' };
 
-/** Keys and ^C for a running command, in the order they're pressed. */
+/** Lists the key presses and ^C to send to a running command, sorted by time. */
 export function schedule(line: Line, start: number): { at: number; keys?: string }[] {
 	const acts: { at: number; keys?: string }[] = line.keys.map(({ ms, text }) => ({ at: start + ms, keys: text }));
 	if (line.interruptMs !== undefined) acts.push({ at: start + line.interruptMs });

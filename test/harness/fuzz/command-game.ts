@@ -17,9 +17,9 @@ const PATIENCE_WITH_LOOPS = { ms: 60_000, steps: 400 };
 /** The waits after each ^C. One ^C may not be enough: as in bash, a loop continues if its program catches the signal. */
 const AFTER_INTERRUPT = [20_000, 20_000, 2000, 2000, 2000, 2000].map((ms) => ({ ms, steps: 3000 }));
 /**
- * Loops around programs that catch ^C and exit by themselves, so that bash continues the loop. Measured with bash 5.2: docker
- * 28.2.2 exits with 130 after `events`, `logs -f`, `stats` and `wait`, with 0 after `run` and with 1 after `service scale`;
- * `watch` exits with 0; ping prints its statistics first.
+ * Matches loops around programs that catch ^C and exit by themselves, so that bash continues the loop. Measured with bash
+ * 5.2: docker 28.2.2 exits with 130 after `events`, `logs -f`, `stats` and `wait`, with 0 after `run` and with 1 after
+ * `service scale`; `watch` exits with 0; ping prints its statistics first.
  */
 const ENDLESS = /\b(while|until)\b[^]*\b(watch|docker|ping)\b/;
 
@@ -52,7 +52,7 @@ interface CommandTurn {
 	readonly typed?: string;
 }
 
-/** Random command lines on random machines, some of them on terminals. */
+/** A fuzz target that runs random command lines on random machines, with or without a terminal. */
 export class CommandGame extends StageGame<CommandTurn> {
 	private readonly codes = new Tally();
 	private interrupted = 0;
@@ -119,7 +119,8 @@ export class CommandGame extends StageGame<CommandTurn> {
 			if (code === undefined) {
 				shell.scope.end();
 				shells.delete(machine.hostname);
-				// Programs on a terminal are exempt, because they may ignore ^C and need another key to quit.
+				// Report a command that survives ^C, unless it's a known endless loop or runs on a terminal, where it may need
+				// another key to quit.
 				if (!terminal && !ENDLESS.test(line))
 					return `still running after Ctrl-C was pressed ${AFTER_INTERRUPT.length} times`;
 				this.leftAlone++;
@@ -136,7 +137,7 @@ export class CommandGame extends StageGame<CommandTurn> {
 	}
 }
 
-/** One shell per machine, until the machine goes down. */
+/** Returns the machine's cached shell, or creates a new one if the machine has restarted. */
 function shellOn(shells: Map<string, { shell: HeadlessShell; on: Scope }>, machine: Machine): HeadlessShell {
 	const on = machine.runningScope;
 	const known = shells.get(machine.hostname);

@@ -22,12 +22,12 @@ interface Place {
 	readonly commands: readonly Command[];
 }
 
-/** A random shell line. It's usually a docker command, by itself or in a pipe, loop or other bash syntax. */
+/** Generates a random shell line. It's usually a docker command, by itself or in a pipe, loop or other bash syntax. */
 export function commandLine(rng: Rng, era: StageEra): string {
 	return rng.chance(0.02) ? garbage(rng) : line(rng, { depth: 0, commands: commandsOf(era) });
 }
 
-/** Clients from 19.03 on use the current command list, which also tests commands that they don't support yet. */
+/** Returns the docker commands to fuzz. Clients from 19.03 on get the newest list, including commands that they don't support. */
 function commandsOf(era: StageEra): readonly Command[] {
 	return eraOf(era).commandLine === 'mflag' ? oldTree(era, COMMAND_TREE.commands).commands : COMMAND_TREE.commands;
 }
@@ -40,7 +40,7 @@ function line(rng: Rng, at: Place): string {
 	return [pick(rng, PROGRAMS), ...programWords(rng)].join(' ');
 }
 
-/** A docker command with some of its flags, and sometimes with a flag that it doesn't have. */
+/** Generates a docker command with some of its flags, and sometimes with a flag that it doesn't have. */
 function dockerLine(rng: Rng, commands: readonly Command[]): string {
 	const words = ['docker'];
 	if (rng.chance(0.03)) words.push(flagText(rng, pick(rng, COMMAND_TREE.root.flags)));
@@ -67,7 +67,7 @@ function flagText(rng: Rng, flag: Flag): string {
 	return `${dashed}${rng.chance(0.5) ? ' ' : '='}${shellWord(rng, valueOf(rng, flag))}`;
 }
 
-/** A value for a flag. It's usually valid, so that the command gets past the parser. */
+/** Generates a value for a flag. It's usually valid, so that the command gets past the parser. */
 function valueOf(rng: Rng, flag: Flag): string {
 	if (rng.chance(OVERSIZED_SHARE)) return oversizedWord(rng);
 	if (/int/.test(flag.type) && rng.chance(0.1)) return largeNumber(rng);
@@ -191,7 +191,7 @@ function loop(rng: Rng, at: Place): string {
 		'until false'
 	]);
 	const body = line(rng, at);
-	// An endless loop that starts background jobs is a fork bomb in a real bash, too.
+	// Limit loops that start background jobs to two iterations. An endless one would be a fork bomb, even in a real bash.
 	const isBomb = /&\s*(;|$|\)|\w)/.test(body) && /while|until/.test(head);
 	return `${isBomb ? 'for i in 1 2' : head}; do ${body}${pick(rng, ['', '; break', '; continue', '; break 2', '; continue 0'])}; done`;
 }

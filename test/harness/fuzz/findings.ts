@@ -1,4 +1,4 @@
-/** Text that only shows up in a program's output by mistake. */
+/** Patterns that reveal a JavaScript bug when they appear in a simulated program's output. */
 const TELLTALE: readonly (readonly [RegExp, string])[] = [
 	[/\bundefined\b/, 'undefined'],
 	[/\bNaN\b/, 'NaN'],

@@ -1,7 +1,7 @@
 import type { Rng } from '../../../src/core/sim/rng.ts';
 import { pick, quoted } from './words.ts';
 
-/** A number near the limit of a common numeric type, or near one of the simulation's limits. */
+/** Generates a number near the limit of a common numeric type, or near one of the simulation's limits. */
 export function largeNumber(rng: Rng): string {
 	if (rng.chance(0.4)) return String(2n ** pick(rng, [16n, 31n, 32n, 53n, 63n, 64n]) - BigInt(rng.int(2)));
 	return pick(rng, ['1', '9']).padEnd(pick(rng, [6, 7, 8, 9, 10, 12, 19, 40, 400]), pick(rng, ['0', '9']));
@@ -13,7 +13,7 @@ function nested(rng: Rng, [open, inner, close]: readonly [string, string, string
 	return open.repeat(depth) + inner + close.repeat(rng.chance(0.85) ? depth : 0);
 }
 
-/** A regex with nested repetition or overlapping alternatives, which makes backtracking take exponential time. */
+/** Generates a regex with nested repetition or overlapping alternatives, which makes backtracking take exponential time. */
 function hostilePattern(rng: Rng): string {
 	const part = (depth: number): string => {
 		const atom =
@@ -28,7 +28,7 @@ function hostilePattern(rng: Rng): string {
 const hostileGlob = (rng: Rng): string =>
 	rng.chance(0.5) ? `${pick(rng, ['*a', '*?', '*[a-z]']).repeat(25)}b` : `${nested(rng, ['+(', 'a|aa', ')'])}b`;
 
-/** A string that almost matches the regexes from `hostilePattern`. */
+/** Generates a string that almost matches the regexes from `hostilePattern`. */
 const almost = (rng: Rng): string => `${'a'.repeat(pick(rng, [40, 60, 2000]))}-`;
 
 const TEXT_BRACKETS = [
@@ -61,7 +61,7 @@ const SHELL_BRACKETS = [
 	['true | ', 'true', '']
 ] as const;
 
-/** An oversized value that can replace any shell word. */
+/** Generates an oversized value that can replace any shell word. */
 export function oversizedWord(rng: Rng): string {
 	const n = largeNumber(rng);
 	return pick<() => string>(rng, [
@@ -89,7 +89,7 @@ export function oversizedWord(rng: Rng): string {
 	])();
 }
 
-/** A command line with a large number, deep nesting, a slow regex or data that keeps growing. */
+/** Generates a command line with a large number, deep nesting, a slow regex or data that keeps growing. */
 export function oversizedLine(rng: Rng): string {
 	return pick(rng, [withNumber, withNesting, withPattern, withPattern, growing])(rng);
 }

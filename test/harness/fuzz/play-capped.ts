@@ -1,7 +1,7 @@
 import { CappedProcess, type Caps } from '../capped.ts';
 import { ACT_LENGTH, failureText, type PlayOptions } from './play.ts';
 
-/** The memory cap is about half of what a browser tab gets. */
+/** Limits for the fuzzer's subprocess. The memory limit is about half of what a browser tab gets. */
 const CAPS: Caps = { megabytes: 1024, seconds: 60 };
 
 export interface Question extends Pick<PlayOptions, 'seed' | 'from' | 'runs' | 'mostFailures'> {
@@ -9,7 +9,10 @@ export interface Question extends Pick<PlayOptions, 'seed' | 'from' | 'runs' | '
 }
 export type Note = { index: number; text: string } | { failure: string };
 
-/** Like `playGame`, but a move also fails if it exceeds the time or memory cap. The remaining moves on that swarm are skipped. */
+/**
+ * Runs `playGame` in a subprocess, so that an input also fails if it exceeds the time or memory limit. After such a
+ * failure, the rest of that batch is skipped.
+ */
 export async function playCapped(
 	question: Question,
 	onFailure: (text: string) => void,

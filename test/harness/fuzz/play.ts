@@ -1,16 +1,16 @@
 import { createRng, type Rng } from '../../../src/core/sim/rng.ts';
 import { shortestThat } from './shorter.ts';
 
-/** The number of moves in an act. Each act runs on a fresh test swarm, called a stage (stage.ts). */
+/** The number of fuzz inputs (moves) in a batch (an act). Each batch runs on a fresh swarm. */
 export const ACT_LENGTH = 60;
 
 /** A fuzz target, which generates random inputs (moves) and checks the result of each. */
 export interface Game {
-	/** Chooses a random move. */
+	/** Generates a random input. */
 	choose(rng: Rng, index: number): Move;
-	/** Builds the test swarm for an act. The result only depends on the seed and the act's number. */
+	/** Builds the test swarm for batch number `act`. The same seed and number always give the same swarm. */
 	open(seed: string, act: number): Play;
-	/** Statistics to print at the end. */
+	/** Returns the statistics to print at the end. */
 	summary(): string;
 }
 
@@ -19,7 +19,7 @@ export interface Move {
 }
 
 export interface Play {
-	/** @returns what went wrong, or undefined */
+	/** Runs one fuzz input. Returns a description of the failure, or undefined if it passed. */
 	do(move: Move): string | undefined;
 }
 
@@ -29,13 +29,13 @@ export interface PlayOptions {
 	runs: number;
 	mostFailures: number;
 	onFailure: (text: string) => void;
-	/** Called before each move, including moves that are replayed to minimize a failure. */
+	/** Called before each fuzz input, including inputs that are replayed to minimize a failure. */
 	onMove?: (index: number, text: string) => void;
 }
 
 /**
- * Runs moves `from` to `from + runs`. Each batch of ACT_LENGTH moves gets a fresh swarm that doesn't depend on earlier batches,
- * so a failure can be reproduced in isolation. The swarm is also replaced after a failure.
+ * Runs the fuzz inputs numbered `from` to `from + runs`. Each batch of ACT_LENGTH inputs gets a fresh swarm that doesn't
+ * depend on earlier batches, so a failure can be reproduced in isolation. The swarm is also replaced after a failure.
  */
 export function playGame(game: Game, options: PlayOptions): { runs: number; failures: number } {
 	const { seed, from, mostFailures } = options;
@@ -73,14 +73,14 @@ export function playGame(game: Game, options: PlayOptions): { runs: number; fail
 /** Formats a failure: how to reproduce it, what went wrong, and the moves that led to it. */
 export function failureText(seed: number, index: number, wrong: string, moves: readonly string[]): string {
 	const lines = moves.map((text) => {
-		// Oversized input would fill the screen.
+		// Abbreviate long repetitions as ‹text›×count, so that oversized input doesn't fill the screen.
 		const short = text.replace(/([^]{1,40}?)\1{20,}/g, (all, part: string) => `‹${part}›×${all.length / part.length}`);
 		return `  ${short.replaceAll('\n', '\n  > ')}`;
 	});
 	return [`--seed ${seed} --from ${index} --runs 1`, wrong, ...lines].join('\n');
 }
 
-/** The last move if it also fails by itself; otherwise the shortest list that still fails. */
+/** Minimizes a failing list of fuzz inputs, first trying the last input by itself. */
 function shortest(open: () => Play, moves: readonly Move[], onMove: () => void): readonly Move[] {
 	const fails = (tried: readonly Move[]): boolean => {
 		const play = open();

@@ -12,7 +12,7 @@ import type { Stage } from './stage.ts';
 const PATIENCE = { ms: 30_000, steps: 200_000 };
 const MOST_CHUNKS = 20;
 
-/** Random requests to random engines. */
+/** A fuzz target that sends random requests to random engines. */
 export class RequestGame extends StageGame<ApiRequest> {
 	private readonly statuses = new Tally();
 	private hungUp = 0;

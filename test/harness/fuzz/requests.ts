@@ -99,7 +99,7 @@ const FIELDS: Readonly<Record<string, readonly unknown[]>> = {
 	Args: [['sleep', '5']]
 };
 
-/** A random request. It usually uses an existing route, and a body with the right fields. */
+/** Generates a random request. It usually uses an existing route, and a body with the right fields. */
 export function randomRequest(rng: Rng): ApiRequest {
 	const route = pick(rng, ROUTES);
 	const path = rng.chance(0.03) ? `/${word(rng)}` : route.path.replace(/:\w+\*?/g, () => pathPart(rng));
@@ -141,7 +141,7 @@ function bodyOf(rng: Rng, { body, method }: Route): unknown {
 function struct(rng: Rng, name: BodyName | string, depth: number): Record<string, unknown> {
 	const result: Record<string, unknown> = {};
 	const fields = [...SHAPES.get(name)!];
-	// Large objects rarely have all their fields.
+	// Fill in only about five optional fields, however many the type has.
 	const share = Math.min(0.7, 5 / fields.length);
 	for (const [field, type] of fields) {
 		if (!/^(Name|Image|TaskTemplate|ContainerSpec)$/.test(field) && !rng.chance(share)) continue;

@@ -5,7 +5,7 @@ import { thrown } from './findings.ts';
 import { ACT_LENGTH, type Game, type Move, type Play } from './play.ts';
 import { createStage, eraOfAct, randomFault, type Stage, type StageEra } from './stage.ts';
 
-/** Either a turn (a command or request on one machine) or a fault. */
+/** One fuzz input: either a fault, or a command or request (`turn`) for one machine. */
 interface StageMove<Turn> extends Move {
 	readonly fault?: number;
 	readonly machine: number;
@@ -14,7 +14,7 @@ interface StageMove<Turn> extends Move {
 
 export type Machine = ReturnType<World['machine']>;
 
-/** Plays one turn. @returns what went wrong, or undefined */
+/** Runs a command or request on a machine. Returns a description of the failure, or undefined if it passed. */
 export type Player<Turn> = (machine: Machine, turn: Turn) => string | undefined;
 
 /** Sends random input to a swarm's machines, with an occasional fault. Each new swarm uses the next Docker version. */
@@ -25,7 +25,7 @@ export abstract class StageGame<Turn> implements Game {
 
 	protected abstract chooseTurn(rng: Rng, era: StageEra): Turn;
 	protected abstract textOf(turn: Turn, machine: number): string;
-	/** Called for each fresh swarm. Returns the function that runs turns on it. */
+	/** Called for each fresh swarm. Recommands or requests the function that runs turns on it. */
 	protected abstract begin(stage: Stage): Player<Turn>;
 	protected abstract counts(): string;
 

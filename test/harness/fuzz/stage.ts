@@ -6,7 +6,7 @@ import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 import { pick } from './words.ts';
 
-/** A running swarm that has one of everything, for random commands and requests. */
+/** The swarm that a fuzzer runs on, already populated with each kind of object. */
 export interface Stage {
 	readonly world: World;
 	readonly watch: InvariantChecker;
@@ -33,7 +33,7 @@ const FILES = [
 	"printf '#!/bin/sh\\necho hello\\n' > script.sh; chmod +x script.sh; printf 'b\\na\\n' > f1; x=web"
 ];
 
-/** The first clients with swarm mode had neither secrets nor --detach. */
+/** Setup commands for Docker 1.12, which has neither secrets nor --detach. */
 const BEFORE_OF_FIRST_SWARMS = [
 	'docker network create -d overlay net1',
 	'docker volume create --name vol1',

@@ -148,12 +148,12 @@ const ODD = [
 	'10m'
 ] as const;
 
-/** The name of an existing object, or an unusual string. */
+/** Picks the name of an existing object, or an unusual string. */
 export function word(rng: Rng): string {
 	return rng.chance(0.5) ? pick(rng, NAMES) : pick(rng, ODD);
 }
 
-/** A word for bash. It's usually quoted if necessary, but not always. */
+/** Formats text as a shell word. It occasionally omits necessary quotes on purpose. */
 export function shellWord(rng: Rng, text = word(rng)): string {
 	const kind = rng.int(20);
 	if (kind === 0) return text;

@@ -1,4 +1,4 @@
-/** Runs the scripts about majorities, which use `committed` and `vote`. */
+// Runs etcd's quorum test scripts, which use the directives `committed` and `vote`.
 import { compareIds } from '../../../src/core/raft/message.ts';
 import { MAX_INDEX, committedIndex, voteResult } from '../../../src/core/raft/quorum.ts';
 import { NotModelled } from './not-modelled.ts';
@@ -23,7 +23,7 @@ function known(ids: readonly string[], values: readonly string[]): [string, stri
 	);
 }
 
-/** Draws a bar for each voter. The higher its index ranks, the longer the bar. */
+/** Draws etcd's text chart of acknowledged log indexes. Voters with higher indexes get longer bars. */
 function describeMajority(voters: readonly string[], acked: ReadonlyMap<string, number>): string {
 	if (voters.length === 0) return '<empty majority quorum>';
 	const n = voters.length;

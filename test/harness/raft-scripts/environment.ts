@@ -19,9 +19,9 @@ const NO_LIMIT = Number.MAX_SAFE_INTEGER;
 
 const NO_SNAPSHOT: Snapshot = { term: 0, index: 0, confState: { voters: [] }, data: '' };
 
-/** Always has a snapshot of the latest state, as if it took one after each entry. */
+/** Raft storage that always offers a snapshot of the latest state, as if it took one after each entry. */
 class HistoryStorage extends MemoryStorage {
-	/** The state after each entry. The state machine appends the text of all entries. */
+	/** A snapshot for each applied entry. The state is the concatenated text of all entries so far. */
 	readonly history: Snapshot[];
 
 	constructor(snapshot: Snapshot) {
@@ -41,11 +41,9 @@ interface Member {
 }
 
 /**
- * A cluster in which nothing happens until a directive says so: the members, and the messages between them. There's one
- * method for each directive.
- *
+ * A Raft cluster that's driven by an etcd test script, with one method per script command (directive). It doesn't print
+ * etcd's log lines, and throws NotModelled for features that our Raft lacks.
  * Source: etcd/raft rafttest/interaction_env_handler.go.
- * Not modelled: log lines. Directives that need a part of Raft that ours doesn't have throw NotModelled.
  */
 export class Environment {
 	private readonly members: Member[] = [];
@@ -54,7 +52,7 @@ export class Environment {
 	private output = '';
 	private indent = '';
 
-	/** @returns the output of the directive */
+	/** Runs one script command and returns its output. */
 	run(directive: Directive): string {
 		this.output = '';
 		let error = '';

@@ -8,7 +8,7 @@ import type { Directive } from './parse.ts';
 
 const MAX_INFLIGHT = 10;
 
-/** Runs the scripts about configuration changes, which use `simple`. Each directive counts as a log entry. */
+/** Runs etcd's test scripts for membership changes. Each `simple` command in a script counts as one log entry. */
 export class MembershipScript {
 	private configuration: Configuration = { voters: [], progress: new Map() };
 	private lastIndex = 0;

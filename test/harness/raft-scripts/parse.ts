@@ -1,12 +1,11 @@
-/** etcd's format for data-driven tests: a command, optional input lines, `----` and the expected output. */
+// Parses etcd's format for data-driven tests: a command, optional input lines, `----` and the expected output.
 
 export interface Directive {
-	/** Line of the command, from 1. */
+	/** The command's line number, starting at 1. */
 	readonly line: number;
 	readonly command: string;
-	/** Arguments without a value, in order. */
 	readonly positional: readonly string[];
-	/** key=value and key=(v1,v2). */
+	/** Arguments written as key=value or key=(v1,v2). */
 	readonly named: ReadonlyMap<string, readonly string[]>;
 	readonly input: string;
 	readonly expected: string;
@@ -55,7 +54,7 @@ function missingOutput(line: number, command: string): ScriptSyntaxError {
 }
 
 function parseCommand(head: string): Pick<Directive, 'command' | 'positional' | 'named'> {
-	// A word, optionally with =value or =(list); a list may contain spaces.
+	// Split the line into arguments of the form `key`, `key=value` or `key=(a, b)`.
 	const words = head.match(/[^\s=()]+(?:=(?:\([^)]*\)|[^\s()]*))?/g) ?? [];
 	const [command = '', ...rest] = words;
 	const positional: string[] = [];

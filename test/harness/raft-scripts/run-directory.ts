@@ -5,7 +5,7 @@ import { ScriptSyntaxError } from './parse.ts';
 import { runScript, type ScriptResult } from './run.ts';
 
 export interface FileResult extends ScriptResult {
-	/** Relative to the folder. */
+	/** The script's path, relative to the folder passed to `runDirectory`. */
 	readonly file: string;
 }
 
@@ -25,7 +25,7 @@ export function runDirectory(directory: string): FileResult[] {
 	});
 }
 
-/** One line per file, followed by its differences if it failed; the totals come last. */
+/** Formats a report with one line per script, the differences for each failure, and the totals. */
 export function renderResults(results: readonly FileResult[]): string {
 	const width = Math.max(0, ...results.map(({ file }) => file.length));
 	let text = '';

@@ -6,7 +6,7 @@ import { ScriptSyntaxError, parseScript } from './parse.ts';
 import type { Directive } from './parse.ts';
 
 export interface ScriptFailure {
-	/** Line of the directive's command. */
+	/** The line number of the failing command in the script. */
 	readonly line: number;
 	readonly command: string;
 	readonly expected: string;
@@ -15,13 +15,13 @@ export interface ScriptFailure {
 
 export interface ScriptResult {
 	/**
-	 * 'passed in part': some independent directives need something that our Raft doesn't model.
-	 * 'not modelled': the whole script does.
+	 * If a script needs features that our Raft lacks, the status is 'passed in part' when only some commands had to be
+	 * skipped, and 'not modelled' when the script couldn't run.
 	 */
 	readonly status: 'passed' | 'passed in part' | 'failed' | 'not modelled';
-	/** Directives whose output was compared. */
+	/** The number of script commands whose output was compared. */
 	readonly compared: number;
-	/** Directives that were skipped or never reached. */
+	/** The number of script commands that were skipped or never reached. */
 	readonly skipped: number;
 	/** Why directives were skipped. */
 	readonly reasons: readonly string[];
@@ -48,7 +48,7 @@ export function runScript(text: string): ScriptResult {
 		} catch (error) {
 			if (error instanceof NotModelled) {
 				reasons.add(error.message);
-				// In a cluster script, later directives depend on this one. In other scripts, directives are independent.
+				// Stop if later commands depend on the unsupported one, as they do in cluster scripts. Otherwise, skip just this command.
 				if (isSequence) break;
 				continue;
 			}
@@ -94,11 +94,14 @@ function interpreter(directives: readonly Directive[]): { run: (directive: Direc
 
 function withoutLogLines(output: string): string {
 	const lines = output.split('\n').filter((line) => !/^\s*(DEBUG|INFO|WARN|ERROR|FATAL) /.test(line));
-	// A command that only printed log lines counts as one without output.
+	// If nothing is left after removing log lines, use 'ok', which is how etcd's scripts show empty output.
 	return lines.join('\n').trimEnd() || 'ok';
 }
 
-/** The script with its current output, without log lines. Throws NotModelled. */
+/**
+ * Returns the script with its expected output replaced by our Raft's output.
+ * @throws NotModelled
+ */
 export function rewriteScript(text: string): string {
 	const directives = parseScript(text);
 	const { run } = interpreter(directives);

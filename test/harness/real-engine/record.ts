@@ -1,6 +1,6 @@
 // Sends the scripts' requests to real engines, and records the responses:
 //   tsx test/harness/real-engine/record.ts FOLDER_OF_SOCKETS OUT IN...
-// Each machine's socket is at FOLDER/<machine>/run/docker.sock, as in the lab.
+// Each machine's socket is at FOLDER/<machine>/run/docker.sock, as in test/lab.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { request as httpRequest } from 'node:http';
 import { basename, join } from 'node:path';

@@ -1,4 +1,4 @@
-/** A request as a line of a script: `mgr1 POST /networks/create {Content-Type=text/plain} {"Name":"n"}`. */
+/** A request parsed from a script line, such as `mgr1 POST /networks/create {Content-Type=text/plain} {"Name":"n"}`. */
 export interface ScriptedRequest {
 	readonly line: string;
 	readonly machine: string;
@@ -12,7 +12,7 @@ export interface Answered {
 	readonly status: number;
 	readonly headers: Readonly<Record<string, string>>;
 	readonly body: string;
-	/** The stream was still open when the client disconnected. */
+	/** True if the stream was still open when the client disconnected. */
 	readonly isOpen?: boolean;
 }
 
@@ -89,7 +89,7 @@ function masked(text: string): string {
 		.replace(/\b02:42:[0-9a-f:]{11}\b/g, 'MAC');
 }
 
-/** Fields and types of a JSON value. */
+/** Describes a JSON value's field names and types, without its values. */
 function form(value: unknown): string {
 	if (value === null) return 'null';
 	if (Array.isArray(value)) return `[${[...new Set(value.map(form))].sort().join(',')}]`;

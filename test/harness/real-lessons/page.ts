@@ -3,7 +3,7 @@ import { REASONS, UNEXPLAINED } from './reasons.ts';
 
 const MARKER = '<!-- `swarmlab real-lessons` generates the rest of this page. -->';
 
-/** Returns docs/real-docker.md with everything after its marker generated from `results`. */
+/** Regenerates the results section of docs/real-docker.md, and returns the whole page. */
 export function realLessonsPage(page: string, results: readonly Comparison[]): string {
 	const rows = results.map(({ lesson, goals, reached, differences, problem }) =>
 		row(
@@ -34,13 +34,13 @@ const TABLE = '| Step | Command or goal | Real Docker | Simulation |\n| --- | --
 const LONGEST = 110;
 
 function item({ lesson, step, what, real, simulated }: Difference & { lesson: string }): string {
-	// Commands have a prompt; goals are sentences.
+	// `what` is either a command or a goal. Commands start with a prompt, and are formatted as code.
 	const line = what.replace(/\s*\\?\n\s*/g, ' ');
 	const shown = /^[\w-]+\$ |^# /.test(line) ? `\`${cut(line).replaceAll('|', '\\|')}\`` : escaped(line);
 	return row(`${lesson}, ${step}`, shown, outcome(real), outcome(simulated));
 }
 
-/** The last line of an error says what went wrong. */
+/** Shortens a result for a table cell. For a failure, it keeps the first line that looks like an error, or else the last line. */
 function outcome(text: string): string {
 	const [, code, output = ''] = /^exit code (-?\d+)(?:: (.*))?$/s.exec(text) ?? [];
 	if (code === undefined) return escaped(text.replace(/^not reached\..*/s, 'not reached'));

@@ -6,7 +6,7 @@ interface Reason {
 	fits(difference: Difference, lesson: string): boolean;
 }
 
-/** Known reasons why lessons behave differently in the lab. A difference gets the first reason that matches. */
+/** Known reasons why lessons behave differently on real Docker. A difference gets the first reason that matches. */
 export const REASONS: readonly Reason[] = [
 	{
 		title: "Docker's API doesn't tell",

@@ -1,29 +1,29 @@
-/** Random IDs, tokens and keys. */
+/** Matches random IDs, tokens and keys. */
 export const ID =
 	/SWMTKN-1-[0-9a-z]{50}-[0-9a-z]{25}|SWMKEY-1-[A-Za-z0-9+/]{43}|\b[0-9a-f]{64}\b|(?<![\w-])[0-9a-z]{25}(?![\w-])|\b(?=[0-9a-z]*\d)(?=[0-9a-z]*[a-z])[0-9a-z]{12}\b|\b\d{12}\b/g;
 
-/** A random name, which Docker gives to containers and services without a name. */
+/** Matches names such as "happy_turing", which Docker generates for unnamed containers and services. */
 export const MADE_UP_NAME = /(?<![\w-])[a-z]{3,14}_[a-z]{3,14}(?![\w-])/g;
 
-/** The token in Docker's documentation doesn't belong to any swarm, so it isn't translated. */
+/** The example join token from Docker's documentation. It belongs to no swarm, so replays use it unchanged. */
 const NOBODYS = 'SWMTKN-1-49nj1cmql0jkz5s954yi3oex3nedyz0fb0xx14ie39trti4wxv';
 
-/** A task's container that's on a different machine than in the recording. */
+/** The location of a task's container, if the simulation scheduled it on a different machine than the real swarm did. */
 export interface Elsewhere {
 	machine: string;
 	id: string;
 }
 
-/** Translates recorded IDs to ours. It learns them by comparing the outputs. */
+/** Maps the real swarm's IDs to the simulation's. It learns the pairs by comparing both outputs of each command. */
 export class IdMap {
 	private readonly ours = new Map<string, string>();
 	private readonly names = new Map<string, string>();
-	/** Recorded containers whose task is on a different machine here: ID → service. */
+	/** Maps a real container's ID to its service, if the simulation scheduled that task on a different machine. */
 	private readonly strangers = new Map<string, string>();
 
 	/**
-	 * Pairs the IDs of lines that are otherwise the same. If the remaining lines have the same number of IDs, it pairs those in
-	 * order.
+	 * Learns ID pairs from real and simulated output lines that only differ in their IDs. IDs in the remaining lines are
+	 * paired in order, if both outputs have equally many.
 	 * @param skeleton removes everything random from a line
 	 */
 	learn(real: string, ours: string, skeleton: (line: string) => string): void {
@@ -61,7 +61,7 @@ export class IdMap {
 		if (id !== undefined) this.strangers.set(id, service!);
 	}
 
-	/** @returns a recorded command with our IDs; undefined if it contains an ID that we don't know */
+	/** Replaces the real IDs in a recorded command with the simulation's. Returns undefined if an ID is unknown. */
 	translate(command: string, containerOf: (service: string) => Elsewhere | undefined): Translated | undefined {
 		let isKnown = true;
 		let machine: string | undefined;
@@ -81,6 +81,6 @@ export class IdMap {
 
 interface Translated {
 	text: string;
-	/** Where to run it, if not on the recorded machine. */
+	/** The machine to run the command on, if its container is on a different one than in the real swarm. */
 	machine: string | undefined;
 }

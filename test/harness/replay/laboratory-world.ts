@@ -4,12 +4,15 @@ import { RECORDING_VERSION } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
 import { laboratoryImages, loadImages } from './laboratory.ts';
 
-/** The six recorded machines with their images. If `formed`, they're already a swarm. */
+/**
+ * Creates a simulated copy of the real cluster behind test/recordings: three managers, three workers and their images. If
+ * `formed` is true, they start as a swarm.
+ */
 export function laboratoryWorld(seed: number, formed: boolean): World {
 	const world = new World(
 		{
 			version: RECORDING_VERSION,
-			// Commands start at the recorded times, which already include the time that the client takes.
+			// Disable the client's startup delay, because the recorded start times of commands already include it.
 			commandsTakeTimeFrom: Infinity,
 			seed,
 			era: '20.10',

@@ -1,3 +1,5 @@
+// Simulates the images that the real swarm in test/recordings used. They have the names of well-known images, but contain
+// only a static busybox and small scripts.
 import type { Registry } from '../../../src/core/engine/registry/registry.ts';
 import type { ImageSource } from '../../../src/core/engine/images/source.ts';
 import { ListenError, type ContainerProgram } from '../../../src/core/engine/runtime/program.ts';
@@ -6,11 +8,6 @@ import { sleep } from '../../../src/core/sim/process.ts';
 import type { TarEntry } from '../../../src/core/formats/tar.ts';
 import type { Machine } from '../../../src/core/world/machine.ts';
 
-/**
- * The images that were used for the recordings. They have the names of well-known images, but contain only a static busybox
- * and small scripts.
- */
-
 interface LabImage {
 	name: string;
 	tags: string[];
@@ -18,7 +15,7 @@ interface LabImage {
 	command?: ContainerProgram;
 	port?: number;
 	health?: string;
-	/** Images with the same files share a layer. */
+	/** Identifies the image's files. Images with the same value share a layer. */
 	tree?: string;
 }
 
@@ -114,14 +111,14 @@ const IMAGES: readonly LabImage[] = [
 	{ name: 'lab/notonwrk3', tags: ['latest'], port: 80, command: web('web', 80, 'not on wrk3')! }
 ];
 
-/** A single file that stands for everything in a layer. Images with the same `tree` share the layer. */
+/** Returns a layer's contents as a single placeholder file, so that images with the same `tree` share the layer. */
 function entriesOf(tree: string): readonly TarEntry[] {
 	return [{ name: '.tree', kind: 'file', mode: 0o644, mtimeMs: 0, content: tree, target: '' }];
 }
 
 const SECOND_NS = 1_000_000_000;
 
-/** The images in the registry that stood in for Docker Hub during the recordings. */
+/** Returns the images of the local registry that the real swarm used in place of Docker Hub. */
 export function laboratoryImages(createdMs: number): ImageSource[] {
 	return IMAGES.map(({ name, tags, command, port, health, tree = `${name} ${tags.join(' ')}` }) => ({
 		name,
@@ -152,9 +149,7 @@ export function laboratoryImages(createdMs: number): ImageSource[] {
 	}));
 }
 
-/**
- * When a recording began, each node already had all images, except for one that's missing on wrk3 and in the registry.
- */
+/** Preloads all images on every node, as on the real swarm. lab/notonwrk3 is deliberately missing from wrk3 and the registry. */
 export function loadImages(machines: readonly Machine[], registry: Registry): void {
 	for (const machine of machines) {
 		for (const { name, tags } of IMAGES) {

@@ -1,6 +1,6 @@
 import { ID, MADE_UP_NAME } from './ids.ts';
 
-/** Replaces something that's different each time you run a command, even on the same swarm. */
+/** A replacement rule that hides output that varies between runs, such as IDs and times. */
 interface Mask {
 	why: string;
 	pattern: RegExp;
@@ -69,7 +69,7 @@ const MASKS: readonly Mask[] = [
 	}
 ];
 
-/** A mask for the output of some commands. */
+/** A mask that only applies to commands that match `of`. */
 interface KindMask extends Mask {
 	of: RegExp;
 }
@@ -201,7 +201,7 @@ const KIND_MASKS: readonly KindMask[] = [
 	}
 ];
 
-/** @returns the lines that are compared */
+/** Splits a command's output into lines for comparison, masking everything that varies between runs. */
 export function maskedLines(command: string, text: string): string[] {
 	const isTasks = TASKS.test(command);
 	const isContainers = CONTAINERS.test(command);
@@ -210,27 +210,27 @@ export function maskedLines(command: string, text: string): string[] {
 	const kindMasks = KIND_MASKS.filter(({ of }) => of.test(command));
 	const masked = MASKS.reduce((all, { pattern, by }) => all.replace(pattern, by as string), text)
 		.split('\n')
-		// The width of a column depends on its content.
+		// Collapse the padding in tables, because column widths depend on their content.
 		.map((line) => line.replace(/ {2,}/g, '  ').trimEnd())
 		.map((line) => kindMasks.reduce((masked, { pattern, by }) => masked.replace(pattern, by as string), line))
 		.filter((line) => !/^overall progress: \d+ out of \d+ tasks$/.test(line))
-		// Without progress bars, the client repeats these lines each time it polls.
+		// Drop consecutive duplicates, because without a terminal the client prints its progress again at every poll.
 		.filter((line, i, all) => line !== all[i - 1] || line === '' || isTasks || isTable);
 	if (isLogs && !command.includes('--tail ')) return dropTrailing([...new Set(masked)].sort());
 	// The daemon sorts images by the second in which they were created, so images from the same second have no fixed order.
 	if (/docker images/.test(command)) return dropTrailing([masked[0] ?? '', ...masked.slice(1).sort()]);
 	if (!isTasks && !isContainers) return dropTrailing(masked);
-	// With --format, there may be no header.
+	// Keep the table's header out of the sort. With --format, there may be no header.
 	const head = masked.splice(0, /^(ID|CONTAINER ID|NAME|NAMES)\b/.test(masked[0] ?? '') ? 1 : 0);
 	return dropTrailing([...head, ...(isContainers ? new Set(masked.sort()) : sortedRows(masked))]);
 }
 
-/** Removes everything random from a line, so that it can be found in another output. */
+/** Returns a function that masks a line's random parts, so that real and simulated lines can be matched. */
 export function skeletonOf(command: string): (line: string) => string {
 	return (line) => maskedLines(command.replace(TASKS, 'task rows'), line).join('');
 }
 
-/** The order of tasks is random, so this sorts them. Only the empty line at the end doesn't count as a row. */
+/** Drops a trailing empty line and sorts the rows, because tasks are listed in random order. */
 function sortedRows(rows: string[]): string[] {
 	if (rows.at(-1) === '') rows.pop();
 	return rows.sort().reverse();

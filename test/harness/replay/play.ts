@@ -11,15 +11,20 @@ export interface Scenario {
 	name: string;
 	/** File name in the folder of recordings, without .jsonl. */
 	file: string;
-	/** First and last `seq` of a part that starts with fresh daemons or a fresh swarm. */
+	/**
+	 * `from` and `to` are the first and last command numbers (`seq`) to replay. The range must start with fresh daemons or a
+	 * fresh swarm.
+	 */
 	from: number;
 	to: number;
-	/** Whether the six machines are already a swarm at the start. */
+	/** True if the machines have already formed a swarm when the scenario starts. */
 	formed: boolean;
-	/** How many commands must be compared, at least. */
+	/** The minimum number of commands that must be compared. */
 	atLeast: number;
 	seed?: number;
-	/** Other seeds that reproduce recorded task sequences which the main seed doesn't. They show that the difference is random. */
+	/**
+	 * Seeds to try if tasks go through different states than on the real swarm. A match shows that the difference is due to chance.
+	 */
 	otherSeeds?: readonly number[];
 	/** Commands to leave out, each with the reason. */
 	leaveOut?: readonly { pattern: RegExp; why: string }[];
@@ -27,23 +32,25 @@ export interface Scenario {
 	events?: (what: string) => string[];
 	/** Unrecorded faults or commands (`mgr1$ command`), keyed by the number of the command that they precede. */
 	before?: Readonly<Record<number, readonly string[]>>;
-	/** Whether the tasks were watched during the recording; their states are then compared, too. */
+	/** True if the recording includes task state changes, which are then compared too. */
 	watched?: boolean;
-	/** Like `before`, but runs right after the command or event with this number. */
+	/** Extra faults or commands to run, keyed by the number of the recorded command or event that they follow. */
 	after?: Readonly<Record<number, readonly string[]>>;
 	/** The real start time `t` of events that were logged late, by event number. */
 	began?: Readonly<Record<number, number>>;
 	/** The leader at the start, if it isn't the manager that formed the swarm. */
 	leader?: string;
-	/** The wall clock at `t` = 0 in seconds since 1970, for recordings whose commands contain such times. */
+	/** The Unix time, in seconds, at which the recording began. Only needed if its commands contain timestamps. */
 	epoch?: number;
-	/** Only run commands that change something, and don't wait for them: that's enough to see what the tasks do. */
+	/** If true, skip read-only commands and don't wait for the others. That's enough for comparing task states. */
 	isUnwatched?: boolean;
 }
 
 export interface Played {
 	line: Line;
-	/** When the command ran, in virtual milliseconds. That's later than recorded if an earlier command took longer here. */
+	/**
+	 * When the command ran, in virtual milliseconds. That's later than recorded if an earlier command took longer in the simulation.
+	 */
 	at: number;
 	/** The unmasked output. */
 	result: RunResult;
@@ -55,24 +62,24 @@ export interface Played {
 export interface Playback {
 	world: World;
 	played: Played[];
-	/** Commands that ran but weren't compared: they draw progress bars on a terminal, and the timing is random. */
+	/** The number of commands that ran but weren't compared, because their progress bars depend on timing. */
 	uncompared: number;
-	/** Commands that weren't run, because they contain an ID from an output that differed. */
+	/** Commands that were skipped because they contain a real ID with no known counterpart in the simulation. */
 	unasked: string[];
 	leftOut: Map<string, number>;
-	/** Virtual time of the recording's `t` = 0, in milliseconds. */
+	/** The virtual time that corresponds to the start of the recording, in milliseconds. */
 	startMs: number;
 	tasks: ReturnType<typeof watchTasks>;
 }
 
 const LIMIT_MS = 180_000;
 
-/** Longer than any election takes. */
+/** An upper bound on the duration of a leader election. */
 const ELECTION_MS = 30_000;
 /** Time within which every node reports to a new leader, even a node whose daemon was down. */
 const SETTLED_MS = 60_000;
 
-/** Runs the commands of a recorded scenario in a world with the same six machines, at the recorded times. */
+/** Replays a real swarm's commands in the simulation, at their recorded times. */
 export function play(directory: string, scenario: Scenario): Playback {
 	const world = laboratoryWorld(scenario.seed ?? 1, scenario.formed);
 	const playback: Playback = {
@@ -120,7 +127,7 @@ export function play(directory: string, scenario: Scenario): Playback {
 				playback.uncompared++;
 				return;
 			}
-			// If the recording ended the command with a signal, the exit code is different here.
+			// If the real command was killed by a signal, it has no exit code to compare, so use ours.
 			const isEnded = typeof line.exit !== 'number';
 			const real = { code: isEnded ? result.code : (line.exit as number), stdout: line.stdout, stderr: line.stderr };
 			ids.learn(real.stdout, result.stdout, skeletonOf(line.cmd!));
@@ -158,7 +165,7 @@ function inWorldTime(command: string, epoch: number | undefined, start: number, 
 	return command.replace(/\b17\d{8}\b/g, (time) => `${wall + Math.round(start / 1000) + Number(time) - epoch}`);
 }
 
-/** Finds a container of a service's task, on whichever machine it runs here. */
+/** Searches all simulated machines for a container of the given service. */
 function findContainer(world: World, service: string): Elsewhere | undefined {
 	for (const { hostname } of world.machines) {
 		const { stdout } = run(world, hostname, `docker ps -q --filter name=${service}.`);
@@ -168,7 +175,7 @@ function findContainer(world: World, service: string): Elsewhere | undefined {
 	return undefined;
 }
 
-/** Runs a command in the background, as recorded, until the recording stopped it. @returns a function that compares the output */
+/** Starts a command in the background, and lets it run as long as the real one did. Returns a function that compares the output. */
 function beside(
 	world: World,
 	machine: string,
@@ -217,7 +224,7 @@ function writeFile(world: World, line: Line): void {
 	for (const machine of world.machines) machine.files.write(`/root/${name}`, line.content!);
 }
 
-/** Applies a fault. `restart` waits until the daemon is up again, as the recording did. */
+/** Injects a fault. For `restart`, it also waits until the daemon is up again, as the script on the real swarm did. */
 function happen(world: World, fault: string): void {
 	const restarted = /^restart (\w+)$/.exec(fault)?.[1];
 	if (restarted === undefined) {
@@ -255,7 +262,7 @@ function letLead(world: World, wanted: string): void {
 	}
 }
 
-/** Runs a command and waits until it's finished, however long that takes. */
+/** Runs a command and advances virtual time until it finishes, up to LIMIT_MS. */
 export function run(world: World, machine: string, command: string): RunResult {
 	let result: RunResult | undefined;
 	world.run(machine, command, (r) => (result = r));

@@ -1,13 +1,13 @@
-/** Why an output may differ from the recorded one. */
+/** A known reason for a difference between simulated and real output. */
 interface Reason {
 	why: string;
-	/** Matches `file seq node$ command`. */
+	/** Matches the affected commands, which are written as `file seq node$ command`. */
 	command: RegExp;
-	/** Matches every line that differs ("- …", "+ …"). */
+	/** Must match every line of the diff, including its "- " or "+ " prefix. */
 	lines: RegExp;
 }
 
-/** Differences caused by the lab's kernel. They can occur in the same output as those of any other reason. */
+/** Differences caused by the real machines' kernel. Unlike other reasons, this one can be combined with a second in one diff. */
 const LAB_KERNEL: Reason = {
 	why: 'The recorded machines have cgroup v1, and neither systemd nor AppArmor. Ours are ordinary Debian servers.',
 	command: /docker (info|(container )?inspect)/,
@@ -218,10 +218,10 @@ const REASONS: readonly Reason[] = [
 	}
 ];
 
-/** The states that a task goes through. On a busy machine, it may have reached an earlier or a later one. */
+/** Matches the task states that depend on timing: on a busy machine, a task may be a state ahead or behind. */
 const ON_THE_WAY = /\b(New|Pending|Assigned|Accepted|Preparing|Ready|Starting|Running|Shutdown|Complete)\b/g;
 
-/** Whether the rows only differ in how far their tasks have got. */
+/** Returns true if the real and simulated rows only differ in how far their tasks have progressed. */
 function isOnlyFurther(command: string, lines: readonly string[]): boolean {
 	if (!/docker (service|node|stack) (ps|ls|services)/.test(command)) return false;
 	const rows = (sign: string): string[] =>
@@ -240,7 +240,7 @@ function isOnlyFurther(command: string, lines: readonly string[]): boolean {
 	return missing.length > 0 && missing.join('\n') === rows('+').join('\n');
 }
 
-/** @returns undefined if we don't know the reason */
+/** Returns the known reason for a difference from the real output, or undefined if there's none. */
 export function reasonFor(command: string, difference: string): string | undefined {
 	const lines = difference.split('\n');
 	const others = LAB_KERNEL.command.test(command) ? lines.filter((line) => !LAB_KERNEL.lines.test(line)) : lines;

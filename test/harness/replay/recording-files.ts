@@ -7,14 +7,14 @@ export const RECORDINGS = resolve(import.meta.dirname, '../../recordings');
 
 const ENDING = /\.jsonl(\.gz)?$/;
 
-/** The names of the recordings in a folder, without their extensions. They may be compressed. */
+/** Lists the recordings in a folder, without their .jsonl or .jsonl.gz extension. */
 export const recordingsIn = (directory = RECORDINGS): string[] =>
 	readdirSync(directory)
 		.filter((name) => ENDING.test(name))
 		.sort()
 		.map((name) => name.replace(ENDING, ''));
 
-/** The lines of a recording. Each is a JSON object. */
+/** Reads a recording, decompressing it if necessary. Each line is a JSON object. */
 export function linesOf(name: string, directory = RECORDINGS): string[] {
 	const path = join(directory, `${name}.jsonl`);
 	const bytes = existsSync(path) ? readFileSync(path) : gunzipSync(readFileSync(`${path}.gz`));

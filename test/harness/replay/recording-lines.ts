@@ -9,10 +9,10 @@ export interface Line {
 	node: string;
 	client: string;
 	tty?: boolean;
-	/** Undefined for events. */
+	/** The command line. Undefined if this entry is an event, such as a power cut. */
 	cmd?: string;
 	stdin?: string;
-	/** Keys, and after how many milliseconds they were pressed. */
+	/** Keyboard input for the command, as pairs of a time in milliseconds and the keys pressed. */
 	typed?: [number, string][];
 	stdout: string;
 	stderr: string;
@@ -21,14 +21,14 @@ export interface Line {
 	what?: string;
 	/** Content of a file that the recorder wrote. */
 	content?: string;
-	/** The recorder had to stop the command. */
+	/** How long the command ran before the recording script stopped it, if it didn't exit by itself. */
 	stoppedByRecorderAfterMs?: number;
 }
 
 /** The Docker version of each recorded client. */
 export const CLIENTS: Readonly<Record<string, EraId>> = { '28.2.2': '28.2', '20.10.24': '20.10' };
 
-/** The commands and events in a part of a recording, sorted by time. Measurements aren't included. */
+/** Reads the commands and events numbered `from` to `to` from a recording, sorted by time. */
 export function readLines(directory: string, file: string, from: number, to: number): Line[] {
 	return linesOf(file, directory)
 		.filter((text) => text.includes('"cmd"') || text.includes('"event"'))
@@ -39,7 +39,7 @@ export function readLines(directory: string, file: string, from: number, to: num
 		.sort((a, b) => a.t - b.t || a.seq - b.seq);
 }
 
-/** Whether the recording also contains the states of the tasks. */
+/** Returns true if a recording includes task state changes. */
 export function hasCases(directory: string, file: string): boolean {
 	return linesOf(file, directory).some((text) => text.includes('"what":"case: '));
 }

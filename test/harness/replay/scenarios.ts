@@ -4,7 +4,7 @@ import { hasCases } from './recording-lines.ts';
 
 const all = (file: string): { file: string; from: number; to: number } => ({ file, from: 1, to: Infinity });
 
-/** How the recording script cleaned up between cases. */
+/** The cleanup command that ran between test cases on the real swarm. */
 const REMOVE_ALL = 'mgr1$ docker service rm $(docker service ls -q)';
 
 /** Kills every daemon, deletes its swarm state and starts it again. */
@@ -14,7 +14,7 @@ const DISASTER = ['mgr1', 'mgr2', 'mgr3', 'wrk1', 'wrk2', 'wrk3'].flatMap((name)
 	`start ${name}`
 ]);
 
-/** Parts of the recordings that start with fresh machines or a fresh swarm. `atLeast` is the number of commands to compare. */
+/** The sections of test/recordings to replay. Each starts with fresh machines or a fresh swarm. */
 const SCENARIOS: readonly Scenario[] = [
 	{
 		name: 'machines join a swarm one by one',
@@ -61,9 +61,9 @@ const SCENARIOS: readonly Scenario[] = [
 		watched: true,
 		after: {
 			967: ['power on mgr3'],
-			// The recording polled both sides of the partition without a pause.
+			// Send a request from mgr3 too, because both sides of the real swarm's partition were polled continuously.
 			1066: ['mgr3$ timeout 1 docker node ls'],
-			// While this case was being polled, the node that had left was removed from the list.
+			// Remove the node that has left. On the real swarm, this was done without being recorded as a command.
 			1272: [`mgr1$ docker node rm $(docker node ls --format '{{.ID}} {{.Status}}' | grep Down | cut -d' ' -f1)`]
 		},
 		before: { 1206: [REMOVE_ALL] },
@@ -101,7 +101,7 @@ const SCENARIOS: readonly Scenario[] = [
 		...all('autolock'),
 		formed: true,
 		leader: 'mgr3',
-		// Each daemon was told to stop right after the previous command and its pause.
+		// The restarts were logged late. Each really began right after the previous command and its pause.
 		began: { 17: 11, 54: 43.56, 57: 64.13, 60: 67.87, 68: 99.96 },
 		events: (what) =>
 			[/^restarted dockerd of (\w+)$/.exec(what)?.[1]].flatMap((name) => (name ? [`restart ${name}`] : []))
@@ -114,7 +114,7 @@ const SCENARIOS: readonly Scenario[] = [
 		to: 49,
 		formed: true,
 		events: backupFaults,
-		// The daemon was started long before the recording mentions it.
+		// Start mgr3 right after entry 21, because the real daemon was started long before that was logged.
 		after: { 16: DISASTER, 21: ['start mgr3'] }
 	},
 	{
@@ -128,7 +128,7 @@ const SCENARIOS: readonly Scenario[] = [
 	{ name: 'creating and scaling, in the foreground', atLeast: 20, ...all('timing-create'), formed: true }
 ];
 
-/** The scenarios in a folder of recordings. Files that aren't listed above name their faults themselves. */
+/** Returns the scenarios for a folder of recordings. Files that aren't in SCENARIOS get a default one (see `story`). */
 export function scenariosIn(directory: string): Scenario[] {
 	const files = new Set(recordingsIn(directory));
 	const known = SCENARIOS.filter(({ file }) => files.has(file));
@@ -136,13 +136,16 @@ export function scenariosIn(directory: string): Scenario[] {
 	return [...known, ...others.sort().map((file) => story(directory, file))];
 }
 
-/** Recordings without a scenario; other tests and tools use them. */
+/** Recordings that aren't replayed as scenarios, because they're meant for other tests and tools. */
 const OF_OTHERS = new Set(['help', 'spread', 'timing-complete', 'timing-leader', 'timing-worker']);
 
-/** Seeds that reproduce most of the random choices in a recording, by file. */
+/** For each file, a seed with which the simulation makes most of the same random choices as the real swarm. */
 const STORY_SEEDS: Readonly<Record<string, number>> = { managers: 3, rotation: 5 };
 
-/** A recording that starts with a newly formed swarm of six. Its faults are recorded as `fault: kill wrk1`. */
+/**
+ * Builds the default scenario for a recording: it starts with a new six-node swarm, and takes its faults from events such
+ * as `fault: kill wrk1`.
+ */
 function story(directory: string, file: string): Scenario {
 	return {
 		name: 'a story',
@@ -155,7 +158,7 @@ function story(directory: string, file: string): Scenario {
 	};
 }
 
-/** Translates what the recording script did into the language of `fault`. */
+/** Translates a recorded event, such as 'power cut wrk1', into arguments for the `fault` command. */
 function faultsOf(what: string): string[] {
 	const words = /^(power cut|boot|SIGTERM|SIGKILL|start) (\w+)(?: dockerd| done)?$/.exec(what);
 	const verbs: Record<string, string> = {

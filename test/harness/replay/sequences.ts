@@ -6,7 +6,7 @@ interface Sequence {
 	states: { state: string; t: number }[];
 }
 
-/** One case of a recording: the tasks' states while the case was running. */
+/** A test case that ran on the real swarm, with the state changes of its tasks. */
 interface Case {
 	name: string;
 	from: number;
@@ -18,25 +18,22 @@ interface SequenceResult {
 	cases: number;
 	sequences: number;
 	equal: number;
-	/** Our durations by `from → to`, and how many of them are in the recorded range. */
+	/** For each transition, such as 'created → running': the real range of durations, and how many simulated ones fall within it. */
 	timings: Map<string, { real: [number, number]; count: number; within: number }>;
-	/** By case: recorded sequences that none of our tasks went through (-), and our remaining ones (+). */
+	/** For each case, a diff of the state sequences that only real tasks (-) or only simulated tasks (+) went through. */
 	differences: { name: string; missing: number; difference: string; otherSeed?: number }[];
 }
 
-/** States in which a task stays. The others are so short that polling every 50–150 ms misses some of them. */
+/** Long-lived task states. Other states are so brief that polling every 50–150 ms can miss them. */
 const LASTING = ['running', 'complete', 'shutdown', 'failed', 'rejected'];
-/**
- * The dispatcher only writes the latest state of each task, every 100 ms. Which of these states
- * become visible depends on the timing, both in the recording and here.
- */
+/** Task states that may never reach the store, because the dispatcher only writes each task's latest state every 100 ms. */
 const BATCHED = ['accepted', 'preparing', 'ready', 'starting'];
 /** Seconds at the end of a case in which polling may have missed changes. */
 const POLL_S = 1.5;
-/** The time between two polls, plus the response time of the busy recorded machine. */
+/** Timing tolerance in seconds: the polling interval plus the real swarm's response time. */
 const BLUR_S = 0.3;
 
-/** The recorded state changes, by case. */
+/** Reads the task state changes from a recording, grouped by test case. */
 export function recordedCases(directory: string, file: string, from: number, to: number): Case[] {
 	const cases: Case[] = [];
 	for (const text of linesOf(file, directory)) {
@@ -51,7 +48,7 @@ export function recordedCases(directory: string, file: string, from: number, to:
 		};
 		if (line.seq < from || line.seq > to) continue;
 		const current = cases.at(-1);
-		// Polling continued until `watch-end`, whether anything changed or not.
+		// Extend the case to its `watch-end` event, because tasks were polled until then even if nothing changed.
 		if (current && line.what === 'watch-end') current.to = Math.max(current.to, line.t);
 		if (line.kind === 'event') {
 			if (line.what?.startsWith('case: ')) cases.push({ name: line.what, from: line.t, to: line.t, tasks: new Map() });
@@ -107,7 +104,7 @@ export function compareSequences(
 		const left = moving(ours(startMs + from * 1000, endMs));
 		result.cases++;
 		const pairs = paired(real, left, (sequence, mine) => isSame(sequence, mine, endMs / 1000));
-		// A task whose last change was right at the start of the case may have changed slightly earlier here.
+		// If a real task's last change was right at the start of the case, also look for a simulated match just before the start.
 		const just = real.filter((sequence) => !has(pairs, sequence) && sequence.states.at(-1)!.t < from + BLUR_S);
 		if (just.length > 0) {
 			const earlier = moving(ours(startMs + (from - BLUR_S) * 1000, endMs));
@@ -138,7 +135,7 @@ export function compareSequences(
 
 const has = (pairs: Map<Sequence, Sequence>, real: Sequence): boolean => [...pairs.values()].includes(real);
 
-/** Pairs as many of our tasks as possible with an equal recorded one (a maximum bipartite matching). */
+/** Pairs as many simulated tasks as possible with real tasks that went through the same states (a maximum bipartite matching). */
 function paired(
 	real: readonly Sequence[],
 	ours: readonly Sequence[],
@@ -158,7 +155,7 @@ function paired(
 	return pairs;
 }
 
-/** For each case that differs, notes another seed with which it went as recorded. */
+/** Annotates each differing case with another seed that reproduces the real swarm's behaviour, if there is one. */
 export function provenByOthers(result: SequenceResult, others: ReadonlyMap<number, SequenceResult>): SequenceResult {
 	const differences = result.differences.map((one) => {
 		const found = [...others].find(([, other]) => other.differences.every(({ name }) => name !== one.name));
@@ -171,12 +168,12 @@ function statesOf({ states }: Sequence): string {
 	return states.map(({ state }) => state).join(' ');
 }
 
-/** The tasks whose state changed. */
+/** Returns the tasks whose state changed. */
 function moving(tasks: Map<string, Sequence>): Sequence[] {
 	return [...tasks.values()].filter(({ states }) => states.length > 1);
 }
 
-/** Whether all recorded states appear in the same order, without additional lasting states. */
+/** Returns true if the simulated task went through the real task's states in order, and through no other long-lived state. */
 function isSame(real: Sequence, mine: Sequence, end: number): boolean {
 	const wanted = real.states.filter((_, i) => !isPassing(real, i));
 	const settled = mine.states
@@ -187,7 +184,6 @@ function isSame(real: Sequence, mine: Sequence, end: number): boolean {
 		if (wanted[at]?.state === state) at++;
 		else if (LASTING.includes(state) && !passing) return false;
 	}
-	// The recording may contain one more step in the last moment of the case.
 	return at === wanted.length;
 }
 
@@ -198,10 +194,10 @@ function isPassing({ states }: Sequence, at: number): boolean {
 	return BATCHED.includes(state) || (state === 'running' && next !== undefined && next.t - t < BLUR_S);
 }
 
-/** How long the task took to run or be rejected, counted from its first state. */
+/** Returns the time from a task's creation until it was running or rejected. */
 function lasting({ states }: Sequence): [string, number][] {
 	const first = states[0]!;
-	// Polling may have missed the first moments.
+	// Skip tasks that were first seen in a later state, because their creation time is unknown.
 	if (!['new', 'pending', 'assigned'].includes(first.state)) return [];
 	return states
 		.filter(({ state }) => state === 'running' || state === 'rejected')
@@ -214,7 +210,7 @@ function widen(ranges: Map<string, [number, number]>, key: string, value: number
 	ranges.set(key, known ? [Math.min(known[0], value), Math.max(known[1], value)] : [value, value]);
 }
 
-/** The lines about tasks in the output. */
+/** Formats the comparison of real and simulated task states as a table. */
 export function sequenceTable(file: string, result: SequenceResult): string[] {
 	const { cases, sequences, equal, timings, differences } = result;
 	const rows = [...timings].map(

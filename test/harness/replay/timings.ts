@@ -6,13 +6,13 @@ import { recordingsIn } from './recording-files.ts';
 import { readSamples, type Sample } from './recording-lines.ts';
 
 /**
- * Recordings that only contain measurements. Each measurement is repeated: the same thing is done to a simulated swarm, and
- * the result is measured the same way, by polling the daemons.
+ * A timing experiment that was recorded on a real swarm. `measure` repeats it in the simulation, polling the daemons in
+ * the same way.
  */
 interface Measurement {
 	file: string;
 	seed: number;
-	/** The values of a sample to compare, in milliseconds. */
+	/** The names of the sample fields to compare. Each field is a duration in milliseconds. */
 	keys: readonly string[];
 	/** True if the samples were taken concurrently. */
 	isSideBySide?: boolean;
@@ -25,17 +25,20 @@ export interface TimingRow {
 	/** Shortest and longest recorded time. */
 	real: readonly [number, number];
 	ours: readonly number[];
-	/** How many of our times are within the recorded range. */
+	/** How many simulated times are within the range of the real ones. */
 	within: number;
-	/** Whether the two sets of times could come from the same distribution. */
+	/** True if the real and simulated times could come from the same distribution. */
 	isAlike: boolean;
 }
 
-/** The recording polled every 40–100 ms. A longer interval is cheaper, and gives the same results. */
+/** The polling interval. The real swarm was polled every 40–100 ms, but a longer interval is cheaper and gives the same results. */
 const POLL_MS = 200;
-/** Tolerance for the error that polling adds, both in the recording and here. */
+/** Tolerance for the error that polling adds to both real and simulated times. */
 const BLUR_MS = 300;
-/** Share of our times that must be in the recorded range. About twenty measurements don't show the full range. */
+/**
+ * The fraction of simulated times that must be within the real range. It's below 1, because the twenty or so real samples
+ * don't cover every possible time.
+ */
 const LEAST_WITHIN = 0.75;
 const PATIENCE_MS = 60_000;
 const HANGS_MS = 6000;
@@ -64,7 +67,7 @@ interface ServiceRow {
 
 const MANAGERS = ['mgr1', 'mgr2', 'mgr3'];
 
-/** dterm stops the daemon as systemctl does; linkdown unplugs the network cable. */
+/** Maps each recorded failure mode to a simulated fault. `dterm` is a graceful stop, and `linkdown` an unplugged network cable. */
 const LOST: Readonly<Record<string, (name: string) => string>> = {
 	dkill: (name) => `kill ${name}`,
 	dterm: (name) => `stop ${name}`,
@@ -78,7 +81,7 @@ const BACK: Readonly<Record<string, (name: string) => string>> = {
 	linkdown: () => 'heal'
 };
 
-/** Sends requests to daemons and causes faults, as the recording script did. */
+/** Sends API requests and injects faults in the simulation, like the script that measured the real swarm. */
 class Lab {
 	constructor(private readonly world: World) {}
 
@@ -91,7 +94,7 @@ class Lab {
 		if (error !== undefined) throw new Error(`replay: ${error}`);
 	}
 
-	/** @returns undefined if the request fails or takes too long */
+	/** Sends an API request to a machine. Returns undefined if it fails or times out. */
 	*ask(
 		machine: string,
 		method: ApiRequest['method'],
@@ -124,7 +127,7 @@ class Lab {
 		return ((yield* this.ask('mgr1', 'GET', `/tasks?filters=${filters}`)) ?? []) as TaskRow[];
 	}
 
-	/** @returns how many milliseconds it took */
+	/** Polls `isSo` until it's true, and returns the elapsed milliseconds. */
 	*until(everyMs: number, isSo: () => Process<boolean>): Process<number> {
 		const start = this.now;
 		while (!(yield* isSo())) {
@@ -175,7 +178,8 @@ function* leaderLost(lab: Lab, { mode }: Sample): Process<Record<string, number>
 	const start = lab.now;
 	const ms: Record<string, number> = {};
 	lab.fault(LOST[mode as string]!(old));
-	// The link was cut first; then the recording script was busy killing processes (1.1 to 2.0 s in timing-worker).
+	// Delay polling, as on the real swarm: a power cut there disconnected the network, and then took 1.1 to 2.0 s to kill
+	// processes (see recordings/timing-worker).
 	if (mode === 'poweroff') yield* sleep(1600);
 	yield* lab.until(POLL_MS, function* () {
 		for (const asked of others) {
@@ -202,7 +206,7 @@ function* leaderLost(lab: Lab, { mode }: Sample): Process<Record<string, number>
 function* workerLost(lab: Lab, { mode, worker, seq, actionTookMs }: Sample): Process<Record<string, number>> {
 	yield* lab.create('web', 'nigelpoulton/tu-demo:v1', 6);
 	yield* lab.converged('web', 6);
-	// The recording waited for a random time, so as not to hit the same heartbeat every time.
+	// Vary the wait, as on the real swarm, so that failures happen at different points in the heartbeat period.
 	yield* sleep(500 + ((seq * 1733) % 5000));
 	const id = (yield* lab.nodes('mgr1')).find((node) => nameOf(node) === worker)!.ID;
 	const before = new Set((yield* lab.tasks('web')).map(({ ID }) => ID));
@@ -304,8 +308,8 @@ const MEASUREMENTS: readonly Measurement[] = [
 ];
 
 /**
- * Repeats the recorded measurements.
- * @param most how many samples of each file to repeat; samples that were taken side by side are always repeated together
+ * Repeats the real swarm's timing measurements in the simulation.
+ * @param most the maximum number of samples per file; concurrent samples are always all repeated
  */
 export function measureAll(directory: string, only = '', most = Infinity): TimingRow[] {
 	return MEASUREMENTS.filter(({ file }) => file.includes(only) && recordingsIn(directory).includes(file)).flatMap(
@@ -321,7 +325,7 @@ export function measureAll(directory: string, only = '', most = Infinity): Timin
 				return { file, key: name, real, ours: values, within, isAlike };
 			};
 			return keys.flatMap((key) =>
-				// Samples taken side by side are different cases, so each of them is compared separately.
+				// Concurrent samples each used different settings, so compare them one by one instead of as a distribution.
 				isSideBySide
 					? samples.map((sample, i) =>
 							row(key, `${sample['name'] as string} ${key}`, [sample[key] as number], [ours[i]![key]!])
@@ -339,10 +343,7 @@ export function measureAll(directory: string, only = '', most = Infinity): Timin
 	);
 }
 
-/**
- * The Kolmogorov–Smirnov test: takes the largest distance between the two cumulative distributions. If both sets came from
- * the same distribution, the distance would exceed the limit only one time in a thousand.
- */
+/** Returns true if two samples could come from the same distribution (Kolmogorov–Smirnov test, 0.1 % significance level). */
 function isOneKind(a: readonly number[], b: readonly number[]): boolean {
 	const below = (values: readonly number[], limit: number): number =>
 		values.filter((value) => value <= limit).length / values.length;
@@ -371,7 +372,7 @@ function take({ seed, isSideBySide, measure }: Measurement, samples: readonly Sa
 	return results;
 }
 
-/** The lines about measurements in the output. */
+/** Formats the timing measurements as a table. */
 export function timingTable(rows: readonly TimingRow[]): string[] {
 	const seconds = (ms: number): string => (ms / 1000).toFixed(1);
 	return rows.map(

@@ -1,5 +1,5 @@
-// A faster equivalent of the two tsc runs in `npm run check`, for `.ci/run`. It checks each file once, whereas tsc would
-// check the simulation and much of the page again as imports of the tests. svelte-check covers the page, with page.json.
+// Type-checks the project for `.ci/run`. It's faster than the two tsc runs in `npm run check`, because it doesn't check
+// source files a second time when tests import them. The UI is left to svelte-check (see page.json).
 import { resolve } from 'node:path';
 import ts from 'typescript';
 

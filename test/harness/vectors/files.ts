@@ -4,7 +4,7 @@ import { runScenario, type Scenario, type ScenarioResult } from './swarm/scenari
 import { TOPICS } from './topics.ts';
 import type { VectorFile, VectorResult } from './vector.ts';
 
-/** Runs the vectors of a topic. @throws if there's no such file, or if we can't run it */
+/** Runs the test vectors in `<topic>.json`. Throws if the file is missing or the topic has no runner. */
 export function runTopic(directory: string, topic: string): VectorResult[] {
 	const run = TOPICS[topic];
 	if (!run) throw new Error(`no runner for topic ${topic}`);

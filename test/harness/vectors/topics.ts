@@ -26,7 +26,7 @@ import { schedulerSpread } from './swarm/spread.ts';
 import { topology } from './swarm/topology.ts';
 import type { TopicRunner } from './vector.ts';
 
-/** The runner for each topic. Missing topics aren't modelled, or are tested elsewhere. */
+/** The runner for each file of test vectors. Files that aren't listed cover unsupported features, or are tested elsewhere. */
 export const TOPICS: Readonly<Record<string, TopicRunner>> = {
 	'cli-errors': cliErrors,
 	'cli-progress': cliProgress,
@@ -53,7 +53,7 @@ export const TOPICS: Readonly<Record<string, TopicRunner>> = {
 	'updatable-slot': updatableSlot,
 	'updater-failure-threshold': updaterFailureThreshold,
 	'updater-status': updaterStatus,
-	// The topics of the standalone Swarm.
+	// The remaining files test standalone (classic) Swarm.
 	affinities: filters,
 	api: wholeCluster,
 	bats_scheduling: wholeCluster,

@@ -1,4 +1,4 @@
-/** A test vector from a file. The other fields depend on the topic. */
+/** A test case extracted from an upstream project, such as SwarmKit. Its other fields depend on the file that it's in. */
 export interface Vector {
 	id: string;
 	upstreamTest: string;
@@ -17,14 +17,14 @@ export interface VectorFile {
 export interface VectorResult {
 	id: string;
 	ok: boolean;
-	/** The expected and the actual result; '' if they're the same. */
+	/** The failure message with the expected and actual results, or '' if the test passed. */
 	why: string;
 }
 
 /** Runs all vectors of a topic in order, because some depend on earlier ones. `file` also has their fixtures. */
 export type TopicRunner = (vectors: readonly Vector[], file: VectorFile) => VectorResult[];
 
-/** For topics whose vectors don't depend on each other. `check` returns [expected, actual]. */
+/** Builds a runner that checks each test vector independently. `check` returns [expected, actual]. */
 export function each<V extends { id: string }>(check: (vector: V) => [unknown, unknown]): TopicRunner {
 	return (vectors) => vectors.map((vector) => judge(vector.id, () => check(vector as unknown as V)));
 }
@@ -57,7 +57,7 @@ function sorted(value: unknown): unknown {
 	);
 }
 
-/** @returns the error's message, or null if there's no error, as in the vectors */
+/** Calls `run`, and returns the message of the error that it throws, or null if it succeeds. */
 export function errorOf(run: () => void): string | null {
 	try {
 		run();

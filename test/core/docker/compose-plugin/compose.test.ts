@@ -1,4 +1,5 @@
-// Covers behaviour that the recordings can't: key presses, Swarmlab's own messages, limits, and differences from stacks.
+// Tests the parts of `docker compose` that recorded output can't cover: key presses, Swarmlab's own messages, limits, and
+// differences from stacks.
 import { expect, test } from 'vitest';
 import { startProjectMachine, type ProjectMachine } from './machine.ts';
 import { screenOf } from './recording.ts';

@@ -6,7 +6,7 @@ import { World } from '../../../../src/common/eager-world.ts';
 export interface ProjectMachine {
 	/** Runs a script to completion. @returns its stdout and stderr */
 	run(script: string): string;
-	/** Presses keys on the terminal. @returns the output of the next `seconds` */
+	/** Presses keys on the terminal, waits for `seconds`, and returns the new output. */
 	press(keys: string, seconds: number): string;
 	/** Runs a command on the terminal, for ten seconds. @returns its output, without the prompts around it */
 	type(command: string): string;

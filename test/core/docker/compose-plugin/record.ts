@@ -1,6 +1,6 @@
-// Runs the cases of recordings with the real Compose, and writes down what it prints:
+// Runs the commands in the given files with the real Docker Compose, and saves their output as the expected results:
 //   DOCKER_HOST=unix://… tsx test/core/docker/compose-plugin/record.ts test/testdata/compose/*.txt
-// It needs a docker client with the plugin on the PATH, and an engine of the lab that has alpine and nginx.
+// Needs a docker client with the Compose plugin on the PATH, and an engine from test/lab that has alpine and nginx.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { runDataFile } from '../../../datadriven.ts';

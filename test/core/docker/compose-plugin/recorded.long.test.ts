@@ -1,4 +1,4 @@
-// `docker compose` prints what the real one printed for the same commands (record.ts), with and without a terminal.
+// Tests `docker compose` against output recorded from the real Compose (see record.ts), with and without a terminal.
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readCases } from '../../../datadriven.ts';
@@ -8,7 +8,7 @@ import { startProjectMachine } from './machine.ts';
 const FOLDER = 'test/testdata/compose';
 
 test.each(readdirSync(FOLDER))('%s', (name) => {
-	// The recordings were made with the client 29 and an engine 20.10, which config.txt doesn't need.
+	// The output was recorded with Docker 29's client and a 20.10 engine. config.txt only depends on the client's version.
 	const machine = startProjectMachine(name === 'config.txt' ? '29' : '20.10', DIRECTORY);
 	if (name === 'neighbours.txt') machine.run('docker run -d -p 18500:5000 registry:2');
 	const cases = readCases(`${FOLDER}/${name}`).filter(({ input }) => input !== '');

@@ -4,7 +4,7 @@ export const DIRECTORY = '/var/tmp/compose/shop';
 /** Prefix for a case that runs a single command on an 80x24 terminal. */
 export const ON_TERMINAL = 'terminal: ';
 
-/** Masks times and IDs, which differ between runs, and the version, which the recorded binary didn't have. */
+/** Masks times and IDs, which differ between runs. Also masks Compose's version, which the real binary didn't report. */
 export function masked(output: string): string {
 	return output
 		.replace(/time="[^"]*"/g, 'time="…"')

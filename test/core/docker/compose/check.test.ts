@@ -30,7 +30,7 @@ const flat = (text: string): string => text.replace(/\s+/g, ' ');
 describe("Docker's errors", () => {
 	const { world, check } = manager();
 
-	// The line with the mistake ends with #!
+	// In each case, `#!` marks the line on which an error is expected.
 	it.each([
 		`${WEB}    imge: x #!\n`,
 		`${WEB}   ports: [80] #!\n`,

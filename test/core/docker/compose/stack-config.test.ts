@@ -1,3 +1,5 @@
+// Tests that `docker stack config` prints the same as the real client, for both valid and invalid Compose files.
+// config-*.txt has the output of Docker 28.2.2. To record it again, set REAL_DOCKER=/usr/local/bin/docker REWRITE=1.
 import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
@@ -6,12 +8,6 @@ import { NO_ENGINE } from '../canned-engine.ts';
 import { REAL_DOCKER, runRealClient } from '../real-client.ts';
 import { runDocker } from '../replay.ts';
 import { outcomeText, parseCase } from './case-input.ts';
-
-/**
- * Goal: `docker stack config` prints what the real client prints for the same Compose files, mistakes included.
- * Method: the outputs in config-*.txt are those of the real client 28.2.2
- * (REAL_DOCKER=/usr/local/bin/docker REWRITE=1 records them again).
- */
 
 const FILES = readdirSync(import.meta.dirname).filter((name) => /^config-.*\.txt$/.test(name));
 

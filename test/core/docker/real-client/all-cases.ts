@@ -5,5 +5,5 @@ import { images } from './images.ts';
 import { login } from './login.ts';
 import { system } from './system.ts';
 
-/** All cases by family. A family's name is also the name of its recording file. */
+/** Test cases, grouped by topic. Each group's recorded output is in the .jsonl file of the same name. */
 export const ALL_CASES: Readonly<Record<string, readonly Case[]>> = { contexts, help, images, login, system };

@@ -1,15 +1,12 @@
+// Prints the first API version at which the real client's help shows each command and flag. The `api` fields in our
+// command tables come from this output.
+//   npx tsx test/core/docker/real-client/api-versions.ts
 import { spawn } from 'node:child_process';
 import { createServer } from 'node:http';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/**
- * Prints the first API version at which the real client's help shows each command and flag. The `api` fields in our command
- * tables come from this output.
- *
- *     npx tsx test/core/docker/real-client/api-versions.ts
- */
 const VERSIONS = Array.from({ length: 27 }, (_, i) => `1.${24 + i}`);
 const GROUPS = 'config container context image network node secret service stack swarm system volume'.split(' ');
 

@@ -46,7 +46,7 @@ export function withTimes(value: unknown, nowMs: number): unknown {
 	) as unknown;
 }
 
-/** X-Registry-Auth and X-Registry-Config as readable text. */
+/** Decodes an X-Registry-Auth or X-Registry-Config header. */
 export function decodedAuth(header: string | undefined): string {
 	if (header === undefined || header === '') return '';
 	return Buffer.from(header, 'base64url').toString('utf8').trim();

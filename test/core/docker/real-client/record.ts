@@ -1,3 +1,6 @@
+// Runs every case with the real client, and records its output, its requests and its changes to the home directory. Needs
+// root (for a mount namespace) and the client 28.2.2 on the path.
+//   npx tsx test/core/docker/real-client/record.ts [FAMILY…]
 import { spawn } from 'node:child_process';
 import {
 	existsSync,
@@ -17,12 +20,6 @@ import { shellWords } from '../shell-words.ts';
 import { ALL_CASES } from './all-cases.ts';
 import { decodedAuth, withTimes, type Answer, type Case, type RecordedRun } from './cases.ts';
 
-/**
- * Runs every case with the real client, and records its output, its requests and its changes to the home directory.
- * Needs root (for a mount namespace) and the client 28.2.2 on the path.
- *
- *     npx tsx test/core/docker/real-client/record.ts [FAMILY…]
- */
 const here = dirname(fileURLToPath(import.meta.url));
 const wanted = process.argv.slice(2);
 

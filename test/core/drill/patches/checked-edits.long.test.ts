@@ -18,7 +18,7 @@ function fileOf([first, ...overrides]: Source[]): StackFile {
 	return readStackFile(order, eraOf(order.swarm.era), new Redactor('')).file!;
 }
 
-/** Lists each scalar with its key path. For an independent check, this uses a different YAML library from the editor's. */
+/** Lists each scalar with its key path. For an independent check, this uses a different YAML library from the code under test. */
 function valuesIn(text: string): string[] {
 	const flat = (value: unknown, keys: string): string[] =>
 		typeof value === 'string'

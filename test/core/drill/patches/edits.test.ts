@@ -17,7 +17,7 @@ const textsAfter = (texts: string[], edit: Edit, service = 'web'): string[] | un
 		[edit]
 	)?.map(({ text }) => text);
 
-/** Each case is a diff. */
+/** Each case has a title, an edit, and a diff of the file before and after that edit. */
 const CASES: [string, Edit, string][] = [
 	[
 		'comments, quotes and indents',

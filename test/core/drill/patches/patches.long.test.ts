@@ -130,7 +130,7 @@ test(
 		const shared = await runDrill(
 			order,
 			({ test: { type, service } }) => {
-				// Gives the other thread the time to start.
+				// Block the main thread once, so that the worker thread has time to start and take over some tests.
 				if (type === 'update' && here.size === 1) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20_000);
 				here.add(`${type} ${service}`);
 			},

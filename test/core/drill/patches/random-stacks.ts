@@ -29,7 +29,7 @@ const EDITS: Edit[] = [
 	{ keys: 'healthcheck', set: { test: 'curl http://127.0.0.1:80/', interval: '5s' }, since: 4 }
 ];
 
-/** Puts a value's lines under a key. */
+/** Nests a YAML value under a key: inline for `[…]` and `{…}`, and indented otherwise. */
 const under = (key: string, value: string): string =>
 	/^[[{]/.test(value) ? `${key} ${value}` : `${key}\n${value.replace(/^(?=.)/gm, '\t')}`;
 
@@ -53,7 +53,7 @@ const services = (web: string, other = IMAGE, anchor = ''): string =>
 const base = (deploy: string, key = 'deploy:'): string =>
 	under('x-base: &base', `${IMAGE}\ncap_add: [KILL]\n${under(key, deploy)}`);
 
-/** The ways in which `web` can get its `deploy`, in one file or several. */
+/** Stack file templates that give the service `web` its `deploy` section in different ways, such as through a YAML merge. */
 const LAYOUTS: ((deploy: string) => string[])[] = [
 	(deploy) => [services(`${IMAGE}\n${under('deploy:', deploy)}`)],
 	(deploy) => [`${base(deploy)}\n${services('<<: *base', '<<: *base')}`],
@@ -66,7 +66,7 @@ const LAYOUTS: ((deploy: string) => string[])[] = [
 	(deploy) => [services(IMAGE), `${base(deploy)}\n${services('<<: *base')}`]
 ];
 
-/** Random stack files with edits for the service `web`, which has the labels `one` and `two`. */
+/** Generates random stack files with edits for the service `web`, which has the labels `one` and `two`. */
 export const randomStack: fc.Arbitrary<{ texts: string[]; edits: Edit[] }> = fc
 	.record({
 		scalars: fc.tuple(fc.constantFrom(...SCALARS), fc.constantFrom(...SCALARS)),

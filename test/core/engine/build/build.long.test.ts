@@ -1,4 +1,5 @@
-// Covers behaviour that the recorded builds can't: our images' programs, stand-ins, and newer BuildKit features.
+// Tests the parts of `docker build` that recorded output can't cover: simulated programs, stand-in images, and newer
+// BuildKit features.
 import { expect, test } from 'vitest';
 import { machines } from './machines.ts';
 

@@ -1,7 +1,5 @@
-/**
- * Goal: the cluster backend behind the HTTP API behaves as moby's daemon/cluster.
- * Method: a fake swarm holds tables (many of them recorded); requests go through the router.
- */
+// Tests that the API's cluster backend behaves like moby's daemon/cluster package. Requests go through the router to a
+// fake swarm, which often holds objects recorded from a real one.
 import { describe, expect, test } from 'vitest';
 import type { Node } from '../../../../src/core/api/wire/node.ts';
 import { v1_12_0_rc1 } from '../../../../src/core/era/v1.12.0-rc1.ts';

@@ -1,7 +1,5 @@
-/**
- * Converts every distinct object in the recordings to SwarmKit's form and back. The result must match the real swarm's
- * response byte for byte.
- */
+// Tests the conversion of every distinct object in test/recordings from Docker's JSON to SwarmKit's form and back. The
+// result must match the real swarm's response byte for byte.
 import { beforeAll, describe, expect, test } from 'vitest';
 import { adjustResponse } from '../../../../src/core/api/adjust.ts';
 import type { Resource } from '../../../../src/core/api/route.ts';
@@ -76,7 +74,7 @@ describe('recorded responses survive a round trip through the store', () => {
 		compare('configs', objectsOf(all, /^\/configs(\/[^/]+)?$/), (body) =>
 			JSON.stringify(configToApi(from.configFrom(body)))
 		);
-		// During a rotation, a real swarm has two root CAs. Our store only holds one.
+		// Skip responses recorded during a CA rotation: they have two root CAs, and our store only holds one.
 		const steady = objectsOf(all, /^\/swarm$/).filter((swarm) => !swarm['RootRotationInProgress']);
 		compare('swarm', steady, (body) => spoken('swarm', swarmToApi(from.clusterFrom(body))));
 	});
@@ -94,7 +92,7 @@ test('a spec sent to /services/create is what the service shows afterwards', () 
 		const spec = shown.get(JSON.parse(exchange.body).ID);
 		if (!spec) continue;
 		const again = serviceSpecToApi(serviceSpecFromApi(JSON.parse(exchange.requestBody)));
-		// The service may have been updated before it was first inspected.
+		// Tolerate a different spec, because the real service may have been updated before it was first inspected.
 		if (JSON.stringify(spec) === JSON.stringify(again)) count++;
 		else if (again.Name !== '') expect(again.Name).toBe(spec.Name);
 	}

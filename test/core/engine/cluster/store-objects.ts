@@ -1,7 +1,5 @@
-/**
- * Converts whole objects from Docker's JSON back to SwarmKit's form, so that tests can put recorded responses into a store.
- * The engine itself only needs this direction for specs.
- */
+// Converts whole objects from Docker's JSON back to SwarmKit's form, so that tests can put recorded responses into a
+// store. The engine itself only needs this direction for specs.
 import { compact } from '../../../../src/core/api/compact.ts';
 import type { Config as ApiConfig } from '../../../../src/core/api/wire/config.ts';
 import type { Network as ApiNetwork } from '../../../../src/core/api/wire/network.ts';
@@ -125,7 +123,7 @@ function ipamFrom(ipam: SwarmNetwork['IPAMOptions']): { driver?: { name: string 
 	});
 }
 
-/** The network inside a task. */
+/** Converts a network that's embedded in a task's JSON to SwarmKit's form. */
 export function networkFromTask(body: SwarmNetwork): Network {
 	const driver = (given: { Name?: string; Options?: Record<string, string> }) =>
 		compact<{ name: string; options?: Record<string, string> }>({ name: given.Name ?? '', options: given.Options });
@@ -147,7 +145,7 @@ export function networkFromTask(body: SwarmNetwork): Network {
 	});
 }
 
-/** A network of the swarm as GET /networks lists it. */
+/** Converts a network from a GET /networks response to SwarmKit's form. */
 export function networkFromList(body: ApiNetwork): Network {
 	return compact<Network>({
 		id: body.Id,

@@ -419,7 +419,8 @@ describe('daemon restarts and power cuts', () => {
 		expect(lab.api(machine, 'GET', '/containers/json').status).toBe(0);
 		expect(lab.do(lab.get('wrk1', 'wrk1', 8088)).status).toBe(200);
 		machine.engine.start();
-		// The daemon stops old containers before it restores networks, so their ports stay listed (recorded: failures 686).
+		// The exited container still lists its ports, because a starting daemon stops old containers before it restores
+		// networks. See command 686 in recordings/failures.
 		expect(list(lab, machine, '?all=1')[0]).toMatchObject({
 			State: 'exited',
 			Ports: [{ PrivatePort: 80, Type: 'tcp' }]

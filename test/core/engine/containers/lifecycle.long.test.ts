@@ -67,7 +67,7 @@ interface Inspected {
 	};
 }
 
-/** @param isNew returns true if the response of `inspect` has changed. Only then is `ps` queried too */
+/** Reads the container's state. To save time, it only queries `ps` if `isNew` says that the `inspect` response has changed. */
 function* stateOf(world: World, isNew: (text: string) => boolean): Process<State | undefined> {
 	const seen = yield* ask(world, `/v1.41/containers/${NAME}/json`);
 	if (seen === 'down') return isNew('down') ? ({ daemon: 'down' } as State) : undefined;
@@ -222,7 +222,7 @@ function gaps({ events }: Run, before: number, from: RegExp, to: RegExp): number
 	return result;
 }
 
-/** Timing tolerances. Starting a container took up to a second on the busy recording machine; only timers are exact. */
+/** Tolerances for the time between two events. The back-off's is large, because real containers took up to a second to start. */
 const GAPS = [
 	{ name: 'back-off', from: /^die$/, to: /^start$/, earlierMs: 1000, laterMs: 100 },
 	{ name: 'between two health checks', from: /^exec_die$/, to: /^exec_create: \/bin\/sh/, earlierMs: 30, laterMs: 30 }

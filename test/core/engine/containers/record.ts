@@ -1,6 +1,7 @@
-// Runs the commands of a recording on a real engine, and writes what they print:
+// Runs the commands in the given files on a real engine, and saves their output as the expected results:
 //   tsx test/core/engine/containers/record.ts 'COMMAND THAT RUNS ITS ARGUMENT ON A MANAGER NAMED mgr1' FILE...
-// The machine has to run Debian 12, whose own programs stand for the image `debian`. The format is that of ../images/catalog/record.ts.
+// The manager must run Debian 12, because its programs are used in place of the `debian` image.
+// test/core/images/catalog/record.ts describes the file format.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { marked, recordedCommands } from '../../images/catalog/recording.ts';

@@ -1,4 +1,7 @@
-/** Shell functions and names that the commands in testdata/containers use. @param debian how `docker run` gets Debian */
+/**
+ * Returns the shell functions and variables that the commands in testdata/containers use.
+ * @param debian the `docker run` arguments that select a Debian image
+ */
 export function prelude(debian: string): string {
 	return `ALPINE=alpine; DEBIAN='${debian}'
 why() { docker create --name rt-c "$@" >/dev/null && docker start rt-c 2>&1 >/dev/null | head -1; docker rm -f rt-c >/dev/null 2>&1; }

@@ -3,7 +3,7 @@ import { NetError } from '../../../../src/core/sim/net/connection.ts';
 import type { Process } from '../../../../src/core/sim/process.ts';
 import { Lab, task, type TestMachine } from '../fixture.ts';
 
-/** Brings one task of a service to RUNNING. */
+/** Prepares and starts a task on a machine. */
 function start(lab: Lab, machine: TestMachine, given: ReturnType<typeof task>): void {
 	const controller = machine.executor.controller(given);
 	lab.do(controller.prepare());

@@ -10,7 +10,7 @@ const AUTH =
 	'-v ~/auth:/auth -e REGISTRY_AUTH=htpasswd -e REGISTRY_AUTH_HTPASSWD_REALM=Registry -e REGISTRY_AUTH_HTPASSWD_PATH=/auth/htpasswd';
 const WRITE_ACCOUNT = `mkdir auth; echo '${ACCOUNT}' > auth/htpasswd`;
 
-/** Headers can come in any order. */
+/** Normalizes output for comparison, ignoring IDs, dates and the order of headers. */
 function essence(lines: readonly string[]): string[] {
 	const plain = lines.map((line) =>
 		line
@@ -25,7 +25,7 @@ function essence(lines: readonly string[]): string[] {
 test.for(['http', 'engine'])("%s: the responses match the real registry's", (name) => {
 	const { sh } = machines('20.10', 2);
 	sh(`${WRITE_ACCOUNT}; docker pull busybox; docker run -d -p 15731:5000 registry:2`, 'wrk2');
-	// On the recording machine, the hostname didn't resolve to a loopback address.
+	// Remove the hostname's loopback entry, to match the real machine on which the output was recorded.
 	sh('sed -i /^127.0.1.1/d /etc/hosts', 'wrk2');
 	sh(`docker run -d -p 15732:5000 ${AUTH} registry:2`, 'wrk2');
 	const commands = recordedCommands(readFileSync(`test/testdata/registry/${name}.txt`, 'utf8'));

@@ -8,7 +8,7 @@ import { run } from '../../../harness/replay/play.ts';
 import { marked, recordedCommands } from './recording.ts';
 
 const RECORDINGS = new URL('../../../testdata/databases/', import.meta.url);
-/** The server's non-loopback address in the recordings. */
+/** The database server's external address when the expected output was recorded. */
 const OUTSIDE = '10.9.9.9';
 
 interface Outcome {
@@ -34,7 +34,7 @@ function machine(): (command: string, seconds?: number) => Outcome {
 	};
 }
 
-/** For each recording: the container's options, and the setup commands. */
+/** The `docker run` options and setup commands for each file in testdata/databases. */
 const SERVERS: Readonly<Record<string, readonly [options: string, ...before: string[]]>> = {
 	postgres: ['-e POSTGRES_PASSWORD=secret -e LANG=C.UTF-8 postgres:15'],
 	postgres18: ['-e POSTGRES_PASSWORD=secret -e LANG=C.UTF-8 postgres:18'],

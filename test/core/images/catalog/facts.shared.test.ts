@@ -1,4 +1,4 @@
-// facts.json is generated from the reference data on public images, by dropping the fields that the simulation doesn't use.
+// Tests that facts.json matches our reference data on public images, minus the fields that the simulation doesn't use.
 import { pathToFileURL } from 'node:url';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,6 +1,6 @@
-// Runs the commands of a recording with the real programs on the PATH, and writes what they print:
+// Runs the commands in the given files with the real programs on the PATH, and saves their output as the expected results:
 //   tsx test/core/images/catalog/record.ts FILE...
-// '| ' is standard output, '! ' standard error, '= ' the exit code; a '\' follows output that doesn't end a line.
+// Lines start with '| ' for stdout, '! ' for stderr and '= ' for the exit code. A '\' marks a missing final newline.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { marked, recordedCommands } from './recording.ts';

@@ -1,4 +1,4 @@
-/** A command with what it printed, line by line. */
+/** A command and its recorded output. */
 export interface RecordedCommand {
 	command: string;
 	lines: string[];

@@ -8,7 +8,7 @@ const PG_DATA = `${PG} -v data:/var/lib/postgresql/data`;
 const MY_DATA = `${MY} -v data:/var/lib/mysql`;
 const RUNS = /^running 0\n/;
 
-/** @returns the container's state, exit code and log, shortly after its start */
+/** Starts a container, waits 17 seconds, and returns its state, exit code and log. */
 function outcomeOf({ run, text }: SmallSwarm, options: string, name = 'db'): string {
 	run(`docker stop ${name}; docker rm ${name}`);
 	expect(run(`docker run -d --name ${name} ${options}`, 17).code, options).toBe(0);

@@ -79,7 +79,7 @@ const SCENES: [string, string, number, string[]][] = [
 
 test('the daemons log the same messages as real ones in the same scenes', () => {
 	const { run, wait } = startMachines('20.10', { managers: 3, workers: 1, formed: false });
-	// The lab's machines have their images from the start.
+	// Pull the images first, because the real machines already had them when their logs were recorded.
 	run('docker pull nginx; docker pull alpine', 'wrk1');
 	const real = new Set(RECORDED.flatMap((part) => part.split('\n').map(formOf)));
 	const seen = new Map<string, number>();
@@ -107,7 +107,7 @@ test('the daemons log the same messages as real ones in the same scenes', () => 
 				)
 				.toBe(true);
 		}
-		// The lab's daemons listen on /var/run.
+		// The real daemons had their sockets under /var/run, so adjust our path before comparing.
 		for (const line of lines) forms.add(formOf(line.replace('on /run/', 'on /var/run/')));
 	}
 	expect([...forms].filter((form) => !real.has(form))).toEqual([]);

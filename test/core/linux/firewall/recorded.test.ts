@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { singleQuoted } from '../../../../src/core/formats/shell-quote.ts';
 import { startMachines } from '../../world/started-machines.ts';
 
-// record.sh has written these files with Debian 12's own tools, on a machine without Docker.
+// The expected output was recorded by record.sh, on a Debian 12 machine without Docker.
 test.each(['iptables', 'ufw', 'ports'])("%s.txt: the output matches the real tools'", (name) => {
 	const recorded = readFileSync(new URL(`${name}.txt`, import.meta.url), 'utf8');
 	const { run } = startMachines('29', { formed: false });

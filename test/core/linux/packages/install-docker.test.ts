@@ -91,7 +91,7 @@ test('following a guide leaves an existing Docker unchanged, and Docker can be r
 	expect(run('docker ps -aq --no-trunc')).toBe(id);
 });
 
-// The outcomes are those of apt 2.6.1 with two versions of a package.
+// The expected results come from apt 2.6.1, with two versions of a package available.
 test('pins decide which version apt installs', () => {
 	const run = server('28.2');
 	const pin = (rule: string, priority: number, packages = 'docker-ce*'): string =>

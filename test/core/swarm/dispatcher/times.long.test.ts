@@ -68,7 +68,7 @@ test('a worker without power is Down after its heartbeat expires, and its task r
 		expect(lastState(cluster, 'wrk2').node.message).toBe('heartbeat failure');
 		const since = cluster.sim.now;
 		replaced.push(cluster.until('replacement', () => hasStarted(cluster, since)));
-		// The old task keeps its last reported state.
+		// The lost node can't report anything, so its old task is still listed as RUNNING.
 		const tasks = cluster.run(cluster.control('mgr3').list('task'));
 		const old = tasks.filter((task) => task.desiredState === 'SHUTDOWN');
 		expect(old.map((task) => task.status.state)).toEqual(['RUNNING']);
@@ -175,7 +175,7 @@ test('without a quorum the first command hangs, later ones fail at once with a "
 		const late = cluster.fails(cluster.control(survivor!).createNetwork({ annotations: { name: 'q' } }));
 		expect(late.text).toBe(NO_LEADER);
 		expect(late.ms).toBeLessThan(100);
-		// Tasks on workers do not notice.
+		// Containers keep running while the managers have no quorum.
 		const running = NAMES.flatMap((name) => [...cluster.at(name).engine.containers.values()]).filter(
 			(c) => c.isRunning
 		);
@@ -232,9 +232,9 @@ test('in a partition, the majority keeps working, the minority has no leader, an
 		const healed = cluster.sim.now;
 		const steppedDown = (): boolean =>
 			events(cluster, 'raft.role', healed).some((event) => event.where === leader && event.role === 'follower');
-		// The leader only steps down once both sides have reconnected, 52 s after each side's first lost message. The isolated
-		// manager first loses a message when it starts an election. Recorded: 54.6 s after the cut (failures.jsonl, 1066 to
-		// 1189).
+		// The leader only steps down once both sides have reconnected, which takes 52 s from each side's first lost message.
+		// For the isolated manager, that period only begins when it starts an election. On a real swarm, the leader stepped
+		// down 54.6 s after the partition began (commands 1066 to 1189 in recordings/failures).
 		cluster.until('the leader steps down', steppedDown);
 		expect(cluster.sim.now - cut).toBeGreaterThan(51_000);
 		expect(cluster.sim.now - cut).toBeLessThan(76_000);
@@ -258,7 +258,7 @@ test('an idle six-node swarm needs few simulation steps', () => {
 	const kept = cluster.sim.trace.retained.length;
 	cluster.pass(3_600_000);
 	const rate = (cluster.sim.steps - steps) / 3600;
-	// This only counts steps. `npm run bench` measures their real time.
+	// Limit the number of simulation steps, which is the same on every computer. `npm run bench` measures real time.
 	console.log(`idle: ${rate.toFixed(1)} steps a virtual second`);
 	expect(rate).toBeLessThan(15);
 	// An idle swarm only sends heartbeats, which the trace doesn't retain.

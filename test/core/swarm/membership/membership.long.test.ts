@@ -336,7 +336,7 @@ test("a restarted daemon rejoins as the same node, and reports its tasks' states
 	const states = (): string[] => cluster.run(cluster.control('mgr1').list('task')).map((t) => t.status.state);
 	expect(states()).toEqual(Array(6).fill('RUNNING'));
 
-	// Without power the container has died; the task fails when the node is back, and is replaced.
+	// A power cut kills the container. When the node comes back, its task fails and is replaced.
 	cluster.powerOff('wrk2');
 	cluster.pass(2000);
 	cluster.boot('wrk2');

@@ -5,7 +5,7 @@ import { sharedPath } from '../../../reference/shared-path.ts';
 
 const vectors = (): string => sharedPath('reference/swarmkit/vectors');
 
-/** Vectors that are known to fail. Maps the last segment of each ID to the reason. */
+/** Test vectors that are known to fail. Maps the last segment of each vector's ID to the reason. */
 export type Known = Readonly<Record<string, string>>;
 
 /** Expects all vectors of a topic to pass, except those in `known`, which must still fail. */

@@ -1,8 +1,7 @@
+// Tests jobs whose tasks keep failing. On a real Docker 20.10.24, such jobs kept creating tasks until they were removed.
+// This was seen with a two-task job with `--restart-max-attempts 2`, and a global job with `--restart-condition none`.
 import { expect, it } from 'vitest';
 import { TestSwarm } from './test-swarm.ts';
-
-// Recorded from a real swarm of 20.10.24: a job of two tasks that always fail, with `--restart-max-attempts 2`, and a
-// global job with `--restart-condition none` went on creating tasks until they were removed.
 
 const never = { restart: { condition: 'NONE', delay: 0, maxAttempts: 0, window: 0 } } as const;
 

@@ -79,7 +79,7 @@ describe('a task that ends or loses its node', () => {
 		expect(rejected()).toBe(3);
 		swarm.run(5_000);
 		expect(rejected()).toBe(4);
-		// A slot keeps five tasks, including the newest. It can briefly have six.
+		// The task history is limited to five tasks per slot, including the newest. A sixth can exist briefly before cleanup.
 		swarm.run(60_000);
 		expect(swarm.tasks('web').length).toBe(5);
 	});
@@ -117,7 +117,7 @@ describe('a task that ends or loses its node', () => {
 		swarm.run(2_000);
 		swarm.changeLeader();
 		swarm.run(3_100);
-		// The delay counts from the last status, which came a moment after the failure.
+		// The 5 s restart delay isn't over yet: it counts from the task's last status update, shortly after the failure.
 		expect(swarm.running('web').length).toBe(0);
 		swarm.run(400);
 		expect(swarm.running('web').length).toBe(1);

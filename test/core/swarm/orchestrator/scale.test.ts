@@ -17,7 +17,7 @@ describe('scaling a replicated service', () => {
 		for (const { steps } of readRecording<Scale>('spread').filter(({ what }) => what === 'scale')) {
 			steps.forEach(({ replicas, keep, removed }, i) => {
 				const isScaleDown = replicas < (steps[i - 1]?.replicas ?? 0);
-				// Go's sort is unstable for more than twelve elements.
+				// Skip cases with more than twelve slots, because Go's sort is only stable up to that size.
 				if (!isScaleDown || keep.length + removed.length > 12) return;
 				cases++;
 				const before = [...keep, ...removed].sort(([a], [b]) => b - a);

@@ -51,7 +51,8 @@ describe('a rolling update', () => {
 		expect(orders.size).toBeGreaterThan(5);
 	});
 
-	// As in test/recordings, the wait is delay + monitor. If delay >= monitor, it's 2 * delay + 1 s.
+	// After its last task starts, an update takes delay + monitor (5 s) to complete. If delay >= monitor, it takes 2 * delay
+	// + 1 s instead. A real swarm did the same (test/recordings).
 	it.each([
 		[0, 5],
 		[2, 7],
@@ -127,7 +128,7 @@ describe('a rolling update', () => {
 		}
 	);
 
-	// Seen with Docker 20.10.
+	// A real Docker 20.10 behaves the same way.
 	it('pauses a failing rollback whose own failure action is "rollback", and then reports it as completed', () => {
 		const swarm = swarmWith(3);
 		swarm.updateService('web', (spec) => ({

@@ -14,31 +14,34 @@ interface Placement {
 	nodes: string[];
 }
 
-/** Critical values at the 0.1 % level, by degrees of freedom. */
+/** Critical chi-square values at the 0.1 % significance level, by degrees of freedom. */
 const CRITICAL: Readonly<Record<number, number>> = { 1: 10.83, 5: 20.52, 19: 43.82 };
 
 type Category = (placement: Placement) => string[];
 
 const onNode: Category = ({ nodes }) => nodes.slice(0, 1);
 
-/** Nodes that have one task more than others. */
+/** Returns the nodes that got an extra task because the replicas don't divide evenly. */
 const odd: Category = ({ replicas, nodes }) => {
 	if (replicas % NODES.length === 0) return [];
 	const least = Math.floor(replicas / NODES.length);
 	return NODES.filter((name) => nodes.filter((other) => other === name).length > least);
 };
 
-/** Whether six consecutive slots are on six different nodes. Round-robin placement by slot would make this always true. */
+/**
+ * Classifies each run of six slots by whether they're on six different nodes. Round-robin placement by slot would always
+ * give 'different'.
+ */
 const sixInARow: Category = ({ nodes }) =>
 	Array.from({ length: Math.floor(nodes.length / 6) }, (_, i) =>
 		new Set(nodes.slice(6 * i, 6 * i + 6)).size === 6 ? 'different' : 'some alike'
 	);
 
-/** Whether slots 1 and 2 share a node. Only counted if there are more tasks than nodes. */
+/** Classifies a placement by whether slots 1 and 2 share a node. Only applies if there are more tasks than nodes. */
 const firstTwo: Category = ({ nodes }) =>
 	nodes.length > NODES.length ? [nodes[0] === nodes[1] ? 'together' : 'apart'] : [];
 
-/** Tasks on the fullest and the emptiest node. */
+/** Classifies a placement by its lowest and highest number of tasks per node. */
 const profile: Category = ({ replicas, nodes }) => {
 	const counts = NODES.map((name) => nodes.filter((other) => other === name).length);
 	return [`${replicas} replicas: ${Math.min(...counts)} to ${Math.max(...counts)}`];
@@ -103,7 +106,7 @@ function tally(placements: readonly Placement[], category: Category): Map<string
 	return counts;
 }
 
-/** Chi-square of a table of two columns. Rows are categories. */
+/** Computes the chi-square statistic for two samples. Each row has one category's count in both samples. */
 function homogeneity(rows: readonly (readonly [number, number])[]): { chi: number; degrees: number } {
 	const totals = [0, 1].map((column) => rows.reduce((sum, row) => sum + row[column]!, 0));
 	const all = totals[0]! + totals[1]!;

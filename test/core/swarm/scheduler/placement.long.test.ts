@@ -152,7 +152,8 @@ describe('placement of replicas on six nodes', () => {
 		let failures = 0;
 		while (failures < 5) {
 			const [task] = swarm.running('web');
-			// Only fail the task on the bad node. On the good node, drain the node to have the task rescheduled.
+			// Force a new placement: fail the task if it's on the bad node, and otherwise drain its node, which doesn't count as a
+			// failure.
 			if (task!.nodeId === 'bad') {
 				failures++;
 				swarm.report(task!, 'FAILED');

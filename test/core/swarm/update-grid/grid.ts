@@ -1,4 +1,5 @@
-// A grid of update settings and releases. The same commands run on real engines (record.ts) and in the simulation.
+// Defines combinations of rolling-update settings and good or failing releases, which run both on real engines
+// (record.ts) and in the simulation.
 import type { Service } from '../../../../src/core/api/wire/service.ts';
 import type { Task } from '../../../../src/core/api/wire/task.ts';
 
@@ -12,7 +13,7 @@ const RELEASES = {
 	rejected: '--mount-add type=bind,source=/missing,target=/missing',
 	good: ''
 };
-/** A failing release that also spoils the shared data, so that the previous release fails too. */
+/** Arguments for a release that corrupts the shared data and exits, so that rolling back fails too. */
 const SPOILS = `--args 'sh -c "touch /data/spoiled; sleep 2; exit 1"'`;
 const TIMINGS = [
 	{ delay: 0, monitor: 8 },
@@ -50,13 +51,13 @@ export interface Case {
 
 interface Outcome {
 	state: string;
-	/** Slots that have had a task of the new release. */
+	/** The number of slots that have had a task of the new release. */
 	reached: number;
-	/** Tasks from before the update that are still running. */
+	/** The number of tasks from before the update that are still running. */
 	kept: number;
 }
 
-/** Times are seconds since the update began. */
+/** The result of one rolling update. Times are in seconds since the update began. */
 export interface Result {
 	outcome: Outcome;
 	seconds: number;
@@ -97,7 +98,10 @@ export const GRID = [...UPDATES, ...ROLLBACKS];
 
 export const KEEP_HISTORY = 'docker swarm update --task-history-limit 100';
 
-/** The host's network and a long restart delay keep the load low, so that many real services can run side by side. */
+/**
+ * Builds a case's `docker service create` command. It uses host networking and a long restart delay to keep the load low,
+ * so that many real services can run at once.
+ */
 export function createCommand(each: Case): string {
 	const { name, replicas, delay, monitor, parallelism, action, ratio, order, rollbackAction } = each;
 	const withData = [

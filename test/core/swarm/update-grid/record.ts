@@ -1,6 +1,6 @@
-// Runs the grid on a real swarm that has the image alpine, such as the lab, and adds the outcomes to the recording:
+// Runs the rolling updates from grid.ts on a real swarm, and saves their outcomes. The swarm needs the alpine image.
 //   tsx test/core/swarm/update-grid/record.ts SOCKET-OF-A-MANAGER [NAME...]
-// Without names, it runs the cases that the recording doesn't have yet.
+// Without names, it runs the cases that haven't been recorded yet.
 import { exec } from 'node:child_process';
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { get } from 'node:http';

@@ -12,7 +12,7 @@ import {
 	type Result
 } from './grid.ts';
 
-/** Starts a swarm like the recorded one. @returns a function that runs a case on it */
+/** Starts a Docker 20.10 swarm with two workers, and returns a function that runs one rolling update on it. */
 export function simulation(): (each: Case) => Result {
 	const { run, wait } = startMachines('20.10', { workers: 2 });
 	run(KEEP_HISTORY);

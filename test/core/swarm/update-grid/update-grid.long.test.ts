@@ -1,5 +1,5 @@
-// Recorded with Docker 20.10.24, with a manager and two workers on one busy computer. That inflated the times, so they
-// aren't compared.
+// Tests the outcomes of rolling updates against those recorded with Docker 20.10.24. Durations aren't compared, because
+// the real manager and its two workers shared one busy computer.
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';

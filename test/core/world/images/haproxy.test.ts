@@ -16,7 +16,7 @@ backend nodes
   server wrk2 10.0.0.3:8080 check
 `;
 
-/** A swarm whose service `web` is published on 8080, and beside it HAProxy in a container on mgr1, port 80. */
+/** Starts a swarm with the service `web` on port 8080, and a standalone HAProxy container on mgr1's port 80. */
 function balanced(config: string): (machine: string, command: string) => string {
 	return balancedWorld(config).run;
 }

@@ -1,5 +1,5 @@
-// Common health check tools must report correctly whether a server is up, both before and after it starts listening. They
-// run in the server's container and in another one.
+// Tests that common health check tools report correctly whether a server is up, both before and after it starts
+// listening. They run in the server's container and in another one.
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';

@@ -19,7 +19,7 @@ const SOCKET: Service = { volumes: ['/var/run/docker.sock:/var/run/docker.sock']
 const MYSQL: Service = { environment: { MYSQL_ROOT_PASSWORD: 'example' } };
 const POSTGRES: Service = { environment: { POSTGRES_PASSWORD: 'example' } };
 
-/** What services need besides their image. */
+/** Extra service settings that each image needs in order to stay up. */
 const NEEDS: Record<string, Service> = {
 	busybox: { command: 'sh -c "while true; do date; sleep 60; done"' },
 	consul: { tag: '1.15' },

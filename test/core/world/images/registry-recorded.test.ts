@@ -1,5 +1,5 @@
-// Compares simulated registries with a real recording (testdata/engine/registry-recorded.txt), command by command. Digests,
-// IDs, ages and the lab's name server are masked.
+// Compares simulated registries with a real recording (testdata/engine/registry-recorded.txt), command by command.
+// Digests, IDs, ages and the DNS server's address are masked.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK, numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
@@ -27,7 +27,7 @@ test('registries respond like real ones to login, push, pull, run and services',
 		inputs: [],
 		end: 0
 	});
-	// The lab's machines loaded alpine from an archive, so it had one platform and no digest.
+	// Match the real machines, which loaded alpine from an archive, so that the image has one platform and no digest.
 	for (const name of ['mgr1', 'wrk1']) {
 		world.machine(name).engine.preload('alpine');
 		const loaded = run(
@@ -37,7 +37,7 @@ test('registries respond like real ones to login, push, pull, run and services',
 		);
 		expect(loaded.code).toBe(0);
 	}
-	// mgr1 has some images under names that no registry knows. In the recording, their tasks ran on other nodes.
+	// Drain mgr1, because it has local images that aren't in any registry. On the real swarm, their tasks ran on other nodes.
 	run(world, 'mgr1', 'docker node update --availability drain mgr1');
 	const differences: string[] = [];
 	for (const { machine, command, shown } of commands) {
@@ -89,7 +89,7 @@ function masked(lines: readonly string[]): string {
 			.replace(/(Running) .* ago/, '$1')
 			.trimEnd()
 	);
-	// The number of rejected tasks also depends on timing.
+	// Drop repeated lines about rejected tasks, because their number depends on timing.
 	return plain
 		.filter((line, i) => !/ refused$/.test(line) && !(line.includes(' refused ') && plain.indexOf(line) < i))
 		.join('\n');

@@ -1,12 +1,11 @@
+// Tests that access logs show the source address that a real server would see, which often isn't the client's.
 import { expect, test } from 'vitest';
 import type { EraId } from '../../../../src/core/era/era.ts';
 import { startMachines, type StartedMachines } from '../started-machines.ts';
 
-/** Goal: access logs have the address that a real server sees, which is often not the client's. */
-
 const clientsIn = (log: string): string[] => [...log.matchAll(/([\d.]+) - - \[/g)].map(([, address]) => address!);
 
-/** This node's address on a network, as Docker reports it. */
+/** Returns an endpoint's IP address, as `docker network inspect` reports it on `machine`. */
 function ownAddress({ run }: StartedMachines, network: string, endpoint: string, machine: string): string {
 	const format = `{{range .Containers}}{{if eq .Name "${endpoint}"}}{{.IPv4Address}}{{end}}{{end}}`;
 	return run(`docker network inspect -f '${format}' ${network}`, machine).split('/')[0]!;
@@ -45,7 +44,10 @@ test("containers see each other's addresses on the network that they share", () 
 	expect(clientsIn(run('docker logs web'))).toEqual([address, '127.0.0.1']);
 });
 
-/** Source: moby libnetwork/service_linux.go; since 18.09, all containers of a machine share a virtual server. */
+/**
+ * Since Docker 18.09, a node's containers share one load balancer, so servers see the node's address instead of the
+ * client's. Source: moby libnetwork/service_linux.go.
+ */
 test.each<[EraId, string]>([
 	['1.12.3', 'client'],
 	['28.2', 'node']

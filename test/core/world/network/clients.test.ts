@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
-/** A manager and two workers; each command runs to its end, then some virtual seconds pass. */
+/** Starts a manager and two workers. Returns a function that runs a command, and then advances time by `seconds`. */
 function cluster(): (machine: string, command: string, seconds?: number) => string {
 	const world = new World({
 		version: 1,
@@ -63,7 +63,7 @@ test('a firewall blocks joins, requests and image pulls by their ports', () => {
 	expect(run('mgr1', 'curl -s -m 3 -o /dev/null http://10.0.0.1; echo $?')).toBe('28\n');
 	expect(run('mgr1', 'curl -s -m 3 -o /dev/null http://10.0.0.2; echo $?')).toBe('0\n');
 	run('mgr1', 'fault block wrk2 443');
-	// Recorded with 20.10.24, whose engine gave up after 16 s.
+	// The expected error comes from Docker 20.10.24, where the pull timed out after 16 s.
 	expect(run('wrk2', 'docker pull redis')).toContain(
 		'Get "https://registry-1.docker.io/v2/": net/http: request canceled while waiting for connection (Client.Timeout'
 	);

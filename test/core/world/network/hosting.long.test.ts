@@ -1,5 +1,5 @@
-// Messages, addresses and sizes are those of a real Docker 20.10 on machines with two interfaces, with iputils 20221126 and
-// iproute2 6.1. The routing mesh couldn't be tried there.
+// Tests swarms on machines with two network interfaces. The expected messages, addresses and sizes come from Docker
+// 20.10, iputils 20221126 and iproute2 6.1. The routing mesh couldn't be checked on the real machines.
 import { describe, expect, test } from 'vitest';
 import { clusterShape } from '../../../../src/core/lesson/parse/cluster-yaml.ts';
 import { readRecording, RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
@@ -113,7 +113,7 @@ describe('with two addresses', () => {
 		expect(run('c', `${join} 203.0.113.11:2377`)).toContain('connection refused');
 		expect(run('c', `${join} 10.0.0.11:2377`)).toContain('joined');
 		run('a', 'docker network create -d overlay --attachable net; docker run -d --name web --net net nginx');
-		// This route avoids the link with the small MTU.
+		// Large packets get through, because overlay traffic on eth0 avoids the link with the small MTU.
 		expect(run('c', 'docker run --net net alpine ping -c1 -s 1400 web')).toContain(' 0% packet loss');
 	});
 

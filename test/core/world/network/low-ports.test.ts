@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import type { EraId } from '../../../../src/core/era/era.ts';
 import { startMachines } from '../started-machines.ts';
 
-/** Source: docker-library/haproxy#160, moby/moby#41030. */
+/** HAProxy's error when a non-root user can't bind port 80. Source: docker-library/haproxy#160, moby/moby#41030. */
 const DENIED = 'cannot bind socket (Permission denied) [0.0.0.0:80]';
 
-/** Starts HAProxy on port 80. @returns what it logs */
+/** Returns a function that starts an HAProxy image on port 80 and returns its log. */
 function haproxy(era: EraId): (image: string) => string {
 	const { run } = startMachines(era, { formed: false });
 	run("printf 'listen all\\n  bind *:80\\n  server one 10.0.0.1:8080\\n' > haproxy.cfg");
@@ -21,7 +21,7 @@ test('before Docker 20.10, only root can listen on ports below 1024', () => {
 	expect(logs('haproxy:2.4')).toContain(DENIED);
 	expect(logs('--user root haproxy:3.1')).toContain('Loading success.');
 	expect(logs('--sysctl net.ipv4.ip_unprivileged_port_start=0 haproxy:3.1')).toContain('Loading success.');
-	// These versions run as root. This world is in October 2020, when `latest` was 2.2.
+	// HAProxy 1.8 and 2.2 run as root, so they can bind port 80. `latest` is 2.2, because the simulated date is October 2020.
 	expect(logs('haproxy')).toContain('Loading success.');
 	expect(logs('haproxy:1.8')).toContain('Loading success.');
 });

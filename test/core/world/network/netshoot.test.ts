@@ -1,4 +1,4 @@
-// The messages are those of a real Docker 20.10.
+// Tests debugging with netshoot, and the nodes' certificate files. The expected messages come from a real Docker 20.10.
 import { expect, test } from 'vitest';
 import { startMachines } from '../started-machines.ts';
 

@@ -18,7 +18,7 @@ function run(world: Cluster, ...commands: string[]): void {
 	for (const command of commands) expect(world.run(command), command).toMatchObject({ code: 0 });
 }
 
-/** The failed visits so far, each with the explanations of the events that led to it. */
+/** Returns the failed visits so far, each with the explanations of the events that led to it. */
 function failuresOf(world: Cluster): { says: string; story: string[] }[] {
 	const again = new World(readRecording(JSON.stringify(world.recording())));
 	again.sim.runUntil(world.now);
@@ -72,7 +72,7 @@ describe('a rolling update of an image that starts slowly', () => {
 describe('a failed visit is traced to its cause', () => {
 	const CONFIG = `server { listen 80; location / { resolver 127.0.0.11 valid=1s; set $to app; proxy_pass http://$to; } }`;
 
-	/** nginx on mgr1 in front of whoami on wrk1. */
+	/** Starts a swarm in which nginx on mgr1 proxies requests to whoami on wrk1. */
 	function behindProxy(): Cluster {
 		const world = createWorld({ cluster: '1m1w' });
 		run(

@@ -54,7 +54,7 @@ test('a manager counts the addresses that the whole swarm uses on a network', ()
 	expect(use('bridge')).toBe('{3 65533}\n');
 	run('docker network create -d overlay --subnet 10.9.0.0/24 back');
 	expect(use('back')).toBe('{3 253}\n');
-	// Addresses go to the service, its four tasks and two nodes.
+	// The service uses seven more addresses: its virtual IP, one for each of four tasks, and one for each of two nodes.
 	run('docker service create -q --name web --network back --replicas 4 nginx');
 	expect(use('back')).toBe('{10 246}\n');
 	run('docker service rm web; sleep 20');

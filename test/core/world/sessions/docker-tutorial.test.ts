@@ -1,5 +1,5 @@
-// Docker's own Swarm tutorial, typed into the terminals of three machines. Each step has to give what the tutorial promises.
-// Commands and promises: docs.docker.com/engine/swarm/swarm-tutorial and /engine/swarm/ingress, December 2026.
+// Tests that each step of Docker's Swarm tutorial gives the documented result when typed into three machines' terminals.
+// Source: docs.docker.com/engine/swarm/swarm-tutorial and /engine/swarm/ingress, December 2026.
 import { expect, test } from 'vitest';
 import { DEFAULT_NETWORK } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
@@ -56,7 +56,7 @@ function plain(text: string): string {
 	return text.replace(/\x1b\[[\d;?]*[a-zA-Z]/g, '').replaceAll('\r', '');
 }
 
-/** Rows of a table that docker prints, without its header. */
+/** Returns the rows of a table that docker prints, without its header. */
 function rows(table: string): string[] {
 	return table.split('\n').slice(1).filter(Boolean);
 }
@@ -118,7 +118,7 @@ test('Docker’s own Swarm tutorial works from start to finish', () => {
 	// Delete the service
 	expect(type('manager1', 'docker service rm helloworld')).toBe('helloworld');
 	expect(type('manager1', 'docker service inspect helloworld')).toMatch(/\[\]\n.*no such service: helloworld/i);
-	// ping ignores SIGTERM as a container's first process, so it takes ten seconds.
+	// Wait out the 10 s stop timeout, because ping ignores SIGTERM when it runs as PID 1.
 	wait(15_000);
 	for (const name of MACHINES) expect(rows(type(name, 'docker ps'))).toEqual([]);
 

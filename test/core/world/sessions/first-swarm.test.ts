@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { World, type RunResult } from '../../../../src/common/eager-world.ts';
 
-/** Two Raspberry Pis with Docker 1.12.0-rc1, as in the article. */
+/** Starts two Raspberry Pis with Docker 1.12.0-rc1, as in the pi-swarm-mode lesson. */
 function twoPis(seed: number): { world: World; run: (machine: string, command: string) => RunResult } {
 	const machines = [
 		{ name: 'pi6', role: 'manager' as const, host: 24 },

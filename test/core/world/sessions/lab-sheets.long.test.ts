@@ -1,4 +1,5 @@
-// Variations on the scripts in test/field/coursework. Gateways, ports, renaming and recovery were compared with Docker 20.10.24.
+// Tests variations on the scripts in test/field/coursework. Gateways, ports, renaming and recovery were compared with
+// Docker 20.10.24.
 import { describe, expect, test } from 'vitest';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../../src/common/eager-world.ts';

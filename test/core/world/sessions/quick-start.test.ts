@@ -11,7 +11,7 @@ const MACHINES: MachineShape[] = [
 ];
 const REDIS = 'docker-registry-cn.easemob.com/redis';
 
-/** Starts the quick start's swarm. In the returned function, `typed` is input for the program that the command starts. */
+/** Starts a swarm, and returns a function that runs a command on it. `typed` is keyboard input for that command. */
 function cluster(era: EraId = '1.12.3'): (machine: string, command: string, typed?: string[]) => string {
 	const world = new World({
 		version: 1,

@@ -1,12 +1,10 @@
+// Tests that a docker command takes long enough for the next command to see its effects, as on a real swarm. The tests
+// create a service with a published port, which the allocator modifies a few milliseconds later. A second command that
+// reads the service too early fails with "update out of sequence".
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
-
-// Goal: a docker command takes as long as a real one, so the next one sees its effects. A service with a published port
-// shows whether that's true: the allocator writes to it a few milliseconds after it was created. A client that read the
-// service before that gets "update out of sequence".
-// Method: run two commands in every way people do, with several seeds.
 
 const SEEDS = [1, 2, 3, 4, 5];
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
-/** A terminal in which images have been pulled. Each call types something and returns what appears in the next seconds. */
+/** Opens a terminal on a machine whose images are already pulled. Returns a function that types keys and returns the new output. */
 function terminal(): (keys: string) => string {
 	const world = new World({
 		version: 1,
@@ -25,7 +25,7 @@ function terminal(): (keys: string) => string {
 	return type;
 }
 
-// Compared with Docker 20.10's client on a real terminal, and with busybox, dash and bash.
+// The expected output was checked on a real terminal, with Docker 20.10's client, busybox, dash and bash.
 it.each([
 	['docker run -it alpine sh', 'exit\r', 'exit\n'],
 	['docker run -it alpine sh', 'exit 3\r', 'exit 3\n'],

@@ -1,3 +1,4 @@
+// Tests that blocks of commands without pauses print the same as on a real swarm, whose output is in testdata/pasted.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { numberedMachines } from '../../../../src/core/world/cluster-shape.ts';
@@ -5,8 +6,6 @@ import { RECORDING_VERSION } from '../../../../src/core/world/recording.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 import { run } from '../../../harness/replay/play.ts';
 
-// Goal: blocks of commands print what they print on a real swarm, even without pauses between them.
-// Method: testdata/pasted has what a real swarm printed. The same commands run here, with several seeds.
 const SEEDS = [1, 2, 3];
 
 test.each([
@@ -27,7 +26,7 @@ test.each([
 			inputs: [],
 			end: 0
 		});
-		// The real machines had all images.
+		// Pull the image first, because the real machines already had it when the output was recorded.
 		run(world, machine, 'docker pull -q alpine');
 		const printed = blocks.map((block) => {
 			const command = block.split('\n', 1)[0]!;

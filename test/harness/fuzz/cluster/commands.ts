@@ -3,7 +3,10 @@ import type { Rng } from '../../../../src/core/sim/rng.ts';
 /** Random values for building a command line. */
 interface Dice {
 	readonly rng: Rng;
-	/** Picks a port, image, network, secret and so on. It's only 0 to 2, so that commands often refer to the same object. */
+	/**
+	 * A number from 0 to 2 that selects a port, image, network or secret. The range is small so that commands often use the
+	 * same object.
+	 */
 	readonly n: number;
 	/** The name of a random machine. */
 	readonly node: string;
@@ -136,11 +139,14 @@ export interface Deed {
 	command: string;
 }
 
-/** @param isLossy whether the network is currently dropping messages */
+/**
+ * Generates a random swarm command, and picks a machine to run it on.
+ * @param isLossy whether the network is currently dropping messages
+ */
 export function randomCommand(names: readonly string[], isLossy: boolean, rng: Rng): Deed {
 	let name = WEIGHTED[rng.int(WEIGHTED.length)]!;
-	// If a lone manager adds a second Raft member and its reply is lost, it loses quorum for good: the new member can't retry
-	// without a leader. SwarmKit has the same problem, so avoid this case.
+	// Don't promote nodes on a lossy network. If a lone manager adds a second Raft member and its reply is lost, the swarm
+	// loses quorum for good, because the new member can't retry without a leader. Real SwarmKit has the same problem.
 	if (isLossy && name === 'node promote') name = 'node ls';
 	const pick = (from: readonly string[]): string => from[rng.int(from.length)]!;
 	const managers = names.filter((machine) => machine.startsWith('mgr'));

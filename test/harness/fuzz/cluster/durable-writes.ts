@@ -1,10 +1,10 @@
 import type { AgreedStore } from './agreed-store.ts';
 import type { CreateRule } from './rule.ts';
 
-/** A fact that a command changes, and its new value. The value is undefined if it can't be predicted. */
+/** A property that a command changes (a "fact", such as 'replicas web') and its new value, or undefined if that's unpredictable. */
 type Write = readonly [fact: string, value: string | undefined, canComeLater?: true];
 
-/** The facts about a node, which a new member with the same name doesn't inherit. */
+/** Node properties that are reset when a machine rejoins under the same name. */
 const OF_NODE = ['availability', 'role', 'zone'] as const;
 const NETWORKS = ['net0', 'net1', 'net2'] as const;
 
@@ -74,7 +74,7 @@ function writesOf(line: string): Write[] {
 	}
 }
 
-/** Returns a fact's current value, or undefined if the object doesn't exist. */
+/** Returns the committed value of a property such as 'replicas web', or undefined if the object doesn't exist. */
 function factOf({ tables }: AgreedStore, fact: string): string | undefined {
 	const [what = '', name = ''] = fact.split(' ');
 	const named = <T extends { spec: { annotations: { name: string } } }>(table: ReadonlyMap<string, T>): T | undefined =>
@@ -115,8 +115,8 @@ interface Order {
 const LATE_MS = 30_000;
 
 /**
- * Checks that acknowledged writes survive a crash of any minority of managers. If two writes to the same fact overlap, either may
- * win.
+ * Checks that acknowledged writes survive a crash of any minority of managers. If two writes to the same property
+ * overlap, either may win.
  */
 export const writesAreDurable: CreateRule = ({ agreed, findings }) => {
 	const orders = new Map<string, Order[]>();

@@ -5,7 +5,7 @@ interface Dice {
 	readonly rng: Rng;
 	readonly names: readonly string[];
 	readonly node: string;
-	/** Another machine, if there is one. */
+	/** A second machine, for faults that involve two. */
 	readonly other: string;
 }
 

@@ -28,7 +28,7 @@ export type Invariant = (typeof INVARIANTS)[number];
 export interface Problem {
 	/** Undefined if the simulation crashed. */
 	readonly invariant: Invariant | undefined;
-	/** Virtual milliseconds. */
+	/** When the problem occurred, in virtual milliseconds. */
 	readonly at: number;
 	readonly what: string;
 }
@@ -43,7 +43,7 @@ export class Findings {
 
 	constructor(private readonly clock: { readonly now: number }) {}
 
-	/** @param what builds the failure message; only called if the check fails */
+	/** Counts a check, and records a violation if `holds` is false. `what` builds the failure message. */
 	check(invariant: Invariant, holds: boolean, what: () => string): void {
 		this.checks[invariant]++;
 		if (!holds) this.note(what(), invariant);

@@ -9,8 +9,8 @@ import { unmetGoals } from './settled.ts';
 import { watched } from './watch.ts';
 
 /**
- * Time to converge after the last repair. It covers an old leader's Unknown state, a restart delay, an update, and a retry of
- * each.
+ * Time allowed to converge after the last repair. It's enough for an old leader's node to leave the Unknown state, a
+ * restart delay and an update, even if each has to happen twice.
  */
 const SETTLE_MS = 300_000;
 /** The run ends once the cluster has been healthy for this long. */

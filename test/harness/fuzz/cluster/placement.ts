@@ -73,7 +73,7 @@ export const placementIsRight: CreateRule = ({ agreed, findings }) => {
 				() =>
 					`${nameOfTask(task)} went to ${node?.description?.hostname ?? 'no node'}, which ${constraint === undefined ? 'takes no new tasks' : `isn't ${constraint}`}`
 			);
-			// Skip the spread check for batches, which are only roughly balanced, and for global services.
+			// Only check for even spreading if a replicated task was scheduled by itself. Batches are only roughly balanced.
 			const isAlone = assigned.filter(({ serviceId }) => serviceId === task.serviceId).length === 1;
 			if (node && isAlone && task.slot > 0 && !task.jobIteration) checkSpread(task, node);
 		}

@@ -20,7 +20,7 @@ const LONGEST_WAIT_MS = 7_000;
 /** A shorter maximum wait, used for a third of the steps so that operations overlap. */
 const HURRIED_MS = 300;
 
-/** The same seed always gives the same plan. */
+/** Generates a random cluster size and steps. The same seed always gives the same plan. */
 export function planOf(seed: number): Plan {
 	const rng = createRng(`cluster ${seed}`);
 	const managers = MANAGERS[rng.int(MANAGERS.length)]!;
@@ -42,7 +42,7 @@ export function planOf(seed: number): Plan {
 	return { seed, managers, workers, deeds };
 }
 
-/** Every plan starts by creating a service, so that faults have tasks to affect. */
+/** Returns a plan's first step, which creates a service so that faults have tasks to affect. */
 function firstService(names: readonly string[], rng: Rng): Deed {
 	const port = ['', '-p 80 ', '-p 8000:80 '][rng.int(3)]!;
 	const command = `docker service create -d --name web --replicas ${1 + rng.int(5)} ${port}nginx`;

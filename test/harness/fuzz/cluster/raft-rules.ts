@@ -201,7 +201,7 @@ export const electionsAreFair: CreateRule = ({ findings }) => {
 	};
 };
 
-/** Every manager makes the same changes at the same index. */
+/** Checks that all managers apply the same store changes for each Raft index. */
 export const storesAgree: CreateRule = ({ findings }) => {
 	const changesAt = new Map<number, Extract<TracedEvent, { type: 'store.apply' }>>();
 	/** Managers whose store was reset and is about to be restored from a snapshot or from disk. */

@@ -3,7 +3,7 @@ import { explain } from '../../../../src/languages/narration/explain.ts';
 import { reasonsOf } from '../../../../src/core/view/diagnosis/reasons.ts';
 import type { CreateRule } from './rule.ts';
 
-/** Changes that the page gives a reason for. */
+/** Event types for which the page must show a cause. */
 const CHANGES: ReadonlySet<TracedEvent['type']> = new Set([
 	'task.state',
 	'task.gone',
@@ -56,13 +56,13 @@ function whatIsWrong(
 	return isLuck || explain(event, 'en').includes(' because ') ? undefined : 'the page gives no reason';
 }
 
-/** The service that an event is about; '' for none. */
+/** Returns the name of the service that an event is about, or ''. */
 function serviceOf(event: TracedEvent): string {
 	if (!('service' in event)) return '';
 	return typeof event.service === 'string' ? event.service : event.service.name;
 }
 
-/** Whether a cause is relevant: a container can only explain its own task, and a service command only its own service. */
+/** Checks whether a cause is relevant: a container can only explain its own task, and a service command only its own service. */
 function isAbout(event: TracedEvent, reason: TracedEvent): boolean {
 	const service = serviceOf(event);
 	switch (reason.type) {

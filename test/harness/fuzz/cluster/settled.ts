@@ -13,7 +13,7 @@ const DOUBLE_MAX_MS = 20_000;
 /** Time allowed for all nodes to reconnect after a repair. */
 const RECOVERY_MS = 60_000;
 
-/** A node that goes Down this close to registering can't have missed a heartbeat (see `isForgotten`). */
+/** If a node goes Down within this time of registering, the cause can't be a missed heartbeat (see `isForgotten`). */
 const FORGOTTEN_MS = 2000;
 
 /** Checks that no slot in a healthy cluster has two running containers for long. */
@@ -72,20 +72,21 @@ export const settles: CreateRule = ({ world, findings }) => ({
 	}
 });
 
-/** Whether a machine is still a member. If it was removed during a partition, it keeps running its old tasks. */
+/** Returns true if a machine is still a swarm member. One that was removed during a partition may still be running old tasks. */
 function isNode(world: World, { name, swarm, nodeId }: MachineView, store: StoreView | undefined): boolean {
 	return swarm === 'active' && store?.nodes.has(nodeId) === true && !isRefused(world, name);
 }
 
 /**
- * A node can't connect while its certificate isn't valid yet. This happens if the issuing leader's clock was over an hour ahead
- * (swarmkit ca/certificates.go, CertBackdate). Correcting the clock doesn't fix the certificate.
+ * Returns true if a node can't connect because its certificate isn't valid yet. This happens if the issuing leader's
+ * clock was over an hour ahead (swarmkit ca/certificates.go, CertBackdate). Correcting the clock doesn't fix the
+ * certificate.
  */
 function isRefused(world: World, machine: string): boolean {
 	return (world.machine(machine).swarmDisk.validity?.fromMs ?? 0) > world.sim.wallMs;
 }
 
-/** Slots (or global services' nodes) that have more than one running container, by name. */
+/** Lists the slots that have more than one running container. For a global service, each node counts as a slot. */
 function doubleSlots(world: World): string[] {
 	const store = world.view.bestStore();
 	const running = new Map<string, number>();
@@ -110,12 +111,13 @@ export function unmetGoals(world: World): string[] {
 	for (const name of activeManagers(world)) {
 		const other = view.stores.get(name);
 		if (!other) problems.push(`${name} has no store`);
-		// After a restart, a manager also counts entries that don't change the store.
+		// Only a lower index is a problem. A restarted manager's can be higher, because it includes entries that don't change
+		// the store.
 		else if (other.index < store.index) problems.push(`${name} is at ${other.index}, the leader at ${store.index}`);
 	}
 	const nodes = [...store.nodes.values()];
 	for (const node of nodes) {
-		// A node that has left stays in the list until somebody removes it.
+		// Ignore nodes that have left the swarm, because they stay listed as Down until they're removed.
 		const isMember = view.machines.get(node.hostname)?.nodeId === node.id;
 		if (isMember && node.state !== 'ready' && !isForgotten(world, node.id) && !isRefused(world, node.hostname))
 			problems.push(`${node.hostname} is ${node.state}`);
@@ -136,9 +138,9 @@ export function unmetGoals(world: World): string[] {
 }
 
 /**
- * A node can register again at the moment when its earlier session expires. If the leader's store is waiting for a quorum, the
- * expiry is written last, and the node stays Down although it has a session: nothing but the next registration makes it Ready
- * (swarmkit dispatcher.go, markNodeReady and markNodeNotReady).
+ * Detects a race that real SwarmKit also has: a node registers just as its previous session expires. If the leader is
+ * waiting for a quorum, it writes the expiry last, so the node stays Down until it registers again (swarmkit
+ * dispatcher.go, markNodeReady and markNodeNotReady).
  */
 function isForgotten({ sim: { trace }, view }: World, nodeId: string): boolean {
 	const name = view.machineOfNode(nodeId);
@@ -147,7 +149,7 @@ function isForgotten({ sim: { trace }, view }: World, nodeId: string): boolean {
 	return registered !== undefined && Math.abs(downAt - registered.t) < FORGOTTEN_MS;
 }
 
-/** Excludes managers that crashed before learning of their demotion. They rejoin Raft, but never take part in it. */
+/** Lists the managers that take part in Raft. This excludes any that crashed before learning of their demotion. */
 function activeManagers(world: World): string[] {
 	const { view } = world;
 	return view.managers().filter((name) => view.machines.get(name)?.manager && !isRefused(world, name));
@@ -183,9 +185,11 @@ function unmetGoal(service: ServiceSummary, tasks: readonly TaskSummary[], nodes
 }
 
 /**
- * A start-first update can leave two tasks in a slot in three cases. (1) The update is paused midway. (2) The new task's node
- * goes down, so the updater waits a day for the task to be orphaned (swarmkit updater.go, "Consider adding a timeout here"). (3)
- * The same settings were applied again before the update failed.
+ * Returns true if a start-first update may have left two tasks in a slot. This happens in three cases:
+ * (1) The update is paused midway.
+ * (2) The new task's node goes down, so the updater waits a day for the task to be orphaned (swarmkit updater.go,
+ * "Consider adding a timeout here").
+ * (3) The same settings were applied again before the update failed.
  */
 function isHalfUpdated(service: ServiceSummary | undefined): boolean {
 	if (!service) return false;

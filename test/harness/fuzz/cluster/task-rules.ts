@@ -61,7 +61,7 @@ class Claims {
 	private readonly owners = new Map<string, string>();
 	private readonly claimed = new Map<string, readonly string[]>();
 
-	/** @returns any conflict with another owner's claim */
+	/** Replaces the resources that `owner` holds with `keys`. Returns a conflict if another owner already holds one of them. */
 	claim(owner: string, keys: readonly string[]): { key: string; by: string } | undefined {
 		for (const key of this.claimed.get(owner) ?? []) if (this.owners.get(key) === owner) this.owners.delete(key);
 		this.claimed.set(owner, keys);
@@ -77,7 +77,10 @@ class Claims {
 
 const withoutMask = (address: string): string => address.replace(/\/.*/, '');
 
-/** The addresses that an object holds. A task releases its addresses once its current and desired states are both past RUNNING. */
+/**
+ * Returns the addresses that an object holds. A task releases its addresses once its current and desired states are both
+ * past RUNNING.
+ */
 function addressesOf({ kind, object }: AgreedChange): string[] {
 	const attachments =
 		kind === 'task'

@@ -1,6 +1,6 @@
 import { ADDRESSES, type ClassicWorld } from './world.ts';
 
-/** Short intervals, so that something happens within seconds. */
+/** Options that make the manager notice a failed engine within seconds. */
 export const QUICK = '--engine-refresh-min-interval 1s --engine-refresh-max-interval 1s --engine-failure-retry 2';
 
 /** Starts agents on the first two nodes. */

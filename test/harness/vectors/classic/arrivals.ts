@@ -9,7 +9,9 @@ const states = (world: ClassicWorld): string[] =>
 const nodes = (world: ClassicWorld): string | undefined =>
 	/Nodes: (\d+)/.exec(world.text('laptop', 'docker info'))?.[1];
 
-/** Lets engines register. If `late`, the key-value store only starts after the agents and the manager. */
+/**
+ * Builds a test in which engines register through Consul or etcd. If `late`, that store starts after the agents and the manager.
+ */
 function found(kind: 'consul' | 'etcd', late: boolean): Script {
 	return (world) => {
 		const url = `${kind}://192.168.0.50:${kind === 'consul' ? 8500 : 2379}/c`;
@@ -35,7 +37,7 @@ function found(kind: 'consul' | 'etcd', late: boolean): Script {
 	};
 }
 
-/** Engines that register, are late, fail or come back. */
+/** Test scripts, by vector ID, in which engines register, start late, fail or come back. */
 export const ARRIVALS: Readonly<Record<string, Script>> = {
 	'state-1': (world) => {
 		world.manage(QUICK, 2);

@@ -28,7 +28,7 @@ interface CommandVector {
 /** How long to wait for the output of a program that keeps running. */
 const WATCH_MS = 5000;
 
-/** Runs a vector that needs a whole cluster: either its command line, or a script that we wrote for it. */
+/** Runs a test vector on a simulated cluster, using our script for its ID if there is one, and otherwise its command line. */
 export function runInCluster(vector: Vector): VectorResult {
 	const { id, input, expect, tag } = vector as unknown as CommandVector;
 	const script = SCRIPTS[id] ?? CONTAINERS[id] ?? ARRIVALS[id] ?? LEADERS[id] ?? MISSING[id];
@@ -51,7 +51,7 @@ function runCommandLine(cmd: string, tag: string, expect: CommandVector['expect'
 		.replace(/127\.0\.0\.1:P\b/, '127.0.0.1:2377');
 	const world = new ClassicWorld(dialectOf(tag));
 	if (expect.exit === 'still running') {
-		// The program keeps running, so its output goes to a file.
+		// The program doesn't exit, so run it in the background and read its output from files.
 		world.run('laptop', `${line} > /tmp/out 2> /tmp/err &`);
 		world.wait(WATCH_MS);
 		return [
@@ -73,7 +73,7 @@ function masked(text: string): string {
 	return text.replace(/time="[^"]*"/g, 'time="<TIME>"').replace(/^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d/gm, '<DATE>');
 }
 
-/** `cli.json`: addresses, and command lines with their output. */
+/** Runs the test vectors in cli.json, which cover address parsing and command output. */
 export const cli: TopicRunner = (vectors) =>
 	vectors.map((vector) => {
 		const { id, input, expect } = vector as unknown as CommandVector;
@@ -84,11 +84,12 @@ export const cli: TopicRunner = (vectors) =>
 		});
 	});
 
-/** `api.json`, `ha.json`, `bats_scheduling.json`: each needs a cluster. */
+/** Runs the test vectors in api.json, ha.json and bats_scheduling.json, which all need a cluster. */
 export const wholeCluster: TopicRunner = (vectors) => vectors.map(runInCluster);
 
 /**
- * `help.json` isn't a list of vectors. It has the help screens by version and command line; we have two of the versions.
+ * Compares our help screens with help.json, for the two Swarm versions that we simulate. That file is keyed by version
+ * and command line, instead of listing test vectors.
  */
 export const help: TopicRunner = (_vectors, file) => {
 	const screens = file as unknown as Record<string, Record<string, string>>;

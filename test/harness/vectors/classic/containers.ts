@@ -19,7 +19,7 @@ const slots =
 		];
 	};
 
-/** Uses the volumes of a container on node-1. Our client doesn't have `--volumes-from`, so this uses the API. */
+/** Builds a test that mounts the volumes of a container on node-1. It calls the API, because our client lacks `--volumes-from`. */
 const volumes =
 	(mode: string): Script =>
 	(world, vector) => {
@@ -35,7 +35,10 @@ const volumes =
 		return [(vector['expect'] as { node: string }).node, found];
 	};
 
-/** The vectors are from 1.2.7, which adds a line that says what's wrong. 1.2.5 doesn't print it. */
+/**
+ * Checks that an invalid expression is rejected. The test vectors come from Swarm 1.2.7, whose error has one more line
+ * than that of the simulated 1.2.5.
+ */
 const refusedSyntax: Script = (world, vector) => {
 	world.manage('', 2);
 	const { docker } = vector['input'] as { docker: string };
@@ -46,7 +49,7 @@ const refusedSyntax: Script = (world, vector) => {
 	return [wanted, wanted.filter((line) => text.includes(line))];
 };
 
-/** Lists, names, errors and events of containers in a cluster. */
+/** Test scripts, by vector ID, for container lists, names, errors and events. */
 export const CONTAINERS: Readonly<Record<string, Script>> = {
 	'ps-1': (world) => {
 		world.manage(QUICK, 2);

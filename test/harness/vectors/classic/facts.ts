@@ -33,11 +33,14 @@ import { judge, type TopicRunner, type Vector } from '../vector.ts';
 import { runInCluster } from './cluster-run.ts';
 import { dialectOf } from './scheduling.ts';
 
-/** The input of a vector of any kind. */
+/** A test vector's input. `kind` selects the function to test. */
 type Input = Record<string, never> & { kind?: string };
 type Check = (input: Record<string, unknown>, tag: string, expect: Record<string, unknown>) => unknown;
 
-/** Compares the result of a pure function. Swarm's errors become `{error}`; some vectors only expect any error. */
+/**
+ * Builds a runner that tests the function in `table` named by each vector's `kind`. Swarm errors are compared as
+ * `{error}`, and some vectors accept any error.
+ */
 function kinds(table: Readonly<Record<string, Check>>): TopicRunner {
 	return (vectors) =>
 		vectors.map((vector: Vector) => {

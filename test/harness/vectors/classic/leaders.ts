@@ -22,7 +22,7 @@ function manageReplicated(world: ClassicWorld, which: number, url = CONSUL): voi
 const role = (world: ClassicWorld, which: number): string =>
 	(/Role: \w+/.exec(world.text('laptop', `docker -H tcp://${MANAGERS[which]![1]} info`)) ?? ['no answer'])[0];
 
-/** Managers that take over from each other, and containers that are rescheduled. */
+/** Test scripts, by vector ID, for manager failover and container rescheduling. */
 export const LEADERS: Readonly<Record<string, Script>> = {
 	'resched-2': (world) => {
 		world.manage(QUICK, 2);

@@ -1,7 +1,6 @@
+// Tests how standalone Swarm handles requests while an engine, the primary manager or another component is unavailable.
 import { ADDRESSES, ClassicWorld } from './world.ts';
 import type { Script } from './scripts.ts';
-
-/** Requests while a part of the cluster is missing, such as an engine or the primary manager. */
 
 const QUICK = '--engine-refresh-min-interval 1s --engine-refresh-max-interval 1s --engine-failure-retry 2';
 const bodyOf = (vector: Parameters<Script>[1]): string => (vector['expect'] as { body: string }).body;
@@ -20,8 +19,8 @@ export const MISSING: Readonly<Record<string, Script>> = {
 		return [true, world.text('laptop', 'curl -s http://192.168.0.40:4000/containers/c2/json').includes(bodyOf(vector))];
 	},
 	/**
-	 * In 1.2.5, the error has no address. Source: classicswarm v1.2.5,
-	 * vendor/github.com/docker/engine-api/client/errors.go.
+	 * Removes the daemon's address from the expected error, because Swarm 1.2.5 doesn't print it. Source: classicswarm
+	 * v1.2.5, vendor/github.com/docker/engine-api/client/errors.go.
 	 */
 	'err-129-5': (world, vector) => {
 		lost(world);
@@ -29,7 +28,10 @@ export const MISSING: Readonly<Record<string, Script>> = {
 		const body = `${head!}. ${tail!} on this host?`;
 		return [true, world.text('laptop', 'docker rm c2').includes(body)];
 	},
-	/** Without a primary, 1.2.5 responds right away; later, the request goes to the primary. */
+	/**
+	 * Checks that a Swarm 1.2.5 replica responds immediately while there's no primary manager, and forwards requests once
+	 * there is one.
+	 */
 	'replica-1': (world) => {
 		const url = 'consul://192.168.0.50:8500/r';
 		const start = (machine: string, address: string): void => {
@@ -68,7 +70,7 @@ export const MISSING: Readonly<Record<string, Script>> = {
 			SystemStatus: [string, string][];
 		};
 		const { systemStatus } = vector['expect'] as { systemStatus: [string, string][] };
-		// Addresses, names and the machine are different here, so only compare the rest.
+		// Ignore the values that are specific to our simulated machines, such as addresses, IDs and labels.
 		const own = /^ {2}└ (ID|UpdatedAt|Labels|ServerVersion)$|^ [^ ]/;
 		const masked = (list: [string, string][]): string[] =>
 			list.map(([key, value]) => (own.test(key) ? key.replace(/node-\d/, 'node') : `${key}: ${value}`));
@@ -109,18 +111,18 @@ export const MISSING: Readonly<Record<string, Script>> = {
 		world.wait(5000);
 		const rows = (filter: string): number =>
 			world.text('laptop', `docker images ${filter}`).trim().split('\n').length - 1;
-		// An object that several engines have is only listed once.
+		// An image that's on several engines is only listed once.
 		return [
 			[4, 1, 3],
 			[rows(''), rows('--filter node=node-0'), rows('--filter node=node-1')]
 		];
 	},
-	/** If watching the store fails, the manager logs it and starts again, so it still notices later changes. */
+	/** Checks that the manager logs an error and retries if it can't watch the discovery store, so that it notices later changes. */
 	'disc-kv-4': (world) => {
 		const url = 'consul://192.168.0.50:8500/c';
 		world.world.fault('power off kv');
 		world.manageAt(url, '--heartbeat 1s');
-		// A machine without power doesn't respond, so the connection ends after ten seconds.
+		// Wait for the connection to the powered-off machine to time out, which takes ten seconds.
 		world.wait(15_000);
 		const failed = world.text('swarm', 'cat /tmp/manage.log').includes('Discovery error');
 		world.world.fault('power on kv');

@@ -72,7 +72,7 @@ interface Port {
 
 type Expectation = { nodes?: number[]; ranked?: string[]; error?: true | string };
 
-/** Runs one filter, all filters, or filters and a strategy with the nodes of a fixture. */
+/** Runs the test vectors for scheduler filters. Each applies one or all filters, and sometimes a strategy, to a set of nodes. */
 export const filters: TopicRunner = (vectors, file) =>
 	vectors.map((vector) => {
 		const { id, input, expect, tag } = vector as unknown as {
@@ -111,7 +111,7 @@ export function dialectOf(tag: string | undefined): Dialect {
 
 function nodesOf(input: FilterInput, fixtures: Record<string, FixtureNode[]>, id: string): SchedulerNode[] {
 	if (input.fixture) return fixtures[input.fixture]!.map(fixtureNode);
-	// Two vectors only describe their fixture in words.
+	// Build the nodes by hand for two test vectors that only describe them in prose.
 	if (input.filter === '*') {
 		return AFFINITY_3.slice(0, 2).map((node, i) => ({ ...fixtureNode(node), health: i === 0 ? 100 : 0 }));
 	}

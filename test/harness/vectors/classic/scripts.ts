@@ -9,12 +9,12 @@ type Expectation = Record<string, unknown>;
 const expectOf = (vector: Vector): Expectation => vector['expect'] as Expectation;
 const inputOf = (vector: Vector): Expectation => vector['input'] as Expectation;
 
-/** Checks that the client's output contains the vector's `body`, or everything in its `contains`. */
+/** Builds a test that runs `command`, and checks that the output contains the text that the test vector expects. */
 function told(before: readonly string[], command: string, options = '', nodes = 3): Script {
 	return (world, vector) => {
 		world.manage(options, nodes);
 		for (const line of before) world.text('laptop', line);
-		// The manager notices changes on an engine a moment later.
+		// Give the manager time to notice the changes on the engines.
 		world.wait(1000);
 		const text = world.text('laptop', command);
 		const expect = expectOf(vector);
@@ -23,7 +23,7 @@ function told(before: readonly string[], command: string, options = '', nodes = 
 	};
 }
 
-/** Checks that the container runs on the vector's node. */
+/** Builds a test that starts a container, and checks that it's placed on the node that the test vector expects. */
 function placed(before: readonly string[], options: string, manage = ''): Script {
 	return (world, vector) => {
 		world.manage(manage, 2);
@@ -39,17 +39,17 @@ function placed(before: readonly string[], options: string, manage = ''): Script
 const ON_1 = 'docker run -d --name c1 -e constraint:node==node-1 redis';
 const LABELLED = 'docker run -d --name c1 --label test.label=true -e constraint:node==node-1 redis';
 const B1 = 'docker run -d --name b1 -e constraint:node==node-1 redis';
-/** The upstream test builds an image on node-1. Here, it's an image that only node-1 has. */
+/** Pulls an image on node-1 only. Swarm's own test builds an image there, which has the same effect on scheduling. */
 const IMAGE = `docker -H tcp://${ADDRESSES[1]} pull nginx`;
 const WEB = 'docker run -d -p 80:80 nginx';
 
-/** Creates a container through the API, for flags that our client doesn't have. */
+/** Returns a curl command that creates a container through the API, for flags that our client doesn't have. */
 function posted(HostConfig: Record<string, unknown>, name = 'posted'): string {
 	const body = JSON.stringify({ Image: 'redis', HostConfig });
 	return `curl -s -X POST -H 'Content-Type: application/json' -d '${body}' http://192.168.0.40:4000/containers/create?name=${name}`;
 }
 
-/** Starts several containers. Only the last one must fail, with the expected error. */
+/** Builds a test that starts several containers. Only the last one must fail, with the expected error. */
 function lastRefused(command: string, runs: number, options = '', nodes = 2): Script {
 	return (world, vector) => {
 		world.manage(options, nodes);

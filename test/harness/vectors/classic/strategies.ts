@@ -36,7 +36,7 @@ const GIB = 1024 ** 3;
 /** Ties are broken at random, so try several seeds. */
 const SEEDS = 5;
 
-/** Runs the steps of a vector with one strategy. Vectors without steps need a whole cluster. */
+/** Runs the test vectors for placement strategies. Vectors that don't list steps run on a simulated cluster instead. */
 export const strategies: TopicRunner = (vectors) =>
 	vectors.map((vector: Vector) => {
 		const { id, tag, input } = vector as unknown as StrategyVector;
@@ -78,7 +78,7 @@ class Steps {
 		}));
 	}
 
-	/** @returns what's wrong, or '' */
+	/** Runs the test vector's steps. Returns a description of the first failure, or '' if all pass. */
 	run(): string {
 		for (const [i, step] of this.input.steps!.entries()) {
 			const broken = this.step(step);

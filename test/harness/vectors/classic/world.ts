@@ -6,7 +6,7 @@ import { World, type RunResult } from '../../../../src/common/eager-world.ts';
 /** How long to wait for a command to finish, in virtual time. */
 const PATIENCE_MS = 180_000;
 
-/** The machines for standalone Swarm, in which you can run commands. */
+/** A simulated cluster for standalone Swarm, with helpers to run commands on its machines. */
 export class ClassicWorld {
 	readonly world: World;
 
@@ -23,7 +23,7 @@ export class ClassicWorld {
 		});
 	}
 
-	/** @returns undefined if the command is still running after this time */
+	/** Runs a command. Returns undefined if it's still running after `patienceMs` of virtual time. */
 	run(machine: string, command: string, patienceMs = PATIENCE_MS): RunResult | undefined {
 		let result: RunResult | undefined;
 		this.world.run(machine, command, (done) => (result = done));
@@ -47,7 +47,7 @@ export class ClassicWorld {
 		return result.stdout + result.stderr;
 	}
 
-	/** Starts a manager for the first nodes, and connects the client on the laptop to it. */
+	/** Starts a manager for the first `nodes` engines, and points the laptop's docker client at it. */
 	manage(options = '', nodes = 3): void {
 		this.manageAt(`nodes://${ADDRESSES.slice(0, nodes).join(',')}`, options);
 	}
@@ -61,10 +61,9 @@ export class ClassicWorld {
 	}
 }
 
-/** The addresses of the engines. */
 export const ADDRESSES = ['192.168.0.42:2375', '192.168.0.43:2375', '192.168.0.44:2375'] as const;
 
-/** The same machines as in the lessons, but with the names and labels that the upstream tests use. */
+/** Returns the lessons' standalone Swarm cluster, with the machine names and labels that Swarm's own tests use. */
 function benchShape(dialect: Dialect, more: readonly string[]): ClusterShape {
 	const shape = classicShape(dialect);
 	const machines = shape.machines.map((machine) => {

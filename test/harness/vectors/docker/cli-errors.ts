@@ -12,7 +12,7 @@ interface ErrorVector {
 	expected: string;
 }
 
-/** The upstream tests check argument counts with dummy commands. We use real commands that take the same number. */
+/** docker/cli's tests check argument counts with dummy commands. We use real commands that take the same number. */
 const DUMMIES: readonly (readonly [RegExp, readonly string[]])[] = [
 	[/TestRequiresNoArgs/, ['swarm', 'leave']],
 	[/TestRequiresMinArgs.* 1 argument$/, ['node', 'rm']],
@@ -23,7 +23,7 @@ const DUMMIES: readonly (readonly [RegExp, readonly string[]])[] = [
 	[/TestRequires(Max|Range)Args.*1 argument$/, ['volume', 'create']]
 ];
 
-/** Runs a command that has to fail. The engine responds like the fake client in the upstream test. */
+/** Runs docker/cli's error tests. Each command must fail with the expected message, given the test's mocked API responses. */
 export const cliErrors = each<ErrorVector>((vector) => {
 	const { code, stderr } = runDocker({
 		argv: argvOf(vector),
@@ -31,13 +31,13 @@ export const cliErrors = each<ErrorVector>((vector) => {
 		files: filesOf(vector)
 	});
 	if (vector.expected === 'no error') return ['no error', code === 0 ? 'no error' : stderr];
-	// The upstream test sees the command's error. The real client's main function drops it, and ends quietly.
+	// Expect a cancelled command to exit silently. docker/cli's test sees an error, but the real client's main function discards it.
 	if (vector.expected.endsWith('has been cancelled'))
 		return [
 			{ code: 0, stderr: '' },
 			{ code, stderr }
 		];
-	// Remove our "from daemon" prefix, which the upstream test lacks because it has no daemon.
+	// Remove our "from daemon" prefix, which docker/cli's test lacks because it has no daemon.
 	const isTold = stderr.replaceAll('Error response from daemon: ', '').includes(vector.expected);
 	return [
 		{ told: vector.expected, failed: true },
@@ -45,21 +45,21 @@ export const cliErrors = each<ErrorVector>((vector) => {
 	];
 });
 
-/** Fills in empty IDs. The upstream test's fake client accepts them, but an HTTP client like ours can't. */
+/** Fills in empty IDs. docker/cli's fake client accepts them, but an HTTP client like ours can't. */
 function withIds(api: readonly Call[]): Call[] {
 	return JSON.parse(JSON.stringify(api).replace(/"((?:Node)?ID)":""/g, '"$1":"someID"')) as Call[];
 }
 
-/** Some vectors don't have the flags that the upstream test set. The expected error shows which ones they were. */
+/** Flags that docker/cli's tests set but the test vectors omit, each with a pattern for the error that it causes. */
 const NOT_RECORDED: readonly (readonly [RegExp, string])[] = [
 	[/wrong number of args for join/, '--format={{join}}'],
 	[/function "invalid" not defined/, '--format={{invalid}}']
 ];
 
-/** Files that the upstream tests use: the content of a config, and certificates. */
+/** Returns the config and certificate files that a docker/cli test expects to exist. */
 function filesOf({ flags }: ErrorVector): Record<string, string> {
 	const files: Record<string, string> = {
-		// For `config create`. The engine refuses it anyway, so the content doesn't matter.
+		// The input file for `config create`. Its content doesn't matter, because the fake engine rejects the request.
 		'/root/testdata/config-create-with-name.golden': 'config_foo_bar\n'
 	};
 	for (const [name, value] of flags.flatMap((flag) => Object.entries(flag))) {
@@ -90,7 +90,7 @@ function argvOf({ upstreamTest, command, args, flags, expected }: ErrorVector): 
 	return ['docker', ...dummy[1], ...given];
 }
 
-/** In some vectors, the arguments also contain the flags. */
+/** Returns true if an argument repeats one of `flags`. Some test vectors list a flag in both places. */
 function isOption(arg: string | undefined, flags: readonly Record<string, string>[]): boolean {
 	return arg?.startsWith('--') === true && flags.some((flag) => arg.slice(2) in flag);
 }

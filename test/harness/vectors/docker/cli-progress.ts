@@ -25,7 +25,7 @@ interface ProgressVector {
 	}[];
 }
 
-/** The vectors don't contain empty modes, but the updater's name says which mode it is. */
+/** The service mode for each progress updater. The test vectors omit these modes, because they're empty objects. */
 const MODES: Readonly<Record<string, Service['Spec']['Mode']>> = {
 	globalProgressUpdater: { Global: {} },
 	globalJobProgressUpdater: { GlobalJob: {} }
@@ -54,7 +54,10 @@ export const cliProgress = each<ProgressVector>(({ updater: name, service: raw, 
 	return [calls.map(({ expect }) => ({ ...expect, writes: sorted(expect.writes) })), seen];
 });
 
-/** After a poll, the lines come in the random order of a Go map, so this only keeps the last text of each one. */
+/**
+ * Sorts progress updates by line ID, because the real client writes them in random Go map order. Updates to one line keep
+ * their order.
+ */
 function sorted(writes: readonly Write[]): Write[] {
 	return writes
 		.map((write, i) => ({ write, i }))

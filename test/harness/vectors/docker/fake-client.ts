@@ -1,3 +1,4 @@
+// Runs the tests of docker/cli 29 with our client. A fake engine gives the same responses as the fake client in those tests.
 import '../../../../src/common/eager-world.ts';
 import type { ApiHandler, ApiRequest, ApiResponse } from '../../../../src/core/api/wire/http.ts';
 import { dockerProgram } from '../../../../src/core/docker/lazy.ts';
@@ -8,19 +9,20 @@ import { park, WaitQueue, type Process } from '../../../../src/core/sim/process.
 import { Sim } from '../../../../src/core/sim/sim.ts';
 import type { Sys } from '../../../../src/core/sim/sys.ts';
 
-/** Runs the tests of docker/cli 29 with our client. A fake engine gives the same responses as the fake client in those tests. */
-
-/** A call to the client library, and what the fake client returned: a value and an error. */
+/** A call to Docker's Go client library in a docker/cli test, with its mocked return value and error. */
 export interface Call {
 	method: string;
 	result: [Record<string, unknown> | null, { error: string } | null];
 	args?: unknown[];
 }
 
-/** The tests' fake client hides a bug of the real one, which shows the IDs of a service's networks instead of their names. */
+/**
+ * Docker 29, but showing a service's networks by name, as docker/cli's tests expect. The real client shows IDs, because
+ * of a bug that the tests' mocks hide.
+ */
 const TESTED_CLIENT: Era = { ...v29, capabilities: { ...v29.capabilities, namesNetworks: true } };
 
-/** The method of the client library for each request. The first match counts. */
+/** Maps HTTP requests to methods of Docker's Go client library. The first match wins. */
 const METHODS: readonly (readonly [RegExp, string])[] = [
 	[/^GET \/info$/, 'Info'],
 	[/^GET \/version$/, 'ServerVersion'],
@@ -51,7 +53,7 @@ const KINDS: Readonly<Record<string, string>> = {
 	tasks: 'Task'
 };
 
-/** The client library returns the engine's response inside one of these fields. */
+/** Docker's Go client library returns the engine's response inside one of these fields. */
 const WRAPPERS: readonly string[] = [...Object.values(KINDS), 'Items', 'Info', 'Swarm', 'Container', 'Report'];
 
 export function fakeEngine(api: readonly Call[]): ApiHandler {

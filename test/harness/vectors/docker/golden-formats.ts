@@ -21,7 +21,7 @@ import { CliError } from '../../../../src/core/docker/errors.ts';
 import { renderList } from '../../../../src/core/docker/format/list.ts';
 import { clockOf, inspectObjects, type InspectInputs } from './golden-objects.ts';
 
-/** Runs the tests of docker/cli's formatters. Each case has objects, a template and the expected output. */
+/** The test cases for one of docker/cli's formatters. Each has objects, a template and the expected output. */
 export interface FormatFile {
 	formatter: string;
 	cases: FormatCase[];

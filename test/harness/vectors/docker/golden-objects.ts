@@ -1,8 +1,8 @@
+// Adapts the docker/cli tests that pass objects straight to a formatter. A fake engine serves those objects to our client
+// instead.
 import type { Task } from '../../../../src/core/api/wire/task.ts';
 import { fakeEngine, runDocker, type Call } from './fake-client.ts';
 import type { ApiHandler } from '../../../../src/core/api/wire/http.ts';
-
-/** The upstream tests print these objects directly. Here, an engine has them, and our client requests them. */
 
 export interface InspectInputs {
 	getRef: Record<string, { err: string; obj: unknown }>;
@@ -23,7 +23,7 @@ export function inspectObjects(
 			.replace(/\?.*$/, '')
 			.split('/');
 		if (kind === '_ping') return { status: 200, headers, body: 'OK' };
-		// `self` means this node.
+		// The client resolves the node name `self` through /info, so a mocked error for `self` has to come from that route.
 		if (kind === 'info' && getRef['self']?.err !== '<nil>' && getRef['self']) {
 			return { status: 500, headers, body: { message: getRef['self'].err } };
 		}
@@ -37,14 +37,12 @@ export function inspectObjects(
 	return { output: stdout, error: stderr.replace(/\n$/, '').replace('Error response from daemon: ', '') };
 }
 
-/**
- * When the test ran. It was recorded in nanoseconds, so round up: objects from the same millisecond must be in the past.
- */
+/** Parses the time at which a docker/cli test ran, rounding up so that objects created in the same millisecond are in the past. */
 export function clockOf(now: string): number {
 	return Date.parse(now) + 1;
 }
 
-/** Gives unassigned tasks a node, because the upstream test's fake client returns one for them too. */
+/** Gives unassigned tasks a node, because docker/cli's fake client returns one for them too. */
 export function onSomeNode(api: readonly Call[], direct: { kind: string; tasks?: Task[] } | undefined): void {
 	const listed = api.flatMap(({ method, result }) =>
 		method === 'TaskList' ? ((result[0]?.['Items'] as Task[] | null | undefined) ?? []) : []
@@ -59,7 +57,7 @@ export interface TaskTable {
 	format: string;
 }
 
-/** For a stack, the client only requests the tasks. */
+/** Prints a task table with `docker stack ps`, because that command doesn't need to look up a service first. */
 export function taskTable({ tasks, truncate, quiet, format }: TaskTable, api: readonly Call[], nowMs: number): string {
 	const calls: Call[] = [...api, { method: 'TaskList', result: [{ Items: tasks }, null] }];
 	const options = [

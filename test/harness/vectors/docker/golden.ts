@@ -41,15 +41,14 @@ type Direct =
 	| ({ kind: 'task table' } & TaskTable)
 	| { kind: 'service inspect objects'; format: string; inputs: InspectInputs };
 
-/** For some commands, the recorded path only has the group. */
+/** Full commands for test inputs that only name a command group. */
 const BARE: Readonly<Record<string, string>> = { 'docker service': 'docker service inspect' };
 
-/** Flags that the upstream test sets, but that are missing in the recorded input. */
+/** Flags that docker/cli's tests set but our copies of their inputs omit, by golden file. */
 const NOT_RECORDED: Readonly<Record<string, readonly string[]>> = {
 	'stack-services-with-quiet-option.golden': ['--quiet']
 };
 
-/** Whether the folder has golden files. */
 export function isGoldenDirectory(directory: string): boolean {
 	return readdirSync(directory).includes('formats') || readdirSync(directory).some((name) => name === 'index.json');
 }
@@ -88,7 +87,7 @@ function printedBy(golden: Golden): string {
 	const nowMs = clockOf(golden.now);
 	if (direct?.kind === 'prettyPrintInfo') return info(direct.info)[wantsErrors ? 'stderr' : 'stdout'];
 	if (direct?.kind === 'formatInfo') {
-		// `docker info` prints an empty list of plugins, too.
+		// Default to an empty plugin list, because `docker info` prints the list even if there are no plugins.
 		const client = direct.info['ClientInfo'] as ClientInfo | undefined;
 		if (client) client.Plugins ??= [];
 		const source = direct.format === 'json' ? '{{json .}}' : direct.format;
@@ -119,15 +118,15 @@ function printedBy(golden: Golden): string {
 
 function argvOf({ command, args, flags, golden }: Golden): string[] {
 	const words = (BARE[command] ?? command).split(' ');
-	// For lists, the recorded path only has the group, too.
+	// The inputs of list tests only name the command group, such as `docker node`, so add `ls`.
 	if (words.length === 2 && golden.includes('-list-')) words.push('ls');
-	// In some tests, the arguments also contain the flags.
+	// Add the test's flags, unless its arguments already include them.
 	const missing = NOT_RECORDED[golden.replace(/^.*\//, '')] ?? [];
 	const given = args.some((arg) => arg.startsWith('--')) ? [] : flags.map(([name, value]) => `--${name}=${value}`);
 	return [...words, ...missing, ...given, ...args];
 }
 
-/** The output of `docker info` for a response. Source: docker/cli command/system/info.go, prettyPrintInfo. */
+/** Formats an /info response as `docker info` does. Source: docker/cli command/system/info.go, prettyPrintInfo. */
 function info(whole: Record<string, unknown>): { stdout: string; stderr: string } {
 	const { ServerErrors = [], ClientErrors = [] } = whole as { ServerErrors?: string[]; ClientErrors?: string[] };
 	const client = whole['ClientInfo'] as ClientInfo | undefined;

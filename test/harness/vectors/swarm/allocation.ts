@@ -47,7 +47,7 @@ function checkPorts(vector: PortVector, allocator: PortAllocator): [unknown, unk
 		case 'serviceAllocatePorts': {
 			let after = toService(vector.before);
 			const error = errorOf(() => (after = allocator.allocate(after)));
-			// When this fails, SwarmKit empties the given object. Ours doesn't change it, so only compare the error.
+			// If allocation fails, only compare the error: SwarmKit clears the object that was passed in, and we leave it unchanged.
 			if (error !== null) return [vector.error, error];
 			return [
 				{ error: null, ...toService(vector.after).endpoint },
@@ -76,12 +76,12 @@ interface Call {
 	result?: unknown[];
 }
 
-/** The upstream test has no plugin store, so its error is different from that of a real engine. */
+/** Maps the error from SwarmKit's test, which has no plugin store, to the error that a real engine gives. */
 const NO_PLUGIN_STORE: Readonly<Record<string, string>> = {
 	'plugin store is uninitialized': 'plugin "invaliddriver" not found'
 };
 
-/** Repeats the calls of a vector, and collects those with a different result. */
+/** Replays a test vector's calls on our network allocator, and collects those whose result differs from SwarmKit's. */
 export const networkAllocator = each<{ id: string; calls: Call[] }>(({ calls }) => {
 	const instances = new Map<string, NetworkAllocator>();
 	const wrong = calls.flatMap((call, i) => {
@@ -175,7 +175,7 @@ function callIpam(instance: Ipam, { call, args }: Call): unknown[] {
 	}
 }
 
-/** An IPv4 mask in base64, which is how Go writes bytes to JSON. */
+/** Encodes an IPv4 mask in base64, which is how Go writes bytes to JSON. */
 function maskBase64(length: number): string {
 	const mask = length === 0 ? 0 : (-1 << (32 - length)) >>> 0;
 	return Buffer.from([mask >>> 24, (mask >>> 16) & 255, (mask >>> 8) & 255, mask & 255]).toString('base64');

@@ -51,7 +51,7 @@ const CALLS: Record<string, (api: ControlServer, request: Fields) => Process<unk
 	UpdateService: (api, { serviceId, serviceVersion, spec }) =>
 		api.updateService(serviceId ?? '', version(serviceVersion) as never, spec, 'none'),
 	RemoveService: (api, { serviceId }) => api.removeService(serviceId ?? ''),
-	// Our daemon counts a service's tasks itself, from the lists of tasks and nodes.
+	// Our control API has no such call. The daemon computes service statuses from these three lists instead.
 	ListServiceStatuses: (api) => api.listMany(['service', 'task', 'node']),
 	CreateNetwork: (api, { spec }) => api.createNetwork(spec),
 	RemoveNetwork: (api, { networkId }) => api.removeNetwork(networkId),
@@ -67,7 +67,7 @@ const CALLS: Record<string, (api: ControlServer, request: Fields) => Process<unk
 	RemoveNode: (api, { nodeId, force }) => api.removeNode(nodeId, force ?? false)
 };
 
-/** The parts of a Raft host that are needed to check whether a manager can be demoted. */
+/** Fakes the parts of a Raft host that are needed to check whether a manager can be demoted. */
 function fakeRaft(members: Record<string, Member> | undefined): RaftHost | undefined {
 	if (!members) return undefined;
 	const list = Object.values(members);
@@ -81,7 +81,7 @@ function fakeRaft(members: Record<string, Member> | undefined): RaftHost | undef
 	return { peers } as unknown as RaftHost;
 }
 
-/** Replaces a request that the vector couldn't record, because its message type only exists in the upstream test. */
+/** A handwritten request that's missing from its test vector, because its message type only exists in SwarmKit's test. */
 const CUSTOM_RUNTIME = {
 	spec: { annotations: { name: 'custom' }, task: { generic: { kind: 'com.docker.custom.runtime' } } }
 };
@@ -119,12 +119,15 @@ export const controlApi = each<ControlVector>((vector) => {
 	sim.root.spawn(body(), { name: vector.id });
 	sim.runUntil(1000);
 	const { ok, code = 'Unknown', message = '' } = vector.expect;
-	// Errors from the store have no code. For gRPC, that's Unknown.
+	// Errors from the store have no status code, so gRPC reports them as Unknown.
 	const expected = ok ? { ok } : { ok, code, message: sameOrder(message, String(verdict['message'])) };
 	return [expected, verdict];
 });
 
-/** SwarmKit lists the services that use a secret in random order. */
+/**
+ * Returns `ours` if the two messages only differ in the order of service names, which is random in SwarmKit. Otherwise
+ * returns `expected`.
+ */
 function sameOrder(expected: string, ours: string): string {
 	const sorted = (text: string): string =>
 		text.replace(/services: (.*)$/, (_, names: string) => names.split(', ').sort().join(', '));

@@ -99,7 +99,7 @@ class Rehearsal {
 				try {
 					yield* dispatcher.session({ op: 'session', ...request });
 				} catch (error) {
-					// A session ends with an exception.
+					// Ignore SwarmError, which is how a dispatcher session normally ends.
 					if (!(error instanceof Error) || error.name !== 'SwarmError') throw error;
 				}
 				return 0;
@@ -109,7 +109,7 @@ class Rehearsal {
 		while (this.sessionId === '') this.sim.runUntil(this.sim.now + 1);
 	}
 
-	/** @returns after how many milliseconds the node is down */
+	/** Advances time until the node is Down, and returns the elapsed milliseconds. */
 	untilDown(): number {
 		const from = this.sim.now;
 		while (this.node.status.state !== 'DOWN') this.sim.runUntil(this.sim.now + 1);

@@ -36,7 +36,7 @@ export const genericResources = each<{
 	}
 });
 
-/** What the Go function returns: a list, and an error or null. */
+/** Calls `parse`, and returns its result as a Go-style [value, error] pair. */
 function parsed(parse: () => GenericResource[]): [List, { error: string } | null] {
 	let resources: List = null;
 	const error = errorOf(() => (resources = parse()));

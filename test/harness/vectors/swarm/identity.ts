@@ -56,12 +56,12 @@ export const joinToken = each<TokenVector>((vector) => {
 	}
 });
 
-/** Splits the bytes into 32-bit numbers. */
+/** Splits a hex string into 32-bit words. */
 function words(hex: string): string[] {
 	return hex.match(/.{8}/g) ?? [];
 }
 
-/** A random number generator that returns the vector's numbers. */
+/** Creates a fake random number generator that returns `hexWords` in order. */
 function fixedDice(hexWords: string[]): Rng {
 	const left = [...hexWords];
 	return { ...createRng(0), next: () => Number.parseInt(left.shift() ?? '0', 16) };

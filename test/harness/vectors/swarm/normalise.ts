@@ -14,7 +14,7 @@ import type {
 	Volume
 } from '../../../../src/core/swarm/objects.ts';
 
-/** An object of a vector: a SwarmKit protobuf as JSON. Fields with a zero value are missing. */
+/** A SwarmKit protobuf message as JSON, as found in test vectors. Fields with a zero value are omitted. */
 export type Sparse = { readonly [key: string]: unknown };
 
 const DURATION_KEYS: ReadonlySet<string> = new Set([
@@ -240,7 +240,7 @@ const READERS: { [K in Kind]?: (value: unknown) => Tables[K] } = {
 	volume: toVolume
 };
 
-/** @returns undefined if we don't model this kind of object */
+/** Converts a test vector's JSON to a store object. Returns undefined if we don't model this kind of object. */
 export function toObject(kind: Kind, value: unknown): Tables[Kind] | undefined {
 	return READERS[kind]?.(value);
 }

@@ -63,7 +63,7 @@ export const updatableSlot = each<{ id: string; slot: Sparse[]; service: Sparse;
 	({ slot, service: rawService, expectTaskIds }) => {
 		const service = toService(rawService);
 		const tasks = slot.map(toTask);
-		// The vector doesn't have the supervisor's history, so reconstruct it from the tasks, as a new leader does.
+		// The test vector has no restart history, so reconstruct it from the tasks, as a new leader does.
 		let history: SlotHistory | undefined;
 		for (const task of restarted(tasks)) history = recordRestart(history, task, EPOCH_MS) ?? history;
 		const updatable = updatableTasks(tasks, service, (task) => shouldRestart(task, service, history));
@@ -120,7 +120,7 @@ function describePrevious(after: Service, before: Service): string {
 		: 'another';
 }
 
-/** Starts a rollback as `docker service rollback` does. The control API only accepts specs of the same service. */
+/** Rolls a service back through the control API, as `docker service rollback` does. */
 function rolledBackByHand(before: Service): Service {
 	const sim = new Sim(1, EPOCH_MS);
 	const store = new MemoryStore(sim);

@@ -4,8 +4,8 @@ import { isAtMost } from '../../../../src/core/swarm/task-state.ts';
 import { ports, type Sparse } from './normalise.ts';
 
 /**
- * Summarises the store for comparison with a scenario. Scenarios only expect summaries that were the same in every run of
- * the upstream test.
+ * Computes the summary of the store named by `key`. Scenarios compare summaries, because the details vary between runs of
+ * SwarmKit's tests.
  */
 export function project(key: string, store: ReadTx, nameOfTask: (id: string) => string): unknown {
 	const tasks = store.all('task');
@@ -53,7 +53,7 @@ export function project(key: string, store: ReadTx, nameOfTask: (id: string) => 
 	}
 }
 
-/** Adds the missing zero values to a summary from a scenario. */
+/** Fills in the zero values that protobuf JSON omits from an expected store summary. */
 export function expectedProjection(key: string, raw: unknown): unknown {
 	if (key !== 'serviceEndpoints') return raw;
 	return Object.fromEntries(
@@ -74,7 +74,7 @@ function count(tasks: readonly Task[], key: (task: Task) => string): Record<stri
 	return counts;
 }
 
-/** For each service, the number of tasks on each node, sorted from highest to lowest. */
+/** Counts each service's tasks per node, sorted from highest to lowest. */
 function profile(tasks: readonly Task[]): Record<string, number[]> {
 	const services = new Set(tasks.map((task) => task.serviceId ?? ''));
 	return Object.fromEntries(

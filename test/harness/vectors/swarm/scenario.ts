@@ -64,22 +64,22 @@ export interface ScenarioResult {
 	why: string;
 }
 
-/** The recorded times are rounded, so our components may need this much longer. */
+/** Extra time to allow, because the timestamps recorded from SwarmKit's tests are rounded. */
 const ROUNDING_MS = 5;
 
 type Start = (context: LeaderContext) => void;
 
 /**
- * Runs the updater with a changed service. The upstream tests call it directly, so the recording doesn't contain this.
+ * A direct call to the updater in a SwarmKit test. Such calls bypass the store, so they weren't recorded and are listed by hand.
  */
 interface UpdaterCall {
 	ms: number;
 	spec: (spec: ServiceSpec) => ServiceSpec;
 }
 
-/** Starts the component that made a recorded change, by the name of its Go package. */
+/** Maps each SwarmKit package name to the function that starts our equivalent component. */
 const STARTERS: Readonly<Record<string, Start>> = {
-	// The upstream tests let the allocator retry after 5 ms.
+	// SwarmKit's tests let the allocator retry after 5 ms.
 	allocator: (context) => startAllocator(context, 5),
 	constraintenforcer: startConstraintEnforcer,
 	global: startGlobalOrchestrator,
@@ -98,23 +98,26 @@ const BY_FOLDER: Readonly<Record<string, string>> = {
 	'task-reaper': 'taskreaper'
 };
 
-/** Actions of the upstream test that bypass the store, and so are missing from the recording. */
+/** Actions of a SwarmKit test that bypass the store, and so are missing from its recorded store changes. */
 interface Aside {
-	/** The test starts the component before creating any objects. */
+	/** Set if SwarmKit's test starts the component before creating any objects. */
 	startsFirst?: true;
-	/** The test calls tick() directly. Our component uses a timer, so wait this long. */
+	/** Time to wait for our component's timer, where SwarmKit's test calls tick() directly. */
 	settleMs?: number;
-	/** The test only runs the updater, with these calls and this limit for old tasks. */
+	/** Set if SwarmKit's test only runs the updater. Has the calls to make, and the timeout for old tasks to stop. */
 	updater?: { calls: UpdaterCall[]; oldTaskLimitMs?: number };
-	/** The test uses a restart supervisor that does nothing, so failed tasks are only counted. */
+	/** Set if SwarmKit's test uses a restart supervisor that does nothing, so failed tasks are only counted. */
 	restartsNothing?: true;
-	/** The test runs the scheduler before the scheduler knows any nodes. */
+	/** Set if SwarmKit's test runs the scheduler before the scheduler knows any nodes. */
 	hidesNodes?: true;
-	/** Number of seeds to try if the recording depends on random choices. One seed must reproduce them. */
+	/** How many seeds to try if the expected result depends on random choices. At least one seed must match. */
 	seeds?: number;
 }
 
-/** Changes the image. By default, the update replaces all slots at once, and monitors them for 50 ms. */
+/**
+ * Returns a function that changes a service spec's image. By default, the update replaces all slots at once, and monitors
+ * them for 50 ms.
+ */
 function image(name: string, update: Partial<UpdateConfig>, registryAuth?: string): (spec: ServiceSpec) => ServiceSpec {
 	return (spec) => {
 		const container = { image: name, ...(registryAuth ? { pullOptions: { registryAuth } } : {}) };
@@ -133,9 +136,9 @@ const ASIDES: Readonly<Record<string, Aside>> = {
 				{ ms: 54, spec: image('v:3', { parallelism: 1 }) },
 				{ ms: 106, spec: image('v:4', { parallelism: 1, delay: 10 * MILLISECOND }) },
 				{ ms: 190, spec: image('v:5', { parallelism: 1, delay: 10 * MILLISECOND, order: 'START_FIRST' }) },
-				// If only the credentials change, running tasks aren't replaced …
+				// Changing only the registry credentials doesn't replace running tasks.
 				{ ms: 274, spec: image('v:5', { parallelism: 1, delay: 10 * MILLISECOND, order: 'START_FIRST' }, 'opt1') },
-				// … but tasks that have been shut down since then are.
+				// Changing the credentials again does replace the tasks that have been shut down in the meantime.
 				{ ms: 275, spec: image('v:5', { parallelism: 1, delay: 10 * MILLISECOND, order: 'START_FIRST' }, 'opt2') }
 			]
 		}
@@ -183,7 +186,7 @@ function withoutNodes(store: MemoryStore): MemoryStore {
 	return view;
 }
 
-/** Repeats the driver's changes with our components, and compares the summaries of the store. */
+/** Replays a SwarmKit test's store writes against our components, and compares the resulting state with SwarmKit's. */
 export function runScenario(scenario: Scenario): ScenarioResult {
 	const { seeds = 1 } = ASIDES[scenario.id] ?? {};
 	let result = runOnce(scenario, 1);
@@ -206,7 +209,7 @@ class Play {
 	compared = 0;
 	private readonly sim: Sim;
 	private readonly store: MemoryStore;
-	/** Recorded names → our IDs. */
+	/** Maps task names in the scenario file to IDs in our store. */
 	private readonly ids = new Map<string, string>();
 	private readonly aliases = new Map<string, string>();
 	private readonly counts = new Map<string, number>();
@@ -214,7 +217,7 @@ class Play {
 	private updaterCalls: { ms: number; run: () => void }[] = [];
 	private componentChanges = 0;
 	private byDriver = false;
-	/** The store after each change that a component has made since the driver's last one. */
+	/** Snapshots of the store after each change by a component, since the test itself last wrote to it. */
 	private passed: MemoryStore[] = [];
 
 	constructor(
@@ -227,7 +230,7 @@ class Play {
 		this.store.watch((changes) => this.name(changes));
 	}
 
-	/** @returns what's different, or undefined */
+	/** Runs the scenario. Returns a description of the first mismatch, or undefined if it passes. */
 	run(): string | undefined {
 		const { steps, final, expectNoComponentChanges } = this.scenario;
 		const { startsFirst, settleMs = 0 } = ASIDES[this.scenario.id] ?? {};
@@ -262,7 +265,7 @@ class Play {
 		return this.compared === 0 ? 'nothing was compared' : undefined;
 	}
 
-	/** @returns what the component should have deleted, but didn't */
+	/** Reports a task that SwarmKit deleted in this step but our component didn't, if there is one. */
 	private notDeleted({ txns, expectStable, atMs }: Step): string | undefined {
 		if (!expectStable) return undefined;
 		for (const { op, kind, id } of txns.flatMap(({ changes }) => changes)) {
@@ -308,7 +311,7 @@ class Play {
 				const service = store.all('service')[0]!;
 				const { updateStatus: _, ...stored } = service;
 				const wanted = store.tasksOfService(service.id).filter((task) => isAtMost(task.desiredState, 'RUNNING'));
-				// If the test has shut all tasks down, it uses the previous slots.
+				// If all tasks have been shut down, reuse the slots from the previous call, as SwarmKit's test does.
 				if (wanted.length > 0) slots = rng.shuffle([...groupBy(wanted, (task) => task.slot).values()]);
 				else slots = rng.shuffle(slots.map((slot) => slot.map(({ id }) => store.get('task', id)!)));
 				updates.update({ ...stored, spec: spec(stored.spec) }, slots);
@@ -317,7 +320,7 @@ class Play {
 		});
 	}
 
-	/** Makes the test's calls up to this time. They come after the driver's changes at the same time. */
+	/** Schedules the updater calls that are due by `untilMs`. They run after any of the test's writes with the same timestamp. */
 	private callUpdater(untilMs: number): void {
 		const due = this.updaterCalls.filter(({ ms }) => ms <= untilMs);
 		this.updaterCalls = this.updaterCalls.filter(({ ms }) => ms > untilMs);
@@ -326,8 +329,8 @@ class Play {
 	}
 
 	/**
-	 * Compares the store with the expected summaries. The upstream test didn't always wait for its components, so this also
-	 * accepts any state since the driver's last change, or the state a moment later.
+	 * Compares the store with the expected summaries. SwarmKit's test didn't always wait for its components, so this also
+	 * accepts any state since the test's last write, or the state a moment later.
 	 */
 	private compare(stable: Sparse, when: string): string | undefined {
 		this.compared += Object.keys(stable).length;
@@ -338,7 +341,7 @@ class Play {
 		return differences(stable, this.store, this.aliases).length === 0 ? undefined : `${when}: ${wrong.join('; ')}`;
 	}
 
-	// ── the driver ─────────────────────────────────────────────────────────────────────────────────────────────────
+	// ── Replaying the test's own writes ──
 
 	private drive(changes: readonly ScenarioChange[]): void {
 		let failure: Error | undefined;
@@ -371,9 +374,9 @@ class Play {
 		if (failure) throw failure;
 	}
 
-	// ── names ──────────────────────────────────────────────────────────────────────────────────────────────────────
+	// ── Matching our task IDs to the scenario's task names ──
 
-	/** Gives the components' tasks the same names as in the recording: slot and count. */
+	/** Names new tasks as the scenario file does: by their slot, followed by `#n` for the n-th task in that slot. */
 	private name(changes: readonly Change[]): void {
 		if (this.byDriver) {
 			this.passed = [];
@@ -385,7 +388,7 @@ class Play {
 		}
 		for (const change of changes) {
 			if (change.kind !== 'task' || change.op !== 'create') continue;
-			// Keep the names of the driver's tasks, unless they have a count, too.
+			// Tasks that the test creates itself keep their IDs, unless the ID is a generated name starting with `$`.
 			if (this.byDriver && !change.id.startsWith('$')) continue;
 			const spec = this.store.get('service', change.object.serviceId ?? '')?.spec;
 			const place = this.byDriver ? change.id.replace(/#\d+$/, '') : placeOf(change.object, spec);
@@ -396,7 +399,7 @@ class Play {
 		}
 	}
 
-	/** Returns a random number generator that shuffles slots into the order in which the recording goes on to create their tasks. */
+	/** Returns a rigged random number generator, whose `shuffle` puts slots in the order in which SwarmKit created their tasks. */
 	private guided(rng: Rng): Rng {
 		return {
 			...rng,
@@ -440,7 +443,7 @@ function placeOf(task: Task, spec: Tables['service']['spec'] | undefined): strin
 	return `$${task.serviceId ?? ''}/${onNode ? `node:${task.nodeId ?? ''}` : `slot:${task.slot}`}`;
 }
 
-/** The name of a slot, which is a list of tasks; undefined for anything else. */
+/** Returns the slot's name if `item` is a slot (an array of tasks), and undefined otherwise. */
 function slotOf(item: unknown): string | undefined {
 	const first = Array.isArray(item) ? (item[0] as Partial<Task> | undefined) : undefined;
 	if (!first?.serviceId || first.slot === undefined) return undefined;

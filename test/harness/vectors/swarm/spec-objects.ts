@@ -1,7 +1,6 @@
-/**
- * Converts SwarmKit's objects from the vectors' form to ours. There, durations are text such as "5s", and fields with a zero
- * value are missing. We need nanoseconds, and the zero values that matter.
- */
+// Converts SwarmKit objects in test vectors to our types. It turns durations such as "5s" into nanoseconds, and fills in
+// omitted zero values where they matter.
+
 type Json = null | boolean | number | string | Json[] | { [key: string]: Json };
 type Row = { [key: string]: Json };
 
@@ -27,7 +26,10 @@ function nanoseconds(text: string): number {
 	return sign * total;
 }
 
-/** Negative 64-bit numbers were recorded as unsigned ones. They're too large for a float, so all of them become -1. */
+/**
+ * Restores the sign of a negative 64-bit number that was recorded as unsigned. Its exact value is lost in a float, so it
+ * becomes -1.
+ */
 function signed(value: number): number {
 	return value > 2 ** 63 ? -1 : value;
 }
@@ -68,7 +70,7 @@ function withDefaults(key: string, row: Row): Row {
 		}
 		case 'secret':
 		case 'config': {
-			// Only references need this. Objects from the store already have an ID.
+			// Only convert references to secrets and configs. The secret and config objects themselves need no change.
 			if (!('file' in row) && !(`${key}Id` in row)) return row;
 			return { id: row[`${key}Id`] ?? '', name: row[`${key}Name`] ?? '', file: { name: '', ...(row['file'] as Row) } };
 		}

@@ -19,7 +19,7 @@ interface SpecVector {
 	expect: { ok: boolean; code?: string; message?: string };
 }
 
-// Some of SwarmKit's validators take a whole task spec, and ours only its container.
+// Maps SwarmKit's validators to ours. Some need a wrapper, because ours take the container spec instead of the whole task spec.
 const VALIDATORS: Record<string, (input: never) => void> = {
 	validateAnnotations,
 	validateRestartPolicy: service.validateRestartPolicy,

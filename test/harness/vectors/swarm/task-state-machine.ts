@@ -63,9 +63,9 @@ function fakeController(error: string, calls: string[]): Controller {
 			calls.push(name);
 			if (error === 'fatal') throw new TaskError('boom');
 			if (error === 'temporary') throw new TaskError('flaky', true);
-			// In Go, the context's deadline expires. Here, that's an interrupted process.
+			// Simulate an expired Go context by interrupting the process.
 			if (error === 'deadline') throw new Signal('SIGINT');
-			// `already-…`: our controllers don't report an error if there's nothing left to do.
+			// The `already-…` errors don't throw, because our controllers succeed if there's nothing left to do.
 		};
 	return {
 		update() {},

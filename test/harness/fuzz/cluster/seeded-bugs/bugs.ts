@@ -1,6 +1,6 @@
 import type { Invariant } from '../invariants.ts';
 
-/** A mistake that somebody could make in one line of the simulation. */
+/** A deliberate one-line bug in the simulation, used to test that the fuzzer finds it. */
 export interface SeededBug {
 	readonly name: string;
 	/** Path relative to src/core. */

@@ -36,7 +36,7 @@ export async function buildBuggySimulation(): Promise<BuggySimulation> {
 	}
 }
 
-/** Puts a switch into each line that has a seeded bug. */
+/** Returns a Vite plugin that rewrites each seeded bug's line, so that the bug can be enabled at runtime. */
 function switches(found: Set<SeededBug>): Plugin {
 	return {
 		name: 'seeded-bugs',

@@ -1,4 +1,5 @@
-/** Entry point of the bundle with seeded bugs (build.ts). */
+// Exports the parts of the simulation and fuzzer that build.ts bundles with seeded bugs.
+
 export { readRecording } from '../../../../../src/core/world/recording.ts';
 export { World } from '../../../../../src/core/world/world.ts';
 export { loadLanguages } from '../../../../../src/languages/all.ts';
