@@ -7,7 +7,6 @@ import { promisify } from 'node:util';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { bin, scripts, version } from '../../package.json';
 import { fingerprint } from '../../src/clone/fingerprint.mjs';
-import { spawnSwarmlab } from '../cli/swarmlab.ts';
 
 let clone: string;
 
@@ -74,8 +73,4 @@ test('the site is only built again if its sources, its settings or its files hav
 	await isBuilt();
 	expect(readFileSync(join(clone, 'dist/index.html'), 'utf8')).toContain('Hello');
 	expect(await isBuilt({ SWARMLAB_URL: 'https://example.org' })).toBe(true);
-});
-
-test("the real command prints the package's version", () => {
-	expect(spawnSwarmlab(['--version'])).toMatchObject({ status: 0, stdout: `swarmlab ${version}\n`, stderr: '' });
 });

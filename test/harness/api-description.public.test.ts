@@ -1,4 +1,4 @@
-// Tests exceptions.txt, the list of real engines' deviations from Docker's API specification, against recorded responses.
+// Tests exceptions.txt, the list of real engines' deviations from Docker's API description, against recorded responses.
 // REWRITE=1 regenerates the list, but keeps the API versions that each exception applies to.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -14,7 +14,7 @@ interface Exchange {
 	responseBody?: string;
 }
 
-/** Maps each recorded API version to the version of Docker's API specification that its responses are validated against. */
+/** Maps each recorded API version to the version of Docker's API description that its responses are validated against. */
 const DESCRIPTIONS = { '1.40': '1.40', '1.41': '1.50' } as const;
 
 const HEAD = `# Responses of real engines that Docker's API description doesn't allow. The columns are the API versions in which we allow

@@ -20,7 +20,7 @@ interface FileResult {
 }
 
 export async function conformance(argv: readonly string[], env: NodeJS.ProcessEnv = process.env): Promise<Ended> {
-	// overheard.ts runs the CLI and saves the engines' responses, so that they're checked against Docker's API specification too.
+	// overheard.ts runs the CLI and saves the engines' responses, so that they're checked against Docker's API description too.
 	const command = [fileURLToPath(await compile('test/api-answers/overheard.ts')), 'conformance', ...argv];
 	return new Promise((resolve) => {
 		execFile(

@@ -87,7 +87,7 @@ export function routesPage({ operations }: Description): { text: string; served:
 	return { text, served, total: rows.length };
 }
 
-/** Finds our route for a path template from Docker's API specification, such as '/services/{id}'. */
+/** Finds our route for a path template from Docker's API description, such as '/services/{id}'. */
 function routeFor(method: string, path: string): Route | undefined {
 	const sample = path.replace(/\{[^}]*\}/g, 'x');
 	return ROUTES.find((route) => {

@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
-import { hasShared } from '../reference/paths.ts';
+import { hasShared } from '../harness/reference/paths.ts';
 import { provideAll } from './needs.ts';
 import { describeGaps, isAcceptable, type Gap } from './not-run.ts';
 import { SUITES, VITEST } from './suites.ts';

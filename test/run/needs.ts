@@ -8,8 +8,8 @@ import { provideClient29 } from '../harness/install/docker-29.ts';
 import { lackOfClient28, provideDockerClient } from '../harness/install/docker-client.ts';
 import { provideFirefoxAndWebKit } from '../harness/install/firefox-webkit.ts';
 import { providePrograms } from '../harness/install/apt-install.ts';
-import { hasShared, publicData } from '../reference/paths.ts';
-import { SOURCES } from '../reference/sources.ts';
+import { hasShared, publicData } from '../harness/reference/paths.ts';
+import { SOURCES } from '../harness/reference/sources.ts';
 
 interface Requirement {
 	/** Completes the sentence "That needs …". */

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { sharedPath } from '../reference/shared-path.ts';
+import { sharedPath } from '../harness/reference/shared-path.ts';
 
 const TABLE = 'test/semantics/rules.txt';
 const NOT_SIMULATED = 'not simulated: ';

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { load as loadYaml } from 'js-yaml';
 import { InputError } from '../../../src/site/input-error.ts';
-import { publicData } from '../../reference/paths.ts';
+import { publicData } from '../reference/paths.ts';
 
 /** A Swagger 2.0 schema. */
 export interface SwaggerSchema {
@@ -21,7 +21,7 @@ export interface Operation {
 	readonly produces: readonly string[];
 }
 
-/** One version of Docker's API specification (a Swagger file). */
+/** One version of Docker's API description (a Swagger file). */
 export interface Description {
 	/** The API version, such as '1.50'. */
 	readonly version: string;
@@ -31,7 +31,7 @@ export interface Description {
 
 export const descriptionFile = (version: string): string => join(publicData('api'), `v${version}.yaml`);
 
-/** True if `npm run test:data` has downloaded Docker's API specification. Without it, API responses aren't validated. */
+/** True if `npm run test:data` has downloaded Docker's API description. Without it, API responses aren't validated. */
 export const HAS_DESCRIPTION = existsSync(descriptionFile('1.50'));
 export const NOT_VALIDATED =
 	"API responses aren't compared with Docker's API description. `npm run test:data` downloads it.";

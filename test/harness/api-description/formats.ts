@@ -11,7 +11,7 @@ const ADDRESS = /^$|^[0-9a-f.:]+$/;
 const SUBNET = /^[0-9a-f.:]+\/\d+$/;
 
 /**
- * Validators for the `format` values in Docker's API specification. JavaScript numbers are floats, so 64-bit integers
+ * Validators for the `format` values in Docker's API description. JavaScript numbers are floats, so 64-bit integers
  * only get a range check.
  */
 export const FORMATS = {

@@ -26,7 +26,7 @@ export interface Violation {
 }
 
 export interface Judgement {
-	/** The matching route, such as 'GET /services/{id}', or '' if Docker's API specification has none. */
+	/** The matching route, such as 'GET /services/{id}', or '' if Docker's API description has none. */
 	readonly operation: string;
 	/** Whether there's a schema to compare the response with. */
 	readonly isDescribed: boolean;
@@ -35,13 +35,13 @@ export interface Judgement {
 
 const ID = 'docker';
 
-/** Schemas for streamed objects that Docker's API specification only mentions in prose. */
+/** Schemas for streamed objects that Docker's API description only mentions in prose. */
 const LINES: Readonly<Record<string, string>> = {
 	'POST /images/create': 'CreateImageInfo',
 	'POST /images/{name}/push': 'PushImageInfo'
 };
 
-/** Validates responses against one version of Docker's API specification. */
+/** Validates responses against one version of Docker's API description. */
 export class Judge {
 	private readonly ajv: Ajv;
 	private readonly maker: SchemaMaker;
@@ -72,7 +72,7 @@ export class Judge {
 		const name = `${method} ${operation.path}`;
 		const found = (...violations: Violation[]): Judgement => ({ operation: name, isDescribed: true, violations });
 		const isEmpty = body === undefined || body === '';
-		// Only report an undocumented status if it's below 400, because Docker's API specification omits many error statuses.
+		// Only report an undocumented status if it's below 400, because Docker's API description omits many error statuses.
 		if (!operation.responses.has(status) && status < 400) {
 			const message = 'the description does not have this status';
 			return found({ rule: `${name} status ${status}`, pointer: '', message, value: status });

@@ -4,7 +4,7 @@ import { descriptionFile, readDescription } from './description.ts';
 import { Judge, type Answer, type Judgement } from './judge.ts';
 
 /**
- * Picks the version of Docker's API specification to validate against, if any. We only have 1.40 and 1.50. API 1.41 is
+ * Picks the version of Docker's API description to validate against, if any. We only have 1.40 and 1.50. API 1.41 is
  * validated against 1.50, which still has most of what 1.41 added.
  */
 export function describedVersion(version: string): '1.40' | '1.50' | undefined {
@@ -14,7 +14,7 @@ export function describedVersion(version: string): '1.40' | '1.50' | undefined {
 
 export const EXCEPTIONS_FILE = resolve(import.meta.dirname, 'exceptions.txt');
 
-/** A line of exceptions.txt: something that real engines do differently from Docker's API specification. */
+/** A line of exceptions.txt: something that real engines do differently from Docker's API description. */
 export interface Exception {
 	/** The API versions that the exception applies to. */
 	readonly versions: readonly string[];

@@ -8,7 +8,7 @@ import type { Findings } from './invariants.ts';
 /** Cached validation results by response shape: an error, '' if valid, or undefined if there's no schema. */
 const judged = new Map<string, string | undefined>();
 
-/** Returns a hook that validates engine responses against Docker's API specification. */
+/** Returns a hook that validates engine responses against Docker's API description. */
 export function listenToAnswers(findings: Findings): ResponseHook {
 	return (request, response, engineVersion) => {
 		const wrong = response.stream || response.status === 0 ? undefined : whatIsWrong(request, response, engineVersion);

@@ -31,6 +31,6 @@ export function hunt(simulation: BuggySimulation, bug: SeededBug, first: readonl
 	return undefined;
 }
 
-/** Returns false if finding the bug needs Docker's API specification, and that hasn't been downloaded. */
+/** Returns false if finding the bug needs Docker's API description, and that hasn't been downloaded. */
 export const isFindable = ({ breaks }: SeededBug): boolean =>
 	HAS_DESCRIPTION || breaks.some((invariant) => invariant !== 'every API response is valid');

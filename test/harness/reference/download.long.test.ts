@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { filesIn } from '../../src/site/file-list.ts';
+import { filesIn } from '../../../src/site/file-list.ts';
 import { checksumOf, download } from './download.ts';
 import type { Source } from './sources.ts';
 

@@ -1,6 +1,6 @@
 // `npm run test:data` downloads the public test data of other projects (docs/test-data.md).
 import { join, relative } from 'node:path';
-import { filesIn } from '../../src/site/file-list.ts';
+import { filesIn } from '../../../src/site/file-list.ts';
 import { download } from './download.ts';
 import { DOWNLOADS } from './paths.ts';
 import { SOURCES } from './sources.ts';
