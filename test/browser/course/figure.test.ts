@@ -111,16 +111,27 @@ it('follows a slider and a button in quick succession, on a phone', async () => 
 
 it('continues a paused moment in the sandbox, with the commands that led there', async () => {
 	const { page, figure } = await open('health');
-	await button(figure, en.play).click();
-	await expect.poll(async () => parseInt(await text(figure, '.clock'))).toBeGreaterThan(1);
-	const [sandbox] = await Promise.all([page.context().waitForEvent('page'), button(figure, en.open).click()]);
-	await reaches(figure, 'paused');
-	await waitForPage(sandbox);
-	await shows(sandbox, 'mgr1', 'docker service update -d --image shop:2 web');
+	// Click from inside the page, because the update could finish during a few slow round trips to Playwright.
+	await button(figure, en.open).evaluate((opener: HTMLElement) => {
+		const element = opener.closest('figure')!;
+		new MutationObserver((_, observer) => {
+			const seconds = parseInt(element.querySelector<HTMLElement>('.clock')?.innerText ?? '');
+			if (element.dataset['state'] === 'playing' && seconds > 1 && seconds < 10) {
+				observer.disconnect();
+				opener.click();
+			}
+		}).observe(element, { subtree: true, childList: true, characterData: true });
+	});
+	const [sandbox] = await Promise.all([page.context().waitForEvent('page'), button(figure, en.play).click()]);
+	// The update continues in the sandbox, so read its state as soon as the cluster has started.
+	await sandbox.waitForFunction(() => 'swarmlab' in window);
 	const { stdout } = await sandbox.evaluate(() =>
 		window.swarmlab.run("docker service inspect -f '{{.UpdateStatus.State}}' web")
 	);
 	expect(stdout).toBe('updating\n');
+	await reaches(figure, 'paused');
+	await waitForPage(sandbox);
+	await shows(sandbox, 'mgr1', 'docker service update -d --image shop:2 web');
 	await sandbox.locator('#diagram .focus .rollout').waitFor();
 	await site.picture(sandbox, 'figure/sandbox');
 });
