@@ -110,7 +110,8 @@ test('records programs with their arguments and exit codes, however they were st
 		'for n in mgr1 "no such node"; do docker node inspect -f "{{.ID}}" "$n" | cat; done; sh -c "docker info -f x >/dev/null"; exit 3';
 	const { code, stderr } = await swarm.run('mgr1', line);
 	expect(code).toBe(3);
-	expect(stderr).toMatch(/^Error.*no such node.*\n$/i);
+	// Debian 12's client, 20.10, puts "Status: " before the error.
+	expect(stderr).toMatch(/^(Status: )?Error.*no such node.*\n$/i);
 	await expect
 		.poll(() => ran.map(([text]) => text).sort())
 		.toEqual(
