@@ -90,6 +90,15 @@ export default tseslint.config(
 		}
 	},
 	{
+		files: ['test/{browser,blogs}/**/*.ts'],
+		rules: {
+			'no-restricted-properties': [
+				'error',
+				{ property: 'waitForTimeout', message: 'A fixed wait is a race. Wait for a condition, or use page.clock.' }
+			]
+		}
+	},
+	{
 		// Browser code may only use APIs that the browserslist in package.json supports.
 		files: ['src/app/**/*.{ts,svelte}', 'src/{core,classroom,common,post}/**/*.ts'],
 		plugins: { compat },

@@ -64,7 +64,8 @@ export async function withFirstBrowser<T>(kind: Kind, launch: (browser: LaunchOp
 			if (!isAbsent) failures.push(`${candidate.executablePath ?? candidate.channel} doesn't start: ${message}`);
 		}
 	}
-	throw new Error(failures.join('\n') || "Can't find Chrome, Edge or Chromium.");
+	const wanted = kind === 'full' ? 'a full Chrome, Edge or Chromium' : 'Chrome, Edge or Chromium';
+	throw new Error(failures.join('\n') || `Can't find ${wanted}.`);
 }
 
 export const launchBrowser = (kind: Kind, options: LaunchOptions = {}): Promise<Browser> =>
