@@ -76,17 +76,22 @@ it('shows what a split network loses, and zooms with buttons, keys and the wheel
 	await pauseClock(page);
 	await site.picture(page, 'messages-partition');
 
-	/** Returns the vertical extent of a delivered message's arrow. */
+	/** Returns the vertical extent of the tallest rendered arrow of a delivered message. */
 	const slant = (): Promise<number> =>
 		page
 			.locator(`${ARROWS}[data-fate=arrived] .line`)
 			.evaluateAll((lines) => Math.max(...lines.map((line) => (line as SVGPathElement).getBBox().height)));
 	const usual = await slant();
+	// Zooming in can push the tallest arrow out of view, so follow the latest one, which stays rendered.
+	const mark = await page.locator(`${ARROWS}[data-fate=arrived]`).last().getAttribute('data-mark');
+	const latest = page.locator(`.focus [data-mark="${mark}"] .line`);
+	const latestSlant = (): Promise<number> => latest.evaluate((line: SVGPathElement) => line.getBBox().height);
+	const before = await latestSlant();
 	await page.getByRole('button', { name: words.zoomIn }).click();
-	await expect.poll(slant).toBeGreaterThan(usual * 2);
+	await expect.poll(latestSlant).toBeGreaterThan(before * 2);
 	await page.locator(ARROWS).last().focus();
 	await page.keyboard.press('-');
-	await expect.poll(slant).toBeCloseTo(usual, 0);
+	await expect.poll(latestSlant).toBeCloseTo(before, 0);
 	await page.locator('.focus .scroller').hover();
 	await page.keyboard.down('Control');
 	await page.mouse.wheel(0, 100);
