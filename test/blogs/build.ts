@@ -1,4 +1,4 @@
-// Installs a generator, and builds a blog by its recipe.
+// Installs a static site generator, and builds a blog with the settings in docs/blog-recipes.md.
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
@@ -23,7 +23,7 @@ function write(file: string, text: string): void {
 	writeFileSync(file, text);
 }
 
-/** @returns the generator's version */
+/** Installs a static site generator if necessary, and returns its version. */
 export function install({ name, packages, command: [program] }: Generator, folder: string): string {
 	if ('apt' in packages) {
 		const version = (): string | undefined =>
@@ -44,7 +44,10 @@ export function install({ name, packages, command: [program] }: Generator, folde
 	return Object.values(packages.npm)[0]!;
 }
 
-/** Builds the blog into FOLDER/VARIANT/out. @param lab what `swarmlab site` has written */
+/**
+ * Builds the blog into FOLDER/VARIANT/out.
+ * @param lab the output folder of `swarmlab site`
+ */
 export function build(generator: Generator, folder: string, variant: Variant, lab: string): void {
 	const blog = join(folder, variant);
 	const { settings, labFolder } = readRecipe(generator.name, variant);

@@ -1,4 +1,4 @@
-// Checks of posts/embeds.md, which has a lesson, two figures, four run buttons and a fire drill.
+// Tests the blog post posts/embeds.md, which has a lesson, two figures, four run buttons and a fire drill.
 import assert from 'node:assert/strict';
 import type { Frame } from 'playwright';
 import { markdownOf } from './posts.ts';
@@ -48,7 +48,7 @@ async function drill(visit: Visit): Promise<void> {
 	await until(() => frame.locator('main[data-state=done]').textContent(), /A tested patch for web/);
 }
 
-/** A failed hydration drops headings and moves elements. */
+/** Checks that the post's headings and labs are in source order. A failed hydration drops or moves them. */
 async function expectOrder({ content }: Visit): Promise<void> {
 	const written = markdownOf('embeds').match(/^##|^<swarm-lab/gm)!;
 	await until(

@@ -1,13 +1,13 @@
-// The six generators' base configurations: default settings, a dark mode switch if the theme has one, and short URLs.
+// Configures six static site generators with default settings, short URLs, and a dark mode switch if the theme has one.
 import { join } from 'node:path';
 import type { Variant } from './recipes.ts';
 
 export interface Generator {
 	/** The generator's heading in docs/blog-recipes.md. */
 	name: string;
-	/** Debian's packages, or npm's with their versions. */
+	/** The packages to install: Debian package names, or npm packages with their versions. */
 	packages: { apt: string[] } | { npm: Record<string, string> };
-	/** Builds the blog into `out`. */
+	/** The command that builds the blog into the folder `out`. */
 	command: [program: string, ...args: string[]];
 	/** Returns the configuration files, including the recipe's settings. */
 	files(settings: string, variant: Variant): Record<string, string>;
@@ -18,7 +18,7 @@ export interface Generator {
 	content: string;
 	darkSwitch?: string;
 	copyButton?: string;
-	/** An expression that's true once the theme's scripts handle links. Missing if each link loads a page. */
+	/** A JavaScript expression that's true once the theme's client-side router is ready. Omitted if the theme has no router. */
 	routerReady?: string;
 }
 
@@ -28,7 +28,7 @@ export const GENERATORS: readonly Generator[] = [
 	{
 		name: 'Hugo',
 		packages: { apt: ['hugo'] },
-		// Hugo comes without a theme.
+		// Hugo has no default theme, so use our own layouts.
 		command: ['hugo', '--destination', 'out', '--layoutDir', join(import.meta.dirname, 'hugo-layouts')],
 		files: (settings) => ({ 'hugo.toml': `title = "Notes"\nbaseURL = "/"\n${settings}` }),
 		postFile: (post) => `content/${post}.md`,
@@ -92,7 +92,7 @@ ${settings}`,
 		command: ['hexo', 'generate', '--bail'],
 		files: (settings) => ({ '_config.yml': `title: Notes\npermalink: :title/\npublic_dir: out\n${settings}` }),
 		postFile: (post) => `source/_posts/${post}.md`,
-		// Hexo numbers all blocks.
+		// Hexo adds line numbers to every code block, so a plain fence is enough.
 		numbered: fence,
 		content: '.article-entry'
 	},

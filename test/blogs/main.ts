@@ -5,9 +5,9 @@ import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parseHTML } from 'linkedom';
-import { chromium, type Browser } from 'playwright';
+import type { Browser } from 'playwright';
 import { serveFolder } from '../../src/site/file-server.ts';
-import { CHROMIUM_FLAGS, findHeadlessChromium } from '../harness/install/chromium.ts';
+import { CHROMIUM_FLAGS, launchBrowser, provideBrowser } from '../harness/install/browser.ts';
 import { build, install, swarmlab } from './build.ts';
 import { EMBED_CHECKS } from './embed-checks.ts';
 import { GENERATORS, type Generator } from './generators.ts';
@@ -65,7 +65,7 @@ async function cellOf(browser: Browser, generator: Generator, check: Check): Pro
 	}
 }
 
-/** @returns the heading, and a cell for each check */
+/** Runs the checks on one generator, and returns its column of the results table: a heading, then one cell per check. */
 async function columnOf(browser: Browser, generator: Generator, checks: readonly Check[]): Promise<string[]> {
 	console.log(`${generator.name} …`);
 	try {
@@ -92,15 +92,11 @@ function printTable(columns: string[][]): void {
 
 const known = [...GENERATORS, ...CHECKS].map(idOf);
 const unknown = names.find((name) => !known.includes(name));
-const executablePath = findHeadlessChromium();
-if (unknown || !executablePath) {
-	console.error(
-		unknown
-			? `Unknown name: ${unknown}. Choose from ${known.join(', ')}.`
-			: 'Install Chromium, or set $CHROMIUM to its path.'
-	);
+if (unknown) {
+	console.error(`Unknown name: ${unknown}. Choose from ${known.join(', ')}.`);
 	process.exit(2);
 }
+if (!(await provideBrowser())) process.exit(2);
 if (!options['no-build']) {
 	execFileSync(process.execPath, ['src/clone/update-site.mjs'], { stdio: 'inherit' });
 	mkdirSync(work, { recursive: true });
@@ -108,8 +104,7 @@ if (!options['no-build']) {
 }
 const checks = chosen(CHECKS);
 const columns = [['Check', ...checks.map(({ id, title }) => `${id}: ${title}`)]];
-const browser = await chromium.launch({
-	executablePath,
+const browser = await launchBrowser('any', {
 	// Block DNS lookups too, because themes preconnect to other hosts.
 	args: [...CHROMIUM_FLAGS, '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1']
 });

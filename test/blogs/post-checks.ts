@@ -1,4 +1,4 @@
-// Checks of posts/runnable.md, which only has the tag and hints.
+// Tests the blog post posts/runnable.md, whose code blocks get Run buttons from a single <swarm-lab post> tag.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -45,7 +45,7 @@ async function clickButtons(visit: Visit, count = BUTTONS.length): Promise<Frame
 	return frameIn(panel(visit));
 }
 
-/** Comes from another page, leaves, and comes back. The second `swarm init` only succeeds on a new cluster. */
+/** Checks that leaving the post and returning resets the cluster: the second `swarm init` would fail on the old one. */
 async function navigate(visit: Visit): Promise<void> {
 	await visit.open('about');
 	await visit.follow('runnable');
@@ -85,7 +85,7 @@ async function expectNoJump(visit: Visit): Promise<void> {
 	);
 }
 
-/** Whether the first block that has a button is in view, with nothing on top of it. */
+/** Returns true if the first runnable code block is in view and not covered. */
 const isBlockInView = ({ content }: Visit): Promise<boolean> =>
 	content
 		.locator('pre', { hasText: 'swarm init' })

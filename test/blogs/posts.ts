@@ -16,7 +16,7 @@ export const markdownOf = (post: Post): string =>
 export const fixtureOf = ({ name }: Generator, post: Post): string =>
 	join(import.meta.dirname, 'fixtures', `${name.toLowerCase()}-${post}.html`);
 
-/** The post as an author writes it for this generator. Only the post with the tag asks for line numbers. */
+/** Returns a post's Markdown source for a generator. Only the runnable post's `tag` variant uses line numbers. */
 export function sourceOf(generator: Generator, post: Post, variant: Variant): string {
 	const { html, raw } = readRecipe(generator.name, variant);
 	const lines = { runnable: html, embeds: html.replace(POST_TAG, ''), about: '' }[post];

@@ -1,4 +1,4 @@
-// Reads the recipes from the manual, so that the lines we build with are the ones that bloggers copy.
+// Reads each generator's setup from docs/blog-recipes.md, so that we test exactly what bloggers copy.
 import { readFileSync } from 'node:fs';
 import MarkdownIt from 'markdown-it';
 
@@ -9,13 +9,13 @@ export const POST_TAG = '<swarm-lab post></swarm-lab>';
 export type Variant = 'tag' | 'attribute';
 
 export interface Recipe {
-	/** The folder after `swarmlab site --out`. */
+	/** The folder to pass to `swarmlab site --out`. */
 	labFolder: string;
 	/** Lines for the generator's configuration file. */
 	settings: string;
-	/** Lines for the post. */
+	/** The HTML to paste into the post. */
 	html: string;
-	/** The lines before and after a block with `{{`, if the generator needs any. */
+	/** The lines that wrap a code block containing `{{`, if the generator would otherwise treat it as a template. */
 	raw: string[];
 }
 

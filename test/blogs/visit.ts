@@ -72,12 +72,12 @@ export class Visit {
 		page.on('console', (message) => {
 			const text = message.text();
 			const isThemesFile = text.startsWith('Failed to load') && !message.location().url.includes('/swarmlab/');
-			// xterm.js warns when the machine is busy.
+			// Ignore "task queue exceeded", which xterm.js logs whenever the machine is busy.
 			if (/error|warning/.test(message.type()) && !isThemesFile && !text.startsWith('task queue exceeded'))
 				visit.complaints.push(`${text} (${message.location().url})`);
 		});
 		page.on('pageerror', ({ message }) => {
-			// Hexo's theme loads jQuery from another host.
+			// Ignore the missing jQuery: Hexo's theme loads it from another host, which this browser can't reach.
 			if (message !== 'jQuery is not defined') visit.complaints.push(message);
 		});
 		await page.addInitScript(`addEventListener('swarm:error', ({ detail }) => console.error(detail.message))`);
@@ -93,7 +93,7 @@ export class Visit {
 		await this.arriveAt(post);
 	}
 
-	/** Follows a link. If the theme has a router, the page mustn't load anew. */
+	/** Clicks the link to a post. If the theme has a client-side router, checks that the page doesn't reload. */
 	async follow(post: Post): Promise<void> {
 		const loadedAt = (): Promise<number> => this.page.evaluate(() => performance.timeOrigin);
 		const before = await loadedAt();
@@ -112,10 +112,10 @@ export class Visit {
 		await until(() => this.page.evaluate(this.blog.generator.routerReady ?? 'true'), true);
 	}
 
-	/** Switches the blog to dark and back. */
+	/** Switches the blog to dark mode and back, and checks that the frames follow. */
 	async expectThemeIn(frames: Frame[]): Promise<void> {
 		for (const theme of ['dark', 'light']) {
-			// Docusaurus's switch has a third position, for the system's theme.
+			// Click until the theme is selected, because Docusaurus's switch also cycles through "system".
 			const isChosen = `(document.documentElement.dataset.themeChoice ?? '${theme}') === '${theme}'`;
 			await until(async () => {
 				await this.page.locator(this.blog.generator.darkSwitch!).first().click();

@@ -1,3 +1,4 @@
+// Tests authoring in the page: saving a sandbox session as a lesson, and previewing a lesson while editing it.
 import { spawn, type ChildProcess } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +13,6 @@ import { enterTerminal, prompted, shows, startSandbox, textOf, typeLine, useSite
 import { waitVirtual } from '../support/waits.ts';
 import { fromMenu } from '../support/workspace.ts';
 
-/** Authoring in the page: saving a sandbox session as a lesson, and previewing a lesson while editing it. */
 const site = useSite().withoutMotion();
 const folder = mkdtempSync(join(tmpdir(), 'lessons-'));
 let server: ChildProcess | undefined;
@@ -33,7 +33,7 @@ describe('an author', () => {
 		await typeLine(page, 'docker service scale --detach web=2');
 		await expect.poll(() => page.locator('.focus [data-task][data-state=running]').count()).toBe(2);
 		await prompted(page, 'mgr1');
-		// A short pause doesn't become a wait.
+		// This pause is too short to be saved as a wait in the generated lesson.
 		await waitVirtual(page, 6000);
 		await typeLine(page, 'fault power off wrk2');
 		await shows(page, 'mgr1', 'wrk2');
@@ -76,14 +76,14 @@ describe('an author', () => {
 		await enterTerminal(page, 'mgr1');
 		await typeLine(page, 'docker service create --detach --name web nginx');
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('reached');
-		// A reload would remove this marker.
+		// Set a marker on `window` to detect a reload, which would remove it.
 		await page.evaluate(() => Object.assign(window, { sameAsBefore: true }));
 
 		write('goal: A better wording');
 		await expect.poll(() => page.locator('.goals li').textContent()).toContain('A better wording');
 		expect(await page.locator('.goals li').textContent()).not.toContain('reached');
 
-		// Editors truncate a file before they write it. The pause is part of that input: the test passes with any length.
+		// Imitate an editor that truncates the file shortly before writing it. The test doesn't depend on the pause's length.
 		writeFileSync(file, '');
 		await sleep(30);
 		write('gaol: A slip');

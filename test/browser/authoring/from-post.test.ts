@@ -1,3 +1,4 @@
+// Tests turning a blog post into an embedded lab, with the commands and HTML in docs/lessons/from-a-post.md.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -14,7 +15,6 @@ import { solve } from '../lessons/solve.ts';
 import { useSite } from '../support/site.ts';
 import { waitForMachines } from '../support/waits.ts';
 
-/** Turns a post into an embedded lab, using the manual's commands and tag. */
 const MANUAL = readFileSync('docs/lessons/from-a-post.md', 'utf8');
 const COMMAND = resolve('src/cli/swarmlab.mjs');
 const POSTS = 'test/testdata/posts';

@@ -1,3 +1,4 @@
+// Tests adding a language to a copy of the project, following src/languages/README.md. The new language is English in ⟦brackets⟧.
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,7 +10,6 @@ import { hasLesson } from '../../../src/site/find-lessons.ts';
 import { IS_FULL } from '../../tiers.ts';
 import { useSite } from '../support/site.ts';
 
-/** A copy of the project gets a third language, as src/languages/README.md describes it: English in ⟦brackets⟧. */
 const TAG = 'en-XA';
 const project = mkdtempSync(join(tmpdir(), 'swarmlab-language-'));
 afterAll(() => rmSync(project, { recursive: true }));

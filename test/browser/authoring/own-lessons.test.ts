@@ -1,3 +1,4 @@
+// Tests a site built from an author's own lessons, served from a subfolder.
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +8,6 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
 import { prompted, useSite } from '../support/site.ts';
 
-/** A site built from an author's own lessons, served from a subfolder. */
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-own-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
@@ -86,7 +86,7 @@ it("applies a step's file edit, unless it conflicts with the learner's own edits
 	await expect.poll(() => page.locator('.goals').innerText()).toContain("you haven't deployed it yet");
 	await site.picture(page, 'own-lesson-file');
 
-	// Skipping makes the changes that the learner has left out.
+	// Skipping a step applies the file edits that the learner hasn't made.
 	for (const step of ['second', 'one']) {
 		await page.locator('#lesson .stuck').click();
 		await page.getByRole('menuitem').last().click();

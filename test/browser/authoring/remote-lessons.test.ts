@@ -1,3 +1,4 @@
+// Tests lessons that are loaded from another site with `#/from/https://…`.
 import { createReadStream } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -10,7 +11,6 @@ import { elsewhere as zhCN } from '../../../src/languages/zh-CN/elsewhere.ts';
 import { useSite } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS } from '../support/waits.ts';
 
-/** Lessons that are loaded from another site with `#/from/https://…`. */
 const site = useSite().withoutMotion();
 
 const lesson = (title: string): string => `---
@@ -95,7 +95,7 @@ afterAll(() => {
 	for (const { server } of [one, other]) server.close();
 });
 
-/** @param foreign collects all requests to other sites */
+/** Opens a page in a fresh profile, and collects its requests to other sites in `foreign`. */
 async function visit(path: string, foreign: string[] = [], options: BrowserContextOptions = {}): Promise<Page> {
 	const context = await site.browser.newContext({ locale: 'en-US', ...options });
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);

@@ -53,7 +53,7 @@ export function serveLab(folder: string): Promise<Served> {
 export function serveBlog(lab: string, posts: Readonly<Record<string, string>>, host?: string): Promise<Served> {
 	const read = (name: string): string => readFileSync(join(import.meta.dirname, name), 'utf8');
 	const framed = `default-src 'none'; style-src 'self'; img-src 'self' ${lab}; script-src ${lab}; frame-src ${lab}`;
-	// The policy that docs/bloggers.md gives for inline labs.
+	// The Content Security Policy that docs/bloggers.md gives for inline labs.
 	const inline = `default-src 'none'; style-src 'self' ${lab} 'nonce-${NONCE}'; img-src 'self' ${lab} data:; script-src ${lab}; connect-src ${lab}; font-src ${lab}; worker-src ${lab} blob:; frame-src 'none'`;
 	return serve((path) => {
 		// Browsers request the favicon automatically.

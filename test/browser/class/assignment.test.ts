@@ -1,3 +1,4 @@
+// Tests assignments, from creating the teacher's link to grading.
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
@@ -14,7 +15,6 @@ import { axe, enterTerminal, shows, textOf, typeLine, useSite } from '../support
 import { waitForPage } from '../support/waits.ts';
 import { chooseLanguage, clusterChip } from '../support/workspace.ts';
 
-/** Assignments: from the teacher's link to the marks. */
 const site = useSite().withoutMotion();
 
 function lessonNamed(id: string): Lesson {
@@ -297,7 +297,7 @@ it('files from another assignment can be graded by their own settings, and the t
 		if (isCleared) await press(teacher, t.clear);
 	}
 	await row(teacher, 'Ana').getByText('10 of 10').waitFor();
-	// The mark is still there after a reload, without another replay.
+	// Disable workers, to prove that the grade comes from storage after a reload and isn't computed again.
 	await teacher.addInitScript(() => (Worker.prototype.postMessage = () => {}));
 	await teacher.reload();
 	await row(teacher, 'Ana').getByText('10 of 10').waitFor();

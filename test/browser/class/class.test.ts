@@ -1,3 +1,4 @@
+// Tests classes: the teacher's page, the class link, and several learners on one computer.
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
@@ -17,7 +18,6 @@ import { fromMenu } from '../support/workspace.ts';
 import { widthsFor } from '../support/looks.ts';
 import { byTier } from '../../tiers.ts';
 
-/** Classes: the teacher's page, the class link, and several learners on one computer. */
 const site = useSite().withoutMotion();
 
 interface GivenFile {
@@ -29,7 +29,7 @@ interface GivenFile {
 const COMPLETE = readProgressFile(readFileSync('test/testdata/progress.json', 'utf8'))!;
 const LESSONS = ['quick-start-swarm', 'access-mesh', 'access-updates'];
 
-/** Returns progress through the class's first steps, with the solution shown in every seventh one. */
+/** Builds the progress of a learner who has done the first `steps` steps, and viewed the solution of every seventh. */
 function begun(steps: number, at: number): Record<string, Progress> {
 	const lessons: Record<string, Progress> = {};
 	let left = steps;
@@ -116,7 +116,7 @@ describe('the class page', () => {
 			{ name: 'photo.png', bytes: Buffer.from([0x89, 0x50, 0x4e, 0x47, 0xff, 0x00]) },
 			{ name: 'recording.json', bytes: Buffer.from('{"version":1,"seed":7}') }
 		];
-		// Somebody has sent an older file as well.
+		// Learner 3 has also sent an older file, which must not add a row.
 		const older = fileOf(3, 1, NOW - 86_400_000);
 		await drop(page, [broken[0]!, ...files, older, ...broken.slice(1)]);
 		await expect.poll(() => rows(page).count()).toBe(200);
@@ -198,7 +198,7 @@ describe('the class page', () => {
 		await page.locator('main textarea').fill(`Cleo, 10:31\n${code.slice(0, 30)}\n${code.slice(30)}\nThanks`);
 		await page.getByRole('button', { name: t.pasteAdd }).click();
 		await expect.poll(() => rows(page).count()).toBe(3);
-		// Codes can be pasted anywhere on the page.
+		// Progress codes can be pasted anywhere on the page.
 		await page.getByRole('button', { name: t.clear }).click();
 		await page.evaluate((text) => {
 			const data = new DataTransfer();

@@ -1,4 +1,4 @@
-// A site whose first lesson has been rewritten since the learners did it.
+// Tests a site whose first lesson was rewritten after learners had completed it.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// Tests an assignment from the learner's side: losing points for using help, and handing in.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,7 +14,6 @@ import { axe, enterTerminal, prompted, textOf, typeLine, useSite } from '../supp
 import { WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
 import { chooseLanguage } from '../support/workspace.ts';
 
-/** An assignment from the learner's side: the points that help costs, and handing in. */
 const site = useSite().withoutMotion();
 const PLAN: ClassPlan = {
 	name: 'Networks',
@@ -224,7 +224,7 @@ it("reminds learners of work that isn't handed in, and continues under the name 
 	const { learner: owner, attempts } = JSON.parse(file) as { learner: object; attempts: object };
 	expect(owner).toMatchObject({ name: 'Ana Müller', number: '007' });
 
-	// A namesake on the same computer has her own work, and can correct her number.
+	// A second learner with the same name on this computer gets separate work, and can correct her student ID.
 	await goTo(ana, '#/class/new');
 	await says(ana, 'h1', t.join.newLearner);
 	await signIn(ana, 'Ana Müller', '00');

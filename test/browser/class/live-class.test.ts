@@ -1,11 +1,11 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { chromium, type Page } from 'playwright';
+import type { Page } from 'playwright';
 import { expect, it, onTestFinished } from 'vitest';
 import { IMMUTABLE_FILE } from '../../../src/common/site-files.ts';
 import { signedFile } from '../../../src/classroom/progress/checksum.ts';
-import { findHeadlessChromium } from '../../harness/install/chromium.ts';
+import { launchBrowser } from '../../harness/install/browser.ts';
 import { classTexts as t } from '../../../src/languages/en/class.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { playClass } from '../../cli/class/play-class.ts';
@@ -27,7 +27,7 @@ it('a teacher follows two learners over plain http, brings them to a step, and l
 	const argv = ['lessons/first-swarm', 'lessons/access-mesh', '--file', file, '--address', 'room.test'];
 	// With this host name, the browser treats loopback as an insecure origin, like a teacher's laptop on the LAN.
 	const args = [...TEST_FLAGS, '--no-proxy-server', '--host-resolver-rules=MAP room.test 127.0.0.1'];
-	const browser = throttled(await chromium.launch({ executablePath: findHeadlessChromium()!, args }));
+	const browser = throttled(await launchBrowser('any', { args }));
 	let server = await startClass(...argv, '--name', 'Networks');
 	onTestFinished(async () => {
 		await browser.close();
@@ -68,7 +68,7 @@ it('a teacher follows two learners over plain http, brings them to a step, and l
 	await teacher.getByLabel(t.plan.name).pressSequentially('Friday ');
 	await says(ben, '#live', t.live.inside('Friday Networks'));
 
-	// Ana opens her first lesson while the server is gone.
+	// Wait until the site's files have been loaded, and then kill the server before Ana opens her first lesson.
 	const files = Object.keys((await (await fetch(new URL('/files.json', server.base))).json()) as object);
 	await expect.poll(() => files.filter((name) => IMMUTABLE_FILE.test(name) && !loaded.has(name))).toEqual([]);
 	await server.stop('SIGKILL');
@@ -139,7 +139,7 @@ it('without a server, the class page keeps its table, answers and roster, and lo
 	await page.reload();
 	await says(page, 'tbody', t.table.where('Your first swarm', 5));
 	await says(page, '#attendance', `${t.names.missing(1, 2)} Ben Müller`);
-	// The third choice in the file is shown first.
+	// The choices are shuffled: the learner voted for the lesson file's third choice, which is displayed first.
 	await votes(page).toEqual(['1', '0', '0']);
 	expect(await page.locator('#answers article li').first().textContent()).toContain('None');
 	expect(await page.locator('#answers article').textContent()).not.toMatch(/Expected|Jose/);

@@ -20,12 +20,12 @@ it.each([
 		await choices.nth(i).click();
 		const lessons = await linkedLessons('.ready-plan');
 		expect(lessons.slice(0, 2)).toEqual(['first-swarm', 'ship-stack']);
-		// Letter is shorter than A4, and A4 is narrower.
+		// Use A4's width and Letter's height, so that a plan that fits on this page fits on both.
 		const pdf = await page.pdf({ width: '210mm', height: '11in', path: join(OUTPUT, `plan-${i}-${locale}.pdf`) });
 		expect(pdf.toString('latin1').match(/\/Type \/Page\b/g), `plan ${i}`).toHaveLength(1);
 		if (i === 0) expect(await axe(page)).toEqual([]);
 		await page.getByRole('button', { name: t.ready.adopt }).click();
-		// From the second plan on, the class already has lessons.
+		// Every plan after the first replaces the class's lessons, which needs a confirmation.
 		if (i > 0) await page.getByRole('button', { name: t.ready.replace.yes }).click();
 		expect(await linkedLessons('.panel')).toEqual(lessons);
 	}

@@ -1,3 +1,4 @@
+// Tests a SCORM package in a mock learning platform, which is built on scorm-again and stores each learner's data.
 import { spawnSync } from 'node:child_process';
 import {
 	copyFileSync,
@@ -20,7 +21,6 @@ import { swarmlab } from '../../cli/swarmlab.ts';
 import { useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
 
-/** A SCORM package in a mock learning platform, which is built on scorm-again and stores each learner's data. */
 const out = mkdtempSync(join(tmpdir(), 'swarmlab-scorm-'));
 afterAll(() => rmSync(out, { recursive: true }));
 const LMS = `
@@ -116,7 +116,7 @@ it('a lesson reports completion, score and position to the platform, and resumes
 	await expect.poll(() => lesson().locator('#lesson h1').textContent()).toBe('Add two machines');
 	expect((await told(page)).core.session_time).toBeTruthy();
 
-	// Only the last step is left.
+	// Store progress in which every step but the last is done.
 	const steps = ['init', 'join', 'service', 'scale', 'lose'];
 	await page.evaluate((done) => {
 		const progress = { step: 'back', done, assisted: ['lose'], answers: {} };
@@ -143,7 +143,7 @@ it('a new attempt starts at 0, and a review changes nothing', async () => {
 	const lesson = () => page.frames()[1]! as unknown as Page;
 	const kept = async (): Promise<Cmi> =>
 		JSON.parse((await page.evaluate(() => localStorage.getItem('lms.Lin')))!) as Cmi;
-	/** @param cmi the platform's stored data for the attempt */
+	/** Launches the lesson with `cmi` as the learning platform's stored data for the attempt. */
 	const launch = async (cmi: object, core: object): Promise<void> => {
 		await page.goto(`${site.origin}/lms.js`);
 		await page.evaluate((text) => localStorage.setItem('lms.Lin', text), JSON.stringify(cmi));
@@ -168,7 +168,7 @@ it('a new attempt starts at 0, and a review changes nothing', async () => {
 	await doFirstStep();
 	await expect.poll(async () => (await kept()).core.score.raw).toBe('17');
 
-	// The browser still has the first attempt.
+	// Resuming must continue the second attempt, although the first is still in the browser's storage.
 	await launch(await kept(), { entry: 'resume' });
 	expect(await lesson().locator('#lesson h1').textContent()).toBe('Add two machines');
 	await page.goto(`${site.origin}/lms.js`);

@@ -40,7 +40,7 @@ it("tests a challenge on a copy, shows why it has failed, and leaves the learner
 	await page.getByRole('button', { name: testing.watch }).waitFor();
 	expect(await recorded()).not.toContain('vote=a');
 
-	// A test can read files that no goal names, so an edit to any file runs it again.
+	// Editing any file must rerun the step's test, because the test may read files that no goal mentions.
 	await page.keyboard.press('Alt+o');
 	await page.getByPlaceholder('compose.yaml').fill('notes.txt');
 	await page.keyboard.press('Enter');
@@ -58,7 +58,7 @@ it("tests a challenge on a copy, shows why it has failed, and leaves the learner
 
 it("fast-forwards a lesson's setup", async () => {
 	const page = await site.open('#/lesson/ship-updates');
-	// At this speed, the setup would take six minutes without fast-forwarding.
+	// Slow down to 0.1×, where the setup would take six minutes unless the page fast-forwards it.
 	await page.locator('#lesson .command > .body').waitFor();
 	await page.evaluate(() => window.swarmlab.speed(0.1));
 	await page.locator('#lesson .command > .body').click();
@@ -93,7 +93,7 @@ it("doesn't pass a solution that's undone while it's being tested", async () => 
 	await redo.waitFor();
 	await goals.getByText(testing.later).waitFor();
 	await stepTests.settled();
-	// The worker answers in order, so a wrongly recorded pass would arrive before this hash.
+	// Make a round trip to the worker. It answers in order, so any wrong "passed" message has arrived by then.
 	await page.evaluate(() => window.swarmlab.hash());
 	await waitForFrames(page);
 	expect(await finished.count()).toBe(0);

@@ -26,7 +26,7 @@ it.each(LOOKS.slice(0, byTier(1, 2)))(
 		expect(await axe(page)).toEqual([]);
 		await site.picture(page, `checklist/${locale}`);
 
-		// In headless mode, the print dialog would close immediately.
+		// Stub `print`, because a headless browser would close the print dialog immediately.
 		await page.evaluate(() => void (window.print = () => {}));
 		for (const format of ['A4', 'Letter']) {
 			await page.getByRole('button', { name: t.print }).click();

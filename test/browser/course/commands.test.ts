@@ -1,9 +1,9 @@
+// Tests a lesson's command cards: the first click or Enter types the command, and the second runs it.
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { pauseClock } from '../support/waits.ts';
 import { enterTerminal, isFocused, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
 
-/** A lesson's command cards: the first click or Enter types the command, and the second runs it. */
 const site = useSite().withoutMotion();
 
 describe('a command card', () => {
@@ -19,7 +19,7 @@ describe('a command card', () => {
 		await command.click();
 		await shows(page, 'pi1', 'This node joined a Swarm as a worker.');
 		await expect.poll(() => command.getAttribute('aria-label')).toMatch(/\. done$/);
-		// The click has moved the focus to that terminal.
+		// Clicking the command has focused pi1's terminal, so typing goes there.
 		await typeLine(page, 'hostname');
 		await shows(page, 'pi1', /hostname\npi1\n/);
 	});

@@ -1,3 +1,4 @@
+// Tests the contents page: showing progress, resuming a lesson, and saving progress as a file.
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { waitForAnimations } from '../support/waits.ts';
@@ -5,7 +6,6 @@ import { axe, enterTerminal, textOf, typeLine, useSite, shows } from '../support
 import { chooseLanguage, clusterChip } from '../support/workspace.ts';
 import { widthsFor } from '../support/looks.ts';
 
-/** The contents page: showing progress, resuming a lesson, and saving progress as a file. */
 const site = useSite().withoutMotion();
 
 const cells = (page: Awaited<ReturnType<typeof site.open>>, lesson: string): Promise<(string | null)[]> =>

@@ -1,3 +1,4 @@
+// Tests starting and stopping a lesson's experiments by keyboard. Their results must match the same experiments in Node.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { experiment as experimentWords } from '../../../src/languages/en/experiment.ts';
@@ -14,7 +15,6 @@ import { Learner } from '../lessons/learner.ts';
 import { isFocused, tabTo, useSite } from '../support/site.ts';
 import { skipStep } from '../support/workspace.ts';
 
-/** Experiments are started and stopped by keyboard. Their results must match the same experiments in Node. */
 const site = useSite().withoutMotion();
 const { files, course } = findLessons(['lessons']);
 const lesson = readLesson(
@@ -58,7 +58,7 @@ async function told(page: Page): Promise<string> {
 	return (await figure(page).locator('.told').textContent()) ?? '';
 }
 
-/** The address of the step with this experiment. */
+/** Returns the address of the step with this experiment. */
 function stepWith(experiment: ExperimentId): string {
 	const step = lesson.steps.find(({ blocks }) =>
 		blocks.some((block) => block.type === 'experiment' && block.measure === experiment)
@@ -66,7 +66,7 @@ function stepWith(experiment: ExperimentId): string {
 	return `#/lesson/${lesson.id}/${step!.id}`;
 }
 
-/** Gets past what comes before the experiment, then moves the focus to the step. */
+/** Advances through the step until its experiment is visible, and then focuses the lesson pane. */
 async function reach(page: Page): Promise<void> {
 	const learner = new Learner(page, expect);
 	const heading = page.locator('#lesson h1');
@@ -75,12 +75,12 @@ async function reach(page: Page): Promise<void> {
 	await page.locator('#lesson .ask').waitFor();
 	await learner.predictAll();
 	if (gates.some(({ from }) => from <= blocks.findIndex(({ type }) => type === 'experiment'))) {
-		// A step that has been skipped shows everything.
+		// Skip the step and go back, because a skipped step reveals all of its content.
 		await skipStep(page);
 		await page.keyboard.press('Alt+[');
 		await expect.poll(() => heading.textContent()).toBe(title);
 	}
-	// The plot's code is loaded when a step needs it.
+	// Wait for the figure, because its plotting code is loaded on demand.
 	await figure(page).waitFor();
 	await learner.toLesson();
 }

@@ -1,3 +1,4 @@
+// Tests interactive figures, using a custom lesson.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,7 +14,6 @@ import { swarmlab } from '../../cli/swarmlab.ts';
 import { axe, shows, textOf, useSite } from '../support/site.ts';
 import { waitForPage, waitForFrames } from '../support/waits.ts';
 
-/** Interactive figures, tested in a custom lesson. */
 const FOLDER = 'test/testdata/lessons/with-figures';
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-figures-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -74,7 +74,7 @@ it('autoplays once and only while visible, without announcements or height chang
 	await reaches(figure, 'playing');
 	await figure.evaluate((element) => (element.style.translate = '0 300vh'));
 	await waitForFrames(page);
-	// The fake clock restarts `performance.now`, which must not go backwards.
+	// Installing the fake clock resets `performance.now`, so fast-forward it to keep time from going backwards.
 	const elapsed = await page.evaluate(() => Math.ceil(performance.now()));
 	await page.clock.install();
 	await page.clock.fastForward(elapsed);

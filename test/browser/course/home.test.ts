@@ -1,3 +1,4 @@
+// Tests the start page and the search.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
@@ -17,10 +18,9 @@ import { clusterChip, openExtra } from '../support/workspace.ts';
 import { widthsFor } from '../support/looks.ts';
 import { byTier } from '../../tiers.ts';
 
-/** The start page and the search. */
 const site = useSite().withoutMotion();
 
-/** The tour on the start page doesn't autoplay with reduced motion. */
+/** Browser options that allow animations, which the start page's tour needs in order to autoplay. */
 const MOVING = { reducedMotion: 'no-preference' } as const;
 
 const heading = (page: Page) => expect.poll(() => page.locator('#lesson h1').textContent());
@@ -73,7 +73,7 @@ describe('the start page', () => {
 			'On call',
 			'History · Optional'
 		]);
-		// The main course ends with an incident, which only shows what's next once it's fixed.
+		// Solve the incident that ends the main course, because it only suggests what to do next once it's fixed.
 		const last = loadCourse('lessons')
 			.chapters.findLast(({ stage }) => !stage?.optional)!
 			.lessons.at(-1);
@@ -185,7 +185,7 @@ describe('the tour on the start page', () => {
 		await expect.poll(() => page.locator('.demo').getByRole('table').first().textContent()).toContain('web.6');
 		expect(await axe(page)).toEqual([]);
 		expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('nginx');
-		// The other worker is waiting for the first lesson.
+		// One worker runs the start page's demo, and a spare one is ready for the first lesson.
 		expect(page.workers()).toHaveLength(2);
 		await page.getByRole('link', { name: en.home.all }).click();
 		await expect.poll(() => page.workers().length).toBe(1);

@@ -155,7 +155,7 @@ describe('an incident', () => {
 		await isReady(page);
 		await page.locator('#diagram [data-mark]').first().waitFor();
 		await site.picture(page, `incident/${id}-${lesson.seed}`);
-		// Every incident has these two tabs, and `[disabled]` is the snapshot's notation for a button's state.
+		// Ignore text that only looks like a spoiler: the Raft and Ingress tabs, which every incident has, and ARIA's `[disabled]`.
 		const snapshot = await page.locator('body').ariaSnapshot();
 		const shown = snapshot.replaceAll(/tab "(Raft|Ingress)"|\[disabled\]/g, '').toLowerCase();
 		expect(lesson.incident!.causes[0]!.spoilers.filter((word) => shown.includes(word.toLowerCase()))).toEqual([]);

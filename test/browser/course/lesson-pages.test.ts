@@ -1,8 +1,8 @@
+// Tests each lesson's static HTML page, which contains its prerendered first step.
 import { expect, it } from 'vitest';
 import { useSite } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS, waitForPage } from '../support/waits.ts';
 
-/** Each lesson has a static page that contains its first step. */
 const site = useSite();
 
 it('can be read without JavaScript, in both languages', async () => {
@@ -30,7 +30,7 @@ it('shows the static text until the app takes over, and keeps the scroll positio
 		await route.continue();
 	});
 	await page.goto(`${site.origin}/quick-start-swarm.html`, { waitUntil: 'commit' });
-	// The page has started, but its lesson hasn't arrived.
+	// Scroll the prerendered text after the app has started, but before the lesson has loaded.
 	await page.waitForSelector('#app > .page', { state: 'attached' });
 	const text = page.locator('.first-text:visible');
 	const top = await text.evaluate((element) => (element.scrollTop = 60));
@@ -47,7 +47,7 @@ it('shows the static text until the app takes over, and keeps the scroll positio
 	await expect.poll(() => page.locator('#lesson .scroll').evaluate((element) => element.scrollTop)).toBe(60);
 	await expect.poll(() => tops('#lesson footer', '#terminal')).toEqual(before);
 	expect(await page.evaluate(() => location.hash)).toMatch(/^#\/lesson\/quick-start-swarm\/./);
-	// Other addresses lead to the same places as on index.html.
+	// Hash routes work on a lesson's static page just as they do on index.html.
 	await page.evaluate(() => void (location.hash = '#/lesson/deep-dive-scale'));
 	await expect.poll(() => page.title()).toMatch(/scal/i);
 	await page.goBack();
@@ -61,7 +61,7 @@ it('lays out the first step before it runs its scripts', async () => {
 	page.on('request', (request) =>
 		scripts.push(...(/(index|live-screens)-.*\.js$/.exec(request.url())?.slice(1) ?? []))
 	);
-	// Nothing is laid out without the styles.
+	// Hold back the stylesheet, which blocks layout, to see which scripts are requested before the first paint.
 	const worker = page.waitForEvent('worker');
 	const download = page.waitForRequest('**/index-*.js');
 	let early: string[] | undefined;

@@ -1,3 +1,5 @@
+// Tests the whole Raspberry Pi lesson by keyboard. Every goal must be reached, and every diagram and its text alternative
+// must show what the lesson says.
 import { describe, expect, it } from 'vitest';
 import { checksOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { readLesson } from '../../../src/site/find-lessons.ts';
@@ -7,10 +9,6 @@ import { axe, screen, tabTo, useSite } from '../support/site.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
 import { byTier } from '../../tiers.ts';
 
-/**
- * A learner without a mouse goes through the whole Pi lesson: predictions, commands, Next. Every goal must be reached, and
- * every diagram must show what the text says it shows, in the picture and in its text alternative.
- */
 const site = useSite().withoutMotion();
 const { files, course } = guidedLessons();
 const lesson: Lesson = readLesson(
@@ -26,12 +24,12 @@ class PiLearner extends Learner {
 	firstTask: [string, string] | undefined;
 	beforeLeave = new Map<string, string>();
 
-	/** The text version of a diagram. */
+	/** Returns a diagram's text alternative. */
 	async text(name: DiagramKey): Promise<string> {
 		return (await this.textAlternatives([name]))[name].text;
 	}
 
-	/** The output of the last command in a machine's terminal. */
+	/** Returns the output of the last command in a machine's terminal. */
 	async answer(node: string): Promise<string> {
 		const commands = (await screen(this.page, node)).split(/^root@\w+ \$ ?/m);
 		return commands.at(-2)!.replace(/^.*\n/, '');
@@ -183,7 +181,7 @@ describe('the Pi lesson, by keyboard alone', () => {
 				goals += checksOf(step).length;
 				if (question >= 0) await page.locator('.kept .outcome').waitFor();
 				await AFTER[step.id]?.(learner);
-				// A running simulation keeps redrawing the page, which slows down everything below.
+				// Pause, because a running simulation keeps redrawing the page, which slows down the checks below.
 				await learner.pause();
 				await learner.toLesson();
 				await site.picture(page, `lesson-${String(index + 1).padStart(2, '0')}-${step.id}`);

@@ -13,11 +13,11 @@ it('answering keeps the focus in place, and the verdict is announced once the ou
 	const learner = new Learner(page, expect);
 	await learner.toLesson();
 	expect(await page.locator('#lesson .outcome').count()).toBe(0);
-	// The answers show no number keys while the focus is elsewhere, because digits then go to the terminal.
+	// The answers' number shortcuts are hidden until an answer has the focus, because digits would go to the terminal.
 	expect(await page.locator('.ask .key:visible').count()).toBe(0);
 	await tabTo(page, page.locator('.ask [data-answers] button').first());
 	expect(await page.locator('.ask .key:visible').count()).toBe(3);
-	// By keyboard: the second answer, "the manager with the lowest number".
+	// Press 2 to choose the second answer, "the manager with the lowest number".
 	await learner.predict(2);
 	const kept = page.locator('#lesson .kept');
 	expect(await isFocused(kept)).toBe(true);
@@ -32,7 +32,7 @@ it('answering keeps the focus in place, and the verdict is announced once the ou
 	expect(await kept.locator('p').count()).toBe(1);
 	const outcome = await kept.locator('.outcome').textContent();
 	await expect.poll(() => page.locator('#lesson-news').textContent()).toContain(outcome);
-	// The verdict has moved below the fault, which still has the focus.
+	// The prediction's result now appears below the fault's button, which must keep the focus.
 	expect(await page.locator('.block:has(button:focus > .chip) + .block .kept').count()).toBe(1);
 	expect(await axe(page)).toEqual([]);
 });

@@ -1,3 +1,4 @@
+// Tests injecting and repairing faults with the mouse, the keyboard and touch.
 import type { BrowserContextOptions, Locator, Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { breaking as t } from '../../../src/languages/en/cluster/breaking.ts';
@@ -7,7 +8,6 @@ import { dragFinger } from '../support/touch.ts';
 import { waitForAnimations } from '../support/waits.ts';
 import { chooseDiagram, fromMore } from '../support/workspace.ts';
 
-/** Injecting and repairing faults with the mouse, the keyboard and touch. */
 const site = useSite().withoutMotion();
 
 async function raft(options: BrowserContextOptions = {}): Promise<Page> {
@@ -22,7 +22,7 @@ async function raft(options: BrowserContextOptions = {}): Promise<Page> {
 	return page;
 }
 
-/** All faults so far, as in the recording. */
+/** Returns the faults in the session's recording so far. */
 const faults = (page: Page): Promise<string[]> =>
 	page.evaluate(async () =>
 		(await window.swarmlab.recording()).inputs.flatMap((input) => (input.type === 'fault' ? [input.text] : []))
@@ -49,7 +49,7 @@ async function lineBelowFirst(page: Page): Promise<[{ x: number; y: number }, { 
 
 const broken = (page: Page): Locator => page.locator('[data-key=B]');
 
-/** Opens a machine's menu by keyboard, and chooses items by their text. */
+/** Clicks a machine to open its menu, and then clicks the items with the given texts. */
 async function choose(page: Page, machine: string, ...rows: string[]): Promise<void> {
 	await page.locator(`.focus [data-machine=${machine}]`).first().click();
 	for (const name of rows) await page.getByRole('menuitem', { name, exact: false }).click();
@@ -59,7 +59,7 @@ describe('the network', () => {
 	it('is cut by a line drawn with the mouse, once the two sides are confirmed', async () => {
 		const page = await raft();
 		const [from, to] = await lineBelowFirst(page);
-		// A press on mgr3 or its timer's ring doesn't begin a line, so this one begins well clear of them.
+		// Start the drag further left, because pressing on mgr3 or its timer ring doesn't start a partition line.
 		from.x -= 100;
 		await page.mouse.move(from.x, from.y);
 		await page.mouse.down();

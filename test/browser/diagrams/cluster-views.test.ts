@@ -1,3 +1,4 @@
+// Tests how the lesson, the terminals and the diagrams work together.
 import type { BrowserContextOptions, Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
@@ -5,7 +6,6 @@ import { inTerminal, isFocused, screen, useSite } from '../support/site.ts';
 import { waitForPanes, waitForPage } from '../support/waits.ts';
 import { skipStep } from '../support/workspace.ts';
 
-/** How the lesson, the terminals and the diagrams work together. */
 const site = useSite();
 
 /** Opens a sandbox with three managers, three workers and a service with three running tasks. */
@@ -163,7 +163,7 @@ describe('a phone', () => {
 			for (const pane of ['Lesson', 'Terminal', 'Diagram']) {
 				await page.locator('.bottom button', { hasText: pane }).tap();
 				await waitForPanes(page);
-				// Inline terms are exempt, because they're only as tall as their line.
+				// Measure the controls, except for glossary terms in the text, which are only as tall as their line.
 				const sizes = await page
 					.locator('button:visible:not(.term):not(.jump):not(.skip button), a:visible, input:visible')
 					.evaluateAll((elements) =>

@@ -1,3 +1,4 @@
+// Tests choosing every fault in a machine's menu by keyboard, and entering custom values for faults.
 import type { BrowserContextOptions, Locator, Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { breaking as t } from '../../../src/languages/en/cluster/breaking.ts';
@@ -7,7 +8,6 @@ import { isFocused, startSandbox, useSite } from '../support/site.ts';
 import { centre, PHONE } from '../support/touch.ts';
 import { waitForAnimations, waitVirtual } from '../support/waits.ts';
 
-/** Every fault in a machine's menu, by keyboard, and faults with custom values. */
 const site = useSite().withoutMotion();
 
 async function sandbox(options: BrowserContextOptions = {}): Promise<Page> {
@@ -37,8 +37,8 @@ const faults = (page: Page): Promise<string[]> =>
 const broken = (page: Page): Locator => page.locator('[data-key=B]');
 
 /**
- * Opens a mark's menu and chooses items by keyboard.
- * @param ways the arrow keys to cycle through until the mark has the focus
+ * Opens the menu of a diagram element (`mark`), and chooses items by keyboard.
+ * @param ways the arrow keys to cycle through until the element has the focus
  */
 async function chooseByKeys(
 	page: Page,
@@ -217,7 +217,7 @@ describe('a custom fault value', () => {
 		const page = await sandbox({ ...PHONE, locale: 'zh-CN' });
 		await page.locator('.bottom button', { hasText: '图' }).tap();
 		const worker = page.locator('.focus [data-machine=wrk1]').first();
-		// The first tap only explains the mark.
+		// Tap twice: the first tap shows an explanation, and the second opens the menu.
 		await worker.tap();
 		await worker.tap();
 		await page.getByRole('menuitem', { name: zh.more }).tap();

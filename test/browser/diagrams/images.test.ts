@@ -1,4 +1,4 @@
-// The Replicas diagram always shows standalone containers, and optionally the images on nodes and in registries.
+// Tests that the Replicas diagram always shows standalone containers, and optionally the images on nodes and in registries.
 import { expect, test } from 'vitest';
 import { labelFaults } from '../support/readable.ts';
 import { useSite } from '../support/site.ts';

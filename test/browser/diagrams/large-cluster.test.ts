@@ -1,3 +1,5 @@
+// Tests the largest sandbox, with up to 1,000 tasks. The diagram must match Docker's output, work by keyboard, and only
+// redraw what changes.
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
@@ -5,7 +7,6 @@ import { sandbox as sandboxWords } from '../../../src/languages/en/sandbox.ts';
 import { axe, inTerminal, startSandbox, tabTo, useSite } from '../support/site.ts';
 import { byTier } from '../../tiers.ts';
 
-/** The largest sandbox with up to 1,000 tasks: it must agree with the terminal, be usable by keyboard, and only draw what changes. */
 const site = useSite().withoutMotion();
 const REPLICAS = byTier(700, 1000);
 

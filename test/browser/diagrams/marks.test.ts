@@ -1,3 +1,4 @@
+// Tests that teachers can override computed grades.
 import { csvParse } from 'd3';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
@@ -10,7 +11,6 @@ import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { axe, textOf, useSite } from '../support/site.ts';
 import { chooseLanguage } from '../support/workspace.ts';
 
-/** Teachers can override the computed marks. */
 const site = useSite().withoutMotion();
 
 const { files, course } = findLessons(['lessons/first-swarm']);

@@ -1,3 +1,4 @@
+// Tests how the Messages diagram and its text alternative show an election and a network partition.
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
@@ -6,7 +7,6 @@ import { useSite } from '../support/site.ts';
 import { pauseClock } from '../support/waits.ts';
 import { chooseLanguage } from '../support/workspace.ts';
 
-/** The Messages diagram: an election and a split network, as arrows, as sentences and as text. */
 const site = useSite();
 const words = CLUSTER_TEXTS.en.messages;
 
@@ -26,7 +26,7 @@ async function open(hash = '#/lesson/deep-dive-managers', options = {}): Promise
 it('shows an election, an arrow for each message, and the same as text', async () => {
 	const page = await open();
 	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(/^mgr1 sent mgr2 a heartbeat\. It took/));
-	// Other messages would push the votes out of view within a second.
+	// Hide the other kinds of messages, which would push the votes out of view within a second.
 	for (const name of [words.topics.entries, words.topics.heartbeats, words.topics.requests])
 		await page.getByRole('button', { name, exact: true }).click();
 	await page.evaluate(() => window.swarmlab.speed(5));

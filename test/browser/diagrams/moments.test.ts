@@ -34,7 +34,7 @@ it('steps through an election by keyboard, and leaves the cluster and the termin
 	}
 	await page.keyboard.press('ArrowLeft');
 	await expect.poll(sentence).toMatch(/mgr[23] voted for mgr[23]/);
-	// This frame shows the vote, and a candidate that isn't the leader yet.
+	// At this point of the replay, the diagram shows a vote for a candidate that isn't the leader yet.
 	await expect.poll(() => page.locator('svg.moment text').allTextContents()).toEqual([t.arrows.yes]);
 	const roles = (role: string): Promise<number> => page.locator(`.focus [data-role=${role}]`).count();
 	expect([await roles('candidate'), await roles('leader')]).toEqual([1, 0]);

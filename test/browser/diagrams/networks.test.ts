@@ -1,8 +1,8 @@
+// Tests the Networks diagram and the quiz in the networking lessons.
 import { expect, it } from 'vitest';
 import { useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
 
-/** The Networks diagram and the quiz in the networking lessons. */
 const site = useSite().withoutMotion();
 
 it('opens the Networks diagram by shortcut, with arrow key navigation and a text version', async () => {
@@ -38,7 +38,7 @@ it('explains why a quiz answer is right or wrong, and saves the answer', async (
 	await run('docker exec $(docker ps -q -f name=util) nslookup stranger', 'docker1');
 	await quiz.locator('button', { hasText: 'Every service' }).click();
 	await expect.poll(() => quiz.locator('[aria-live]').textContent()).toContain('Not quite.');
-	// The answers are shuffled.
+	// The answers are shuffled, so look up the right one's number.
 	const answers = await quiz.locator('.options button').allTextContents();
 	await page.keyboard.press(String(answers.findIndex((text) => text.includes('Only shop')) + 1));
 	await expect.poll(() => quiz.locator('[aria-live]').textContent()).toContain("That's right.");

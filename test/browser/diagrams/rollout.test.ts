@@ -30,7 +30,7 @@ it('opens the Rollout diagram by shortcut, and jumps back to moments of an updat
 	await page.getByRole('button', { name: 'Earlier change' }).click();
 	await expect.poll(() => picture.textContent()).toContain('shop_web: 2 tasks are running');
 
-	// This moment is in an earlier step. A choice made there must still apply in the present.
+	// Go back to a time in an earlier step, and select another service. It must stay selected after returning to the present.
 	await page.getByRole('button', { name: 'Later change' }).click();
 	await picture.locator('[data-mark="flag updating"]').click();
 	await expect.poll(() => picture.textContent()).toContain('shop_web: Updating');

@@ -1,3 +1,4 @@
+// Tests figures embedded in a blog with a strict Content Security Policy. By default, their host sends no CORS headers.
 import { readFileSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { chromium, type Browser, type BrowserContextOptions, type FrameLocator, type Page } from 'playwright';
@@ -10,7 +11,6 @@ import { NONCE, serveBlog, serveLab, type Served } from '../blog/blog.ts';
 import { DIST, isComplaint, textOf, picture } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS, throttled } from '../support/waits.ts';
 
-/** Figures in a blog with a strict policy. Unless a test says otherwise, their host sends no CORS headers. */
 const SCRIPT = `<script async src="LAB/embed.js" nonce="${NONCE}"></script>`;
 const QUORUM = '<swarm-lab figure="quorum"></swarm-lab>';
 const [OWN] = /<swarm-lab figure>[^]*?<\/swarm-lab>/.exec(readFileSync('docs/embedding.md', 'utf8'))!;
@@ -76,7 +76,7 @@ it("a figure takes its own height, and follows the page's width, theme and langu
 	const frame = frameIn(page);
 	await ready(page);
 	const height = await fitted(frame);
-	// The history only has the blank tab and the post.
+	// The frame must not add history entries, so there are only two: the blank tab and the post.
 	expect(await page.evaluate(() => history.length)).toBe(2);
 	await picture(page, 'embedded figure');
 	await frame.getByText(en.asText).click();

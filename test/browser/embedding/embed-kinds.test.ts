@@ -1,3 +1,4 @@
+// Tests every kind of embed, served from a host that sends no CORS headers.
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,11 +12,10 @@ import { serveBlog, type Served } from '../blog/blog.ts';
 import { DIST, picture } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS, throttled } from '../support/waits.ts';
 
-/** Everything that can be embedded, from a host that sends no CORS headers. */
 const SCRIPT = '<script async src="LAB/embed.js"></script>';
 let lab: Served;
 let browser: Browser;
-/** Messages of `swarm:error`, and of errors that a plain frame has sent. */
+/** Error messages from `swarm:error` events, and from iframes embedded without embed.js. */
 let errors: string[];
 
 beforeAll(async () => {
@@ -156,7 +156,7 @@ it('an incident can be repaired in a post', async () => {
 		"cd /srv/acme; sed -i 's/per_node: 1/per_node: 2/' compose.yaml; docker stack deploy -c compose.yaml acme"
 	);
 	await frame.getByRole('button', { name: incident.fixed }).click();
-	// The debrief's checks don't run in the worker that all labs share.
+	// Expect a new worker, because the incident's debrief runs its checks outside the labs' shared worker.
 	await Promise.all([
 		page.waitForEvent('worker'),
 		frame.getByRole('button', { name: incident.diagnosis.skip }).click()

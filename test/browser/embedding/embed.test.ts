@@ -1,3 +1,5 @@
+// Tests lessons embedded in a blog post with another origin, a strict Content Security Policy, long text and a light serif
+// theme. A lab must not disturb the post's layout, scrolling, focus or storage.
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,10 +15,6 @@ import { browsers } from '../engines/browsers.ts';
 import { connectToChromium, LITTLE_MOTION } from '../support/shared-browser.ts';
 import { byTier } from '../../tiers.ts';
 
-/**
- * Lessons embedded in a blog post with another origin, a strict Content Security Policy, long text and a light serif theme. A
- * lab must not disturb the post's layout, scrolling, focus or storage.
- */
 const SCRIPT = '<script async src="LAB/embed.js"></script>';
 const POSTS = {
 	one: `${SCRIPT}<swarm-lab lesson="access-mesh"></swarm-lab>`,
@@ -82,7 +80,7 @@ let blog: Served;
 let browser: Browser;
 let page: Page;
 beforeAll(async () => {
-	// A host that keeps an older version next to the current one.
+	// Serve two copies of the site, like a host that keeps an older version in /v1.
 	folder = mkdtempSync(join(tmpdir(), 'swarmlab-embed-'));
 	for (const copy of [folder, join(folder, 'v1')])
 		cpSync(DIST, copy, { recursive: true, filter: (path) => !path.endsWith('.map') });
@@ -131,7 +129,7 @@ async function openPost(post: keyof typeof POSTS): Promise<Page> {
 	return page;
 }
 
-/** The frame of the n-th running lab, once its machines are there. */
+/** Waits until the nth running lab's machines are ready, and returns its frame. */
 async function frameOf(index = 0): Promise<Frame> {
 	const element = await page.locator('iframe').nth(index).elementHandle();
 	const frame = (await element.contentFrame())!;
@@ -189,7 +187,7 @@ describe('a running lesson', () => {
 			expect(await frame.locator(part).isVisible(), part).toBe(true);
 		expect(await frame.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
 
-		// The wheel scrolls the page, until the terminal has the focus and something to scroll.
+		// The mouse wheel scrolls the blog post, unless the terminal has the focus and can scroll.
 		const terminal = (await frame.locator('.xterm-screen').first().boundingBox())!;
 		await page.mouse.move(terminal.x + 200, terminal.y + 60);
 		const scrolled = (): Promise<number> => page.evaluate(() => scrollY);
@@ -205,7 +203,7 @@ describe('a running lesson', () => {
 
 		await picture(page, 'embed running');
 
-		// Tab leaves the terminal after two Esc, and then the frame.
+		// After pressing Esc twice, Tab moves the focus out of the terminal, and eventually out of the frame.
 		await page.keyboard.press('Escape');
 		await page.keyboard.press('Escape');
 		const isOutside = (): Promise<boolean> => page.evaluate(() => document.activeElement?.id === 'after');
@@ -245,7 +243,7 @@ describe('a running lesson', () => {
 			{ width: 390, height: 520 },
 			{ width: 720, height: 300 }
 		];
-		/** Whether nothing covers the element or cuts it off. */
+		/** Returns true if the element is neither covered nor clipped. */
 		const isWhole = (selector: string): Promise<boolean> =>
 			page
 				.locator(selector)
@@ -307,7 +305,7 @@ describe('a running lesson', () => {
 		await startButton().click();
 		const frame = await frameOf();
 		await frame.waitForSelector('#diagram svg');
-		// The second command waits for the last files that the worker preloads.
+		// Run two commands, so that all downloads are counted: the second waits until the worker has finished preloading.
 		for (let i = 0; i < 2; i++) await frame.evaluate(() => window.swarmlab.run('docker node ls'));
 		const files = new Set(lab.requested.filter((path) => /^\/(assets|lessons)\//.test(path)));
 		const sizes = [...files].map((path) => gzipSync(readFileSync(join(DIST, path))).length);
@@ -395,7 +393,7 @@ describe('a running lesson', () => {
 			return lab.run('docker service ls -q');
 		});
 		expect(removed).toMatchObject({ code: 0, stdout: '' });
-		// The last command was read-only.
+		// Undo twice: first `service ls`, and then `service rm`.
 		expect(await page.evaluate(() => (document.querySelector('swarm-lab') as Lab).undo())).toBe(true);
 		expect(await page.evaluate(() => (document.querySelector('swarm-lab') as Lab).undo())).toBe(true);
 		expect(await services()).toContain('nginx');
@@ -405,7 +403,7 @@ describe('a running lesson', () => {
 		await seek(-3);
 		const then = await clockOf(frame);
 		expect(then).toBeLessThan(now);
-		// The lab keeps showing that moment when the reader scrolls away and back.
+		// The lab keeps showing the past when the reader scrolls away and back.
 		for (const selector of ['#after', 'swarm-lab']) {
 			await page.locator(selector).first().scrollIntoViewIfNeeded();
 			await frame.evaluate(() => window.swarmlab.snapshot());
@@ -530,7 +528,7 @@ describe('a running lesson', () => {
 				[link, at]
 			);
 		expect(await nodesIn('')).toMatchObject({ code: 0 });
-		// There was no swarm when the step began.
+		// At the start of the `init` step there's no swarm yet, so listing nodes fails.
 		expect(await nodesIn('init')).toMatchObject({ code: 1 });
 	});
 
@@ -543,7 +541,7 @@ describe('a running lesson', () => {
 		});
 		await startButton(0).click();
 		const lesson = await frameOf(0);
-		// The commands of the steps before have run.
+		// The lab has autoplayed the earlier steps, so their service exists.
 		const services = (frame: Frame) =>
 			frame.evaluate(async () => (await window.swarmlab.run('docker service ls -q', { node: 'manager' })).stdout);
 		await expect.poll(() => services(lesson)).not.toBe('');
@@ -614,7 +612,7 @@ describe('a running lesson', () => {
 		await preview.locator('button').click();
 		const frame = await frameOf();
 		await frame.waitForSelector('.xterm-rows');
-		// Back leads out of the post, not to the preview.
+		// Starting the lab must not add a history entry, or Back would return to the preview instead of leaving the post.
 		expect(await page.evaluate(() => history.length)).toBe(before);
 		// The script in docs/embedding.md resizes the frame to fit its content.
 		const docs = readFileSync('docs/embedding.md', 'utf8');
@@ -737,7 +735,7 @@ describe.each(browsers('Chromium'))('in %s', (name, start) => {
 	});
 });
 
-// Only Linux has this second loopback address by default.
+// Only Linux has the loopback address 127.0.0.2 by default.
 it.runIf(process.platform === 'linux')('works where the browser blocks the storage of other sites', async () => {
 	const elsewhere = await serveBlog(lab.origin, POSTS, '127.0.0.2');
 	const visitor = await startFirefox();

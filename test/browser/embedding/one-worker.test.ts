@@ -1,3 +1,4 @@
+// Tests that all labs on a page share one worker without affecting each other.
 import type { Browser, CDPSession, Frame, Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import type { Recording } from '../../../src/core/world/recording.ts';
@@ -8,7 +9,6 @@ import { BUGS, faultySite } from '../support/faulty-site.ts';
 import { waitForMachines, throttled } from '../support/waits.ts';
 import { connectToChromium, LITTLE_MOTION } from '../support/shared-browser.ts';
 
-/** All labs of a page share one worker, and each of them behaves as if it were alone. */
 const eager = (options: string): string => `<swarm-lab ${options} loading="eager"></swarm-lab>`;
 const SCRIPT = '<script async src="LAB/embed.js"></script>';
 const POSTS = {
@@ -55,12 +55,12 @@ async function openPost(post: keyof typeof POSTS): Promise<Frame[]> {
 
 const run = (frame: Frame, command: string): Promise<string> =>
 	frame.evaluate(async (line) => (await window.swarmlab.run(line)).stdout, command);
-/** A command fails if the worker is lost before it has answered. */
+/** Like `run`, but returns the error as text if the command fails, as it does when the worker dies. */
 const tryToRun = (frame: Frame, command: string): Promise<string> => run(frame, command).catch(String);
 const type = (frame: Frame, text: string): Promise<void> => frame.evaluate((keys) => window.swarmlab.type(keys), text);
 const screen = (frame: Frame): Promise<string> => frame.evaluate(() => window.swarmlab.screen());
 
-/** The shared workers of this site, as the browser knows them. */
+/** Returns the DevTools target IDs of this site's shared workers. */
 async function sharedWorkers(): Promise<string[]> {
 	const { targetInfos } = await system.send('Target.getTargets');
 	return targetInfos
@@ -68,7 +68,7 @@ async function sharedWorkers(): Promise<string[]> {
 		.map(({ targetId }) => targetId);
 }
 
-/** Counts the simulated processes in a worker's heap. They're its only long-lived generators. */
+/** Counts the simulated processes in a worker's heap by counting generator objects, since no other generators live long. */
 async function processesIn(worker: string): Promise<number> {
 	const { sessionId } = await system.send('Target.attachToTarget', { targetId: worker, flatten: false });
 	let calls = 0;
@@ -133,7 +133,7 @@ it('keeps the other labs running when one lab halts the shared worker', async ()
 	await expect.poll(() => page.workers().length).toBeGreaterThan(0);
 	await expect.poll(() => tryToRun(good!, 'docker service ls --format {{.Name}}')).toBe('web\n');
 	expect(await good!.locator('.note').count()).toBe(0);
-	// The faulty lab also halts its own new worker, and offers to continue without that command.
+	// The faulty lab hangs again in its new worker, and then offers to continue without the command that hangs.
 	await bad!.getByRole('button', { name: en.stopped.before }).click();
 	await expect.poll(() => tryToRun(bad!, 'echo again')).toBe('again\n');
 	const failed = await page.locator('swarm-lab').evaluateAll((all) => all.map((one) => 'failed' in one.dataset));

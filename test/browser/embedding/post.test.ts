@@ -1,3 +1,4 @@
+// Tests a post with Run buttons, in a blog on another origin with the Content Security Policy that our docs recommend.
 import type { Browser, FrameLocator, Locator, Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { byTier } from '../../tiers.ts';
@@ -8,7 +9,6 @@ import { connectToChromium, LITTLE_MOTION } from '../support/shared-browser.ts';
 import { axe, DIST, isComplaint } from '../support/site.ts';
 import { throttled } from '../support/waits.ts';
 
-/** A runnable post, in a blog with another origin and the documented policy. */
 const SCRIPT = '<script async src="LAB/embed.js"></script>';
 const SITE_WIDE = '<script src="LAB/embed.js" data-post></script>';
 const TAG = '<p><swarm-lab post></swarm-lab></p>';
@@ -67,7 +67,7 @@ async function open(post: keyof typeof POSTS, width = 1440, prepare?: () => Prom
 }
 
 const bars = (): Locator => page.locator('swarm-lab-run');
-/** Playwright lists what's in shadow roots last, so the file's bar isn't counted here. */
+/** Locates the commands' button bars. Excludes the file's Save bar, because Playwright lists shadow DOM elements out of order. */
 const commandBars = (): Locator => bars().filter({ hasNotText: /Save|保存/ });
 const button = (index: number): Locator => commandBars().nth(index).locator('.run');
 const status = (index: number): Promise<string | null> => commandBars().nth(index).locator('.status').textContent();
@@ -120,7 +120,7 @@ it.each([1440, 390])(
 );
 
 it('runs a post on one cluster beside the text, for a reader who starts in the middle with the keyboard', async () => {
-	// Like `docusaurus serve`, this server drops the frame's query.
+	// Redirect the frame's URL to one without its query string, as `docusaurus serve` does.
 	await open('everything', 1440, () =>
 		page.route(/embed-live\.html\?/, (route) =>
 			route.fulfill({ status: 301, headers: { location: 'embed-live.html' } })
@@ -128,7 +128,7 @@ it('runs a post on one cluster beside the text, for a reader who starts in the m
 	);
 	await button(1).press('Enter');
 	expect(await page.getByRole('dialog').innerText()).toContain('2 earlier blocks');
-	// The question and the focus must survive when hydration renders the blocks again.
+	// The "Run those first" prompt and the focus must survive when hydration renders the blocks again.
 	await navigate('', TAG + BLOCKS);
 	await expect.poll(() => hasFocus(page.getByRole('button', { name: 'Run those first' }))).toBe(true);
 	const before = await boxOf(page.locator('#scale'));
@@ -164,7 +164,7 @@ it('runs a post on one cluster beside the text, for a reader who starts in the m
 	expect(complaints).toEqual([]);
 	expect(await axe(page)).toEqual([]);
 
-	// The theme switch renders the post again, and neither that nor a new hash resets anything.
+	// Imitate a theme switch, which renders the post again, and change the URL's hash. Neither may reset the lab.
 	await navigate('#more', TAG + BLOCKS);
 	await page.evaluate(() => void Object.assign(document.documentElement, { className: 'dark', lang: 'zh-CN' }));
 	await expect.poll(() => status(1)).toBe('已在 alpha 上执行');

@@ -3,7 +3,7 @@ import { inject } from 'vitest';
 import type { Visitor } from './visitor.ts';
 import { throttled } from '../support/waits.ts';
 
-/** A fresh profile in the Chromium that all tests share. */
+/** Opens a fresh profile in the Chromium that all tests share. */
 export async function startChromium(): Promise<Visitor> {
 	const browser = throttled(await chromium.connect(inject('chromium')));
 	const page: Page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });

@@ -1,3 +1,5 @@
+// Smoke-tests all three browser engines: open a lesson, run its commands, view the diagram, reload, start a sandbox, change
+// the language, and use a web page that the cluster serves.
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -8,10 +10,6 @@ import { DIST, OUTPUT } from '../support/site.ts';
 import { ALL_BROWSERS } from './browsers.ts';
 import { byTier } from '../../tiers.ts';
 
-/**
- * A smoke test for all three browser engines: open a lesson, run its commands, view the diagram, reload, start a sandbox,
- * change the language, and use a web page that the cluster serves.
- */
 let site: StaticSite;
 beforeAll(async () => {
 	if (!existsSync(join(DIST, 'index.html'))) throw new Error(`${DIST} is not built: npm run build`);
@@ -40,7 +38,7 @@ const canBroadcast = (): boolean => {
 	}
 };
 
-/** A cluster whose only image has a page with a link and a form. */
+/** A recording of a cluster whose only image serves a web page with a link and a form. */
 const poll = {
 	version: 1,
 	seed: 7,
@@ -97,7 +95,7 @@ async function takeMainPath(visitor: Visitor): Promise<void> {
 	await answers(visitor, screenOf, 'moby').toMatch(/join-token manager[^]*\$$/);
 	await answers(visitor, countOf, '.focus [data-role=leader]').toBe(1);
 
-	// By keyboard.
+	// Type the next command directly into the terminal.
 	await visitor.type('docker node ls\n');
 	await answers(visitor, screenOf, 'moby').toMatch(/moby +Ready +Active +Leader\n[^]*\$$/);
 	expect(await visitor.ask(screenOf, 'moby'), 'each key has arrived once').toContain('$ docker node ls\n');

@@ -9,8 +9,8 @@ import { findFirefox } from '../../harness/install/firefox-webkit.ts';
 import { WebDriver, type Command, type Connection } from './webdriver.ts';
 
 /**
- * Firefox takes WebDriver's commands on a TCP port, in a format called Marionette. Its geckodriver only translates them from
- * HTTP, and Debian doesn't have it. https://firefox-source-docs.mozilla.org/testing/marionette/Protocol.html
+ * Starts Firefox, and controls it directly over its Marionette protocol, because Debian doesn't package geckodriver.
+ * https://firefox-source-docs.mozilla.org/testing/marionette/Protocol.html
  */
 export async function startFirefox(): Promise<Firefox> {
 	const program = findFirefox();
@@ -85,7 +85,7 @@ async function connectTo(portFile: string, exitCode: () => number | null): Promi
 			const port = Number(readFileSync(portFile, 'utf8'));
 			if (port > 0) return connect(port, '127.0.0.1');
 		} catch {
-			// Firefox is still starting.
+			// Firefox is still starting, so try again.
 		}
 		await sleep(50);
 	}
@@ -96,7 +96,7 @@ interface Waiting {
 	reject(error: Error): void;
 }
 
-/** Messages are JSON, after their length in bytes and a colon. */
+/** A client for Firefox's Marionette protocol. Each message has the form `LENGTH:JSON`, with the length in bytes. */
 class Marionette implements Connection {
 	readonly greeted: Promise<void>;
 	private greet = (): void => {};
@@ -158,7 +158,7 @@ class Marionette implements Connection {
 	}
 }
 
-/** Marionette takes a frame's element under another name than the standard. */
+/** Converts WebDriver parameters for Marionette, whose SwitchToFrame takes `element` instead of `id`. */
 function forMarionette(command: Command | 'NewSession', parameters: Record<string, unknown>): Record<string, unknown> {
 	const { id } = parameters;
 	if (command !== 'SwitchToFrame' || typeof id !== 'object' || id === null) return parameters;

@@ -19,7 +19,7 @@ export type Command =
 	| 'PerformActions'
 	| 'TakeScreenshot';
 
-/** The key under which the standard keeps an element's ID. */
+/** The property that holds an element's ID in WebDriver messages. */
 const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
 const ENTER = '\ue007';
 
@@ -74,7 +74,7 @@ export class WebDriver implements Visitor {
 		return this.connection.close();
 	}
 
-	/** Waits for the element, as Playwright does: the page's parts arrive one after the other. */
+	/** Finds an element, retrying until it exists, because parts of the page load lazily. */
 	private async find(value: string): Promise<{ [ELEMENT]: string }> {
 		const look = (): Promise<unknown> => this.connection.send('FindElement', { using: 'css selector', value });
 		return (await vi.waitFor(look, { timeout: WAIT_TIMEOUT_MS })) as { [ELEMENT]: string };

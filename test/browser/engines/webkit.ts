@@ -37,7 +37,7 @@ export async function startWebKit(): Promise<WebDriver> {
 			XDG_CACHE_HOME: home,
 			GDK_BACKEND: 'x11',
 			NO_AT_BRIDGE: '1',
-			// There's no graphics card.
+			// Disable compositing, because the virtual display has no GPU.
 			WEBKIT_DISABLE_COMPOSITING_MODE: '1'
 		};
 		started.push(spawn(found.driver, [`--port=${port}`], { env, stdio: 'ignore' }));
@@ -57,7 +57,7 @@ async function freePort(): Promise<number> {
 	return port;
 }
 
-/** Method and path of each command, after the session's own path. */
+/** Each WebDriver command's HTTP method and path, relative to the session's URL. */
 const PATHS: Record<Command, readonly [method: string, path: string]> = {
 	Navigate: ['POST', 'url'],
 	Refresh: ['POST', 'refresh'],

@@ -40,9 +40,9 @@ export async function expectDiagramClaims(
 		replicas: replicasSay(snapshot),
 		raft: raftSays(snapshot),
 		ingress: ingressSays(snapshot),
-		// networks.test.ts compares this diagram with the terminal.
+		// The Networks diagram needs no patterns here, because networks.test.ts checks it.
 		networks: [],
-		// Standalone Swarm isn't part of Docker's state, so its diagrams are only checked against the claims.
+		// Classic Swarm's diagrams are only checked against the patterns in claims.yaml.
 		classic: [],
 		schedule: [],
 		discovery: []
@@ -84,7 +84,7 @@ function raftSays({ swarm }: Snapshot): RegExp[] {
 	return swarm.leader ? [new RegExp(`^${literal(swarm.leader)} \\| (Leader|领导者) \\| ${swarm.term} `)] : [];
 }
 
-/** Each published port, on every node that is up. If a firewall has a rule for the port, the row gives its verdict. */
+/** Returns a pattern for each published port on each ready node. A row may show a firewall's verdict for the port. */
 function ingressSays({ services, nodes }: Snapshot): RegExp[] {
 	const ports = Object.values(services).flatMap(({ publish, ports }) => (publish.includes('ingress') ? ports : []));
 	const up = Object.entries(nodes).filter(([, { state }]) => state === 'ready');

@@ -1,3 +1,6 @@
+// Visits every step in three sizes and both languages. Diagram labels must not be clipped or overlap, the goals must be in
+// view, and the terminal must have enough rows. Each step is then played on a phone, where each command's result and the next
+// action must be in view. The diagram is checked again after the step.
 import type { Page } from 'playwright';
 import { afterAll, describe, it, type TestContext } from 'vitest';
 import { checksOf, type DiagramName, type Lesson, type Step } from '../../../src/core/lesson/lesson-types.ts';
@@ -13,11 +16,6 @@ import { PhoneLearner } from './phone-learner.ts';
 import { addressOf, solve } from './solve.ts';
 import { courseLesson } from '../../lessons/course.ts';
 
-/**
- * Visits every step in three sizes and both languages. Diagram labels must not be clipped or overlap, the goals must be in
- * view, and the terminal must have enough rows. Each step is then played on a phone, where each command's result and the next
- * action must be in view. The diagram is checked again after the step.
- */
 const site = serveSite();
 
 interface Screen {
@@ -162,7 +160,7 @@ async function faultsOf(page: Page, step: Step, screen: Screen, diagrams: readon
 	return faults;
 }
 
-/** The goals, and the line that says what else is left to do. On a phone, only the next one is shown. */
+/** Returns the displayed goals and to-do line, and whether each is in view. A phone only shows the next one. */
 function goalsIn(page: Page): Promise<{ text: string; isInView: boolean }[]> {
 	return page.locator('#lesson .goals :is(li, .todo, .reached):visible').evaluateAll((goals) =>
 		goals.map((goal) => {

@@ -21,7 +21,7 @@ interface GoalSeen {
 	reached: boolean;
 }
 
-/** A diagram as text: its sentence, and the cells of all its rows. */
+/** A diagram's text alternative: its summary sentence and its table rows. */
 export interface TextAlternative {
 	sentence: string;
 	rows: string[][];
@@ -41,7 +41,7 @@ export class Learner {
 		private readonly types: 'letters' | 'lines' = 'lines'
 	) {}
 
-	/** Puts the focus into the lesson. */
+	/** Focuses the lesson pane with Alt+L. */
 	async toLesson(): Promise<void> {
 		await this.outOfTerminal();
 		await this.page.keyboard.press('Alt+l');
@@ -86,7 +86,7 @@ export class Learner {
 		return this.setPlaying(true);
 	}
 
-	/** Goes to a machine's terminal by Alt+T and its number. */
+	/** Focuses a machine's terminal by pressing Alt+T and then the machine's number. */
 	async toTerminal(node: string): Promise<void> {
 		await this.outOfTerminal();
 		const digit = await this.page
@@ -186,7 +186,7 @@ export class Learner {
 		await experiment.locator('.run[data-state=done]').waitFor();
 	}
 
-	/** Answers the questions that are open, each with one of its first two answers. */
+	/** Answers all open predictions, alternating between the first and the second choice. */
 	async predictAll(): Promise<void> {
 		while ((await this.page.locator('#lesson .ask').count()) > 0) await this.predict(1 + (this.answers++ % 2));
 	}
@@ -249,7 +249,7 @@ export class Learner {
 			.evaluateAll((marks, name) => marks.map((mark) => mark.getAttribute(name) ?? ''), attribute);
 	}
 
-	/** Boxes of running tasks in the replicas diagram: ID → machine. */
+	/** Returns the running tasks in the Replicas diagram, as a map from task ID to machine. */
 	async running(): Promise<Map<string, string>> {
 		await this.look('replicas');
 		return new Map(
@@ -261,7 +261,7 @@ export class Learner {
 		);
 	}
 
-	/** Chooses another speed with its slider, from the slowest (0) to the fastest (8). */
+	/** Sets the simulation's speed slider to `notch`, from 0 (slowest) to 8 (fastest). */
 	async hurry(notch: number, name: string): Promise<void> {
 		await this.toTimeBar();
 		await tabTo(this.page, this.page.locator('#time .speed'));

@@ -107,7 +107,7 @@ function seesResult(): true | string {
 	}
 	const shown = [...rows.children].map((row) => row.textContent.replaceAll('\u00a0', ' ').trim());
 	if (error && !shown.includes(error)) return 'the error is out of view';
-	// Long output may be shown from its beginning, or from what the step quotes, but not from an earlier command.
+	// Long output may be scrolled to its start or to the lines that the lesson quotes, but never back to an earlier command.
 	const isAtEnd = !document.querySelector('[data-way=down]');
 	if (!isAtEnd && shown.slice(1).some((line) => /^root@\S+ \$ \S/.test(line))) return 'an earlier command is in view';
 	if (isAtEnd && !output.every((line) => shown.includes(line))) return 'the output is out of view';
@@ -117,7 +117,10 @@ function seesResult(): true | string {
 	return column && !isTurned && output.some((line) => line.includes(column)) ? `${column} is out of view` : true;
 }
 
-/** Runs in the page. The next action is in view, or the bar below the text names it. Without one, the goals say what's left. */
+/**
+ * Runs in the page. Returns true if the next action is in view or named in the bar below the text. If there's no next action,
+ * the goals must say what's left to do.
+ */
 function seesNextAction(): true | string {
 	const isInView = (element: Element | null): boolean => {
 		if (!element) return false;

@@ -1,3 +1,6 @@
+// Plays each lesson to its end in the built page, by keyboard. After each step, the goals must be reached, and the diagrams
+// must match Docker's state and the text's claims. Lessons alternate between the languages, and one is played in both.
+// lesson.test.ts covers the Pi lesson in English.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, type TestContext } from 'vitest';
@@ -12,15 +15,10 @@ import { expectDiagramClaims, inLanguage, type Claims } from './diagram-claims.t
 import { guidedLessons } from '../../lessons/guided.ts';
 import { courseLesson } from '../../lessons/course.ts';
 
-/**
- * Plays each lesson to its end in the built page, by keyboard. After each step, the goals must be reached, and the diagrams
- * must match Docker's state and the text's claims. Lessons alternate between the languages, and one is played in both.
- * lesson.test.ts covers the Pi lesson in English.
- */
 const site = serveSite();
 const { files } = guidedLessons();
 const ids = [...new Set(files.map(({ id }) => id))];
-/** `only` is undefined if all lessons are chosen. */
+/** The IDs of the lessons to play in this run. */
 const chosen = ids.filter((id) => isChosen(id, SAMPLES.played));
 const only = chosen.length === ids.length ? undefined : chosen;
 /** Set LANGUAGE=zh-CN to play the lessons in that language. */
@@ -111,7 +109,7 @@ async function play(lesson: Lesson, context: TestContext): Promise<void> {
 			await learner.until(() => expect.poll(reached, { message: step.id }).toEqual(all));
 		}
 		expect(await reached()).toEqual(all);
-		// Some verdicts take time, such as for a prediction that nothing will happen.
+		// Some predictions take virtual time to resolve, such as one that nothing will happen.
 		await learner.predictAll();
 		const told = (): Promise<number> => page.locator('#lesson .kept .outcome').count();
 		if ((await told()) < questions.length) {

@@ -36,7 +36,7 @@ export async function solve(
 		if (at >= 0) used.add(at);
 		return at;
 	};
-	// Commands and faults of a step in the order of its text.
+	// The step's command and fault buttons, in document order.
 	const buttons = learner.page.locator('#lesson article :is(.command > .body, button:has(> .chip))');
 	for (const command of step.solutions[0]?.actions ?? []) {
 		await learner.predictAll();
@@ -111,13 +111,13 @@ async function change(learner: Learner, step: Step, wanted: FileChange): Promise
 	await learner.command(machine, `mkdir -p ${posix.dirname(path)}; echo ${encoded} | base64 -d > ${path}`);
 }
 
-/** A machine that has power. */
+/** Returns the name of a machine that's powered on. */
 async function someMachine(learner: Learner, lesson: Lesson): Promise<string> {
 	const { machines } = await snapshotOf(learner);
 	return lesson.cluster.machines.find(({ name }) => machines[name]?.up)!.name;
 }
 
-/** A phone's terminal wraps tokens and keys, so their patterns allow line breaks. */
+/** Matches a join token. It allows line breaks, because a phone's terminal wraps long tokens. */
 const JOIN_TOKEN = '^SWMTKN-1-(\\n?\\S){76}';
 
 /** How to find each placeholder's value: a pattern to match in a terminal, and optionally a command that prints the value. */

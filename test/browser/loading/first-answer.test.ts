@@ -5,7 +5,7 @@ import { shows, useSite } from '../support/site.ts';
 const site = useSite();
 const DIAGRAM = '#diagram .focus > *';
 
-/** The scripts that the server has been asked for, without their hashes. */
+/** Returns the names of the scripts requested so far, without their content hashes. */
 const requested = (): string[] =>
 	site.served.requested.flatMap((path) => /assets\/(.*)-.{8}\.js/.exec(path)?.[1] ?? []).sort();
 

@@ -1,3 +1,4 @@
+// Tests the offline cache: the site works without a network, and updates wait until the learner accepts them.
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { Server, ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -22,10 +23,9 @@ import { LITTLE_MOTION } from '../support/shared-browser.ts';
 import { shortenFileList } from '../support/short-file-list.ts';
 import { byTier } from '../../tiers.ts';
 
-/** The offline cache: the site works without a network, and updates wait until the learner accepts them. */
 const NOTE = '.page > .note';
 
-/** Caching dominates these tests' time, so only a full run uses the whole course, and few tests cache all assets. */
+/** The lessons of a reduced site, which is faster to cache. Only a full run uses the whole course. */
 const LESSONS = ['first-swarm', 'deep-dive-managers', 'deep-dive-scale', 'pi-swarm-mode'];
 const smallSite = mkdtempSync(join(tmpdir(), 'swarmlab-small-'));
 
@@ -61,7 +61,7 @@ beforeEach(async () => {
 		reducedMotion: LITTLE_MOTION
 	});
 	context.setDefaultTimeout(WAIT_TIMEOUT_MS);
-	// Skip the idle wait before each of the hundreds of cached files. Tests that start their own browser keep that wait.
+	// Run idle callbacks immediately, because the page waits for one before caching each of its hundreds of files.
 	await context.addInitScript(() => {
 		window.requestIdleCallback = (run) => window.setTimeout(() => run({ didTimeout: false, timeRemaining: () => 50 }));
 		window.cancelIdleCallback = (id) => clearTimeout(id);
@@ -97,10 +97,7 @@ function sendChanged(path: string, response: ServerResponse): boolean {
 	return content !== undefined;
 }
 
-/**
- * Publishes another version, as a build would: every script has another name, because its content has changed, and the old ones
- * are gone.
- */
+/** Simulates deploying a new version: every script gets a new name, and the old files are removed. */
 function publishNext(path: string): void {
 	const folder = join(host, path);
 	const names = new Map<string, string>();
@@ -182,7 +179,7 @@ it('asks before caching anything in data saver mode', async () => {
 	await comeBack(page);
 	expect(requested.filter((url) => /files\.json|service-worker/.test(url))).toEqual([]);
 	await page.getByRole('button', { name: offline.store }).click();
-	// The choice holds for the next visit.
+	// The choice to cache the site despite the data saver is remembered after a reload.
 	await page.reload();
 	await expect.poll(() => stored(page)).toBe(1);
 	expect(await page.locator(NOTE).count()).toBe(0);
@@ -286,7 +283,7 @@ describe('an update', () => {
 		await expect.poll(() => page.locator(NOTE).textContent()).toContain(offline.title);
 		await picture(page, 'offline-update');
 		expect(await page.locator(NOTE).getAttribute('role')).toBe('status');
-		// This part of the old version hasn't been loaded yet, and the server doesn't have it any more.
+		// Open the shortcuts dialog. Its code must come from the cache, because the server no longer has the old version.
 		await fromMenu(page, en.top.keys);
 		await expect.poll(() => page.getByRole('heading', { name: keys.title }).count()).toBe(1);
 		await page.keyboard.press('Escape');
@@ -362,7 +359,7 @@ describe('a host that changes files', () => {
 		changed = withAdditions;
 		const page = await open('some/path/');
 		await expect.poll(() => stored(page)).toBe(1);
-		// The host's script doesn't make this page look like another version.
+		// The script that the host injects must not be mistaken for a new version of the site.
 		await page.goto(`${address}some/path/index.html`);
 		await Promise.all([page.waitForRequest(/files\.json/), waitForPage(page)]);
 

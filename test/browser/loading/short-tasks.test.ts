@@ -1,9 +1,9 @@
+// Checks the techniques that keep main-thread tasks short and startup fast. `npm run bench` measures the actual times.
 import { expect, it } from 'vitest';
 import { startSandbox, useSite } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS, waitForAnimations, waitForPage } from '../support/waits.ts';
 import { chooseDiagram } from '../support/workspace.ts';
 
-/** Checks the techniques that keep main-thread tasks short and startup fast. `npm run bench` measures the actual times. */
 const site = useSite().withoutMotion();
 
 /** The number of width reads right after layout, and the elements whose width was read at other times. */

@@ -1,3 +1,4 @@
+// Tests that a page that can't start says why and what to do, in both languages.
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -7,7 +8,6 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { DIST, useSite } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS, waitForAnimations, waitForPage } from '../support/waits.ts';
 
-/** If the page can't start, it says why and what to do, in both languages. */
 const site = useSite();
 const LESSON = '#/lesson/quick-start-swarm/init';
 

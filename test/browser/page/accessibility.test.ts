@@ -1,3 +1,4 @@
+// Tests accessibility on phones, small screens and projectors, by keyboard, and with a screen reader.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
@@ -16,13 +17,12 @@ import { listenTo } from '../support/waits.ts';
 import { skipStep } from '../support/workspace.ts';
 import { byTier } from '../../tiers.ts';
 
-/** Accessibility on phones, small screens and projectors, by keyboard, and with a screen reader. */
 const site = useSite().withoutMotion();
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
 const AT = '#/lesson/pi-swarm-mode/version';
 
-/** Types a line through `window.swarmlab`, and waits for the next prompt. */
+/** Runs a command through `window.swarmlab`, and waits for it to finish. */
 async function run(page: Page, node: string, line: string): Promise<void> {
 	await page.evaluate(([text, machine]) => window.swarmlab.run(text, { node: machine }), [line, node] as const);
 }
@@ -30,7 +30,6 @@ async function run(page: Page, node: string, line: string): Promise<void> {
 /** Returns the terminal's visible text at its current scroll position. */
 const view = (page: Page): Promise<string> => page.locator('.xterm-rows').innerText();
 
-/** Moves a finger over the page. */
 async function swipe(page: Page, from: { x: number; y: number }, to: { x: number; y: number }): Promise<void> {
 	const devtools = await page.context().newCDPSession(page);
 	const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', touchPoints: { x: number; y: number }[]) =>
@@ -143,7 +142,7 @@ describe('tables', () => {
 			expect(await place.evaluate((element) => element.scrollWidth > element.clientWidth + 100)).toBe(true);
 			await page.evaluate((machine) => window.swarmlab.type('stty size\r', { node: machine }), node!);
 			await shows(page, node!, new RegExp(`^\\d+ ${heading.length}$`, 'm'));
-			// Without the table the terminal is as wide as before.
+			// Once the wide table has been cleared, the terminal returns to its original width.
 			expect(await columns(page, node!)).toEqual(before);
 		}
 	);
@@ -236,7 +235,7 @@ describe('without a mouse', () => {
 		await typeLine(page, 'echo one; echo two; echo three');
 		await prompted(page, 'pi6');
 		const copied = await listenTo(page, '#terminal .copied');
-		// A busy browser handles all keys that are waiting before anything else.
+		// Dispatch all three keys in one task, like a busy browser that handles queued keys before any other work.
 		await page.evaluate(() => {
 			for (const keys of [{ key: 'ArrowUp' }, { key: 'ArrowUp' }, { key: 'C', ctrlKey: true }])
 				document.activeElement!.dispatchEvent(new KeyboardEvent('keydown', { shiftKey: true, ...keys }));
@@ -316,7 +315,7 @@ describe('without a mouse', () => {
 
 describe('from one lesson to the next', () => {
 	it("the new lesson starts at the top, without the previous lesson's hints", async () => {
-		// Both lessons have a step called "join".
+		// Both lessons have a step called "join", so the page can't detect the switch by the step's ID alone.
 		const page = await site.open('#/lesson/pi-swarm-mode/join', { viewport: { width: 1200, height: 640 } });
 		const scrolled = () => page.locator('#lesson .scroll').evaluate((element) => element.scrollTop);
 		await page.getByRole('button', { name: en.step.hint, exact: true }).click();

@@ -1,16 +1,15 @@
+// Tests that the page is eligible for the browser's back/forward cache.
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { chromium } from 'playwright';
 import { expect, it } from 'vitest';
-import { CHROMIUM_FLAGS, findChromium } from '../../harness/install/chromium.ts';
+import { launchBrowser } from '../../harness/install/browser.ts';
 import { serveSite } from '../support/site.ts';
 import { throttled } from '../support/waits.ts';
 
-/** The page must stay eligible for the browser's back/forward cache. */
 const site = serveSite();
 
 const HASH = '#/lesson/quick-start-swarm/init';
-/** The browser drops the page if the worker closes its channel too late, as it may on a busy machine. */
+/** The number of attempts. On a busy machine, the worker may close its channel too late, which evicts the page from the cache. */
 const MOST_TRIES = 5;
 
 it('is restored from the back/forward cache with its cluster', async () => {
@@ -23,9 +22,7 @@ it('is restored from the back/forward cache with its cluster', async () => {
 	}).listen(0, '127.0.0.1');
 	await new Promise((listening) => usual.once('listening', listening));
 	const browser = throttled(
-		await chromium.launch({
-			executablePath: findChromium()!,
-			args: [...CHROMIUM_FLAGS],
+		await launchBrowser('full', {
 			// Playwright disables the back/forward cache by default.
 			ignoreDefaultArgs: ['--disable-back-forward-cache']
 		})

@@ -1,3 +1,4 @@
+// Tests that the page only opens the panels that a step needs.
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
@@ -6,7 +7,6 @@ import { PHONE } from '../support/touch.ts';
 import { waitForPage } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
 
-/** The page shows what a step needs, and keeps the rest closed. */
 const site = useSite();
 
 const rows = (page: Page): Promise<number> => page.locator('.xterm-rows > div').count();
@@ -28,10 +28,10 @@ it('keeps enough terminal rows, opens optional panels on request, and always off
 	await page.evaluate(() => window.swarmlab.speed(5));
 	await page.getByRole('button', { name: en.time.normalSpeed }).click();
 	await expect.poll(() => page.locator('.time-tools time').count()).toBe(0);
-	// After a click on these buttons, keys go to the terminal.
+	// Focus the diagram again, because clicking a time control sends later keys to the terminal.
 	await page.focus('#diagram');
 	await page.keyboard.press('Alt+,');
-	// This click fails if there's more than one such button.
+	// The click also checks that there's only one such button, because Playwright rejects ambiguous locators.
 	await page.getByRole('button', { name: en.timeMachine.toNow }).click();
 
 	await page.focus('#diagram');
@@ -39,7 +39,7 @@ it('keeps enough terminal rows, opens optional panels on request, and always off
 	await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe('time');
 	await openExtra(page, 'log');
 	expect(await page.locator('#terminal').boundingBox()).toEqual(terminal);
-	// Earlier versions saved the terminal's height whenever any pane was resized.
+	// Store pane sizes as earlier versions did, with a terminal height that the user may never have chosen.
 	await page.evaluate(() => localStorage.setItem('swarmlab.sizes.desk', '{"lesson":420,"terminal":294,"peeks":244}'));
 	await page.reload();
 	await waitForPage(page);
@@ -82,7 +82,7 @@ it('on a phone, shows a fault below the text, and begins every step and lesson w
 	await page.locator('.command .body').first().tap();
 	await page.waitForSelector('.xterm-rows');
 	expect(await height(page, '#lesson')).toBeLessThan(whole);
-	// The next step begins with a question, whose answers need the room.
+	// The next step begins with a question, so the lesson pane returns to its full height to fit the answers.
 	await page.evaluate(() => window.swarmlab.goto(5));
 	await page.waitForSelector('[data-question]');
 	await expect.poll(() => height(page, '#lesson')).toBe(whole);

@@ -1,3 +1,4 @@
+// Tests loading languages: English is bundled with the page, and Chinese is loaded on demand.
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
@@ -5,7 +6,6 @@ import { useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
 import { chooseLanguage } from '../support/workspace.ts';
 
-/** English is bundled with the page, and Chinese is loaded on demand. */
 const site = useSite().withoutMotion();
 
 it('loads the Chinese texts only when they are chosen, and says so if they cannot be loaded', async () => {

@@ -1,3 +1,4 @@
+// Tests that every control is reachable by mouse and keyboard, at every width, in both themes and both languages.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { seenBy } from '../../../src/languages/en/cluster/seen-by.ts';
@@ -8,7 +9,6 @@ import { chooseLanguage, fromMenu, fromMore, openExtra } from '../support/worksp
 import { widthsFor } from '../support/looks.ts';
 import { byTier } from '../../tiers.ts';
 
-/** Everything must be reachable by mouse and keyboard, at every width, in both themes and both languages. */
 const site = useSite().withoutMotion();
 
 const WIDTHS = byTier([1024, 800, 320], [1440, 1024, 800, 390, 320]);
@@ -184,7 +184,7 @@ describe('without a mouse', () => {
 			if (seen.at(-1) !== place) seen.push(place);
 		}
 		console.log(`focus: ${seen.join(' → ')}`);
-		// Separators lie between the panes they move, and the outermost comes last.
+		// Check the panes' tab order, ignoring the resize handles between them.
 		expect(seen.filter((place) => place !== 'separator')).toEqual([
 			'skip links',
 			'top bar',
@@ -212,7 +212,7 @@ describe('without a mouse', () => {
 				if (at.closest('.xterm')) return 'terminal';
 				const style = getComputedStyle(at);
 				if (at.closest('svg')) return '';
-				// For radio cards and separators, a surrounding element or a pseudo-element draws the ring.
+				// For radio cards and separators, a surrounding element or a pseudo-element draws the focus ring.
 				const ringed = style.outlineStyle !== 'none' && parseFloat(style.outlineWidth) >= 2;
 				const before = getComputedStyle(at, '::before');
 				return ringed || before.outlineStyle !== 'none' || style.boxShadow !== 'none' ? '' : at.outerHTML.slice(0, 120);
@@ -265,7 +265,8 @@ describe('without a mouse', () => {
 		const description = await page.locator('.xterm textarea:focus').getAttribute('aria-describedby');
 		expect(await page.locator(`#${description}`).textContent()).toContain('Esc Esc');
 
-		// A card dismisses the shell's question, and the letters after it aren't shortcuts.
+		// Running a command from the lesson dismisses the shell's "(y or n)" prompt. Letters typed afterwards must not trigger
+		// shortcuts.
 		await page.locator('#lesson .pass button').click();
 		const card = page.locator('#lesson .command .body').first();
 		const machine = (await card.locator('.node').innerText()).trim();

@@ -1,3 +1,4 @@
+// Tests miscellaneous page behaviour. `faultySite` behaves like the real site until a test types one of the commands in `BUGS`.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
@@ -8,7 +9,6 @@ import { waitForPanes, waitForAnimations } from '../support/waits.ts';
 import { chooseLanguage, fromMenu } from '../support/workspace.ts';
 import { BUGS, faultySite } from '../support/faulty-site.ts';
 
-// Miscellaneous page behaviour. The faulty site behaves like the real one until a test types one of `BUGS`.
 const site = useSite(faultySite()).withoutMotion();
 
 /** Starts the sandbox with its default settings: three managers and two workers. */

@@ -12,7 +12,7 @@ import { useSite } from '../support/site.ts';
 
 const SEED = Number(process.env['SEED'] ?? 1);
 const ACTIONS = Number(process.env['ACTIONS'] ?? byTier(50, 400));
-/** How many actions are printed before each fault. */
+/** How many of the preceding actions are printed with each error. */
 const TRAIL = 15;
 /** The messages that the page shows for internal errors. A stopped simulation has a banner instead. */
 const APOLOGIES = [
@@ -37,7 +37,7 @@ function apologyOn(page: Page): Promise<string | undefined> {
 
 it(`throws nothing in ${ACTIONS} random actions with SEED=${SEED}`, { timeout: 300_000 + ACTIONS * 2000 }, async () => {
 	const page = await site.open('#/lesson/ship-stack', { viewport: { width: 1366, height: 768 } });
-	// Svelte warns without a stack when something reads the state of a component that's gone.
+	// Add a stack trace to Svelte's warnings, such as the one about reading a destroyed component's state.
 	await page.addInitScript(() => {
 		const { warn } = console;
 		console.warn = (...parts: unknown[]) =>

@@ -1,10 +1,10 @@
+// Tests that the focus and the buttons don't move unexpectedly.
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { enterTerminal, prompted, shows, typeLine, useSite } from '../support/site.ts';
 import { pauseClock } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
 
-/** The focus and the buttons must not move unexpectedly. */
 const site = useSite();
 
 it("typing goes to the terminal after a click on a time button, a paused command shows a note, and Undo doesn't move", async () => {

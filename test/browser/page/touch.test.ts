@@ -1,3 +1,4 @@
+// Tests using the timeline by touch, on phones and tablets.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { timeMachine } from '../../../src/languages/en/page/time-machine.ts';
@@ -7,7 +8,6 @@ import { pauseClock, waitVirtual } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
 import { byTier } from '../../tiers.ts';
 
-/** Using the timeline by touch, on phones and tablets. */
 const site = useSite().withoutMotion();
 
 const bar = (page: Page) => page.getByRole('slider', { name: timeMachine.slider });
@@ -16,7 +16,7 @@ const now = (page: Page): Promise<number> => page.evaluate(() => window.swarmlab
 const isPast = (page: Page, wanted: boolean) =>
 	expect.poll(() => page.locator('#time .past').count()).toBe(wanted ? 1 : 0);
 
-/** A sandbox in which a service was created and a worker lost its power. */
+/** Starts a sandbox, creates a service, and powers off a worker. */
 async function busySandbox(page: Page): Promise<void> {
 	await startSandbox(page, 3, 2);
 	await openExtra(page, 'timeline');

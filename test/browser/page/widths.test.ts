@@ -1,9 +1,9 @@
+// Tests that a wrapped command stays intact when the terminal's width changes.
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { screen, useSite } from '../support/site.ts';
 import { waitForPage } from '../support/waits.ts';
 
-/** A command that's longer than one row reads the same, whatever width its terminal had when it was typed. */
 const site = useSite().withoutMotion();
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const;
 const LINE = `: ${Array.from({ length: 14 }, (_, i) => `word${i}`).join('-')}`;

@@ -1,8 +1,8 @@
+// Tests that public images, databases and Redis are loaded on demand.
 import { expect, it } from 'vitest';
 import { enterTerminal, prompted, shows, startSandbox, typeLine, useSite } from '../support/site.ts';
 import { fromMenu } from '../support/workspace.ts';
 
-/** Public images, databases and Redis aren't part of the first load: the page fetches them when somebody needs them. */
 const site = useSite().withoutMotion();
 
 it('a built page loads public images and the clients of their databases', async () => {

@@ -1,3 +1,4 @@
+// Tests that a lesson's page accepts typing before the app has loaded. No keystroke may be lost, duplicated or reordered.
 import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -8,11 +9,10 @@ import { DIST, useSite } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS } from '../support/waits.ts';
 import { browsers } from '../engines/browsers.ts';
 
-/** A lesson's page accepts typing before the app has loaded. No keystroke may be lost, duplicated or reordered. */
 const LESSON = 'first-swarm.html';
 const site = useSite().withoutMotion();
 
-/** Serves the built site, but holds the simulation back until it's released. */
+/** A server for the built site, which delays the simulation's script until `release` is called. */
 let server: Server;
 let release = (): void => {};
 let released = Promise.resolve();

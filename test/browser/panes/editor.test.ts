@@ -28,7 +28,7 @@ describe('the editor', () => {
 		await page.locator('#editor input:focus').press('Enter');
 		await inText(page);
 
-		// Lines indent themselves, and keys are completed.
+		// The editor indents new lines and completes YAML keys.
 		await keyboard.type('services:\nsite:\nimage: nginx\ndepl');
 		await page.getByRole('option', { name: 'deploy' }).click();
 		await keyboard.insertText('replicas: two');
@@ -46,7 +46,7 @@ describe('the editor', () => {
 		// Esc then Tab leaves the editor, even if Esc also clears a selection or Tab comes late.
 		await keyboard.press('Shift+ArrowLeft');
 		await keyboard.press('Escape');
-		// By default, CodeMirror only lets Tab leave within two seconds of Esc.
+		// Advance the clock past the two seconds after Esc in which CodeMirror normally lets Tab leave the editor.
 		await page.evaluate(() => {
 			const now = Date.now.bind(Date);
 			Date.now = () => now() + 2100;
@@ -54,7 +54,7 @@ describe('the editor', () => {
 		await keyboard.press('Tab');
 		expect(await page.locator('#editor .cm-content:focus').count()).toBe(0);
 
-		// The terminal changes the same file.
+		// A change made in the terminal appears in the editor.
 		await enterTerminal(page, 'mgr1');
 		await typeLine(page, 'sed -i s/2/3/ compose.yaml');
 		const three = STACK.replace('2', '3');
@@ -71,7 +71,7 @@ describe('the editor', () => {
 		await hasText(page, three);
 		expect(await printed(page, 'cat compose.yaml')).toBe(three);
 
-		// The past shows the file as it was, and typing there begins a branch.
+		// After rewinding the timeline, the editor shows the file's earlier state, and typing starts a new branch.
 		await openExtra(page, 'timeline');
 		await page.locator('#time [role=slider]').press('Home');
 		await page.getByText(en.notThereYet).waitFor();

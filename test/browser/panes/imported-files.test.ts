@@ -1,3 +1,4 @@
+// Tests importing files by dropping them onto a terminal or picking them in a file dialog.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -7,7 +8,6 @@ import { page as en } from '../../../src/languages/en/page.ts';
 import { givenFiles } from '../../../src/languages/en/page/file-import.ts';
 import { enterTerminal, prompted, startSandbox, typeLine, useSite } from '../support/site.ts';
 
-/** Files that people drop onto a terminal, or choose. */
 const site = useSite().withoutMotion();
 
 const STACK =

@@ -1,10 +1,10 @@
+// Tests terminal input: interrupts, pasting, completion, history and wide characters.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { enterTerminal, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
 import { waitVirtual } from '../support/waits.ts';
 
-/** Terminal input: interrupts, pasting, completion, history and wide characters. */
 const site = useSite().withoutMotion();
 
 async function atPrompt(): Promise<Page> {
@@ -30,7 +30,7 @@ function paste(page: Page, text: string): Promise<void> {
 	}, text);
 }
 
-/** Pixels from the left edge of its row to the cursor, as xterm draws it. */
+/** Returns the cursor's distance from the left edge of its row, in pixels. */
 function cursorAt(page: Page): Promise<number> {
 	return page.evaluate(() => {
 		const cursor = document.querySelector('.xterm-cursor')!;
@@ -126,7 +126,7 @@ describe('typing', () => {
 		const column = (wanted: number) =>
 			expect.poll(async () => Math.round(((await cursorAt(page)) / cell) * 10) / 10).toBe(wanted);
 		const prompt = 'root@pi6 $ '.length;
-		// The terminal draws its content in the next frame.
+		// Wait for the prompt before measuring, because xterm.js only draws it in the next frame.
 		await page.locator('.xterm-rows > div', { hasText: 'root@pi6 $', has: page.locator('.xterm-cursor') }).waitFor();
 		const cell = (await cursorAt(page)) / prompt;
 		expect(cell).toBeGreaterThan(4);

@@ -1,9 +1,9 @@
+// Tests that the browser pane shows a service's page at any node's address, or explains why the request failed.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { axe, startSandbox, tabTo, useSite } from '../support/site.ts';
 import { chooseLanguage } from '../support/workspace.ts';
 
-/** The browser pane shows a service's page at any node's address, or explains why the request failed. */
 const site = useSite().withoutMotion();
 
 async function swarm(): Promise<Page> {
@@ -18,7 +18,7 @@ async function swarm(): Promise<Page> {
 
 const frame = (page: Page) => page.frameLocator('.web iframe');
 
-/** A click selects what's in the bar, so typing replaces it. */
+/** Enters a URL in the browser pane. Clicking the address bar selects its text, so typing replaces it. */
 async function visit(page: Page, address: string): Promise<void> {
 	await page.locator('.web input').blur();
 	await page.locator('.web input').click();
@@ -74,7 +74,7 @@ describe('the browser', () => {
 	it('opens by keyboard, and explains why a page failed to load', async () => {
 		const page = await swarm();
 		await page.locator('#terminal [role=tab][aria-selected=true]').focus();
-		// The last tab is the editor's.
+		// Press Left twice: the focus wraps around to the editor's tab, and then reaches the browser's.
 		await page.keyboard.press('ArrowLeft');
 		await page.keyboard.press('ArrowLeft');
 		await expect.poll(() => page.locator('[role=tab][data-pane=web]').getAttribute('aria-selected')).toBe('true');

@@ -59,7 +59,7 @@ it('names the hidden columns, and scrolls to them with keys, a click and the whe
 	await page.mouse.wheel(100, 0);
 	await expect.poll(() => scrolled(page)).toBe(100);
 
-	// Beside the editor, the states are shown without scrolling. In a lower pane, the prompt stays in view.
+	// With the editor open, the status columns must still be in view. The prompt must stay in view when the window's height changes.
 	await page.locator('[data-files]').click();
 	await page.locator('#editor:focus-within').waitFor();
 	await enterTerminal(page, 'mgr1');
@@ -100,7 +100,7 @@ it("scrolls by touch in a phone's output preview, keeps the names in view, and s
 		(await page.locator('.kept-column .cell').allTextContents()).map((text) => text.trim());
 	await expect.poll(kept).toEqual(['HOSTNAME', 'mgr1']);
 
-	// An error wraps even after that table, and a full-width colon is pointed out.
+	// An error message wraps even after a wide table, and the page warns about the full-width colon (：).
 	await page.evaluate(() => window.swarmlab.type('docker service create -p 7000：7000 nginx\r'));
 	await page.locator('.punctuation').waitFor();
 	await expect.poll(() => page.locator('.place > .terminal').evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);

@@ -1,6 +1,6 @@
 /** A situation that should be understandable from its diagram alone. */
 export interface Situation {
-	/** `lesson/step`, or `incident/cause` for the debrief of somebody who has given up. */
+	/** Where to take the screenshot: `lesson/step`, or `incident/cause` for the debrief shown after giving up. */
 	at: string;
 	/** True to take the picture without playing the step's solution. */
 	isUnsolved?: true;

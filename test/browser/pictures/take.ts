@@ -1,6 +1,7 @@
-// The picture test: `npx tsx test/browser/pictures/take.ts [BUILT_SITE [FOLDER [LESSON/STEP…]]]` saves a screenshot of the diagram in
-// each situation. Show them to somebody who doesn't know the answers, and ask "What's going on, and why?"
-// INCIDENT/CAUSE takes the debrief of any cause. WINDOW=1366x768, LOCALE=zh-CN and THEME=dark change the page.
+// Saves a screenshot of the diagram for each entry in situations.ts:
+//   npx tsx test/browser/pictures/take.ts [BUILT_SITE [FOLDER [LESSON/STEP…]]]
+// Show them to somebody who doesn't know the answers, and ask "What's going on, and why?"
+// Pass INCIDENT/CAUSE for an incident's debrief. WINDOW=1366x768, LOCALE=zh-CN and THEME=dark change the page.
 import { join, resolve } from 'node:path';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { holds } from '../../../src/core/lesson/expressions/evaluate.ts';

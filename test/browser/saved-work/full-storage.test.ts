@@ -1,10 +1,10 @@
+// Tests that the page warns when the browser can't store work or may delete it, and offers a download that restores the work.
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { axe, enterTerminal, shows, startSandbox, textOf, typeLine, useSite } from '../support/site.ts';
 import { fromMenu, skipStep } from '../support/workspace.ts';
 
-/** Work that the browser can't store, or may delete, is reported and offered as a file that opens again. */
 const site = useSite().withoutMotion();
 const PROJECT = '#/lesson/ship-project/7';
 
@@ -28,7 +28,7 @@ async function run(page: Page, line: string, printed: string | RegExp): Promise<
 	await shows(page, 'mgr1', printed);
 }
 
-/** Saves a file from the warning, and opens it in another browser. */
+/** Downloads the work with a button in the storage warning, and opens the file in a fresh browser profile. */
 async function openedElsewhere(page: Page, button: string): Promise<Page> {
 	const [download] = await Promise.all([
 		page.waitForEvent('download'),

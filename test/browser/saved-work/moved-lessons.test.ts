@@ -1,4 +1,4 @@
-// Swarmlab 0.2.0 stored these machines with Docker 19.03. Their lesson has moved to 29 since.
+// Tests a session that Swarmlab 0.2.0 saved with Docker 19.03, for a lesson that now uses Docker 29.
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';

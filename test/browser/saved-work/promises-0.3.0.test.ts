@@ -1,4 +1,4 @@
-// Links, files and storage from version 0.3.0 must still open with the same meaning.
+// Tests that links, files and storage from version 0.3.0 still open with the same meaning.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -54,7 +54,7 @@ async function hasWorld(page: Page, world: Summary | WithFile): Promise<void> {
 async function goesOnInBothBranches(page: Page): Promise<void> {
 	const goesOn = async (world: Summary): Promise<void> => {
 		await hasWorld(page, world);
-		// The cluster can be there before the replay has ended and the terminal takes keys.
+		// Retry typing, because the terminal ignores keys until the saved session has finished replaying.
 		const typed = async (): Promise<string> => {
 			await page.evaluate(() => window.swarmlab.type('docker service ls --format "is {{.Name}}"\r', { node: 'mgr1' }));
 			return screen(page, 'mgr1');

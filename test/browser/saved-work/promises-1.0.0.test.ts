@@ -1,4 +1,4 @@
-// Links, files and storage from version 1.0.0 must still open with the same meaning.
+// Tests that links, files and storage from version 1.0.0 still open with the same meaning.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ const { project, practice } = EXPECTED;
 
 type Runner = Pick<Window['swarmlab'], 'run'>;
 
-/** Runs each probe until it prints what's expected, because services take a while to start. */
+/** Retries each [machine, command, expected output] probe until it matches, because services take a while to start. */
 async function expectWorld(page: Page, probes: readonly string[][]): Promise<void> {
 	for (const [node = '', line = '', expected] of probes) {
 		const output = (): Promise<string> =>
@@ -45,11 +45,11 @@ async function expectProgress(page: Page, expected: Readonly<Record<string, obje
 }
 
 async function expectProject(page: Page): Promise<void> {
-	// The session was saved while it was paused.
+	// Resume the simulation, because the session was saved while it was paused.
 	await page.evaluate(() => window.swarmlab.play());
 	await expectWorld(page, project.probes);
 	expect(page.url()).toContain(`#/lesson/${project.at}`);
-	// The step names the password of the learner's variant.
+	// The password depends on the project's variant, so this checks that the learner's variant was restored.
 	expect(await page.locator('#lesson').textContent()).toContain('reed-igloo-94');
 	const { inputs } = await page.evaluate(() => window.swarmlab.recording());
 	expect(inputs.map((input) => (input.type === 'key' ? input.data : '')).join('')).toContain(project.typed);
@@ -132,7 +132,7 @@ it("a post's buttons share one cluster, and obey its hints", async () => {
 	const { buttons } = EXPECTED.post;
 	const bars = page.locator('swarm-lab-run');
 	await expect.poll(() => bars.count()).toBe(buttons.length);
-	// Playwright lists what's in shadow roots last, so the bars are ordered by their position.
+	// Sort the button bars by their position on the page, because Playwright lists elements in shadow roots last.
 	const tops = await bars.evaluateAll((all) => all.map((bar) => bar.getBoundingClientRect().top));
 	const order = [...tops.keys()].sort((a, b) => tops[a]! - tops[b]!);
 	for (const [i, probes] of buttons.entries()) {

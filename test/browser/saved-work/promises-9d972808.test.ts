@@ -1,4 +1,4 @@
-// Links, files and storage from commit 9d972808 must still open with the same meaning.
+// Tests that links, files and storage from commit 9d972808 still open with the same meaning.
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

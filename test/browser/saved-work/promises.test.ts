@@ -1,4 +1,4 @@
-// Links, files and storage from version 0.2.0 must still open with the same meaning.
+// Tests that links, files and storage from version 0.2.0 still open with the same meaning.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -35,7 +35,7 @@ function progressOf(page: Page, lesson: string): Promise<unknown> {
 	}, lesson);
 }
 
-/** The steps that the contents show as done, with or without the solution. */
+/** Returns the steps that the contents page marks as done, whether or not the learner viewed the solution. */
 const doneSteps = (page: Page, lesson: string): Promise<string[]> =>
 	page
 		.locator(`.cells a[href^="#/lesson/${lesson}/"][aria-label*=", done"]`)

@@ -1,3 +1,4 @@
+// Tests recording files: a saved session replays exactly, and an invalid file changes nothing.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
@@ -10,7 +11,6 @@ import { enterTerminal, prompted, screen, shows, startSandbox, textOf, typeLine,
 import { fromMenu } from '../support/workspace.ts';
 import { advanceWorkerClock } from '../support/worker.ts';
 
-/** Recording files: a saved session replays exactly, and an invalid file changes nothing. */
 const site = useSite().withoutMotion();
 
 async function openFile(page: Page, name: string, text: string | Buffer): Promise<void> {
@@ -26,7 +26,7 @@ async function moment(page: Page): Promise<{ recording: Recording; hash: string 
 		await waitForLayout(page);
 		await advanceWorkerClock(page, 500);
 		const [later, laterHash] = await look();
-		// A diagram that grows resizes the terminal, and drawing its prompt again takes virtual time.
+		// Try again if the terminal was resized in between, because redrawing its prompt changes the trace.
 		if (later.inputs.slice(recording.inputs.length).some(({ type }) => type === 'size')) continue;
 		expect(laterHash).toBe(hash);
 		return { recording, hash };
@@ -63,7 +63,7 @@ describe('a saved recording', () => {
 		const other = await site.open('#/sandbox');
 		await openFile(other, 'saved.json', text);
 		await shows(other, 'mgr2', 'docker no');
-		// The text is there before the replay has ended, and pausing doesn't stop a replay.
+		// Wait for the rendered terminal. Its text is available before the replay has ended, and pausing doesn't stop a replay.
 		await other.locator('.xterm-rows').waitFor();
 		const again = await moment(other);
 		// The second page keeps running and may resize its terminals, so its recording extends the original.
@@ -94,7 +94,7 @@ describe('a saved recording', () => {
 		await paused;
 		// `recording` waits until the replay has finished.
 		const { end } = await other.evaluate(() => window.swarmlab.recording());
-		// Redrawing a resized terminal's prompt may still take a few virtual ms.
+		// Allow 100 virtual ms although the simulation is paused, because a resized terminal may still redraw its prompt.
 		expect(await advanceWorkerClock(other, 1000)).toBeLessThan(end + 100);
 		await waitForFrames(other);
 		expect(await other.locator('#time, .time-tools').first().getAttribute('data-playing')).toBe('false');
@@ -129,8 +129,8 @@ describe('a file that another program has saved again', () => {
 
 	it('still opens', async () => {
 		const page = await site.open('#/sandbox');
-		// saved-files.long.test.ts covers the same decoding. Use a progress file, because starting a cluster per case would take
-		// minutes.
+		// Try each encoding with a progress file, because starting a cluster for each recording would take minutes.
+		// saved-files.long.test.ts covers the same decoding.
 		const progress = writeProgressFile({
 			'deep-dive-logs': { step: 'one', done: ['one'], assisted: [], answers: {} }
 		});
@@ -193,7 +193,7 @@ describe("a file that isn't a recording", () => {
 	it(`is refused with the reason, and nothing is lost (${bad.length} files)`, async () => {
 		const page = await sandbox();
 		await page.keyboard.type('kept');
-		// Each notice resizes the terminal, which redraws its prompt, so a single read could see half a line.
+		// Poll, because a notice resizes the terminal, and a single read could see a half-redrawn prompt.
 		let before = '';
 		await expect.poll(async () => (before = await screen(page, 'mgr2'))).toMatch(/\$ kept$/);
 		for (const [what, text, says] of bad) {

@@ -1,3 +1,4 @@
+// Tests that work is restored after a reload, and in a tab that's opened later.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
@@ -7,7 +8,6 @@ import { pauseClock, waitForPage, waitVirtual, waitForFrames, waitForLayout } fr
 import { fromMenu } from '../support/workspace.ts';
 import { advanceWorkerClock, trackWorkerCalls } from '../support/worker.ts';
 
-/** Work is restored after a reload, and in a tab that's opened later. */
 const site = useSite().withoutMotion();
 const title = (page: Page): Promise<string | null> => page.locator('#lesson h1').textContent();
 
@@ -51,7 +51,7 @@ describe('a sandbox', () => {
 		await page.locator('[data-pane=web]').click();
 		await expect.poll(() => page.locator('.web iframe').count()).toBe(1);
 
-		// Ctrl+W has closed the tab, and somebody opens the page again.
+		// Close the tab, as an accidental Ctrl+W would, and open the page in a new one.
 		await enterTerminal(page, 'mgr2');
 		const next = await page.context().newPage();
 		await page.close();

@@ -1,3 +1,4 @@
+// Tests the Share menu's export formats, other than recordings.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +12,6 @@ import { share } from '../../../src/languages/en/share.ts';
 import { enterTerminal, OUTPUT, prompted, startSandbox, textOf, typeLine, useSite } from '../support/site.ts';
 import { chooseDiagram } from '../support/workspace.ts';
 
-/** The Share menu's export formats, other than recordings. */
 const site = useSite().withoutMotion();
 
 async function saved(page: Page, name: string): Promise<string> {
@@ -32,7 +32,7 @@ async function drawing(page: Page, name: DiagramName): Promise<string> {
 	const svg = await saved(page, share.saveAs.svg(diagram));
 	writeFileSync(join(OUTPUT, `${diagram}.svg`), svg);
 	expect(svg).not.toMatch(/ opacity="0"|var\(|light-dark|class=|style=|NaN|undefined|foreignObject|color\(/);
-	// In an <img>, an SVG can't use external resources, and fails to load if it's invalid.
+	// Load the SVG in an <img>, which blocks external resources and rejects invalid markup.
 	const other = await page.context().newPage();
 	await other.setContent('<img alt="">');
 	const size = await other.evaluate(async (text) => {
@@ -42,7 +42,7 @@ async function drawing(page: Page, name: DiagramName): Promise<string> {
 		return { width: image.width, height: image.height };
 	}, svg);
 	expect(size.width, diagram).toBeGreaterThan(300);
-	// The shortest diagram is one row of machines with one task each.
+	// Even the smallest diagram, a row of machines with one task each, is taller than 80 px.
 	expect(size.height, diagram).toBeGreaterThan(80);
 	if (process.env['PICTURES']) await other.screenshot({ path: join(OUTPUT, `${diagram}.png`), fullPage: true });
 	await other.close();
@@ -58,7 +58,7 @@ describe('"Save as"', () => {
 		await enterTerminal(page, 'mgr1');
 		await typeLine(page, 'docker service create --name web --replicas 3 -p 80:80 nginx');
 		await prompted(page, 'mgr1');
-		// At a higher speed, the page draws all the time.
+		// Return to normal speed, because constant redrawing would slow down the rest of the test.
 		await page.evaluate(() => window.swarmlab.speed(1));
 		await page.getByRole('button', { name: en.top.share }).click();
 		await page.getByRole('button', { name: share.saveAs.saveAs }).click();
@@ -98,7 +98,7 @@ describe('"Save as"', () => {
 		expect(await page.getByRole('button', { name: share.saveAs.sh }).count()).toBe(0);
 		const zip = await buffer(await download.createReadStream());
 		expect(strFromU8(unzipSync(zip)['ship-project/README.md']!)).toMatch(/isn't finished[^]*- Get it running\n/);
-		// In the central directory, a file's mode comes six bytes before its name.
+		// In a zip's central directory, a file's mode comes six bytes before its name.
 		expect(zip.readUInt16LE(zip.lastIndexOf('ship-project/settings.sh') - 6).toString(8)).toBe('100600');
 	});
 

@@ -1,3 +1,4 @@
+// Tests that work survives being open in two tabs, and being exported as a link, a file or an embed.
 import type { Page } from 'playwright';
 import { expect, it, onTestFinished } from 'vitest';
 import { writePlan } from '../../../src/classroom/class-plan.ts';
@@ -10,7 +11,6 @@ import { prompted, shows, startSandbox, textOf, useSite } from '../support/site.
 import { fromMenu } from '../support/workspace.ts';
 import { waitForMachines, waitForPage } from '../support/waits.ts';
 
-/** Work must survive being open in two tabs, and being exported as a link, a file or an embed. */
 const site = useSite().withoutMotion();
 const run = (page: Pick<Page, 'evaluate'>, command: string): Promise<string> =>
 	page.evaluate(async (line) => (await window.swarmlab.run(line)).stdout, command);
@@ -29,7 +29,7 @@ it('saves both sessions if a lesson is open in two tabs, and offers the other on
 	const one = await site.open('#/lesson/first-swarm');
 	await run(one, 'echo both > notes');
 	await turnAway(one);
-	// The second tab has read the session, but the first one stores its work first.
+	// Delay the second tab's simulation, so that the first tab saves new work after the second has read the stored session.
 	const two = await one.context().newPage();
 	let arrive = (): void => {};
 	const held = new Promise<void>((resolve) => (arrive = resolve));

@@ -1,3 +1,4 @@
+// Tests sharing a session as a link.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
@@ -8,7 +9,6 @@ import { enterTerminal, prompted, screen, shows, startSandbox, typeLine, useSite
 import { pauseClock } from '../support/waits.ts';
 import { browsers } from '../engines/browsers.ts';
 
-/** Links that carry a session. */
 const site = useSite().withoutMotion();
 const NOTE = '.page > .note';
 const CLIPBOARD = { permissions: ['clipboard-read', 'clipboard-write'] };
@@ -31,7 +31,7 @@ const FIFTEEN = [
 	'docker service ls'
 ];
 
-/** Copies the link as a person does. */
+/** Copies the session's link from the Share menu, optionally with a note. */
 async function copyLink(page: Page, note = ''): Promise<string> {
 	await page.getByRole('button', { name: en.top.share }).click();
 	if (note) await page.getByLabel(share.note).fill(note);
@@ -95,7 +95,7 @@ describe('a link to a session', () => {
 						const now = await visitor.ask((node: string) => window.swarmlab.screen(node), machine);
 						return now.trimEnd().split('\n').slice(-3);
 					};
-					// The terminal gets as wide as its table once it has been drawn.
+					// Poll, because the terminal only widens to fit a table after drawing it.
 					await expect.poll(shown, { message: `${machine} in ${name}` }).toEqual(text.trimEnd().split('\n').slice(-3));
 				}
 				expect(await visitor.ask(() => location.hash)).toMatch(/^#\/sandbox\/run\//);
@@ -126,7 +126,7 @@ describe('a link to a session', () => {
 		await expect.poll(() => other.locator(NOTE).textContent()).toContain(note);
 		expect(await other.locator(`${NOTE} img`).count()).toBe(0);
 		await site.picture(other, 'share-opened-lesson');
-		// The visitor hasn't reached these goals.
+		// Goals reached in a shared session must not count towards the visitor's own progress.
 		const progress = () => other.evaluate(() => localStorage.getItem('swarmlab.progress.pi-swarm-mode'));
 		expect(JSON.parse((await progress()) ?? '{"done":[]}').done).toEqual([]);
 		// A reload continues the shared session, and the visitor's own cluster is still saved.

@@ -1,3 +1,5 @@
+// Replays each recording twice in Node and twice in Chromium, with the built worker. All four runs must have the same trace
+// hash, events and terminal output.
 import { createHash } from 'node:crypto';
 import type { Page } from 'playwright';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -16,10 +18,6 @@ import { useSite } from '../support/site.ts';
 import { guidedLessons } from '../../lessons/guided.ts';
 import { byTier } from '../../tiers.ts';
 
-/**
- * Replays each recording twice in Node and twice in Chromium, with the built worker. All four runs must have the same trace
- * hash, events and terminal output.
- */
 const site = useSite();
 const { files, course } = guidedLessons();
 const lesson: Lesson = readLesson(
@@ -79,7 +77,7 @@ function liveInNode(recording: Recording, followed: Lesson | undefined): Life {
 	// The lesson runner adds reached goals to the trace, so they affect the hash.
 	const runner = followed && new LessonRunner(world.sim, followed, world.view);
 	world.onStep((id) => runner?.follow(id));
-	// The page gets copies, whose JSON also has the parts that only goals read (src/core/sim/json-omitted.ts).
+	// Clone each event as `postMessage` does. A clone's JSON includes fields that the original's omits (see json-omitted.ts).
 	const asPosted = (event: TracedEvent): string => JSON.stringify(structuredClone(event));
 	const told: string[] = world.sim.trace.retained.map(asPosted);
 	world.sim.trace.listen((event: TracedEvent) => {
@@ -173,7 +171,7 @@ async function liveInChromium(
 	};
 }
 
-/** A swarm of three managers under faults, with typed lines in between. */
+/** Builds a recording of a three-manager swarm that mixes faults and typed commands. */
 function sandboxRecording(): Recording {
 	const machines = ['mgr1', 'mgr2', 'mgr3', 'wrk1', 'wrk2'].map((name, i) => ({
 		name,
@@ -219,7 +217,7 @@ function randomCommands(era: StageEra): Recording {
 	const seed = `built worker ${era}`;
 	const { world } = createStage(seed, era);
 	const rng = createRng(seed);
-	// A worker's stack is smaller than Node's.
+	// Include infinite recursion, which must fail the same way although a worker's stack is smaller than Node's.
 	const deep = [
 		'down() { if true; then for i in 1; do down; done; fi; }; down',
 		"awk 'function f(n) { while (1) if (1) { return 1 + (2 * (3 + f(n))) } } BEGIN { f(1) }'"
@@ -240,7 +238,7 @@ describe('the same seed and inputs', () => {
 	let worker = '';
 	const pageOfItsOwn = async (): Promise<void> => {
 		page = await site.open('#/sandbox');
-		// The page starts a spare worker shortly after it shows the form.
+		// The page starts a spare worker shortly after it shows the sandbox's settings.
 		await expect.poll(() => page.workers().length).toBe(1);
 		worker = page.workers()[0]!.url();
 	};

@@ -1,3 +1,4 @@
+// Tests the two lessons in which learners undo an action and compare the outcome with an alternative.
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { branches } from '../../../src/languages/en/branches.ts';
@@ -5,7 +6,6 @@ import { timeMachine } from '../../../src/languages/en/page/time-machine.ts';
 import { enterTerminal, prompted, typeLine, useSite } from '../support/site.ts';
 import { pauseClock } from '../support/waits.ts';
 
-/** The two lessons in which learners go back and try something else. */
 const site = useSite().withoutMotion();
 
 async function openStep(lesson: string, step: string): Promise<Page> {

@@ -12,7 +12,7 @@ const requestedFiles = (): string[] => site.served.requested.filter((path) => FI
 const type = (page: Page, line: string): Promise<void> =>
 	page.evaluate((keys) => window.swarmlab.type(keys), `${line}\r`);
 
-/** Opens a sandbox in which requests for the shell's programs fail `times` times, or always. */
+/** Opens a sandbox in which downloading the shell programs' chunk fails `times` times, or always if `times` is omitted. */
 async function openSandbox(refuse: (route: Route) => Promise<void>, times?: number): Promise<Page> {
 	const page = await site.open('#/sandbox');
 	await page.context().route(PROGRAMS, refuse, times === undefined ? {} : { times });

@@ -1,3 +1,4 @@
+// Tests leaving a session while asynchronous work is pending. `useSite` fails a test on any uncaught error.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
@@ -5,7 +6,6 @@ import { share } from '../../../src/languages/en/share.ts';
 import { startSandbox, textOf, useSite } from '../support/site.ts';
 import { waitForPanes } from '../support/waits.ts';
 
-/** Work that is still under way when the user moves on. `useSite` also fails a test if anything is thrown. */
 const site = useSite().withoutMotion();
 
 async function sandbox(): Promise<Page> {

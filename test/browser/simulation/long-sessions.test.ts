@@ -75,7 +75,7 @@ it('suspends in a hidden or idle tab, and resumes on a pointer move, a key or an
 	const page = await site.open(LESSON);
 	await page.clock.install();
 	await page.addInitScript(() => {
-		// Asking `window.swarmlab` would wake the cluster, so this listens to the worker.
+		// Read the status from the worker's messages, because calling `window.swarmlab` would wake the idle simulation.
 		window.MessageChannel = class extends MessageChannel {
 			constructor() {
 				super();

@@ -1,10 +1,10 @@
+// Tests every documented method of `window.swarmlab` against the real simulation.
 import { describe, expect, it } from 'vitest';
 import { pauseClock } from '../support/waits.ts';
 import { shows, startSandbox, useSite } from '../support/site.ts';
 import { openExtra } from '../support/workspace.ts';
 import { advanceWorkerClock } from '../support/worker.ts';
 
-/** window.swarmlab: every documented call, on the real simulation. */
 const site = useSite().withoutMotion();
 
 describe('window.swarmlab', () => {

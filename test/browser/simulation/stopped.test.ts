@@ -1,3 +1,4 @@
+// Tests that a worker that hangs or crashes doesn't freeze the page or lose work.
 import type { Locator, Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { packSession } from '../../../src/app/work/links/link-data.ts';
@@ -10,7 +11,6 @@ import { axe, prompted, shows, startSandbox, textOf, useSite } from '../support/
 import { waitForMachines, waitForPage } from '../support/waits.ts';
 import { openMenu } from '../support/workspace.ts';
 
-/** A worker that hangs or crashes must not freeze the page or lose work. */
 const site = useSite(faultySite()).withoutMotion();
 const offer = (page: Page): Locator => page.locator('.stopped');
 const type = (page: Page, line: string): Promise<void> =>

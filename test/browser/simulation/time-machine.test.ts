@@ -1,3 +1,4 @@
+// Tests viewing history, undoing and branching, in the sandbox and in lessons.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
@@ -8,7 +9,6 @@ import { enterTerminal, prompted, screen, shows, startSandbox, typeLine, useSite
 import { pauseClock, waitForPage, waitVirtual } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
 
-/** Viewing history, undoing and branching, in the sandbox and in lessons. */
 const site = useSite().withoutMotion();
 
 const bar = (page: Page) => page.getByRole('slider', { name: timeMachine.slider });

@@ -1,3 +1,4 @@
+// Tests the time bar: pausing, stepping, changing the speed, and the timeline.
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
@@ -6,7 +7,6 @@ import { enterTerminal, prompted, shows, startSandbox, typeLine, useSite } from 
 import { openExtra } from '../support/workspace.ts';
 import { advanceWorkerClock } from '../support/worker.ts';
 
-/** The time bar: pausing, stepping, changing the speed, and the timeline. */
 const site = useSite();
 
 const now = (page: Page): Promise<number> => page.evaluate(() => window.swarmlab.now);
@@ -48,7 +48,7 @@ describe('the clock', () => {
 		expect(await page.locator('.clock span').textContent()).toBe('paused');
 	});
 
-	// test/app/simulation/worker/driver.test.ts checks the pace at each speed, and `npm run bench` measures it in a page.
+	// This only checks that time advances at each speed. test/app/simulation/worker/driver.test.ts checks the exact rate.
 	it('runs at each speed from 0.1 to 100', async () => {
 		const page = await sandbox();
 		for (const speed of [0.1, 0.25, 0.5, 1, 2, 5, 10, 25, 100]) {

@@ -16,7 +16,7 @@ const OPTIMIZE_LATER = '--js-flags=--invocation-count-for-maglev=5000 --invocati
 /** Composites frames in the browser process, which saves messages between processes. */
 const FEWER_PROCESSES = '--in-process-gpu';
 
-/** Without a graphics card, Chromium would emulate one. */
+/** Flags that keep Chromium from emulating a GPU in software. */
 const NO_GPU = ['--disable-gpu', '--disable-software-rasterizer'];
 export const TEST_FLAGS = [...CHROMIUM_FLAGS, ...NO_GPU, ...byTier([OPTIMIZE_LATER, FEWER_PROCESSES], [])];
 

@@ -1,8 +1,8 @@
 import { IS_FULL } from '../../tiers.ts';
 
 /**
- * The widths at which to check a page in one theme. A full run takes all. Otherwise, the themes take turns, and swap for the
- * other language, so each width is still seen in both themes and both languages.
+ * Returns the widths to test for a theme and a locale: all of them in a full run, and otherwise every second one. The halves
+ * alternate, so that each width is still tested in both themes and both languages.
  */
 export function widthsFor(widths: readonly number[], theme: 'light' | 'dark', locale = 'en-US'): number[] {
 	const turn = Number(theme === 'dark') + Number(locale !== 'en-US');

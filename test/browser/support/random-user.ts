@@ -12,7 +12,7 @@ const KEYS = [
 	...'Escape Escape Enter Enter Space Tab Tab Shift+Tab Backspace Home End PageUp PageDown / ?'.split(' '),
 	...'ArrowUp ArrowDown ArrowLeft ArrowRight Control+z Control+z Control+Shift+z Control+c Control+d'.split(' ')
 ];
-/** Lines for the simulated terminals. They also end up in the editor and in forms, where they're bad input. */
+/** Commands for the random user to type. They may also land in the editor or a form, where they serve as invalid input. */
 const LINES = [
 	'docker swarm init',
 	'docker swarm leave --force',
@@ -47,8 +47,8 @@ const UNCONFIRMED_MS = 10_000;
 const NEW_DOCUMENT = /context was destroyed/;
 
 /**
- * Clicks, types and navigates at random, without leaving the site. A seed fixes the user's choices, but the page's timing
- * also decides what they hit.
+ * Clicks, types and navigates at random, without leaving the site. The choices are seeded, but runs can still differ with the
+ * page's timing.
  */
 export class RandomUser {
 	/** A description of each action so far, which begins with its kind. */
@@ -79,7 +79,7 @@ export class RandomUser {
 		this.rng = new Rng(seed);
 	}
 
-	/** Blocks foreign requests, and handles whatever the page opens. Call this before the first action. */
+	/** Blocks requests to other origins, and handles whatever the page opens. Call this before the first action. */
 	async prepare(): Promise<void> {
 		const { page, files } = this;
 		const foreign = new RegExp(`^(?!${this.origin.replaceAll('.', '\\.')}/)`);
@@ -104,9 +104,9 @@ export class RandomUser {
 		let ticket = rng.below(1000) / 10;
 		const [, action] = this.kinds.find(([weight]) => (ticket -= weight) < 0) ?? this.kinds[0]!;
 		try {
-			// The browser may never confirm an action that a new document has interrupted.
+			// Use a timeout, because the browser may never confirm an action that was interrupted by a navigation.
 			const isDone = await Promise.race([action().then(() => true), delay(UNCONFIRMED_MS, false, { ref: false })]);
-			// This fails if the page itself has stopped responding.
+			// After a timeout, check that the page itself is still responding.
 			if (!isDone) await this.page.waitForFunction(() => true);
 		} catch (error) {
 			if (!NEW_DOCUMENT.test(String(error))) throw error;
@@ -143,7 +143,7 @@ export class RandomUser {
 	private async type(): Promise<void> {
 		const line = this.rng.pick(LINES);
 		this.actions.push(`type ${line}`);
-		// Outside a text field, the first key moves the focus to the terminal.
+		// Send the first character as a real key press, which focuses the terminal unless a text field has the focus.
 		await this.page.keyboard.type(line[0]!);
 		await this.page.keyboard.insertText(line.slice(1));
 		await this.page.keyboard.press('Enter');
@@ -161,7 +161,7 @@ export class RandomUser {
 		const way = this.rng.chance(0.7) ? 'back' : 'forward';
 		this.actions.push(`go ${way}`);
 		await this.page.evaluate((way) => {
-			// The first entry of the history is an empty page.
+			// Check `canGoBack`, to avoid returning to the blank page that the tab started with.
 			const { navigation } = window as unknown as { navigation: { canGoBack: boolean } };
 			if (way === 'forward') history.forward();
 			else if (navigation.canGoBack) history.back();
@@ -187,7 +187,7 @@ export class RandomUser {
 		await this.settle();
 	}
 
-	/** Outside a burst, gives a page time to open. */
+	/** Gives a new page time to open, except during a burst of rapid actions. */
 	private async settle(): Promise<void> {
 		const { page } = this;
 		if (this.burst > 0) return;

@@ -60,7 +60,7 @@ export function labelsIn(page: Page): Promise<Labels> {
 			return box;
 		}
 
-		/** Returns true if a label overflows the box that it starts in, which SVG doesn't clip. */
+		/** Returns true if a label overflows the rectangle that it starts in. SVG doesn't clip such text. */
 		function leavesItsBox(box: Box, owner: Element): boolean {
 			const boxes = [...(owner.closest('[data-mark]')?.querySelectorAll(':scope > rect:not(.ring)') ?? [])];
 			return boxes.some((rect) => {

@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The chunks for the start page and a lesson's first commands. */
+/** Matches the JavaScript chunks that the start page and a lesson's first commands need. */
 const USED =
 	/^assets\/(index|spare|worker|course-pages|cache-site|live-screens|addon|cluster-views|texts-en-cluster|extras|sim-(first|lists|tree|services|containers|all-programs|catalog|more-tools))-/;
 const withoutHash = (name: string): string => name.replace(/-[\w-]{8}\.\w+$/, '');
 
-/** Takes most assets out of a site's files.json, so that browsers store it quickly. They can still be loaded from the server. */
+/** Removes most assets from a site's files.json, to speed up offline caching. The server still serves them. */
 export function shortenFileList(site: string): void {
 	const read = (name: string): string => readFileSync(join(site, name), 'utf8');
 	const files = Object.entries(JSON.parse(read('files.json')) as Record<string, string>);

@@ -18,7 +18,7 @@ export const OUTPUT = resolve('test/output/browser');
 /** The timeout for setup, in which some test files build their own site. */
 const BUILD_TIMEOUT_MS = 300_000;
 
-/** Any error or warning on the console, except for xterm's remark that the machine is busy. */
+/** Returns true for console errors and warnings, except for xterm.js's warning about a busy machine. */
 export const isComplaint = (message: ConsoleMessage): boolean =>
 	['error', 'warning'].includes(message.type()) &&
 	!/^task queue exceeded allotted deadline by \d+ms$/.test(message.text());
@@ -89,7 +89,9 @@ async function saveScreenshot(target: Page | Locator, name: string): Promise<voi
 	await target.screenshot({ path: join(OUTPUT, `${name}.png`) });
 }
 
-/** To be called at the top of a test file. `prepare` returns the directory to serve. */
+/**
+ * Serves the site for a test file, and cleans up after each test. Call it at the top level. `prepare` returns the folder to serve.
+ */
 export function useSite(prepare: () => Promise<string> | string = builtSite): Site {
 	const site = serveSite(prepare);
 	afterEach(async ({ task }) => {
@@ -178,7 +180,7 @@ export async function inTerminal(page: Page): Promise<void> {
  */
 export async function typeLine(page: Page, line: string): Promise<void> {
 	await inTerminal(page);
-	// Each key is a round trip to the browser. ../course/lesson.test.ts always presses single keys.
+	// Insert the whole line at once, except in a full run, because each key press is a round trip to the browser.
 	await (IS_FULL ? page.keyboard.type(line) : page.keyboard.insertText(line));
 	await page.waitForFunction(
 		(typed) => window.swarmlab.screen().replace(/\s/g, '').endsWith(typed),
@@ -187,7 +189,7 @@ export async function typeLine(page: Page, line: string): Promise<void> {
 	await page.keyboard.press('Enter');
 }
 
-/** Starts a sandbox through its page, with the keyboard and mouse as a visitor does. */
+/** Fills in the sandbox's settings form, and starts the cluster. */
 export async function startSandbox(page: Page, managers: 1 | 3 | 5 | 7, workers: number): Promise<void> {
 	await page.locator('#sandbox-settings').evaluate((settings: HTMLDetailsElement) => (settings.open = true));
 	await page.locator(`input[name=managers][value="${managers}"]`).check({ force: true });
@@ -261,7 +263,7 @@ export async function axe(page: Page): Promise<string[]> {
 			run(options: object): Promise<{ violations: Violation[] }>;
 		}
 		const { axe } = window as unknown as { axe: Axe };
-		// A finding has the impact of its rule, so these rules can't find anything serious.
+		// Skip axe's minor and moderate rules, because they can't produce a serious violation.
 		const mild = axe._audit.rules.filter(({ impact }) => impact === 'minor' || impact === 'moderate');
 		const rules = Object.fromEntries(mild.map(({ id }) => [id, { enabled: false }]));
 		const { violations } = await axe.run({ resultTypes: ['violations'], rules });

@@ -9,7 +9,7 @@ export interface Point {
 export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 export const TABLET = { viewport: { width: 1024, height: 768 }, hasTouch: true, isMobile: true };
 
-/** A drag is backdated by this much, so that the finger seems to rest at the end. A fling would swallow the next tap. */
+/** Backdates a drag's events, so that the finger seems to rest before lifting. Otherwise, a fling would swallow the next tap. */
 const REST_MS = 150;
 
 /** Performs one continuous touch drag through the points. */

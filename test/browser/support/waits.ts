@@ -1,9 +1,6 @@
+// Helpers that wait for a condition before a test reads the page or presses a key. Never wait for a fixed time: the worker,
+// fonts, lazy code and the next frame can all be late on a busy machine.
 import type { Browser, Frame, Page } from 'playwright';
-
-/**
- * Conditions to wait for before a test reads the page or presses a key. Never wait for a fixed time: the worker, fonts, lazy
- * code and the next frame can all be late on a busy machine.
- */
 
 /** The timeout for every wait. It only exists to end a test that hangs, and isn't a performance goal. */
 export const WAIT_TIMEOUT_MS = Number(process.env['WAIT_MS'] ?? 90_000);
@@ -57,7 +54,7 @@ export async function waitForFrames(page: Page): Promise<void> {
 	await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 }
 
-/** A pane is resized in several steps, with a debounce of up to four frames between them. */
+/** How many unchanged frames count as a stable layout. Panes resize in several steps, up to four frames apart. */
 const STABLE_FRAMES = 12;
 
 /** Waits until the panes have stopped moving, resizing and scrolling. */
@@ -82,7 +79,7 @@ export async function waitForAnimations(page: Page): Promise<void> {
 	await page.waitForFunction(() => {
 		const isRunning = ({ playState, effect }: Animation): boolean =>
 			playState === 'running' && effect?.getComputedTiming().iterations !== Infinity;
-		// d3 keeps its own transitions on the elements.
+		// `getAnimations` doesn't include d3's transitions, which are stored in each element's `__transition`.
 		const isMoving = (mark: Element): boolean => '__transition' in mark;
 		return !document.getAnimations().some(isRunning) && ![...document.querySelectorAll('#diagram *')].some(isMoving);
 	});

@@ -6,7 +6,7 @@ import { page as en } from '../../../src/languages/en/page.ts';
 
 // Helpers that open the page's panels and menus as a learner would. They work in every layout and language.
 
-/** Opens the time bar, the small diagrams, Raft's log or the managers' beliefs, unless it's open. The last two show Raft. */
+/** Opens an optional panel, unless it's already open. Opening one of the two Raft panels also switches to the Raft diagram. */
 export async function openExtra(page: Page, extra: OptionalPanel): Promise<void> {
 	if (extra === 'timeline') {
 		await page.waitForSelector('#time, .time-tools');
@@ -19,7 +19,7 @@ export async function openExtra(page: Page, extra: OptionalPanel): Promise<void>
 	else await row.click();
 }
 
-/** Opens "More" beside the diagrams' tabs. @returns the menu */
+/** Opens and returns the "More" menu beside the diagrams' tabs. */
 export async function openMore(page: Page): Promise<Locator> {
 	await page.locator('#diagram .bar .more').click();
 	const menu = page.locator('#diagram .bar [role=menu]');
@@ -27,7 +27,7 @@ export async function openMore(page: Page): Promise<Locator> {
 	return menu;
 }
 
-/** Chooses a row of "More", such as the tool that cuts the network or a manager's point of view. */
+/** Clicks an item in the diagrams' "More" menu. */
 export async function fromMore(page: Page, text: string | RegExp): Promise<void> {
 	await (await openMore(page)).locator('.row').filter({ hasText: text }).first().click();
 }
@@ -40,7 +40,7 @@ export async function chooseDiagram(page: Page, name: DiagramName): Promise<void
 	else await (await openMore(page)).locator(`[data-diagram=${name}]`).click();
 }
 
-/** Opens the top bar's menu. @returns the menu */
+/** Opens and returns the top bar's menu. */
 export async function openMenu(page: Page): Promise<Locator> {
 	const menu = page.locator('header .page-menu');
 	if ((await menu.count()) === 0) await page.locator('header [data-menu]').click();
@@ -61,7 +61,7 @@ export async function clusterChip(page: Page): Promise<string> {
 	return text;
 }
 
-/** Chooses another language. On phones, that's in the menu. */
+/** Switches the language with the top bar's button, or through the menu on phones. */
 export async function chooseLanguage(page: Page, language: Language): Promise<void> {
 	const button = page.locator(`header .tools > button[lang=${language}]`);
 	if ((await button.count()) > 0) await button.click();

@@ -1,3 +1,4 @@
+// Tests the page of `swarmlab connect`, with simulated engines. test/cli/real/connect-page.ts tests it with real ones.
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { showSwarm } from '../../../src/cli/connect/command.ts';
@@ -7,7 +8,6 @@ import { Engines } from '../../cli/real/engines.ts';
 import { FakeEngine, html, swarmAnswers } from '../../cli/real/fake-engine.ts';
 import { axe, isComplaint, useSite } from '../support/site.ts';
 
-/** The page of `swarmlab connect`, with simulated engines. test/cli/real/connect-page.ts tests it with real ones. */
 const site = useSite().withoutMotion();
 const engines = new Engines(['mgr1', 'wrk1', 'wrk2'], 5);
 let shown: Awaited<ReturnType<typeof showSwarm>>;

@@ -1,3 +1,4 @@
+// Tests faults in a sandbox with three managers and two workers, and how the page shows them.
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
@@ -6,7 +7,6 @@ import { sandbox as sandboxWords } from '../../../src/languages/en/sandbox.ts';
 import { enterTerminal, prompted, screen, shows, startSandbox, tabTo, typeLine, useSite } from '../support/site.ts';
 import { clusterChip, fromMenu, openExtra } from '../support/workspace.ts';
 
-/** Faults in a sandbox with three managers and two workers, and how the page shows them. */
 const site = useSite().withoutMotion();
 
 const SPEED = 5;
@@ -18,7 +18,7 @@ async function swarm(speed = SPEED): Promise<Page> {
 	return page;
 }
 
-/** Brings a diagram into focus by its tab. */
+/** Clicks a diagram's tab, and waits until the diagram is shown. */
 async function look(page: Page, name: 'replicas' | 'raft' | 'ingress'): Promise<void> {
 	await page.locator(`[role=tab][data-name=${name}]`).click();
 	await page.waitForSelector(
@@ -81,7 +81,7 @@ async function saysThatTheQuorumIsLost(page: Page, node: string): Promise<void> 
 	const noLeader =
 		"Error response from daemon: rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";
 	const deadline = 'Error response from daemon: rpc error: code = DeadlineExceeded desc = context deadline exceeded';
-	// If the first call comes within a second of the stops, the simulated manager lets the second one hang, too.
+	// Sleep first. If this call comes within a second of the managers stopping, the next call also hangs instead of failing.
 	await typeIn(page, node, 'sleep 3; docker node ls');
 	await page.evaluate(() => window.swarmlab.speed(25));
 	await shows(page, node, new RegExp(`${wrapped(noLeader).source}|${wrapped(deadline).source}`));
