@@ -1,5 +1,5 @@
 // `npm test -- [VITEST OPTION…]` runs the quick tests and one lesson in a browser. It leaves out the tests that this computer
-// can't run, and lists them at the end. With CI=true, that's a failure.
+// can't run, and lists them at the end. With CI=true, leaving tests out fails the run.
 import { spawnSync } from 'node:child_process';
 import { HAS_DESCRIPTION, NOT_VALIDATED } from '../harness/api-description/description.ts';
 import { NEEDS, provideAll } from './needs.ts';
