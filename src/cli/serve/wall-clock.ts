@@ -10,6 +10,7 @@ export class WallClock implements ClockDriver {
 	private readonly from: number;
 	private timer: NodeJS.Timeout | undefined;
 	private isAdvancing = false;
+	private isStopped = false;
 
 	/** @param speed virtual milliseconds per real millisecond */
 	constructor(
@@ -29,6 +30,8 @@ export class WallClock implements ClockDriver {
 
 	/** Advances the simulation to the current real time, and sets a timer for its next event. */
 	catchUp(): void {
+		// Connections that close after `stop` still call `enter`, which mustn't set the timer again.
+		if (this.isStopped) return;
 		const { sim } = this.world;
 		this.isAdvancing = true;
 		try {
@@ -47,6 +50,7 @@ export class WallClock implements ClockDriver {
 	}
 
 	stop(): void {
+		this.isStopped = true;
 		clearTimeout(this.timer);
 	}
 }
