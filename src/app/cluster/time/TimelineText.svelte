@@ -14,7 +14,7 @@
 	let t = $derived(settings.t.time);
 	const PAGE = 100;
 	let shown = $state(PAGE);
-	/** Only changes when a new simulation or branch replaces the log, so that existing rows aren't rebuilt. */
+	/** The event log. Only a new simulation or branch replaces it, so new events don't rebuild existing rows. */
 	let log = $derived(session.facts.past);
 	let rows = $derived(new TimelineRows(explainerFor(log), settings.language));
 	let table = $derived(rows.newest(shown, session.facts.past.events));

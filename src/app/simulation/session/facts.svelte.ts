@@ -167,7 +167,7 @@ export class Facts {
 		this.lookAt(undefined);
 	}
 
-	/** Updates the readers of `level`, and of the levels that include it. */
+	/** Reruns the components and effects that subscribed to `level` or to a more detailed `UpdateLevel`. */
 	private publish(level: UpdateLevel): void {
 		const copy = { ...this.latest };
 		this.all = copy;

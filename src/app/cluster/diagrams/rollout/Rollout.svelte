@@ -25,7 +25,7 @@
 	 */
 	const REDRAW_MS = 250;
 	let tick = $derived(playing ? Math.floor(now / (REDRAW_MS * speed)) : { now, cluster: source.cluster });
-	/** Only changes when the cluster is replaced, so that `tick` decides when mutations are drawn. */
+	/** The cluster to draw. Changes inside it don't cause a redraw; `tick` does. */
 	let cluster = $derived(source.cluster);
 	let before: RolloutViewModel | undefined;
 	let view = $derived.by(() => {
