@@ -118,8 +118,8 @@ volumes:
 `;
 
 const TRAEFIK = `# The command that deploys this stack is waiting in the terminal.
-# Run it, then open http://shop.localhost and
-# http://blog.localhost in the Browser tab.
+# Run it, then open http://shop.test and
+# http://blog.test in the Browser tab.
 services:
   proxy:
     image: traefik:v3.7
@@ -142,7 +142,7 @@ services:
       replicas: 2
       labels:
         - traefik.enable=true
-        - traefik.http.routers.shop.rule=Host(\`shop.localhost\`)
+        - traefik.http.routers.shop.rule=Host(\`shop.test\`)
         - traefik.http.services.shop.loadbalancer.server.port=80
 
   blog:
@@ -150,7 +150,7 @@ services:
     deploy:
       labels:
         - traefik.enable=true
-        - traefik.http.routers.blog.rule=Host(\`blog.localhost\`)
+        - traefik.http.routers.blog.rule=Host(\`blog.test\`)
         - traefik.http.services.blog.loadbalancer.server.port=80
 `;
 
