@@ -372,7 +372,7 @@ export class Engine {
 		containers.routesOf = (record) => routing.of(record);
 		networks.peersOf = (networkId) => routing.peersOf(networkId);
 		networks.servicesOf = (networkId) => routing.servicesOf(networkId);
-		const ingress = new Ingress(context, this.kernelScope, gossip, published, () => networks.ingressAddress());
+		const ingress = new Ingress(context, this.kernelScope, gossip, published, networks);
 		gossip.onChange = () => ingress.update();
 		published.onChange = () => ingress.update();
 		const executor = new EngineExecutor(context, containers, networks, gossip);

@@ -6,6 +6,12 @@ const sentences = {
 		'Swarmlab 没有模拟这几项，它们在这里不起作用：{what}。',
 	'[{machine}: no power]': '[{machine}：已断电]',
 
+	// The routing mesh
+	"Swarmlab lets {machine} answer, but on real Docker, the port is closed there: this node hasn't joined the new ingress network. It joins when it gets a new task, or when you restart Docker on it.":
+		'在 Swarmlab 里 {machine} 会响应，但在真实的 Docker 上，它的这个端口是关闭的：这个节点还没有加入新的 ingress 网络。给它分配一个新任务，或者重启它的 Docker，它才会加入。',
+	'Swarmlab answers on localhost, but on real Docker, this can hang: many clients try the IPv6 address ::1 first, and the routing mesh only serves IPv4. Use 127.0.0.1 instead.':
+		'在 Swarmlab 里访问 localhost 会有响应，但在真实的 Docker 上可能一直卡住：很多客户端会先连接 IPv6 地址 ::1，而路由网格只支持 IPv4。请改用 127.0.0.1。',
+
 	// Packages and systemd units
 	"Swarmlab's machines need this repository for Docker: {url} {suite} stable":
 		'Swarmlab 的机器要用这个软件源安装 Docker：{url} {suite} stable',

@@ -2,11 +2,14 @@ import { reportAccess } from '../../sim/net/port-access.ts';
 import { journeyOf, trackConnection, type ContainerEndpoint } from '../../sim/net/journey.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
 import type { AcceptHandler } from '../../sim/net/host.ts';
-import type { Process } from '../../sim/process.ts';
+import { reservationKey } from '../../sim/net/localhost.ts';
+import { park, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Rng } from '../../sim/rng.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { Gossip, KnownEndpoint } from './gossip.ts';
+import { noteMeshDifferences } from './mesh-notes.ts';
+import type { Networks } from './networks.ts';
 import { NO_UDP } from './network-options.ts';
 import type { PublishedPorts } from './published-ports.ts';
 import { relay, RequestFlow } from './request-flow.ts';
@@ -114,8 +117,7 @@ export class Ingress {
 		private readonly kernelScope: Scope,
 		private readonly gossip: Gossip,
 		private readonly published: PublishedPorts,
-		/** This machine's address on the ingress network. */
-		private readonly ownAddress: () => string | undefined
+		private readonly networks: Networks
 	) {}
 
 	/** Synchronises the virtual servers and listening ports with the gossip state. */
@@ -193,7 +195,7 @@ export class Ingress {
 
 	private listen(server: VirtualServer): () => void {
 		const { host, sim, net, where, nextRequest } = this.context;
-		const { kernelScope, ownAddress } = this;
+		const { context, kernelScope, networks } = this;
 		const open: AcceptHandler = function* (client, isCheck) {
 			const flow = new RequestFlow(sim, kernelScope, nextRequest, {
 				client,
@@ -217,6 +219,7 @@ export class Ingress {
 				});
 				return 'refused';
 			}
+			if (!isCheck) noteMeshDifferences(context, networks);
 			const { backend, index } = choice;
 			const destination = destinationOf(backend);
 			const { name } = destination;
@@ -228,7 +231,9 @@ export class Ingress {
 				const key = `vxlan/${backend.address}:${backend.target}`;
 				// Apply source NAT so that replies return through this node. The task therefore doesn't see the client's
 				// address.
-				const connecting = net.connect(where, backend.machine, key, CONNECT_TIMEOUT_MS, { seenAs: ownAddress() });
+				const connecting = net.connect(where, backend.machine, key, CONNECT_TIMEOUT_MS, {
+					seenAs: networks.ingressAddress()
+				});
 				far = yield* trackConnection(
 					sim.trace,
 					{ kind: 'container', from: where, key, rule: 'ingress', order, ...destination },
@@ -249,7 +254,18 @@ export class Ingress {
 					onNoResponse: () => flow.unanswered()
 				});
 		};
-		return host.listenVia(`tcp/${server.port}`, kernelScope, open, () => SANDBOX);
+		const stopForwarding = host.listenVia(`tcp/${server.port}`, kernelScope, open, () => SANDBOX);
+		// dockerd never accepts connections on its own socket, so they wait until the port closes.
+		const closed = new WaitQueue();
+		const release = host.listen(reservationKey(server.port), kernelScope, function* () {
+			yield* park(closed);
+			return 0;
+		});
+		return () => {
+			stopForwarding();
+			release();
+			closed.notifyAll();
+		};
 	}
 
 	private traceBackends({ service, serviceId, port, tasks }: VirtualServer): void {

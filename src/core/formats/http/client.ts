@@ -2,6 +2,7 @@ import { byteLength } from '../../sim/utf8.ts';
 import { readResponse } from './response.ts';
 import { appendChecked } from '../../sim/limits/limits.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
+import { noteLocalhost } from '../../sim/net/localhost.ts';
 import type { Process } from '../../sim/process.ts';
 import type { MachineApi } from '../../sim/sys.ts';
 import { parseHeader, type Header } from './message.ts';
@@ -33,6 +34,7 @@ export function* dial(
 ): Process<Connection> {
 	const found = net.find(host, hostname);
 	if (!found) throw new NetError('unknown host');
+	if (host === 'localhost') noteLocalhost({ net, hostname }, port);
 	return yield* net.connect(hostname, found.name, `tcp/${port}`, timeoutMs);
 }
 

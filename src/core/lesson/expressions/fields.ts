@@ -49,7 +49,8 @@ const NODES: Fields<Each<'nodes'>> = {
 	since: true,
 	leader: true,
 	address: true,
-	labels: true
+	labels: true,
+	ingress: true
 };
 const SERVICES: Fields<ServiceFacts> = {
 	image: true,

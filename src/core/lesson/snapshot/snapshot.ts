@@ -111,6 +111,8 @@ export interface Snapshot {
 			address: string;
 			/** The labels set with `docker node update --label-add`. */
 			labels: Record<string, string>;
+			/** True if the node has joined the current ingress network. */
+			ingress: boolean;
 		}
 	>;
 	/** The swarm's services by name, such as `web` or `shop_web`. */
@@ -415,7 +417,8 @@ export const FACT_READERS: {
 				since: (view.nodeStateAt.get(node.id) ?? 0) / 1000,
 				leader: leader?.machine === node.hostname,
 				address: node.address,
-				labels: node.labels?.value ?? {}
+				labels: node.labels?.value ?? {},
+				ingress: node.networks?.value.some((id) => store?.networks.get(id)?.ingress) ?? true
 			};
 		}
 		return nodes;

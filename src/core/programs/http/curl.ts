@@ -5,6 +5,7 @@ import { byteLength } from '../../sim/utf8.ts';
 import { isIpAddress } from '../../sim/net/ip-address.ts';
 import { asJourney } from '../../sim/net/journey.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';
+import { noteLocalhost } from '../../sim/net/localhost.ts';
 import { park, Signal, sleep, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { entryOf } from '../../sim/table.ts';
@@ -233,7 +234,9 @@ class Transfer {
 		const { sim } = this.sys.machine;
 		const started = sim.now;
 		const name = (yield* this.resolveOverride(url)) ?? (url.host.endsWith('.localhost') ? 'localhost' : url.host);
-		const destination = yield* this.withProgress(resolve(this.sys, name, Math.min(...this.limits())));
+		const destination = yield* this.withProgress(
+			resolve(this.sys, name, Math.min(...this.limits()), this.options.has('ipv4') ? 4 : undefined)
+		);
 		if (typeof destination !== 'string') {
 			this.times.lookup = sim.now - this.startedAt;
 			return destination;
@@ -307,6 +310,7 @@ class Transfer {
 		const { net, sim, hostname } = this.sys.machine;
 		const destination = yield* this.resolve(url);
 		this.remoteAddress = destination.address;
+		if (destination.mayBeIpv6) noteLocalhost(this.sys.machine, url.port);
 		yield* this.logVerbose('*', `  Trying ${destination.address}:${url.port}...`);
 		const started = sim.now;
 		const limits = this.limits();

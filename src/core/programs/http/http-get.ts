@@ -2,6 +2,7 @@ import { base64 } from '../../formats/base64.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import { appendChecked } from '../../sim/limits/limits.ts';
 import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';
+import { noteLocalhost } from '../../sim/net/localhost.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
@@ -33,6 +34,7 @@ export function* openConnection(
 	timeoutMs: number
 ): Process<Connection> {
 	const { net, hostname } = sys.machine;
+	if (to.mayBeIpv6) noteLocalhost(sys.machine, url.port);
 	// A machine can connect directly to containers on its own bridge networks.
 	const bridged = `bridge/${to.address}:${url.port}`;
 	const isBridged = net.find(hostname)?.isListening(bridged) ?? false;

@@ -136,7 +136,7 @@ function* attemptOnce({
 	};
 	const isName = !isDottedQuad(url.host);
 	if (isName) yield* say(`Resolving ${url.host} (${url.host})... `);
-	const to = yield* resolve(sys, url.host, options.has('T') ? timeoutMs : undefined);
+	const to = yield* resolve(sys, url.host, options.has('T') ? timeoutMs : undefined, options.has('4') ? 4 : undefined);
 	const isUnknown = typeof to === 'string';
 	if (isName) yield* say(isUnknown ? `failed: ${RESOLVER_ERRORS[to]}.\n` : `${to.addresses.join(', ')}\n`);
 	if (isUnknown) {

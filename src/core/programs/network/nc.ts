@@ -188,7 +188,8 @@ function* connect(
 	host: string,
 	port: string
 ): Process<Connection | undefined> {
-	const to = yield* resolve(sys, host);
+	// A scan (-z) sends no data, so it has the same result on both of localhost's addresses.
+	const to = yield* resolve(sys, host, Infinity, options.has('4') || options.has('z') ? 4 : undefined);
 	if (typeof to === 'string') throw new Failure(dialect.unknown(host, port, RESOLVER_ERRORS[to]), 1);
 	const timeoutMs = options.has('w') ? 1000 * Number(options.value('w')) : KERNEL_CONNECT_MS;
 	const isVerbose = options.has('v');

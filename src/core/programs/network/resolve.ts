@@ -11,7 +11,12 @@ export interface Destination {
 	address: string;
 	/** All addresses that the name resolves to. */
 	addresses: readonly string[];
+	/** True if a real client might connect to ::1 instead of `address`. */
+	mayBeIpv6?: boolean;
 }
+
+/** The IP version that -4 or -6 selects, or undefined for both. */
+export type Family = 4 | 6 | undefined;
 
 /** The reason why a name couldn't be resolved. */
 export type ResolveError = 'unknown' | 'temporary failure' | 'timed out';
@@ -36,7 +41,8 @@ const TIMEOUT_MS = 5000;
 export function* resolve(
 	sys: Pick<Sys, 'machine'>,
 	name: string,
-	limitMs = Infinity
+	limitMs = Infinity,
+	family?: Family
 ): Process<Destination | ResolveError> {
 	const { net, hostname, hasBusybox = false } = sys.machine;
 	const timeoutMs = hasBusybox ? TIMEOUT_MS / 2 : TIMEOUT_MS;
@@ -45,7 +51,7 @@ export function* resolve(
 	const host = net.find(name, hostname);
 	if (host) {
 		const address = isAddress ? name : name === 'localhost' ? '127.0.0.1' : host.address;
-		return { machine: host.name, address, addresses: [address] };
+		return { machine: host.name, address, addresses: [address], mayBeIpv6: name === 'localhost' && family !== 4 };
 	}
 	const address = isAddress ? name : addressInHosts(sys.machine.files, name);
 	if (address !== undefined) {

@@ -1,5 +1,6 @@
 import { asConnection } from '../../sim/net/journey.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
+import { noteLocalhost } from '../../sim/net/localhost.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { CONNECT_ERRORS } from '../http/http-get.ts';
@@ -29,6 +30,7 @@ export const telnet: Program = {
 		try {
 			if (destination.machine === undefined) throw new NetError('unreachable');
 			const { net, hostname } = sys.machine;
+			if (destination.mayBeIpv6) noteLocalhost(sys.machine, Number(port));
 			connection = yield* asConnection(net, net.connect(hostname, destination.machine, `tcp/${port}`));
 		} catch (error) {
 			if (!(error instanceof NetError)) throw error;

@@ -302,7 +302,10 @@ export class Dispatcher {
 			(tx) => {
 				for (const [nodeId, { request }] of updates) {
 					const node = tx.get('node', nodeId);
-					if (node && !isReadyAs(node, request)) {
+					// SwarmKit writes the node for every new session. We skip unchanged nodes, unless the allocator needs the write
+					// to attach them to a new ingress network.
+					const isDetached = !node?.attachments?.length && tx.all('network').some(({ spec }) => spec.ingress);
+					if (node && (isDetached || !isReadyAs(node, request))) {
 						const status = { state: 'READY' as const, addr: request.addr };
 						sim.trace.cause = this.readyCause(nodeId, request.machine);
 						tx.update('node', { ...node, description: request.description, status });

@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest';
+import { takeSnapshot } from '../../../../src/core/lesson/snapshot/snapshot.ts';
+import { startMachines, type StartedMachines } from '../../world/started-machines.ts';
+
+const WEB = 'docker service create -q --name web -p 8080:80 --constraint node.role==manager nginx:alpine';
+const GET = String.raw`printf 'GET / HTTP/1.0\r\n\r\n'`;
+
+it.each([
+	'curl -s localhost:8080',
+	'curl -s shop.localhost:8080',
+	'wget -qO- localhost:8080',
+	`${GET} | nc localhost 8080`,
+	`${GET} | telnet localhost 8080`,
+	'docker run --network host alpine wget -qO- localhost:8080'
+])('localhost answers on a port of the mesh, with one note: %s', (command) => {
+	const swarm = startMachines('28.2');
+	swarm.run(WEB);
+	const output = swarm.run(`for i in 1 2; do ${command}; done`);
+	expect(output).toContain('Welcome to nginx');
+	expect(output).not.toContain('Swarmlab');
+	expect(swarm.notes()).toEqual([expect.stringContaining('Use 127.0.0.1')]);
+});
+
+it('has no note about localhost where real Docker answers', () => {
+	const swarm = startMachines('28.2');
+	swarm.run(`${WEB}; docker service create -q -p 80:80 -p mode=host,published=81,target=80 nginx:alpine`);
+	swarm.run('docker run -d --name own -p 82:80 nginx:alpine; sleep 2');
+	for (const command of [
+		'curl -4 localhost:8080',
+		'wget -4 -O- localhost:8080',
+		'nc -z localhost 8080 && curl 127.0.0.1:8080',
+		'curl localhost:81',
+		'curl localhost:82',
+		'docker exec own curl localhost'
+	])
+		expect(swarm.run(command), command).toContain('Welcome to nginx');
+	expect(swarm.notes()).toEqual([]);
+});
+
+function withNewIngress(subnet = '10.44.0.0/24'): StartedMachines {
+	const swarm = startMachines('28.2', { workers: 1 });
+	swarm.run('echo y | docker network rm ingress; sleep 5');
+	swarm.run(`docker network create -d overlay --ingress --subnet ${subnet} ingress; ${WEB}`);
+	return swarm;
+}
+
+it('a node without the new ingress network answers, with a note', () => {
+	const swarm = withNewIngress();
+	swarm.run('curl mgr1:8080');
+	expect(swarm.notes()).toEqual([]);
+	expect(swarm.run('curl wrk1:8080')).toContain('Welcome to nginx');
+	expect(swarm.notes()).toEqual([expect.stringMatching(/wrk1 .* new ingress network/)]);
+});
+
+it.each([
+	['mgr1', 'docker service create -q --name all --mode global nginx; docker service rm all'],
+	['mgr1', 'docker node update --label-add a=b wrk1'],
+	['wrk1', 'systemctl restart docker']
+])('a node joins the new ingress network after %s$ %s', (machine, cure) => {
+	const swarm = withNewIngress();
+	expect(takeSnapshot(swarm.view).nodes).toMatchObject({ mgr1: { ingress: true }, wrk1: { ingress: false } });
+	swarm.run(`${cure}; sleep 15`, machine);
+	expect(takeSnapshot(swarm.view).nodes['wrk1']!.ingress).toBe(true);
+	expect(swarm.run('curl wrk1:8080')).toContain('Welcome to nginx');
+	expect(swarm.notes()).toEqual([]);
+});
