@@ -7,6 +7,10 @@ const sentences = {
 	'[{machine}: no power]': '[{machine}：已断电]',
 
 	// The routing mesh
+	'Swarmlab treats ::1 like 127.0.0.1 here. On a real machine, this only works if the server also listens on IPv6.':
+		'Swarmlab 在这里把 ::1 当作 127.0.0.1。在真实的机器上，服务器程序必须同时监听 IPv6 才能连上。',
+	"Swarmlab's machines and containers have no IPv6 addresses except ::1.":
+		'除了 ::1，Swarmlab 的机器和容器没有其他 IPv6 地址。',
 	"Swarmlab lets {machine} answer, but on real Docker, the port is closed there: this node hasn't joined the new ingress network. It joins when it gets a new task, or when you restart Docker on it.":
 		'在 Swarmlab 里 {machine} 会响应，但在真实的 Docker 上，它的这个端口是关闭的：这个节点还没有加入新的 ingress 网络。给它分配一个新任务，或者重启它的 Docker，它才会加入。',
 	'Swarmlab answers on localhost, but on real Docker, this can hang: many clients try the IPv6 address ::1 first, and the routing mesh only serves IPv4. Use 127.0.0.1 instead.':

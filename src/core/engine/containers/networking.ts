@@ -305,7 +305,9 @@ export class ContainerNetworking {
 					inside: {
 						...bridge,
 						port: parseInt(target, 10),
-						boundTo: /^[0.:]*$/.test(address) ? undefined : address.replace(/^::1$/, '127.0.0.1')
+						boundTo: /^[0.:]*$/.test(address) ? undefined : address.replace(/^::1$/, '127.0.0.1'),
+						// Before 20.10, docker-proxy opened 0.0.0.0 for both IP versions.
+						isIpv4Only: address === '0.0.0.0' ? this.context.era.capabilities.ipv6Ports : address.includes('.')
 					}
 				},
 				instance.scope

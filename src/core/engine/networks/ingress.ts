@@ -249,9 +249,9 @@ export class Ingress {
 			}
 			return (near): Process =>
 				relay(kernelScope, near, far, {
-					onRequest: () => flow.flush(),
+					onRequest: () => flow.request(),
 					onResponse: (text) => flow.reply(task, text),
-					onNoResponse: () => flow.unanswered()
+					onClose: () => flow.close()
 				});
 		};
 		const stopForwarding = host.listenVia(`tcp/${server.port}`, kernelScope, open, () => SANDBOX);

@@ -71,9 +71,9 @@ export class PublishedPorts {
 			}
 			return (near): Process =>
 				relay(scope, near, far, {
-					onRequest: () => flow.flush(),
+					onRequest: () => flow.request(),
 					onResponse: (text) => flow.reply({ id: taskId, name, machine: where }, text),
-					onNoResponse: () => flow.unanswered()
+					onClose: () => flow.close()
 				});
 		};
 		host.listenVia(`tcp/${port}`, scope, open, () => published.inside);

@@ -1,4 +1,4 @@
-import { journeyOf } from '../../sim/net/journey.ts';
+import { journeyOf, type Journey } from '../../sim/net/journey.ts';
 import type { Connection } from '../../sim/net/connection.ts';
 import { Signal, waitFor, type Process } from '../../sim/process.ts';
 import type { Scope } from '../../sim/scope.ts';
@@ -22,8 +22,10 @@ const SILENT_MS = 100;
 export class RequestFlow {
 	/** The request's ID, assigned when its events are first emitted. */
 	private n: number | undefined;
-	private pending: ((n: number) => TraceEvent)[] = [];
-	private readonly startedMs: number;
+	/** The events that describe the way to the task, which is the same for all requests on the connection. */
+	private readonly path: ((n: number) => TraceEvent)[] = [];
+	private journey: Journey | undefined;
+	private startedMs: number;
 	private isOver = false;
 
 	constructor(
@@ -32,12 +34,13 @@ export class RequestFlow {
 		private readonly nextRequest: () => number,
 		private readonly at: { client: string; machine: string; address: string; port: number; isCheck: boolean }
 	) {
-		const by = journeyOf(sim.trace)?.by;
+		this.journey = journeyOf(sim.trace);
+		const by = this.journey?.by;
 		// Don't trace health checks, or simulated visitors, which trace their own requests.
 		this.isOver = at.isCheck || by === 'visitor';
 		this.startedMs = sim.now;
 		const { client, machine: to, address, port } = at;
-		this.pending.push((n) => ({
+		this.path.push((n) => ({
 			type: 'ingress.request',
 			n,
 			client,
@@ -49,16 +52,27 @@ export class RequestFlow {
 		if (!this.isOver) scope.after(SILENT_MS, () => this.flush());
 	}
 
+	/** Called when the client sends data. A further request on a kept connection is traced like the first. */
+	request(): void {
+		const current = journeyOf(this.sim.trace);
+		if (this.journey && current?.follows === this.journey) {
+			this.journey = current;
+			this.startedMs = this.sim.now;
+			this.n = undefined;
+			this.isOver = false;
+		}
+		this.flush();
+	}
+
 	/** Assigns the request ID and emits the buffered events. */
-	flush(): void {
+	private flush(): void {
 		if (this.n !== undefined || this.isOver) return;
 		this.n = this.nextRequest();
-		for (const event of this.pending) this.sim.trace.emit(event(this.n));
-		this.pending = [];
+		for (const event of this.path) this.sim.trace.emit(event(this.n));
 	}
 
 	private emit(event: (n: number) => TraceEvent): void {
-		if (this.n === undefined) this.pending.push(event);
+		if (this.n === undefined) this.path.push(event);
 		else this.sim.trace.emit(event(this.n));
 	}
 
@@ -88,7 +102,7 @@ export class RequestFlow {
 
 	/**
 	 * Traces the response.
-	 * @param response the first chunk that the task sent
+	 * @param response a chunk that the task sent. Only the first after each request is traced.
 	 */
 	reply(task: { id: string; name: string; machine: string }, response: string): void {
 		this.flush();
@@ -123,8 +137,8 @@ export class RequestFlow {
 		this.emit((n) => ({ type: 'ingress.fail', n, where, port, why, ...(by && { by }) }));
 	}
 
-	/** Traces that the connection closed without a response. */
-	unanswered(): void {
+	/** Called when the task closes the connection. Traces a failure if a request is still unanswered. */
+	close(): void {
 		if (this.n !== undefined) this.fail('unreachable');
 		this.isOver = true;
 	}
@@ -133,12 +147,12 @@ export class RequestFlow {
 interface RelayListener {
 	onRequest: () => void;
 	onResponse: (text: string) => void;
-	onNoResponse: () => void;
+	onClose: () => void;
 }
 
 /**
- * Copies data in both directions until both connections close. Notifies the listener of client data, and of the first
- * response or its absence.
+ * Copies data in both directions until both connections close. Notifies the listener of all data, and when the far
+ * end closes.
  */
 export function* relay(scope: Scope, near: Connection, far: Connection, listener: RelayListener): Process {
 	const returning = scope.spawn(relayBack(near, far, listener), { name: 'relay' });
@@ -158,17 +172,15 @@ export function* relay(scope: Scope, near: Connection, far: Connection, listener
 }
 
 function* relayBack(near: Connection, far: Connection, listener: RelayListener): Process {
-	let isFirst = true;
 	try {
 		for (;;) {
 			const chunk = yield* far.read();
 			if (chunk === undefined) break;
-			if (isFirst) listener.onResponse(chunk);
-			isFirst = false;
+			listener.onResponse(chunk);
 			yield* near.write(chunk);
 		}
 	} finally {
-		if (isFirst) listener.onNoResponse();
+		listener.onClose();
 		near.close();
 	}
 	return 0;

@@ -118,7 +118,7 @@ function responseText(response: HttpResponse, method: string, isLast: boolean): 
 	let head = `HTTP/1.1 ${status} ${response.reason ?? reason(status)}\r\n`;
 	for (const [name, value] of headers) head += `${name}: ${value}\r\n`;
 	if (!hasLength) head += `Content-Length: ${byteLength(body)}\r\n`;
-	if (isLast) head += 'Connection: close\r\n';
+	if (isLast && headerOf(headers, 'connection') === undefined) head += 'Connection: close\r\n';
 	return `${head}\r\n${method === 'HEAD' || isEmpty ? '' : body}`;
 }
 

@@ -91,7 +91,13 @@ function* respond(sys: ContainerSys, request: HttpRequest): Process<HttpResponse
 	const response = ballot(sys, vote);
 	return {
 		...response,
-		headers: [['Server', 'gunicorn'], ...response.headers, ['Set-Cookie', `voter_id=${urlEncode(voter)}; Path=/`]]
+		// Gunicorn's default workers don't keep connections open.
+		headers: [
+			['Server', 'gunicorn'],
+			['Connection', 'close'],
+			...response.headers,
+			['Set-Cookie', `voter_id=${urlEncode(voter)}; Path=/`]
+		]
 	};
 }
 

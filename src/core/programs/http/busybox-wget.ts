@@ -14,11 +14,12 @@ import {
 	secure,
 	WGET_OPTIONS,
 	wgetRequest,
+	withReadTimeout,
 	type WgetRequest
 } from './http-get.ts';
 import { openOutput } from '../common/input.ts';
 import { Failure, gnuProgram } from '../common/options.ts';
-import { resolve } from '../network/resolve.ts';
+import { bracketed, resolveFor } from '../network/ipv6.ts';
 import { authoritiesIn, SYSTEM_BUNDLE } from './trust.ts';
 import { resolveUrl, parseUrl, type Url } from './url.ts';
 import type { Options } from '../../formats/getopt.ts';
@@ -65,12 +66,16 @@ export const wget = gnuProgram(
 );
 
 function* request(sys: Sys, options: Options, url: Url, httpRequest: WgetRequest): ReturnType<typeof httpGet> {
-	const to = yield* resolve(sys, url.host);
+	const to = yield* resolveFor(undefined, sys, url.host);
 	if (typeof to === 'string') throw new Failure(`bad address '${url.host}'`, 1);
-	if (!options.has('q')) yield* sys.stderr.write(`Connecting to ${url.host}:${url.port} (${to.address}:${url.port})\n`);
+	if (!options.has('q'))
+		yield* sys.stderr.write(
+			`Connecting to ${bracketed(url.host)}:${url.port} (${bracketed(to.address)}:${url.port})\n`
+		);
 	const timeoutMs = options.has('T') ? 1000 * Number(options.value('T')) : KERNEL_CONNECT_MS;
 	try {
-		const connection = yield* openConnection(sys, url, to, timeoutMs);
+		const opened = yield* openConnection(sys, url, to, timeoutMs);
+		const connection = withReadTimeout(sys, opened, (options.has('T') && timeoutMs) || undefined);
 		const certificate = yield* secure(connection, url);
 		if (certificate && !options.has('!')) {
 			const authorities = yield* authoritiesIn(sys, sys.env.get('SSL_CERT_FILE') ?? SYSTEM_BUNDLE);
@@ -87,7 +92,8 @@ function* request(sys: Sys, options: Options, url: Url, httpRequest: WgetRequest
 		if (error instanceof NoTlsError) throw new Failure('error getting response: Connection reset by peer', 1);
 		if (!(error instanceof NetError)) throw error;
 		if (error.kind === 'timeout' && options.has('T')) throw new Failure('download timed out', 1);
-		throw new Failure(`can't connect to remote host (${to.address}): ${CONNECT_ERRORS[error.kind]}`, 1);
+		const address = to.address.includes(':') ? '' : ` (${to.address})`;
+		throw new Failure(`can't connect to remote host${address}: ${CONNECT_ERRORS[error.kind]}`, 1);
 	}
 }
 

@@ -65,10 +65,12 @@ const OPTIONS = {
 	head: 'I',
 	header: 'H:',
 	help: 'h',
+	'http1.0': '0',
 	'http1.1': '',
 	include: 'i',
 	insecure: 'k',
 	ipv4: '4',
+	ipv6: '6',
 	json: ':',
 	location: 'L',
 	'max-redirs': '#',
@@ -114,7 +116,7 @@ const DATA: readonly string[] = [
 
 /** Matches real curl options that we don't simulate. */
 const UNSIMULATED =
-	/^(--(anyauth|capath|cert(-\w+)?|ciphers|config|continue-at|digest|dns-\w+|fail-early|http(0\.9|1\.0|2|2-prior-knowledge|3)|interface|ipv6|keepalive-time|key|limit-rate|local-port|location-trusted|max-filesize|netrc(-\w+)?|next|ntlm|oauth2-bearer|output-dir|parallel(-\w+)?|post30[123]|progress-bar|proto(-\w+)?|proxy(-[\w-]+)?|range|raw|remote-(header-name|name-all|time)|socks\w+|speed-\w+|stderr|tls-max|tlsv1(\.[01])?|trace(-\w+)?|url-query)|-[xErKCnRtyYzZJU016#:])$/;
+	/^(--(anyauth|capath|cert(-\w+)?|ciphers|config|continue-at|digest|dns-\w+|fail-early|http(0\.9|2|2-prior-knowledge|3)|interface|keepalive-time|key|limit-rate|local-port|location-trusted|max-filesize|netrc(-\w+)?|next|ntlm|oauth2-bearer|output-dir|parallel(-\w+)?|post30[123]|progress-bar|proto(-\w+)?|proxy(-[\w-]+)?|range|raw|remote-(header-name|name-all|time)|socks\w+|speed-\w+|stderr|tls-max|tlsv1(\.[01])?|trace(-\w+)?|url-query)|-[xErKCnRtyYzZJU1#:])$/;
 
 /**
  * Parses curl's command line.
@@ -126,9 +128,17 @@ export function* parseCurlOptions(sys: Sys): Process<CurlOptions> {
 	const value = (name: OptionName): string | undefined => values(name).at(-1);
 	const has = (name: OptionName): boolean => value(name) !== undefined;
 	const ms = (name: OptionName): number | undefined => Math.round(Number(value(name)) * 1000) || undefined;
+	const files = given.flatMap(([name, file]) => (name === 'output' || name === 'remote-name' ? [file] : []));
+	// One -o applies to all URLs of a glob. In its file name, #1 stands for the value of the first glob.
+	const transfers = values('url').flatMap((pattern, i) =>
+		(has('globoff') ? [{ url: pattern, parts: [] }] : expandGlob(pattern)).map(({ url, parts }) => ({
+			url,
+			output: files[i]?.replace(/#(\d+)/g, (whole, n: string) => parts[Number(n) - 1] ?? whole)
+		}))
+	);
 	const options: CurlOptions = {
-		urls: values('url').flatMap((url) => (has('globoff') ? [url] : expandGlob(url))),
-		outputs: given.flatMap(([name, file]) => (name === 'output' || name === 'remote-name' ? [file] : [])),
+		urls: transfers.map(({ url }) => url),
+		outputs: transfers.map(({ output }) => output),
 		method: 'GET',
 		body: undefined,
 		contentType: undefined,
@@ -224,16 +234,17 @@ function* readBody(sys: Sys, given: readonly ParsedOption[], options: CurlOption
 }
 
 /** Expands curl's URL globs, such as `http://x/[1-3]` and `http://x/{a,b}`. */
-function expandGlob(url: string): string[] {
-	const range = /^(.*?)\[(\d+)-(\d+)\](.*)$/.exec(url);
-	const list = range ? undefined : /^([^{]*)\{([^}]*)\}(.*)$/.exec(url);
-	if (range) {
-		const [, before, from, to, after] = range as unknown as [string, string, string, string, string];
-		const count = Math.min(1000, Number(to) - Number(from) + 1);
-		return Array.from({ length: Math.max(0, count) }, (_, i) =>
-			String(Number(from) + i).padStart(from.length, '0')
-		).flatMap((n) => expandGlob(before + n + after));
-	}
-	if (list) return list[2]!.split(',').flatMap((part) => expandGlob(list[1]! + part + list[3]!));
-	return [url];
+function expandGlob(url: string, parts: string[] = []): { url: string; parts: string[] }[] {
+	const glob = /\[(\d+)-(\d+)\]|\{([^{}]*)\}/.exec(url);
+	if (!glob) return [{ url, parts }];
+	const [whole, from = '', to, list] = glob;
+	const length = Math.min(1000, Number(to) - Number(from) + 1);
+	const choices =
+		list?.split(',') ?? Array.from({ length }, (_, i) => String(Number(from) + i).padStart(from.length, '0'));
+	return choices.flatMap((part) =>
+		expandGlob(
+			url.replace(whole, () => part),
+			[...parts, part]
+		)
+	);
 }

@@ -45,11 +45,10 @@ export function* tlsHandshake(
 	const fail = function* (code: number, text: string): Process<never> {
 		connection.close();
 		yield* log('*', text);
-		yield* log('*', 'Closing connection 0');
 		throw new CurlError(code, code === 60 ? text + MORE_DETAILS : text);
 	};
 	const isChecked = !options.has('insecure');
-	const protocols = options.has('http1.1') ? ['http/1.1'] : ['h2', 'http/1.1'];
+	const protocols = options.has('http1.1') || options.has('http1.0') ? ['http/1.1'] : ['h2', 'http/1.1'];
 	const file =
 		options.value('cacert') ?? sys.env.get('CURL_CA_BUNDLE') ?? sys.env.get('SSL_CERT_FILE') ?? SYSTEM_BUNDLE;
 	const authorities = yield* authoritiesIn(sys, file);

@@ -4,8 +4,7 @@ import { joinPath } from '../../sim/fs/paths.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import { isIpAddress } from '../../sim/net/ip-address.ts';
 import { asJourney } from '../../sim/net/journey.ts';
-import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';
-import { noteLocalhost } from '../../sim/net/localhost.ts';
+import { NetError, type Connection } from '../../sim/net/connection.ts';
 import { park, Signal, sleep, WaitQueue, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { entryOf } from '../../sim/table.ts';
@@ -18,12 +17,18 @@ import { ProgressMeter } from './curl-progress.ts';
 import { readResponse, type HttpResponse } from '../../formats/http/response.ts';
 import { tlsHandshake } from './curl-tls.ts';
 import { openOutput } from '../common/input.ts';
-import { resolve, type Destination } from '../network/resolve.ts';
+import { openConnection, withReadTimeout } from './http-get.ts';
+import { isPersistent, KeptConnections } from './kept-connections.ts';
+import { bracketed, resolveFor } from '../network/ipv6.ts';
+import type { Destination } from '../network/resolve.ts';
 import { resolveUrl, parseUrl, type Url } from './url.ts';
 
 /** The kernel's TCP connect timeout, which applies unless an option sets a shorter one. */
 const KERNEL_CONNECT_MS = 130_000;
 const REDIRECTS_MAX = 50;
+/** The defaults of CURLOPT_MAXCONNECTS and CURLOPT_DNS_CACHE_TIMEOUT. */
+const KEPT_MAX = 5;
+const DNS_CACHE_MS = 60_000;
 /** Size of the stdout buffer. */
 const BUFFER_SIZE = 4096;
 const VERSION =
@@ -31,6 +36,16 @@ const VERSION =
 /** The HTTP status codes that `--retry` treats as transient. */
 const TRANSIENT_STATUSES = [408, 429, 500, 502, 503, 504];
 const BAD_URL = 'URL using bad/illegal format or missing URL';
+
+/** The state that all transfers of one command share. */
+interface Shared {
+	jar: CookieJar | undefined;
+	kept: KeptConnections<{ connection: Connection; number: number; remoteAddress: string; isHttp2: boolean }>;
+	/** The DNS cache, by host and port. */
+	resolved: Map<string, { destination: Destination; at: number }>;
+	/** The number of connection attempts so far. */
+	connections: number;
+}
 
 /** Imitates curl 7.88.1, including its messages and exit codes, on the simulated network. */
 export const curl: Program = {
@@ -56,8 +71,18 @@ export const curl: Program = {
 		const jar = cookieFiles.length > 0 || jarFile !== undefined ? new CookieJar(sys.machine.sim) : undefined;
 		for (const path of cookieFiles) jar!.load((yield* fileText(sys, path)) ?? '');
 		let code = 0;
-		for (const [i, url] of options.urls.entries())
-			code = yield* withRetries(sys, options, () => new Transfer(sys, options, url, options.outputs[i], jar));
+		const shared: Shared = {
+			jar,
+			kept: new KeptConnections(sys.machine.sim, KEPT_MAX),
+			resolved: new Map(),
+			connections: 0
+		};
+		try {
+			for (const [i, url] of options.urls.entries())
+				code = yield* withRetries(sys, options, () => new Transfer(sys, options, url, options.outputs[i], shared));
+		} finally {
+			shared.kept.close();
+		}
 		if (jarFile !== undefined) yield* save(sys, jarFile, jar!.text(), 'write');
 		return code;
 	}
@@ -112,6 +137,10 @@ class Transfer {
 	private response: HttpResponse | undefined;
 	private received = 0;
 	private redirects = 0;
+	/** The number of new connections that this transfer has opened. */
+	private connects = 0;
+	/** The current connection's number in the output of -v. */
+	private number = 0;
 	private remoteAddress = '';
 	private readonly times = { lookup: 0, connect: 0, secure: 0, firstByte: 0 };
 	/** True if HTTP/2 was negotiated. This only affects curl's output, because the simulation always sends HTTP/1.1. */
@@ -128,7 +157,7 @@ class Transfer {
 		private readonly options: CurlOptions,
 		private readonly given: string,
 		private readonly output: string | undefined,
-		private readonly jar: CookieJar | undefined
+		private readonly shared: Shared
 	) {
 		const { sim } = sys.machine;
 		this.startedAt = sim.now;
@@ -196,6 +225,10 @@ class Transfer {
 		for (;;) {
 			yield* this.meter.start();
 			const response = yield* asJourney(this.sys.machine, 'command', url.text, this.request(url, method, body));
+			if (!response) {
+				yield* this.logVerbose('*', `Issue another request to this URL: '${url.text}'`);
+				continue;
+			}
 			const { location } = response;
 			const follows =
 				this.options.has('location') && location !== undefined && response.status >= 300 && response.status < 400;
@@ -204,7 +237,6 @@ class Transfer {
 			if (this.redirects === most) throw new CurlError(47, `Maximum (${most}) redirects followed`);
 			this.redirects++;
 			yield* this.meter.end(true);
-			yield* this.logVerbose('*', `Connection #0 to host ${url.host} left intact`);
 			url = this.urlOf(resolveUrl(url, location)?.text ?? '');
 			yield* this.logVerbose('*', `Issue another request to this URL: '${url.text}'`);
 			this.effectiveUrl = url.text;
@@ -219,10 +251,56 @@ class Transfer {
 		}
 	}
 
-	private *request(url: Url, method: string, body: string | undefined): Process<HttpResponse> {
-		const connection = yield* this.connect(this.applyConnectTo(url));
-		yield* this.secure(connection, url);
-		return yield* this.exchange(connection, url, method, body);
+	/** Sends one request. Returns undefined if the server closed a kept connection instead of answering. */
+	private *request(url: Url, method: string, body: string | undefined): Process<HttpResponse | undefined> {
+		const reused = yield* this.reuse(url);
+		if (!reused) this.number = this.shared.connections++;
+		let connection = reused;
+		let response: HttpResponse | undefined;
+		let isKept = false;
+		try {
+			if (!connection) {
+				connection = yield* this.connect(this.applyConnectTo(url));
+				this.connects++;
+				yield* this.secure(connection, url);
+			}
+			response = yield* this.exchange(connection, url, method, body, reused !== undefined);
+			isKept = response !== undefined && isPersistent(response, method);
+			const { number, remoteAddress, isHttp2 } = this;
+			if (isKept) this.shared.kept.keep(url, { connection, number, remoteAddress, isHttp2 });
+		} catch (error) {
+			if (error instanceof CurlError) yield* this.logVerbose('*', `Closing connection ${this.number}`);
+			throw error;
+		} finally {
+			if (!isKept) connection?.close();
+		}
+		yield* this.logVerbose(
+			'*',
+			isKept ? `Connection #${this.number} to host ${url.host} left intact` : `Closing connection ${this.number}`
+		);
+		if (response && response.status >= 400 && this.options.has('fail-with-body'))
+			throw new CurlError(22, `The requested URL returned error: ${response.status}`);
+		return response;
+	}
+
+	/** Returns the kept connection to the URL's server, if it's still open. */
+	private *reuse(url: Url): Process<Connection | undefined> {
+		const kept = this.shared.kept.take(url);
+		if (!kept) return undefined;
+		const { connection, number, isHttp2 } = kept;
+		yield* this.logVerbose('*', `Found bundle for host: 0x55a425249100 [${isHttp2 ? 'can multiplex' : 'serially'}]`);
+		if (!isHttp2) yield* this.logVerbose('*', 'Can not multiplex, even if we wanted to');
+		if (connection.poll() !== '') {
+			connection.close();
+			yield* this.logVerbose('*', `Connection ${number} seems to be dead`);
+			yield* this.logVerbose('*', `Closing connection ${number}`);
+			return undefined;
+		}
+		yield* this.logVerbose('*', `Re-using existing connection #${number} with host ${url.host}`);
+		this.number = number;
+		this.remoteAddress = kept.remoteAddress;
+		this.isHttp2 = isHttp2;
+		return connection;
 	}
 
 	/** Prints a line on stderr if -v is set. */
@@ -233,11 +311,19 @@ class Transfer {
 	private *resolve(url: Url): Process<Destination> {
 		const { sim } = this.sys.machine;
 		const started = sim.now;
-		const name = (yield* this.resolveOverride(url)) ?? (url.host.endsWith('.localhost') ? 'localhost' : url.host);
-		const destination = yield* this.withProgress(
-			resolve(this.sys, name, Math.min(...this.limits()), this.options.has('ipv4') ? 4 : undefined)
-		);
+		const override = yield* this.resolveOverride(url);
+		const key = `${url.host}:${url.port}`;
+		const cached = this.shared.resolved.get(key);
+		if (override === undefined && cached && started - cached.at < DNS_CACHE_MS) {
+			yield* this.logVerbose('*', `Hostname ${url.host} was found in DNS cache`);
+			return cached.destination;
+		}
+		const name = override ?? (url.host.endsWith('.localhost') ? 'localhost' : url.host);
+		const family = this.options.has('ipv6') ? 6 : this.options.has('ipv4') ? 4 : undefined;
+		const destination = yield* this.withProgress(resolveFor(family, this.sys, name, Math.min(...this.limits())));
+		if (destination === 'wrong family') throw new CurlError(7, "Couldn't connect to server");
 		if (typeof destination !== 'string') {
+			this.shared.resolved.set(key, { destination, at: sim.now });
 			this.times.lookup = sim.now - this.startedAt;
 			return destination;
 		}
@@ -246,7 +332,6 @@ class Transfer {
 			? `Resolving timed out after ${sim.now - started} milliseconds`
 			: `Could not resolve host: ${url.host}`;
 		yield* this.logVerbose('*', text);
-		yield* this.logVerbose('*', 'Closing connection 0');
 		throw new CurlError(hasTimedOut ? 28 : 6, text, { endsLine: hasTimedOut });
 	}
 
@@ -284,7 +369,18 @@ class Transfer {
 		if (url.scheme !== 'https') return;
 		const showsBytes = this.file !== undefined || !this.sys.terminal(1);
 		const log = (mark: '*' | '{' | '}', text: string): Process<void> => this.logVerbose(mark, text);
-		this.isHttp2 = yield* this.withProgress(tlsHandshake(this.sys, this.options, connection, url, log, showsBytes));
+		const limits = this.limits();
+		const limited = withReadTimeout(
+			this.sys,
+			connection,
+			limits.length > 0 ? Math.max(1, Math.min(...limits)) : undefined
+		);
+		try {
+			this.isHttp2 = yield* this.withProgress(tlsHandshake(this.sys, this.options, limited, url, log, showsBytes));
+		} catch (error) {
+			if (!(error instanceof NetError)) throw error;
+			throw new CurlError(28, `Connection timed out after ${this.sys.machine.sim.now - this.startedAt} milliseconds`);
+		}
 		this.times.secure = this.sys.machine.sim.now - this.startedAt;
 	}
 
@@ -292,14 +388,13 @@ class Transfer {
 		yield* this.logVerbose('*', `  Trying ${path}:0...`);
 		try {
 			const connection = yield* connectToSocket(this.sys.machine.files, joinPath(this.sys.cwd, path));
-			yield* this.logVerbose('*', `Connected to ${url.host} (${path}) port ${url.port} (#0)`);
+			yield* this.logVerbose('*', `Connected to ${url.host} (${path}) port ${url.port} (#${this.number})`);
 			return connection;
 		} catch (error) {
 			if (!(error instanceof FileError)) throw error;
 			this.isRefused = error.code === 'ECONNREFUSED';
 			const text = `Failed to connect to ${url.host} port ${url.port} after 0 ms: Couldn't connect to server`;
-			for (const line of [`Immediate connect fail for ${path}: ${error.text}`, text, 'Closing connection 0'])
-				yield* this.logVerbose('*', line);
+			for (const line of [`Immediate connect fail for ${path}: ${error.text}`, text]) yield* this.logVerbose('*', line);
 			throw new CurlError(7, text);
 		}
 	}
@@ -307,37 +402,21 @@ class Transfer {
 	private *connect(url: Url): Process<Connection> {
 		const socket = this.options.value('unix-socket');
 		if (socket !== undefined) return yield* this.connectToSocket(url, socket);
-		const { net, sim, hostname } = this.sys.machine;
+		const { sim } = this.sys.machine;
 		const destination = yield* this.resolve(url);
 		this.remoteAddress = destination.address;
-		if (destination.mayBeIpv6) noteLocalhost(this.sys.machine, url.port);
-		yield* this.logVerbose('*', `  Trying ${destination.address}:${url.port}...`);
+		yield* this.logVerbose('*', `  Trying ${bracketed(destination.address)}:${url.port}...`);
 		const started = sim.now;
 		const limits = this.limits();
 		const limit = Math.min(KERNEL_CONNECT_MS, ...limits);
 		const ownLimit = limits.length > 0 && limit < KERNEL_CONNECT_MS;
 		try {
-			const bridged = `bridge/${destination.address}:${url.port}`;
-			const isBridged = net.find(hostname)?.isListening(bridged) ?? false;
-			if (destination.machine === undefined && !isBridged) {
-				if (limit < NO_ROUTE_MS) {
-					yield* this.withProgress(sleep(limit));
-					throw new NetError('timeout');
-				}
-				yield* this.withProgress(sleep(NO_ROUTE_MS));
-				throw new NetError('unreachable');
-			}
-			const connection = yield* this.withProgress(
-				net.connect(
-					hostname,
-					destination.machine ?? hostname,
-					// A machine can connect directly to containers on its own bridge networks.
-					isBridged ? bridged : `tcp/${url.port}`,
-					limit
-				)
-			);
+			const connection = yield* this.withProgress(openConnection(this.sys, url, destination, limit, {}));
 			this.times.connect = sim.now - this.startedAt;
-			yield* this.logVerbose('*', `Connected to ${url.host} (${destination.address}) port ${url.port} (#0)`);
+			yield* this.logVerbose(
+				'*',
+				`Connected to ${url.host} (${destination.address}) port ${url.port} (#${this.number})`
+			);
 			return connection;
 		} catch (error) {
 			if (!(error instanceof NetError)) throw error;
@@ -371,7 +450,6 @@ class Transfer {
 			const isTimeout = error.kind === 'timeout';
 			const text = `Failed to connect to ${url.host} port ${url.port} after ${ms} ms: ${isTimeout ? 'Timeout was reached' : "Couldn't connect to server"}`;
 			yield* this.logVerbose('*', text);
-			yield* this.logVerbose('*', 'Closing connection 0');
 			throw new CurlError(isTimeout ? 28 : 7, text);
 		}
 	}
@@ -381,7 +459,13 @@ class Transfer {
 		return yield* this.meter.during(work);
 	}
 
-	private *exchange(connection: Connection, url: Url, method: string, body: string | undefined): Process<HttpResponse> {
+	private *exchange(
+		connection: Connection,
+		url: Url,
+		method: string,
+		body: string | undefined,
+		isReused: boolean
+	): Process<HttpResponse | undefined> {
 		const { options } = this;
 		try {
 			yield* this.send(connection, url, method, body);
@@ -391,36 +475,36 @@ class Transfer {
 				onHead: (head) => this.handleHead(head, url),
 				onBody: (text, head) => this.handleBody(text, head)
 			});
+			if (isReused && response.problem === 'empty') {
+				yield* this.logVerbose('*', 'Connection died, retrying a fresh connect (retry count: 1)');
+				return undefined;
+			}
 			this.response = response;
-			if ((options.has('fail') || options.has('fail-with-body')) && response.status >= 400) {
+			if (options.has('fail') && response.status >= 400) {
 				yield* this.logVerbose('*', `The requested URL returned error: ${response.status}`);
 				throw new CurlError(22, `The requested URL returned error: ${response.status}`);
 			}
 			if (response.problem === 'empty') {
 				yield* this.logVerbose('*', 'Empty reply from server');
-				yield* this.logVerbose('*', 'Closing connection 0');
 				throw new CurlError(52, 'Empty reply from server');
 			}
 			if (response.problem === 'garbage') throw new CurlError(1, 'Received HTTP/0.9 when not allowed');
 			if (response.problem === 'short')
 				throw new CurlError(18, `transfer closed with ${response.missing} bytes remaining to read`);
 			if (this.file !== undefined && !this.isFileStarted) yield* this.writeFile('');
-			if (!(options.has('location') && response.location !== undefined))
-				yield* this.logVerbose('*', `Connection #0 to host ${url.host} left intact`);
 			return response;
 		} catch (error) {
 			if (error instanceof Signal && error.signal === 'SIGPIPE')
 				throw new CurlError(23, 'Failure writing output to destination');
 			if (error instanceof NetError) throw new CurlError(56, 'Recv failure: Connection reset by peer');
 			throw error;
-		} finally {
-			connection.close();
 		}
 	}
 
 	private *send(connection: Connection, url: Url, method: string, body: string | undefined): Process<void> {
 		const headers = yield* this.headersFor(url, body);
-		const head = [`${method} ${url.path} HTTP/1.1`, ...headers.map(([name, value]) => `${name}: ${value}`)];
+		const version = this.options.has('http1.0') ? '1.0' : '1.1';
+		const head = [`${method} ${url.path} HTTP/${version}`, ...headers.map(([name, value]) => `${name}: ${value}`)];
 		for (const line of this.isHttp2 ? yield* this.http2Head(method, url, headers) : head)
 			yield* this.logVerbose('>', line);
 		yield* this.logVerbose('>', '');
@@ -451,7 +535,7 @@ class Transfer {
 				['User-Agent', (options.value('user-agent') ?? 'curl/7.88.1') || undefined],
 				['Accept', '*/*'],
 				['Referer', options.value('referer')],
-				['Cookie', [...(this.jar?.pairsFor(this.cookieUrl(url)) ?? []), ...typed].join('; ') || undefined]
+				['Cookie', [...(this.shared.jar?.pairsFor(this.cookieUrl(url)) ?? []), ...typed].join('; ') || undefined]
 			),
 			...given.filter((header) => !isHost(header)),
 			...(body === undefined
@@ -499,10 +583,9 @@ class Transfer {
 			if (left <= 0) {
 				const ms = sim.now - this.startedAt;
 				const out = this.response?.length === undefined ? '' : `out of ${this.response.length} `;
-				throw new CurlError(
-					28,
-					`Operation timed out after ${ms} milliseconds with ${this.received} ${out}bytes received`
-				);
+				const message = `Operation timed out after ${ms} milliseconds with ${this.received} ${out}bytes received`;
+				yield* this.logVerbose('*', message);
+				throw new CurlError(28, message);
 			}
 			yield* this.withProgress(waitBriefly(left));
 		}
@@ -517,7 +600,7 @@ class Transfer {
 		yield* this.logVerbose('<', '');
 		this.meter.expect(head.length);
 		for (const [name, value] of head.lines.slice(1).map(parseHeader))
-			if (name.toLowerCase() === 'set-cookie') this.jar?.setCookie(value, this.cookieUrl(url));
+			if (name.toLowerCase() === 'set-cookie') this.shared.jar?.setCookie(value, this.cookieUrl(url));
 		const text = `${head.lines.map((line) => `${line}\r\n`).join('')}\r\n`;
 		const dump = options.value('dump-header');
 		if (dump !== undefined && !(yield* save(sys, dump, text, this.redirects > 0 ? 'append' : 'write')))
@@ -579,6 +662,7 @@ class Transfer {
 			url: this.given,
 			remote_ip: this.remoteAddress,
 			content_type: this.response?.contentType ?? '',
+			num_connects: String(this.connects),
 			num_redirects: String(this.redirects),
 			exitcode: String(code),
 			http_version: this.response ? (this.isHttp2 ? '2' : '1.1') : '0',

@@ -1,15 +1,16 @@
 import { base64 } from '../../formats/base64.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import { appendChecked } from '../../sim/limits/limits.ts';
-import { NetError, NO_ROUTE_MS, type Connection } from '../../sim/net/connection.ts';
+import { NetError, NO_ROUTE_MS, type Connection, type RouteOptions } from '../../sim/net/connection.ts';
 import { noteLocalhost } from '../../sim/net/localhost.ts';
-import { sleep, type Process } from '../../sim/process.ts';
+import { andThen, Deferred, sleep, type Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { startTls, type Certificate } from '../../formats/tls/tls.ts';
 import { readResponse, type HttpResponse } from '../../formats/http/response.ts';
 import type { Options } from '../../formats/getopt.ts';
 import { openInput } from '../common/input.ts';
+import { connectIpv6, familyOf } from '../network/ipv6.ts';
 import type { Destination } from '../network/resolve.ts';
 import type { Url } from './url.ts';
 
@@ -25,15 +26,18 @@ export const CONNECT_ERRORS: Readonly<Record<NetError['kind'], string>> = {
 
 /**
  * Opens a TCP connection to a resolved destination.
+ * @param route replaces the default, with which a local port only accepts the address that it's bound to
  * @throws NetError if connecting fails.
  */
 export function* openConnection(
 	sys: Pick<Sys, 'machine'>,
 	url: Pick<Url, 'port'>,
 	to: Destination,
-	timeoutMs: number
+	timeoutMs: number,
+	route?: RouteOptions
 ): Process<Connection> {
 	const { net, hostname } = sys.machine;
+	if (familyOf(to.address) === 6) return yield* connectIpv6(sys.machine, to.address, url.port, timeoutMs);
 	if (to.mayBeIpv6) noteLocalhost(sys.machine, url.port);
 	// A machine can connect directly to containers on its own bridge networks.
 	const bridged = `bridge/${to.address}:${url.port}`;
@@ -43,9 +47,32 @@ export function* openConnection(
 		throw new NetError(timeoutMs < NO_ROUTE_MS ? 'timeout' : 'unreachable');
 	}
 	const address = to.machine === hostname ? to.address.replace(/^0\..*/, '127.0.0.1') : undefined;
-	return yield* net.connect(hostname, to.machine ?? hostname, isBridged ? bridged : `tcp/${url.port}`, timeoutMs, {
-		address
-	});
+	const key = isBridged ? bridged : `tcp/${url.port}`;
+	return yield* net.connect(hostname, to.machine ?? hostname, key, timeoutMs, route ?? { address });
+}
+
+/** Wraps a connection so that a read closes it and throws a NetError after `ms` without data. */
+export function withReadTimeout({ machine }: Sys, connection: Connection, ms: number | undefined): Connection {
+	if (ms === undefined) return connection;
+	return {
+		...connection,
+		*read() {
+			const done = new Deferred<{ text: string | undefined }>();
+			const reading = andThen(
+				() => connection.read(),
+				(text) => done.resolve({ text })
+			);
+			const reader = machine.sim.root.spawn(reading, { name: 'read' });
+			try {
+				const result = yield* done.wait(ms);
+				if (result) return result.text;
+				connection.close();
+				throw new NetError('timeout');
+			} finally {
+				reader.kill('SIGKILL');
+			}
+		}
+	};
 }
 
 /** Thrown when the server accepts the connection but the TLS handshake fails. */
@@ -107,21 +134,24 @@ export function redirected(request: WgetRequest, status: number): WgetRequest {
 }
 
 /**
- * Sends one request, reads the response and closes the connection.
+ * Sends one request and reads the response.
+ * @param keep returns true if the caller keeps the connection. Otherwise, it's closed.
  * @throws NetError if the connection fails.
  */
 export function* httpGet(
 	connection: Connection,
 	url: Url,
 	{ method, headers, body: sent }: WgetRequest,
-	onHead: (head: HttpResponse) => Process<void>
+	onHead: (head: HttpResponse) => Process<void>,
+	keep?: (response: HttpResponse) => boolean
 ): Process<{ response: HttpResponse; body: string }> {
 	let body = '';
+	let isKept = false;
 	try {
 		const all = [
 			`Host: ${url.hostHeader}`,
 			...headers.filter((line) => !/^content-type:/i.test(line)),
-			'Connection: close',
+			...(headers.some((line) => /^connection:/i.test(line)) ? [] : ['Connection: close']),
 			...(url.user === undefined ? [] : [`Authorization: Basic ${base64(url.user)}`]),
 			...(sent === undefined
 				? []
@@ -139,9 +169,10 @@ export function* httpGet(
 				body = appendChecked(body, text);
 			}
 		});
+		isKept = keep?.(response) ?? false;
 		return { response, body };
 	} finally {
-		connection.close();
+		if (!isKept) connection.close();
 	}
 }
 

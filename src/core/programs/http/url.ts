@@ -2,6 +2,7 @@ export interface Url {
 	/** The normalised URL, with the default scheme and path filled in. */
 	text: string;
 	scheme: string;
+	/** The name or address, without the brackets around an IPv6 address. */
 	host: string;
 	port: number;
 	/** The scheme, host and port, such as 'http://10.0.0.1:8080'. */
@@ -16,9 +17,10 @@ export interface Url {
 
 /** Parses a URL, defaulting to http and dropping any fragment. Returns undefined if it is invalid. */
 export function parseUrl(text: string): Url | undefined {
-	const match = /^(?:([A-Za-z][A-Za-z0-9+.-]*):\/\/)?(?:[^@/?#]*@)?([^:/?#\s]+)(?::(\d*))?([/?][^#\s]*)?(?:#.*)?$/.exec(
-		text
-	);
+	const match =
+		/^(?:([A-Za-z][A-Za-z0-9+.-]*):\/\/)?(?:[^@/?#]*@)?(\[[\dA-Fa-f]*:[\dA-Fa-f:.]+\]|[^:/?#\s]+)(?::(\d*))?([/?][^#\s]*)?(?:#.*)?$/.exec(
+			text
+		);
 	if (!match || (match[1] === undefined && text.includes('://'))) return undefined;
 	const scheme = (match[1] ?? 'http').toLowerCase();
 	const host = match[2]!.toLowerCase();
@@ -34,7 +36,7 @@ export function parseUrl(text: string): Url | undefined {
 	return {
 		text: `${origin}${path}`,
 		scheme,
-		host,
+		host: host.includes(':') ? host.slice(1, -1) : host,
 		port,
 		origin,
 		path,

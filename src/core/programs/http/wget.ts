@@ -1,7 +1,6 @@
-import { isDottedQuad } from '../../sim/net/ip-address.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import { asJourney } from '../../sim/net/journey.ts';
-import { NetError } from '../../sim/net/connection.ts';
+import { NetError, type Connection } from '../../sim/net/connection.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Sys } from '../../sim/sys.ts';
 import { verifyChain, matchingName, type Certificate } from '../../formats/tls/tls.ts';
@@ -17,12 +16,15 @@ import {
 	secure,
 	WGET_OPTIONS,
 	wgetRequest,
+	withReadTimeout,
 	type WgetRequest
 } from './http-get.ts';
 import { absolute, openOutput } from '../common/input.ts';
 import { gnuProgram, Failure } from '../common/options.ts';
 import type { HttpResponse } from '../../formats/http/response.ts';
-import { resolve, RESOLVER_ERRORS } from '../network/resolve.ts';
+import { isPersistent, KeptConnections } from './kept-connections.ts';
+import { bracketed, familyOf, resolveFor } from '../network/ipv6.ts';
+import { RESOLVER_ERRORS } from '../network/resolve.ts';
 import { authoritiesIn, SYSTEM_BUNDLE } from './trust.ts';
 import { resolveUrl, parseUrl, type Url } from './url.ts';
 
@@ -35,13 +37,22 @@ const KERNEL_CONNECT_MS = 130_000;
 const TRIES = 20;
 const REDIRECTS_MAX = 20;
 
+type Kept = KeptConnections<{ connection: Connection }>;
+
 /** Imitates GNU wget 1.21. The messages were captured from the real program. */
 export const wget = gnuProgram(
 	{
 		name: 'wget',
-		short: 'qO:T:t:SU:P:n:4',
+		short: 'qO:T:t:SU:P:n:46',
 		valued: '=><@',
-		long: { ...WGET_OPTIONS, 'no-verbose': '_', 'ca-certificate': '@', 'inet4-only': '4' },
+		long: {
+			...WGET_OPTIONS,
+			'no-verbose': '_',
+			'ca-certificate': '@',
+			'inet4-only': '4',
+			'inet6-only': '6',
+			'no-http-keep-alive': '%'
+		},
 		unsimulated:
 			'r c i o a d v b N recursive continue method body-data user password http-user http-password load-cookies ' +
 			'save-cookies keep-session-cookies max-redirect retry-connrefused waitretry mirror content-on-error no-clobber',
@@ -58,12 +69,17 @@ export const wget = gnuProgram(
 		const other = options.values('n').find((letter) => letter !== 'v');
 		if (other !== undefined) throw new Failure(`swarmlab does not simulate -n${other}`, 2);
 		let code = 0;
-		for (const text of options.operands) code = Math.max(code, yield* retrieve(sys, options, text));
+		const kept: Kept = new KeptConnections(sys.machine.sim, 1);
+		try {
+			for (const text of options.operands) code = Math.max(code, yield* retrieve(sys, options, kept, text));
+		} finally {
+			kept.close();
+		}
 		return code;
 	}
 );
 
-function* retrieve(sys: Sys, options: Options, text: string): Process<number> {
+function* retrieve(sys: Sys, options: Options, kept: Kept, text: string): Process<number> {
 	const first = parseUrl(text);
 	if (!first) throw new Failure(`${text}: Invalid URL.`, 1);
 	let url = first;
@@ -76,7 +92,8 @@ function* retrieve(sys: Sys, options: Options, text: string): Process<number> {
 	let question = yield* wgetRequest(sys, options, [
 		'User-Agent: Wget/1.21.3',
 		'Accept: */*',
-		'Accept-Encoding: identity'
+		'Accept-Encoding: identity',
+		`Connection: ${options.has('%') ? 'Close' : 'Keep-Alive'}`
 	]);
 	for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
 		if (options.has('#')) yield* say('Spider mode enabled. Check if remote file exists.\n');
@@ -88,7 +105,7 @@ function* retrieve(sys: Sys, options: Options, text: string): Process<number> {
 				sys.machine,
 				'command',
 				url.text,
-				attemptOnce({ sys, options, url, question, fileName, timeoutMs, say })
+				attemptOnce({ sys, options, kept, url, question, fileName, timeoutMs, say })
 			);
 			if (outcome !== 'timed out') break;
 			if (attempt >= tries) {
@@ -113,52 +130,71 @@ function isBrief(options: Options): boolean {
 	return (options.has('n') || options.has('_')) && !options.has('q');
 }
 
-function* attemptOnce({
-	sys,
-	options,
-	url,
-	question,
-	fileName,
-	timeoutMs,
-	say
-}: {
+interface Attempt {
 	sys: Sys;
 	options: Options;
+	kept: Kept;
 	url: Url;
 	question: WgetRequest;
 	fileName: string;
 	timeoutMs: number;
 	say: (message: string) => Process<void>;
-}): Process<Outcome> {
+}
+
+/**
+ * Reuses the kept connection or opens a new one. Returns an exit code if the name or the certificate is bad.
+ * @throws NetError or NoTlsError
+ */
+function* connect({ sys, options, kept, url, timeoutMs, say }: Attempt): Process<Connection | number> {
+	const idle = kept.take(url)?.connection;
+	if (idle?.poll() === '') {
+		yield* say(`Reusing existing connection to ${bracketed(url.host)}:${url.port}.\n`);
+		return idle;
+	}
+	idle?.close();
+	const isName = familyOf(url.host) === undefined;
+	const limitMs = (options.has('T') && timeoutMs) || undefined;
+	if (isName) yield* say(`Resolving ${url.host} (${url.host})... `);
+	const to = yield* resolveFor(options.has('6') ? 6 : options.has('4') ? 4 : undefined, sys, url.host, limitMs);
+	if (typeof to === 'string') {
+		yield* say(`failed: ${RESOLVER_ERRORS[to]}.\n`);
+		if (!options.has('q')) yield* sys.stderr.write(`wget: unable to resolve host address ‘${url.host}’\n`);
+		return NETWORK_FAILURE;
+	}
+	if (isName) yield* say(`${to.addresses.join(', ')}\n`);
+	yield* say(`Connecting to ${bracketed(url.host)}${isName ? ` (${url.host})|${to.address}|` : ''}:${url.port}... `);
+	const connection = withReadTimeout(sys, yield* openConnection(sys, url, to, timeoutMs), limitMs);
+	yield* say('connected.\n');
+	const certificate = yield* secure(connection, url);
+	const errors = certificate ? yield* certificateErrors(sys, options, certificate, url.host) : '';
+	if (!options.has('q')) yield* sys.stderr.write(errors);
+	if (errors === '' || options.has('!')) return connection;
+	connection.close();
+	return BAD_CERTIFICATE;
+}
+
+function* attemptOnce(attempt: Attempt): Process<Outcome> {
+	const { sys, options, kept, url, question, fileName, say } = attempt;
 	const isSpider = options.has('#');
 	const sayBriefly = function* (message: string): Process<void> {
 		if (isBrief(options)) yield* sys.stderr.write(message);
 	};
-	const isName = !isDottedQuad(url.host);
-	if (isName) yield* say(`Resolving ${url.host} (${url.host})... `);
-	const to = yield* resolve(sys, url.host, options.has('T') ? timeoutMs : undefined, options.has('4') ? 4 : undefined);
-	const isUnknown = typeof to === 'string';
-	if (isName) yield* say(isUnknown ? `failed: ${RESOLVER_ERRORS[to]}.\n` : `${to.addresses.join(', ')}\n`);
-	if (isUnknown) {
-		if (!options.has('q')) yield* sys.stderr.write(`wget: unable to resolve host address ‘${url.host}’\n`);
-		return NETWORK_FAILURE;
-	}
-	yield* say(`Connecting to ${url.host}${isName ? ` (${url.host})|${to.address}|` : ''}:${url.port}... `);
+	let isAwaitingHead = false;
 	try {
-		const connection = yield* openConnection(sys, url, to, timeoutMs);
-		yield* say('connected.\n');
-		const certificate = yield* secure(connection, url);
-		const errors = certificate ? yield* certificateErrors(sys, options, certificate, url.host) : '';
-		if (!options.has('q')) yield* sys.stderr.write(errors);
-		if (errors !== '' && !options.has('!')) {
-			connection.close();
-			return BAD_CERTIFICATE;
-		}
+		const connection = yield* connect(attempt);
+		if (typeof connection === 'number') return connection;
+		isAwaitingHead = true;
 		yield* say('HTTP request sent, awaiting response... ');
-		const { response, body } = yield* httpGet(connection, url, question, function* (head) {
+		const onHead = function* (head: HttpResponse): Process<void> {
+			isAwaitingHead = false;
 			const status = (head.lines[0] ?? '').replace(/^\S+ /, '');
 			yield* say(options.has('S') ? '\n' : `${status}\n`);
 			if (options.has('S')) yield* sys.stderr.write(head.lines.map((line) => `  ${line}\n`).join(''));
+		};
+		const { response, body } = yield* httpGet(connection, url, question, onHead, (whole) => {
+			const isKept = !options.has('%') && isPersistent(whole, question.method);
+			if (isKept) kept.keep(url, { connection });
+			return isKept;
 		});
 		if (response.problem === 'empty') {
 			yield* say('No data received.\n');
@@ -198,8 +234,9 @@ function* attemptOnce({
 			return NETWORK_FAILURE;
 		}
 		if (!(error instanceof NetError)) throw error;
-		yield* sayBriefly(`failed: ${CONNECT_ERRORS[error.kind]}.\n`);
-		yield* say(`failed: ${CONNECT_ERRORS[error.kind]}.\n`);
+		const why = CONNECT_ERRORS[error.kind];
+		if (!options.has('q'))
+			yield* sys.stderr.write(isAwaitingHead ? `Read error (${why}) in headers.\n` : `failed: ${why}.\n`);
 		return error.kind === 'timeout' ? 'timed out' : NETWORK_FAILURE;
 	}
 }

@@ -9,7 +9,8 @@ import { quoteArguments } from '../../formats/shell-quote.ts';
 import { CONNECT_ERRORS, openConnection } from '../http/http-get.ts';
 import { Failure, gnuProgram } from '../common/options.ts';
 import { kernelOf } from '../common/kernel.ts';
-import { resolve, RESOLVER_ERRORS } from './resolve.ts';
+import { bracketed, familyOf, resolveFor } from './ipv6.ts';
+import { RESOLVER_ERRORS } from './resolve.ts';
 import { openUdp, udpSocket } from './udp.ts';
 
 const KERNEL_CONNECT_MS = 130_000;
@@ -42,8 +43,8 @@ const OPENBSD: Dialect = {
 };
 const BUSYBOX: Dialect = {
 	unknown: (host) => `bad address '${host}'`,
-	open: (host, address, port) => `${host} (${address}:${port}) open`,
-	failed: (host, address, port, why) => `${host} (${address}:${port}): ${why}`,
+	open: (host, address, port) => `${host} (${bracketed(address)}:${port}) open`,
+	failed: (host, address, port, why) => `${host} (${bracketed(address)}:${port}): ${why}`,
 	alwaysPrintsErrors: true,
 	listening: (port) => `listening on [::]:${port} ...`,
 	hasExec: true
@@ -57,11 +58,12 @@ function ncOf(dialect: Dialect): Program {
 	const program = gnuProgram(
 		{
 			name: 'nc',
-			short: `zuvnNw:q:lkp:4${dialect.hasExec ? 'e:' : ''}`,
-			unsimulated: 's x X U 6 i',
+			short: `zuvnNw:q:lkp:46${dialect.hasExec ? 'e:' : ''}`,
+			unsimulated: 's x X U i',
 			help: 'usage: nc [-Nnuvz] [-q seconds] [-w timeout] destination port'
 		},
 		function* (sys, options) {
+			if (options.has('l') && options.has('6')) throw new Failure('swarmlab does not simulate -6 with -l', 1);
 			if (options.has('l')) return yield* (options.has('u') ? listenForPackets : listen)(sys, options, dialect);
 			const [host, ...ports] = options.operands;
 			if (host === undefined || ports.length === 0)
@@ -188,9 +190,12 @@ function* connect(
 	host: string,
 	port: string
 ): Process<Connection | undefined> {
-	// A scan (-z) sends no data, so it has the same result on both of localhost's addresses.
-	const to = yield* resolve(sys, host, Infinity, options.has('4') || options.has('z') ? 4 : undefined);
+	if (options.has('u') && (options.has('6') || familyOf(host) === 6))
+		throw new Failure('swarmlab does not simulate UDP over IPv6', 1);
+	const to = yield* resolveFor(options.has('6') ? 6 : options.has('4') ? 4 : undefined, sys, host);
 	if (typeof to === 'string') throw new Failure(dialect.unknown(host, port, RESOLVER_ERRORS[to]), 1);
+	// A scan sends no data, so it has the same result on both of localhost's addresses.
+	if (options.has('z')) to.mayBeIpv6 = false;
 	const timeoutMs = options.has('w') ? 1000 * Number(options.value('w')) : KERNEL_CONNECT_MS;
 	const isVerbose = options.has('v');
 	try {

@@ -15,16 +15,14 @@ export interface Destination {
 	mayBeIpv6?: boolean;
 }
 
-/** The IP version that -4 or -6 selects, or undefined for both. */
-export type Family = 4 | 6 | undefined;
-
 /** The reason why a name couldn't be resolved. */
-export type ResolveError = 'unknown' | 'temporary failure' | 'timed out';
+export type ResolveError = 'unknown' | 'temporary failure' | 'wrong family' | 'timed out';
 
-/** The message for each resolver error. The first two are from gai_strerror(3), and the timeout is from wget. */
+/** The message for each resolver error. The first three are from gai_strerror(3), and the timeout is from wget. */
 export const RESOLVER_ERRORS: Readonly<Record<ResolveError, string>> = {
 	unknown: 'Name or service not known',
 	'temporary failure': 'Temporary failure in name resolution',
+	'wrong family': 'Address family for hostname not supported',
 	'timed out': 'Connection timed out'
 };
 
@@ -41,8 +39,7 @@ const TIMEOUT_MS = 5000;
 export function* resolve(
 	sys: Pick<Sys, 'machine'>,
 	name: string,
-	limitMs = Infinity,
-	family?: Family
+	limitMs = Infinity
 ): Process<Destination | ResolveError> {
 	const { net, hostname, hasBusybox = false } = sys.machine;
 	const timeoutMs = hasBusybox ? TIMEOUT_MS / 2 : TIMEOUT_MS;
@@ -51,7 +48,7 @@ export function* resolve(
 	const host = net.find(name, hostname);
 	if (host) {
 		const address = isAddress ? name : name === 'localhost' ? '127.0.0.1' : host.address;
-		return { machine: host.name, address, addresses: [address], mayBeIpv6: name === 'localhost' && family !== 4 };
+		return { machine: host.name, address, addresses: [address], mayBeIpv6: name === 'localhost' };
 	}
 	const address = isAddress ? name : addressInHosts(sys.machine.files, name);
 	if (address !== undefined) {

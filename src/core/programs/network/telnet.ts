@@ -1,11 +1,12 @@
 import { asConnection } from '../../sim/net/journey.ts';
 import { NetError, type Connection } from '../../sim/net/connection.ts';
-import { noteLocalhost } from '../../sim/net/localhost.ts';
 import { sleep, type Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
-import { CONNECT_ERRORS } from '../http/http-get.ts';
-import { resolve, RESOLVER_ERRORS } from './resolve.ts';
+import { CONNECT_ERRORS, openConnection } from '../http/http-get.ts';
+import { resolveFor } from './ipv6.ts';
+import { RESOLVER_ERRORS } from './resolve.ts';
 
+const KERNEL_CONNECT_MS = 130_000;
 /** Interval for polling stdin and the connection, in virtual milliseconds. */
 const POLL_INTERVAL_MS = 5;
 /** How long to keep printing after stdin ends, so that a script still gets its last response. */
@@ -20,7 +21,7 @@ export const telnet: Program = {
 			yield* sys.stderr.write('Usage: telnet [HOST [PORT]]\n');
 			return 1;
 		}
-		const destination = yield* resolve(sys, host);
+		const destination = yield* resolveFor(undefined, sys, host);
 		if (typeof destination === 'string') {
 			yield* sys.stderr.write(`telnet: could not resolve ${host}/${port}: ${RESOLVER_ERRORS[destination]}\n`);
 			return 1;
@@ -28,10 +29,10 @@ export const telnet: Program = {
 		yield* sys.stdout.write(`Trying ${destination.address}...\n`);
 		let connection: Connection;
 		try {
-			if (destination.machine === undefined) throw new NetError('unreachable');
-			const { net, hostname } = sys.machine;
-			if (destination.mayBeIpv6) noteLocalhost(sys.machine, Number(port));
-			connection = yield* asConnection(net, net.connect(hostname, destination.machine, `tcp/${port}`));
+			connection = yield* asConnection(
+				sys.machine.net,
+				openConnection(sys, { port: Number(port) }, destination, KERNEL_CONNECT_MS, {})
+			);
 		} catch (error) {
 			if (!(error instanceof NetError)) throw error;
 			yield* sys.stderr.write(`telnet: Unable to connect to remote host: ${CONNECT_ERRORS[error.kind]}\n`);

@@ -79,6 +79,8 @@ export class Journey {
 	readonly publicNames: string[] = [];
 	readonly startedAt: number;
 	isOver = false;
+	/** The previous request on the same connection, if the client has kept it open. */
+	follows: Journey | undefined;
 	/** The last report about this journey that was emitted to the trace. */
 	report: JourneyReport | undefined;
 	/** For a simulated visitor's request: the site, and whether the visitor received the page. */
@@ -160,9 +162,10 @@ export function* trackConnection(
 	to: LegSource & Target,
 	connecting: Process<Connection>
 ): Process<Connection> {
-	const journey = journeyOf(trace);
-	if (!journey) return yield* connecting;
-	const leg = to as ConnectionLeg;
+	const first = journeyOf(trace);
+	if (!first) return yield* connecting;
+	let journey = first;
+	let leg = to as ConnectionLeg;
 	leg.state = 'connecting';
 	leg.status = 0;
 	// A journey that a program started ends with the first response, because the program may keep its connection open
@@ -196,6 +199,13 @@ export function* trackConnection(
 		local: connection.local,
 		remote: connection.remote,
 		write(text) {
+			const current = journeyOf(trace);
+			if (current?.follows === journey) {
+				const { question: _question, answer: _answer, refusal: _refusal, ...path } = leg;
+				leg = { ...path, state: 'connected', status: 0 };
+				journey = current;
+				journey.legs.push(leg);
+			}
 			if (!isTlsHandshake(text)) leg.question ??= text;
 			return connection.write(text);
 		},

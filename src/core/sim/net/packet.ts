@@ -10,6 +10,8 @@ export interface BridgedEndpoint {
 	port?: number;
 	/** The machine address that the port is published on, or undefined for all addresses. */
 	boundTo?: string | undefined;
+	/** True if the port is published on an IPv4 address, so that ::1 doesn't reach it. */
+	isIpv4Only?: boolean;
 }
 
 export interface FlowEnd {
