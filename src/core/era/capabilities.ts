@@ -122,6 +122,12 @@ const CAPABILITIES = {
 	kernelMemory: { until: '20.10' },
 	/** The `die` event includes how long the container ran. */
 	execDuration: { since: '28.2' },
+	/** During a start period, health checks have their own interval, which is 5 seconds by default (27.0). */
+	startInterval: { since: '28.2' },
+	/** A container's /etc/hosts includes its address on the ingress network. */
+	ingressInHosts: { until: '1.12.3' },
+	/** A container's /etc/hosts lists its addresses by network name, with internal networks last. */
+	sortedHosts: { since: '28.2' },
 	/** Container lists include the health status (since 29.0). */
 	listsHealth: { since: '29' },
 	/** Logs are read from a local cache if the logging driver doesn't support reading (since 20.10). */
@@ -170,7 +176,9 @@ const CAPABILITIES = {
 	/** The engine can send logs to Logentries. */
 	logentries: { until: '20.10' },
 	/** `docker info` lists IPv6's loopback address among the insecure registries. */
-	insecureIpv6: { since: '29' },
+	insecureIpv6: { since: '28.2' },
+	/** The Container Device Interface is enabled by default, so `docker info` lists its folders (28.2). */
+	cdi: { since: '28.2' },
 	/** Docker creates the iptables chains DOCKER-USER (since 17.06) and DOCKER-FORWARD (since 28.0). */
 	userChain: { since: '19.03' },
 	forwardChain: { since: '28.2' },

@@ -43,6 +43,7 @@ export const v28_2: Era = {
 		status: [
 			['Backing Filesystem', 'extfs'],
 			['Supports d_type', 'true'],
+			['Using metacopy', 'false'],
 			['Native Overlay Diff', 'true'],
 			['userxattr', 'false']
 		]

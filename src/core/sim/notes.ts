@@ -10,6 +10,8 @@ export const inNoteColour = (text: string): string => `\x1b[36m${text}\x1b[39m`;
  * machine appear in the learner's current terminal. Each new note needs a translation in every language's notes.ts.
  */
 export class Notes {
+	/** True in a lesson, where a note must not distract from the text or reveal what the setup has broken. */
+	isInLesson = false;
 	private readonly shown = new Set<string>();
 	private readonly listeners = new Set<(text: string) => void>();
 

@@ -2,6 +2,7 @@ import type { ProgramEnded } from '../sim/observer.ts';
 import type { Era } from '../era/era.ts';
 import { eraOf } from '../era/eras.ts';
 import { createEngineDisk, Engine } from '../engine/engine.ts';
+import { noteOverlap } from '../engine/networks/mesh-notes.ts';
 import { redisCliProgram } from '../images/redis/image.ts';
 import type { Registry } from '../engine/registry/registry.ts';
 import { parseAddress } from '../api/tcp/address.ts';
@@ -251,6 +252,8 @@ export class Machine implements LinuxMachine {
 	advise(words: readonly string[], code: number): void {
 		const advice = adviceAbout(words, code, (this.options.clientEra ?? this.options.era).capabilities);
 		if (advice !== undefined) this.sim.notes.show(advice);
+		const isInspection = code === 0 && words[0] === 'docker' && words.includes('inspect') && words.includes('ingress');
+		if (isInspection && this.engine.networks) noteOverlap(this.net, this.engine.networks, this.hostname);
 	}
 
 	get currentHostname(): string {

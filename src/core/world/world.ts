@@ -144,6 +144,8 @@ export class World {
 			this.byName.set(shape.name, machine);
 			return machine;
 		});
+		this.sim.notes.isInLesson = from.lesson !== '';
+		this.net.hasPresetSwarm = from.cluster.formed;
 		this.sim.notes.listen((text) => this.showNote(text));
 		const engines = this.machines.filter((_, i) => joinsAtStart(from.cluster.machines[i]!));
 		if (from.cluster.formed) formSwarm(this.sim, engines);

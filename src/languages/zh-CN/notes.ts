@@ -7,6 +7,10 @@ const sentences = {
 	'[{machine}: no power]': '[{machine}：已断电]',
 
 	// The routing mesh
+	"Swarmlab's routing mesh recovers as soon as the network does. On real Docker, some requests through a node that was cut off can still time out for several seconds.":
+		'网络一恢复，Swarmlab 的路由网格就恢复正常。在真实的 Docker 上，经过刚才失联的节点的请求，在之后几秒内仍然可能超时。',
+	"Swarmlab ignores that the ingress network's subnet {subnet} overlaps the machines' addresses. On real Docker, requests to the routing mesh from other machines in that subnet time out. To avoid that, choose an unused range with: docker swarm init --default-addr-pool":
+		'ingress 网络的子网 {subnet} 和机器的地址重叠了，Swarmlab 会忽略这个问题。在真实的 Docker 上，这个子网里的其他机器访问路由网格会超时。创建集群时指定一个没有用到的网段就能避免：docker swarm init --default-addr-pool',
 	'Swarmlab treats ::1 like 127.0.0.1 here. On a real machine, this only works if the server also listens on IPv6.':
 		'Swarmlab 在这里把 ::1 当作 127.0.0.1。在真实的机器上，服务器程序必须同时监听 IPv6 才能连上。',
 	"Swarmlab's machines and containers have no IPv6 addresses except ::1.":
@@ -29,6 +33,8 @@ const sentences = {
 	"Swarmlab's machines only have the user root, who can already use Docker.":
 		'Swarmlab 的机器上只有 root 用户，它已经可以使用 Docker。',
 	"Swarmlab's docker.service can only run /usr/bin/dockerd.": 'Swarmlab 的 docker.service 只能运行 /usr/bin/dockerd。',
+	"Swarmlab's systemd doesn't warn about this, but newer versions do: docker.socket can still start a disabled Docker. To keep Docker off, also use: systemctl disable --now docker.socket":
+		'Swarmlab 的 systemd 在这里不会警告，较新的版本会：禁用 Docker 之后，docker.socket 仍然可以启动它。要让 Docker 保持关闭，还要执行：systemctl disable --now docker.socket',
 	"Swarmlab's systemctl only lists Docker's units.": 'Swarmlab 的 systemctl 只列出 Docker 的单元。',
 	"Swarmlab's units only have a few of systemd's properties.": 'Swarmlab 的单元只有 systemd 的一小部分属性。',
 	'Swarmlab stops docker.socket together with Docker. On a real machine, it stays open, and the next docker command starts Docker again.':

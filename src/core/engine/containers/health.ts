@@ -80,7 +80,7 @@ function* watchHealth(context: EngineContext, record: ContainerRecord, instance:
 	let health: HealthState = record.health!;
 	while (!instance.isOver) {
 		const inStartPeriod = context.sim.wallMs - record.startedMs < startPeriodMs;
-		const isStarting = inStartPeriod && health.Status === 'starting' && config.StartInterval !== undefined;
+		const isStarting = inStartPeriod && health.Status === 'starting' && context.era.capabilities.startInterval;
 		const waitMs = isStarting ? startIntervalMs : intervalMs;
 		context.sim.trace.emit({ type: 'life', what: 'next check', container: record.id, ms: waitMs });
 		yield* sleep(waitMs);

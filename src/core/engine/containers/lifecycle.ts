@@ -385,7 +385,12 @@ export class ContainerLifecycle {
 		record.pid = instance.pid;
 		record.startedMs = sim.wallMs;
 		if (!joined)
-			writeHosts(record, hostAddresses(record, instance), context.era, this.containers.networks.extraHosts(record));
+			writeHosts(
+				record,
+				this.networking.hostAddresses(record, instance),
+				context.era,
+				this.containers.networks.extraHosts(record)
+			);
 		this.trace(record, 'running', mounts);
 		this.setStatus(record, 'running');
 		this.emitEvent(record, 'start');
@@ -571,14 +576,6 @@ function runcFailure(record: ContainerRecord, error: unknown): unknown {
 	record.exitCode = isMount ? (isWrongKind ? 127 : 128) : error.exitCode;
 	record.error = `failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: ${why}`;
 	return new ApiError('invalid', record.error);
-}
-
-/** Returns the container's own addresses for /etc/hosts, excluding its address on docker_gwbridge. */
-function hostAddresses(record: ContainerRecord, instance: ContainerInstance): string[] {
-	const own = record.networks.flatMap(({ endpoint }) =>
-		endpoint && endpoint.address !== '' ? [endpoint.address] : []
-	);
-	return own.length > 0 ? own : instance.addressList();
 }
 
 /** Waits up to `ms` for `done`. Returns false on timeout. */

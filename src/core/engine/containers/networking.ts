@@ -315,6 +315,24 @@ export class ContainerNetworking {
 		}
 	}
 
+	/**
+	 * Returns the addresses of a container's hostname in its /etc/hosts. Source: moby libnetwork, getEtcHostsAddrs and
+	 * rebuildHostsFile.
+	 */
+	hostAddresses(record: ContainerRecord, instance: ContainerInstance): string[] {
+		const { ingressInHosts, sortedHosts } = this.context.era.capabilities;
+		const own = record.networks.flatMap(({ endpoint, networkId = '' }) => {
+			const network = this.networks.lookup(networkId);
+			return network && endpoint?.address ? [{ network, address: endpoint.address }] : [];
+		});
+		if (own.length === 0) return instance.addressList();
+		if (sortedHosts)
+			own.sort(
+				({ network: a }, { network: b }) => Number(a.internal) - Number(b.internal) || (a.name < b.name ? -1 : 1)
+			);
+		return own.filter(({ network }) => ingressInHosts || !network.ingress).map(({ address }) => address);
+	}
+
 	/** Returns the first free host port, starting at 32768 like Docker's allocator. */
 	private freePort(): number {
 		for (let port = 32768; ; port++) if (!this.context.host.isListening(`tcp/${port}`)) return port;

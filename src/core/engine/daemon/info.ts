@@ -31,19 +31,18 @@ export function builtInPlugins(era: Era): { Volume: string[]; Network: string[];
 }
 
 /** Source: moby docker-v29.5.2 daemon/info.go, daemon/libnetwork/controller_linux.go. */
-const HOST_DETAILS = {
+const FIREWALL = {
 	FirewallBackend: {
 		Driver: 'iptables',
 		Info: [
 			['EnableUserlandProxy', 'true'],
 			['UserlandProxyPath', '/usr/bin/docker-proxy']
 		]
-	},
-	CDISpecDirs: ['/etc/cdi', '/var/run/cdi'],
-	Containerd: {
-		Address: '/run/containerd/containerd.sock',
-		Namespaces: { Containers: 'moby', Plugins: 'plugins.moby' }
 	}
+};
+const CONTAINERD = {
+	Address: '/run/containerd/containerd.sock',
+	Namespaces: { Containers: 'moby', Plugins: 'plugins.moby' }
 };
 
 interface Counts {
@@ -131,7 +130,9 @@ export function systemInfo(
 		RuncCommit: { ID: components.runc.commit, Expected: components.runc.commit },
 		InitCommit: { ID: components.init.commit, Expected: components.init.commit },
 		SecurityOptions: era.securityOptions && [...era.securityOptions],
-		...(era.capabilities.namesFirewall && HOST_DETAILS),
+		...(era.capabilities.namesFirewall && FIREWALL),
+		...(era.capabilities.cdi && { CDISpecDirs: ['/etc/cdi', '/var/run/cdi'] }),
+		...(era.capabilities.namesFirewall && { Containerd: CONTAINERD }),
 		Warnings: null
 	};
 }

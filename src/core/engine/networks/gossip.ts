@@ -70,6 +70,9 @@ export interface KnownEndpoint extends EndpointRecord {
 export class Gossip {
 	/** Called when any local or remote record changes. */
 	onChange: () => void = () => {};
+	/** When this node last came back from a partition that was long enough for all its peers to drop it. */
+	reconnectedAt = -Infinity;
+	private isolatedAt: number | undefined;
 	private readonly own = new Map<string, KnownEndpoint>();
 	private ownTable: OwnerTable;
 	private readonly others = new Map<string, OwnerTable & { lastSeenMs: number; isSilent: boolean }>();
@@ -161,6 +164,7 @@ export class Gossip {
 		if (this.net.faults.onChange.delete(this.reportPeers))
 			this.sim.trace.logDaemonEvent({ what: 'gossip left', where: this.host.name });
 		this.lastPeerState = '';
+		this.isolatedAt = undefined;
 		this.peers = [];
 		this.others.clear();
 		this.onChange();
@@ -181,6 +185,11 @@ export class Gossip {
 				net.isCut(where, peer) ||
 				(tcpOnly.includes(peer) ? net.blockingRule(where, peer, 'tcp/7946') : isClosed(peer, 'tcp/7946'))
 		);
+		if (peers.length > 0 && silent.length === peers.length) this.isolatedAt ??= this.sim.now;
+		else {
+			if (this.sim.now - (this.isolatedAt ?? Infinity) >= PEER_TIMEOUT_MS) this.reconnectedAt = this.sim.now;
+			this.isolatedAt = undefined;
+		}
 		const state = [peers, silent, tcpOnly].join(';');
 		if (state !== this.lastPeerState) this.sim.trace.logDaemonEvent({ what: 'gossip', where, peers, silent, tcpOnly });
 		this.lastPeerState = state;

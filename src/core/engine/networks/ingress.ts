@@ -195,7 +195,7 @@ export class Ingress {
 
 	private listen(server: VirtualServer): () => void {
 		const { host, sim, net, where, nextRequest } = this.context;
-		const { context, kernelScope, networks } = this;
+		const { context, kernelScope, networks, gossip } = this;
 		const open: AcceptHandler = function* (client, isCheck) {
 			const flow = new RequestFlow(sim, kernelScope, nextRequest, {
 				client,
@@ -219,7 +219,7 @@ export class Ingress {
 				});
 				return 'refused';
 			}
-			if (!isCheck) noteMeshDifferences(context, networks);
+			if (!isCheck) noteMeshDifferences(context, networks, gossip, client);
 			const { backend, index } = choice;
 			const destination = destinationOf(backend);
 			const { name } = destination;

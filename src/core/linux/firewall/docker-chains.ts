@@ -61,11 +61,13 @@ function desiredChains({ host, era }: FirewallMachine, networks: Networks): Reco
 	}
 	const ingress = mesh.length > 0 || host.firewall.chains.has('DOCKER-INGRESS') ? ['-j DOCKER-INGRESS'] : [];
 	const end = forwardChain ? [] : ['-j RETURN'];
+	const leaving = each((card) => `-i ${card} ! -o ${card} -j DOCKER-ISOLATION-STAGE-2`);
+	// Docker inserts a new bridge's isolation rules at the top, except that 28 appends them in the first stage.
 	const isolation = namesFirewall
 		? { 'DOCKER-INTERNAL': [] }
 		: {
-				'DOCKER-ISOLATION-STAGE-1': [...each((card) => `-i ${card} ! -o ${card} -j DOCKER-ISOLATION-STAGE-2`), ...end],
-				'DOCKER-ISOLATION-STAGE-2': [...each((card) => `-o ${card} -j DROP`), ...end]
+				'DOCKER-ISOLATION-STAGE-1': [...(forwardChain ? leaving : leaving.reverse()), ...end],
+				'DOCKER-ISOLATION-STAGE-2': [...each((card) => `-o ${card} -j DROP`).reverse(), ...end]
 			};
 	const isolate = `-j ${Object.keys(isolation)[0]}`;
 	const common = {

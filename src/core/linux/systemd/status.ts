@@ -52,7 +52,9 @@ export function* status(manager: UnitManager, name: UnitName, lineCount: number)
 	const { Description, SubState, FragmentPath, UnitFileState } = propertiesOf(manager, name);
 	const definition = manager.definition(name);
 	const state = manager.state(name);
-	const mark = !style.hasStateSymbols ? '●' : state === 'failed' ? '×' : state === 'inactive' ? '○' : '●';
+	const markOf = (shown: string): string =>
+		!style.hasStateSymbols ? '●' : shown === 'failed' ? '×' : shown === 'inactive' ? '○' : '●';
+	const hasTrigger = style.isWide && manager.definition('docker.socket').state === 'loaded';
 	const width = style.isWide ? 11 : 8;
 	const result =
 		state === 'failed' || state === 'activating'
@@ -67,6 +69,8 @@ export function* status(manager: UnitManager, name: UnitName, lineCount: number)
 		['Loaded', `${definition.state} (${loaded})`],
 		['Drop-In', dropInLines(definition.files.slice(1).map(({ path }) => path)).join(`\n${' '.repeat(width + 2)}`)],
 		['Active', `${state}${state === 'failed' ? '' : ` (${SubState})`}${result}${since}`],
+		['TriggeredBy', hasTrigger && name === UNIT ? `${markOf(manager.state('docker.socket'))} docker.socket` : ''],
+		['Triggers', hasTrigger && name === 'docker.socket' ? `${markOf(manager.state(UNIT))} ${UNIT}` : ''],
 		['Docs', listOf(definition, 'Documentation').join(' ')],
 		...(name === UNIT ? processRows(manager, width) : [])
 	];
@@ -74,7 +78,7 @@ export function* status(manager: UnitManager, name: UnitName, lineCount: number)
 		(entry) => entry.unit === name && ['systemd', 'dockerd'].includes(entry.identifier)
 	);
 	return [
-		`${mark} ${name}${Description === name ? '' : ` - ${Description}`}`,
+		`${markOf(state)} ${name}${Description === name ? '' : ` - ${Description}`}`,
 		...rows.filter(([, value]) => value !== '').map(([title, value]) => `${title.padStart(width)}: ${value}`),
 		...(lineCount > 0 && lines.length > 0 ? ['', ...lines.slice(-lineCount).map((entry) => journal.line(entry))] : []),
 		''

@@ -3,6 +3,7 @@ import { Failure, gnuProgram, parseOptions, plainProgram, type Cli } from '../..
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { UNIT } from './docker-unit.ts';
+import { enablementOf } from './enablement.ts';
 import { filesOf } from './definition.ts';
 import { unitList } from './lists.ts';
 import type { UnitManager } from './manager.ts';
@@ -117,6 +118,15 @@ function* forUnits(
 		// Only show the note in interactive use, because it would reveal what a lesson's setup script has broken.
 		if (sys.terminal(2)) manager.noteSocket();
 	}
+	// systemd 257 prints a warning here, and Debian 12's systemd 252 doesn't.
+	const isOnlySocket =
+		verb === 'disable' &&
+		enablementOf(machine.files, UNIT) === 'disabled' &&
+		enablementOf(machine.files, 'docker.socket') === 'enabled';
+	if (isOnlySocket && (sys.terminal(2) || !machine.sim.notes.isInLesson))
+		machine.sim.notes.show(
+			"Swarmlab's systemd doesn't warn about this, but newer versions do: docker.socket can still start a disabled Docker. To keep Docker off, also use: systemctl disable --now docker.socket"
+		);
 	if (manager.state(UNIT) === 'active' && manager.state('containerd.service') !== 'active')
 		machine.sim.notes.ignored('stopping containerd while Docker is running');
 	// Queries such as `is-active` succeed if any of the units matches.

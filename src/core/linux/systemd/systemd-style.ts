@@ -4,7 +4,7 @@ export interface SystemdStyle {
 	readonly syslogFile: string | undefined;
 	/** True if messages include the unit's name before its description (systemd 247 and later). */
 	readonly namesUnit: boolean;
-	/** True if `systemctl status` uses a wider label column (systemd 245 and later). */
+	/** True if `systemctl status` uses a wider label column, and lists triggers (systemd 245 and later). */
 	readonly isWide: boolean;
 	/**
 	 * True if failed units are marked with × and inactive units with ○ (systemd 246 and later). Older versions always use

@@ -5,6 +5,7 @@ import { findCommand } from '../../shell/interpreter/lookup.ts';
 import { Failure, gnuProgram } from '../common/options.ts';
 import { absolute } from '../common/input.ts';
 import { hostnameIn, isHostname } from '../../formats/hostname.ts';
+import { addressInHosts } from '../../formats/name-server.ts';
 
 /** Creates a program that only exits with `code`. */
 
@@ -74,7 +75,7 @@ export const hostname = gnuProgram(
 			options.has('d')
 				? `${domain.join('.')}\n`
 				: options.has('i')
-					? `${address}\n`
+					? `${(sys.machine.interfaces && addressInHosts(sys.machine.files, name)) ?? address}\n`
 					: options.has('I')
 						? `${all.join(' ')} \n`
 						: `${options.has('s') ? short : hostnameOf(sys.machine)}\n`

@@ -52,6 +52,8 @@ export class Net {
 	uplink: Uplink | undefined;
 	/** The VXLAN port of overlay networks: the `--data-path-port` of the most recent swarm. */
 	tunnelPort = 4789;
+	/** True if Swarmlab formed the swarm, so the user didn't choose its address pool. */
+	hasPresetSwarm = false;
 	/** Returns false if a packet exceeds the path's MTU, which makes its connection hang. */
 	fitsMtu: ((packet: Packet) => boolean) | undefined;
 

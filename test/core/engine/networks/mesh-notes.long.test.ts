@@ -64,3 +64,29 @@ it.each([
 	expect(swarm.run('curl wrk1:8080')).toContain('Welcome to nginx');
 	expect(swarm.notes()).toEqual([]);
 });
+
+it('mentions an overlapping subnet to those who chose or inspect it', () => {
+	const overlap = [expect.stringContaining("overlaps the machines' addresses")];
+	const preset = startMachines('28.2', { workers: 1 });
+	preset.run(`${WEB}; curl wrk1:8080`);
+	expect(preset.notes()).toEqual([]);
+	preset.run('docker network inspect ingress');
+	expect(preset.notes()).toEqual(overlap);
+
+	const own = startMachines('28.2', { workers: 1, formed: false });
+	own.run(`docker swarm init; ${WEB}; curl mgr1:8080`);
+	expect(own.notes()).toEqual([]);
+	for (const swarm of [own, withNewIngress('10.0.0.0/25')]) {
+		expect(swarm.run('curl mgr1:8080', 'wrk1')).toContain('Welcome to nginx');
+		expect(swarm.notes()).toEqual(overlap);
+	}
+});
+
+it('says that a real node needs time after a partition', () => {
+	const swarm = startMachines('28.2', { workers: 2 });
+	const partition = "fault partition wrk2 '|' mgr1 wrk1; sleep 20; fault heal; sleep 4";
+	swarm.run(`${WEB}; ${partition}; curl wrk1:8080; sleep 20; curl wrk2:8080`);
+	expect(swarm.notes()).toEqual([]);
+	swarm.run(`${partition}; curl wrk2:8080`);
+	expect(swarm.notes()).toEqual([expect.stringContaining('a node that was cut off')]);
+});
