@@ -75,7 +75,9 @@ function* watchHealth(context: EngineContext, record: ContainerRecord, instance:
 	const intervalMs = ms(config.Interval, DEFAULTS.intervalMs);
 	const timeoutMs = ms(config.Timeout, DEFAULTS.timeoutMs);
 	const startPeriodMs = ms(config.StartPeriod, DEFAULTS.startPeriodMs);
-	const startIntervalMs = ms(config.StartInterval, DEFAULTS.startIntervalMs);
+	const { image } = instance.spec;
+	const isSteady = image.hasSteadyChecks && image.config.healthcheck?.StartPeriod === config.StartPeriod;
+	const startIntervalMs = ms(config.StartInterval, isSteady ? intervalMs : DEFAULTS.startIntervalMs);
 	const retries = config.Retries === undefined || config.Retries === 0 ? DEFAULTS.retries : config.Retries;
 	let health: HealthState = record.health!;
 	while (!instance.isOver) {

@@ -61,6 +61,8 @@ export interface ImageSource {
 	createdMs: number;
 	/** Earlier versions of `latest`, oldest first. An entry applies if the simulation starts before its `untilMs`. */
 	formerLatest?: readonly { untilMs: number; content: string; config: Partial<ImageSource['config']> }[];
+	/** True if the image's own health check uses its ordinary interval during its start period, too. */
+	hasSteadyChecks?: boolean;
 	platforms: readonly Platform[];
 	layers: readonly ImageLayer[];
 	config: {

@@ -115,6 +115,8 @@ export function scriptedImage(image: ScriptedImage, createdMs: number): ImageSou
 		tags: image.tags,
 		content: JSON.stringify(image),
 		createdMs,
+		// Released lessons and their recordings depend on this timing. The drill's stand-ins imitate real images instead.
+		hasSteadyChecks: !image.name.startsWith('stand-in/'),
 		platforms: PLATFORMS,
 		layers: layersOf(unpacked),
 		config: {
