@@ -76,27 +76,26 @@ it('shows what a split network loses, and zooms with buttons, keys and the wheel
 	await pauseClock(page);
 	await site.picture(page, 'messages-partition');
 
-	/** Returns the vertical extent of the tallest rendered arrow of a delivered message. */
-	const slant = (): Promise<number> =>
-		page
-			.locator(`${ARROWS}[data-fate=arrived] .line`)
-			.evaluateAll((lines) => Math.max(...lines.map((line) => (line as SVGPathElement).getBBox().height)));
-	const usual = await slant();
-	// Zooming in can push the tallest arrow out of view, so follow the latest one, which stays rendered.
-	const mark = await page.locator(`${ARROWS}[data-fate=arrived]`).last().getAttribute('data-mark');
-	const latest = page.locator(`.focus [data-mark="${mark}"] .line`);
-	const latestSlant = (): Promise<number> => latest.evaluate((line: SVGPathElement) => line.getBBox().height);
+	// Follow the latest arrow that has a slant. Latencies are rounded to whole ms, so one in seven arrows is level.
+	const mark = await page
+		.locator(`${ARROWS}[data-fate=arrived] .line`)
+		.evaluateAll(
+			(lines: SVGPathElement[]) => lines.findLast((line) => line.getBBox().height > 0)!.parentElement!.dataset['mark']!
+		);
+	const latest = page.locator(`.focus [data-mark="${mark}"]`);
+	const latestSlant = (): Promise<number> =>
+		latest.locator('.line').evaluate((line: SVGPathElement) => line.getBBox().height);
 	const before = await latestSlant();
 	await page.getByRole('button', { name: words.zoomIn }).click();
 	await expect.poll(latestSlant).toBeGreaterThan(before * 2);
-	await page.locator(ARROWS).last().focus();
+	await latest.focus();
 	await page.keyboard.press('-');
 	await expect.poll(latestSlant).toBeCloseTo(before, 0);
 	await page.locator('.focus .scroller').hover();
 	await page.keyboard.down('Control');
 	await page.mouse.wheel(0, 100);
 	await page.keyboard.up('Control');
-	await expect.poll(slant).toBeLessThan(usual / 2);
+	await expect.poll(latestSlant).toBeLessThan(before / 2);
 });
 
 it('fits narrow windows, works in Chinese, and only draws the visible part', async () => {

@@ -58,7 +58,7 @@ describe.each(DEVICES)('the timeline on a %s', (device, options) => {
 		expect(await now(page)).toBeGreaterThan(end);
 	});
 
-	it('jumps to a tapped command or fault, even if the tap is slightly off', async () => {
+	it('jumps to a tapped command or fault, even if the tap is slightly off, but lets a drag stop beside it', async () => {
 		const page = await site.open('#/sandbox', options);
 		await busySandbox(page);
 		// Pause, so that the timeline's marks stop moving.
@@ -72,6 +72,10 @@ describe.each(DEVICES)('the timeline on a %s', (device, options) => {
 			await isPast(page, true);
 			await expect.poll(() => told(page)).toMatch(text);
 		}
+		const commandAt = await now(page);
+		const { x, y } = await centre(page.locator('.timeline path', { hasText: 'service create' }));
+		await dragFinger(page, { x: x + 40, y }, { x: x + 15, y }, { x: x - 10, y });
+		await expect.poll(() => now(page)).toBeLessThan(commandAt);
 		await page.getByRole('button', { name: timeMachine.toNow }).first().tap();
 		await isPast(page, false);
 	});

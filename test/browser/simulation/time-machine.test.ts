@@ -81,11 +81,12 @@ describe('viewing history', () => {
 
 	it('works with the keyboard alone: event by event, by seconds, to the start and to now', async () => {
 		const page = await busySandbox();
+		await pauseClock(page);
 		await bar(page).focus();
 		const end = await now(page);
 		await page.keyboard.press('ArrowLeft');
 		await isPast(page, true);
-		await expect.poll(() => now(page)).toBeLessThan(end + 3000);
+		await expect.poll(() => now(page)).toBeLessThan(end);
 		const second = await now(page);
 		await page.keyboard.press('Shift+ArrowLeft');
 		await expect.poll(() => now(page)).toBe(second - 10_000);

@@ -79,10 +79,15 @@
 
 	let bar: SVGSVGElement;
 	let isDragging = false;
+	/** The x coordinate at which a finger touched the bar. Undefined for a mouse, and once the finger has moved on. */
+	let tapX: number | undefined;
 	/**
-	 * The pointer snaps to a marker within this many px. Touch input gets a larger distance, because it's less precise.
+	 * The pointer snaps to a marker within this many px. A tap gets a larger distance, because it's less precise. A drag
+	 * doesn't: on a phone, that distance would put several seconds on each side of a marker out of reach.
 	 */
-	const SNAP_DISTANCE = { mouse: 6, touch: 16 };
+	const SNAP_DISTANCE = { usual: 6, tap: 16 };
+	/** A finger that moves further than this many px is dragging. */
+	const TAP_SLOP = 8;
 
 	/** Returns the virtual time at the pointer's position. */
 	function timeAt(event: PointerEvent | WheelEvent): number {
@@ -92,10 +97,11 @@
 	}
 	function show(event: PointerEvent): void {
 		const at = timeAt(event);
+		if (tapX !== undefined && Math.abs(event.clientX - tapX) > TAP_SLOP) tapX = undefined;
 		const mark = nearestMoment(
 			picture.moments,
 			at,
-			((event.pointerType === 'touch' ? SNAP_DISTANCE.touch : SNAP_DISTANCE.mouse) / inner) * picture.span
+			((tapX === undefined ? SNAP_DISTANCE.usual : SNAP_DISTANCE.tap) / inner) * picture.span
 		);
 		if (mark) void session.time.seekToEvent(mark);
 		else void session.time.seek(at);
@@ -103,6 +109,7 @@
 	function press(event: PointerEvent): void {
 		if (event.button !== 0 || session.phase !== 'live') return;
 		isDragging = true;
+		tapX = event.pointerType === 'touch' ? event.clientX : undefined;
 		bar.setPointerCapture(event.pointerId);
 		session.time.pause();
 		show(event);

@@ -31,6 +31,11 @@ test('the vertical time axis is to scale, except that long pauses are compressed
 	expect(timeScale([], 10).yOf(5)).toBe(0);
 });
 
+test.for(ZOOMS)('an ordinary latency is drawn to scale at %d px per ms', (zoom) => {
+	const scale = timeScale([1000, 1002], zoom);
+	expect(scale.yOf(1002) - scale.yOf(1000)).toBeCloseTo(2 * zoom);
+});
+
 test('every pause is followed by a time label', () => {
 	const scale = timeScale([0, 10, 5000, 5100, 9000], 3);
 	const ticks = ticksOf(scale);

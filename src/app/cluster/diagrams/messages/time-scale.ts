@@ -23,6 +23,8 @@ export const DEFAULT_ZOOM = 6;
 const MARGIN = 18;
 const LONGEST = 64;
 const GAP = 34;
+/** The longest latency on a healthy network. Compressing it would draw a slow message flatter than a fast one. */
+const LATENCY_MS = 2;
 
 /**
  * Builds the diagram's vertical time scale.
@@ -35,7 +37,7 @@ export function timeScale(moments: readonly number[], pixelsPerMs: number): Time
 	let y = MARGIN;
 	for (const [i, time] of times.entries()) {
 		const ms = i === 0 ? 0 : time - times[i - 1]!;
-		const isGap = ms * pixelsPerMs > LONGEST;
+		const isGap = ms > LATENCY_MS && ms * pixelsPerMs > LONGEST;
 		if (isGap) gaps.push({ y, height: GAP, ms });
 		y += isGap ? GAP : ms * pixelsPerMs;
 		ys.push(y);
