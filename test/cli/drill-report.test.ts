@@ -68,7 +68,7 @@ test('details only appear in verbose mode, unless a finding depends on them', ()
 	expect(shown(true)).toHaveLength(4);
 });
 
-test('similar warnings share their advice on a terminal, but each is printed in full to a pipe', () => {
+test('similar warnings share their advice, but each keeps its own line', () => {
 	const fileFindings = [2, 3, 4].flatMap((line) => [
 		finding('ignored', 'warning', line, { name: 'links' }),
 		finding('unknownHint', 'warning', line, { name: `hint${line}`, detail: 'job' })
@@ -77,7 +77,9 @@ test('similar warnings share their advice on a terminal, but each is printed in 
 	const text = reportText(many, sources, { width: 120 });
 	expect(text.match(/`(hint\d|job|links)`/g)).toEqual(['`hint2`', '`job`', '`hint3`', '`hint4`', '`links`']);
 	expect(text).toContain('And 2 more: a.yaml:3, a.yaml:4');
-	expect(reportText(many, sources).match(/^a\.yaml:\d: warning: .*`(job|links)`/gm)).toHaveLength(4);
+	expect(
+		reportText(many, sources).match(/^a\.yaml:\d: warning: .*(`job`|`links`|Same advice as at a\.yaml:2)/gm)
+	).toHaveLength(4);
 	expect(reportText(many, sources, { isVerbose: true }).match(/: warning: /g)).toHaveLength(6);
 });
 
@@ -102,6 +104,45 @@ test.for([undefined, 120])('a warning that applies to several services is printe
 		'2 suggestions'
 	])
 		expect(text.split(once), once).toHaveLength(2);
+});
+
+const withFindings = (...fileFindings: Report['fileFindings']): Report => ({ ...stayed, fileFindings });
+
+test('the most urgent error comes first, except in JSON', () => {
+	const both = withFindings(
+		finding('unnoticed', 'error', 2, { service: 'a' }),
+		finding('noVolume', 'error', 4, { service: 'b' })
+	);
+	expect(reportText(both, sources, { width: 80 })).toMatch(/^Fix this first:\na\.yaml:4: error/);
+	expect(reportText(both, sources)).toMatch(/^a\.yaml:4: error/);
+	expect(asJson(both, sources, finalStateOf(both, sources))).toMatchObject({ findings: [{ line: 2 }, { line: 4 }] });
+});
+
+test.for([undefined, 80])(
+	'conditions and assumptions are printed once, and each finding refers to them, at width %s',
+	(width) => {
+		const findings = (['stopsFirst', 'notReady'] as const).flatMap((cause) =>
+			['a', 'b'].map((service) => ({
+				...finding(cause, 'warning', 2, { service }),
+				conditions: ['overlap' as const],
+				restsOn: [assumption('unknownImage', { service, name: `acme/${service}`, count: 80 })]
+			}))
+		);
+		const text = reportText(withFindings(...findings), sources, { width }).replace(/\s+/g, ' ');
+		for (const once of ['only safe', 'stand-in', '`a` (port 80), `b` (port 80)'])
+			expect(text.split(once), once).toHaveLength(2);
+		expect(text.match(/First read note 1\. Assumed: see note 2\./g)).toHaveLength(2);
+	}
+);
+
+test('while there are errors, warnings about releases are listed without advice, but those about data keep it', () => {
+	const mixed = withFindings(error, ...stayed.fileFindings, finding('noVolume', 'warning', 3, { service: 'db' }));
+	const text = reportText(mixed, sources);
+	expect(text).toContain('Also for `b` (a.yaml:3), `db` (a.yaml:4).\n');
+	expect(text).toContain('copy it into a named volume');
+	expect(text).toContain('--verbose has advice for every warning');
+	expect(text).not.toContain('failure_action');
+	expect(reportText(mixed, sources, { isVerbose: true })).toContain('failure_action');
 });
 
 test('after --fix, JSON names the keys that have changed', () => {

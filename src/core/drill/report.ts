@@ -20,6 +20,24 @@ export type Kind =
 
 export type Level = 'error' | 'warning';
 
+/** The reasons why Traefik may not route to a service. `noRoute` means that none of the others applies. */
+export const ROUTE_CAUSES = {
+	noSwarmProvider: ['no-answer', 'ship-proxy/traefik'],
+	noSwarmMode: ['no-answer', 'ship-proxy/traefik'],
+	settingsIgnored: ['no-answer', 'ship-proxy/traefik'],
+	noSocket: ['no-answer', 'ship-proxy/traefik'],
+	proxyTooOld: ['no-answer', 'ship-proxy/traefik'],
+	containerLabels: ['no-answer', 'ship-proxy/route'],
+	notEnabled: ['no-answer', 'ship-proxy/route'],
+	noPortLabel: ['no-answer', 'ship-proxy/route'],
+	noSharedNetwork: ['no-answer', 'ship-proxy/network'],
+	wrongNetwork: ['no-answer', 'ship-proxy/network'],
+	proxyError: ['no-answer', 'ship-proxy/route'],
+	noRoute: ['no-answer', 'ship-proxy/route']
+} as const;
+
+export type RouteCause = keyof typeof ROUTE_CAUSES;
+
 /** Every problem that the drill can find, with its kind and the lesson step that explains it. */
 export const CAUSES = {
 	unknownHint: ['invalid-hint', 'ship-drill/'],
@@ -38,10 +56,12 @@ export const CAUSES = {
 	unhealthy: ['never-starts', 'ship-updates/health'],
 	outOfMemory: ['never-starts', 'ship-resources/measure'],
 	exits: ['never-starts', 'ship-database/logs'],
+	providerOfV2: ['never-starts', 'ship-proxy/traefik'],
+	providerOfV3: ['never-starts', 'ship-proxy/traefik'],
 	ends: ['never-starts', 'ship-stack/crash'],
 	stillStarting: ['never-starts', 'ship-stack/look'],
 	wrongPort: ['no-answer', 'ship-stack/deploy'],
-	noRoute: ['no-answer', 'ship-proxy/route'],
+	...ROUTE_CAUSES,
 	badAnswer: ['no-answer', 'ship-database/logs'],
 	volumeStays: ['data-left-behind', 'ship-data/pin'],
 	folderStays: ['data-left-behind', 'ship-data/bind'],

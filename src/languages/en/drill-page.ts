@@ -1,3 +1,4 @@
+import type { Remark } from '../../core/drill/output/say-once.ts';
 import type { Kind, Test } from '../../core/drill/report.ts';
 import { units } from './page/phrases.ts';
 
@@ -87,6 +88,8 @@ export const drillPage = {
 		`${patches === 1 ? 'The patch below leaves' : `Together, the ${patches} patches below leave`} ${counts}.`,
 	patch: (service: string): string => `A tested patch for \`${service}\`.`,
 	sameWarning: (services: readonly string[]): string => `The same warning for ${services.join(', ')}`,
+	asAbove: (types: readonly Remark['type'][]): string =>
+		`As above: ${types.map((type) => ({ advice: 'advice', condition: 'what to check first', assumption: 'assumptions' })[type]).join(', ')}`,
 	suggestion: 'Suggestion:',
 	samePatch: (service: string): string => `The patch for \`${service}\` above helps here, too.`,
 	apply: 'Apply',

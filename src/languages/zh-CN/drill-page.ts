@@ -60,6 +60,8 @@ export const drillPage: DrillPageTexts = {
 	leaves: (patches, counts) => `应用下面的 ${patches} 个补丁后，还剩 ${counts}。`,
 	patch: (service) => `\`${service}\` 有一个测试过的补丁。`,
 	sameWarning: (services) => `${services.join('、')} 也有同样的警告`,
+	asAbove: (types) =>
+		`${types.map((type) => ({ advice: '建议', condition: '注意事项', assumption: '前提假设' })[type]).join('、')}同上`,
 	suggestion: '建议：',
 	samePatch: (service) => `上面 \`${service}\` 的补丁对这个问题也有效。`,
 	apply: '应用',

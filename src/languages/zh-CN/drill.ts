@@ -2,6 +2,7 @@ import type { MessageParams } from '../../core/drill/report.ts';
 import type { DrillReportTexts } from '../../core/drill/english/texts.ts';
 import { hintFindings } from './drill-hints.ts';
 import { proof } from './drill-proof.ts';
+import { routeFindings } from './drill-routes.ts';
 import { editor } from './editor.ts';
 
 const quoted = (lead: string, detail: string): string => (detail === '' ? '' : `${lead}：“${detail}”。`);
@@ -9,6 +10,8 @@ const notUp = ({ service, count, total }: MessageParams): string =>
 	count === 0 ? `\`${service}\` 一直没能启动。` : `\`${service}\` 的 ${total} 个任务只启动了 ${count} 个。`;
 const dropped = ({ count, total }: MessageParams): string => `${total} 个请求中有 ${count} 个失败。`;
 const likewise = (count: number): string => (count === 0 ? '' : `另有 ${count} 个路径也是这样。`);
+const withPorts = (all: readonly MessageParams[]): string =>
+	all.map(({ service, count }) => `\`${service}\`（${count} 端口）`).join('、');
 const LEFT = '数据没有跟过来。';
 const STAYED = '有问题的版本留在了线上。';
 const THINGS: Readonly<Record<string, string>> = { network: '网络', secret: '机密', config: '配置', label: '标签' };
@@ -16,6 +19,7 @@ const THINGS: Readonly<Record<string, string>> = { network: '网络', secret: '�
 export const drill: DrillReportTexts = {
 	findings: {
 		...hintFindings,
+		...routeFindings,
 		invalid: ({ detail }) =>
 			detail === ''
 				? ['这个文件里没有服务。', '', '把服务写在 `services` 下面。']
@@ -69,6 +73,16 @@ export const drill: DrillReportTexts = {
 			`它反复退出，退出码是 ${count}。${quoted('日志里写着', detail)}`,
 			'检查它的设置和命令。'
 		],
+		providerOfV2: (facts) => [
+			notUp(facts),
+			'`swarmMode` 是 Traefik 2 的设置，Traefik 3 不再接受。',
+			'删掉它，并把 `providers.docker` 换成 `providers.swarm`。'
+		],
+		providerOfV3: (facts) => [
+			notUp(facts),
+			'`providers.swarm` 是 Traefik 3 的设置，Traefik 2 不支持。',
+			'升级 Traefik，或者改用 `providers.docker` 并开启 `swarmMode`。'
+		],
 		ends: ({ service }) => [
 			`\`${service}\` 无法持续运行。`,
 			'程序一启动就结束了，Swarm 只好反复重启它。',
@@ -83,11 +97,6 @@ export const drill: DrillReportTexts = {
 			`访客访问不到 \`${service}\`。`,
 			quoted(`发往 ${name} 的请求失败了`, detail),
 			'发布程序实际监听的端口。'
-		],
-		noRoute: ({ service, name, detail }) => [
-			`代理没能把访客转发给 \`${service}\`。`,
-			quoted(`发往 ${name} 的请求失败了`, detail),
-			'Traefik 必须运行在管理节点上，并且和服务在同一个网络里；服务的标签要写在 `deploy` 下面。'
 		],
 		badAnswer: ({ service, name, detail }) => [
 			`\`${service}\` 在运行，但访客打不开页面。`,
@@ -307,6 +316,15 @@ export const drill: DrillReportTexts = {
 		noPage: ({ service, name, count }) => `${name} 返回状态码 ${count} 是正常的。演练没有让访客访问 \`${service}\`。`,
 		noVisitors: ({ name }) => `访客的请求到不了 ${name}，演练只观察了任务的状态。`
 	},
+	mergedAssumptions: {
+		variable: (all) =>
+			`这些变量没有设置，演练使用了占位值：${all.map(({ name, detail }) => `\`${name}=${detail}\``).join('、')}。你可以在 \`.env\` 里设置它们。`,
+		label: (all) => `演练给节点加上了这些标签：${all.map(({ name, node }) => `\`${name}\`（${node}）`).join('、')}。`,
+		unknownImage: (all, { seconds, total }) =>
+			`Swarmlab 不了解 ${withPorts(all)}的镜像，所以运行的是替身：启动 ${seconds} 秒后开始监听，${total > 0 ? '会响应' : '不自带'}健康检查，不依赖其他服务。可以用 \`x-swarmlab\` 里的 \`starts\`、\`healthcheck\` 或 \`job\` 更正。`,
+		cannotRun: (all, { seconds }) =>
+			`演练缺少 ${withPorts(all)}需要的文件、设置或工具，所以运行的是替身：启动 ${seconds} 秒后开始监听。`
+	},
 	outcomes: {
 		started: ({ count, seconds }) =>
 			count === 0 ? '没有任务失败，也没有需要持续运行的任务。' : `${seconds} 秒后，${count} 个任务已在运行。`,
@@ -331,6 +349,7 @@ export const drill: DrillReportTexts = {
 	marks: { passed: '通过', warning: '警告', error: '错误' },
 	verdict: (passed, total) =>
 		passed === total ? `你的 stack 通过了全部 ${total} 项测试` : `你的 stack 通过了 ${total} 项测试中的 ${passed} 项`,
+	startHere: { error: '先修复这个问题：', warning: '先检查这个问题：' },
 	refused: '这个文件无法部署',
 	assumed: '演练做了哪些假设',
 	swarm: ({ managers, workers, cpus, memory, era }) =>

@@ -189,6 +189,7 @@ it("runs in a lesson's terminal, whose report patches the machine's file", async
 	const report = page.getByRole('dialog');
 	await report.getByText(t.ran(8, 1, 2)).waitFor();
 	expect(await report.locator('[data-level=error]').count()).toBe(3);
+	expect(await report.locator('[data-kind]').first().textContent()).toMatch(/^Fix this first:.*data-left-behind/s);
 	await report.locator('[data-box=redis]').waitFor();
 	expect(await axe(page)).toEqual([]);
 	await report.getByRole('button', { name: t.apply }).press('Enter');

@@ -30,6 +30,12 @@ const TRAEFIK =
 	'image: traefik:v3.3, command: [--providers.swarm], ports: ["80:80"], volumes: ["/var/run/docker.sock:/var/run/docker.sock"]';
 const routed = (name: string): string =>
 	`labels: ["traefik.http.routers.${name}.rule=Host(\`${name}.test\`)", traefik.http.services.${name}.loadbalancer.server.port=80]`;
+const SITE = `image: nginx, deploy: {${routed('b')}}`;
+const withLabel = (label: string): string => SITE.replace('labels: [', `labels: [${label}, `);
+const TRAEFIK_2 = TRAEFIK.replace('v3.3', 'v2.11');
+const NETWORKS = 'networks: {back: {}}\n';
+const WITH_FILE = `${stack(`${TRAEFIK}, configs: [{source: c, target: /etc/traefik/traefik.yml}]`, SITE)}configs: {c: {file: c.yml}}`;
+const reading = (text: string): Partial<DrillInput> => ({ read: (path) => (path === 'c.yml' ? text : undefined) });
 const GREEDY = stack(`${WEB}, deploy: {resources: {reservations: {memory: 64G}}}`);
 const HOST_PORTS = stack('image: nginx, ports: [{target: 80, published: 80, mode: host}], deploy: {replicas: 6}');
 const OWN_SWARM = { isOwnSwarm: true };
@@ -67,7 +73,29 @@ const CASES: Record<Cause, [Level, advice: string, text: string, more?: Partial<
 	ends: ['error', 'replicated-job', stack('image: alpine')],
 	stillStarting: ['warning', 'the times', stack(`${WEB}, ${CHECK.replace('2s', '1h')}`)],
 	wrongPort: ['error', 'Publish the port', stack('image: nginx, ports: ["80:81"]')],
-	noRoute: ['warning', 'under `deploy`', stack(TRAEFIK, `image: nginx, ${routed('b')}`)],
+	providerOfV2: ['error', 'use `providers.swarm`', stack(TRAEFIK.replace('.swarm', '.docker.swarmMode'))],
+	providerOfV3: ['error', '`swarmMode`', stack(TRAEFIK_2)],
+	noSwarmProvider: ['warning', '`providers.swarm`', stack(TRAEFIK.replace('.swarm', '.docker'), SITE)],
+	noSwarmMode: ['warning', 'swarmMode', stack(TRAEFIK_2.replace('.swarm', '.docker'), SITE)],
+	settingsIgnored: ['warning', 'in one of them', WITH_FILE, reading('providers:\n  # swarm: {}\n  docker: {}\n')],
+	noSocket: ['warning', 'docker.sock', stack(TRAEFIK.replace(/, volumes.*/, ''), SITE)],
+	proxyTooOld: ['warning', '3.6.1', stack(TRAEFIK, SITE), ONE_MANAGER],
+	notEnabled: ['warning', 'traefik.enable', WITH_FILE, reading('providers:\n  swarm:\n    exposedByDefault: false\n')],
+	noPortLabel: ['warning', 'server.port', stack(TRAEFIK, SITE.replace(/, traefik\S+port=80/, ''))],
+	noSharedNetwork: ['warning', 'Connect both', stack(TRAEFIK, `${SITE}, networks: [back]`) + NETWORKS],
+	wrongNetwork: [
+		'warning',
+		'full name',
+		stack(TRAEFIK, `${withLabel('traefik.swarm.network=s_back')}, networks: [default, back]`) + NETWORKS,
+		{ stack: 's' }
+	],
+	proxyError: [
+		'warning',
+		"EntryPoint doesn't exist",
+		stack(TRAEFIK, withLabel('traefik.http.routers.b.entrypoints=web'))
+	],
+	noRoute: ['warning', 'TLS settings', stack(TRAEFIK, withLabel('traefik.http.routers.b.tls=true'))],
+	containerLabels: ['warning', 'under `deploy`', stack(TRAEFIK, `image: nginx, ${routed('b')}`)],
 	badAnswer: [
 		'warning',
 		'other services',

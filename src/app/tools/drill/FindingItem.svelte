@@ -4,14 +4,15 @@
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
-	import { sentencesOf } from '../../../core/drill/output/describe.ts';
 	import { excerptOf } from '../../../core/drill/output/excerpts.ts';
+	import type { Remark } from '../../../core/drill/output/say-once.ts';
 	import { patchFor } from '../../../core/drill/patches/patch.ts';
 	import { isSuggestion } from '../../../core/drill/patches/suggestion.ts';
 	import type { Finding } from '../../../core/drill/report.ts';
 	import { isEmbedded } from '../../page/routing/address.ts';
 	import { writeRoute } from '../../page/routing/route.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import Collapsible from './Collapsible.svelte';
 	import { movedLine } from './moved-line.ts';
 	import Remedy from './Remedy.svelte';
 	import Rows from './Rows.svelte';
@@ -20,11 +21,24 @@
 	import TestMark from './TestMark.svelte';
 	import WatchButton from './WatchButton.svelte';
 
-	let { found, shown, children }: { found: Finding; shown: ShownReport; children?: Snippet } = $props();
+	interface Props {
+		found: Finding;
+		shown: ShownReport;
+		remarks: readonly Remark[];
+		isMostUrgent: boolean;
+		children?: Snippet;
+	}
+
+	let { found, shown, remarks, isMostUrgent, children }: Props = $props();
 	const { course, settings } = useApp();
 	let { report, source, texts } = $derived(shown);
 	let { drill, drillPage: t } = $derived(texts);
-	let [headline, happened, advice] = $derived(sentencesOf(found, drill));
+	let [headline, happened] = $derived(drill.findings[found.cause](found));
+	let hasNewCondition = $derived(remarks.some(({ type, first }) => type === 'condition' && first === found));
+	/** The remarks to collapse, because an earlier finding shows them. Advice stays if a new condition refers to it. */
+	let repeated = $derived(
+		remarks.filter(({ type, first }) => first !== found && !(type === 'advice' && hasNewCondition))
+	);
 	let rows = $derived(excerptOf(source, found.line));
 	let run = $derived(report.runs.find(({ findings }) => findings.includes(found)));
 	let remedy = $derived(patchFor(report.patches, found));
@@ -32,7 +46,21 @@
 	let lesson = $derived(course.lessons.find(({ id }) => id === found.lesson.id));
 </script>
 
+{#snippet paragraphs(some: readonly Remark[])}
+	{@const advice = some.filter(({ type }) => type !== 'assumption')}
+	{#if advice.length > 0}
+		<p class="advice">
+			{#if isSuggestion(found, report.patches)}<b>{t.suggestion}</b>{/if}
+			<TextWithCode text={drill.sentences(advice.map(({ text }) => text))} />
+		</p>
+	{/if}
+	{#each some.filter(({ type }) => type === 'assumption') as { text } (text)}
+		<p><b>{t.restsOn}</b> <TextWithCode {text} /></p>
+	{/each}
+{/snippet}
+
 <li data-kind={found.kind} data-level={found.level}>
+	{#if isMostUrgent}<p class="start">{drill.startHere[found.level]}</p>{/if}
 	<div class="head">
 		<TestMark mark={found.level} label={drill.marks[found.level]} />
 		<h2>
@@ -50,20 +78,22 @@
 	<div class="body">
 		<div>
 			<p><TextWithCode text={happened} /></p>
-			<p class="advice">
-				{#if isSuggestion(found, report.patches)}<b>{t.suggestion}</b>{/if}
-				<TextWithCode text={advice} />
-				{#if lesson}
+			{@render paragraphs(remarks.filter((one) => !repeated.includes(one)))}
+			{#if repeated.length > 0}
+				<Collapsible
+					within={source}
+					name="repeated {found.cause} {found.service} {found.line}"
+					title={t.asAbove([...new Set(repeated.map(({ type }) => type))])}>{@render paragraphs(repeated)}</Collapsible
+				>
+			{/if}
+			{#if lesson}
+				<p class="advice">
 					<a
 						href={(isEmbedded ? './' : '') + writeRoute({ page: 'lesson', lesson: lesson.id, step: found.lesson.step })}
 						>{t.lesson(lesson.title[settings.language])}</a
 					>
-				{/if}
-			</p>
-			{#each found.restsOn ?? [] as one, i (i)}<p>
-					<b>{t.restsOn}</b>
-					<TextWithCode text={drill.assumptions[one.guess](one)} />
-				</p>{/each}
+				</p>
+			{/if}
 			{#if found.accepted}<p><b>{t.reason}</b> {found.accepted}</p>{/if}
 		</div>
 		{#if rows.length > 0}<Rows {rows} />{/if}
@@ -76,6 +106,11 @@
 	li {
 		padding: 0.75rem 0;
 		border-bottom: 1px solid var(--line);
+	}
+
+	.start {
+		margin-bottom: 0.375rem;
+		font-weight: 650;
 	}
 
 	.head,

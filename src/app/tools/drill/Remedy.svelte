@@ -1,6 +1,7 @@
 <!-- @component Shows the patch for a finding, and the test results before and after applying it. -->
 <script lang="ts">
 	import { changedRows } from '../../../core/drill/output/excerpts.ts';
+	import { byUrgency } from '../../../core/drill/output/urgency.ts';
 	import type { Patch, Proof } from '../../../core/drill/patches/patch.ts';
 	import ApplyButton from './ApplyButton.svelte';
 	import Figure from './Figure.svelte';
@@ -15,7 +16,7 @@
 	let { report, source, texts } = $derived(shown);
 	let t = $derived(texts.drillPage);
 	/** One patch can fix several findings. Its diff is only shown with the first of them. */
-	let isFirst = $derived(patch.proofs[0] === proof);
+	let isFirst = $derived(byUrgency(patch.proofs.map(({ finding }) => finding))[0] === proof.finding);
 	let service = $derived(patch.service);
 </script>
 

@@ -6,6 +6,8 @@
 	import { patchFor } from '../../../core/drill/patches/patch.ts';
 	import { acceptedOf, findingsOf, type Finding } from '../../../core/drill/report.ts';
 	import { grouped, warningKey } from '../../../core/drill/output/same-warnings.ts';
+	import { remarksOf } from '../../../core/drill/output/say-once.ts';
+	import { byUrgency } from '../../../core/drill/output/urgency.ts';
 	import ApplyButton from './ApplyButton.svelte';
 	import Collapsible from './Collapsible.svelte';
 	import FindingItem from './FindingItem.svelte';
@@ -19,7 +21,7 @@
 	let { report, source, texts } = $derived(shown);
 	let { drill, drillPage: t } = $derived(texts);
 	let { runs, patches, patched, assumptions } = $derived(report);
-	let findings = $derived(findingsOf(report));
+	let findings = $derived(byUrgency(findingsOf(report)));
 	let accepted = $derived(acceptedOf(report));
 	/** Collapse the findings about ignored keys, because a file written for Docker Compose can have dozens of them. */
 	let ignored = $derived.by(() => {
@@ -41,9 +43,19 @@
 </script>
 
 {#snippet list(all: readonly Finding[], folds = false)}
+	{@const groups = groupsOf(all, folds)}
+	{@const remarks = remarksOf(
+		groups.map(([first]) => first),
+		drill
+	)}
 	{#if all.length > 0}<ol>
-			{#each groupsOf(all, folds) as [found, ...others] (keyOf(found))}
-				<FindingItem {found} {shown}>
+			{#each groups as [found, ...others], i (keyOf(found))}
+				<FindingItem
+					{found}
+					{shown}
+					remarks={remarks.get(found) ?? []}
+					isMostUrgent={folds && i === 0 && groups.length > 1 && !shown.isRunning}
+				>
 					{#if others.length > 0}
 						<div class="others">
 							<Collapsible

@@ -9,6 +9,7 @@ import { seedDatabase } from './data-markers.ts';
 import { attachAssumptions, variablesIn } from './attach-assumptions.ts';
 import { checkDataNodes, moveToDataNodes } from '../setup/data-nodes.ts';
 import { assumption, finding, outcome, type Assumption, type Cause, type Finding, type Run } from '../report.ts';
+import { RouteDiagnosis } from './route-diagnosis.ts';
 import { settingsOf } from '../stack/roles.ts';
 import { checkOf, networksOf, type Service } from '../stack/services.ts';
 import { hasFailed, isWaiting, settle } from './settle.ts';
@@ -32,12 +33,15 @@ export class Deployment {
 	/** Setup changes for the next attempt, for failures that the drill's own assumptions may have caused. */
 	readonly amendments: Amendments = { standIns: new Set(), unrouted: new Set() };
 	private traffic: TrafficMonitor | undefined;
+	private readonly routes: RouteDiagnosis;
 
 	constructor(
 		private readonly setup: Setup,
 		private readonly file: StackFile,
 		private readonly services: readonly Service[]
-	) {}
+	) {
+		this.routes = new RouteDiagnosis(file, setup.stack);
+	}
 
 	*run(): Steps<{ run: Run; copy: SwarmCopy }> {
 		const { setup, services, findings } = this;
@@ -120,6 +124,8 @@ export class Deployment {
 		if (failed.state === 'complete') return found('ends', command);
 		if (!err.includes('non-zero exit')) return found('rejected', /mount|volume/.test(err) ? 'volumes' : command, err);
 		const keys = image.needs.length > 0 && 'environment' in service.written ? 'environment' : command;
+		if (image.isTraefik && output.includes('`swarmMode` option has been removed')) return found('providerOfV2', keys);
+		if (image.isTraefik && /field not found, node: swarm\b/.test(output)) return found('providerOfV3', keys);
 		return { ...found('exits', keys, errorLineOf(output)), count: Number(/\((\d+)\)/.exec(err)?.[1]) };
 	}
 
@@ -210,13 +216,18 @@ export class Deployment {
 				else {
 					const lacking = yield* checkCapabilities(copy, setup, service, copy.running(service.name)[0]);
 					if (lacking) this.findings.push(lacking);
-					else this.noAnswer(service, sites[0]!, traffic);
+					else yield* this.noAnswer(copy, service, sites[0]!, traffic);
 				}
 			}
 		}
 	}
 
-	private noAnswer(service: Service, { address, proxy }: Site, { visits }: TrafficMonitor): void {
+	private *noAnswer(
+		copy: SwarmCopy,
+		service: Service,
+		{ address, proxy }: Site,
+		{ visits }: TrafficMonitor
+	): Steps<void> {
 		const { setup, amendments, file } = this;
 		const { name, image } = service;
 		const failure = visits.findLast((visit) => visit.address === address && visit.failure)?.failure;
@@ -237,7 +248,9 @@ export class Deployment {
 			this.assumptions.push(assumption('noPage', { ...facts, count: status }));
 		else if (proxy !== '' && !isOwnAnswer) {
 			const keys = service.config.deploy?.labels ? 'deploy.labels' : 'labels';
-			this.findings.push(finding('noRoute', 'warning', file.lineOf(name, keys), facts));
+			const traefik = this.up.find((one) => one.name === proxy)!;
+			const { cause, detail = facts.detail } = yield* this.routes.explain(copy, service, traefik);
+			this.findings.push(finding(cause, 'warning', file.lineOf(name, keys), { ...facts, detail }));
 		} else if (failure?.why === 'not listening') {
 			const level = image.knows === 'program' && image.database === undefined && !service.isTool ? 'error' : 'warning';
 			this.findings.push(finding('wrongPort', level, file.lineOf(name, 'ports'), facts));

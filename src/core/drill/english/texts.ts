@@ -2,6 +2,7 @@ import type { DrillLimits } from '../limits.ts';
 import type { Cause, Condition, MessageParams, AssumptionKind, Outcome, Report, Test, Visits } from '../report.ts';
 import { hintFindings } from './hint-findings.ts';
 import { proof } from './proof.ts';
+import { routeFindings } from './route-findings.ts';
 import { IGNORED_KEY_ADVICE, RESTART_ADVICE } from './ignored-keys.ts';
 
 /** Formats a finding as a headline, a description and advice. */
@@ -18,6 +19,7 @@ const STAYED = 'The broken release stayed.';
 
 const findings: Record<Cause, FindingText> = {
 	...hintFindings,
+	...routeFindings,
 	invalid: ({ detail }) =>
 		detail === ''
 			? ['This file has no services.', '', 'List them under `services`.']
@@ -71,6 +73,16 @@ const findings: Record<Cause, FindingText> = {
 		`It keeps exiting with code ${count}. ${quoted('Its log says', detail)}`.trim(),
 		'Check its settings and its command.'
 	],
+	providerOfV2: (facts) => [
+		notUp(facts),
+		'Traefik 3 refuses `swarmMode`, which is a setting of Traefik 2.',
+		'Remove it, and use `providers.swarm` instead of `providers.docker`.'
+	],
+	providerOfV3: (facts) => [
+		notUp(facts),
+		'Traefik 2 refuses `providers.swarm`, which is a setting of Traefik 3.',
+		'Upgrade it, or use `providers.docker` with `swarmMode` instead.'
+	],
 	ends: ({ service }) => [
 		`\`${service}\` doesn't stay up.`,
 		'Its program ends right away, and Swarm keeps starting it again.',
@@ -85,11 +97,6 @@ const findings: Record<Cause, FindingText> = {
 		`Visitors can't reach \`${service}\`.`,
 		`Requests to ${name} failed: ${detail}.`,
 		'Publish the port that the program listens on.'
-	],
-	noRoute: ({ service, name, detail }) => [
-		`The proxy doesn't get visitors to \`${service}\`.`,
-		`Requests to ${name} failed: ${detail}.`,
-		'Traefik has to run on a manager and share a network with the service, whose labels belong under `deploy`.'
 	],
 	badAnswer: ({ service, name, detail }) => [
 		`\`${service}\` is running, but visitors get no page.`,
@@ -321,6 +328,22 @@ const assumptions: Record<AssumptionKind, (facts: MessageParams) => string> = {
 	noVisitors: ({ name }) => `No visitors reach ${name}, so the drill only watched the tasks there.`
 };
 
+const withPorts = (all: readonly MessageParams[]): string =>
+	all.map(({ service, count }) => `\`${service}\` (port ${count})`).join(', ');
+
+/** Texts for several assumptions of one kind. The second argument has the values that they share. */
+const mergedAssumptions: Partial<
+	Record<AssumptionKind, (all: readonly MessageParams[], shared: MessageParams) => string>
+> = {
+	variable: (all) =>
+		`The drill made up these variables: ${all.map(({ name, detail }) => `\`${name}=${detail}\``).join(', ')}. You can set them in \`.env\`.`,
+	label: (all) => `The drill added these labels: ${all.map(({ name, node }) => `\`${name}\` on ${node}`).join(', ')}.`,
+	unknownImage: (all, { seconds, total }) =>
+		`These services ran stand-ins, because Swarmlab doesn't know their images: ${withPorts(all)}. Each listens after ${seconds} s, ${total > 0 ? 'answers its' : 'has no built-in'} health check, and needs no other service. You can correct that with \`starts\`, \`healthcheck\` or \`job\` under \`x-swarmlab\`.`,
+	cannotRun: (all, { seconds }) =>
+		`These services ran stand-ins, because they need files, settings or tools that the drill doesn't have: ${withPorts(all)}. Each listens after ${seconds} s.`
+};
+
 const outcomes: Record<Outcome['how'], (facts: MessageParams) => string> = {
 	started: ({ count, seconds }) =>
 		count === 0
@@ -347,6 +370,7 @@ export const ENGLISH = {
 	findings,
 	conditions,
 	assumptions,
+	mergedAssumptions,
 	outcomes,
 	tests,
 	proof,
@@ -358,6 +382,7 @@ export const ENGLISH = {
 		passed === total && total > 1
 			? `Your stack got through all ${total} tests`
 			: `Your stack got through ${passed} of ${plural(total, 'test')}`,
+	startHere: { error: 'Fix this first:', warning: 'Check this first:' },
 	refused: "This file can't be deployed",
 	assumed: 'What the drill assumed',
 	swarm: ({ managers, workers, cpus, memory, era }: Report['swarm']): string =>

@@ -7,6 +7,8 @@ import { patchFor, type Patch } from '../patches/patch.ts';
 import { isSuggestion } from '../patches/suggestion.ts';
 import { acceptedOf, findingsOf, hasErrors, type Finding, type Progress, type Report, type Run } from '../report.ts';
 import { grouped, warningKey, type Group } from './same-warnings.ts';
+import { remarksOf, type Remark } from './say-once.ts';
+import { byUrgency, canWait } from './urgency.ts';
 import { finalStateOf } from './final-state.ts';
 
 export interface ReportOptions {
@@ -55,13 +57,17 @@ export function progressText({ report, test, total, trial }: Progress): string {
 export function reportText(report: Report, sources: readonly Source[], options: ReportOptions = {}): string {
 	const printer = new Printer(report, sources, report.patches, options);
 	const now = finalStateOf(report, sources, options.isFixed);
-	const current = new Printer(report, now.sources, now.patches, options);
 	const isMinor = ({ cause }: Finding): boolean => cause === 'ignored';
-	const explained = grouped(
-		now.findings.filter((found) => !isMinor(found)),
-		(found) =>
-			found.level === 'error' || options.isVerbose ? found : isSaidOnce(found) ? warningKey(found) : adviceKey(found)
+	const explained = grouped(byUrgency(now.findings.filter((found) => !isMinor(found))), (found) =>
+		found.level === 'error' || options.isVerbose ? found : isSaidOnce(found) ? warningKey(found) : adviceKey(found)
 	);
+	const waiting =
+		options.isVerbose || !hasErrors(now.findings)
+			? []
+			: explained.filter((group) => group.every((found) => canWait(found) && !patchFor(now.patches, found))).flat();
+	const remarks = remarksOf(explained.flat(), texts, waiting);
+	const hasHeading = explained.length > 1 && options.width !== undefined && !options.isVerbose;
+	const current = new Printer(report, now.sources, now.patches, options, remarks);
 	const minor = grouped(now.findings.filter(isMinor), (found) => (options.isVerbose ? found : found.name));
 	const improved = findingsOf(report).filter(
 		(found) =>
@@ -73,15 +79,15 @@ export function reportText(report: Report, sources: readonly Source[], options: 
 		...now.fixed.map((found) => printer.changed(found, 'fixed')),
 		...improved.map((found) => printer.changed(found, 'improved')),
 		...explained.map(
-			([first, ...others]) =>
-				current.finding(first) +
-				(isSaidOnce(first)
-					? current.likewise(others, first)
-					: others.map((found) => current.repeated(found, first)).join(''))
+			([first, ...others], i) =>
+				(i === 0 && hasHeading ? current.startHere(first) : '') +
+				(waiting.includes(first) ? current.short(first) : current.finding(first)) +
+				(isSaidOnce(first) ? current.likewise(others, first) : others.map((found) => current.short(found)).join(''))
 		),
 		minor.map((group) => current.briefly(group)).join(''),
+		current.notes(),
 		...(options.isVerbose && report.runs.length > 0 ? printer.details() : []),
-		printer.summary()
+		printer.summary(waiting.length > 0)
 	];
 	return blocks.filter((block) => block !== '').join('\n');
 }
@@ -89,25 +95,33 @@ export function reportText(report: Report, sources: readonly Source[], options: 
 class Printer {
 	/** Patches that have already been printed. A patch that fixes several findings is only shown with the first. */
 	private readonly shown = new Set<Patch>();
+	/** The conditions and assumptions that findings have referred to. A note's number is its index plus one. */
+	private readonly cited: Remark[] = [];
 	private readonly width: number;
 
 	constructor(
 		private readonly report: Report,
 		private readonly sources: readonly Source[],
 		private readonly patches: readonly Patch[],
-		private readonly options: ReportOptions
+		private readonly options: ReportOptions,
+		private readonly remarks: ReadonlyMap<Finding, readonly Remark[]> = new Map()
 	) {
 		this.width = options.width ? Math.min(options.width, MAX_WIDTH) : Infinity;
 	}
 
+	startHere({ level }: Finding): string {
+		return this.paragraph([['bold', texts.startHere[level]]]);
+	}
+
 	finding(found: Finding): string {
-		const [headline, ...rest] = sentencesOf(found, texts);
+		const { isVerbose } = this.options;
+		const [headline, happened, advice] = sentencesOf(found, texts);
 		const { source, line } = placeOfLine(this.sources, found.line);
-		const body = texts.sentences(rest);
+		const body = texts.sentences(isVerbose ? [happened, advice] : [happened, this.advice(found), this.cite(found)]);
 		return [
 			this.options.width ? this.head(found, headline) + this.paragraph([body], '  ') : this.head(found, headline, body),
 			this.rows(excerptOf(source, line)),
-			this.assumed(found),
+			isVerbose ? this.assumed(found) : '',
 			this.patch(found)
 		].join('');
 	}
@@ -120,24 +134,31 @@ class Printer {
 		);
 	}
 
-	/** Formats a warning in short form, because the same advice was just printed for `first`. */
-	repeated(found: Finding, first: Finding): string {
-		const [headline, happened, advice] = sentencesOf(found, texts);
-		const body = this.options.width ? happened : texts.sentences([happened, advice]);
-		return this.head(found, headline, body) + this.assumed(found, first) + this.patch(found);
+	/** Formats a warning as one paragraph, without an excerpt. */
+	short(found: Finding): string {
+		const [headline, happened] = sentencesOf(found, texts);
+		return (
+			this.head(found, headline, texts.sentences([happened, this.advice(found), this.cite(found)])) + this.patch(found)
+		);
 	}
 
-	/** Lists the other services that have the same warning as `first`, with their advice if it differs. */
+	/** Lists the other services that have the same warning as `first`, with their advice and notes if those differ. */
 	likewise(others: readonly Finding[], first: Finding): string {
-		const groups = grouped([first, ...others], adviceKey).map((group) => group.filter((found) => found !== first));
-		const blocks = groups.map((group, i) => {
-			if (!group[0]) return '';
+		const keyOf = (found: Finding): string => JSON.stringify(this.remarks.get(found)?.map(({ text }) => text));
+		const blocks = grouped(others, keyOf).map((group) => {
+			const [next] = group;
 			const services = group.map((found) => `\`${found.service}\` (${this.place(found).slice(0, -1)})`).join(', ');
-			const advice = i === 0 ? '' : sentencesOf(group[0], texts)[2];
-			const details = group.map((found) => this.assumed(found, first) + this.patch(found));
-			return this.paragraph([['bold', 'Also for'], `${services}.`, advice], '  ') + details.join('');
+			const advice = this.adviceOf(next) === this.adviceOf(first) ? '' : this.advice(next);
+			const notes = keyOf(next) === keyOf(first) ? '' : this.cite(next);
+			const patches = group.map((found) => this.patch(found));
+			return this.paragraph([['bold', 'Also for'], `${services}.`, advice, notes], '  ') + patches.join('');
 		});
 		return blocks.join('');
+	}
+
+	/** Lists the notes that the findings have referred to. */
+	notes(): string {
+		return this.cited.map(({ text }, i) => this.paragraph([['bold', `Note ${i + 1}:`], text])).join('');
 	}
 
 	/** Formats a group of findings as one message and a list of locations, without an excerpt. */
@@ -163,7 +184,7 @@ class Printer {
 		];
 	}
 
-	summary(): string {
+	summary(omitsAdvice: boolean): string {
 		const { report, options } = this;
 		const { runs, patches, patched, assumptions } = report;
 		const findings = findingsOf(report);
@@ -185,11 +206,15 @@ class Printer {
 		}
 		const now = finalStateOf(report, this.sources, options.isFixed);
 		const suggestions = now.findings.filter((found) => isSuggestion(found, now.patches)).length;
-		if (suggestions > 0)
-			lines.push([`--fix leaves ${plural(suggestions, 'suggestion')} to you. The findings say what to check first.`]);
+		if (suggestions > 0) lines.push([`--fix leaves ${plural(suggestions, 'suggestion')} to you.`]);
 		// Add one to the count for the assumption about the swarm itself.
 		if (!options.isVerbose && runs.length > 0)
-			lines.push([['dim', `--verbose lists the tests and ${plural(assumptions.length + 1, 'assumption')}.`]]);
+			lines.push([
+				[
+					'dim',
+					`--verbose ${omitsAdvice ? 'has advice for every warning, and ' : ''}lists the tests and ${plural(assumptions.length + 1, 'assumption')}.`
+				]
+			]);
 		return lines.map((spans) => this.paragraph(spans)).join('');
 	}
 
@@ -204,14 +229,34 @@ class Printer {
 		return this.paragraph([this.place(found), [level, `${level}:`], ['bold', headline], body, ['dim', `[${kind}]`]]);
 	}
 
-	/** Formats a finding's assumptions, except those already printed for the finding `above`. */
-	private assumed(found: Finding, above?: Finding): string {
-		const [own = [], said = []] = [found, above].map((one) =>
-			one?.restsOn?.map((facts) => texts.assumptions[facts.guess](facts))
-		);
-		return own
-			.filter((text) => !said.includes(text))
-			.map((text) => this.paragraph([['bold', 'Assumed:'], text], '  '))
+	private adviceOf(found: Finding): Remark | undefined {
+		return this.remarks.get(found)?.find(({ type }) => type === 'advice');
+	}
+
+	/** Returns a finding's advice, or a reference to the earlier finding that has it. */
+	private advice(found: Finding): string {
+		const { text = '', first = found } = this.adviceOf(found) ?? {};
+		if (first === found) return text;
+		return ['', found.service].includes(first.service)
+			? `Same advice as at ${this.place(first).slice(0, -1)}.`
+			: `Same advice as for \`${first.service}\`.`;
+	}
+
+	/** Refers to the notes with a finding's conditions and assumptions, and numbers the new ones. */
+	private cite(found: Finding): string {
+		const { cited } = this;
+		const reference = (lead: string, wanted: Remark['type']): string => {
+			const notes = this.remarks.get(found)?.filter(({ type }) => type === wanted) ?? [];
+			cited.push(...notes.filter((note) => !cited.includes(note)));
+			const numbers = notes.map((note) => cited.indexOf(note) + 1).sort((a, b) => a - b);
+			return notes.length === 0 ? '' : `${lead} ${notes.length === 1 ? 'note' : 'notes'} ${numbers.join(', ')}.`;
+		};
+		return texts.sentences([reference('First read', 'condition'), reference('Assumed: see', 'assumption')]);
+	}
+
+	private assumed({ restsOn = [] }: Finding): string {
+		return restsOn
+			.map((one) => this.paragraph([['bold', 'Assumed:'], texts.assumptions[one.guess](one)], '  '))
 			.join('');
 	}
 

@@ -28,7 +28,7 @@ const SAFE_DETAILS: readonly (Cause | AssumptionKind)[] = [
 	'updateWaits'
 ];
 /** Findings whose `detail` is a log line, which may need to be truncated. */
-const LOGGED: readonly (Cause | AssumptionKind)[] = ['refused', 'unhealthy', 'exits', 'noCapability'];
+const LOGGED: readonly (Cause | AssumptionKind)[] = ['refused', 'unhealthy', 'exits', 'noCapability', 'proxyError'];
 
 /** Matches an upstream host and port in a proxy's configuration. Addresses with credentials don't match. */
 const UPSTREAM =

@@ -1,7 +1,7 @@
 import { SwarmCopy, type Steps } from '../checks/swarm-copy.ts';
 import { Deployment } from '../checks/deploy.ts';
 import { CannotDrill, type DrillInput } from '../input.ts';
-import { assumption, type Finding, type Report } from '../report.ts';
+import { assumption, ROUTE_CAUSES, type Finding, type Report } from '../report.ts';
 import type { Service } from '../stack/services.ts';
 import { Setup, type Amendments } from './setup.ts';
 import { sitesNeeding } from '../stack/sites.ts';
@@ -45,7 +45,7 @@ export function* deploy(
 			for (const name of deployment.amendments[kind]) amendments[kind].add(name);
 		if (size() > before && attempt < MAX_ATTEMPTS) {
 			for (const found of run.findings)
-				if (found.cause === 'noRoute' && amendments.unrouted.has(found.service)) badRoutes.set(found.service, found);
+				if (found.cause in ROUTE_CAUSES && amendments.unrouted.has(found.service)) badRoutes.set(found.service, found);
 			continue;
 		}
 		const { up, sites } = deployment;
