@@ -22,6 +22,7 @@ export type Level = 'error' | 'warning';
 
 /** The reasons why Traefik may not route to a service. `noRoute` means that none of the others applies. */
 export const ROUTE_CAUSES = {
+	noEntryPoint: ['no-answer', 'ship-proxy/traefik'],
 	noSwarmProvider: ['no-answer', 'ship-proxy/traefik'],
 	noSwarmMode: ['no-answer', 'ship-proxy/traefik'],
 	settingsIgnored: ['no-answer', 'ship-proxy/traefik'],
@@ -29,6 +30,7 @@ export const ROUTE_CAUSES = {
 	proxyTooOld: ['no-answer', 'ship-proxy/traefik'],
 	containerLabels: ['no-answer', 'ship-proxy/route'],
 	notEnabled: ['no-answer', 'ship-proxy/route'],
+	filteredOut: ['no-answer', 'ship-proxy/route'],
 	noPortLabel: ['no-answer', 'ship-proxy/route'],
 	noSharedNetwork: ['no-answer', 'ship-proxy/network'],
 	wrongNetwork: ['no-answer', 'ship-proxy/network'],
@@ -61,6 +63,7 @@ export const CAUSES = {
 	ends: ['never-starts', 'ship-stack/crash'],
 	stillStarting: ['never-starts', 'ship-stack/look'],
 	wrongPort: ['no-answer', 'ship-stack/deploy'],
+	wrongPortLabel: ['no-answer', 'ship-proxy/route'],
 	...ROUTE_CAUSES,
 	badAnswer: ['no-answer', 'ship-database/logs'],
 	volumeStays: ['data-left-behind', 'ship-data/pin'],

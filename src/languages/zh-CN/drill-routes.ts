@@ -9,6 +9,7 @@ const unrouted =
 	({ service, name, detail }) => [headline(service), `发往 ${name} 的请求失败了${detail && `：“${detail}”`}。`, advice];
 
 export const routeFindings: Record<RouteCause, Message> = {
+	noEntryPoint: unrouted('给 Traefik 配置一个监听该端口的入口点，或者改为发布现有入口点的端口。'),
 	noSwarmProvider: unrouted(
 		'Traefik 3 要启用 `providers.swarm` 才会读取服务的标签，`providers.docker` 只能看到本节点的容器。'
 	),
@@ -20,6 +21,7 @@ export const routeFindings: Record<RouteCause, Message> = {
 	proxyTooOld: unrouted('这个 Traefik 使用的 API 版本太旧，Docker 不再接受。至少升级到 3.6.1 或 2.11.31。'),
 	containerLabels: unrouted('在集群里，Traefik 不读取容器的标签。把 `traefik` 开头的标签移到 `deploy` 下面。'),
 	notEnabled: unrouted('你关闭了 `exposedByDefault`，所以要给服务加上 `traefik.enable=true` 标签。'),
+	filteredOut: unrouted('Traefik 的 provider 设置了 `constraints`，把这个服务过滤掉了。给服务加上它要求的标签。'),
 	noPortLabel: unrouted(
 		'Traefik 无法自动识别集群服务的端口。加上 `traefik.http.services.NAME.loadbalancer.server.port` 标签。'
 	),
@@ -32,5 +34,5 @@ export const routeFindings: Record<RouteCause, Message> = {
 		`发往 ${name} 的请求失败了，Traefik 的日志里写着：“${detail}”。`,
 		''
 	],
-	noRoute: unrouted('检查路由的规则、入口点和 TLS 设置是否与这个地址相符，以及标签里的端口是否正确。')
+	noRoute: unrouted('检查路由的规则、入口点和 TLS 设置是否与这个地址相符。')
 };

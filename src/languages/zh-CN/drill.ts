@@ -98,6 +98,11 @@ export const drill: DrillReportTexts = {
 			quoted(`发往 ${name} 的请求失败了`, detail),
 			'发布程序实际监听的端口。'
 		],
+		wrongPortLabel: ({ service, detail }) => [
+			`访客访问不到 \`${service}\`。`,
+			quoted('请求失败了', detail),
+			'把 `loadbalancer.server.port` 标签改成程序实际监听的端口。'
+		],
 		badAnswer: ({ service, name, detail }) => [
 			`\`${service}\` 在运行，但访客打不开页面。`,
 			quoted(`发往 ${name} 的请求失败了`, detail),

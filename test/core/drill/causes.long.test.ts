@@ -94,6 +94,14 @@ const CASES: Record<Cause, [Level, advice: string, text: string, more?: Partial<
 		"EntryPoint doesn't exist",
 		stack(TRAEFIK, withLabel('traefik.http.routers.b.entrypoints=web'))
 	],
+	noEntryPoint: ['warning', 'an entry point', stack(TRAEFIK.replace('80:80', '80:81'), SITE)],
+	filteredOut: [
+		'warning',
+		'`constraints`',
+		WITH_FILE,
+		reading('providers:\n  swarm:\n    constraints: Label(`zone`, `public`)\n')
+	],
+	wrongPortLabel: ['error', 'server.port', stack(TRAEFIK, SITE.replace('port=80', 'port=81'))],
 	noRoute: ['warning', 'TLS settings', stack(TRAEFIK, withLabel('traefik.http.routers.b.tls=true'))],
 	containerLabels: ['warning', 'under `deploy`', stack(TRAEFIK, `image: nginx, ${routed('b')}`)],
 	badAnswer: [

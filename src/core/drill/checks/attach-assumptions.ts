@@ -51,6 +51,7 @@ function assumptionsBehind(found: Finding, service: Service, setup: Setup): Assu
 	const unread = setup.file.assumptions.filter(
 		({ guess }) => setup.guessed.has(name) && (guess === 'envFile' || guess === 'content')
 	);
+	const port = [...standIn, ...variables('ports', 'command', 'deploy.labels', 'environment')];
 	const guesses: Partial<Record<Cause, Assumption[]>> = {
 		refused: variables('ports', 'deploy', 'networks', 'volumes', 'image'),
 		noNode: found.detail.includes('max replicas') ? room : nodes,
@@ -64,7 +65,8 @@ function assumptionsBehind(found: Finding, service: Service, setup: Setup): Assu
 		],
 		exits: standIn,
 		ends: hints.job ? [] : standIn,
-		wrongPort: [...standIn, ...variables('ports', 'command', 'deploy.labels', 'environment')],
+		wrongPort: port,
+		wrongPortLabel: port,
 		noVolume: hints.data === undefined && config.volumes?.some(({ type }) => type === 'volume') ? unread : [],
 		volumeStays: [...nodes, ...spread],
 		folderStays: [...nodes, ...spread, ...folder],

@@ -249,11 +249,14 @@ export class Deployment {
 		else if (proxy !== '' && !isOwnAnswer) {
 			const keys = service.config.deploy?.labels ? 'deploy.labels' : 'labels';
 			const traefik = this.up.find((one) => one.name === proxy)!;
-			const { cause, detail = facts.detail } = yield* this.routes.explain(copy, service, traefik);
+			const { cause, detail = facts.detail } = yield* this.routes.explain(copy, service, traefik, failure);
 			this.findings.push(finding(cause, 'warning', file.lineOf(name, keys), { ...facts, detail }));
 		} else if (failure?.why === 'not listening') {
 			const level = image.knows === 'program' && image.database === undefined && !service.isTool ? 'error' : 'warning';
-			this.findings.push(finding('wrongPort', level, file.lineOf(name, 'ports'), facts));
+			const { ports, deploy } = service.config;
+			const isLabel =
+				!ports && [...(deploy?.labels?.keys() ?? [])].some((key) => /^traefik\..*\.server\.port$/i.test(key));
+			this.findings.push(finding(isLabel ? 'wrongPortLabel' : 'wrongPort', level, file.lineOf(name, 'ports'), facts));
 		} else this.findings.push(finding('badAnswer', 'warning', file.lineOf(name), facts));
 	}
 }

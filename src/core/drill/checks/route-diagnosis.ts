@@ -1,4 +1,5 @@
 import { shellQuote } from '../../formats/shell-quote.ts';
+import type { VisitFailure } from '../../trace-events.ts';
 import type { RouteCause } from '../report.ts';
 import { networksOf, type Service } from '../stack/services.ts';
 import { proxiedPort } from '../stack/sites.ts';
@@ -19,6 +20,7 @@ interface ProxyState {
 const SWARM_MODE = /swarmMode\b(?!\W+false)/i;
 const SWARM_PROVIDER = /providers[._]swarm(?!=false)|[\s{]swarm:/i;
 const NOT_EXPOSED = /exposedByDefault\W+false/i;
+const REQUIRED_LABEL = /constraints[\s=:"']+Label\(`([^`]+)`, *`([^`]*)`\)(?! *\|)/i;
 const DEFAULT_NETWORK = /(?:\b|_)network[\s=:"']+([\w.-]+)/i;
 
 /** Works out why Traefik doesn't route visitors to a service. */
@@ -31,7 +33,12 @@ export class RouteDiagnosis {
 	) {}
 
 	/** Returns the first obstacle, in the order in which Traefik meets them. `detail` is a line of its log. */
-	*explain(copy: SwarmCopy, service: Service, proxy: Service): Steps<{ cause: RouteCause; detail?: string }> {
+	*explain(
+		copy: SwarmCopy,
+		service: Service,
+		proxy: Service,
+		failure: VisitFailure | undefined
+	): Steps<{ cause: RouteCause; detail?: string }> {
 		const state = this.states.get(proxy) ?? (yield* this.inspect(copy, proxy));
 		if (!state) return { cause: 'noRoute' };
 		this.states.set(proxy, state);
@@ -39,11 +46,13 @@ export class RouteDiagnosis {
 		const provider = isV2 ? SWARM_MODE : SWARM_PROVIDER;
 		if (!provider.test(settings))
 			return { cause: provider.test(given) ? 'settingsIgnored' : isV2 ? 'noSwarmMode' : 'noSwarmProvider' };
-		const failure = errors.find((line) => /Provider (connection )?error/.test(line));
-		if (failure !== undefined) {
-			if (failure.includes('too old')) return { cause: 'proxyTooOld' };
+		if (failure?.why === 'not listening' && failure.who.startsWith(`${copy.nameOf(proxy.name)}.`))
+			return { cause: 'noEntryPoint' };
+		const refusal = errors.find((line) => /Provider (connection )?error/.test(line));
+		if (refusal !== undefined) {
+			if (refusal.includes('too old')) return { cause: 'proxyTooOld' };
 			const hasSocket = proxy.config.volumes?.some(({ source = '' }) => /docker\.sock$|\/run\/?$/.test(source));
-			return hasSocket ? { cause: 'proxyError', detail: failure } : { cause: 'noSocket' };
+			return hasSocket ? { cause: 'proxyError', detail: refusal } : { cause: 'noSocket' };
 		}
 
 		const labels = new Map(
@@ -52,6 +61,8 @@ export class RouteDiagnosis {
 		const onContainer = [...(service.config.labels?.keys() ?? [])].map((key) => key.toLowerCase());
 		if (onContainer.some((key) => key.startsWith('traefik.') && !labels.has(key))) return { cause: 'containerLabels' };
 		if (NOT_EXPOSED.test(settings) && !labels.has('traefik.enable')) return { cause: 'notEnabled' };
+		const [, required, value] = REQUIRED_LABEL.exec(settings) ?? [];
+		if (required !== undefined && labels.get(required.toLowerCase()) !== value) return { cause: 'filteredOut' };
 		const detail = errors.find((line) => isAbout(line, copy.nameOf(service.name), labels));
 		if (detail?.includes('port is missing') && proxiedPort(service) === undefined) return { cause: 'noPortLabel' };
 		if (detail !== undefined) return { cause: 'proxyError', detail };
@@ -100,9 +111,13 @@ export class RouteDiagnosis {
 	}
 }
 
-/** Returns true if a line of Traefik's log names one of the service's tasks or routers. */
+/** Returns true if a line of Traefik's log names one of the service's tasks, routers or labels. */
 function isAbout(line: string, service: string, labels: ReadonlyMap<string, string>): boolean {
-	const router = /routerName\W+([\w-]+)/.exec(line)?.[1]?.toLowerCase();
-	if (router !== undefined) return [...labels.keys()].some((key) => key.startsWith(`traefik.http.routers.${router}.`));
+	const hasLabel = (part: string): boolean => [...labels.keys()].some((key) => key.includes(part.toLowerCase()));
+	if (line.includes('both Docker and Swarm labels')) return hasLabel('traefik.docker.') && hasLabel('traefik.swarm.');
+	const unknown = /Skip container.*node: (\w+)/.exec(line)?.[1];
+	if (unknown !== undefined) return hasLabel(`.${unknown}`);
+	const router = /routerName\W+([\w-]+)/.exec(line)?.[1];
+	if (router !== undefined) return hasLabel(`.routers.${router}.`);
 	return new RegExp(`\\b${service.replace(/[\W_]+/g, '-')}-[a-z0-9]{25}\\b`).test(line);
 }

@@ -9,6 +9,7 @@ const unrouted =
 
 /** Messages for services that Traefik doesn't route to. */
 export const routeFindings: Record<RouteCause, Message> = {
+	noEntryPoint: unrouted('Give Traefik an entry point on that port, or publish the port that its entry point uses.'),
 	noSwarmProvider: unrouted(
 		'Traefik 3 only reads service labels with `providers.swarm`, so turn that on. `providers.docker` only sees the containers on its own node.'
 	),
@@ -24,6 +25,9 @@ export const routeFindings: Record<RouteCause, Message> = {
 	),
 	containerLabels: unrouted('In a swarm, Traefik ignores container labels. Move the `traefik` labels under `deploy`.'),
 	notEnabled: unrouted('`exposedByDefault` is off, so add the label `traefik.enable=true`.'),
+	filteredOut: unrouted(
+		"The `constraints` of Traefik's provider exclude this service. Add the label that they ask for."
+	),
 	noPortLabel: unrouted(
 		"Traefik can't detect a swarm service's port. Add the label `traefik.http.services.NAME.loadbalancer.server.port`."
 	),
@@ -36,7 +40,5 @@ export const routeFindings: Record<RouteCause, Message> = {
 		`Requests to ${name} failed, and Traefik's log says: “${detail}”`,
 		''
 	],
-	noRoute: unrouted(
-		"Check that the router's rule, entry points and TLS settings fit that address, and that its port label is right."
-	)
+	noRoute: unrouted("Check that the router's rule, entry points and TLS settings fit that address.")
 };

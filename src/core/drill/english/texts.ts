@@ -98,6 +98,11 @@ const findings: Record<Cause, FindingText> = {
 		`Requests to ${name} failed: ${detail}.`,
 		'Publish the port that the program listens on.'
 	],
+	wrongPortLabel: ({ service, detail }) => [
+		`Visitors can't reach \`${service}\`.`,
+		`Requests failed: ${detail}.`,
+		'Set its `loadbalancer.server.port` label to the port that the program listens on.'
+	],
 	badAnswer: ({ service, name, detail }) => [
 		`\`${service}\` is running, but visitors get no page.`,
 		`Requests to ${name} failed: ${detail}.`,
