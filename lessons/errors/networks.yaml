@@ -401,3 +401,62 @@ zh-CN:
     - 如果只在跨节点时失败，说明节点之间的 7946 端口不通。
   first: 两个服务必须连着同一个网络。
   fix: 把两个服务接入同一个覆盖网络。Swarm 不保证启动顺序，应用要能自己重试。
+---
+id: localhost-hangs
+messages: |
+  Connected to localhost (::1) port <port>
+  Connecting to localhost (localhost)|::1|:<port>
+  curl: (28) Operation timed out after <number> milliseconds with 0 bytes received
+source: https://github.com/moby/moby/issues/31818
+setup: |
+  mgr1$ docker service create -q --name web -p 8080:80 nginx
+probe: mgr1$ curl -6 -v -m 3 localhost:8080
+first: mgr1$ curl -4 -I -m 3 localhost:8080
+retry: mgr1$ curl -m 3 127.0.0.1:8080
+en:
+  title: curl localhost hangs on a published port
+  causes:
+    - Many clients try the IPv6 address `::1` first. Docker accepts the connection, but the routing mesh only forwards IPv4. In Swarmlab, it only hangs with `curl -6`.
+    - If `127.0.0.1` hangs too, the cause is elsewhere. Check the app's log, and whether port 4789/udp is open between the nodes.
+  first: If this request over IPv4 gets an answer, your service is fine.
+  fix: Use `127.0.0.1` instead of `localhost`. Do the same in a proxy's settings, and in image names if your registry is a service.
+zh-CN:
+  title: 用 curl 访问 localhost 上发布的端口时卡住
+  causes:
+    - 很多客户端会先连接 IPv6 地址 `::1`。Docker 会接受连接，但路由网格只转发 IPv4 流量。在 Swarmlab 里，要用 `curl -6` 才能重现。
+    - 如果访问 `127.0.0.1` 也会卡住，就另有原因。查看应用的日志，并检查节点之间的 4789/udp 端口是否畅通。
+  first: 这个请求走的是 IPv4，只要有响应，就说明服务本身正常。
+  fix: 把 `localhost` 换成 `127.0.0.1`，代理的配置里也一样。如果镜像仓库是集群里的服务，镜像名也要这样写。
+---
+id: ingress-replaced
+messages: |
+  Error response from daemon: network ingress not found
+  curl: (7) Failed to connect to <host> port <port>
+source: https://github.com/moby/moby/issues/40184
+cluster: { managers: 1, workers: 1 }
+setup: |
+  mgr1$ echo y | docker network rm ingress
+  # wait 5s
+  mgr1$ docker network create --driver overlay --ingress --subnet 10.30.0.0/24 ingress
+  mgr1$ docker service create -q --name web -p 8080:80 --constraint node.role==manager nginx
+probe: wrk1$ docker network inspect ingress
+first: wrk1$ docker network ls --filter driver=overlay
+fix: |
+  mgr1$ docker node update wrk1
+  # wait 5s
+en:
+  title: A node refuses connections after you've replaced the ingress network
+  causes:
+    - A node doesn't join a new ingress network until it gets a new task or is updated. Until then, the published ports are closed there. Swarmlab lets the node answer, and shows a note.
+    - If every node refuses connections, check that the service publishes that port and has a healthy task.
+    - If the managers don't list an ingress network either, you haven't created the new one yet.
+  first: Run this on the node that doesn't answer. An affected worker lists no ingress network. A manager lists it even if it hasn't joined.
+  fix: Update each node, including the managers. The command needs no options, and it doesn't restart any tasks.
+zh-CN:
+  title: 重建 ingress 网络后，有的节点拒绝连接
+  causes:
+    - 节点要等到分配了新任务或者被更新，才会加入新的 ingress 网络。在此之前，发布的端口在这个节点上是关闭的。Swarmlab 里的节点仍会响应，同时给出提示。
+    - 如果所有节点都拒绝连接，检查服务是否发布了这个端口，以及有没有健康的任务。
+    - 如果管理节点上也看不到 ingress 网络，说明你还没有创建新的。
+  first: 在没有响应的节点上执行。受影响的工作节点不会列出 ingress 网络；管理节点即使没有加入，也会列出它。
+  fix: 把每个节点都更新一次，包括管理节点。这条命令不用带选项，也不会重启任务。

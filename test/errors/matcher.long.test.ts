@@ -92,6 +92,7 @@ it.each([
 	['no suitable node', 'constraints'],
 	['could not find an available IP', 'no-available-ip'],
 	['too few managers are online', 'no-leader'],
+	['curl localhost 卡住', 'localhost-hangs'],
 	['vxlan', 'leftover-overlay'],
 	['法定人数', 'no-leader'],
 	['部署时报错：update out of sequence，怎么办', 'out-of-sequence'],
@@ -125,6 +126,12 @@ it.each([
 	['{"stderr": "Creating a\\nnetwork \\u0022a\\u0022 not found"}', 'network-not-found']
 ])('%j first finds %s', (text, id) => {
 	expect(first(text)).toBe(id);
+});
+
+it("finds curl's errors, but doesn't offer an entry for them in the terminal", () => {
+	const refused = "curl: (7) Failed to connect to wrk1 port 8080 after 2 ms: Couldn't connect to server";
+	expect(first(refused)).toBe('ingress-replaced');
+	expect(matcher.printedIn(refused)).toBeUndefined();
 });
 
 it('finds an error at the end of a long log', () => {

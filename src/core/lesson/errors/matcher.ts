@@ -33,6 +33,9 @@ const MAX_CHARACTERS = 40_000;
  */
 const RANK = { exact: 6, whole: 5, fragment: 4, part: 3 };
 
+/** Returns true for curl's errors. They have so many causes that they rank low, and the terminal offers no entry for them. */
+const isSymptom = (message: string): boolean => message.startsWith('curl: (');
+
 /** A sequence of words that occurs in both the message and the text. All fields are inclusive word indexes. */
 interface Run {
 	first: number;
@@ -78,9 +81,11 @@ export class ErrorMatcher<Entry extends Matchable> {
 		);
 		const searched = { text, spansOf: indexWords(text, !isOutput), mayBeWrapped: !isOutput };
 		return this.wordings
+			.filter(({ message }) => !isOutput || !isSymptom(message))
 			.map(({ entry, message, words }) => {
+				const priority = isSymptom(message) ? -1 : entry.priority;
 				const runs = runsOf(words, searched).filter((run) => !isOutput || isWhole(run, words));
-				const score = runs.reduce((best, run) => Math.max(best, scoreOf(run, words, text, entry.priority)), 0);
+				const score = runs.reduce((best, run) => Math.max(best, scoreOf(run, words, text, priority)), 0);
 				return { entry, message, score };
 			})
 			.filter(({ score }) => score > 0)
