@@ -15,8 +15,8 @@ const sentences = {
 		'Swarmlab 在这里把 ::1 当作 127.0.0.1。在真实的机器上，服务器程序必须同时监听 IPv6 才能连上。',
 	"Swarmlab's machines and containers have no IPv6 addresses except ::1.":
 		'除了 ::1，Swarmlab 的机器和容器没有其他 IPv6 地址。',
-	"Swarmlab lets {machine} answer, but on real Docker, the port is closed there: this node hasn't joined the new ingress network. It joins when it gets a new task, or when you change it, for example with docker node update --label-add.":
-		'在 Swarmlab 里 {machine} 会响应，但在真实的 Docker 上，它的这个端口是关闭的：这个节点还没有加入新的 ingress 网络。给它分配一个新任务，或者修改这个节点（例如 docker node update --label-add），它才会加入。',
+	"Swarmlab lets {machine} answer, but on real Docker, the port is closed there: this node hasn't joined the new ingress network. It joins when it gets a new task, or when you run this on a manager: docker node update NODE":
+		'在 Swarmlab 里 {machine} 会响应，但在真实的 Docker 上，它的这个端口是关闭的：这个节点还没有加入新的 ingress 网络。它分到新任务时才会加入，你也可以在管理节点上执行：docker node update NODE',
 	'Swarmlab answers on localhost, but on real Docker, this can hang: many clients try the IPv6 address ::1 first, and the routing mesh only serves IPv4. Use 127.0.0.1 instead.':
 		'在 Swarmlab 里访问 localhost 会有响应，但在真实的 Docker 上可能一直卡住：很多客户端会先连接 IPv6 地址 ::1，而路由网格只支持 IPv4。请改用 127.0.0.1。',
 

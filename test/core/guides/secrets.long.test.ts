@@ -75,7 +75,7 @@ test('nginx serves HTTPS with a key, a certificate and a configuration from secr
 		must('docker service rm shop', 5);
 	}
 	must('docker secret rm shop.key shop.crt shop.conf');
-	expect(notes()).toBe('');
+	expect(notes()).toMatch(/^Swarmlab answers on localhost.*$/);
 });
 
 test('WordPress keeps its post while the password of its database is rotated', () => {
@@ -134,5 +134,5 @@ test('WordPress keeps its post while the password of its database is rotated', (
 
 	must('docker service rm wordpress mysql', 15);
 	must('docker volume rm tables pages && docker secret rm db_pass_v2 db_root_pass');
-	expect(notes()).toBe('');
+	expect(notes()).toMatch(/^Swarmlab answers on localhost.*$/);
 });

@@ -20,7 +20,7 @@ export function noteMeshDifferences(
 	// SwarmKit attaches no nodes when an ingress network is created. Source: moby issue 40184.
 	if (networks.ingressAddress() === undefined)
 		sim.notes.show(
-			`Swarmlab lets ${where} answer, but on real Docker, the port is closed there: this node hasn't joined the new ingress network. It joins when it gets a new task, or when you change it, for example with docker node update --label-add.`
+			`Swarmlab lets ${where} answer, but on real Docker, the port is closed there: this node hasn't joined the new ingress network. It joins when it gets a new task, or when you run this on a manager: docker node update NODE`
 		);
 	if (sim.now - gossip.reconnectedAt < RECOVERY_MS)
 		sim.notes.show(

@@ -54,7 +54,7 @@ it('a node without the new ingress network answers, with a note', () => {
 
 it.each([
 	['mgr1', 'docker service create -q --name all --mode global nginx; docker service rm all'],
-	['mgr1', 'docker node update --label-add a=b wrk1'],
+	['mgr1', 'docker node update wrk1'],
 	['wrk1', 'systemctl restart docker']
 ])('a node joins the new ingress network after %s$ %s', (machine, cure) => {
 	const swarm = withNewIngress();
