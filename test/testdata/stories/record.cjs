@@ -31,13 +31,15 @@ const FAULTS = {
 	'link down': (machine) => lab.sh('linkdown', machine),
 	'link up': (machine) => lab.sh('linkup', machine)
 };
+const USE_BASH = '#!/bin/bash';
 const FAULT_LINE = new RegExp(`^(${Object.keys(FAULTS).join('|')}) (\\w+)$`);
 
 async function record() {
 	const lines = fs.readFileSync(file, 'utf8').split(/\r?\n/);
 	if (!(await formSwarm(lab))) throw new Error("The swarm didn't become ready.");
 	const recorder = new Rec(lab, path.basename(file, '.story'));
-	const run = (machine, command, options) => recorder.run(machine, command, { http: false, ...options });
+	const inShell = (command) => (lines.includes(USE_BASH) ? `bash -c '${command.replaceAll("'", "'\\''")}'` : command);
+	const run = (machine, command, options) => recorder.run(machine, inShell(command), { http: false, ...options });
 	const background = [];
 	let watcher;
 	for (const line of lines) {

@@ -1,0 +1,32 @@
+#!/bin/bash
+# Values in other letter cases, and invalid ones, in flags, stack files and API requests.
+mgr1$ docker network create -d overlay inner; docker service create -d --name base --replicas 0 nginx; echo x | docker secret create pw -
+mgr1< "show() { docker service inspect -f \"{{json .Spec.$2}}\" $1; }\ncreate() { f=$1; shift; for v; do echo \"$v\"; docker service create -d --no-resolve-image --name one --constraint node.id==none $v nginx >/dev/null && show one $f && docker service rm one >/dev/null; done 2>&1; }\nupdate() { f=$1; shift; for v; do echo \"$v\"; docker service update -d $v base >/dev/null && show base $f; done 2>&1; }\ndeploy() { f=$1; shift; for v; do echo \"$v\"; echo \"services: {a: {image: nginx, $v}}\" | sed 's/^/networks: {default: {external: true, name: inner}}\\n/' | docker stack deploy -d --resolve-image never -c - s >/dev/null && show s_a $f && docker service rm s_a >/dev/null; done 2>&1; }\npost() { curl -s --unix-socket /var/run/docker.sock -H 'Content-Type: application/json' -w '%{http_code}\\n' -d \"$2\" http://localhost/v1.41/$1; }\n" cat > ~/try
+mgr1$ . ~/try; create EndpointSpec --endpoint-mode={DNSRR,Vip,Round,}
+mgr1$ . ~/try; update EndpointSpec --endpoint-mode={DNSRR,Vip,Round,dnsrr,}
+mgr1$ . ~/try; create Mode --mode={Global,REPLICATED,Global-Job,replicated_job,}
+mgr1$ . ~/try; create TaskTemplate.RestartPolicy.Condition --restart-condition={ANY,On-Failure,on_failure,always,}
+mgr1$ . ~/try; update TaskTemplate.RestartPolicy.Condition --restart-condition={None,on_failure,}
+mgr1$ . ~/try; create UpdateConfig.Order --{update,rollback}-{order=Start-First,failure-action=PAUSE} --rollback-failure-action=rollback
+mgr1$ . ~/try; update UpdateConfig.Order --{update,rollback}-{order=STOP_FIRST,failure-action=Rollback} --rollback-failure-action=rollback --update-order=
+mgr1$ . ~/try; create EndpointSpec --publish={81:80/UDP,81:80/Icmp} --publish=target=80,{mode=HOST,MODE=Ingress,mode=Mesh,protocol=UDP,protocol=Icmp}
+mgr1$ . ~/try; update EndpointSpec --publish-add=81:80/UDP --publish-rm=80/UDP --publish-add=target=80,mode=HOST --publish-rm=target=80,mode=HOST
+mgr1$ . ~/try; create TaskTemplate.ContainerSpec.Mounts --mount=dst=/a,{type=TMPFS,TYPE=Volume,type=Disk,type=,readonly=TRUE,readonly=yes,consistency=CACHED,consistency=odd}
+mgr1$ . ~/try; create TaskTemplate.ContainerSpec.Mounts --mount=dst=/a,src=/tmp,type=BIND,{bind-propagation=RSHARED,bind-propagation=Odd,bind-recursive=Disabled,bind-recursive=disabled}
+mgr1$ . ~/try; update TaskTemplate.ContainerSpec.Mounts --mount-add=dst=/a,{type=Disk,type=TMPFS} --mount-add=type=bind,src=/tmp,dst=/b,bind-propagation=odd
+mgr1$ . ~/try; create TaskTemplate.ContainerSpec.Isolation --isolation={HyperV,Odd}; update TaskTemplate.ContainerSpec.Isolation --isolation={PROCESS,Odd}
+mgr1$ . ~/try; create TaskTemplate.Placement.Preferences --placement-pref={SPREAD,pack}=node.labels.a; update TaskTemplate.Placement.Preferences --placement-pref-add=Spread=node.labels.a
+mgr1$ . ~/try; create TaskTemplate.ContainerSpec.CapabilityAdd --cap-add={net_admin,all,odd}; create TaskTemplate.ContainerSpec.StopSignal --stop-signal={sigint,Odd}; create TaskTemplate.ContainerSpec.Ulimits --ulimit=NOFILE=10
+mgr1$ . ~/try; create TaskTemplate.LogDriver --log-driver=JSON-FILE; create TaskTemplate.Networks --network=INNER --network=NAME=INNER,alias=Big; create TaskTemplate.ContainerSpec.Secrets --secret={PW,SOURCE=pw}; create Name --credential-spec=FILE://a
+mgr1$ docker node update --availability DRAIN mgr2 && docker node update --availability Drain wrk3; docker node update --availability Active mgr2; docker node update --availability off wrk3; docker node update --availability '' wrk3; docker node update --role WORKER wrk3; docker node update --role Boss wrk3; docker node inspect -f '{{json .Spec}}' wrk3; docker node update --availability ACTIVE wrk3
+mgr1$ docker swarm join-token Worker; docker swarm init --availability Off; docker swarm join --availability Off 10.0.0.2; docker swarm update --external-ca protocol=Odd,url=x; docker inspect --type Service base
+mgr1$ for node in mgr1 mgr2 mgr3 wrk1 wrk2 wrk3; do docker node update --availability Pause $node; done
+mgr1$ . ~/try; deploy EndpointSpec 'deploy: {endpoint_mode: DNSRR}' 'deploy: {endpoint_mode: Round}' 'ports: [81:80/UDP]' 'ports: [{target: 80, mode: HOST, protocol: UDP}]' 'ports: [{target: 80, mode: mesh, protocol: icmp}]'
+mgr1$ . ~/try; deploy Mode 'deploy: {mode: Global}' 'deploy: {restart_policy: {condition: Any}}' 'restart: Always' 'deploy: {update_config: {order: Start-First}}' 'deploy: {update_config: {failure_action: Rollback}}' 'deploy: {rollback_config: {failure_action: rollback}}' 'deploy: {rollback_config: {order: odd}}'
+mgr1$ . ~/try; deploy TaskTemplate.ContainerSpec.Mounts 'volumes: [{type: BIND, source: /tmp, target: /a}]' 'volumes: [{type: bind, source: /tmp, target: /a, bind: {propagation: RShared}}]' 'volumes: [{type: bind, source: /tmp, target: /a, bind: {propagation: Odd}}]' 'volumes: [/tmp:/a:RO]' 'volumes: [/tmp:/a:cached]' 'volumes: [{type: bind, source: /tmp, target: /a, consistency: cached}]'
+mgr1$ for node in mgr1 mgr2 mgr3 wrk1 wrk2 wrk3; do docker node update --availability active $node; done
+mgr1$ . ~/try; spec='{"Name":"base","Mode":{"Replicated":{"Replicas":0}},"TaskTemplate":{"ContainerSpec":{"Image":"nginx"}}}'; for query in rollback=PREVIOUS rollback=odd registryAuthFrom=SPEC; do post "services/base/update?version=$(docker service inspect -f '{{.Version.Index}}' base)&$query" "$spec"; done
+mgr1$ . ~/try; post services/create '{"TaskTemplate":{"ContainerSpec":{"Image":"nginx"}},"EndpointSpec":{"Mode":"VIP"}}'; post services/create '{"TaskTemplate":{"Runtime":"Container","ContainerSpec":{"Image":"nginx"}}}'
+mgr1$ . ~/try; update Name '--endpoint-mode=Odd --update-order=Odd --restart-condition=Odd' '--endpoint-mode=Odd --update-order=Odd'
+mgr1$ for flag in --restart=Always --pull=Never --stop-signal=sigint --stop-signal=Odd --log-driver=None --ipc=HOST --pid=HOST --uts=HOST --userns=HOST --cgroupns=HOST --isolation=Default --isolation=Odd --volume=/tmp:/a:RO --publish=80/TCP --attach=STDOUT --log-opt=mode=Blocking; do echo $flag; docker create --name one $flag busybox 2>&1 >/dev/null && docker rm one; done
+mgr1$ docker network create -d overlay --scope SWARM big; docker network create --scope Swarm bigger; docker network create -d overlay --scope global wide; docker network ls --format '{{.Name}} {{.Driver}} {{.Scope}}'; docker network prune -f >/dev/null

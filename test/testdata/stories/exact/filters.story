@@ -1,0 +1,23 @@
+#!/bin/bash
+# How the filters of each list combine. `list COMMAND FIELD FILTERS…` prints one line for each set of filters.
+mgr1< "list() { c=$1 f=$2; shift 2; for set; do echo \"$set:\" $(docker $c --format \"{{.$f}}\" --filter ${set// / --filter } 2>&1 | LC_ALL=C sort); done; }\n" cat > ~/list
+mgr1$ for kind in secret config; do echo x | docker $kind create -l a=1 -l b=2 fig -; echo x | docker $kind create -l a=2 Figtree -; echo x | docker $kind create -l a plum -; done
+mgr1$ . ~/list; for kind in secret config; do list "$kind ls" Name name={fig,FIG,ig,} names={fig,FIG,fi} 'name=figt names=plum' 'name=figt name=p' "name=figt id=$(docker $kind inspect -f '{{.ID}}' plum)" 'name=p id=-' 'name=fig label=a=2' label={a,a=,A} 'label=a=1 label=b' 'label!=a' NAME=p; done
+mgr1$ docker secret inspect -f '{{.Spec.Name}}' FIG; docker config inspect -f '{{.Spec.Name}}' figtree; docker secret rm PLUM; docker config rm PLUM
+mgr1$ docker service create -q --name fig -l a=1 -l b=2 --constraint node.hostname==mgr1 nginx; docker service create -q --name Figtree -l a=2 --mode global --constraint node.hostname==wrk1 nginx; docker node update --label-add a=1 wrk1
+mgr1$ . ~/list; list 'service ls' Name name={fig,FIG,ig,} 'name=f name=F' 'name=f id=-' mode={global,Global,glob,} 'mode=global mode=replicated' 'mode=global name=f' label={a,a=,a=1} 'label=a label=b' names=fig runtime=plugin; docker service inspect -f '{{.ID}}' FIG
+mgr1$ . ~/list; list 'node ls' Hostname name={wrk,WRK,rk} role={Manager,man,} 'role=manager role=worker' 'role=manager name=wrk' membership={,odd} node.label={a,a=,a=2} label=a 'name=wrk1 id=-' availability=active
+mgr1$ . ~/list; list 'service ps fig Figtree' Node name={fig,fig.1,FIG} node={wrk1,wrk,self,WRK1} 'node=wrk1 node=mgr1' 'node=wrk1 name=fig' desired-state={Running,run,} 'desired-state=running desired-state=shutdown' label={a=,b} 'name=fig id=-'
+mgr1$ . ~/list; list 'service ps fig' Node service=Figtree; list 'node ps' Node node=wrk1 service=Figtree name=fig label=a=; list 'node ps mgr1 wrk1' Node label=a
+mgr1$ echo 'services: {a: {image: nginx, deploy: {labels: [x=1], placement: {constraints: [node.hostname==wrk2]}}}, b: {image: nginx, deploy: {replicas: 0}}}' | docker stack deploy -d -c - s | sort
+wait s_a 1
+mgr1$ . ~/list; list 'stack services s' Name name={a,s_a} 'name=s_a name=s_b' label=x= mode=global service=s_a; list 'stack ps s' Node name={a,s_a} node={wrk2,self} service=fig label=x=
+mgr1$ docker network create -d overlay --label a=1 --attachable used; docker network create -d overlay --label a=2 idle; docker network create --label a=1 near; docker volume create --label a=1 fig; docker volume create --label a=2 plum; docker run -d --name box -l a=1 --network used -v fig:/a -p 81:80 nginx; docker create --name boxed -l a=2 --expose 90 busybox
+mgr1$ . ~/list; list 'network ls' Name name={idle,idl,dle,sed,NEAR,^n,'e$','near|host','('} 'name=idle name=ear' 'name=idle id=-' 'driver=host driver=null' driver={Overlay,over} scope={swarm,Swarm,global} 'type=builtin type=custom' type=Custom label={a,a=} 'label=a=1 label=a=2' 'label=a scope=local' dangling={true,false,True} 'id=^.{25}$'
+mgr1$ . ~/list; list 'volume ls' Name name={ig,^p,FIG,'fig|plum'} 'name=fig name=plum' 'name=fig label=a=2' driver={loc,Local,local} label=a= dangling={1,false,True} 'dangling=true dangling=false'
+mgr1$ . ~/list; list 'ps -a' Names name={ox,'^box$',BOX} 'name=boxed name=fig' 'name=box status=created' 'status=created status=running' status=Running health=None label=a= 'label=a=1 label=a=2' 'publish=81 expose=90' 'publish=99 expose=80' 'publish=81 expose=99' expose=90 publish={80,81,81/TCP} network={used,use} volume={fig,/a,fi} 'ancestor=busybox ancestor=nothing' is-task=True isolation=process 'name=box id=-' 'id=.'
+mgr1$ . ~/list; list ps Names status=created name=box before=boxed since=box; id=$(docker ps -qf 'name=^box$'); docker ps -a --format '{{.Names}}' -f id=${id:2}; echo and; docker ps -a --format '{{.Names}}' -f id=$id -f name=boxed
+mgr1$ . ~/list; list images Repository reference={busy,'busy*',BUSYBOX} 'reference=busybox reference=nginx:latest' 'reference=busybox dangling=true' dangling=True
+mgr1$ . ~/list; list "events --since 5m --until 0s --filter event=create" Actor.Attributes.name 'volume=plum container=boxed' container={boxe,near} 'container=boxed network=boxed' 'network=near type=Network' 'network=near scope=loc' 'network=near odd=1' 'service=Figt' 'secret=Figt type=config'
+mgr1$ docker network prune -f --filter odd=1; docker network prune -f --filter until=1h; docker network prune -f --filter 'label!=a'; docker network prune -f --filter label=a
+mgr1$ docker rm -f box boxed; docker stack rm s
