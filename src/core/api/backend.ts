@@ -6,6 +6,7 @@ import type * as system from './wire/system.ts';
 import type * as volume from './wire/volume.ts';
 import type { Config, ConfigSpec } from './wire/config.ts';
 import type { BuildOptions, BuildPruneResponse } from './wire/build.ts';
+import type { PruneFilter } from './prune-filter.ts';
 import type { Filters } from './wire/filters.ts';
 import type { ApiStream } from './wire/http.ts';
 import type { Node, NodeSpec } from './wire/node.ts';
@@ -209,6 +210,11 @@ export interface NetworkBackend {
 	remove(id: string): Process<void>;
 	connect(id: string, container: string, endpoint: Partial<network.EndpointSettings> | undefined): Process<void>;
 	disconnect(id: string, container: string, force: boolean): Process<void>;
+	/**
+	 * Returns the predicate that `prune` uses, so that the route can apply it to the swarm's networks too.
+	 * @throws ApiError if a filter is invalid
+	 */
+	pruneFilter(filters: Filters): PruneFilter;
 	prune(filters: Filters): Process<network.NetworkPruneResponse>;
 }
 

@@ -333,7 +333,7 @@ export class Engine {
 		const rng = this.options.rng.fork(`run ${++this.runs} at ${sim.now}`);
 		const scope = machineScope.child('dockerd');
 		const id = daemonId(files, era, rng);
-		const events = new Events(sim, era);
+		const events = new Events(sim);
 		const context: EngineContext = {
 			sim,
 			scope,

@@ -77,11 +77,8 @@ const CAPABILITIES = {
 	numericFilters: { since: '28.2' },
 	/** JSON input must have the right content type and no trailing data (since 23.0 for daemon.json). */
 	strictJson: { since: '28.2' },
-	/**
-	 * How `network ls --filter name=` matches swarm networks that don't exist locally: by substring, whole name or
-	 * prefix.
-	 */
-	swarmNetworkNames: withValue<'part' | 'whole' | 'start'>('start', { '20.10': 'whole', '1.12.3': 'part' }),
+	/** How `network ls --filter name=` matches swarm networks that don't exist locally: by pattern or by whole name. */
+	swarmNetworkNames: withValue<'part' | 'whole'>('part', { '28.2': 'whole', '1.12.3': 'part' }),
 
 	// Builds
 
@@ -158,6 +155,8 @@ const CAPABILITIES = {
 
 	/** A new network's whole configuration is validated up front, and its name must be unique (since 25.0). */
 	strictNetworks: { since: '28.2' },
+	/** A rolling update changes the DNS records of a service's aliases. Source: moby 29.5.2, service_common.go. */
+	updatesAliases: { since: '29' },
 	/** Network lists omit the `Containers` field (since 29.0). */
 	leanNetworks: { since: '29' },
 	/** The component that binds published ports. This determines the error message for a port that is in use. */

@@ -47,6 +47,14 @@ const sentences = {
 		'Swarmlab 里没有地址为 {address} 的机器。如果这个地址来自教程，请换成这里的地址：{choices}',
 	"Swarmlab has no machine with the address {address}. If it's from a guide, use one of these instead: {choices}. To undo this attempt first, use: docker swarm leave --force":
 		'Swarmlab 里没有地址为 {address} 的机器。如果这个地址来自教程，请换成这里的地址：{choices}。重试之前，可以先撤销这次操作：docker swarm leave --force',
+	"Swarmlab updates DNS when {service} changes from dnsrr to vip. Real Docker has a bug: after this rolling update, the service's name no longer resolves on nodes that already use the network. To fix that, scale the service to 0 and back.":
+		'{service} 从 dnsrr 改为 vip 时，Swarmlab 会更新 DNS。真实的 Docker 在这里有缺陷：滚动更新之后，已经在使用这个网络的节点解析不了服务名。把服务缩容到 0 再扩容回来就能恢复。',
+	"Swarmlab updates DNS when {service} changes from vip to dnsrr. Real Docker has a bug: after this rolling update, the service's name also returns the old virtual IP. To avoid that, scale the service to 0 before you change the mode.":
+		'{service} 从 vip 改为 dnsrr 时，Swarmlab 会更新 DNS。真实的 Docker 在这里有缺陷：滚动更新之后，服务名的解析结果里还留着旧的虚拟 IP。先把服务缩容到 0 再改模式就能避免。',
+	"Swarmlab updates DNS when the aliases of {service} change. This version of Docker has a bug: after a rolling update, old aliases still resolve, and new ones don't. To avoid that, scale the service to 0 before you change them.":
+		'修改 {service} 的别名时，Swarmlab 会更新 DNS。这个版本的 Docker 在这里有缺陷：滚动更新之后，旧别名仍然能解析，新别名却解析不了。先把服务缩容到 0 再改别名就能避免。',
+	'Swarmlab renames this container, but other nodes only know its old name. On real Docker, renaming can fail while a container is running on an overlay network, so stop it first.':
+		'Swarmlab 会给这个容器改名，但其他节点只认得旧名字。在真实的 Docker 上，给覆盖网络里正在运行的容器改名可能会失败，所以要先停止容器。',
 	'Swarmlab moves this manager to its new address. Real Docker keeps the old one in its list of managers and in the join command, so restore a real swarm at the address that it had.':
 		'Swarmlab 会让这个管理节点改用新地址。真实的 Docker 在管理节点列表和加入命令里仍然保留旧地址，所以恢复真实的集群时，要使用原来的地址。',
 	"Swarmlab's managers always listen on port 2377, so use that port to join this swarm.":

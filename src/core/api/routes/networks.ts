@@ -3,6 +3,7 @@ import type { Process } from '../../sim/process.ts';
 import { addressUsage } from '../address-use.ts';
 import { ApiError } from '../error.ts';
 import { validateFilters, matchExact, matchLabels } from '../filters.ts';
+import { matchPattern } from '../pattern-filter.ts';
 import { empty, json, type RouteContext, type Route } from '../route.ts';
 import { isOlder } from '../../era/api-version.ts';
 import type { Filters } from '../wire/filters.ts';
@@ -52,18 +53,14 @@ export const networkRoutes: readonly Route[] = [
 		method: 'POST',
 		path: '/networks/create',
 		body: 'NetworkCreateRequest',
-		*handler({ backend, era, json: body }) {
+		*handler({ backend, json: body }) {
 			const request = body<NetworkCreateRequest>();
 			const known = yield* backend.swarm.networks();
 			// The swarm has predefined `host` and `bridge` networks, which listings omit, so look them up directly.
 			const hidden = ['host', 'bridge'].includes(request.Name) ? yield* swarmNetwork(backend, request.Name) : undefined;
 			// Overlay networks belong to the swarm, regardless of the requested scope.
 			const isForSwarm = !request.ConfigOnly && (request.Scope === 'swarm' || request.Driver === 'overlay');
-			// Check for a local network with the same name first. Older engines only do so if CheckDuplicate is set.
-			const checksOwn = isForSwarm && (era.capabilities.strictNetworks || request.CheckDuplicate);
-			const own = checksOwn ? yield* backend.networks.list() : [];
-			const local = own.filter(({ Name, Scope }) => Scope === 'local' && !isPredefinedNetwork(Name));
-			if (hidden ?? [...known, ...local].some((network) => network.Name === request.Name)) {
+			if (hidden ?? known.some((network) => network.Name === request.Name)) {
 				throw new ApiError('conflict', `network with name ${request.Name} already exists`);
 			}
 			if (isForSwarm) {
@@ -76,7 +73,14 @@ export const networkRoutes: readonly Route[] = [
 		method: 'DELETE',
 		path: '/networks/:id*',
 		*handler({ backend, params }) {
-			const network = yield* findNetwork(backend, params['id']!, '', ambiguous);
+			const term = params['id']!;
+			const network = yield* findNetwork(backend, term, '', ambiguous);
+			// The swarm's predefined networks are hidden here, and only managers find the ingress network by its name.
+			const mayBeHidden = network.Ingress
+				? network.Name === term
+				: network.Scope === 'swarm' && isPredefinedNetwork(network.Name);
+			if (mayBeHidden && !(yield* backend.swarm.networks()).some(({ Id }) => Id === network.Id))
+				throw new ApiError('notFound', `network ${term} not found`);
 			if (network.Scope === 'swarm') yield* backend.swarm.removeNetwork(network.Id);
 			else yield* backend.networks.remove(network.Id);
 			return empty(204);
@@ -108,10 +112,11 @@ export const networkRoutes: readonly Route[] = [
 		since: '1.25',
 		*handler({ backend, query }) {
 			const filters = query.filters();
+			const isSelected = backend.networks.pruneFilter(filters);
 			const deleted: string[] = [];
 			// Try to remove each swarm network. The manager refuses if it's in use (moby daemon/prune.go).
 			for (const network of yield* backend.swarm.networks()) {
-				if (network.Ingress || !matchLabels(filters, 'label', network.Labels ?? {})) continue;
+				if (network.Ingress || !isSelected(network.Labels, Date.parse(network.Created))) continue;
 				try {
 					yield* backend.swarm.removeNetwork(network.Id);
 					deleted.push(network.Name);
@@ -139,11 +144,9 @@ function* allNetworks(backend: Backend, isListed: (network: Network) => boolean)
  * stricter. Source: moby daemon/cluster/networks.go, GetNetworks.
  */
 function matchesManagerFilters(network: Network, { name = [], id = [] }: Filters, { capabilities }: Era): boolean {
-	const rule = capabilities.swarmNetworkNames;
-	if (rule === 'part') return true;
+	if (capabilities.swarmNetworkNames === 'part') return true;
 	return (
-		(name.length === 0 ||
-			name.some((term) => (rule === 'whole' ? network.Name === term : network.Name.startsWith(term)))) &&
+		(name.length === 0 || name.includes(network.Name)) &&
 		(id.length === 0 || id.some((term) => network.Id.startsWith(term)))
 	);
 }
@@ -230,23 +233,19 @@ function checkValues({ dangling = [], type = [] }: Filters): void {
 }
 
 /**
- * Returns true if a network passes all filters. Names and IDs match by substring. Source: moby
+ * Returns true if a network passes all filters. Names and IDs match by pattern. Source: moby
  * daemon/network/filter.go, FilterNetworks.
  */
 function matches(network: Network, filters: Filters): boolean {
 	return (
 		matchExact(filters, 'driver', network.Driver) &&
-		containsAny(network.Name, filters['name']) &&
-		containsAny(network.Id, filters['id']) &&
+		matchPattern(filters, 'name', network.Name) &&
+		matchPattern(filters, 'id', network.Id) &&
 		matchExact(filters, 'scope', network.Scope) &&
 		matchLabels(filters, 'label', network.Labels ?? {}) &&
 		matchExact(filters, 'type', isPredefinedNetwork(network.Name) ? 'builtin' : 'custom') &&
 		(filters['dangling'] === undefined || isDangling(network) === ['1', 'true'].includes(filters['dangling'][0] ?? ''))
 	);
-}
-
-function containsAny(text: string, wanted: readonly string[] | undefined): boolean {
-	return !wanted || wanted.length === 0 || wanted.some((part) => text.includes(part));
 }
 
 const isDangling = (network: Network): boolean =>

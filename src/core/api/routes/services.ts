@@ -44,11 +44,11 @@ export const serviceRoutes: readonly Route[] = [
 			const spec = body<Parameters<typeof backend.swarm.updateService>[1]>();
 			const registryAuthFrom = query.get('registryAuthFrom') || 'spec';
 			if (registryAuthFrom !== 'spec' && registryAuthFrom !== 'previous-spec') {
-				throw new ApiError('invalid', 'unsupported registryAuthFrom value');
+				throw new ApiError('system', 'unsupported registryAuthFrom value');
 			}
 			const rollback = query.get('rollback');
 			if (rollback !== '' && rollback !== 'previous' && rollback !== 'none') {
-				throw new ApiError('invalid', `unrecognized rollback option ${rollback}`);
+				throw new ApiError('system', `unrecognized rollback option ${rollback}`);
 			}
 			return json(
 				200,

@@ -94,7 +94,7 @@ export function parsePortMapping(text: string): PortMapping[] {
 		throw new ValueError(`invalid IP address: ${hostIp}`);
 	const [start, end] = portRange(container, `invalid containerPort: ${container}`);
 	const hostRange = host === '' ? undefined : portRange(host, `invalid hostPort: ${host}`);
-	if (!isProtocol(protocol)) throw new ValueError(`invalid proto: ${protocol}`);
+	if (!isProtocol(protocol)) throw new ValueError(`invalid proto: ${given}`);
 	if (hostRange && end - start !== hostRange[1] - hostRange[0] && end !== start) {
 		throw new ValueError(`invalid ranges specified for container and host Ports: ${container} and ${host}`);
 	}

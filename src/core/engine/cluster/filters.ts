@@ -19,18 +19,25 @@ function isPrefixed(value: string, prefixes: readonly string[] | undefined): boo
 	return !prefixes || prefixes.length === 0 || prefixes.some((prefix) => value.startsWith(prefix));
 }
 
-/** True if the labels match the filter. 'key' matches any value, and 'key=value' matches only that value. */
-const hasLabels = (filters: Filters, key: string, labels: Readonly<Record<string, string>> | undefined): boolean =>
-	matchLabels(filters, key, labels ?? {});
+/**
+ * True if the labels match the filter. In SwarmKit, 'key=' matches any value, like 'key'. If a key is repeated, Docker
+ * keeps a random one of its values, and we keep the last. Source: swarmkit controlapi/common.go, filterMatchLabels.
+ */
+function hasLabels(filters: Filters, key: string, labels: Readonly<Record<string, string>> = {}): boolean {
+	const terms = filters[key];
+	if (!terms) return true;
+	const byName = new Map(terms.map((term) => [term.split('=')[0], term.replace(/^([^=]*)=$/, '$1')]));
+	return matchLabels({ [key]: [...byName.values()] }, key, labels);
+}
 
 export function nodeFilter(filters: Filters): (node: SwarmNode) => boolean {
-	const roles = (filters['role'] ?? []).map((role) => {
+	const roles = (filters['role'] ?? []).filter(Boolean).map((role) => {
 		const word = role.toUpperCase();
 		// Docker 20.10 responds to an invalid role with status 500 rather than 400.
 		if (word !== 'WORKER' && word !== 'MANAGER') throw new ApiError('system', `Invalid role filter: '${role}'`);
 		return word;
 	});
-	const memberships = (filters['membership'] ?? []).map((membership) => {
+	const memberships = (filters['membership'] ?? []).filter(Boolean).map((membership) => {
 		const word = membership.toUpperCase();
 		if (word !== 'ACCEPTED' && word !== 'PENDING')
 			throw new ApiError('system', `Invalid membership filter: '${membership}'`);
@@ -73,10 +80,19 @@ export function taskFilter(filters: Filters): (task: Task) => boolean {
 		(filters['runtime'] !== undefined || task.spec.attachment === undefined);
 }
 
+/**
+ * Returns a predicate for secrets or configs. Unlike in other lists, `id`, `name` and `names` are alternatives, and names
+ * ignore case. Source: swarmkit controlapi/secret.go, ListSecrets.
+ */
 export function fileFilter(filters: Filters, kind: 'secret' | 'config'): (object: Secret | Config) => boolean {
-	return (object) =>
-		isPrefixed(object.id, filters['id']) &&
-		isPrefixed(nameOf(kind, object), filters['name']) &&
-		matchExact(filters, 'names', nameOf(kind, object)) &&
-		hasLabels(filters, 'label', object.spec.annotations.labels);
+	const { id: ids = [], name: prefixes = [], names = [] } = filters;
+	return (object) => {
+		const name = nameOf(kind, object).toLowerCase();
+		const isSelected =
+			ids.length + prefixes.length + names.length === 0 ||
+			ids.some((id) => object.id.startsWith(id)) ||
+			prefixes.some((prefix) => name.startsWith(prefix.toLowerCase())) ||
+			names.some((whole) => name === whole.toLowerCase());
+		return isSelected && hasLabels(filters, 'label', object.spec.annotations.labels);
+	};
 }

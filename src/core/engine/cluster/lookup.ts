@@ -50,7 +50,9 @@ function findByNameOrId<T extends { id: string }>(
 ): T {
 	const whole = objects.find((object) => object.id === term);
 	if (whole) return whole;
-	let found = objects.filter((object) => name(object) === term);
+	// SwarmKit's name index ignores case, and only secrets and configs aren't compared again afterwards.
+	const fold = (text: string): string => (kind === 'secret' || kind === 'config' ? text.toLowerCase() : text);
+	let found = objects.filter((object) => fold(name(object)) === fold(term));
 	if (found.length === 0) found = objects.filter((object) => object.id.startsWith(term));
 	if (found.length === 0) throw new ApiError('notFound', `${kind} ${term} not found`);
 	if (found.length > 1) throw new ApiError('invalid', `${kind} ${term} is ambiguous (${found.length} matches found)`);

@@ -2,12 +2,13 @@ import { ApiError } from '../../api/error.ts';
 import type { Network, NetworkCreateRequest } from '../../api/wire/network.ts';
 import { isPredefinedNetwork } from '../../api/wire/predefined-networks.ts';
 import type { Process } from '../../sim/process.ts';
+import { NO_SWARM } from '../../swarm/membership/texts.ts';
 import { SwarmError } from '../../swarm/swarm.ts';
 import { isAtMost } from '../../swarm/task-state.ts';
 import { networkSpecFromApi, networkToApi } from './convert/network.ts';
 import type { ClusterOptions } from './cluster.ts';
 import { checkIpam } from '../networks/ipam-config.ts';
-import { pluginNotFound } from '../networks/networks.ts';
+import { checkNotPredefined, pluginNotFound } from '../networks/networks.ts';
 import { listById, lookUp } from './lookup.ts';
 
 const BUILT_IN_DRIVERS: readonly string[] = ['', 'bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'];
@@ -55,7 +56,15 @@ export function* addressesOn(options: ClusterOptions, networkId: string): Proces
 }
 
 export function* createNetwork(options: ClusterOptions, request: NetworkCreateRequest): Process<string> {
+	const { Name: name, Driver: driver = '', Scope: scope = '' } = request;
+	const { strictNetworks } = options.era.capabilities;
 	const info = options.swarm.local();
+	checkNotPredefined(name);
+	if (strictNetworks && driver === 'overlay' && !info.controlAvailable) throw new ApiError('forbidden', NO_SWARM);
+	// Older engines only look for a duplicate on request. On a manager, the route has checked the swarm's networks.
+	const own = strictNetworks || request.CheckDuplicate ? yield* options.localNetworks(name) : [];
+	if (own.some(({ Name, Scope }) => Name === name && (Scope === 'local' || !info.controlAvailable)))
+		throw new ApiError('conflict', `network with name ${name} already exists`);
 	if (info.localNodeState === 'active' && !info.controlAvailable) {
 		// Use libnetwork's message, because libnetwork rejects the request before it reaches SwarmKit.
 		throw new ApiError(
@@ -64,13 +73,13 @@ export function* createNetwork(options: ClusterOptions, request: NetworkCreateRe
 		);
 	}
 	checkIpam(options.era, request);
-	const { Name: name, Driver: driver = '', Scope: scope = '' } = request;
-	if (name.trim() === '' && !options.era.capabilities.strictNetworks)
-		throw new ApiError('system', `invalid name: ${name}`);
+	if (name.trim() === '' && !strictNetworks) throw new ApiError('system', `invalid name: ${name}`);
 	// libnetwork makes these checks before the request reaches SwarmKit (controller.go, NewNetwork).
 	if (!BUILT_IN_DRIVERS.includes(driver)) yield* pluginNotFound(driver);
 	if (driver === 'overlay' && scope === 'local')
 		throw new ApiError('forbidden', 'cannot downgrade network scope for overlay networks');
+	if (request.Ingress && driver !== 'overlay')
+		throw new ApiError('forbidden', 'Ingress network can only be global scope network');
 	if (scope === 'swarm' && info.localNodeState === 'inactive')
 		throw new ApiError('forbidden', 'cannot create a swarm scoped network when swarm is not active');
 	let control;
@@ -80,9 +89,6 @@ export function* createNetwork(options: ClusterOptions, request: NetworkCreateRe
 		// Docker reports swarm errors on this route as internal errors (500).
 		if (error instanceof SwarmError) throw new ApiError('system', error.text);
 		throw error;
-	}
-	if (isPredefinedNetwork(request.Name)) {
-		throw new ApiError('forbidden', `${request.Name} is a pre-defined network and cannot be created`);
 	}
 	return (yield* control.createNetwork(networkSpecFromApi(request))).id;
 }

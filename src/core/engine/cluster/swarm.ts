@@ -2,6 +2,7 @@ import { compact } from '../../api/compact.ts';
 import { ApiError } from '../../api/error.ts';
 import type * as api from '../../api/wire/swarm.ts';
 import type { Process } from '../../sim/process.ts';
+import { defaultClusterSpec } from '../../swarm/manager/bootstrap.ts';
 import { validateClusterFields } from '../../swarm/manager/controlapi/control.ts';
 import type { ClusterSpec, NodeSpec } from '../../swarm/objects.ts';
 import { SwarmError, type InitRequest, type JoinRequest } from '../../swarm/swarm.ts';
@@ -56,7 +57,8 @@ export function* initSwarm(options: ClusterOptions, request: api.SwarmInitReques
 	const { ListenAddr: listenAddr } = request;
 	checkListenAddr(listenAddr);
 	const spec = request.Spec ?? {};
-	const { fields, refusal } = initialSpec(spec);
+	const { fields, refusal } = initialSpec(spec, defaultClusterSpec(options.era));
+	const isRecovery = request.ForceNewCluster && options.swarm.local().localNodeState !== 'inactive';
 	const nodeId = yield* options.swarm.init(
 		compact<InitRequest>({
 			listenAddr,
@@ -72,6 +74,16 @@ export function* initSwarm(options: ClusterOptions, request: api.SwarmInitReques
 		})
 	);
 	if (refusal !== undefined) throw new ApiError('system', `error updating cluster settings: ${refusal}`);
+	// The client always sends the autolock setting, which must have been off for a recovery to get this far.
+	const { encryptionConfig, ...settings } = fields;
+	if (isRecovery && (encryptionConfig?.autoLockManagers || Object.keys(settings).length > 0)) {
+		const { meta } = yield* getCluster(options);
+		yield* updateSwarm(options, meta.version.index, spec, {
+			workerToken: false,
+			managerToken: false,
+			unlockKey: false
+		});
+	}
 	return nodeId;
 }
 
@@ -79,10 +91,10 @@ export function* initSwarm(options: ClusterOptions, request: api.SwarmInitReques
  * Validates the settings of `swarm init`. Errors are returned rather than thrown, because Docker creates the swarm even
  * if its settings are invalid. Source: moby daemon/cluster/swarm.go, initClusterSpec; Docker 20.10.24.
  */
-function initialSpec(spec: api.SwarmSpec): { fields: Partial<ClusterSpec>; refusal?: string } {
+function initialSpec(spec: api.SwarmSpec, defaults: ClusterSpec): { fields: Partial<ClusterSpec>; refusal?: string } {
 	checkSwarmName(spec);
 	try {
-		const fields = clusterSpecFields(spec);
+		const fields = clusterSpecFields(spec, defaults);
 		validateClusterFields(fields);
 		return { fields };
 	} catch (error) {

@@ -18,7 +18,7 @@ import { canReadLogs, encodeAttributes, logAttributes } from '../logs/log-config
 import type { Containers } from './containers.ts';
 import { Execs } from './exec.ts';
 import { imageSize } from '../images/source.ts';
-import { pruneFilter } from '../prune-filter.ts';
+import { pruneFilter } from '../../api/prune-filter.ts';
 import { checkResources, updatedResources } from './resources.ts';
 import { mountForCopy } from './filesystem/mount.ts';
 import { FileError, type Files } from '../../sim/fs/files.ts';
@@ -42,10 +42,7 @@ export class ContainerApi implements ContainerBackend {
 		const { filters } = options;
 		const matches = containerFilter(containers, filters);
 		const limit = options.limit !== undefined && options.limit > 0 ? options.limit : undefined;
-		const showsAll =
-			options.all ||
-			limit !== undefined ||
-			['status', 'exited', 'before', 'since'].some((key) => filters[key] !== undefined);
+		const showsAll = options.all || limit !== undefined || filters['status'] !== undefined;
 		const before = boundaryContainer(containers, filters, 'before');
 		const since = boundaryContainer(containers, filters, 'since');
 		const everything = containers.all();
@@ -115,7 +112,13 @@ export class ContainerApi implements ContainerBackend {
 	}
 
 	*rename(id: string, name: string): Process<void> {
-		this.containers.rename(this.containers.get(id), name);
+		const { containers } = this;
+		const record = containers.get(id);
+		containers.rename(record, name);
+		if (record.networks.some(({ endpoint, networkId = '' }) => endpoint && containers.networks.overlay(networkId)))
+			containers.context.sim.notes.show(
+				'Swarmlab renames this container, but other nodes only know its old name. On real Docker, renaming can fail while a container is running on an overlay network, so stop it first.'
+			);
 	}
 
 	*update(id: string, request: wire.ContainerUpdateRequest): Process<{ Warnings: string[] | null }> {

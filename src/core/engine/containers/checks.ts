@@ -96,7 +96,7 @@ function checkHostConfig(request: ContainerCreateRequest, { era, hasContainer }:
 		}
 	const isolation = field<string>('Isolation') ?? '';
 	refuse(
-		!['', 'default'].includes(isolation),
+		!['', 'default'].includes(isolation.toLowerCase()),
 		`Invalid isolation: "${isolation}" - linux only supports 'default'`,
 		'system'
 	);

@@ -1,9 +1,9 @@
 import { ApiError } from '../../api/error.ts';
 import { validateFilters, matchLabels, booleanFilter } from '../../api/filters.ts';
+import { matchPattern } from '../../api/pattern-filter.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type { Era } from '../../era/era.ts';
-import { regexIfValid } from '../../formats/regex/regex.ts';
-import { taskOf, type ContainerRecord } from './record.ts';
+import { isRunning, taskOf, type ContainerRecord } from './record.ts';
 import type { Containers } from './containers.ts';
 
 const LIST_FILTERS = [
@@ -50,19 +50,18 @@ export function containerFilter(containers: Containers, filters: Filters): (reco
 				`Unrecognised filter value for health: ${value}`
 			);
 	for (const key of ['before', 'since']) boundaryContainer(containers, filters, key);
-	const published = filters['publish']?.map((text) => portRange('publish', text));
-	const exposed = filters['expose']?.map((text) => portRange('expose', text));
+	const published = filters['publish']?.map((text) => portRange('publish', text)) ?? [];
+	const exposed = filters['expose']?.map((text) => portRange('expose', text)) ?? [];
 	const some = (key: string, test: (value: string) => boolean): boolean => filters[key]?.some(test) ?? true;
 	return (record) => {
-		const ports = Object.keys(record.config.ExposedPorts ?? {});
+		const ports = isRunning(record) ? Object.keys({ ...record.config.ExposedPorts, ...record.bindings }) : [];
 		const open = Object.entries(record.bindings).flatMap(([port, bindings]) =>
 			(bindings ?? []).map(({ HostPort }) => `${HostPort}/${port.split('/')[1] ?? 'tcp'}`)
 		);
 		return (
 			some('id', (value) => record.id.startsWith(value)) &&
-			some('name', (value) => matchesName(value, record.name)) &&
+			[record.name, `/${record.name}`].some((name) => matchPattern(filters, 'name', name)) &&
 			matchLabels(filters, 'label', record.config.Labels ?? {}) &&
-			some('isolation', (value) => value === '' || value === 'default') &&
 			some('status', (value) => record.status === value) &&
 			(codes === undefined || (record.status === 'exited' && codes.includes(record.exitCode))) &&
 			some('health', (value) => (record.health?.Status ?? 'none') === value) &&
@@ -76,8 +75,10 @@ export function containerFilter(containers: Containers, filters: Filters): (reco
 					({ Name, Destination, Source }) => Name === value || Destination === value || Source === value
 				)
 			) &&
-			(exposed?.some((isIn) => ports.some(isIn)) ?? true) &&
-			(published?.some((isIn) => open.some(isIn)) ?? true)
+			// Unlike other filters, `expose` and `publish` are alternatives.
+			(exposed.length + published.length === 0 ||
+				exposed.some((isIn) => ports.some(isIn)) ||
+				published.some((isIn) => open.some(isIn)))
 		);
 	};
 }
@@ -135,10 +136,4 @@ function portRange(key: string, text: string): (port: string) => boolean {
 		const [number, itsProtocol] = port.split('/');
 		return Number(number) >= first && Number(number) <= last && itsProtocol === (protocol || 'tcp');
 	};
-}
-
-/** Matches a container name against a regular expression. An invalid pattern matches nothing. */
-function matchesName(pattern: string, name: string): boolean {
-	const regex = regexIfValid(pattern);
-	return regex !== undefined && (regex.test(name) || regex.test(`/${name}`));
 }

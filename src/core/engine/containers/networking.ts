@@ -27,7 +27,7 @@ interface ContainerLookup {
 export interface NetworkAttacher {
 	/** True if this engine is part of a swarm. */
 	readonly isAvailable: boolean;
-	attach(target: string, record: ContainerRecord, addresses: string[]): Process<SwarmAttachment>;
+	attach(config: EndpointConfig, record: ContainerRecord, addresses: string[]): Process<SwarmAttachment>;
 	detach(attachment: SwarmAttachment): void;
 }
 
@@ -120,7 +120,7 @@ export class ContainerNetworking {
 		const known = this.networkOf(config);
 		if (config.attachment || (known && known.driver !== 'overlay') || !this.containers.attacher?.isAvailable) return;
 		const addresses = config.address === undefined ? [] : [config.address];
-		config.attachment = yield* this.containers.attacher.attach(config.network, record, addresses);
+		config.attachment = yield* this.containers.attacher.attach(config, record, addresses);
 		config.networkId = config.attachment.networkId;
 	}
 

@@ -1,31 +1,16 @@
-import { validateFilters, matchExact, matchPrefix } from '../../api/filters.ts';
+import { matchExact, matchLabels, matchPrefix } from '../../api/filters.ts';
 import { ChunkStream } from '../../api/chunk-stream.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type { ApiStream } from '../../api/wire/http.ts';
 import type { EventMessage } from '../../api/wire/system.ts';
-import type { Era } from '../../era/era.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { Sim } from '../../sim/sim.ts';
 
 /** Number of past events kept for `docker events --since`. Source: moby daemon/events, eventsLimit. */
 const EVENTS_LIMIT = 256;
 
-const FILTER_KEYS = [
-	'config',
-	'container',
-	'daemon',
-	'event',
-	'image',
-	'label',
-	'network',
-	'node',
-	'plugin',
-	'scope',
-	'secret',
-	'service',
-	'type',
-	'volume'
-];
+/** The filters that match the ID or name of an event's object. Docker doesn't check that the object has that type. */
+const OBJECT_FILTERS = ['config', 'container', 'daemon', 'network', 'node', 'plugin', 'secret', 'service', 'volume'];
 
 /** The event log behind `docker events`. It's kept in memory and lost when the daemon stops. */
 export class Events {
@@ -34,10 +19,7 @@ export class Events {
 	private lastMs = -1;
 	private inThisMs = 0;
 
-	constructor(
-		private readonly sim: Sim,
-		private readonly era: Era
-	) {}
+	constructor(private readonly sim: Sim) {}
 
 	emit(
 		type: EventMessage['Type'],
@@ -67,7 +49,6 @@ export class Events {
 	 * @param scope the daemon's scope, whose end closes the stream
 	 */
 	stream(scope: Scope, options: { since?: number; until?: number; filters: Filters; isLean?: boolean }): ApiStream {
-		validateFilters(this.era, options.filters, FILTER_KEYS);
 		const stream = new ChunkStream({ onClose: () => this.readers.delete(read) });
 		const nowSeconds = this.sim.wallMs / 1000;
 		const until = options.until;
@@ -113,39 +94,18 @@ function withSortedAttributes(event: EventMessage): EventMessage {
 	return { ...event, Actor: { ...event.Actor, Attributes: Object.fromEntries(attributes) } };
 }
 
-/** Source: moby daemon/events/filter.go. */
+/** Unknown filters are ignored. Source: moby daemon/events/filter.go. */
 function matches(event: EventMessage, filters: Filters): boolean {
 	const { ID, Attributes } = event.Actor;
-	const named = (type: EventMessage['Type']): boolean => {
-		const wanted = filters[type];
-		if (wanted === undefined || wanted.length === 0) return true;
-		if (event.Type !== type) return false;
-		const name = Attributes['name'] ?? '';
-		return wanted.some((term) => ID.startsWith(term) || name.startsWith(term));
-	};
-	const image = filters['image'];
-	const ofImage =
-		image === undefined ||
-		image.length === 0 ||
-		image.some((term) =>
-			event.Type === 'image'
-				? ID === term || Attributes['name'] === term
-				: (Attributes['image'] ?? '').split(':')[0] === term.split(':')[0]
-		);
-	const labels = (filters['label'] ?? []).every((wanted) => {
-		const [key = '', value] = wanted.split(/=(.*)/s);
-		const has = Attributes[key];
-		return has !== undefined && (value === undefined || has === value);
-	});
+	const image = Attributes[event.Type === 'image' ? 'name' : 'image'] ?? '';
+	const images = [ID, image].flatMap((name) => [name, name.replace(/(:[^/@]*)?(@.*)?$/, '')]);
 	const action = event.Action.split(':')[0] ?? '';
 	return (
 		(matchExact(filters, 'event', action) || matchExact(filters, 'event', event.Action)) &&
 		matchExact(filters, 'type', event.Type) &&
-		matchPrefix(filters, 'scope', event.scope ?? 'local') &&
-		labels &&
-		ofImage &&
-		(['container', 'network', 'volume', 'node', 'service', 'secret', 'config', 'plugin', 'daemon'] as const).every(
-			named
-		)
+		matchExact(filters, 'scope', event.scope ?? 'local') &&
+		matchLabels(filters, 'label', Attributes) &&
+		images.some((name) => matchExact(filters, 'image', name)) &&
+		OBJECT_FILTERS.every((key) => matchPrefix(filters, key, ID) || matchPrefix(filters, key, Attributes['name'] ?? ''))
 	);
 }

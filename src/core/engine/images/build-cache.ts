@@ -4,7 +4,7 @@ import type { Filters } from '../../api/wire/filters.ts';
 import { rfc3339Nano } from '../../sim/sim.ts';
 import type { TarEntry } from '../../formats/tar.ts';
 import type { EngineContext } from '../engine-context.ts';
-import { pruneFilter } from '../prune-filter.ts';
+import { pruneFilter } from '../../api/prune-filter.ts';
 import type { ImageDisk } from './images.ts';
 
 /** An entry in BuildKit's cache: the result of a step, or a pulled layer. */

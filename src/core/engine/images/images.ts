@@ -34,7 +34,7 @@ import {
 	pushedDigest,
 	type ImageReference
 } from './reference.ts';
-import { pruneFilter } from '../prune-filter.ts';
+import { pruneFilter } from '../../api/prune-filter.ts';
 import { parsePlatform, platformOfMachine, platformOf, platformMismatch, readPlatform } from './platform.ts';
 import type { Manifest } from '../registry/registry.ts';
 import type { ImageSource, Platform } from './source.ts';

@@ -14,29 +14,35 @@ export interface NameSources {
 	gossip: Gossip;
 }
 
-/**
- * Resolves a name for a container, like Docker's DNS server at 127.0.0.11. Searches the container's networks, except
- * ingress and the default bridge, and then asks the host. Lookups ignore case and inactive tasks. Multiple addresses
- * are shuffled, and none means NXDOMAIN.
- * - `service` gives the virtual IP, or all task addresses if there is none.
- * - `tasks.service` always gives all task addresses.
- * - `name.network` only searches that network.
- * Source: moby daemon/libnetwork/service_common.go, resolver.go; Docker 20.10.24.
- */
+/** Resolves a name for a container through its hosts file, and then through DNS. */
 export function resolveName(query: string, record: ContainerRecord, sources: NameSources): string[] {
 	if (query === record.config.Hostname) return addressesOf(record);
 	for (const entry of sources.networks.extraHosts(record)) {
 		if (entry.startsWith(`${query}:`)) return [entry.slice(query.length + 1)];
 	}
-	const name = query.toLowerCase().replace(/\.$/, '');
+	return queryDns(query, record, sources);
+}
+
+/**
+ * Resolves a name for a container, like Docker's DNS server at 127.0.0.11. Searches the container's networks, except
+ * ingress and the default bridge, and then asks the host. A task has no names until it's healthy, or once it's stopping.
+ * Multiple addresses are shuffled, and none means NXDOMAIN.
+ * - `service` gives the virtual IP until its last task has exited, or all task addresses if there is no virtual IP.
+ * - `tasks.service` always gives all task addresses.
+ * - `name.network` only searches that network. Only the network's name is case-sensitive.
+ * Source: moby daemon/libnetwork/service_common.go, resolver.go; Docker 20.10.24.
+ */
+export function queryDns(query: string, record: ContainerRecord, sources: NameSources): string[] {
+	const spelled = query.replace(/\.$/, '');
+	const name = spelled.toLowerCase();
 	for (const { config, network } of networksOf(record, sources)) {
 		// On the default bridge, only legacy `--link` names resolve.
 		const isDefaultBridge = network.name === 'bridge';
 		const linked = linkedName(query, isDefaultBridge ? record.hostConfig.Links : config.links)?.toLowerCase();
 		if (isDefaultBridge && linked === undefined) continue;
-		const suffix = `.${network.name.toLowerCase()}`;
+		const suffix = `.${network.name}`;
 		const names =
-			linked === undefined ? [name, ...(name.endsWith(suffix) ? [name.slice(0, -suffix.length)] : [])] : [linked];
+			linked === undefined ? [name, ...(spelled.endsWith(suffix) ? [name.slice(0, -suffix.length)] : [])] : [linked];
 		for (const wanted of names) {
 			const ofSwarm = network.driver === 'overlay' ? resolveOnOverlay(wanted, network.id, sources.gossip) : [];
 			const found = ofSwarm.length > 0 ? ofSwarm : resolveLocally(wanted, network, sources.containers);
@@ -52,8 +58,11 @@ export function nameOfAddress(address: string, record: ContainerRecord, sources:
 		if (network.name === 'bridge') continue;
 		const task = sources.gossip
 			.known()
-			.find(({ networks }) => networks.some((one) => one.id === network.id && one.address === address));
-		const name = task?.taskName ?? containerAt(address, network.id, sources.containers)?.name;
+			.find(
+				({ isActive, networks }) => isActive && networks.some((one) => one.id === network.id && one.address === address)
+			);
+		const local = containerAt(address, network.id, sources.containers);
+		const name = task?.taskName ?? (local && hasLocalNames(local, network) ? local.name : undefined);
 		if (name !== undefined) return `${name}.${network.name}`;
 	}
 	return undefined;
@@ -68,14 +77,26 @@ export function containerAt(address: string, networkId: string, containers: Cont
 		);
 }
 
+/**
+ * Returns a container's networks in the order in which DNS searches them: overlays first, then by priority, with
+ * internal networks last, and then by name. Source: moby libnetwork/sandbox.go, ResolveName and Less.
+ */
 function networksOf(
 	record: ContainerRecord,
 	{ networks }: NameSources
 ): { config: EndpointConfig; network: EngineNetwork }[] {
-	return record.networks.flatMap((config) => {
-		const network = config.networkId === undefined ? undefined : networks.lookup(config.networkId);
-		return network && !network.ingress ? [{ config, network }] : [];
-	});
+	return record.networks
+		.flatMap((config) => {
+			const network = config.networkId === undefined ? undefined : networks.lookup(config.networkId);
+			return network && !network.ingress ? [{ config, network }] : [];
+		})
+		.sort(
+			(a, b) =>
+				Number(b.network.driver === 'overlay') - Number(a.network.driver === 'overlay') ||
+				(b.config.gatewayPriority ?? 0) - (a.config.gatewayPriority ?? 0) ||
+				Number(a.network.internal) - Number(b.network.internal) ||
+				(a.network.name < b.network.name ? -1 : 1)
+		);
 }
 
 /**
@@ -98,25 +119,29 @@ function resolveOnOverlay(name: string, networkId: string, gossip: Gossip): stri
 	const service = allTasks ? name.slice('tasks.'.length) : name;
 	const found = new Set<string>();
 	for (const { isActive, networks, taskName, serviceName, containerNames = [] } of gossip.known()) {
-		const attachment = isActive && networks.find(({ id }) => id === networkId);
+		const attachment = networks.find(({ id }) => id === networkId);
 		if (!attachment) continue;
-		if (isAmong(name, [taskName, ...containerNames])) found.add(attachment.address);
-		if (isAmong(service, [serviceName, ...attachment.aliases]))
-			found.add(allTasks || attachment.vip === '' ? attachment.address : attachment.vip);
+		const isOfService = isAmong(service, [serviceName, ...attachment.aliases]);
+		const isVirtual = !allTasks && attachment.vip !== '';
+		if (isActive && (isAmong(name, [taskName, ...containerNames]) || (isOfService && !isVirtual)))
+			found.add(attachment.address);
+		if (isOfService && isVirtual) found.add(attachment.vip);
 	}
 	return [...found];
 }
 
-function resolveLocally(name: string, { id, driver }: EngineNetwork, containers: Containers): string[] {
+function resolveLocally(name: string, network: EngineNetwork, containers: Containers): string[] {
 	return containers.all().flatMap((other) => {
-		const there = other.networks.find((candidate) => candidate.networkId === id && candidate.endpoint);
-		if (!there?.endpoint) return [];
-		// Skip a task's aliases. They belong to its service, and must only resolve while the task is active. Source: moby
-		// issue 36737.
-		const isTask = driver === 'overlay' && taskOf(other) !== '';
-		const names = [other.name, other.id.slice(0, 12), other.config.Hostname, ...(isTask ? [] : (there.aliases ?? []))];
+		const there = other.networks.find((candidate) => candidate.networkId === network.id && candidate.endpoint);
+		if (!there?.endpoint || !hasLocalNames(other, network)) return [];
+		const names = [other.name, other.id.slice(0, 12), other.config.Hostname, ...(there.aliases ?? [])];
 		return isAmong(name, names) ? [there.endpoint.address] : [];
 	});
+}
+
+/** False for a task on an overlay, whose names only come from gossip, even on its own node. Source: moby issue 36737. */
+function hasLocalNames(record: ContainerRecord, { driver }: EngineNetwork): boolean {
+	return driver !== 'overlay' || taskOf(record) === '';
 }
 
 function addressesOf(record: ContainerRecord): string[] {

@@ -8,7 +8,7 @@ export interface EndpointRecord {
 	taskId: string;
 	/** The full task name, such as 'web.1.<task id>'. */
 	taskName: string;
-	/** Additional DNS names of the task: its container's short ID and hostname. */
+	/** Additional DNS names of the task: its container's short ID and hostname, and a standalone container's aliases. */
 	containerNames?: readonly string[];
 	serviceId: string;
 	serviceName: string;

@@ -23,7 +23,7 @@ import { checkAuxiliary, checkBeforePool, checkIpam, allocatableRange } from './
 import { ipToNumber, isInSubnet, numberToIp, parseSubnet } from '../../sim/net/ip-address.ts';
 import { bridgeName, macOf } from './interfaces.ts';
 import { noteIgnoredNetworkOptions, noteMixedEncryption } from './network-options.ts';
-import { pruneFilter } from '../prune-filter.ts';
+import { pruneFilter, type PruneFilter } from '../../api/prune-filter.ts';
 import { draw, TIMING } from '../timings.ts';
 import type { BridgedEndpoint } from '../../sim/net/packet.ts';
 import type { ContainerRecord } from '../containers/record.ts';
@@ -261,8 +261,7 @@ export class Networks implements NetworkBackend {
 		const { Name: name } = request;
 		const { era } = this.context;
 		const isStrict = era.capabilities.strictNetworks;
-		if (isPredefinedNetwork(name))
-			throw new ApiError('forbidden', `operation is not permitted on predefined ${name} network `);
+		checkNotPredefined(name);
 		const same = this.all().find((network) => network.name === name);
 		if (same && (isStrict || request.CheckDuplicate))
 			throw new ApiError('conflict', `network with name ${name} already exists`);
@@ -392,10 +391,14 @@ export class Networks implements NetworkBackend {
 		yield* this.containers!.disconnect(id, container, force);
 	}
 
-	*prune(filters: Filters): Process<NetworkPruneResponse> {
+	pruneFilter(filters: Filters): PruneFilter {
 		const { era, sim } = this.context;
 		validateFilters(era, filters, ['label', 'label!', 'until']);
-		const matches = pruneFilter(era, filters, sim.wallMs);
+		return pruneFilter(era, filters, sim.wallMs);
+	}
+
+	*prune(filters: Filters): Process<NetworkPruneResponse> {
+		const matches = this.pruneFilter(filters);
 		const deleted: string[] = [];
 		for (const network of [...this.disk.networks.values()]) {
 			if (
@@ -554,6 +557,12 @@ function checkConfigNetwork(request: NetworkCreateRequest): void {
 		refuse('user specified configurations are not supported if the network depends on a configuration network');
 	if (Object.keys(request.Options ?? {}).length > 0)
 		refuse('network driver options are not supported if the network depends on a configuration network');
+}
+
+/** Refuses a reserved name for a new network, whatever its driver. Source: moby daemon/network.go, createNetwork. */
+export function checkNotPredefined(name: string): void {
+	if (isPredefinedNetwork(name))
+		throw new ApiError('forbidden', `operation is not permitted on predefined ${name} network `);
 }
 
 /** Fails after 15 seconds, which is about how long moby's plugin discovery retries. */

@@ -2,7 +2,7 @@ import type { ContainerRoutes, Route } from '../runtime/container-net.ts';
 import type { ContainerEndpoint } from '../../sim/net/journey.ts';
 import { taskOf, type ContainerRecord } from '../containers/record.ts';
 import type { Containers } from '../containers/containers.ts';
-import { containerAt, nameOfAddress, resolveName } from './dns.ts';
+import { containerAt, nameOfAddress, queryDns, resolveName } from './dns.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { Gossip, KnownEndpoint } from './gossip.ts';
 import { destinationOf, RoundRobin } from './ingress.ts';
@@ -40,7 +40,7 @@ export class Routing {
 				sender: destinationOf({ taskId: taskOf(record), taskName: record.name, machine: this.context.where }),
 				networks: record.networks.flatMap(({ networkId: id }) => (id && !networks.lookup(id)?.ingress ? [id] : []))
 			}),
-			resolve: (name) => resolveName(name, record, sources),
+			resolve: (name, isDnsOnly) => (isDnsOnly ? queryDns : resolveName)(name, record, sources),
 			nameOf: (address) => nameOfAddress(address, record, sources),
 			forwardsDns: () => this.forwardsDns(record),
 			route: (address, port) => this.route(record, address, port)

@@ -19,7 +19,7 @@ export interface ContainerRoutes {
 	/** Identifies the container and its networks, for tracing the path of its requests. */
 	origin?(): Pick<LegSource, 'sender' | 'networks'>;
 	/** Resolves a name through the hosts file and the embedded DNS server. Returns no addresses for NXDOMAIN. */
-	resolve(name: string): string[];
+	resolve(name: string, isDnsOnly?: boolean): string[];
 	/** Performs a reverse lookup in the embedded DNS server. */
 	nameOf?(address: string): string | undefined;
 	/** Returns true if unknown names are forwarded to the host's DNS server, or else how the lookup fails. */
@@ -91,8 +91,8 @@ export class ContainerNet extends Net {
 		return undefined;
 	}
 
-	override resolve(name: string): string[] {
-		const addresses = this.routes.resolve(name);
+	override resolve(name: string, _from?: string, isDnsOnly = false): string[] {
+		const addresses = this.routes.resolve(name, isDnsOnly);
 		for (const address of addresses) this.names.set(address, name);
 		return addresses;
 	}
@@ -120,14 +120,18 @@ export class ContainerNet extends Net {
 		this.noteDeadEnd({ ...departure, kind: 'unknown name', name });
 	}
 
-	override *lookup(name: string): Process<LookupResult> {
-		const known = this.resolve(name);
+	override *lookup(name: string, from?: string, isDnsOnly = false): Process<LookupResult> {
+		const known = this.resolve(name, from, isDnsOnly);
 		if (known.length === 0) this.noteDeadEnd({ ...this.departure(name, ''), kind: 'unknown name', name });
 		if (known.length > 0 || !mayBePublic(name)) return known;
 		const forwardsDns = this.routes.forwardsDns();
 		const found = forwardsDns === true ? yield* this.outside.lookup(name, this.machine) : forwardsDns;
 		if (typeof found !== 'string' && found.length > 0) journeyOf(this.sim.trace)?.publicNames.push(name);
 		return found;
+	}
+
+	override queryDns(name: string, from: string): Process<LookupResult> {
+		return this.lookup(name, from, true);
 	}
 
 	override *nameOf(address: string): Process<string | undefined | 'no answer'> {

@@ -4,7 +4,7 @@ import { TaskError, type Controller } from '../../swarm/agent/controller.ts';
 import { SwarmError, type AttachmentApi } from '../../swarm/swarm.ts';
 import type { Task } from '../../swarm/objects.ts';
 import type { NetworkAttacher } from '../containers/networking.ts';
-import type { ContainerRecord, SwarmAttachment } from '../containers/record.ts';
+import type { ContainerRecord, EndpointConfig, SwarmAttachment } from '../containers/record.ts';
 import type { EngineExecutor } from './executor.ts';
 import { stableHex } from '../images/reference.ts';
 
@@ -18,7 +18,7 @@ const ATTACH_TIMEOUT_MS = 20_000;
  */
 export class Attachments implements NetworkAttacher {
 	/** Pending attachments, keyed by container ID. */
-	private readonly waiting = new Map<string, Deferred<SwarmAttachment>>();
+	private readonly waiting = new Map<string, { arrived: Deferred<SwarmAttachment>; aliases: readonly string[] }>();
 
 	constructor(
 		private readonly executor: EngineExecutor,
@@ -31,11 +31,15 @@ export class Attachments implements NetworkAttacher {
 	}
 
 	/** @throws ApiError `Could not attach to network x: rpc error: …` */
-	*attach(target: string, record: ContainerRecord, addresses: string[]): Process<SwarmAttachment> {
+	*attach(
+		{ network: target, aliases }: EndpointConfig,
+		record: ContainerRecord,
+		addresses: string[]
+	): Process<SwarmAttachment> {
 		const api = this.api();
 		if (!api) throw new ApiError('notFound', `network ${target} not found`);
 		const arrived = new Deferred<SwarmAttachment>();
-		this.waiting.set(record.id, arrived);
+		this.waiting.set(record.id, { arrived, aliases: aliases ?? [] });
 		try {
 			const id = yield* api.attach(target, record.id, addresses);
 			yield* arrived.wait(ATTACH_TIMEOUT_MS);
@@ -69,9 +73,14 @@ export class Attachments implements NetworkAttacher {
 		scope.spawn(detach(), { name: 'detach from network' });
 	}
 
+	/** Returns a container's aliases on the network that it's waiting for. */
+	pendingAliases(containerId: string): readonly string[] {
+		return this.waiting.get(containerId)?.aliases ?? [];
+	}
+
 	/** Resolves a container's pending attachment when its task starts on this node. */
 	arrive(containerId: string, attachment: SwarmAttachment): void {
-		this.waiting.get(containerId)?.resolve(attachment);
+		this.waiting.get(containerId)?.arrived.resolve(attachment);
 	}
 }
 
@@ -102,8 +111,9 @@ export class AttachmentController implements Controller {
 		const address = attachment?.addresses[0]?.split('/')[0];
 		if (!attachment || address === undefined) throw new TaskError('no address');
 		const record = executor.containers.find(containerId);
+		const aliases = executor.attachments?.pendingAliases(containerId) ?? [];
 		executor.gossip.put({
-			...(record && { containerNames: [record.id.slice(0, 12), record.config.Hostname] }),
+			...(record && { containerNames: [record.id.slice(0, 12), record.config.Hostname, ...aliases] }),
 			taskId: task.id,
 			taskName: record?.name ?? containerId,
 			serviceId: '',
@@ -112,7 +122,7 @@ export class AttachmentController implements Controller {
 				{
 					id: attachment.networkId,
 					address,
-					aliases: [containerId.slice(0, 12), ...(record?.networks.flatMap(({ aliases }) => aliases ?? []) ?? [])],
+					aliases: [],
 					vip: '',
 					ingress: false
 				}

@@ -11,6 +11,7 @@ import { credentialsOf } from '../registry/credentials.ts';
 import { checkResources } from '../containers/resources.ts';
 import { probeOf } from '../containers/health.ts';
 import { canReadLogs } from '../logs/log-config.ts';
+import { noteStaleRecords } from '../networks/dns-notes.ts';
 import { taskFiles } from './files.ts';
 import { checkMounts } from './mounts.ts';
 import { readTaskLog } from './log.ts';
@@ -218,10 +219,12 @@ class TaskController implements Controller {
 
 	/** Adds the task to its service's load balancing and DNS records. */
 	private activate(): void {
-		const { gossip, assignment } = this.executor;
+		const { context, gossip, assignment } = this.executor;
 		if ((this.task.networks?.length ?? 0) === 0 && hostPorts(this.task).length === 0) return;
 		const { id, config } = this.required();
-		gossip.put({ ...endpointOf(this.task, assignment, true), containerNames: [id.slice(0, 12), config.Hostname] });
+		const endpoint = endpointOf(this.task, assignment, true);
+		noteStaleRecords(context, endpoint, gossip.known());
+		gossip.put({ ...endpoint, containerNames: [id.slice(0, 12), config.Hostname] });
 	}
 
 	private record(): ContainerRecord | undefined {

@@ -1,7 +1,8 @@
 import type { VolumeBackend } from '../../api/backend.ts';
 import { ApiError } from '../../api/error.ts';
 import { sortKeys } from '../../api/compact.ts';
-import { validateFilters, matchLabels } from '../../api/filters.ts';
+import { booleanFilter, validateFilters, matchExact, matchLabels } from '../../api/filters.ts';
+import { matchPattern } from '../../api/pattern-filter.ts';
 import type { Filters } from '../../api/wire/filters.ts';
 import type { Volume, VolumeCreateRequest, VolumeListResponse, VolumePruneResponse } from '../../api/wire/volume.ts';
 import { FileError } from '../../sim/fs/files.ts';
@@ -10,7 +11,7 @@ import { sleep, type Process } from '../../sim/process.ts';
 import { isValidName } from '../containers/name.ts';
 import { checkDiskSpace } from '../daemon/disk-space.ts';
 import type { EngineContext } from '../engine-context.ts';
-import { pruneFilter } from '../prune-filter.ts';
+import { pruneFilter } from '../../api/prune-filter.ts';
 import { checkDriverOptions, mountDevice } from './local-driver.ts';
 import { draw, TIMING } from '../timings.ts';
 import { VolumeWatch } from './volume-watch.ts';
@@ -117,18 +118,19 @@ export class Volumes implements VolumeBackend {
 	}
 
 	*list(filters: Filters): Process<VolumeListResponse> {
-		validateFilters(this.context.era, filters, ['dangling', 'driver', 'label', 'name']);
-		const dangling = filters['dangling']?.[0];
-		const names = filters['name'];
-		const drivers = filters['driver'];
-		const volumes = [...this.disk.volumes.values()]
-			.filter(
-				(volume) =>
-					dangling === undefined || ['1', 'true'].includes(dangling) === (this.usedBy(volume.name).length === 0)
-			)
-			.filter((volume) => names === undefined || names.some((part) => volume.name.includes(part)))
-			.filter(() => drivers === undefined || drivers.includes('local'))
-			.filter((volume) => matchLabels(filters, 'label', volume.labels ?? {}));
+		const { era } = this.context;
+		validateFilters(era, filters, ['dangling', 'driver', 'label', 'name']);
+		// Older engines let `true` win over `false`.
+		const dangling =
+			(!era.capabilities.strictQueries && filters['dangling']?.includes('true')) ||
+			booleanFilter(era, filters, 'dangling');
+		const volumes = [...this.disk.volumes.values()].filter(
+			({ name, labels }) =>
+				(dangling === undefined || dangling === (this.usedBy(name).length === 0)) &&
+				matchPattern(filters, 'name', name) &&
+				matchExact(filters, 'driver', 'local') &&
+				matchLabels(filters, 'label', labels ?? {})
+		);
 		return { Volumes: volumes.map(volumeToApi), Warnings: null };
 	}
 

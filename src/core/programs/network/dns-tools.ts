@@ -27,7 +27,7 @@ function* query(sys: Sys, name: string, type: string): Process<QueryResult> {
 	const started = sim.now;
 	const plain = name.replace(/(?<=.)\.$/, '');
 	const isReverse = type === 'PTR';
-	const found: LookupResult = isReverse ? yield* reverseLookup(sys, plain) : yield* net.lookup(plain, hostname);
+	const found: LookupResult = isReverse ? yield* reverseLookup(sys, plain) : yield* net.queryDns(plain, hostname);
 	// Only A and PTR records are simulated. For other types, `['']` means that the name exists but has no records.
 	const answer = typeof found === 'string' || type === 'A' || isReverse ? found : found.length > 0 ? [''] : found;
 	return { name: isReverse ? reverseName(plain) : plain, type, answer, ms: sim.now - started };

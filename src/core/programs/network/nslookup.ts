@@ -25,7 +25,7 @@ export const nslookup: Program = {
 		const asked = isAddress ? reverseName(name) : name;
 		const found = isAddress
 			? yield* reverseLookup(sys, name)
-			: yield* sys.machine.net.lookup(name, sys.machine.hostname);
+			: yield* sys.machine.net.queryDns(name, sys.machine.hostname);
 		if (found === 'no answer') {
 			yield* sleep(TIMEOUT_MS);
 			yield* sys.stdout.write(';; connection timed out; no servers could be reached\n\n');

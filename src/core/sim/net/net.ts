@@ -146,6 +146,11 @@ export class Net {
 		return lookupName(this, name, from);
 	}
 
+	/** Like `lookup`, but skips a container's hosts file, as nslookup and dig do. */
+	queryDns(name: string, from: string): Process<LookupResult> {
+		return this.lookup(name, from);
+	}
+
 	/** Performs a reverse DNS lookup. Returns 'no answer' if it needs the internet and the uplink is down. */
 	nameOf(address: string): Process<string | undefined | 'no answer'> {
 		return lookupAddress(this, address);

@@ -41,7 +41,9 @@ export function* serveAttachment(
 	const { nodeId, target, containerId, addresses } = request;
 	const id = newId(rng);
 	return yield* commit(store, `attach container to ${target}`, (tx) => {
-		const network = tx.get('network', target) ?? tx.all('network').find(({ spec }) => spec.annotations.name === target);
+		const network =
+			tx.get('network', target) ??
+			tx.all('network').find(({ spec }) => spec.annotations.name.toLowerCase() === target.toLowerCase());
 		if (!network) throw new SwarmError('NotFound', `network ${target} not found`);
 		if (!network.spec.attachable) throw new SwarmError('PermissionDenied', `network ${target} not manually attachable`);
 		const task: Task = {

@@ -148,9 +148,10 @@ export function* printJoinCommand(context: CommandContext, nodeId: string, role:
 }
 
 export function availabilityOf(context: CommandContext): string {
-	const availability = context.flags.string('availability').toLowerCase();
+	const given = context.flags.string('availability');
+	const availability = given.toLowerCase();
 	if (context.flags.changed('availability') && !['active', 'pause', 'drain'].includes(availability)) {
-		throw new CliError(`invalid availability "${availability}", only active, pause and drain are supported`);
+		throw new CliError(`invalid availability "${given}", only active, pause and drain are supported`);
 	}
 	return context.flags.changed('availability') ? availability : '';
 }

@@ -17,14 +17,9 @@ const PASS_THROUGH_FIELDS = [
 /** The isolation modes that SwarmKit recognises. Any other value, even `--isolation foo`, becomes `default`. */
 const ISOLATION_MODES = ['hyperv', 'process'];
 
-const MOUNT_OPTIONS = [
-	'Consistency',
-	'BindOptions',
-	'VolumeOptions',
-	'ImageOptions',
-	'TmpfsOptions',
-	'ClusterOptions'
-] as const;
+const MOUNT_OPTIONS = ['BindOptions', 'VolumeOptions', 'ImageOptions', 'TmpfsOptions', 'ClusterOptions'] as const;
+
+const PROPAGATIONS = ['rprivate', 'private', 'rshared', 'shared', 'rslave', 'slave'];
 
 const MOUNT_TYPES = ['BIND', 'VOLUME', 'TMPFS', 'NPIPE', 'CLUSTER'] as const;
 
@@ -126,7 +121,6 @@ function mountToApi(mount: Mount): api.Mount {
 		Source: nonEmpty(mount.source),
 		Target: nonEmpty(mount.target),
 		ReadOnly: mount.readonly || undefined,
-		Consistency: options['Consistency'] as string | undefined,
 		BindOptions: options['BindOptions'] as Record<string, unknown> | undefined,
 		VolumeOptions: options['VolumeOptions'] as Record<string, unknown> | undefined,
 		ImageOptions: options['ImageOptions'] as Record<string, unknown> | undefined,
@@ -140,7 +134,7 @@ function mountFromApi(mount: api.Mount): Mount {
 	if (!type && mount.Type) throw new ApiError('invalid', `invalid MountType: "${mount.Type}"`);
 	const options: Record<string, unknown> = {};
 	for (const key of MOUNT_OPTIONS) {
-		const value: unknown = mount[key];
+		const value: unknown = key === 'BindOptions' ? bindOptionsFromApi(mount[key]) : mount[key];
 		if (value !== undefined && value !== null && value !== '') options[key] = copyJson(value);
 	}
 	return compact<Mount>({
@@ -150,6 +144,16 @@ function mountFromApi(mount: api.Mount): Mount {
 		readonly: mount.ReadOnly || undefined,
 		options: Object.keys(options).length > 0 ? options : undefined
 	});
+}
+
+/** Validates a bind mount's propagation, which ignores case. Source: containerToGRPC. */
+function bindOptionsFromApi(options: api.Mount['BindOptions']): api.Mount['BindOptions'] {
+	const { Propagation: given, ...rest } = options ?? {};
+	if (!given && !rest['NonRecursive']) return options;
+	const spelled = (given as string | undefined) || 'rprivate';
+	const propagation = spelled.toLowerCase();
+	if (!PROPAGATIONS.includes(propagation)) throw new ApiError('invalid', `invalid MountPropagation: "${spelled}"`);
+	return { Propagation: propagation, ...rest };
 }
 
 function healthToApi(health: HealthConfig): api.HealthConfig {

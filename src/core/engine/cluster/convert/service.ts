@@ -153,11 +153,11 @@ function endpointSpecToApi(spec: EndpointSpec): api.EndpointSpec {
 }
 
 function endpointSpecFromApi(spec: api.EndpointSpec): EndpointSpec {
-	const mode = (spec.Mode ?? '').toUpperCase();
-	if (mode !== '' && mode !== 'VIP' && mode !== 'DNSRR')
+	const mode = spec.Mode ?? '';
+	if (mode !== '' && mode !== 'vip' && mode !== 'dnsrr')
 		throw new ApiError('invalid', `invalid resolution mode: "${spec.Mode}"`);
 	return compact<EndpointSpec>({
-		mode: mode === 'DNSRR' ? 'DNSRR' : 'VIP',
+		mode: mode === 'dnsrr' ? 'DNSRR' : 'VIP',
 		ports: listOrNone(spec.Ports?.map(portFromApi))
 	});
 }
@@ -183,7 +183,7 @@ function portFromApi(port: api.PortConfig): PortConfig {
 		protocol: protocol === 'UDP' || protocol === 'SCTP' ? protocol : 'TCP',
 		targetPort: port.TargetPort ?? 0,
 		publishedPort: nonZero(port.PublishedPort),
-		publishMode: port.PublishMode === 'host' ? 'HOST' : 'INGRESS'
+		publishMode: port.PublishMode?.toUpperCase() === 'HOST' ? 'HOST' : 'INGRESS'
 	});
 }
 

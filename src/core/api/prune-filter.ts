@@ -1,19 +1,17 @@
-import { ApiError } from '../api/error.ts';
-import { matchLabels } from '../api/filters.ts';
-import type { Filters } from '../api/wire/filters.ts';
+import { ApiError } from './error.ts';
+import { matchLabels } from './filters.ts';
+import type { Filters } from './wire/filters.ts';
 import type { Era } from '../era/era.ts';
 import { DurationError, parseGoDuration } from '../formats/go-duration.ts';
+
+export type PruneFilter = (labels: Readonly<Record<string, string>> | null | undefined, createdMs: number) => boolean;
 
 /**
  * Returns a predicate that selects the objects to prune, using the `until`, `label` and `label!` filters. Source: moby
  * daemon/prune.go, getUntilFromPruneFilters and matchLabels (v20.10.24 and v28.2.2).
  * @throws ApiError
  */
-export function pruneFilter(
-	era: Era,
-	filters: Filters,
-	nowMs: number
-): (labels: Readonly<Record<string, string>> | null | undefined, createdMs: number) => boolean {
+export function pruneFilter(era: Era, filters: Filters, nowMs: number): PruneFilter {
 	const until = filters['until'];
 	const kind = era.capabilities.badValue;
 	if (until && until.length > 1) throw new ApiError(kind, 'more than one until filter specified');
