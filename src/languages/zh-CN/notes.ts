@@ -55,6 +55,10 @@ const sentences = {
 		'修改 {service} 的别名时，Swarmlab 会更新 DNS。这个版本的 Docker 在这里有缺陷：滚动更新之后，旧别名仍然能解析，新别名却解析不了。先把服务缩容到 0 再改别名就能避免。',
 	'Swarmlab renames this container, but other nodes only know its old name. On real Docker, renaming can fail while a container is running on an overlay network, so stop it first.':
 		'Swarmlab 会给这个容器改名，但其他节点只认得旧名字。在真实的 Docker 上，给覆盖网络里正在运行的容器改名可能会失败，所以要先停止容器。',
+	"Swarmlab keeps {node} running as a worker, because the leader can't reach its port 2377. On real Docker, it goes Down after such a promotion, so open the port first.":
+		'领导者连不上 {node} 的 2377 端口，所以 Swarmlab 让它继续作为工作节点运行。在真实的 Docker 上，这样提升的节点会变成 Down，所以要先开放端口。',
+	"Swarmlab keeps this manager's own tasks running. On real Docker, --force-new-cluster stops them, and the swarm starts new ones.":
+		'Swarmlab 会让这个管理节点上的任务继续运行。在真实的 Docker 上，--force-new-cluster 会停掉这些任务，集群随后再启动新任务。',
 	'Swarmlab moves this manager to its new address. Real Docker keeps the old one in its list of managers and in the join command, so restore a real swarm at the address that it had.':
 		'Swarmlab 会让这个管理节点改用新地址。真实的 Docker 在管理节点列表和加入命令里仍然保留旧地址，所以恢复真实的集群时，要使用原来的地址。',
 	"Swarmlab's managers always listen on port 2377, so use that port to join this swarm.":

@@ -146,7 +146,7 @@ describe('errors match the recordings', () => {
 	});
 
 	test('a worker cannot create an overlay network', () => {
-		const { call, swarm } = bench();
+		const { call, swarm } = bench({ era: recordedEra });
 		swarm.state = { ...swarm.state, controlAvailable: false };
 		expect(call('POST /networks/create', { Name: 'foo', Driver: 'overlay' })).toMatchObject({
 			status: 403,
@@ -157,7 +157,7 @@ describe('errors match the recordings', () => {
 	});
 
 	test('creating an overlay network outside a swarm fails with status 500, as recorded', () => {
-		const { call, swarm } = bench();
+		const { call, swarm } = bench({ era: recordedEra });
 		swarm.state = { ...swarm.state, localNodeState: 'inactive', controlAvailable: false };
 		swarm.refusal = refusals.notManager;
 		expect(call('POST /networks/create', { Name: 'foo', Driver: 'overlay' })).toMatchObject({

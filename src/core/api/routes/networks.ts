@@ -186,10 +186,11 @@ function* findNetwork(
 	// An ID match or `scope=swarm` selects the swarm network even if a local network has the same name. This makes the
 	// swarm's unlisted `host` and `bridge` networks reachable.
 	const swarmMatch = yield* swarmNetwork(backend, term);
-	if (swarmMatch && scope !== 'local' && (scope === 'swarm' || swarmMatch.Id.startsWith(term))) {
+	const wantsSwarm = scope === '' || scope === 'swarm';
+	if (swarmMatch && wantsSwarm && (scope === 'swarm' || swarmMatch.Id.startsWith(term))) {
 		return local.find((network) => network.Id === swarmMatch.Id) ?? swarmMatch;
 	}
-	const swarm = scope === 'local' ? [] : yield* backend.swarm.networks();
+	const swarm = wantsSwarm ? yield* backend.swarm.networks() : [];
 	const candidates = [...local, ...swarm.filter((network) => !local.some((known) => known.Id === network.Id))];
 	const byId = candidates.find((network) => network.Id === term);
 	if (byId) return byId;

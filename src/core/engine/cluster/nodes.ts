@@ -9,8 +9,8 @@ import { inIndexOrder, lookUp, nameOrHostname } from './lookup.ts';
 
 /** Source: moby daemon/cluster/nodes.go. */
 export function* listNodes(options: ClusterOptions, filters: Filters): Process<Node[]> {
-	validateFilters(options.era, filters, ACCEPTED_FILTERS.nodes);
 	const control = options.swarm.control();
+	validateFilters(options.era, filters, ACCEPTED_FILTERS.nodes);
 	const matches = nodeFilter(filters);
 	const found = (yield* control.list('node')).filter(matches);
 	const nodes = inIndexOrder(found, filters, (node) => nameOrHostname('node', node));

@@ -10,8 +10,9 @@ import { inIndexOrder, lookUp } from './lookup.ts';
 
 /** Source: moby daemon/cluster/secrets.go and configs.go. */
 export function* listSecrets(options: ClusterOptions, filters: Filters): Process<Secret[]> {
+	const control = options.swarm.control();
 	validateFilters(options.era, filters, ACCEPTED_FILTERS.secrets);
-	const found = (yield* options.swarm.control().list('secret')).filter(fileFilter(filters, 'secret'));
+	const found = (yield* control.list('secret')).filter(fileFilter(filters, 'secret'));
 	return inIndexOrder(found, filters, (secret) => secret.spec.annotations.name).map(secretToApi);
 }
 
@@ -36,8 +37,9 @@ export function* removeSecret(options: ClusterOptions, id: string): Process<void
 }
 
 export function* listConfigs(options: ClusterOptions, filters: Filters): Process<Config[]> {
+	const control = options.swarm.control();
 	validateFilters(options.era, filters, ACCEPTED_FILTERS.configs);
-	const found = (yield* options.swarm.control().list('config')).filter(fileFilter(filters, 'config'));
+	const found = (yield* control.list('config')).filter(fileFilter(filters, 'config'));
 	return inIndexOrder(found, filters, (config) => config.spec.annotations.name).map(configToApi);
 }
 

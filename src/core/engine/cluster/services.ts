@@ -18,8 +18,8 @@ export function* listServices(
 	options: ClusterOptions,
 	{ filters, status }: { filters: Filters; status: boolean }
 ): Process<api.Service[]> {
-	validateFilters(options.era, filters, ACCEPTED_FILTERS.services);
 	const control = options.swarm.control();
+	validateFilters(options.era, filters, ACCEPTED_FILTERS.services);
 	const tables = yield* control.listMany(status ? ['service', 'task'] : ['service']);
 	const found = tables.service.filter(serviceFilter(filters));
 	const services = inIndexOrder(found, filters, (service) => service.spec.annotations.name);
@@ -165,7 +165,7 @@ function* resolveTargets(
 				const found = (yield* control.list('network')).find((n) => n.spec.annotations.name === local.Name);
 				if (!found) {
 					throw new ApiError(
-						'system',
+						'notFound',
 						`could not find the corresponding predefined swarm network: network ${local.Name} not found`
 					);
 				}

@@ -15,8 +15,8 @@ export function* listTasks(options: ClusterOptions, given: Filters): Process<Api
 	// The Docker 1.12 release candidate spelled this filter `desired_state`.
 	const usesLegacyKey = !options.era.capabilities.hyphenatedTaskFilter && asSpelledThen !== undefined;
 	const filters = usesLegacyKey ? { ...rest, 'desired-state': asSpelledThen } : given;
-	validateFilters(options.era, filters, ACCEPTED_FILTERS.tasks);
 	const control = options.swarm.control();
+	validateFilters(options.era, filters, ACCEPTED_FILTERS.tasks);
 	const resolved: Record<string, readonly string[]> = { ...filters };
 	for (const kind of ['service', 'node'] as const) {
 		const terms = filters[kind];

@@ -135,7 +135,12 @@ export class ContainerNet extends Net {
 	}
 
 	override *nameOf(address: string): Process<string | undefined | 'no answer'> {
-		return this.routes.nameOf?.(address) ?? (yield* this.outside.nameOf(address));
+		const known = this.routes.nameOf?.(address);
+		if (known !== undefined) return known;
+		// Virtual IPs have no names, so even those queries go upstream. Source: moby issue 46701.
+		const forwardsDns = this.routes.forwardsDns();
+		if (forwardsDns === true) return yield* this.outside.nameOf(address);
+		return forwardsDns === 'no answer' ? forwardsDns : undefined;
 	}
 
 	override *connect(

@@ -303,6 +303,10 @@ class Membership implements Swarm {
 			sim.notes.show(
 				'Swarmlab moves this manager to its new address. Real Docker keeps the old one in its list of managers and in the join command, so restore a real swarm at the address that it had.'
 			);
+		if (wasReady && Object.values(disk.tasks).some(({ spec, status }) => spec.container && status.state === 'RUNNING'))
+			sim.notes.show(
+				"Swarmlab keeps this manager's own tasks running. On real Docker, --force-new-cluster stops them, and the swarm starts new ones."
+			);
 		record.availability = request.availability;
 		record.remotes = [];
 		if (disk.raft) removeOtherMembers(disk.raft, record);
@@ -462,6 +466,7 @@ class Membership implements Swarm {
 
 	*unlock(key: string): Process<void> {
 		if (!this.record) throw texts.notAvailable(texts.NO_SWARM);
+		if (this.record.role === 'WORKER') throw texts.notAvailable(texts.NO_MANAGER);
 		if (!this.isLocked) throw new SwarmError('docker', texts.NOT_LOCKED, 409);
 		if (!isUnlockKey(key)) throw badRequest(texts.BAD_KEY);
 		if (key !== this.record.lockKey) throw new SwarmError('docker', texts.WRONG_KEY, 401);

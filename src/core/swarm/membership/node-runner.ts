@@ -309,7 +309,7 @@ export class NodeRunner {
 	 * `early`.
 	 */
 	private *joinRaft(scope: Scope, early: { envelope: Envelope; from: string }[]): Process<JoinRaftResponse> {
-		const { host, record } = this.options;
+		const { host, record, sim } = this.options;
 		host.onMessage('raft', scope, (payload, from) => {
 			const envelope = payload as Envelope;
 			envelope.link?.recordDelivery();
@@ -327,8 +327,13 @@ export class NodeRunner {
 				if (!(error instanceof SwarmError) && !(error instanceof NetError)) throw error;
 				// `docker swarm join` fails if the leader can't connect back (moby/swarmkit issue 2441).
 				const isAwaited = this.outcome !== undefined && !this.ready.isSettled;
-				if (isAwaited && error instanceof SwarmError && error.text.endsWith(UNREACHABLE_MEMBER))
-					throw new SwarmError('docker', texts.NO_RAFT + error.text, 500);
+				if (error instanceof SwarmError && error.text.endsWith(UNREACHABLE_MEMBER)) {
+					if (isAwaited) throw new SwarmError('docker', texts.NO_RAFT + error.text, 500);
+					if (this.agent)
+						sim.notes.show(
+							`Swarmlab keeps ${host.name} running as a worker, because the leader can't reach its port 2377. On real Docker, it goes Down after such a promotion, so open the port first.`
+						);
+				}
 			}
 			yield* sleep(JOIN_RETRY_MS);
 		}

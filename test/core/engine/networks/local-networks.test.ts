@@ -48,16 +48,17 @@ test('a network can take its settings from a config-only network', () => {
 	});
 });
 
-test.each([{ Driver: 'overlay' }, { Scope: 'swarm' }])(
-	"a network with %j can't take the name of a local one",
-	(kind) => {
-		const lab = new Lab(['wrk1']);
-		lab.api(lab.first, 'POST', '/networks/create', { Name: 'proxy' });
-		expect(
-			lab.api(lab.first, 'POST', '/networks/create', { Name: 'proxy', CheckDuplicate: true, ...kind })
-		).toMatchObject({
-			status: 409,
-			body: { message: 'network with name proxy already exists' }
-		});
-	}
-);
+// Outside a swarm, Docker 28 refuses an overlay before it looks at the name.
+test.each([
+	[{ Driver: 'overlay' }, v20_10],
+	[{ Scope: 'swarm' }, v28_2]
+])("a network with %j can't take the name of a local one", (kind, era) => {
+	const lab = new Lab(['wrk1'], { era });
+	lab.api(lab.first, 'POST', '/networks/create', { Name: 'proxy' });
+	expect(
+		lab.api(lab.first, 'POST', '/networks/create', { Name: 'proxy', CheckDuplicate: true, ...kind })
+	).toMatchObject({
+		status: 409,
+		body: { message: 'network with name proxy already exists' }
+	});
+});

@@ -21,8 +21,8 @@ mgr1$ for round in 1 2; do docker node promote wrk1 wrk2; sleep 6; docker node d
 wrk3$ iptables -I INPUT -p tcp --dport 2377 -j REJECT
 mgr1$ docker node promote wrk3
 sleep 45
-mgr1$ docker node ls -f name=wrk3 --format '{{.Status}} {{.ManagerStatus}}'
-wrk3$ docker info -f '{{.Swarm.LocalNodeState}} {{.Swarm.ControlAvailable}} {{.Swarm.Error}}'; docker node ls
+mgr1$ docker node ls -f name=wrk3 --format '{{.Status}} {{.ManagerStatus}}' # note: it goes Down
+wrk3$ docker info -f '{{.Swarm.LocalNodeState}} {{.Swarm.ControlAvailable}} {{.Swarm.Error}}'; docker node ls # note: it goes Down
 # moby/moby#24972
 mgr1$ docker node demote wrk3; docker node rm -f wrk3
 # moby/swarmkit#1180
@@ -35,4 +35,5 @@ mgr1$ docker node demote mgr2; sleep 8; docker node demote mgr1; docker node ls 
 mgr1$ docker network create -d overlay --attachable inner; for node in mgr1 wrk1; do docker service create -q --name on-$node --network inner --constraint node.hostname==$node nginx; done
 mgr1$ docker swarm init --force-new-cluster --advertise-addr 10.0.0.1 | head -1
 sleep 45
-mgr1$ docker service ps on-mgr1 on-wrk1 --format '{{.Node}} {{.DesiredState}} {{.Error}}'; for name in on-mgr1 on-wrk1; do docker exec $(docker ps -qf name=on-mgr1) nslookup -type=a $name | grep -c ^Name; done
+mgr1$ docker service ps on-mgr1 on-wrk1 --format '{{.Node}} {{.DesiredState}} {{.Error}}' # note: own tasks
+mgr1$ for name in on-mgr1 on-wrk1; do docker exec $(docker ps -qf name=on-mgr1) nslookup -type=a $name | grep -c ^Name; done

@@ -23,9 +23,7 @@ export function* createService(
 	const { name } = spec.annotations;
 	return yield* commit(store, `new ${name}`, (tx) => {
 		validateAgainstStore(tx, spec, '');
-		if (needsIngress({ spec }) && !tx.all('network').some((network) => network.spec.ingress)) {
-			throw new SwarmError('FailedPrecondition', 'service needs ingress network, but no ingress network is present');
-		}
+		checkIngress(tx, spec);
 		const service: Service = { id, meta: NO_META, spec, specVersion: { index: 0 } };
 		if (isJob(spec)) service.jobStatus = { jobIteration: { index: 0 }, lastExecution: timestamp() };
 		try {
@@ -86,6 +84,7 @@ export function* updateService(store: MemoryStore, timestamp: () => string, upda
 			next.specVersion = { index: version };
 			delete next.updateStatus;
 		}
+		checkIngress(tx, next.spec);
 		if (isJob(next.spec)) {
 			const iteration = (service.jobStatus?.jobIteration.index ?? 0) + 1;
 			next.jobStatus = { jobIteration: { index: iteration }, lastExecution: timestamp() };
@@ -132,6 +131,11 @@ function checkTaskLimit(tx: ReadTx, spec: ServiceSpec, ownId: string): void {
 	const others = tx.all('service').filter(({ id }) => id !== ownId);
 	const tasks = others.reduce((sum, service) => sum + tasksOf(service.spec), tasksOf(spec));
 	if (tasks > LIMITS.tasks) throw new SwarmError('docker', limitMessage('tasks'), 400);
+}
+
+function checkIngress(tx: ReadTx, spec: ServiceSpec): void {
+	if (needsIngress({ spec }) && !tx.all('network').some((network) => network.spec.ingress))
+		throw new SwarmError('FailedPrecondition', 'service needs ingress network, but no ingress network is present');
 }
 
 function checkNetworks(tx: ReadTx, spec: ServiceSpec): void {

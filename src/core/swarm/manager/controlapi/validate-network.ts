@@ -19,6 +19,8 @@ export function validateNetworkSpec(spec: Network['spec']): void {
 	// Engines have the null driver, but SwarmKit doesn't.
 	if (driver === 'null') throw invalid('error during lookup of plugin null');
 	if (driver !== '' && !DRIVERS.has(driver)) throw invalid('ingress network drivers are unavailable');
+	const allocator = spec.ipam?.driver?.name || 'default';
+	if (allocator.toLowerCase() !== 'default') throw invalid(`error during lookup of plugin ${allocator}`);
 	for (const config of spec.ipam?.configs ?? []) validateIpamConfiguration(config);
 }
 
