@@ -59,6 +59,8 @@ const sentences = {
 		'领导者连不上 {node} 的 2377 端口，所以 Swarmlab 让它继续作为工作节点运行。在真实的 Docker 上，这样提升的节点会变成 Down，所以要先开放端口。',
 	"Swarmlab keeps this manager's own tasks running. On real Docker, --force-new-cluster stops them, and the swarm starts new ones.":
 		'Swarmlab 会让这个管理节点上的任务继续运行。在真实的 Docker 上，--force-new-cluster 会停掉这些任务，集群随后再启动新任务。',
+	'Swarmlab updates the routing mesh when the ports of {service} change. Real Docker has a bug: if old and new tasks overlap, as with start-first, the ports can stop answering. To avoid that, scale the service to 0 before you change them.':
+		'修改 {service} 的端口时，Swarmlab 会更新路由网格。真实的 Docker 在这里有缺陷：如果新旧任务同时运行（比如使用 start-first），这些端口可能不再响应。先把服务缩容到 0 再改端口就能避免。',
 	'Swarmlab moves this manager to its new address. Real Docker keeps the old one in its list of managers and in the join command, so restore a real swarm at the address that it had.':
 		'Swarmlab 会让这个管理节点改用新地址。真实的 Docker 在管理节点列表和加入命令里仍然保留旧地址，所以恢复真实的集群时，要使用原来的地址。',
 	"Swarmlab's managers always listen on port 2377, so use that port to join this swarm.":

@@ -134,13 +134,12 @@ export class ContainerNet extends Net {
 		return this.lookup(name, from, true);
 	}
 
-	override *nameOf(address: string): Process<string | undefined | 'no answer'> {
+	override *nameOf(address: string): Process<string | undefined | 'no answer' | 'failure'> {
 		const known = this.routes.nameOf?.(address);
 		if (known !== undefined) return known;
 		// Virtual IPs have no names, so even those queries go upstream. Source: moby issue 46701.
 		const forwardsDns = this.routes.forwardsDns();
-		if (forwardsDns === true) return yield* this.outside.nameOf(address);
-		return forwardsDns === 'no answer' ? forwardsDns : undefined;
+		return forwardsDns === true ? yield* this.outside.nameOf(address) : forwardsDns;
 	}
 
 	override *connect(

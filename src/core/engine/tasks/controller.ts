@@ -11,7 +11,7 @@ import { credentialsOf } from '../registry/credentials.ts';
 import { checkResources } from '../containers/resources.ts';
 import { probeOf } from '../containers/health.ts';
 import { canReadLogs } from '../logs/log-config.ts';
-import { noteStaleRecords } from '../networks/dns-notes.ts';
+import { noteLostPorts, noteStaleRecords } from '../networks/update-notes.ts';
 import { taskFiles } from './files.ts';
 import { checkMounts } from './mounts.ts';
 import { readTaskLog } from './log.ts';
@@ -223,7 +223,9 @@ class TaskController implements Controller {
 		if ((this.task.networks?.length ?? 0) === 0 && hostPorts(this.task).length === 0) return;
 		const { id, config } = this.required();
 		const endpoint = endpointOf(this.task, assignment, true);
-		noteStaleRecords(context, endpoint, gossip.known());
+		const others = gossip.known();
+		noteStaleRecords(context, endpoint, others);
+		noteLostPorts(context, endpoint, others);
 		gossip.put({ ...endpoint, containerNames: [id.slice(0, 12), config.Hostname] });
 	}
 

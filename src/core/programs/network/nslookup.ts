@@ -76,5 +76,5 @@ export function reverseName(address: string): string {
 /** Looks up the name of an IP address. */
 export function* reverseLookup({ machine: { net } }: Sys, address: string): Process<LookupResult> {
 	const name = yield* net.nameOf(address);
-	return name === 'no answer' ? name : name === undefined ? [] : [name];
+	return name === 'no answer' || name === 'failure' ? name : name === undefined ? [] : [name];
 }

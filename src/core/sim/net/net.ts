@@ -152,7 +152,7 @@ export class Net {
 	}
 
 	/** Performs a reverse DNS lookup. Returns 'no answer' if it needs the internet and the uplink is down. */
-	nameOf(address: string): Process<string | undefined | 'no answer'> {
+	nameOf(address: string): Process<string | undefined | 'no answer' | 'failure'> {
 		return lookupAddress(this, address);
 	}
 

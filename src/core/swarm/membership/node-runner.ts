@@ -329,7 +329,7 @@ export class NodeRunner {
 				const isAwaited = this.outcome !== undefined && !this.ready.isSettled;
 				if (error instanceof SwarmError && error.text.endsWith(UNREACHABLE_MEMBER)) {
 					if (isAwaited) throw new SwarmError('docker', texts.NO_RAFT + error.text, 500);
-					if (this.agent)
+					if (this.agent && !sim.notes.isInLesson)
 						sim.notes.show(
 							`Swarmlab keeps ${host.name} running as a worker, because the leader can't reach its port 2377. On real Docker, it goes Down after such a promotion, so open the port first.`
 						);

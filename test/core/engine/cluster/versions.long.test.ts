@@ -1,4 +1,4 @@
-// Rules that changed after the recorded Docker 20.10. Sources: moby 28.2.2 and 29.5.2.
+// Rules that the recordings of Docker 20.10 can't show. Sources: moby 28.2.2 and 29.5.2.
 import { expect, test } from 'vitest';
 import { createWorld } from '../../../../src/cli/create-world.ts';
 
@@ -21,4 +21,20 @@ test.each([
 	world.run('docker service create --name web --update-order start-first --network back nginx');
 	world.run('docker service update --network-rm back --network-add name=back,alias=www web');
 	expect(world.notes().filter((note) => note.includes('aliases of web'))).toHaveLength(count);
+});
+
+test.each([
+	['start-first', 1],
+	['stop-first', 0]
+])('a second published port with %s gets %d notes', (order, count) => {
+	const world = createWorld();
+	world.run(`docker service create --name web --update-order ${order} -p 8080:80 nginx`);
+	world.run('docker service update --publish-add 8081:80 web');
+	expect(world.notes().filter((note) => note.includes('ports of web'))).toHaveLength(count);
+});
+
+test('on an internal network, the reverse lookup of an unknown address fails at once', () => {
+	const world = createWorld();
+	world.run('docker network create --internal back');
+	expect(world.run('docker run --network back busybox nslookup 10.9.9.9').stdout).toContain('SERVFAIL');
 });

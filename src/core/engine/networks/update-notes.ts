@@ -33,6 +33,21 @@ export function noteStaleRecords(
 	}
 }
 
+/**
+ * Shows a note if a task replaces one with other ingress ports, start-first. libnetwork then needs a second load balancer
+ * for the same virtual IP, and fails to add it. Source: moby 28.5.2 libnetwork/service_linux.go, addLBBackend; swarmkit
+ * issue 2937.
+ */
+export function noteLostPorts({ sim }: EngineContext, task: EndpointRecord, others: readonly EndpointRecord[]): void {
+	if (task.ingressPorts.length === 0) return;
+	const slot = task.taskName.slice(0, -task.taskId.length);
+	const old = others.find(({ taskName, ingressPorts }) => taskName.startsWith(slot) && ingressPorts.length > 0);
+	if (old && JSON.stringify(old.ingressPorts) !== JSON.stringify(task.ingressPorts))
+		sim.notes.show(
+			`Swarmlab updates the routing mesh when the ports of ${task.serviceName} change. Real Docker has a bug: if old and new tasks overlap, as with start-first, the ports can stop answering. To avoid that, scale the service to 0 before you change them.`
+		);
+}
+
 function aliasKey({ aliases }: { aliases: readonly string[] }): string {
 	return [...aliases].sort().join();
 }
