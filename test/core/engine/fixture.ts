@@ -266,9 +266,9 @@ export class Lab {
 		return complete(this.sim, body);
 	}
 
-	/** Sends a request to a machine's engine, using API version 1.50. */
+	/** Sends a request to a machine's engine, using its newest API version. */
 	api(machine: TestMachine, method: ApiRequest['method'], path: string, body?: unknown): ApiResponse {
-		return this.do(machine.engine.handler({ method, path: `/v1.50${path}`, ...(body === undefined ? {} : { body }) }));
+		return this.do(machine.engine.handler({ method, path, ...(body === undefined ? {} : { body }) }));
 	}
 
 	/** Sends an HTTP/1.1 GET request, as curl would. */

@@ -35,9 +35,10 @@ wrk1$ . ~/dns; count box chest
 mgr1$ docker rm -f box; docker run --rm --network inner --add-host extra:10.1.1.1 busybox nslookup -type=a extra | grep -c ^Name
 # Changes to a service with one replica, and with two.
 mgr1$ for n in 1 2; do docker service create -d --name to-vip$n --replicas $n --endpoint-mode dnsrr --network inner --constraint node.hostname==wrk2 nginx; for name in to-rr alias move; do docker service create -d --name $name$n --replicas $n --network name=inner,alias=old-$name$n --constraint node.hostname==wrk2 nginx; done; done >/dev/null
+wait move2 2
 sleep 20
 mgr1$ for n in 1 2; do docker service update -d --endpoint-mode vip to-vip$n; docker service update -d --endpoint-mode dnsrr to-rr$n; docker service update -d --network-rm inner --network-add name=inner,alias=new$n alias$n; docker service update -d --network-rm inner --network-add early move$n; done
-sleep 40
+sleep 90
 wrk1$ . ~/dns; count {to-vip,to-rr,old-alias,new}1 {tasks.to-vip,tasks.to-rr,tasks.old-alias,tasks.new,move}{1,2}
 wrk1$ . ~/dns; count to-vip2 # note: to-vip2 changes from dnsrr to vip
 wrk1$ . ~/dns; count to-rr2 # note: to-rr2 changes from vip to dnsrr
@@ -45,10 +46,12 @@ wrk1$ . ~/dns; count old-alias2 new2 # note: aliases of alias2
 mgr1$ . ~/dns; count move1 move2; docker service inspect -f '{{len .Endpoint.VirtualIPs}}' to-vip2 to-rr2
 wrk3$ docker run --rm --network inner busybox sh -c 'sleep 2; for name in to-vip2 to-rr2 old-alias2 new2; do nslookup -type=a $name | grep -c ^Name; done'
 mgr1$ docker service scale -d to-vip2=0 to-rr2=0 alias2=0
-sleep 12
+sleep 25
 wrk1$ . ~/dns; count to-vip2 alias2 new2
 mgr1$ docker service scale -d to-vip2=2 to-rr2=2 alias2=2
-sleep 12
+wait to-rr2 2
+wait alias2 2
+sleep 10
 wrk1$ . ~/dns; count to-vip2 alias2 new2
 wrk1$ . ~/dns; count to-rr2 old-alias2 # note: scale the service to 0 before
 wrk1$ docker rename probe other # note: rename
