@@ -15,6 +15,7 @@ folder=$labs/$name
 switch=rl-$name-sw
 machines=(mgr1 mgr2 mgr3 wrk1 wrk2 wrk3)
 declare -A number=([mgr1]=1 [mgr2]=2 [mgr3]=3 [wrk1]=4 [wrk2]=5 [wrk3]=6)
+registry=("$labs/bundle.tar" "$labs/cert" 10.0.0.254)
 
 plug_in() {
 	local space=rl-$name-$1 port=p${number[$1]}
@@ -119,7 +120,7 @@ up() {
 }
 
 regup() {
-	setsid nsenter "--net=/run/netns/$switch" node "$here/registry.mjs" "$labs/bundle.tar" "$labs/cert" \
+	setsid nsenter "--net=/run/netns/$switch" node "$here/registry.mjs" "${registry[@]}" \
 		</dev/null >>"$folder/registry.log" 2>&1 &
 	echo $! >"$folder/registry.pid"
 }
@@ -140,10 +141,15 @@ down() {
 	rm -rf "$folder"
 }
 
+on_machine() { "$@"; }
+reset() { usage; }
+# shellcheck source=vm/host.sh
+[ ! -e "$folder/vm" ] || . "$here/vm/host.sh"
+
 case $command in
-up | down | regup | regdown) "$command" ;;
+up | down | regup | regdown | reset | enter) "$command" "$@" ;;
 boot | poweroff | dstart | dwait | dpid | dkill | dterm | linkdown | linkup | wipe)
-	for machine; do "$command" "$machine"; done
+	for machine; do on_machine "$command" "$machine"; done
 	;;
 sh) (enter "$1" LANG=C.UTF-8 sh -c "cd /root; ${*:2}") ;;
 *) usage ;;

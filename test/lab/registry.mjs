@@ -1,5 +1,5 @@
 // Stands in for Docker Hub and for DNS inside the lab's own network. It has the images of a file from `docker save`.
-//   node registry.mjs BUNDLE CERTIFICATE_FOLDER
+//   node registry.mjs BUNDLE CERTIFICATE_FOLDER ADDRESS
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { createSocket } from 'node:dgram';
@@ -8,10 +8,9 @@ import { createServer } from 'node:https';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
-const ADDRESS = '10.0.0.254';
 const MANIFEST = 'application/vnd.docker.distribution.manifest.v2+json';
 const BLOB_DELAY_MS = Number(process.env.REG_DELAY_MS ?? 0);
-const [bundle, certificates] = process.argv.slice(2);
+const [bundle, certificates, address] = process.argv.slice(2);
 
 /** @type {Map<string, Buffer>} By digest. */
 const blobs = new Map();
@@ -29,7 +28,9 @@ const read = (name) => readFileSync(join(folder, name));
 execFileSync('tar', ['-C', folder, '-xf', bundle]);
 for (const image of JSON.parse(read('manifest.json'))) {
 	const config = addBlob('container.image.v1+json', read(image.Config));
-	const layers = image.Layers.map((layer) => addBlob('image.rootfs.diff.tar.gzip', gzipSync(read(layer))));
+	const layers = image.Layers.map((layer) =>
+		addBlob('image.rootfs.diff.tar.gzip', gzipSync(read(layer), { level: 1 }))
+	);
 	const manifest = Buffer.from(JSON.stringify({ schemaVersion: 2, mediaType: MANIFEST, config, layers }, null, 3));
 	for (const [name, tag] of image.RepoTags.map((text) => text.split(':'))) {
 		const repository = name.includes('/') ? name : `library/${name}`;
@@ -62,12 +63,12 @@ function respond(request, response) {
 
 const [key, cert] = ['key.pem', 'cert.pem'].map((name) => readFileSync(join(certificates, name)));
 // src/cli/real/lab.ts waits for this line.
-createServer({ key, cert }, respond).listen(443, ADDRESS, () => console.log('registry up'));
+createServer({ key, cert }, respond).listen(443, address, () => console.log('registry up'));
 
 // Every question comes back with the flags for "no such name".
 const dns = createSocket('udp4', (question, sender) => {
 	question.writeUInt16BE(0x8183, 2);
 	dns.send(question, sender.port, sender.address);
-}).bind(53, ADDRESS);
+}).bind(53, address);
 
 setTimeout(() => process.exit(0), 4 * 3_600_000);

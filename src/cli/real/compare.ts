@@ -9,6 +9,7 @@ import { beyondApi } from './beyond-api.ts';
 import { connect, type ConnectOptions } from './connect.ts';
 import type { Endpoint } from './endpoint.ts';
 import type { FaultInjector } from './faults.ts';
+import { provideImages } from './images.ts';
 import { addressOf, assign, prepare } from './prepare.ts';
 import { RealPlay, withRealNames } from './real-play.ts';
 
@@ -18,6 +19,8 @@ export interface RealMachines {
 	endpoints(lesson: Lesson): Promise<readonly Endpoint[]>;
 	connect?: ConnectOptions;
 	faults?: FaultInjector;
+	/** Receives a transcript of the commands, faults and visitors. */
+	log?: (text: string) => void;
 	/** True if the machines may be wiped before each lesson. */
 	reset: boolean;
 }
@@ -59,7 +62,7 @@ const CURL_PROGRESS = /^ *(?:% Total|Dload|\d+ .*--:--).*$/gm;
 /** Runs a lesson's solutions on real machines and in the simulation, and compares goals and exit codes. */
 export async function compareLesson(
 	lesson: Lesson,
-	{ endpoints, connect: options = {}, faults, reset }: RealMachines,
+	{ endpoints, connect: options = {}, faults, log, reset }: RealMachines,
 	onStep: (step: string) => void = () => {}
 ): Promise<Comparison> {
 	const comparison: Comparison = {
@@ -83,20 +86,26 @@ export async function compareLesson(
 		throw new InputError(
 			`${lesson.id} has files, so it needs a shell on each machine. Use --host ${here.name}=ssh://…`
 		);
+	const notInstalled = lesson.cluster.machines.filter(({ installed }) => installed === false).map(({ name }) => name);
 	// Poll slowly in the background, because nothing needs fresh state while a command is running.
-	const swarm = await connect(engines, { everyMs: 3000, ...options });
+	const swarm = await connect(engines, { everyMs: 3000, notInstalled, ...options });
 	let real: RealPlay | undefined;
 	try {
 		await prepare(swarm, lesson.cluster, reset);
 		const words = new Map<string, string>();
-		for (const { name, host } of lesson.cluster.machines) {
-			words.set(`${lesson.cluster.network}${host}`, await addressOf(swarm, name));
+		for (const machine of lesson.cluster.machines) {
+			const { name, host } = machine;
+			words.set(`${lesson.cluster.network}${host}`, await addressOf(swarm, machine));
 			words.set(name, swarm.hostname(name));
 		}
-		real = new RealPlay(lesson, swarm, words, faults);
+		real = new RealPlay(lesson, swarm, words, faults, log);
 		await real.files.prepare(reset, (text) => withRealNames(text, words));
 		const simulated = new LessonPlay(lesson);
+		const withoutImages = new Set(notInstalled);
 		for (const index of lesson.steps.keys()) {
+			const installed = [...withoutImages].filter((name) => swarm.view.machines.get(name)?.daemon === 'up');
+			await provideImages(swarm, lesson.cluster.images ?? [], installed);
+			for (const name of installed) withoutImages.delete(name);
 			onStep(lesson.steps[index]!.id);
 			await compareStep(index, real, simulated, comparison);
 		}

@@ -44,6 +44,8 @@ export interface RealSwarm {
 	 * Forbidden)'.
 	 */
 	readonly gaps: readonly string[];
+	/** See `ConnectOptions.slowness`. */
+	readonly slowness: number;
 	/** Subscribes to trace events. Returns a function that unsubscribes. */
 	listen(listener: (event: SeenEvent) => void): () => void;
 	/** Runs a command line in a shell on the machine, and records it in the trace. */
@@ -89,6 +91,10 @@ export interface ConnectOptions {
 	shell?: ShellFor;
 	/** Polling interval (default: one second). */
 	everyMs?: number;
+	/** The factor by which the polling interval and the time limits grow, for slow machines (default: 1). */
+	slowness?: number;
+	/** The machines whose engines needn't respond yet, because Docker is only installed later. */
+	notInstalled?: readonly string[];
 }
 
 const PING_MS = 3000;
@@ -110,6 +116,8 @@ export async function connect(endpoints: readonly Endpoint[], options: ConnectOp
 				const info = await client.get('/info', REQUEST_TIMEOUT_MS);
 				return { client, endpoint, info, name: endpoint.name || info.Name };
 			} catch (error) {
+				const { name } = endpoint;
+				if (options.notInstalled?.includes(name)) return { client, endpoint, info: undefined, name };
 				client.close();
 				return new InputError(`can't reach the Docker engine at ${endpoint.host}: ${(error as Error).message}`);
 			}
@@ -142,8 +150,8 @@ export async function connect(endpoints: readonly Endpoint[], options: ConnectOp
 
 interface Engine {
 	readonly name: string;
-	/** The engine's /info response from when we connected. */
-	readonly info: SystemInfo;
+	/** The engine's /info response from when we connected, if it was installed then. */
+	readonly info: SystemInfo | undefined;
 	readonly endpoint: Endpoint;
 	readonly client: EngineClient;
 	isUp: boolean;
@@ -179,9 +187,15 @@ class Connection implements RealSwarm {
 		this.machines = engines.map(({ name, endpoint }) => ({ name, host: endpoint.host }));
 		this.sim.trace.listen((event) => this.view.apply(event));
 		// Announce the machines in the given order, which determines their position in diagrams.
-		for (const engine of engines) this.emitEngine(engine, engine.info);
+		for (const engine of engines)
+			if (engine.info) this.emitEngine(engine, engine.info);
+			else this.emitDown(engine);
 		for (const engine of engines) this.follow(engine);
 		this.schedulePoll();
+	}
+
+	get slowness(): number {
+		return this.options.slowness ?? 1;
 	}
 
 	get gaps(): string[] {
@@ -204,14 +218,14 @@ class Connection implements RealSwarm {
 	}
 
 	hostname(machine: string): string {
-		return this.engine(machine).info.Name;
+		return this.engine(machine).info?.Name ?? machine;
 	}
 
 	async run(machine: string, line: string, options: RunOptions = {}): Promise<ShellResult> {
 		this.engine(machine);
 		const end = this.commandStarted(machine, line);
 		const ended = await runLine(machine, line, (name, script) => this.shell(name, script), {
-			timeoutMs: COMMAND_MS,
+			timeoutMs: COMMAND_MS * this.slowness,
 			...options,
 			onProgram: (program) => this.programStarted(machine, program)
 		});
@@ -274,7 +288,10 @@ class Connection implements RealSwarm {
 	private schedulePoll(): void {
 		clearTimeout(this.timer);
 		if (this.isClosed) return;
-		this.timer = setTimeout(() => void this.poll().finally(() => this.schedulePoll()), this.options.everyMs ?? 1000);
+		this.timer = setTimeout(
+			() => void this.poll().finally(() => this.schedulePoll()),
+			(this.options.everyMs ?? 1000) * this.slowness
+		);
 	}
 
 	private async pollAll(): Promise<void> {
@@ -286,13 +303,13 @@ class Connection implements RealSwarm {
 	/** Polls one engine, waiting at most `PING_MS` so that a slow engine doesn't delay the others. */
 	private async pollEngine(engine: Engine): Promise<void> {
 		engine.polling ??= this.queryEngine(engine).finally(() => (engine.polling = undefined));
-		await Promise.race([engine.polling, new Promise((resolve) => setTimeout(resolve, PING_MS))]);
+		await Promise.race([engine.polling, new Promise((resolve) => setTimeout(resolve, PING_MS * this.slowness))]);
 	}
 
 	private async queryEngine(engine: Engine): Promise<void> {
 		const { client, name, poller } = engine;
 		try {
-			await poller.unlessRefused('/_ping', client.text('GET', '/_ping', undefined, PING_MS));
+			await poller.unlessRefused('/_ping', client.text('GET', '/_ping', undefined, PING_MS * this.slowness));
 			const [info, containers] = await Promise.all([
 				poller.unlessRefused('/info', client.get('/info', REQUEST_TIMEOUT_MS)),
 				poller.getOrLast('/containers/json?all=1')
@@ -489,7 +506,7 @@ class Connection implements RealSwarm {
 	 * IDs.
 	 */
 	private machineOf(nodeId: string, hostname: string): string {
-		return this.nodeNames.get(nodeId) ?? this.engines.find((one) => one.info.Name === hostname)?.name ?? hostname;
+		return this.nodeNames.get(nodeId) ?? this.engines.find((one) => one.info?.Name === hostname)?.name ?? hostname;
 	}
 
 	/** Reports every running task as listening on its ports, because the API doesn't expose whether it really is. */

@@ -17,6 +17,11 @@ const REGISTRY = '10.0.0.254';
 /** Timeout for starting the registry, which is slow because it compresses all images first. */
 const REGISTRY_START_MS = 300_000;
 
+/** Commands that create the iptables chains in which faults drop packets. */
+export const FAULT_CHAINS = ['IN', 'OUT']
+	.map((way) => `iptables -N LAB-${way} 2>/dev/null && iptables -I ${way}PUT -j LAB-${way}`)
+	.join('; ');
+
 /** A script that emulates `service` and `systemctl` for Docker, because the lab's machines have no systemd. */
 const SERVICE = `#!/bin/bash
 [ "\${0##*/}" = systemctl ] && set -- "$2" "$1"
@@ -45,11 +50,14 @@ esac
 
 /** Controls the lab in test/lab: six real Docker engines on this computer, with a network that can be partitioned. */
 export class Lab {
+	/** The factor by which time limits have to grow in this lab. */
+	readonly slowness: number = 1;
+	protected readonly registry: string = REGISTRY;
 	private readonly script: string;
 	private readonly folder: string;
 	/** Maps the lesson's machine names to the lab's. */
-	private nodes = new Map<string, string>();
-	private shape: ClusterShape = { machines: [], formed: false, network: '10.0.0.' };
+	protected nodes = new Map<string, string>();
+	protected shape: ClusterShape = { machines: [], formed: false, network: '10.0.0.' };
 
 	/** @throws InputError if no lab with this name is running */
 	constructor(private readonly name: string) {
@@ -61,6 +69,11 @@ export class Lab {
 			throw new InputError(
 				`there's no running lab called ${name}. Start it: ${dirname(this.script)}/start ${name} --no-swarm`
 			);
+	}
+
+	/** True if the lab was started with `--vm`, so that it needs a `VmLab`. */
+	get isEmulated(): boolean {
+		return existsSync(join(this.folder, 'vm'));
 	}
 
 	readonly shell: ShellFor = (machine, script) => ({
@@ -76,20 +89,19 @@ export class Lab {
 		if ([...this.nodes.values()].includes('')) throw new InputError(`the lab only has ${NODES.length} machines`);
 		await this.openRegistry();
 		await Promise.all(NODES.map((node) => this.refresh(node)));
-		return shape.machines.map(({ name }) =>
-			hostEndpoint(`${name}=unix://${this.folder}/${this.node(name)}/run/docker.sock`)
-		);
+		return this.endpoints();
 	}
 
 	readonly fault = async (fault: Fault, text: string): Promise<void> => {
 		switch (fault.type) {
 			case 'power off':
-				return this.lab('poweroff', this.node(fault.machine));
+				return this.powerOff(this.node(fault.machine));
 			case 'power on':
+				return this.powerOn(this.node(fault.machine));
 			case 'start':
 				return this.start(this.node(fault.machine));
 			case 'stop':
-				return this.sh(this.node(fault.machine), '/run/lab/service docker stop');
+				return this.stop(this.node(fault.machine));
 			case 'kill daemon':
 				return this.lab('dkill', this.node(fault.machine));
 			case 'pause':
@@ -99,13 +111,13 @@ export class Lab {
 			case 'partition':
 				return this.partition(fault.sides);
 			case 'block': {
-				const [chain, to] = fault.port === 443 ? ['LAB-OUT', `-d ${REGISTRY}`] : ['LAB-IN', ''];
+				const [chain, to] = fault.port === 443 ? ['LAB-OUT', `-d ${this.registry}`] : ['LAB-IN', ''];
 				const rule = (protocol: string): string =>
 					`iptables -A ${chain} ${to} -p ${protocol} --dport ${fault.port} -j DROP`;
 				return this.sh(this.node(fault.machine), `${rule('tcp')}; ${rule('udp')}`);
 			}
 			case 'internet':
-				return this.everywhere(`iptables ${fault.isUp ? '-D' : '-A'} LAB-OUT -d ${REGISTRY} -j DROP`);
+				return this.everywhere(`iptables ${fault.isUp ? '-D' : '-A'} LAB-OUT -d ${this.registry} -j DROP`);
 			case 'drop':
 				if (fault.what !== 'raft') break;
 				return this.everywhere(
@@ -117,6 +129,22 @@ export class Lab {
 		}
 		throw new InputError(`the lab can't do this: ${text}`);
 	};
+
+	protected endpoints(): Endpoint[] {
+		return [...this.nodes].map(([name, node]) => hostEndpoint(`${name}=unix://${this.folder}/${node}/run/docker.sock`));
+	}
+
+	protected powerOff(node: string): Promise<void> {
+		return this.lab('poweroff', node);
+	}
+
+	protected powerOn(node: string): Promise<void> {
+		return this.start(node);
+	}
+
+	protected stop(node: string): Promise<void> {
+		return this.sh(node, '/run/lab/service docker stop');
+	}
 
 	private node(machine: string): string {
 		const node = this.nodes.get(machine);
@@ -144,12 +172,12 @@ export class Lab {
 	}
 
 	/** Returns a machine's lab address, and its lesson address if that differs. */
-	private addresses(machine: string): string[] {
+	protected addresses(machine: string): string[] {
 		const { host } = this.shape.machines.find(({ name }) => name === machine)!;
 		return [...new Set([`10.0.0.${NODES.indexOf(this.node(machine)) + 1}`, `${this.shape.network}${host}`])];
 	}
 
-	private isOn(node: string): boolean {
+	protected isOn(node: string): boolean {
 		return existsSync(`/proc/${readFileSync(join(this.folder, node, 'init.pid'), 'utf8').trim()}`);
 	}
 
@@ -167,7 +195,7 @@ export class Lab {
 	}
 
 	/** Switches a machine on, if necessary, and starts its Docker daemon. */
-	private async start(node: string): Promise<void> {
+	protected async start(node: string): Promise<void> {
 		if (!this.isOn(node)) await this.lab('boot', node);
 		const programs = join(this.folder, node, 'run/lab');
 		mkdirSync(programs, { recursive: true });
@@ -181,10 +209,6 @@ export class Lab {
 			join(this.folder, node, 'hosts'),
 			['127.0.0.1 localhost', `${REGISTRY} registry-1.docker.io`, ...hosts, ''].join('\n')
 		);
-		const chains = [
-			['LAB-IN', 'INPUT'],
-			['LAB-OUT', 'OUTPUT']
-		].map(([chain, from]) => `iptables -N ${chain} 2>/dev/null && iptables -I ${from} -j ${chain}`);
 		await this.sh(
 			node,
 			[
@@ -192,7 +216,7 @@ export class Lab {
 				...own.map((address) => `ip addr replace ${address}/24 dev eth0`),
 				// Remove the previous lesson's addresses.
 				`for old in $(ip -4 -o addr show eth0 | awk '{ print $4 }'); do case ' ${own.map((address) => `${address}/24`).join(' ')} ' in '  ' | *" $old "*) ;; *) ip addr del "$old" dev eth0 ;; esac; done`,
-				...chains,
+				FAULT_CHAINS,
 				'/run/lab/service docker start'
 			].join('; ')
 		);
@@ -233,18 +257,18 @@ export class Lab {
 		writeFileSync(log, 'httpd 2.4.16\n', { flag: 'a' });
 	}
 
-	private everywhere(line: string): Promise<void> {
+	protected everywhere(line: string): Promise<void> {
 		return Promise.all(
 			[...this.nodes.values()].filter((node) => this.isOn(node)).map((node) => this.sh(node, line))
 		).then(() => {});
 	}
 
-	private async sh(node: string, line: string): Promise<void> {
+	protected async sh(node: string, line: string): Promise<void> {
 		const { code, output } = await runProgram(this.script, [this.name, 'sh', node, line]);
 		if (code !== 0 && output.trim() !== '') throw new InputError(`${node}$ ${line}: ${output.trim()}`);
 	}
 
-	private async lab(...argv: string[]): Promise<void> {
+	protected async lab(...argv: string[]): Promise<void> {
 		const { code, output } = await runProgram(this.script, [this.name, ...argv]);
 		if (code !== 0) throw new InputError(`lab.sh ${argv.join(' ')} ended with exit code ${code}: ${output.trim()}`);
 	}

@@ -7,6 +7,7 @@ import { compareLesson, whyNotReal, type Comparison, type RealMachines } from '.
 import { contextEndpoint, hostEndpoint } from './endpoint.ts';
 import { faultProgram } from './faults.ts';
 import { Lab } from './lab.ts';
+import { VmLab } from './vm-lab.ts';
 
 export const REAL_OPTIONS: readonly OptionRow[] = [
 	{ name: 'real', text: 'test: play the solutions on real machines, and compare the goals with the simulation' },
@@ -53,10 +54,13 @@ function machinesFor(options: Options): RealMachines {
 		return { endpoints: () => Promise.resolve(endpoints), reset: options.has('reset'), ...faults };
 	}
 	if (endpoints.length > 0) throw new UsageError('use either --lab, or --host and --context');
-	const lab = new Lab(options.text('lab', ''));
+	const name = options.text('lab', '');
+	const ordinary = new Lab(name);
+	const lab = ordinary.isEmulated ? new VmLab(name) : ordinary;
 	return {
 		endpoints: ({ cluster }) => lab.prepare(cluster),
-		connect: { shell: lab.shell },
+		connect: { shell: lab.shell, slowness: lab.slowness },
+		...(lab.isEmulated && { log: (text: string) => void process.stderr.write(text) }),
 		faults: lab.fault,
 		reset: true
 	};

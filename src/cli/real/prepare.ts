@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ClusterShape } from '../../core/world/cluster-shape.ts';
+import type { ClusterShape, MachineShape } from '../../core/world/cluster-shape.ts';
 import type { Swarm } from '../../core/api/wire/swarm.ts';
 import { InputError } from '../../site/input-error.ts';
 import type { RealSwarm } from './connect.ts';
@@ -49,32 +49,39 @@ export async function prepare(swarm: RealSwarm, shape: ClusterShape, reset: bool
 	// Wait for Docker's network agent to release its port. Otherwise, overlay networks wouldn't work in the new swarm.
 	if (hasLeft) await sleep(REST_MS);
 	await swarm.poll();
-	await provideImages(swarm, shape.images ?? []);
+	const installed = shape.machines.filter(({ installed }) => installed !== false).map(({ name }) => name);
+	await provideImages(swarm, shape.images ?? [], installed);
 	if (shape.formed) await form(swarm, shape);
 	await swarm.poll();
 }
 
 async function form(swarm: RealSwarm, { machines }: ClusterShape): Promise<void> {
-	const [first, ...others] = [...machines].sort((a, b) => Number(b.role === 'manager') - Number(a.role === 'manager'));
-	const address = await addressOf(swarm, first!.name);
+	const [first, ...others] = machines
+		.filter(({ outside }) => !outside)
+		.sort((a, b) => Number(b.role === 'manager') - Number(a.role === 'manager'));
+	const address = await addressOf(swarm, first!);
 	const ListenAddr = '0.0.0.0:2377';
-	await swarm.request(first!.name, 'POST', '/swarm/init', { ListenAddr, AdvertiseAddr: address });
+	// As in the simulation, rented servers get a pool that doesn't overlap their private network.
+	const pool = first!.public !== undefined && address.startsWith('10.0.') && { DefaultAddrPool: ['10.20.0.0/16'] };
+	await swarm.request(first!.name, 'POST', '/swarm/init', { ListenAddr, AdvertiseAddr: address, ...pool });
 	const { JoinTokens } = JSON.parse(await swarm.request(first!.name, 'GET', '/swarm')) as Swarm;
-	for (const { name, role } of others)
-		await swarm.request(name, 'POST', '/swarm/join', {
+	for (const machine of others)
+		await swarm.request(machine.name, 'POST', '/swarm/join', {
 			ListenAddr,
-			AdvertiseAddr: await addressOf(swarm, name),
+			AdvertiseAddr: await addressOf(swarm, machine),
 			RemoteAddrs: [`${address}:2377`],
-			JoinToken: role === 'manager' ? JoinTokens?.Manager : JoinTokens?.Worker
+			JoinToken: machine.role === 'manager' ? JoinTokens?.Manager : JoinTokens?.Worker
 		});
 }
 
 /**
  * Returns a machine's IP address. Falls back to `hostname -I`, because the API only reports addresses inside a swarm.
+ * If the machine has the lesson's public address, this returns its private one.
  */
-export async function addressOf(swarm: RealSwarm, machine: string): Promise<string> {
-	const known = swarm.view.machines.get(machine)?.address ?? '';
+export async function addressOf(swarm: RealSwarm, machine: MachineShape): Promise<string> {
+	const known = swarm.view.machines.get(machine.name)?.address ?? '';
 	if (/^[\d.]+$|:/.test(known)) return known;
-	const { stdout } = await swarm.run(machine, 'hostname -I');
-	return stdout.trim().split(/\s+/)[0] ?? '';
+	const { stdout } = await swarm.run(machine.name, 'hostname -I');
+	const [first = '', second = first] = stdout.trim().split(/\s+/);
+	return first === machine.public ? second : first;
 }

@@ -37,7 +37,8 @@ export class RealPlay implements Machines {
 		readonly swarm: RealSwarm,
 		/** Maps the lesson's machine names and addresses to the real ones. */
 		private readonly realNames: ReadonlyMap<string, string>,
-		private readonly faults: FaultInjector | undefined
+		private readonly faults: FaultInjector | undefined,
+		private readonly log: (text: string) => void = () => {}
 	) {
 		this.files = new RealFiles(swarm, lesson);
 		this.visitors = new RealVisitors(swarm);
@@ -53,6 +54,9 @@ export class RealPlay implements Machines {
 		swarm.listen((event) => {
 			const isRoutine = event.type === 'visit' ? !event.isNews : ['check.pass', 'lesson.step'].includes(event.type);
 			if (!isRoutine) this.changedAt = Date.now();
+			if (event.type === 'fault') log(`# fault ${event.text}\n`);
+			if (event.type === 'visit' && event.isNews)
+				log(`# a visitor at ${event.via}: ${event.failure?.why ?? 'served'}\n`);
 		});
 	}
 
@@ -95,9 +99,11 @@ export class RealPlay implements Machines {
 		if (text.startsWith('fault ')) return resultOf(yield* this.fault(text.slice('fault '.length)));
 		const memory = this.memories.get(node) ?? { script: '' };
 		this.memories.set(node, memory);
+		this.log(`${node}$ ${text}\n`);
 		const result = yield* awaited(
 			this.swarm.run(node, withRealNames(text, this.realNames), { memory, ...(typed && { typed }) })
 		);
+		this.log(`${result.stdout}${result.stderr}# exit ${result.code}\n`);
 		yield this.refresh();
 		return result;
 	}
@@ -131,11 +137,12 @@ export class RealPlay implements Machines {
 	}
 
 	*until(isDone: () => boolean, ms: number): Play {
-		const end = Date.now() + ms;
+		const { slowness } = this.swarm;
+		const end = Date.now() + ms * slowness;
 		this.changedAt = Date.now();
 		while (!isDone() && Date.now() < end && (this.isUpdating() || Date.now() - this.changedAt < QUIET_MS)) {
 			yield this.refresh();
-			yield sleep(POLL_MS);
+			yield sleep(POLL_MS * slowness);
 		}
 	}
 

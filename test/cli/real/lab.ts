@@ -3,6 +3,7 @@
 // … or runs another program there. It gets the lab's name as its first argument:
 //   npm run lab -- PROGRAM.ts [ARGUMENT…]
 // They run on this computer, in network namespaces (test/lab). That takes root, and Debian's docker.io, which the lab installs.
+// With --vm as the first argument, they run on an emulated kernel, which has IPVS and systemd (test/lab/vm).
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,6 +13,7 @@ import { provideDockerClient } from '../../harness/install/docker-client.ts';
 
 const folder = resolve(process.env['SWARMLAB_LAB'] ?? 'test/lab/lab.sh', '..');
 const words = process.argv.slice(2);
+const mode = words[0] === '--vm' ? words.shift()! : '--no-swarm';
 const program = words[0]?.endsWith('.ts') ? words.shift() : undefined;
 /** The lab's name is unique, so that several labs can run at once. */
 const name = `t${process.pid}`;
@@ -49,7 +51,7 @@ const argv = program
 	: ['src/cli/swarmlab.mjs', 'lesson', 'test', '--real', '--lab', name, ...lessons];
 let code: number;
 try {
-	if (run(join(folder, 'start'), name, '--no-swarm') === 0) code = run(process.execPath, ...argv);
+	if (run(join(folder, 'start'), name, mode) === 0) code = run(process.execPath, ...argv);
 	else code = notTested("the lab's engines didn't start on this computer");
 } finally {
 	run(join(folder, 'lab.sh'), name, 'down');

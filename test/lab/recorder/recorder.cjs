@@ -281,8 +281,7 @@ class Rec {
 			t0 = Date.now(),
 			conns = [];
 		let proxy, sockName;
-		const up = await lab.alive(node);
-		if (up && o.proxy !== false) {
+		if (o.proxy !== false && (await lab.alive(node))) {
 			sockName = `px/${process.pid}-${++this.n}.sock`;
 			const sp = path.join(lab.dir, node, 'run', sockName);
 			proxy = net.createServer({ allowHalfOpen: true }, (c) => {
@@ -311,27 +310,20 @@ class Rec {
 			await new Promise((r, j) => proxy.listen(sp, r).on('error', j));
 		}
 		const PATH = client === '28.2.2' ? '/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin' : '/usr/bin:/usr/sbin:/sbin:/bin';
-		const inner = (sockName ? `mount --bind /run/${sockName} /run/docker.sock; ` : '') + 'cd /root; exec sh -c "$1"';
+		const inner =
+			(sockName ? `mount --bind /run/${sockName} /run/docker.sock; ` : '') +
+			`cd /root; exec ${o.shell || 'sh'} -c "$1"`;
 		let argv = [
-			'nsenter',
-			'-t',
-			String(lab.initPid(node)),
-			'-m',
-			'-u',
-			'-n',
-			'-p',
-			'-i',
-			'env',
-			'-i',
+			path.join(HERE, '../lab.sh'),
+			lab.id,
+			'enter',
+			node,
 			'PATH=' + PATH,
 			'HOME=/root',
 			'TERM=xterm-256color',
 			'LANG=C.UTF-8',
 			...Object.entries(o.env || {}).map(([k, v]) => k + '=' + v),
-			'unshare',
-			'-m',
-			'--propagation',
-			'private',
+			...(sockName ? ['unshare', '-m', '--propagation', 'private'] : []),
 			'sh',
 			'-c',
 			inner,

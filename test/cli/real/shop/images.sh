@@ -8,10 +8,11 @@ entrypoints=$(dirname "$(readlink -f "$0")")/entrypoints
 debian=$cache/root
 docker image inspect traefik:v3.7 >/dev/null 2>&1 && exit
 
-[ -d "$debian" ] || {
+[ -x "$debian/usr/sbin/haproxy" ] || {
+	rm -rf "$debian"
 	command -v mmdebstrap >/dev/null || apt-get install -y -qq mmdebstrap
 	mmdebstrap --quiet --variant=essential bookworm "$debian" \
-		--include=nginx,redis-server,docker-registry,mariadb-server,wordpress,wordpress-theme-twentytwentythree,libapache2-mod-php,curl
+		--dpkgopt=force-unsafe-io --include=nginx,haproxy,redis-server,docker-registry,mariadb-server,wordpress,wordpress-theme-twentytwentythree,libapache2-mod-php,curl
 }
 [ -d "$cache/conda" ] || micromamba create -y -q -p "$cache/conda" -c conda-forge traefik docker-compose docker-cli=29.5.2
 [ -d "$cache/sshd" ] || (cd "$cache" && apt-get download -qq openssh-server openssh-sftp-server libwrap0 && for deb in *.deb; do dpkg -x "$deb" sshd; done)
@@ -50,6 +51,13 @@ echo 'error_log stderr; events {} http { include mime.types; access_log /dev/std
 echo 'server { listen 80; root /usr/share/nginx/html; }' >"$files/etc/nginx/conf.d/default.conf"
 finish nginx:1.30-alpine nginx 'CMD ["nginx", "-g", "daemon off;"]' 'EXPOSE 80'
 stop_signal nginx:1.30-alpine SIGQUIT
+# This version of whoami is nginx, which keeps connections open as the real one does.
+echo 'server { listen 80; return 200 "Hostname: $hostname\nRemoteAddr: $remote_addr:$remote_port\n"; }' >"$files/etc/nginx/conf.d/default.conf"
+finish traefik/whoami:latest nginx 'CMD ["nginx", "-g", "daemon off;"]' 'EXPOSE 80'
+
+begin
+take /usr/sbin/haproxy
+finish haproxy:latest haproxy
 
 begin
 take /usr/bin/redis-server /usr/bin/redis-cli
@@ -85,4 +93,6 @@ stop_signal httpd:2.4-alpine SIGWINCH
 begin
 cp "$cache/conda/bin/traefik" "$files/usr/local/bin"
 take /bin/true /lib/x86_64-linux-gnu/lib{resolv.so.2,pthread.so.0,dl.so.2}
+# In the emulated lab, Traefik has to trust the stand-in for Let's Encrypt.
+[ -z "${LAB_CA:-}" ] || install -D -m 644 "$LAB_CA" "$files/etc/ssl/certs/ca-certificates.crt"
 finish traefik:v3.7 traefik 'EXPOSE 80'

@@ -1,0 +1,159 @@
+#!/bin/bash
+# Controls the machines from inside the guest. Each has its own namespaces, root folder and systemd. host.sh calls this script.
+#   guest.sh COMMAND [ARGUMENT…]
+machines=/data/machines
+cgroups=/sys/fs/cgroup
+
+# Connects an interface to the bridge of its /24 network, where the guest is the gateway.
+#   connect MACHINE INTERFACE ADDRESS
+connect() {
+	local bridge=b${3%.*} mac
+	[ -d "/sys/class/net/$bridge" ] || ip -batch - <<-END
+		link add $bridge address 02:00:00:00:00:fe up type bridge
+		addr add ${3%.*}.254/24 dev $bridge
+	END
+	# shellcheck disable=SC2086,SC2183
+	printf -v mac '02:00:%02x:%02x:%02x:%02x' ${3//./ }
+	ip link add "$3" up master "$bridge" type veth peer name "$2" address "$mac" netns "$1"
+	ip -n "$1" -batch - <<-END
+		addr add $3/24 dev $2
+		link set $2 up
+	END
+	# With offloading, veth would carry packets that are larger than the MTU.
+	nsenter "--net=/run/netns/$1" ethtool -K "$2" tx off >/dev/null
+}
+
+# Makes a link drop large packets and adjust ordinary TCP connections, as a provider's tunnel does.
+#   narrow ADDRESS MTU
+narrow() {
+	ip link set "$1" mtu "$2"
+	nft -f - <<-END
+		table bridge tunnel {
+			chain clamp {
+				type filter hook forward priority 0
+				iifname "$1" tcp flags syn / syn tcp option maxseg size set $(($2 - 40))
+				oifname "$1" tcp flags syn / syn tcp option maxseg size set $(($2 - 40))
+			}
+		}
+	END
+}
+
+boot() {
+	local home=$machines/$1 private public mtu address card=0
+	ison "$1" && return
+	IFS=, read -r _ private public mtu _ <"$home/spec"
+	ip netns add "$1"
+	for address in $public $private; do connect "$1" "eth$((card++))" "$address"; done
+	[ -z "$mtu" ] || narrow "$private" "$mtu"
+	address=${public:-$private}
+	ip -n "$1" route add default via "${address%.*}.254"
+	mkdir "$cgroups/$1"
+	(
+		echo 0 >"$cgroups/$1/cgroup.procs"
+		exec setsid nsenter "--net=/run/netns/$1" unshare --mount --uts --ipc --pid --cgroup --fork "$0" become_init "$home"
+	) </dev/null &>"$home/init.log" &
+	until [ -s "$home/init.pid" ]; do
+		kill -0 $! || { cat "$home/init.log" >&2 && return 1; }
+		sleep 0.3
+	done
+}
+
+become_init() {
+	set -e
+	local pid
+	read -r pid _ </proc/self/stat
+	cd "$1/root"
+	# As on a fresh server, Docker has to turn forwarding on, and so it sets the FORWARD policy to DROP.
+	echo 0 >/proc/sys/net/ipv4/ip_forward
+	# Neither Docker's data nor an NFS export can be on overlayfs.
+	mount --bind ../docker var/lib/docker
+	mount --bind ../srv srv
+	mount --bind ../lab lab
+	mount -t proc proc proc
+	mount -t sysfs sysfs sys
+	mount -t cgroup2 cgroups sys/fs/cgroup
+	mount -t tmpfs -o mode=755 devices dev
+	cp -a /dev/{full,null,ptmx,random,tty,urandom,zero} dev
+	exec 3>../init.pid
+	pivot_root . mnt
+	umount -l /mnt
+	mount --make-rshared /
+	echo "$pid" >&3
+	exec env -i container=other /sbin/init 3>&-
+}
+
+ison() { [ -s "$machines/$1/init.pid" ]; }
+
+poweroff() {
+	ison "$1" || return 0
+	# The links go first, so that the other machines don't see connections close.
+	links "$1" del
+	echo 1 >"$cgroups/$1/cgroup.kill"
+	until grep -q 'populated 0' "$cgroups/$1/cgroup.events"; do sleep 0.2; done
+	find "$cgroups/$1" -depth -type d -delete
+	ip netns del "$1"
+	rm "$machines/$1/init.pid"
+}
+
+# links MACHINE VERB [STATE]
+links() {
+	local private public address
+	IFS=, read -r _ private public _ <"$machines/$1/spec"
+	for address in $public $private; do ip link "$2" "$address" "${@:3}"; done
+}
+
+create() {
+	local name private public docker names domain
+	IFS=, read -r name private public _ docker names <<<"$1"
+	mkdir -p "$machines/$name"/{root,changes,work,srv,lab}
+	cd "$machines/$name" || return
+	echo "$1" >spec
+	cp -al /data/images docker
+	mount -t overlay -o "lowerdir=/,upperdir=$PWD/changes,workdir=$PWD/work" overlay root
+	echo "$name" >root/etc/hostname
+	echo 'nameserver 198.18.0.2' >root/etc/resolv.conf
+	tr -d - </proc/sys/kernel/random/uuid >root/etc/machine-id
+	printf '127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n' >root/etc/hosts
+	[ -z "$private" ] || cat /run/neighbours >>root/etc/hosts
+	# The router doesn't lead to private networks.
+	[ -n "$private" ] || nft add rule ip router outside ip saddr "$public" ip daddr '{ 10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16 }' drop
+	for domain in $names; do echo "$public $domain"; done >>/run/names/all
+	[ "$docker" = no ] || return 0
+	mv root/usr/bin/docker{,.hidden}
+	systemctl -q --root=root mask containerd docker docker.socket
+}
+
+# Replaces all machines with fresh ones. README.md describes the arguments.
+reset() {
+	local home spec
+	shopt -s nullglob
+	for home in "$machines"/*; do
+		poweroff "${home##*/}"
+		umount -l "$home/root"
+	done
+	rm -rf "$machines"
+	nft 'flush ruleset; add table ip router; add chain ip router outside { type filter hook forward priority 0; }'
+	printf '%s\n' '198.18.0.1 registry-1.docker.io' '198.18.0.3 download.docker.com acme-v02.api.letsencrypt.org' >/run/names/all
+	printf '%s\n' "$@" | awk -F, '$2 { print $2, $1 }' >/run/neighbours
+	for spec; do create "$spec" || return; done
+	pkill -HUP dnsmasq
+	# Machines boot in turn, because together they'd exceed Docker's and systemd's time limits.
+	for spec; do boot "${spec%%,*}" && dwait "${spec%%,*}" || return; done
+}
+
+enter() {
+	local pid
+	read -r pid <"$machines/$1/init.pid" || exit
+	echo 0 2>/dev/null >"$cgroups/$1/init.scope/cgroup.procs"
+	exec nsenter -a -t "$pid" env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin HOME=/root "${@:2}"
+}
+
+dstart() { enter "$1" systemctl start docker; }
+dterm() { enter "$1" systemctl stop docker docker.socket; }
+dkill() { enter "$1" pkill -KILL dockerd; }
+dwait() (enter "$1" timeout 600 sh -c 'until [ -S /run/systemd/private ]; do sleep 1; done; systemctl start multi-user.target')
+wipe() { rm -rf "$machines/$1/docker/swarm"; }
+linkdown() { links "$1" set down; }
+linkup() { links "$1" set up; }
+
+"$@"
