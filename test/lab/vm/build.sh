@@ -19,7 +19,7 @@ system() {
 	local mirror kernel check_age=true
 	eval "$(apt-config shell check_age Acquire::Check-Valid-Until/b)"
 	mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' 'Identifier: Packages' | sed -n 1p)
-	local packages=(systemd-sysv dbus kmod procps iproute2 iptables nftables ethtool ipvsadm ufw nfs-kernel-server dnsmasq-base pebble
+	local packages=(systemd-sysv dbus kmod procps iproute2 iptables ethtool ipvsadm ufw nfs-kernel-server dnsmasq-base pebble
 		openssh-server ca-certificates curl wget netcat-openbsd iputils-ping redis-tools apache2-utils unzip netbase
 		{docker.io,docker-cli,docker-compose,docker-buildx,containerd,runc}/sid)
 	rm -rf "$root"
@@ -47,9 +47,10 @@ system_disk() {
 	echo 'DOCKER_OPTS="-H unix:///lab/docker.sock"' >"$root/etc/default/docker"
 	# Machines boot faster without these. A script that needs NFS starts it.
 	rm -rf "$root"/etc/systemd/system/{timers.target.wants,*.wants/{nfs-*,rpcbind*}}
-	chroot "$root" systemctl -q mask getty.target systemd-logind ldconfig systemd-binfmt systemd-journal-catalog-update
+	chroot "$root" systemctl -q mask getty.target systemd-logind ldconfig systemd-binfmt systemd-journal-catalog-update \
+		{dev-hugepages,dev-mqueue,sys-kernel-{debug,tracing,config},sys-fs-fuse-connections}.mount systemd-journal-flush e2scrub_reap 2>/dev/null
 	install "$here/init.sh" "$root/init"
-	mke2fs -q -t ext4 -d "$root" "$cache/system.disk" 2G
+	mke2fs -q -t ext4 -O ^has_journal,^metadata_csum -d "$root" "$cache/system.disk" 2G
 }
 
 # The ordinary lab makes the images at full speed. Machines start with its image store, and the registry serves the same images.

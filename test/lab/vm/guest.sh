@@ -4,47 +4,42 @@
 machines=/data/machines
 cgroups=/sys/fs/cgroup
 
-# Connects an interface to the bridge of its /24 network, where the guest is the gateway.
+# Gives a machine a network card. The card at the other end of its cable goes into the bridge of the address's /24 network.
 #   connect MACHINE INTERFACE ADDRESS
 connect() {
-	local bridge=b${3%.*} mac
+	local bridge=b${3%.*} cable
 	[ -d "/sys/class/net/$bridge" ] || ip -batch - <<-END
 		link add $bridge address 02:00:00:00:00:fe up type bridge
 		addr add ${3%.*}.254/24 dev $bridge
 	END
-	# shellcheck disable=SC2086,SC2183
-	printf -v mac '02:00:%02x:%02x:%02x:%02x' ${3//./ }
-	ip link add "$3" up master "$bridge" type veth peer name "$2" address "$mac" netns "$1"
+	cable=$(cable_of "$3")
+	ip link set "eth$((2 * cable))" master "$bridge" up
+	ip link set "eth$((2 * cable - 1))" netns "$1" name "$2" || return
 	ip -n "$1" -batch - <<-END
 		addr add $3/24 dev $2
 		link set $2 up
 	END
-	# With offloading, veth would carry packets that are larger than the MTU.
-	nsenter "--net=/run/netns/$1" ethtool -K "$2" tx off >/dev/null
 }
+
+cable_of() { sed -n "/^$1\$/=" /run/addresses; }
 
 # Makes a link drop large packets and adjust ordinary TCP connections, as a provider's tunnel does.
 #   narrow ADDRESS MTU
 narrow() {
-	ip link set "$1" mtu "$2"
-	nft -f - <<-END
-		table bridge tunnel {
-			chain clamp {
-				type filter hook forward priority 0
-				iifname "$1" tcp flags syn / syn tcp option maxseg size set $(($2 - 40))
-				oifname "$1" tcp flags syn / syn tcp option maxseg size set $(($2 - 40))
-			}
-		}
-	END
+	local way
+	modprobe br_netfilter
+	for way in -s -d; do
+		iptables -A FORWARD "$way" "$1" -m length --length "$(($2 + 1)):65535" -j DROP || return
+		iptables -A FORWARD "$way" "$1" -p tcp --tcp-flags SYN SYN -j TCPMSS --set-mss "$(($2 - 40))" || return
+	done
 }
 
 boot() {
-	local home=$machines/$1 private public mtu address card=0
+	local home=$machines/$1 private public address card=0
 	ison "$1" && return
-	IFS=, read -r _ private public mtu _ <"$home/spec"
+	IFS=, read -r _ private public _ <"$home/spec"
 	ip netns add "$1"
-	for address in $public $private; do connect "$1" "eth$((card++))" "$address"; done
-	[ -z "$mtu" ] || narrow "$private" "$mtu"
+	for address in $public $private; do connect "$1" "eth$((card++))" "$address" || return; done
 	address=${public:-$private}
 	ip -n "$1" route add default via "${address%.*}.254"
 	mkdir "$cgroups/$1"
@@ -86,8 +81,9 @@ ison() { [ -s "$machines/$1/init.pid" ]; }
 
 poweroff() {
 	ison "$1" || return 0
-	# The links go first, so that the other machines don't see connections close.
-	links "$1" del
+	# The cards go first, so that the other machines don't see connections close.
+	local cable card=0
+	for cable in $(cables "$1"); do ip -n "$1" link set "eth$((card++))" netns 1 name "eth$((2 * cable - 1))"; done
 	echo 1 >"$cgroups/$1/cgroup.kill"
 	until grep -q 'populated 0' "$cgroups/$1/cgroup.events"; do sleep 0.2; done
 	find "$cgroups/$1" -depth -type d -delete
@@ -95,16 +91,21 @@ poweroff() {
 	rm "$machines/$1/init.pid"
 }
 
-# links MACHINE VERB [STATE]
-links() {
+cables() {
 	local private public address
 	IFS=, read -r _ private public _ <"$machines/$1/spec"
-	for address in $public $private; do ip link "$2" "$address" "${@:3}"; done
+	for address in $public $private; do cable_of "$address"; done
+}
+
+# links MACHINE up|down
+links() {
+	local cable
+	for cable in $(cables "$1"); do ip link set "eth$((2 * cable))" "$2"; done
 }
 
 create() {
-	local name private public docker names domain
-	IFS=, read -r name private public _ docker names <<<"$1"
+	local name private public mtu docker names domain
+	IFS=, read -r name private public mtu docker names <<<"$1"
 	mkdir -p "$machines/$name"/{root,changes,work,srv,lab}
 	cd "$machines/$name" || return
 	echo "$1" >spec
@@ -115,8 +116,11 @@ create() {
 	tr -d - </proc/sys/kernel/random/uuid >root/etc/machine-id
 	printf '127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n' >root/etc/hosts
 	[ -z "$private" ] || cat /run/neighbours >>root/etc/hosts
+	# shellcheck disable=SC2086
+	printf '%s\n' $public $private >>/run/addresses
+	[ -z "$mtu" ] || narrow "$private" "$mtu" || return
 	# The router doesn't lead to private networks.
-	[ -n "$private" ] || nft add rule ip router outside ip saddr "$public" ip daddr '{ 10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16 }' drop
+	[ -n "$private" ] || iptables -A FORWARD -s "$public" -d 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16 -j DROP
 	for domain in $names; do echo "$public $domain"; done >>/run/names/all
 	[ "$docker" = no ] || return 0
 	mv root/usr/bin/docker{,.hidden}
@@ -125,16 +129,18 @@ create() {
 
 # Replaces all machines with fresh ones. README.md describes the arguments.
 reset() {
-	local home spec
+	local home spec card
 	shopt -s nullglob
 	for home in "$machines"/*; do
 		poweroff "${home##*/}"
 		umount -l "$home/root"
 	done
-	rm -rf "$machines"
-	nft 'flush ruleset; add table ip router; add chain ip router outside { type filter hook forward priority 0; }'
+	rm -rf "$machines" /run/addresses
+	iptables -F
 	printf '%s\n' '198.18.0.1 registry-1.docker.io' '198.18.0.3 download.docker.com acme-v02.api.letsencrypt.org' >/run/names/all
 	printf '%s\n' "$@" | awk -F, '$2 { print $2, $1 }' >/run/neighbours
+	# Without this, the guest's cards would merge packets, and a narrow link would drop them.
+	for card in /sys/class/net/eth*; do ethtool -K "${card##*/}" gro off; done
 	for spec; do create "$spec" || return; done
 	pkill -HUP dnsmasq
 	# Machines boot in turn, because together they'd exceed Docker's and systemd's time limits.
@@ -153,7 +159,7 @@ dterm() { enter "$1" systemctl stop docker docker.socket; }
 dkill() { enter "$1" pkill -KILL dockerd; }
 dwait() (enter "$1" timeout 600 sh -c 'until [ -S /run/systemd/private ]; do sleep 1; done; systemctl start multi-user.target')
 wipe() { rm -rf "$machines/$1/docker/swarm"; }
-linkdown() { links "$1" set down; }
-linkup() { links "$1" set up; }
+linkdown() { links "$1" down; }
+linkup() { links "$1" up; }
 
 "$@"

@@ -1,4 +1,4 @@
-# The emulated lab's versions of lab.sh's functions. The guest's only network card leads to the lab's switch, which has no way out.
+# The emulated lab's versions of lab.sh's functions. The guest's only uplink leads to the lab's switch, which has no way out.
 cache=$folder/vm
 registry=("$cache/bundle.tar" "$cache/cert" 198.18.0.1)
 # All commands share one connection. If it's gone, ProxyCommand stops ssh from trying this computer's own network.
@@ -13,7 +13,12 @@ background() {
 }
 
 up() {
-	local keys=$cache/system/root/.ssh
+	local keys=$cache/system/root/.ssh card cards=()
+	# Machines get emulated cards instead of veth, because Docker looks for its own address differently without a real device.
+	# Cable N connects the guest's cards 2N-1 and 2N.
+	for card in {1..20}; do
+		cards+=(-netdev "hubport,id=card$card,hubid=$(((card + 1) / 2))" -device "virtio-net-pci,netdev=card$card,romfile=")
+	done
 	ip netns add "$switch" || return
 	ip -n "$switch" -batch - <<-END || return
 		link set lo up
@@ -25,10 +30,10 @@ up() {
 	END
 	background qemu qemu-system-x86_64 -accel tcg -cpu Nehalem -smp "${LAB_CPUS:-1}" -m 4G \
 		-nodefaults -display none -no-reboot -serial "file:$folder/console.log" -snapshot \
-		-nic tap,ifname=guest,script=no,downscript=no,model=virtio-net-pci \
+		-nic tap,ifname=guest,script=no,downscript=no,model=virtio-net-pci "${cards[@]}" \
 		-drive "file=$cache/system.disk,format=raw,if=none,id=system" -device nvme,drive=system,serial=system \
 		-drive "file=$cache/data.disk,format=raw,if=virtio" -kernel "$cache/kernel" \
-		-append 'root=/dev/nvme0n1 rootwait ro init=/init console=ttyS0 quiet panic=-1 mitigations=off norandmaps apparmor=0 audit=0 psi=0 init_on_alloc=0 tsc=reliable'
+		-append 'root=/dev/nvme0n1 rootwait ro init=/init console=ttyS0 quiet panic=-1 mitigations=off norandmaps apparmor=0 audit=0 psi=0 cgroup.memory=nokmem,nosocket preempt=none init_on_alloc=0 tsc=reliable'
 	background internet node "$here/vm/internet.mjs" "$cache" "$folder"
 	background ssh ssh -F /dev/null -MNS "$folder/ssh" -i "$keys/id_ed25519" -o "UserKnownHostsFile=$keys/known_hosts" \
 		-o BatchMode=yes -o ConnectionAttempts=100 -o StreamLocalBindUnlink=yes root@198.18.0.2
