@@ -70,3 +70,17 @@ it("says that a project isn't finished, and doesn't claim that services are runn
 	expect(folder['setup.sh']).toMatch(/no services[^]*wasn't finished/);
 	expect(folder['setup.sh']).not.toMatch(/^finish$/m);
 });
+
+it('makes all nodes join a replaced ingress network', () => {
+	const create = 'docker network create -d overlay';
+	const folder = exported({}, [
+		`${create} app`,
+		'echo y | docker network rm ingress; sleep 5',
+		`${create} --ingress front`
+	]);
+	expect(folder['setup.sh']!.match(/create .* (app|front)|docker node update/g)).toEqual([
+		'create -d overlay app',
+		'create -d overlay --ingress front',
+		'docker node update'
+	]);
+});

@@ -1,5 +1,5 @@
 // Runs scripts (docs/scripts.md) in the emulated lab, and records them:
-//   RECDIR=test/recordings/vm npm run lab -- --vm test/lab/recorder/record.ts SCRIPT…
+//   RECDIR=test/recordings/data-path npm run lab -- --vm test/lab/recorder/record.ts SCRIPT…
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename } from 'node:path';

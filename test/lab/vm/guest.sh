@@ -14,7 +14,8 @@ connect() {
 	END
 	cable=$(cable_of "$3")
 	ip link set "eth$((2 * cable))" master "$bridge" up
-	ip link set "eth$((2 * cable - 1))" netns "$1" name "$2" || return
+	# The index puts the card before Docker's bridges, as `hostname -I` shows it on a server.
+	ip link set "eth$((2 * cable - 1))" netns "$1" name "$2" index $((${2#eth} + 2)) || return
 	ip -n "$1" -batch - <<-END
 		addr add $3/24 dev $2
 		link set $2 up

@@ -8,7 +8,7 @@ import type { FileFinder } from '../strict/script-files.ts';
 import { strictCommand } from '../strict/strict-command.ts';
 import type { Credential } from './credentials.ts';
 import { lineOf } from './effects.ts';
-import type { TypedCommand } from './history.ts';
+import type { Program, TypedCommand } from './history.ts';
 import type { Command } from './plan.ts';
 import { protectingLines } from './private-files.ts';
 import { variableOf, wholeAddressOf } from './settings.ts';
@@ -19,6 +19,8 @@ export interface LineContext {
 	/** Replaces simulated addresses, tokens and passwords with placeholders. */
 	generalize: (text: string, machine: string) => string;
 	findFile: FileFinder;
+	/** The machine that has created the swarm. */
+	manager: string;
 }
 
 const SYSTEM_TOOLS = /^(apt(-get|-mark)?|ufw|ip6?tables|systemctl|hostnamectl|ip)$/;
@@ -73,11 +75,21 @@ export function commandLines(command: Command, context: LineContext): string[] {
 				]
 			: []),
 		...(has(/^docker (stack|network) rm$/) ? ['sleep 15'] : []),
+		...changes.flatMap((one) => ingressLines(one, context.manager)),
 		// Sleep after restarting Docker, so that the manager can rejoin before the next manager restarts.
 		...(changes.some((one) => /^(systemctl restart docker|service docker restart)/.test(lineOf(one)))
 			? ['sleep 30']
 			: []),
 		...(has(/^docker (stack (deploy|up)|service)/) ? ['settle'] : [])
+	];
+}
+
+/** If a program creates an ingress network, returns the lines that make all nodes join it. */
+function ingressLines({ name, args }: Program, manager: string): string[] {
+	if (name !== 'docker network create' || !args.some((word) => /^--ingress(=true)?$/.test(word))) return [];
+	return [
+		'# Nodes only join a new ingress network when they are updated or get a task.',
+		`retry ${manager} 'ids=$(docker node ls -q) && for id in $ids; do docker node update $id || exit; done'`
 	];
 }
 

@@ -1,5 +1,5 @@
 import { commentText, shellQuote } from '../../../formats/shell-quote.ts';
-import type { ClusterShape } from '../../../world/cluster-shape.ts';
+import { joinsAtStart, type ClusterShape } from '../../../world/cluster-shape.ts';
 import type { Recording } from '../../../world/recording.ts';
 import type { World } from '../../../world/world.ts';
 import { shortPath } from '../../files/file-names.ts';
@@ -93,6 +93,7 @@ export function setupOf(recording: Recording, world: World, words: ProjectFolder
 		const fitting = inFolder.length > 0 ? inFolder : named;
 		return (fitting.find((file) => file.machine === machine) ?? fitting[0])?.text;
 	};
+	let manager = cluster.machines.find(joinsAtStart)?.name ?? '';
 	for (const [i, action] of actions.entries()) {
 		if (action.type === 'copy') {
 			const { machine, path: target } = action.file;
@@ -123,7 +124,9 @@ export function setupOf(recording: Recording, world: World, words: ProjectFolder
 			const sent = action.changes.flatMap((one) => (one.name === 'scp' ? one.files : []));
 			for (const [line, { target }] of waiting)
 				if (sent.some((path) => `${target}/`.startsWith(`${path}/`))) lines.push(line);
+			manager = action.changes.findLast(({ name }) => name === 'docker swarm init')?.machine ?? manager;
 			const added = commandLines(action, {
+				manager,
 				cluster,
 				credentials: credentials.all,
 				generalize,
