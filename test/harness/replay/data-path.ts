@@ -19,6 +19,9 @@ export const RECORDED_CLUSTER: ClusterShape = {
 	machines: shape.machines.map((machine) => (machine.name === 'wrk2' ? { ...machine, mtu: 1400 } : machine))
 };
 
+/** Matches the lines of `iptables -S` that belong to the lab's own chains. */
+const FAULT_RULES = /^.* LAB-(IN|OUT)\n/gm;
+
 interface Replayed {
 	/** The command with its prompt. */
 	command: string;
@@ -40,6 +43,11 @@ export function replayDataPath(name: string, era: EraId): Replayed[] {
 		if (cmd === undefined) return [];
 		const { result } = played[0]!;
 		const notes = [...world.sim.notes.all(), result.stderr].join('\n');
-		return { command, real: `${stdout}exit ${exit}`, simulated: `${result.stdout}exit ${result.code}`, notes };
+		return {
+			command,
+			real: `${stdout.replace(FAULT_RULES, '')}exit ${exit}`,
+			simulated: `${result.stdout}exit ${result.code}`,
+			notes
+		};
 	});
 }

@@ -9,6 +9,11 @@ mount -t tmpfs -o mode=755 run /run
 mount -t tmpfs tmp /tmp
 ln -s /proc/self/fd /dev/fd
 echo +cpu +cpuset +io +memory +pids >/sys/fs/cgroup/cgroup.subtree_control
+# Emulated interrupts and context switches are expensive, so timers fire together and processes keep the processor longer.
+mount -t debugfs debug /sys/kernel/debug
+echo 10000000 >/proc/1/timerslack_ns
+echo 10000000 >/sys/kernel/debug/sched/base_slice_ns
+echo NO_WAKEUP_PREEMPTION >/sys/kernel/debug/sched/features
 modprobe -a virtio_blk virtio_net overlay veth bridge vxlan
 mount -o noatime,nobarrier /dev/vda /data
 
