@@ -4,14 +4,14 @@ import type { Comparison } from '../../src/cli/real/compare.ts';
 import { InputError } from '../../src/site/input-error.ts';
 import { realLessonsPage } from './real-lessons/page.ts';
 
-const PAGE = 'docs/real-docker.md';
+const PAGE = 'test/harness/real-lessons/README.md';
 
 export const REAL_LESSONS_OPTIONS: readonly OptionRow[] = [
 	{ name: 'results', value: 'FILE', text: 'results so far (default test/harness/real-lessons/results.json)' },
-	{ name: 'page', value: 'FILE', text: 'the page (default docs/real-docker.md)' }
+	{ name: 'page', value: 'FILE', text: `the page (default ${PAGE})` }
 ];
 
-/** `swarmlab real-lessons FILE…` merges results from `lesson test --real --json`, and regenerates docs/real-docker.md. */
+/** `swarmlab real-lessons FILE…` merges results from `lesson test --real --json`, and regenerates their page. */
 export function realLessons(argv: readonly string[]): number {
 	const options = parseOptions(argv, REAL_LESSONS_OPTIONS);
 	const file = options.text('results', 'test/harness/real-lessons/results.json');

@@ -39,6 +39,8 @@ export interface Difference {
 export interface Comparison {
 	lesson: string;
 	title: string;
+	/** The Docker version of the first real machine, such as '28.5'. */
+	engine?: string;
 	steps: number;
 	goals: number;
 	/** Number of goals reached on the real machines. `simulated` is the same count for the simulation. */
@@ -114,6 +116,7 @@ export async function compareLesson(
 		if (!(error instanceof Error) || error instanceof TypeError) throw error;
 		comparison.problem = error.message;
 	} finally {
+		comparison.engine = /^\d+(\.\d+)?/.exec(swarm.view.machines.get(engines[0]!.name)?.era ?? '')?.[0] ?? '';
 		real?.close();
 		swarm.close();
 	}

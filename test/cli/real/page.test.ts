@@ -5,9 +5,9 @@ import type { Comparison } from '../../../src/cli/real/compare.ts';
 
 const text = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 
-test('docs/real-docker.md explains every difference in the results (npx --no-install swarmlab real-lessons writes it)', () => {
+test('the page of results explains every difference (npx --no-install swarmlab real-lessons writes it)', () => {
 	const results = JSON.parse(text('test/harness/real-lessons/results.json')) as Comparison[];
-	const page = text('docs/real-docker.md');
+	const page = text('test/harness/real-lessons/README.md');
 	expect(page).toBe(realLessonsPage(page, results));
 	expect(page).not.toContain('Not explained yet');
 	expect(results.length).toBeGreaterThanOrEqual(13);

@@ -3,11 +3,12 @@ import { REASONS, UNEXPLAINED } from './reasons.ts';
 
 const MARKER = '<!-- `swarmlab real-lessons` generates the rest of this page. -->';
 
-/** Regenerates the results section of docs/real-docker.md, and returns the whole page. */
+/** Regenerates the results section of this folder's README.md, and returns the whole page. */
 export function realLessonsPage(page: string, results: readonly Comparison[]): string {
-	const rows = results.map(({ lesson, goals, reached, differences, problem }) =>
+	const rows = results.map(({ lesson, engine = '', goals, reached, differences, problem }) =>
 		row(
 			lesson,
+			engine,
 			reached === goals ? 'all' : `all but ${goals - reached}`,
 			problem ? `${differences.length}, stopped` : differences.length
 		)
@@ -19,7 +20,7 @@ export function realLessonsPage(page: string, results: readonly Comparison[]): s
 	}));
 	return (
 		`${page.split(MARKER)[0]!}${MARKER}\n\n` +
-		'| Lesson | Goals reached on real Docker | Differences |\n| --- | --- | ---: |\n' +
+		'| Lesson | Engine | Goals reached on real Docker | Differences |\n| --- | --- | --- | ---: |\n' +
 		rows.join('') +
 		'\n## What differs, and why\n' +
 		groups
@@ -73,7 +74,7 @@ Most goals are about facts that any engine tells. These need something else:
 
 ${rows.join('')}
 Programs and requests are known from the shells in which the commands run, and \`curl\` sends the visitors. Everything else is in
-[src/cli/real](../src/cli/real/README.md).
+[src/cli/real](../../../src/cli/real/README.md).
 `;
 }
 

@@ -22,7 +22,8 @@ const { Lab, Rec } = createRequire(import.meta.url)('./recorder.cjs') as {
 const [name = '', ...scripts] = process.argv.slice(2);
 const lab = new VmLab(name);
 const machines = RECORDED_CLUSTER.machines.map((machine) => machine.name);
-const OPTIONS = { proxy: false, http: false, shell: 'bash', timeout: 300_000 };
+// The time limit is in the guest, because ending ssh doesn't end its command.
+const OPTIONS = { proxy: false, http: false, shell: 'timeout 200 bash', timeout: 300_000 };
 
 for (const script of scripts) {
 	await lab.prepare(RECORDED_CLUSTER);

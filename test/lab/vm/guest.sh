@@ -61,7 +61,7 @@ become_init() {
 	cd "$1/root"
 	# As on a fresh server, Docker has to turn forwarding on, and so it sets the FORWARD policy to DROP.
 	echo 0 >/proc/sys/net/ipv4/ip_forward
-	# Neither Docker's data nor an NFS export can be on overlayfs.
+	# Docker's data, NFS exports and the engine's second socket stay on the guest's own disk.
 	mount --bind ../docker var/lib/docker
 	mount --bind ../srv srv
 	mount --bind ../lab lab
@@ -111,7 +111,8 @@ create() {
 	cd "$machines/$name" || return
 	echo "$1" >spec
 	cp -al /data/images docker
-	mount -t overlay -o "lowerdir=/,upperdir=$PWD/changes,workdir=$PWD/work" overlay root
+	# NFS 4 finds its exports from the root folder, so that has to be exportable, too.
+	mount -t overlay -o "lowerdir=/,upperdir=$PWD/changes,workdir=$PWD/work,index=on,nfs_export=on" overlay root
 	echo "$name" >root/etc/hostname
 	echo 'nameserver 198.18.0.2' >root/etc/resolv.conf
 	tr -d - </proc/sys/kernel/random/uuid >root/etc/machine-id

@@ -52,7 +52,7 @@ down() {
 
 guest() { "${ssh[@]}" /run/guest.sh "${@@Q}"; }
 enter() { exec "${ssh[@]}" . /run/guest.sh enter "${@@Q}"; }
-on_machine() { guest "$@"; }
+on_machine() { if [ "$1" = dpid ]; then usage; else guest "$@"; fi; }
 
 reset() {
 	local machine

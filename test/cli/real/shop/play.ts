@@ -1,6 +1,6 @@
 // Plays lessons in the lab with the programs of "Ship your app", the client of Docker 29, SSH and a routing mesh that carries traffic:
 //   npm run lab -- test/cli/real/shop/play.ts RESULTS.json LESSON…
-// `swarmlab real-lessons RESULTS.json` then updates docs/real-docker.md.
+// `swarmlab real-lessons RESULTS.json` then updates test/harness/real-lessons/README.md.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, openSync } from 'node:fs';
