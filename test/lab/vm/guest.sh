@@ -126,6 +126,8 @@ create() {
 	for domain in $names; do echo "$public $domain"; done >>/run/names/all
 	[ "$docker" = no ] || return 0
 	mv root/usr/bin/docker{,.hidden}
+	# Otherwise, apt would remove Debian's packages when it installs their stand-ins.
+	sed -i -E '/^(Conflicts|Breaks|Replaces):.*(docker-(ce|.*-plugin)|containerd.io)/d' root/var/lib/dpkg/status
 	systemctl -q --root=root mask containerd docker docker.socket
 }
 
