@@ -19,6 +19,23 @@ export const REASONS: readonly Reason[] = [
 		fits: ({ that }) => /\bmachines\.\w+\.volumes\b/.test(that)
 	},
 	{
+		title: "Docker's API doesn't show requests",
+		why: "The requests get their answers. But the test only sees those from its own shells, not a proxy's, and doesn't read the pages.",
+		fits: ({ step, that }, lesson) =>
+			['access-mesh haproxy', 'live-servers measure'].includes(`${lesson} ${step}`) && that.startsWith('requests.')
+	},
+	{
+		title: "Debian doesn't have Docker 29",
+		why: "The script runs, but the lab's stand-in for Docker's repository installs 28.5.",
+		fits: ({ that }) => that.includes(".era == '29'")
+	},
+	{
+		title: 'Six machines share one emulated processor',
+		why: 'While twelve tasks were starting, a manager missed its deadline and the client gave up. The tasks started anyway.',
+		fits: ({ step, real }, lesson) =>
+			lesson === 'deep-dive-networks' && step === 'service' && real.includes('DeadlineExceeded')
+	},
+	{
 		title: "Our test doesn't see through SSH",
 		why: 'The command works. But the test only knows the programs that its own shells start, and `ssh` starts this one on another machine.',
 		fits: ({ step, that }, lesson) => lesson === 'ship-resources' && step === 'measure' && that.includes('docker stats')
@@ -30,8 +47,8 @@ export const REASONS: readonly Reason[] = [
 			lesson === 'ship-resources' && step === 'reserve' && that.includes('insufficient resources')
 	},
 	{
-		title: 'The lab has no NFS',
-		why: "Its kernel can't share or mount folders over NFS, so this step hasn't been tried on real Docker.",
+		title: 'The ordinary lab has no NFS',
+		why: "Its kernel can't share or mount folders over NFS. The emulated lab has recorded such volumes, but not this step.",
 		fits: ({ step }, lesson) => lesson === 'ship-data' && step === 'nfs'
 	},
 	{
