@@ -62,7 +62,8 @@ async function form(swarm: RealSwarm, { machines }: ClusterShape): Promise<void>
 	const address = await addressOf(swarm, first!);
 	const ListenAddr = '0.0.0.0:2377';
 	// As in the simulation, rented servers get a pool that doesn't overlap their private network.
-	const pool = first!.public !== undefined && address.startsWith('10.0.') && { DefaultAddrPool: ['10.20.0.0/16'] };
+	const pool = first!.public !== undefined &&
+		address.startsWith('10.0.') && { DefaultAddrPool: ['10.20.0.0/16'], SubnetSize: 24 };
 	await swarm.request(first!.name, 'POST', '/swarm/init', { ListenAddr, AdvertiseAddr: address, ...pool });
 	const { JoinTokens } = JSON.parse(await swarm.request(first!.name, 'GET', '/swarm')) as Swarm;
 	for (const machine of others)

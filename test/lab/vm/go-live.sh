@@ -24,7 +24,7 @@ set_up() {
 }
 
 check() {
-	local address
+	local address ports
 	outside curl -fsS --cacert "$folder/vm/cert/cert.pem" --connect-to ::198.18.0.3:15000 \
 		-o "$folder/pebble.pem" https://acme-v02.api.letsencrypt.org/roots/0
 	for address in "${addresses[@]}"; do
@@ -33,7 +33,10 @@ check() {
 			--connect-to "::$address:" "http://tickets.$domain/seats" | grep 'Row 24'
 		outside openssl s_client -connect "$address:443" -servername "tickets.$domain" </dev/null 2>/dev/null | openssl x509 -noout -serial
 		outside nmap -n -Pn -p- --min-rate 2000 --max-retries 0 "$address" | grep '/tcp *open' | tee "$folder/open"
-		if grep -Ev '^(22|80|443|5000)/' "$folder/open"; then return 1; fi
+		# That fast scan can lose a packet, so try the ports that are listening again.
+		ports=$(lab sh "srv${address: -1}" ss -Htln | awk '{ sub(/.*:/, "", $4); print $4 }' | sort -un | paste -sd,)
+		outside nmap -n -Pn -p "$ports" "$address" | grep /tcp | tee -a "$folder/open"
+		if grep ' open ' "$folder/open" | grep -Ev '^(22|80|443|5000)/'; then return 1; fi
 	done
 }
 

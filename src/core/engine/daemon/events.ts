@@ -98,7 +98,7 @@ function withSortedAttributes(event: EventMessage): EventMessage {
 function matches(event: EventMessage, filters: Filters): boolean {
 	const { ID, Attributes } = event.Actor;
 	const image = Attributes[event.Type === 'image' ? 'name' : 'image'] ?? '';
-	const images = [ID, image].flatMap((name) => [name, name.replace(/(:[^/@]*)?(@.*)?$/, '')]);
+	const images = [ID, image].flatMap((name) => [name, name.split('@')[0]!.replace(/:[^/:]*$/, '')]);
 	const action = event.Action.split(':')[0] ?? '';
 	return (
 		(matchExact(filters, 'event', action) || matchExact(filters, 'event', event.Action)) &&

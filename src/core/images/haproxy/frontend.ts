@@ -88,7 +88,7 @@ export class Frontend {
 			const far = yield* connectTo(sys, upstream);
 			return typeof far === 'string'
 				? far
-				: yield* relay(scope, near, far, { onRequest: () => {}, onResponse: () => {}, onNoResponse: () => {} });
+				: yield* relay(scope, near, far, { onRequest: () => {}, onResponse: () => {}, onClose: () => {} });
 		});
 		return 0;
 	}
