@@ -41,8 +41,6 @@ export interface NodeSummary {
 	message: string;
 	address: string;
 	labels?: NotInJson<Record<string, string>>;
-	/** The IDs of the networks on which the node has an address. */
-	networks?: NotInJson<string[]>;
 }
 
 /** A field that is omitted when the event is serialized as JSON (see `JsonOmitted`). */

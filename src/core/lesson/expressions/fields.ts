@@ -49,8 +49,7 @@ const NODES: Fields<Each<'nodes'>> = {
 	since: true,
 	leader: true,
 	address: true,
-	labels: true,
-	ingress: true
+	labels: true
 };
 const SERVICES: Fields<ServiceFacts> = {
 	image: true,

@@ -111,8 +111,6 @@ export interface Snapshot {
 			address: string;
 			/** The labels set with `docker node update --label-add`. */
 			labels: Record<string, string>;
-			/** True if the node has joined the current ingress network. */
-			ingress: boolean;
 		}
 	>;
 	/** The swarm's services by name, such as `web` or `shop_web`. */
@@ -417,8 +415,7 @@ export const FACT_READERS: {
 				since: (view.nodeStateAt.get(node.id) ?? 0) / 1000,
 				leader: leader?.machine === node.hostname,
 				address: node.address,
-				labels: node.labels?.value ?? {},
-				ingress: node.networks?.value.some((id) => store?.networks.get(id)?.ingress) ?? true
+				labels: node.labels?.value ?? {}
 			};
 		}
 		return nodes;

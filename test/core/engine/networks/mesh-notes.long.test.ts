@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { takeSnapshot } from '../../../../src/core/lesson/snapshot/snapshot.ts';
 import { startMachines, type StartedMachines } from '../../world/started-machines.ts';
 
 const WEB = 'docker service create -q --name web -p 8080:80 --constraint node.role==manager nginx:alpine';
@@ -58,9 +57,9 @@ it.each([
 	['wrk1', 'systemctl restart docker']
 ])('a node joins the new ingress network after %s$ %s', (machine, cure) => {
 	const swarm = withNewIngress();
-	expect(takeSnapshot(swarm.view).nodes).toMatchObject({ mgr1: { ingress: true }, wrk1: { ingress: false } });
+	expect(swarm.run('docker network ls', 'wrk1')).not.toContain('ingress');
 	swarm.run(`${cure}; sleep 15`, machine);
-	expect(takeSnapshot(swarm.view).nodes['wrk1']!.ingress).toBe(true);
+	expect(swarm.run('docker network ls', 'wrk1')).toContain('ingress');
 	expect(swarm.run('curl wrk1:8080')).toContain('Welcome to nginx');
 	expect(swarm.notes()).toEqual([]);
 });

@@ -106,3 +106,8 @@ test('configuration errors have line numbers', () => {
 		"Proxy 'a': unable to find required default_backend: 'b'."
 	]);
 });
+
+test('HAProxy relays connections in TCP mode', () => {
+	const run = balanced(CONFIG.replace('mode http', 'mode tcp').replace('  stats uri /stats\n', ''));
+	expect(run('wrk1', 'curl -s 10.0.0.1; sleep 1; curl -s 10.0.0.1').match(/^Hostname/gm)).toHaveLength(2);
+});

@@ -45,8 +45,7 @@ export function summariseNode(node: SwarmNode): NodeSummary {
 		state: node.status.state.toLowerCase() as NodeSummary['state'],
 		message: node.status.message ?? '',
 		address: node.status.addr ?? '',
-		labels: new JsonOmitted({ ...node.spec.annotations.labels }),
-		networks: new JsonOmitted((node.attachments ?? []).map(({ networkId }) => networkId))
+		labels: new JsonOmitted({ ...node.spec.annotations.labels })
 	};
 }
 
