@@ -23,6 +23,11 @@ const NOTED: Readonly<Record<string, readonly (readonly [command: string, note: 
 		['after a label', 'lets wrk2 answer'],
 		['after the second replacement', 'lets mgr1 answer'],
 		['with another task', 'lets mgr1 answer']
+	],
+	outages: [
+		['sort waiting', 'sometimes gets through to another task'],
+		['after the first repair', 'can still time out'],
+		['systemctl disable', "doesn't warn about this"]
 	]
 };
 

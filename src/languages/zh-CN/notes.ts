@@ -7,6 +7,8 @@ const sentences = {
 	'[{machine}: no power]': '[{machine}：已断电]',
 
 	// The routing mesh
+	'Swarmlab lets a request wait for its task, even after the routing mesh has dropped that task. On real Docker, such a request sometimes gets through to another task.':
+		'即使路由网格已经移除了某个任务，Swarmlab 里发给它的请求也会一直等下去。在真实的 Docker 上，这样的请求有时会转给另一个任务。',
 	"Swarmlab's routing mesh recovers as soon as the network does. On real Docker, some requests through a node that was cut off can still time out for several seconds.":
 		'网络一恢复，Swarmlab 的路由网格就恢复正常。在真实的 Docker 上，经过刚才失联的节点的请求，在之后几秒内仍然可能超时。',
 	"Swarmlab ignores that the ingress network's subnet {subnet} overlaps the machines' addresses. On real Docker, requests to the routing mesh from other machines in that subnet time out. To avoid that, choose an unused range with: docker swarm init --default-addr-pool":

@@ -36,6 +36,22 @@ export const REASONS: readonly Reason[] = [
 			lesson === 'deep-dive-networks' && step === 'service' && real.includes('DeadlineExceeded')
 	},
 	{
+		title: "Docker's API doesn't show a firewall's rules",
+		why: 'These goals stay open on real machines. Their commands, scans and visitors came out as the lesson says.',
+		fits: ({ that, step }, lesson) =>
+			lesson === 'live-firewall' && that !== '' && (that.includes('.firewall') || ['bypass', 'keep'].includes(step))
+	},
+	{
+		title: 'The slow lab was too late for the election',
+		why: 'In the simulation, this command runs right after the power cut, and times out. In the lab, it got its answer from the new leader.',
+		fits: ({ step, what }, lesson) => lesson === 'deep-dive-managers' && step === 'leader' && what.endsWith('node ls')
+	},
+	{
+		title: 'Our test probably gave up too early',
+		why: 'It stops waiting after 25 seconds without a change, but nodes can take two minutes to reconnect. The commands of the next steps worked.',
+		fits: ({ that }, lesson) => lesson === 'deep-dive-managers' && that.startsWith('swarm.reachable == 4')
+	},
+	{
 		title: "Our test doesn't see through SSH",
 		why: 'The command works. But the test only knows the programs that its own shells start, and `ssh` starts this one on another machine.',
 		fits: ({ step, that }, lesson) => lesson === 'ship-resources' && step === 'measure' && that.includes('docker stats')

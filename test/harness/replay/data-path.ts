@@ -36,6 +36,9 @@ interface Replayed {
 export function replayDataPath(name: string, era: EraId): Replayed[] {
 	const cluster = RECORDED_CLUSTER;
 	const world = new World({ version: RECORDING_VERSION, seed: 1, era, cluster, lesson: '', inputs: [], end: 0 });
+	// The lab's machines begin with their images, and `docker run` would print its download.
+	for (const machine of cluster.machines)
+		playStep(parseScript(`${machine.name}$ docker pull busybox`)[0]!, () => world, name);
 	return readLines(DATA_PATH, name, 0, Infinity).flatMap(({ cmd, node, what, stdout, exit }) => {
 		const command = what ?? `${node}$ ${cmd!.replaceAll('\n', '\n> ')}`;
 		const { played, problem } = playStep(parseScript(command)[0]!, () => world, name);

@@ -8,7 +8,7 @@ import type { Rng } from '../../sim/rng.ts';
 import type { Scope } from '../../sim/scope.ts';
 import type { EngineContext } from '../engine-context.ts';
 import type { Gossip, KnownEndpoint } from './gossip.ts';
-import { noteMeshDifferences } from './mesh-notes.ts';
+import { noteLostTask, noteMeshDifferences } from './mesh-notes.ts';
 import type { Networks } from './networks.ts';
 import { NO_UDP } from './network-options.ts';
 import type { PublishedPorts } from './published-ports.ts';
@@ -226,6 +226,7 @@ export class Ingress {
 			const task = { id: backend.taskId, name, machine: backend.machine };
 			flow.balance(server.service, order, index, task);
 			flow.forward(backend.machine, backend.taskId);
+			const startedAt = sim.now;
 			let far: Connection;
 			try {
 				const key = `vxlan/${backend.address}:${backend.target}`;
@@ -243,6 +244,7 @@ export class Ingress {
 				const isRefused = error instanceof NetError && error.kind === 'refused';
 				if (isRefused) flow.refusedBy(name, backend.target);
 				else flow.fail('timeout');
+				if (!isCheck && !isRefused && !server.tasks.order.includes(order[index]!)) noteLostTask(context, startedAt);
 				// Any other error means that the client gave up first.
 				if (!(error instanceof NetError)) throw error;
 				return isRefused ? 'refused' : 'silent';

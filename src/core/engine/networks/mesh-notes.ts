@@ -6,6 +6,8 @@ import type { Networks } from './networks.ts';
 
 /** How long after a partition a real mesh may lose requests. Source: Docker 28.5. */
 const RECOVERY_MS = 10_000;
+/** A client that waits this long has tried to connect again after the mesh dropped an unreachable task. */
+const RETRIED_MS = 15_000;
 
 /**
  * Shows a note if a real routing mesh might not serve a connection that enters through this machine. Ours does, because
@@ -30,6 +32,14 @@ export function noteMeshDifferences(
 	// The default cluster has an overlap, so only mention it to users who have set up the network on their own.
 	const isPreset = (net.hasPresetSwarm || sim.notes.isInLesson) && ingressSubnet(networks) === era.ingressSubnet;
 	if (!isPreset) noteOverlap(net, networks, client);
+}
+
+/** Shows a note if a client has waited in vain for a task that has left the mesh. On Docker 28.5, that happened in one of two runs. */
+export function noteLostTask({ sim }: EngineContext, startedAt: number): void {
+	if (sim.now - startedAt >= RETRIED_MS)
+		sim.notes.show(
+			'Swarmlab lets a request wait for its task, even after the routing mesh has dropped that task. On real Docker, such a request sometimes gets through to another task.'
+		);
 }
 
 /** Shows a note if a machine's address is in the ingress subnet. Hosted clusters simulate the timeouts instead. */
