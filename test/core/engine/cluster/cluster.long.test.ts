@@ -229,7 +229,7 @@ describe('services', () => {
 			call('POST /services/create', { ...SPEC, TaskTemplate: { ...SPEC.TaskTemplate, Networks: [{ Target: name }] } });
 		expect(create('nosuch')).toMatchObject({ status: 404, body: { message: 'network nosuch not found' } });
 		expect(create('bridge')).toMatchObject({
-			status: 500,
+			status: 404,
 			body: { message: 'could not find the corresponding predefined swarm network: network bridge not found' }
 		});
 		swarm.tables.network.push(overlay('bridgeid', 'bridge'));
