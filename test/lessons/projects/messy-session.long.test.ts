@@ -104,7 +104,10 @@ secrets:
 	const folder = folderOf(play);
 	const setup = folder.find(({ path }) => path === 'setup.sh')!.text;
 	console.log(`${play.world.inputs.length} inputs, ${setup.match(/^(run|retry|remember) /gm)!.length} commands kept`);
-	expect(setup).not.toMatch(
+	// The script lists the nodes once by itself, to make them join the new ingress network.
+	const ownListing = 'ids=$(docker node ls -q)';
+	expect(setup).toContain(ownListing);
+	expect(setup.replace(ownListing, '')).not.toMatch(
 		/dokcer|node (ls|rm)|leave|first|oops|draft|logs|drain|--force|status|exec|fault |nano|203\.0|run laptop 'sh/
 	);
 	expect(setup.match(/swarm init|swarm join|stack deploy|secret create/g)).toHaveLength(4);
