@@ -68,7 +68,7 @@ function diagnoseLeg(leg: Leg, sender: ContainerLeg | undefined, visit: FailedVi
 		const service = services.find(({ name }) => name === leg.service);
 		return {
 			failure: { why: 'no task', service: leg.service },
-			cause: service ? causeOfNoTasks(service.id, visit) : cause
+			cause: service ? causeOfNoTasks(service.id, visit) : (missingService(visit)?.cause ?? cause)
 		};
 	}
 	if (leg.kind === 'no route' && leg.isOverlap) return { failure: { why: 'overlap', who, to: leg.address }, cause };
@@ -80,10 +80,27 @@ function diagnoseLeg(leg: Leg, sender: ContainerLeg | undefined, visit: FailedVi
 	if (empty) return { failure: { why: 'no task', service: empty.name }, cause: causeOfNoTasks(empty.id, visit) };
 	// A proxy may still be using the address of a task that has ended.
 	const former = tasksOf(visit.view).findLast(({ networks = [] }) => networks.some(({ address }) => address === to));
-	const found = former && diagnoseTask(former, visit);
+	const found = former ? diagnoseTask(former, visit) : startedTooLate(leg, visit);
 	// An update to either service may have removed their shared network, so blame the most recent change.
 	const changes = [former?.serviceId, ...meant.map(({ id }) => id)].map((id) => visit.view.seqOf(`service ${id}`) ?? 0);
 	return found ?? missingService(visit) ?? { failure: { why: leg.kind, who, to }, cause: Math.max(cause, ...changes) };
+}
+
+/**
+ * Finds a service that had no running task when a proxy tried its virtual IP. That attempt takes seconds to fail, so the
+ * service may have a task again by now.
+ */
+function startedTooLate(leg: Leg, visit: FailedVisit): Finding | undefined {
+	if (leg.kind !== 'no route') return undefined;
+	const { view, journey } = visit;
+	const service = servicesOf(view).find(
+		({ id, name, networks = [] }) =>
+			visit.services.includes(id) && (name === leg.asked || networks.some(({ vip }) => vip === leg.address))
+	);
+	if (!service) return undefined;
+	const running = tasksOf(view).filter(({ serviceId, state }) => serviceId === service.id && state === 'running');
+	if (running.some(({ stateAt }) => stateAt < journey.startedAt)) return undefined;
+	return { failure: { why: 'no task', service: service.name }, cause: causeOfNoTasks(service.id, visit) };
 }
 
 function diagnoseContainer(leg: ContainerLeg, visit: FailedVisit): Finding | undefined {
