@@ -102,6 +102,8 @@ it('shows hundreds of tasks on 32 nodes as the terminal lists them, and only red
 	await expect
 		.poll(() => run(page, 'docker service inspect --format "{{.UpdateStatus.State}}" web'), { interval: 500 })
 		.toBe('completed\n');
+	// The diagram can be behind the simulation. It labels the tasks with their version until it has drawn the update's end.
+	await expect.poll(() => page.locator('.focus [data-task][aria-label*="alpine"]').count(), { interval: 500 }).toBe(0);
 	await expect
 		.poll(() => page.locator('.focus [data-task][data-state=running]').count(), { interval: 500 })
 		.toBe(REPLICAS);
