@@ -32,7 +32,7 @@ export class RouteDiagnosis {
 		private readonly stack: string
 	) {}
 
-	/** Returns the first obstacle, in the order in which Traefik meets them. `detail` is a line of its log. */
+	/** Returns the first problem that keeps Traefik from routing to a service. `detail` is a line of its log. */
 	*explain(
 		copy: SwarmCopy,
 		service: Service,

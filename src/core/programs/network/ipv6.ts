@@ -16,7 +16,7 @@ export function familyOf(host: string): Family {
 /** Puts an IPv6 address in brackets, so that a port can follow it. */
 export const bracketed = (host: string): string => (familyOf(host) === 6 ? `[${host}]` : host);
 
-/** Like `resolve`, but for TCP clients that also accept IPv6 addresses. */
+/** Resolves a host for a TCP client that also accepts IPv6 addresses. */
 export function* resolveFor(
 	family: Family,
 	sys: Pick<Sys, 'machine'>,

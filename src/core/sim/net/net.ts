@@ -146,7 +146,7 @@ export class Net {
 		return lookupName(this, name, from);
 	}
 
-	/** Like `lookup`, but skips a container's hosts file, as nslookup and dig do. */
+	/** Looks a name up in DNS without reading a container's hosts file, as nslookup and dig do. */
 	queryDns(name: string, from: string): Process<LookupResult> {
 		return this.lookup(name, from);
 	}
