@@ -270,7 +270,7 @@ describe('after one visit', () => {
 });
 
 describe('an update', () => {
-	it('waits until the learner accepts it, and open tabs keep their files', { tags: 'full' }, async () => {
+	it('waits until the learner accepts it, and open tabs keep their files', async () => {
 		writeFileList(join(host, 'some/path'));
 		const page = await open('some/path/#/lesson/pi-swarm-mode/version');
 		await enterTerminal(page, 'pi6');

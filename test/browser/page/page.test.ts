@@ -83,7 +83,7 @@ describe('the sandbox', () => {
 		}
 	);
 
-	it('reports a stopped simulation, and restores its last state', { tags: 'full' }, async () => {
+	it('reports a stopped simulation, and restores its last state', async () => {
 		const page = await site.open('#/sandbox');
 		await startSandbox(page);
 		await page.evaluate((line) => window.swarmlab.type(`${line}\r`, { node: 'mgr1' }), BUGS.throws);

@@ -77,7 +77,7 @@ it('stops a sandbox that hangs, offers recovery again after a reload, and keeps 
 	expect(await page.getByRole('dialog').textContent()).toContain('x=hangs');
 });
 
-it("doesn't replay a lesson's input that crashed the tab", { tags: 'full' }, async () => {
+it("doesn't replay a lesson's input that crashed the tab", async () => {
 	const page = await site.open('#/lesson/first-swarm');
 	await prompted(page, 'mgr1');
 	await page.evaluate(() => window.swarmlab.run('echo mine > notes'));

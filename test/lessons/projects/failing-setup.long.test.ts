@@ -14,7 +14,7 @@ function session(lines: readonly string[], files: Record<string, string> = {}): 
 	return play;
 }
 
-test('a failure stops the script, also in loops, lists, pipes and other shells', { tags: 'full' }, () => {
+test('a failure stops the script, also in loops, lists, pipes and other shells', () => {
 	const lines = [
 		'for s in mgr2 mgr3; do ssh $s docker volume create va; done',
 		'for s in mgr2 mgr3; do ssh $s docker volume create vb && ssh $s docker volume create vc; done',
@@ -54,54 +54,50 @@ test('a failure stops the script, also in loops, lists, pipes and other shells',
 	expect(new Set(servers.run().log.match(/(?<=^call \w+ docker volume create )\w+/gm)).size).toBe(36);
 });
 
-test(
-	"a command that also failed in the session doesn't stop the script, but any other failure does",
-	{ tags: 'full' },
-	() => {
-		const play = session(
-			[
-				'ssh mgr2 docker network create taken',
-				'for s in 2 3; do ssh 192.168.1.$s docker network create taken; done',
-				'ssh mgr3 docker network create half',
-				"for s in mgr2 mgr3; do ssh $s 'docker network create half; docker volume create vi'; done",
-				"for s in mgr2 mgr3; do ssh $s 'docker volume rm old; docker volume create va'; done",
-				'for s in mgr2 mgr3; do ssh $s docker volume inspect vb || ssh $s docker volume create vb; done',
-				'{ docker volume ls | grep none; docker volume create vc; }',
-				"ssh mgr2 'docker volume create vd; docker volume rm never'",
-				"ssh mgr2 'mkdir site; touch site/old; rm site/old; docker volume create ve'",
-				'{ yes | docker volume create vf | cat; seq 200000 | cat | head -n 1; }',
-				'{ docker volume rm unsure; if [ $? != 0 ]; then docker volume create vg; fi; }',
-				'sh lenient.sh'
-			],
-			{ 'lenient.sh': 'docker volume rm gone\ndocker volume create vh\n' }
-		);
-		const failing = ['mgr2 docker volume rm', 'mgr3 docker volume rm', 'mgr1 docker volume rm'];
-		const folder = folderOf(play).map((file) => ({
-			...file,
-			// Rename the network in the initial attempts to `first`, so that the stub only fails the later calls, which are in loops.
-			text: file.text.replace(/('ssh mgr. docker network create) \w+'/g, "$1 first'")
-		}));
-		const servers = new StubServers(folder, [
-			...failing,
-			'mgr2 docker network create taken',
-			'mgr3 docker network create half',
-			...['mgr2', 'mgr3'].map((name) => `${name} docker volume inspect`)
-		]);
-		expect(servers.unnoticedFailures()).toEqual([
-			'mgr2 docker network create taken',
-			'mgr3 docker network create half',
-			'mgr2 docker volume rm old',
-			'mgr3 docker volume rm old',
-			'mgr2 ssh docker volume inspect vb',
-			'mgr2 docker volume inspect vb',
-			'mgr3 ssh docker volume inspect vb',
-			'mgr3 docker volume inspect vb',
-			'mgr2 docker volume rm never',
-			'mgr1 docker volume rm unsure',
-			'mgr1 docker volume rm gone'
-		]);
-	}
-);
+test("a command that also failed in the session doesn't stop the script, but any other failure does", () => {
+	const play = session(
+		[
+			'ssh mgr2 docker network create taken',
+			'for s in 2 3; do ssh 192.168.1.$s docker network create taken; done',
+			'ssh mgr3 docker network create half',
+			"for s in mgr2 mgr3; do ssh $s 'docker network create half; docker volume create vi'; done",
+			"for s in mgr2 mgr3; do ssh $s 'docker volume rm old; docker volume create va'; done",
+			'for s in mgr2 mgr3; do ssh $s docker volume inspect vb || ssh $s docker volume create vb; done',
+			'{ docker volume ls | grep none; docker volume create vc; }',
+			"ssh mgr2 'docker volume create vd; docker volume rm never'",
+			"ssh mgr2 'mkdir site; touch site/old; rm site/old; docker volume create ve'",
+			'{ yes | docker volume create vf | cat; seq 200000 | cat | head -n 1; }',
+			'{ docker volume rm unsure; if [ $? != 0 ]; then docker volume create vg; fi; }',
+			'sh lenient.sh'
+		],
+		{ 'lenient.sh': 'docker volume rm gone\ndocker volume create vh\n' }
+	);
+	const failing = ['mgr2 docker volume rm', 'mgr3 docker volume rm', 'mgr1 docker volume rm'];
+	const folder = folderOf(play).map((file) => ({
+		...file,
+		// Rename the network in the initial attempts to `first`, so that the stub only fails the later calls, which are in loops.
+		text: file.text.replace(/('ssh mgr. docker network create) \w+'/g, "$1 first'")
+	}));
+	const servers = new StubServers(folder, [
+		...failing,
+		'mgr2 docker network create taken',
+		'mgr3 docker network create half',
+		...['mgr2', 'mgr3'].map((name) => `${name} docker volume inspect`)
+	]);
+	expect(servers.unnoticedFailures()).toEqual([
+		'mgr2 docker network create taken',
+		'mgr3 docker network create half',
+		'mgr2 docker volume rm old',
+		'mgr3 docker volume rm old',
+		'mgr2 ssh docker volume inspect vb',
+		'mgr2 docker volume inspect vb',
+		'mgr3 ssh docker volume inspect vb',
+		'mgr3 docker volume inspect vb',
+		'mgr2 docker volume rm never',
+		'mgr1 docker volume rm unsure',
+		'mgr1 docker volume rm gone'
+	]);
+});
 
 test('files with passwords are only readable by their owner', () => {
 	const play = session(
