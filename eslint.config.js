@@ -1,7 +1,9 @@
+// The rules that need types are in .oxlintrc.json, because Oxlint gets its types from the native compiler, which is much faster.
 import compat from 'eslint-plugin-compat';
 import regexp from 'eslint-plugin-regexp';
 import svelte from 'eslint-plugin-svelte';
 import tseslint from 'typescript-eslint';
+import oxlint from './.oxlintrc.json' with { type: 'json' };
 
 // APIs that would make the simulation nondeterministic. Each message names the replacement.
 const outsideWorld = [
@@ -10,10 +12,19 @@ const outsideWorld = [
 	{ object: 'performance', property: 'now', message: 'Take the time from the sim: sim.now.' }
 ];
 
+// Oxlint's rules, for `FULL=1 npm run lint`. ESLint can't infer the types of loop variables in templates, so `no-unsafe-*` stays off.
+const componentsWithTypes = {
+	languageOptions: { parserOptions: { project: './src/tsconfig.json' } },
+	rules: Object.fromEntries(
+		Object.entries(oxlint.rules)
+			.filter(([name]) => !/no-unsafe-(?!enum|unary)/.test(name))
+			.map(([name, setting]) => [name.replace('typescript/', '@typescript-eslint/'), setting])
+	)
+};
+
 export default tseslint.config(
 	{
 		ignores: [
-			'.svelte-check/',
 			'versions/',
 			'dist/',
 			'lib/',
@@ -24,46 +35,24 @@ export default tseslint.config(
 			'eslint.config.js'
 		]
 	},
-	...tseslint.configs.recommendedTypeChecked,
-	...svelte.configs.recommended,
+	...tseslint.configs.recommended,
+	...svelte.configs.recommended.map((config) => ({ files: ['**/*.svelte', '**/*.svelte.ts'], ...config })),
 	{
-		languageOptions: {
-			parserOptions: {
-				project: ['./src/core/tsconfig.json', './src/tsconfig.json', './tsconfig.json']
-			}
-		},
 		rules: {
 			'@typescript-eslint/no-unused-vars': [
 				'error',
 				{ argsIgnorePattern: '^_', varsIgnorePattern: '^_', ignoreRestSiblings: true }
 			],
-			'@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true, allowBoolean: true }],
-			'@typescript-eslint/switch-exhaustiveness-check': [
-				'error',
-				{ considerDefaultExhaustiveForUnions: true, requireDefaultForNonUnion: false }
-			],
 			'@typescript-eslint/consistent-type-imports': 'error',
 			// Simulated processes must be generators, even if they never yield.
 			'require-yield': 'off',
 			// There are no arrow generators, so a generator nested in a method needs an alias for `this`.
-			'@typescript-eslint/no-this-alias': 'off',
-			// Our interfaces use method syntax for plain functions that don't use `this`.
-			'@typescript-eslint/unbound-method': 'off',
-			// The simulated shell throws non-errors for `break` and `return`, and JSON values are stringified as they are.
-			'@typescript-eslint/only-throw-error': 'off',
-			'@typescript-eslint/no-base-to-string': 'off',
-			'@typescript-eslint/no-redundant-type-constituents': 'off'
+			'@typescript-eslint/no-this-alias': 'off'
 		}
 	},
 	{
 		files: ['**/*.svelte', '**/*.svelte.ts'],
 		rules: {
-			// ESLint can't infer the types of loop variables in templates. svelte-check covers them.
-			'@typescript-eslint/no-unsafe-argument': 'off',
-			'@typescript-eslint/no-unsafe-assignment': 'off',
-			'@typescript-eslint/no-unsafe-call': 'off',
-			'@typescript-eslint/no-unsafe-member-access': 'off',
-			'@typescript-eslint/no-unsafe-return': 'off',
 			// Lesson HTML is safe: it's rendered from Markdown with raw HTML disabled and links checked (core/lesson/parse/parse.ts).
 			'svelte/no-at-html-tags': 'off',
 			// Maps that are local to one computation don't need to be reactive.
@@ -75,20 +64,8 @@ export default tseslint.config(
 	{
 		files: ['**/*.svelte'],
 		languageOptions: { parserOptions: { parser: tseslint.parser, extraFileExtensions: ['.svelte'] } },
-		// With types, the parser rebuilds the page's program for each component, which takes minutes. svelte-check checks
-		// their types anyway, so the rules that need types are left to `FULL=1 npm run lint`.
-		extends: [process.env.FULL === '1' ? {} : tseslint.configs.disableTypeChecked]
-	},
-	{
-		// Tests read untyped JSON recordings, and check their shape themselves.
-		files: ['test/**/*.ts'],
-		rules: {
-			'@typescript-eslint/no-unsafe-argument': 'off',
-			'@typescript-eslint/no-unsafe-assignment': 'off',
-			'@typescript-eslint/no-unsafe-call': 'off',
-			'@typescript-eslint/no-unsafe-member-access': 'off',
-			'@typescript-eslint/no-unsafe-return': 'off'
-		}
+		// Oxlint has no types for components. With them, ESLint rebuilds the page's program for each one, which takes minutes.
+		extends: [process.env.FULL === '1' ? componentsWithTypes : {}]
 	},
 	{
 		files: ['test/{browser,blogs}/**/*.ts'],
@@ -130,7 +107,6 @@ export default tseslint.config(
 		plugins: { regexp },
 		rules: { 'regexp/no-super-linear-backtracking': 'error', 'regexp/no-super-linear-move': 'error' }
 	},
-	{ files: ['**/*.mjs', '**/*.js'], extends: [tseslint.configs.disableTypeChecked] },
 	{
 		files: ['src/core/**/*.ts'],
 		rules: {

@@ -106,7 +106,7 @@ async function gradeWith(options: Options): Promise<number> {
 	const files = withUploader ? reports.map(withUploader) : reports;
 	if (isForOne) checkOneLearner(files);
 	// Without metadata, only a common label keeps the files from two browsers in one row.
-	const decisions = new Map(isForOne ? files.map((file) => [reportKey(file), { label: 'upload' }]) : added.decisions);
+	const decisions = isForOne ? new Map(files.map((file) => [reportKey(file), { label: 'upload' }])) : added.decisions;
 	const { rows } = rowsOf({ reports: files, refused: isForOne ? [] : refused }, assignment, decisions);
 	const progress = rows.map(progressOf);
 	const started = course.ids.filter((id) => progress.some((own) => own[id]));

@@ -2,9 +2,7 @@
 // failure, and says what it leaves to `.ci/run`.
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { CACHE } from '../../src/clone/cache.mjs';
+import { existsSync, readFileSync } from 'node:fs';
 import { isBrowserTest, isCode, isQuickTest, lessonOf, PACKAGE_FILES, testsFor } from './affected.ts';
 import { changedFiles, gitPaths } from './changed-files.ts';
 import { provideAll, type Need } from './needs.ts';
@@ -33,7 +31,7 @@ const running = new Set<ChildProcess>();
 /** Runs a script with Node. If it fails, prints its output and exits. */
 async function check(name: string, args: readonly string[]): Promise<string> {
 	const start = process.uptime();
-	const options = ['--max-old-space-size=8192', '--max-semi-space-size=128', '--require=./test/optimize-later.cjs'];
+	const options = ['--max-semi-space-size=128', '--require=./test/optimize-later.cjs'];
 	const env = {
 		...process.env,
 		VITE_CONFIG_NATIVE_IGNORE_WARNING: 'true',
@@ -57,14 +55,7 @@ async function checkSources(): Promise<void> {
 	const isTyped = (folders: RegExp): boolean =>
 		touches(/tsconfig|^package-lock/) || changed.some((path) => isCode(path) && folders.test(path));
 	const tsc = (name: string, project: string): Promise<string> =>
-		check(`types: ${name}`, [
-			'node_modules/typescript/bin/tsc',
-			'-p',
-			project,
-			'--incremental',
-			'--tsBuildInfoFile',
-			join(CACHE, `${name}.tsbuildinfo`)
-		]);
+		check(`types: ${name}`, ['node_modules/@typescript/native/bin/tsc', '-p', project]);
 
 	await onFiles(
 		'formatting (npm run fix)',
@@ -82,9 +73,15 @@ async function checkSources(): Promise<void> {
 		await check('types: page', [
 			'node_modules/svelte-check/bin/svelte-check',
 			'--tsconfig=src/tsconfig.json',
-			'--incremental',
+			// `--tsgo` and `--incremental` skip the components' types, because the project isn't at the top level.
+			'--tsgo-experimental-api',
 			'--fail-on-warnings'
 		]);
+	await onFiles(
+		'lint with types',
+		['node_modules/oxlint/bin/oxlint', '--no-error-on-unmatched-pattern'],
+		present.filter((path) => path.endsWith('.ts'))
+	);
 	await onFiles(
 		'lint',
 		['node_modules/eslint/bin/eslint.js', '--max-warnings=0', '--no-warn-ignored'],
@@ -151,7 +148,6 @@ async function checkTests(): Promise<string[]> {
 	return tests;
 }
 
-mkdirSync(CACHE, { recursive: true });
 console.log(
 	`Files that differ from ${commit}: ${changed.length}.${lessons.length > 0 ? ` Lessons: ${lessons.join(', ')}.` : ''}`
 );
