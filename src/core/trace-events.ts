@@ -41,6 +41,8 @@ export interface NodeSummary {
 	message: string;
 	address: string;
 	labels?: NotInJson<Record<string, string>>;
+	/** The CPUs and memory that tasks can reserve. */
+	resources?: NotInJson<ResourceAmount>;
 }
 
 /** A field that is omitted when the event is serialized as JSON (see `JsonOmitted`). */
@@ -237,6 +239,50 @@ export interface TaskSummary {
 	networks?: { id: string; address: string }[];
 	/** For a network attachment task, the ID of the standalone container that it attaches. */
 	connects?: string;
+	/** Omitted if the task reserves nothing. */
+	reserved?: NotInJson<ResourceAmount>;
+}
+
+/** The first of the scheduler's filters that rejects a node. Memory is in MiB. */
+export type Refusal =
+	| { filter: 'available'; state: 'down' | 'drain' | 'pause' }
+	| { filter: 'resources'; lacks: keyof ResourceAmount; left: number }
+	| { filter: 'resources'; lacks: 'generic'; kind: string }
+	| { filter: 'plugin'; name: string }
+	| { filter: 'constraint'; constraint: string }
+	| { filter: 'platform'; platform: string }
+	| { filter: 'port'; port: number }
+	| { filter: 'max replicas'; max: number }
+	| { filter: 'volume' };
+
+/** What the scheduler knew about one node when it looked for a place for a task. */
+export interface NodeFinding {
+	nodeId: string;
+	refusal: Refusal | undefined;
+	/** The node's active tasks of the same service, and of all services. */
+	ofService: number;
+	inAll: number;
+	/** The recent failures of the task's version, if there were enough to avoid the node. Otherwise 0. */
+	failures: number;
+	/** The node's values of the labels that the service is spread over, such as 'zone=east', or ''. */
+	group: string;
+}
+
+/** Why the scheduler chose a node. */
+export interface SchedulerChoice {
+	/**
+	 * What set the node apart from the other suitable nodes of its group:
+	 * - 'fewest': it had the fewest tasks of the service.
+	 * - 'fewest in all': among those, it had the fewest tasks of any service.
+	 * - 'random': it was drawn from `equal` such nodes.
+	 * - 'turn': nothing. The scheduler was going round the nodes.
+	 */
+	kind: 'only' | 'global' | 'fewest' | 'fewest in all' | 'random' | 'turn';
+	service: string;
+	nodeId: string;
+	equal: number;
+	/** All nodes before the decision. For a global service, only the task's own node. */
+	nodes: readonly NodeFinding[];
 }
 
 export interface NetworkSummary {
@@ -667,9 +713,20 @@ export type TraceEvent =
 			taskId: string;
 			task: string;
 			node: string;
-			/** The scheduler's reason, such as 'fewest tasks of web (0), fewest in all (1)'. */ why: string;
+			/** The choice in English, such as 'fewest tasks of web (0), fewest in all (1)'. It's part of the trace's hash. */
+			why: string;
+			choice: NotInJson<SchedulerChoice>;
 	  }
-	| { type: 'scheduler.wait'; where: string; taskId: string; task: string; err: string }
+	| {
+			type: 'scheduler.wait';
+			where: string;
+			taskId: string;
+			task: string;
+			err: string;
+			nodes: NotInJson<readonly NodeFinding[]>;
+	  }
+	/** Pending tasks still fit nowhere, and have the same error, but the nodes are rejected for other details. */
+	| { type: 'scheduler.retry'; where: string; taskIds: string[]; nodes: readonly NodeFinding[] }
 	| {
 			type: 'restart';
 			where: string;
@@ -957,6 +1014,7 @@ const AUXILIARY_EVENTS: ReadonlySet<TraceEvent['type']> = new Set([
 	'discovery.list',
 	'discovery.refusal',
 	'service.pause',
+	'scheduler.retry',
 	'image.list',
 	'image.registry',
 	'image.transfer'

@@ -8,6 +8,7 @@ import { imageName } from './text/names.ts';
 import { machineIn, newMachine, reduceBridge, type MachineView } from './reducers/machines.ts';
 import { markOf, type MarkKey } from './reducers/marks.ts';
 import { reduceMessages, type MessageView } from './reducers/messages.ts';
+import { reducePlacements, type Placement } from './reducers/placements.ts';
 import { reduceRaft, stopRaft, type RaftState } from './reducers/rafts.ts';
 import { reduceRequests, timeOutRequests, type RequestView } from './reducers/requests.ts';
 import { reduceRollouts, noRollouts, type Rollouts } from './reducers/rollouts.ts';
@@ -86,6 +87,8 @@ export class ClusterView {
 	readonly gone = new Map<string, TaskSummary>();
 	/** Maps a task's ID to the ID of the first task that replaced it. */
 	readonly successors = new Map<string, string>();
+	/** The scheduler's last decision about each task, by task ID. */
+	readonly placements = new Map<string, Placement>();
 	/** Time of each node's last state change, by node ID. */
 	readonly nodeStateAt = new Map<string, number>();
 	/** Messages between managers, oldest first. */
@@ -107,6 +110,7 @@ export class ClusterView {
 		if (event.type === 'life') return;
 		this.version++;
 		reduceImages(this.images, event);
+		reducePlacements(this.placements, event);
 		if (event.type === 'journey') reduceJourneys(this.journeys, event);
 		if (event.type === 'net.access') {
 			const { where, publicAddress, isOutside, ports } = event;

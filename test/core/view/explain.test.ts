@@ -94,11 +94,27 @@ describe('chain', () => {
 		path: '/services/web/update'
 	});
 	const waits = story.emit(
-		{ type: 'scheduler.wait', where: 'mgr1', taskId: 'a', task: 'web.1', err: 'no suitable node' },
+		{
+			type: 'scheduler.wait',
+			where: 'mgr1',
+			taskId: 'a',
+			task: 'web.1',
+			err: 'no suitable node',
+			nodes: { value: [] }
+		},
 		request
 	);
+	const finding = { nodeId: 'n1', refusal: undefined, ofService: 0, inAll: 0, failures: 0, group: '' };
 	const assigned = story.emit(
-		{ type: 'scheduler.assign', where: 'mgr1', taskId: 'a', task: 'web.1', node: 'mgr1', why: 'fewest tasks' },
+		{
+			type: 'scheduler.assign',
+			where: 'mgr1',
+			taskId: 'a',
+			task: 'web.1',
+			node: 'mgr1',
+			why: 'fewest tasks',
+			choice: { value: { kind: 'only', service: 'web', nodeId: 'n1', equal: 1, nodes: [finding] } }
+		},
 		waits
 	);
 	story.emit({ type: 'net.heal' }, 0);

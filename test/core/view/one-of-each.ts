@@ -21,6 +21,7 @@ const service: ServiceSummary = {
 	updateState: '',
 	updateMessage: ''
 };
+const finding = { nodeId: 'n1', refusal: undefined, ofService: 0, inAll: 0, failures: 0, group: '' };
 const task: TaskSummary = {
 	id: 't1',
 	name: 'web.1',
@@ -206,9 +207,11 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 		taskId: 't1',
 		task: 'web.1',
 		node: 'wrk1',
-		why: 'fewest tasks of web (0)'
+		why: 'fewest tasks of web (0)',
+		choice: { value: { kind: 'fewest', service: 'web', nodeId: 'n1', equal: 1, nodes: [finding] } }
 	},
-	{ type: 'scheduler.wait', where: 'mgr1', taskId: 't1', task: 'web.1', err: 'no suitable node' },
+	{ type: 'scheduler.wait', where: 'mgr1', taskId: 't1', task: 'web.1', err: 'no suitable node', nodes: { value: [] } },
+	{ type: 'scheduler.retry', where: 'mgr1', taskIds: ['t1'], nodes: [{ ...finding, refusal: { filter: 'volume' } }] },
 	...(['failed', 'node down', 'node drained', 'node gone', 'finished', 'rejected'] as const).map((why): TraceEvent => ({
 		type: 'restart',
 		where: 'mgr1',

@@ -1,6 +1,7 @@
+import type { Refusal } from '../../trace-events.ts';
 import { nodeMatches, parseConstraints, ConstraintError, type Constraint } from '../constraint.ts';
 import type { Mount, Network, NodeDescription, Task } from '../objects.ts';
-import { hasEnough } from './generic-resources.ts';
+import { hasEnough, kindOf } from './generic-resources.ts';
 import { hostPorts, reservationsOf, type NodeInfo } from './nodes.ts';
 import { clusterMounts, type VolumeSet } from './volumes.ts';
 
@@ -9,6 +10,8 @@ export interface Filter {
 	/** Sets the task for subsequent checks. Returns false if the filter doesn't apply to it. */
 	setTask(task: Task): boolean;
 	check(info: NodeInfo): boolean;
+	/** Describes why `check` has rejected a node. */
+	refusal(info: NodeInfo): Refusal;
 	/** Returns the error text for `docker service ps`, given the number of nodes that this filter rejected. */
 	explain(nodes: number): string;
 }
@@ -38,6 +41,10 @@ function ready(): Filter {
 	return {
 		setTask: () => true,
 		check: ({ node }) => node.status.state === 'READY' && node.spec.availability === 'ACTIVE',
+		refusal: ({ node: { status, spec } }) => ({
+			filter: 'available',
+			state: status.state !== 'READY' ? 'down' : spec.availability === 'DRAIN' ? 'drain' : 'pause'
+		}),
 		explain: (nodes) => `${nodes === 1 ? '1 node' : `${nodes} nodes`} not available for new tasks`
 	};
 }
@@ -55,6 +62,14 @@ function resources(): Filter {
 			if ((nanoCpus ?? 0) > available.nanoCpus || (memoryBytes ?? 0) > available.memoryBytes) return false;
 			return (generic ?? []).every((wanted) => hasEnough(available.generic, wanted));
 		},
+		refusal({ available }) {
+			const { nanoCpus = 0, memoryBytes = 0, generic = [] } = reservationsOf(task);
+			const filter = 'resources';
+			if (memoryBytes > available.memoryBytes)
+				return { filter, lacks: 'memory', left: available.memoryBytes / 2 ** 20 };
+			if (nanoCpus > available.nanoCpus) return { filter, lacks: 'cpus', left: available.nanoCpus / 1e9 };
+			return { filter, lacks: 'generic', kind: kindOf(generic.find((one) => !hasEnough(available.generic, one))!) };
+		},
 		explain: (nodes) => onNodes('insufficient resources', nodes)
 	};
 }
@@ -64,6 +79,16 @@ function resources(): Filter {
  */
 function plugins(networkById: (id: string) => Network | undefined): Filter {
 	let drivers: { type: 'Volume' | 'Network' | 'Log'; name: string }[] = [];
+	function missingOn({ node }: NodeInfo): string | undefined {
+		const known: NodeDescription['engine']['plugins'] = node.description?.engine?.plugins;
+		if (!known) return undefined;
+		return drivers.find(({ type, name }) => {
+			const ofType = known.filter((plugin) => plugin.type === type);
+			// Old engines do not report log drivers at all.
+			if (type === 'Log' && ofType.length === 0) return false;
+			return !ofType.some((plugin) => plugin.name === name || plugin.name === `${name}:latest`);
+		})?.name;
+	}
 	return {
 		setTask(task) {
 			const mounts = (task.spec.container?.mounts ?? []).map(volumeDriver).filter((name) => name !== undefined);
@@ -78,16 +103,8 @@ function plugins(networkById: (id: string) => Network | undefined): Filter {
 				drivers.push({ type: 'Log', name: logDriver.name });
 			return applies;
 		},
-		check({ node }) {
-			const known: NodeDescription['engine']['plugins'] = node.description?.engine?.plugins;
-			if (!known) return true;
-			return drivers.every(({ type, name }) => {
-				const ofType = known.filter((plugin) => plugin.type === type);
-				// Old engines do not report log drivers at all.
-				if (type === 'Log' && ofType.length === 0) return true;
-				return ofType.some((plugin) => plugin.name === name || plugin.name === `${name}:latest`);
-			});
-		},
+		check: (info) => missingOn(info) === undefined,
+		refusal: (info) => ({ filter: 'plugin', name: missingOn(info)! }),
 		explain: (nodes) => onNodes('missing plugin', nodes)
 	};
 }
@@ -107,6 +124,10 @@ function constraints(): Filter {
 			}
 		},
 		check: ({ node }) => nodeMatches(wanted, node),
+		refusal({ node }) {
+			const { key, op, value } = wanted.find((one) => !nodeMatches([one], node))!;
+			return { filter: 'constraint', constraint: `${key} ${op} ${value}` };
+		},
 		explain: (nodes) => onNodes('scheduling constraints not satisfied', nodes)
 	};
 }
@@ -130,6 +151,10 @@ function platform(): Filter {
 			}
 			return false;
 		},
+		refusal({ node }) {
+			const { os = '', architecture = '' } = node.description?.platform ?? {};
+			return { filter: 'platform', platform: `${os}/${normaliseArchitecture(architecture)}` };
+		},
 		explain: (nodes) => onNodes('unsupported platform', nodes)
 	};
 }
@@ -142,6 +167,10 @@ function hostPort(): Filter {
 			return hostPorts(next).length > 0;
 		},
 		check: (info) => hostPorts(task).every((port) => !info.hasHostPort(port)),
+		refusal: (info) => ({
+			filter: 'port',
+			port: hostPorts(task).find((port) => info.hasHostPort(port))!.publishedPort!
+		}),
 		explain: (nodes) => onNodes('host-mode port already in use', nodes)
 	};
 }
@@ -154,6 +183,7 @@ function maxReplicas(): Filter {
 			return (next.spec.placement?.maxReplicas ?? 0) > 0;
 		},
 		check: (info) => info.activeTasksOf(task.serviceId) < (task.spec.placement?.maxReplicas ?? 0),
+		refusal: () => ({ filter: 'max replicas', max: task.spec.placement!.maxReplicas! }),
 		// This ungrammatical message matches SwarmKit's.
 		explain: () => 'max replicas per node limit exceed'
 	};
@@ -171,6 +201,7 @@ function clusterVolumes(volumes: VolumeSet): Filter {
 			return mounts.length > 0;
 		},
 		check: (info) => mounts.some((mount) => volumes.find(mount, info) !== undefined),
+		refusal: () => ({ filter: 'volume' }),
 		explain: (nodes) => onNodes('cannot fulfill requested CSI volume mounts', nodes)
 	};
 }

@@ -1,3 +1,4 @@
+import type { Refusal } from '../../trace-events.ts';
 import type { Network, Task } from '../objects.ts';
 import { createFilters, type Filter } from './filters.ts';
 import type { NodeInfo } from './nodes.ts';
@@ -38,10 +39,9 @@ export class Pipeline {
 		return true;
 	}
 
-	/** Returns true if the node passes all filters, without updating the rejection counts. */
-	fits(info: NodeInfo): boolean {
-		for (const check of this.checks) if (check.enabled && !check.filter.check(info)) return false;
-		return true;
+	/** Returns why the node is rejected, if it is, without updating the rejection counts. */
+	refusalOf(info: NodeInfo): Refusal | undefined {
+		return this.checks.find(({ enabled, filter }) => enabled && !filter.check(info))?.filter.refusal(info);
 	}
 
 	/** Describes why nodes were rejected, with the most common reason first. Returns '' if none were rejected. */

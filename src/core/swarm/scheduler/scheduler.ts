@@ -1,13 +1,16 @@
+import { JsonOmitted } from '../../sim/json-omitted.ts';
 import type { Timer } from '../../sim/sim.ts';
+import type { NodeFinding } from '../../trace-events.ts';
 import { lastChangeOf } from '../causes.ts';
 import type { LeaderContext } from '../component.ts';
 import type { SwarmNode, Task, Volume } from '../objects.ts';
 import { describeTasks, taskName } from '../orchestrator/task.ts';
 import type { Change, WriteTx } from '../store/store.ts';
 import { isAfter, isAtLeast, isBefore } from '../task-state.ts';
+import { findingOf } from './findings.ts';
 import { isScheduled, NodeInfo } from './nodes.ts';
 import { Pipeline } from './pipeline.ts';
-import { scheduleTaskGroup } from './spread.ts';
+import { scheduleTaskGroup, type SchedulingDecision } from './spread.ts';
 import { VolumeSet } from './volumes.ts';
 
 /** Debounce delay between the last commit and a scheduling pass. */
@@ -34,6 +37,8 @@ class Scheduler {
 	 */
 	private readonly preassigned = new Set<string>();
 	private readonly pendingPreassigned = new Set<string>();
+	/** The refusals that the trace last reported for each pending task, as JSON. */
+	private readonly reported = new Map<string, string>();
 	private cachedVolumes: VolumeSet | undefined;
 	private cachedPipeline: Pipeline | undefined;
 	private tickNeeded = false;
@@ -152,6 +157,7 @@ class Scheduler {
 	/** Stops tracking a task. Returns true if it was removed from a node. */
 	private removeTask(task: Task): boolean {
 		this.tasks.delete(task.id);
+		this.reported.delete(task.id);
 		this.unassigned.delete(task.id);
 		this.preassigned.delete(task.id);
 		this.pendingPreassigned.delete(task.id);
@@ -179,13 +185,16 @@ class Scheduler {
 				continue;
 			}
 			this.pipeline.setTask(task);
+			const finding = findingOf(info, task, this.pipeline, this.context.sim.now);
 			if (!this.pipeline.process(info)) {
-				this.setPendingReason(tx, task, this.pipeline.explain());
+				this.setPendingReason(tx, task, this.pipeline.explain(), [finding]);
+				this.reportRetry([task], [finding]);
 				continue;
 			}
 			const chosen = this.volumes.choose(task, info);
 			if (chosen.missing !== undefined) {
-				this.setPendingReason(tx, task, `cannot find volume to satisfy mount with source ${chosen.missing}`);
+				const err = `cannot find volume to satisfy mount with source ${chosen.missing}`;
+				this.setPendingReason(tx, task, err, [{ ...finding, refusal: { filter: 'volume' } }]);
 				continue;
 			}
 			const generic = info.genericFor(task);
@@ -202,7 +211,12 @@ class Scheduler {
 			info.addTask(assigned);
 			this.volumes.reserve(assigned);
 			this.pendingPreassigned.delete(id);
-			this.assign(tx, assigned, info, 'one task of a global service on every node');
+			this.assign(tx, {
+				task: assigned,
+				info,
+				why: 'one task of a global service on every node',
+				choice: { kind: 'global', service: task.serviceAnnotations.name, nodeId: info.id, equal: 1, nodes: [finding] }
+			});
 			written.push(assigned);
 		}
 		return `assign ${describeTasks(written)}`;
@@ -224,7 +238,7 @@ class Scheduler {
 		const written: Task[] = [];
 		const keys = rng.shuffle([...groups.keys()]).sort((a, b) => Number(a.startsWith('~')) - Number(b.startsWith('~')));
 		for (const key of keys) {
-			const { placed, left } = scheduleTaskGroup(groups.get(key)!, {
+			const { placed, left, findings } = scheduleTaskGroup(groups.get(key)!, {
 				nodes: [...this.nodes.values()],
 				pipeline: this.pipeline,
 				rng,
@@ -232,16 +246,17 @@ class Scheduler {
 				timestamp: sim.timestamp()
 			});
 			const explanation = left.length > 0 ? this.pipeline.explain() : '';
-			for (const { task, info, why } of placed) {
-				this.assign(tx, task, info, why);
-				written.push(task);
+			for (const decision of placed) {
+				this.assign(tx, decision);
+				written.push(decision.task);
 			}
-			for (const task of left) this.noSuitableNode(tx, task, explanation);
+			for (const task of left) this.noSuitableNode(tx, task, explanation, findings);
+			this.reportRetry(left, findings);
 		}
 		return written.length > 0 ? `assign ${describeTasks(written)}` : 'no node';
 	}
 
-	private assign(tx: WriteTx, task: Task, info: NodeInfo, why: string): void {
+	private assign(tx: WriteTx, { task, info, why, choice }: Omit<SchedulingDecision, 'old'>): void {
 		const { sim, where } = this.context;
 		const { trace } = sim;
 		trace.cause = this.assignmentCause(tx.get('task', task.id), info);
@@ -251,7 +266,8 @@ class Scheduler {
 			taskId: task.id,
 			task: taskName(task),
 			node: info.name,
-			why
+			why,
+			choice: new JsonOmitted(choice)
 		});
 		this.tasks.set(task.id, task);
 		tx.update('task', task);
@@ -299,7 +315,7 @@ class Scheduler {
 		}
 	}
 
-	private noSuitableNode(tx: WriteTx, task: Task, explanation: string): void {
+	private noSuitableNode(tx: WriteTx, task: Task, explanation: string, findings: readonly NodeFinding[]): void {
 		const service = tx.get('service', task.serviceId ?? '');
 		if (!service) return;
 		if ((service.specVersion?.index ?? 0) > (task.specVersion?.index ?? Infinity)) {
@@ -316,17 +332,43 @@ class Scheduler {
 			return;
 		}
 		this.unassigned.add(task.id);
-		this.setPendingReason(tx, task, explanation === '' ? 'no suitable node' : `no suitable node (${explanation})`);
+		this.setPendingReason(
+			tx,
+			task,
+			explanation === '' ? 'no suitable node' : `no suitable node (${explanation})`,
+			findings
+		);
 	}
 
 	/** Records why a task can't be scheduled, unless the reason is unchanged. */
-	private setPendingReason(tx: WriteTx, task: Task, err: string): void {
+	private setPendingReason(tx: WriteTx, task: Task, err: string, findings: readonly NodeFinding[]): void {
 		if (task.status.err === err) return;
+		this.reported.set(task.id, refusalsKey(findings));
 		const { sim, where } = this.context;
 		const { trace } = sim;
 		const ids = task.status.err ? [task.id, ...this.nodes.keys()] : [task.id];
 		trace.cause = Math.max(...ids.map((id) => lastChangeOf(trace, id)));
-		trace.cause = trace.emit({ type: 'scheduler.wait', where, taskId: task.id, task: taskName(task), err });
+		trace.cause = trace.emit({
+			type: 'scheduler.wait',
+			where,
+			taskId: task.id,
+			task: taskName(task),
+			err,
+			nodes: new JsonOmitted(findings)
+		});
 		tx.update('task', { ...task, status: { ...task.status, timestamp: sim.timestamp(), err } });
 	}
+
+	/** Reports the findings for pending tasks, unless the trace already has the same refusals for them. */
+	private reportRetry(tasks: readonly Task[], nodes: readonly NodeFinding[]): void {
+		if (tasks.length === 0) return;
+		const { sim, where } = this.context;
+		const key = refusalsKey(nodes);
+		const taskIds = tasks.map(({ id }) => id).filter((id) => this.reported.get(id) !== key);
+		for (const id of taskIds) this.reported.set(id, key);
+		if (taskIds.length > 0) sim.trace.emit({ type: 'scheduler.retry', where, taskIds, nodes });
+	}
 }
+
+const refusalsKey = (nodes: readonly NodeFinding[]): string =>
+	JSON.stringify(nodes.map(({ nodeId, refusal }) => [nodeId, refusal]));

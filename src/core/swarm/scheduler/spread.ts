@@ -1,5 +1,7 @@
 import type { Rng } from '../../sim/rng.ts';
+import type { NodeFinding, SchedulerChoice } from '../../trace-events.ts';
 import type { Task, Timestamp } from '../objects.ts';
+import { explainChoice, findingOf } from './findings.ts';
 import { MAX_FAILURES, type NodeInfo } from './nodes.ts';
 import type { Pipeline } from './pipeline.ts';
 import { buildTree, scheduleOnSubtree, type DecisionTree } from './preferences.ts';
@@ -13,6 +15,7 @@ export interface SchedulingDecision {
 	info: NodeInfo;
 	/** A human-readable reason for the choice, such as 'fewest tasks of web (0), fewest in all (2)'. */
 	why: string;
+	choice: SchedulerChoice;
 }
 
 export interface SchedulingContext {
@@ -43,29 +46,41 @@ export function isBetter(a: NodeInfo, b: NodeInfo, task: Task, nowMs: number): b
  * shuffled to imitate Go's map iteration order.
  *
  * Source: swarmkit manager/scheduler/scheduler.go, scheduleTaskGroup.
- * @returns the placed tasks and the remaining tasks, for which `pipeline.explain()` gives the reason
+ * @returns the placed tasks and the remaining tasks with what was found on the nodes. `pipeline.explain()` sums that up
  */
 export function scheduleTaskGroup(
 	group: readonly Task[],
 	context: SchedulingContext
-): { placed: SchedulingDecision[]; left: Task[] } {
+): { placed: SchedulingDecision[]; left: Task[]; findings: readonly NodeFinding[] } {
 	const { pipeline, rng, nowMs } = context;
 	const waiting = rng.shuffle(group);
 	const first = waiting[0];
-	if (!first) return { placed: [], left: [] };
+	if (!first) return { placed: [], left: [], findings: [] };
 	const placed: SchedulingDecision[] = [];
 	const less = (a: NodeInfo, b: NodeInfo): boolean => isBetter(a, b, first, nowMs);
 	const passes = (info: NodeInfo): boolean => pipeline.process(info);
 	pipeline.setTask(first);
 	const tree = buildTree(first, rng.shuffle(context.nodes), group.length, passes, less);
+	let findings = context.nodes.map((info) => findingOf(info, first, pipeline, nowMs));
+	const placeOn = (info: NodeInfo, old: Task, leaf: DecisionTree): void => {
+		const reason = explainChoice(findings[context.nodes.indexOf(info)]!, findings, old, leaf.name);
+		const task = assigned(old, info, context);
+		info.addTask(task);
+		pipeline.volumes.reserve(task);
+		placed.push({ old, task, info, ...reason });
+		// Decisions share the findings that haven't changed. Only a cluster volume affects other nodes than the chosen one.
+		findings = context.nodes.map((other, i) =>
+			other === info || task.volumes ? findingOf(other, first, pipeline, nowMs) : findings[i]!
+		);
+	};
 	const place = (leaf: DecisionTree, n: number): number => {
 		const nodes = orderedNodes(leaf, passes, less);
 		const before = placed.length;
-		scheduleOnNodes(n, waiting, nodes, leaf, { ...context, less, passes }, placed);
+		scheduleOnNodes(n, waiting, nodes, { less, passes, place: (info, task) => placeOn(info, task, leaf) });
 		return placed.length - before;
 	};
 	scheduleOnSubtree(tree, group.length, place, (branches) => rng.shuffle(branches));
-	return { placed, left: waiting };
+	return { placed, left: waiting, findings };
 }
 
 /** Returns a leaf's candidate nodes, best first. Reapplies the filters if the leaf was visited before. */
@@ -87,9 +102,11 @@ function scheduleOnNodes(
 	n: number,
 	waiting: Task[],
 	nodes: readonly NodeInfo[],
-	leaf: DecisionTree,
-	context: SchedulingContext & { less(a: NodeInfo, b: NodeInfo): boolean; passes(info: NodeInfo): boolean },
-	placed: SchedulingDecision[]
+	context: {
+		less(a: NodeInfo, b: NodeInfo): boolean;
+		passes(info: NodeInfo): boolean;
+		place(info: NodeInfo, task: Task): void;
+	}
 ): void {
 	if (nodes.length === 0) return;
 	const refused = new Set<number>();
@@ -98,11 +115,7 @@ function scheduleOnNodes(
 		const old = waiting.shift();
 		if (!old) return;
 		const info = nodes[at % nodes.length]!;
-		const why = explainChoice(info, old, leaf, context);
-		const task = assigned(old, info, context);
-		info.addTask(task);
-		context.pipeline.volumes.reserve(task);
-		placed.push({ old, task, info, why });
+		context.place(info, old);
 		if (count === n) return;
 		if (at + 1 < nodes.length) {
 			if (context.less(nodes[at + 1]!, info)) at++;
@@ -129,55 +142,4 @@ function assigned(task: Task, info: NodeInfo, { pipeline, timestamp }: Schedulin
 		...(volumes.length > 0 ? { volumes } : {}),
 		status: { state: 'ASSIGNED', timestamp, message: 'scheduler assigned task to node' }
 	};
-}
-
-/**
- * Describes why a node was chosen. Compares it with the other nodes first, because the scheduler doesn't always choose
- * the emptiest node.
- */
-function explainChoice(info: NodeInfo, task: Task, leaf: DecisionTree, context: SchedulingContext): string {
-	const branch = leaf.name === '' ? '' : `spread over ${leaf.name}: `;
-	const others = compareWithOthers(info, task, leaf, context);
-	if (others.possible === 0) return `${branch}the only node that can take it`;
-	const service = task.serviceAnnotations.name || 'its service';
-	const own = info.activeTasksOf(task.serviceId);
-	const all = info.activeTasks;
-	const { avoided } = others;
-	const also =
-		avoided > 0 ? `, ${avoided === 1 ? 'one node' : `${avoided} nodes`} avoided after ${MAX_FAILURES} failures` : '';
-	if (others.withFewerOfService > 0) return `${branch}next in turn (${own} of ${service}, ${all} in all)${also}`;
-	const fewest = `${branch}fewest tasks of ${service} (${own})`;
-	if (others.level === 0) return fewest + also;
-	if (others.levelWithFewer > 0) return `${fewest}, next in turn (${all} in all)${also}`;
-	const drawn = others.equal > 0 ? `, drawn from ${others.equal + 1} equal nodes` : '';
-	return `${fewest}, fewest in all (${all})${drawn}${also}`;
-}
-
-/**
- * Counts the other eligible nodes by how their load compares with the chosen node's. This runs for every task, so it
- * avoids building lists.
- */
-function compareWithOthers(
-	info: NodeInfo,
-	task: Task,
-	leaf: DecisionTree,
-	{ nowMs, pipeline }: SchedulingContext
-): Record<'possible' | 'avoided' | 'withFewerOfService' | 'level' | 'levelWithFewer' | 'equal', number> {
-	const counts = { possible: 0, avoided: 0, withFewerOfService: 0, level: 0, levelWithFewer: 0, equal: 0 };
-	const own = info.activeTasksOf(task.serviceId);
-	for (const other of leaf.nodes) {
-		if (other === info || !pipeline.fits(other)) continue;
-		counts.possible++;
-		if (other.recentFailures(task, nowMs) >= MAX_FAILURES) {
-			counts.avoided++;
-			continue;
-		}
-		const ofService = other.activeTasksOf(task.serviceId);
-		if (ofService < own) counts.withFewerOfService++;
-		if (ofService !== own) continue;
-		counts.level++;
-		if (other.activeTasks < info.activeTasks) counts.levelWithFewer++;
-		if (other.activeTasks === info.activeTasks) counts.equal++;
-	}
-	return counts;
 }

@@ -43,6 +43,7 @@ const REASONS: Partial<Record<Type, readonly Type[]>> = {
 	// Don't cite a fault as the reason, because it would only repeat what happened to the machine.
 	machine: ['command'],
 	'scheduler.wait': [],
+	'scheduler.retry': [],
 	'ingress.reply': [],
 	'ingress.fail': [],
 	journey: [],

@@ -21,12 +21,13 @@ export function incidentView(view: ClusterView, viewer?: string): ClusterView {
 		secrets: new Map(),
 		configs: new Map(),
 		services: mapped(store.services, withoutSettings),
-		tasks: mapped(store.tasks, (task) => ({ ...task, err: '' }))
+		tasks: mapped(store.tasks, ({ reserved: _, ...task }) => ({ ...task, err: '' }))
 	}));
 	return Object.assign(Object.create(Object.getPrototypeOf(view) as object) as ClusterView, believed, {
 		rollouts: undefined,
 		faults: noFaults(),
 		images: noImages(),
+		placements: new Map(),
 		stores,
 		journeys: incidentJourneys(view.journeys),
 		visitors: mapped(view.visitors, fromOutside)

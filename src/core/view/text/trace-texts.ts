@@ -82,44 +82,11 @@ const REFUSALS: readonly SchedulerRefusal[] = [
 
 /**
  * Parses a scheduler error such as 'no suitable node (insufficient resources on 2 nodes)' into reasons and node counts.
+ * That's all that a task's state says, also in a real swarm.
  */
 export function parseRefusals(err: string): { why: SchedulerRefusal; nodes: number }[] {
 	return err.split(';').flatMap((part) => {
 		const why = REFUSALS.find((text) => part.includes(text));
 		return why ? [{ why, nodes: Number(/(?<!\d)(\d+) nodes?\b/.exec(part)?.[1] ?? 0) }] : [];
 	});
-}
-
-/** Why the scheduler chose a node. */
-export interface SchedulerChoice {
-	kind: 'only' | 'global' | 'turn' | 'fewest' | 'random' | 'other';
-	/** The service whose tasks were counted. */
-	service: string;
-	/** Number of equally good nodes among which the scheduler picked at random, or 0. */
-	equal: number;
-	/** Number of nodes that were avoided because the task kept failing on them. */
-	avoided: number;
-}
-
-/** Parses the scheduler's reason, such as 'fewest tasks of web (0), fewest in all (1), drawn from 3 equal nodes'. */
-export function parseChoice(why: string): SchedulerChoice {
-	const avoided = /(one|(?<!\d)\d+) nodes? avoided/.exec(why)?.[1] ?? '0';
-	const equal = Number(/drawn from (\d+)/.exec(why)?.[1] ?? 0);
-	const service = /fewest tasks of (\S+)/.exec(why)?.[1] ?? '';
-	return {
-		kind: why.includes('the only node')
-			? 'only'
-			: why.includes('global service')
-				? 'global'
-				: equal > 0
-					? 'random'
-					: why.includes('next in turn')
-						? 'turn'
-						: service !== ''
-							? 'fewest'
-							: 'other',
-		service,
-		equal,
-		avoided: avoided === 'one' ? 1 : Number(avoided)
-	};
 }

@@ -1,3 +1,5 @@
+import type { SchedulerChoice } from '../../../core/trace-events.ts';
+import { aroundChoice } from '../../../core/view/text/findings.ts';
 import type { Sentences } from '../../narration/explain.ts';
 import { messageText } from './message-events.ts';
 import { THIN_SPACE } from '../../../core/view/text/common.ts';
@@ -8,13 +10,11 @@ import { visitEvents } from './visit-events.ts';
 import { volumeEvents } from './volumes.ts';
 import { shortId, taskName, taskOfContainer, withoutId } from '../../../core/view/text/names.ts';
 import {
-	parseChoice,
 	commandText,
 	errorText,
 	parseTaskError,
 	parseRefusals,
 	serviceDetail,
-	type SchedulerChoice,
 	type SchedulerRefusal
 } from '../../../core/view/text/trace-texts.ts';
 
@@ -123,16 +123,19 @@ function rejected(task: string, node: string, err: string): string {
 }
 
 /** Returns the scheduler's reason as a suffix for "the scheduler put web.1 on wrk1". */
-function chosen({ kind, service, equal, avoided }: SchedulerChoice): string {
+function chosen(choice: SchedulerChoice): string {
+	const { kind, service, equal } = choice;
+	const { group, avoided } = aroundChoice(choice);
 	const why = {
 		only: ', the only node that can run it',
 		global: ', since a global service runs on every node',
 		random: `, picked at random from ${equal} equally suitable nodes`,
 		turn: ', which was next in turn',
 		fewest: `, which had the fewest ${service} tasks`,
-		other: ''
+		'fewest in all': `, which tied for the fewest ${service} tasks but had the fewest tasks overall`
 	}[kind];
-	return avoided === 0 ? why : `${why}, and avoided ${count(avoided, 'node')} where it kept failing`;
+	const where = group && kind !== 'global' ? ` among those with ${group}` : '';
+	return avoided === 0 ? why + where : `${why}${where}, and avoided ${count(avoided, 'node')} where it kept failing`;
 }
 
 /** Describes one change to a node, given the trace's text for it, such as 'availability drain'. */
@@ -357,9 +360,10 @@ export const events: Sentences = {
 	},
 	'task.gone': ({ task, service, node }) =>
 		`${taskName(task, service)}${node ? ` on ${node}` : ''} was removed from the task history`,
-	'scheduler.assign': ({ task, node, why }) =>
-		`the scheduler put ${withoutId(task)} on ${node}${chosen(parseChoice(why))}`,
+	'scheduler.assign': ({ task, node, choice }) =>
+		`the scheduler put ${withoutId(task)} on ${node}${chosen(choice.value)}`,
 	'scheduler.wait': ({ task, err }) => pending(withoutId(task), err),
+	'scheduler.retry': () => 'the scheduler checked the nodes again, and none was suitable',
 	restart: ({ task, delayMs }) =>
 		delayMs > 0
 			? `${withoutId(task)} will be replaced in ${duration(delayMs)}`

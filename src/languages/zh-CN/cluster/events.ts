@@ -1,3 +1,5 @@
+import type { SchedulerChoice } from '../../../core/trace-events.ts';
+import { aroundChoice } from '../../../core/view/text/findings.ts';
 import type { Sentences } from '../../narration/explain.ts';
 import { messageText } from './message-events.ts';
 import { classicEvents } from './classic-events.ts';
@@ -7,13 +9,11 @@ import { visitEvents } from './visit-events.ts';
 import { volumeEvents } from './volumes.ts';
 import { shortId, taskName, taskOfContainer, withoutId } from '../../../core/view/text/names.ts';
 import {
-	parseChoice,
 	commandText,
 	errorText,
 	parseTaskError,
 	parseRefusals,
 	serviceDetail,
-	type SchedulerChoice,
 	type SchedulerRefusal
 } from '../../../core/view/text/trace-texts.ts';
 
@@ -112,16 +112,19 @@ function rejected(task: string, node: string, err: string): string {
 	return what.kind === 'other' ? `${node} 拒绝运行 ${task}，报错“${what.text}”` : `${node} 拒绝运行 ${task}`;
 }
 
-function chosen({ kind, service, equal, avoided }: SchedulerChoice): string {
+function chosen(choice: SchedulerChoice): string {
+	const { kind, service, equal } = choice;
+	const { group, avoided } = aroundChoice(choice);
 	const why = {
 		only: '，只有这个节点能运行它',
 		global: '，全局服务在每个节点上都运行一个任务',
 		random: `，这是从 ${equal} 个条件相同的节点中随机选出的`,
 		turn: '，按顺序轮到了这个节点',
 		fewest: `，这个节点上的 ${service} 任务最少`,
-		other: ''
+		'fewest in all': `，这个节点上的 ${service} 任务并列最少，而任务总数最少`
 	}[kind];
-	return avoided === 0 ? why : `${why}，并避开了 ${avoided} 个多次失败的节点`;
+	const where = group && kind !== 'global' ? `（只和同为 ${group} 的节点比较）` : '';
+	return avoided === 0 ? why + where : `${why}${where}，并避开了 ${avoided} 个多次失败的节点`;
 }
 
 function nodeChange(name: string, what: string): string {
@@ -349,8 +352,9 @@ export const events: Sentences = {
 	},
 	'task.gone': ({ task, service, node }) =>
 		`${node ? `${node} 上的 ` : ''}${taskName(task, service)} 已从任务历史中清除`,
-	'scheduler.assign': ({ task, node, why }) => `调度器把 ${withoutId(task)} 分配给 ${node}${chosen(parseChoice(why))}`,
+	'scheduler.assign': ({ task, node, choice }) => `调度器把 ${withoutId(task)} 分配给 ${node}${chosen(choice.value)}`,
 	'scheduler.wait': ({ task, err }) => pending(withoutId(task), err),
+	'scheduler.retry': () => '调度器重新检查了各个节点，仍然没有合适的',
 	restart: ({ task, delayMs }) =>
 		delayMs > 0 ? `${withoutId(task)} 将在 ${duration(delayMs)}后由新任务接替` : `${withoutId(task)} 正由新任务接替`,
 	'dispatcher.register': ({ where, node }) => `${node} 向 ${where} 报到，等待分配任务`,

@@ -46,7 +46,7 @@ function isNfs({ options }: Mount): boolean {
 	return /^nfs4?$/.test(volume?.DriverConfig?.Options?.['type'] ?? '');
 }
 
-function amountOf({ nanoCpus = 0, memoryBytes = 0 }: Resources = {}): ResourceAmount {
+export function amountOf({ nanoCpus = 0, memoryBytes = 0 }: Resources = {}): ResourceAmount {
 	return { cpus: nanoCpus / 1e9, memory: memoryBytes / 2 ** 20 };
 }
 

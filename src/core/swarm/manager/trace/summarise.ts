@@ -23,7 +23,7 @@ import {
 import { serviceTemplateHash, taskTemplateHash } from '../../orchestrator/template-hash.ts';
 import type { Change } from '../../store/store.ts';
 import { stateName } from '../../task-state.ts';
-import { serviceSettings } from './service-settings.ts';
+import { amountOf, serviceSettings } from './service-settings.ts';
 import { machineOf } from '../../machine-name.ts';
 
 /** Data that summaries need but store objects don't contain. */
@@ -45,7 +45,8 @@ export function summariseNode(node: SwarmNode): NodeSummary {
 		state: node.status.state.toLowerCase() as NodeSummary['state'],
 		message: node.status.message ?? '',
 		address: node.status.addr ?? '',
-		labels: new JsonOmitted({ ...node.spec.annotations.labels })
+		labels: new JsonOmitted({ ...node.spec.annotations.labels }),
+		resources: new JsonOmitted(amountOf(node.description?.resources))
 	};
 }
 
@@ -121,6 +122,7 @@ function summarisePace({ parallelism, delay = 0, order }: UpdateConfig): UpdateP
 
 export function summariseTask(task: Task, context: SummaryContext): TaskSummary {
 	const service = task.serviceAnnotations.name;
+	const reserved = task.spec.resources?.reservations;
 	const networks = (task.networks ?? []).flatMap(({ networkId, addresses: [address] }) =>
 		address ? [{ id: networkId, address: withoutMask(address) }] : []
 	);
@@ -142,7 +144,8 @@ export function summariseTask(task: Task, context: SummaryContext): TaskSummary 
 		containerId: task.status.container?.containerId ?? '',
 		replaces: context.predecessorOf(task.id),
 		...(networks.length > 0 ? { networks } : {}),
-		...(task.spec.attachment ? { connects: task.spec.attachment.containerId } : {})
+		...(task.spec.attachment ? { connects: task.spec.attachment.containerId } : {}),
+		...(reserved?.nanoCpus || reserved?.memoryBytes ? { reserved: new JsonOmitted(amountOf(reserved)) } : {})
 	};
 }
 
