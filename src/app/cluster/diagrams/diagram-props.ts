@@ -1,4 +1,5 @@
 import type { Language } from '../../../core/locale/languages.ts';
+import type { StillOf } from '../../../core/view/moments/story.ts';
 
 /**
  * The size at which a diagram is drawn: 'focus' is full size, 'peek' is a thumbnail, and 'phone' is for narrow screens.
@@ -15,6 +16,8 @@ export interface DrawingProps<View> {
 	playing: boolean;
 	size: DiagramSize;
 	language: Language;
+	/** Set while `view` is a moment of a story. */
+	still?: StillOf<View> | undefined;
 	/**
 	 * Called when an element is hovered or focused, with the sequence number of the trace event that explains it. Called
 	 * with undefined when the pointer or focus leaves.

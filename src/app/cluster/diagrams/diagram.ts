@@ -1,6 +1,7 @@
 import type { Component } from 'svelte';
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
+import type { StillOf } from '../../../core/view/moments/story.ts';
 import type { Language } from '../../../core/locale/languages.ts';
 import { diagramModule } from './diagram-table.ts';
 
@@ -32,6 +33,10 @@ export interface DiagramProps {
 	log?: boolean;
 	/** True if the Raft diagram should also show each manager's own view of the cluster. */
 	beliefs?: boolean;
+	/** Set while `source` is a moment of a story. */
+	still?: StillOf<ClusterView> | undefined;
+	/** True while a prediction is open, whose answer the diagram mustn't explain. */
+	isAsked?: boolean;
 	/** Subscribes to new batches of trace events, for animations. Returns a function that unsubscribes. */
 	watch: (watcher: (events: readonly SeenEvent[]) => void) => () => void;
 	/**

@@ -18,7 +18,7 @@
 	}
 
 	let { session, name, form, narrow, drawn, canLook = false, onmenu }: Props = $props();
-	const { settings, workspace } = useApp();
+	const { settings, workspace, lessonNav } = useApp();
 	let Diagram = $derived(diagramComponent(name));
 	// Derive each prop separately, so that a clock tick or heartbeat only updates the parts that depend on it.
 	let source = $derived.by(() => {
@@ -35,6 +35,13 @@
 	let images = $derived(workspace.isOpen('images'));
 	let log = $derived(workspace.isOpen('log'));
 	let beliefs = $derived(workspace.isOpen('beliefs'));
+	let still = $derived.by(() => {
+		const shown = session.selection.still;
+		// A manager's view and an incident replace the moment's cluster, and can't show what the moment knows.
+		if (!shown || shown.cluster !== source.cluster) return undefined;
+		return { moments: shown.story.moments, index: shown.index, frames: shown.frames };
+	});
+	let isAsked = $derived(workspace.step() !== undefined && lessonNav.guide.isAsked);
 
 	const watch: DiagramProps['watch'] = (watcher) => session.facts.watch(watcher);
 
@@ -62,6 +69,8 @@
 		{images}
 		{log}
 		{beliefs}
+		{still}
+		{isAsked}
 		{watch}
 		{onpick}
 		{onmenu}

@@ -1,5 +1,6 @@
 import type { ClusterView } from '../../../core/view/cluster.ts';
-import type { Story } from '../../../core/view/moments/story.ts';
+import { frameOf } from '../../../core/view/moments/frame.ts';
+import type { Moment, Story } from '../../../core/view/moments/story.ts';
 import { reviveView } from '../../../core/view/revive.ts';
 import type { Highlights } from './highlights.ts';
 import type { Session } from './session.svelte.ts';
@@ -10,6 +11,8 @@ export interface Still {
 	index: number;
 	t: number;
 	cluster: ClusterView;
+	/** The cluster in each of the story's moments. */
+	frames: readonly ClusterView[];
 	highlights: Highlights;
 }
 
@@ -27,14 +30,17 @@ export class Stills {
 		const { session } = this;
 		if (session.phase !== 'live' || session.stopped || session.time.isInPast) return;
 		const request = (this.request = {});
-		const { at, machines, tasks, pending } = story.moments[index]!;
-		const cluster = reviveView(await session.call('still', at.t, at.seq));
+		const shown = session.selection.still;
+		const frames =
+			shown?.story === story ? shown.frames : await Promise.all(story.moments.map((one) => this.frameOf(one)));
 		if (request !== this.request) return;
-		if (pending) cluster.apply(pending);
-		// The moment has its own arrows for the messages that matter.
-		cluster.messages = [];
+		const { at, machines, tasks } = story.moments[index]!;
 		const highlights = { machines: new Set(machines), tasks: new Set(tasks), services: new Set<string>() };
-		session.selection.still = { story, index, t: at.t, cluster, highlights };
+		session.selection.still = { story, index, t: at.t, cluster: frames[index]!, frames, highlights };
+	}
+
+	private async frameOf(moment: Moment): Promise<ClusterView> {
+		return frameOf(reviveView(await this.session.call('still', moment.at.t, moment.at.seq)), moment);
 	}
 
 	/** Shows the present again, and resumes the simulation if it was running. */

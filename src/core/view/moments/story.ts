@@ -56,6 +56,10 @@ export interface Moment {
 	machines?: string[];
 	/** The IDs of the tasks that stand out. */
 	tasks?: string[];
+	/** The IDs of the services whose desired state stands out. */
+	services?: string[];
+	/** True if the scheduler is deciding about the first of `tasks`. The task is still waiting, and each node has a verdict. */
+	isDecision?: true;
 	arrows?: Arrow[];
 	/** A label for the first of `tasks`, or else for the first of `machines`. */
 	tag?: TagKind;
@@ -65,11 +69,19 @@ export interface Moment {
 	pending?: SeenEvent;
 }
 
+/** The story that a diagram shows one moment of. */
+export interface StillOf<Frame> {
+	moments: readonly Moment[];
+	index: number;
+	/** The state in each moment. A diagram makes room for all of them, so that nothing moves from one to the next. */
+	frames: readonly Frame[];
+}
+
 export interface Story {
-	kind: 'election' | 'task' | 'lost node' | 'update' | 'request';
+	kind: 'election' | 'task' | 'decision' | 'lost node' | 'update' | 'request';
 	/** The main result. Undefined while there is none yet, or if the latest event says it better. */
 	result: Statement | undefined;
-	/** Three to six moments, in order. */
+	/** Three to six moments, in order. A 'decision' has only one. */
 	moments: Moment[];
 }
 

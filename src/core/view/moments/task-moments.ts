@@ -2,6 +2,7 @@
 import type { ClusterView, SeenEvent } from '../cluster.ts';
 import { taskName } from '../text/names.ts';
 import type { Consequences } from './consequences.ts';
+import { decisionMoment } from './decision.ts';
 import { unique, type EventOf, type Moment } from './story.ts';
 
 export type TaskEvent = EventOf<'task.state'>;
@@ -51,6 +52,7 @@ export function storedMoment(change: EventOf<'service.change' | 'node.spec'>, fo
 		at: change,
 		diagram: followers.length > 0 ? 'raft' : 'replicas',
 		statement: { is: 'stored', event: change, leader, followers },
+		services: change.type === 'service.change' ? [change.service.id] : [],
 		machines: [leader],
 		arrows: followers.map((to) => ({ kind: 'entry', from: leader, to }))
 	};
@@ -84,16 +86,15 @@ export function startMoments(found: Consequences, batch: readonly TaskEvent[], f
 	const assigned = reached(found, id, 'assigned');
 	const wait = found.of('scheduler.wait').findLast(({ taskId }) => taskId === id);
 	if (!assign || !assigned)
-		return wait ? [...moments, { ...ofTask(wait), at: latest(wait, found.ofTask(id).at(-1)!) }] : moments;
+		return wait ? [...moments, decisionMoment(wait, id, latest(wait, found.ofTask(id).at(-1)!))] : moments;
 
-	const { where: from, node: to } = assign;
-	moments.push({ ...ofTask(assign), at: assigned, arrows: from === to ? [] : [{ kind: 'assignment', from, to }] });
+	moments.push(decisionMoment(assign, id));
 	const end = reached(found, id, 'running', 'failed', 'rejected', 'complete');
 	const pull = found
 		.of('image')
 		.find(
 			({ where, state, image, seq }) =>
-				where === to &&
+				where === assign.node &&
 				state === 'pulled' &&
 				seq > assigned.seq &&
 				seq < (end?.seq ?? Infinity) &&

@@ -4,6 +4,7 @@ import { listSome } from './phrases.ts';
 
 export const machine = {
 	kind: { manager: 'manager', worker: 'worker' },
+	leader: 'manager, leader',
 	/** Name of the drawing that shows only the machines. */
 	all: 'Machines',
 	notInSwarm: 'not in a swarm',

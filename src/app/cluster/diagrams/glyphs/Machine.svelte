@@ -1,5 +1,5 @@
 <!--
-	@component The icon of a machine, centred on the origin: a hexagon for a manager, or a square for a worker. The
+	@component The icon of a machine, centred on the origin: a hexagon for a manager, or a server for a worker. The
 	leader is filled and has a double outline. A cross means down, two bars mean paused, and a lightning badge means any
 	other fault.
 -->
@@ -38,6 +38,11 @@
 		{#if ring}<polygon class="ring" points={hexagon(r + 11)} />{/if}
 	{:else}
 		<rect class="body" x={-side / 2} y={-side / 2} width={side} height={side} rx="2.5" />
+		{#if mark.condition === 'up'}
+			{@const [edge, light] = [side / 2, side / 4]}
+			<path class="bays" d="M{-edge} 0h{side}" />
+			<path class="lights" d="M{-light} {-light}h0M{-light} {light}h0" stroke-width={Math.max(1.8, side / 7)} />
+		{/if}
 		{#if hatch}<rect
 				class="hatched"
 				x={-side / 2}
@@ -131,6 +136,16 @@
 
 	.paused .body {
 		fill: var(--sunk);
+	}
+
+	.bays,
+	.lights {
+		stroke: var(--ink);
+		stroke-linecap: round;
+	}
+
+	.bays {
+		stroke-width: 1.2;
 	}
 
 	.hatched {
