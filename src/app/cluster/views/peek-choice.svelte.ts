@@ -2,9 +2,8 @@ import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { AppState } from '../../page/state/app-state.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { Size } from '../diagrams/frame/size.svelte.ts';
-import { isLarge } from '../diagrams/replicas/needs-grid.ts';
 import type { DisplayedCluster } from './displayed-cluster.ts';
-import { loadOf, peeksFor } from './peeks.ts';
+import { loadOf, needsWholeWidth, peeksFor } from './peeks.ts';
 
 /** The narrowest main diagram, in px, that has small diagrams beside it. */
 const MIN_MAIN_WIDTH = 530;
@@ -61,7 +60,7 @@ export function peekChoice(
 			demand: workspace.peekDemand,
 			isIncident: session.initial?.lesson?.incident !== undefined,
 			isCrowded:
-				isLarge(load.nodes, load.tasks) ||
+				needsWholeWidth(load) ||
 				settings.asText ||
 				area.width - settings.sizes.peeks < minWidth ||
 				(overflow?.scene === scene && boxes >= overflow.boxes)

@@ -33,8 +33,21 @@ export function peeksFor(cluster: ClusterView, situation: PeekSituation): Diagra
 	return (['replicas', 'raft', 'ingress'] as const).filter((name) => name !== main && hasContent[name]).slice(0, 2);
 }
 
+interface Load {
+	nodes: number;
+	tasks: number;
+}
+
+/** Beyond these sizes, a thumbnail is unreadable, and redrawing it takes frames from the main diagram. */
+const MAX_LOAD = { nodes: 12, tasksPerNode: 16 } as const;
+
+/** Returns true if the cluster is so large that the main diagram gets the whole stage. */
+export function needsWholeWidth({ nodes, tasks }: Load): boolean {
+	return nodes > MAX_LOAD.nodes || tasks > MAX_LOAD.tasksPerNode * Math.max(1, nodes);
+}
+
 /** Counts the nodes and the desired tasks. That's much cheaper than building the Replicas diagram's view model. */
-export function loadOf(cluster: ClusterView): { nodes: number; tasks: number } {
+export function loadOf(cluster: ClusterView): Load {
 	const store = cluster.bestStore();
 	const nodes = store?.nodes.size ?? 0;
 	const services = [...(store?.services.values() ?? [])];
