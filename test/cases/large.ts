@@ -63,7 +63,7 @@ function thousandTasks(managers: number, workers: number): ReturnType<Case['buil
 }
 
 export const LARGE_CASES: readonly Case[] = [
-	{ name: 'many-nodes', about: '32 nodes with 90 tasks: a grid with names', diagrams: ['replicas'], build: manyNodes },
+	{ name: 'many-nodes', about: '32 nodes with 90 tasks', diagrams: ['replicas'], build: manyNodes },
 	{
 		name: 'thousand-tasks',
 		about: '1,000 tasks on 25 nodes: a cell for each',

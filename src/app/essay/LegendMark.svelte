@@ -47,16 +47,18 @@
 	}
 
 	.container {
+		border-color: var(--ink-3);
 		background: var(--sunk);
 	}
 
 	.task {
-		background: linear-gradient(90deg, var(--d1) 5px, var(--d1-soft) 5px);
+		border-color: var(--d1);
+		background: linear-gradient(90deg, var(--d1) 4px, var(--d1-soft) 4px);
 	}
 
 	.pending {
-		border-style: dashed;
-		background: linear-gradient(90deg, color-mix(in srgb, var(--d1) 45%, var(--panel)) 5px, var(--panel) 5px);
+		border: 1px dashed var(--d1);
+		background: var(--panel);
 	}
 
 	.failed {
@@ -65,14 +67,8 @@
 	}
 
 	.lost {
-		border-color: var(--line-2);
-	}
-
-	.lost::before {
-		content: '?' / '';
-		float: left;
-		padding-left: 0.35em;
-		font: 700 0.6em/1.2 var(--sans);
+		border: 1px dashed var(--ink-3);
+		background: linear-gradient(var(--ink-2), var(--ink-2)) center / 70% 1px no-repeat;
 	}
 
 	.old {

@@ -1,5 +1,6 @@
 import type { ClusterTexts } from '../en/cluster.ts';
 import { imageName, shortDigest } from '../../core/view/text/names.ts';
+import { explainedTask, type Occasion } from '../../core/view/replicas/explained-task.ts';
 import type { ReplicasViewModel } from '../../core/view/replicas/replicas.ts';
 import { byStack } from '../../core/view/stacks.ts';
 import type { TextTable } from './text-alternative.ts';
@@ -40,6 +41,20 @@ export function applicationSentences(
 		...(view.images?.registries.flatMap(({ behind }) => behind.map(texts.images.behind)) ?? []),
 		...view.visitors.map(texts.visitors.sentence)
 	];
+}
+
+/** Lists what the scheduler found on each node, if the diagram shows that. */
+export function verdictTables(view: ReplicasViewModel, occasion: Occasion, { replicas: t }: ClusterTexts): TextTable[] {
+	const task = explainedTask(view, occasion);
+	if (!task?.placement) return [];
+	const { nodes, choice, seq } = task.placement;
+	const rows = view.columns.flatMap(({ key, mark }) => {
+		const finding = nodes.find(({ nodeId }) => nodeId === mark.nodeId);
+		if (!finding) return [];
+		const result = finding.refusal ? 'refused' : choice?.nodeId === mark.nodeId ? 'chosen' : 'suitable';
+		return { key, cells: [mark.machine, t.table.results[result], t.verdict(finding, choice, task.service)[0]!], seq };
+	});
+	return [{ caption: t.table.verdicts(task.name), head: t.table.verdictHead, rows }];
 }
 
 export function serviceTables({ services }: ReplicasViewModel, { replicas, comma }: ClusterTexts): TextTable[] {

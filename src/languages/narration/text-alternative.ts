@@ -1,6 +1,7 @@
 import type { Language } from '../../core/locale/languages.ts';
 import type { RaftViewModel } from '../../core/view/raft/raft.ts';
 import type { ReplicasViewModel, ServiceBand } from '../../core/view/replicas/replicas.ts';
+import type { Occasion } from '../../core/view/replicas/explained-task.ts';
 import { settingText } from '../../core/view/diagnosis/settings.ts';
 import { isWanted } from '../../core/view/task-states.ts';
 import {
@@ -8,6 +9,7 @@ import {
 	containerTables,
 	imageTables,
 	serviceTables,
+	verdictTables,
 	visitorTables,
 	volumeTables
 } from './replicas-details.ts';
@@ -120,18 +122,11 @@ function entryRows(view: RaftViewModel, states: Record<'committed' | 'open' | 'o
 		.map(({ key, cells, seq }) => ({ key, cells, seq }));
 }
 
-export function replicasText(view: ReplicasViewModel, language: Language): TextAlternative {
+export function replicasText(view: ReplicasViewModel, language: Language, occasion: Occasion = {}): TextAlternative {
 	const texts = CLUSTER_TEXTS[language];
 	const { table } = texts.replicas;
 	const tasks = [...view.columns.flatMap((column) => [...column.tasks, ...column.history]), ...view.waiting];
 	tasks.sort((a, b) => a.order - b.order || a.slot - b.slot || b.since - a.since || (a.id < b.id ? -1 : 1));
-	const nodes = view.columns.filter(({ mark }) => mark.nodeId !== '');
-	const used = (band: ServiceBand): string[] =>
-		nodes
-			.filter((column) =>
-				column.tasks.some((task) => task.service === band.name && task.state === 'running' && isWanted(task))
-			)
-			.map(({ mark }) => mark.machine);
 	const tables: TextTable[] = [];
 	if (tasks.length > 0) {
 		tables.push({
@@ -145,7 +140,7 @@ export function replicasText(view: ReplicasViewModel, language: Language): TextA
 					`${texts.replicas.state[task.listed]}${task.health && ` (${texts.replicas.health[task.health]})`}`,
 					texts.replicas.state[task.desired],
 					task.state === 'missing' ? '' : texts.clock(task.since),
-					texts.replicas.why(task)
+					occasion.isAsked && task.state === 'pending' ? '' : texts.replicas.why(task)
 				],
 				seq: task.seq
 			}))
@@ -154,9 +149,18 @@ export function replicasText(view: ReplicasViewModel, language: Language): TextA
 	tables.push({
 		caption: table.nodes,
 		head: table.nodeHead,
-		rows: view.columns.map(({ key, mark }) => ({
+		rows: view.columns.map(({ key, mark, side, labels, reservations }) => ({
 			key,
-			cells: [mark.machine, texts.machine.head(mark), mark.address],
+			cells: [
+				mark.machine,
+				[
+					texts.machine.head(mark),
+					...(side < 0 ? [] : [texts.replicas.side(side)]),
+					...labels,
+					...(reservations ? [texts.replicas.free(reservations)] : [])
+				].join(texts.comma),
+				mark.address
+			],
 			seq: mark.seq
 		}))
 	});
@@ -168,6 +172,22 @@ export function replicasText(view: ReplicasViewModel, language: Language): TextA
 		...volumeTables(volumes, texts),
 		...visitorTables(view, texts)
 	);
+	return {
+		sentence: replicasSentence(view, language, occasion),
+		tables: [...verdictTables(view, occasion, texts), ...tables]
+	};
+}
+
+export function replicasSentence(view: ReplicasViewModel, language: Language, { isAsked }: Occasion = {}): string {
+	const texts = CLUSTER_TEXTS[language];
+	const volumes = view.columns.flatMap((column) => column.volumes);
+	const nodes = view.columns.filter(({ mark }) => mark.nodeId !== '');
+	const used = (band: ServiceBand): string[] =>
+		nodes
+			.filter((column) =>
+				column.tasks.some((task) => task.service === band.name && task.state === 'running' && isWanted(task))
+			)
+			.map(({ mark }) => mark.machine);
 	const marks = nodes.map(({ mark }) => mark);
 	const causes = view.services.flatMap((band) => [
 		...band.settings.map((setting) => `${band.name}${texts.comma}${settingText(setting)}${texts.stop}`),
@@ -176,8 +196,8 @@ export function replicasText(view: ReplicasViewModel, language: Language): TextA
 	]);
 	const sentences = [
 		texts.replicas.sentence(view, used, marks),
-		...causes,
+		...(isAsked ? [] : causes),
 		...applicationSentences(view, volumes, texts)
 	];
-	return { sentence: sentences.join(texts.space), tables };
+	return sentences.join(texts.space);
 }

@@ -1,6 +1,5 @@
 import { STILL_WIDTHS, type StillPicture } from '../../app/cluster/diagrams/frame/still.ts';
 import { measureWith } from '../../app/cluster/diagrams/layout/text.ts';
-import { GRID } from '../../app/cluster/diagrams/lazy.ts';
 import Picture from '../../app/course/figure/Picture.svelte';
 import { loadPicture } from '../../app/course/figure/load-picture.ts';
 import type { Still } from '../../app/course/figure/still.ts';
@@ -51,7 +50,7 @@ export async function stillOf(
 	language: Language,
 	idPrefix = figure.id
 ): Promise<{ still: Still; styles: string[] }> {
-	await Promise.all([loadPicture(figure, language), GRID.request()]);
+	await loadPicture(figure, language);
 	const { cluster, now, facts } = finalStateOf(figure);
 	const { machines } = scriptOf(figure, startSetting(figure)).cluster;
 	const styles: string[] = [];

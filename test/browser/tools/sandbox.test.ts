@@ -23,7 +23,7 @@ async function look(page: Page, name: 'replicas' | 'raft' | 'ingress'): Promise<
 	await page.locator(`[role=tab][data-name=${name}]`).click();
 	await page.waitForSelector(
 		{
-			replicas: '.focus [data-mark^="fold"], .focus [data-mark^="node"]',
+			replicas: '.focus [data-mark^="node"]',
 			raft: '.focus [data-role]',
 			ingress: '.focus [data-port]'
 		}[name]

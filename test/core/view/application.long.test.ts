@@ -227,7 +227,7 @@ it('a task shows its health as text: starting, healthy, or unhealthy if a failed
 		modelOf(story)
 			.columns.flatMap(({ tasks, history }) => [...tasks, ...history])
 			.filter(({ health }) => health !== '')
-			.map((task) => CLUSTER_TEXTS.en.replicas.states(task, 0, false)[0]!);
+			.map((task) => CLUSTER_TEXTS.en.replicas.states(task, 0)[0]!);
 	expect(said()).toEqual(['starting, not healthy yet']);
 	story.do('true', 20);
 	expect(said()).toEqual(['healthy']);

@@ -103,7 +103,7 @@ describe('replicas', () => {
 	});
 
 	it('counts updated and changing slots of a rolling update, and brackets those in flight', () => {
-		const { services, earlier } = replicas('rolling-update');
+		const { services, columns } = replicas('rolling-update');
 		const { slots, update } = services[0]!;
 		expect(update).toMatchObject({ updated: 2, underWay: 2, image: 'nginx:1.27' });
 		expect(slots.map(({ wantedVersion }) => wantedVersion)).toEqual(Array(6).fill('1.27'));
@@ -115,7 +115,7 @@ describe('replicas', () => {
 			'1.26',
 			'1.27'
 		]);
-		expect(earlier).toBe(4);
+		expect(columns.flatMap(({ history }) => history).length).toBe(4);
 		expect(CLUSTER_TEXTS.en.replicas.progress(update!, 6)).toBe('2 of 6 updated, 2 in progress');
 	});
 

@@ -7,7 +7,7 @@ import { WorldMachines } from '../../../src/core/lesson/run/world-machines.ts';
 import { appView, isBlocked } from '../../../src/core/view/app/app.ts';
 import type { ClusterView } from '../../../src/core/view/cluster.ts';
 import { heartbeatLanes } from '../../../src/core/view/raft/heartbeats.ts';
-import { awaitedBy, replicasView } from '../../../src/core/view/replicas/replicas.ts';
+import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { settingText } from '../../../src/core/view/diagnosis/settings.ts';
 import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
 import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
@@ -44,7 +44,8 @@ test('tasks on a full network are shown as waiting for an address, except in an 
 		`docker network create -d overlay --subnet 10.9.0.0/29 tiny; ${CREATE} --network tiny nginx; sleep 5; docker service scale -d web=5`
 	).world;
 	const models = [view, incidentView(view)].map(replicas);
-	expect(models.map((model) => awaitedBy(model.waiting, model))).toEqual(['address', 'unknown']);
+	expect(models.map(({ waiting }) => waiting.map(({ state }) => state).join())).toEqual(['new,new', 'new,new']);
+	expect(models[1]!.services[0]!.fullNetwork).toBeUndefined();
 	expect(models[0]!.services[0]!.fullNetwork).toMatchObject({ subnet: '10.9.0.0/29', services: 1, tasks: 3, nodes: 1 });
 });
 

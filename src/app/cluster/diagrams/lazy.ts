@@ -2,8 +2,6 @@ import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
 /** The optional parts of the Raft diagram: the managers' logs, and each manager's view of the cluster. */
 export const RAFT_DETAILS = new Lazy(() => import('./raft/raft-details.ts'));
-/** The grid layout that the Replicas diagram uses for large clusters. */
-export const GRID = new Lazy(() => import('./replicas/ReplicasGrid.svelte'));
 /** The component that renders a diagram's text alternative. */
 export const TEXT_VIEW = new Lazy(() => import('./frame/TextView.svelte'));
 /** The Replicas diagram's optional lists of images. */

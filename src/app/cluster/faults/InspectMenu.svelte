@@ -1,5 +1,5 @@
 <!--
-	@component The menu of a task or volume. It shows details, and items that run a read-only command in a terminal. The
+	@component The menu of a task, service or volume. It shows details, and items that run a read-only command in a terminal. The
 	footer previews the command.
 -->
 <script lang="ts">
@@ -32,6 +32,7 @@
 	const ICONS: Readonly<Record<Inspection['what'], IconName>> = {
 		error: 'question',
 		state: 'replicas',
+		tasks: 'replicas',
 		logs: 'list',
 		files: 'list',
 		inspect: 'search'

@@ -1,9 +1,10 @@
 <!--
-	@component Shows the appropriate context menu for a diagram element: a task, volume, failed request, machine or link.
+	@component Shows the appropriate context menu for a diagram element: a task, service, volume, failed request, machine or link.
 -->
 <script lang="ts">
 	import type { MenuProps } from './menu-props.ts';
 	import NodeMenu from './NodeMenu.svelte';
+	import ServiceMenu from './ServiceMenu.svelte';
 	import TaskMenu from './TaskMenu.svelte';
 	import VisitMenu from './VisitMenu.svelte';
 	import VolumeMenu from './VolumeMenu.svelte';
@@ -21,6 +22,8 @@
 {#key mark}
 	{#if kind === 'task'}
 		<TaskMenu {session} {mark} {canBreak} onclose={close} />
+	{:else if kind === 'service'}
+		<ServiceMenu {session} {mark} onclose={close} />
 	{:else if kind === 'volume'}
 		<VolumeMenu {session} {mark} onclose={close} />
 	{:else if kind === 'visit'}

@@ -3,11 +3,13 @@
 	faults.
 -->
 <script lang="ts">
+	import { decisionStory } from '../../../core/view/moments/decision.ts';
 	import { shortId } from '../../../core/view/text/names.ts';
 	import { replicasView, type TaskMark } from '../../../core/view/replicas/replicas.ts';
 	import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import InspectMenu from './InspectMenu.svelte';
 	import type { MenuProps } from './menu-props.ts';
 	import { machineRows } from './menu-rows.ts';
@@ -17,6 +19,7 @@
 
 	let { session, mark, canBreak, onclose }: Omit<MenuProps, 'machine'> = $props();
 	const settings = useSettings();
+	const { workspace, lessonNav } = useApp();
 	const isOffered = useOfferedTerminals();
 	let t = $derived(settings.t.fault);
 	let own = $derived(CLUSTER_TEXTS[settings.language].breaking);
@@ -34,6 +37,13 @@
 		const preferred = [session.terminals.shown, ...session.machines.map(({ name }) => name)].filter(isOffered);
 		return task ? taskInspections(session.facts.cluster, task, preferred) : [];
 	});
+	/** The moment in which the scheduler decided about the task, unless that would give an answer away. */
+	let decision = $derived.by(() => {
+		const isSecret = session.isCauseHidden || (workspace.step() !== undefined && lessonNav.guide.isAsked);
+		return isSecret || session.time.isInPast
+			? undefined
+			: decisionStory(id ?? '', session.facts.cluster, session.facts.past);
+	});
 	let hasFaults = $derived(canBreak && task !== undefined && task.node !== '');
 	// The task that the menu offers to kill, or '' for none. Tasks of global services are excluded, because faults
 	// identify tasks by slot.
@@ -41,14 +51,19 @@
 	/** Set while the machine's fault menu is open. `letter` is the shortcut key that opened it, or ''. */
 	let faults = $state.raw<{ letter: string } | undefined>();
 
-	function factsOf({ image, node, container, id, state }: TaskMark): [string, string][] {
+	function factsOf({ image, node, container, id }: TaskMark): [string, string][] {
 		const facts: [string, string][] = [
 			[t.image, image],
 			[own.look.node, node || own.look.noNode],
 			[t.container, container],
-			[t.task, state === 'missing' ? '' : shortId(id)]
+			[t.task, shortId(id)]
 		];
 		return facts.filter(([, value]) => value !== '');
+	}
+
+	function explain(): void {
+		void session.stills.show(decision!, 0);
+		onclose(true);
 	}
 
 	function key({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): boolean {
@@ -83,6 +98,13 @@
 		onkey={key}
 		{onclose}
 	>
+		{#if decision}
+			<button class="row" role="menuitem" tabindex="-1" onclick={explain}>
+				<Icon name="question" /><span
+					>{task.state === 'pending' ? own.look.whyWaiting : own.look.whyHere(task.node)}</span
+				>
+			</button>
+		{/if}
 		{#if hasFaults}
 			<button class="row" role="menuitem" tabindex="-1" aria-haspopup="menu" onclick={() => (faults = { letter: '' })}>
 				<Icon name="bolt" /><span>{own.breakIt}</span><span class="end"><Icon name="chevron-right" size={14} /></span>

@@ -8,7 +8,7 @@ import type { Obstacle } from '../../../languages/en/cluster/breaking.ts';
 import { quoteArguments } from '../../../core/formats/shell-quote.ts';
 
 /** A read-only command that a menu offers, with the machine to run it on, or the reason why it can't run. */
-export type Inspection = { what: 'error' | 'state' | 'logs' | 'inspect' | 'files' } & (
+export type Inspection = { what: 'error' | 'state' | 'tasks' | 'logs' | 'inspect' | 'files' } & (
 	{ machine: string; command: string } | { obstacle: Obstacle }
 );
 
@@ -20,20 +20,13 @@ const TAIL = 15;
  * @param preferred the machines to run them on, in order of preference
  */
 export function taskInspections(cluster: ClusterView, task: TaskMark, preferred: readonly string[]): Inspection[] {
-	const reachable = reachableManagers(cluster);
-	const managers = [...preferred.filter((name) => reachable.includes(name)), ...reachable];
-	const manager = managers.find((name) => !isBusy(cluster, name)) ?? managers[0];
-	const era = cluster.machines.get(manager ?? '')?.era ?? '';
+	const { manager, era, onManager } = chooseManager(cluster, preferred);
 	// Docker 1.12 has neither `service logs` nor `service ps --format`. Both are available in 17.05 and later.
 	const isOld = isOlder(era.replace(/-.*/, ''), '17.05');
 	const id = shortId(task.id);
-	const onManager = (what: Inspection['what'], command: string): Inspection =>
-		manager === undefined ? { what, obstacle: { why: 'no manager' } } : on(cluster, manager, what, command);
 	const onNode = (what: Inspection['what'], command: string): Inspection => on(cluster, task.node, what, command);
 
-	const ps = `docker service ${era.includes('-rc') ? 'tasks' : 'ps'} ${task.service}`;
-	if (task.state === 'missing')
-		return [onManager('state', ps), onManager('inspect', `docker service inspect --pretty ${task.service}`)];
+	const ps = listTasks(task.service, era);
 	const error = isOld
 		? `docker inspect --format '{{.Status.Err}}' ${id}`
 		: `${ps} --no-trunc --filter id=${id} --format '{{.Error}}'`;
@@ -52,6 +45,26 @@ export function taskInspections(cluster: ClusterView, task: TaskMark, preferred:
 			? onNode('inspect', `docker inspect ${task.container}`)
 			: onManager('inspect', `docker inspect ${id}`);
 	return [first, logs, inspect];
+}
+
+export function serviceInspections(cluster: ClusterView, service: string, preferred: readonly string[]): Inspection[] {
+	const { era, onManager } = chooseManager(cluster, preferred);
+	return [
+		onManager('tasks', listTasks(service, era)),
+		onManager('inspect', `docker service inspect --pretty ${service}`)
+	];
+}
+
+const listTasks = (service: string, era: string): string =>
+	`docker service ${era.includes('-rc') ? 'tasks' : 'ps'} ${service}`;
+
+function chooseManager(cluster: ClusterView, preferred: readonly string[]) {
+	const reachable = reachableManagers(cluster);
+	const managers = [...preferred.filter((name) => reachable.includes(name)), ...reachable];
+	const manager = managers.find((name) => !isBusy(cluster, name)) ?? managers[0];
+	const onManager = (what: Inspection['what'], command: string): Inspection =>
+		manager === undefined ? { what, obstacle: { why: 'no manager' } } : on(cluster, manager, what, command);
+	return { manager, era: cluster.machines.get(manager ?? '')?.era ?? '', onManager };
 }
 
 export function volumeInspections(cluster: ClusterView, { machine, name, kind }: VolumeMark): Inspection[] {

@@ -8,8 +8,9 @@ const STAYS_MS = 60_000;
 /**
  * Returns the failed tasks that are still relevant to a service. A failure is dropped when:
  * - a newer version is deployed, unless that's a rollback,
- * - a replacement starts on the same node, or
- * - it's over a minute old and a replacement has started on another node.
+ * - a replacement starts on the same node,
+ * - it's over a minute old and a replacement has started on another node, or
+ * - it's only reported after its replacement has started, as when a lost node comes back.
  */
 export function currentFailures(
 	service: ServiceSummary,
@@ -38,6 +39,8 @@ export function currentFailures(
 					other.createdAt > task.createdAt &&
 					(failed.has(other) || ['running', 'complete', 'shutdown'].includes(other.state))
 			);
+		if (later.some(({ state, stateAt }) => state !== 'failed' && state !== 'rejected' && stateAt < task.stateAt))
+			return false;
 		return later.length === 0 || (isRecent && later.every(({ nodeId }) => nodeId !== task.nodeId));
 	});
 }

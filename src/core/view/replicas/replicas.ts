@@ -1,6 +1,7 @@
 import type {
 	Health,
 	NodeSummary,
+	ResourceAmount,
 	ServiceSummary,
 	TaskStateName,
 	TaskSummary,
@@ -9,6 +10,9 @@ import type {
 import { byName } from '../by-name.ts';
 import type { ClusterView } from '../cluster.ts';
 import { shortDigest, shortId } from '../text/names.ts';
+import { reservationsByNode, usedLabels, type Reservations } from './constraints.ts';
+import { managerLinks, type ManagerLink } from './links.ts';
+import type { Placement } from '../reducers/placements.ts';
 import { currentFailures } from './failures.ts';
 import type { StoreView } from '../reducers/stores.ts';
 import { groupBy } from '../group-by.ts';
@@ -39,8 +43,6 @@ export interface ReplicasViewModel {
 	columns: NodeColumn[];
 	/** Unassigned tasks and placeholders for empty slots, sorted by name. */
 	waiting: TaskMark[];
-	/** Total number of tasks in the columns' collapsed histories. */
-	earlier: number;
 	visitors: VisitorsStrip[];
 	/** The images on machines and in registries. Only set if the user has turned on that display. */
 	images?: ImagesView;
@@ -76,11 +78,11 @@ export interface ServiceBand {
 	settings: Setting[];
 	/** The network that has no free address for the service's new tasks, if any. */
 	fullNetwork: FullNetwork | undefined;
-	/** One cell for each desired replica, in slot order. */
 	/** The pace of future updates, if it isn't Docker's default. Undefined during an update, which shows its own. */
 	pace: ServiceSummary['updateConfig'];
 	/** The service's own logging driver, or ''. */
 	logDriver: string;
+	/** One cell for each desired replica, in slot order. */
 	slots: SlotCell[];
 	update: UpdateProgress | undefined;
 	seq: number | undefined;
@@ -116,9 +118,17 @@ export interface UpdateProgress {
 export interface NodeColumn {
 	key: string;
 	mark: MachineMark;
+	/** True for a machine outside the cluster, such as the learner's laptop. */
+	isOutside: boolean;
+	link: ManagerLink;
+	/** The index of the machine's side of a partition, or -1. */
+	side: number;
+	/** The node's labels that affect where tasks go, such as 'zone=east'. */
+	labels: string[];
+	reservations: Reservations | undefined;
 	/** The node's current tasks and recent failures, sorted by service and slot. */
 	tasks: TaskMark[];
-	/** The other tasks that have ended, newest first. The diagram shows them collapsed. */
+	/** The other tasks that have ended, newest first. Only the text alternative lists them. */
 	history: TaskMark[];
 	/** Standalone containers that are running or paused. */
 	containers: TaskMark[];
@@ -127,21 +137,6 @@ export interface NodeColumn {
 
 /** Returns the tasks and standalone containers to draw on a node, excluding its history. */
 export const boxesOf = ({ tasks, containers }: NodeColumn): TaskMark[] => [...tasks, ...containers];
-
-/**
- * Returns what unassigned tasks are waiting for. Only pending tasks wait for a node, because the scheduler ignores
- * earlier states.
- */
-export function awaitedBy(tasks: readonly TaskMark[], { services }: ReplicasViewModel): 'node' | 'address' | 'unknown' {
-	if (tasks.every(({ state }) => state === 'pending')) return 'node';
-	return tasks.every((task) => fullNetworkFor(task, services)) ? 'address' : 'unknown';
-}
-
-export const fullNetworkFor = (
-	{ state, service }: TaskMark,
-	services: readonly ServiceBand[]
-): FullNetwork | undefined =>
-	state === 'new' ? services.find(({ name }) => name === service)?.fullNetwork : undefined;
 
 export interface TaskMark {
 	id: string;
@@ -195,10 +190,13 @@ export interface TaskMark {
 	replaces: { id: string; node: string; state: TaskStateName | '' } | undefined;
 	replacedBy: { id: string; node: string } | undefined;
 	node: string;
+	reserved?: ResourceAmount | undefined;
+	/** Why the task is on its node, or on none. Unknown in a real swarm, and in an unsolved incident. */
+	placement?: Placement | undefined;
 	seq: number | undefined;
 }
 
-/** Maximum number of failed tasks shown in a column outside its collapsed history. */
+/** Maximum number of failed tasks that are drawn on a node. */
 const FAILURES_SHOWN = 2;
 
 /**
@@ -244,7 +242,6 @@ function makeView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 		services: bands,
 		columns,
 		waiting: waiting.sort((a, b) => byName(a.name, b.name)),
-		earlier: columns.reduce((sum, column) => sum + column.history.length, 0),
 		visitors: visitorsStrips(view)
 	};
 }
@@ -351,11 +348,22 @@ function columnsOf(
 	);
 	const lastOf = new Map(nodes.map((node) => [node.hostname, node]));
 	const marksOf = groupBy(marks, ({ id }) => store?.tasks.get(id)?.nodeId ?? '');
+	const labelsOf = usedLabels(services);
+	const reservations = reservationsByNode(nodes, services, [...(store?.tasks.values() ?? [])]);
+	const linkOf = managerLinks(view);
+	const placeOf = (mark: MachineMark): Pick<NodeColumn, 'mark' | 'isOutside' | 'link' | 'side'> => ({
+		mark,
+		isOutside: view.machines.get(mark.machine)?.isOutside ?? false,
+		link: linkOf(mark),
+		side: view.partition.findIndex((side) => side.includes(mark.machine))
+	});
 	for (const node of nodes) {
 		const mark = markMachine(view, node.hostname || node.id.slice(0, 8), node, shapeOf);
 		columns.push({
 			key: node.id,
-			mark,
+			...placeOf(mark),
+			labels: labelsOf(node),
+			reservations: reservations.get(node.id),
 			volumes: mark.isFormer ? [] : volumesOn(view, mark.machine, services),
 			containers: node === lastOf.get(node.hostname) ? containersOn(view, mark.machine) : [],
 			...splitHistory(marksOf.get(node.id) ?? [], open)
@@ -367,7 +375,9 @@ function columnsOf(
 		const mark = markMachine(view, name, undefined, shapeOf);
 		columns.push({
 			key: `machine ${name}`,
-			mark,
+			...placeOf(mark),
+			labels: [],
+			reservations: undefined,
 			tasks: [],
 			history: [],
 			containers: containersOn(view, name),
@@ -403,7 +413,7 @@ function hasFailed({ state, health }: TaskMark): boolean {
 	return ['failed', 'rejected', 'orphaned'].includes(state) || (isEnded(state) && health === 'unhealthy');
 }
 
-/** IDs of the ended tasks that stay visible instead of moving to the collapsed history. */
+/** IDs of the ended tasks that stay visible instead of moving to the history. */
 interface VisibleEndedTasks {
 	done: ReadonlySet<string>;
 	failures: ReadonlySet<string>;
@@ -464,6 +474,8 @@ function markTask(view: ClusterView, store: StoreView | undefined, task: TaskSum
 		},
 		replacedBy: successor && { id: successor.id, node: index.machines.get(successor.nodeId) ?? '' },
 		node: index.machines.get(task.nodeId) ?? '',
+		reserved: task.reserved?.value,
+		placement: view.placements.get(task.id),
 		seq: view.seqOf(`task ${task.id}`)
 	};
 }

@@ -8,9 +8,13 @@ export const breaking = {
 	look: {
 		node: 'Node',
 		noNode: 'none yet',
+		whyHere: (node: string): string => `Why is it on ${node}?`,
+		whyWaiting: 'Why is it waiting?',
+		ports: 'Ports',
 		rows: {
 			error: 'Show its error',
 			state: 'Show its state',
+			tasks: 'List its tasks',
 			logs: 'Show its logs',
 			files: 'List its files',
 			inspect: 'Inspect it'

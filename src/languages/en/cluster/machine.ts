@@ -4,7 +4,8 @@ import { listSome } from './phrases.ts';
 
 export const machine = {
 	kind: { manager: 'manager', worker: 'worker' },
-	leader: 'manager, leader',
+	/** The leader's role, and a shorter form. */
+	leader: ['manager, leader', 'leader'] as [string, string],
 	/** Name of the drawing that shows only the machines. */
 	all: 'Machines',
 	notInSwarm: 'not in a swarm',

@@ -2,18 +2,26 @@ import { errorText } from '../../../core/view/text/trace-texts.ts';
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ReplicasViewModel, ServiceBand, TaskMark, UpdateProgress } from '../../../core/view/replicas/replicas.ts';
 import type { FullNetwork } from '../../../core/view/diagnosis/settings.ts';
+import type { Reservations } from '../../../core/view/replicas/constraints.ts';
+import { amountText, freeText, sideLetter } from '../../../core/view/text/findings.ts';
 import { isEnded } from '../../../core/view/task-states.ts';
 import { groupByState, STATES } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
 import { batch, count, lasting, list, listSome } from './phrases.ts';
+import { verdict } from './verdicts.ts';
 
 export const replicas = {
 	name: 'Replicas diagram',
-	noServices: {
-		title: 'No services yet',
-		text: 'Create one, and its tasks will show up here.'
-	},
-	noSwarm: "These machines aren't in a swarm.",
+	/** The title of the desired state, longest first. */
+	wanted: (managers: number): string[] => [managers === 1 ? 'The manager wants' : 'The managers want', 'Wanted'],
+	leaderless: ['No leader, so nothing can change', 'No leader'],
+	noServices: 'No services yet',
+	noSwarm: 'No swarm yet',
+	noManagers: 'No managers left',
+	/** Names a side of a partition. */
+	side: (index: number): string => `side ${sideLetter(index)}`,
+	free: (reservations: Reservations): string => `${freeText(reservations)} free`,
+	verdict,
 	/** Describes a swarm whose last manager has left. */
 	abandoned(nodes: ReplicasViewModel['abandoned']): string {
 		const where = nodes.map(({ machine, running }) =>
@@ -26,12 +34,14 @@ export const replicas = {
 		if (mode !== 'replicated-job') return `${running} of ${wanted} running`;
 		return `${running} running, ${slots.filter(({ state }) => state === 'complete').length} of ${wanted} finished`;
 	},
-	/** Returns a short replica count, for when many services are shown. */
-	count: (band: ServiceBand): string =>
-		band.mode === 'replicated-job' ? replicas.run(band) : `${band.running} of ${band.wanted}`,
+	/** Returns how many of a service's replicas are running, or of a job's have finished, longest first. */
+	counts({ mode, running, wanted, slots }: ServiceBand): string[] {
+		if (mode !== 'replicated-job') return [`${running} of ${wanted}`, `${running}/${wanted}`];
+		const finished = slots.filter(({ state }) => state === 'complete').length;
+		return [`${finished} of ${wanted} done`, `${finished}/${wanted} done`];
+	},
 	/** Label before a stack's name. */
 	stack: 'Stack',
-	ofStack: (name: string): string => `Services of the stack ${name}`,
 	/** Shown after the replica count if the managers haven't yet detected that tasks have stopped. */
 	listed: ({ listed, wanted }: ServiceBand): string => `The managers still list ${listed} of ${wanted} as running.`,
 	counted: ({ counted, wanted }: ServiceBand): string =>
@@ -50,8 +60,6 @@ export const replicas = {
 					`${port.mode === 'host' ? 'host' : '*'}:${port.published} → ${port.target}${port.protocol === 'tcp' ? '' : `/${port.protocol}`}`
 			)
 			.join(', '),
-	desired: 'Desired',
-	actual: 'Actual',
 	/** Returns the update status shown next to a service's name. */
 	updating(update: UpdateProgress): string {
 		const [name, to] = {
@@ -69,14 +77,12 @@ export const replicas = {
 		}
 		return parts.join(', ');
 	},
+	/** Returns the state of an update without its settings. */
+	updateState: (update: UpdateProgress): string => replicas.updating({ ...update, image: '', config: undefined }),
 	progress: (update: UpdateProgress, wanted: number): string =>
 		`${update.updated} of ${wanted} updated${update.underWay > 0 ? `, ${update.underWay} in progress` : ''}`,
-	/** Legend for numbered version labels such as 'v3 #2'. */
-	numbered: '#: changed settings or build',
 	earlier: (n: number): string => count(n, 'older task'),
-	showHistory: 'Show history',
-	hideHistory: 'Hide history',
-	waiting: { node: 'Waiting for a node', address: 'Waiting for an IP address', unknown: 'Not scheduled' },
+	waiting: 'Waiting for a node',
 	full: ({ name, subnet, services, tasks, nodes }: FullNetwork): string =>
 		`${name} (subnet ${subnet}) is full: ${count(services, 'service')}, ${count(tasks, 'task')} and ${count(nodes, 'node')} have an address each`,
 	heartbeats: {
@@ -89,33 +95,39 @@ export const replicas = {
 	/** Health states, as `docker ps` prints them. */
 	health: { starting: 'health: starting', healthy: 'healthy', unhealthy: 'unhealthy' },
 	/** Returns alternative status labels for a task, longest first. The diagram uses the first that fits. */
-	states(task: TaskMark, now: number, isNew: boolean): string[] {
-		if (task.isPlain) return [replicas.line(task, now), task.isPaused ? 'paused' : 'container'];
+	states(task: TaskMark, now: number): string[] {
+		if (task.isPlain) return [task.isPaused ? 'paused' : 'container'];
 		const line = replicas.line(task, now);
 		const code = /non-zero exit \((-?\d+)\)/.exec(task.err)?.[1];
 		if (task.health === 'unhealthy') return [isEnded(task.state) ? 'stopped, unhealthy' : 'unhealthy', 'unhealthy'];
 		if (task.stopping && task.state !== 'lost') return ['stopping'];
-		if (task.health === 'starting') return ['starting, not healthy yet', 'not healthy yet', 'starting'];
+		if (task.health === 'starting') return ['not healthy yet', 'starting'];
 		if (task.health === 'healthy') return ['healthy'];
 		switch (task.state) {
 			case 'running':
-				return isNew ? ['new, running', 'running'] : ['running'];
+				return ['running'];
 			case 'pending':
-				return ['pending'];
+				return [
+					...(task.reserved && task.err ? [`needs ${amountText(task.reserved)}`] : []),
+					'needs a node',
+					'pending'
+				];
 			case 'lost':
-				return [line, { runs: 'running', unnoticed: 'stopped', down: 'node down' }[task.lost || 'down']];
+				return [{ runs: 'still running', unnoticed: 'stopped', down: 'lost' }[task.lost || 'down']];
 			case 'ready':
-				return [line, task.waits ? 'waiting' : 'ready'];
+				return [...(task.startsAt > now ? [line] : []), task.waits ? 'waiting' : 'ready'];
 			case 'failed':
 			case 'rejected':
-				return code === undefined ? [line, line.replace(/: .*/, ''), task.state] : [line, `exit ${code}`];
+				return code === undefined
+					? [...(task.err ? [line, line.replace(/: .*/, '')] : []), task.state]
+					: [`exit ${code}`];
 			case 'complete':
-				return [line, 'finished'];
+				return ['finished'];
 			case 'shutdown':
 			case 'remove':
-				return [line, 'stopped'];
+				return ['stopped'];
 			default:
-				return [line, task.state];
+				return [task.state];
 		}
 	},
 	/** Describes a task's state, with its age or the reason for a failure. */
@@ -165,7 +177,7 @@ export const replicas = {
 		const where = task.node === '' ? '' : ` on ${task.node}`;
 		return `${task.name}${where}, ${replicas.tally(task)}`;
 	},
-	/** Returns a task's state for the legend, with its version and health if it has them. */
+	/** Returns a task's state, with its version and health if it has them. */
 	tally: (task: TaskMark): string =>
 		`${task.stopping ? 'stopping' : replicas.state[task.state]}${task.version && ` ${task.version}`}${task.health && ` (${replicas.health[task.health]})`}`,
 	/** Returns the status line at the top of a task's menu. */
@@ -174,10 +186,6 @@ export const replicas = {
 		if (task.state === 'missing' || task.stopping) return replicas.tally(task);
 		return `${replicas.tally(task)} ${isEnded(task.state) ? `${age} ago` : `for ${age}`}`;
 	},
-	legend: 'Tasks by state',
-	findNext: 'Go to the next of these tasks',
-	tasks: (n: number): string => count(n, 'task'),
-	olderAsText: (n: number): string => `The text version also lists ${count(n, 'older task')}.`,
 	why(task: TaskMark): string {
 		if (task.lost === 'runs') return 'its container is still running, but no manager can tell';
 		if (task.lost === 'down') return 'its node is down, so this is the last thing that the managers heard';
@@ -237,9 +245,6 @@ export const replicas = {
 	},
 	stackSentence: (stack: string, services: readonly string[]): string =>
 		`The ${stack} stack has the ${services.length === 1 ? 'service' : 'services'} ${list(services)}.`,
-	gridContainers: (machines: readonly string[]): string =>
-		`There are also plain containers on ${listSome(machines)}. The text version lists them.`,
-	gridImages: 'With this many nodes or tasks, images are only in the text version.',
 	containerSentence: (machine: string, names: readonly string[]): string =>
 		`${machine} has ${names.length === 1 ? "a container that isn't" : "containers that aren't"} part of any service: ${listSome(names)}.`,
 	unhealthySentence: (tasks: readonly string[]): string =>
@@ -273,6 +278,9 @@ export const replicas = {
 		serviceHead: ['Service', 'Stack', 'Replicas', 'Image', 'Ports', 'Settings'],
 		containers: 'Plain containers',
 		containerHead: ['Container', 'Machine', 'Image'],
+		verdicts: (task: string): string => `What the scheduler found for ${task}`,
+		verdictHead: ['Node', 'Result', 'Finding'],
+		results: { chosen: 'chosen', suitable: 'suitable', refused: 'ruled out' },
 		nodes: 'Nodes',
 		nodeHead: ['Node', 'Status', 'Address']
 	}

@@ -21,6 +21,12 @@ export const visitors = {
 		if (state === 'flaky') return ['Failing now and then: ', numbers];
 		return ['', counts.failed === 0 ? 'All requests succeed' : `Working again: ${numbers}`];
 	},
+	briefStatus({ state, counts: { failed, total } }: VisitorsStrip): [string, string] {
+		if (state === 'waiting') return ['', 'Waiting'];
+		const numbers = `${failed} of ${total} failed`;
+		if (state === 'failing' || state === 'flaky') return [numbers, ''];
+		return ['', failed > 0 ? numbers : state === 'stopped' ? 'Stopped' : 'All succeed'];
+	},
 	reason: visitReason,
 	why: 'Why?',
 	/** Describes a run of consecutive failed requests. */

@@ -6,7 +6,17 @@ export const breaking: BreakingTexts = {
 	look: {
 		node: '节点',
 		noNode: '还没有分配',
-		rows: { error: '查看错误', state: '查看状态', logs: '查看日志', files: '列出文件', inspect: '查看详情' },
+		whyHere: (node) => `它为什么在 ${node} 上？`,
+		whyWaiting: '它为什么还在等？',
+		ports: '端口',
+		rows: {
+			error: '查看错误',
+			state: '查看状态',
+			tasks: '列出任务',
+			logs: '查看日志',
+			files: '列出文件',
+			inspect: '查看详情'
+		},
 		types: '点击后会替你输入命令',
 		obstacle(obstacle) {
 			switch (obstacle.why) {

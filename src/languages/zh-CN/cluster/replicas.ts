@@ -1,16 +1,24 @@
 import { errorText } from '../../../core/view/text/trace-texts.ts';
 import type { MachineMark } from '../../../core/view/machine-mark.ts';
 import type { ReplicasViewModel, ServiceBand, TaskMark, UpdateProgress } from '../../../core/view/replicas/replicas.ts';
+import { amountText, freeText, sideLetter } from '../../../core/view/text/findings.ts';
 import { isEnded } from '../../../core/view/task-states.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
 import { groupByState, MAX_NAMES, STATES } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
 import { batch, lasting, list, listSome, pad } from './phrases.ts';
+import { verdict } from './verdicts.ts';
 
 export const replicas: ClusterTexts['replicas'] = {
 	name: '副本图',
-	noServices: { title: '还没有服务', text: '创建服务后，它的任务会显示在这里。' },
-	noSwarm: '这些机器不在集群中。',
+	wanted: () => ['管理节点的期望', '期望'],
+	leaderless: ['没有领导者，什么都改不了', '没有领导者'],
+	noServices: '还没有服务',
+	noSwarm: '还没有集群',
+	noManagers: '已没有管理节点',
+	side: (index) => `${sideLetter(index)} 侧`,
+	free: (reservations) => `剩余 ${freeText(reservations)}`,
+	verdict,
 	abandoned(nodes: ReplicasViewModel['abandoned']): string {
 		const where = nodes.map(({ machine, running }) =>
 			running > 0 ? `${machine} 上还有 ${running} 个容器在运行。` : `${machine} 仍是它的成员。`
@@ -22,10 +30,11 @@ export const replicas: ClusterTexts['replicas'] = {
 		if (mode !== 'replicated-job') return `${running}/${wanted} 运行中`;
 		return `${running} 个运行中，${slots.filter(({ state }) => state === 'complete').length}/${wanted} 已完成`;
 	},
-	count: (band: ServiceBand): string =>
-		band.mode === 'replicated-job' ? replicas.run(band) : `${band.running}/${band.wanted}`,
+	counts({ mode, running, wanted, slots }) {
+		if (mode !== 'replicated-job') return [`${running}/${wanted}`];
+		return [`完成 ${slots.filter(({ state }) => state === 'complete').length}/${wanted}`];
+	},
 	stack: 'Stack',
-	ofStack: (name: string): string => `Stack ${name} 的服务`,
 	listed: ({ listed, wanted }: ServiceBand): string => `管理节点仍显示 ${listed}/${wanted} 运行中。`,
 	counted: ({ counted, wanted }) => `docker service ls 显示 ${counted}/${wanted}，因为它把下线节点上的任务也算在内。`,
 	policies: ({ pace, logDriver }: ServiceBand): string[] => [
@@ -39,8 +48,6 @@ export const replicas: ClusterTexts['replicas'] = {
 					`${port.mode === 'host' ? 'host' : '*'}:${port.published} → ${port.target}${port.protocol === 'tcp' ? '' : `/${port.protocol}`}`
 			)
 			.join('，'),
-	desired: '期望',
-	actual: '实际',
 	updating(update: UpdateProgress): string {
 		const [name, to] = {
 			updating: ['正在更新', '到'],
@@ -57,13 +64,11 @@ export const replicas: ClusterTexts['replicas'] = {
 		}
 		return parts.join('，');
 	},
+	updateState: (update: UpdateProgress): string => replicas.updating({ ...update, image: '', config: undefined }),
 	progress: (update: UpdateProgress, wanted: number): string =>
 		`已更新 ${update.updated}/${wanted}${update.underWay > 0 ? `，${update.underWay} 个正在更新` : ''}`,
-	numbered: '# 表示配置或镜像内容有变化',
 	earlier: (n: number): string => `${n} 个旧任务`,
-	showHistory: '显示历史',
-	hideHistory: '隐藏历史',
-	waiting: { node: '等待分配节点', address: '等待分配 IP 地址', unknown: '未调度' },
+	waiting: '等待分配节点',
 	full: ({ name, subnet, services, tasks, nodes }) =>
 		`${name}（子网 ${subnet}）已满：${services} 个服务、${tasks} 个任务和 ${nodes} 个节点各占一个地址`,
 	heartbeats: {
@@ -73,8 +78,8 @@ export const replicas: ClusterTexts['replicas'] = {
 	},
 	state: { ...STATES, lost: '未知', missing: '缺失' },
 	health: { starting: '等待健康检查', healthy: '健康', unhealthy: '不健康' },
-	states(task: TaskMark, now: number, isNew: boolean): string[] {
-		if (task.isPlain) return [replicas.line(task, now), task.isPaused ? '已暂停' : '容器'];
+	states(task: TaskMark, now: number): string[] {
+		if (task.isPlain) return [task.isPaused ? '已暂停' : '容器'];
 		const line = replicas.line(task, now);
 		const code = /non-zero exit \((-?\d+)\)/.exec(task.err)?.[1];
 		if (task.health === 'unhealthy') return [isEnded(task.state) ? '不健康，已停止' : '不健康', '不健康'];
@@ -83,24 +88,24 @@ export const replicas: ClusterTexts['replicas'] = {
 		if (task.health === 'healthy') return ['健康'];
 		switch (task.state) {
 			case 'running':
-				return isNew ? ['新任务，运行中', '运行中'] : ['运行中'];
+				return ['运行中'];
 			case 'pending':
-				return ['等待中'];
+				return [...(task.reserved && task.err ? [`需要 ${amountText(task.reserved)}`] : []), '等待分配节点', '等待中'];
 			case 'lost':
-				return task.lost === 'down' ? [line, '节点失联'] : [line];
+				return [{ runs: '仍在运行', unnoticed: '已停止', down: '失联' }[task.lost || 'down']];
 			case 'ready':
-				return [line, task.waits ? '等待启动' : '就绪'];
+				return [...(task.startsAt > now ? [line] : []), task.waits ? '等待启动' : '就绪'];
 			case 'failed':
-				return code === undefined ? [line, '失败'] : [line, `退出码 ${code}`, '失败'];
+				return code === undefined ? [...(task.err ? [line] : []), '失败'] : [`退出码 ${code}`, '失败'];
 			case 'rejected':
 				return [line, line.replace(/: .*/, ''), '被拒绝'];
 			case 'complete':
-				return [line, '已完成'];
+				return ['已完成'];
 			case 'shutdown':
 			case 'remove':
-				return [line, '已停止'];
+				return ['已停止'];
 			case 'orphaned':
-				return [line, '失联'];
+				return ['失联'];
 			default:
 				return [line];
 		}
@@ -159,10 +164,6 @@ export const replicas: ClusterTexts['replicas'] = {
 		if (task.state === 'missing' || task.stopping) return replicas.tally(task);
 		return `${replicas.tally(task)}，${isEnded(task.state) ? `${age}前` : `已持续 ${age}`}`;
 	},
-	legend: '各状态的任务数',
-	findNext: '跳到下一个这样的任务',
-	tasks: (n: number): string => `${n} 个任务`,
-	olderAsText: (n: number): string => `文字版还列出了 ${n} 个旧任务。`,
 	why(task: TaskMark): string {
 		if (task.lost === 'runs') return '容器仍在运行，但管理节点无从得知';
 		if (task.lost === 'down') return '节点已经离线，这是管理节点最后得知的状态';
@@ -214,8 +215,6 @@ export const replicas: ClusterTexts['replicas'] = {
 		return used.length === 1 ? `${who}在 ${where} 上运行。${done}` : `${who}在运行，分布在${pad(where)}上。${done}`;
 	},
 	stackSentence: (stack: string, services: readonly string[]): string => `Stack ${stack} 包含服务 ${list(services)}。`,
-	gridContainers: (machines) => `${listSome(machines)}上还有普通容器，详见文字版。`,
-	gridImages: '节点或任务太多时，镜像只列在文字版里。',
 	containerSentence: (machine: string, names: readonly string[]): string =>
 		`${machine} 上有 ${names.length} 个不属于任何服务的容器${names.length <= MAX_NAMES ? `：${list(names)}` : ''}。`,
 	unhealthySentence: (tasks: readonly string[]): string =>
@@ -245,6 +244,9 @@ export const replicas: ClusterTexts['replicas'] = {
 		serviceHead: ['服务', 'Stack', '副本', '镜像', '端口', '设置'],
 		containers: '普通容器',
 		containerHead: ['容器', '机器', '镜像'],
+		verdicts: (task) => `调度器为 ${task} 检查节点的结果`,
+		verdictHead: ['节点', '结果', '原因'],
+		results: { chosen: '选中', suitable: '合适', refused: '排除' },
 		nodes: '节点',
 		nodeHead: ['节点', '状态', '地址']
 	}

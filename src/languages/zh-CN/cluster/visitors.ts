@@ -17,6 +17,12 @@ export const visitors: ClusterTexts['visitors'] = {
 		if (state === 'flaky') return ['时好时坏：', numbers];
 		return ['', counts.failed === 0 ? '所有请求都成功' : `已恢复正常：${numbers}`];
 	},
+	briefStatus({ state, counts: { failed, total } }) {
+		if (state === 'waiting') return ['', '等待响应'];
+		const numbers = `失败 ${failed}/${total}`;
+		if (state === 'failing' || state === 'flaky') return [numbers, ''];
+		return ['', failed > 0 ? numbers : state === 'stopped' ? '已停止' : '全部成功'];
+	},
 	reason,
 	why: '查看原因',
 	label: ({ from, failed, failure }: TickRange): string =>

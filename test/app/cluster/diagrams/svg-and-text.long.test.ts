@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import IngressDiagram from '../../../../src/app/cluster/diagrams/ingress/IngressDiagram.svelte';
 import RaftDiagram from '../../../../src/app/cluster/diagrams/raft/RaftDiagram.svelte';
 import ReplicasDiagram from '../../../../src/app/cluster/diagrams/replicas/ReplicasDiagram.svelte';
-import { GRID, RAFT_DETAILS } from '../../../../src/app/cluster/diagrams/lazy.ts';
+import { RAFT_DETAILS } from '../../../../src/app/cluster/diagrams/lazy.ts';
 import { ingressText } from '../../../../src/languages/narration/ingress-text.ts';
 import { ingressView } from '../../../../src/core/view/ingress/ingress.ts';
 import { raftView } from '../../../../src/core/view/raft/raft.ts';
@@ -23,7 +23,7 @@ const given = { speed: 1, playing: false, onfocus: () => {}, onmenu: () => {} };
 const cases = (diagram: 'raft' | 'replicas' | 'ingress') => CASES.filter(({ diagrams }) => diagrams.includes(diagram));
 
 beforeAll(async () => {
-	await Promise.all([GRID.request(), RAFT_DETAILS.request()]);
+	await RAFT_DETAILS.request();
 });
 
 describe.each(LANGUAGES)('in %s', (language) => {
@@ -67,7 +67,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 		expect(marks).toBeGreaterThan(50);
 	});
 
-	it('replicas: a box for each row of the text alternative that is not folded, in the same state', () => {
+	it('replicas: a box for each row of the text alternative that has not ended, in the same state', () => {
 		let marks = 0;
 		const examples = [...cases('replicas'), ...LARGE_CASES];
 		for (const one of examples) {
@@ -76,13 +76,16 @@ describe.each(LANGUAGES)('in %s', (language) => {
 			const alternative = replicasText(view, language);
 			for (const size of SIZES) {
 				const { body } = render(ReplicasDiagram, { props: { ...given, view, now: cluster.now, size, language } });
-				const folded = new Set(view.columns.flatMap(({ history }) => history.map(({ id }) => id)));
-				const waiting = new Set(size === 'peek' ? view.waiting.map(({ id }) => id) : []);
+				// A task that was just stopped stays in view for three seconds.
+				const ended = view.columns.flatMap(({ history }) => history);
+				const folded = new Set(
+					ended.filter(({ state, since }) => state !== 'shutdown' || cluster.now - since >= 3000).map(({ id }) => id)
+				);
 				const rows =
 					view.columns.some(({ tasks, history }) => tasks.length + history.length > 0) || view.waiting.length > 0
 						? alternative.tables[0]!.rows
 						: [];
-				const wanted = rows.map(({ key }) => key).filter((key) => !folded.has(key) && !waiting.has(key));
+				const wanted = rows.map(({ key }) => key).filter((key) => !folded.has(key) && !key.startsWith('ghost '));
 				expect(all(body, 'data-task').sort(), `${one.name}, ${size}`).toEqual(wanted.sort());
 				expect(
 					all(body, 'data-mark').filter((mark) => mark.startsWith('node ')),

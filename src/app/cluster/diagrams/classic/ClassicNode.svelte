@@ -7,7 +7,7 @@
 	import type { NodeStyle } from '../glyphs/node-style.ts';
 	import NodeSheet from '../glyphs/NodeSheet.svelte';
 	import TaskBox from '../glyphs/TaskBox.svelte';
-	import { BOX } from '../replicas/task-boxes.ts';
+	import { labelAt, mono, widthIn } from '../layout/labels.ts';
 	import type { Box } from '../layout/boxes.ts';
 	import { firstThatFits, textWidth } from '../layout/text.ts';
 	import { appear, leave, outlineChange } from '../motion.ts';
@@ -21,7 +21,7 @@
 		reduced: boolean;
 	}
 
-	const PLAIN = { isPlain: true, lost: '', health: '', order: 0, version: '', isNewVersion: true } as const;
+	const BOX = { height: 26, inset: 9, font: mono(12) };
 
 	let { node, place, size, texts, moves, reduced }: Props = $props();
 	let peek = $derived(size === 'peek');
@@ -48,7 +48,7 @@
 		if (size !== 'focus' || space < 30) return { shown, left: 0 };
 		let x = 0;
 		for (const { name, isRunning } of node.containers) {
-			const width = BOX.name + textWidth(name, BOX.namePx, 'mono') + BOX.end;
+			const width = widthIn(name, BOX.font) + 2 * BOX.inset;
 			if (x + width > space - (shown.length + 1 < node.containers.length ? 30 : 0)) break;
 			shown.push({ name, isRunning, x, width });
 			x += width + 6;
@@ -106,16 +106,11 @@
 		{#each bars.shown as bar (bar.name)}
 			<g class="bar" transform="translate({place.x + head + bar.x} {middle - 13})">
 				<TaskBox
-					place={{
-						task: { ...PLAIN, state: bar.isRunning ? 'running' : 'shutdown' },
-						name: [bar.name],
-						width: bar.width,
-						height: BOX.height,
-						state: 'none'
-					}}
-					states={[]}
-					isNew={false}
-					patterns=""
+					width={bar.width}
+					height={BOX.height}
+					look={bar.isRunning ? 'plain' : 'over'}
+					order={0}
+					labels={[labelAt(bar.name, BOX.inset, BOX.height / 2, BOX.font, 'inherit')]}
 				/>
 			</g>
 		{/each}

@@ -144,7 +144,7 @@ const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
 	ArrowDown: [0, 1]
 };
 
-/** A tall node counts as being where its name is, this far from its top, so that its tasks are below it. */
+/** A machine's row counts as being where its icon is, this far from its left end, so that its tasks are to its right. */
 const NODE_HEAD_PX = 20;
 
 /**
@@ -155,7 +155,7 @@ function nearest(from: Marked, marks: Marked[], [dx, dy]: readonly [number, numb
 	const centre = (mark: Marked) => {
 		const box = mark.getBoundingClientRect();
 		const isNode = mark.dataset['mark']?.startsWith('node ');
-		return { x: box.x + box.width / 2, y: box.y + Math.min(box.height / 2, isNode ? NODE_HEAD_PX : Infinity) };
+		return { x: box.x + Math.min(box.width / 2, isNode ? NODE_HEAD_PX : Infinity), y: box.y + box.height / 2 };
 	};
 	const here = centre(from);
 	let best: Marked | undefined;

@@ -46,6 +46,7 @@
 		fill: var(--ink);
 		font-weight: 600;
 		font-family: var(--mono);
+		text-rendering: geometricPrecision;
 	}
 
 	.far .name,

@@ -25,5 +25,5 @@ export function subtitleOf(mark: MachineMark, { machine: t }: ClusterTexts): { t
 	if (fault) return { text: fault, isFault: true };
 	if (mark.instead) return { text: mark.instead === 'joining' ? t.joining : t.away.other, isFault: false };
 	if (mark.state === 'none') return { text: t.notInSwarm, isFault: false };
-	return { text: mark.isFormer ? t.former : mark.leader ? t.leader : t.kind[mark.shape], isFault: false };
+	return { text: mark.isFormer ? t.former : mark.leader ? t.leader[0] : t.kind[mark.shape], isFault: false };
 }

@@ -6,6 +6,8 @@ export interface ServiceStyle {
 	/** CSS colour of the service's bar. `soft` is a paler shade for the background of running tasks. */
 	fill: string;
 	soft: string;
+	/** CSS colour of text on `fill`. */
+	onFill: string;
 	/** Name of the pattern drawn over the service's bar, or '' for a solid colour. */
 	pattern: '' | 'slanted' | 'upright' | 'dots' | 'rising';
 }
@@ -26,6 +28,7 @@ export function serviceStyle(order: number): ServiceStyle {
 	return {
 		fill: `var(${hue})`,
 		soft,
+		onFill: hue === '--d1' ? 'var(--on-solid)' : 'var(--on-honey)',
 		pattern: PATTERNS[place]!
 	};
 }

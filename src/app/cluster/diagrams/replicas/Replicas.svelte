@@ -2,7 +2,8 @@
 	@component Builds the Replicas diagram's view model from the cluster state, and renders it as a drawing or as text.
 -->
 <script lang="ts">
-	import { replicasView } from '../../../../core/view/replicas/replicas.ts';
+	import type { ClusterView } from '../../../../core/view/cluster.ts';
+	import { replicasView, type ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 	import { replicasText } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import ReplicasDiagram from './ReplicasDiagram.svelte';
@@ -21,22 +22,30 @@
 		language,
 		machines,
 		images = false,
+		still,
+		isAsked,
 		onpick,
 		onmenu
 	}: DiagramProps = $props();
 	let second = $derived(visitorsSecond({ cluster: source.cluster, now, speed, playing }));
-	let view = $derived.by(() => {
-		void second;
-		const model = replicasView(source.cluster, shapesOf(machines));
+	function viewOf(cluster: ClusterView): ReplicasViewModel {
+		const model = replicasView(cluster, shapesOf(machines));
 		// Hide the images when showing a manager's view of the cluster, because managers don't track which images each node
 		// has.
 		const details =
-			images && source.cluster.seenBy === '' && (form === 'full' || form === 'text') ? IMAGES.current : undefined;
-		return details ? details.withImages(model, source.cluster) : model;
+			images && cluster.seenBy === '' && (form === 'full' || form === 'text') ? IMAGES.current : undefined;
+		return details ? details.withImages(model, cluster) : model;
+	}
+	let view = $derived.by(() => {
+		void second;
+		return viewOf(source.cluster);
 	});
+	let clusters = $derived(still?.frames);
+	let frames = $derived(clusters?.map(viewOf));
+	let moment = $derived(still?.moments[still.index]);
 </script>
 
-<DrawingOrText {form} {narrow} {onpick} textAlternative={() => replicasText(view, language)}>
+<DrawingOrText {form} {narrow} {onpick} textAlternative={() => replicasText(view, language, { moment, isAsked })}>
 	{#snippet drawn(size)}
 		<ReplicasDiagram
 			{view}
@@ -44,7 +53,8 @@
 			{speed}
 			{playing}
 			{size}
-			isLow={form === 'low'}
+			still={still && frames && { ...still, frames }}
+			{isAsked}
 			{language}
 			onfocus={onpick}
 			{onmenu}

@@ -1,38 +1,192 @@
 <!--
-	@component Draws the tasks of all services on their nodes. Chooses between columns, a grid for large clusters, and a
-	thumbnail.
+	@component Draws what the managers want, the machines with their tasks, and the wires between them. The simulated
+	visitors have a line below.
 -->
 <script lang="ts">
+	import { onMount } from 'svelte';
+	import { groupBy } from '../../../../core/view/group-by.ts';
 	import type { ReplicasViewModel } from '../../../../core/view/replicas/replicas.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
-	import type { DrawingProps } from '../diagram-props.ts';
+	import { replicasSentence } from '../../../../languages/narration/text-alternative.ts';
+	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
+	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
-	import { needsGrid } from './needs-grid.ts';
-	import { GRID } from '../lazy.ts';
-	import ReplicasColumns from './ReplicasColumns.svelte';
-	import ReplicasSmall from './ReplicasSmall.svelte';
+	import { enlarger } from '../frame/enlarge.ts';
+	import { inBatches } from '../frame/in-batches.svelte.ts';
+	import { MotionState } from '../frame/motion-state.svelte.ts';
+	import { availableSpace, measuredSize } from '../frame/size.svelte.ts';
+	import Patterns from '../glyphs/Patterns.svelte';
+	import { isNewTask } from '../glyphs/task-style.ts';
+	import type { Box } from '../layout/boxes.ts';
+	import { IMAGES } from '../lazy.ts';
+	import type { Point } from '../motion.ts';
+	import NodeRow from './NodeRow.svelte';
+	import { replicasLayout, type ReplicasLayout } from './replicas-layout.ts';
+	import ReplicasVisitors from './ReplicasVisitors.svelte';
+	import { dependsOnTime, sceneOf, type Scene } from './scene.ts';
+	import type { TaskItem } from './seats.ts';
+	import Task from './Task.svelte';
+	import WantedPanel from './WantedPanel.svelte';
+	import Wires from './Wires.svelte';
 
 	interface Props extends DrawingProps<ReplicasViewModel> {
-		/** True if the panel is a wide, short strip. */
-		isLow?: boolean;
+		/** True while a prediction is open, whose answer the diagram mustn't explain. */
+		isAsked?: boolean | undefined;
 	}
 
-	let { view, now, speed, playing, size, isLow = false, language, onfocus, onmenu }: Props = $props();
-	let isLarge = $derived(needsGrid(view));
-	let Grid = $derived(GRID.loaded?.default);
-	/** True if the grid's code failed to load. The diagram then falls back to columns. */
-	let isMissing = $state(false);
-	$effect(() => {
-		if (isLarge) GRID.request().catch(() => (isMissing = true));
+	/**
+	 * An unassigned task is only shown after it has waited for this many ms. Most tasks are assigned sooner, and showing
+	 * them would make the layout jump.
+	 */
+	const NOTICEABLE_MS = 500;
+	/** On the stage, the drawing is enlarged as long as its layout stays this wide, in px. */
+	const MIN_STAGE_WIDTH = 600;
+	const TASKS_PER_FRAME = 50;
+	/** With more tasks than this, nothing moves. */
+	const MAX_ANIMATED = 80;
+	/** A task that appears within this many virtual ms of its creation comes along the wire. */
+	const FRESH_MS = 2000;
+
+	let { view, now, speed, playing, size, language, still, isAsked = false, onfocus, onmenu }: Props = $props();
+	const uid = $props.id();
+	const motion = new MotionState();
+	// svelte-ignore state_referenced_locally
+	const space = availableSpace(
+		size,
+		size === 'focus' ? 1050 : size === 'phone' ? 390 : 260,
+		size === 'peek' ? 150 : 340
+	);
+	const visitors = measuredSize(0, 0);
+	let texts = $derived(CLUSTER_TEXTS[language]);
+	let peek = $derived(size === 'peek');
+	let textNow = $derived(coarseTime(now, speed));
+	let isTimed = $derived(dependsOnTime(view));
+	let sceneNow = $derived(isTimed ? textNow : view.now);
+
+	let present = $derived.by((): Scene => {
+		const isHurried = playing && speed >= 1;
+		const waiting = view.waiting.filter(
+			(task) => !isHurried || task.err !== '' || sceneNow - task.createdAt >= NOTICEABLE_MS
+		);
+		return sceneOf({ ...view, waiting }, { now: sceneNow, texts, isAsked });
 	});
+	/** The scenes of a story's moments, by their index. */
+	let frames = $derived(
+		still?.moments.map((moment, i) =>
+			moment.diagram === 'replicas' ? sceneOf(still.frames[i]!, { now: moment.at.t, texts, moment }) : undefined
+		)
+	);
+	let details = $derived(IMAGES.loaded);
+	let images = $derived(view.images && details?.imagePlacer(view.images, texts));
+
+	const enlarge = enlarger();
+	/** The last layout's form. It only gets roomier again when the situation changes, so it doesn't flicker as tasks come and go. */
+	let last = { situation: '', form: 0 };
+	let layout = $derived.by(() => {
+		const shown = still && frames?.[still.index];
+		const scene = shown ?? present;
+		const scenes = shown ? frames!.filter((one) => one !== undefined) : [scene];
+		const height = space.height - visitors.height;
+		const wants = view.services.map(({ id, wanted, running, update }) => [
+			id,
+			wanted,
+			running >= wanted,
+			update?.state
+		]);
+		const situation = still ? 'story' : [space.width, height, language, view.columns.length, !images, wants].join();
+		const fromForm = situation === last.situation && !still ? last.form : 0;
+		const layoutAt = (width: number, room: number, fills = false): ReplicasLayout =>
+			replicasLayout(scenes, scene, { width, height: room, texts, images, fromForm, fills });
+		const plain = layoutAt(space.width, height);
+		last = { situation, form: plain.form };
+		if (!space.isStage) return { ...plain, zoom: 1 };
+		const { width, zoom } = enlarge(space, { minWidth: MIN_STAGE_WIDTH, reserved: visitors.height }, (across) => {
+			const narrower = across < space.width && plain.form === 0 ? layoutAt(across, height) : plain;
+			// Don't grow at the cost of a detail. The plain layout is too wide for any zoom.
+			return narrower.form === plain.form ? narrower : plain;
+		});
+		return { ...layoutAt(width, height / zoom, true), zoom };
+	});
+
+	type Placed = TaskItem & Box & { group: string };
+	const tasks = inBatches(() => {
+		const waiting = layout.panel?.services.flatMap((service) => service.waiting) ?? [];
+		const groups = [...layout.rows.map(({ scene, tasks }) => [scene.key, tasks] as const), ['', waiting] as const];
+		return new Map(
+			groups.flatMap(([group, own]) => own.map((task): [string, Placed] => [task.key, { ...task, group }]))
+		);
+	}, TASKS_PER_FRAME);
+	let groups = $derived(groupBy([...tasks.current.values()], ({ group }) => group));
+
+	let isMounted = $state(false);
+	onMount(() => void (isMounted = true));
+	let moves = $derived(isMounted && motion.canAnimate(speed) && tasks.current.size <= MAX_ANIMATED);
+
+	/** Returns a task's way from its service in the panel along its machine's wire, if it has just been assigned. */
+	function routeOf({ task, emphasis, x, y, width, height }: TaskItem & Box): Point[] | undefined {
+		const isFresh = still ? emphasis === 'subject' : task.state !== 'running' || now - task.createdAt < FRESH_MS;
+		if (!moves || !isFresh || task.isPlain || task.stopping || task.err !== '') return undefined;
+		const from = layout.panel?.services.find(({ band }) => band.name === task.service);
+		const wire = layout.wires.find(({ key }) => key === task.node);
+		if (!from || !wire) return undefined;
+		const start = { x: from.x + from.width / 2, y: from.y + from.height };
+		return [
+			start,
+			...wire.route.filter((_, i) => i % 2 === 0 || wire.route.length < 8),
+			{ x: x + width / 2, y: y + height / 2 }
+		];
+	}
 </script>
 
 {#if view.columns.length === 0}
-	<Empty {...CLUSTER_TEXTS[language].replicas.noServices} peek={size === 'peek'} />
-{:else if isLarge && !isMissing}
-	{#if Grid}<Grid {view} {now} {speed} {playing} {size} {language} {onfocus} {onmenu} />{/if}
-{:else if size === 'peek' && !isLow}
-	<ReplicasSmall {view} {language} {onfocus} />
+	<Empty title={texts.replicas.noSwarm} text="" {peek} />
 {:else}
-	<ReplicasColumns {view} {now} {speed} {playing} size={isLow ? 'focus' : size} {isLow} {language} {onfocus} {onmenu} />
+	<div class="replicas" use:space.observe use:motion.observe>
+		<Drawing
+			name={texts.replicas.name}
+			sentence={replicasSentence(view, language, { isAsked })}
+			width={layout.width}
+			height={layout.height}
+			zoom={layout.zoom}
+			{peek}
+			{onfocus}
+			{onmenu}
+		>
+			<Patterns id={uid} />
+			{#if layout.panel}<WantedPanel panel={layout.panel} {texts} patterns={uid} />{/if}
+			{#each layout.rows as row (row.scene.key)}
+				<NodeRow {row} {texts} reduced={motion.reduced} patterns={uid} />
+				{#if details && row.images}<details.ImageList rows={row.images} />{/if}
+			{/each}
+			<Wires wires={layout.wires} {moves} />
+			{#each [...layout.rows.map(({ scene }) => scene.key), ''] as group (group)}
+				<g role="group" aria-label={group || texts.replicas.waiting}>
+					{#each groups.get(group) ?? [] as place (place.key)}
+						{@const hasName = place.labels.length > 0}
+						<Task
+							{place}
+							label={hasName ? texts.replicas.label(place.task, textNow) : texts.replicas.brief(place.task)}
+							isNew={hasName && !still && isNewTask(place.task, textNow, speed)}
+							{moves}
+							reduced={motion.reduced && hasName}
+							{routeOf}
+							patterns={uid}
+						/>
+					{/each}
+				</g>
+			{/each}
+			{#each layout.registries as rows (rows.key)}
+				{#if details}<details.ImageList {rows} isRegistry />{/if}
+			{/each}
+		</Drawing>
+		{#if !peek}
+			<div use:visitors.observe><ReplicasVisitors {view} space={space.width} {texts} {onfocus} {onmenu} /></div>
+		{/if}
+	</div>
 {/if}
+
+<style>
+	.replicas > :global(svg) {
+		display: block;
+	}
+</style>

@@ -23,20 +23,19 @@
 
 	const HEIGHT = 26;
 	const TICK = 10;
+	/** In a narrower diagram, the status is shortened so that it stays on one line. */
+	const BRIEF_BELOW = 720;
 	/** Extra click area on each side of a failure, in px, because a single bar is too narrow to hit. */
 	const REACH = 4;
 
 	let { strip, space, isNamed, nameLength = 0, texts, onfocus, onmenu }: Props = $props();
 	let t = $derived(texts.visitors);
-	/**
-	 * Width per bar, in px. On narrow screens, the status text moves below the timeline, so the bars can use more of the
-	 * width.
-	 */
-	let step = $derived(Math.max(2, Math.min(5, Math.floor((space < 640 ? space - 100 : space / 2) / MAX_TICKS))));
+	/** Width per bar, in px. The timeline leaves most of the line to the status. */
+	let step = $derived(Math.max(1, Math.min(4, Math.floor((space * 0.3) / MAX_TICKS))));
 	let width = $derived(MAX_TICKS * step);
 	let x = $derived(scaleLinear([0, MAX_TICKS], [0, width]));
 	let failures = $derived(strip.stretches.filter(({ failure }) => failure !== undefined));
-	let [stressed, status] = $derived(t.status(strip));
+	let [stressed, status] = $derived(space < BRIEF_BELOW ? t.briefStatus(strip) : t.status(strip));
 
 	/**
 	 * Returns the SVG path of the bars on one side of the axis. An interval with both served and failed requests is split
@@ -48,7 +47,7 @@
 		for (const tick of strip.ticks) {
 			if (tick[side] === 0 || tick.isBeforeStep !== isBeforeStep) continue;
 			const height = Math.max(4, (TICK * tick[side]) / (tick.served + tick.failed));
-			path.rect(x(tick.place), HEIGHT / 2 + way * 1.5, step - 1, way * height);
+			path.rect(x(tick.place), HEIGHT / 2 + way * 1.5, Math.max(1, step - 1), way * height);
 		}
 		return path.toString();
 	}
@@ -103,10 +102,10 @@
 <style>
 	.visitors {
 		display: flex;
-		flex-wrap: wrap;
 		align-items: center;
 		gap: 0 0.625rem;
-		padding: 0.375rem 0.875rem 0;
+		padding: 0 0.875rem 0.125rem;
+		font-size: 0.8125rem;
 	}
 
 	svg {
@@ -119,10 +118,14 @@
 		overflow-wrap: anywhere;
 	}
 
+	p:first-child {
+		flex: none;
+	}
+
 	code {
 		display: inline-block;
 		box-sizing: content-box;
-		max-width: 60vw;
+		max-width: 30vw;
 	}
 
 	strong {
@@ -130,8 +133,8 @@
 	}
 
 	.status {
-		flex: 1 1 14rem;
-		line-height: 1.35;
+		flex: 1;
+		line-height: 1.15;
 	}
 
 	.status strong {

@@ -1,0 +1,162 @@
+<!-- @component Draws a machine's row in the Replicas diagram, with its volumes. Its tasks are drawn separately. -->
+<script lang="ts">
+	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
+	import Cylinder from '../glyphs/Cylinder.svelte';
+	import Labels from '../glyphs/Labels.svelte';
+	import MachineRow from '../glyphs/MachineRow.svelte';
+	import { serviceStyle } from '../glyphs/service-style.ts';
+	import { outlineChange, translate } from '../motion.ts';
+	import type { PlacedRow } from './row-layout.ts';
+	import { CYLINDER } from './seats.ts';
+
+	interface Props {
+		row: PlacedRow;
+		texts: ClusterTexts;
+		reduced: boolean;
+		/** ID prefix of the diagram's SVG patterns (see Patterns.svelte). */
+		patterns: string;
+	}
+
+	let { row, texts, reduced, patterns }: Props = $props();
+	let { width, height, scene, meter, sign } = $derived(row);
+	let { key, mark } = $derived(scene.node);
+	let label = $derived(
+		[texts.machine.label(mark), ...scene.node.labels, ...(scene.message?.wordings.slice(0, 1) ?? [])].join(texts.comma)
+	);
+</script>
+
+<g class={scene.emphasis}>
+	<g
+		class="node"
+		transform={translate(row)}
+		data-mark="node {key}"
+		data-machine={mark.machine}
+		data-seq={mark.seq}
+		role="graphics-symbol"
+		aria-label={label}
+		use:outlineChange={{
+			key: `${mark.state} ${mark.manager} ${mark.availability} ${mark.condition}${mark.away}`,
+			reduced
+		}}
+	>
+		<MachineRow {mark} {width} {height} head={row.head} name={row.name} subtitles={row.subtitles} />
+		{#if scene.emphasis === 'subject'}<rect class="glow" {width} {height} rx="6" />{/if}
+		{#if meter}
+			<g transform={translate(meter)} data-meter>
+				<rect class="trough" width={meter.width} height={meter.height} />
+				{#each meter.parts as { x, width, order }, i (i)}
+					{@const { fill, pattern } = serviceStyle(order)}
+					<rect class="part" {x} {width} height={meter.height} style:fill />
+					{#if pattern}<rect {x} {width} height={meter.height} fill="url(#{patterns}-{pattern})" />{/if}
+				{/each}
+				<rect class="edge" width={meter.width} height={meter.height} />
+				{#if meter.lacking}<rect
+						class="lacking"
+						x={meter.lacking.x}
+						y="-2"
+						width={meter.lacking.width}
+						height={meter.height + 4}
+					/>{/if}
+			</g>
+		{/if}
+		{#if sign}<path
+				class={sign.kind}
+				transform={translate(sign)}
+				d={sign.kind === 'yes' ? 'M-4 0l3 3.5 5.5-7' : 'M-3.5-3.5l7 7m0-7-7 7'}
+			/>{/if}
+		<Labels labels={row.labels} />
+	</g>
+	{#each row.volumes as { key, volume, labels, ...box } (key)}
+		<g
+			class="volume"
+			transform={translate(box)}
+			data-mark="volume {volume.machine} {volume.name}"
+			data-menu="volume"
+			data-seq={volume.seq}
+			role="graphics-symbol"
+			aria-label={texts.volumes.label(volume)}
+		>
+			<rect class="hit" width={box.width} height={box.height} rx="4" />
+			<g
+				transform="translate({Math.min(CYLINDER, box.width) / 2} {box.height / 2}) scale({Math.min(
+					1,
+					box.height / 16
+				)})"><Cylinder {volume} /></g
+			>
+			<Labels {labels} />
+			<rect class="ring" x="-1" y="-1" width={box.width + 2} height={box.height + 2} rx="5" />
+		</g>
+	{/each}
+</g>
+
+<style>
+	.node,
+	.volume {
+		outline: none;
+		cursor: pointer;
+	}
+
+	.dim {
+		opacity: 0.45;
+	}
+
+	.glow,
+	.edge,
+	.lacking,
+	.ring,
+	path {
+		fill: none;
+	}
+
+	.glow {
+		stroke: var(--honey);
+		stroke-width: 2.5;
+	}
+
+	.trough {
+		fill: var(--sunk);
+	}
+
+	.part {
+		stroke: var(--panel);
+	}
+
+	.edge {
+		stroke: var(--ink-2);
+	}
+
+	.lacking {
+		stroke: var(--bad-ink);
+		stroke-width: 1.4;
+		stroke-dasharray: 3 2;
+	}
+
+	path {
+		stroke: var(--bad-ink);
+		stroke-width: 2;
+		stroke-linecap: round;
+		stroke-linejoin: round;
+	}
+
+	.yes {
+		stroke: var(--ok-ink);
+	}
+
+	.hit {
+		fill: transparent;
+	}
+
+	.volume:hover .hit {
+		fill: var(--hover);
+	}
+
+	.ring {
+		display: none;
+		stroke: var(--focus);
+		stroke-width: 2;
+	}
+
+	.volume:focus-visible > .ring {
+		display: inline;
+	}
+</style>

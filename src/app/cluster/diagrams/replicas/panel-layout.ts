@@ -1,0 +1,325 @@
+// Lays out the panel on the left: what the managers want, and the tasks that are waiting for a node.
+import { max } from 'd3';
+import { settingText } from '../../../../core/view/diagnosis/settings.ts';
+import { groupBy } from '../../../../core/view/group-by.ts';
+import type { MachineMark } from '../../../../core/view/machine-mark.ts';
+import type { ServiceBand, SlotCell } from '../../../../core/view/replicas/replicas.ts';
+import { byStack, withoutStack } from '../../../../core/view/stacks.ts';
+import { errorText } from '../../../../core/view/text/trace-texts.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
+import type { TaskStyle } from '../glyphs/task-style.ts';
+import type { Box, Extent } from '../layout/boxes.ts';
+import { labelAt, linesIn, mono, sans, widthIn, type Font, type Label, type Tone } from '../layout/labels.ts';
+import type { Point } from '../motion.ts';
+import { DENSITIES } from './densities.ts';
+import type { Emphasis, Scene } from './scene.ts';
+import { seat, seated, taskItem, type TaskItem } from './seats.ts';
+
+export interface PlacedPanel extends Box {
+	state: 'led' | 'leaderless' | 'no swarm';
+	labels: Label[];
+	managers: (Point & { mark: MachineMark })[];
+	services: PlacedService[];
+}
+
+/** A service in the panel. All positions are absolute. */
+export interface PlacedService extends Box {
+	band: ServiceBand;
+	emphasis: Emphasis;
+	/** The height of the bar with the service's colour. */
+	swatch: number;
+	labels: Label[];
+	/** One cell for each replica, and one beside each version's name. Only the former have a `slot`. */
+	cells: (Box & { look: TaskStyle; slot?: string })[];
+	waiting: (TaskItem & Box)[];
+}
+
+export interface PanelPlan extends Extent {
+	place(scene: Scene, height: number): PlacedPanel;
+}
+
+interface Detail {
+	/** Whether a service's cells have lines of their own, or stand beside its name if they fit there. */
+	cells: 'below' | 'beside';
+	/** Whether to say why a service isn't running, and which versions it has. */
+	hasNotes: boolean;
+	line: number;
+	gap: number;
+	/** The index of the waiting tasks' density. */
+	tasks: number;
+}
+
+const DETAILS: readonly Detail[] = [
+	{ cells: 'below', hasNotes: true, line: 18, gap: 10, tasks: 1 },
+	{ cells: 'beside', hasNotes: true, line: 16, gap: 4, tasks: 2 },
+	{ cells: 'beside', hasNotes: false, line: 15, gap: 1, tasks: 2 },
+	{ cells: 'beside', hasNotes: false, line: 14, gap: 0, tasks: 3 },
+	{ cells: 'beside', hasNotes: false, line: 13, gap: 0, tasks: 4 },
+	{ cells: 'beside', hasNotes: false, line: 13, gap: 0, tasks: 5 }
+];
+
+/** The room for the bar with a service's colour, before its name. */
+const SWATCH = 9;
+const NOTE_LINE = 13;
+const MANAGER = 15;
+/** In a narrower panel, all services have the short form of their count. */
+const LONG_COUNTS_FROM = 120;
+const CELL = { below: 12, beside: 9, gap: 3 };
+/** A service with more replicas than this has one long bar instead of cells. */
+const MAX_CELLS = 40;
+/** If more of a service's tasks are waiting, they only show their slots. */
+const MAX_NAMED = 8;
+const SLOTS = DENSITIES.findIndex(({ label }) => label === 'slot');
+const CELLS = DENSITIES.findIndex(({ label }) => label === 'none');
+/** The settings that the scheduler's verdicts explain. */
+const PLACEMENT_KEYS = ['constraints', 'max_replicas_per_node', 'reservations'];
+
+/** Returns the most detailed panel that fits into `box`, or else the lowest. */
+export function planPanel(scenes: readonly Scene[], box: Box, texts: ClusterTexts): PanelPlan {
+	let plan: PanelPlan | undefined;
+	for (const detail of DETAILS) {
+		plan = planWith(detail, scenes, box, texts);
+		if (plan.height <= box.height) break;
+	}
+	return plan!;
+}
+
+/** Collects lines of text from top to bottom. */
+class Lines {
+	readonly labels: Label[] = [];
+
+	constructor(
+		readonly x: number,
+		readonly width: number,
+		public y: number
+	) {}
+
+	add(text: string, font: Font, tone: Tone, { height = NOTE_LINE, indent = 0 } = {}): void {
+		for (const line of linesIn(text, this.width - indent, font)) {
+			this.labels.push(labelAt(line, this.x + indent, this.y + height / 2, font, tone));
+			this.y += height;
+		}
+	}
+}
+
+function planWith(detail: Detail, scenes: readonly Scene[], box: Box, texts: ClusterTexts): PanelPlan {
+	const pad = box.width < 130 || detail.gap < 4 ? 6 : 10;
+	const inner = { x: box.x + pad, width: box.width - 2 * pad };
+	const headOf = (scene: Scene): Head => head(scene, new Lines(inner.x, inner.width, box.y + pad - 2), detail, texts);
+	let y = max(scenes, (scene) => headOf(scene).bottom)! + detail.gap / 2;
+
+	const bands = new Map(scenes.flatMap(({ view }) => view.services.map((band) => [band.id, band] as const)));
+	const stacks = byStack([...bands.values()]).map(({ stack, services }) => {
+		const title = new Lines(inner.x, inner.width, y);
+		const isNamed = stack !== '' && detail.hasNotes;
+		if (isNamed) title.add(`${texts.replicas.stack} ${stack}`, sans(11), 'quiet', { height: NOTE_LINE + 2 });
+		y = title.y;
+		const places = services.map((service) => {
+			const top = y;
+			const name = isNamed ? withoutStack(service) : service.shortName;
+			const crowd = max(scenes, ({ waiting }) => waiting.filter(({ task }) => task.service === service.name).length)!;
+			const density = DENSITIES[Math.max(detail.tasks, crowd > MAX_CELLS ? CELLS : crowd > MAX_NAMED ? SLOTS : 0)]!;
+			const frames = new Map(
+				scenes.flatMap((scene) => {
+					const band = scene.view.services.find(({ id }) => id === service.id);
+					if (!band) return [];
+					const waiting = scene.waiting.filter(({ task }) => task.service === band.name);
+					const items = waiting.map((task) => taskItem(task, density, inner.width - SWATCH));
+					return [
+						[
+							scene,
+							{ band, items, ...summary(band, name, new Lines(inner.x, inner.width, top), detail, texts) }
+						] as const
+					];
+				})
+			);
+			const seating = seat(
+				[...frames.values()].map(({ items }) => items),
+				inner.width - SWATCH,
+				density.gap
+			);
+			const seatsY = max(frames.values(), ({ bottom }) => bottom)! + (seating.height && 4);
+			const notesY = seatsY + (seating.height && seating.height + 3);
+			const notesOf = (scene: Scene, band: ServiceBand): Lines => {
+				const lines = new Lines(inner.x, inner.width, notesY);
+				if (detail.hasNotes)
+					for (const [text, font] of problemsOf(band, scene, texts)) lines.add(text, font, 'bad', { indent: SWATCH });
+				return lines;
+			};
+			const bottom = max(frames, ([scene, { band }]) => notesOf(scene, band).y)!;
+			y = bottom + detail.gap;
+			return (scene: Scene): PlacedService[] => {
+				const own = frames.get(scene);
+				if (!own) return [];
+				const { band, cells, items } = own;
+				const labels = [...own.labels, ...notesOf(scene, band).labels];
+				const waiting = seated(items, seating, { x: inner.x + SWATCH, y: seatsY });
+				return [
+					{
+						...inner,
+						y: top,
+						height: bottom - top,
+						band,
+						swatch: own.bottom - top - 3,
+						emphasis: scene.emphasisOf(band.id),
+						labels,
+						cells,
+						waiting
+					}
+				];
+			};
+		});
+		return { stack, title: title.labels, places };
+	});
+
+	return {
+		width: box.width,
+		height: y - detail.gap + pad - box.y,
+		place(scene, height) {
+			const { inSwarm, isOld, services } = scene.view;
+			const { labels, managers } = headOf(scene);
+			const shown = stacks.filter(({ stack }) => services.some((band) => band.stack === stack));
+			return {
+				...box,
+				height,
+				state: !inSwarm ? 'no swarm' : isOld ? 'leaderless' : 'led',
+				labels: [...labels, ...shown.flatMap(({ title }) => title)],
+				managers,
+				services: shown.flatMap(({ places }) => places.flatMap((place) => place(scene)))
+			};
+		}
+	};
+}
+
+type Head = Pick<PlacedPanel, 'labels' | 'managers'> & { bottom: number };
+
+/** Lays out the title and an icon for each manager, which shows that the panel belongs to all of them. */
+function head({ view }: Scene, lines: Lines, detail: Detail, { replicas: t }: ClusterTexts): Head {
+	const height = detail.line + 2;
+	const font = sans(detail.hasNotes ? 12 : 11, 600);
+	if (!view.inSwarm) {
+		lines.add(view.abandoned.length > 0 ? t.noManagers : t.noSwarm, font, 'quiet', { height });
+		return { labels: lines.labels, managers: [], bottom: lines.y };
+	}
+	const marks = view.columns
+		.map(({ mark }) => mark)
+		.filter(({ shape, state, isFormer }) => shape === 'manager' && state !== 'none' && !isFormer);
+	const icons = marks.length * MANAGER;
+	const titles = t.wanted(marks.length);
+	const fitting = (width: number): string | undefined => titles.find((title) => widthIn(title, font) <= width);
+	const title =
+		(detail.cells === 'beside' && fitting(lines.width - icons - 2)) || fitting(lines.width) || titles.at(-1)!;
+	const isBeside = widthIn(title, font) + 2 + icons <= lines.width;
+	const isBelow = !isBeside && detail.hasNotes && icons <= lines.width;
+	const top = lines.y;
+	lines.add(title, font, 'ink', { height });
+	const first = isBeside ? { x: lines.x + lines.width - icons + 2, y: top } : { x: lines.x, y: lines.y };
+	if (isBelow) lines.y += height;
+	const managers = (isBeside || isBelow ? marks : []).map((mark, i) => ({
+		mark,
+		x: first.x + (i + 0.5) * MANAGER,
+		y: first.y + height / 2
+	}));
+	if (view.isOld) lines.add(t.leaderless[detail.hasNotes && lines.width > 90 ? 0 : 1]!, sans(11, 600), 'bad');
+	const bottom = lines.y;
+	// This line takes no room, because it's only there while no service needs any.
+	if (view.services.length === 0) lines.add(t.noServices, sans(11), 'quiet', { height: NOTE_LINE + 2 });
+	return { labels: lines.labels, managers, bottom };
+}
+
+const lookOf = ({ running, isUpdated, version, state }: SlotCell): TaskStyle =>
+	running ? (isUpdated && version !== '' ? 'updated' : 'running') : state === 'complete' ? 'done' : 'ghost';
+
+/** Lays out a service's name, its count, its cells and the progress of its update. */
+function summary(
+	band: ServiceBand,
+	name: string,
+	lines: Lines,
+	detail: Detail,
+	{ replicas: t }: ClusterTexts
+): Pick<PlacedService, 'labels' | 'cells'> & { bottom: number } {
+	const px = detail.hasNotes ? 12 : 11;
+	const [nameFont, countFont] = [mono(px), sans(px, 600)];
+	const room = lines.width - SWATCH;
+	const counts = t.counts(band).slice(lines.width < LONG_COUNTS_FROM ? -1 : 0);
+	const count = counts.find((one) => widthIn(name, nameFont) + 4 + widthIn(one, countFont) <= room) ?? counts.at(-1)!;
+	const countWidth = widthIn(count, countFont);
+	const isNameLong = widthIn(name, nameFont) + 4 + countWidth > room;
+	lines.add(name, nameFont, 'ink', { height: detail.line, indent: SWATCH });
+	const { x, width } = lines.labels.at(-1)!;
+	const right = lines.x + lines.width;
+	if (isNameLong && x + width + 4 + countWidth > right) lines.y += detail.line;
+	const middle = lines.y - detail.line / 2;
+	const isShort = band.running < band.wanted && !band.mode.endsWith('-job');
+	lines.labels.push(labelAt(count, right - countWidth, middle, countFont, isShort ? 'bad' : 'ink'));
+
+	const cells: PlacedService['cells'] = [];
+	const size = CELL[detail.cells];
+	const pitch = size + CELL.gap;
+	const cellAt = (slot: SlotCell, at: Point): void =>
+		void cells.push({ ...at, width: size, height: size, look: lookOf(slot), slot: slot.key });
+	if (detail.cells === 'beside') {
+		const from = right - countWidth - 4 - band.slots.length * pitch;
+		if (!isNameLong && from >= x + width + 6)
+			band.slots.forEach((slot, i) => cellAt(slot, { x: from + i * pitch, y: middle - size / 2 }));
+	} else if (band.slots.length > MAX_CELLS) {
+		let from = lines.x + SWATCH;
+		const looks = groupBy(band.slots, lookOf);
+		for (const look of ['updated', 'running', 'done', 'ghost'] as const) {
+			const share = (room * (looks.get(look)?.length ?? 0)) / band.slots.length;
+			if (share > 0) cells.push({ x: from, y: lines.y + 1, width: share, height: size, look });
+			from += share;
+		}
+		lines.y += pitch;
+	} else {
+		const perLine = Math.max(1, Math.floor((room + CELL.gap) / pitch));
+		band.slots.forEach((slot, i) =>
+			cellAt(slot, { x: lines.x + SWATCH + (i % perLine) * pitch, y: lines.y + 1 + Math.floor(i / perLine) * pitch })
+		);
+		lines.y += Math.ceil(band.slots.length / perLine) * pitch;
+	}
+
+	if (band.update && detail.hasNotes) {
+		const isPaused = band.update.state.endsWith('paused');
+		lines.y += 2;
+		lines.add(t.updateState(band.update), sans(11, 600), isPaused ? 'bad' : 'ink', { indent: SWATCH });
+		const versions = groupBy(
+			band.slots.filter(({ running, version }) => running && version !== ''),
+			({ version }) => version
+		);
+		for (const [version, slots] of detail.cells === 'below' ? versions : []) {
+			cells.push({
+				x: lines.x + SWATCH,
+				y: lines.y + 3,
+				width: CELL.beside,
+				height: CELL.beside,
+				look: lookOf(slots[0]!)
+			});
+			lines.add(`${slots.length} × ${version}`, mono(11, 500), 'quiet', {
+				indent: SWATCH + CELL.beside + 5,
+				height: NOTE_LINE + 2
+			});
+		}
+	}
+	return { labels: lines.labels, cells, bottom: lines.y };
+}
+
+/** Returns what keeps a service from running, unless the rows say so. */
+function problemsOf(
+	band: ServiceBand,
+	{ isAsked, view }: Scene,
+	{ replicas: t }: ClusterTexts
+): [text: string, Font][] {
+	const unexplained = view.waiting.filter(({ service, placement }) => service === band.name && !placement);
+	const reasons = [
+		...(band.fullNetwork ? [t.full(band.fullNetwork)] : []),
+		...new Set(unexplained.map(({ err }) => errorText(err)).filter(Boolean))
+	];
+	const hasVerdicts = view.waiting.some(({ service, placement }) => service === band.name && placement);
+	const settings = band.settings.filter(({ key }) => !hasVerdicts || !PLACEMENT_KEYS.includes(key));
+	const miscounts = band.counted ? [t.counted(band)] : [];
+	return [
+		...(isAsked ? [] : settings).map((setting): [string, Font] => [settingText(setting), mono(11, 500)]),
+		...[...(isAsked ? [] : reasons), ...miscounts].map((text): [string, Font] => [text, sans(11)])
+	];
+}

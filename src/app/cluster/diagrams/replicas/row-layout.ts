@@ -1,0 +1,223 @@
+// Lays out the machines' rows. From left to right, a row has a name, labels, reservations, tasks and a note.
+import { max, scaleLinear, sum } from 'd3';
+import { groupBy } from '../../../../core/view/group-by.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
+import { ROW_HEADS, SUBTITLE, type RowHead } from '../glyphs/machine-row.ts';
+import type { Box } from '../layout/boxes.ts';
+import { labelAt, linesIn, mono, sans, widthIn, type Font, type Label } from '../layout/labels.ts';
+import type { Point } from '../motion.ts';
+import type { Density } from './densities.ts';
+import type { ImagePlacer, ImageRows } from './image-rows.ts';
+import type { Note, RowScene, Scene } from './scene.ts';
+import { seat, seated, taskItem, volumeItem, type Seating, type TaskItem, type VolumeItem } from './seats.ts';
+
+/** A machine's row. Only its tasks' and volumes' positions are absolute, and the rest is relative to its corner. */
+export interface PlacedRow extends Box {
+	scene: RowScene;
+	head: RowHead;
+	/** The width of the icon, the name and its subtitles. */
+	headWidth: number;
+	name: string[];
+	subtitles: RowScene['subtitle'][];
+	labels: Label[];
+	/** The centre of the tick or cross before the note. */
+	sign: (Point & { kind: 'yes' | 'no' }) | undefined;
+	meter: Meter | undefined;
+	tasks: (TaskItem & Box)[];
+	volumes: (VolumeItem & Box)[];
+	images: (ImageRows & Point) | undefined;
+}
+
+/** A bar for a node's reservations. `lacking` is the waiting task's share, which sticks out at the end. */
+export interface Meter extends Box {
+	parts: { x: number; width: number; order: number }[];
+	lacking: { x: number; width: number } | undefined;
+}
+
+/** The sizes of one machine's row, which hold in all frames. */
+export interface RowPlan {
+	key: string;
+	height: number;
+	/** Lays out the row as it is in one frame. */
+	place(row: RowScene, box: Box): PlacedRow;
+}
+
+interface RowOptions {
+	density: Density;
+	width: number;
+	texts: ClusterTexts;
+	images: ImagePlacer | undefined;
+}
+
+const PAD = 8;
+const SIGN = 14;
+const LINE = 13;
+const METER = { height: 9, least: 40, most: 130, share: 0.18 };
+/** Rows that are narrower than this many px have a smaller icon, or neither a subtitle nor labels and reservations. */
+const WIDTH_FOR = { largeHead: 340, details: 200 };
+const MAX_HEAD_SHARE = 0.45;
+const MAX_NOTE_SHARE = 0.5;
+
+/** @param scenes the frames of a story, or only the present */
+export function planRows(scenes: readonly Scene[], options: RowOptions): RowPlan[] {
+	const { density, width, texts, images } = options;
+	const all = scenes.flatMap(({ rows }) => rows);
+	const hasDetails = width >= WIDTH_FOR.details && density.label !== 'none';
+	const hasSubtitle = density.hasSubtitle && hasDetails;
+	const head = density.head === ROW_HEADS.large && width < WIDTH_FOR.largeHead ? ROW_HEADS.medium : density.head;
+	const headRoom = width * MAX_HEAD_SHARE - head.x;
+	const nameOf = ({ node }: RowScene): string[] => linesIn(node.mark.machine, Math.max(headRoom, 60), mono(head.px));
+	const subtitleWidth = ({ text, isFault }: RowScene['subtitle']): number =>
+		widthIn(text, sans(SUBTITLE.px, isFault ? 600 : 500));
+	// Every row has room for the longest usual subtitle, so that an election or a power cut moves no task.
+	const isCrowded = width < WIDTH_FOR.largeHead || all.some(({ node }) => node.reservations ?? node.labels.length > 0);
+	const usual = [texts.machine.kind.manager, texts.machine.condition.off, texts.machine.leader[isCrowded ? 1 : 0]];
+	const subtitleRoom = hasSubtitle ? max(usual, (text, i) => subtitleWidth({ text, isFault: i === 1 }))! : 0;
+	const names = max(all, (row) => max(nameOf(row), (line) => widthIn(line, mono(head.px)))) ?? 0;
+	const textRoom = Math.max(names, subtitleRoom);
+	const subtitlesOf = ({ subtitle, node: { mark } }: RowScene): RowScene['subtitle'][] =>
+		[subtitle, { text: mark.leader ? texts.machine.leader[1] : texts.machine.kind[mark.shape], isFault: false }]
+			.slice(0, mark.state === 'none' ? 1 : 2)
+			.filter((one) => hasSubtitle && subtitleWidth(one) <= textRoom)
+			.slice(0, 1);
+
+	const labelsX = head.x + textRoom + PAD;
+	const labelFont = mono(11, 500);
+	const labelsOf = ({ node }: RowScene): string[] =>
+		hasDetails ? node.labels.flatMap((label) => linesIn(label, width / 4, labelFont)) : [];
+	const labelsWidth = max(all.flatMap(labelsOf), (line) => widthIn(line, labelFont) + PAD) ?? 0;
+	const meterX = labelsX + labelsWidth;
+	const hasMeters = hasDetails && all.some(({ node }) => node.reservations);
+	const meterWidth = hasMeters ? Math.max(METER.least, Math.min(METER.most, width * METER.share)) : 0;
+	const meterOf = meters(all, meterWidth);
+	const tasksX = meterX + (meterWidth && meterWidth + PAD);
+	const body = width - tasksX - PAD;
+
+	return [...groupBy(all, ({ key }) => key)].map(([key, frames]) => {
+		const isEmpty = frames.every(({ tasks, node }) => tasks.length + node.volumes.length === 0);
+		const notes = new Map(
+			frames.map((row) => {
+				const note = noteOf(row, subtitlesOf(row)[0] === row.subtitle, texts);
+				return [row, note && fitNote(note, isEmpty ? body : body * MAX_NOTE_SHARE, density)];
+			})
+		);
+		const noteWidth = max(notes.values(), (note) => note && note.width + PAD) ?? 0;
+		const room = Math.max(density.task, body - noteWidth);
+		const itemsOf = ({ tasks, node }: RowScene): [TaskItem[], VolumeItem[]] => [
+			tasks.map((task) => taskItem(task, density, room)),
+			node.volumes.map((volume) => volumeItem(volume, density, room, texts))
+		];
+		const items = new Map(frames.map((row) => [row, itemsOf(row)]));
+		const seating: Seating = seat(
+			[...items.values()].map((both) => both.flat()),
+			room,
+			density.gap
+		);
+		const { mark } = frames[0]!.node;
+		const imageRows = mark.isFormer ? undefined : images?.onNode(mark.machine, width - labelsX - PAD);
+		const padding = Math.min(density.row - density.task, 2 * density.gap + 4);
+		const lines = max(frames, (row) =>
+			Math.max(nameOf(row).length + subtitlesOf(row).length, labelsOf(row).length, notes.get(row)?.lines.length ?? 0)
+		)!;
+		const below = imageRows?.height ?? 0;
+		const height = Math.max(density.row, Math.max(seating.height + padding, lines * LINE + 2) + below);
+
+		function place(row: RowScene, box: Box): PlacedRow {
+			const middle = (box.height - below) / 2;
+			const lineAt = (i: number, count: number): number => middle + (i - (count - 1) / 2) * LINE;
+			const note = notes.get(row);
+			const own = labelsOf(row);
+			const [tasks, volumes] = items.get(row)!;
+			const origin = { x: box.x + tasksX, y: box.y + Math.round(middle - seating.height / 2) };
+			const free =
+				hasSubtitle && row.lacking === 0 && row.node.reservations ? texts.replicas.free(row.node.reservations) : '';
+			const hasFree = free !== '' && widthIn(free, sans(11)) <= meterWidth;
+			const meterY = Math.round(middle - (hasFree ? METER.height + 2 : METER.height / 2));
+			const noteX = width - PAD - (note?.width ?? 0);
+			return {
+				...box,
+				scene: row,
+				head,
+				headWidth: head.x + textRoom,
+				name: nameOf(row),
+				subtitles: subtitlesOf(row),
+				labels: [
+					...own.map((line, i) => labelAt(line, labelsX, lineAt(i, own.length), labelFont, 'quiet')),
+					...(hasFree ? [labelAt(free, meterX, middle + 7, sans(11), 'quiet')] : []),
+					...(note?.lines ?? []).map((line, i, { length }) =>
+						labelAt(line, noteX + (note!.sign ? SIGN : 0), lineAt(i, length), note!.font, note!.tone)
+					)
+				],
+				sign: note?.sign && { kind: note.sign, x: noteX + 5, y: middle },
+				meter: hasMeters ? meterOf(row, { x: meterX, y: meterY }) : undefined,
+				tasks: seated(tasks, seating, origin),
+				volumes: seated(volumes, seating, origin),
+				images: imageRows && { ...imageRows, x: box.x + labelsX, y: box.y + box.height - below - 2 }
+			};
+		}
+		return { key, height, place };
+	});
+}
+
+/** @param hasSubtitle true if the row's subtitle is drawn. Otherwise, the note says what has happened to the machine. */
+function noteOf(
+	{ message, status, subtitle, node }: RowScene,
+	hasSubtitle: boolean,
+	{ comma }: ClusterTexts
+): Note | undefined {
+	if (message) return message;
+	const isUnusual = subtitle.isFault || node.link === 'none' || node.mark.instead !== undefined;
+	const words = [...(isUnusual && !hasSubtitle ? [subtitle.text] : []), ...status];
+	if (words.length === 0) return undefined;
+	const isFault = subtitle.isFault || node.mark.state === 'down' || node.mark.troubles !== undefined;
+	return {
+		wordings: words.map((_, i) => words.slice(0, words.length - i).join(comma)),
+		tone: isFault ? 'bad' : 'quiet'
+	};
+}
+
+interface FittedNote extends Note {
+	lines: string[];
+	font: Font;
+	width: number;
+}
+
+/** Chooses the longest wording that fits. Without room for words, only a note's sign is left. */
+function fitNote(note: Note, room: number, { px, label, hasSubtitle }: Density): FittedNote {
+	const font = note.isCommand ? mono(11, 500) : sans(px, note.tone === 'quiet' ? 500 : 600);
+	const sign = note.sign ? SIGN : 0;
+	const most = hasSubtitle ? 2 : 1;
+	const isWhole = (lines: string[], text: string): boolean =>
+		lines.length === 1 || text.split(/[ \u2e80-\uffef]/).every((word) => widthIn(word, font) <= room - sign);
+	const wrapped = note.wordings
+		.map((text) => linesIn(text, room - sign, font))
+		.filter((lines, i) => isWhole(lines, note.wordings[i]!));
+	const shortest = label === 'none' ? [] : (wrapped.at(-1) ?? []);
+	const lines = wrapped.find(({ length }) => length <= most) ?? (shortest.length <= 3 ? shortest : []);
+	return { ...note, lines, font, width: sign + (max(lines, (line) => widthIn(line, font)) ?? 0) };
+}
+
+/** Returns a function that lays out a row's meter. All meters have the same scale, and leave room for what's lacking. */
+function meters(rows: readonly RowScene[], width: number): (row: RowScene, at: Point) => Meter | undefined {
+	const usedOf = ({ node }: RowScene): number => sum(node.reservations?.parts ?? [], ({ amount }) => amount);
+	const largest = max(rows, ({ node }) => node.reservations?.total) ?? 1;
+	const longest = max(rows, (row) => usedOf(row) + row.lacking) ?? 0;
+	const scale = scaleLinear([0, Math.max(largest, Math.min(2 * largest, longest))], [0, width]).clamp(true);
+	return (row, at) => {
+		const { reservations } = row.node;
+		if (!reservations) return undefined;
+		let used = 0;
+		const spanOf = (amount: number): { x: number; width: number } => {
+			const x = scale(used);
+			used += amount;
+			return { x, width: scale(used) - x };
+		};
+		return {
+			...at,
+			width: scale(reservations.total),
+			height: METER.height,
+			parts: reservations.parts.map(({ amount, order }) => ({ ...spanOf(amount), order })),
+			lacking: row.lacking > 0 ? spanOf(row.lacking) : undefined
+		};
+	};
+}

@@ -1,0 +1,20 @@
+import { interpolateObject, piecewise } from 'd3';
+import { EASE, round, TIMES, type Point } from '../motion.ts';
+import { tween } from '../tween.ts';
+
+/**
+ * Svelte action that brings a new element to its place along a route.
+ * @param routeOf returns the points that the element's centre passes, the last of which is its place. Undefined for no animation.
+ */
+export function travel(element: SVGElement, routeOf: () => Point[] | undefined) {
+	const route = routeOf();
+	if (!route) return;
+	const end = route.at(-1)!;
+	const along = piecewise<Point>(interpolateObject as (a: Point, b: Point) => (t: number) => Point, route);
+	const step = (t: number): void => {
+		const { x, y } = along(t);
+		element.style.translate = t === 1 ? '' : `${round(x - end.x)}px ${round(y - end.y)}px`;
+	};
+	step(0);
+	return { destroy: tween({ ms: TIMES.max, ease: EASE.inOut, step }) };
+}
