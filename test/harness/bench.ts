@@ -5,13 +5,21 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { median } from 'd3';
 import type { Browser } from 'playwright';
 import { build } from 'vite';
 import { parseOptions, type OptionRow } from '../../src/cli/arguments.ts';
 import { UsageError } from '../../src/cli/usage-error.ts';
 import { answersTable, answerTimes } from './bench/answers.ts';
 import { classStartCost } from './bench/class-start.ts';
-import { diagramCosts, peekCost, type DiagramCost, type PeekCost } from './bench/diagrams.ts';
+import {
+	diagramCosts,
+	peekCost,
+	REPLICAS_SCENES,
+	replicasFrameRates,
+	type DiagramCost,
+	type PeekCost
+} from './bench/diagrams.ts';
 import { essayCost, type EssayCost } from './bench/essay.ts';
 import type * as InNode from './bench/in-node.ts';
 import { momentCost, type MomentCost } from './bench/moments.ts';
@@ -37,6 +45,7 @@ const OPTIONS: readonly OptionRow[] = [
 	{ name: 'class', text: 'only measure how soon "swarmlab class" serves its first page' },
 	{ name: 'diagrams', text: 'only measure the diagrams: App and Rollout, busy and at rest, and three at once' },
 	{ name: 'peeks', text: 'only measure the frame rate of three diagrams, compared with one' },
+	{ name: 'replicas', text: 'only measure the frame rate of Replicas during an update, with 3 and 32 machines' },
 	{ name: 'moments', text: 'only measure a step between two moments, compared with an undo' },
 	{ name: 'essay', text: 'only measure the essay, with all of its figures played' },
 	{ name: 'page', text: 'only measure how the page loads and rests' },
@@ -51,7 +60,7 @@ const OPTIONS: readonly OptionRow[] = [
 	{
 		name: 'against',
 		value: 'COMMIT',
-		text: 'compare the answers, the speed and long lessons with another commit, or with a built site'
+		text: 'compare the answers, Replicas, the speed and long lessons with another commit, or with a built site'
 	},
 	{ name: 'quick', text: 'leave out how the page rests, and long lessons' },
 	{ name: 'only', value: 'NAME', text: 'with --page, only measure the pages whose name contains this' }
@@ -166,11 +175,10 @@ async function bench(argv: readonly string[]): Promise<void> {
 	}
 	const against = options.text('against', '');
 	const sites = against === '' ? [dist] : [dist, otherVersion(against)];
-	if (options.has('speed') || options.has('long')) {
+	if (options.has('speed') || options.has('long') || options.has('replicas')) {
 		const browser = await launchChromium();
-		const figures = await (
-			options.has('long') ? longFigures(browser, sites) : speedFigures(browser, sites, options.count('loads', 5, 1))
-		).finally(() => browser.close());
+		const measure = options.has('long') ? longFigures : options.has('speed') ? speedFigures : replicasFigures;
+		const figures = await measure(browser, sites, options.count('loads', 5, 1)).finally(() => browser.close());
 		process.stdout.write(
 			`${options.has('json') ? JSON.stringify({ figures }, undefined, '\t') : figureLines(figures)}\n`
 		);
@@ -514,6 +522,33 @@ function momentFigures({ step, undo }: MomentCost): Figure[] {
 		{ what: 'a step between two moments, until it is painted', value: step, unit: 'ms' },
 		{ what: 'compared with an undo', value: step / undo, unit: '×', ...atMost(1, step / undo) }
 	];
+}
+
+/** The versions take turns, so that a change in the machine's load affects both. */
+async function replicasFigures(browser: Browser, folders: readonly string[], times: number): Promise<Figure[]> {
+	const sites = await Promise.all(folders.map((folder) => serveStatic(folder)));
+	const runs = sites.map((): number[][] => []);
+	for (let n = 0; n < times; n++)
+		for (const [i, site] of sites.entries()) runs[i]!.push(await replicasFrameRates(browser, site));
+	for (const site of sites) site.close();
+	return REPLICAS_SCENES.flatMap(({ managers, workers, tasks }, scene) => {
+		const [now, other] = runs.map((own) => median(own, (rates) => rates[scene])!);
+		const own = {
+			what: `Replicas with ${managers + workers} machines and ${tasks} tasks, frames a second`,
+			value: now!,
+			unit: ''
+		};
+		if (other === undefined) return [own];
+		return [
+			own,
+			{
+				what: 'the same, compared with the other version',
+				value: now! / other,
+				unit: '×',
+				...atLeast(0.97, now! / other)
+			}
+		];
+	});
 }
 
 function peekFigures({ three, one }: PeekCost): Figure[] {

@@ -87,6 +87,26 @@ export async function peekCost(browser: Browser, site: StaticSite): Promise<Peek
 	return cost;
 }
 
+export const REPLICAS_SCENES = [
+	{ managers: 1, workers: 2, tasks: 9, batch: 2 },
+	{ managers: 7, workers: 25, tasks: 300, batch: 30 }
+] as const;
+
+/** Measures the Replicas diagram's frames per second during a rolling update, in each of `REPLICAS_SCENES`. */
+export async function replicasFrameRates(browser: Browser, site: StaticSite): Promise<number[]> {
+	const rates: number[] = [];
+	for (const { managers, workers, tasks, batch } of REPLICAS_SCENES) {
+		const page = await sandbox(browser, site, managers, workers);
+		await run(page, `docker service create --quiet --name web --replicas ${tasks} nginx:alpine`);
+		await run(page, `docker service update --detach --force --update-parallelism ${batch} --update-delay 1s web`);
+		const { frames, changes } = await watch(page);
+		if (changes === 0) throw new Error(`nothing moves among ${tasks} tasks`);
+		rates.push(frames);
+		await page.context().close();
+	}
+	return rates;
+}
+
 async function run(page: Page, line: string): Promise<void> {
 	const { code, stderr } = await page.evaluate((command) => {
 		window.swarmlab.speed(command.includes('visitors on') ? 1 : 100);
