@@ -13,7 +13,7 @@ const URL_MAX = 200;
 
 /** Emits a trace event with the path that a request took and the hop where it failed, if any. */
 export function reportJourney(journey: Journey, net: Net, view: ClusterView): void {
-	const legs = legsOf(journey);
+	const legs = legsOf(journey).map((leg) => withContainer(leg, view));
 	const [first] = legs;
 	if (!first) return;
 	const { by, visit, isOver } = journey;
@@ -109,6 +109,15 @@ function legsOf({ legs, by, publicNames }: Journey): Leg[] {
 	return legs
 		.slice(start)
 		.filter((leg) => (leg.kind === 'unknown name' ? !publicNames.includes(leg.name) : !IGNORED_PORTS.test(leg.key)));
+}
+
+/** Names the receiver of a machine's connection to one of its bridges, which only knows the address. */
+function withContainer(leg: Leg, view: ClusterView): Leg {
+	if (leg.kind !== 'container' || leg.name !== '') return leg;
+	const containers = [...view.machine(leg.machine).containers.values()];
+	const found = containers.findLast(({ bridges }) => bridges?.some(({ address }) => address === leg.asked));
+	const taskId = found?.taskId ?? '';
+	return { ...leg, taskId, name: view.bestStore()?.tasks.get(taskId)?.name ?? found?.name ?? leg.asked! };
 }
 
 const shownUrl = memoized((url: string): string => url.replace(/\/\/[^/]*@/, '//').slice(0, URL_MAX));

@@ -2,6 +2,7 @@ import { base64 } from '../../formats/base64.ts';
 import { byteLength } from '../../sim/utf8.ts';
 import { appendChecked } from '../../sim/limits/limits.ts';
 import { NetError, NO_ROUTE_MS, type Connection, type RouteOptions } from '../../sim/net/connection.ts';
+import { journeyOf, trackConnection } from '../../sim/net/journey.ts';
 import { noteLocalhost } from '../../sim/net/localhost.ts';
 import { andThen, Deferred, sleep, type Process } from '../../sim/process.ts';
 import { readAll } from '../../sim/stream.ts';
@@ -42,13 +43,19 @@ export function* openConnection(
 	// A machine can connect directly to containers on its own bridge networks.
 	const bridged = `bridge/${to.address}:${url.port}`;
 	const isBridged = net.find(hostname)?.isListening(bridged) ?? false;
+	// A container's network records its own connections.
+	const leg = 'outside' in net ? undefined : { from: hostname, asked: to.address, key: `tcp/${url.port}` };
 	if (to.machine === undefined && !isBridged) {
+		if (leg) journeyOf(net.sim.trace)?.legs.push({ ...leg, kind: 'no route', address: to.address });
 		yield* sleep(Math.min(timeoutMs, NO_ROUTE_MS));
 		throw new NetError(timeoutMs < NO_ROUTE_MS ? 'timeout' : 'unreachable');
 	}
 	const address = to.machine === hostname ? to.address.replace(/^0\..*/, '127.0.0.1') : undefined;
 	const key = isBridged ? bridged : `tcp/${url.port}`;
-	return yield* net.connect(hostname, to.machine ?? hostname, key, timeoutMs, route ?? { address });
+	const connecting = net.connect(hostname, to.machine ?? hostname, key, timeoutMs, route ?? { address });
+	if (!leg || !isBridged) return yield* connecting;
+	const container = { kind: 'container', machine: hostname, name: '', taskId: '' } as const;
+	return yield* trackConnection(net.sim.trace, { ...leg, ...container, key }, connecting);
 }
 
 /** Wraps a connection so that a read closes it and throws a NetError after `ms` without data. */
