@@ -35,6 +35,8 @@ export interface CommandView {
 	endedAt: number;
 	/** True if Docker was running on the machine when the command started. */
 	hadDocker: boolean;
+	/** True if a Docker engine was asked for more than information while the command was running. */
+	hasWritten?: true;
 }
 
 /**
@@ -209,6 +211,10 @@ export class ClusterView {
 					endedAt: 0,
 					hadDocker: this.machine(event.where).daemon !== 'down'
 				});
+				return;
+			case 'api.request':
+				if (event.method === 'GET' || event.method === 'HEAD') return;
+				for (const command of this.commands) if (command.code === undefined) command.hasWritten = true;
 				return;
 			case 'command.end': {
 				const command = this.commands.findLast((c) => c.id === event.id && c.machine === event.where);
