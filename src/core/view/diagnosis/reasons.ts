@@ -107,7 +107,9 @@ function reasonOf(event: SeenEvent, find: Find): SeenEvent | undefined {
 	for (let hops = 0; cause && hops < MAX_HOPS; hops++) {
 		if (recoveredByChance(event, cause)) return undefined;
 		if (types.includes(cause.type) && isReason(cause, event, find)) {
-			return (isCarriedOut(cause, find) ? actionOf(cause, find) : undefined) ?? cause;
+			// A leader's direct reason is only an action if that was a repair, which has also brought the node back.
+			const isBack = event.type === 'node.state' && event.node.state === 'ready';
+			return (isBack || isCarriedOut(cause, find) ? actionOf(cause, find) : undefined) ?? cause;
 		}
 		cause = find(cause.cause);
 	}
