@@ -1,6 +1,7 @@
 import type { Language } from '../../core/locale/languages.ts';
 import { explain } from './explain.ts';
 import { isOpen, type IngressRequest, type IngressViewModel } from '../../core/view/ingress/ingress.ts';
+import { isDirect } from '../../core/view/ingress/port-requests.ts';
 import type { TextAlternative, TextTable } from './text-alternative.ts';
 import { CLUSTER_TEXTS } from './cluster-texts.ts';
 
@@ -38,7 +39,7 @@ export function ingressText(view: IngressViewModel, language: Language): TextAlt
 				key: flight.key,
 				cells: [
 					String(flight.n ?? texts.client(flight)),
-					`${flight.path[0]!.to!.name}:${flight.path[0]!.port}`,
+					isDirect(flight.path) ? flight.address : `${flight.path[0]!.to!.name}:${flight.path[0]!.port}`,
 					texts.answerOf(flight),
 					pathText(flight),
 					texts.rule(flight),

@@ -35,7 +35,9 @@ it('steps through an election by keyboard, and leaves the cluster and the termin
 	await page.keyboard.press('ArrowLeft');
 	await expect.poll(sentence).toMatch(/mgr[23] voted for mgr[23]/);
 	// At this point of the replay, the diagram shows a vote for a candidate that isn't the leader yet.
-	await expect.poll(() => page.locator('svg.moment text').allTextContents()).toEqual([t.arrows.yes]);
+	await expect
+		.poll(() => page.locator('.focus [data-note] text').allTextContents())
+		.toEqual([t.tags.majority, t.arrows.yes]);
 	const roles = (role: string): Promise<number> => page.locator(`.focus [data-role=${role}]`).count();
 	expect([await roles('candidate'), await roles('leader')]).toEqual([1, 0]);
 	expect(await line.locator('[aria-live]').textContent()).toContain('voted for');
@@ -47,7 +49,7 @@ it('steps through an election by keyboard, and leaves the cluster and the termin
 	await page.keyboard.type('echo still here');
 	await shows(page, 'mgr2', /echo still here$/);
 	await expect.poll(sentence).toMatch(/became leader/);
-	expect(await page.locator('svg.moment').count()).toBe(0);
+	expect(await page.locator('[data-arrow]').count()).toBe(0);
 	await page.evaluate(() => window.swarmlab.play());
 	expect((await page.evaluate(() => window.swarmlab.run('docker node ls', { node: 'mgr2' }))).code).toBe(0);
 });

@@ -1,10 +1,13 @@
 // Checks the step-by-step replays ("moments") that the page offers after each action. They must be in order, have complete
-// sentences in both languages, and only refer to objects that existed at the time.
+// sentences in both languages, and only refer to objects that existed at the time. stills.ts checks their pictures.
 import { afterAll, expect } from 'vitest';
 import { LANGUAGES } from '../../../src/core/locale/languages.ts';
 import { MAX_MOMENTS, MIN_MOMENTS, type Story } from '../../../src/core/view/moments/story.ts';
 import { watchNews, type NewsReader } from '../../app/cluster/explanation/news.ts';
 import type { World } from '../../../src/core/world/world.ts';
+import { watchFrames } from '../../app/cluster/explanation/frames.ts';
+import { named } from '../chosen.ts';
+import { checkStills } from './stills.ts';
 import type { Checker } from './checked-play.ts';
 
 function problemsOf(story: Story, news: NewsReader, world: World): string[] {
@@ -17,8 +20,8 @@ function problemsOf(story: Story, news: NewsReader, world: World): string[] {
 	for (const [i, { at, machines = [], tasks = [], arrows = [] }] of moments.entries()) {
 		if (at.seq < (moments[i - 1]?.at.seq ?? 0)) problems.push(`moment ${i + 1} is out of order`);
 		if (tasks.some((id) => (born.get(id) ?? 0) > at.seq)) problems.push(`moment ${i + 1} shows a later task`);
-		const named = [...machines, ...arrows.flatMap(({ from, to }) => [from, to])];
-		if (named.some((name) => !world.view.machines.has(name))) problems.push(`moment ${i + 1} names no machine`);
+		const names = [...machines, ...arrows.flatMap(({ from, to }) => [from, to])];
+		if (names.some((name) => !world.view.machines.has(name))) problems.push(`moment ${i + 1} names no machine`);
 	}
 	const sentences = LANGUAGES.flatMap((language) => news.sentences(story, language));
 	return [
@@ -30,14 +33,31 @@ function problemsOf(story: Story, news: NewsReader, world: World): string[] {
 /** Returns the checker for one test file, which prints its counts at the end. */
 export function momentChecks(): Checker {
 	const kinds = new Map<string, number>();
-	afterAll(() => console.log(`Stories on offer: ${[...kinds].map(([kind, n]) => `${kind} ${n}`).join(', ')}.`));
+	const pictures = { stories: 0, raft: 0, ingress: 0 };
+	/** The stories that have been laid out, by their sentences. */
+	const seen = new Set<string>();
+	afterAll(() => {
+		console.log(`Stories on offer: ${[...kinds].map(([kind, n]) => `${kind} ${n}`).join(', ')}.`);
+		console.log(`${pictures.stories} stories laid out: ${pictures.raft} Raft and ${pictures.ingress} Ingress stills.`);
+		// A single lesson may have no such story.
+		if (!named) expect(Math.min(pictures.raft, pictures.ingress)).toBeGreaterThan(0);
+	});
 	return ({ world }) => {
 		const news = watchNews(world);
+		const framesOf = watchFrames(world);
 		function check(): void {
 			const story = news.read()?.story;
 			if (!story) return;
 			kinds.set(story.kind, (kinds.get(story.kind) ?? 0) + 1);
-			expect.soft(problemsOf(story, news, world), news.sentences(story).join(' | ')).toEqual([]);
+			const sentences = news.sentences(story).join(' | ');
+			expect.soft(problemsOf(story, news, world), sentences).toEqual([]);
+			if (seen.has(sentences) || story.moments.every(({ diagram }) => diagram === 'replicas')) return;
+			seen.add(sentences);
+			const { problems, raft, ingress } = checkStills(story.moments, framesOf(story));
+			expect.soft(problems, sentences).toEqual([]);
+			pictures.stories++;
+			pictures.raft += raft;
+			pictures.ingress += ingress;
 		}
 		return { afterAction: check, afterStep: check };
 	};

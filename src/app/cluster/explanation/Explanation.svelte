@@ -31,6 +31,7 @@
 	let texts = $derived(CLUSTER_TEXTS[settings.language]);
 	let moments = $derived(momentsOf(session));
 	let still = $derived(session.selection.still);
+	let hasSteps = $derived(still !== undefined && still.story.moments.length > 1);
 	let isOffered = $derived(hasMoments && moments.story !== undefined && !session.stopped);
 
 	function withReason(event: SeenEvent): TwoParts {
@@ -70,12 +71,13 @@
 	class="explanation"
 	class:phone={settings.layout === 'phone'}
 	class:stepping={still}
+	class:single={still && !hasSteps}
 	id="explanation"
 	aria-label={settings.t.pane.explanation}
 	tabindex="-1"
 	bind:this={line}
 >
-	{#if still}<MomentSteps {moments} {still} bind:takesFocus />{/if}
+	{#if still && hasSteps}<MomentSteps {moments} {still} bind:takesFocus />{/if}
 	<div class="told">
 		{#if said}
 			<Sentence main={said.parts[0]} rest={said.parts[1]} time={hasTime ? said.time : undefined} />
@@ -87,7 +89,9 @@
 		{/if}
 	</div>
 	<p class="visually-hidden" aria-live="polite">
-		{#if still && said}{texts.moments.position(still.index + 1, still.story.moments.length)}: {said.parts.join('')}{/if}
+		{#if still && said}{hasSteps
+				? `${texts.moments.position(still.index + 1, still.story.moments.length)}: `
+				: ''}{said.parts.join('')}{/if}
 	</p>
 	{#if still}
 		<button class="button small back" onclick={() => void moments.close()}>{settings.t.timeMachine.toNow}</button>
@@ -118,6 +122,10 @@
 		gap: 0.625rem;
 		padding-left: 0.5rem;
 		background: var(--honey-soft);
+	}
+
+	.single {
+		padding-left: 1rem;
 	}
 
 	.phone {
@@ -154,7 +162,7 @@
 	}
 
 	/* On a phone, a moment's sentence gets a row of its own above the buttons. */
-	.phone.stepping {
+	.phone.stepping:not(.single) {
 		flex-wrap: wrap;
 		gap: 0 0.375rem;
 		justify-content: space-between;
@@ -162,7 +170,7 @@
 		padding: 0 0.75rem 0.25rem;
 	}
 
-	.phone.stepping .told {
+	.phone.stepping:not(.single) .told {
 		flex-basis: 100%;
 		order: -1;
 		height: 3.75rem;

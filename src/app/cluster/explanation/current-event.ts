@@ -1,7 +1,7 @@
 import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
 import { currentRequest, failingSite, lastAction } from '../../../core/view/requests/current-request.ts';
 import { reasonsOf } from '../../../core/view/diagnosis/reasons.ts';
-import { FOLLOW_MS } from '../../../core/view/moments/election.ts';
+import { FOLLOW_MS } from '../../../core/view/moments/raft-past.ts';
 import { visitorsState } from '../../../core/view/requests/visitors.ts';
 import { isSignificant, isUrgent, type EventLog } from '../../simulation/session/event-log.ts';
 

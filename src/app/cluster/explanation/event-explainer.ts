@@ -38,9 +38,11 @@ export class EventExplainer extends EventLog {
 
 	/** Words a headline, or a moment of `story`. */
 	word(statement: Statement, story: Story | undefined, language: Language): TwoParts {
-		const effect = story && this.find(story.moments[1]!.at.seq);
-		const describe = (event: SeenEvent): string =>
-			explain(this.attributed(effect ? this.narrowed(event, effect) : event), language);
+		const shown = story?.moments.flatMap(({ at }) => this.find(at.seq) ?? []) ?? [];
+		const describe = (event: SeenEvent): string => {
+			const effect = shown.find(({ seq }) => seq > event.seq);
+			return explain(this.attributed(effect ? this.narrowed(event, effect) : event), language);
+		};
 		return statementText(statement, language, describe);
 	}
 

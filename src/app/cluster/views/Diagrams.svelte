@@ -235,7 +235,7 @@
 				</div>
 			</div>
 			{#if content.hasMore}<div class="below"><Icon name="chevron-down" size={14} /></div>{/if}
-			{#if session.selection.still && drawing}<MomentStill still={session.selection.still} {drawing} />{/if}
+			{#if session.selection.still}<MomentStill still={session.selection.still} />{/if}
 		</div>
 		{#if hasPeeks && drawn}<SideDiagrams {session} {drawn} names={peeks.names} isVeiled={peeks.isVeiled} />{/if}
 		<!-- Screen readers have the figure in the lesson. -->

@@ -21,7 +21,7 @@ export class Selection {
 	/** The selected viewpoint for the diagrams, if any. */
 	seenBy = $state.raw<Viewpoint | undefined>();
 	/** The items that are highlighted in the diagrams, by a hint or by hovering over their name. */
-	private pointed = $state.raw<Highlights | undefined>();
+	highlights = $state.raw<Highlights | undefined>();
 	/** The moment that the diagrams and the explanation line show instead of the present. Set by `Stills`. */
 	still = $state.raw<Still | undefined>();
 	private headline = new Headline();
@@ -64,22 +64,18 @@ export class Selection {
 		this.latest = event;
 	}
 
-	get highlights(): Highlights | undefined {
-		return this.pointed ?? this.still?.highlights;
-	}
-
 	/** Highlights items in the diagrams for four seconds. */
 	highlightBriefly(things: readonly ClusterObject[]): void {
-		this.pointed = highlightsFor(things, this.facts.cluster);
+		this.highlights = highlightsFor(things, this.facts.cluster);
 		clearTimeout(this.highlightTimer);
-		this.highlightTimer = setTimeout(() => (this.pointed = undefined), HIGHLIGHT_MS);
+		this.highlightTimer = setTimeout(() => (this.highlights = undefined), HIGHLIGHT_MS);
 	}
 
 	/** Highlights the item whose name is hovered in a terminal. Pass undefined when the pointer leaves. */
 	hoverInTerminal(thing: ClusterObject | undefined): void {
 		const { cluster } = this.facts;
 		clearTimeout(this.highlightTimer);
-		this.pointed = thing && highlightsFor([thing], cluster);
+		this.highlights = thing && highlightsFor([thing], cluster);
 		this.pinOnHover(thing && lastChangeSeq(thing, cluster));
 		// Unpin the event after a timeout, because the learner may have left the mouse on the name by accident.
 		if (thing) this.highlightTimer = setTimeout(() => this.pinOnHover(undefined), HOVER_MS);
@@ -92,8 +88,8 @@ export class Selection {
 	hoverInLesson(things: readonly ClusterObject[] | undefined): void {
 		if (things) {
 			clearTimeout(this.highlightTimer);
-			this.pointed = this.lessonHighlights = highlightsFor(things, this.facts.cluster);
-		} else if (this.pointed === this.lessonHighlights) this.pointed = undefined;
+			this.highlights = this.lessonHighlights = highlightsFor(things, this.facts.cluster);
+		} else if (this.highlights === this.lessonHighlights) this.highlights = undefined;
 	}
 
 	get names(): NameIndex {
@@ -124,7 +120,7 @@ export class Selection {
 
 	reset(): void {
 		this.headline = new Headline();
-		this.pointed = this.seenBy = undefined;
+		this.highlights = this.seenBy = undefined;
 		this.followLatest();
 	}
 }

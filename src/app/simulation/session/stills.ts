@@ -2,7 +2,6 @@ import type { ClusterView } from '../../../core/view/cluster.ts';
 import { frameOf } from '../../../core/view/moments/frame.ts';
 import type { Moment, Story } from '../../../core/view/moments/story.ts';
 import { reviveView } from '../../../core/view/revive.ts';
-import type { Highlights } from './highlights.ts';
 import type { Session } from './session.svelte.ts';
 
 /** One moment of a story, with the cluster as it was then. */
@@ -13,7 +12,6 @@ export interface Still {
 	cluster: ClusterView;
 	/** The cluster in each of the story's moments. */
 	frames: readonly ClusterView[];
-	highlights: Highlights;
 }
 
 /**
@@ -34,9 +32,8 @@ export class Stills {
 		const frames =
 			shown?.story === story ? shown.frames : await Promise.all(story.moments.map((one) => this.frameOf(one)));
 		if (request !== this.request) return;
-		const { at, machines, tasks } = story.moments[index]!;
-		const highlights = { machines: new Set(machines), tasks: new Set(tasks), services: new Set<string>() };
-		session.selection.still = { story, index, t: at.t, cluster: frames[index]!, frames, highlights };
+		const { at } = story.moments[index]!;
+		session.selection.still = { story, index, t: at.t, cluster: frames[index]!, frames };
 	}
 
 	private async frameOf(moment: Moment): Promise<ClusterView> {

@@ -5,8 +5,8 @@ import { blockedFromOutside } from './firewall.ts';
 import type { JourneyView } from '../reducers/journeys.ts';
 import { groupBy } from '../group-by.ts';
 import { accessOf, gatesOf, hidesBypass, type FirewallGate, type MachineAccess } from './access.ts';
-import { failureOf, pathOf, portRequests } from './port-requests.ts';
-import { isOutdated } from '../requests/request-journey.ts';
+import { failureOf, isDirect, pathOf, portRequests } from './port-requests.ts';
+import { hasLostReceiver, isOutdated } from '../requests/request-journey.ts';
 import type { MachineMark, ShapeOf } from '../machine-mark.ts';
 import { replicasView, type NodeColumn, type TaskMark } from '../replicas/replicas.ts';
 import { isWanted } from '../task-states.ts';
@@ -65,8 +65,6 @@ export interface IngressRequest extends Pick<JourneyView, 'by' | 'from' | 'site'
 	program: string;
 	/** The request's hops. Never empty. If the request failed, it failed at the last hop. */
 	path: Hop[];
-	/** For each hop of `path`, its index in the journey's `hops`, which also lists retries and side requests. */
-	hopIndexes: number[];
 	failure: HopFailure | undefined;
 	isWaiting: boolean;
 	/** True if something on the request's path has changed since it was sent. */
@@ -99,8 +97,10 @@ export interface Stop {
 	isAbsent: boolean;
 	/** True if the selected request passed through this stop. */
 	isChosen: boolean;
-	/** For a chosen stop, the index of the journey's hop that leads to it. The client has -1. */
-	hop?: number | undefined;
+	/** For a client, the request that it has sent. */
+	request?: IngressRequest;
+	/** A word that a still shows in the stop's box. */
+	tag?: string | undefined;
 	/** Number of requests served. A task's count includes its predecessors in the same slot. */
 	count: number;
 	task?: TaskMark;
@@ -109,6 +109,8 @@ export interface Stop {
 
 /** Matches the client programs that are commonly used to send requests. */
 const CLIENTS = /\b(?:curl|wget|redis-cli|telnet|nc|ab)\b/;
+
+export const requestKey = (seq: number): string => `request ${seq}`;
 
 export const isOpen = (state: PortState): boolean => state === 'open' || state === 'host';
 
@@ -122,8 +124,8 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 	const last = [...visits, ...recent].map((journey) => ingressRequestOf(journey, view));
 	const current = currentRequest(view);
 	const usual =
-		last.find(({ key }) => key === `request ${current?.seq}`) ??
-		(last[0] && isOldFailure(last[0], view) ? undefined : last[0]);
+		last.find(({ key }) => current && key === requestKey(current.seq)) ??
+		(last[0] && (isOldFailure(last[0], view) || hasLostReceiver(last[0].path, view)) ? undefined : last[0]);
 	const published = services.flatMap(({ name, ports }) =>
 		ports
 			.filter(({ protocol, published: port }) => protocol === 'tcp' && port > 0)
@@ -167,12 +169,8 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 		const inFront = gatesOf(entrance.port, gates.has(entrance.port) ? gated : machines, view);
 		for (const stop of entrance.stops) stop.gate = inFront.get(stop.machine);
 	}
-	for (const [i, { stops }] of stages.entries()) {
-		for (const stop of stops) {
-			stop.key = `${i} ${stop.key}`;
-			if (stop.isChosen) stop.hop = i === 0 ? -1 : flight?.hopIndexes[i - 1];
-		}
-	}
+	if (flight && isDirect(flight.path)) addOtherSenders(stages, flight, last);
+	for (const [i, { stops }] of stages.entries()) for (const stop of stops) stop.key = `${i} ${stop.key}`;
 	countAnswers(stages, ways);
 	const total = (some: JourneyView[]): number => some.reduce((sum, { count }) => sum + count, 0);
 	return {
@@ -183,7 +181,7 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 		stages,
 		traffic: trafficOf(
 			stages,
-			ways.filter((way) => !precedesOutage(way, view))
+			ways.filter((way) => !precedesOutage(way, view) && !hasLostReceiver(way.hops, view))
 		),
 		last,
 		requests: total(ways),
@@ -248,7 +246,7 @@ function ingressRequestOf(journey: JourneyView, view: ClusterView): IngressReque
 	const mesh = path.find(({ rule }) => rule === 'ingress');
 	const failure = failureOf(journey);
 	return {
-		key: isVisitor ? `site ${site}` : `request ${seq}`,
+		key: isVisitor ? `site ${site}` : requestKey(seq),
 		event: (failure && view.visitors.get(site)?.typicalFailure?.visit) ?? { cause: 0, ...journey, type: 'journey' },
 		n: request?.n,
 		by,
@@ -257,7 +255,6 @@ function ingressRequestOf(journey: JourneyView, view: ClusterView): IngressReque
 		address: port === 80 ? host : `${host}:${port}`,
 		program: CLIENTS.exec(command?.line ?? '')?.[0] ?? '',
 		path,
-		hopIndexes: pathOf(journey).map((hop) => journey.hops.indexOf(hop)),
 		failure,
 		isWaiting: count === 0,
 		isPast: isOutdated(journey, view),
@@ -299,12 +296,13 @@ function idleStages(port: PublishedPort | undefined, nodes: readonly NodeColumn[
 }
 
 function stagesOf(
-	{ from, path, address }: IngressRequest,
+	flight: IngressRequest,
 	ports: readonly PublishedPort[],
 	nodes: readonly NodeColumn[],
 	view: ClusterView
 ): Stage[] {
-	const client = stopAt(from.machine, from.name, { isChosen: true });
+	const { from, path, address } = flight;
+	const client = stopAt(from.machine, from.name, { isChosen: true, request: flight });
 	const stages = path.map((hop, i): Stage => {
 		const { to, port, service } = hop;
 		if (to?.kind === 'machine') {
@@ -335,6 +333,25 @@ function stagesOf(
 	];
 }
 
+/** Adds the other machines that have tried the same container address, because it means something else on each. */
+function addOtherSenders(
+	[clients, targets]: readonly Stage[],
+	flight: IngressRequest,
+	all: readonly IngressRequest[]
+): void {
+	for (const request of all) {
+		const { from, path, address } = request;
+		if (address !== flight.address || clients!.stops.some(({ machine }) => machine === from.machine)) continue;
+		clients!.stops.push(stopAt(from.machine, from.name, { request }));
+		const { to, name } = path[0]!;
+		const target = stopAt((to ?? from).machine, to?.name ?? name, {
+			isAbsent: !to,
+			...(to?.taskId && { key: to.taskId })
+		});
+		if (!targets!.stops.some(({ key }) => key === target.key)) targets!.stops.push(target);
+	}
+}
+
 function countAnswers(stages: readonly Stage[], ways: readonly JourneyView[]): void {
 	const slotOf = (name: string, service: string, machine: string): string =>
 		service !== '' && /^\.\d+$/.test(name.slice(service.length)) ? name : `${service || name} ${machine}`;
@@ -358,8 +375,8 @@ function trafficOf(stages: readonly Stage[], ways: readonly JourneyView[]): Ingr
 		const hasFailed = failureOf(way) !== undefined;
 		const stops = [
 			`${way.from.machine} ${way.from.name}`,
-			...pathOf(way).map(
-				({ to, port }) => to && (to.taskId || `${to.machine} ${to.kind === 'machine' ? port : to.name}`)
+			...pathOf(way).map(({ from, to, port, name }) =>
+				to ? to.taskId || `${to.machine} ${to.kind === 'machine' ? port : to.name}` : `${from.machine} ${name}`
 			)
 		];
 		for (let i = hasFailed ? stops.length - 1 : 1; i < stops.length; i++) {

@@ -6,7 +6,7 @@ import { reasonOfVisit } from '../requests/request-summary.ts';
 import { groupBy } from '../group-by.ts';
 import { asJourney, isOutdated } from '../requests/request-journey.ts';
 
-/** The requests sent to machines' ports during the current lesson step. */
+/** The requests sent to machines' ports, or from a machine straight to a container, during the current lesson step. */
 export interface PortRequests {
 	/** The latest request for each distinct path, with that path's total count. */
 	ways: JourneyView[];
@@ -32,8 +32,7 @@ export function portRequests(view: ClusterView): PortRequests {
 		);
 		return meant ? (view.createdAt.get(meant.id) ?? 0) <= t : service === '';
 	};
-	const counts = ({ by, hops, t }: JourneyView): boolean =>
-		by !== 'program' && hops[0]!.to?.kind === 'machine' && hops.every((hop) => isCurrent(hop, t));
+	const counts = (one: JourneyView): boolean => isDrawn(one) && one.hops.every((hop) => isCurrent(hop, one.t));
 	const others = view.requests.filter(({ isFollowed, seqs }) => !isFollowed && seqs[0]! > view.step.seq).map(asJourney);
 	const ways = [...view.journeys.ways.values(), ...others].filter(counts);
 	const sites = groupBy(
@@ -52,6 +51,16 @@ export function portRequests(view: ClusterView): PortRequests {
 			.flatMap(({ site, everyMs }) => (sites.has(site) ? typicalVisit(sites.get(site)!, everyMs, view) : []))
 			.sort((a, b) => Number(failureOf(b) !== undefined) - Number(failureOf(a) !== undefined))
 	};
+}
+
+/** Returns true for a request that the Ingress diagram can show. */
+export const isDrawn = ({ by, hops }: JourneyView): boolean =>
+	by !== 'program' && (hops[0]!.to?.kind === 'machine' || isDirect(hops));
+
+/** Returns true if a machine has dialled a container's own address instead of a port of a machine. */
+export function isDirect([first]: readonly Hop[]): boolean {
+	const { from, to, failure } = first!;
+	return from.kind === 'machine' && (to ? to.kind === 'container' : failure === 'no route');
 }
 
 export const failureOf = ({ hops, failedAt }: JourneyView): HopFailure | undefined => hops[failedAt ?? -1]?.failure;

@@ -14,13 +14,14 @@ const TYPES: ReadonlySet<SeenEvent['type']> = new Set([
 	'net.link',
 	'net.firewall',
 	'raft.role',
-	'raft.vote',
-	'raft.votes',
+	'raft.members',
+	'engine.swarm',
 	'node.state',
 	'node.spec',
 	'service.change',
 	'service.pause',
 	'task.state',
+	'task.gone',
 	'scheduler.assign',
 	'scheduler.wait',
 	'image'
@@ -70,7 +71,8 @@ export class Consequences {
 	}
 
 	private isNeeded(event: SeenEvent): boolean {
-		if (event.type === 'net.send' || event.type === 'net.drop') return event.kind === 'V' || event.kind === 'C';
+		if (event.type === 'net.send') return event.kind === 'C';
+		if (event.type === 'container') return event.t === this.action.t;
 		// Only the log entries before the first task matter, and there are thousands of later ones.
 		return event.type === 'raft.append' ? this.byTask.size === 0 : TYPES.has(event.type);
 	}
@@ -78,7 +80,7 @@ export class Consequences {
 	private add(event: SeenEvent): void {
 		append(this.byType, event.type, event);
 		if (event.type === 'task.state') append(this.byTask, event.task.id, event);
-		if (event.t === this.action.t && /^(?:machine|net\.(?!send|drop))/.test(event.type)) this.effect = event;
+		if (event.t === this.action.t && /^(?:machine|net\.(?!send))/.test(event.type)) this.effect = event;
 	}
 }
 

@@ -1,164 +1,115 @@
-// The story of a Raft election: the timer runs out, the votes, and the new leader.
+// The stories of the managers: an election, the loss of the quorum, and its return.
 import type { ClusterView } from '../cluster.ts';
 import type { Consequences } from './consequences.ts';
-import { unique, type Arrow, type ArrowKind, type EventOf, type Moment, type Story } from './story.ts';
+import {
+	askedMoment,
+	causeMoment,
+	failedMoment,
+	hasFailed,
+	resignationMoments,
+	timeoutMoment,
+	victoryMoments
+} from './election-moments.ts';
+import { after, raftBefore, resignation, roundOf, type RoleChange, type Round } from './raft-past.ts';
+import { MAX_MOMENTS, type Moment, type Statement, type Story } from './story.ts';
+import { idOf, nameOf } from './task-moments.ts';
 
-type Campaign = EventOf<'raft.role'>;
-
-/** One manager's attempt to become the leader of one term. */
-interface Round {
-	campaign: Campaign;
-	/** The candidate's counts of its votes, starting with its own. */
-	counts: EventOf<'raft.votes'>[];
-	/** The other managers. */
-	peers: string[];
-	/** The peers whose request was lost, or wasn't even sent because the connection was down. */
-	unreached: string[];
-	answers: EventOf<'net.send'>[];
-}
-
-/** A manager that follows a new leader within this many virtual ms took part in the election. */
-export const FOLLOW_MS = 1000;
+const inOrder = (moments: readonly Moment[]): Moment[] => moments.toSorted((a, b) => a.at.seq - b.at.seq);
 
 /** Returns the story of the election that the current leader has won, if the action led to it. */
 export function wonElection(found: Consequences, view: ClusterView): Story | undefined {
+	const { action, log } = found;
 	const won = found.of('raft.role').findLast(({ role }) => role === 'leader');
 	if (!won || view.leader()?.machine !== won.where || view.leader()?.term !== won.term) return undefined;
-	const campaigns = campaignsOf(found).filter(({ seq }) => seq < won.seq);
-	const campaign = campaigns.findLast(({ where, term }) => where === won.where && term === won.term);
-	const round = campaign && roundOf(campaign, found, view);
+	const campaign = raftBefore(won, log).campaigns.find(({ where, term }) => where === won.where && term === won.term);
+	const round = campaign && roundOf(campaign, log);
 	const count = round?.counts.findLast(({ seq }) => seq < won.seq);
 	if (!round || !count || count.needed === 1) return undefined;
 
-	const candidate = won.where;
-	const voters = round.answers.filter(({ reply, seq }) => reply === '+' && seq < count.seq).slice(0, count.needed - 1);
-	const followers = found
-		.of('raft.role')
-		.filter(
-			({ role, leader, term, t }) =>
-				role === 'follower' && leader === candidate && term === won.term && t - won.t < FOLLOW_MS
-		);
-	const first = roundOf(campaigns[0]!, found, view);
+	const cause = causeMoment(found);
+	const isAfterCause = ({ at }: Moment): boolean => at.seq >= cause.at.seq;
+	const voting = [askedMoment(round), ...victoryMoments(round, count, won, log)].filter(isAfterCause);
+	const { leader, campaigns } = raftBefore(action, log);
+	const stuck = leader ? undefined : campaigns.map((one) => roundOf(one, log)).find(hasFailed);
+	const elected = { is: 'elected after', event: action, leader: won.where, term: won.term } as const;
+	if (stuck && won.cause !== round.campaign.seq) {
+		const moments = [
+			failedMoment(stuck, 'before repair', action.seq),
+			cause,
+			...voting,
+			...catchingUp(won, found, view)
+		];
+		return { kind: 'quorum regained', result: { ...elected, hadQuorum: false }, moments };
+	}
+
+	const { moments: resigning, awaited } = oldLeader(found, round);
+	const first = found.of('raft.role').find(({ role }) => role === 'candidate');
 	// An earlier round only counts as failed if it didn't produce a leader either.
-	const hasFailed =
-		first.campaign.term < won.term &&
-		!found.of('raft.role').some(({ role, seq }) => role === 'leader' && seq < won.seq);
-	const moments: Moment[] = [
-		actionMoment(found),
-		...(hasFailed && first.counts.length > 0 ? [failedMoment(first, true, round.campaign.seq)] : []),
-		...askingMoments(round, found),
-		{
-			at: count,
-			diagram: 'raft',
-			statement: { is: 'voted', candidate, voters: voters.map(({ from }) => from), needed: count.needed },
-			machines: [candidate],
-			arrows: voters.map(({ from }) => ({ kind: 'yes', from, to: candidate }))
-		},
-		{
-			at: followers.at(-1) ?? won,
-			diagram: 'raft',
-			statement: { is: 'elected', event: won, followers: unique(followers.map(({ where }) => where)) },
-			machines: [candidate],
-			arrows: unique(followers.map(({ where }) => where)).map((to) => ({ kind: 'heartbeat', from: candidate, to }))
-		}
+	const isOnlyWinner = !found.of('raft.role').some(({ role, seq }) => role === 'leader' && seq < won.seq);
+	const earlier = first && first.term < won.term && isOnlyWinner ? roundOf(first, log) : undefined;
+	const steps = [
+		...resigning.slice(-1).filter(({ at }) => at.seq < won.seq),
+		...[timeoutMoment(round, awaited)].filter(isAfterCause),
+		...voting
 	];
-	return { kind: 'election', result: { is: 'event', event: won }, moments };
+	if (earlier?.counts.length && steps.length + 1 < MAX_MOMENTS)
+		steps.push(failedMoment(earlier, 'first', round.campaign.seq));
+	// A repair leads to an election when managers that were cut off return with a later term.
+	const result: Statement =
+		won.cause === round.campaign.seq ? { is: 'event', event: won } : { ...elected, hadQuorum: true };
+	return { kind: 'election', result, moments: [cause, ...inOrder(steps)] };
 }
 
-/** Returns the story of the last round that ended without a majority, unless its candidate has a leader by now. */
-export function failedElection(found: Consequences, view: ClusterView): Story | undefined {
-	const campaigns = campaignsOf(found);
-	for (const campaign of campaigns.slice(-3).reverse()) {
-		const round = roundOf(campaign, found, view);
-		const count = round.counts.at(-1);
-		if (!count || count.granted >= count.needed || view.rafts.get(campaign.where)?.leader !== '') continue;
-		const isAnswered = round.unreached.length + round.answers.length >= round.peers.length;
-		const isOver = campaigns.some(({ where, seq }) => where === campaign.where && seq > campaign.seq);
-		if (!isAnswered && !isOver) continue;
-		const failed = failedMoment(round, false, Infinity);
-		const moments = [actionMoment(found), ...askingMoments(round, found), failed];
-		return { kind: 'election', result: failed.statement, moments };
+/** Returns the story of a leader that has stepped down, or of a round without a majority, unless there's a leader by now. */
+export function lostQuorum(found: Consequences, view: ClusterView): Story | undefined {
+	const isLeaderless = ({ where }: RoleChange): boolean => view.rafts.get(where)?.leader === '';
+	const changes = found.of('raft.role').filter(isLeaderless);
+	const round = changes
+		.filter(({ role }) => role === 'candidate')
+		.slice(-3)
+		.map((campaign) => roundOf(campaign, found.log))
+		.findLast(hasFailed);
+	if (!round) {
+		const resigned = changes.find(({ why }) => why === 'quorum not active');
+		if (!resigned) return undefined;
+		const moments = [causeMoment(found), ...resignationMoments(resigned, found.log)];
+		return { kind: 'quorum lost', result: { is: 'event', event: resigned }, moments };
 	}
-	return undefined;
+	const { moments: resigning, awaited } = oldLeader(found, round);
+	const failed = failedMoment(round, 'last');
+	const steps = inOrder([...resigning, timeoutMoment(round, awaited), askedMoment(round), failed]);
+	// A manager that is cut off fails in the same way, although the others still have their quorum.
+	const kind = view.leader() ? 'election' : 'quorum lost';
+	return { kind, result: failed.statement, moments: [causeMoment(found), ...steps] };
 }
 
-const campaignsOf = (found: Consequences): Campaign[] =>
-	found.of('raft.role').filter(({ role }) => role === 'candidate');
-
-function roundOf(campaign: Campaign, found: Consequences, view: ClusterView): Round {
-	const { where, term, seq } = campaign;
-	const votes = found.of('net.send').filter(({ kind }) => kind === 'V');
-	const requests = votes.filter(({ cause, reply }) => cause === seq && !reply);
-	const isAboutRequest = ({ cause }: { cause: number }): boolean => requests.some((request) => request.seq === cause);
-	const voters = view.rafts.get(where)?.voters ?? [];
-	const peers = unique([...voters, ...requests.map(({ to }) => to)]).filter((name) => name !== where);
-	const arrived = requests.filter(({ id }) => !found.of('net.drop').some((drop) => drop.id === id));
-	return {
-		campaign,
-		counts: found.of('raft.votes').filter((count) => count.where === where && count.term === term),
-		peers: peers.sort(),
-		unreached: peers.filter((name) => !arrived.some(({ to }) => to === name)),
-		answers: votes.filter((answer) => answer.reply && isAboutRequest(answer))
-	};
+/** Returns how the leader from before the action stepped down, and its name if its heartbeats were lost. */
+function oldLeader(
+	{ action, log }: Consequences,
+	{ campaign, unreached }: Round
+): { moments: Moment[]; awaited?: string } {
+	const { leader } = raftBefore(action, log);
+	if (!leader) return { moments: [] };
+	const resigned = resignation(leader, action, log);
+	// A leader that only learns of the new term from the candidate hasn't caused the election.
+	const isCause = resigned && (resigned.seq < campaign.seq || resigned.why === 'quorum not active');
+	const moments = isCause ? resignationMoments(resigned, log) : [];
+	// If it has stepped down and can be reached, no fault keeps its heartbeats away.
+	const isAwaited = !resigned || resigned.seq > campaign.seq || unreached.includes(leader);
+	return isAwaited ? { moments, awaited: leader } : { moments };
 }
 
-/** Returns the manager that was the leader when the action happened, if any. */
-function leaderBefore({ log, action }: Consequences): string | undefined {
-	const resigned = new Set<string>();
-	for (let i = log.events.findLastIndex(({ seq }) => seq < action.seq); i >= 0; i--) {
-		const event = log.events[i]!;
-		if (event.type === 'raft.role' && event.role === 'leader')
-			return resigned.has(event.where) ? undefined : event.where;
-		if (event.type === 'raft.role' || event.type === 'raft.stop') resigned.add(event.where);
+/** Returns the moment in which the first task that had to wait for the new leader is running, if there is one. */
+function catchingUp(won: RoleChange, { log }: Consequences, view: ClusterView): Moment[] {
+	const created = new Set<string>();
+	for (const event of after(won, log)) {
+		if (event.type === 'fault' || (event.type === 'service.change' && event.cause > won.seq)) break;
+		if (event.type !== 'task.state' || event.service === '') continue;
+		if (event.was === 'none') created.add(idOf(event));
+		if (event.task.state !== 'running' || !created.has(idOf(event))) continue;
+		if (view.bestStore()?.tasks.get(idOf(event))?.state !== 'running') continue;
+		const statement: Statement = { is: 'caught up', task: nameOf(event), node: event.node };
+		return [{ at: event, diagram: 'replicas', statement, tasks: [idOf(event)], machines: [event.node], tag: 'new' }];
 	}
-	return undefined;
-}
-
-function actionMoment(found: Consequences): Moment {
-	const { action: event, effect } = found;
-	const leader = leaderBefore(found);
-	return {
-		at: effect,
-		diagram: 'raft',
-		statement: leader ? { is: 'under leader', event, leader } : { is: 'event', event },
-		machines: effect.type === 'machine' ? [effect.where] : leader ? [leader] : []
-	};
-}
-
-/** Returns the moments in which a manager becomes a candidate, and asks for votes. */
-function askingMoments({ campaign, counts, peers, unreached }: Round, found: Consequences): Moment[] {
-	const { where: candidate, term, why } = campaign;
-	const leader = leaderBefore(found);
-	const isTimeout = why === 'election timeout';
-	return [
-		{
-			at: campaign,
-			diagram: 'raft',
-			statement: isTimeout ? { is: 'timeout', candidate, term } : { is: 'event', event: campaign },
-			machines: [candidate],
-			...(isTimeout && { tag: 'timer' }),
-			arrows: isTimeout && leader && leader !== candidate ? [{ kind: 'no heartbeat', from: leader, to: candidate }] : []
-		},
-		{
-			at: counts[0] ?? campaign,
-			diagram: 'raft',
-			statement: { is: 'asked', candidate, peers, unreached },
-			machines: [candidate],
-			arrows: peers.map((to) => ({ kind: unreached.includes(to) ? 'no answer' : 'vote?', from: candidate, to }))
-		}
-	];
-}
-
-/** @param before the sequence number of the next moment, after which the round's answers no longer count */
-function failedMoment({ campaign, counts, peers, answers }: Round, isFirst: boolean, before: number): Moment {
-	const candidate = campaign.where;
-	const count = counts.findLast(({ seq }) => seq < before) ?? counts[0]!;
-	const arrows = peers.map((to): Arrow => {
-		const answer = answers.find(({ from, seq }) => from === to && seq < count.seq);
-		const kind: ArrowKind = !answer ? 'no answer' : answer.reply === '+' ? 'yes' : 'no';
-		return answer ? { kind, from: to, to: candidate } : { kind, from: candidate, to };
-	});
-	const { granted, needed } = count;
-	const statement = { is: 'failed round', candidate, granted, needed, isFirst } as const;
-	return { at: count, diagram: 'raft', statement, machines: [candidate], arrows };
+	return [];
 }

@@ -1,13 +1,24 @@
 import type { ClusterView, SeenEvent } from '../cluster.ts';
 import { lastAction } from '../requests/current-request.ts';
 import { Consequences, type EventSource } from './consequences.ts';
-import { failedElection, wonElection } from './election.ts';
+import { lostQuorum, wonElection } from './election.ts';
+import { joinStory, promotionStory } from './membership.ts';
 import { requestStory } from './request.ts';
+import { scaleDownStory } from './scale-down.ts';
 import { MIN_MOMENTS, type Story } from './story.ts';
 import { lostNodeStory, taskStory, updateStory } from './tasks.ts';
 
 /** The stories that an action can have, the most important first. */
-const STORIES = [wonElection, lostNodeStory, updateStory, taskStory, failedElection];
+const STORIES = [
+	wonElection,
+	lostNodeStory,
+	updateStory,
+	taskStory,
+	scaleDownStory,
+	joinStory,
+	promotionStory,
+	lostQuorum
+];
 /** The number of actions whose consequences are cached. Several can be at work at once, such as two failing services. */
 const CACHED_ACTIONS = 4;
 /** The maximum number of causes to follow from an event back to its action. */
@@ -40,9 +51,12 @@ export class Storyteller {
 		};
 		// Simulated visitors aren't caused by the action whose effects they see.
 		if (news.type === 'visit') return storyFrom(this.log.find(since));
+		const ofLastAction = storyFrom(this.log.find(since));
+		// Whatever an earlier action leads to now has only been waiting for the quorum.
+		if (ofLastAction?.kind === 'quorum regained') return ofLastAction;
 		// A manager that is cut off campaigns again and again, which mustn't hide the result of a later command.
-		const later = news.type === 'raft.role' && news.role !== 'leader' ? storyFrom(this.log.find(since)) : undefined;
-		return later?.result ? later : storyFrom(news);
+		const isCampaign = news.type === 'raft.role' && news.role !== 'leader';
+		return isCampaign && ofLastAction?.result ? ofLastAction : storyFrom(news);
 	}
 
 	private checked(story: Story | undefined): Story | undefined {

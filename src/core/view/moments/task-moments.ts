@@ -3,7 +3,7 @@ import type { ClusterView, SeenEvent } from '../cluster.ts';
 import { taskName } from '../text/names.ts';
 import type { Consequences } from './consequences.ts';
 import { decisionMoment } from './decision.ts';
-import { unique, type EventOf, type Moment } from './story.ts';
+import { latest, unique, type EventOf, type Moment } from './story.ts';
 
 export type TaskEvent = EventOf<'task.state'>;
 
@@ -21,24 +21,35 @@ export const reached = (found: Consequences, id: string, ...states: string[]): T
 export function actionMoment(found: Consequences): Moment {
 	const { action: event, effect } = found;
 	if (event.type !== 'command')
-		return {
-			at: effect,
-			diagram: 'replicas',
-			statement: { is: 'event', event },
-			machines: effect.type === 'machine' ? [effect.where] : []
-		};
-	const typed = { at: event, machines: [event.where], tag: 'command' } satisfies Partial<Moment>;
+		return { at: effect, diagram: 'replicas', statement: { is: 'event', event }, ...struckBy(found) };
+	const typed = { at: event, machines: [event.where] } satisfies Partial<Moment>;
 	const leader = (found.of('service.change')[0] ?? found.of('node.spec')[0])?.where;
 	const isForwarded = found
 		.of('net.send')
 		.some(({ kind, from, to }) => kind === 'C' && from === event.where && to === leader);
-	if (!leader || !isForwarded) return { ...typed, diagram: 'replicas', statement: { is: 'event', event } };
+	if (!leader || !isForwarded)
+		return { ...typed, diagram: 'replicas', statement: { is: 'event', event }, tag: 'command' };
 	return {
 		...typed,
 		diagram: 'raft',
 		statement: { is: 'forwarded', event, leader },
 		arrows: [{ kind: 'command', from: event.where, to: leader }]
 	};
+}
+
+/** Returns the machines or the task that a fault has hit. */
+function struckBy(found: Consequences): Partial<Moment> {
+	const { effect } = found;
+	if (effect.type === 'net.link') return { machines: [effect.a, effect.b] };
+	if ('where' in effect) return { machines: [effect.where] };
+	const killed = found.of('container').find(({ state, taskId }) => state === 'exited' && taskId !== '');
+	return killed ? { at: killed, tasks: [killed.taskId], tag: 'killed' } : {};
+}
+
+/** Returns the moment in which a task reaches a state on its node. */
+export function stateMoment(event: TaskEvent): Moment {
+	const machines = event.node === '' ? [] : [event.node];
+	return { at: event, diagram: 'replicas', statement: { is: 'event', event }, tasks: [idOf(event)], machines };
 }
 
 /** Returns the moment in which the managers store a change to a service or node. */
@@ -53,7 +64,8 @@ export function storedMoment(change: EventOf<'service.change' | 'node.spec'>, fo
 		diagram: followers.length > 0 ? 'raft' : 'replicas',
 		statement: { is: 'stored', event: change, leader, followers },
 		services: change.type === 'service.change' ? [change.service.id] : [],
-		machines: [leader],
+		machines: unique([leader, ...(change.type === 'node.spec' ? [change.node.hostname] : [])]),
+		...(followers.length === 0 && { tag: 'stored' }),
 		arrows: followers.map((to) => ({ kind: 'entry', from: leader, to }))
 	};
 }
@@ -72,21 +84,16 @@ export function startMoments(found: Consequences, batch: readonly TaskEvent[], f
 		{
 			at: made.at(-1)!,
 			diagram: 'replicas',
-			statement: { is: 'created', leader: followed.where, tasks: made.map(nameOf), isReplacement },
+			statement: { is: 'created', tasks: made.map(nameOf), isReplacement },
 			tasks: made.map(idOf),
+			services: unique(made.map(({ task }) => task.serviceId)),
 			tag: 'new'
 		}
 	];
-	const ofTask = (event: SeenEvent): Moment => ({
-		at: event,
-		diagram: 'replicas',
-		statement: { is: 'event', event },
-		tasks: [id]
-	});
 	const assigned = reached(found, id, 'assigned');
 	const wait = found.of('scheduler.wait').findLast(({ taskId }) => taskId === id);
 	if (!assign || !assigned)
-		return wait ? [...moments, decisionMoment(wait, id, latest(wait, found.ofTask(id).at(-1)!))] : moments;
+		return wait ? [...moments, decisionMoment(wait, id, latest<SeenEvent>([wait, found.ofTask(id).at(-1)!]))] : moments;
 
 	moments.push(decisionMoment(assign, id));
 	const end = reached(found, id, 'running', 'failed', 'rejected', 'complete');
@@ -100,16 +107,19 @@ export function startMoments(found: Consequences, batch: readonly TaskEvent[], f
 				seq < (end?.seq ?? Infinity) &&
 				isSameImage(image, followed.task.image)
 		);
-	if (pull) moments.push({ ...ofTask(pull), tag: 'pulled' });
-	if (end?.task.state !== 'running') return end ? [...moments, ofTask(end)] : moments;
+	if (pull) {
+		const statement = { is: 'pulled', event: pull, task: nameOf(followed) } as const;
+		moments.push({ at: pull, diagram: 'replicas', statement, tasks: [id], machines: [pull.where], tag: 'pulled' });
+	}
+	if (end?.task.state !== 'running') return end ? [...moments, stateMoment(end)] : moments;
 
 	const others = batch.filter(
 		(one) => one !== followed && (reached(found, idOf(one), 'running')?.seq ?? Infinity) < end.seq
 	);
 	const statement = { is: 'running', event: end, others: others.length } as const;
-	moments.push({ at: end, diagram: 'replicas', statement, tasks: [id, ...others.map(idOf)], tag: 'running' });
+	moments.push({ ...stateMoment(end), statement, tasks: [id, ...others.map(idOf)] });
 	const failure = reached(found, id, 'failed', 'complete');
-	return failure ? [...moments, ofTask(failure)] : moments;
+	return failure ? [...moments, stateMoment(failure)] : moments;
 }
 
 /** Returns the task of `batch` that was the last to start running, or else the first one. */
@@ -118,7 +128,6 @@ export function lastToRun(found: Consequences, batch: readonly TaskEvent[]): Tas
 	return batch.reduce((last, one) => (seqOf(one) > seqOf(last) ? one : last));
 }
 
-const latest = (a: SeenEvent, b: SeenEvent): SeenEvent => (a.seq > b.seq ? a : b);
 const isSameImage = (a: string, b: string): boolean => a.split('@')[0] === b.split('@')[0];
 
 /** Leaves out the moments that matter least, the download first, until at most `count` remain. */
@@ -127,7 +136,7 @@ export function trimmed(moments: readonly Moment[], count: number): Moment[] {
 	for (const isMinor of [
 		({ tag }: Moment) => tag === 'pulled',
 		({ statement }: Moment) => statement.is === 'stored' || statement.is === 'silent',
-		({ tag }: Moment) => tag === 'new'
+		({ statement }: Moment) => statement.is === 'created'
 	]) {
 		const at = kept.findIndex(isMinor);
 		if (kept.length > count && at >= 0) kept.splice(at, 1);

@@ -12,6 +12,7 @@ import {
 	nameOf,
 	reached,
 	startMoments,
+	stateMoment,
 	storedMoment,
 	trimmed,
 	type TaskEvent
@@ -45,8 +46,7 @@ export function taskStory(found: Consequences, view: ClusterView, news: SeenEven
 			.of('service.change')
 			.findLast(({ service, seq }) => service.id === followed.task.serviceId && seq < followed.seq) ??
 		found.of('node.spec').findLast(({ seq }) => seq < followed.seq);
-	if (ended && ended.seq < batch[0]!.seq)
-		moments.push({ at: ended, diagram: 'replicas', statement: { is: 'event', event: ended }, tasks: [idOf(ended)] });
+	if (ended && ended.seq < batch[0]!.seq) moments.push(stateMoment(ended));
 	else if (change) moments.push(storedMoment(change, found));
 	moments.push(...startMoments(found, batch, followed));
 
@@ -80,18 +80,19 @@ export function lostNodeStory(found: Consequences, view: ClusterView): Story | u
 	const marked = downs.filter(({ seq }) => seq < (followed?.seq ?? Infinity));
 	const nodes = marked.map(({ node }) => node.hostname);
 	const moments: Moment[] = [
-		actionMoment(found),
+		// A partition has no machine of its own, so those that it cuts off stand out.
+		{ machines: nodes, ...actionMoment(found) },
 		{
 			at: { t: down.t - 1, seq: down.seq - 1 },
 			diagram: 'replicas',
-			statement: { is: 'silent', leader, nodes },
+			statement: { is: 'silent', nodes },
 			machines: nodes,
 			arrows: nodes.map((from) => ({ kind: 'no heartbeat', from, to: leader }))
 		},
 		{
 			at: marked.at(-1)!,
 			diagram: 'replicas',
-			statement: { is: 'down', leader, nodes, afterMs: marked.at(-1)!.t - found.action.t },
+			statement: { is: 'down', nodes, afterMs: marked.at(-1)!.t - found.action.t },
 			machines: nodes,
 			tag: 'down'
 		},
@@ -106,8 +107,8 @@ export function lostNodeStory(found: Consequences, view: ClusterView): Story | u
 
 /** Returns the moment in which a task of an update runs or fails. */
 function endMoment(event: TaskEvent): Moment {
-	const shown = { at: event, diagram: 'replicas', tasks: [idOf(event)] } satisfies Partial<Moment>;
-	if (event.task.state !== 'running') return { ...shown, statement: { is: 'event', event } };
+	const shown = stateMoment(event);
+	if (event.task.state !== 'running') return shown;
 	return { ...shown, statement: { is: 'replaced', task: nameOf(event), node: event.node }, tag: 'new' };
 }
 
@@ -169,7 +170,12 @@ export function updateStory(found: Consequences, view: ClusterView, news: SeenEv
 		if (firstEnd?.task.state === 'running' && firstEnd.seq < (failure ?? setback).seq)
 			moments.push(endMoment(firstEnd));
 		if (failure) moments.push(endMoment(failure));
-		moments.push({ at: setback, diagram: 'replicas', statement: { is: 'event', event: setback } });
+		moments.push({
+			at: setback,
+			diagram: 'replicas',
+			statement: { is: 'event', event: setback },
+			services: [serviceId]
+		});
 		return { kind: 'update', result: undefined, moments };
 	}
 	const isOver = waiting.length === 0 || view.bestStore()?.services.get(serviceId)?.updateState === 'completed';
@@ -184,6 +190,12 @@ export function updateStory(found: Consequences, view: ClusterView, news: SeenEv
 	const image = serviceDetail(change.detail).image || undefined;
 	const isRollback = change.what === 'rolled back';
 	const result: Statement = { is: 'updated', service, count: replacements.length, image, isRollback };
-	moments.push({ at: last, diagram: 'replicas', statement: result, tasks: replacements.map(idOf) });
+	moments.push({
+		at: last,
+		diagram: 'replicas',
+		statement: result,
+		tasks: replacements.map(idOf),
+		services: [serviceId]
+	});
 	return { kind: 'update', result, moments };
 }

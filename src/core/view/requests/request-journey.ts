@@ -11,17 +11,23 @@ import type { RequestView } from '../reducers/requests.ts';
 export function isOutdated({ hops, t }: JourneyView, view: ClusterView): boolean {
 	const services = [...(view.bestStore()?.services.values() ?? [])];
 	const tasks = [...(view.bestStore()?.tasks.values() ?? [])];
-	return hops.some(({ to, service, port, failure, isAnswered }) => {
+	const hasChanged = hops.some(({ to, service, port, failure }) => {
 		const id = services.find(({ name }) => name === service)?.id ?? '';
 		if ((view.changedAt.get(id) ?? 0) > t) return true;
 		if (failure === 'no task')
 			return tasks.some((task) => task.serviceId === id && task.state === 'running' && task.stateAt > t);
+		const machine = failure === 'closed' ? view.machines.get(to?.machine ?? '') : undefined;
+		return machine !== undefined && !machine.hasLostPorts && machine.ports.some((open) => open.port === port);
+	});
+	return hasChanged || hasLostReceiver(hops, view);
+}
+
+/** Returns true if a task that has answered on a path has stopped since, or if its machine has lost power. */
+export function hasLostReceiver(hops: readonly Hop[], view: ClusterView): boolean {
+	return hops.some(({ to, isAnswered }) => {
 		const machine = view.machines.get(to?.machine ?? '');
-		if (!to || !machine) return false;
-		if (failure === 'closed') return !machine.hasLostPorts && machine.ports.some((open) => open.port === port);
-		if (!isAnswered) return false;
-		const task = view.bestStore()?.tasks.get(to.taskId);
-		return machine.power === 'off' || (to.taskId !== '' && task?.state !== 'running');
+		if (!to || !machine || !isAnswered) return false;
+		return machine.power === 'off' || (to.taskId !== '' && view.bestStore()?.tasks.get(to.taskId)?.state !== 'running');
 	});
 }
 

@@ -22,10 +22,13 @@ const statements: Statements = {
 		event,
 		event.endsWith(` ${leader}`) ? ', the leader' : ` while ${leader} was the leader`
 	],
-	'failed round': ({ candidate, granted, needed, isFirst }) =>
-		isFirst
-			? ['The first election failed', `: ${candidate} only got ${granted} of the ${needed} votes it needed`]
-			: [`${candidate} couldn't win the election`, `: it only got ${granted} of the ${needed} votes it needed`],
+	'failed round'({ candidate, granted, needed, which }) {
+		const votes = `only got ${granted} of the ${needed} votes it needed`;
+		if (which === 'last') return [`${candidate} couldn't win the election`, `: it ${votes}`];
+		return which === 'first'
+			? ['The first election failed', `: ${candidate} ${votes}`]
+			: ['The swarm had no quorum', `: ${candidate} ${votes} to become leader`];
+	},
 	timeout: ({ candidate, term }) => [
 		`${candidate}'s timer ran out`,
 		` without a heartbeat from a leader, so it became a candidate for term ${term}`
@@ -44,18 +47,53 @@ const statements: Statements = {
 		event,
 		followers.length > 0 ? `, and ${listSome(followers)} started following it` : ''
 	],
+	'elected after': ({ leader, term, hadQuorum }, event) => [
+		event,
+		hadQuorum
+			? `, which led to an election: ${leader} became leader in term ${term}`
+			: `, so the swarm has a quorum again: ${leader} became leader in term ${term}`
+	],
+	unanswered: ({ leader, silent, reached, needed }) => [
+		`${leader} got no answer from ${listSome(silent)}`,
+		`, which left it with ${reached} of the ${needed} managers that a quorum needs`
+	],
+	overtaken: ({ leader, from, term }) => [
+		`${leader} stepped down as leader`,
+		` because ${from ?? 'another manager'} had already reached term ${term}`
+	],
+	'caught up': ({ task, node }) => [
+		`The new leader could then start the missing task`,
+		`: ${task} is running on ${node}`
+	],
+	founded: ({ node }) => [`${node} created a new swarm`, ' and became its leader, as the only manager'],
+	ready: ({ node, takesTasks }) => [`${node} is Ready`, takesTasks ? ', so it can also run tasks itself' : ''],
+	applied: ({ node }) => [`${node} asked to join the swarm`, ''],
+	admitted: ({ node, role }) => [`The leader accepted ${node}`, ` and issued it a ${role}'s certificate`],
+	joined: ({ node, role, takesTasks }) => [
+		`${node} is now a ${role} in the swarm`,
+		takesTasks ? ', and the leader can give it tasks' : ''
+	],
+	certified: ({ nodes }) => [
+		`${listSome(nodes)} got ${one(nodes, "a manager's certificate", "managers' certificates")}`,
+		' from the leader'
+	],
+	'in raft': ({ nodes, leader, managers, needed }) => [
+		`${listSome(nodes)} ${one(nodes, 'is now a manager', 'are now managers')} with a copy of ${leader}'s log`,
+		`, so a quorum is ${needed} of ${managers} managers`
+	],
 	forwarded: ({ leader }, event) => [event, `, which forwarded it to the leader, ${leader}`],
 	stored({ event: change, leader, followers }, event) {
 		const copied = followers.length > 0 ? ` and copied it to ${listSome(followers)}` : '';
 		if (change.type === 'node.spec') return [event, `: ${leader} stored the change${copied}`];
 		return [`${leader} stored the new desired state`, ` (${desiredState(change)})${copied}`];
 	},
-	created: ({ leader, tasks, isReplacement }) => [
+	created: ({ tasks, isReplacement }) => [
 		isReplacement
-			? `${leader} created ${one(tasks, 'a replacement', 'replacements')} for ${listSome(tasks)}`
-			: `${leader} created ${one(tasks, `the task ${tasks[0]}`, count(tasks.length, 'task'))}`,
+			? `The leader created ${one(tasks, 'a replacement', 'replacements')} for ${listSome(tasks)}`
+			: `The leader created ${one(tasks, `the task ${tasks[0]}`, count(tasks.length, 'task'))}`,
 		', to match the desired state'
 	],
+	pulled: ({ task }, event) => [event, ` for ${task}`],
 	running: ({ others }, event) => [
 		event,
 		others === 0
@@ -65,11 +103,22 @@ const statements: Statements = {
 				: `, and ${others} other new tasks have started, too`
 	],
 	started: ({ service, count: n }) => [`${all(n)} new ${service ? `${service} ` : ''}tasks are running`, ''],
-	silent: ({ leader, nodes }) => [
-		`${leader} got no heartbeats from ${listSome(nodes)}`,
+	surplus: ({ service, tasks, replicas }) => [
+		`The leader picked ${listSome(tasks)} to stop`,
+		replicas === 0
+			? `, because ${service} should have no replicas`
+			: `, because ${service} should only have ${count(replicas, 'replica')}`
+	],
+	dismissed: ({ nodes, count: n }) => [`The leader told ${listSome(nodes)} to stop ${count(n, 'task')}`, ''],
+	'scaled down': ({ service, count: n, replicas, isDone }) => [
+		`${count(n, `${service} task`)} ${isDone ? (n === 1 ? 'has been' : 'have been') : n === 1 ? 'is being' : 'are being'} stopped`,
+		`, which leaves ${replicas === 0 ? 'none' : replicas}`
+	],
+	silent: ({ nodes }) => [
+		`The leader got no heartbeats from ${listSome(nodes)}`,
 		", but kept waiting and didn't replace any tasks yet"
 	],
-	down: ({ leader, nodes, afterMs }) => [`${leader} marked ${listSome(nodes)} Down`, ` after ${lasting(afterMs)}`],
+	down: ({ nodes, afterMs }) => [`The leader marked ${listSome(nodes)} Down`, ` after ${lasting(afterMs)}`],
 	moved: ({ nodes, count: n }) => [
 		`${listSome(nodes)} ${one(nodes, 'is', 'are')} Down`,
 		`, and ${one(nodes, 'its', 'their')} ${n === 1 ? 'task has' : `${n} tasks have`} been replaced on ${n === 1 ? 'another node' : 'other nodes'}`
@@ -112,6 +161,13 @@ export const moments = {
 	next: 'Next moment',
 	position: (n: number, of: number): string => `${n} of ${of}`,
 	statements,
+	/** Labels of the Raft diagram's stills. */
+	raft: {
+		split: 'Network split',
+		repaired: 'Network repaired',
+		desired: (change: EventOf<'service.change'>): string => `New desired state: ${desiredState(change)}`,
+		loss: (percent: number): string => `The network is losing ${percent}% of the messages`
+	},
 	arrows: {
 		'no heartbeat': 'No heartbeat',
 		'vote?': 'Vote for me?',
@@ -119,18 +175,35 @@ export const moments = {
 		yes: 'Yes',
 		no: 'No',
 		heartbeat: "I'm the leader",
-		command: 'Your command',
+		command: 'Forwarded command',
 		entry: 'Store this',
-		assignment: 'Run this task'
+		term: 'My term is later',
+		log: 'Copy my log',
+		join: 'May I join?',
+		certificate: 'Your certificate',
+		stop: 'Stop'
 	} satisfies Record<ArrowKind, string> as Record<ArrowKind, string>,
 	tags: {
 		timer: 'Timer ran out',
 		new: 'New',
 		old: 'Old',
 		pulled: 'Image pulled',
-		running: 'Running',
-		down: 'Down',
-		picked: 'Picked',
-		command: 'You typed here'
+		killed: 'Killed',
+		surplus: 'Not needed',
+		down: 'Marked Down',
+		picked: 'Its turn',
+		command: 'Command',
+		stored: 'Stored the change',
+		founder: 'Created the swarm',
+		ready: 'Ready',
+		joined: 'Joined',
+		asking: 'Vote for me?',
+		majority: 'Majority',
+		'no majority': 'No majority',
+		'was leader': 'Was the leader',
+		'stepped down': 'Stepped down',
+		lost: 'Just lost',
+		back: 'Back again',
+		'new manager': 'New manager'
 	} satisfies Record<TagKind, string> as Record<TagKind, string>
 };

@@ -7,6 +7,7 @@ import { ingressText } from '../../../../src/languages/narration/ingress-text.ts
 import { ingressView, type IngressViewModel } from '../../../../src/core/view/ingress/ingress.ts';
 import { shownReason } from '../../../../src/core/view/reducers/visitors.ts';
 import { ingress as words } from '../../../../src/languages/en/cluster/ingress.ts';
+import { CLUSTER_TEXTS } from '../../../../src/languages/narration/cluster-texts.ts';
 import { viewOf } from '../../../cases/cases.ts';
 import { Story } from '../../../cases/story.ts';
 import { Story as Swarm } from '../../../core/view/story.ts';
@@ -32,7 +33,7 @@ test('nothing overlaps or leaves the picture, and the task that answered is alwa
 			const view = mesh(workers, replicas, [replicas - 1]);
 			for (const width of [320, 600, 960]) {
 				const { stops, hops, height } =
-					laneLayout(view, view.rows, { width, height: 220 }, words) ?? verticalLayout(view, width, words);
+					laneLayout(view, view.rows, { width, height: 220 }, CLUSTER_TEXTS.en) ?? verticalLayout(view, width, words);
 				expect(stops.filter((a) => stops.some((b) => a !== b && overlap(a, b)))).toEqual([]);
 				expect(stops.filter((box) => box.x + box.width > width || box.y + box.height > height)).toEqual([]);
 				expect(stops.findLast(({ stop }) => stop.isChosen)?.stop.name).toBe(`web.${replicas}`);
@@ -46,7 +47,9 @@ test('nothing overlaps or leaves the picture, and the task that answered is alwa
 
 test('tasks fill the available space, and bars are to scale', () => {
 	const view = mesh(1, 5, [0, 0, 0, 0, 0, 0, 0, 1]);
-	const tasks = laneLayout(view, view.rows, { width: 960, height: 230 }, words)!.stops.filter(({ stop }) => stop.task);
+	const tasks = laneLayout(view, view.rows, { width: 960, height: 230 }, CLUSTER_TEXTS.en)!.stops.filter(
+		({ stop }) => stop.task
+	);
 	expect(tasks.map(({ label }) => label)).toEqual(['web.1', 'web.2', 'web.3', 'web.4', 'web.5']);
 	expect(tasks[0]!.bar / tasks[1]!.bar).toBeCloseTo(7);
 	expect(tasks[2]!.bar).toBe(0);
@@ -74,7 +77,7 @@ test("the thumbnail has a lane for the request's port and task, and everything f
 
 test('earlier requests keep their paths, also between tasks that are side by side', () => {
 	const view = mesh(5, 12, [0, 1, 7]);
-	const { traffic } = laneLayout(view, view.rows, { width: 700, height: 280 }, words)!;
+	const { traffic } = laneLayout(view, view.rows, { width: 700, height: 280 }, CLUSTER_TEXTS.en)!;
 	expect(traffic.map(({ width }) => width >= 1.4)).toEqual([true, true]);
 });
 
@@ -85,8 +88,49 @@ test('a request that failed earlier keeps its cross', () => {
 	story.do('fault block wrk1 4789', 1).do('curl -m 1 localhost:8080', 3).do('fault heal', 1).do('curl wrk1:8080', 3);
 	const view = ingressView(story.world.view, () => 'worker');
 	expect(view.flight!.failure).toBeUndefined();
-	const { traffic } = laneLayout(view, view.rows, { width: 700, height: 280 }, words)!;
+	const { traffic } = laneLayout(view, view.rows, { width: 700, height: 280 }, CLUSTER_TEXTS.en)!;
 	expect(traffic.filter(({ failedAt }) => failedAt)).toHaveLength(1);
+});
+
+test('a path disappears with its task', () => {
+	const story = Swarm.swarm(1, 1).do(
+		'docker service create -d --name web -p 8080:80 --constraint node.role==worker nginx'
+	);
+	const drawn = (): unknown[] => {
+		const { flight, traffic } = ingressView(story.world.view, () => 'worker');
+		return [flight?.address, traffic.length];
+	};
+	story.do('curl mgr1:8080', 1);
+	expect(drawn()).toEqual(['mgr1:8080', 2]);
+	story.do('fault power off wrk1', 1);
+	expect(drawn()).toEqual([undefined, 0]);
+});
+
+test("requests to a container's own address are drawn from both machines", () => {
+	const story = Swarm.swarm(1, 1).do('wrk1$ docker run -d --name own nginx');
+	story.do('wrk1$ curl 172.17.0.2', 1).do('curl -m 1 172.17.0.2', 2);
+	const view = ingressView(story.world.view, () => 'worker');
+	const { stops, traffic, labels } = laneLayout(view, view.rows, { width: 700, height: 280 }, CLUSTER_TEXTS.en)!;
+	expect(stops.map(({ stop, label }) => `${stop.machine}: ${label}`)).toEqual([
+		'mgr1: curl',
+		'wrk1: curl ← 200',
+		'mgr1: 172.17.0.2',
+		'wrk1: own'
+	]);
+	expect([traffic.length, labels.at(-1)!.text]).toEqual([1, 'no route']);
+	expect(ingressText(view, 'en').sentence).toContain('172.17.0.2 failed');
+});
+
+test("the request's task comes first in its lane, so that its path passes no other task", () => {
+	const view = mesh(5, 12, [10]);
+	const { stops, hops } = laneLayout(view, view.rows, { width: 800, height: 280 }, CLUSTER_TEXTS.en)!;
+	const chosen = stops.findLast(({ stop }) => stop.isChosen)!;
+	expect(stops.filter(({ stop, y }) => stop.task && y === chosen.y).map(({ label }) => label)).toEqual([
+		'web.11',
+		'web.1',
+		'web.6'
+	]);
+	expect(hops.at(-1)!.end.x).toBe(chosen.x - 3);
 });
 
 test('the drawn visit fails for the reason that the caption gives', () => {
@@ -117,7 +161,7 @@ test('a request ends at the firewall that drops it, and passes the one that Dock
 		run('curl -m 1 203.0.113.1:8080', 'laptop');
 		const model = ingressView(view, () => 'manager');
 		const text = JSON.stringify(ingressText(model, 'en'));
-		return { ...laneLayout(model, model.rows, { width, height: 230 }, words)!, text };
+		return { ...laneLayout(model, model.rows, { width, height: 230 }, CLUSTER_TEXTS.en)!, text };
 	};
 	run('docker service create --name web -p 8080:80 nginx');
 	const bare = tryPort(960);

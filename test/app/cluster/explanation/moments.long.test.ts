@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { decisionStory } from '../../../../src/core/view/moments/decision.ts';
+import { EventLog } from '../../../../src/app/simulation/session/event-log.ts';
 import type { Story as Told } from '../../../../src/core/view/moments/story.ts';
 import { Story } from '../../../core/view/story.ts';
+import { checkStills } from '../../../lessons/checkers/stills.ts';
+import { watchFrames } from './frames.ts';
 import { watchNews } from './news.ts';
 
 /** Builds a swarm of three managers and two workers that runs four replicas of the service `web`. */
@@ -13,6 +17,14 @@ function swarm() {
 		told: (): Told | undefined => news.read()?.story,
 		sentences: (): string[] => news.sentences(news.read()!.story!)
 	};
+}
+
+/** Returns the English sentences of the story on offer, after checking its stills. */
+function checkedSentences({ world }: Story): string[] {
+	const news = watchNews(world);
+	const told = news.read()!.story!;
+	expect(checkStills(told.moments, watchFrames(world)(told)).problems).toEqual([]);
+	return news.sentences(told);
 }
 const matching = (...patterns: RegExp[]): unknown[] => patterns.map((one) => expect.stringMatching(one) as unknown);
 
@@ -62,10 +74,90 @@ describe('an election', () => {
 		expect(headline()).toBe('Both new web tasks are running');
 	});
 
-	it("isn't offered for the first manager of a new swarm", () => {
-		const story = Story.swarm(1, 0, false).do('docker swarm init');
-		expect(watchNews(story.world).read()).toMatchObject({ story: undefined });
+	it.each([3, 5, 7])('fits its stills with %i managers', (managers) => {
+		expect(checkedSentences(Story.swarm(managers, 0).do('fault power off mgr1', 60)).at(-1)).toContain('became leader');
 	});
+});
+
+describe('the quorum', () => {
+	const SPLIT = 'fault partition mgr1 mgr2 | mgr3 mgr4';
+
+	it('is lost when the leader steps down', () => {
+		expect(checkedSentences(Story.swarm(4, 0).do(SPLIT, 45)).filter((one) => !/timer|asked/.test(one))).toEqual(
+			matching(
+				/^You split the network while mgr1 was the leader$/,
+				/^mgr1 got no answer from mgr3 and mgr4, which left it with 2 of the 3 managers/,
+				/^mgr1 stepped down as leader/,
+				/couldn't win the election/
+			)
+		);
+	});
+
+	it('returns with a repair, and only then is a killed task replaced', () => {
+		const story = Story.swarm(4, 0).do('docker service create -d --name web nginx').do(SPLIT, 45);
+		story.do('fault kill task web.1', 5).do('fault heal', 180);
+		expect(checkedSentences(story)).toEqual(
+			matching(
+				/^The swarm had no quorum/,
+				/^You repaired the network$/,
+				/voted for itself/,
+				/majority of 3 votes/,
+				/became leader/,
+				/^The new leader could then start the missing task: web\.1/
+			)
+		);
+		expect(watchNews(story.world).headline()).toMatch(/^You repaired the network, so the swarm has a quorum again/);
+	});
+
+	it("isn't lost by one manager, whose return is put down to the repair", () => {
+		const story = Story.swarm(4, 0).do('fault partition mgr4 | mgr1 mgr2 mgr3', 90).do('fault heal', 180);
+		expect(story.lines('mgr4 is Ready').at(-1)).toBe('mgr4 is Ready because you repaired the network');
+		expect(checkedSentences(story)[1]).toMatch(/^mgr1 stepped down as leader because mgr4 had already reached term/);
+	});
+
+	it('returns with a manager that is turned back on', () => {
+		const story = Story.swarm(3, 0).do('fault power off mgr2', 0).do('fault power off mgr3', 60);
+		expect(checkedSentences(story)).toContain(
+			'mgr1 stepped down as leader after losing contact with the majority of managers'
+		);
+		expect(checkedSentences(story.do('fault power on mgr3', 90)).slice(0, 2)).toEqual(
+			matching(/^The swarm had no quorum/, /^You turned mgr3 back on$/)
+		);
+	});
+});
+
+it('tells how a swarm is created, joined and given more managers', () => {
+	const story = Story.swarm(2, 1, false).do('docker swarm init');
+	expect(checkedSentences(story)).toEqual(matching(/^You ran/, /^mgr1 created a new swarm/, /^mgr1 is Ready/));
+	const address = `${story.world.view.machine('mgr1').address}:2377`;
+	expect(checkedSentences(story.do(`wrk1$ docker swarm join --token {{worker-token}} ${address}`))).toEqual(
+		matching(/^You ran/, /^wrk1 asked to join/, /worker's certificate$/, /^wrk1 is now a worker in the swarm/)
+	);
+	expect(checkedSentences(story.do(`mgr2$ docker swarm join --token {{manager-token}} ${address}`)).at(-1)).toBe(
+		"mgr2 is now a manager with a copy of mgr1's log, so a quorum is 2 of 2 managers"
+	);
+	expect(checkedSentences(story.do('docker node promote wrk1'))).toEqual(
+		matching(/^You ran/, /^wrk1 was promoted/, /manager's certificate/, /so a quorum is 2 of 3 managers$/)
+	);
+});
+
+it('names all the tasks that scaling down stops, and keeps them through a mistyped command', () => {
+	const { story, headline, told } = swarm();
+	story.do('docker service scale -d web=1');
+	const line = '3 web tasks have been stopped, which leaves 1';
+	expect(headline()).toBe(line);
+	expect(told()!.moments.map(({ tasks = [] }) => tasks.length)).toEqual([0, 0, 3, 3, 1]);
+	for (const typo of ['docker service lss', 'docker service scale wbe=2', 'dokcer service ls']) {
+		story.do(typo, 1);
+		expect([typo, headline(), told()?.kind]).toEqual([typo, line, 'scale down']);
+	}
+});
+
+it("words the single moment of a scheduler's decision", () => {
+	const { world } = swarm().story;
+	const [id] = world.view.bestStore()!.tasks.keys();
+	const told = decisionStory(id!, world.view, new EventLog(world.sim.trace.retained))!;
+	expect(watchNews(world).sentences(told)).toEqual(matching(/^The scheduler put web\.\d on /));
 });
 
 it('follows a command from a follower to a running task', () => {
@@ -76,7 +168,7 @@ it('follows a command from a follower to a running task', () => {
 		matching(
 			/^You ran docker service scale -d web=6 on mgr2, which forwarded it to the leader, mgr1$/,
 			/^mgr1 stored the new desired state \(6 replicas of web\) and copied it to mgr[23]/,
-			/^mgr1 created 2 tasks/,
+			/^The leader created 2 tasks/,
 			/^The scheduler put web\.[56] on \w+/,
 			/^web\.[56] is running on \w+, and the other new task has started, too$/
 		)
@@ -97,9 +189,9 @@ it('explains how a lost node is detected and its task is replaced', () => {
 	expect(sentences()).toEqual(
 		matching(
 			/^You cut the power to wrk1$/,
-			/^mgr1 got no heartbeats from wrk1, but kept waiting/,
-			/^mgr1 marked wrk1 Down after \d+\ss$/,
-			/^mgr1 created a replacement for web\.\d/,
+			/^The leader got no heartbeats from wrk1, but kept waiting/,
+			/^The leader marked wrk1 Down after \d+\ss$/,
+			/^The leader created a replacement for web\.\d/,
 			/^The scheduler put web\.\d on (?!wrk1)/,
 			/^web\.\d is running on (?!wrk1)/
 		)
@@ -152,6 +244,11 @@ describe('a request', () => {
 			`${task!.name} on ${node} answered your request to ${entry}:8080 through the routing mesh`
 		]);
 		expect(told()!.moments.map(({ hop }) => hop?.index)).toEqual([0, 0, 1, undefined]);
+	});
+
+	it('that is refused only fails in its last still', () => {
+		const story = Story.swarm(1, 2).do('docker service create -d --name web --replicas 2 -p 8000:81 nginx');
+		expect(checkedSentences(story.do('curl -s mgr1:8000', 1))).toEqual(matching(/ sent /, / picked /, /listening/));
 	});
 
 	it('to a closed port has too few moments to step through', () => {

@@ -3,13 +3,13 @@
 -->
 <script lang="ts">
 	import { ingressText } from '../../../../languages/narration/ingress-text.ts';
-	import { ingressView } from '../../../../core/view/ingress/ingress.ts';
+	import { ingressView, requestKey } from '../../../../core/view/ingress/ingress.ts';
 	import type { DiagramProps } from '../diagram.ts';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
 	import { shapesOf } from '../shapes.ts';
 	import IngressDiagram from './IngressDiagram.svelte';
 
-	let { source, now, speed, playing, form, narrow, language, machines, onpick, onmenu }: DiagramProps = $props();
+	let { source, now, speed, playing, form, narrow, language, machines, still, onpick, onmenu }: DiagramProps = $props();
 	/**
 	 * The request or port selected from the list. It's shown until the learner sends another request or starts another
 	 * lesson step.
@@ -19,6 +19,12 @@
 	let view = $derived(
 		ingressView(source.cluster, shapesOf(machines), chosen?.when === when() ? chosen.key : undefined)
 	);
+	let moment = $derived.by(() => {
+		const last = still?.moments.at(-1)!.statement;
+		if (still?.moments[still.index]!.diagram !== 'ingress' || last?.is !== 'event') return undefined;
+		const key = requestKey(last.event.seq);
+		return { ...still, frames: still.frames.map((frame) => ingressView(frame, shapesOf(machines), key)) };
+	});
 </script>
 
 <DrawingOrText {form} {narrow} {onpick} textAlternative={() => ingressText(view, language)}>
@@ -30,6 +36,7 @@
 			{playing}
 			{size}
 			{language}
+			still={size === 'peek' ? undefined : moment}
 			onfocus={onpick}
 			{onmenu}
 			onshow={(key) => (chosen = { key, when: when() })}

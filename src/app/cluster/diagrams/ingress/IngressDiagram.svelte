@@ -18,7 +18,8 @@
 	import IngressGate from './IngressGate.svelte';
 	import IngressLane from './IngressLane.svelte';
 	import IngressStop from './IngressStop.svelte';
-	import { laneLayout } from './lanes.ts';
+	import { momentLayout, storyView } from './ingress-still.ts';
+	import { detailOf, laneLayout } from './lanes.ts';
 	import { limitItems, type IngressLayout } from './ingress-layout.ts';
 	import { thumbnailLayout, verticalLayout } from './rail.ts';
 	import { smallLaneLayout } from './small-lanes.ts';
@@ -30,7 +31,7 @@
 
 	const MAX_LANES = 8;
 
-	let { view, speed, playing, size, language, onfocus, onmenu, onshow }: Props = $props();
+	let { view: current, speed, playing, size, language, still, onfocus, onmenu, onshow }: Props = $props();
 	const motion = new MotionState();
 	// svelte-ignore state_referenced_locally
 	const space = availableSpace(size, 1040, 400);
@@ -38,6 +39,8 @@
 	let texts = $derived(CLUSTER_TEXTS[language]);
 	let t = $derived(texts.ingress);
 	let peek = $derived(size === 'peek');
+	let moment = $derived(still?.moments[still.index]);
+	let view = $derived(still ? storyView(still, texts) : current);
 	let { flight } = $derived(view);
 	/** True if the user has chosen to show all nodes of a large cluster. */
 	let all = $state(false);
@@ -45,9 +48,7 @@
 	let isIdle = $derived(view.stages.length === 0);
 	let isDrawn = $derived(!isIdle || (!peek && Object.keys(view.access).length > 0));
 	const enlarge = enlarger();
-	const detailOf = ({ lanes, stops, labels }: IngressLayout): string =>
-		[lanes.length, labels.length, ...stops.map(({ label }) => label)].join();
-	let layout = $derived.by(() => {
+	let whole = $derived.by(() => {
 		if (peek)
 			return {
 				...(smallLaneLayout(view, { width, height }, t) ?? thumbnailLayout(view, { width, height }, t)),
@@ -58,7 +59,7 @@
 		// Always reserve space for the drop-down list of requests, even before it appears.
 		const reserved = isIdle ? 52 : 34;
 		const lanesAt = (across: number): IngressLayout | undefined =>
-			laneLayout(view, rows, { width: across, height: height - reserved }, t);
+			laneLayout(view, rows, { width: across, height: height - reserved }, texts);
 		const plain = (size === 'phone' && flight ? undefined : lanesAt(width)) ?? verticalLayout(view, width, t);
 		return enlarge(space, { minWidth: 480, reserved }, (across) => {
 			// Don't grow at the cost of a name or a stop. The plain layout is too wide for any zoom.
@@ -66,6 +67,7 @@
 			return narrower && detailOf(narrower) === detailOf(plain) ? narrower : plain;
 		});
 	});
+	let layout = $derived(moment ? momentLayout(whole, view, moment, t) : whole);
 	/** Group ports and tasks by machine, so that screen readers announce them together. */
 	let groups = $derived.by(() => {
 		const lanes = new Map(layout.lanes.map((lane) => [lane.mark?.machine ?? t.outside, lane]));
@@ -88,17 +90,17 @@
 		<div class="picture">
 			<Drawing
 				name={t.name}
-				sentence={ingressText(view, language).sentence}
+				sentence={ingressText(current, language).sentence}
 				width={layout.width}
 				height={layout.height}
-				zoom={layout.zoom}
+				zoom={whole.zoom}
 				{peek}
 				{onfocus}
 				{onmenu}
 			>
 				{#each groups as { name, lane, stops } (name)}
 					<g role="group" aria-label={name}>
-						{#if lane}<IngressLane {lane} access={view.access[name]} isSmall={peek} {texts} />{/if}
+						{#if lane}<IngressLane {lane} access={view.access[name]} {texts} />{/if}
 						{#each stops as place (place.stop.key)}<IngressStop
 								{place}
 								{flight}
@@ -120,9 +122,10 @@
 					{#each layout.labels as { text, kind, x, y }, i (i)}<text class={kind} {x} {y}>{text}</text>{/each}
 				</g>
 				{#if flight}<IngressRequest
-						{flight}
+						flight={moment?.hop ? { ...flight, failure: undefined } : flight}
 						hops={layout.hops}
-						moves={motion.canAnimate(speed) && playing && !peek}
+						stressed={moment?.hop?.standsOut ? moment.hop.index : undefined}
+						moves={motion.canAnimate(speed) && playing && !peek && !still}
 					/>{/if}
 				{#each layout.gates as place, i (i)}<IngressGate {place} />{/each}
 			</Drawing>
@@ -132,7 +135,7 @@
 				>{all ? t.fewerNodes : t.allNodes(view.rows.length)}</button
 			>
 		{/if}
-		{#if !peek && !isIdle}<IngressChoice {view} {language} namesPorts={layout.hasHiddenPorts} {onshow} />{/if}
+		{#if !peek && !isIdle && !still}<IngressChoice {view} {language} namesPorts={layout.hasHiddenPorts} {onshow} />{/if}
 	</div>
 {/if}
 

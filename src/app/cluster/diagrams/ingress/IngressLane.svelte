@@ -2,27 +2,12 @@
 <script lang="ts">
 	import type { MachineAccess } from '../../../../core/view/ingress/access.ts';
 	import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
-	import Machine from '../glyphs/Machine.svelte';
-	import { nodeStyle } from '../glyphs/node-style.ts';
-	import NodeSheet from '../glyphs/NodeSheet.svelte';
-	import { LANE_LINE } from './lane-texts.ts';
-	import { NAME_X } from './lanes.ts';
-	import { SMALL } from './small-lanes.ts';
-	import type { IngressLayout } from './ingress-layout.ts';
+	import { SUBTITLE } from '../glyphs/machine-row.ts';
+	import MachineRow from '../glyphs/MachineRow.svelte';
+	import type { Lane } from './ingress-layout.ts';
 
-	let {
-		lane,
-		access,
-		isSmall,
-		texts
-	}: {
-		lane: IngressLayout['lanes'][number];
-		access: MachineAccess | undefined;
-		isSmall: boolean;
-		texts: ClusterTexts;
-	} = $props();
-	let { mark, texts: content, x, y, width, height, farX } = $derived(lane);
-	let nameX = $derived(isSmall ? SMALL.nameX : NAME_X);
+	let { lane, access, texts }: { lane: Lane; access: MachineAccess | undefined; texts: ClusterTexts } = $props();
+	let { mark, head, texts: content, x, y, width, height, farX } = $derived(lane);
 	let t = $derived(texts.ingress.access);
 	let details = $derived([
 		...(access?.labels ?? []),
@@ -31,12 +16,13 @@
 			t.rules(card)
 		])
 	]);
-	const baseline = (line: number, lines: number): number => height / 2 + 4 + (line - (lines - 1) / 2) * LANE_LINE;
+	const baseline = (line: number, lines: number): number => height / 2 + 4 + (line - (lines - 1) / 2) * SUBTITLE.line;
 </script>
 
 {#if mark && content}
 	<g
 		class="lane"
+		class:dimmed={lane.isDimmed}
 		transform="translate({x} {y})"
 		data-mark="node {mark.machine}"
 		data-machine={mark.machine}
@@ -44,28 +30,15 @@
 		role="img"
 		aria-label={[texts.machine.label(mark), ...details].join(texts.comma)}
 	>
-		<NodeSheet {width} {height} look={nodeStyle(mark)} />
-		<g transform="translate({nameX / 2} {height / 2})"><Machine {mark} r={isSmall ? 5 : 7} /></g>
+		<MachineRow {mark} {width} {height} {head} subtitles={content.near} />
 		<g aria-hidden="true">
-			<text
-				class="name"
-				style:font-size={isSmall ? `${SMALL.px}px` : undefined}
-				x={nameX}
-				y={baseline(0, content.near.length + 1)}
-				>{mark.machine}{#if content.labels}<tspan class="address" dx="7">{content.labels}</tspan>{/if}</text
-			>
-			{#each content.near as { text, kind }, i (i)}<text
-					class={kind}
-					x={NAME_X}
-					y={baseline(i + 1, content.near.length + 1)}>{text}</text
-				>{/each}
 			{#each content.far as { text, kind }, i (i)}<text class={kind} x={farX - x} y={baseline(i, content.far.length)}
 					>{text}</text
 				>{/each}
 		</g>
 	</g>
 {:else}
-	<text aria-hidden="true" x={x + NAME_X} y={y + height / 2 + 4}>{texts.ingress.outside}</text>
+	<text aria-hidden="true" x={x + head.x} y={y + height / 2 + 4}>{texts.ingress.outside}</text>
 {/if}
 
 <style>
@@ -79,9 +52,8 @@
 		font: 400 11.5px/1 var(--sans);
 	}
 
-	.name {
-		fill: var(--ink);
-		font: 600 12px/1 var(--mono);
+	.dimmed {
+		opacity: 0.4;
 	}
 
 	.address {

@@ -9,7 +9,15 @@
 	import { tween } from '../tween.ts';
 	import type { PlacedHop } from './ingress-layout.ts';
 
-	let { flight, hops, moves }: { flight: IngressRequest; hops: readonly PlacedHop[]; moves: boolean } = $props();
+	interface Props {
+		flight: IngressRequest;
+		hops: readonly PlacedHop[];
+		/** The index of the hop that a still is about. */
+		stressed: number | undefined;
+		moves: boolean;
+	}
+
+	let { flight, hops, stressed, moves }: Props = $props();
 	let root: SVGGElement;
 	let dot = $state.raw<{ x: number; y: number; isReply: boolean } | undefined>();
 	let stop: (() => void) | undefined;
@@ -62,7 +70,7 @@
 	bind:this={root}
 >
 	{#each hops as { d, back, end, heading }, i (i)}
-		<g data-stop={flight.hopIndexes[i]}>
+		<g class:stressed={i === stressed}>
 			{#if back}<path class="back" d={back} />{/if}
 			<path class="there" {d} data-hop={i + 1} />
 			<g transform="{translate(end)} rotate({heading})">
@@ -97,6 +105,10 @@
 		fill: none;
 		stroke: currentcolor;
 		stroke-width: 2.4;
+	}
+
+	.stressed .there {
+		stroke-width: 4;
 	}
 
 	.back {

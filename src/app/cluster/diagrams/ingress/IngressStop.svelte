@@ -8,7 +8,7 @@
 	import { serviceStyle } from '../glyphs/service-style.ts';
 	import StateIcon from '../glyphs/StateIcon.svelte';
 	import { taskStyle } from '../glyphs/task-style.ts';
-	import { countText, STOP, type PlacedStop } from './ingress-layout.ts';
+	import { countText, STOP, tagWidth, type PlacedStop } from './ingress-layout.ts';
 
 	interface Props {
 		place: PlacedStop;
@@ -28,11 +28,11 @@
 	let look = $derived(task && serviceStyle(task.order));
 	let mark = $derived.by(() => {
 		if (task) return `task ${task.id}`;
-		if (kind === 'client') return 'flight';
+		if (kind === 'client') return stop.isChosen ? 'flight' : undefined;
 		return kind === 'port' && !hasLane ? `node ${stop.key}` : undefined;
 	});
 	let labelParts = $derived.by(() => {
-		if (kind === 'client') return [label, flight && t.answerOf(flight)];
+		if (kind === 'client') return [label, stop.request && t.answerOf(stop.request)];
 		if (kind === 'port')
 			return [
 				`${machine}:${stop.name}`,
@@ -46,11 +46,11 @@
 	class="stop {kind} {task ? taskStyle(task) : ''}"
 	class:absent={isAbsent}
 	class:blocked={isBlocked}
+	class:dimmed={place.isDimmed}
 	transform="translate({x} {y})"
 	style:--service={look?.fill}
 	style:--soft={look?.soft}
 	data-mark={mark}
-	data-stop={stop.hop}
 	data-task={task?.id}
 	data-port={kind === 'port' && !isAbsent ? stop.name : undefined}
 	data-machine={kind === 'client' ? undefined : machine}
@@ -73,6 +73,13 @@
 	{#if stop.count > 0 && !isSmall}
 		<rect class="bar" x="3" y={height - 4.5} width={bar} height="3" />
 		<text aria-hidden="true" class="count" x={width - 6} y="14">{countText(stop)}</text>
+	{/if}
+	{#if stop.tag}
+		{@const across = tagWidth(stop.tag)}
+		<g class="tag" transform="translate({width - across - 2} 2)" aria-hidden="true" data-note>
+			<rect width={across} height={height - 4} rx="3" />
+			<text x={across / 2} y="13">{stop.tag}</text>
+		</g>
 	{/if}
 	<rect class="ring" x="-3.5" y="-3.5" width={width + 7} height={height + 7} rx="6" />
 </g>
@@ -103,6 +110,20 @@
 	.count {
 		font: 500 11px/1 var(--mono);
 		text-anchor: end;
+	}
+
+	.dimmed {
+		opacity: 0.4;
+	}
+
+	.tag rect {
+		fill: var(--honey);
+	}
+
+	.tag text {
+		fill: var(--on-honey);
+		font: 600 11.5px/1 var(--sans);
+		text-anchor: middle;
 	}
 
 	.box {

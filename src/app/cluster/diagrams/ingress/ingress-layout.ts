@@ -3,6 +3,7 @@ import { isBlocked, type FirewallGate } from '../../../../core/view/ingress/acce
 import type { IngressRequest, IngressViewModel, Stage, Stop } from '../../../../core/view/ingress/ingress.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
+import type { RowHead } from '../glyphs/machine-row.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { textWidth } from '../layout/text.ts';
 import type { Point } from '../motion.ts';
@@ -14,7 +15,7 @@ import type { LaneTexts } from './lane-texts.ts';
  */
 export interface IngressLayout extends Extent {
 	/** One lane per machine. A lane whose `mark` is undefined represents everything outside the cluster. */
-	lanes: (Box & { mark: MachineMark | undefined; texts: LaneTexts | undefined; farX: number })[];
+	lanes: Lane[];
 	gates: PlacedGate[];
 	/** SVG path of the private network that connects the machines' lanes. */
 	wire?: string;
@@ -28,12 +29,21 @@ export interface IngressLayout extends Extent {
 	hasHiddenPorts: boolean;
 }
 
+export interface Lane extends Box {
+	mark: MachineMark | undefined;
+	head: RowHead;
+	texts: LaneTexts | undefined;
+	farX: number;
+	isDimmed?: boolean;
+}
+
 export interface PlacedStop extends Box {
 	stop: Stop;
 	kind: Stage['kind'];
 	label: string;
 	/** Length, in px, of the bar that shows the request count. */
 	bar: number;
+	isDimmed?: boolean;
 }
 
 export interface PlacedGate extends Box {
@@ -61,12 +71,15 @@ export const NOTE_PX = 11.5;
 
 export const countText = ({ count }: Stop): string => (count > 0 ? `×${count}` : '');
 
+export const tagWidth = (tag: string): number => Math.ceil(textWidth(tag, NOTE_PX, 'sans', 600)) + 10;
+
 /**
  * Returns the width of a client, port or task box. Task boxes reserve space for a two-digit count, so the first
  * requests don't change the layout.
  */
 export function stopWidth({ kind }: Stage, stop: Stop, label: string): number {
-	const count = kind === 'tasks' ? 6 + 6.6 * Math.max(3, countText(stop).length) : 0;
+	const counted = kind === 'tasks' ? 6 + 6.6 * Math.max(3, countText(stop).length) : 0;
+	const count = stop.tag ? tagWidth(stop.tag) : counted;
 	return Math.ceil((stop.task ? STOP.afterIcon : STOP.inset) + textWidth(label, STOP.px, 'mono') + count + STOP.inset);
 }
 
@@ -101,6 +114,12 @@ export function headOf(stage: Stage, texts: ClusterTexts['ingress']): [title: st
 	if (kind === 'client') return [texts.heads.client, name];
 	if (kind === 'port') return [texts.heads.port, texts.rules[rule]];
 	return [name, image ? texts.container(image) : port > 0 ? texts.onPort(port) : ''];
+}
+
+/** Sorts a lane's stops for links, which only lead to the first: the one on the request's path, then those with traffic. */
+export function inLinkOrder(stops: readonly Stop[], { traffic }: IngressViewModel): Stop[] {
+	const rank = ({ key, isChosen }: Stop): number => (isChosen ? 0 : traffic.some(({ to }) => to === key) ? 1 : 2);
+	return stops.toSorted((a, b) => rank(a) - rank(b));
 }
 
 /**

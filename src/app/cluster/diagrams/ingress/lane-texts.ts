@@ -2,6 +2,7 @@ import { max } from 'd3';
 import type { InterfaceAccess, MachineAccess } from '../../../../core/view/ingress/access.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
+import { SUBTITLE, subtitleOf } from '../glyphs/machine-row.ts';
 import { firstThatFits, textWidth, wrap } from '../layout/text.ts';
 
 export interface LaneLine {
@@ -14,39 +15,49 @@ export interface LaneLine {
  * private network.
  */
 export interface LaneTexts {
-	labels: string;
-	near: LaneLine[];
+	near: { text: string; isFault: boolean }[];
 	far: LaneLine[];
 }
 
-export const LANE_LINE = 13;
+export interface LaneDetail {
+	/** False if the lane is too narrow for text at its right end, so all text goes below the name. */
+	hasFarEnd: boolean;
+	/** True to save room by showing either the machine's role or its addresses and firewall. */
+	isBrief: boolean;
+}
+
 const MAX_WIDTH = 170;
 
-/**
- * Returns the node labels, addresses and firewall summaries to show in a machine's lane.
- * @param hasFarEnd false if the lane is too narrow for text at its right end, so all text goes below the name
- */
+/** Returns the role, node labels, addresses and firewall summaries to show in a machine's lane. */
 export function laneTexts(
 	mark: MachineMark,
 	access: MachineAccess | undefined,
-	hasFarEnd: boolean,
-	texts: ClusterTexts['ingress']['access']
+	{ hasFarEnd, isBrief }: LaneDetail,
+	texts: ClusterTexts
 ): LaneTexts {
+	const t = texts.ingress.access;
 	const lines = (text: string, kind: LaneLine['kind']): LaneLine[] =>
 		wrap(text, MAX_WIDTH, 11).map((line) => ({ text: line, kind }));
 	const linesOf = (card: InterfaceAccess): LaneLine[] => {
 		const own = card.network === 'local' ? [] : lines(`${card.name} ${card.address}`, 'address');
-		const ports = portsLine(card, texts);
+		const ports = portsLine(card, t);
 		return ports ? [...own, ...lines(ports.text, ports.kind)] : own;
 	};
 	const { cards = [], labels = [], isOutside } = access ?? {};
-	const near = cards.filter(({ network }) => network === 'public').flatMap(linesOf);
 	const far = cards.filter(({ network }) => network !== 'public').flatMap(linesOf);
-	if (isOutside) near.push({ text: texts.onInternet, kind: 'open' });
-	else if (cards.every(({ network }) => network === 'local')) near.push({ text: mark.address, kind: 'address' });
+	const below = [...cards.filter(({ network }) => network === 'public').flatMap(linesOf), ...(hasFarEnd ? [] : far)];
+	const role = subtitleOf(mark, texts);
+	const isLocal = !isOutside && cards.every(({ network }) => network === 'local');
+	const first = [
+		isBrief && below.length > 0 && !role.isFault ? '' : isOutside && !role.isFault ? t.onInternet : role.text,
+		isLocal && !isBrief ? mark.address : '',
+		labels.length > 0 ? firstThatFits([labels.join(' '), `${labels[0]} …`, '…'], MAX_WIDTH - 40, SUBTITLE.px) : ''
+	].filter((text) => text !== '');
 	return {
-		labels: firstThatFits([labels.join(' '), `${labels[0]} …`, '…'], MAX_WIDTH - 40, 11, 'mono'),
-		near: hasFarEnd ? near : [...near, ...far],
+		near: [
+			...(first.length > 0 ? [{ text: first.join(' · '), isFault: role.isFault }] : []),
+			...below.map(({ text, kind }) => ({ text, isFault: kind === 'closed' }))
+		],
 		far: hasFarEnd ? far : []
 	};
 }

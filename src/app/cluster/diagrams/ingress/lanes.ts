@@ -10,14 +10,16 @@ import {
 } from '../../../../core/view/ingress/ingress.ts';
 import type { MachineMark } from '../../../../core/view/machine-mark.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
+import { inRowOrder, ROW_HEADS, SUBTITLE } from '../glyphs/machine-row.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { textWidth, wrap } from '../layout/text.ts';
-import { LANE_LINE, laneTexts, linesWidth } from './lane-texts.ts';
+import { laneTexts, linesWidth, type LaneDetail } from './lane-texts.ts';
 import {
 	barScale,
 	clientLabel,
 	endsAtGate,
 	headOf,
+	inLinkOrder,
 	LINE,
 	NOTE_PX,
 	reasonOf,
@@ -45,8 +47,8 @@ const REASON_WIDTH = 104;
  * request.
  */
 const MAX_TRAFFIC_LINKS = 30;
-/** Offset of the machine's name from the left edge of its lane, in px. */
-export const NAME_X = 30;
+/** The height from which a lane has the large icon and name, as in Replicas. */
+const LARGE_FROM = 36;
 
 type Naming = (stop: Stop) => string;
 type Xy = [number, number];
@@ -87,41 +89,41 @@ export function laneLayout(
 	view: IngressViewModel,
 	rows: readonly MachineMark[],
 	space: Extent,
-	texts: ClusterTexts['ingress']
+	texts: ClusterTexts
 ): IngressLayout | undefined {
-	const hasAccess = Object.keys(view.access).length > 0;
-	return (
-		tryLaneLayout(view, rows, space, texts, true) ??
-		(hasAccess ? tryLaneLayout(view, rows, space, texts, false) : undefined)
-	);
+	for (const hasFarEnd of Object.keys(view.access).length > 0 ? [true, false] : [true]) {
+		const brief = tryLaneLayout(view, rows, space, texts, { hasFarEnd, isBrief: true });
+		if (!brief) continue;
+		const full = tryLaneLayout(view, rows, space, texts, { hasFarEnd, isBrief: false });
+		const fits = full && full.height <= Math.max(space.height, brief.height) && detailOf(full) === detailOf(brief);
+		return fits ? full : brief;
+	}
+	return undefined;
 }
 
-/**
- * Computes the lane layout, or returns undefined if it doesn't fit.
- * @param hasFarEnd true to give the private network its own column at the right end
- */
+/** Returns a key that is the same for two layouts if neither has had to drop a name or a stop. */
+export const detailOf = ({ lanes, stops, labels }: IngressLayout): string =>
+	[lanes.length, labels.length, ...stops.map(({ label }) => label)].join();
+
+/** Computes the lane layout, or returns undefined if it doesn't fit. */
 function tryLaneLayout(
 	view: IngressViewModel,
 	rows: readonly MachineMark[],
 	space: Extent,
-	texts: ClusterTexts['ingress'],
-	hasFarEnd: boolean
+	clusterTexts: ClusterTexts,
+	detail: LaneDetail
 ): IngressLayout | undefined {
+	const texts = clusterTexts.ingress;
 	const known = new Set(view.rows.map(({ machine }) => machine));
 	const laneOf = ({ machine }: Pick<Stop, 'machine'>): string => (known.has(machine) ? machine : '');
 	const hasOutside = view.stages.some(({ stops }) => stops.some((stop) => laneOf(stop) === ''));
 	const isOutside = (mark: MachineMark | undefined): boolean => !mark || Boolean(view.access[mark.machine]?.isOutside);
-	const marks = [
-		...(hasOutside ? [undefined] : []),
-		...rows.filter(isOutside),
-		...rows.filter((mark) => !isOutside(mark))
-	];
-	const contents = marks.map((mark) => mark && laneTexts(mark, view.access[mark.machine], hasFarEnd, texts.access));
-	const names = max(
-		contents,
-		(own, i) =>
-			own && Math.max(textWidth(`${marks[i]!.machine} ${own.labels}`.trim(), 12, 'mono'), linesWidth(own.near))
-	);
+	const marks = [...(hasOutside ? [undefined] : []), ...inRowOrder(rows, isOutside)];
+	const contents = marks.map((mark) => mark && laneTexts(mark, view.access[mark.machine], detail, clusterTexts));
+	const names = max([
+		...rows.map(({ machine }) => textWidth(machine, ROW_HEADS.large.px, 'mono')),
+		...contents.flatMap((own) => own?.near ?? []).map(({ text }) => textWidth(text, SUBTITLE.px, 'sans', 600))
+	]);
 	const isRented = Object.values(view.access).some(({ cards }) => cards[0]?.network === 'public');
 	const farHead: Column['head'] = [
 		isRented ? texts.access.networks.private : texts.access.firewall,
@@ -130,7 +132,7 @@ function tryLaneLayout(
 	const farLines = contents.flatMap((own) => own?.far ?? []);
 	const far = farLines.length > 0 ? Math.ceil(Math.max(linesWidth(farLines), headWidth(farHead))) : 0;
 	const farX = space.width - MARGIN - 8 - far;
-	const left = MARGIN + NAME_X + (names ?? 50) + 18;
+	const left = MARGIN + ROW_HEADS.large.x + (names ?? 50) + 18;
 	const free = farX - left - (far > 0 ? 26 : 0);
 	const grouped = view.stages.map(({ stops }) => groupBy(stops, laneOf));
 	const fullest = marks.map((mark) => max(grouped, (byLane) => byLane.get(mark?.machine ?? '')?.length) ?? 1);
@@ -138,7 +140,7 @@ function tryLaneLayout(
 	const lowest = contents.map((own, i) =>
 		Math.max(
 			isGated && !isOutside(marks[i]) ? GATE.height + 6 : LANE.least,
-			own ? Math.max(1 + own.near.length, own.far.length) * LANE_LINE + 4 : 0
+			own ? Math.max(1 + own.near.length, own.far.length) * SUBTITLE.line + 2 : 0
 		)
 	);
 	const heightsFor = (lines: number): number[] =>
@@ -148,10 +150,13 @@ function tryLaneLayout(
 	let lines = MAX_LINES;
 	while (lines > 1 && spareFor(lines) < 0) lines--;
 
+	for (const byLane of grouped)
+		for (const [name, stops] of byLane) if (stops.length > lines) byLane.set(name, inLinkOrder(stops, view));
+
 	const columnsFor = (naming: Naming, mostAcross: number): Column[] =>
 		view.stages.map((stage, i) => {
 			const { flight } = view;
-			const labelOf = stage.kind === 'client' ? () => clientLabel(flight!, texts) : naming;
+			const labelOf: Naming = (stop) => (stop.request ? clientLabel(stop.request, texts) : naming(stop));
 			const byLane = grouped[i]!;
 			const needed = Math.ceil((max(marks, (mark) => byLane.get(mark?.machine ?? '')?.length) ?? 1) / lines);
 			const across = Math.min(needed, mostAcross);
@@ -205,10 +210,14 @@ function tryLaneLayout(
 		hasHiddenPorts: beside.length < others.length
 	};
 	const padding = Math.max(0, Math.floor(spareFor(lines) / marks.length));
-	for (const [i, least] of heightsFor(lines).entries()) {
-		const height = isOutside(marks[i]) ? least : Math.min(least + padding, Math.max(LANE.most, least + 6));
+	const heights = heightsFor(lines).map((least, i) =>
+		marks[i] ? Math.min(least + padding, Math.max(LANE.most, least + 6)) : least
+	);
+	const head = ROW_HEADS[heights.every((height, i) => !marks[i] || height >= LARGE_FROM) ? 'large' : 'medium'];
+	for (const [i, height] of heights.entries()) {
 		layout.lanes.push({
 			mark: marks[i],
+			head,
 			texts: contents[i],
 			farX,
 			x: MARGIN,
@@ -222,7 +231,7 @@ function tryLaneLayout(
 	if (far > 0) placeHead(farHead, farX, layout);
 	if (isRented) {
 		const { networks, fromOutside, bothCards } = texts.access;
-		placeHead(hasFarEnd ? [networks.public, fromOutside] : bothCards, MARGIN + NAME_X, layout);
+		placeHead(detail.hasFarEnd ? [networks.public, fromOutside] : bothCards, MARGIN + head.x, layout);
 		const ys = layout.lanes.filter((lane) => lane.texts?.far.length).map(({ y, height }) => y + height / 2);
 		layout.wire = ys.map((y) => `M${farX - 16} ${ys[0]}V${y}h10`).join('');
 	}
@@ -360,13 +369,14 @@ function placeLinks(view: IngressViewModel, columns: Column[], xs: number[], lay
 	const isInRow = (one: PlacedStop, side: 1 | -1): boolean =>
 		layout.stops.some(({ x, y }) => y === one.y && x === one.x + side * (one.width + STOP.gap));
 	const widthOf = scaleLinear([0, max(traffic, ({ count }) => count) || 1], [1.4, 3]);
-	// If another box is in the way, route the link below that row of boxes.
+	// If another box is in the way of an outgoing link, route the link below that row of boxes.
 	const yOf = (one: PlacedStop, side: 1 | -1, shift: number): number =>
-		isInRow(one, side) ? one.y + one.height + STOP.gap / 2 : middle(one) + shift;
+		side === 1 && isInRow(one, side) ? one.y + one.height + STOP.gap / 2 : middle(one) + shift;
 	const curve = line().curve(curveBumpX);
 	for (const link of traffic.length <= MAX_TRAFFIC_LINKS ? traffic : []) {
 		const [from, to] = [placed.get(link.from), placed.get(link.to)];
-		if (!from || !to || (from.stop.isChosen && to.stop.isChosen)) continue;
+		// A link to a box further right would run along the others. That box's count shows its requests.
+		if (!from || !to || isInRow(to, -1) || (from.stop.isChosen && to.stop.isChosen)) continue;
 		const i = columns.findIndex(({ stage }) => stage.stops.includes(to.stop));
 		const entrance = xs[i]! - columns[i]!.lead;
 		const isGated = to.stop.gate !== undefined && to.stop.gate.action !== 'pass';

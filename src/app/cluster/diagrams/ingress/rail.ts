@@ -59,11 +59,10 @@ export function verticalLayout(view: IngressViewModel, width: number, texts: Clu
 			'head'
 		);
 		if (flight?.failure && i === flight.path.length && !endsAtGate(view, i)) write(reasonOf(flight, texts), 'reason');
-		const labelOf = ({ name, machine, task }: Stop): string => {
-			const own =
-				stage.kind === 'client' ? clientLabel(flight!, texts) : task ? (task.slot > 0 ? `#${task.slot}` : '') : name;
+		const labelOf = ({ name, machine, task, request }: Stop): string => {
+			const own = request ? clientLabel(request, texts) : task ? (task.slot > 0 ? `#${task.slot}` : '') : name;
 			const whole = stage.kind === 'port' ? `${machine}:${name}` : `${machine} ${own}`.trim();
-			return firstThatFits([whole, own, machine], free - 70, STOP.px, 'mono');
+			return firstThatFits([whole, own, machine], free - 100, STOP.px, 'mono');
 		};
 		const shown = limitItems(stage.stops, MAX_STOPS, ({ isChosen }) => isChosen);
 		const box = max(shown, (stop) => stopWidth(stage, stop, labelOf(stop))) ?? 0;

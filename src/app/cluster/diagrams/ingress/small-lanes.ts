@@ -2,19 +2,20 @@ import { linkHorizontal, max } from 'd3';
 import { groupBy } from '../../../../core/view/group-by.ts';
 import type { IngressViewModel, Stage, Stop } from '../../../../core/view/ingress/ingress.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
+import { inRowOrder, ROW_HEADS } from '../glyphs/machine-row.ts';
 import type { Extent } from '../layout/boxes.ts';
 import { firstThatFits, textWidth } from '../layout/text.ts';
-import { limitItems, LINE, reasonOf, type IngressLayout, type PlacedStop } from './ingress-layout.ts';
+import { inLinkOrder, limitItems, LINE, reasonOf, type IngressLayout, type PlacedStop } from './ingress-layout.ts';
 import { NAMINGS } from './lanes.ts';
 
-export const SMALL = { px: 11, nameX: 20 } as const;
+const LABEL_PX = 11;
 const MARGIN = 8;
 const LANE = { least: 19, most: 40, gap: 2 };
 /** `entry` has room for the arrow that leads into a port, and `link` for the curves between the two columns. */
 const GAP = { entry: 20, link: 30, tasks: 3 };
 const MORE_WIDTH = 22;
 
-const boxWidth = (label: string): number => Math.ceil(textWidth(label, SMALL.px, 'mono')) + 10;
+const boxWidth = (label: string): number => Math.ceil(textWidth(label, LABEL_PX, 'mono')) + 10;
 
 /**
  * Lays out the Ingress thumbnail, with one lane per machine for its port and its tasks.
@@ -30,7 +31,9 @@ export function smallLaneLayout(
 	if (ports?.kind !== 'port' || tasks?.kind === 'port' || further.length > 0) return undefined;
 	const stops = [...ports.stops, ...(tasks?.stops ?? [])];
 	const touched = new Set(stops.filter(({ isChosen }) => isChosen).map(({ machine }) => machine));
-	const all = view.rows.filter(({ machine }) => stops.some((stop) => stop.machine === machine));
+	const all = inRowOrder(view.rows, ({ machine }) => view.access[machine]?.isOutside ?? false).filter(({ machine }) =>
+		stops.some((stop) => stop.machine === machine)
+	);
 	const reason = flight?.failure
 		? firstThatFits(
 				[reasonOf(flight, texts), texts.reasons[flight.failure]],
@@ -44,8 +47,9 @@ export function smallLaneLayout(
 	const room = space.height - 4 - (reason || all.length > fitting(space.height - 4) ? LINE + 2 : 0);
 	const rows = limitItems(all, fitting(room), ({ machine }) => touched.has(machine));
 	const pitch = Math.min(LANE.most, Math.floor(room / rows.length));
+	const head = ROW_HEADS[pitch - LANE.gap >= 20 ? 'medium' : 'small'];
 	const portX =
-		MARGIN + SMALL.nameX + Math.ceil(max(rows, ({ machine }) => textWidth(machine, SMALL.px, 'mono')) ?? 0) + GAP.entry;
+		MARGIN + head.x + Math.ceil(max(rows, ({ machine }) => textWidth(machine, head.px, 'mono')) ?? 0) + GAP.entry;
 	const portWidth = boxWidth(String(ports.port));
 	const right = space.width - MARGIN - 4;
 	const byLane = groupBy(tasks?.stops ?? [], ({ machine }) => machine);
@@ -73,16 +77,13 @@ export function smallLaneLayout(
 	const height = Math.min(20, pitch - LANE.gap - 3);
 	for (const [i, mark] of rows.entries()) {
 		const lane = { x: MARGIN, y: 2 + i * pitch, width: space.width - 2 * MARGIN, height: pitch - LANE.gap };
-		layout.lanes.push({ ...lane, mark, texts: { labels: '', near: [], far: [] }, farX: 0 });
+		layout.lanes.push({ ...lane, mark, head, texts: { near: [], far: [] }, farX: 0 });
 		const y = lane.y + (lane.height - height) / 2;
 		const put = (stop: Stop, kind: Stage['kind'], label: string, x: number, width: number): number =>
 			layout.stops.push({ stop, kind, label, x, y, width, height, bar: 0 });
 		const port = ports.stops.find(({ machine }) => machine === mark.machine);
 		if (port) put(port, 'port', port.name, portX, portWidth);
-		// Links end at a lane's first task, so the one that got the request comes first.
-		const own = (byLane.get(mark.machine) ?? []).toSorted(
-			(a, b) => Number(b.isChosen) - Number(a.isChosen) || Math.sign(b.count) - Math.sign(a.count)
-		);
+		const own = inLinkOrder(byLane.get(mark.machine) ?? [], view);
 		for (const [n, stop] of own.slice(0, column.across).entries())
 			put(stop, 'tasks', column.labelOf(stop), taskX + n * (column.box + GAP.tasks), column.box);
 		if (own.length > column.across)

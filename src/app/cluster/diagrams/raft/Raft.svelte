@@ -3,6 +3,7 @@
 	import { raftView } from '../../../../core/view/raft/raft.ts';
 	import { raftText } from '../../../../languages/narration/text-alternative.ts';
 	import type { DiagramProps } from '../diagram.ts';
+	import { RAFT_DETAILS } from '../lazy.ts';
 	import { shapesOf } from '../shapes.ts';
 	import RaftDiagram from './RaftDiagram.svelte';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
@@ -18,6 +19,7 @@
 		machines,
 		log = false,
 		beliefs = false,
+		still,
 		onpick,
 		onmenu
 	}: DiagramProps = $props();
@@ -29,22 +31,32 @@
 		const window = form === 'text' ? { count: SHOWN.table } : { count: SHOWN.picture, ...(to !== undefined && { to }) };
 		return raftView(source.cluster, shapesOf(machines), window);
 	});
+	let moment = $derived(
+		still?.moments[still.index]!.diagram === 'raft'
+			? { ...still, frames: still.frames.map((frame) => raftView(frame, shapesOf(machines))) }
+			: undefined
+	);
 </script>
 
 <DrawingOrText {form} {narrow} {onpick} textAlternative={() => raftText(view, language)}>
 	{#snippet drawn(size)}
-		<RaftDiagram
-			{view}
-			{now}
-			{speed}
-			{playing}
-			{size}
-			{language}
-			{log}
-			{beliefs}
-			onlog={(wanted) => (to = wanted)}
-			onfocus={onpick}
-			{onmenu}
-		/>
+		{#if moment && size !== 'peek'}
+			{@const details = RAFT_DETAILS.current}
+			{#if details}<details.RaftStill still={moment} {size} {language} onfocus={onpick} {onmenu} />{/if}
+		{:else}
+			<RaftDiagram
+				{view}
+				{now}
+				{speed}
+				{playing}
+				{size}
+				{language}
+				{log}
+				{beliefs}
+				onlog={(wanted) => (to = wanted)}
+				onfocus={onpick}
+				{onmenu}
+			/>
+		{/if}
 	{/snippet}
 </DrawingOrText>

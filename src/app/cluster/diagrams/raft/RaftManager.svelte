@@ -16,14 +16,19 @@
 		/** The current virtual time in ms, updated at most 30 times per second. */
 		now: number;
 		reduced: boolean;
+		/** True in the moment in which the election timer runs out. The trace has already reset it then. */
+		hasTimedOut?: boolean;
 		hatch: string;
 		/** Position and maximum width of the role label. `y` is relative to the manager's centre. */
 		label: { y: number; width: number };
 	}
 
-	let { manager, radius: r, size, texts, now, reduced, hatch, label }: Props = $props();
+	let { manager, radius: r, size, texts, now, reduced, hasTimedOut = false, hatch, label }: Props = $props();
 	let peek = $derived(size === 'peek');
 	let far = $derived(manager.role === 'stopped');
+	/** The radius of the smallest hexagon that has room for the term, in px. */
+	const MIN_TERM_RADIUS = 27;
+	let hasTerm = $derived(!far && !peek && manager.role !== 'unknown' && r >= MIN_TERM_RADIUS);
 	let left = $derived(manager.timer ? Math.max(0, manager.timer.from + manager.timer.ms - now) : 0);
 	let share = $derived(manager.timer ? Math.round((left / manager.timer.ms) * 1000) / 10 : 0);
 	/** Always draw a hexagon, and use the manager's own Raft role to decide whether it's shown as the leader. */
@@ -63,7 +68,9 @@
 	use:outlineChange={{ key: `${manager.role} ${manager.term}`, reduced }}
 >
 	<polygon class="change" points={hexagon(r + 11)} />
-	{#if manager.timer && !peek && manager.mark.condition === 'up'}
+	{#if hasTimedOut}
+		<polygon class="track empty" points={hexagon(r + 6.5)} />
+	{:else if manager.timer && !peek && manager.mark.condition === 'up'}
 		<polygon class="track" points={hexagon(r + 6.5)} />
 		{#if !reduced && share > 0}
 			<polygon class="timer" points={hexagon(r + 6.5)} pathLength="100" stroke-dasharray="{share} 200" />
@@ -77,9 +84,11 @@
 		ring
 	/>
 	{#if nameSize}
-		<text class="name" y={far ? r * 0.44 : peek ? 4.4 : -1} style:font-size="{nameSize}px">{manager.machine}</text>
+		<text class="name" y={far ? r * 0.44 : peek || r < MIN_TERM_RADIUS ? 4.4 : -1} style:font-size="{nameSize}px"
+			>{manager.machine}</text
+		>
 	{/if}
-	{#if !far && !peek && manager.role !== 'unknown'}
+	{#if hasTerm}
 		<text class="of-term" class:large={isLarge} y={!nameSize ? 4 : isLarge ? 17 : 13}
 			>{texts.raft.term(manager.term)}</text
 		>
@@ -152,6 +161,13 @@
 
 	.timer {
 		stroke: var(--ink-2);
+	}
+
+	.empty {
+		stroke: var(--bad);
+		stroke-width: 1.6;
+		stroke-dasharray: 1 4;
+		stroke-linecap: round;
 	}
 
 	.change {

@@ -1,0 +1,55 @@
+// The stills of a request. All of them use the layout of the finished request, and reveal it hop by hop.
+import type { IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
+import type { Moment, StillOf } from '../../../../core/view/moments/story.ts';
+import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
+import type { IngressLayout } from './ingress-layout.ts';
+
+/** Returns what to lay out for a story: its request alone, with room for a tag in each task that gets one. */
+export function storyView({ moments, frames }: StillOf<IngressViewModel>, texts: ClusterTexts): IngressViewModel {
+	const view = frames.at(-1)!;
+	const tagOf = (id: string | undefined): string | undefined => {
+		const kind = moments.find(({ tag, tasks }) => tag && id !== undefined && tasks?.[0] === id)?.tag;
+		return kind && texts.moments.tags[kind];
+	};
+	const stages = view.stages.map((stage, i) => ({
+		...stage,
+		stops: stage.stops.map((stop) => ({
+			...stop,
+			count: 0,
+			tag: stop.isChosen ? tagOf(view.flight?.path[i - 1]?.to?.taskId) : undefined
+		}))
+	}));
+	return { ...view, stages, traffic: [] };
+}
+
+/** Returns the part of a story's layout that is known in `moment`, with everything dimmed that it isn't about. */
+export function momentLayout(
+	layout: IngressLayout,
+	{ stages }: IngressViewModel,
+	{ hop, tag, machines = [] }: Moment,
+	texts: ClusterTexts['ingress']
+): IngressLayout {
+	/** The last stage that the request has reached, and the one in which the routing mesh is choosing a task. */
+	const reached = hop ? hop.index + 1 : Infinity;
+	const choosing = tag ? reached + 1 : -1;
+	const stops = layout.stops.map((place) => {
+		const { stop } = place;
+		const stage = stages.findIndex((one) => one.stops.includes(stop));
+		const isChosen = stop.isChosen && (stage <= reached || stage === choosing);
+		return {
+			...place,
+			stop: { ...stop, isChosen, tag: stage === choosing ? stop.tag : undefined },
+			label: hop && stop.request ? texts.client(stop.request) : place.label,
+			isDimmed: !isChosen && stage !== choosing
+		};
+	});
+	const isNamed = (machine: string): boolean =>
+		machines.includes(machine) || stops.some(({ stop }) => stop.isChosen && stop.machine === machine);
+	return {
+		...layout,
+		stops,
+		lanes: layout.lanes.map((lane) => ({ ...lane, isDimmed: lane.mark !== undefined && !isNamed(lane.mark.machine) })),
+		labels: layout.labels.filter(({ kind }) => !hop || kind !== 'reason'),
+		hops: hop ? layout.hops.slice(0, reached).map((one) => ({ ...one, back: '' })) : layout.hops
+	};
+}
