@@ -129,6 +129,8 @@ export interface ServiceSummary {
 	/** The service's overlay networks. Omitted if there are none. */
 	networks?: ServiceNetwork[];
 	settings?: NotInJson<ServiceSettings>;
+	/** True if the service carries a login for its image's registry (`--with-registry-auth`). */
+	hasLogin?: NotInJson<true>;
 	/** The service's dependencies. Only set for a real swarm, whose full settings are never sent to the page. */
 	wiring?: ServiceWiring;
 }
@@ -241,6 +243,8 @@ export interface TaskSummary {
 	connects?: string;
 	/** Omitted if the task reserves nothing. */
 	reserved?: NotInJson<ResourceAmount>;
+	/** True if the task brings a login for its image's registry to its node. */
+	hasLogin?: NotInJson<true>;
 }
 
 /** The first of the scheduler's filters that rejects a node. Memory is in MiB. */
@@ -806,6 +810,10 @@ export type TraceEvent =
 	| { type: 'image.registry'; container: string; images: ImageName[] }
 	/** A client's push or pull finished. `outside` names the receiving registry if it is outside the cluster. */
 	| { type: 'image.transfer'; where: string; how: 'pushed' | 'pulled'; image: ImageName; outside?: string }
+	/** A client saved or removed its login for a registry. `file` is the config file, because each user has their own. */
+	| { type: 'image.login'; where: string; file: string; registry: string; isLoggedIn: boolean }
+	/** An engine looked for an image in a registry outside the cluster that requires a login. */
+	| { type: 'image.private'; where: string; registry: string }
 	// Ingress events
 	/** The complete current list of a machine's published ports. */
 	| {
@@ -1016,6 +1024,8 @@ const AUXILIARY_EVENTS: ReadonlySet<TraceEvent['type']> = new Set([
 	'service.pause',
 	'scheduler.retry',
 	'image.list',
+	'image.login',
+	'image.private',
 	'image.registry',
 	'image.transfer'
 ]);

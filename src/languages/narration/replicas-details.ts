@@ -38,7 +38,7 @@ export function applicationSentences(
 		...(volumes.length > MAX_VOLUMES
 			? [texts.volumes.many(volumes.length, volumes.filter(({ hasData }) => hasData).length)]
 			: volumes.map(texts.volumes.label)),
-		...(view.images?.registries.flatMap(({ behind }) => behind.map(texts.images.behind)) ?? []),
+		...imageSentences(view, texts),
 		...view.visitors.map(texts.visitors.sentence)
 	];
 }
@@ -81,6 +81,17 @@ export function containerTables({ columns }: ReplicasViewModel, { replicas }: Cl
 		.flatMap(({ containers }) => containers)
 		.map(({ id, name, node, image, seq }) => ({ key: id, cells: [name, node, image], seq }));
 	return rows.length > 0 ? [{ caption: replicas.table.containers, head: replicas.table.containerHead, rows }] : [];
+}
+
+function imageSentences({ images }: ReplicasViewModel, { images: t }: ClusterTexts): string[] {
+	if (!images) return [];
+	return [
+		...images.registries.flatMap(({ name, behind, users = [] }) => [
+			...behind.map(t.behind),
+			...users.map(({ service, hasLogin }) => t.userSentence(service, name, hasLogin))
+		]),
+		...[...images.logins.values()].flat().map(t.loginSentence)
+	];
 }
 
 export function imageTables({ images }: ReplicasViewModel, { images: t, comma }: ClusterTexts): TextTable[] {

@@ -10,6 +10,7 @@ import { raftView } from '../../../src/core/view/raft/raft.ts';
 import { replicasView, type ReplicasViewModel } from '../../../src/core/view/replicas/replicas.ts';
 import { incidentView } from '../../../src/core/view/perspectives/incident-view.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
+import { replicasText } from '../../../src/languages/narration/text-alternative.ts';
 import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';
@@ -47,6 +48,36 @@ test.each(['127.0.0.1:5000', 'registry:5004'])('an image goes from one node to a
 	expect(on('wrk1')).toEqual(on('mgr1'));
 	story.do(`wrk1$ docker rmi ${name}`);
 	expect(on('wrk1')).toBeUndefined();
+});
+
+test("a private registry's password is shown where it is: on the machine that logged in, in a service, and with its tasks", () => {
+	const registry = 'docker-registry-cn.easemob.com';
+	const create = `docker service create -d --with-registry-auth --name redis --constraint node.role==worker ${registry}/redis`;
+	const story = Story.swarm(1, 1);
+	const events: unknown[] = [];
+	story.world.sim.trace.listen((event) => event.type.startsWith('image.') && events.push(event));
+	const holders = (cluster = story.world.view): unknown[] => {
+		const { registries, logins } = imagesView(cluster);
+		const machines = [...logins.values()].flat().map(({ machine, service }) => `${machine} ${service}`.trim());
+		return [...registries.flatMap(({ users = [] }) => users.map(({ hasLogin }) => hasLogin)), ...machines];
+	};
+	story.do(create);
+	expect(holders()).toEqual([false]);
+	story.do(`docker login -u learner -p wrong ${registry}`);
+	expect(holders()).toEqual([false]);
+	story.do(`docker login -u learner -p swarmlab ${registry}`);
+	expect(holders()).toEqual([false, 'mgr1']);
+	story.do(`docker service rm redis; ${create}`, 60);
+	expect(holders()).toEqual([true, 'mgr1', 'wrk1 redis']);
+	expect(replicasText(withImages(view(story), story.world.view), 'en').sentence).toContain(
+		`and the service redis has it. mgr1 is logged in to ${registry}. wrk1 has received the password`
+	);
+	expect(holders(incidentView(story.world.view))).toEqual([]);
+	story.do(`docker logout ${registry}`);
+	expect(holders()).toEqual([true, 'wrk1 redis']);
+	story.do('docker service rm redis');
+	expect(holders()).toEqual([]);
+	expect(JSON.stringify(events)).not.toContain('swarmlab');
 });
 
 test("image events don't change a trace's hash or sequence numbers", () => {

@@ -272,6 +272,14 @@ export const ONE_OF_EACH: readonly TraceEvent[] = [
 		address
 	})),
 	{ type: 'net.access', where: 'mgr1', publicAddress: undefined, isOutside: false, ports: [] },
+	...[true, false].map((isLoggedIn): TraceEvent => ({
+		type: 'image.login',
+		where: 'mgr1',
+		file: '/root/.docker/config.json',
+		registry: 'registry:5000',
+		isLoggedIn
+	})),
+	{ type: 'image.private', where: 'wrk1', registry: 'registry:5000' },
 	{ type: 'image.registry', container: 'c1', images: [] },
 	...(['pushed', 'pulled'] as const).map((how): TraceEvent => ({
 		type: 'image.transfer',

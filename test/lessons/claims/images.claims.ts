@@ -30,5 +30,9 @@ export const claims: Claims = (world, compare) => () => {
 			compare('registries', name, images, actual);
 		}
 	}
-	compare('veils', 'an incident', imagesView(incidentView(world.view)), { machines: new Map(), registries: [] });
+	compare('veils', 'an incident', imagesView(incidentView(world.view)), {
+		machines: new Map(),
+		registries: [],
+		logins: new Map()
+	});
 };

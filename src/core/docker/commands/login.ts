@@ -69,12 +69,19 @@ export const login: Command = {
 			? { username: auth.username ?? '', identitytoken: token }
 			: { username: auth.username ?? '', password: auth.password ?? '' };
 		const isNew = config.storeAuth(server, entry);
+		reportLogin(context, server, true);
 		if (entry.password && warnsOfPasswords && (isNew || !explainsLogin))
 			yield* context.warn(unencryptedWarning(explainsLogin, config.path));
 		yield* context.printLine(response.Status);
 		return 0;
 	}
 };
+
+/** Tells the diagrams that the client has saved or removed a login. */
+export function reportLogin({ sys: { machine }, config }: CommandContext, server: string, isLoggedIn: boolean): void {
+	const registry = server === HUB ? 'docker.io' : server;
+	machine.sim.trace.emit({ type: 'image.login', where: machine.hostname, file: config.path, registry, isLoggedIn });
+}
 
 /** Returns true if the registry may exist in the real world, where the learner could have an account. */
 function mayBeReal(server: string): boolean {

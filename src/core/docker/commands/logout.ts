@@ -1,5 +1,5 @@
 import { type Command } from '../command.ts';
-import { registryAddress } from './login.ts';
+import { registryAddress, reportLogin } from './login.ts';
 
 export const logout: Command = {
 	path: 'logout',
@@ -25,6 +25,7 @@ export const logout: Command = {
 			yield* context.printLine(`Remove login credentials for ${server}`);
 		} else yield* context.printLine(`Removing login credentials for ${server}`);
 		context.config.eraseAuth(server);
+		reportLogin(context, server, false);
 		return 0;
 	}
 };

@@ -7,7 +7,7 @@ import { pullLayers, pullSpeed } from '../images/download.ts';
 import { noteStandIn } from '../images/pull.ts';
 import { canonicalName, parseReference, stableHex, type ImageReference } from '../images/reference.ts';
 import type { ImageSource } from '../images/source.ts';
-import { loginFor } from '../registry/credentials.ts';
+import { loginFor } from '../../formats/registry-auth.ts';
 import { findImage } from '../registry/find.ts';
 import { connectionErrorMessage, NO_CREDENTIALS, type LookupFailure } from '../registry/registry.ts';
 import { draw, TIMING } from '../timings.ts';

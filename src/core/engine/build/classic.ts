@@ -5,7 +5,7 @@ import { historyOf } from '../images/content.ts';
 import { expand, variablesOf, splitWords, type Variables } from '../images/dockerfile-words.ts';
 import type { StoredImage } from '../images/images.ts';
 import { familiarReference, parseReference } from '../images/reference.ts';
-import { loginFor } from '../registry/credentials.ts';
+import { loginFor } from '../../formats/registry-auth.ts';
 import { draw, TIMING } from '../timings.ts';
 import { baseNameOf, emptyImage, findStage, globalArgs, StageState, type Build } from './build.ts';
 import { copyFiles } from './copy.ts';

@@ -16,7 +16,7 @@ import type {
 } from '../../api/wire/image.ts';
 import type { Era } from '../../era/era.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import { credentialsOf, type Credentials } from '../registry/credentials.ts';
+import { credentialsOf, type Credentials } from '../../formats/registry-auth.ts';
 import { checkDiskSpace } from '../daemon/disk-space.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { buildCacheRecords, pruneBuildCache, type CachedStep } from './build-cache.ts';

@@ -3,7 +3,7 @@ import { ApiError } from '../../api/error.ts';
 import type { ApiStream } from '../../api/wire/http.ts';
 import type { DistributionInspect, JsonMessage } from '../../api/wire/image.ts';
 import { Deferred, sleep, type Process } from '../../sim/process.ts';
-import { credentialsOf, type Credentials } from '../registry/credentials.ts';
+import { credentialsOf, type Credentials } from '../../formats/registry-auth.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { checkDiskSpace } from '../daemon/disk-space.ts';
 import { findImage, sessionWith } from '../registry/find.ts';

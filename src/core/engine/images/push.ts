@@ -1,6 +1,6 @@
 import type { JsonMessage } from '../../api/wire/image.ts';
 import { sleep, type Process } from '../../sim/process.ts';
-import type { Credentials } from '../registry/credentials.ts';
+import type { Credentials } from '../../formats/registry-auth.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { contentOf, diffIdsOf } from './content.ts';
 import { toResolverError } from './containerd-store.ts';

@@ -2,7 +2,7 @@ import { isIpAddress, isLoopback } from '../../sim/net/ip-address.ts';
 import type { Process } from '../../sim/process.ts';
 import type { EngineContext } from '../engine-context.ts';
 import { familiarName, type ImageReference } from '../images/reference.ts';
-import type { Credentials } from './credentials.ts';
+import type { Credentials } from '../../formats/registry-auth.ts';
 import type { Lookup } from './registry.ts';
 import type { RegistrySession } from './session.ts';
 import { registrySession } from './lazy.ts';
@@ -18,6 +18,8 @@ export function* findImage(
 	const session = yield* sessionWith(context, reference.domain, credentials);
 	if (session) return yield* session.find(reference);
 	const found = yield* context.registry.find(reference, context.registryClient, credentials);
+	if (context.registry.requiresLogin(reference.domain))
+		context.sim.trace.emit({ type: 'image.private', where: context.where, registry: reference.domain });
 	const original = 'manifest' in found && found.manifest.original;
 	const name = familiarName(reference);
 	if (original)

@@ -1,7 +1,7 @@
 import { ApiError, type ApiErrorKind } from '../../api/error.ts';
 import { capabilitiesOf } from '../../era/capabilities.ts';
 import type { EraId } from '../../era/era.ts';
-import type { Credentials } from './credentials.ts';
+import type { Credentials } from '../../formats/registry-auth.ts';
 import { sourceKey } from '../images/layer.ts';
 import type { ContainerProgram } from '../runtime/program.ts';
 import { sleep, type Process } from '../../sim/process.ts';
@@ -290,6 +290,10 @@ export class Registry {
 		if (!registry.accounts) return undefined;
 		if (!credentials) return 'credentials';
 		return registry.accounts[credentials.username] === credentials.password ? undefined : 'account';
+	}
+
+	requiresLogin(domain: string): boolean {
+		return !this.hasStandIns && this.others.some((other) => other.domain === domain && other.accounts !== undefined);
 	}
 
 	/** True for public registries, which allow anonymous pulls but have no simulated accounts. */

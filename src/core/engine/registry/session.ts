@@ -14,7 +14,7 @@ import type { ImageReference } from '../images/reference.ts';
 import type { ImageSource } from '../images/source.ts';
 import { reason } from '../../formats/http/server.ts';
 import { headerOf, type Header } from '../../formats/http/message.ts';
-import type { Credentials } from './credentials.ts';
+import type { Credentials } from '../../formats/registry-auth.ts';
 import { MANIFEST_TYPE, manifestOf, type PushedManifest } from './manifest.ts';
 import { NO_CREDENTIALS, RegistryError, TIMED_OUT, type Lookup, type Manifest } from './registry.ts';
 

@@ -7,7 +7,7 @@ import type { ContainerSpec, PortConfig, Task } from '../../swarm/objects.ts';
 import { expandContainerSpec, hasPlaceholders, PlaceholderError } from '../../swarm/placeholders.ts';
 import { AttachmentController } from './attachment.ts';
 import { isRunning, type ContainerRecord } from '../containers/record.ts';
-import { credentialsOf } from '../registry/credentials.ts';
+import { credentialsOf } from '../../formats/registry-auth.ts';
 import { checkResources } from '../containers/resources.ts';
 import { probeOf } from '../containers/health.ts';
 import { canReadLogs } from '../logs/log-config.ts';

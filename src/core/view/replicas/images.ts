@@ -1,6 +1,8 @@
 import type { ImageName } from '../../trace-events.ts';
 import { byName } from '../by-name.ts';
 import type { ClusterView } from '../cluster.ts';
+import { groupBy } from '../group-by.ts';
+import { isEnded } from '../task-states.ts';
 import { imageName, shortDigest, taskOfContainer } from '../text/names.ts';
 import { runningContainers } from '../running.ts';
 import type { ReplicasViewModel, TaskMark } from './replicas.ts';
@@ -10,6 +12,16 @@ export interface ImagesView {
 	/** Images by machine. Locally built images and those from private registries come first. */
 	machines: ReadonlyMap<string, ImageName[]>;
 	registries: RegistryMark[];
+	/** The registry passwords that each machine holds. */
+	logins: ReadonlyMap<string, LoginMark[]>;
+}
+
+export interface LoginMark {
+	machine: string;
+	/** The registry's address. */
+	registry: string;
+	/** The service whose task has brought the password, or '' if somebody has run `docker login` on the machine. */
+	service: string;
 }
 
 export interface RegistryMark {
@@ -21,6 +33,8 @@ export interface RegistryMark {
 	images: ImageName[];
 	/** Services that are running an outdated image: its tag now points to a different digest in this registry. */
 	behind: { service: string; image: ImageName }[];
+	/** Set for a registry outside the cluster that requires a login: the services that use it, and if they carry one. */
+	users?: { service: string; hasLogin: boolean }[];
 }
 
 export function imagesView(view: ClusterView): ImagesView {
@@ -37,7 +51,13 @@ export function imagesView(view: ClusterView): ImagesView {
 	);
 	const registries = [
 		...running,
-		...[...images.outside].map(([name, held]) => ({ key: name, name, machine: '', images: held }))
+		...[...images.outside].map(([name, held]) => ({
+			key: name,
+			name,
+			machine: '',
+			images: held,
+			...(images.guarded.has(name) && { users: usersOf(view, name) })
+		}))
 	].map((registry) => ({
 		...registry,
 		behind: [...used.values()].filter(({ image }) => isOutdatedIn(registry.images, image))
@@ -46,7 +66,35 @@ export function imagesView(view: ClusterView): ImagesView {
 		/^[^/.:]*[.:][^/]*\//.test(repository) ? 0 : digest === '' ? 1 : 2;
 	const sorted = (names: ImageName[]): ImageName[] =>
 		[...names].reverse().sort((a, b) => rank(a) - rank(b) || byName(imageName(b), imageName(a)));
-	return { machines: new Map([...images.machines].map(([machine, names]) => [machine, sorted(names)])), registries };
+	return {
+		machines: new Map([...images.machines].map(([machine, names]) => [machine, sorted(names)])),
+		registries,
+		logins: groupBy(loginsOf(view), ({ machine }) => machine)
+	};
+}
+
+const registryOf = (image: string): string => /^([^/.:]*[.:][^/]*)\//.exec(image)?.[1] ?? 'docker.io';
+
+function usersOf(view: ClusterView, registry: string): NonNullable<RegistryMark['users']> {
+	return [...(view.bestStore()?.services.values() ?? [])]
+		.filter(({ image }) => registryOf(image) === registry)
+		.map(({ name, hasLogin }) => ({ service: name, hasLogin: hasLogin !== undefined }));
+}
+
+/** Lists who holds a password. A node has a service's for as long as it has one of its tasks to run. */
+function loginsOf(view: ClusterView): LoginMark[] {
+	const store = view.bestStore();
+	const saved = [...view.images.logins.values()].map((login) => ({ ...login, service: '' }));
+	const received = [...(store?.tasks.values() ?? [])].flatMap((task) => {
+		if (!task.hasLogin || isEnded(task.state)) return [];
+		const machine = store?.nodes.get(task.nodeId)?.hostname;
+		const service = store?.services.get(task.serviceId)?.name;
+		const registry = registryOf(task.image);
+		return machine && service && view.images.guarded.has(registry) ? [{ machine, registry, service }] : [];
+	});
+	return [
+		...new Map([...saved, ...received].map((one) => [`${one.machine} ${one.registry} ${one.service}`, one])).values()
+	];
 }
 
 /** Adds the images to the Replicas diagram. A task that runs an outdated image gets its digest as its version. */

@@ -1,13 +1,24 @@
-<!-- @component Lists the images of a node or a registry, with their tags and digests. -->
+<!-- @component Lists the images of a node or a registry, with their tags and digests, and who has a password. -->
 <script lang="ts">
 	import { translate, type Point } from '../motion.ts';
-	import type { ImageLabel, ImageRows } from './image-rows.ts';
+	import { KEY_WIDTH, type ImageLabel, type ImageRows } from './image-rows.ts';
 
 	let { rows, isRegistry = false }: { rows: ImageRows & Point; isRegistry?: boolean } = $props();
+	const KEY = 'M6.5 0a2.75 2.75 0 1 1-5.5 0 2.75 2.75 0 1 1 5.5 0H14v3M11 0v2.25';
+	const STRIKE = 'M3 6 12-6';
 </script>
 
 {#snippet texts(labels: ImageLabel[])}
-	{#each labels as { kind, text, x, y }, i (i)}<text class={kind} {x} {y}>{text}</text>{/each}
+	{#each labels as { kind, text, x, y }, i (i)}
+		{#if kind === 'key' || kind === 'no key'}
+			<path
+				class={kind}
+				d={kind === 'key' ? KEY : `${KEY}${STRIKE}`}
+				transform={translate({ x: x - KEY_WIDTH, y: y - 4 })}
+			/>
+		{/if}
+		<text class={kind} {x} {y}>{text}</text>
+	{/each}
 {/snippet}
 
 <g transform={translate(rows)} data-images={isRegistry ? 'registry' : rows.key}>
@@ -47,9 +58,26 @@
 		pointer-events: none;
 	}
 
-	.title {
+	path {
+		fill: none;
+		stroke: var(--ink);
+		stroke-width: 1.4;
+		stroke-linecap: round;
+		stroke-linejoin: round;
+	}
+
+	path.no {
+		stroke: var(--bad-ink);
+	}
+
+	.title,
+	text.key {
 		fill: var(--ink);
 		font-weight: 600;
+	}
+
+	text.no {
+		fill: var(--bad-ink);
 	}
 
 	.name,

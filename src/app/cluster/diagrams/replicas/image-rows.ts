@@ -1,6 +1,6 @@
 import type { ImageName } from '../../../../core/trace-events.ts';
 import { imageName, shortDigest } from '../../../../core/view/text/names.ts';
-import type { ImagesView, RegistryMark } from '../../../../core/view/replicas/images.ts';
+import type { ImagesView, LoginMark, RegistryMark } from '../../../../core/view/replicas/images.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { firstThatFits, textWidth, wrap, wrapName } from '../layout/text.ts';
@@ -13,7 +13,8 @@ export interface ImageRows extends Extent {
 }
 
 export interface ImageLabel {
-	kind: 'title' | 'note' | 'name' | 'digest';
+	/** A 'key' or a 'no key' has an icon in the `KEY_WIDTH` px before `x`. */
+	kind: 'title' | 'note' | 'name' | 'digest' | 'key' | 'no key';
 	text: string;
 	x: number;
 	y: number;
@@ -26,14 +27,17 @@ export interface ImagePlacer {
 
 const ROW = { height: 16, baseline: 12, inset: 3, space: 8, px: 11.5 };
 const SHEET = { x: 9, y: 6, between: 22 };
+const LIST = { x: ROW.inset, y: ROW.inset, between: 16 };
+export const KEY_WIDTH = 18;
 /** Maximum number of images drawn per node and per registry. The diagram's text alternative lists all images. */
 const MAX_IMAGES = { node: 5, nodeIfOutdated: 3, registry: 12 };
 
-export function imagePlacer({ machines, registries }: ImagesView, { images: t }: ClusterTexts): ImagePlacer {
+export function imagePlacer({ machines, registries, logins }: ImagesView, { images: t }: ClusterTexts): ImagePlacer {
 	// If a service runs an outdated image, keep the registry below the nodes in view.
 	const most = registries.some(({ behind }) => behind.length > 0) ? MAX_IMAGES.nodeIfOutdated : MAX_IMAGES.node;
 	return {
-		onNode: (machine, width) => nodeRows(machine, machines.get(machine) ?? [], most, width, t),
+		onNode: (machine, width) =>
+			nodeRows(machine, machines.get(machine) ?? [], logins.get(machine) ?? [], most, width, t),
 		registries: (width) => registries.map((registry) => registryRows(registry, width, t))
 	};
 }
@@ -42,62 +46,92 @@ const note = (text: string, x: number, top: number): ImageLabel => ({ kind: 'not
 const firstOf = (all: ImageName[], max: number): ImageName[] => (all.length > max ? all.slice(0, max - 1) : all);
 const monoWidth = (text: string): number => textWidth(text, ROW.px, 'mono');
 
-/** Lays out a node's images as a vertical list under a heading. */
+/** Places texts and images from left to right, wrapping onto new lines as needed. */
+class Flow {
+	readonly labels: ImageLabel[] = [];
+	readonly images: ImageRows['images'] = [];
+	/** The width of a line. */
+	readonly space: number;
+	bottom: number;
+	private x: number;
+	private y: number;
+
+	constructor(
+		width: number,
+		private readonly spacing: typeof SHEET,
+		private readonly t: ClusterTexts['images']
+	) {
+		this.space = width - 2 * spacing.x;
+		this.x = spacing.x;
+		this.y = this.bottom = spacing.y;
+	}
+
+	/** Adds the first of `wordings` that fits on a line, or else the last one, wrapped. */
+	say(kind: ImageLabel['kind'], wordings: readonly string[], gap = this.spacing.between): void {
+		const icon = kind === 'key' || kind === 'no key' ? KEY_WIDTH : 0;
+		const text = firstThatFits(wordings, this.space - icon, ROW.px, 'sans', 600) || wordings.at(-1)!;
+		for (const [i, line] of wrap(text, this.space - icon, ROW.px, 'sans', 600).entries()) {
+			const { x, y } = this.take(icon + textWidth(line, ROW.px, 'sans', 600), ROW.height, gap);
+			this.labels.push({ ...note(line, x + icon, y), kind: icon > 0 && i > 0 ? 'title' : kind });
+		}
+	}
+
+	/** Adds at most `most` images, and says how many are left out. */
+	list(all: ImageName[], most: number, where: string): void {
+		const shown = firstOf(all, most);
+		for (const image of shown) {
+			const needed = Math.ceil(monoWidth(imageName(image)) + digestOf(image, this.t).width) + ROW.space + 1;
+			const row = imageRow(image, where, Math.min(this.space, needed), this.t);
+			this.images.push({ ...row, ...this.take(row.width, row.height, this.spacing.between) });
+		}
+		if (shown.length < all.length) this.say('note', [this.t.more(all.length - shown.length)]);
+	}
+
+	private take(width: number, height: number, gap: number): { x: number; y: number } {
+		if (this.x + width > this.spacing.x + this.space) [this.x, this.y] = [this.spacing.x, this.bottom];
+		const { x, y } = this;
+		this.x += width + gap;
+		this.bottom = Math.max(this.bottom, y + height);
+		return { x, y };
+	}
+}
+
 function nodeRows(
 	machine: string,
 	all: ImageName[],
+	logins: readonly LoginMark[],
 	most: number,
 	width: number,
 	t: ClusterTexts['images']
 ): ImageRows {
-	const space = width - 2 * ROW.inset;
-	const labels = [note(all.length === 0 ? t.none : t.title, ROW.inset, ROW.inset)];
-	const digest = firstThatFits([t.digest], space - textWidth(t.title, ROW.px) - ROW.space, ROW.px);
-	if (all.length > 0) labels.push(note(digest, width - ROW.inset - textWidth(digest, ROW.px), ROW.inset));
-	let y = ROW.inset + ROW.height;
-	const images = firstOf(all, most).map((image) => {
-		const row = { ...imageRow(image, machine, space, t), x: ROW.inset, y };
-		y += row.height;
-		return row;
-	});
-	if (images.length < all.length) {
-		labels.push(note(t.more(all.length - images.length), ROW.inset, y));
-		y += ROW.height;
-	}
-	return { key: machine, width, height: y, labels, images };
+	const flow = new Flow(width, LIST, t);
+	if (all.length === 0) flow.say('note', [t.none]);
+	else flow.say('note', [t.title], ROW.space);
+	flow.list(all, most, machine);
+	for (const login of logins) flow.say('key', t.login(login));
+	return { key: machine, width, height: flow.bottom, labels: flow.labels, images: flow.images };
 }
 
-/** Lays out a registry's name and images from left to right, wrapping onto new lines as needed. */
 function registryRows(registry: RegistryMark, width: number, t: ClusterTexts['images']): ImageRows {
-	const space = width - 2 * SHEET.x;
-	const next = { x: SHEET.x, y: SHEET.y };
-	let bottom = SHEET.y;
-	const take = (needed: number, height: number, gap: number): { x: number; y: number } => {
-		if (next.x + needed > SHEET.x + space) Object.assign(next, { x: SHEET.x, y: bottom });
-		const at = { ...next };
-		next.x += needed + gap;
-		bottom = Math.max(bottom, at.y + height);
-		return at;
-	};
-	const say = (text: string, gap: number): ImageLabel => {
-		const { x, y } = take(textWidth(text, ROW.px, 'sans', 600), ROW.height, gap);
-		return note(text, x, y);
-	};
+	const flow = new Flow(width, SHEET, t);
+	const { users } = registry;
 	const where = t.where(registry);
-	const labels: ImageLabel[] = [
-		{ ...say(t.registry, ROW.space), kind: 'title' },
-		say(firstThatFits([where, registry.machine], space, ROW.px), SHEET.between)
-	];
-	const images = firstOf(registry.images, MAX_IMAGES.registry).map((image) => {
-		const needed = Math.ceil(monoWidth(`${imageName(image)}@${shortDigest(image)}`)) + ROW.space + 1;
-		const row = imageRow(image, where, Math.min(space, needed), t);
-		return { ...row, ...take(row.width, row.height, SHEET.between) };
-	});
-	const left = registry.images.length - images.length;
-	if (images.length === 0 || left > 0) labels.push(say(left > 0 ? t.more(left) : t.none, SHEET.between));
-	for (const line of registry.behind.flatMap((one) => wrap(t.behind(one), space, ROW.px, 'sans', 600)))
-		labels.push({ ...say(line, ROW.space), kind: 'title' });
-	return { key: registry.key, width, height: bottom + SHEET.y, labels, images };
+	flow.say('title', [t.registry], ROW.space);
+	flow.say('note', [where, registry.machine || where], users ? ROW.space : SHEET.between);
+	if (users) flow.say('title', [t.needsLogin]);
+	flow.list(registry.images, MAX_IMAGES.registry, where);
+	// We only know what has been pushed to a registry outside the cluster, so it may well have other images.
+	if (registry.images.length === 0 && registry.machine !== '') flow.say('note', [t.none]);
+	for (const { service, hasLogin } of users ?? []) flow.say(hasLogin ? 'key' : 'no key', [t.user(service, hasLogin)]);
+	for (const one of registry.behind) flow.say('title', [t.behind(one)], ROW.space);
+	return { key: registry.key, width, height: flow.bottom + SHEET.y, labels: flow.labels, images: flow.images };
+}
+
+/** Returns what follows an image's name: its digest, or a note that it has none. */
+function digestOf(image: ImageName, t: ClusterTexts['images']): Pick<ImageLabel, 'kind' | 'text'> & { width: number } {
+	if (image.digest === '') return { kind: 'note', text: t.notPushed, width: textWidth(t.notPushed, ROW.px) };
+	const text = `@${shortDigest(image)}`;
+	return { kind: 'digest', text, width: monoWidth(text) };
 }
 
 /** Lays out one image. The digest is right-aligned after the name, or goes on a new line if it doesn't fit. */
@@ -108,11 +142,10 @@ function imageRow(
 	t: ClusterTexts['images']
 ): Omit<ImageRows['images'][number], 'x' | 'y'> {
 	const names = wrapName(imageName(image), width, ROW.px);
-	const isPushed = image.digest !== '';
-	const text = isPushed ? `@${shortDigest(image)}` : t.notPushed;
-	const x = width - (isPushed ? monoWidth(text) : textWidth(text, ROW.px));
+	const digest = digestOf(image, t);
+	const x = width - digest.width;
 	const last = names.length - (monoWidth(names.at(-1)!) + ROW.space <= x ? 1 : 0);
 	const labels = names.map((name, i): ImageLabel => ({ ...note(name, 0, i * ROW.height), kind: 'name' }));
-	labels.push({ ...note(text, x, last * ROW.height), kind: isPushed ? 'digest' : 'note' });
+	labels.push({ ...note(digest.text, x, last * ROW.height), kind: digest.kind });
 	return { width, height: (last + 1) * ROW.height, label: t.label(image, where), labels };
 }

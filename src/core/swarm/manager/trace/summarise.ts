@@ -1,3 +1,4 @@
+import { credentialsOf } from '../../../formats/registry-auth.ts';
 import { JsonOmitted } from '../../../sim/json-omitted.ts';
 import type {
 	ClusterSummary,
@@ -18,6 +19,7 @@ import {
 	type Service,
 	type SwarmNode,
 	type Task,
+	type TaskSpec,
 	type UpdateConfig
 } from '../../objects.ts';
 import { serviceTemplateHash, taskTemplateHash } from '../../orchestrator/template-hash.ts';
@@ -88,8 +90,15 @@ export function summariseService(service: Service, context: SummaryContext): Ser
 		...(spec.update ? { updateConfig: summarisePace(spec.update) } : {}),
 		...(spec.rollback ? { rollbackConfig: summarisePace(spec.rollback) } : {}),
 		...summariseServiceNetworks(service),
+		...summariseLogin(spec.task),
 		settings: new JsonOmitted(serviceSettings(spec))
 	};
+}
+
+/** `--with-registry-auth` also sends a header if the client isn't logged in, so its presence alone means nothing. */
+function summariseLogin({ container }: TaskSpec): Pick<ServiceSummary, 'hasLogin'> {
+	const header = container?.pullOptions?.registryAuth;
+	return header && credentialsOf(header) ? { hasLogin: new JsonOmitted(true as const) } : {};
 }
 
 /** Summarises the networks in a service's spec, plus the ingress network if the service has a virtual IP on it. */
@@ -145,6 +154,7 @@ export function summariseTask(task: Task, context: SummaryContext): TaskSummary 
 		replaces: context.predecessorOf(task.id),
 		...(networks.length > 0 ? { networks } : {}),
 		...(task.spec.attachment ? { connects: task.spec.attachment.containerId } : {}),
+		...summariseLogin(task.spec),
 		...(reserved?.nanoCpus || reserved?.memoryBytes ? { reserved: new JsonOmitted(amountOf(reserved)) } : {})
 	};
 }

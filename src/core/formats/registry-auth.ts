@@ -1,4 +1,4 @@
-import { fromBase64 } from '../../formats/base64.ts';
+import { fromBase64 } from './base64.ts';
 
 /** Login credentials for a registry. */
 export interface Credentials {
