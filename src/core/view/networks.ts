@@ -42,6 +42,8 @@ export interface NetworkMark {
 	attached: Record<string, Attached[]>;
 	/** For each node key, whether `docker network ls` lists the network there. Omits nodes for which that's unknown. */
 	isListed: Record<string, boolean>;
+	/** True if `isListed` omits the workers, because the learner is yet to find out. */
+	isUnchecked: boolean;
 }
 
 /** The bridge networks of one name. Each node has its own, so containers on different nodes can share an address. */
@@ -85,7 +87,6 @@ export function networksView(view: ClusterView, shapeOf: ShapeOf): NetworksViewM
 	const networks = [...(store?.networks.values() ?? [])]
 		.filter(({ driver }) => driver === undefined)
 		.sort((a, b) => Number(b.ingress) - Number(a.ingress) || byName(a.name, b.name));
-	const listing = hidesListing(view) ? [] : nodes;
 	const connected = [...(store?.tasks.values() ?? [])].filter(({ connects }) => connects !== undefined);
 	return {
 		seenBy: view.seenBy,
@@ -93,10 +94,7 @@ export function networksView(view: ClusterView, shapeOf: ShapeOf): NetworksViewM
 		isOld,
 		nodes: nodes.map(({ key, mark }) => ({ key, mark })),
 		networks: store
-			? networks.map((network) => ({
-					...networkOf(view, store, network, nodes, connected),
-					isListed: listedOn(view, listing, network.id)
-				}))
+			? networks.map((network) => withListing(view, nodes, networkOf(view, store, network, nodes, connected)))
 			: [],
 		bridges: view.seenBy === '' ? bridgesOf(view, nodes) : [],
 		sides: sidesOf(view, view.managers())
@@ -112,7 +110,7 @@ function networkOf(
 	nodes: readonly NodeColumn[],
 	/** The network attachment tasks of standalone containers. */
 	connected: readonly TaskSummary[]
-): Omit<NetworkMark, 'isListed'> {
+): Omit<NetworkMark, 'isListed' | 'isUnchecked'> {
 	const { id, name, subnet, ingress, attachable, internal, encrypted } = network;
 	const attached = Object.fromEntries(
 		nodes.map((node) => [node.key, [...tasksOn(store, id, node), ...containersOn(view, connected, id, node)]])
@@ -134,10 +132,26 @@ function networkOf(
 	};
 }
 
-/** In a lesson, learners find out for themselves that a worker lacks some networks, by listing them there. */
-const hidesListing = ({ step, commands, machines }: ClusterView): boolean =>
-	step.number > 0 &&
-	!commands.some(({ machine, line }) => /\bnetwork (ls|list)\b/.test(line) && !machines.get(machine)?.manager);
+/**
+ * Adds which nodes have the network. In a lesson, learners find out for themselves that the workers lack a new network,
+ * by listing the networks on one.
+ */
+function withListing(
+	view: ClusterView,
+	nodes: readonly NodeColumn[],
+	network: Omit<NetworkMark, 'isListed' | 'isUnchecked'>
+): NetworkMark {
+	const { step, commands, machines } = view;
+	const isWorker = (machine: string): boolean => !machines.get(machine)?.manager;
+	const isUnused = !network.isIngress && Object.values(network.attached).every(({ length }) => length === 0);
+	const isUnchecked =
+		isUnused &&
+		step.number > 0 &&
+		nodes.some(({ mark }) => isWorker(mark.machine)) &&
+		!commands.some(({ machine, line }) => /\bnetwork (ls|list)\b/.test(line) && isWorker(machine));
+	const shown = isUnchecked ? nodes.filter(({ mark }) => !isWorker(mark.machine)) : nodes;
+	return { ...network, isListed: listedOn(view, shown, network.id), isUnchecked };
+}
 
 function listedOn(view: ClusterView, nodes: readonly NodeColumn[], id: string): NetworkMark['isListed'] {
 	return Object.fromEntries(

@@ -86,7 +86,7 @@ export function optionsOf(network: NetworkMark, language: Language): string[] {
 	].filter((text) => text !== '');
 }
 
-export function stateOf({ task, isRunning }: Attached, language: Language): string {
+export function stateOf({ task, isRunning }: Pick<Attached, 'task' | 'isRunning'>, language: Language): string {
 	const { state } = CLUSTER_TEXTS[language].replicas;
 	if (task) return task.lost === 'runs' ? state.running : state[task.state];
 	return isRunning ? state.running : CLUSTER_TEXTS[language].networks.notRunning;

@@ -60,7 +60,7 @@ it(
 		const page = await site.open('#/lesson/access-mesh/cost');
 		await page.waitForSelector('[role=tab][data-name=replicas][aria-selected=true]');
 		await page.locator('#lesson .ask [data-answers] button').first().click();
-		await expect.poll(() => page.locator('.focus [data-bridge=docker_gwbridge] [data-address]').count()).toBe(2);
+		await expect.poll(() => page.locator('.focus [data-of=docker_gwbridge][data-address]').count()).toBe(2);
 		const lit = (): Promise<(string | null)[]> =>
 			page.locator('.focus [data-pointed]').evaluateAll((all) => all.map((one) => one.getAttribute('data-machine')));
 		const cards = page.locator('#lesson .command > .body');

@@ -10,8 +10,8 @@ it('opens the Networks diagram by shortcut, with arrow key navigation and a text
 	await page.locator('#lesson h1').focus();
 	await page.keyboard.press('Alt+5');
 	await page.waitForSelector('[role=tab][data-name=networks][aria-selected=true]');
-	await expect.poll(() => page.locator('.focus [data-network=web] [data-address]').count()).toBe(4);
-	const addresses = await page.locator('.focus [data-network=web] [data-address] span').allTextContents();
+	await expect.poll(() => page.locator('.focus [data-of=web][data-address]').count()).toBe(4);
+	const addresses = await page.locator('.focus [data-of=web][data-address] span').allTextContents();
 	await page.locator('.focus .networks').focus();
 	await page.keyboard.press('ArrowDown');
 	expect(await page.evaluate(() => document.activeElement?.getAttribute('data-mark'))).toMatch(/^(service|task) /);

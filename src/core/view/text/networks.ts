@@ -23,9 +23,8 @@ export interface NetworksTexts {
 	attachable: string;
 	internal: string;
 	empty: string;
-	/** Shown below a node if only some nodes have the network. */
-	listed: string;
-	notListed: string;
+	/** Shown instead of `missingOn` until the learner has listed the networks on a worker. */
+	unchecked: string;
 	/** Names the nodes that don't have a network. */
 	missingOn(network: string, nodes: readonly string[]): string;
 	/** Says of a bridge network that it doesn't connect the nodes. */
@@ -49,7 +48,11 @@ export interface NetworksTexts {
 	/** Describes a network. `nodes` lists the nodes that run containers attached to it. */
 	network(network: NetworkMark, containers: number, nodes: readonly string[]): string;
 	service(service: NetworkService, isIngress: boolean): string;
-	label(attached: Attached, network: string, state: string): string;
+	label(
+		attached: Pick<Attached, 'name' | 'node'>,
+		connections: readonly { network: string; address: string }[],
+		state: string
+	): string;
 	networks: Table;
 	services: Table;
 	addresses: Table;

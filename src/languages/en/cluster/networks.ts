@@ -14,8 +14,7 @@ export const networks: NetworksTexts = {
 	attachable: 'attachable',
 	internal: 'internal',
 	empty: 'No services are using this network.',
-	listed: 'has it',
-	notListed: "doesn't have it",
+	unchecked: "You haven't checked yet if the workers have it.",
 	missingOn: (network, nodes) => `${network} doesn't exist on ${listSome(nodes)}.`,
 	separate: 'a separate network on each machine',
 	vip: 'virtual IP',
@@ -42,7 +41,8 @@ export const networks: NetworksTexts = {
 	},
 	service: ({ name, vip, names }, isIngress) =>
 		`${name}, ${vip === '' ? 'no virtual IP' : `virtual IP ${vip}`}, ${isIngress ? 'no DNS names' : `DNS names ${list(names)}`}`,
-	label: ({ name, address, node }, network, state) => `${name} on ${node}, ${address} on ${network}, ${state}`,
+	label: ({ name, node }, connections, state) =>
+		`${name} on ${node}, ${list(connections.map(({ network, address }) => `${address} on ${network}`))}, ${state}`,
 	networks: { caption: 'Overlay networks', head: ['Network', 'Subnet', 'Options', 'Services'] },
 	services: { caption: 'Services', head: ['Service', 'Network', 'Virtual IP', 'DNS names'] },
 	addresses: { caption: 'Tasks and containers', head: ['Name', 'Network', 'Address', 'Node', 'State'] },

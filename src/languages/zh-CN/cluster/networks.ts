@@ -11,8 +11,7 @@ export const networks: NetworksTexts = {
 	attachable: '允许独立容器接入',
 	internal: '不能访问外部',
 	empty: '还没有服务使用这个网络。',
-	listed: '有这个网络',
-	notListed: '没有这个网络',
+	unchecked: '你还没有查看工作节点上有没有它。',
 	missingOn: (network, nodes) =>
 		`${nodes.length > MAX_NODES ? `${nodes.length} 台机器` : `${list(nodes)} `}上没有 ${network}。`,
 	separate: '每台机器各有一个，互不相通',
@@ -37,8 +36,8 @@ export const networks: NetworksTexts = {
 	},
 	service: ({ name, vip, names }, isIngress) =>
 		`${name}，${vip === '' ? '没有虚拟 IP' : `虚拟 IP ${vip}`}，${isIngress ? '没有 DNS 名称' : `DNS 名称 ${list(names)}`}`,
-	label: ({ name, address, node }, network, state) =>
-		`${node} 上的 ${name}，在 ${network} 中的地址是 ${address}，${state}`,
+	label: ({ name, node }, connections, state) =>
+		`${node} 上的 ${name}，${connections.map(({ network, address }) => `在 ${network} 中的地址是 ${address}，`).join('')}${state}`,
 	networks: { caption: '覆盖网络', head: ['网络', '子网', '选项', '服务'] },
 	services: { caption: '服务', head: ['服务', '网络', '虚拟 IP', 'DNS 名称'] },
 	addresses: { caption: '任务和容器', head: ['名称', '网络', '地址', '节点', '状态'] },

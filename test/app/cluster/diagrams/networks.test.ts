@@ -23,12 +23,21 @@ describe.each(['en', 'zh-CN'] as const)('the Networks diagram in %s', (language)
 	it.each([
 		['whole', whole],
 		['split', split]
-	])('has a box with its address for each row of the text version (%s)', (_name, view) => {
+	])('has each task once, with an address for each row of the text version (%s)', (_name, view) => {
 		const alternative = networksText(view, language);
 		for (const size of ['focus', 'phone'] as const) {
 			const { body } = render(NetworksDiagram, { props: { ...given, view, size, language } });
 			expect(all(body, 'data-network')).toEqual(alternative.tables[0]!.rows.map(({ cells }) => cells[0]));
-			expect(all(body, 'data-address')).toEqual(alternative.tables[2]!.rows.map(({ cells }) => cells[2]));
+			const { rows } = alternative.tables[2]!;
+			const networks = all(body, 'data-of');
+			expect(
+				all(body, 'data-address')
+					.map((address, i) => `${networks[i]!} ${address}`)
+					.sort()
+			).toEqual(rows.map(({ cells }) => `${cells[1]!} ${cells[2]!}`).sort());
+			const tasks = all(body, 'data-mark').filter((mark) => mark.startsWith('task '));
+			expect(tasks).toHaveLength(new Set(rows.map(({ key }) => key.split(' ')[1])).size);
+			expect(tasks.length).toBeLessThan(rows.length);
 			expect(all(body, 'data-address').length).toBeGreaterThan(5);
 			expect(body).not.toMatch(/NaN|undefined/);
 		}
@@ -75,6 +84,20 @@ it('shows a network on the nodes on which Docker lists it', () => {
 	expect(having()).toEqual(['mgr1', 'wrk2']);
 	story.do('docker service rm api');
 	expect(having()).toEqual(['mgr1']);
+});
+
+it("doesn't draw a lesson's new network on the workers, nor tell that they lack it, until the learner has looked", () => {
+	const story = Story.swarm(1, 2).do('docker network create -d overlay shop', 5);
+	story.world.view.step = { ...story.world.view.step, number: 1 };
+	const wires = (): string[] => {
+		const view = networksView(story.world.view, () => 'worker');
+		const { body } = render(NetworksDiagram, { props: { ...given, view, size: 'focus', language: 'en' } });
+		return all(body, 'class').flatMap((name) => /^wire (\w+)/.exec(name)?.[1] ?? []);
+	};
+	// Each node has the ingress network's wire first.
+	expect(wires()).toEqual(['present', 'present', 'present', 'unknown', 'present', 'unknown']);
+	story.do('wrk1$ docker network ls');
+	expect(wires()).toEqual(['present', 'present', 'present', 'absent', 'present', 'absent']);
 });
 
 it("shows containers on each machine's bridge, and on docker_gwbridge once they have a published port", () => {

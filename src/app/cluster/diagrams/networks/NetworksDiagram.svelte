@@ -1,12 +1,12 @@
 <!--
-	@component Draws each overlay network as a horizontal line across the nodes, with its services above the line and its
-	containers below. Containers on the same line can reach each other, so a partitioned network has one line per side,
-	and a bridge network has one on each node.
+	@component Draws each overlay network as a wire across the nodes, and each container once, connected to all of its
+	networks. Containers on the same wire can reach each other, so a partitioned network has one wire per side, and a
+	bridge network has one on each node. The networks' services are listed below.
 -->
 <script lang="ts">
-	import type { Attached, NetworkMark, NetworksViewModel } from '../../../../core/view/networks.ts';
+	import type { NetworkMark, NetworksViewModel } from '../../../../core/view/networks.ts';
 	import { letterOf } from '../../../../core/view/text/networks.ts';
-	import { attachedTo, networksText, optionsOf, stateOf } from '../../../../languages/narration/networks-text.ts';
+	import { attachedTo, networksText, optionsOf } from '../../../../languages/narration/networks-text.ts';
 	import { isUnnoticed } from '../../../../core/view/machine-mark.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';
@@ -16,7 +16,9 @@
 	import { roving } from '../frame/roving.ts';
 	import { availableSpace } from '../frame/size.svelte.ts';
 	import SmallList from '../frame/SmallList.svelte';
-	import { lineOf } from './wires.ts';
+	import NetworkMember from './NetworkMember.svelte';
+	import NodeWires from './NodeWires.svelte';
+	import { lineOf, WIRING, wiringOf, type Member, type Network } from './wires.ts';
 	import { networksZoom } from './zoom.ts';
 
 	let { view, size, language, onfocus, onmenu }: DrawingProps<NetworksViewModel> = $props();
@@ -24,99 +26,86 @@
 
 	/** Maximum number of nodes shown side by side. Larger clusters have one row per node. */
 	const MAX_COLUMNS = 9;
-	/** Maximum number of containers shown per network on each node. */
-	const MAX_TASKS = 6;
 	const MAX_ROWS = 12;
+	/** The width per node, in px, from which a box has room to name the network beside each address. */
+	const NAMED_WIDTH = 290;
 
 	let texts = $derived(CLUSTER_TEXTS[language].networks);
 	let machineTexts = $derived(CLUSTER_TEXTS[language].machine);
 	let sentence = $derived(networksText(view, language).sentence);
 	let inRows = $derived(size === 'phone' || view.nodes.length > MAX_COLUMNS);
-	let lines = $derived([...(view.sides.length > 0 ? view.sides : [[]]).keys()]);
+	let sides = $derived(Math.max(1, view.sides.length));
 	let hasOwn = $derived(view.networks.some(({ isIngress }) => !isIngress));
 
 	/** Every container on an overlay network is also on docker_gwbridge. With several overlays, that's only listed as text. */
 	let bridges = $derived(view.bridges.filter(({ name }) => !hasOwn || name !== 'docker_gwbridge'));
 	// svelte-ignore state_referenced_locally
 	const space = availableSpace(size, 0, 0);
-	let zoom = $derived(space.isStage && !inRows && view.sides.length === 0 ? networksZoom(view, bridges, space) : 1);
-
-	type Network = Pick<NetworkMark, 'name' | 'attached'>;
-
-	/** Returns the nodes to show for a network. The row layout omits nodes that have no containers on the network. */
-	function nodesOf({ attached }: Network): NetworksViewModel['nodes'] {
-		return inRows ? view.nodes.filter(({ key }) => (attached[key] ?? []).length > 0) : view.nodes;
-	}
+	let networks = $derived<Network[]>([...view.networks, ...bridges]);
+	let nodes = $derived(view.nodes.map((node) => ({ ...node, ...wiringOf(networks, node.key) })));
+	let used = $derived(nodes.filter(({ members }) => members.length > 0));
+	let serviceCount = $derived(view.networks.flatMap(({ services }) => services).length);
+	let zoom = $derived(
+		space.isStage && !inRows && view.sides.length === 0 ? networksZoom(nodes, networks.length, serviceCount, space) : 1
+	);
+	let isNamed = $derived(inRows || space.width / zoom / nodes.length >= NAMED_WIDTH);
 
 	const lacking = ({ isListed }: NetworkMark): string[] =>
 		view.nodes.filter(({ key }) => isListed[key] === false).map(({ mark }) => mark.machine);
 </script>
 
-{#snippet wires(machine: string, attached: readonly Attached[], isListed: boolean | undefined)}
-	{@const own = lineOf(view, machine)}
-	<div class="wires" aria-hidden="true">
-		{#each lines as line (line)}
-			<span
-				class="wire"
-				class:absent={isListed === false}
-				class:stop={line === own && attached.length > 0}
-				class:off={!attached.some((one) => one.isRunning)}
-			></span>
+{#snippet box(member: Member)}<NetworkMember {member} {networks} {isNamed} {language} />{/snippet}
+
+{#snippet columns()}
+	<div class="columns">
+		<div class="names" aria-hidden="true">
+			{#each networks as { name, isListed }, i (i)}
+				<p style:line-height="{WIRING.wire * (isListed ? sides : 1)}px">{name}</p>
+			{/each}
+		</div>
+		{#each nodes as node, i (node.key)}
+			{@const { key, mark, more } = node}
+			{@const side = lineOf(view, mark.machine)}
+			<div class="sheet" style:grid-column={i + 2}></div>
+			<div
+				class="node cell"
+				class:far={mark.state === 'down' || isUnnoticed(mark)}
+				style:grid-column={i + 2}
+				data-mark="node {key}"
+				data-machine={mark.machine}
+				data-seq={mark.seq}
+				tabindex="-1"
+				role="group"
+				aria-label={machineTexts.label(mark)}
+			>
+				<p><MachineGlyph {mark} /><strong>{mark.machine}</strong></p>
+				<p>{machineTexts.head(mark)}</p>
+				{#if view.sides.length > 0}<p>{texts.side(letterOf(side))}</p>{/if}
+			</div>
+			<div class="on" style:grid-column={i + 2} role="group" aria-label={mark.machine}>
+				<NodeWires node={key} wiring={node} {networks} {sides} {side} {box} />
+				{#if more > 0}<p class="none more">{texts.moreTasks(more)}</p>{/if}
+			</div>
 		{/each}
 	</div>
 {/snippet}
 
-{#snippet box(one: Attached, network: Network)}
-	{@const look = one.task && serviceStyle(one.task.order)}
-	{@const state = stateOf(one, language)}
-	<div
-		class="attached cell"
-		class:idle={!one.isRunning}
-		style:--service={look?.fill ?? 'var(--panel)'}
-		data-mark="task {one.id}"
-		data-address={one.address}
-		data-seq={one.seq}
-		data-machine={one.node}
-		tabindex="-1"
-		role="group"
-		aria-label={texts.label(one, network.name, state)}
-	>
-		<strong>{one.name}</strong>
-		<span>{one.address}</span>
-		{#if !one.task}<small>{texts.container}</small>{/if}
-		{#if !one.isRunning}<small>{state}</small>{/if}
-	</div>
-{/snippet}
-
-<!-- `listed` is undefined for a bridge network. -->
-{#snippet containers(network: Network, listed: NetworkMark['isListed'] | undefined)}
-	{@const used = nodesOf(network)}
-	{@const isPartial = Object.values(listed ?? {}).includes(false)}
-	{#if used.length > 0}
-		<div class="columns">
-			{#each inRows ? used.slice(0, MAX_ROWS) : used as { key, mark } (key)}
-				{@const attached = network.attached[key] ?? []}
-				{@const isListed = listed?.[key]}
-				<div class="on" role="group" aria-label={mark.machine}>
-					{#if inRows}<p class="name">
-							<MachineGlyph {mark} /><strong>{mark.machine}</strong>{#if view.sides.length > 0}<span
-									>{texts.side(letterOf(lineOf(view, mark.machine)))}</span
-								>{/if}
-						</p>
-					{:else if listed}{@render wires(mark.machine, attached, isListed)}
-					{:else if attached.length > 0}<div class="wires" aria-hidden="true">
-							<span class="local stop"></span>
-						</div>{/if}
-					{#each attached.slice(0, MAX_TASKS) as one (one.id)}{@render box(one, network)}{/each}
-					{#if attached.length > MAX_TASKS}<p class="none">{texts.moreTasks(attached.length - MAX_TASKS)}</p>
-					{:else if attached.length === 0 && isPartial && isListed !== undefined}<p class="none">
-							{isListed ? texts.listed : texts.notListed}
-						</p>{/if}
-				</div>
-			{/each}
-			{#if inRows && used.length > MAX_ROWS}<p class="none">{texts.moreNodes(used.length - MAX_ROWS)}</p>{/if}
+<!-- Rows have no wires, so they omit the nodes without containers. -->
+{#snippet rows()}
+	{#each used.slice(0, MAX_ROWS) as { key, mark, members, more } (key)}
+		<div class="row" role="group" aria-label={mark.machine}>
+			<p class="name">
+				<MachineGlyph {mark} /><strong>{mark.machine}</strong>{#if view.sides.length > 0}<span
+						>{texts.side(letterOf(lineOf(view, mark.machine)))}</span
+					>{/if}
+			</p>
+			<div>
+				{#each members as member (member.id)}{@render box(member)}{/each}
+				{#if more > 0}<p class="none">{texts.moreTasks(more)}</p>{/if}
+			</div>
 		</div>
-	{/if}
+	{/each}
+	{#if used.length > MAX_ROWS}<p class="none">{texts.moreNodes(used.length - MAX_ROWS)}</p>{/if}
 {/snippet}
 
 {#if !view.inSwarm}
@@ -137,7 +126,6 @@
 	<div style:zoom={zoom === 1 ? undefined : zoom}>
 		<div
 			class="networks page-sized {size}"
-			class:rows={inRows}
 			style:--nodes={view.nodes.length}
 			role="group"
 			aria-label={texts.name}
@@ -147,75 +135,51 @@
 			<p class="visually-hidden" id="{uid}-sentence">{sentence}</p>
 			{#if view.isOld}<p class="notice">{CLUSTER_TEXTS[language].replicas.old}</p>{/if}
 			{#if view.sides.length > 0}<p class="notice">{texts.split(view.sides)}</p>{/if}
-			{#if !inRows}
-				<div class="columns heads">
-					{#each view.nodes as { key, mark } (key)}
-						<div
-							class="node cell"
-							class:far={mark.state === 'down' || isUnnoticed(mark)}
-							data-mark="node {key}"
-							data-machine={mark.machine}
-							data-seq={mark.seq}
-							tabindex="-1"
-							role="group"
-							aria-label={machineTexts.label(mark)}
-						>
-							<p><MachineGlyph {mark} /><strong>{mark.machine}</strong></p>
-							<p>{machineTexts.head(mark)}</p>
-							{#if view.sides.length > 0}<p>{texts.side(letterOf(lineOf(view, mark.machine)))}</p>{/if}
-						</div>
-					{/each}
-				</div>
-			{/if}
+			{#if !inRows}{@render columns()}{/if}
 			{#each view.networks as network (network.id)}
 				<section data-network={network.name} aria-label={network.name}>
-					<div class="about">
-						<h2>{network.name}</h2>
-						<code>{network.subnet}</code>
-						{#each optionsOf(network, language) as option (option)}<span class="option">{option}</span>{/each}
-						{#each network.services as service (service.id)}
-							<p
-								class="service cell"
-								style:--service={serviceStyle(service.order).fill}
-								data-mark="service {service.id}"
-								data-seq={service.seq}
-								tabindex="-1"
-								role="group"
-								aria-label={texts.service(service, network.isIngress)}
-							>
-								<strong>{service.name}</strong>
-								{#if service.vip}<span>{texts.vip} <code>{service.vip}</code></span>{:else}<span>{texts.noVip}</span
-									>{/if}
-								{#if network.isIngress}
-									<span>{texts.noDns}</span>
-								{:else}
-									<span
-										>{texts.dns}
-										{#each service.names as name, i (i)}{i > 0 ? texts.comma : ''}<code>{name}</code>{/each}</span
-									>
-									{#if !service.isRunning}<span>{texts.unknown}</span>{/if}
-								{/if}
-							</p>
-						{:else}
-							{#if attachedTo(network).length === 0}<p class="none">{texts.empty}</p>{/if}
-						{/each}
-						{#if inRows && lacking(network).length > 0}<p class="none">
-								{texts.missingOn(network.name, lacking(network))}
-							</p>{/if}
-					</div>
-					{@render containers(network, network.isListed)}
+					<h2>{network.name}</h2>
+					<code>{network.subnet}</code>
+					{#each optionsOf(network, language) as option (option)}<span class="option">{option}</span>{/each}
+					{#each network.services as service (service.id)}
+						<p
+							class="service cell"
+							style:--service={serviceStyle(service.order).fill}
+							data-mark="service {service.id}"
+							data-seq={service.seq}
+							tabindex="-1"
+							role="group"
+							aria-label={texts.service(service, network.isIngress)}
+						>
+							<strong>{service.name}</strong>
+							{#if service.vip}<span>{texts.vip} <code>{service.vip}</code></span>{:else}<span>{texts.noVip}</span>{/if}
+							{#if network.isIngress}
+								<span>{texts.noDns}</span>
+							{:else}
+								<span
+									>{texts.dns}
+									{#each service.names as name, i (i)}{i > 0 ? texts.comma : ''}<code>{name}</code>{/each}</span
+								>
+								{#if !service.isRunning}<span>{texts.unknown}</span>{/if}
+							{/if}
+						</p>
+					{:else}
+						{#if attachedTo(network).length === 0}<p class="none">{texts.empty}</p>{/if}
+					{/each}
+					{#if network.isUnchecked}<p class="none">{texts.unchecked}</p>
+					{:else if lacking(network).length > 0}<p class="none">
+							{texts.missingOn(network.name, lacking(network))}
+						</p>{/if}
 				</section>
 			{/each}
 			{#each bridges as bridge (bridge.name)}
 				<section data-bridge={bridge.name} aria-label={bridge.name}>
-					<div class="about">
-						<h2>{bridge.name}</h2>
-						{#each bridge.subnets as subnet (subnet)}<code>{subnet}</code>{/each}
-						<span class="option">{texts.separate}</span>
-					</div>
-					{@render containers(bridge, undefined)}
+					<h2>{bridge.name}</h2>
+					{#each bridge.subnets as subnet (subnet)}<code>{subnet}</code>{/each}
+					<span class="option">{texts.separate}</span>
 				</section>
 			{/each}
+			{#if inRows}{@render rows()}{/if}
 			{#if !hasOwn && view.bridges.length === 0}<p class="notice">
 					<code>docker network create -d overlay NAME</code>
 					{texts.more}
@@ -226,21 +190,41 @@
 
 <style>
 	.networks {
-		min-width: calc(var(--nodes) * 7.25rem + 2rem);
-		padding: 0.25rem 1rem 0.375rem;
+		padding: 0.375rem 1rem;
 	}
 
-	.networks.rows {
-		min-width: 0;
-	}
-
+	/* There are no gaps between the columns, because the wires run through all of them. */
 	.columns {
 		display: grid;
-		grid-template-columns: repeat(var(--nodes), minmax(0, 1fr));
+		grid-template-columns: auto repeat(var(--nodes), minmax(min-content, 1fr));
+		justify-content: start;
+		margin-bottom: 0.375rem;
 	}
 
-	.rows .columns {
-		display: block;
+	.names {
+		grid-area: 2 / 1;
+		padding-right: 0.375rem;
+		font: 600 0.75rem var(--mono);
+		text-align: end;
+		white-space: nowrap;
+	}
+
+	.sheet {
+		grid-row: 1 / 3;
+		margin: 0 3px;
+		border: 1px solid var(--line-2);
+		border-radius: 6px;
+		background: var(--panel);
+	}
+
+	.on {
+		grid-row: 2;
+		min-width: 6.5rem;
+		padding-bottom: 0.375rem;
+	}
+
+	.more {
+		padding-left: 0.75rem;
 	}
 
 	.notice {
@@ -248,7 +232,7 @@
 		line-height: 1.5;
 	}
 
-	section + .notice {
+	:is(section, .row) + .notice {
 		margin-top: 0.25rem;
 		color: var(--ink-2);
 	}
@@ -257,8 +241,10 @@
 		display: flex;
 		flex-wrap: wrap;
 		align-content: start;
+		grid-row: 1;
 		gap: 0 0.5rem;
-		padding: 0.25rem 0.375rem;
+		margin: 1px 4px 0;
+		padding: 0.1875rem 0.375rem 0.125rem;
 		border-radius: 4px;
 		cursor: pointer;
 	}
@@ -284,17 +270,15 @@
 	}
 
 	.node:hover,
-	.attached:hover,
 	.service:hover {
 		background: var(--hover);
 	}
 
 	section {
-		padding: 0.3125rem 0;
-		border-top: 1px solid var(--line-2);
+		padding: 0.125rem 0;
 	}
 
-	.about,
+	section,
 	.service {
 		display: flex;
 		flex-wrap: wrap;
@@ -339,95 +323,23 @@
 		line-height: 1.6;
 	}
 
-	.on {
-		min-width: 0;
-	}
-
-	.wires {
+	.row {
 		display: grid;
-		gap: 4px;
-		margin: 0.375rem 0 0.3125rem;
+		grid-template-columns: 6rem minmax(0, 1fr);
+		align-items: start;
+		padding: 0.25rem 0;
+		border-top: 1px solid var(--line);
 	}
 
-	/* The network's line crosses every node, but only nodes with attached containers get a connection point. */
-	.wire,
-	.local {
-		position: relative;
-		height: 8px;
-		border-block: 1px solid var(--line-2);
-		background: color-mix(in srgb, var(--vx) 50%, transparent);
-	}
-
-	.absent {
-		border-block-style: dashed;
-		background: none;
-	}
-
-	.local {
-		margin-right: 1.5rem;
-		border: 1px solid var(--line-2);
-		border-radius: 4px;
-		background: var(--hatch);
-	}
-
-	.stop::after {
-		content: '';
-		position: absolute;
-		top: -3px;
-		left: 0.75rem;
-		width: 12px;
-		height: 12px;
-		border: 2px solid var(--ink);
-		border-radius: 50%;
-		background: var(--ink);
-	}
-
-	.stop.off::after {
-		background: var(--panel);
-	}
-
-	.attached {
+	.row > div {
 		display: flex;
 		flex-wrap: wrap;
-		align-items: baseline;
-		gap: 0 0.5rem;
-		margin: 0 0.375rem 0.1875rem 0;
-		padding: 0.0625rem 0.25rem 0.0625rem 0.5rem;
-		border: 1.4px solid var(--ink);
-		border-radius: 4px;
-		background: var(--panel);
-		box-shadow: inset 5px 0 0 var(--service);
-		line-height: 1.35;
-		cursor: pointer;
+		gap: 0.25rem;
 	}
 
-	.attached strong,
-	.attached span {
-		overflow-wrap: anywhere;
-		font: 600 0.75rem/1.4 var(--mono);
-	}
-
-	.attached span {
-		font-weight: 400;
-	}
-
-	.attached small {
-		color: var(--ink-2);
-		font-size: 0.71875rem;
-	}
-
-	.idle {
-		border-style: dashed;
-		border-color: var(--ink-3);
-		box-shadow: none;
-	}
-
-	.rows .on {
-		display: flex;
+	/* Without wires, an address needn't keep to one line. */
+	.row :global(.address) {
 		flex-wrap: wrap;
-		align-items: center;
-		margin-top: 0.375rem;
-		padding-left: 7rem;
 	}
 
 	.name {
@@ -435,8 +347,6 @@
 		flex-wrap: wrap;
 		align-items: center;
 		gap: 0 0.375rem;
-		width: 7rem;
-		margin-left: -7rem;
 		color: var(--ink-2);
 		font-size: 0.75rem;
 	}

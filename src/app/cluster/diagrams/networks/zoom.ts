@@ -1,25 +1,21 @@
-import type { NetworkMark, NetworksViewModel } from '../../../../core/view/networks.ts';
 import type { Extent } from '../layout/boxes.ts';
+import { WIRING, type NodeWiring } from './wires.ts';
 
 const MAX_ZOOM = 1.4;
-/** The width, in px, of a column in which a container's name and address share a line. */
-const COLUMN = 200;
+/** The width, in px, that a node's column and the networks' names should keep. */
+const WIDTH = { column: 150, names: 110 };
 /** Generous heights in px, because the browser lays this diagram out, and a measured zoom would feed back on itself. */
-const HEIGHT = { heads: 50, network: 56, service: 22, container: 24 };
+const HEIGHT = { heads: 70, network: 26, service: 22, member: 28 };
 
 /** Returns the factor by which the Networks diagram can grow on the stage. */
-export function networksZoom(
-	{ nodes, networks }: NetworksViewModel,
-	bridges: readonly Pick<NetworkMark, 'attached'>[],
-	space: Extent
-): number {
-	const heightOf = ({ attached }: Pick<NetworkMark, 'attached'>): number =>
-		HEIGHT.network + HEIGHT.container * Math.max(0, ...Object.values(attached).map(({ length }) => length));
-	const services = networks.flatMap((network) => network.services).length;
-	const height = [...networks, ...bridges].reduce(
-		(sum, one) => sum + heightOf(one),
-		HEIGHT.heads + services * HEIGHT.service
-	);
-	const zoom = Math.min(MAX_ZOOM, space.height / height, space.width / (nodes.length * COLUMN));
+export function networksZoom(nodes: readonly NodeWiring[], networks: number, services: number, space: Extent): number {
+	const heightOf = ({ members }: NodeWiring): number =>
+		members.reduce((sum, { connections }) => sum + HEIGHT.member + connections.length * WIRING.address, 0);
+	const height =
+		HEIGHT.heads +
+		networks * (HEIGHT.network + WIRING.wire) +
+		services * HEIGHT.service +
+		Math.max(0, ...nodes.map(heightOf));
+	const zoom = Math.min(MAX_ZOOM, space.height / height, space.width / (nodes.length * WIDTH.column + WIDTH.names));
 	return Math.max(1, Math.floor(zoom * 10) / 10);
 }

@@ -1,0 +1,97 @@
+<!-- @component Draws a task or a container once, with a line for its address on each of its networks. -->
+<script lang="ts">
+	import type { Language } from '../../../../core/locale/languages.ts';
+	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
+	import { stateOf } from '../../../../languages/narration/networks-text.ts';
+	import { serviceStyle } from '../glyphs/service-style.ts';
+	import { WIRING, type Member, type Network } from './wires.ts';
+
+	interface Props {
+		member: Member;
+		networks: readonly Network[];
+		/** True to name the network beside each address. */
+		isNamed: boolean;
+		language: Language;
+	}
+
+	let { member, networks, isNamed, language }: Props = $props();
+	let texts = $derived(CLUSTER_TEXTS[language].networks);
+	let state = $derived(stateOf(member, language));
+	let connections = $derived(
+		member.connections.map(({ network, address }) => ({ network: networks[network]!.name, address }))
+	);
+</script>
+
+<div
+	class="attached cell"
+	class:idle={!member.isRunning}
+	style:--service={member.task ? serviceStyle(member.task.order).fill : 'var(--panel)'}
+	data-mark="task {member.id}"
+	data-seq={member.seq}
+	data-machine={member.node}
+	tabindex="-1"
+	role="group"
+	aria-label={texts.label(member, connections, state)}
+>
+	<p class="name">
+		<strong>{member.name}</strong>
+		{#if !member.task}<small>{texts.container}</small>{/if}
+		{#if !member.isRunning}<small>{state}</small>{/if}
+	</p>
+	{#each connections as { network, address }, i (i)}
+		<p class="address" style:line-height="{WIRING.address}px" data-address={address} data-of={network}>
+			<span>{address}</span>{#if isNamed}<small>{network}</small>{/if}
+		</p>
+	{/each}
+</div>
+
+<style>
+	.attached {
+		padding: 1px 0.25rem 1px 0.5625rem;
+		border: 1px solid var(--ink);
+		border-radius: 4px;
+		background: var(--panel);
+		box-shadow: inset 5px 0 0 var(--service);
+		cursor: pointer;
+	}
+
+	.attached:hover {
+		background: var(--hover);
+	}
+
+	.idle {
+		border-style: dashed;
+		border-color: var(--ink-3);
+		box-shadow: none;
+	}
+
+	p {
+		display: flex;
+		align-items: baseline;
+		gap: 0 0.5rem;
+	}
+
+	.name {
+		flex-wrap: wrap;
+	}
+
+	strong {
+		overflow-wrap: anywhere;
+		font: 600 0.75rem/1.4 var(--mono);
+	}
+
+	.address {
+		white-space: nowrap;
+	}
+
+	span {
+		font-family: var(--mono);
+		font-size: 0.75rem;
+	}
+
+	small {
+		color: var(--ink-2);
+		font-size: 0.71875rem;
+		line-height: 1;
+	}
+</style>
