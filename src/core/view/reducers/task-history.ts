@@ -12,6 +12,9 @@ export interface Wait {
 	ms: number;
 }
 
+/** Returns true if a timer was cancelled at least a second before it would have expired. */
+export const isCutShort = ({ from, to, ms }: Wait): boolean => from + ms - to >= 1000;
+
 export interface Ending {
 	t: number;
 	/**

@@ -91,6 +91,11 @@ export interface TaskBar {
 	version: string;
 	/** True if the task doesn't have the version that's being rolled out. */
 	isOld: boolean;
+	/**
+	 * True if a later version is shown too. This decides the colour, so that a rollback doesn't swap the colours of the
+	 * update that it undoes.
+	 */
+	isEarlier: boolean;
 	phases: { phase: Phase; from: number; to: number }[];
 	routed: { from: number; to: number }[];
 	checks: TaskHistory['checks'];
@@ -207,6 +212,7 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 	const milestones = known.milestones.filter(({ t }) => t >= start && t <= to);
 	const aim = milestones[0]?.service;
 	const wanted = templateKey(aim ?? histories.at(-1)?.task ?? service);
+	const latest = latestVersion(service, all, [...histories.map(({ task }) => templateKey(task)), wanted]);
 	const labelOf = labelsOf(service, histories);
 	const started = isServer(service, all) ? 'starting' : 'running';
 	const inView = <Span extends { from: number; to: number }>(spans: readonly Span[]): Span[] =>
@@ -226,6 +232,7 @@ function rolloutOf(cluster: ClusterView, rollouts: Rollouts, candidate: Candidat
 			machine: pending && task.slot > 0 ? '' : machine,
 			version: labelOf(history),
 			isOld: templateKey(task) !== wanted,
+			isEarlier: templateKey(task) !== latest,
 			phases: clipped(
 				phases.map(({ t, phase }, i) => ({
 					phase: phase === 'started' ? started : phase,
@@ -305,6 +312,13 @@ function cutBy(failures: VisitLog['failures'], bars: readonly TaskBar[]): string
 		failures.filter(({ t, ms }) => ms > MOMENT_MS && Math.abs(t - end.t) < MOMENT_MS / 2).length;
 	const cutters = bars.filter(({ end }) => end && failedAt(end) > 0);
 	return cutters.reduce((sum, { end }) => sum + failedAt(end!), 0) > failures.length / 2 ? cutters[0]!.name : undefined;
+}
+
+/** Returns which of the `shown` versions the service got last. Going back to a version doesn't make it later. */
+function latestVersion(service: ServiceSummary, all: readonly TaskHistory[], shown: readonly string[]): string {
+	const ofTasks = all.toSorted((a, b) => createdAt(a) - createdAt(b)).map(({ task }) => templateKey(task));
+	const inOrder = new Set([...(service.versions ?? []).map(({ key }) => key), ...ofTasks, ...shown]);
+	return [...inOrder].findLast((key) => shown.includes(key))!;
 }
 
 function labelsOf(service: ServiceSummary, histories: readonly TaskHistory[]): (history: TaskHistory) => string {

@@ -1,4 +1,4 @@
-import type { Wait } from '../../../core/view/reducers/task-history.ts';
+import { isCutShort, type Wait } from '../../../core/view/reducers/task-history.ts';
 import type { TaskBar, Rollout, Update, VisitorsRow } from '../../../core/view/rollout/rollout.ts';
 import { THIN_SPACE } from '../../../core/view/text/common.ts';
 import { batch, count, listSome } from './phrases.ts';
@@ -62,7 +62,8 @@ export const rollout = {
 			power: [`${machine} lost power`, 'no power'],
 			dropped: isFailure ? ["couldn't start"] : ['never started']
 		})[end!.why],
-	wait({ kind, ms }: Wait): string[] {
+	wait(wait: Wait): string[] {
+		const { kind, ms } = wait;
 		const names = {
 			delay: ['delay'],
 			monitor: ['monitoring', 'monitor'],
@@ -71,7 +72,10 @@ export const rollout = {
 			unnoticed: ['managers wait for a heartbeat:', 'unnoticed for', 'unnoticed'],
 			check: ['interval']
 		}[kind];
-		return [...names.map((name) => `${name} ${seconds(ms)}`), seconds(ms)];
+		const whole = names.map((name) => `${name} ${seconds(ms)}`);
+		if (!isCutShort(wait)) return [...whole, seconds(ms)];
+		const part = `${seconds(wait.to - wait.from)} of ${seconds(ms)}`;
+		return [`${whole[0]!}, cut short after ${seconds(wait.to - wait.from)}`, `${whole.at(-1)!}, cut short`, part];
 	},
 	countdown: (kind: Wait['kind'], left: number, machine: string): string =>
 		`${

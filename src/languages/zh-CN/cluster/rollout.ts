@@ -1,3 +1,4 @@
+import { isCutShort } from '../../../core/view/reducers/task-history.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
 import { batch, listSome } from './phrases.ts';
 
@@ -59,7 +60,8 @@ export const rollout: ClusterTexts['rollout'] = {
 			power: [`${machine} 断电`, '断电'],
 			dropped: isFailure ? ['无法启动'] : ['没有启动过']
 		})[end!.why],
-	wait({ kind, ms }) {
+	wait(wait) {
+		const { kind, ms } = wait;
 		const names = {
 			delay: ['间隔'],
 			monitor: ['观察期'],
@@ -68,7 +70,10 @@ export const rollout: ClusterTexts['rollout'] = {
 			unnoticed: ['管理节点等待心跳', '未察觉'],
 			check: ['检查间隔']
 		}[kind];
-		return [...names.map((name) => `${name} ${seconds(ms)}`), seconds(ms)];
+		const whole = names.map((name) => `${name} ${seconds(ms)}`);
+		if (!isCutShort(wait)) return [...whole, seconds(ms)];
+		const used = seconds(wait.to - wait.from);
+		return [`${whole[0]!}，过了 ${used}就提前结束`, `${whole.at(-1)!}，提前结束`, '提前结束'];
 	},
 	countdown: (kind, left, machine) =>
 		({

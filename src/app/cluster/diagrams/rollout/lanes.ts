@@ -1,5 +1,5 @@
-import type { Wait } from '../../../../core/view/reducers/task-history.ts';
-import { nextWait, type TaskBar, type Phase, type Rollout } from '../../../../core/view/rollout/rollout.ts';
+import { isCutShort, type Wait } from '../../../../core/view/reducers/task-history.ts';
+import { MOMENT_MS, nextWait, type TaskBar, type Phase, type Rollout } from '../../../../core/view/rollout/rollout.ts';
 
 /** The start and end of a horizontal range, in px. */
 export type Span = readonly [number, number];
@@ -13,6 +13,10 @@ export interface Bracket {
 	reached: number;
 	to: number;
 	y: number;
+	/** True if the timer started before the chart's left edge. */
+	isOpenLeft: boolean;
+	/** How the bracket ends: when the timer expires, when it was cancelled, or at the chart's edge before either. */
+	end: 'expires' | 'cut' | 'open';
 }
 
 /** The geometry of a task's bar, in px. */
@@ -45,9 +49,19 @@ export function lanesOf(bars: readonly TaskBar[]): number[] {
 	});
 }
 
-export function bracketOf({ from, to }: Wait, rollout: Rollout, x: (t: number) => number, y: number): Bracket {
+export function bracketOf(wait: Wait, rollout: Rollout, x: (t: number) => number, y: number): Bracket {
+	const { from, to } = wait;
 	const reached = x(Math.min(to, rollout.to));
-	return { from: x(from), reached, to: rollout.isLive ? x(to) : reached, y };
+	// The scale is clamped, so times beyond the axis all have the same position.
+	const isBeyond = rollout.isLive ? x(to - MOMENT_MS) === x(Infinity) : to - MOMENT_MS > rollout.to;
+	return {
+		from: x(from),
+		reached,
+		to: rollout.isLive ? x(to) : reached,
+		y,
+		isOpenLeft: from + MOMENT_MS < rollout.from,
+		end: isBeyond ? 'open' : isCutShort(wait) ? 'cut' : 'expires'
+	};
 }
 
 /**
@@ -92,7 +106,7 @@ export function placeBar(
 		if ((checks.at(-1)?.x ?? Infinity) - x(t) >= Math.min(height, 14)) checks.push({ x: x(t), result });
 	const running = nextWait(bar.waits, rollout);
 	const waits = bar.waits.flatMap((wait) =>
-		isIdle(wait) ? [wait] : wait === running ? [{ ...wait, from: rollout.to }] : []
+		isIdle(wait) ? [wait] : wait === running ? [{ ...wait, from: rollout.to, ms: wait.to - rollout.to }] : []
 	);
 	const right = x(bar.phases.at(-1)!.to);
 	return {
