@@ -10,6 +10,7 @@
 	import { formatClock } from '../../ui/widgets/clock.ts';
 	import { nearestMoment, spanOf, ticksFor, type TimelineEntry } from '../../simulation/session/timeline.ts';
 	import { explainerFor } from '../explanation/event-explainer.ts';
+	import { TERM_LABEL, termLabel } from './term-label.ts';
 
 	let { session, compact = false }: { session: Session; compact?: boolean } = $props();
 	const settings = useSettings();
@@ -214,14 +215,17 @@
 				<rect x={gap.from} y=".5" width={gap.width} height="15" class="gap"><title>{t.nobody}</title></rect>
 			{/each}
 			{#each picture.reigns as reign (reign.key)}
+				{@const start = Math.max(0, reign.from)}
+				{@const room = Math.min(width, reign.from + reign.width) - start}
+				{@const label = compact ? undefined : termLabel(t.term(reign.term), reign.leader, room)}
 				<g class="reign" class:present={reign.present}>
 					<rect x={reign.from} y=".5" width={reign.width} height="15"
 						><title>{t.term(reign.term)}, {reign.leader}</title></rect
 					>
-					{#if !compact && reign.width > 46}
-						<svg x={reign.from} y="0" width={reign.width - 3} height="16" aria-hidden="true">
-							<text x="6" y="12">{t.term(reign.term)}<tspan dx="7" class="leader">{reign.leader}</tspan></text>
-						</svg>
+					{#if label}
+						<text x={start + TERM_LABEL.padding} y="12" aria-hidden="true"
+							>{label.term}<tspan dx={label.term ? TERM_LABEL.gap : 0} class="leader">{label.leader}</tspan></text
+						>
 					{/if}
 				</g>
 			{/each}
