@@ -20,6 +20,7 @@
 	let { session, step, block }: BlockProps<'experiment'> = $props();
 	let { measure, caption } = $derived(block);
 	let picture = $state<HTMLElement>();
+	let stage: OnStage;
 
 	const { settings, lessonNav } = useApp();
 	// Reading the initial value is safe, because the block never changes while this component is mounted.
@@ -60,6 +61,7 @@
 	async function start(): Promise<void> {
 		const { id } = step;
 		const showsEffect = parameter !== EXPERIMENTS[measure].blank;
+		stage.show();
 		await runner.start(parameter);
 		// Mark the step as measured once all runs finish, unless the parameter is set to the value that shows no effect.
 		if (runner.state === 'done' && showsEffect) notes.measured[id] = true;
@@ -78,7 +80,7 @@
 	onDestroy(() => runner.clear());
 </script>
 
-<OnStage><ExperimentPlot {summary} {texts} label={caption} /></OnStage>
+<OnStage bind:this={stage}><ExperimentPlot {summary} {texts} label={caption} /></OnStage>
 <Frame {caption} aria-label="{t.title}: {caption}">
 	{#snippet controls()}
 		<div class="set">

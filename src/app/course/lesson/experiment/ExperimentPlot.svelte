@@ -17,7 +17,7 @@
 
 	const HEIGHT = 236;
 	let width = $state(360);
-	let layout = $derived(plotLayout(summary, Math.max(240, width), HEIGHT));
+	let layout = $derived(plotLayout(summary, Math.max(240, width), HEIGHT, texts.place));
 	let isPaired = $derived(texts.series.length > 1);
 </script>
 
@@ -28,8 +28,8 @@
 			<line class="grid" x1={layout.inner.left} x2={layout.inner.right} y1={at} y2={at} />
 			<text class="tick y" x={layout.inner.left - 8} y={at}>{value}</text>
 		{/each}
-		{#each layout.xs as { x, at } (x)}
-			<text class="tick x" x={at} y={layout.inner.bottom + 16}>{texts.place(x)}</text>
+		{#each layout.xs as { text, at, y } (text)}
+			<text class="tick x" x={at} {y}>{text}</text>
 		{/each}
 		<line
 			class="axis"
