@@ -1,5 +1,6 @@
 /** Texts for the practice suggestions at the end of a lesson and on the start page. */
 export const practice = {
+	success: "You've solved the challenge",
 	remember: 'Remember',
 	missed: (count: number): string =>
 		count === 1 ? 'The prediction that you missed' : `The ${count} predictions that you missed`,

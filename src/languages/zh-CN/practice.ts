@@ -1,6 +1,7 @@
 import type { PracticeTexts } from '../en/practice.ts';
 
 export const practice: PracticeTexts = {
+	success: '挑战成功',
 	remember: '要点',
 	missed: (count) => `你没猜中的 ${count} 个预测`,
 	canSolve: '现在你能排查这个故障了：',

@@ -43,6 +43,7 @@ it('lets a learner try the challenge first, shows the ending, and offers the cha
 			return all.filter((one) => isHidden(one.getBoundingClientRect())).map((one) => one.textContent);
 		});
 	await page.getByRole('heading', { name: practice.missed(1) }).waitFor();
+	expect(await page.locator('#ending').innerText()).toMatch(new RegExp(`^${practice.success}[^]*survived[^]*Remember`));
 	await expect.poll(hidden).toEqual([]);
 	expect(await axe(page)).toEqual([]);
 	await page.setViewportSize({ width: 390, height: 760 });

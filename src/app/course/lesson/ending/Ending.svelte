@@ -1,6 +1,6 @@
 <!--
-	@component The summary below a finished lesson: the key points, a suggested incident, and the learner's wrong
-	predictions.
+	@component The summary below a finished lesson: the success and the closing text, the key points, a suggested
+	incident, and last of all the learner's wrong predictions.
 -->
 <script lang="ts">
 	import { tiePunctuation } from '../../../../common/tie-punctuation.ts';
@@ -16,6 +16,7 @@
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { PRACTICE_TEXTS } from '../../catalog/practice-texts.ts';
 	import { COURSE_TITLES, lessons } from '../../catalog/site-index.ts';
+	import Icon from '../../../ui/icons/Icon.svelte';
 	import { componentOf } from '../blocks.ts';
 	import Prose from '../Prose.svelte';
 	import { bringIntoView } from '../scrolling.ts';
@@ -57,6 +58,13 @@
 
 	let { step } = $derived(lessonNav.guide);
 	let closingBlocks = $derived(closingBlocksOf(step));
+	let isOwnSuccess = $derived(
+		step.challenge &&
+			checksOf(step).length > 0 &&
+			lessonNav.guide.isOver &&
+			!session.notes.played[step.id] &&
+			!lessonNav.watch
+	);
 	/**
 	 * True if scrolling to the summary would skip no unread content. Steps without goals are excluded, because they are
 	 * complete as soon as they open.
@@ -85,7 +93,7 @@
 	}
 </script>
 
-{#if remember || incident || missed.length > 0}
+{#if isOwnSuccess || remember || incident || missed.length > 0}
 	<section
 		id="ending"
 		class="block"
@@ -93,6 +101,13 @@
 		{@attach appear}
 		{@attach scrollTo}
 	>
+		{#if isOwnSuccess}<h2 class="success"><Icon name="check" size={18} />{t.success}</h2>{/if}
+		{#each lessonNav.isPractice ? [] : closingBlocks as block, i (i)}
+			{@const BlockView = componentOf(block)}
+			<div lang={lesson.language}>
+				{#if BlockView}<BlockView {session} {step} {block} id="ending/{i}" since={0} run={undefined} />{/if}
+			</div>
+		{/each}
 		<div>
 			{#if remember}
 				<h2>{t.remember}</h2>
@@ -125,12 +140,6 @@
 				</dl>
 			</div>
 		{/each}
-		{#each lessonNav.isPractice ? [] : closingBlocks as block, i (i)}
-			{@const BlockView = componentOf(block)}
-			<div lang={lesson.language}>
-				{#if BlockView}<BlockView {session} {step} {block} id="ending/{i}" since={0} run={undefined} />{/if}
-			</div>
-		{/each}
 	</section>
 {/if}
 
@@ -149,6 +158,13 @@
 	h2 {
 		font-size: 0.9375rem;
 		font-weight: 650;
+	}
+
+	.success {
+		display: flex;
+		align-items: center;
+		gap: 0.375rem;
+		color: var(--ok-ink);
 	}
 
 	.incident {

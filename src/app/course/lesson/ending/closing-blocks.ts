@@ -12,7 +12,7 @@ export function shownAfterGoals(step: Step): Block[] {
 }
 
 /**
- * Returns the closing text to move below the lesson's summary, so that scrolling to the summary doesn't skip it.
+ * Returns the closing text to move into the lesson's summary, so that scrolling to the summary doesn't skip it.
  * Returns no blocks if any are interactive, such as a download.
  */
 export function closingBlocksOf(step: Step): Block[] {
