@@ -87,7 +87,7 @@
 
 	// svelte-ignore state_referenced_locally
 	const peeks = peekChoice(app, session, () => ({ main: isStage ? large : undefined, drawn }));
-	let hasPeeks = $derived(peeks.names.length > 0);
+	let thumbnails = $derived(peeks.layout?.thumbnails.length);
 
 	/** Ignore the diagram's height during startup, and while lesson steps are being played automatically. */
 	let isSettled = $derived(session.phase === 'live' && !lessonNav.isSkipping);
@@ -127,7 +127,7 @@
 	let area: HTMLElement;
 	// Redraw the highlights after every change, because the highlighted elements may have moved or been replaced.
 	$effect(() => {
-		void [session.facts.present, large, settings.asText, settings.sizes, hasPeeks];
+		void [session.facts.present, large, settings.asText, settings.sizes, thumbnails];
 		highlightMarks(area, session.selection.highlights);
 		if (!session.selection.highlights) return;
 		// Repeat after two frames, because a newly opened diagram measures itself in the first frame and moves its elements
@@ -188,6 +188,7 @@
 	</div>
 	<div
 		class="area"
+		class:stacked={thumbnails === 0}
 		style:height={pixels(height)}
 		style:--unzoom={1 / settings.scale}
 		bind:this={area}
@@ -237,7 +238,7 @@
 			{#if content.hasMore}<div class="below"><Icon name="chevron-down" size={14} /></div>{/if}
 			{#if session.selection.still}<MomentStill still={session.selection.still} />{/if}
 		</div>
-		{#if hasPeeks && drawn}<SideDiagrams {session} {drawn} names={peeks.names} isVeiled={peeks.isVeiled} />{/if}
+		{#if peeks.layout && drawn}<SideDiagrams {session} {drawn} layout={peeks.layout} isVeiled={peeks.isVeiled} />{/if}
 		<!-- Screen readers have the figure in the lesson. -->
 		{#if isStage && workspace.figure && !settings.asText && !session.selection.still}<div
 				class="cover"
@@ -280,6 +281,10 @@
 		position: relative;
 		display: flex;
 		min-height: 0;
+	}
+
+	.stacked {
+		flex-direction: column;
 	}
 
 	.fills,

@@ -10,11 +10,13 @@
 	import type { DiagramProps } from '../diagrams/diagram.ts';
 	import type { DisplayedCluster } from './displayed-cluster.ts';
 	import LiveDiagram from './LiveDiagram.svelte';
+	import OnlyManager from './OnlyManager.svelte';
+	import type { SideLayout } from './peeks.ts';
 
 	interface Props {
 		session: Session;
 		drawn: DisplayedCluster;
-		names: readonly DiagramName[];
+		layout: SideLayout;
 		/** True to show only the diagrams' names, because their contents could give away a prediction's answer. */
 		isVeiled: boolean;
 	}
@@ -22,10 +24,11 @@
 	/** The minimum time between two redraws, in ms. */
 	const REDRAW_MS = 250;
 
-	let { session, drawn, names, isVeiled }: Props = $props();
+	let { session, drawn, layout, isVeiled }: Props = $props();
 	const { settings, workspace } = useApp();
 	let t = $derived(settings.t.diagram);
 
+	let names = $derived(layout.thumbnails);
 	let shown = $derived(isVeiled ? '' : names.join());
 	// Render each thumbnail in its own browser task, because rendering all three diagrams at once would delay keyboard
 	// input.
@@ -34,6 +37,7 @@
 	let drawnAt = -Infinity;
 	let drawnNames = '';
 	$effect(() => {
+		if (names.length === 0) return;
 		const next = { cluster: drawn('traffic'), shown };
 		const draw = (): void => {
 			drawnAt = performance.now();
@@ -69,17 +73,32 @@
 	}
 </script>
 
-<Separator
-	orientation="vertical"
-	value={settings.sizes.peeks}
-	min={160 * settings.scale}
-	max={360 * settings.scale}
-	after
-	label={settings.t.pane.peekWidth}
-	onchange={(peeks) => settings.resize({ peeks })}
-	onreset={() => settings.resetSize('peeks')}
-/>
-<div class="peeks" bind:this={column} style:width="{settings.sizes.peeks}px">
+{#if names.length > 0}
+	<Separator
+		orientation="vertical"
+		value={settings.sizes.peeks}
+		min={160 * settings.scale}
+		max={360 * settings.scale}
+		after
+		label={settings.t.pane.peekWidth}
+		onchange={(peeks) => settings.resize({ peeks })}
+		onreset={() => settings.resetSize('peeks')}
+	/>
+{/if}
+<div
+	class="peeks"
+	class:strip={names.length === 0}
+	bind:this={column}
+	style:width={names.length > 0 ? `${settings.sizes.peeks}px` : undefined}
+>
+	{#if layout.hasRaftLine}
+		<OnlyManager
+			source={{ cluster: drawn('changes') }}
+			isShort={names.length > 0}
+			{isVeiled}
+			onopen={() => void swap('raft')}
+		/>
+	{/if}
 	{#each names as name, i (name)}
 		{@const own = i === 0 ? upper : lower.current}
 		<!-- The button covers the whole thumbnail, so a click anywhere selects the diagram. -->
@@ -114,7 +133,8 @@
 		background: var(--paper);
 	}
 
-	.peek + .peek {
+	.strip,
+	.peek:not(:first-child) {
 		border-top: 1px solid var(--line);
 	}
 

@@ -3,7 +3,7 @@ import type { AppState } from '../../page/state/app-state.svelte.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { Size } from '../diagrams/frame/size.svelte.ts';
 import type { DisplayedCluster } from './displayed-cluster.ts';
-import { loadOf, needsWholeWidth, peeksFor } from './peeks.ts';
+import { loadOf, needsWholeWidth, peeksFor, sideLayout, type SideLayout } from './peeks.ts';
 
 /** The narrowest main diagram, in px, that has small diagrams beside it. */
 const MIN_MAIN_WIDTH = 530;
@@ -11,8 +11,8 @@ const MIN_MAIN_WIDTH = 530;
 const SPLIT_MANAGER_WIDTH = 210;
 
 export interface PeekChoice {
-	/** The diagrams to show beside the main one. */
-	readonly names: readonly DiagramName[];
+	/** The diagrams to show with the main one, or undefined if there are none. */
+	readonly layout: SideLayout | undefined;
 	/** True while the small diagrams' contents could give away a prediction's answer. */
 	readonly isVeiled: boolean;
 	/** Svelte action for the element that the main diagram shares with the small ones. */
@@ -67,9 +67,12 @@ export function peekChoice(
 		});
 	});
 
+	const managers = $derived(drawn?.('changes').managers().length ?? 0);
+	const layout = $derived(names.length > 0 ? sideLayout(names, managers) : undefined);
+
 	return {
-		get names() {
-			return names;
+		get layout() {
+			return layout;
 		},
 		get isVeiled() {
 			return workspace.step() !== undefined && lessonNav.guide.isAsked && workspace.peekDemand !== 'step';

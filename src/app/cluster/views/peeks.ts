@@ -33,6 +33,18 @@ export function peeksFor(cluster: ClusterView, situation: PeekSituation): Diagra
 	return (['replicas', 'raft', 'ingress'] as const).filter((name) => name !== main && hasContent[name]).slice(0, 2);
 }
 
+/** How the small diagrams are drawn. Without thumbnails, Raft's line goes below the main diagram instead of beside it. */
+export interface SideLayout {
+	thumbnails: readonly DiagramName[];
+	hasRaftLine: boolean;
+}
+
+/** Reduces Raft to a line if there's only one manager. */
+export function sideLayout(names: readonly DiagramName[], managers: number): SideLayout {
+	const hasRaftLine = managers === 1 && names.includes('raft');
+	return { thumbnails: hasRaftLine ? names.filter((name) => name !== 'raft') : names, hasRaftLine };
+}
+
 interface Load {
 	nodes: number;
 	tasks: number;

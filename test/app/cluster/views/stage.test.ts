@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { enlarger } from '../../../../src/app/cluster/diagrams/frame/enlarge.ts';
-import { peeksFor, type PeekSituation } from '../../../../src/app/cluster/views/peeks.ts';
+import { peeksFor, sideLayout, type PeekSituation } from '../../../../src/app/cluster/views/peeks.ts';
 import { subjectOf } from '../../../../src/app/cluster/views/subject.ts';
 import { timelineAt } from '../../../../src/app/simulation/session/timeline.ts';
 import { diagramsOf, type DiagramName } from '../../../../src/core/lesson/lesson-types.ts';
@@ -79,6 +79,12 @@ describe('the small diagrams', () => {
 		expect(peeks({ main: 'classic', diagrams: diagramsOf({ classic: {} }), demand: 'learner' })).toBe(
 			'schedule,discovery'
 		);
+	});
+
+	it('have a line instead of a thumbnail for Raft while there is one manager', () => {
+		expect(sideLayout(['raft', 'ingress'], 1)).toEqual({ thumbnails: ['ingress'], hasRaftLine: true });
+		expect(sideLayout(['raft', 'ingress'], 3)).toEqual({ thumbnails: ['raft', 'ingress'], hasRaftLine: false });
+		expect(sideLayout(['replicas'], 1)).toEqual({ thumbnails: ['replicas'], hasRaftLine: false });
 	});
 });
 
