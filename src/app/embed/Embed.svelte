@@ -38,7 +38,7 @@
 	untrack(() => {
 		provideApp(app);
 		offerTerminals(() => app.writableMachines);
-		followLearner(app, app.options.panels.length > 0 || !app.options.lesson);
+		followLearner(app);
 		enforceOptions(app);
 		suspendWhileHidden(app, isSeen);
 	});

@@ -10,6 +10,7 @@ import { sandboxRecording } from '../tools/sandbox/start-shape.ts';
 import type { Session } from '../simulation/session/session.svelte.ts';
 import { createLiveSource } from '../simulation/worker-client/live.ts';
 import { AppState } from '../page/state/app-state.svelte.ts';
+import type { DiagramSetting } from '../page/state/diagram-choice.svelte.ts';
 import { saveRecording } from '../page/state/recording-files.ts';
 import { TerminalTap } from './blocks/terminal-tap.ts';
 import { allowedAreas } from './layout.ts';
@@ -52,12 +53,15 @@ export class EmbedState extends AppState {
 		const from = findStep(lesson, first).index;
 		return { first: from, last: last === '' ? lesson.steps.length - 1 : Math.max(from, findStep(lesson, last).index) };
 	});
-	/** The diagrams that get a tab. The currently shown diagram is always included. */
-	readonly panels = $derived.by<readonly DiagramName[]>(() => {
+	/** The diagrams that the `panels` option names, if this cluster has them. */
+	private readonly namedPanels = $derived.by<readonly DiagramName[]>(() => {
 		const all = diagramsOf(this.session?.shape);
-		const chosen = this.options.panels.flatMap((name) => all.filter((diagram) => diagram === name));
-		return [...new Set([...(chosen.length > 0 ? chosen : this.diagrams.slice(0, 3)), this.workspace.focus])];
+		return this.options.panels.flatMap((name) => all.filter((diagram) => diagram === name));
 	});
+	/** The diagrams that get a tab. The currently shown diagram is always included. */
+	readonly panels = $derived.by<readonly DiagramName[]>(() => [
+		...new Set([...(this.namedPanels.length > 0 ? this.namedPanels : this.diagrams.slice(0, 3)), this.workspace.focus])
+	]);
 
 	/** Names of the machines that get a terminal tab. Empty means all machines. */
 	readonly offered = $derived.by(() => {
@@ -121,11 +125,18 @@ export class EmbedState extends AppState {
 			this.problem = `${note.title} ${note.text}`.trim();
 		if (this.lesson?.incident) stopSharing();
 		if (!this.session) await this.openSandbox();
-		const [panel] = this.panels;
-		if (this.options.panels.length > 0 && panel) this.workspace.focus = panel;
+		// The first of the named diagrams is shown at the start, even if the first step names another one.
+		const [panel] = this.namedPanels;
+		if (panel) this.workspace.diagram.bring(panel);
 		// A sandbox normally starts with the terminal. Show the diagram instead if the author has listed specific diagrams.
 		if (this.options.panels.length > 0 && this.options.view === 'both' && !this.lesson) this.workspace.area = 'diagram';
 		if (this.options.at) await this.lookAt(this.options.at);
+	}
+
+	protected override describeDiagrams(): DiagramSetting {
+		const setting = super.describeDiagrams();
+		if (this.namedPanels.length === 0) return setting;
+		return { ...setting, available: [...this.namedPanels, ...setting.available], isFixed: true };
 	}
 
 	private async lookAt(at: string): Promise<void> {

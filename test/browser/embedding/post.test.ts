@@ -33,6 +33,7 @@ const POSTS = {
 			.map((line) => code(`root@${line}`))
 			.join('<p>Then:</p>'),
 	tag: SCRIPT + TAG + BLOCKS,
+	mesh: SCRIPT + TAG + code('root@alpha:~# docker service create --name web -p 80:80 nginx'),
 	everything: `${SITE_WIDE}${SITE_WIDE}<div id="post">${TAG}${BLOCKS}</div>`,
 	empty: `${SITE_WIDE}<div id="post">${code('print(1)', 'python')}</div>`,
 	app: `${SITE_WIDE}<div id="app">${BLOCKS}</div>`,
@@ -190,6 +191,20 @@ it('runs a post on one cluster beside the text, for a reader who starts in the m
 	expect(await page.locator('swarm-lab-dock').count()).toBe(0);
 	expect((await boxOf(page.locator('header'))).right).toBe(1440);
 	expect(await output('hostname; docker service ls -q')).toBe('omega\n');
+});
+
+it('shows Ingress for a request, and Replicas again when a service changes', async () => {
+	await open('mesh');
+	const main = (): Promise<string | null> =>
+		panel().locator('[data-name][aria-selected=true]').getAttribute('data-name');
+	await button(0).click();
+	await expect.poll(() => status(0)).toBe('Ran on alpha');
+	await panel().locator('#diagram [data-mark]').first().waitFor();
+	expect(await main()).toBe('replicas');
+	await output('curl -s 127.0.0.1');
+	await expect.poll(main).toBe('ingress');
+	await output('docker service scale -d web=2');
+	await expect.poll(main).toBe('replicas');
 });
 
 it("keeps the page's last block above the sheet, and offers earlier blocks only once", { tags: 'full' }, async () => {

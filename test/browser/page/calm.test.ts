@@ -56,6 +56,19 @@ it(
 	}
 );
 
+it('opens Raft from its line by keyboard, and leaves it in front after "Show me" only for that step', async () => {
+	const page = await site.open('#/lesson/first-swarm', { viewport: { width: 1366, height: 768 } });
+	const main = (): Promise<string | null> => page.locator('#diagram [aria-selected=true]').getAttribute('data-name');
+	await page.evaluate(() => window.swarmlab.run('docker swarm init'));
+	await page.locator('#lesson [data-points-at="raft/mgr1"]').click();
+	expect(await main()).toBe('raft');
+	await page.evaluate(() => window.swarmlab.goto(2));
+	await expect.poll(main).toBe('replicas');
+	await page.getByRole('button', { name: en.diagram.onlyManager('mgr1', true)[0] }).press('Enter');
+	expect(await main()).toBe('raft');
+	expect(await page.evaluate(() => document.activeElement?.getAttribute('data-name'))).toBe('raft');
+});
+
 it('hides the small diagrams during a prediction, and switches to Ingress on a request until the learner picks a diagram', async () => {
 	const page = await site.open('#/lesson/first-swarm/lose', { viewport: { width: 1366, height: 768 } });
 	const main = (): Promise<string | null> => page.locator('#diagram [aria-selected=true]').getAttribute('data-name');

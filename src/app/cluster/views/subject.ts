@@ -25,7 +25,7 @@ export function subjectOf(
 	for (const event of events.toReversed()) {
 		if (event.isHistory) continue;
 		if (event.type === 'service.change') return 'back';
-		if (event.type === 'fault' && situation.main === 'ingress') return 'back';
+		if (situation.main === 'ingress' && (event.type === 'fault' || event.type === 'engine.swarm')) return 'back';
 		if (isMeshRequest(event)) return 'ingress';
 		if (isElection(event, situation)) return 'raft';
 	}

@@ -69,11 +69,6 @@
 		if (takesFocus) heading?.focus({ preventScroll: true });
 	}
 
-	$effect(() => {
-		const name = step.viewAfter && guide.laterView;
-		if (name) untrack(() => workspace.bring(name));
-	});
-
 	// Preload the components of all blocks in the step, so that hidden blocks appear without delay.
 	$effect(() => {
 		for (const part of lazyModulesFor([step])) void part.current;

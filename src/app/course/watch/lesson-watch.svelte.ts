@@ -196,7 +196,7 @@ export class LessonWatch implements Watching {
 		const { workspace } = this.app;
 		if (view) {
 			this.showStep(view.step);
-			workspace.bring(view.diagram);
+			workspace.diagram.bring(view.diagram);
 			workspace.companion = view.companion;
 		}
 		// On a small screen, the text shares its space with the diagram or the terminal.

@@ -14,6 +14,7 @@ import type { Source } from '../../simulation/worker-client/source.ts';
 import { beginSpare } from '../../simulation/worker-client/spare.ts';
 import type { AppContext, LazyViews } from './app-context.ts';
 import { Course } from './course.svelte.ts';
+import { DiagramChoice, type DiagramSetting } from './diagram-choice.svelte.ts';
 import { withInputListener } from './input-listener.ts';
 import { Lessons } from './lessons.svelte.ts';
 import { Notices } from './notices.svelte.ts';
@@ -41,7 +42,7 @@ interface AppOverrides {
 export class AppState implements AppContext {
 	readonly settings: Settings;
 	readonly notices = new Notices();
-	readonly workspace: Workspace = new Workspace(() => this.shownStep);
+	readonly workspace: Workspace = new Workspace(() => this.shownStep, new DiagramChoice(() => this.diagramSetting));
 	readonly router = new Router(new Address(), (route, isCurrent) => this.show(route, isCurrent));
 	readonly course: Course;
 	readonly visit: Visit;
@@ -76,6 +77,7 @@ export class AppState implements AppContext {
 		const wanted = this.router.route.page === 'lesson' ? (this.lessonNav.lesson?.view ?? []) : [];
 		return [...new Set([...wanted, ...diagramsOf(this.session?.shape)])];
 	});
+	private readonly diagramSetting = $derived.by(() => this.describeDiagrams());
 
 	constructor(
 		readonly views: LazyViews,
@@ -187,6 +189,22 @@ export class AppState implements AppContext {
 
 	leaveSandbox(): void {
 		this.sandboxes.session?.leave();
+	}
+
+	/** Returns what the open page asks of the diagrams. Embeds and real swarms add to it. */
+	protected describeDiagrams(): DiagramSetting {
+		const { shownStep: step, diagrams: available } = this;
+		if (!step) return { scene: this.router.route.page, available };
+		const { lesson, guide, session } = this.lessonNav;
+		// An incident's diagram would be a hint, so it waits for the debrief.
+		const cause = session?.phase === 'live' && !session.isCauseHidden ? lesson?.incident?.causes[0]?.step : undefined;
+		return {
+			scene: cause ? `${step.key}/debrief` : step.key,
+			available,
+			ofStep: cause?.view ?? (guide.step.viewAfter && guide.laterView) ?? guide.step.view,
+			// Images are only drawn in the large Replicas diagram.
+			isHeld: step.show.includes('images')
+		};
 	}
 
 	/** Sets the initial language without saving it as a preference. */

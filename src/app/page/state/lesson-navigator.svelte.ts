@@ -60,7 +60,7 @@ export class LessonNavigator {
 
 	constructor(
 		private readonly router: Pick<Router, 'route' | 'write'>,
-		protected readonly workspace: Pick<Workspace, 'focus' | 'sendBack'>,
+		protected readonly workspace: Pick<Workspace, 'diagram'>,
 		private readonly listener: NavigationListener
 	) {}
 
@@ -197,11 +197,7 @@ export class LessonNavigator {
 		const { lesson, workspace, router } = this;
 		const step = lesson?.steps[index];
 		if (!lesson || !step) return;
-		workspace.sendBack();
-		// If the previous step selected a diagram, go back to the lesson's default, unless the learner has since chosen
-		// another.
-		if (step.view) workspace.focus = step.view;
-		else if (workspace.focus === lesson.steps[this.step]?.view) workspace.focus = lesson.view[0] ?? workspace.focus;
+		workspace.diagram.enterStep(step.view !== undefined);
 		this.step = index;
 		this.guide.enter();
 		this.session?.enterStep(index);

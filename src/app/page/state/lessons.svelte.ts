@@ -1,5 +1,5 @@
 import { nearestWord } from '../../../core/lesson/lesson-error.ts';
-import { diagramsOf, type Lesson, type Step } from '../../../core/lesson/lesson-types.ts';
+import type { Lesson, Step } from '../../../core/lesson/lesson-types.ts';
 import { entersStep } from '../../../core/lesson/run/test-marks.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { findStep } from '../../course/catalog/find-step.ts';
@@ -168,14 +168,13 @@ export class Lessons {
 
 	/** Opens a recording of a lesson, at its last step. */
 	async openRecorded(lesson: Lesson, recording: Recording, opening: OpenOptions): Promise<void> {
-		const { router, lessonNav, workspace } = this.app;
+		const { router, lessonNav } = this.app;
 		router.cancelPending();
 		const session = this.open(lesson, opening.isShared);
 		for (const step of opening.played ?? []) session.notes.played[step] = true;
 		const last = recording.inputs.findLast(entersStep);
 		lessonNav.step = last ? findStep(lesson, last.step).index : 0;
 		const step = lesson.steps[lessonNav.step]!;
-		if (step.view) workspace.focus = step.view;
 		router.go({ page: 'lesson', lesson: lesson.id, step: step.id });
 		await replay(session, recording, opening, this.app);
 	}
@@ -255,7 +254,7 @@ export class Lessons {
 		saving.leave(saving.lessonAutosaver);
 		lessonNav.lesson = lesson;
 		this.resumeAt = this.otherTabOfferedFor = lessonNav.helpRequest = undefined;
-		workspace.focus = lesson.view[0] ?? diagramsOf(lesson.cluster)[0]!;
+		workspace.diagram.reset();
 		saving.readProgress();
 		const session = (lessonNav.session ??= this.app.newSession());
 		// The session is reused, and may still be paused from when the learner left the previous lesson.
@@ -280,7 +279,7 @@ export class Lessons {
 		session.notes.deserialize(desk.notes ?? {});
 		lessonNav.step = findStep(lesson, desk.step ?? '').index;
 		lessonNav.targetStep = index ?? lessonNav.step;
-		if (desk.focus) workspace.focus = desk.focus;
+		workspace.diagram.reset(desk.focus);
 		await session.start(recording, { lesson, desk, crashedAfter: saving.worlds.risk(world) });
 		this.offerOtherTab();
 		if (isCurrent()) lessonNav.showStep(lessonNav.step, 'replace');

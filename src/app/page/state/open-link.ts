@@ -89,7 +89,11 @@ async function open(
 	await opened;
 	const { session } = app;
 	if (!end || session?.initial?.recording !== beginning || session.stopped) return;
-	if (diagram) app.workspace.focus = diagram;
+	if (diagram) {
+		// The link's diagram stays like a saved choice, and is also shown in a step that names another one.
+		app.workspace.diagram.reset(diagram);
+		app.workspace.diagram.bring(diagram);
+	}
 	// If the link's last step is unfinished, the learner can still earn credit for it.
 	const last = steps.at(-1);
 	const index = lesson?.steps.findIndex(({ id }) => id === last) ?? -1;

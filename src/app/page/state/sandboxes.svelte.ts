@@ -1,4 +1,3 @@
-import { diagramsOf } from '../../../core/lesson/lesson-types.ts';
 import type { Recording } from '../../../core/world/recording.ts';
 import { readUiState } from '../../work/saving/ui-state.ts';
 import { RECORDINGS } from '../../work/saving/lazy.ts';
@@ -64,9 +63,7 @@ export class Sandboxes {
 		saving.sandboxAutosaver = autosaver;
 		workspace.area = 'terminal';
 		const desk = savedId === undefined ? {} : readUiState(saving.worlds.uiState(savedId));
-		const diagrams = diagramsOf(recording.cluster);
-		if (desk.focus) workspace.focus = desk.focus;
-		if (!diagrams.includes(workspace.focus)) workspace.focus = diagrams[0]!;
+		workspace.diagram.reset(desk.focus);
 		router.go({ page: 'sandbox', world: autosaver.id });
 		if (savedId === undefined) await replay(session, recording, opening, app);
 		else await session.start(recording, { desk, crashedAfter: saving.worlds.risk(savedId) });

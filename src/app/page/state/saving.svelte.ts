@@ -35,7 +35,7 @@ export class Saving {
 	constructor(
 		private readonly course: Pick<Course, 'lessons' | 'stepsOf' | 'seedOf'>,
 		private readonly lessonNav: Pick<LessonNavigator, 'lesson' | 'session' | 'step' | 'guide' | 'isPractice'>,
-		private readonly workspace: Pick<Workspace, 'focus'>
+		private readonly workspace: Pick<Workspace, 'diagram'>
 	) {
 		this.allProgress = new ProgressStore(
 			course.lessons.map(({ id }) => id),
@@ -132,7 +132,7 @@ export class Saving {
 			return {
 				...own,
 				isProject: !!session.initial?.lesson?.project,
-				desk: { ...own.desk, focus: workspace.focus, step, preview }
+				desk: { ...own.desk, focus: workspace.diagram.saved, step, preview }
 			};
 		};
 		const autosaver: Autosaver = new Autosaver(this.worlds, state, savedId, onSave, isShared);

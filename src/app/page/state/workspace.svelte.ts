@@ -2,6 +2,7 @@ import type { Component, Snippet } from 'svelte';
 import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import type { Area } from '../../work/saving/ui-state.ts';
 import { saveValue, loadValue } from '../../work/storage/storage.ts';
+import type { DiagramChoice } from './diagram-choice.svelte.ts';
 
 /** The optional panels. All but the small diagrams stay closed until a step or the learner opens them. */
 export type OptionalPanel = 'peeks' | 'log' | 'beliefs' | 'images' | 'timeline';
@@ -46,50 +47,26 @@ export class Workspace {
 
 	/** The diagram of the moment that is being shown, which is in front of all others meanwhile. */
 	ofMoment = $state<DiagramName>();
-	/** The diagram that the lesson or the learner has selected. */
-	private selected = $state<DiagramName>('replicas');
-	/** The diagram that an event has put in front of `selected`. */
-	private brought = $state<DiagramName>();
-	/** The key of the step in which the learner last chose a diagram, or '' for the sandbox. */
-	private chosenIn: string | undefined;
 	/** The optional panels that the learner has opened. */
 	private chosen = $state.raw(loadValue('extras', isList) ?? []);
 	/** For each panel, the key of the step in which the learner last closed it. */
 	private closedIn = $state<Partial<Record<OptionalPanel, string>>>({});
 
 	/** @param step returns the current step, or undefined outside lessons */
-	constructor(readonly step: () => ShownStep | undefined = () => undefined) {}
+	constructor(
+		readonly step: () => ShownStep | undefined,
+		readonly diagram: DiagramChoice
+	) {}
 
-	/** The diagram that is shown at full size. Setting it doesn't count as the learner's choice. */
+	/** The diagram that is shown at full size. */
 	get focus(): DiagramName {
-		return this.ofMoment ?? this.brought ?? this.selected;
+		return this.ofMoment ?? this.diagram.current;
 	}
 
-	set focus(name: DiagramName) {
-		this.selected = name;
-		this.brought = undefined;
-	}
-
-	/** Shows the diagram that the learner asked for. Events don't replace it for the rest of the step. */
+	/** Shows the diagram that the learner asked for, and removes whatever covers it. */
 	choose(name: DiagramName): void {
-		this.focus = name;
+		this.diagram.choose(name);
 		this.figure = this.ofMoment = undefined;
-		this.chosenIn = this.step()?.key ?? '';
-	}
-
-	/** Shows the diagram that an event calls for, unless the learner has chosen one in this step. */
-	bring(name: DiagramName): void {
-		if (this.chosenIn !== (this.step()?.key ?? '')) this.brought = name;
-	}
-
-	/** Undoes `bring`. */
-	sendBack(): void {
-		this.brought = undefined;
-	}
-
-	/** Lets events bring diagrams again. Call this when another cluster is opened. */
-	forgetChoice(): void {
-		this.chosenIn = undefined;
 	}
 
 	/** Who has asked for the small diagrams, if they're open. */
@@ -122,7 +99,7 @@ export class Workspace {
 
 	/** Shows a diagram without hiding the lesson text. */
 	showDiagram(name?: DiagramName): void {
-		if (name) this.focus = name;
+		if (name) this.diagram.bring(name);
 		this.figure = undefined;
 		this.companion = 'diagram';
 		if (this.area === 'terminal') this.area = 'diagram';

@@ -13,6 +13,7 @@ import { EventLog } from '../../simulation/session/event-log.ts';
 import { initialLanguage } from '../../page/settings/settings.svelte.ts';
 import { LAZY_CLUSTER_TEXTS } from '../../page/settings/texts.ts';
 import { AppState } from '../../page/state/app-state.svelte.ts';
+import type { DiagramSetting } from '../../page/state/diagram-choice.svelte.ts';
 import { LessonNavigator } from '../../page/state/lesson-navigator.svelte.ts';
 import { escapeText } from '../../../core/formats/html.ts';
 import { ServerConnection } from './server-connection.svelte.ts';
@@ -35,7 +36,7 @@ class RealWalk extends LessonNavigator {
 		const step = this.lesson?.steps[index];
 		if (!step) return Promise.resolve();
 		this.step = index;
-		if (step.view && DIAGRAMS.includes(step.view)) this.workspace.focus = step.view;
+		this.workspace.diagram.enterStep(step.view !== undefined);
 		this.onStepChange(index);
 		return Promise.resolve();
 	}
@@ -141,6 +142,11 @@ export class ConnectState extends AppState {
 		this.lessonNav.step = this.current = lesson?.current ?? 0;
 	}
 
+	protected override describeDiagrams(): DiagramSetting {
+		const setting = super.describeDiagrams();
+		return { ...setting, available: setting.available.filter((name) => DIAGRAMS.includes(name)) };
+	}
+
 	private async showLesson(session: Session, id: string): Promise<void> {
 		if (this.lessonNav.lesson?.id !== id) session.notes.clear();
 		const lesson = id === '' ? undefined : await this.course.load(id, this.settings.language);
@@ -151,7 +157,7 @@ export class ConnectState extends AppState {
 			session.initial = { ...session.initial!, ...(this.sourceLesson && { lesson: this.sourceLesson }) };
 			if (this.lessonNav.lesson?.id !== id) {
 				this.workspace.area = 'lesson';
-				this.workspace.focus = DIAGRAMS.find((name) => lesson.view.includes(name)) ?? this.workspace.focus;
+				this.workspace.diagram.reset();
 			}
 		} else this.sourceLesson = undefined;
 		this.lessonNav.lesson = lesson;

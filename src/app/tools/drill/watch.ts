@@ -13,7 +13,8 @@ export async function watch(run: Run, app: AppState, { drill, drillPage }: Repor
 	app.workspace.setOpen('timeline', true);
 	// Open the run like a shared link, so that it doesn't replace one of the user's saved sandboxes.
 	const opened = app.openSession(recording, { isShared: true, desk: { columns: { machines: [active], active } } });
-	app.workspace.showDiagram(run.type === 'leader' ? 'raft' : 'replicas');
+	app.workspace.diagram.reset(run.type === 'leader' ? 'raft' : 'replicas');
+	app.workspace.showDiagram();
 	app.notices.note = {
 		tone: 'plain',
 		title: drillPage.watching(drill.tests[run.type](run.service).replaceAll('`', '')),

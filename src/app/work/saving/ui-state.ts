@@ -6,8 +6,8 @@ export type Area = 'lesson' | 'terminal' | 'diagram';
 
 /** The page's UI state, as saved with a session. */
 export interface UiState extends SessionUiState {
-	/** The diagram that is shown at full size. */
-	focus: DiagramName;
+	/** The diagram that the learner has chosen, if any. */
+	focus: DiagramName | undefined;
 	/** The ID of the current step, or '' in a sandbox. */
 	step: string;
 }

@@ -1,9 +1,11 @@
 import { beforeEach, expect, it } from 'vitest';
+import { DiagramChoice } from '../../../../src/app/page/state/diagram-choice.svelte.ts';
 import { Workspace, type ShownStep } from '../../../../src/app/page/state/workspace.svelte.ts';
 import { saveValue } from '../../../../src/app/work/storage/storage.ts';
 
 let step: ShownStep | undefined;
-const open = (): Workspace => new Workspace(() => step);
+const open = (): Workspace =>
+	new Workspace(() => step, new DiagramChoice(() => ({ scene: '', available: ['replicas', 'raft'] })));
 
 beforeEach(() => {
 	saveValue('extras', []);
@@ -48,22 +50,6 @@ it('shows the thumbnails until the learner turns them off, and after that only i
 	step = undefined;
 	open().setOpen('peeks', true);
 	expect(open().isOpen('peeks')).toBe(true);
-});
-
-it('lets events select a diagram, unless the learner has chosen one in this step', () => {
-	const workspace = open();
-	step = { key: 'one', show: [] };
-	workspace.focus = 'raft';
-	workspace.bring('ingress');
-	expect(workspace.focus).toBe('ingress');
-	workspace.sendBack();
-	expect(workspace.focus).toBe('raft');
-	workspace.choose('replicas');
-	workspace.bring('ingress');
-	expect(workspace.focus).toBe('replicas');
-	step = { key: 'two', show: [] };
-	workspace.bring('ingress');
-	expect(workspace.focus).toBe('ingress');
 });
 
 it("shows a diagram without hiding the lesson's text", () => {

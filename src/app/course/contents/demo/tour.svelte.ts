@@ -1,4 +1,3 @@
-import type { DiagramName } from '../../../../core/lesson/lesson-types.ts';
 import type { DemoTexts } from '../../../../languages/en/demo.ts';
 import { momentsOf } from '../../../cluster/explanation/moments.svelte.ts';
 import type { AppState } from '../../../page/state/app-state.svelte.ts';
@@ -18,8 +17,6 @@ export class Tour {
 	private hasGoneWrong = $state(false);
 	/** True once the scene's command has had its result. */
 	private hasResult = $state(false);
-	/** The main diagram of the lesson or sandbox that the learner came from. */
-	private readonly focusBefore: DiagramName;
 
 	/** @param texts returns the captions. Importing them here would cost the start page a request for a shared chunk. */
 	constructor(
@@ -27,7 +24,6 @@ export class Tour {
 		private readonly texts: () => DemoTexts
 	) {
 		this.session = app.newSession();
-		this.focusBefore = app.workspace.focus;
 		// The tour has taken the spare worker, so start a new spare for the first lesson.
 		renewSpare();
 	}
@@ -67,9 +63,6 @@ export class Tour {
 	close(): void {
 		this.stage?.director.close();
 		this.app.closeSession(this.session);
-		// A lesson that is opening has already chosen its diagram.
-		if (this.app.router.route.page !== 'lesson' || this.app.lessonNav.session?.phase === 'live')
-			this.app.workspace.focus = this.focusBefore;
 	}
 
 	private async play(stage: SessionStage<undefined>): Promise<void> {
@@ -80,6 +73,7 @@ export class Tour {
 	private show(scene: number, hasResult: boolean): void {
 		this.scene = scene;
 		this.hasResult = hasResult;
-		if (momentsOf(this.session).index === undefined) this.app.workspace.focus = SCENES[scene]?.diagram ?? 'replicas';
+		if (momentsOf(this.session).index === undefined)
+			this.app.workspace.diagram.bring(SCENES[scene]?.diagram ?? 'replicas');
 	}
 }

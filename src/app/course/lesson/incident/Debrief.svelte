@@ -49,13 +49,6 @@
 		void session.time.seek(to);
 	}
 
-	// The diagram that illustrates the cause. It's undefined until the debrief, because the choice of diagram would be a
-	// hint.
-	let view = $derived(session.isCauseHidden || session.phase !== 'live' ? undefined : cause.step.view);
-	$effect(() => {
-		if (view) workspace.focus = view;
-	});
-
 	/**
 	 * True if the debrief was hidden earlier. It only takes focus when it's revealed, not when a finished incident is
 	 * reopened.

@@ -11,10 +11,9 @@ const PROGRESS_ONLY_COMMAND = /^docker (service (create|scale|update|rollback)|n
 /**
  * Switches panes automatically to show what the learner needs next, mainly on small screens. Must be called during
  * component initialisation.
- * @param isDiagramFixed true if requests and elections must not bring their diagrams
  */
-export function followLearner(app: AppState, isDiagramFixed = false): void {
-	if (!isDiagramFixed) followEvents(app);
+export function followLearner(app: AppState): void {
+	followEvents(app);
 	followSteps(app);
 	followCommands(app);
 	followFaults(app);
@@ -24,10 +23,7 @@ export function followLearner(app: AppState, isDiagramFixed = false): void {
 
 /** Lets requests and elections bring their diagrams, once the diagrams have loaded. */
 function followEvents(app: AppState): void {
-	$effect(() => {
-		app.workspace.forgetChoice();
-		return app.session?.facts.watch((events) => CLUSTER_VIEWS.loaded?.followSubject(app, events));
-	});
+	$effect(() => app.session?.facts.watch((events) => CLUSTER_VIEWS.loaded?.followSubject(app, events)));
 }
 
 /** The minimum phone height, in pixels, for showing the diagram together with enough lesson text. */
