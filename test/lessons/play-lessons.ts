@@ -8,6 +8,7 @@ import { errorOffers } from './checkers/error-offers.ts';
 import { guide } from './checkers/guide.ts';
 import { momentChecks } from './checkers/moments.ts';
 import { accountChecks } from './checkers/one-account.ts';
+import { replicasLayoutChecks } from './checkers/replicas-layout.ts';
 import { sameTrace } from './checkers/same-trace.ts';
 import { COURSE, courseLesson } from './course.ts';
 import { guidedLessons } from './guided.ts';
@@ -62,6 +63,7 @@ export function playLessons(ids: readonly string[]): LessonReport[] {
 		diagramChecks().checker,
 		accountChecks(),
 		momentChecks(),
+		replicasLayoutChecks(),
 		errorOffers,
 		guide,
 		sameTrace

@@ -107,7 +107,7 @@ describe('with the keyboard alone', () => {
 		expect(await faults(page)).toHaveLength(2 * ways.length);
 	});
 
-	it("a task's menu types its logs command, and has its faults in a submenu and as letter shortcuts", async () => {
+	it("a task's menu says why it's there, types its logs command, and has its faults in a submenu and as letter shortcuts", async () => {
 		const page = await sandbox();
 		await page.evaluate(() =>
 			window.swarmlab.run('docker service create --detach --name web --constraint node.hostname==mgr1 nginx', {
@@ -117,6 +117,14 @@ describe('with the keyboard alone', () => {
 		const running = page.locator('#diagram [data-task][aria-label*="web.1"]').first();
 		await running.waitFor();
 		await hurry(page, 10_000);
+		await chooseByKeys(page, running, ['ArrowDown'], [t.look.whyHere('mgr1')]);
+		const row = (name: string) =>
+			page.locator(`.focus [data-mark^=node][data-machine=${name}]`).getAttribute('aria-label');
+		await expect.poll(() => row('mgr1')).toContain('the only suitable node');
+		expect(await row('wrk1')).toContain('needs node.hostname == mgr1');
+		expect(await page.locator('.focus [data-task]').getAttribute('data-state')).toBe('pending');
+		await page.keyboard.press('Escape');
+		await expect.poll(() => running.getAttribute('data-state')).toBe('running');
 		await chooseByKeys(page, running, ['ArrowDown'], [t.look.rows.logs]);
 		await expect
 			.poll(() => page.evaluate(() => window.swarmlab.screen('mgr1')))

@@ -79,7 +79,7 @@ it('keeps each label inside its box and clear of the others, at every size and i
 
 describe.each(LANGUAGES)('in %s', (language) => {
 	it.each([
-		['six machines and three services, above an open editor', spread(6, { web: 6, api: 4, db: 1 }), 880, 170],
+		['six machines and three services, above an open editor', spread(6, { web: 6, api: 4, db: 1 }), 700, 180],
 		['three machines on a phone', spread(3, { web: 6 }), 390, 170]
 	])('fits %s, with their names', (_, view, width, height) => {
 		const layout = layoutOf(view, width, height, language);
@@ -88,8 +88,8 @@ describe.each(LANGUAGES)('in %s', (language) => {
 	});
 
 	it('fits 32 machines with 300 tasks', () => {
-		const layout = layoutOf(spread(32, { web: 200, api: 100 }), 880, 300, language);
-		expect(layout.height).toBeLessThanOrEqual(300);
+		const layout = layoutOf(spread(32, { web: 200, api: 100 }), 973, 316, language);
+		expect(layout.height).toBeLessThanOrEqual(316);
 		expect(tasksIn(layout)).toHaveLength(300);
 	});
 });

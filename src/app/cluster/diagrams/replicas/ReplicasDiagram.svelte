@@ -39,8 +39,8 @@
 	 * them would make the layout jump.
 	 */
 	const NOTICEABLE_MS = 500;
-	/** On the stage, the drawing is enlarged as long as its layout stays this wide, in px. */
-	const MIN_STAGE_WIDTH = 600;
+	/** On the stage, the drawing is enlarged up to this factor, as long as its layout stays this wide, in px. */
+	const STAGE = { zoom: 1.3, width: 620 };
 	const TASKS_PER_FRAME = 50;
 	/** With more tasks than this, nothing moves. */
 	const MAX_ANIMATED = 80;
@@ -100,11 +100,15 @@
 		const plain = layoutAt(space.width, height);
 		last = { situation, form: plain.form };
 		if (!space.isStage) return { ...plain, zoom: 1 };
-		const { width, zoom } = enlarge(space, { minWidth: MIN_STAGE_WIDTH, reserved: visitors.height }, (across) => {
-			const narrower = across < space.width && plain.form === 0 ? layoutAt(across, height) : plain;
-			// Don't grow at the cost of a detail. The plain layout is too wide for any zoom.
-			return narrower.form === plain.form ? narrower : plain;
-		});
+		const { width, zoom } = enlarge(
+			space,
+			{ minWidth: Math.max(STAGE.width, Math.floor(space.width / STAGE.zoom)), reserved: visitors.height },
+			(across) => {
+				const narrower = across < space.width && plain.form === 0 ? layoutAt(across, height) : plain;
+				// Don't grow at the cost of a detail. The plain layout is too wide for any zoom.
+				return narrower.form === plain.form ? narrower : plain;
+			}
+		);
 		return { ...layoutAt(width, height / zoom, true), zoom };
 	});
 

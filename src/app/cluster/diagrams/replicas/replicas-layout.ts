@@ -2,7 +2,7 @@
 import { max, range, sum } from 'd3';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Extent } from '../layout/boxes.ts';
-import { mono, widthIn } from '../layout/labels.ts';
+import { mono, sans, widthIn } from '../layout/labels.ts';
 import type { Point } from '../motion.ts';
 import { formsFor, type Form } from './densities.ts';
 import type { ImagePlacer, ImageRows } from './image-rows.ts';
@@ -31,9 +31,11 @@ export interface LayoutOptions extends Extent {
 }
 
 const PANEL = { share: 0.25, least: 76, most: 230, widestShare: 0.36 };
+/** The panel's padding, plus room for a count beside a name, or for a manager's icon beside the title. */
+const [NAME_EXTRA, TITLE_EXTRA] = [76, 38];
 const WIRES = { share: 0.08, least: 18, most: 84 };
 /** The height up to which rows are stretched, as a multiple of their least height. */
-const MAX_STRETCH = 1.45;
+const MAX_STRETCH = 1.9;
 /** The least height of a panel, which leaves room for its title and a line below. */
 const MIN_HEIGHT = 64;
 
@@ -54,7 +56,7 @@ export function replicasLayout(scenes: readonly Scene[], scene: Scene, options: 
 
 	const machines = max(scenes, ({ rows }) => rows.length)!;
 	const hasPanel = machines > 1 || scenes.some(({ view }) => view.inSwarm || view.abandoned.length > 0);
-	const panelBox = { ...margin, width: panelWidth(scenes, inner), height };
+	const panelBox = { ...margin, width: panelWidth(scenes, inner, texts), height };
 	const panel = hasPanel ? planPanel(scenes, panelBox, texts) : undefined;
 	const left = margin.x + (panel?.width ?? 0);
 	const right = width - margin.x;
@@ -119,10 +121,12 @@ export function replicasLayout(scenes: readonly Scene[], scene: Scene, options: 
 	};
 }
 
-/** Returns the panel's width. It's a share of the diagram, and a little more if a service's name needs that. */
-function panelWidth(scenes: readonly Scene[], width: number): number {
+/** Returns the panel's width. It's a share of the diagram, and a little more if a service's name or the title needs that. */
+function panelWidth(scenes: readonly Scene[], width: number, { replicas }: ClusterTexts): number {
+	const title = widthIn(replicas.wanted(2)[0]!, sans(12, 600)) + TITLE_EXTRA;
 	const name = max(scenes, ({ view }) => max(view.services, ({ shortName }) => widthIn(shortName, mono(12)))) ?? 0;
-	return clamp(Math.max(width * PANEL.share, Math.min(width * PANEL.widestShare, name + 76)), PANEL);
+	const widest = width * PANEL.widestShare;
+	return clamp(Math.max(width * PANEL.share, Math.min(widest, name + NAME_EXTRA), title <= widest ? title : 0), PANEL);
 }
 
 /** Returns the greatest height, up to `most`, to which all lower rows can grow without a column exceeding `room`. */

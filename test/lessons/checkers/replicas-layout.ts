@@ -1,0 +1,82 @@
+// Lays out the Replicas diagram for each finished step and each story, in both languages. Nothing may overlap or leave the
+// picture, each moment marks what it names, and nothing moves within a story.
+import { afterAll, expect } from 'vitest';
+import { replicasLayout, type ReplicasLayout } from '../../../src/app/cluster/diagrams/replicas/replicas-layout.ts';
+import { sceneOf, type Scene } from '../../../src/app/cluster/diagrams/replicas/scene.ts';
+import { LANGUAGES } from '../../../src/core/locale/languages.ts';
+import type { ClusterView } from '../../../src/core/view/cluster.ts';
+import type { Moment } from '../../../src/core/view/moments/story.ts';
+import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
+import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
+import { layoutProblems, momentProblems, placesIn } from '../../app/cluster/diagrams/replicas-problems.ts';
+import type { Checker } from './checked-play.ts';
+
+/** The diagram's room at 1366 × 768 beside the small diagrams, the same above an open editor, and on a phone. */
+const SIZES = { stage: [700, 316], editor: [700, 208], phone: [390, 260] } as const;
+const shapeOf = (): 'worker' => 'worker';
+
+/** Calls `check` for each language and size, and returns the problems that it finds. */
+function inAllForms(
+	scenesIn: (texts: (typeof CLUSTER_TEXTS)['en']) => Scene[],
+	check: (layouts: ReplicasLayout[], size: keyof typeof SIZES) => string[]
+): string[] {
+	return LANGUAGES.flatMap((language) => {
+		const texts = CLUSTER_TEXTS[language];
+		const scenes = scenesIn(texts);
+		return Object.entries(SIZES).flatMap(([size, [width, height]]) => {
+			const layouts = scenes.map((scene) => replicasLayout(scenes, scene, { width, height, texts }));
+			const problems = [...layouts.flatMap(layoutProblems), ...check(layouts, size as keyof typeof SIZES)];
+			return [...new Set(problems)].slice(0, 3).map((problem) => `${size}, ${language}: ${problem}`);
+		});
+	});
+}
+
+/** Checks those of a story's moments that Replicas shows. */
+export function checkReplicasStills(all: readonly Moment[], frames: readonly ClusterView[]): string[] {
+	const own = all.flatMap((moment, i) =>
+		moment.diagram === 'replicas' ? { moment, view: replicasView(frames[i]!, shapeOf) } : []
+	);
+	return inAllForms(
+		(texts) => own.map(({ moment, view }) => sceneOf(view, { now: moment.at.t, texts, moment })),
+		(layouts) => {
+			const places = new Map<string, string>();
+			return layouts.flatMap((layout, i) => [
+				...momentProblems(layout, own[i]!.moment).map((problem) => `"${own[i]!.moment.statement.is}": ${problem}`),
+				...[...placesIn(layout)].flatMap(([key, place]) => {
+					const before = places.get(key) ?? place;
+					places.set(key, place);
+					return before === place ? [] : `${key} moves`;
+				})
+			]);
+		}
+	);
+}
+
+/** Returns the checker of finished steps for one test file, which prints its counts at the end. */
+export function replicasLayoutChecks(): Checker {
+	const counts = { steps: 0, stage: 0, editor: 0, phone: 0 };
+	afterAll(() => {
+		const { steps, stage, editor, phone } = counts;
+		console.log(
+			`Replicas in ${steps} steps. Too high: ${stage} on the stage, ${editor} with the editor, ${phone} on a phone.`
+		);
+		expect(steps).toBeGreaterThan(0);
+	});
+	return ({ world, lesson }) => ({
+		afterStep(index) {
+			const view = replicasView(world.view, shapeOf);
+			if (view.columns.length === 0) return;
+			const tooHigh = new Set<keyof typeof SIZES>();
+			const problems = inAllForms(
+				(texts) => [sceneOf(view, { now: world.sim.now, texts })],
+				([layout], size) => {
+					if (layout!.height > SIZES[size][1]) tooHigh.add(size);
+					return [];
+				}
+			);
+			expect.soft(problems, `Replicas after ${lesson.steps[index]!.id}`).toEqual([]);
+			counts.steps++;
+			for (const size of tooHigh) counts[size]++;
+		}
+	});
+}
