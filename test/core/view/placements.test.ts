@@ -76,7 +76,7 @@ test.each([
 	['partition wrk1 | mgr1 mgr2 mgr3', 'up up up network'],
 	['partition mgr2 wrk1 | mgr1 mgr3', 'up network up network']
 ])('after %s, the wires are %s', (fault, wires) => {
-	const { view } = Story.swarm(3, 1).fault(fault).world;
+	const { view } = Story.swarm(3, 1).do(`fault ${fault}`).world;
 	expect(
 		replicas(view)
 			.columns.map(({ link }) => link)
@@ -87,8 +87,8 @@ test.each([
 test("a lost node's old tasks don't show up as failures when it comes back", () => {
 	const story = Story.swarm(1, 1)
 		.do(`${CREATE} --replicas 2 nginx`, 20)
-		.fault('power off wrk1', 40)
-		.fault('power on wrk1', 30);
+		.do('fault power off wrk1', 40)
+		.do('fault power on wrk1', 30);
 	const [, worker] = replicas(story.world.view).columns;
 	expect(worker!.history.map(({ state }) => state)).toEqual(['failed']);
 	expect(worker!.tasks).toEqual([]);
