@@ -22,8 +22,11 @@ export interface LaneTexts {
 export interface LaneDetail {
 	/** False if the lane is too narrow for text at its right end, so all text goes below the name. */
 	hasFarEnd: boolean;
-	/** True to save room by showing either the machine's role or its addresses and firewall. */
-	isBrief: boolean;
+	/**
+	 * How to show the machine's role and its local address: on a line each, on one line, or without the address.
+	 * 'brief' also drops the role if there are lines about the firewall.
+	 */
+	form: 'tall' | 'wide' | 'brief';
 }
 
 const MAX_WIDTH = 170;
@@ -32,7 +35,7 @@ const MAX_WIDTH = 170;
 export function laneTexts(
 	mark: MachineMark,
 	access: MachineAccess | undefined,
-	{ hasFarEnd, isBrief }: LaneDetail,
+	{ hasFarEnd, form }: LaneDetail,
 	texts: ClusterTexts
 ): LaneTexts {
 	const t = texts.ingress.access;
@@ -49,13 +52,14 @@ export function laneTexts(
 	const role = subtitleOf(mark, texts);
 	const isLocal = !isOutside && cards.every(({ network }) => network === 'local');
 	const first = [
-		isBrief && below.length > 0 && !role.isFault ? '' : isOutside && !role.isFault ? t.onInternet : role.text,
-		isLocal && !isBrief ? mark.address : '',
+		form === 'brief' && below.length > 0 && !role.isFault ? '' : isOutside && !role.isFault ? t.onInternet : role.text,
+		isLocal && form === 'wide' ? mark.address : '',
 		labels.length > 0 ? firstThatFits([labels.join(' '), `${labels[0]} …`, '…'], MAX_WIDTH - 40, SUBTITLE.px) : ''
 	].filter((text) => text !== '');
 	return {
 		near: [
 			...(first.length > 0 ? [{ text: first.join(' · '), isFault: role.isFault }] : []),
+			...(isLocal && form === 'tall' ? [{ text: mark.address, isFault: false }] : []),
 			...below.map(({ text, kind }) => ({ text, isFault: kind === 'closed' }))
 		],
 		far: hasFarEnd ? far : []

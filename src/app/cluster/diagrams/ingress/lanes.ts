@@ -92,18 +92,24 @@ export function laneLayout(
 	texts: ClusterTexts
 ): IngressLayout | undefined {
 	for (const hasFarEnd of Object.keys(view.access).length > 0 ? [true, false] : [true]) {
-		const brief = tryLaneLayout(view, rows, space, texts, { hasFarEnd, isBrief: true });
+		const brief = tryLaneLayout(view, rows, space, texts, { hasFarEnd, form: 'brief' });
 		if (!brief) continue;
-		const full = tryLaneLayout(view, rows, space, texts, { hasFarEnd, isBrief: false });
-		const fits = full && full.height <= Math.max(space.height, brief.height) && detailOf(full) === detailOf(brief);
-		return fits ? full : brief;
+		for (const form of ['tall', 'wide'] as const) {
+			const full = tryLaneLayout(view, rows, space, texts, { hasFarEnd, form });
+			if (full && full.height <= Math.max(space.height, brief.height) && columnsOf(full) === columnsOf(brief))
+				return full;
+		}
+		return brief;
 	}
 	return undefined;
 }
 
-/** Returns a key that is the same for two layouts if neither has had to drop a name or a stop. */
-export const detailOf = ({ lanes, stops, labels }: IngressLayout): string =>
-	[lanes.length, labels.length, ...stops.map(({ label }) => label)].join();
+const columnsOf = ({ labels, stops }: IngressLayout): string =>
+	[labels.length, ...stops.map(({ label }) => label)].join();
+
+/** Returns a key that is the same for two layouts if neither has had to drop a stop, a name or an address. */
+export const detailOf = (layout: IngressLayout): string =>
+	[columnsOf(layout), ...layout.lanes.map(({ texts }) => texts?.near.map(({ text }) => text).join(' · '))].join();
 
 /** Computes the lane layout, or returns undefined if it doesn't fit. */
 function tryLaneLayout(

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import type { StillOf } from '../../../../core/view/moments/story.ts';
-	import type { RaftViewModel } from '../../../../core/view/raft/raft.ts';
+	import type { RaftManager as Manager, RaftViewModel } from '../../../../core/view/raft/raft.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { raftText } from '../../../../languages/narration/text-alternative.ts';
 	import type { DrawingProps } from '../diagram-props.ts';
@@ -31,6 +31,10 @@
 	let view = $derived(still.frames[still.index]!);
 	let moment = $derived(still.moments[still.index]!);
 	let layout = $derived(raftStillLayout(still, { width: space.width, height: space.height }, texts));
+
+	/** A leader's votes from an earlier election would contradict a moment in which it has no majority. */
+	const withoutOldVotes = (manager: Manager): Manager =>
+		moment.statement.is === 'elected' ? manager : { ...manager, votes: { ...manager.votes, isPast: true } };
 </script>
 
 <div class="raft-still" class:centred={space.isStage} use:space.observe>
@@ -69,7 +73,7 @@
 				>
 					{#if manager}
 						<RaftManager
-							{manager}
+							manager={withoutOldVotes(manager)}
 							radius={layout.radius}
 							{size}
 							{texts}

@@ -67,7 +67,10 @@ function messageArc(arrow: Arrow, view: RaftViewModel, row: ArcRow): Arc {
 	const crossed = row.cuts.filter((x) => (x - from) * (x - to) < 0);
 	const cut = from < to ? crossed[0] : crossed.at(-1);
 	if (cut !== undefined) {
-		const way = halfEllipse(arrow.from, arrow.to, row, cut - Math.sign(to - from) * BEFORE_CUT);
+		// All messages to the other side share one arc, because their crosses would cover each other.
+		const behind =
+			from < to ? row.names.find((name) => row.xOf(name) > cut) : row.names.findLast((name) => row.xOf(name) < cut);
+		const way = halfEllipse(arrow.from, behind!, row, cut - Math.sign(to - from) * BEFORE_CUT);
 		return { ...arc, way, rest: [], fault: 'partition' };
 	}
 	return isStopped(arrow.to) ? { ...stopAt(SAMPLES - 2, 'receiver'), rest: [] } : stopAt(SAMPLES / 2, 'link');
