@@ -36,14 +36,17 @@ it('lets a learner try the challenge first, shows the ending, and offers the cha
 	await page.getByRole('button', { name: 'Two, like before' }).click();
 	await solve(9);
 	await expect.poll(progress).toMatchObject({ done: ['back'] });
+	// The success, the closing text and the start of the key points are in view. The rest follows below them.
 	const hidden = (): Promise<string[]> =>
-		page.locator('#ending :is(h2, li, a)').evaluateAll((all) => {
+		page.locator('#ending :is(.success, .closing p, .closing + div h2)').evaluateAll((all) => {
 			const view = all[0]!.closest('.scroll')!.getBoundingClientRect();
 			const isHidden = ({ top, bottom }: DOMRect): boolean => top < view.top || bottom > view.bottom;
 			return all.filter((one) => isHidden(one.getBoundingClientRect())).map((one) => one.textContent);
 		});
 	await page.getByRole('heading', { name: practice.missed(1) }).waitFor();
-	expect(await page.locator('#ending').innerText()).toMatch(new RegExp(`^${practice.success}[^]*survived[^]*Remember`));
+	expect(await page.locator('#ending').innerText()).toMatch(
+		new RegExp(`^${practice.success}[^]*survived[^]*Remember[^]*${practice.missed(1)}`)
+	);
 	await expect.poll(hidden).toEqual([]);
 	expect(await axe(page)).toEqual([]);
 	await page.setViewportSize({ width: 390, height: 760 });

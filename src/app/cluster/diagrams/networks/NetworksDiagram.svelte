@@ -275,7 +275,11 @@
 	}
 
 	section {
-		padding: 0.125rem 0;
+		padding: 0.1875rem 0;
+	}
+
+	section + section {
+		border-top: 1px solid var(--line-2);
 	}
 
 	section,
@@ -325,7 +329,8 @@
 
 	.row {
 		display: grid;
-		grid-template-columns: 6rem minmax(0, 1fr);
+		grid-template-columns: minmax(4.25rem, auto) minmax(0, 1fr);
+		gap: 0.375rem;
 		align-items: start;
 		padding: 0.25rem 0;
 		border-top: 1px solid var(--line);

@@ -69,9 +69,10 @@ class Flow {
 	/** Adds the first of `wordings` that fits on a line, or else the last one, wrapped. */
 	say(kind: ImageLabel['kind'], wordings: readonly string[], gap = this.spacing.between): void {
 		const icon = kind === 'key' || kind === 'no key' ? KEY_WIDTH : 0;
-		const text = firstThatFits(wordings, this.space - icon, ROW.px, 'sans', 600) || wordings.at(-1)!;
-		for (const [i, line] of wrap(text, this.space - icon, ROW.px, 'sans', 600).entries()) {
-			const { x, y } = this.take(icon + textWidth(line, ROW.px, 'sans', 600), ROW.height, gap);
+		const weight = kind === 'note' ? 500 : 600;
+		const text = firstThatFits(wordings, this.space - icon, ROW.px, 'sans', weight) || wordings.at(-1)!;
+		for (const [i, line] of wrap(text, this.space - icon, ROW.px, 'sans', weight).entries()) {
+			const { x, y } = this.take(icon + textWidth(line, ROW.px, 'sans', weight), ROW.height, gap);
 			this.labels.push({ ...note(line, x + icon, y), kind: icon > 0 && i > 0 ? 'title' : kind });
 		}
 	}

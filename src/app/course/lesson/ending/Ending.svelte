@@ -104,7 +104,7 @@
 		{#if isOwnSuccess}<h2 class="success"><Icon name="check" size={18} />{t.success}</h2>{/if}
 		{#each lessonNav.isPractice ? [] : closingBlocks as block, i (i)}
 			{@const BlockView = componentOf(block)}
-			<div lang={lesson.language}>
+			<div class="closing" lang={lesson.language}>
 				{#if BlockView}<BlockView {session} {step} {block} id="ending/{i}" since={0} run={undefined} />{/if}
 			</div>
 		{/each}
