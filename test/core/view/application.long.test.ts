@@ -228,7 +228,7 @@ it('a task shows its health as text: starting, healthy, or unhealthy if a failed
 			.columns.flatMap(({ tasks, history }) => [...tasks, ...history])
 			.filter(({ health }) => health !== '')
 			.map((task) => CLUSTER_TEXTS.en.replicas.states(task, 0)[0]!);
-	expect(said()).toEqual(['starting, not healthy yet']);
+	expect(said()).toEqual(['not healthy yet']);
 	story.do('true', 20);
 	expect(said()).toEqual(['healthy']);
 	expect(replicasText(modelOf(story), 'en').tables[0]!.rows[0]!.cells[2]).toBe('Running (healthy)');
