@@ -131,6 +131,9 @@ function checkRaft(still: StillOf<RaftViewModel>, space: Extent, texts: ClusterT
 	const touches = (point: Point, name: string): boolean =>
 		Math.hypot(point.x - placeOf(name)!.x, point.y - placeOf(name)!.y) <= radius + RIM + 12;
 
+	const { statement } = still.moments[still.index]!;
+	const isHeal = 'event' in statement && statement.event.type === 'fault' && statement.event.text === 'heal';
+	if (isHeal && (view.partition || layout.cutLabel?.tone !== 'good')) problems.push("the repair doesn't show");
 	if (arcs.filter(({ arrow }) => arrow).length !== arrows.length) problems.push('a message is missing');
 	if (tag && !notes.some((note) => note.machine === named[0] && note.tone === 'tag'))
 		problems.push(`${tag} is missing`);

@@ -11,6 +11,7 @@ export interface EventSource {
 const TYPES: ReadonlySet<SeenEvent['type']> = new Set([
 	'machine',
 	'net.partition',
+	'net.heal',
 	'net.link',
 	'net.firewall',
 	'raft.role',

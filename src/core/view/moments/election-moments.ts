@@ -11,12 +11,15 @@ export function causeMoment({ action: event, effect, log }: Consequences): Momen
 		effect.type === 'machine' ? [effect.where] : effect.type === 'net.link' ? [effect.a, effect.b] : undefined;
 	const typedOn = event.type === 'command' ? [event.where] : [];
 	const tag = tagOfEffect(effect, leader);
+	const isRepair =
+		effect.type === 'net.heal' || (effect.type === 'net.link' && !effect.isCut && effect.delayMs + effect.loss === 0);
 	return {
 		at: effect,
 		diagram: 'raft',
 		statement: leader ? { is: 'under leader', event, leader } : { is: 'event', event },
 		machines: unique([...(changed ?? typedOn), ...(leader ? [leader] : [])]),
-		...(tag && { tag })
+		...(tag && { tag }),
+		...(isRepair && { isRepair })
 	};
 }
 

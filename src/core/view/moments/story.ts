@@ -103,6 +103,8 @@ export interface Moment {
 	services?: string[];
 	/** True if the scheduler is deciding about the first of `tasks`. The task is still waiting, and each node has a verdict. */
 	isDecision?: true;
+	/** True if the network has just been repaired, which leaves nothing else to see. */
+	isRepair?: true;
 	arrows?: Arrow[];
 	/** A label for the first of `tasks`, or else for the first of `machines`. */
 	tag?: TagKind;

@@ -180,7 +180,7 @@ export const moments = {
 		term: 'My term is later',
 		log: 'Copy my log',
 		join: 'May I join?',
-		certificate: 'Your certificate',
+		certificate: 'New certificate',
 		stop: 'Stop'
 	} satisfies Record<ArrowKind, string> as Record<ArrowKind, string>,
 	tags: {

@@ -2,7 +2,7 @@
 import type { IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
 import type { Moment, StillOf } from '../../../../core/view/moments/story.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
-import type { IngressLayout } from './ingress-layout.ts';
+import { clientLabel, type IngressLayout } from './ingress-layout.ts';
 
 /** Returns what to lay out for a story: its request alone, with room for a tag in each task that gets one. */
 export function storyView({ moments, frames }: StillOf<IngressViewModel>, texts: ClusterTexts): IngressViewModel {
@@ -39,7 +39,10 @@ export function momentLayout(
 		return {
 			...place,
 			stop: { ...stop, isChosen, tag: stage === choosing ? stop.tag : undefined },
-			label: hop && stop.request ? texts.client(stop.request) : place.label,
+			label:
+				hop && stop.request
+					? place.label.replace(clientLabel(stop.request, texts), texts.client(stop.request))
+					: place.label,
 			isDimmed: !isChosen && stage !== choosing
 		};
 	});

@@ -80,7 +80,7 @@ export function raftStillLayout(still: StillOf<RaftViewModel>, space: Extent, te
 		gauge: gaugeOf(view, width, texts)
 	}));
 	const isSplit = contents.some(({ cuts }) => cuts.length > 0);
-	const top = isSplit ? 28 : MARGIN;
+	const top = isSplit || scenes.some(({ moment }) => moment.isRepair) ? 28 : MARGIN;
 	const notesHeight =
 		TAIL +
 		(max(
@@ -103,7 +103,7 @@ export function raftStillLayout(still: StillOf<RaftViewModel>, space: Extent, te
 	const footY = sidesY + (isSplit ? SIDE : 0) + MARGIN;
 	const arrows = (moment.arrows ?? []).filter(({ from, to }) => names.includes(from) && names.includes(to));
 	const named = [...(moment.machines ?? []), ...arrows.flatMap(({ from, to }) => [from, to])];
-	const repaired = cuts.length === 0 ? (contents[at - 1]?.cuts ?? []) : [];
+	const repaired = moment.isRepair && cuts.length === 0 ? (contents[at - 1]?.cuts ?? []) : [];
 	const lines = [...cuts, ...repaired];
 	const cutLabel =
 		cuts.length > 0
@@ -124,7 +124,10 @@ export function raftStillLayout(still: StillOf<RaftViewModel>, space: Extent, te
 		arcs: arcsOf(arrows, view, { names, xOf, y: y - radius - RIM, radius, rise, cuts }),
 		notes: notes.map((note) => ({ ...note, x: xOf(note.machine) - note.width / 2, y: roleY + ROLE + TAIL })),
 		cuts: lines.map((x) => ({ x, y1: 2, y2: sidesY + SIDE, isRepaired: cuts.length === 0 })),
-		cutLabel: lines.length > 0 ? { ...cutLabel, x: centred(lines[0]!, cutLabel), y: 1 } : undefined,
+		cutLabel:
+			cuts.length > 0 || moment.isRepair
+				? { ...cutLabel, x: centred(lines[0] ?? width / 2, cutLabel), y: 1 }
+				: undefined,
 		sides: pairs(cuts.length > 0 ? [xOf(names[0]!) - column / 2, ...cuts, xOf(names.at(-1)!) + column / 2] : []).map(
 			([from, to]) => {
 				const side =
@@ -160,8 +163,9 @@ function notesOf(
 	{ tag, machines = [], arrows = [] }: Moment,
 	{ moments: t }: ClusterTexts
 ): { machine: string; text: string; tone: StillLabel['tone'] }[] {
+	const tagged = tag === 'new manager' ? machines : machines.slice(0, 1);
 	const notes = [
-		...(tag && machines[0] ? [{ machine: machines[0], text: t.tags[tag], tone: 'tag' as const }] : []),
+		...(tag ? tagged.map((machine) => ({ machine, text: t.tags[tag], tone: 'tag' as const })) : []),
 		...arrows.map((arrow) => ({
 			machine: arrow.kind === 'no answer' ? arrow.to : arrow.from,
 			text: t.arrows[arrow.kind],
