@@ -9,23 +9,28 @@ import type { Moment } from '../../../src/core/view/moments/story.ts';
 import { replicasView } from '../../../src/core/view/replicas/replicas.ts';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { layoutProblems, momentProblems, placesIn } from '../../app/cluster/diagrams/replicas-problems.ts';
+import { byTier } from '../../tiers.ts';
 import type { Checker } from './checked-play.ts';
 
 /** The diagram's room at 1366 × 768 beside the small diagrams, the same above an open editor, and on a phone. */
 const SIZES = { stage: [700, 316], editor: [700, 208], phone: [390, 260] } as const;
+type Size = keyof typeof SIZES;
+const ALL_SIZES = Object.keys(SIZES) as Size[];
 const shapeOf = (): 'worker' => 'worker';
 
 /** Calls `check` for each language and size, and returns the problems that it finds. */
 function inAllForms(
+	sizes: readonly Size[],
 	scenesIn: (texts: (typeof CLUSTER_TEXTS)['en']) => Scene[],
-	check: (layouts: ReplicasLayout[], size: keyof typeof SIZES) => string[]
+	check: (layouts: ReplicasLayout[], size: Size) => string[]
 ): string[] {
 	return LANGUAGES.flatMap((language) => {
 		const texts = CLUSTER_TEXTS[language];
 		const scenes = scenesIn(texts);
-		return Object.entries(SIZES).flatMap(([size, [width, height]]) => {
-			const layouts = scenes.map((scene) => replicasLayout(scenes, scene, { width, height, texts }));
-			const problems = [...layouts.flatMap(layoutProblems), ...check(layouts, size as keyof typeof SIZES)];
+		return sizes.flatMap((size) => {
+			const [width, height] = SIZES[size];
+			const layouts = scenes.map(replicasLayout(scenes, { width, height, texts }));
+			const problems = [...layouts.flatMap(layoutProblems), ...check(layouts, size)];
 			return [...new Set(problems)].slice(0, 3).map((problem) => `${size}, ${language}: ${problem}`);
 		});
 	});
@@ -36,7 +41,9 @@ export function checkReplicasStills(all: readonly Moment[], frames: readonly Clu
 	const own = all.flatMap((moment, i) =>
 		moment.diagram === 'replicas' ? { moment, view: replicasView(frames[i]!, shapeOf) } : []
 	);
+	if (own.length === 0) return [];
 	return inAllForms(
+		byTier(['editor', 'phone'], ALL_SIZES),
 		(texts) => own.map(({ moment, view }) => sceneOf(view, { now: moment.at.t, texts, moment })),
 		(layouts) => {
 			const places = new Map<string, string>();
@@ -66,8 +73,9 @@ export function replicasLayoutChecks(): Checker {
 		afterStep(index) {
 			const view = replicasView(world.view, shapeOf);
 			if (view.columns.length === 0) return;
-			const tooHigh = new Set<keyof typeof SIZES>();
+			const tooHigh = new Set<Size>();
 			const problems = inAllForms(
+				ALL_SIZES,
 				(texts) => [sceneOf(view, { now: world.sim.now, texts })],
 				([layout], size) => {
 					if (layout!.height > SIZES[size][1]) tooHigh.add(size);

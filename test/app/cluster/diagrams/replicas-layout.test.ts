@@ -40,7 +40,7 @@ function withVolumes(view: ReplicasViewModel): ReplicasViewModel {
 function layoutOf(view: ReplicasViewModel, width: number, height: number, language: Language = 'en'): ReplicasLayout {
 	const texts = CLUSTER_TEXTS[language];
 	const scene = sceneOf(view, { now: view.now, texts });
-	return replicasLayout([scene], scene, { width, height, texts });
+	return replicasLayout([scene], { width, height, texts })(scene);
 }
 
 const namesIn = (layout: ReplicasLayout): string[] =>

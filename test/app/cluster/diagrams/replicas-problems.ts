@@ -30,7 +30,7 @@ function problemsWithin(frame: Named, parts: readonly Named[]): string[] {
 export function layoutProblems(layout: ReplicasLayout): string[] {
 	const { rows, panel, wires, width, height } = layout;
 	const boxes = [
-		...rows.map((row) => ({ ...row, text: row.scene.key })),
+		...rows.map((row) => ({ ...row, text: row.scene.node.mark.machine })),
 		...(panel ? [{ ...panel, text: 'the panel' }] : [])
 	];
 	const problems = problemsWithin({ x: 0, y: 0, width, height, text: 'the picture' }, boxes);
@@ -47,14 +47,18 @@ export function layoutProblems(layout: ReplicasLayout): string[] {
 			...(sign ? [{ x: sign.x - 5, y: sign.y - 5, width: 10, height: 10, text: 'the sign' }] : [])
 		].map((part) => ({ ...part, x: row.x + part.x, y: row.y + part.y }));
 		problems.push(
-			...problemsWithin({ ...row, text: row.scene.key }, [...relative, ...[...row.tasks, ...row.volumes].map(named)])
+			...problemsWithin({ ...row, text: row.scene.node.mark.machine }, [
+				...relative,
+				...[...row.tasks, ...row.volumes].map(named)
+			])
 		);
-		const wire = wires.find(({ key }) => key === row.scene.key);
+		const wire = wires.find(({ key }) => key === row.key);
 		const end = wire?.route.at(-1);
 		if (end && (Math.abs(end.x - row.x) > 0.01 || end.y < row.y || end.y > row.y + row.height))
-			problems.push(`the wire misses ${row.scene.key}`);
+			problems.push(`the wire misses ${row.scene.node.mark.machine}`);
 		for (const { task } of row.tasks)
-			if (task.node !== row.scene.node.mark.machine) problems.push(`${task.name} is in the row of ${row.scene.key}`);
+			if (task.node !== row.scene.node.mark.machine)
+				problems.push(`${task.name} is in the row of ${row.scene.node.mark.machine}`);
 	}
 	if (panel) {
 		const icons = panel.managers.map(({ x, y, mark }) => ({
@@ -82,7 +86,7 @@ export function momentProblems(
 	{ tasks = [], machines = [], arrows = [], isDecision }: Moment
 ): string[] {
 	const drawn = tasksIn(layout);
-	const rowOf = (name: string) => layout.rows.find(({ scene }) => scene.key === name);
+	const rowOf = (name: string) => layout.rows.findLast(({ scene }) => scene.node.mark.machine === name);
 	const subjects = drawn.filter(({ emphasis }) => emphasis === 'subject').map(({ key }) => key);
 	const decided = isDecision ? drawn.find(({ key }) => key === tasks[0])?.task.placement : undefined;
 	const withVerdicts = layout.rows.filter(({ scene }) =>
@@ -93,13 +97,15 @@ export function momentProblems(
 		...subjects.flatMap((id) => (tasks.includes(id) ? [] : `the task ${id} stands out without being named`)),
 		...machines.flatMap((name) => (rowOf(name)?.scene.emphasis === 'subject' ? [] : `${name} doesn't stand out`)),
 		...arrows.flatMap(({ kind, from, to }) =>
-			layout.wires.some(({ key, look }) => (key === from || key === to) && (look === 'busy' || look === 'lost'))
+			layout.wires.some(
+				({ key, look }) => (key === rowOf(from)?.key || key === rowOf(to)?.key) && (look === 'busy' || look === 'lost')
+			)
 				? []
 				: `no wire has "${kind}"`
 		),
 		...(isDecision && !decided ? ['the decision has no findings'] : []),
 		...withVerdicts.flatMap(({ scene, labels, sign }) =>
-			labels.length > 0 || sign ? [] : `${scene.key} has no verdict`
+			labels.length > 0 || sign ? [] : `${scene.node.mark.machine} has no verdict`
 		),
 		...withVerdicts.flatMap(({ scene }) => {
 			// The verdict's number has to be what the reader counts in the row.
@@ -115,7 +121,7 @@ export function momentProblems(
 			).length;
 			return refusal || counted === ofService
 				? []
-				: `${scene.key} shows ${counted} tasks, but its verdict says ${ofService}`;
+				: `${scene.node.mark.machine} shows ${counted} tasks, but its verdict says ${ofService}`;
 		})
 	];
 }
@@ -124,7 +130,7 @@ export function momentProblems(
 export function placesIn(layout: ReplicasLayout): Map<string, string> {
 	const placeOf = ({ x, y, width, height }: Box): string => [x, y, width, height].join();
 	return new Map([
-		...layout.rows.map((row) => [row.scene.key, placeOf(row)] as const),
+		...layout.rows.map((row) => [row.key, placeOf(row)] as const),
 		...(layout.panel?.services ?? []).map((service) => [service.band.id, placeOf(service)] as const),
 		...tasksIn(layout).map((one) => [`${one.task.name} ${one.key} on ${one.task.node}`, placeOf(one)] as const)
 	]);

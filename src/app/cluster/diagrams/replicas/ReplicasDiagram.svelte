@@ -96,7 +96,7 @@
 		const situation = still ? 'story' : [space.width, height, language, view.columns.length, !images, wants].join();
 		const fromForm = situation === last.situation && !still ? last.form : 0;
 		const layoutAt = (width: number, room: number, fills = false): ReplicasLayout =>
-			replicasLayout(scenes, scene, { width, height: room, texts, images, fromForm, fills });
+			replicasLayout(scenes, { width, height: room, texts, images, fromForm, fills })(scene);
 		const plain = layoutAt(space.width, height);
 		last = { situation, form: plain.form };
 		if (!space.isStage) return { ...plain, zoom: 1 };
@@ -115,7 +115,7 @@
 	type Placed = TaskItem & Box & { group: string };
 	const tasks = inBatches(() => {
 		const waiting = layout.panel?.services.flatMap((service) => service.waiting) ?? [];
-		const groups = [...layout.rows.map(({ scene, tasks }) => [scene.key, tasks] as const), ['', waiting] as const];
+		const groups = [...layout.rows.map(({ key, tasks }) => [key, tasks] as const), ['', waiting] as const];
 		return new Map(
 			groups.flatMap(([group, own]) => own.map((task): [string, Placed] => [task.key, { ...task, group }]))
 		);
@@ -131,7 +131,8 @@
 		const isFresh = still ? emphasis === 'subject' : task.state !== 'running' || now - task.createdAt < FRESH_MS;
 		if (!moves || !isFresh || task.isPlain || task.stopping || task.err !== '') return undefined;
 		const from = layout.panel?.services.find(({ band }) => band.name === task.service);
-		const wire = layout.wires.find(({ key }) => key === task.node);
+		const row = layout.rows.findLast(({ scene }) => scene.node.mark.machine === task.node);
+		const wire = layout.wires.find(({ key }) => key === row?.key);
 		if (!from || !wire) return undefined;
 		const start = { x: from.x + from.width / 2, y: from.y + from.height };
 		return [
@@ -158,14 +159,14 @@
 		>
 			<Patterns id={uid} />
 			{#if layout.panel}<WantedPanel panel={layout.panel} {texts} patterns={uid} />{/if}
-			{#each layout.rows as row (row.scene.key)}
+			{#each layout.rows as row (row.key)}
 				<NodeRow {row} {texts} reduced={motion.reduced} patterns={uid} />
 				{#if details && row.images}<details.ImageList rows={row.images} />{/if}
 			{/each}
 			<Wires wires={layout.wires} {moves} />
-			{#each [...layout.rows.map(({ scene }) => scene.key), ''] as group (group)}
-				<g role="group" aria-label={group || texts.replicas.waiting}>
-					{#each groups.get(group) ?? [] as place (place.key)}
+			{#each [...layout.rows, undefined] as row (row?.key ?? '')}
+				<g role="group" aria-label={row?.scene.node.mark.machine ?? texts.replicas.waiting}>
+					{#each groups.get(row?.key ?? '') ?? [] as place (place.key)}
 						{@const hasName = place.labels.length > 0}
 						<Task
 							{place}

@@ -307,7 +307,7 @@ function summary(
 /** Returns what keeps a service from running, unless the rows say so. */
 function problemsOf(
 	band: ServiceBand,
-	{ isAsked, view }: Scene,
+	{ isAsked, isStill, view }: Scene,
 	{ replicas: t }: ClusterTexts
 ): [text: string, Font][] {
 	const unexplained = view.waiting.filter(({ service, placement }) => service === band.name && !placement);
@@ -317,7 +317,7 @@ function problemsOf(
 	];
 	const hasVerdicts = view.waiting.some(({ service, placement }) => service === band.name && placement);
 	const settings = band.settings.filter(({ key }) => !hasVerdicts || !PLACEMENT_KEYS.includes(key));
-	const miscounts = band.counted ? [t.counted(band)] : [];
+	const miscounts = band.counted && !isStill ? [t.counted(band)] : [];
 	return [
 		...(isAsked ? [] : settings).map((setting): [string, Font] => [settingText(setting), mono(11, 500)]),
 		...[...(isAsked ? [] : reasons), ...miscounts].map((text): [string, Font] => [text, sans(11)])

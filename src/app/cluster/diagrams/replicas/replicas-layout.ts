@@ -45,9 +45,9 @@ const clamp = (value: number, { least, most }: { least: number; most: number }):
 /**
  * Returns the roomiest layout that fits the height, or else the lowest.
  * @param scenes all frames of a story, or only the present. The layout has room for each of them.
- * @param scene the one to draw
+ * @returns a function that places one of the scenes
  */
-export function replicasLayout(scenes: readonly Scene[], scene: Scene, options: LayoutOptions): ReplicasLayout {
+export function replicasLayout(scenes: readonly Scene[], options: LayoutOptions): (scene: Scene) => ReplicasLayout {
 	const { width, texts, images } = options;
 	const margin = width < 480 ? { x: 6, y: 4 } : { x: 12, y: 6 };
 	const inner = width - 2 * margin.x;
@@ -91,14 +91,12 @@ export function replicasLayout(scenes: readonly Scene[], scene: Scene, options: 
 		(stack) => top + sum(stack, (plan) => heightOf(plan) + density.rowGap) - density.rowGap
 	)!;
 	const total = Math.max(natural, rowsHeight);
-	const shown = new Map(scene.rows.map((row) => [row.key, row]));
-	const rows = stacks.flatMap((stack, column) => {
+	const boxes = stacks.flatMap((stack, column) => {
 		let y = margin.y + top + Math.floor((total - rowsHeight) / 2);
-		return stack.flatMap((plan) => {
+		return stack.map((plan) => {
 			const box = { x: left + gap + column * (rowWidth + gap), y, width: rowWidth, height: heightOf(plan) };
 			y += box.height + density.rowGap;
-			const row = shown.get(plan.key);
-			return row ? plan.place(row, box) : [];
+			return { plan, box };
 		});
 	});
 
@@ -110,14 +108,18 @@ export function replicasLayout(scenes: readonly Scene[], scene: Scene, options: 
 		bottom += one.height + margin.y;
 		return placed;
 	});
-	return {
-		width,
-		height: bottom,
-		form,
-		panel: panel?.place(scene, total),
-		rows,
-		wires: panel ? rows.flatMap((row) => wireOf(row.scene, row, hub, busY) ?? []) : [],
-		registries: placedRegistries
+	return (scene) => {
+		const rows = boxes.flatMap(({ plan, box }) => plan.place(scene, box) ?? []);
+		const wires = panel ? rows.flatMap((row) => wireOf(row, hub, busY) ?? []) : [];
+		return {
+			width,
+			height: bottom,
+			form,
+			panel: panel?.place(scene, total),
+			rows,
+			wires,
+			registries: placedRegistries
+		};
 	};
 }
 

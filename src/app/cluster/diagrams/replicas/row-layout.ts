@@ -1,6 +1,5 @@
 // Lays out the machines' rows. From left to right, a row has a name, labels, reservations, tasks and a note.
 import { max, scaleLinear, sum } from 'd3';
-import { groupBy } from '../../../../core/view/group-by.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import { ROW_HEADS, SUBTITLE, type RowHead } from '../glyphs/machine-row.ts';
 import type { Box } from '../layout/boxes.ts';
@@ -13,6 +12,8 @@ import { seat, seated, taskItem, volumeItem, type Seating, type TaskItem, type V
 
 /** A machine's row. Only its tasks' and volumes' positions are absolute, and the rest is relative to its corner. */
 export interface PlacedRow extends Box {
+	/** Identifies the row throughout a story, also if its machine joins. */
+	key: string;
 	scene: RowScene;
 	head: RowHead;
 	/** The width of the icon, the name and its subtitles. */
@@ -36,10 +37,9 @@ export interface Meter extends Box {
 
 /** The sizes of one machine's row, which hold in all frames. */
 export interface RowPlan {
-	key: string;
 	height: number;
-	/** Lays out the row as it is in one frame. */
-	place(row: RowScene, box: Box): PlacedRow;
+	/** Lays out the row as it is in one frame. Returns undefined if that frame doesn't have it. */
+	place(scene: Scene, box: Box): PlacedRow | undefined;
 }
 
 interface RowOptions {
@@ -55,6 +55,8 @@ const LINE = 13;
 const METER = { height: 9, least: 40, most: 130, share: 0.18 };
 /** Rows that are narrower than this many px have a smaller icon, or neither a subtitle nor labels and reservations. */
 const WIDTH_FOR = { largeHead: 340, details: 200 };
+/** Labels are left out if the tasks would have fewer px than this. */
+const MIN_BODY = 90;
 const MAX_HEAD_SHARE = 0.45;
 const MAX_NOTE_SHARE = 0.5;
 
@@ -75,25 +77,31 @@ export function planRows(scenes: readonly Scene[], options: RowOptions): RowPlan
 	const subtitleRoom = hasSubtitle ? max(usual, (text, i) => subtitleWidth({ text, isFault: i === 1 }))! : 0;
 	const names = max(all, (row) => max(nameOf(row), (line) => widthIn(line, mono(head.px)))) ?? 0;
 	const textRoom = Math.max(names, subtitleRoom);
+	const hasFollowers = all.some(({ node: { mark } }) => mark.manager !== '' && !mark.leader);
 	const subtitlesOf = ({ subtitle, node: { mark } }: RowScene): RowScene['subtitle'][] =>
-		[subtitle, { text: mark.leader ? texts.machine.leader[1] : texts.machine.kind[mark.shape], isFault: false }]
+		[
+			subtitle,
+			{ text: mark.leader && hasFollowers ? texts.machine.leader[1] : texts.machine.kind[mark.shape], isFault: false }
+		]
 			.slice(0, mark.state === 'none' ? 1 : 2)
 			.filter((one) => hasSubtitle && subtitleWidth(one) <= textRoom)
 			.slice(0, 1);
 
 	const labelsX = head.x + textRoom + PAD;
-	const labelFont = mono(11, 500);
-	const labelsOf = ({ node }: RowScene): string[] =>
-		hasDetails ? node.labels.flatMap((label) => linesIn(label, width / 4, labelFont)) : [];
-	const labelsWidth = max(all.flatMap(labelsOf), (line) => widthIn(line, labelFont) + PAD) ?? 0;
-	const meterX = labelsX + labelsWidth;
 	const hasMeters = hasDetails && all.some(({ node }) => node.reservations);
 	const meterWidth = hasMeters ? Math.max(METER.least, Math.min(METER.most, width * METER.share)) : 0;
+	const labelFont = mono(11, 500);
+	const labelLines = ({ node }: RowScene): string[] =>
+		node.labels.flatMap((label) => linesIn(label, width / 4, labelFont));
+	const labelsWidth = max(all.flatMap(labelLines), (line) => widthIn(line, labelFont) + PAD) ?? 0;
+	const hasLabels = hasDetails && width - labelsX - labelsWidth - meterWidth >= MIN_BODY;
+	const labelsOf = (row: RowScene): string[] => (hasLabels ? labelLines(row) : []);
+	const meterX = labelsX + (hasLabels ? labelsWidth : 0);
 	const meterOf = meters(all, meterWidth);
 	const tasksX = meterX + (meterWidth && meterWidth + PAD);
 	const body = width - tasksX - PAD;
 
-	return [...groupBy(all, ({ key }) => key)].map(([key, frames]) => {
+	return [...sameRows(scenes)].map(([key, frames]) => {
 		const isEmpty = frames.every(({ tasks, node }) => tasks.length + node.volumes.length === 0);
 		const notes = new Map(
 			frames.map((row) => {
@@ -122,7 +130,9 @@ export function planRows(scenes: readonly Scene[], options: RowOptions): RowPlan
 		const below = imageRows?.height ?? 0;
 		const height = Math.max(density.row, Math.max(seating.height + padding, lines * LINE + 2) + below);
 
-		function place(row: RowScene, box: Box): PlacedRow {
+		function place({ rows }: Scene, box: Box): PlacedRow | undefined {
+			const row = frames.find((one) => rows.includes(one));
+			if (!row) return undefined;
 			const middle = (box.height - below) / 2;
 			const lineAt = (i: number, count: number): number => middle + (i - (count - 1) / 2) * LINE;
 			const note = notes.get(row);
@@ -136,6 +146,7 @@ export function planRows(scenes: readonly Scene[], options: RowOptions): RowPlan
 			const noteX = width - PAD - (note?.width ?? 0);
 			return {
 				...box,
+				key,
 				scene: row,
 				head,
 				headWidth: head.x + textRoom,
@@ -155,8 +166,22 @@ export function planRows(scenes: readonly Scene[], options: RowOptions): RowPlan
 				images: imageRows && { ...imageRows, x: box.x + labelsX, y: box.y + box.height - below - 2 }
 			};
 		}
-		return { key, height, place };
+		return { height, place };
 	});
+}
+
+/** Groups the frames' rows by their node, in the order of the frame that has the most. A machine is the node that it becomes. */
+function sameRows(scenes: readonly Scene[]): Map<string, RowScene[]> {
+	const groups = new Map<string, RowScene[]>();
+	const nodes = scenes.flatMap(({ rows }) => rows.map(({ node }) => node)).filter(({ mark }) => mark.state !== 'none');
+	for (const { rows } of scenes.toSorted((a, b) => b.rows.length - a.rows.length))
+		for (const row of rows) {
+			const { mark } = row.node;
+			const { key } =
+				(mark.state === 'none' && nodes.findLast((node) => node.mark.machine === mark.machine)) || row.node;
+			groups.set(key, [...(groups.get(key) ?? []), row]);
+		}
+	return groups;
 }
 
 /** @param hasSubtitle true if the row's subtitle is drawn. Otherwise, the note says what has happened to the machine. */

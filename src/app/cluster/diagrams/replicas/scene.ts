@@ -36,8 +36,6 @@ export interface Note {
 
 export interface RowScene {
 	node: NodeColumn;
-	/** Identifies the row throughout a story, also if its machine joins. */
-	key: string;
 	subtitle: { text: string; isFault: boolean };
 	tasks: TaskScene[];
 	/** The moment's message, or the scheduler's verdict. */
@@ -57,6 +55,7 @@ export interface Scene {
 	waiting: TaskScene[];
 	/** True if the diagram mustn't say why something is wrong. */
 	isAsked: boolean;
+	isStill: boolean;
 	emphasisOf(serviceId: string): Emphasis;
 }
 
@@ -124,8 +123,7 @@ export function sceneOf(view: ReplicasViewModel, { now, texts, moment, isAsked =
 		const isShort = refusal?.filter === 'resources' && refusal.lacks === node.reservations?.resource;
 		return {
 			node,
-			key: own ?? node.key,
-			subtitle: link === 'network' ? { text: texts.machine.away.cut, isFault: true } : subtitleOf(mark, texts),
+			subtitle: subtitleFor(node, texts),
 			tasks,
 			message: verdict || (arrow && arrowNote(arrow, texts)) || (hasTag ? tagNote(moment, texts) : undefined),
 			status: statusOf(node, texts),
@@ -143,6 +141,7 @@ export function sceneOf(view: ReplicasViewModel, { now, texts, moment, isAsked =
 		// A slot without a task is only an empty cell.
 		waiting: view.waiting.filter(({ state }) => state !== 'missing').map(taskScene),
 		isAsked,
+		isStill: moment !== undefined,
 		emphasisOf(id) {
 			const { name } = view.services.find((service) => service.id === id)!;
 			return services.has(name) ? 'subject' : involved.size > 0 && !involved.has(name) ? 'dim' : 'usual';
@@ -181,6 +180,13 @@ function wordsOf(
 	const last = states.at(-1)!;
 	const word = tag.toLowerCase();
 	return word === '' || word === last ? states : [`${word}${comma}${last}`, word];
+}
+
+/** A machine's mark no longer says why it's out of reach once it's Down, but its link does. */
+function subtitleFor({ mark, link }: NodeColumn, texts: ClusterTexts): RowScene['subtitle'] {
+	const hasLeft = link === 'none' && mark.state === 'down' && !mark.isFormer && !mark.instead;
+	if (link === 'network' || hasLeft) return { text: texts.machine.away[hasLeft ? 'left' : 'cut'], isFault: true };
+	return subtitleOf(mark, texts);
 }
 
 function statusOf({ mark, side, link }: NodeColumn, { machine, replicas: t }: ClusterTexts): string[] {

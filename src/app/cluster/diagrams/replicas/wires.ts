@@ -1,9 +1,9 @@
 // Lays out the wires between the panel and the machines.
 import { interpolateNumber, range } from 'd3';
-import { between, type Box } from '../layout/boxes.ts';
+import { between } from '../layout/boxes.ts';
 import { curved, straight } from '../layout/paths.ts';
 import type { Point } from '../motion.ts';
-import type { RowScene } from './scene.ts';
+import type { PlacedRow } from './row-layout.ts';
 
 export interface Wire {
 	key: string;
@@ -30,12 +30,15 @@ const SAMPLES = 12;
  * @param hub where the wires leave the panel
  * @param busY the height at which a wire passes earlier columns. Undefined if there's only one column, which has curves.
  */
-export function wireOf(
-	{ key, node: { link }, traffic, emphasis }: RowScene,
-	row: Box,
-	hub: Point,
-	busY: number | undefined
-): Wire | undefined {
+export function wireOf(row: PlacedRow, hub: Point, busY: number | undefined): Wire | undefined {
+	const {
+		key,
+		scene: {
+			node: { link },
+			traffic,
+			emphasis
+		}
+	} = row;
 	if (link === 'none' && !traffic) return undefined;
 	const end = { x: row.x, y: row.y + row.height / 2 };
 	const route =
