@@ -64,7 +64,7 @@ it('opens Raft from its line by keyboard, and leaves it in front after "Show me"
 	expect(await main()).toBe('raft');
 	await page.evaluate(() => window.swarmlab.goto(2));
 	await expect.poll(main).toBe('replicas');
-	await page.getByRole('button', { name: en.diagram.onlyManager('mgr1', true)[0] }).press('Enter');
+	await page.getByRole('button', { name: en.diagram.onlyManager('mgr1', true) }).press('Enter');
 	expect(await main()).toBe('raft');
 	expect(await page.evaluate(() => document.activeElement?.getAttribute('data-name'))).toBe('raft');
 });

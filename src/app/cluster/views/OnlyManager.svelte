@@ -25,7 +25,7 @@
 	let manager = $derived(source.cluster.managers()[0] ?? '');
 	let leader = $derived(source.cluster.leader() !== undefined);
 	let condition = $derived(conditionOf(source.cluster, manager));
-	let text = $derived(isVeiled ? t.veiled : t.onlyManager(manager, leader)[isShort ? 1 : 0]);
+	let text = $derived(isVeiled ? t.veiled : (isShort ? t.onlyManagerShort : t.onlyManager)(manager, leader));
 </script>
 
 <button

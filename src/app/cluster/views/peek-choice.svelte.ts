@@ -10,6 +10,9 @@ const MIN_MAIN_WIDTH = 530;
 /** The width, in px, that Raft needs per manager during a partition to show the votes below each one. */
 const SPLIT_MANAGER_WIDTH = 210;
 
+/** The lowest stage, in px, that can spare a line for Raft below the main diagram. */
+const MIN_HEIGHT_WITH_LINE = 250;
+
 export interface PeekChoice {
 	/** The diagrams to show with the main one, or undefined if there are none. */
 	readonly layout: SideLayout | undefined;
@@ -68,7 +71,11 @@ export function peekChoice(
 	});
 
 	const managers = $derived(drawn?.('changes').managers().length ?? 0);
-	const layout = $derived(names.length > 0 ? sideLayout(names, managers) : undefined);
+	const layout = $derived.by(() => {
+		const side = sideLayout(names, managers);
+		const hasRoomForLine = side.hasRaftLine && area.height >= MIN_HEIGHT_WITH_LINE * settings.scale;
+		return side.thumbnails.length > 0 || hasRoomForLine ? side : undefined;
+	});
 
 	return {
 		get layout() {
@@ -79,7 +86,8 @@ export function peekChoice(
 		},
 		observe: area.observe,
 		makeWay() {
-			if (names.length > 0) overflow = { scene, boxes };
+			// Raft's line alone never makes way: when it appears, the diagram is too tall until it has been laid out again.
+			if (layout?.thumbnails.length) overflow = { scene, boxes };
 		}
 	};
 }

@@ -30,11 +30,10 @@ export const diagrams = {
 		focus: (name: string): string => `Switch to ${name}`,
 		/** Replaces a small diagram while it could give away the answer to a prediction. */
 		veiled: 'Appears after your prediction',
-		/** The line that stands for the small Raft diagram, at full length and for a narrow column. */
-		onlyManager: (name: string, leads: boolean): [string, string] =>
-			leads
-				? [`${name} is the only manager, so it's the leader`, `${name} is the leader`]
-				: [`${name} is the only manager, and there's no leader right now`, 'No leader'],
+		/** The line that stands for the small Raft diagram. */
+		onlyManager: (name: string, leads: boolean): string =>
+			`${name} is the only manager, ${leads ? "so it's the leader" : "and there's no leader right now"}`,
+		onlyManagerShort: (name: string, leads: boolean): string => (leads ? `${name} is the leader` : 'No leader'),
 		term: (n: number): string => `term ${n}`,
 		request: (n: number): string => `request ${n}`
 	},

@@ -22,10 +22,8 @@ export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'explanation
 		close: '关闭图示',
 		focus: (name) => `切换到：${name}`,
 		veiled: '做出预测后显示',
-		onlyManager: (name, leads) =>
-			leads
-				? [`只有 ${name} 一个管理节点，它就是领导者`, `${name} 是领导者`]
-				: [`只有 ${name} 一个管理节点，目前没有领导者`, '没有领导者'],
+		onlyManager: (name, leads) => `只有 ${name} 一个管理节点，${leads ? '它就是领导者' : '目前没有领导者'}`,
+		onlyManagerShort: (name, leads) => (leads ? `${name} 是领导者` : '没有领导者'),
 		term: (n) => `任期 ${n}`,
 		request: (n) => `请求 ${n}`
 	},

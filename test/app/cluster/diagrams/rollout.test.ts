@@ -18,7 +18,12 @@ beforeAll(() => {
 
 it('marks the delay that the pause cut short, and not the one before it', () => {
 	expect(paused.status).toBe('paused');
-	const { brackets, labels } = new RolloutLayout(paused, { width: 900, height: 300, size: 'focus', reserved: 0 }, 'en');
+	// The chart is wide enough for the short bracket to have a label.
+	const { brackets, labels } = new RolloutLayout(
+		paused,
+		{ width: 2400, height: 300, size: 'focus', reserved: 0 },
+		'en'
+	);
 	expect(brackets.map(({ end }) => end)).toEqual(['expires', 'cut']);
 	expect(labels.placed.map(({ text }) => text).filter((text) => text.includes('90'))).toContainEqual(
 		expect.stringMatching(/cut short| of 90/)

@@ -81,8 +81,7 @@ class Flow {
 	list(all: ImageName[], most: number, where: string): void {
 		const shown = firstOf(all, most);
 		for (const image of shown) {
-			const needed = Math.ceil(monoWidth(imageName(image)) + digestOf(image, this.t).width) + ROW.space + 1;
-			const row = imageRow(image, where, Math.min(this.space, needed), this.t);
+			const row = imageRow(image, where, Math.min(this.space, imageWidth(image, this.t)), this.t);
 			this.images.push({ ...row, ...this.take(row.width, row.height, this.spacing.between) });
 		}
 		if (shown.length < all.length) this.say('note', [this.t.more(all.length - shown.length)]);
@@ -106,8 +105,11 @@ function nodeRows(
 	t: ClusterTexts['images']
 ): ImageRows {
 	const flow = new Flow(width, LIST, t);
-	if (all.length === 0) flow.say('note', [t.none]);
-	else flow.say('note', [t.title], ROW.space);
+	const [first] = all;
+	if (!first) flow.say('note', [t.none]);
+	// The title isn't worth a line of its own.
+	else if (textWidth(t.title, ROW.px) + ROW.space + imageWidth(first, t) <= flow.space)
+		flow.say('note', [t.title], ROW.space);
 	flow.list(all, most, machine);
 	for (const login of logins) flow.say('key', t.login(login));
 	return { key: machine, width, height: flow.bottom, labels: flow.labels, images: flow.images };
@@ -134,6 +136,9 @@ function digestOf(image: ImageName, t: ClusterTexts['images']): Pick<ImageLabel,
 	const text = `@${shortDigest(image)}`;
 	return { kind: 'digest', text, width: monoWidth(text) };
 }
+
+const imageWidth = (image: ImageName, t: ClusterTexts['images']): number =>
+	Math.ceil(monoWidth(imageName(image)) + digestOf(image, t).width) + ROW.space + 1;
 
 /** Lays out one image. The digest is right-aligned after the name, or goes on a new line if it doesn't fit. */
 function imageRow(
