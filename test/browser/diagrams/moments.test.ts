@@ -53,3 +53,20 @@ it('steps through an election by keyboard, and leaves the cluster and the termin
 	await page.evaluate(() => window.swarmlab.play());
 	expect((await page.evaluate(() => window.swarmlab.run('docker node ls', { node: 'mgr2' }))).code).toBe(0);
 });
+
+it("shows a scheduler's decision as a single moment, with a way back to the present", async () => {
+	const page = await site.open('#/sandbox');
+	await startSandbox(page, 1, 1);
+	await page.evaluate(async () => {
+		window.swarmlab.speed(25);
+		await window.swarmlab.run('docker service create --quiet --name web nginx', { node: 'mgr1' });
+	});
+	await pauseClock(page);
+	await page.locator('.focus [data-mark^="task "]').first().click();
+	await page.getByRole('menuitem', { name: /^Why/ }).click();
+	const line = page.locator('#explanation');
+	await expect.poll(() => line.locator('.sentence').textContent()).toContain('The scheduler put web.1 on');
+	expect(await line.locator('.steps').count()).toBe(0);
+	await line.locator('.back').click();
+	await expect.poll(() => line.locator('.sentence').textContent()).toContain('web.1 is running');
+});

@@ -101,5 +101,5 @@ test("a new service doesn't inherit its predecessor's requests, and an old reque
 			.stages.at(-1)!
 			.stops.map(({ count }) => count)
 	).toEqual([0, 0]);
-	expect(mesh('docker service update -d --force web').flight).toMatchObject({ isPast: true });
+	expect(mesh('docker service update -d --force web').last[0]).toMatchObject({ isPast: true });
 });

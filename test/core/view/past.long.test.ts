@@ -40,7 +40,7 @@ test('an earlier request is described in the past tense once other tasks could a
 	expect(before.program).toBe('curl');
 	expect(before).toMatchObject({ isPast: false, hadReplica: true });
 	story.do('docker service scale -d web=1', 20);
-	const after = ingress(story).flight!;
+	const after = ingress(story).last[0]!;
 	expect(after.isPast).toBe(true);
 	const { headline, details } = describeRequest(after, 'en');
 	expect(headline).toMatch(/^web\.\d on \w+ answered your request/);
@@ -117,12 +117,12 @@ test('after a partition heals, the diagram and docker node ls agree on which man
 	expect(raftView(story.world.view, shapeOf).quorum.reachable).toBe(3);
 });
 
-test("a request's path is shown as past once its task is gone", () => {
+test("a request's path disappears with its task, but the request stays in the list", () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 2 -p 80:80 nginx', 20);
 	story.do('wrk1$ curl -s 10.0.0.1', 1);
 	const { flight } = ingress(story);
 	expect(flight).toMatchObject({ status: 200, isPast: false });
 	story.do(`fault kill task ${flight!.path[1]!.to!.name}`, 15);
-	expect(ingress(story).flight).toMatchObject({ n: 1, isPast: true });
+	expect(ingress(story)).toMatchObject({ flight: undefined, traffic: [], last: [{ n: 1, isPast: true }] });
 	expect(ingress(story).requests).toBe(1);
 });
