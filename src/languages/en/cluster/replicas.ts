@@ -36,7 +36,8 @@ export const replicas = {
 	},
 	/** Returns how many of a service's replicas are running, or of a job's have finished, longest first. */
 	counts({ mode, running, wanted, slots }: ServiceBand): string[] {
-		if (mode !== 'replicated-job') return [`${running} of ${wanted}`, `${running}/${wanted}`];
+		const counts = [`${running} of ${wanted}`, `${running}/${wanted}`];
+		if (mode !== 'replicated-job') return mode === 'global' ? [`global, ${counts[0]}`, ...counts] : counts;
 		const finished = slots.filter(({ state }) => state === 'complete').length;
 		return [`${finished} of ${wanted} done`, `${finished}/${wanted} done`];
 	},

@@ -45,15 +45,10 @@ export function verdict(finding: NodeFinding, choice: SchedulerChoice | undefine
 		`has ${ofService}${total}`,
 		String(ofService)
 	];
-	const reason =
-		isChosen &&
-		{
-			fewest: 'the fewest',
-			'fewest in all': 'the fewest',
-			random: 'a tie, so drawn at random',
-			turn: 'next in turn',
-			global: '',
-			only: ''
-		}[choice.kind];
-	return reason ? [`${numbers[0]}: ${reason}`, `${numbers[1]}: ${reason}`, ...numbers.slice(1)] : numbers;
+	if (!isChosen) return numbers;
+	// Unless the node has the fewest tasks, its number doesn't explain the choice, so the reason stays longest.
+	if (choice.kind === 'random')
+		return [`${numbers[0]}: a tie, drawn at random`, `${numbers[1]}: drawn at random`, 'drawn at random', 'random'];
+	if (choice.kind === 'turn') return [`${numbers[0]}: next in turn`, `${numbers[1]}: next in turn`, 'next in turn'];
+	return [`${numbers[0]}: the fewest`, `${numbers[1]}: the fewest`, ...numbers.slice(1)];
 }

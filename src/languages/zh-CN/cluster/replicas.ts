@@ -31,7 +31,8 @@ export const replicas: ClusterTexts['replicas'] = {
 		return `${running} 个运行中，${slots.filter(({ state }) => state === 'complete').length}/${wanted} 已完成`;
 	},
 	counts({ mode, running, wanted, slots }) {
-		if (mode !== 'replicated-job') return [`${running}/${wanted}`];
+		const count = `${running}/${wanted}`;
+		if (mode !== 'replicated-job') return mode === 'global' ? [`全局，${count}`, count] : [count];
 		return [`完成 ${slots.filter(({ state }) => state === 'complete').length}/${wanted}`];
 	},
 	stack: 'Stack',

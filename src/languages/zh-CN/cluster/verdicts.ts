@@ -38,10 +38,8 @@ export function verdict(finding: NodeFinding, choice: SchedulerChoice | undefine
 	if (failures > 0) return [`${service} 在这里失败了 ${failures} 次`, `失败 ${failures} 次`];
 	const total = choice && isTieBroken(choice) ? `，总共 ${inAll} 个` : '';
 	const numbers = [`已有 ${ofService} 个 ${service} 任务${total}`, `已有 ${ofService} 个${total}`, String(ofService)];
-	const reason =
-		isChosen &&
-		{ fewest: '最少', 'fewest in all': '最少', random: '并列，随机选中', turn: '轮到它了', global: '', only: '' }[
-			choice.kind
-		];
-	return reason ? [`${numbers[0]}：${reason}`, `${numbers[1]}：${reason}`, ...numbers.slice(1)] : numbers;
+	if (!isChosen) return numbers;
+	if (choice.kind === 'random') return [`${numbers[0]}：并列，随机选中`, `${numbers[1]}：随机选中`, '随机选中', '随机'];
+	if (choice.kind === 'turn') return [`${numbers[0]}：轮到它了`, `${numbers[1]}：轮到它了`, '轮到它了'];
+	return [`${numbers[0]}：最少`, `${numbers[1]}：最少`, ...numbers.slice(1)];
 }

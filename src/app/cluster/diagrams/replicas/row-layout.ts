@@ -211,7 +211,7 @@ interface FittedNote extends Note {
 function fitNote(note: Note, room: number, { px, label, hasSubtitle }: Density): FittedNote {
 	const font = note.isCommand ? mono(11, 500) : sans(px, note.tone === 'quiet' ? 500 : 600);
 	const sign = note.sign ? SIGN : 0;
-	const most = hasSubtitle ? 2 : 1;
+	const most = note.isCommand && label === 'name' ? 3 : hasSubtitle ? 2 : 1;
 	const isWhole = (lines: string[], text: string): boolean =>
 		lines.length === 1 || text.split(/[ \u2e80-\uffef]/).every((word) => widthIn(word, font) <= room - sign);
 	const wrapped = note.wordings
