@@ -11,8 +11,6 @@ const READ_ONLY_COMMAND =
 const ENTERS_CONTAINER = /\bdocker\b.*\b(exec|run|attach)\b/;
 /** Matches the commands that can only change something through Docker's API. */
 const API_COMMAND = /^\s*(sudo )?docker (?!(login|logout|context|save|export|cp)\b)[^>]*$/;
-/** A command that ends sooner than this, in ms, hasn't talked to Docker. */
-const USAGE_MS = 5;
 /** The shell's exit code for an unknown program. */
 const NOT_FOUND = 127;
 /** How long, in virtual ms, the learner's own request takes priority over simulated traffic in the display. */
@@ -21,14 +19,13 @@ const OWN_FIRST_MS = 30_000;
 /** Returns the learner's last command that could have changed something. */
 export const lastAction = ({ commands }: ClusterView): CommandView | undefined => commands.findLast(isAction);
 
-function isAction({ line, code, hasWritten, at, endedAt }: CommandView): boolean {
+function isAction({ line, code, hasWritten }: CommandView): boolean {
 	const parts = line
 		.replaceAll('2>&1', '')
 		.split(/[;&|\n]+/)
 		.filter((part) => !READ_ONLY_COMMAND.test(part));
-	// Older versions answer a mistyped command with their help, and succeed. A real swarm doesn't report API requests.
-	const isRefused = code !== undefined && (code !== 0 || endedAt - at < USAGE_MS);
-	const isMistyped = isRefused && !hasWritten && parts.every((part) => API_COMMAND.test(part));
+	// A mistyped command fails before it has asked Docker for a change.
+	const isMistyped = Boolean(code) && !hasWritten && parts.every((part) => API_COMMAND.test(part));
 	return parts.length > 0 && !isMistyped && !(code === NOT_FOUND && parts.length === 1);
 }
 
