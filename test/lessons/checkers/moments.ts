@@ -1,5 +1,5 @@
 // Checks the step-by-step replays ("moments") that the page offers after each action. They must be in order, have complete
-// sentences in both languages, and only refer to objects that existed at the time. stills.ts checks their pictures.
+// sentences in both languages, and only refer to objects that existed at the time. stills.ts and replicas-layout.ts check their pictures.
 import { afterAll, expect } from 'vitest';
 import { LANGUAGES } from '../../../src/core/locale/languages.ts';
 import { MAX_MOMENTS, MIN_MOMENTS, type Story } from '../../../src/core/view/moments/story.ts';
@@ -7,6 +7,7 @@ import { watchNews, type NewsReader } from '../../app/cluster/explanation/news.t
 import type { World } from '../../../src/core/world/world.ts';
 import { watchFrames } from '../../app/cluster/explanation/frames.ts';
 import { named } from '../chosen.ts';
+import { checkReplicasStills } from './replicas-layout.ts';
 import { checkStills } from './stills.ts';
 import type { Checker } from './checked-play.ts';
 
@@ -33,14 +34,14 @@ function problemsOf(story: Story, news: NewsReader, world: World): string[] {
 /** Returns the checker for one test file, which prints its counts at the end. */
 export function momentChecks(): Checker {
 	const kinds = new Map<string, number>();
-	const pictures = { stories: 0, raft: 0, ingress: 0 };
+	const pictures = { stories: 0, replicas: 0, raft: 0, ingress: 0 };
 	/** The stories that have been laid out, by their sentences. */
 	const seen = new Set<string>();
 	afterAll(() => {
 		console.log(`Stories on offer: ${[...kinds].map(([kind, n]) => `${kind} ${n}`).join(', ')}.`);
-		console.log(`${pictures.stories} stories laid out: ${pictures.raft} Raft and ${pictures.ingress} Ingress stills.`);
+		console.log(`${pictures.stories} stories laid out: ${pictures.replicas} Replicas moments, ${pictures.raft} Raft and ${pictures.ingress} Ingress stills.`);
 		// A single lesson may have no such story.
-		if (!named) expect(Math.min(pictures.raft, pictures.ingress)).toBeGreaterThan(0);
+		if (!named) expect(Math.min(pictures.replicas, pictures.raft, pictures.ingress)).toBeGreaterThan(0);
 	});
 	return ({ world }) => {
 		const news = watchNews(world);
@@ -51,10 +52,12 @@ export function momentChecks(): Checker {
 			kinds.set(story.kind, (kinds.get(story.kind) ?? 0) + 1);
 			const sentences = news.sentences(story).join(' | ');
 			expect.soft(problemsOf(story, news, world), sentences).toEqual([]);
-			if (seen.has(sentences) || story.moments.every(({ diagram }) => diagram === 'replicas')) return;
+			if (seen.has(sentences)) return;
 			seen.add(sentences);
-			const { problems, raft, ingress } = checkStills(story.moments, framesOf(story));
-			expect.soft(problems, sentences).toEqual([]);
+			const frames = framesOf(story);
+			const { problems, raft, ingress } = checkStills(story.moments, frames);
+			expect.soft([...problems, ...checkReplicasStills(story.moments, frames)], sentences).toEqual([]);
+			pictures.replicas += story.moments.filter(({ diagram }) => diagram === 'replicas').length;
 			pictures.stories++;
 			pictures.raft += raft;
 			pictures.ingress += ingress;

@@ -36,9 +36,12 @@ export function peekChoice(
 	const drawn = $derived(shown().drawn);
 	const load = $derived(drawn ? loadOf(drawn('changes')) : { nodes: 0, tasks: 0 });
 
-	const splitManagers = $derived(
-		main === 'raft' && drawn?.('changes').partition.length ? drawn('changes').managers().length : 0
-	);
+	const splitManagers = $derived.by(() => {
+		if (main !== 'raft' || !drawn) return 0;
+		// A story keeps its width, also in the moments before and after its partition.
+		const clusters = session.selection.still?.frames ?? [drawn('changes')];
+		return clusters.find(({ partition }) => partition.length > 0)?.managers().length ?? 0;
+	});
 	const minWidth = $derived(Math.max(MIN_MAIN_WIDTH, splitManagers * SPLIT_MANAGER_WIDTH) * settings.scale);
 
 	/** What decides whether the main diagram fits. Replicas only gets another chance when it has fewer `boxes`. */

@@ -1,6 +1,6 @@
 // Decides what the Replicas diagram says and what stands out, before anything is measured.
 import { isUnnoticed } from '../../../../core/view/machine-mark.ts';
-import type { Arrow, Moment } from '../../../../core/view/moments/story.ts';
+import { isLost, type Arrow, type Moment } from '../../../../core/view/moments/story.ts';
 import type { Placement } from '../../../../core/view/reducers/placements.ts';
 import { explainedTask, type Occasion } from '../../../../core/view/replicas/explained-task.ts';
 import {
@@ -151,7 +151,6 @@ export function sceneOf(view: ReplicasViewModel, { now, texts, moment, isAsked =
 
 const isRefused = ({ state, placement }: TaskMark): boolean =>
 	state === 'pending' && placement?.choice === undefined && placement !== undefined;
-const isLost = ({ kind }: Arrow): boolean => kind === 'no heartbeat' || kind === 'no answer';
 /** Returns the machine on whose wire an arrow is drawn. The leader's end is the panel. */
 const farEndOf = ({ from, to }: Arrow, leader: string | undefined): string => (to === leader ? from : to);
 
