@@ -27,9 +27,9 @@ type Facts = Map<string, string>;
 
 function drawn({ view }: World): Facts {
 	const facts: Facts = new Map();
-	const { columns, services, waiting } = replicasView(view, shapeOf);
+	const { nodeRows, services, waiting } = replicasView(view, shapeOf);
 	const managers = raftView(view, shapeOf).managers.filter(({ role }) => role !== 'stopped');
-	for (const { mark, tasks, history } of columns) {
+	for (const { mark, tasks, history } of nodeRows) {
 		const { machine, nodeId, away, state } = mark;
 		const isMember = nodeId === '' ? away !== '' : away !== 'left';
 		const isManager = managers.some((one) => one.machine === machine);
@@ -50,7 +50,7 @@ function drawn({ view }: World): Facts {
 			);
 		}
 	}
-	const all = columns.flatMap(({ tasks, history }) => [...tasks, ...history]);
+	const all = nodeRows.flatMap(({ tasks, history }) => [...tasks, ...history]);
 	for (const { name, mode, listed, wanted, slots } of services) {
 		const finished = slots.filter(({ state }) => state === 'complete').length;
 		// Newer versions of Docker also count tasks on nodes that are down.

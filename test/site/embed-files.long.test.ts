@@ -33,7 +33,7 @@ it("previews each lesson's machines in their initial state", () => {
 	for (const lesson of lessons.filter(({ language }) => language === 'en')) {
 		const { view } = new World(lessonRecording(lesson));
 		const roleOf = (name: string) => lesson.cluster.machines.find((machine) => machine.name === name)!.role;
-		const real = replicasView(view, roleOf).columns.map(({ mark }) => ({
+		const real = replicasView(view, roleOf).nodeRows.map(({ mark }) => ({
 			name: mark.machine,
 			isManager: mark.shape === 'manager',
 			state: mark.state === 'none' ? '' : CLUSTER_TEXTS.en.machine.head(mark)

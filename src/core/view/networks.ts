@@ -5,7 +5,7 @@ import { shortId, withoutId } from './text/names.ts';
 import type { StoreView } from './reducers/stores.ts';
 import type { MachineMark, ShapeOf } from './machine-mark.ts';
 import { sidesOf } from './raft/raft.ts';
-import { replicasView, type NodeColumn, type TaskMark } from './replicas/replicas.ts';
+import { replicasView, type NodeRow, type TaskMark } from './replicas/replicas.ts';
 import { isEnded } from './task-states.ts';
 import { runningContainers } from './running.ts';
 import type { NetworkSummary, ServiceSummary, TaskSummary } from '../trace-events.ts';
@@ -82,8 +82,8 @@ export interface Attached {
 
 export function networksView(view: ClusterView, shapeOf: ShapeOf): NetworksViewModel {
 	const store = view.bestStore();
-	const { columns, inSwarm, isOld } = replicasView(view, shapeOf);
-	const nodes = columns.filter(({ mark }) => mark.nodeId !== '');
+	const { nodeRows, inSwarm, isOld } = replicasView(view, shapeOf);
+	const nodes = nodeRows.filter(({ mark }) => mark.nodeId !== '');
 	const networks = [...(store?.networks.values() ?? [])]
 		.filter(({ driver }) => driver === undefined)
 		.sort((a, b) => Number(b.ingress) - Number(a.ingress) || byName(a.name, b.name));
@@ -107,7 +107,7 @@ function networkOf(
 	view: ClusterView,
 	store: StoreView,
 	network: NetworkSummary,
-	nodes: readonly NodeColumn[],
+	nodes: readonly NodeRow[],
 	/** The network attachment tasks of standalone containers. */
 	connected: readonly TaskSummary[]
 ): Omit<NetworkMark, 'isListed' | 'isUnchecked'> {
@@ -138,7 +138,7 @@ function networkOf(
  */
 function withListing(
 	view: ClusterView,
-	nodes: readonly NodeColumn[],
+	nodes: readonly NodeRow[],
 	network: Omit<NetworkMark, 'isListed' | 'isUnchecked'>
 ): NetworkMark {
 	const { step, commands, machines } = view;
@@ -153,7 +153,7 @@ function withListing(
 	return { ...network, isListed: listedOn(view, shown, network.id), isUnchecked };
 }
 
-function listedOn(view: ClusterView, nodes: readonly NodeColumn[], id: string): NetworkMark['isListed'] {
+function listedOn(view: ClusterView, nodes: readonly NodeRow[], id: string): NetworkMark['isListed'] {
 	return Object.fromEntries(
 		nodes.flatMap(({ key, mark }) => {
 			const isListed = listsNetwork(view, mark, id);
@@ -170,7 +170,7 @@ function listsNetwork(view: ClusterView, mark: MachineMark, id: string): boolean
 	return machine.manager ? view.leader() && true : machine.overlays?.includes(id);
 }
 
-function bridgesOf(view: ClusterView, nodes: readonly NodeColumn[]): BridgeMark[] {
+function bridgesOf(view: ClusterView, nodes: readonly NodeRow[]): BridgeMark[] {
 	const all = nodes.flatMap(({ key, mark, tasks }) => {
 		const machine = view.machines.get(mark.machine);
 		if (machine?.nodeId !== mark.nodeId) return [];
@@ -216,7 +216,7 @@ const addressOn = (task: TaskSummary | undefined, networkId: string): string | u
 	task?.networks?.find(({ id }) => id === networkId)?.address;
 
 /** Returns a node's tasks on a network. Skips tasks that have ended, because they've released their addresses. */
-function tasksOn(store: StoreView, networkId: string, { tasks, mark }: NodeColumn): Attached[] {
+function tasksOn(store: StoreView, networkId: string, { tasks, mark }: NodeRow): Attached[] {
 	return tasks.flatMap((task) => {
 		const address = addressOn(store.tasks.get(task.id), networkId);
 		if (address === undefined || isEnded(task.state)) return [];
@@ -230,7 +230,7 @@ function containersOn(
 	view: ClusterView,
 	connected: readonly TaskSummary[],
 	networkId: string,
-	{ mark }: NodeColumn
+	{ mark }: NodeRow
 ): Attached[] {
 	const machine = view.machines.get(mark.machine);
 	const running = new Set(machine && runningContainers(machine).map(({ id }) => id));

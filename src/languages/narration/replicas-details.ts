@@ -16,7 +16,7 @@ export function applicationSentences(
 	texts: ClusterTexts
 ): string[] {
 	const stacks = byStack(view.services).filter(({ stack }) => stack !== '');
-	const unhealthy = view.columns.flatMap(({ tasks }) => tasks.filter(({ health }) => health === 'unhealthy'));
+	const unhealthy = view.nodeRows.flatMap(({ tasks }) => tasks.filter(({ health }) => health === 'unhealthy'));
 	return [
 		...stacks.map(({ stack, services }) =>
 			texts.replicas.stackSentence(
@@ -27,7 +27,7 @@ export function applicationSentences(
 		...(unhealthy.length > 0
 			? [texts.replicas.unhealthySentence([...new Set(unhealthy.map(({ name }) => name))])]
 			: []),
-		...view.columns
+		...view.nodeRows
 			.filter(({ containers }) => containers.length > 0)
 			.map(({ mark, containers }) =>
 				texts.replicas.containerSentence(
@@ -48,7 +48,7 @@ export function verdictTables(view: ReplicasViewModel, occasion: Occasion, { rep
 	const task = explainedTask(view, occasion);
 	if (!task?.placement) return [];
 	const { nodes, choice, seq } = task.placement;
-	const rows = view.columns.flatMap(({ key, mark }) => {
+	const rows = view.nodeRows.flatMap(({ key, mark }) => {
 		const finding = nodes.find(({ nodeId }) => nodeId === mark.nodeId);
 		if (!finding) return [];
 		const result = finding.refusal ? 'refused' : choice?.nodeId === mark.nodeId ? 'chosen' : 'suitable';
@@ -76,8 +76,8 @@ export function serviceTables({ services }: ReplicasViewModel, { replicas, comma
 	return [{ caption: replicas.table.services, head: replicas.table.serviceHead, rows }];
 }
 
-export function containerTables({ columns }: ReplicasViewModel, { replicas }: ClusterTexts): TextTable[] {
-	const rows = columns
+export function containerTables({ nodeRows }: ReplicasViewModel, { replicas }: ClusterTexts): TextTable[] {
+	const rows = nodeRows
 		.flatMap(({ containers }) => containers)
 		.map(({ id, name, node, image, seq }) => ({ key: id, cells: [name, node, image], seq }));
 	return rows.length > 0 ? [{ caption: replicas.table.containers, head: replicas.table.containerHead, rows }] : [];

@@ -125,7 +125,7 @@ function entryRows(view: RaftViewModel, states: Record<'committed' | 'open' | 'o
 export function replicasText(view: ReplicasViewModel, language: Language, occasion: Occasion = {}): TextAlternative {
 	const texts = CLUSTER_TEXTS[language];
 	const { table } = texts.replicas;
-	const tasks = [...view.columns.flatMap((column) => [...column.tasks, ...column.history]), ...view.waiting];
+	const tasks = [...view.nodeRows.flatMap((nodeRow) => [...nodeRow.tasks, ...nodeRow.history]), ...view.waiting];
 	tasks.sort((a, b) => a.order - b.order || a.slot - b.slot || b.since - a.since || (a.id < b.id ? -1 : 1));
 	const tables: TextTable[] = [];
 	if (tasks.length > 0) {
@@ -149,7 +149,7 @@ export function replicasText(view: ReplicasViewModel, language: Language, occasi
 	tables.push({
 		caption: table.nodes,
 		head: table.nodeHead,
-		rows: view.columns.map(({ key, mark, side, labels, reservations }) => ({
+		rows: view.nodeRows.map(({ key, mark, side, labels, reservations }) => ({
 			key,
 			cells: [
 				mark.machine,
@@ -164,7 +164,7 @@ export function replicasText(view: ReplicasViewModel, language: Language, occasi
 			seq: mark.seq
 		}))
 	});
-	const volumes = view.columns.flatMap((column) => column.volumes);
+	const volumes = view.nodeRows.flatMap((nodeRow) => nodeRow.volumes);
 	tables.push(
 		...serviceTables(view, texts),
 		...containerTables(view, texts),
@@ -180,12 +180,12 @@ export function replicasText(view: ReplicasViewModel, language: Language, occasi
 
 export function replicasSentence(view: ReplicasViewModel, language: Language, { isAsked }: Occasion = {}): string {
 	const texts = CLUSTER_TEXTS[language];
-	const volumes = view.columns.flatMap((column) => column.volumes);
-	const nodes = view.columns.filter(({ mark }) => mark.nodeId !== '');
+	const volumes = view.nodeRows.flatMap((nodeRow) => nodeRow.volumes);
+	const nodes = view.nodeRows.filter(({ mark }) => mark.nodeId !== '');
 	const used = (band: ServiceBand): string[] =>
 		nodes
-			.filter((column) =>
-				column.tasks.some((task) => task.service === band.name && task.state === 'running' && isWanted(task))
+			.filter((nodeRow) =>
+				nodeRow.tasks.some((task) => task.service === band.name && task.state === 'running' && isWanted(task))
 			)
 			.map(({ mark }) => mark.machine);
 	const marks = nodes.map(({ mark }) => mark);

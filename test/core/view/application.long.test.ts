@@ -15,11 +15,11 @@ import { Story } from './story.ts';
 
 const shapeOf = (): 'worker' => 'worker';
 const modelOf = ({ world }: Story): ReplicasViewModel => replicasView(world.view, shapeOf);
-const tasksOf = (story: Story) => modelOf(story).columns.flatMap(({ tasks }) => tasks);
+const tasksOf = (story: Story) => modelOf(story).nodeRows.flatMap(({ tasks }) => tasks);
 const nodeOf = (story: Story, task: string): string =>
 	tasksOf(story).find(({ name, state }) => name === task && state === 'running')!.node;
 const volumesOf = (view: ClusterView): string[] =>
-	replicasView(view, shapeOf).columns.flatMap(({ volumes }) =>
+	replicasView(view, shapeOf).nodeRows.flatMap(({ volumes }) =>
 		volumes.map(
 			(one) => `${one.machine} ${one.kind} ${one.hasData ? 'filled' : 'hollow'}: ${CLUSTER_TEXTS.en.volumes.facts(one)}`
 		)
@@ -225,7 +225,7 @@ it('a task shows its health as text: starting, healthy, or unhealthy if a failed
 		.do(`docker service create -d --name web ${check} nginx`, 10);
 	const said = (): string[] =>
 		modelOf(story)
-			.columns.flatMap(({ tasks, history }) => [...tasks, ...history])
+			.nodeRows.flatMap(({ tasks, history }) => [...tasks, ...history])
 			.filter(({ health }) => health !== '')
 			.map((task) => CLUSTER_TEXTS.en.replicas.states(task, 0)[0]!);
 	expect(said()).toEqual(['not healthy yet']);

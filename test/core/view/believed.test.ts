@@ -41,7 +41,7 @@ describe('a partition in which mgr1 is isolated and mgr3 leads the majority in t
 
 	it("node states come from each manager's own store: all Ready on one side, two Down on the other", () => {
 		const states = (name: string) =>
-			replicasView(managerView(view, name), shape).columns.map(({ mark }) => `${mark.machine} ${mark.state}`);
+			replicasView(managerView(view, name), shape).nodeRows.map(({ mark }) => `${mark.machine} ${mark.state}`);
 		expect(states('mgr1').filter((text) => text.endsWith('down'))).toEqual([]);
 		expect(states('mgr3').filter((text) => text.endsWith('down'))).toEqual(['mgr1 down', 'wrk1 down']);
 	});

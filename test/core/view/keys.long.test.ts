@@ -34,12 +34,12 @@ it('all marks and rows have unique keys throughout a lesson in which a machine l
 		const ingress = ingressView(view, shapeOf);
 		const raft = raftView(view, shapeOf);
 		unique(
-			`${step.id}: columns`,
-			replicas.columns.map(({ key }) => key)
+			`${step.id}: nodeRows`,
+			replicas.nodeRows.map(({ key }) => key)
 		);
 		unique(
 			`${step.id}: tasks`,
-			replicas.columns.flatMap(({ tasks, history }) => [...tasks, ...history].map(({ id }) => id))
+			replicas.nodeRows.flatMap(({ tasks, history }) => [...tasks, ...history].map(({ id }) => id))
 		);
 		unique(
 			`${step.id}: machines with a port`,

@@ -49,24 +49,24 @@ test('after restoring a backup as a new swarm, the log shows every entry on the 
 });
 
 test("a completed task that won't restart stays in its slot, and no replica is shown as missing", () => {
-	const { columns, services, waiting } = replicasView(
+	const { nodeRows, services, waiting } = replicasView(
 		after('docker service create -d --name once --restart-condition none busybox true'),
 		() => 'worker'
 	);
 	expect(waiting).toEqual([]);
-	expect(columns.flatMap(({ tasks }) => tasks).map(({ name, state }) => [name, state])).toEqual([
+	expect(nodeRows.flatMap(({ tasks }) => tasks).map(({ name, state }) => [name, state])).toEqual([
 		['once.1', 'complete']
 	]);
 	expect(services[0]).toMatchObject({ wanted: 1, running: 0, slots: [{ state: 'complete' }] });
 });
 
 test('a task that keeps restarting has its earlier runs in the history', () => {
-	const { columns, services } = replicasView(
+	const { nodeRows, services } = replicasView(
 		after('docker service create -d --name again --restart-delay 2s busybox true'),
 		() => 'worker'
 	);
-	expect(columns.flatMap(({ tasks }) => tasks).length).toBeLessThanOrEqual(1);
-	expect(columns.flatMap(({ history }) => history).length).toBeGreaterThan(2);
+	expect(nodeRows.flatMap(({ tasks }) => tasks).length).toBeLessThanOrEqual(1);
+	expect(nodeRows.flatMap(({ history }) => history).length).toBeGreaterThan(2);
 	expect(services[0]!.slots.map(({ state }) => state)).not.toContain('complete');
 });
 

@@ -90,8 +90,8 @@ describe('Raft', () => {
 
 describe('replicas', () => {
 	it('draws a replacement as a new task on its node, and keeps the failed task', () => {
-		const { columns, services } = replicas('leader-replaced');
-		const named = columns.flatMap(({ mark, tasks }) =>
+		const { nodeRows, services } = replicas('leader-replaced');
+		const named = nodeRows.flatMap(({ mark, tasks }) =>
 			tasks.filter(({ slot }) => slot === 4).map(({ id, state }) => [mark.machine, state, id])
 		);
 		expect(named.map(([machine, state]) => [machine, state])).toEqual([
@@ -103,7 +103,7 @@ describe('replicas', () => {
 	});
 
 	it('counts updated and changing slots of a rolling update, and brackets those in flight', () => {
-		const { services, columns } = replicas('rolling-update');
+		const { services, nodeRows } = replicas('rolling-update');
 		const { slots, update } = services[0]!;
 		expect(update).toMatchObject({ updated: 2, underWay: 2, image: 'nginx:1.27' });
 		expect(slots.map(({ wantedVersion }) => wantedVersion)).toEqual(Array(6).fill('1.27'));
@@ -115,7 +115,7 @@ describe('replicas', () => {
 			'1.26',
 			'1.27'
 		]);
-		expect(columns.flatMap(({ history }) => history).length).toBe(4);
+		expect(nodeRows.flatMap(({ history }) => history).length).toBe(4);
 		expect(CLUSTER_TEXTS.en.replicas.progress(update!, 6)).toBe('2 of 6 updated, 2 in progress');
 	});
 
@@ -124,7 +124,7 @@ describe('replicas', () => {
 	});
 
 	it('shows the state of a task on a lost node as unknown', () => {
-		const lost = replicas('every-state').columns.find(({ mark }) => mark.machine === 'wrk4')!;
+		const lost = replicas('every-state').nodeRows.find(({ mark }) => mark.machine === 'wrk4')!;
 		expect(lost.tasks.filter(({ state }) => state === 'lost').length).toBeGreaterThan(0);
 		expect(lost.tasks.some(({ state }) => state === 'running')).toBe(false);
 	});
@@ -135,8 +135,8 @@ describe('replicas', () => {
 		expect(waiting.some(({ state }) => state === 'missing')).toBe(true);
 	});
 
-	it('gives machines outside a swarm columns of their own', () => {
-		expect(replicas('bare-machines').columns.map(({ mark }) => [mark.machine, mark.state])).toEqual([
+	it('gives machines outside a swarm rows of their own', () => {
+		expect(replicas('bare-machines').nodeRows.map(({ mark }) => [mark.machine, mark.state])).toEqual([
 			['pi6', 'none'],
 			['pi1', 'none']
 		]);

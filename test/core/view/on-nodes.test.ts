@@ -20,7 +20,7 @@ const headline = ({ world }: Story): string => explain(headlineAt(world.sim.trac
 test("plain containers and images are shown, but not in an incident or in a manager's view", () => {
 	const { world } = Story.swarm(1, 1).do('docker run -d --name mine nginx');
 	const counts = [world.view, incidentView(world.view), managerView(world.view, 'mgr1')].map((cluster) => [
-		replicasView(cluster, shapeOf).columns[0]!.containers.length,
+		replicasView(cluster, shapeOf).nodeRows[0]!.containers.length,
 		imagesView(cluster).machines.size
 	]);
 	expect(counts).toEqual([
@@ -89,7 +89,7 @@ test("image events don't change a trace's hash or sequence numbers", () => {
 
 test('the failure that pauses an update stays visible until the next version', () => {
 	const story = Story.swarm(1, 0).do('docker service create -d --name web --replicas 2 httpd:2.2.32');
-	const rejected = (): number => view(story).columns[0]!.tasks.filter(({ state }) => state === 'rejected').length;
+	const rejected = (): number => view(story).nodeRows[0]!.tasks.filter(({ state }) => state === 'rejected').length;
 	story.do('docker service update -d --image registry:5004/none:v2 web', 90);
 	expect(view(story).services[0]!.update).toMatchObject({ state: 'paused', underWay: 0 });
 	expect(rejected()).toBe(1);
@@ -102,7 +102,7 @@ test("a machine that has created its own swarm isn't shown as a worker", () => {
 	const { workers, outsiders } = raftView(story.world.view, shapeOf);
 	expect(workers.map(({ mark }) => mark.machine)).toEqual(['wrk2']);
 	expect(outsiders.map(({ mark }) => CLUSTER_TEXTS.en.raft.outsider(mark))).toEqual(['in another swarm']);
-	expect(CLUSTER_TEXTS.en.machine.head(view(story).columns[1]!.mark)).toBe('Down, in another swarm');
+	expect(CLUSTER_TEXTS.en.machine.head(view(story).nodeRows[1]!.mark)).toBe('Down, in another swarm');
 });
 
 test('visitor strips share a time axis, and show immediately when requests succeed again', () => {
@@ -127,7 +127,7 @@ test('a task without a digest is marked once the registry has another image unde
 		withImages(
 			replicasView(view, () => 'worker'),
 			view
-		).columns.flatMap(({ tasks }) => tasks.flatMap(({ version }) => version || []));
+		).nodeRows.flatMap(({ tasks }) => tasks.flatMap(({ version }) => version || []));
 	story.do(push('nginx'), 90).do(`docker service create -d --no-resolve-image --name web ${name}`);
 	const { digest } = imagesView(view).registries[0]!.images[0]!;
 	expect(versions()).toEqual([]);

@@ -71,7 +71,7 @@ test('a new service on the same port has not received the requests of the old on
 
 test('a request fails when its client gives up', () => {
 	const story = Story.swarm(2, 0).do('docker service create -d --name web --replicas 1 -p 80:80 nginx');
-	const elsewhere = replicasView(story.world.view, shapeOf).columns.find(({ tasks }) => tasks.length === 0)!.mark
+	const elsewhere = replicasView(story.world.view, shapeOf).nodeRows.find(({ tasks }) => tasks.length === 0)!.mark
 		.machine;
 	for (const machine of ['mgr1', 'mgr2']) story.do(`fault block ${machine} 4789`, 1);
 	story.do(`${elsewhere}$ curl -m 3 localhost`, 5);
@@ -83,7 +83,7 @@ test('a container that was stopped without a quorum is not drawn as running', ()
 	const story = Story.swarm(3, 1).do('docker service create -d --name web --replicas 4 nginx');
 	story.do('fault power off mgr2', 1).do('fault power off mgr3', 20).do('fault kill task web.1', 3);
 	const task = replicasView(story.world.view, shapeOf)
-		.columns.flatMap(({ tasks }) => tasks)
+		.nodeRows.flatMap(({ tasks }) => tasks)
 		.find(({ name }) => name === 'web.1');
 	expect(task).toMatchObject({ state: 'lost' });
 });
@@ -94,7 +94,7 @@ test('a failure is collapsed once its slot has been running elsewhere for a whil
 		.do('docker service create -d --name web --replicas 3 nginx');
 	const failures = (): number =>
 		replicasView(story.world.view, shapeOf)
-			.columns.flatMap(({ tasks }) => tasks)
+			.nodeRows.flatMap(({ tasks }) => tasks)
 			.filter(({ state }) => state === 'rejected').length;
 	story.do('', 90);
 	expect(failures()).toBe(1);

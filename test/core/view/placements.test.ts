@@ -29,7 +29,7 @@ test.each([
 	expect(verdicts(view)[0]!.replace('mgr1: ', '')).toMatch(reason);
 	expect(verdicts(view, true)).toEqual([]);
 	expect(verdicts(incidentView(view))).toEqual([]);
-	expect(replicas(incidentView(view)).columns[0]).toMatchObject({ labels: [], reservations: undefined });
+	expect(replicas(incidentView(view)).nodeRows[0]).toMatchObject({ labels: [], reservations: undefined });
 });
 
 test("the verdicts follow the nodes, also if Docker's error stays the same", () => {
@@ -61,7 +61,7 @@ test('each decision has the counts from just before it', () => {
 
 test('labels and reservations are only there when they matter', () => {
 	const story = Story.swarm(1, 0).do('docker node update --label-add zone=a --label-add owner=ana mgr1');
-	const row = () => replicas(story.world.view).columns[0]!;
+	const row = () => replicas(story.world.view).nodeRows[0]!;
 	story.do(`${CREATE} --reserve-memory 8M nginx`);
 	expect(row()).toMatchObject({ labels: [], reservations: undefined });
 	story.do('docker service create -d --name db --reserve-memory 1G --placement-pref spread=node.labels.zone nginx');
@@ -79,7 +79,7 @@ test.each([
 	const { view } = Story.swarm(3, 1).do(`fault ${fault}`).world;
 	expect(
 		replicas(view)
-			.columns.map(({ link }) => link)
+			.nodeRows.map(({ link }) => link)
 			.join(' ')
 	).toBe(wires);
 });
@@ -89,7 +89,7 @@ test("a lost node's old tasks don't show up as failures when it comes back", () 
 		.do(`${CREATE} --replicas 2 nginx`, 20)
 		.do('fault power off wrk1', 40)
 		.do('fault power on wrk1', 30);
-	const [, worker] = replicas(story.world.view).columns;
+	const [, worker] = replicas(story.world.view).nodeRows;
 	expect(worker!.history.map(({ state }) => state)).toEqual(['failed']);
 	expect(worker!.tasks).toEqual([]);
 });

@@ -12,7 +12,7 @@ import { Story } from './story.ts';
 const shapeOf = (): 'worker' => 'worker';
 const replicas = ({ world }: Story) => replicasView(world.view, shapeOf);
 const headOf = (story: Story, machine: string): string => {
-	const { mark } = replicas(story).columns.findLast((column) => column.mark.machine === machine)!;
+	const { mark } = replicas(story).nodeRows.findLast((nodeRow) => nodeRow.mark.machine === machine)!;
 	return CLUSTER_TEXTS.en.machine.head(mark);
 };
 
@@ -22,7 +22,7 @@ test('a node that has left is listed as Ready for a while, and the diagram says 
 	expect(headOf(story, 'wrk1')).toBe('Ready, but has left');
 	const view = replicas(story);
 	expect(view.services[0]).toMatchObject({ running: 2, listed: 3, wanted: 3, isUnnoticed: true });
-	const lost = view.columns.flatMap(({ tasks }) => tasks).filter((task) => task.state === 'lost');
+	const lost = view.nodeRows.flatMap(({ tasks }) => tasks).filter((task) => task.state === 'lost');
 	expect(lost.map(({ node, lost: why, listed }) => [node, why, listed])).toEqual([['wrk1', 'unnoticed', 'running']]);
 	expect(replicasText(view, 'en').sentence).toContain(
 		"The managers still list 3 of 3 as running. wrk1 has left the swarm, but the swarm hasn't noticed yet."
@@ -42,7 +42,7 @@ test('tasks on a node that is cut off go on running, and the diagram shows it', 
 	expect(headOf(story, 'wrk1')).toBe('Ready, but cut off');
 	story.do('', 40);
 	expect(headOf(story, 'wrk1')).toBe('Down');
-	const there = replicas(story).columns.find(({ mark }) => mark.machine === 'wrk1')!;
+	const there = replicas(story).nodeRows.find(({ mark }) => mark.machine === 'wrk1')!;
 	const all = [...there.tasks, ...there.history];
 	expect(all.map(({ lost }) => lost)).toContain('runs');
 	expect(all.map((task) => CLUSTER_TEXTS.en.replicas.line(task, story.world.view.now))).toContain('still running');
@@ -81,7 +81,7 @@ test('a request is shown as unanswered as soon as its client gives up', () => {
 test('a task that waits out the restart delay says when it starts', () => {
 	const story = Story.swarm(1, 0).do('docker service create -d --name web --restart-delay 20s nginx');
 	story.do('fault kill task web.1', 5);
-	const task = replicas(story).columns[0]!.tasks.find(({ state }) => state === 'ready');
+	const task = replicas(story).nodeRows[0]!.tasks.find(({ state }) => state === 'ready');
 	expect(CLUSTER_TEXTS.en.replicas.line(task!, story.world.view.now)).toMatch(/^starts in (1\d|20)\u202fs$/);
 });
 

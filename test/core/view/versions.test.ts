@@ -7,7 +7,7 @@ const view = ({ world }: Story): ReplicasViewModel => replicasView(world.view, (
 /** Returns each image with its tasks' version label, such as 'httpd:2.2.32 2.2.32'. */
 const versions = (story: Story): string[] =>
 	[
-		...new Set(view(story).columns.flatMap(({ tasks }) => tasks.map(({ version, image }) => `${image} ${version}`)))
+		...new Set(view(story).nodeRows.flatMap(({ tasks }) => tasks.map(({ version, image }) => `${image} ${version}`)))
 	].sort();
 const slots = (story: Story): string[] => view(story).services[0]!.slots.map(({ version }) => version);
 
@@ -39,7 +39,7 @@ test('all tasks end up on the new version, even if the delay is changed during t
 
 test('new constraints only replace the tasks whose nodes do not meet them', () => {
 	const story = web();
-	const onWorkers = view(story).columns.filter(({ mark }) => mark.machine !== 'mgr1');
+	const onWorkers = view(story).nodeRows.filter(({ mark }) => mark.machine !== 'mgr1');
 	const kept = onWorkers.reduce((sum, { tasks }) => sum + tasks.length, 0);
 	expect(kept).toBeLessThan(4);
 	story.do('docker service update -d --constraint-add node.role==worker web', 2);

@@ -39,7 +39,9 @@ export function momentChecks(): Checker {
 	const seen = new Set<string>();
 	afterAll(() => {
 		console.log(`Stories on offer: ${[...kinds].map(([kind, n]) => `${kind} ${n}`).join(', ')}.`);
-		console.log(`${pictures.stories} stories laid out: ${pictures.replicas} Replicas moments, ${pictures.raft} Raft and ${pictures.ingress} Ingress stills.`);
+		console.log(
+			`${pictures.stories} stories laid out: ${pictures.replicas} Replicas moments, ${pictures.raft} Raft and ${pictures.ingress} Ingress stills.`
+		);
 		// A single lesson may have no such story.
 		if (!named) expect(Math.min(pictures.replicas, pictures.raft, pictures.ingress)).toBeGreaterThan(0);
 	});

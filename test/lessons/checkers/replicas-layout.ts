@@ -72,7 +72,7 @@ export function replicasLayoutChecks(): Checker {
 	return ({ world, lesson }) => ({
 		afterStep(index) {
 			const view = replicasView(world.view, shapeOf);
-			if (view.columns.length === 0) return;
+			if (view.nodeRows.length === 0) return;
 			const tooHigh = new Set<Size>();
 			const problems = inAllForms(
 				ALL_SIZES,

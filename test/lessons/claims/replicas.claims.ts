@@ -26,17 +26,17 @@ export const claims: Claims = (world, compare) => {
 	});
 	return () => {
 		const { now } = world.sim;
-		const { columns, services, visitors } = replicasView(world.view, () => 'worker');
+		const { nodeRows, services, visitors } = replicasView(world.view, () => 'worker');
 		for (const { hostname, isOn, engine } of world.machines) {
 			if (!isOn || !engine.isReady) continue;
-			const shown = columns.flatMap(({ mark, containers }) => (mark.machine === hostname ? containers : []));
+			const shown = nodeRows.flatMap(({ mark, containers }) => (mark.machine === hostname ? containers : []));
 			const actual = [...engine['options'].disk.containers.values()].filter(
 				({ status, config }) =>
 					(status === 'running' || status === 'paused') && !config.Labels?.['com.docker.swarm.task.id']
 			);
 			compare('plain containers', hostname, shown.map(({ id }) => id).sort(), actual.map(({ id }) => id).sort());
 		}
-		for (const { tasks, history } of columns) {
+		for (const { tasks, history } of nodeRows) {
 			for (const task of tasks) {
 				const { id, name, version } = task;
 				if (isNewTask(task, now, SKIPPING_SPEED) && changedAt.has(id))
@@ -50,7 +50,7 @@ export const claims: Claims = (world, compare) => {
 			}
 			if (!tasks.some(hasFailed)) for (const task of history.filter(hasFailed)) folded.add(task.id);
 		}
-		const all = columns.flatMap(({ tasks, history }) => [...tasks, ...history]);
+		const all = nodeRows.flatMap(({ tasks, history }) => [...tasks, ...history]);
 		for (const { name } of services) {
 			const own = all.filter(({ service }) => service === name);
 			const isOpen = (task: TaskMark): boolean =>
@@ -58,7 +58,7 @@ export const claims: Claims = (world, compare) => {
 			for (const task of own.filter(
 				(one) => hasFailed(one) && one.isNewVersion && now - one.since < 5000 && isOpen(one)
 			)) {
-				const isShown = columns.some(({ mark, tasks }) => mark.machine === task.node && tasks.some(hasFailed));
+				const isShown = nodeRows.some(({ mark, tasks }) => mark.machine === task.node && tasks.some(hasFailed));
 				compare('current failures', `a failure on ${task.node}`, isShown, true);
 			}
 		}

@@ -16,7 +16,7 @@
 	const name = mark.getAttribute('data-service');
 	let view = $derived(replicasView(session.facts.cluster, (machine) => session.shapeOf(machine)));
 	let band = $derived(view.services.find((one) => one.name === name));
-	let ended = $derived(view.columns.flatMap(({ history }) => history).filter(({ service }) => service === name));
+	let ended = $derived(view.nodeRows.flatMap(({ history }) => history).filter(({ service }) => service === name));
 	let preferred = $derived([session.terminals.shown, ...session.machines.map((one) => one.name)].filter(isOffered));
 </script>
 

@@ -29,8 +29,8 @@
 	/** The task's last known state, in case the managers delete the task while its menu is open. */
 	let last: TaskMark | undefined;
 	let task = $derived.by(() => {
-		const { columns, waiting } = replicasView(session.facts.cluster, (name) => session.shapeOf(name));
-		const all = [...columns.flatMap(({ tasks, history }) => [...tasks, ...history]), ...waiting];
+		const { nodeRows, waiting } = replicasView(session.facts.cluster, (name) => session.shapeOf(name));
+		const all = [...nodeRows.flatMap(({ tasks, history }) => [...tasks, ...history]), ...waiting];
 		return (last = all.find((one) => one.id === id) ?? last);
 	});
 	let inspections = $derived.by(() => {

@@ -8,7 +8,7 @@ import { accessOf, gatesOf, hidesBypass, type FirewallGate, type MachineAccess }
 import { failureOf, isDirect, pathOf, portRequests } from './port-requests.ts';
 import { hasLostReceiver, isOutdated } from '../requests/request-journey.ts';
 import type { MachineMark, ShapeOf } from '../machine-mark.ts';
-import { replicasView, type NodeColumn, type TaskMark } from '../replicas/replicas.ts';
+import { replicasView, type NodeRow, type TaskMark } from '../replicas/replicas.ts';
 import { isWanted } from '../task-states.ts';
 
 /** View model of the Ingress diagram and its text alternative. Counts cover the current lesson step. */
@@ -119,7 +119,7 @@ export const isOpen = (state: PortState): boolean => state === 'open' || state =
  * @param wanted key of the request or port to show; defaults to the latest request, or else the first port
  */
 export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string): IngressViewModel {
-	const { services, columns } = replicasView(view, shapeOf);
+	const { services, nodeRows } = replicasView(view, shapeOf);
 	const { ways, recent, visits } = portRequests(view);
 	const last = [...visits, ...recent].map((journey) => ingressRequestOf(journey, view));
 	const current = currentRequest(view);
@@ -139,7 +139,7 @@ export function ingressView(view: ClusterView, shapeOf: ShapeOf, wanted?: string
 	);
 	const isPortWanted = published.some(({ key }) => key === wanted);
 	const flight = isPortWanted ? undefined : (last.find(({ key }) => key === wanted) ?? usual);
-	const nodes = nodesOf(columns, flight, view);
+	const nodes = nodesOf(nodeRows, flight, view);
 	const rows = nodes.map(({ mark }) => mark);
 	const machines = rows.map(({ machine }) => machine);
 	const isBypassHidden = !isPortWanted && hidesBypass(view);
@@ -207,12 +207,12 @@ function precedesOutage({ by, site, t }: JourneyView, view: ClusterView): boolea
 const isShown = (task: TaskMark): boolean => isWanted(task) && (task.lost === '' || task.lost === 'unnoticed');
 
 /**
- * Returns one column per machine to show. A machine that left and rejoined the swarm has two nodes, so this picks the
+ * Returns one row per machine to show. A machine that left and rejoined the swarm has two nodes, so this picks the
  * current one.
  */
-function nodesOf(columns: readonly NodeColumn[], flight: IngressRequest | undefined, view: ClusterView): NodeColumn[] {
+function nodesOf(nodeRows: readonly NodeRow[], flight: IngressRequest | undefined, view: ClusterView): NodeRow[] {
 	const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
-	const shown = columns.filter(
+	const shown = nodeRows.filter(
 		({ mark }) => mark.nodeId !== '' || touched.has(mark.machine) || view.machines.get(mark.machine)?.publicAddress
 	);
 	return [...groupBy(shown, ({ mark }) => mark.machine)].map(
@@ -282,7 +282,7 @@ function portStage(port: number, published: readonly PublishedPort[]): Stage {
 	return { kind: 'port', name: '', port, rule: published[0]?.mode ?? '', isService: false, stops };
 }
 
-function taskStage(service: string, port: number, nodes: readonly NodeColumn[], chosenId = ''): Stage {
+function taskStage(service: string, port: number, nodes: readonly NodeRow[], chosenId = ''): Stage {
 	const stops = nodes.flatMap(({ mark, tasks }) =>
 		tasks
 			.filter((task) => task.service === service && (isShown(task) || task.id === chosenId))
@@ -291,14 +291,14 @@ function taskStage(service: string, port: number, nodes: readonly NodeColumn[], 
 	return { kind: 'tasks', name: service, port, rule: '', isService: service !== '', stops };
 }
 
-function idleStages(port: PublishedPort | undefined, nodes: readonly NodeColumn[]): Stage[] {
+function idleStages(port: PublishedPort | undefined, nodes: readonly NodeRow[]): Stage[] {
 	return port ? [portStage(port.port, [port]), taskStage(port.service, port.target, nodes)] : [];
 }
 
 function stagesOf(
 	flight: IngressRequest,
 	ports: readonly PublishedPort[],
-	nodes: readonly NodeColumn[],
+	nodes: readonly NodeRow[],
 	view: ClusterView
 ): Stage[] {
 	const { from, path, address } = flight;

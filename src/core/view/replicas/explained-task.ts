@@ -12,11 +12,11 @@ export interface Occasion {
  * the one that has most recently found no node.
  */
 export function explainedTask(
-	{ waiting, columns }: ReplicasViewModel,
+	{ waiting, nodeRows }: ReplicasViewModel,
 	{ moment, isAsked }: Occasion
 ): TaskMark | undefined {
 	if (moment?.isDecision)
-		return [...waiting, ...columns.flatMap(({ tasks }) => tasks)].find(({ id }) => id === moment.tasks?.[0]);
+		return [...waiting, ...nodeRows.flatMap(({ tasks }) => tasks)].find(({ id }) => id === moment.tasks?.[0]);
 	if (moment || isAsked) return undefined;
 	let latest: TaskMark | undefined;
 	for (const task of waiting) {

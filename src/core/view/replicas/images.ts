@@ -109,9 +109,9 @@ export function withImages(model: ReplicasViewModel, view: ClusterView): Replica
 		task.version === '' && outdated.has(task.id)
 			? { ...task, version: outdated.get(task.id)!, isNewVersion: false }
 			: task;
-	const columns =
-		outdated.size === 0 ? model.columns : model.columns.map((one) => ({ ...one, tasks: one.tasks.map(tagged) }));
-	return { ...model, columns, images };
+	const nodeRows =
+		outdated.size === 0 ? model.nodeRows : model.nodeRows.map((one) => ({ ...one, tasks: one.tasks.map(tagged) }));
+	return { ...model, nodeRows, images };
 }
 
 const isOutdatedIn = (registry: readonly ImageName[], image: ImageName): boolean =>

@@ -39,8 +39,8 @@ export interface ReplicasViewModel {
 	isOld: boolean;
 	/** The services, in order of creation. */
 	services: ServiceBand[];
-	/** One column for each node and for each machine outside the swarm, in machine order. */
-	columns: NodeColumn[];
+	/** One row for each node and for each machine outside the swarm, in machine order. */
+	nodeRows: NodeRow[];
 	/** Unassigned tasks and placeholders for empty slots, sorted by name. */
 	waiting: TaskMark[];
 	visitors: VisitorsStrip[];
@@ -115,7 +115,7 @@ export interface UpdateProgress {
 	isRollback: boolean;
 }
 
-export interface NodeColumn {
+export interface NodeRow {
 	key: string;
 	mark: MachineMark;
 	/** True for a machine outside the cluster, such as the learner's laptop. */
@@ -136,7 +136,7 @@ export interface NodeColumn {
 }
 
 /** Returns the tasks and standalone containers to draw on a node, excluding its history. */
-export const boxesOf = ({ tasks, containers }: NodeColumn): TaskMark[] => [...tasks, ...containers];
+export const boxesOf = ({ tasks, containers }: NodeRow): TaskMark[] => [...tasks, ...containers];
 
 export interface TaskMark {
 	id: string;
@@ -227,7 +227,7 @@ function makeView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 		currentFailures(service, index.tasks.get(service.id) ?? [], ({ id }) => failed.has(id), view.now)
 	);
 	const open = { done, failures: new Set(failures.map(({ id }) => id)) };
-	const columns = columnsOf(view, store, services, marks, shapeOf, open);
+	const nodeRows = rowsOf(view, store, services, marks, shapeOf, open);
 	const waiting = marks.filter((mark) => mark.node === '' && !isEnded(mark.state) && !hasNode(store, mark.id));
 	for (const band of bands) {
 		for (const cell of band.slots) {
@@ -240,7 +240,7 @@ function makeView(view: ClusterView, shapeOf: ShapeOf): ReplicasViewModel {
 		abandoned: store ? [] : abandonedIn(view),
 		isOld: (store?.nodes.size ?? 0) > 0 && !view.leader(),
 		services: bands,
-		columns,
+		nodeRows,
 		waiting: waiting.sort((a, b) => byName(a.name, b.name)),
 		visitors: visitorsStrips(view)
 	};
@@ -330,15 +330,15 @@ function isNewer(task: TaskSummary, other: TaskSummary): boolean {
 	return isWanted(task) === isWanted(other) ? task.createdAt > other.createdAt : isWanted(task);
 }
 
-function columnsOf(
+function rowsOf(
 	view: ClusterView,
 	store: StoreView | undefined,
 	services: ServiceSummary[],
 	marks: TaskMark[],
 	shapeOf: ShapeOf,
 	open: VisibleEndedTasks
-): NodeColumn[] {
-	const columns: NodeColumn[] = [];
+): NodeRow[] {
+	const nodeRows: NodeRow[] = [];
 	const places = new Map([...view.machines.keys()].map((name, i) => [name, i]));
 	const rank = (name: string): number => places.get(name) ?? places.size;
 	// If a machine has rejoined the swarm, sort its old nodes before the current one.
@@ -351,7 +351,7 @@ function columnsOf(
 	const labelsOf = usedLabels(services);
 	const reservations = reservationsByNode(nodes, services, [...(store?.tasks.values() ?? [])]);
 	const linkOf = managerLinks(view);
-	const placeOf = (mark: MachineMark): Pick<NodeColumn, 'mark' | 'isOutside' | 'link' | 'side'> => ({
+	const placeOf = (mark: MachineMark): Pick<NodeRow, 'mark' | 'isOutside' | 'link' | 'side'> => ({
 		mark,
 		isOutside: view.machines.get(mark.machine)?.isOutside ?? false,
 		link: linkOf(mark),
@@ -359,7 +359,7 @@ function columnsOf(
 	});
 	for (const node of nodes) {
 		const mark = markMachine(view, node.hostname || node.id.slice(0, 8), node, shapeOf);
-		columns.push({
+		nodeRows.push({
 			key: node.id,
 			...placeOf(mark),
 			labels: labelsOf(node),
@@ -373,7 +373,7 @@ function columnsOf(
 	for (const name of places.keys()) {
 		if (known.has(name)) continue;
 		const mark = markMachine(view, name, undefined, shapeOf);
-		columns.push({
+		nodeRows.push({
 			key: `machine ${name}`,
 			...placeOf(mark),
 			labels: [],
@@ -384,7 +384,7 @@ function columnsOf(
 			volumes: volumesOn(view, name, services)
 		});
 	}
-	return columns.sort((a, b) => rank(a.mark.machine) - rank(b.mark.machine));
+	return nodeRows.sort((a, b) => rank(a.mark.machine) - rank(b.mark.machine));
 }
 
 function containersOn(view: ClusterView, node: string): TaskMark[] {

@@ -24,17 +24,17 @@ function spread(nodes: number, services: Record<string, number>): ReplicasViewMo
 
 function withVolumes(view: ReplicasViewModel): ReplicasViewModel {
 	const volume = { kind: 'named', hasData: true, isNew: false, lastUser: '', order: 0, seq: 1 } as const;
-	const columns = view.columns.map((column, i) => ({
-		...column,
+	const nodeRows = view.nodeRows.map((nodeRow, i) => ({
+		...nodeRow,
 		volumes: Array.from({ length: i * 3 }, (_, n) => ({
 			...volume,
-			machine: column.mark.machine,
+			machine: nodeRow.mark.machine,
 			name: n === 0 ? 'data' : `monitoring_prometheus-data-of-the-year-${n}`,
 			content: { unit: 'tables' as const, count: 12, rows: 1234 },
 			users: []
 		}))
 	}));
-	return { ...view, columns };
+	return { ...view, nodeRows };
 }
 
 function layoutOf(view: ReplicasViewModel, width: number, height: number, language: Language = 'en'): ReplicasLayout {

@@ -77,12 +77,12 @@ describe.each(LANGUAGES)('in %s', (language) => {
 			for (const size of SIZES) {
 				const { body } = render(ReplicasDiagram, { props: { ...given, view, now: cluster.now, size, language } });
 				// A task that was just stopped stays in view for three seconds.
-				const ended = view.columns.flatMap(({ history }) => history);
+				const ended = view.nodeRows.flatMap(({ history }) => history);
 				const folded = new Set(
 					ended.filter(({ state, since }) => state !== 'shutdown' || cluster.now - since >= 3000).map(({ id }) => id)
 				);
 				const rows =
-					view.columns.some(({ tasks, history }) => tasks.length + history.length > 0) || view.waiting.length > 0
+					view.nodeRows.some(({ tasks, history }) => tasks.length + history.length > 0) || view.waiting.length > 0
 						? alternative.tables[0]!.rows
 						: [];
 				const wanted = rows.map(({ key }) => key).filter((key) => !folded.has(key) && !key.startsWith('ghost '));
@@ -90,7 +90,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
 				expect(
 					all(body, 'data-mark').filter((mark) => mark.startsWith('node ')),
 					one.name
-				).toHaveLength(view.columns.length);
+				).toHaveLength(view.nodeRows.length);
 				expect(unescape(body), one.name).toContain(alternative.sentence);
 				marks += wanted.length;
 			}

@@ -41,8 +41,8 @@ class Swarm {
 	}
 
 	looks(isMeant: (task: TaskMark) => boolean, preferred = 'wrk1'): Inspection[] {
-		const { columns, waiting } = replicasView(this.world.view, () => 'worker');
-		const task = [...columns.flatMap(({ tasks, history }) => [...tasks, ...history]), ...waiting].find(isMeant)!;
+		const { nodeRows, waiting } = replicasView(this.world.view, () => 'worker');
+		const task = [...nodeRows.flatMap(({ tasks, history }) => [...tasks, ...history]), ...waiting].find(isMeant)!;
 		return taskInspections(this.world.view, task, [preferred]);
 	}
 
@@ -113,7 +113,7 @@ it("commands run on a responsive, idle manager, or else on the task's node", () 
 it('a volume shows its files and its details', () => {
 	const swarm = new Swarm('29', 1);
 	swarm.create(`--mount src=site,dst=/usr/share/nginx/html ${WEB}`);
-	const [volume] = replicasView(swarm.world.view, () => 'worker').columns.flatMap(({ volumes }) => volumes);
+	const [volume] = replicasView(swarm.world.view, () => 'worker').nodeRows.flatMap(({ volumes }) => volumes);
 	expect(swarm.answers(volumeInspections(swarm.world.view, volume!))).toEqual({
 		files: expect.stringContaining('index.html'),
 		inspect: expect.stringContaining('"Name": "site"')

@@ -19,7 +19,7 @@
 
 	let { source, machines, language, onfocus, onmenu }: Props = $props();
 	let marks = $derived.by(() => {
-		const current = replicasView(source.cluster, shapesOf(machines)).columns.filter(({ mark }) => !mark.isFormer);
+		const current = replicasView(source.cluster, shapesOf(machines)).nodeRows.filter(({ mark }) => !mark.isFormer);
 		return [...new Map(current.map(({ mark }) => [mark.machine, mark])).values()];
 	});
 	const space = availableSpace('focus', 1050, 316);

@@ -93,7 +93,7 @@
 			running >= wanted,
 			update?.state
 		]);
-		const situation = still ? 'story' : [space.width, height, language, view.columns.length, !images, wants].join();
+		const situation = still ? 'story' : [space.width, height, language, view.nodeRows.length, !images, wants].join();
 		const fromForm = situation === last.situation && !still ? last.form : 0;
 		const layoutAt = (width: number, room: number, fills = false): ReplicasLayout =>
 			replicasLayout(scenes, { width, height: room, texts, images, fromForm, fills })(scene);
@@ -143,7 +143,7 @@
 	}
 </script>
 
-{#if view.columns.length === 0}
+{#if view.nodeRows.length === 0}
 	<Empty title={texts.replicas.noSwarm} text="" {peek} />
 {:else}
 	<div class="replicas" use:space.observe use:motion.observe>

@@ -201,7 +201,7 @@ function head({ view }: Scene, lines: Lines, detail: Detail, { replicas: t }: Cl
 		lines.add(view.abandoned.length > 0 ? t.noManagers : t.noSwarm, font, 'quiet', { height });
 		return { labels: lines.labels, managers: [], bottom: lines.y };
 	}
-	const marks = view.columns
+	const marks = view.nodeRows
 		.map(({ mark }) => mark)
 		.filter(({ shape, state, isFormer }) => shape === 'manager' && state !== 'none' && !isFormer);
 	const icons = marks.length * MANAGER;

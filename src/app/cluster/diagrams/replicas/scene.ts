@@ -5,7 +5,7 @@ import type { Placement } from '../../../../core/view/reducers/placements.ts';
 import { explainedTask, type Occasion } from '../../../../core/view/replicas/explained-task.ts';
 import {
 	boxesOf,
-	type NodeColumn,
+	type NodeRow,
 	type ReplicasViewModel,
 	type TaskMark
 } from '../../../../core/view/replicas/replicas.ts';
@@ -35,7 +35,7 @@ export interface Note {
 }
 
 export interface RowScene {
-	node: NodeColumn;
+	node: NodeRow;
 	subtitle: { text: string; isFault: boolean };
 	tasks: TaskScene[];
 	/** The moment's message, or the scheduler's verdict. */
@@ -73,15 +73,15 @@ const isLingering = ({ state, since }: TaskMark, now: number): boolean =>
 	state === 'shutdown' && now - since < LINGER_MS;
 
 /** Returns true if the passing of time changes the scene, even without an event. */
-export function dependsOnTime({ columns, waiting, now }: ReplicasViewModel): boolean {
-	const isTimed = ({ tasks, history }: NodeColumn): boolean =>
+export function dependsOnTime({ nodeRows, waiting, now }: ReplicasViewModel): boolean {
+	const isTimed = ({ tasks, history }: NodeRow): boolean =>
 		tasks.some(({ state }) => state !== 'running' && !isEnded(state)) || history.some((task) => isLingering(task, now));
-	return waiting.length > 0 || columns.some(isTimed);
+	return waiting.length > 0 || nodeRows.some(isTimed);
 }
 
 export function sceneOf(view: ReplicasViewModel, { now, texts, moment, isAsked = false }: SceneOptions): Scene {
 	const named = moment?.tasks ?? [];
-	const all = [...view.waiting, ...view.columns.flatMap(({ tasks }) => tasks)];
+	const all = [...view.waiting, ...view.nodeRows.flatMap(({ tasks }) => tasks)];
 	const explained = explainedTask(view, { moment, isAsked });
 	const machines = new Set(moment?.machines);
 	const services = new Set(view.services.flatMap(({ id, name }) => (moment?.services?.includes(id) ? name : [])));
@@ -104,8 +104,8 @@ export function sceneOf(view: ReplicasViewModel, { now, texts, moment, isAsked =
 		};
 	}
 
-	const leader = view.columns.find(({ mark }) => mark.leader)?.mark.machine;
-	const rows = inRowOrder(view.columns, ({ isOutside }) => isOutside).map((node): RowScene => {
+	const leader = view.nodeRows.find(({ mark }) => mark.leader)?.mark.machine;
+	const rows = inRowOrder(view.nodeRows, ({ isOutside }) => isOutside).map((node): RowScene => {
 		const { mark, history, link } = node;
 		const own = mark.isFormer ? undefined : mark.machine;
 		const drawn = [...boxesOf(node), ...history.filter((task) => isLingering(task, now) || named.includes(task.id))];
@@ -182,13 +182,13 @@ function wordsOf(
 }
 
 /** A machine's mark no longer says why it's out of reach once it's Down, but its link does. */
-function subtitleFor({ mark, link }: NodeColumn, texts: ClusterTexts): RowScene['subtitle'] {
+function subtitleFor({ mark, link }: NodeRow, texts: ClusterTexts): RowScene['subtitle'] {
 	const hasLeft = link === 'none' && mark.state === 'down' && !mark.isFormer && !mark.instead;
 	if (link === 'network' || hasLeft) return { text: texts.machine.away[hasLeft ? 'left' : 'cut'], isFault: true };
 	return subtitleOf(mark, texts);
 }
 
-function statusOf({ mark, side, link }: NodeColumn, { machine, replicas: t }: ClusterTexts): string[] {
+function statusOf({ mark, side, link }: NodeRow, { machine, replicas: t }: ClusterTexts): string[] {
 	const isMember = mark.state !== 'none';
 	return [
 		...(side >= 0 ? [t.side(side)] : []),
