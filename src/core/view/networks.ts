@@ -167,7 +167,9 @@ function listsNetwork(view: ClusterView, mark: MachineMark, id: string): boolean
 	const machine = view.machines.get(mark.machine);
 	if (view.seenBy !== '' || mark.condition !== 'up' || machine?.nodeId !== mark.nodeId || machine.swarm !== 'active')
 		return undefined;
-	return machine.manager ? view.leader() && true : machine.overlays?.includes(id);
+	const isSetUp = machine.overlays?.includes(id);
+	// Without a leader, we only know of the networks that a manager has set up itself.
+	return machine.manager ? view.leader() !== undefined || isSetUp || undefined : isSetUp;
 }
 
 function bridgesOf(view: ClusterView, nodes: readonly NodeRow[]): BridgeMark[] {

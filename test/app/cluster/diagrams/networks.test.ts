@@ -100,6 +100,12 @@ it("doesn't draw a lesson's new network on the workers, nor tell that they lack 
 	expect(wires()).toEqual(['present', 'present', 'present', 'absent', 'present', 'absent']);
 });
 
+it('keeps the ingress network on managers that have no leader', () => {
+	const { world } = Story.swarm(2, 0).do('fault partition mgr2', 60);
+	const { isOld, networks } = networksView(world.view, () => 'worker');
+	expect([isOld, Object.values(networks[0]!.isListed)]).toEqual([true, [true, true]]);
+});
+
 it("shows containers on each machine's bridge, and on docker_gwbridge once they have a published port", () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 2 nginx:alpine');
 	const drawn = (): string[] => {
