@@ -6,7 +6,7 @@ import { isEnded } from '../../../core/view/task-states.ts';
 import type { ClusterTexts } from '../../en/cluster.ts';
 import { groupByState, MAX_NAMES, STATES } from '../../../core/view/text/common.ts';
 import { machine } from './machine.ts';
-import { batch, lasting, list, listSome, pad } from './phrases.ts';
+import { batch, lasting, list, pad } from './phrases.ts';
 import { verdict } from './verdicts.ts';
 
 export const replicas: ClusterTexts['replicas'] = {

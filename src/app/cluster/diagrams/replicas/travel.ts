@@ -1,4 +1,4 @@
-import { interpolateObject, piecewise } from 'd3';
+import { interpolateNumber, piecewise } from 'd3';
 import { EASE, round, TIMES, type Point } from '../motion.ts';
 import { tween } from '../tween.ts';
 
@@ -10,10 +10,16 @@ export function travel(element: SVGElement, routeOf: () => Point[] | undefined) 
 	const route = routeOf();
 	if (!route) return;
 	const end = route.at(-1)!;
-	const along = piecewise<Point>(interpolateObject as (a: Point, b: Point) => (t: number) => Point, route);
+	const xAt = piecewise(
+		interpolateNumber,
+		route.map(({ x }) => x - end.x)
+	) as (t: number) => number;
+	const yAt = piecewise(
+		interpolateNumber,
+		route.map(({ y }) => y - end.y)
+	) as (t: number) => number;
 	const step = (t: number): void => {
-		const { x, y } = along(t);
-		element.style.translate = t === 1 ? '' : `${round(x - end.x)}px ${round(y - end.y)}px`;
+		element.style.translate = t === 1 ? '' : `${round(xAt(t))}px ${round(yAt(t))}px`;
 	};
 	step(0);
 	return { destroy: tween({ ms: TIMES.max, ease: EASE.inOut, step }) };
