@@ -1,4 +1,4 @@
-import { reuseIfEqual } from './reuse-unchanged.ts';
+import { isEqual } from './reuse-unchanged.ts';
 
 export interface Batch<Item> {
 	/**
@@ -20,7 +20,8 @@ export function nextBatch<Item extends object>(
 	drawn: ReadonlyMap<string, Item>,
 	wanted: ReadonlyMap<string, Item>,
 	limit: number,
-	from = 0
+	from = 0,
+	isSame: (a: Item, b: Item) => boolean = isEqual
 ): Batch<Item> {
 	const all = [...wanted];
 	const taken = new Set<string>();
@@ -29,7 +30,7 @@ export function nextBatch<Item extends object>(
 		const at = (from + i) % all.length;
 		const [key, item] = all[at]!;
 		const before = drawn.get(key);
-		if (reuseIfEqual(before, item) === before) continue;
+		if (before && isSame(before, item)) continue;
 		if (taken.size < limit) taken.add(key);
 		else next = at;
 	}

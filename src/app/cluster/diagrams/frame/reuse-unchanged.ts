@@ -3,7 +3,7 @@ export function reuseIfEqual<T extends object>(before: T | undefined, after: T):
 	return before && isEqual(before, after) ? before : after;
 }
 
-function isEqual(a: unknown, b: unknown): boolean {
+export function isEqual(a: unknown, b: unknown): boolean {
 	if (Object.is(a, b)) return true;
 	if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
 	const [one, other] = [a as Record<string, unknown>, b as Record<string, unknown>];

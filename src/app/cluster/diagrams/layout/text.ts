@@ -22,6 +22,7 @@ export function measureWith(width: typeof measure): void {
  */
 export function textWidth(text: string, px: number, face: Typeface = 'sans', weight: Weight = 500): number {
 	if (face === 'sans' && sansWidth) return sansWidth(text, px, weight);
+	if (face === 'mono' && !WIDE.test(text)) return text.length * 0.6 * px;
 	let ems = 0;
 	for (const sign of text) {
 		if (WIDE.test(sign)) ems += 1;

@@ -24,7 +24,7 @@
 	import { replicasLayout, type ReplicasLayout } from './replicas-layout.ts';
 	import ReplicasVisitors from './ReplicasVisitors.svelte';
 	import { dependsOnTime, sceneOf, type Scene } from './scene.ts';
-	import type { TaskItem } from './seats.ts';
+	import { looksSame, type TaskItem } from './seats.ts';
 	import Task from './Task.svelte';
 	import WantedPanel from './WantedPanel.svelte';
 	import Wires from './Wires.svelte';
@@ -42,7 +42,7 @@
 	/** On the stage, the drawing is enlarged up to this factor, as long as its layout stays this wide, in px. */
 	const STAGE = { zoom: 1.3, width: 620 };
 	const TASKS_PER_FRAME = 50;
-	/** With more tasks than this, nothing moves. */
+	/** With more tasks than this, nothing moves, and no task follows the clock. */
 	const MAX_ANIMATED = 80;
 	/** A task that appears within this many virtual ms of its creation comes along the wire. */
 	const FRESH_MS = 2000;
@@ -97,9 +97,10 @@
 		const fromForm = situation === last.situation && !still ? last.form : 0;
 		const layoutAt = (width: number, room: number, fills = false): ReplicasLayout =>
 			replicasLayout(scenes, { width, height: room, texts, images, fromForm, fills })(scene);
-		const plain = layoutAt(space.width, height);
+		// Only the roomiest form is ever enlarged.
+		const plain = layoutAt(space.width, height, space.isStage && fromForm > 0);
 		last = { situation, form: plain.form };
-		if (!space.isStage) return { ...plain, zoom: 1 };
+		if (!space.isStage || fromForm > 0) return { ...plain, zoom: 1 };
 		const { width, zoom } = enlarge(
 			space,
 			{ minWidth: Math.max(STAGE.width, Math.floor(space.width / STAGE.zoom)), reserved: visitors.height },
@@ -113,18 +114,29 @@
 	});
 
 	type Placed = TaskItem & Box & { group: string };
-	const tasks = inBatches(() => {
-		const waiting = layout.panel?.services.flatMap((service) => service.waiting) ?? [];
-		const groups = [...layout.rows.map(({ key, tasks }) => [key, tasks] as const), ['', waiting] as const];
-		return new Map(
-			groups.flatMap(([group, own]) => own.map((task): [string, Placed] => [task.key, { ...task, group }]))
-		);
-	}, TASKS_PER_FRAME);
+	const tasks = inBatches(
+		() => {
+			const waiting = layout.panel?.services.flatMap((service) => service.waiting) ?? [];
+			const groups = [...layout.rows.map(({ key, tasks }) => [key, tasks] as const), ['', waiting] as const];
+			return new Map(
+				groups.flatMap(([group, own]) => own.map((task): [string, Placed] => [task.key, { ...task, group }]))
+			);
+		},
+		TASKS_PER_FRAME,
+		(a, b) => a.group === b.group && looksSame(a, b)
+	);
 	let groups = $derived(groupBy([...tasks.current.values()], ({ group }) => group));
 
 	let isMounted = $state(false);
 	onMount(() => void (isMounted = true));
-	let moves = $derived(isMounted && motion.canAnimate(speed) && tasks.current.size <= MAX_ANIMATED);
+	// These two are state, because Svelte checks all readers of a derived value whenever one of its inputs changes.
+	// svelte-ignore state_referenced_locally
+	let isFew = $state(tasks.current.size <= MAX_ANIMATED);
+	let moves = $state(false);
+	$effect.pre(() => {
+		isFew = tasks.current.size <= MAX_ANIMATED;
+		moves = isMounted && isFew && motion.canAnimate(speed);
+	});
 
 	/** Returns a task's way from its service in the panel along its machine's wire, if it has just been assigned. */
 	function routeOf({ task, emphasis, x, y, width, height }: TaskItem & Box): Point[] | undefined {
@@ -167,13 +179,13 @@
 			{#each [...layout.rows, undefined] as row (row?.key ?? '')}
 				<g role="group" aria-label={row?.scene.node.mark.machine ?? texts.replicas.waiting}>
 					{#each groups.get(row?.key ?? '') ?? [] as place (place.key)}
-						{@const hasName = place.labels.length > 0}
+						{@const isLive = isFew && place.labels.length > 0}
 						<Task
 							{place}
-							label={hasName ? texts.replicas.label(place.task, textNow) : texts.replicas.brief(place.task)}
-							isNew={hasName && !still && isNewTask(place.task, textNow, speed)}
+							label={isLive ? texts.replicas.label(place.task, textNow) : texts.replicas.brief(place.task)}
+							isNew={isLive && !still && isNewTask(place.task, textNow, speed)}
 							{moves}
-							reduced={motion.reduced && hasName}
+							reduced={motion.reduced && isLive}
 							{routeOf}
 							patterns={uid}
 						/>

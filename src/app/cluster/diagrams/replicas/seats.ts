@@ -84,6 +84,30 @@ export function taskItem({ task, words, emphasis }: TaskScene, density: Density,
 	return { ...item, width: end + (isBrief ? INSET.right - 2 : INSET.right), labels, iconX };
 }
 
+/** Returns true if a task needn't be drawn again. Its `seq` changes with all that the managers know about it. */
+export function looksSame(a: TaskItem & Box, b: TaskItem & Box): boolean {
+	const [one, other] = [a.task, b.task];
+	return (
+		a.x === b.x &&
+		a.y === b.y &&
+		a.width === b.width &&
+		a.height === b.height &&
+		a.emphasis === b.emphasis &&
+		one.seq === other.seq &&
+		one.state === other.state &&
+		one.desired === other.desired &&
+		one.lost === other.lost &&
+		one.health === other.health &&
+		one.since === other.since &&
+		one.startsAt === other.startsAt &&
+		one.version === other.version &&
+		one.isNewVersion === other.isNewVersion &&
+		one.isPaused === other.isPaused &&
+		a.labels.length === b.labels.length &&
+		a.labels.every(({ text }, i) => text === b.labels[i]!.text)
+	);
+}
+
 export function volumeItem(
 	volume: VolumeMark,
 	density: Density,
@@ -136,8 +160,8 @@ const byRank = (a: Item, b: Item): number => {
 export function seated<Own extends Item>(items: readonly Own[], { seats }: Seating, origin: Point): (Own & Box)[] {
 	return items
 		.map((item) => {
-			const box = seats.get(item.key)!;
-			return { ...item, ...box, x: origin.x + box.x, y: origin.y + box.y };
+			const { x, y, width } = seats.get(item.key)!;
+			return { ...item, width, x: origin.x + x, y: origin.y + y };
 		})
 		.sort((a, b) => a.y - b.y || a.x - b.x);
 }
