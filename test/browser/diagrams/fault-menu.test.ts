@@ -117,7 +117,7 @@ describe('with the keyboard alone', () => {
 		const running = page.locator('#diagram [data-task][aria-label*="web.1"]').first();
 		await running.waitFor();
 		await hurry(page, 10_000);
-		await chooseByKeys(page, running, ['ArrowDown'], [t.look.whyHere('mgr1')]);
+		await chooseByKeys(page, running, ['ArrowRight'], [t.look.whyHere('mgr1')]);
 		const row = (name: string) =>
 			page.locator(`.focus [data-mark^=node][data-machine=${name}]`).getAttribute('aria-label');
 		await expect.poll(() => row('mgr1')).toContain('the only suitable node');
@@ -125,11 +125,11 @@ describe('with the keyboard alone', () => {
 		expect(await page.locator('.focus [data-task]').getAttribute('data-state')).toBe('pending');
 		await page.keyboard.press('Escape');
 		await expect.poll(() => running.getAttribute('data-state')).toBe('running');
-		await chooseByKeys(page, running, ['ArrowDown'], [t.look.rows.logs]);
+		await chooseByKeys(page, running, ['ArrowRight'], [t.look.rows.logs]);
 		await expect
 			.poll(() => page.evaluate(() => window.swarmlab.screen('mgr1')))
 			.toMatch(/docker service logs[^]*web\.1\.\w+@/);
-		await chooseByKeys(page, running, ['ArrowDown'], [t.breakIt, en.fault.killTask]);
+		await chooseByKeys(page, running, ['ArrowRight'], [t.breakIt, en.fault.killTask]);
 		await expect.poll(() => faults(page)).toEqual(['kill task web.1']);
 		await running.click();
 		await page.waitForSelector('[role=menuitem]:focus');

@@ -153,8 +153,9 @@ const NODE_HEAD_PX = 20;
  */
 function nearest(from: Marked, marks: Marked[], [dx, dy]: readonly [number, number]): Marked | undefined {
 	const centre = (mark: Marked) => {
-		const box = mark.getBoundingClientRect();
 		const isNode = mark.dataset['mark']?.startsWith('node ');
+		// Measure a row without its focus ring, which would put the other rows to its right.
+		const box = ((isNode && mark.querySelector('.sheet')) || mark).getBoundingClientRect();
 		return { x: box.x + Math.min(box.width / 2, isNode ? NODE_HEAD_PX : Infinity), y: box.y + box.height / 2 };
 	};
 	const here = centre(from);
