@@ -130,7 +130,6 @@
 	let isMounted = $state(false);
 	onMount(() => void (isMounted = true));
 	// These two are state, because Svelte checks all readers of a derived value whenever one of its inputs changes.
-	// svelte-ignore state_referenced_locally
 	let isFew = $state(tasks.current.size <= MAX_ANIMATED);
 	let moves = $state(false);
 	$effect.pre(() => {
@@ -183,7 +182,7 @@
 						<Task
 							{place}
 							label={isLive ? texts.replicas.label(place.task, textNow) : texts.replicas.brief(place.task)}
-							isNew={isLive && !still && isNewTask(place.task, textNow, speed)}
+							isNew={isLive && !still && !peek && isNewTask(place.task, textNow, speed)}
 							{moves}
 							reduced={motion.reduced && isLive}
 							{routeOf}

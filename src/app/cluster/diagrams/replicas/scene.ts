@@ -93,13 +93,16 @@ export function sceneOf(view: ReplicasViewModel, { now, texts, moment, isAsked =
 		const isInvolved =
 			machines.has(task.node) || services.has(task.service) || isRelative || (explained && !isEnded(task.state));
 		const tag = moment?.tag && task.id === named[0] ? texts.moments.tags[moment.tag] : '';
+		const words = wordsOf(task, now, texts, {
+			isFirst: task === explained || task.id === named[0],
+			isStill: moment !== undefined,
+			tag
+		});
+		// While the images are listed, a task says which of them it runs.
+		const hasDigest = words.length === 0 && view.images !== undefined && task.digest !== '' && task.state === 'running';
 		return {
 			task,
-			words: wordsOf(task, now, texts, {
-				isFirst: task === explained || task.id === named[0],
-				isStill: moment !== undefined,
-				tag
-			}),
+			words: hasDigest ? [`@${task.digest}`] : words,
 			emphasis: isSubject ? 'subject' : isFocused && !isInvolved ? 'dim' : 'usual'
 		};
 	}
