@@ -51,7 +51,7 @@ it('keeps each label inside its box and clear of the others, at every size and i
 	const views = [
 		...examples.map(({ build }) => replicasView(viewOf(build()), () => 'worker')),
 		spread(6, { 'uber-svc': 12 }),
-		spread(12, { web: 100 }),
+		spread(13, { web: 100 }),
 		spread(5, Object.fromEntries(Array.from({ length: 10 }, (_, i) => [`service-${i}`, 2]))),
 		withVolumes(spread(3, { ['x'.repeat(63)]: 4 }))
 	];
@@ -71,6 +71,7 @@ it('keeps each label inside its box and clear of the others, at every size and i
 				expect
 					.soft(layoutProblems(layout).slice(0, 5), `${examples[i]?.name ?? i}, ${width} × ${height}, ${language}`)
 					.toEqual([]);
+				expect(layout.rows).toHaveLength(view.nodeRows.length);
 				tasks += tasksIn(layout).length;
 			}
 	console.log(`${tasks} tasks in ${views.length} clusters`);
