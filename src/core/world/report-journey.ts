@@ -111,7 +111,7 @@ function legsOf({ legs, by, publicNames }: Journey): Leg[] {
 		.filter((leg) => (leg.kind === 'unknown name' ? !publicNames.includes(leg.name) : !IGNORED_PORTS.test(leg.key)));
 }
 
-/** Names the receiver of a machine's connection to one of its bridges, which only knows the address. */
+/** Adds the container's name to a leg that only has its address, as when a machine connects to its own bridge. */
 function withContainer(leg: Leg, view: ClusterView): Leg {
 	if (leg.kind !== 'container' || leg.name !== '') return leg;
 	const containers = [...view.machine(leg.machine).containers.values()];

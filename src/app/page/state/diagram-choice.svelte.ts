@@ -50,7 +50,7 @@ export class DiagramChoice {
 		return wishes.find((name) => name && available.includes(name)) ?? available[0]!;
 	}
 
-	/** The learner's choice, which is saved with the session. */
+	/** The diagram that the learner has chosen, which is saved with the session. */
 	get saved(): DiagramName | undefined {
 		return this.chosen?.name;
 	}

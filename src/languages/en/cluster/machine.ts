@@ -18,7 +18,7 @@ export const machine = {
 	unnoticed: 'not noticed yet',
 	/** Labels for faults on a machine that's still running. */
 	broken: { disk: 'disk full', clock: 'clock skewed', port: 'port blocked' },
-	/** Returns the status line below a machine's name. Keep it short, because the columns are narrow. */
+	/** Returns a machine's status and faults in a few words. */
 	head(mark: MachineMark): string {
 		return [machine.state(mark), ...(mark.troubles ?? []).map((trouble) => machine.broken[trouble])].join(', ');
 	},

@@ -129,7 +129,7 @@
 
 	let isMounted = $state(false);
 	onMount(() => void (isMounted = true));
-	// These two are state, because Svelte checks all readers of a derived value whenever one of its inputs changes.
+	// `isFew` and `moves` aren't derived, because Svelte would check every task whenever one of their inputs changes.
 	let isFew = $state(tasks.current.size <= MAX_ANIMATED);
 	let moves = $state(false);
 	$effect.pre(() => {

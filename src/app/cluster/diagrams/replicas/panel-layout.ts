@@ -67,7 +67,7 @@ const LONG_COUNTS_FROM = 120;
 const CELL = { below: 12, beside: 9, gap: 3 };
 /** A service with more replicas than this has one long bar instead of cells. */
 const MAX_CELLS = 40;
-/** If more of a service's tasks are waiting, they only show their slots. */
+/** The most waiting tasks of one service that show their names. Beyond that, they only show their slots. */
 const MAX_NAMED = 8;
 const SLOTS = DENSITIES.findIndex(({ label }) => label === 'slot');
 const CELLS = DENSITIES.findIndex(({ label }) => label === 'none');

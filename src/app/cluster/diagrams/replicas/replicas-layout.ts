@@ -31,7 +31,7 @@ export interface LayoutOptions extends Extent {
 }
 
 const PANEL = { share: 0.25, least: 76, most: 230, widestShare: 0.36 };
-/** The panel's padding, plus room for a count beside a name, or for a manager's icon beside the title. */
+/** The width, in px, that the panel needs besides a service's name (for its count) and besides the title (for an icon). */
 const [NAME_EXTRA, TITLE_EXTRA] = [76, 38];
 const WIRES = { share: 0.08, least: 18, most: 84 };
 /** The height up to which rows are stretched, as a multiple of their least height. */
