@@ -52,7 +52,7 @@
 			{now}
 			{speed}
 			{playing}
-			{size}
+			size={form === 'low' ? 'focus' : size}
 			still={still && frames && { ...still, frames }}
 			{isAsked}
 			{language}
