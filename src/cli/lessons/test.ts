@@ -260,9 +260,16 @@ function wrongAttempt(
 	for (const translation of translations)
 		report.problems.push(...translatedMessageProblems(translation, { lesson, index, nth, printed, checks }));
 	report.problems.push(
-		...messageProblems(lesson, wrong, [...outputs(printed), ...checks.map((check) => htmlToText(check.say))])
+		...messageProblems(lesson, wrong, [
+			...outputs(printed),
+			...checks.map((check) => htmlToText(check.say)),
+			...openGoals(step, checks)
+		])
 	);
 }
+
+const openGoals = (step: Step, states: readonly { passed: boolean }[]): string[] =>
+	checksOf(step).flatMap(({ goal, test }, i) => (states[i]!.passed || test ? [] : htmlToText(goal)));
 
 const outputs = (played: readonly ActionResult[]): string[] =>
 	played.map(({ result }) => result.stdout + result.stderr);
@@ -293,7 +300,7 @@ function translatedMessageProblems(
 		index: number;
 		nth: number;
 		printed: readonly ActionResult[];
-		checks: readonly { say: string }[];
+		checks: readonly { say: string; passed: boolean }[];
 	}
 ): string[] {
 	const step = translation.steps[index]!;
@@ -302,7 +309,7 @@ function translatedMessageProblems(
 		const reason = own[i]!.else.findIndex((row) => row.say === say);
 		return htmlToText(checksOf(step)[i]!.else[reason]?.say ?? '');
 	});
-	return messageProblems(translation, step.wrongs[nth]!, [...outputs(printed), ...says]);
+	return messageProblems(translation, step.wrongs[nth]!, [...outputs(printed), ...says, ...openGoals(step, checks)]);
 }
 
 function expectations(step: Step, played: readonly ActionResult[], lesson: Lesson, report: LessonReport): void {

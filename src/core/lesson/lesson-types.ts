@@ -55,6 +55,20 @@ export interface Term {
 	other: string;
 }
 
+/**
+ * What a note asks the learner to do: wait, restart the step, or remove something. In a lesson's source, each is a key,
+ * as in `waiting: true`.
+ */
+export const NOTE_KINDS = ['waiting', 'restart', 'removes'] as const;
+export type NoteKind = (typeof NOTE_KINDS)[number];
+
+/** An explanation of why a goal isn't reached yet. `say` is HTML, and is empty in a `silent` item. */
+export interface GoalNote {
+	when?: string;
+	say: string;
+	kind?: NoteKind;
+}
+
 export interface Check {
 	/** The goal's description, as a single line of HTML. */
 	goal: string;
@@ -64,8 +78,8 @@ export interface Check {
 	that: string;
 	/** An optional CEL condition. Programs and requests only count towards the goal if they ran while it was true. */
 	while?: string;
-	/** HTML explanations of why the goal isn't reached yet. The first item whose `when` is true or missing is shown. */
-	else: { when?: string; say: string }[];
+	/** The first note whose `when` is true or missing is shown. */
+	else: GoalNote[];
 	/** CEL expressions for the goal's progress counter: the current count and the target. */
 	progress?: { reached: string; wanted: string };
 	/** How long tests wait for the goal to be reached, in virtual ms. */

@@ -1,18 +1,20 @@
 import { inLanguage, LANGUAGES, type Language } from '../../locale/languages.ts';
 import { unknownKey, unknownWord } from '../lesson-error.ts';
 import { LESSON_LIMITS, describeLimit } from '../lesson-limits.ts';
+import { NOTE_KINDS, type NoteKind } from '../lesson-types.ts';
 import { isMap } from '../yaml/read-yaml.ts';
 import { YamlNode } from '../yaml/yaml-node.ts';
 
 /** Paths of the advice files, relative to a lesson's folder. Entries in the second file override those in the first. */
 export const ADVICE_FILES = ['../advice.yaml', 'advice.yaml'] as const;
 
-type Entry = Partial<Record<Language | 'when', string>>;
+type Kinds = Partial<Record<NoteKind, boolean | undefined>>;
+type Entry = Partial<Record<Language | 'when', string>> & Kinds;
 
 /** Reusable hints for goals' `else` lists, by name. */
 export type Advice = ReadonlyMap<string, Entry>;
 
-const KEYS: readonly string[] = ['when', ...LANGUAGES];
+const KEYS: readonly string[] = ['when', ...LANGUAGES, ...NOTE_KINDS];
 /** Matches a placeholder such as `{file}`, but not a shell's `${file}` or a template's `{{end}}`. */
 const PLACEHOLDER = /(?<![{$])\{([a-z]+)\}/g;
 
@@ -40,6 +42,10 @@ function problemOf(entry: unknown): string | undefined {
 	if (!isMap(entry)) return noText;
 	for (const [key, value] of Object.entries(entry)) {
 		if (!KEYS.includes(key)) return unknownKey(key, KEYS);
+		if (NOTE_KINDS.some((kind) => kind === key)) {
+			if (typeof value === 'boolean') continue;
+			return `\`${key}\` must be true or false.`;
+		}
 		if (typeof value !== 'string') return `\`${key}\` must be text. Put it in quotes.`;
 		if (value.length > LESSON_LIMITS.advice) return `\`${key}\` is too long. ${describeLimit('advice', 'characters')}`;
 	}
@@ -52,7 +58,7 @@ export function expandAdvice(
 	advice: Advice,
 	language: Language,
 	fail: (problem: string) => never
-): { when: unknown; say: string } {
+): { when: unknown; say: string } & Kinds {
 	const entry = advice.get(String(name));
 	if (advice.size === 0)
 		fail(`the advice \`${String(name)}\` needs an advice.yaml, in the lesson's folder or in the one above it.`);
@@ -75,6 +81,12 @@ export function expandAdvice(
 			return String(value);
 		});
 	};
-	const { when, ...texts } = entry;
-	return { when: ownWhen ?? (when && filled(when)), say: filled(inLanguage(texts, language)) };
+	const { when, waiting, restart, removes, ...texts } = entry;
+	return {
+		when: ownWhen ?? (when && filled(when)),
+		say: filled(inLanguage(texts, language)),
+		waiting,
+		restart,
+		removes
+	};
 }

@@ -3,7 +3,7 @@ import { compileExpression, type CompiledExpression } from './compile.ts';
 import { ExpressionLimitError } from './limits.ts';
 import { Periods } from './while-periods.ts';
 import { looksBack, withEarlierSteps } from './earlier-steps.ts';
-import type { Check } from '../lesson-types.ts';
+import type { Check, NoteKind } from '../lesson-types.ts';
 import type { Snapshot } from '../snapshot/snapshot.ts';
 import { programsFor } from '../snapshot/spellings.ts';
 
@@ -83,6 +83,8 @@ export interface CheckResult {
 	passed: boolean;
 	/** HTML that explains why the goal isn't reached yet. Empty if the lesson gives no reason. */
 	say: string;
+	/** What `say` asks the learner to do, if the lesson has declared that. */
+	noteKind?: NoteKind;
 	progress?: { reached: number; wanted: number };
 	/** If the goal is only waiting for time to pass, the virtual time in ms at which it will be reached. */
 	waitsUntil?: number;
@@ -124,7 +126,9 @@ export function evaluateCheck(check: Check, now: Snapshot, before: Snapshot): Ch
 	const counted = snapshotFor(check, now, before);
 	const result: CheckResult = Object.assign(outcomeOf(check.that, counted, before), { say: '' });
 	const { passed } = result;
-	if (!passed) result.say = check.else.find((e) => e.when === undefined || holds(e.when, now, before))?.say ?? '';
+	const note = passed ? undefined : check.else.find(({ when }) => when === undefined || holds(when, now, before));
+	if (note) result.say = note.say;
+	if (note?.kind) result.noteKind = note.kind;
 	if (check.progress) {
 		const wanted = count(check.progress.wanted, counted, before);
 		result.progress = { reached: Math.min(wanted, count(check.progress.reached, counted, before)), wanted };

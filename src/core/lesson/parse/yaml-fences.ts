@@ -6,7 +6,7 @@ import { notADuration, parseDuration } from './duration.ts';
 import { EXPERIMENT_IDS } from '../experiment/experiment.ts';
 import type { Fence } from './fence.ts';
 import { unknownKey } from '../lesson-error.ts';
-import type { Check, Choice, Step } from '../lesson-types.ts';
+import { NOTE_KINDS, type Check, type Choice, type GoalNote, type Step } from '../lesson-types.ts';
 import type { lessonMarkdown } from './links.ts';
 import type { Mistakes } from './mistakes.ts';
 import { questionId } from '../questions/question-id.ts';
@@ -14,7 +14,7 @@ import { YamlBlock } from '../yaml/yaml-block.ts';
 import type { YamlNode } from '../yaml/yaml-node.ts';
 
 const CHECK_KEYS = ['goal', 'that', 'while', 'else', 'within', 'progress', 'holds', 'test', 'alone'] as const;
-const ELSE_KEYS = ['when', 'say', 'advice'] as const;
+const ELSE_KEYS = ['when', 'say', 'advice', ...NOTE_KINDS, 'silent'] as const;
 const EXPERIMENT_KEYS = ['measure', 'caption'] as const;
 const FIGURE_KEYS = ['caption', 'rows'] as const;
 const PREDICT_KEYS = ['ask', 'choices', 'reveal', 'after', 'id', 'order'] as const;
@@ -53,22 +53,7 @@ export class YamlFences {
 		const check: Check = {
 			goal: this.markdown.renderInline(goal),
 			that: yaml.expression(yaml.get('that'), 'that'),
-			else: (reasons as Record<string, unknown>[]).map((item, i) => {
-				const row =
-					item['advice'] === undefined ? item : this.advised(item, (problem) => yaml.failItem('else', i, problem));
-				for (const key of Object.keys(row))
-					if (!(ELSE_KEYS as readonly string[]).includes(key)) yaml.failItem('else', i, unknownKey(key, ELSE_KEYS));
-				if (typeof row['say'] !== 'string')
-					return yaml.failItem(
-						'else',
-						i,
-						"each item of `else` needs a `say`: the reason why the goal isn't reached yet."
-					);
-				const say = this.markdown.renderInline(row['say']);
-				return row['when'] === undefined
-					? { say }
-					: { when: yaml.expression(row['when'], 'else', yaml.node('else').get(i).get('when').line), say };
-			}),
+			else: (reasons as Record<string, unknown>[]).map((item, i) => this.note(item, i, yaml)),
 			withinMs: within ?? 0,
 			line
 		};
@@ -103,6 +88,27 @@ export class YamlFences {
 		if (alone && !check.test) yaml.fail('alone', '`alone` repeats a `test`, but this goal has none.');
 		if (alone) check.alone = true;
 		return check;
+	}
+
+	private note(item: Record<string, unknown>, index: number, yaml: YamlBlock): GoalNote {
+		const fail = (problem: string): never => yaml.failItem('else', index, problem);
+		const row = item['advice'] === undefined ? item : this.advised(item, fail);
+		for (const key of Object.keys(row))
+			if (!(ELSE_KEYS as readonly string[]).includes(key)) fail(unknownKey(key, ELSE_KEYS));
+		const [kind, other] = [...NOTE_KINDS, 'silent' as const].filter((key) => {
+			const value = row[key] ?? false;
+			return typeof value === 'boolean' ? value : fail(`\`${key}\` must be true or false.`);
+		});
+		if (other) fail(`an item of \`else\` can't have both \`${kind}\` and \`${other}\`.`);
+		const { when, say } = row;
+		const condition = when !== undefined && {
+			when: yaml.expression(when, 'else', yaml.node('else').get(index).get('when').line)
+		};
+		if (kind === 'silent')
+			return say === undefined ? { ...condition, say: '' } : fail("a `silent` item can't have a `say`.");
+		if (typeof say !== 'string')
+			return fail("each item of `else` needs a `say`: the reason why the goal isn't reached yet.");
+		return { ...condition, say: this.markdown.renderInline(say), ...(kind && { kind }) };
 	}
 
 	/**

@@ -49,8 +49,8 @@ export function kindOf(part: Part): string {
 export const isTranslatable = (part: Part): boolean => TRANSLATABLE.includes(kindOf(part));
 
 const isMessage = (line: string): boolean => line.startsWith('# => ');
-/** Returns false for references to shared advice, which is translated in advice.yaml. */
-const isOwn = (item: unknown): boolean => !isMap(item) || !('advice' in item);
+/** Returns false for references to shared advice, which is translated in advice.yaml, and for silent items. */
+const isOwn = (item: unknown): boolean => !isMap(item) || !('advice' in item || item['silent']);
 const sayOf = (item: unknown): unknown => (isMap(item) ? item['say'] : item);
 const isTextList = (key: string): boolean => key === 'else' || key === 'choices';
 
@@ -120,7 +120,7 @@ function translateItems(items: readonly unknown[], yaml: YamlBlock, key: string,
 		yaml.fail(
 			key,
 			`\`${key}\` must list ${wanted} ${wanted === 1 ? 'text' : 'texts'}, in the order of ${there}, but it has ${said.length}.` +
-				(wanted < items.length ? ' Leave out the items with `advice`.' : '')
+				(wanted < items.length ? ' Leave out the items with `advice` or `silent`.' : '')
 		);
 	let at = -1;
 	return items.map((item) => {
