@@ -2,8 +2,9 @@
 
 file-missing:
   when: "!('{file}' in files)"
-  en: "`{file}` is missing. Restart this step from the “Stuck?” menu to get it back."
-  zh-CN: "`{file}` 不见了。在“卡住了？”菜单里重做这一步，就能找回来。"
+  en: "`{file}` is missing."
+  zh-CN: "`{file}` 不见了。"
+  restart: true
 
 file-invalid:
   when: "!files['{file}'].valid"
@@ -47,6 +48,7 @@ test-deploy-failed:
 wrong-stack-name:
   en: You've deployed a stack under another name. Find it with `docker stack ls`, remove it with `docker stack rm`, and redeploy it as `{stack}`.
   zh-CN: 你用别的名字部署了 stack。用 `docker stack ls` 找到它，用 `docker stack rm` 删掉，再以 `{stack}` 为名部署。
+  removes: true
 
 stack-service-missing:
   when: "!has(services.{service})"
@@ -61,6 +63,7 @@ redeploy-service:
 wrong-service-name:
   en: You've created a service with a different name. Look it up with `docker service ls`, remove it with `docker service rm`, and try again.
   zh-CN: 你创建的服务名称不对。用 `docker service ls` 找到它，用 `docker service rm` 删除，再重新创建。
+  removes: true
 
 service-not-created:
   en: You haven't created a service called `{service}` yet.
@@ -81,15 +84,23 @@ service-failing:
   en: A service can't start. Find out why with `docker stack ps --no-trunc {stack}` and `docker service logs`.
   zh-CN: 有服务启动不了。用 `docker stack ps --no-trunc {stack}` 和 `docker service logs` 查一下原因。
 
+swarm-elsewhere:
+  when: machines.exists(m, m != '{machine}' && machines[m].manager)
+  en: You've created a swarm on another machine, but it belongs on `{machine}`. Run `docker swarm leave --force` on that other machine.
+  zh-CN: 集群应该建在 `{machine}` 上，你却在另一台机器上建了一个。在那台机器上执行 `docker swarm leave --force`。
+  removes: true
+
 second-swarm:
   when: successes('docker swarm init').exists(p, p.machine != before.swarm.leader && machines[p.machine].manager && !ran(p.machine + '$ docker swarm leave', p.ended))
   en: You've run `docker swarm init` on another machine, so it has a swarm of its own. Run `docker swarm leave --force` there, and then join.
   zh-CN: 你在另一台机器上执行了 `docker swarm init`，它自己成了一个集群。在那台机器上执行 `docker swarm leave --force`，再加入。
+  removes: true
 
 join-pending:
   when: machines.exists(m, machines[m].swarm == 'pending' && programs.exists(p, p.machine == m && p.name == 'docker swarm join' && p.code != 0))
   en: A machine couldn't reach the manager, and it's still trying in the background. Run `docker swarm leave` on it, check the address, and join again.
   zh-CN: 有一台机器联系不上管理节点，还在后台重试。在它上面执行 `docker swarm leave`，检查地址，再重新加入。
+  removes: true
 
 machine-off:
   when: machines.exists(m, !machines[m].up)
@@ -110,27 +121,33 @@ not-restarted:
   when: (services['{service}'].restart != 'any' || services['{service}'].maxAttempts > 0) && tasksOf('{service}').exists(t, t.state in ['failed', 'complete']) && tasksOf('{service}').filter(t, t.desired in ['ready', 'running']).size() < services['{service}'].desired
   en: A `{service}` container has stopped, and the service's restart policy doesn't allow a new one. Recreate the service without the `--restart-…` options.
   zh-CN: "`{service}` 的一个容器停止了，但服务的重启策略不允许启动新容器。去掉 `--restart-…` 选项，重新创建服务。"
+  removes: true
 
 containers-starting:
   en: The containers are still starting.
   zh-CN: 容器还在启动。
+  waiting: true
 
 tasks-starting:
   en: The tasks are still starting. Pulling the images can take up to a minute.
   zh-CN: 任务还在启动，拉取镜像可能需要一分钟。
+  waiting: true
 
 replacing-tasks:
   en: The swarm is replacing the tasks.
   zh-CN: 集群正在替换任务。
+  waiting: true
 
 watch-diagram:
   en: Keep watching the diagram.
   zh-CN: 继续观察图中的变化。
+  waiting: true
 
 requests-failing:
   when: visitors.failing
   en: Some recent requests failed. Wait until they're succeeding again.
   zh-CN: 刚才有访客遇到错误，等访问全部恢复正常。
+  waiting: true
 
 no-traffic:
   when: "!('8082' in visitors.at) || !visitors.at['8082'].on"
