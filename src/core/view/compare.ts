@@ -5,6 +5,8 @@ import { replicasView } from './replicas/replicas.ts';
 
 /** A summary of a cluster's state, for comparing two clusters. */
 export interface ClusterFacts {
+	/** The simulated visitors' requests to each site, in all lesson steps, because branches can end in different ones. */
+	visitors: { site: string; failed: number; total: number }[];
 	/** The leader's machine, or '' if there's no leader. */
 	leader: string;
 	term: number;
@@ -29,6 +31,11 @@ export function factsOf(view: ClusterView, shapeOf: ShapeOf): ClusterFacts {
 	const { services } = replicasView(view, shapeOf);
 	const nodes = [...(view.bestStore()?.nodes.values() ?? [])];
 	return {
+		visitors: [...view.visitors.values()].map(({ site, tally: { served, failed } }) => ({
+			site,
+			failed,
+			total: served + failed
+		})),
 		leader: raft.leader,
 		term: raft.term,
 		managers: { reachable: raft.quorum.reachable, of: raft.quorum.of },

@@ -1,3 +1,5 @@
+import { siteName } from '../../core/view/text/visit-reason.ts';
+
 interface Service {
 	running: number;
 	wanted: number;
@@ -24,6 +26,12 @@ export const branches = {
 	choose: (letter: string, name: string): string => `Compare branch ${letter}: ${name}`,
 	loading: 'Replaying this branch…',
 	only: 'There is only one branch so far. Go back to an earlier moment and do something else there, and a second one appears here.',
+	visitors: (site: string): string => `Visitors to ${siteName(site)}, by the end of each branch`,
+	requests: (failed: number, total: number): string =>
+		`${failed} of ${total} ${total === 1 ? 'request' : 'requests'} failed`,
+	noVisitors: 'No visitors',
+	showSame: "Show what's the same",
+	hideSame: "Hide what's the same",
 	table: 'What differs',
 	what: 'What',
 	leader: 'Leader',
@@ -52,7 +60,7 @@ export const branches = {
 	inWords: 'In words',
 	differ: (one: string, there: string, other: string, here: string): string =>
 		`In ${one}, ${there}; in ${other}, ${here}.`,
-	same: "Both branches are the same in everything that's listed here.",
+	same: 'At this moment, the nodes and services are the same in both branches.',
 	onlyDetails: 'The services and the leader are the same. The table shows what differs.',
 	gap: ' '
 };

@@ -1,4 +1,5 @@
 import type { BranchTexts } from '../en/branches.ts';
+import { siteName } from './cluster/visit-events.ts';
 
 export const branches: BranchTexts = {
 	title: '分支',
@@ -20,6 +21,11 @@ export const branches: BranchTexts = {
 	choose: (letter, name) => `对比分支 ${letter}：${name}`,
 	loading: '正在重放这个分支……',
 	only: '目前只有一个分支。回到较早的时刻，换一种做法，这里就会出现第二个分支。',
+	visitors: (site) => `访客访问${siteName(site)} 的结果（统计到各分支的终点）`,
+	requests: (failed, total) => `${total} 次请求，${failed > 0 ? `失败 ${failed} 次` : '全部成功'}`,
+	noVisitors: '没有访客',
+	showSame: '显示相同的项目',
+	hideSame: '隐藏相同的项目',
 	table: '有哪些不同',
 	what: '项目',
 	leader: '领导者',
@@ -46,7 +52,7 @@ export const branches: BranchTexts = {
 	equal: '相同',
 	inWords: '一句话',
 	differ: (one, there, other, here) => `在 ${one} 里，${there}；在 ${other} 里，${here}。`,
-	same: '这里列出的各项，两个分支完全相同。',
+	same: '此刻两个分支的节点和服务完全相同。',
 	onlyDetails: '服务和领导者都相同，其他差别见上表。',
 	gap: ''
 };

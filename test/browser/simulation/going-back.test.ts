@@ -51,6 +51,9 @@ it('a rolling update is undone and repeated in larger groups, and both branches 
 	// The comparison opens at a moment when six replicas are missing in the new branch.
 	await expect.poll(() => row.innerText()).toMatch(/\t1[12] of 12[^\t]*\t6 of 12/);
 	await site.picture(page, 'going-back-updates');
+	expect(await dialog.getByRole('row', { name: branches.canChange }).count()).toBe(0);
+	expect(await dialog.getByText(branches.about).evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+	await dialog.getByRole('button', { name: branches.showSame }).click();
 	await dialog.getByRole('slider', { name: branches.slider }).press('Home');
 	await expect.poll(() => row.innerText()).toMatch(/\t12 of 12[^\t]*\t12 of 12/);
 	await dialog.getByRole('radio', { name: branches.ends }).click();

@@ -6,7 +6,7 @@
 	import type { BranchTexts } from '../../../../languages/en/branches.ts';
 	import { getAbortSignal, untrack } from 'svelte';
 	import type { ClusterView } from '../../../../core/view/cluster.ts';
-	import { factsOf } from '../../../../core/view/compare.ts';
+	import { factsOf, type ClusterFacts } from '../../../../core/view/compare.ts';
 	import { diagramComponent } from '../../diagrams/diagram.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import Segmented from '../../../ui/widgets/Segmented.svelte';
@@ -14,7 +14,7 @@
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import { formatClock } from '../../../ui/widgets/clock.ts';
 	import type { Branch } from '../../../simulation/session/branches.svelte.ts';
-	import { compare, summarize } from './comparison.ts';
+	import { compare, compareVisitors, summarize } from './comparison.ts';
 	import { timeOfLargestDifference } from './largest-difference.ts';
 	import Tree from './Tree.svelte';
 	import { divergedAt, treeOf } from './tree.ts';
@@ -52,6 +52,9 @@
 	const STEP_MS = 500;
 	let steps = $derived(Math.max(0, Math.ceil((common - forkTime) / STEP_MS)));
 	let shown = $state.raw<readonly { id: number; t: number; cluster: ClusterView }[]>([]);
+	/** The final state of both branches. */
+	let ends = $state.raw<readonly ClusterFacts[]>([]);
+	let showsSame = $state(false);
 	let renaming = $state<number | undefined>();
 
 	async function read(): Promise<void> {
@@ -76,13 +79,16 @@
 		const wanted = pair;
 		const signal = getAbortSignal();
 		shown = [];
+		ends = [];
 		const search = async (): Promise<void> => {
 			const [one, other] = wanted;
 			if (one && other && !signal.aborted && dialog?.open) {
 				const factsAt = async (branch: Branch, at: number) =>
 					factsOf((await time.clusterOf(branch, at)).cluster, shapeOf);
 				const found = await timeOfLargestDifference([one.branch, other.branch], forkTime, factsAt);
+				const last = [await factsAt(one.branch, Infinity), await factsAt(other.branch, Infinity)];
 				if (signal.aborted) return;
+				ends = last;
 				atEnd = found === Infinity;
 				moment = Math.min(found, common);
 			}
@@ -113,6 +119,8 @@
 			? compare([shown[0]!.cluster, shown[1]!.cluster], [pair[0]!.line.letter, pair[1]!.line.letter], shapeOf, t)
 			: []
 	);
+	let sameCount = $derived(rows.filter(({ isSame }) => isSame).length);
+	let listed = $derived(rows.filter(({ isSame }) => showsSame || !isSame));
 	let Diagram = $derived(diagramComponent(workspace.focus));
 
 	function choose(id: number): void {
@@ -171,6 +179,16 @@
 			{/if}
 			<button class="icon-button" aria-label={t.close} onclick={() => dialog.close()}><Icon name="cross" /></button>
 		</header>
+		{#each compareVisitors(ends, t) as { site, branches: outcomes } (site)}
+			<div class="visitors">
+				<h4>{t.visitors(site)}</h4>
+				<div class="pair">
+					{#each outcomes as { text, hasFailed }, i (i)}
+						<p class:failed={hasFailed}><span class="letter">{pair[i]?.line.letter}</span> {text}</p>
+					{/each}
+				</div>
+			</div>
+		{/each}
 		{#if pair.length === 2 && steps > 0}
 			<input
 				type="range"
@@ -240,7 +258,7 @@
 				</article>
 			{/each}
 		</div>
-		{#if rows.length > 0}
+		{#if listed.length > 0}
 			<table>
 				<caption class="visually-hidden">{t.table}</caption>
 				<thead>
@@ -251,7 +269,7 @@
 					</tr>
 				</thead>
 				<tbody>
-					{#each rows as row (row.label)}
+					{#each listed as row (row.label)}
 						<tr class:same={row.isSame}>
 							<th scope="row">{row.label}</th>
 							{#each row.cells as cell, i (i)}<td>{cell}</td>{/each}
@@ -260,6 +278,13 @@
 					{/each}
 				</tbody>
 			</table>
+		{/if}
+		{#if sameCount > 0}
+			<button class="button small toggle" onclick={() => (showsSame = !showsSame)}
+				>{showsSame ? t.hideSame : t.showSame} ({sameCount})</button
+			>
+		{/if}
+		{#if rows.length > 0}
 			<p class="words"><strong>{t.inWords}</strong> {summarize(rows, t)}</p>
 		{/if}
 	</section>
@@ -275,6 +300,7 @@
 		border: 0;
 		border-radius: 0;
 		background: var(--paper);
+		white-space: normal;
 	}
 
 	dialog[open] {
@@ -344,6 +370,25 @@
 		gap: 1rem;
 	}
 
+	.visitors .pair {
+		row-gap: 0.375rem;
+		margin-top: 0.5rem;
+	}
+
+	.visitors p {
+		margin: 0;
+		font-weight: 600;
+	}
+
+	.failed {
+		color: var(--bad-ink);
+	}
+
+	.toggle {
+		flex: none;
+		align-self: start;
+	}
+
 	article {
 		display: flex;
 		flex-direction: column;
@@ -379,6 +424,7 @@
 		padding: 0 0.375rem;
 		border: 1.5px solid var(--ink);
 		border-radius: 4px;
+		color: var(--ink);
 	}
 
 	.count,
@@ -441,13 +487,21 @@
 
 	@media (max-width: 899.98px) {
 		dialog[open] {
-			display: block;
+			display: flex;
+			flex-direction: column;
 			overflow: auto;
 		}
 
+		section {
+			flex: none;
+		}
+
+		/* The tree would fill the first screen, so it follows the comparison. */
 		aside {
+			flex: none;
+			order: 1;
+			border-top: 1px solid var(--line);
 			border-right: 0;
-			border-bottom: 1px solid var(--line);
 		}
 	}
 </style>

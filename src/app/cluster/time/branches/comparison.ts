@@ -12,6 +12,27 @@ export interface ComparedRow {
 	sentence: string;
 }
 
+export interface VisitorsOutcome {
+	site: string;
+	/** What the site's visitors went through in each of the two branches. */
+	branches: { text: string; hasFailed: boolean }[];
+}
+
+/**
+ * Compares what visitors went through. Pass each branch's final state: an outage is often longer than the time that both
+ * branches have reached.
+ */
+export function compareVisitors(ends: readonly ClusterFacts[], texts: BranchTexts): VisitorsOutcome[] {
+	const sites = new Set(ends.flatMap(({ visitors }) => visitors.flatMap(({ site, total }) => (total > 0 ? site : []))));
+	return [...sites].map((site) => ({
+		site,
+		branches: ends.map(({ visitors }) => {
+			const { failed = 0, total = 0 } = visitors.find((one) => one.site === site) ?? {};
+			return { text: total > 0 ? texts.requests(failed, total) : texts.noVisitors, hasFailed: failed > 0 };
+		})
+	}));
+}
+
 /**
  * Compares the cluster state of two branches, and returns one table row per property.
  * @param letters the letters that label the two branches
