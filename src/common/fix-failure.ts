@@ -5,6 +5,7 @@ import { checksOf, type Step } from '../core/lesson/lesson-types.ts';
 
 interface LossTexts {
 	lost: Record<Loss['how'], (name: string, replicas: number) => string>;
+	whilePaused: (text: string) => string;
 	afterTest: (text: string) => string;
 }
 
@@ -12,6 +13,7 @@ interface LossTexts {
 export function whyFixFailed({ passed, reason, say, loss }: FixReport, step: Step, texts: LossTexts): string {
 	const check = checksOf(step)[passed];
 	if (!loss) return check?.else[reason]?.say ?? say;
-	const text = texts.lost[loss.how](`<code>${escapeText(loss.name)}</code>`, loss.replicas ?? 1);
+	const lost = texts.lost[loss.how](`<code>${escapeText(loss.name)}</code>`, loss.replicas ?? 1);
+	const text = loss.isPaused ? texts.whilePaused(lost) : lost;
 	return check?.keep ? text : texts.afterTest(text);
 }

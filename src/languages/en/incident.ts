@@ -26,6 +26,8 @@ export const incident = {
 	recovering:
 		'The tests ran ahead on a copy. Your own cluster is still catching up, so the diagram shows an outage for now.',
 	untested: '(not tested yet)',
+	whilePaused: (loss: string): string =>
+		`${loss} Its last update is paused, and <code>docker service ps --no-trunc</code> shows why.`,
 	afterTest: (loss: string): string => `After this test, something was wrong: ${loss}`,
 	lost: {
 		gone: (name): string => `${name} is gone.`,
@@ -69,6 +71,7 @@ export const incident = {
 	anotherText: 'Other names and nodes, and another cause if there is one',
 	left: { title: 'This is a new variant.', text: 'Your work on the last one is kept.', back: 'Go back to it' },
 	debrief: 'Debrief',
+	causeAt: (clock: string): string => `It went wrong at ${clock}.`,
 	cause: (clock: string): string => `It went wrong at ${clock}:`,
 	showProblem: 'Show what it led to',
 	mistake: 'This was the mistake:',
@@ -92,6 +95,7 @@ export const incident = {
 	allServed: (site: string, served: number): string => `${site}: all requests succeeded (${served}).`,
 	someFailed: (site: string, failed: number, all: number): string => `${site}: ${failed} of ${all} requests failed.`,
 	lastFailure: (clock: string): string => `The last one failed at ${clock}.`,
+	errorEntry: 'How to fix this on a real swarm',
 	learn: 'Learn more in'
 };
 

@@ -23,6 +23,7 @@ export const incident: IncidentTexts = {
 	},
 	recovering: '测试在拷贝上快进了时间。你的集群还在恢复，所以图中暂时仍显示访问失败。',
 	untested: '（尚未测试）',
+	whilePaused: (loss) => `${loss}它的上一次更新已暂停，原因可以用 <code>docker service ps --no-trunc</code> 查看。`,
 	afterTest: (loss) => `这项测试之后出了问题：${loss}`,
 	lost: {
 		gone: (name) => `${name} 不见了。`,
@@ -59,6 +60,7 @@ export const incident: IncidentTexts = {
 	anotherText: '名称和节点会变，如果还有别的原因，也会换一个',
 	left: { title: '这是一个新的变体。', text: '上一个变体里的操作已经保留。', back: '回到上一个' },
 	debrief: '复盘',
+	causeAt: (clock) => `问题出在 ${clock}。`,
 	cause: (clock) => `问题出在 ${clock}：`,
 	showProblem: '查看造成的后果',
 	mistake: '错在这一步：',
@@ -82,5 +84,6 @@ export const incident: IncidentTexts = {
 	allServed: (site, served) => `${site}：${served} 个请求全部成功。`,
 	someFailed: (site, failed, all) => `${site}：${all} 个请求中有 ${failed} 个失败。`,
 	lastFailure: (clock) => `最后一次失败是在 ${clock}。`,
+	errorEntry: '在真实的集群上怎样修复',
 	learn: '相关课程：'
 };

@@ -81,7 +81,9 @@ test('every lesson leads to incidents whose causes, and a fix for each, have bee
 				if (!needs.has(key)) needs.set(key, needsOf(variantOf(english(id), seed)));
 				const missing = needs
 					.get(key)!
-					.map((names) => [...new Set([cause.lesson.split('/')[0]!, ...names])].filter((name) => !taught.has(name)));
+					.map((names) =>
+						[...new Set([...cause.lesson.split('/', 1).filter(Boolean), ...names])].filter((name) => !taught.has(name))
+					);
 				if (missing.every((names) => names.length > 0))
 					problems.push(`after ${lesson.id}, ${key} needs ${missing.join(' or ')}`);
 			}

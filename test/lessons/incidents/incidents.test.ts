@@ -6,12 +6,14 @@ import { mistakeOf } from '../../../src/core/lesson/incident/mistake.ts';
 import { seedOfOtherCause, variantOf } from '../../../src/core/lesson/incident/variant.ts';
 import { checksOf, formatAction, solutionOf } from '../../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES } from '../../../src/core/locale/languages.ts';
+import { readErrors } from '../../../src/site/errors/read-errors.ts';
 import { guidedLessons } from '../guided.ts';
 import { incidents } from './incidents.ts';
 import { courseLesson } from '../course.ts';
 
 const all = incidents();
 const { files, course } = guidedLessons();
+const errors = readErrors('lessons', 'en').map(({ id }) => id);
 
 test('the course lists its incidents in every language, from the easiest to the hardest', () => {
 	const listed = course.chapters.find(({ id }) => id === 'on-call')!.lessons;
@@ -23,11 +25,13 @@ test('the course lists its incidents in every language, from the easiest to the 
 	for (const { languages } of all) expect(languages.map(({ language }) => language)).toEqual(LANGUAGES);
 });
 
-test.each(all)('$id has variants, and links to lessons that exist', ({ languages }) => {
+test.each(all)('$id has variants, and links to lessons and errors that exist', ({ languages }) => {
 	const [written] = languages;
 	const variants = Array.from({ length: 16 }, (_, seed) => variantOf(written!, seed + 1));
 	expect(new Set(variants.map(({ steps }) => JSON.stringify(steps))).size).toBeGreaterThan(3);
-	for (const { lesson } of written!.incident!.causes) {
+	for (const { lesson, error } of written!.incident!.causes) {
+		if (error) expect(errors).toContain(error);
+		if (error && !lesson) continue;
 		const [id, step] = lesson.split('/');
 		const file = files.find((one) => one.id === id);
 		expect(file, lesson).toBeDefined();
@@ -55,6 +59,11 @@ test.each(all)('$id has no placeholders in its debriefs, and offers each cause i
 		seen.push(seedOfOtherCause(variantOf(written, 1), 5829, seen));
 	}
 	expect(new Set(seen.map((seed) => variantOf(written, seed).incident!.causes[0]!.step.id)).size).toBe(causes.length);
+});
+
+test.each(all)("$id doesn't present the staging of a wrong clock or a damaged disk as the mistake", ({ languages }) => {
+	for (const { history, turn } of languages[0]!.incident!.causes.filter(({ isStaged }) => !isStaged))
+		expect(history.slice(turn).map(formatAction).join()).not.toMatch(/timedatectl|\/var\/lib\/docker/);
 });
 
 test.each([

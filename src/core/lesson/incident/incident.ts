@@ -50,6 +50,10 @@ export interface Cause {
 	spoilers: string[];
 	/** The lesson that teaches this topic, as `lesson` or `lesson/step`. Empty if there is none. */
 	lesson: string;
+	/** The ID of the entry in the error index that explains this cause. */
+	error?: string;
+	/** True if the triggering commands only imitate what happened, such as a failing disk. The debrief omits them. */
+	isStaged?: true;
 	clues?: Clue[];
 	/**
 	 * A substring of the earlier command, edit or file that introduced the problem, if the triggering action only exposed

@@ -75,7 +75,8 @@ export class KeepTracker {
 	firstLoss(objects: readonly KeptObject[], now: Snapshot): Loss | undefined {
 		for (const kept of objects) {
 			const how = this.comparisons?.get(kept)?.(now);
-			if (how) return { ...kept, how };
+			const isPaused = how === 'stopped' && now.services[kept.name]?.update === 'paused';
+			if (how) return { ...kept, how, ...(isPaused && { isPaused }) };
 		}
 		return undefined;
 	}

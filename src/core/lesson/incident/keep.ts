@@ -37,6 +37,8 @@ export interface KeptObject {
 /** An object that a fix failed to preserve, and how it was lost. */
 export interface Loss extends KeptObject {
 	how: 'gone' | 'stopped' | 'program' | 'bypassed' | 'content' | 'unused' | 'changed' | 'data' | 'idle';
+	/** True if a service lacks replicas, and its last update is paused. */
+	isPaused?: true;
 }
 
 export function readKeep({ text, line, mistakes, markdown, shell }: Fence): Check {

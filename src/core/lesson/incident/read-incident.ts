@@ -16,7 +16,7 @@ interface IncidentFences {
 	symptom?: string;
 	remarks?: Remark[];
 	diagnosis?: { line: number; choices: Diagnosis[] };
-	cause?: Pick<Cause, 'spoilers' | 'lesson' | 'clues' | 'mistake' | 'events'>;
+	cause?: Pick<Cause, 'spoilers' | 'lesson' | 'error' | 'isStaged' | 'clues' | 'mistake' | 'events'>;
 }
 
 const parts = new WeakMap<Step, IncidentFences>();
@@ -74,7 +74,7 @@ export const INCIDENT_FENCES: Readonly<Record<string, (fence: Fence) => void>> =
 		const yaml = new YamlBlock(
 			fence.text,
 			fence.line,
-			['spoilers', 'lesson', 'clues', 'mistake', 'events'],
+			['spoilers', 'lesson', 'error', 'staged', 'clues', 'mistake', 'events'],
 			fence.mistakes
 		);
 		const spoilers = (yaml.list('spoilers') ?? []).map(String).filter(Boolean);
@@ -83,6 +83,11 @@ export const INCIDENT_FENCES: Readonly<Record<string, (fence: Fence) => void>> =
 		const lesson = yaml.get('lesson') === undefined ? '' : String(yaml.get('lesson'));
 		if (!/^([\w.-]+(\/[a-z0-9-]+)?)?$/.test(lesson))
 			yaml.fail('lesson', '`lesson` must name a lesson or one of its steps, such as `ship-updates/order`.');
+		const error = String(yaml.get('error') ?? '');
+		if (!/^[a-z0-9-]*$/.test(error))
+			yaml.fail('error', '`error` must name an entry of the error index, such as `no-leader`.');
+		const staged = yaml.get('staged') ?? false;
+		if (typeof staged !== 'boolean') yaml.fail('staged', '`staged` must be `true` or `false`.');
 		const clues = readClues(yaml);
 		const mistake = yaml.get('mistake') === undefined ? '' : yaml.need('mistake', 'quote a part of its line');
 		const events = yaml.list('events')?.map(String);
@@ -90,6 +95,8 @@ export const INCIDENT_FENCES: Readonly<Record<string, (fence: Fence) => void>> =
 		partsOf(fence).cause = {
 			spoilers,
 			lesson,
+			...(error && { error }),
+			...(staged === true && { isStaged: true }),
 			...(clues.length > 0 && { clues }),
 			...(mistake && { mistake }),
 			...(events && { events })

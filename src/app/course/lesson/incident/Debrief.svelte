@@ -8,6 +8,7 @@
 	import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
 	import type { Input } from '../../../../core/world/recording.ts';
 	import { lessons } from '../../catalog/site-index.ts';
+	import { errorsPage } from '../../errors/addresses.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { isEmbedded } from '../../../page/routing/address.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
@@ -87,8 +88,11 @@
 			<p>{t.mistake}</p>
 			<ActionList rows={actionRowsOf([mistake], lesson)} />
 		{/if}
-		<p>{(mistake ? t.trigger : t.cause)(formatClock(causeAt))}</p>
-		<ActionList rows={actionRowsOf(cause.history.slice(cause.turn), lesson)} />
+		{#if !cause.isStaged}
+			<p>{(mistake ? t.trigger : t.cause)(formatClock(causeAt))}</p>
+			<ActionList rows={actionRowsOf(cause.history.slice(cause.turn), lesson)} />
+		{:else}<p>{t.causeAt(formatClock(causeAt))}</p>
+		{/if}
 		<p class="rewinds">
 			<button class="button small" onclick={() => rewind(causeAt)}><Icon name="step-back" size={14} />{t.rewind}</button
 			>
@@ -115,6 +119,9 @@
 
 		{#if taught && !isEmbedded}
 			<p>{t.learn} <a href="#/lesson/{cause.lesson}">{taught.title[settings.language]}</a></p>
+		{/if}
+		{#if cause.error && !isEmbedded}
+			<p><a href="{errorsPage(settings.language)}#{cause.error}" target="_blank" rel="noopener">{t.errorEntry}</a></p>
 		{/if}
 		{#if app.course.canVary(lesson.id) && !lessonNav.isPractice}
 			<p>
