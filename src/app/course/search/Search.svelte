@@ -24,7 +24,7 @@
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import MarkedText from './MarkedText.svelte';
 	import { findPages, otherPages, type OtherPage } from './pages.ts';
-	import { Search } from './search.ts';
+	import { mergeSteps, Search } from './search.ts';
 	import type { SearchTerm } from '../catalog/search-index.ts';
 	import { SEARCH_TEXTS } from './texts.ts';
 
@@ -45,7 +45,7 @@
 	let query = $derived(typed.trim().slice(0, 200));
 	let found = $derived.by(() => {
 		const all = finder?.find(query);
-		return all && { ...all, steps: [...(debriefs?.find(query).steps ?? []), ...all.steps] };
+		return all && { ...all, steps: mergeSteps(all.steps, debriefs?.find(query).steps ?? []) };
 	});
 	let errors = $derived(ERRORS[settings.language].loaded);
 	/** The last paste. The field drops its line breaks, which show where a terminal has wrapped a message. */

@@ -1,6 +1,6 @@
 import type { SheetEntry } from '../cheat-sheet/entries.ts';
 import type { SearchIndex, SearchTerm } from '../catalog/search-index.ts';
-import { stem, queryWords, splitWords, type Word } from './words.ts';
+import { stem, queryWords, rephrase, splitWords, type Word } from './words.ts';
 
 /** A text split into matching and non-matching segments. */
 export type Marked = { text: string; match: boolean }[];
@@ -15,6 +15,8 @@ export interface FoundStep {
 	/** The sentence or command that matches best. */
 	sentence: Marked;
 	isCommand: boolean;
+	/** How well the step matches. Higher is better. */
+	score: number;
 }
 
 export interface FoundTerm {
@@ -37,6 +39,8 @@ export interface Found {
 const MAX_TERMS = 4;
 const MAX_ENTRIES = 5;
 const MAX_STEPS = 20;
+/** Maximum number of steps that are found by rephrasing the query. They are listed first. */
+const MAX_REPHRASED = 3;
 /**
  * Maximum number of results from optional lessons. They are listed last, with a separate limit so that other results
  * can't displace them.
@@ -109,10 +113,14 @@ export class Search {
 		// If the query is a glossary term, also search the cheat sheet for its translation, because commands and keys are
 		// in English.
 		const others = this.terms.flatMap(({ term }) => (term.name === typed.trim() ? [this.matchesFor(term.other)] : []));
+		const rephrased = this.matchesFor(rephrase(typed) ?? '');
+		const meant = this.findSteps(rephrased, rephrased.length).slice(0, MAX_REPHRASED);
+		const isNew = (one: FoundStep): boolean =>
+			!meant.some(({ lesson, step }) => lesson === one.lesson && step === one.step);
 		return {
 			terms: this.findTerms(typed, wanted),
 			entries: this.findEntries([wanted, ...others]),
-			steps: this.findSteps(wanted)
+			steps: [...meant, ...this.findSteps(wanted).filter(isNew)]
 		};
 	}
 
@@ -177,7 +185,9 @@ export class Search {
 		return best(found, MAX_ENTRIES).map(({ entry, name, wanted }) => ({ entry, name: marked(name, wanted) }));
 	}
 
-	private findSteps(wanted: readonly WordMatch[]): FoundStep[] {
+	/** @param needed how many of the words a step must have */
+	private findSteps(wanted: readonly WordMatch[], needed = wanted.length / 2): FoundStep[] {
+		if (wanted.length === 0) return [];
 		const found = this.steps.map((place) => {
 			const passages = place.passages.map((one) => wanted.map((match) => scoreOf(one, match)));
 			const scores = wanted.map((match, i) =>
@@ -201,11 +211,12 @@ export class Search {
 			};
 		});
 		const max = Math.max(0, ...found.map(({ matched }) => matched));
-		if (max === 0 || max < wanted.length / 2) return [];
+		if (max === 0 || max < needed) return [];
 		const fitting = found.filter(({ matched }) => matched === max);
 		const optional = fitting.filter(({ place }) => this.optional.includes(place.lesson));
 		const current = fitting.filter(({ place }) => !this.optional.includes(place.lesson));
-		return [...best(current, MAX_STEPS), ...best(optional, MAX_OPTIONAL_STEPS)].map(({ place, shown }) => ({
+		return [...best(current, MAX_STEPS), ...best(optional, MAX_OPTIONAL_STEPS)].map(({ place, shown, score }) => ({
+			score,
 			lesson: place.lesson,
 			step: place.step,
 			page: place.page,
@@ -215,6 +226,16 @@ export class Search {
 			isCommand: shown.isCommand
 		}));
 	}
+}
+
+/** Inserts each of `others` before the first step that matches less well, keeping the order of `steps`. */
+export function mergeSteps(steps: readonly FoundStep[], others: readonly FoundStep[]): FoundStep[] {
+	const merged = [...steps];
+	for (const other of others) {
+		const at = merged.findIndex(({ score }) => score < other.score);
+		merged.splice(at < 0 ? merged.length : at, 0, other);
+	}
+	return merged;
 }
 
 function passage(text: string): Passage {

@@ -1,11 +1,25 @@
 /** Common words that are removed from queries. */
 const STOP_WORDS = new Set(
-	'a an and are can do does for how i if in into is it my of on or the to what when where which why with you your'.split(
+	'a an and are can do does for how i if in into is it my of on or that the this to what when where which why with you your'.split(
 		' '
 	)
 );
 const CHINESE_STOP_WORDS =
 	/为什么|怎么样|怎么|怎样|如何|什么|能不能|可不可以|可以|请问|哪里|哪些|一下|[的了吗呢吧我你把让]/gu;
+
+/** What people ask for in other words than the lessons, and the lessons' words for it. */
+const REPHRASINGS: readonly (readonly [RegExp, string])[] = [
+	[/\b(re-?balanc|redistribut|(un|im)balanc|uneven)/i, 'spread replicas again'],
+	[/(再|重新|不)(平衡|均衡)/, '副本 重新分布'],
+	[
+		/^(?=.*\b(task|replica|container))(?!.*(\bnot?|n't)\b)(why .*\bon (th\w+ )|.*\bwhich )node|^\s*schedul(er|ing)\s*$/i,
+		'new node fewest'
+	],
+	[/^(?=.*(任务|副本|容器))(?!.*[不没])(.*为什么.*[在到][这那]|.*哪)个?节点|^\s*调度器?\s*$/, '新 节点 最少']
+];
+
+/** Returns the lessons' words for a query, or undefined if we know none. */
+export const rephrase = (typed: string): string | undefined => REPHRASINGS.find(([asked]) => asked.test(typed))?.[1];
 
 /** Irregular word forms used in the lessons, mapped to their base forms. */
 const IRREGULAR: Readonly<Record<string, string>> = {

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { Search, type Marked } from '../../../../src/app/course/search/search.ts';
+import { mergeSteps, Search, type Marked } from '../../../../src/app/course/search/search.ts';
 import { stem } from '../../../../src/app/course/search/words.ts';
 import type { Lesson } from '../../../../src/core/lesson/lesson-types.ts';
 import { LANGUAGES, type Language } from '../../../../src/core/locale/languages.ts';
@@ -116,6 +116,29 @@ describe('the search', () => {
 		const [first] = searches['zh-CN'].find('回滚').steps;
 		expect(matches(first!.sentence)).toContain('回滚');
 		expect(termsFor('zh-CN', '副本数')).toContain('replica');
+	});
+
+	it.each([
+		['en', 'rebalance', /--force/],
+		['en', 'how do I redistribute tasks?', /--force/],
+		['en', 'why is this task on that node', /fewest/],
+		['en', 'which node gets a replica', /fewest/],
+		['en', 'scheduling', /fewest/],
+		['zh-CN', '重新均衡', /--force/],
+		['zh-CN', '这个任务为什么在那个节点上', /最少/]
+	] as const)('answers a question in other words than the lessons use (%s): %s', (language, typed, answer) => {
+		expect(plain(searches[language].find(typed).steps[0]!.sentence)).toMatch(answer);
+	});
+
+	it('only lists a debrief first if it matches best', () => {
+		const steps = [{ id: '1', title: 'The ferry', text: 'A bind mount names a path on the node that runs the task.' }];
+		const debriefs = new Search({ lessons: [{ id: 'incident', title: '', summary: '', steps }], terms: [] });
+		const placeFor = (typed: string): number =>
+			mergeSteps(searches.en.find(typed).steps, debriefs.find(typed).steps).findIndex(
+				({ lesson }) => lesson === 'incident'
+			);
+		expect(placeFor('why is this task on that node')).toBeGreaterThan(2);
+		expect(placeFor('ferry bind mount')).toBe(0);
 	});
 
 	it('ranks current lessons above historical ones', () => {
