@@ -30,6 +30,7 @@ it('answering keeps the focus in place, and the verdict is announced once the ou
 	await page.evaluate(() => window.swarmlab.speed(25));
 	await expect.poll(() => kept.locator('.outcome').count()).toBe(1);
 	expect(await kept.locator('p').count()).toBe(1);
+	expect(await kept.locator('.asked').textContent()).toMatch(/^The leader loses power\. What/);
 	const outcome = await kept.locator('.outcome').textContent();
 	await expect.poll(() => page.locator('#lesson-news').textContent()).toContain(outcome);
 	// The prediction's result now appears below the fault's button, which must keep the focus.

@@ -9,7 +9,7 @@
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import { isResultRevealed, verdictOf } from '../../../page/state/step-activity.ts';
 	import Options from './Options.svelte';
-	import { lastSentence, withStop } from './result-text.ts';
+	import { withStop } from './result-text.ts';
 	import { bringIntoView } from '../scrolling.ts';
 	import type { BlockProps } from '../blocks.ts';
 	import { answerKey } from '../../../../classroom/progress/progress.ts';
@@ -68,7 +68,7 @@
 	{:else}
 		<section class="kept" class:right={kind === 'right'} tabindex="-1" aria-label={title}>
 			<p aria-live="polite">
-				<span class="asked">{@html tiePunctuation(lastSentence(ask))}</span>
+				<span class="asked">{@html tiePunctuation(ask)}</span>
 				{#if outcome}
 					<strong class="outcome">{@html tiePunctuation(withStop(outcome.html, t.stop))}</strong>
 				{/if}
