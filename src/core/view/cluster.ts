@@ -1,5 +1,6 @@
 import { isAuxiliary, type Stamp, type TaskSummary, type TraceEvent } from '../trace-events.ts';
 import { ClassicView } from './classic/classic.ts';
+import { reduceEffects, type CommandEffects } from './reducers/command-effects.ts';
 import { reduceFaults, noFaults, type FaultsView } from './reducers/faults.ts';
 import { reduceJourneys, noJourneys, type JourneysView } from './reducers/journeys.ts';
 import { reduceImages, noImages } from './reducers/images.ts';
@@ -23,7 +24,7 @@ import { reduceVolume, recordVolumeUser } from './reducers/volumes.ts';
  */
 export type SeenEvent = TraceEvent & Stamp & { isHistory?: true };
 
-export interface CommandView {
+export interface CommandView extends CommandEffects {
 	id: number;
 	/** Sequence number of the command's trace event. */
 	seq: number;
@@ -35,8 +36,6 @@ export interface CommandView {
 	endedAt: number;
 	/** True if Docker was running on the machine when the command started. */
 	hadDocker: boolean;
-	/** True if a Docker engine was asked for more than information while the command was running. */
-	hasWritten?: true;
 }
 
 /**
@@ -91,6 +90,8 @@ export class ClusterView {
 	readonly successors = new Map<string, string>();
 	/** The scheduler's last decision about each task, by task ID. */
 	readonly placements = new Map<string, Placement>();
+	/** The label keys of the nodes that were labelled during a lesson. Diagrams show them even if no service uses them. */
+	readonly lessonLabels = new Set<string>();
 	/** Time of each node's last state change, by node ID. */
 	readonly nodeStateAt = new Map<string, number>();
 	/** Messages between managers, oldest first. */
@@ -111,6 +112,7 @@ export class ClusterView {
 		if (this.rollouts) reduceRollouts(this.rollouts, event, this);
 		if (event.type === 'life') return;
 		this.version++;
+		reduceEffects(this.commands, event);
 		reduceImages(this.images, event);
 		reducePlacements(this.placements, event);
 		if (event.type === 'journey') reduceJourneys(this.journeys, event);
@@ -169,6 +171,10 @@ export class ClusterView {
 			case 'node.state':
 				if (event.was !== event.node.state || event.gone) this.nodeStateAt.set(event.node.id, event.t);
 				return;
+			case 'node.spec':
+				if (this.step.number > 0 && event.what.includes('label'))
+					for (const key of Object.keys(event.node.labels?.value ?? {})) this.lessonLabels.add(key);
+				return;
 			case 'ingress.request':
 				this.requestCount = Math.max(this.requestCount, event.n);
 				this.requests = reduceRequests(this.requests, event, this.machines);
@@ -211,10 +217,6 @@ export class ClusterView {
 					endedAt: 0,
 					hadDocker: this.machine(event.where).daemon !== 'down'
 				});
-				return;
-			case 'api.request':
-				if (event.method === 'GET' || event.method === 'HEAD') return;
-				for (const command of this.commands) if (command.code === undefined) command.hasWritten = true;
 				return;
 			case 'command.end': {
 				const command = this.commands.findLast((c) => c.id === event.id && c.machine === event.where);

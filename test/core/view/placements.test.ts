@@ -59,6 +59,14 @@ test('each decision has the counts from just before it', () => {
 	]);
 });
 
+test('a label that is set during a lesson is shown before any service uses it', () => {
+	const story = Story.swarm(1, 0);
+	story.world.sim.trace.emit({ type: 'lesson.step', lesson: 'zones', step: 'label', number: 1 });
+	const { view } = story.do('docker node update --label-add zone=a mgr1').world;
+	expect(replicas(view).nodeRows[0]!.labels).toEqual(['zone=a']);
+	expect(replicas(incidentView(view)).nodeRows[0]!.labels).toEqual([]);
+});
+
 test('labels and reservations are only there when they matter', () => {
 	const story = Story.swarm(1, 0).do('docker node update --label-add zone=a --label-add owner=ana mgr1');
 	const row = () => replicas(story.world.view).nodeRows[0]!;

@@ -27,6 +27,7 @@ export function incidentView(view: ClusterView, viewer?: string): ClusterView {
 		rollouts: undefined,
 		faults: noFaults(),
 		images: noImages(),
+		lessonLabels: new Set(),
 		placements: new Map(),
 		stores,
 		journeys: incidentJourneys(view.journeys),

@@ -14,14 +14,22 @@ export interface Reservations {
 /** Reservations matter once they take this share of a node. */
 const NOTICEABLE_SHARE = 0.1;
 
-/** Returns a function that gives those of a node's labels that a service's constraints or preferences name. */
-export function usedLabels(services: readonly ServiceSummary[]): (node: NodeSummary) => string[] {
+/**
+ * Returns a function that gives those of a node's labels that a service's constraints or preferences name.
+ * @param also the keys of further labels to include
+ */
+export function usedLabels(
+	services: readonly ServiceSummary[],
+	also: ReadonlySet<string>
+): (node: NodeSummary) => string[] {
 	const rules = services.flatMap(({ settings }) =>
 		settings ? [...settings.value.constraints, ...settings.value.spread] : []
 	);
 	const keys = new Set(rules.map((rule) => /^node\.labels\.([^=!]+)/i.exec(rule)?.[1]));
 	return ({ labels }) =>
-		Object.entries(labels?.value ?? {}).flatMap(([key, value]) => (keys.has(key) ? `${key}=${value}` : []));
+		Object.entries(labels?.value ?? {}).flatMap(([key, value]) =>
+			keys.has(key) || also.has(key) ? `${key}=${value}` : []
+		);
 }
 
 /**

@@ -348,7 +348,7 @@ function rowsOf(
 	);
 	const lastOf = new Map(nodes.map((node) => [node.hostname, node]));
 	const marksOf = groupBy(marks, ({ id }) => store?.tasks.get(id)?.nodeId ?? '');
-	const labelsOf = usedLabels(services);
+	const labelsOf = usedLabels(services, view.lessonLabels);
 	const reservations = reservationsByNode(nodes, services, [...(store?.tasks.values() ?? [])]);
 	const linkOf = managerLinks(view);
 	const placeOf = (mark: MachineMark): Pick<NodeRow, 'mark' | 'isOutside' | 'link' | 'side'> => ({

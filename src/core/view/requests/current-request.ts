@@ -4,29 +4,19 @@ import type { JourneyView } from '../reducers/journeys.ts';
 import { asJourney, isOutdated } from './request-journey.ts';
 import { visitorsState } from './visitors.ts';
 
-/** Matches commands that neither change anything nor send a request to a service. */
-const READ_ONLY_COMMAND =
-	/^\s*(sudo )?(docker( \w+)? (ls|ps|services|inspect|logs|info|images|version)|cat|ls|cd|pwd|clear|grep|head|tail|wc|sort|jq|sleep|journalctl|ufw status|iptables -[nv]*[SL]\w*|visitors\s*$)(\s[^>]*)?$/;
-/** Matches Docker commands with which the learner runs a program inside a container. */
-const ENTERS_CONTAINER = /\bdocker\b.*\b(exec|run|attach)\b/;
-/** Matches the commands that can only change something through Docker's API. */
-const API_COMMAND = /^\s*(sudo )?docker (?!(login|logout|context|save|export|cp)\b)[^>]*$/;
-/** The shell's exit code for an unknown program. */
-const NOT_FOUND = 127;
+/**
+ * The exit codes between a usage error and the shell's own codes. curl and wget end with one if a request fails before
+ * it's sent, for example because its name doesn't resolve.
+ */
+const isOwnFailure = (code: number): boolean => code > 2 && code < 124;
 /** How long, in virtual ms, the learner's own request takes priority over simulated traffic in the display. */
 const OWN_FIRST_MS = 30_000;
 
-/** Returns the learner's last command that could have changed something. */
+/** Returns the learner's last command that changed the cluster or sent a request, or tried to. */
 export const lastAction = ({ commands }: ClusterView): CommandView | undefined => commands.findLast(isAction);
 
-function isAction({ line, code, hasWritten }: CommandView): boolean {
-	const parts = line
-		.replaceAll('2>&1', '')
-		.split(/[;&|\n]+/)
-		.filter((part) => !READ_ONLY_COMMAND.test(part));
-	// A mistyped command fails before it has asked Docker for a change.
-	const isMistyped = Boolean(code) && !hasWritten && parts.every((part) => API_COMMAND.test(part));
-	return parts.length > 0 && !isMistyped && !(code === NOT_FOUND && parts.length === 1);
+function isAction({ code = 0, hasWritten, hasActed }: CommandView): boolean {
+	return hasWritten ?? hasActed ?? isOwnFailure(code);
 }
 
 /** Returns the learner's last request, or undefined if a later action or change has made it outdated. */
@@ -40,12 +30,11 @@ export function currentRequest(view: ClusterView): Extract<SeenEvent, { type: 'j
 		one.by === 'browser' ||
 		one.from.kind === 'machine' ||
 		(one.from.kind === 'container' &&
-			ENTERS_CONTAINER.test(line) &&
+			action?.hasEntered === true &&
 			isDuring(startedAt(one)) &&
 			(line.includes(one.host) || !/^(localhost|127\.)/.test(one.host)));
 	const unfollowed = view.requests.findLast(
-		({ isFollowed, client, at }) =>
-			!isFollowed && client === action?.machine && isDuring(at) && !/\bdocker\b|\.sh\b/.test(line)
+		({ isFollowed, client, at }) => !isFollowed && client === action?.machine && isDuring(at) && !action.hasWritten
 	);
 	const request = [...view.journeys.recent.filter(isOwn), ...(unfollowed ? [asJourney(unfollowed)] : [])]
 		.sort((a, b) => startedAt(a) - startedAt(b))

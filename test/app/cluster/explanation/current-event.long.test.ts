@@ -28,6 +28,21 @@ test('a request stays in the explanation line during read-only commands, until t
 	expect(after('fault power off wrk1')).toBe('You cut the power to wrk1');
 });
 
+test("what a command does decides whether it replaces a request, and not how it's spelled", () => {
+	const { after } = withWeb();
+	after(`echo 'docker exec $(docker ps -q) curl nosuch' > probe.sh`);
+	const line = after('curl mgr1/nope');
+	for (const reading of [
+		'docker service ls -q | xargs docker service ps',
+		'for n in mgr1 wrk1; do ssh $n docker ps; done',
+		`docker node ls | awk '{ print $1 }' > nodes.txt`,
+		'docker swarm join-token worker; date'
+	])
+		expect(after(reading), reading).toBe(line);
+	expect(after('ls $(ssh wrk1 iptables -A INPUT -p tcp --dport 81 -j DROP)')).not.toBe(line);
+	expect(after('sh probe.sh')).toMatch(/^The request from web\.\d to nosuch failed/);
+});
+
 test('names the firewall that stops a plain connection', () => {
 	const { after } = withWeb();
 	expect(after('nc -z wrk1 80')).toMatch(/^Your connection to wrk1:80 reached web\.\d/);
