@@ -54,7 +54,10 @@ export const volumeEvents: Pick<Sentences, 'volume' | 'volume.empty'> = {
 	'volume.empty'({ task, where, name, kind, left }) {
 		const what =
 			kind === 'bind' ? 'an empty directory' : kind === 'anonymous' ? 'a new, empty volume' : 'an empty volume';
-		const there = left.where === where || kind === 'anonymous' ? `in the old one on ${left.where}` : `on ${left.where}`;
+		const there =
+			left.where === where || kind === 'anonymous'
+				? `in the old ${kind === 'bind' ? 'directory' : 'volume'} on ${left.where}`
+				: `on ${left.where}`;
 		return `${task} left its data ${there} and started with ${what}${kind === 'bind' ? `, ${name},` : ''} on ${where}`;
 	}
 };

@@ -60,7 +60,7 @@ export const volumeEvents: Pick<Sentences, 'volume' | 'volume.empty'> = {
 		`${where} 上的${inIt ? holds(name, kind, inIt) : `${called(name, kind)}已删除`}`,
 	'volume.empty'({ task, where, name, kind, left }) {
 		const what = kind === 'bind' ? `空目录 ${name} ` : '一个空的数据卷';
-		const there = left.where === where || kind === 'anonymous' ? '的旧卷里' : '上';
+		const there = left.where === where || kind === 'anonymous' ? `的旧${kind === 'bind' ? '目录' : '卷'}里` : '上';
 		return `${task} 的数据留在了 ${left.where} ${there}，它在 ${where} 上用${what}启动了`;
 	}
 };
