@@ -34,8 +34,9 @@ export function* dial(
 ): Process<Connection> {
 	const found = net.find(host, hostname);
 	if (!found) throw new NetError('unknown host');
+	const connection = yield* net.connect(hostname, found.name, `tcp/${port}`, timeoutMs);
 	if (host === 'localhost') noteLocalhost({ net, hostname }, port);
-	return yield* net.connect(hostname, found.name, `tcp/${port}`, timeoutMs);
+	return connection;
 }
 
 /**

@@ -39,7 +39,6 @@ export function* openConnection(
 ): Process<Connection> {
 	const { net, hostname } = sys.machine;
 	if (familyOf(to.address) === 6) return yield* connectIpv6(sys.machine, to.address, url.port, timeoutMs);
-	if (to.mayBeIpv6) noteLocalhost(sys.machine, url.port);
 	// A machine can connect directly to containers on its own bridge networks.
 	const bridged = `bridge/${to.address}:${url.port}`;
 	const isBridged = net.find(hostname)?.isListening(bridged) ?? false;
@@ -53,7 +52,11 @@ export function* openConnection(
 	const address = to.machine === hostname ? to.address.replace(/^0\..*/, '127.0.0.1') : undefined;
 	const key = isBridged ? bridged : `tcp/${url.port}`;
 	const connecting = net.connect(hostname, to.machine ?? hostname, key, timeoutMs, route ?? { address });
-	if (!leg || !isBridged) return yield* connecting;
+	if (!leg || !isBridged) {
+		const connection = yield* connecting;
+		if (to.mayBeIpv6) noteLocalhost(sys.machine, url.port);
+		return connection;
+	}
 	const container = { kind: 'container', machine: hostname, name: '', taskId: '' } as const;
 	return yield* trackConnection(net.sim.trace, { ...leg, ...container, key }, connecting);
 }

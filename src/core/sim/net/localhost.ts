@@ -9,6 +9,7 @@ export const reservationKey = (port: number): string => `lo/dockerd:${port}`;
 /**
  * Shows a note if a connection to localhost could hang on a real machine. That depends on the client: curl 8.14 tries
  * ::1 first, and curl 7.88 doesn't. Source: moby issues 23812 (1.12), 31818 and 53091; confirmed with 28.5.
+ * Call it once the connection is open, because the note would seem to explain a failure.
  */
 export function noteLocalhost({ net, hostname }: Pick<MachineApi, 'net' | 'hostname'>, port: number): void {
 	if (net.find(hostname)?.isListening(reservationKey(port)))

@@ -36,6 +36,14 @@ it('has no note about localhost where real Docker answers', () => {
 	expect(swarm.notes()).toEqual([]);
 });
 
+it("doesn't blame localhost for a request that fails for another reason", () => {
+	const swarm = startMachines('28.2');
+	swarm.run(WEB.replace('8080:80', '8080:81'));
+	for (const command of ['curl localhost:8080', 'wget -O- localhost:8080', `${GET} | nc localhost 8080`])
+		expect(swarm.run(command), command).not.toContain('Welcome to nginx');
+	expect(swarm.notes()).toEqual([]);
+});
+
 function withNewIngress(subnet = '10.44.0.0/24'): StartedMachines {
 	const swarm = startMachines('28.2', { workers: 1 });
 	swarm.run('echo y | docker network rm ingress; sleep 5');
