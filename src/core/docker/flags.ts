@@ -15,6 +15,16 @@ export class FlagError extends Error {
 	}
 }
 
+export class UnknownFlagError extends FlagError {
+	/** @param flag the flag with its dashes */
+	constructor(
+		message: string,
+		readonly flag: string
+	) {
+		super(message);
+	}
+}
+
 /** The parsed flag values of a command line. */
 export class FlagValues {
 	/** The names of the flags that were set, in command-line order. */
@@ -129,7 +139,7 @@ export function parseFlags(flags: readonly Flag[], words: readonly string[], int
 		const name = at < 0 ? text : text.slice(0, at);
 		const flag = flags.find((candidate) => candidate.name === name);
 		if (!flag) {
-			if (name !== 'help') throw new FlagError(`unknown flag: --${name}`);
+			if (name !== 'help') throw new UnknownFlagError(`unknown flag: --${name}`, `--${name}`);
 			help = '--help';
 			return;
 		}
@@ -144,7 +154,7 @@ export function parseFlags(flags: readonly Flag[], words: readonly string[], int
 			const letter = left[0]!;
 			const flag = flags.find((candidate) => candidate.short === letter);
 			if (!flag) {
-				if (letter !== 'h') throw new FlagError(`unknown shorthand flag: '${letter}' in -${left}`);
+				if (letter !== 'h') throw new UnknownFlagError(`unknown shorthand flag: '${letter}' in -${left}`, `-${letter}`);
 				help ??= '-h';
 				left = left.slice(1);
 			} else if (left.length > 2 && left[1] === '=') {

@@ -15,6 +15,7 @@ import { findCommand } from './find-command.ts';
 import { FlagError, parseFlags, type FlagValues, type ParsedArguments } from './flags.ts';
 import { commandHelp, groupHelp, topHelp, type CommandTree } from './help.ts';
 import { allCommands, firstLists } from './lazy.ts';
+import { noteNewerFlag } from './newer-syntax.ts';
 import { parseWithTree } from './parse-command.ts';
 import type { ParsedCommand } from './parsed-command.ts';
 import { runWithLatency } from './run.ts';
@@ -110,6 +111,7 @@ function* runClient(options: DockerOptions, sys: Sys): Process<number> {
 	// Some unsimulated commands have no flag definitions, so reject them before parsing their flags.
 	if (!command.run && command.flags.length === 0 && !rest.includes('--help')) throw notSimulated(path);
 	const usage = { usage: `docker ${path}${command.use === '' ? '' : ` ${command.use}`}`, help: `docker ${path}`, era };
+	yield* noteNewerFlag(era, sys, command, rest);
 	const parsed = parseOrFail(command.flags, rest, command.interspersed !== false, usage);
 	const asksHelp = globals.help ?? parsed.help ?? (parsed.values.changed('help') ? '--help' : undefined);
 	yield* sys.stdout.write(parsed.values.deprecationNotices.join(''));

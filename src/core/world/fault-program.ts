@@ -1,6 +1,6 @@
 import type { Process } from '../sim/process.ts';
 import type { Program } from '../sim/sys.ts';
-import { FAULT_PORTS, FAULT_USAGE } from './fault.ts';
+import { FAULT_PORTS, FAULT_USAGE, FaultError, parseFault } from './fault.ts';
 
 /**
  * Creates the `fault` command, which is available on every machine.
@@ -66,4 +66,18 @@ function pairs(word: string, machines: readonly string[]): string[] {
 	return machines
 		.filter((name) => name !== first)
 		.map((name) => (first === undefined ? `${name}-` : `${first}-${name}`));
+}
+
+/** Returns a tip if a command that has failed is a fault from a lesson's card, typed without `fault`. */
+export function faultTip(words: readonly string[], machines: readonly string[]): string | undefined {
+	const text = words.join(' ').replace(/^(fault )?repair (fault )?/, '');
+	try {
+		parseFault(text, machines, 'leader');
+	} catch (error) {
+		if (error instanceof FaultError) return undefined;
+		throw error;
+	}
+	// The shell has taken the other sides of a partition for a pipeline.
+	const command = text.startsWith('partition ') ? "partition A B '|' C D" : text;
+	return `Swarmlab breaks and repairs things with the fault command. Use: fault ${command}`;
 }

@@ -30,6 +30,7 @@ import type { Program } from '../sim/sys.ts';
 import { DiskFiles } from '../swarm/disk-files.ts';
 import { createSwarmDisk } from '../swarm/disk.ts';
 import { LazySwarm } from '../swarm/membership/lazy-swarm.ts';
+import { faultTip } from './fault-program.ts';
 import { adviceAbout, MISSING_ON_MACHINES } from '../linux/missing-commands.ts';
 import { tcpdumpOn } from '../linux/diagnostics/lazy.ts';
 import { diskTree } from './disk-tree.ts';
@@ -250,7 +251,14 @@ export class Machine implements LinuxMachine {
 	}
 
 	advise(words: readonly string[], code: number): void {
-		const advice = adviceAbout(words, code, (this.options.clientEra ?? this.options.era).capabilities);
+		const advice =
+			adviceAbout(words, code, (this.options.clientEra ?? this.options.era).capabilities) ??
+			(code === 0
+				? undefined
+				: faultTip(
+						words,
+						this.net.all().map(({ name }) => name)
+					));
 		if (advice !== undefined) this.sim.notes.show(advice);
 		const isInspection = code === 0 && words[0] === 'docker' && words.includes('inspect') && words.includes('ingress');
 		if (isInspection && this.engine.networks) noteOverlap(this.net, this.engine.networks, this.hostname);

@@ -221,6 +221,10 @@ const sentences = {
 		'Swarmlab 的机器之间已经配好了密钥。试试：ssh 机器名',
 	"Swarmlab can only install programs that it simulates. On the machines, they're already there: curl, jq, openssl and many others.":
 		'Swarmlab 只能安装它模拟的程序，而这些程序在机器上都已经装好了，比如 curl、jq 和 openssl。',
+	'Swarmlab breaks and repairs things with the fault command. Use: fault {words}':
+		'Swarmlab 用 fault 命令制造和修复故障。请执行：fault {words}',
+	"Swarmlab runs Docker {version} here, which doesn't have this yet: {syntax}":
+		'Swarmlab 在这里运行的是 Docker {version}，这个版本还不支持：{syntax}',
 	'Swarmlab has more: docker --help lists the docker commands, fault lists what you can break, and visitors sends requests to a port.':
 		'Swarmlab 还有更多命令：docker --help 列出 docker 的命令，fault 列出可以制造的故障，visitors 向端口发送请求。',
 	"Swarmlab's machines already exist, so skip creating them. To log in to one, use: ssh MACHINE. For its address, use: hostname -I":

@@ -3,6 +3,7 @@ import { DEFAULT_NETWORK, numberedMachines } from '../../../src/core/world/clust
 import { adviceAbout } from '../../../src/core/linux/missing-commands.ts';
 import { RECORDING_VERSION, type Recording } from '../../../src/core/world/recording.ts';
 import { World } from '../../../src/common/eager-world.ts';
+import { startMachines } from '../world/started-machines.ts';
 
 /** Each case has a command line, the shell's output, and Swarmlab's note. */
 const TYPED: [line: string, answer: string, note: string | undefined][] = [
@@ -74,4 +75,23 @@ test('an unsupported command says so, and its advice is only shown once', () => 
 test("Docker 1.12 doesn't suggest stacks, which it doesn't have", () => {
 	const { capabilities } = new World({ ...recording, era: '1.12.3' }).machine('mgr1').era;
 	expect(adviceAbout(['docker-compose', 'up'], 127, capabilities)).toContain('docker service create');
+});
+
+test.each([
+	['1.12.0-rc1', 'docker service update --force web', 'yet: docker service update --force'],
+	['1.12.3', 'docker service create -d nginx', 'yet: docker service create -d'],
+	['1.12.3', 'docker service logs web', 'yet: docker service logs'],
+	['1.12.3', 'docker secret ls', 'yet: docker secret ls'],
+	['20.10', 'docker stack deploy --detach=false -c a.yaml a', 'yet: docker stack deploy --detach'],
+	['1.12.3', 'docker service update --froce web; docker service lgos; docker sercet ls', ''],
+	['28.2', 'power on mgr1', 'Use: fault power on mgr1'],
+	['28.2', 'repair power on mgr1', 'Use: fault power on mgr1'],
+	['28.2', 'fault repair power on mgr1', 'Use: fault power on mgr1'],
+	['28.2', 'kill task web.1', 'Use: fault kill task web.1'],
+	['28.2', 'heal', 'Use: fault heal'],
+	['28.2', 'start nginx; kill 999; fault power on nosuch', '']
+] as const)('Docker %s: the note after "%s" says "%s"', (era, command, tip) => {
+	const swarm = startMachines(era);
+	swarm.run(command);
+	expect(swarm.notes()).toEqual(tip ? [expect.stringContaining(tip)] : []);
 });

@@ -10,6 +10,7 @@ import { EngineClient } from '../engine-client.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Program, Sys } from '../../sim/sys.ts';
 import { allCommands } from '../lazy.ts';
+import { noteNewerFlag, noteNewerSyntax } from '../newer-syntax.ts';
 import { parseWithTree } from '../parse-command.ts';
 import type { ParsedCommand } from '../parsed-command.ts';
 import { runWithLatency } from '../run.ts';
@@ -74,13 +75,17 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 	if (group) {
 		const path = `${group.path} ${rest[0] ?? ''}`;
 		command = group.commands.find((row) => row.path === path || row.aliases?.includes(path));
-		if (!command) return yield* printGroup(sys, group, rest, era.capabilities.flagErrorsExit125 ? 125 : 1);
+		if (!command) {
+			yield* noteNewerSyntax(era, sys, words);
+			return yield* printGroup(sys, group, rest, era.capabilities.flagErrorsExit125 ? 125 : 1);
+		}
 		args = rest.slice(1);
 	} else {
 		command = topCommand(name!, era.id, yield* loadModernCommands());
 	}
 	if (!command) {
 		if (top.some((row) => row.name === name)) throw new CliError(`swarmlab does not simulate docker ${name!}`);
+		yield* noteNewerSyntax(era, sys, words);
 		throw new CliError(`docker: '${name!}' is not a docker command.\nSee 'docker --help'.`);
 	}
 	const path = `docker ${command.path}`;
@@ -91,6 +96,7 @@ function* runMflagClient(options: DockerOptions, sys: Sys): Process<number> {
 			? 125
 			: 1;
 	const { flags } = command;
+	yield* noteNewerFlag(era, sys, command, args);
 	const parsed = parse(flags, args, command.interspersed !== false, path, exitCode);
 	if (parsed.help || parsed.values.changed('help')) {
 		yield* sys.stdout.write(commandHelp(command, era.id));

@@ -22,6 +22,8 @@
 	const settings = useSettings();
 	let t = $derived(settings.t.command);
 	let kind = $derived(isRepair(text) ? t.repair : t.fault);
+	/** The card always reads as a command that can be typed, whatever its chip says. */
+	let shown = $derived(kind === 'fault' ? text : `fault ${text}`);
 	let error = $state('');
 
 	/**
@@ -35,10 +37,10 @@
 
 <button
 	onclick={firstClick(() => void press())}
-	aria-label={`${kind}: ${text}. ${isOptional ? `${t.optional}. ` : ''}${done ? t.done : t.act}`}
+	aria-label={`${kind}: ${shown}. ${isOptional ? `${t.optional}. ` : ''}${done ? t.done : t.act}`}
 >
 	<span class="chip" class:repair={isRepair(text)}><Icon name={faultIcon(text)} />{kind}</span>
-	<code><CodeWords {text} /></code>
+	<code><CodeWords text={shown} /></code>
 	<span class="hint">
 		{#if isOptional}<OptionalTag />{/if}
 		{#if done}<span class="check"><Icon name="check" size={13} /></span>
