@@ -82,6 +82,7 @@ export class EmbedState extends AppState {
 	emit: (news: News) => void = () => {};
 
 	override readonly offersWatch: boolean;
+	override readonly offersFaults: boolean;
 	override readonly hasDiagrams: boolean;
 	readonly isPost: boolean = false;
 	/** The most recently created session. */
@@ -98,6 +99,7 @@ export class EmbedState extends AppState {
 	) {
 		super(VIEWS, { settings: new FrameSettings() });
 		this.offersWatch = options.watch;
+		this.offersFaults = options.controls.has('faults') && !options.readonly;
 		this.hasDiagrams = allowedAreas(options.view).includes('diagram');
 		const step = options.variant || (options.watch ? watchedStep(options.steps.first) : options.steps.first);
 		this.router.route = options.state
@@ -208,8 +210,7 @@ export class EmbedState extends AppState {
 	 * The click handler for machines in diagrams: a no-op if faults are disabled, or undefined to open the default menu.
 	 */
 	get onmachine(): ((machine: string) => void) | undefined {
-		const { controls, readonly } = this.options;
-		return controls.has('faults') && !readonly ? undefined : () => {};
+		return this.offersFaults ? undefined : () => {};
 	}
 
 	private async reopen(): Promise<void> {

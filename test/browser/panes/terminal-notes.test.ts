@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { page as zh } from '../../../src/languages/zh-CN/page.ts';
 import { useSite } from '../support/site.ts';
 
 const site = useSite().withoutMotion();
@@ -24,4 +25,6 @@ it("shows Swarmlab's notes in the learner's language, and doesn't load the trans
 	await expect.poll(screen).toMatch(shown);
 	await page.evaluate(() => window.swarmlab.fault('power off mgr1'));
 	await expect.poll(screen).toContain('[mgr1：已断电]');
+	await page.locator('#terminal').getByRole('button', { name: zh.fault.powerOn }).click();
+	await expect.poll(screen).toMatch(/已断电\].*root@mgr1/);
 });

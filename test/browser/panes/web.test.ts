@@ -164,6 +164,13 @@ describe('the browser', () => {
 		}
 	);
 
+	it("gives way to the first command's terminal in another lesson", { tags: 'full' }, async () => {
+		const page = await site.open('#/lesson/first-swarm');
+		await page.locator('[role=tab][data-pane=web]').click();
+		await page.evaluate(() => (location.hash = '#/lesson/deep-dive-managers'));
+		await expect.poll(() => page.locator('#terminal [role=tab][aria-selected=true]').innerText()).toContain('mgr3');
+	});
+
 	it('fits a phone', { tags: 'full' }, async () => {
 		const page = await swarm();
 		await page.setViewportSize({ width: 390, height: 780 });

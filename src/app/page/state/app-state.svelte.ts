@@ -51,6 +51,8 @@ export class AppState implements AppContext {
 	readonly lessons = new Lessons(this);
 	readonly sandboxes = new Sandboxes(this);
 	readonly offersWatch: boolean = true;
+	/** False if the page has no controls that break or repair machines. */
+	readonly offersFaults: boolean = true;
 	/** False in an embed that only shows the terminal. */
 	readonly hasDiagrams: boolean = true;
 	private readonly sessions = new Set<Session>();

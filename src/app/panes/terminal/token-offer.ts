@@ -1,5 +1,5 @@
 import type { PageTexts } from '../../../languages/en/page.ts';
-import { tokenFor, type Token } from '../xterm/tokens.ts';
+import type { Token } from '../xterm/tokens.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 import { markOf } from './marks.ts';
 
@@ -9,8 +9,7 @@ export function tokenOffer(
 	machine: string,
 	t: PageTexts['terminal']
 ): { token: Token; label: string } | undefined {
-	const { terminals } = session;
-	const token = tokenFor(machine, terminals.tokens, terminals.reader(machine) !== undefined);
+	const token = session.terminals.offeredToken(machine);
 	if (!token) return undefined;
 	// Don't offer a join token or command to a machine that's already in a swarm.
 	const isForJoining = token.text !== token.token || token.token.startsWith('SWMTKN');

@@ -1,3 +1,5 @@
+import type { LessonCommand } from '../../../core/lesson/lesson-types.ts';
+import type { ClusterSummary } from '../../../core/trace-events.ts';
 import { PROMPT } from './buffer-lines.ts';
 
 /** A join token or unlock key that was found in a terminal, and can be inserted into another terminal. */
@@ -11,6 +13,7 @@ export interface Token {
 	isForManagers?: true;
 }
 
+const ROLE_PLACEHOLDER = /\{\{ *(worker|manager)-token *\}\}/;
 const TOKEN = /\b(?:SWMTKN-1-[\w-]+|SWMKEY-1-[\w+/]+)|\btoken:\/\/[0-9a-f]{32}\b|^[0-9a-f]{32}$/;
 
 /**
@@ -59,3 +62,15 @@ export function tokenFor(
 /** Returns the full command if the command line is empty, and otherwise only the token. */
 export const textToInsert = ({ text, token }: Token, line: string): string =>
 	/^\S[^\s@]*@\S+ [$#] *$/.test(line) ? text : token;
+
+/** Returns true if a step's commands only join `machine` in the role that `token` isn't for. */
+export function isForOtherRole(
+	token: string,
+	machine: string,
+	commands: readonly Pick<LessonCommand, 'node' | 'text'>[],
+	swarm: Pick<ClusterSummary, 'workerToken' | 'managerToken'> | undefined
+): boolean {
+	const role = token === swarm?.managerToken ? 'manager' : token === swarm?.workerToken ? 'worker' : undefined;
+	const wanted = commands.flatMap(({ node, text }) => (node === machine && ROLE_PLACEHOLDER.exec(text)?.[1]) || []);
+	return role !== undefined && wanted.length > 0 && !wanted.includes(role);
+}

@@ -1,4 +1,4 @@
-import type { Lesson } from '../../../core/lesson/lesson-types.ts';
+import type { Lesson, LessonCommand } from '../../../core/lesson/lesson-types.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { ClusterShape } from '../../../core/world/cluster-shape.ts';
@@ -172,7 +172,8 @@ export class Session {
 				mentions: (text) => selection.mentionsIn(text),
 				over: (thing) => selection.hoverInTerminal(thing),
 				picked: (thing) => selection.highlightBriefly([thing]),
-				shown: () => void this.time.showTerminals()
+				shown: () => void this.time.showTerminals(),
+				stepCommands: () => commandsOf(this.initial?.lesson, facts.presentLesson?.current)
 			},
 			look
 		);
@@ -233,8 +234,9 @@ export class Session {
 		this.errorEntry ??= desk?.errorEntry;
 		const isPlaying = desk?.playing ?? options.playing ?? true;
 		const isReplay = (this.isTouched = recording.inputs.length > 0);
-		// A different lesson starts at its first machine and at normal speed, because timing is part of what lessons teach.
+		// A different lesson starts in a terminal and at normal speed, because timing is part of what lessons teach.
 		const isSameLesson = this.initial?.lesson?.id === lesson?.id;
+		const first = this.initial?.lesson && commandsOf(lesson, step)[0]?.node;
 		const pace = playback.begin(isPlaying, desk?.speed ?? (isSameLesson ? playback.speed : 1), isReplay);
 		this.initial = { recording, ...(lesson && { lesson }) };
 		const recorded = (this.recorded = new RecordingCopy(recording));
@@ -261,8 +263,9 @@ export class Session {
 			if (generation !== this.generation) return;
 		}
 		this.machines = machines;
-		if (!this.preview)
-			terminals.open(namesOf(machines), desk?.columns ?? (isSameLesson ? terminals.columns : undefined));
+		const columns = isSameLesson ? terminals.columns : first ? { machines: [first], active: first } : undefined;
+		if (!this.preview) terminals.open(namesOf(machines), desk?.columns ?? columns);
+		if (!isSameLesson) terminals.pane = undefined;
 		const keys = this.preview?.keys ?? [];
 		this.preview = undefined;
 		if (desk?.web) {
@@ -570,4 +573,9 @@ export class Session {
 		for (const part of [time, facts, selection, stills, terminals, web, files]) part.reset();
 		return ++this.generation;
 	}
+}
+
+/** Returns the commands on the cards of a lesson's step. */
+function commandsOf(lesson: Lesson | undefined, step = 0): LessonCommand[] {
+	return lesson?.steps[step]?.blocks.flatMap((block) => (block.type === 'command' ? block.command : [])) ?? [];
 }

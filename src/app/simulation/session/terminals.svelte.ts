@@ -1,5 +1,6 @@
+import type { LessonCommand } from '../../../core/lesson/lesson-types.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
-import { textToInsert, tokenFor, type Token, type Tokens } from '../../panes/xterm/tokens.ts';
+import { isForOtherRole, textToInsert, tokenFor, type Token, type Tokens } from '../../panes/xterm/tokens.ts';
 import type { EditedLine } from '../../panes/xterm/edited-line.ts';
 import { plainText } from '../../panes/xterm/plain-text.ts';
 import { mayNeedRepair } from '../../panes/xterm/pasted-prompt.ts';
@@ -21,6 +22,8 @@ export interface TerminalsListener extends Pick<
 > {
 	/** Called when a terminal is selected. */
 	shown(): void;
+	/** Returns the commands that the current lesson step shows. */
+	stepCommands(): readonly LessonCommand[];
 }
 
 /** The state of a session's terminals: which are visible, and their input and output. */
@@ -140,12 +143,20 @@ export class Terminals {
 		if (isLive && !isFirst && !isKnown && text.includes('\n')) this.unread = new Set([...this.unread, machine]);
 	}
 
+	/** Returns the token that another terminal printed most recently, unless the step wants the other role's. */
+	offeredToken(machine: string): ReturnType<typeof tokenFor> {
+		const found = tokenFor(machine, this.tokens, this.reader(machine) !== undefined);
+		if (!found) return undefined;
+		const swarm = this.facts.cluster.bestStore()?.swarm;
+		return isForOtherRole(found.token, machine, this.listener.stepCommands(), swarm) ? undefined : found;
+	}
+
 	/**
 	 * Types the token that another terminal printed most recently.
 	 * @returns false if there's no suitable token
 	 */
 	insertToken(machine: string): boolean {
-		const token = tokenFor(machine, this.tokens, this.reader(machine) !== undefined);
+		const token = this.offeredToken(machine);
 		if (token) this.screens.type(machine, textToInsert(token, this.screens.line(machine)));
 		return token !== undefined;
 	}

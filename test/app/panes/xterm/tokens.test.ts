@@ -1,5 +1,11 @@
 import { expect, it } from 'vitest';
-import { findToken, textToInsert, tokenFor, type Tokens } from '../../../../src/app/panes/xterm/tokens.ts';
+import {
+	findToken,
+	isForOtherRole,
+	textToInsert,
+	tokenFor,
+	type Tokens
+} from '../../../../src/app/panes/xterm/tokens.ts';
 
 const TOKEN = 'SWMTKN-1-3pu6hszjas19xyp7ghgosyx9k8atbfcr8p2is99znpy26u2lkl-1awxwuwd3z9j1z3puu7rcgdbx';
 
@@ -71,4 +77,19 @@ it('inserts the whole command at an empty prompt, and only the token into a part
 	const found = { token: 'T', text: 'docker swarm join --token T mgr1:2377', isTyped: false };
 	expect(textToInsert(found, 'root@wrk1 $ ')).toBe(found.text);
 	expect(textToInsert(found, 'root@wrk1 $ docker swarm join --token ')).toBe('T');
+});
+
+it.each([
+	['M', 'wrk3', true],
+	['W', 'wrk3', false],
+	['W', 'mgr2', true],
+	['M', 'mgr2', false],
+	['M', 'wrk1', false],
+	['SWMKEY-1-x', 'mgr2', false]
+])("token %s would give %s another role than the step's: %s", (token, machine, expected) => {
+	const commands = [
+		{ node: 'wrk3', text: 'docker swarm join --token {{worker-token}} mgr1' },
+		{ node: 'mgr2', text: 'docker swarm join --token {{ manager-token }} mgr1' }
+	];
+	expect(isForOtherRole(token, machine, commands, { workerToken: 'W', managerToken: 'M' })).toBe(expected);
 });
