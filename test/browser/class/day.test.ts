@@ -87,8 +87,7 @@ it('a plan, a shared seat, requests for help, a restart and homework from home e
 		await openLesson(page, 'first-swarm');
 		await run(page, 'echo my notes > notes.txt', ...Array<string>(9).fill('ls'), TYPO);
 	}
-	for (const text of ['Ben Okafor', 'Cleo Wang', 'mgr1 is the manager of a new swarm'])
-		await says(teacher, '#room .stuck', text);
+	for (const text of ['Ben Okafor', 'Cleo Wang', 'Create a swarm on mgr1']) await says(teacher, '#room .stuck', text);
 	expect(await teacher.locator('#room .stuck').count()).toBe(1);
 	await press(ben, en.step.stuck.title);
 	await ben.getByRole('menuitem', { name: t.live.ask.button }).click();

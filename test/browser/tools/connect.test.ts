@@ -120,7 +120,7 @@ describe('a real swarm in the page', () => {
 		}
 		await page.getByText('All six').click();
 		const status = page.locator('#test-status', { hasText: testing.untested });
-		expect(await status.locator('li').textContent()).toBe('The website loads through all three machines');
+		expect(await status.locator('li').textContent()).toBe('Keep the website available through all three machines');
 		await site.picture(page, 'connect-untested');
 	});
 

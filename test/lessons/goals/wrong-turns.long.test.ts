@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { htmlToText } from '../../../src/cli/lessons/lint.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
-import type { Action, Lesson } from '../../../src/core/lesson/lesson-types.ts';
+import { checksOf, type Action, type Lesson, type Step } from '../../../src/core/lesson/lesson-types.ts';
+import type { StepState } from '../../../src/core/lesson/run/runner.ts';
 import { seemsDone } from '../../../src/core/lesson/run/step-state.ts';
 import { isChosen } from '../chosen.ts';
 import { guidedLessons } from '../guided.ts';
@@ -25,18 +26,40 @@ function playTo(lesson: Lesson, id: string): LessonPlay {
 	throw new Error(`${lesson.id} has no step called ${id}`);
 }
 
+/** Returns the text above the first `after` fence that's waiting for anything but a reached goal or a true expression. */
+function shownText({ blocks, gates = [] }: Step, { checks, results = [] }: StepState): string {
+	const closed = gates.find(({ awaited }) =>
+		awaited.type === 'goal'
+			? !checks[awaited.index]!.passed
+			: awaited.type !== 'result' || !results.includes(awaited.that)
+	);
+	return blocks
+		.slice(0, closed?.from)
+		.map((block) => ('html' in block ? htmlToText(block.html) : ''))
+		.join('\n');
+}
+
 /** Plays or checks one line of wrong-turns.txt. */
-function follow(play: LessonPlay, line: string): void {
+function follow(lesson: Lesson, play: LessonPlay, line: string): void {
 	const { current, steps } = play.runner.state;
-	const said = steps[current]!.checks.map(({ say }) => htmlToText(say)).join('\n');
+	const [step, state] = [lesson.steps[current]!, steps[current]!];
+	const goals = (passed: boolean): string =>
+		checksOf(step)
+			.filter(({ test }, i) => !test && state.checks[i]!.passed === passed)
+			.map(({ goal }) => htmlToText(goal))
+			.join('\n');
+	const said = state.checks.map(({ say }) => htmlToText(say)).join('\n');
 	const [first = '', ...words] = line.replace(/^# /, '').split(' ');
 	const text = words.join(' ');
 	const act = (action: Action): void => {
 		play.attempt({ actions: [action, { type: 'wait', ms: REACTION_MS }] });
 	};
-	if (first === '=>') expect(said).toContain(text);
+	if (first === '=>') expect(`${goals(false)}\n${said}`).toContain(text);
+	else if (first === 'reached') expect(goals(true)).toContain(text);
+	else if (first === 'shows') expect(shownText(step, state)).toContain(text);
+	else if (first === 'hides') expect(shownText(step, state)).not.toContain(text);
 	else if (first === 'not') expect(said).not.toContain(text);
-	else if (first === 'done') expect(seemsDone(steps[current]) && play.untilDone(), said).toBe(true);
+	else if (first === 'done') expect(seemsDone(state) && play.untilDone(), said).toBe(true);
 	else if (first === 'next') play.enter(current + 1);
 	else if (first === 'wait') act({ type: 'wait', ms: parseInt(text) * 1000 });
 	else if (first === 'fault') act({ type: 'fault', text });
@@ -59,11 +82,9 @@ const turns = readFileSync('test/lessons/wrong-turns.txt', 'utf8')
 	.filter(({ id }) => isChosen(id, SAMPLES.attempted));
 
 test.each(turns)('$id, $step: after a mistake, the goals say what to do next', ({ id, step, lines }) => {
-	const play = playTo(
-		chosen.find((lesson) => lesson.id === id)!,
-		step
-	);
-	for (const line of lines) follow(play, line);
+	const lesson = chosen.find((one) => one.id === id)!;
+	const play = playTo(lesson, step);
+	for (const line of lines) follow(lesson, play, line);
 });
 
 test('there are wrong turns to play', () => {
