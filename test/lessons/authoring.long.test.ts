@@ -44,7 +44,7 @@ test('a sandbox session becomes a lesson, with its commands in steps and goals t
 test('the draft has the same solutions in both languages', () => {
 	const [en, zh] = LANGUAGES.map(parsed);
 	expect(zh!.steps.map((step) => step.solutions)).toEqual(en!.steps.map((step) => step.solutions));
-	expect(lessonOf('zh-CN')).toContain('`web` 有 2 个任务在运行');
+	expect(lessonOf('zh-CN')).toContain('让 `web` 运行 2 个任务');
 });
 
 test('reports an unnecessary command in a solution', () => {

@@ -17,14 +17,20 @@ const SOURCE = 'https://example.org/the-article-it-follows';
 /** A new lesson has one working step, so its tests pass before the author changes anything. */
 function firstLesson(language: Language): { title: string; summary: string; steps: SkeletonStep[] } {
 	const { recorded, first } = textsIn(language).authoring;
-	const { title, step, ...says } = first;
+	const { title, step, goal, starting } = first;
 	const steps: SkeletonStep[] = [
 		{
 			id: 'first',
 			title: step,
 			prose: recorded.prose,
 			actions: [{ type: 'command', node: 'mgr1', text: 'docker service create --name web --replicas 2 nginx' }],
-			checks: [{ ...says, that: 'services.web.running == 2', absent: '!has(services.web)' }]
+			checks: [
+				{
+					goal,
+					that: 'services.web.running == 2',
+					note: { when: 'services.web.desired == 2', say: starting, isWaiting: true }
+				}
+			]
 		}
 	];
 	return { title, summary: recorded.summary, steps };

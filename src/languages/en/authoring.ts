@@ -5,27 +5,26 @@ const recorded: RecordedTexts = {
 	summary: 'One sentence for the list of lessons.',
 	step: (n) => `Step ${n}`,
 	prose: 'Tell the learner in a few sentences what this step is about.',
-	notYet: 'Tell the learner what is still missing.',
 	semicolon: '; ',
 	goals: {
-		runs: (s, n) => `\`${s}\` has ${n} running ${n === 1 ? 'task' : 'tasks'}`,
-		image: (s, n) => `\`${s}\` uses the image \`${n}\``,
-		gone: (s) => `\`${s}\` has been removed`,
-		exists: (s) => `\`${s}\` exists`,
-		nodes: (_, n) => `The number of nodes in the swarm is ${n}`,
-		managers: (_, n) => `The number of managers in the swarm is ${n}`,
-		availability: (s, n) => `The availability of \`${s}\` is ${n}`,
-		state: (s, n) => `The swarm lists \`${s}\` as ${n}`,
-		off: (s) => `Docker isn't running on \`${s}\``,
-		on: (s) => `Docker is running on \`${s}\``,
-		leader: () => 'The swarm has a new leader',
-		lock: () => 'Autolock is on',
-		answered: (s) => `\`${s}\` has responded to a request`,
-		port: (s, n) => `\`${s}\` publishes port ${n}`,
-		label: (s, n) => `\`${s}\` has the label \`${n}\``,
-		edited: (s) => `You've changed \`${s}\``,
-		ran: (s) => `You've run \`${s}\``,
-		tried: (s) => `You've tried \`${s}\``
+		runs: (s, n) => `Run ${n} ${n === 1 ? 'task' : 'tasks'} of \`${s}\``,
+		image: (s, n) => `Update \`${s}\` to the image \`${n}\``,
+		gone: (s) => `Remove \`${s}\``,
+		exists: (s) => `Create \`${s}\``,
+		nodes: (_, n) => `Bring the swarm to ${n} ${n === 1 ? 'node' : 'nodes'}`,
+		managers: (_, n) => `Give the swarm ${n} ${n === 1 ? 'manager' : 'managers'}`,
+		availability: (s, n) => `Set the availability of \`${s}\` to ${n}`,
+		state: (s, n) => `Wait until the swarm lists \`${s}\` as ${n}`,
+		off: (s) => `Take \`${s}\` offline`,
+		on: (s) => `Bring \`${s}\` online`,
+		leader: () => 'Wait until the swarm has a new leader',
+		lock: () => 'Turn on autolock',
+		answered: (s) => `Get a response from \`${s}\``,
+		port: (s, n) => `Publish port ${n} for \`${s}\``,
+		label: (s, n) => `Give \`${s}\` the label \`${n}\``,
+		edited: (s) => `Change \`${s}\``,
+		ran: (s) => `Run \`${s}\``,
+		tried: (s) => `Try \`${s}\``
 	}
 };
 
@@ -36,16 +35,15 @@ export const authoring = {
 	first: {
 		title: 'A new lesson',
 		step: 'The first step',
-		goal: 'Two replicas of `web` are running',
-		notThere: 'There is no service called `web` yet.',
-		notYet: '`web` is still starting.'
+		goal: 'Run two replicas of `web`',
+		starting: '`web` is still starting.'
 	},
 	/** Texts that `swarmlab lesson from` adds when it converts a blog post. */
 	post: {
 		part: (title: string, n: number) => `${title} (part ${n})`,
 		below: (outer: string, inner: string) => `${outer}: ${inner}`,
 		ready: "You don't need to run this here. The machines are ready, and Docker is already installed.",
-		notYet: "Follow this step from the top. If the swarm wasn't ready for a command, run it again."
+		failed: "Your last command failed. If the swarm wasn't ready for it, run it again."
 	},
 	/** Matches sentences that are only true in a simulation, such as "They're simulated, so you can't break anything." */
 	simulated: /(?<![^.<>])[^.<>]*\bsimulated\b[^.<>]*\./g

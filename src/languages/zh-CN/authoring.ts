@@ -6,41 +6,39 @@ export const authoring: Authoring = {
 		summary: '课程列表里的一句话。',
 		step: (n) => `第 ${n} 步`,
 		prose: '用几句话告诉学习者这一步要做什么。',
-		notYet: '告诉学习者还差什么。',
 		semicolon: '；',
 		goals: {
-			runs: (s, n) => `\`${s}\` 有 ${n} 个任务在运行`,
-			image: (s, n) => `\`${s}\` 使用镜像 \`${n}\``,
-			gone: (s) => `\`${s}\` 已删除`,
-			exists: (s) => `\`${s}\` 已创建`,
-			nodes: (_, n) => `集群有 ${n} 个节点`,
-			managers: (_, n) => `集群有 ${n} 个管理节点`,
-			availability: (s, n) => `\`${s}\` 的可用性是 ${n}`,
-			state: (s, n) => `集群显示 \`${s}\` 的状态是 ${n}`,
-			off: (s) => `\`${s}\` 上的 Docker 没有运行`,
-			on: (s) => `\`${s}\` 上的 Docker 正在运行`,
-			leader: () => '集群换了新的领导者',
-			lock: () => '集群已启用自动锁定',
-			answered: (s) => `\`${s}\` 响应过请求`,
-			port: (s, n) => `\`${s}\` 发布了 ${n} 端口`,
-			label: (s, n) => `\`${s}\` 带有标签 \`${n}\``,
-			edited: (s) => `你已修改 \`${s}\``,
-			ran: (s) => `你已执行 \`${s}\``,
-			tried: (s) => `你已试过 \`${s}\``
+			runs: (s, n) => `让 \`${s}\` 运行 ${n} 个任务`,
+			image: (s, n) => `把 \`${s}\` 的镜像更新为 \`${n}\``,
+			gone: (s) => `删除 \`${s}\``,
+			exists: (s) => `创建 \`${s}\``,
+			nodes: (_, n) => `让集群有 ${n} 个节点`,
+			managers: (_, n) => `让集群有 ${n} 个管理节点`,
+			availability: (s, n) => `把 \`${s}\` 的可用性设为 ${n}`,
+			state: (s, n) => `等集群把 \`${s}\` 标记为 ${n}`,
+			off: (s) => `让 \`${s}\` 停止运行`,
+			on: (s) => `让 \`${s}\` 运行起来`,
+			leader: () => '等集群选出新的领导者',
+			lock: () => '开启自动锁定',
+			answered: (s) => `访问 \`${s}\`，得到它的响应`,
+			port: (s, n) => `为 \`${s}\` 发布 ${n} 端口`,
+			label: (s, n) => `给 \`${s}\` 加上标签 \`${n}\``,
+			edited: (s) => `修改 \`${s}\``,
+			ran: (s) => `执行 \`${s}\``,
+			tried: (s) => `试着执行 \`${s}\``
 		}
 	},
 	first: {
 		title: '新课程',
 		step: '第一步',
-		goal: '`web` 有两个副本在运行',
-		notThere: '还没有名为 `web` 的服务。',
-		notYet: '`web` 正在启动。'
+		goal: '运行 `web` 的两个副本',
+		starting: '`web` 正在启动。'
 	},
 	post: {
 		part: (title, n) => `${title}（第 ${n} 部分）`,
 		below: (outer, inner) => `${outer}：${inner}`,
 		ready: '这里不用执行这些命令。机器已经准备好，也装好了 Docker。',
-		notYet: '请按顺序完成这一步的操作。如果执行命令时集群还没就绪，稍后再执行一次。'
+		failed: '上一条命令失败了。如果是因为集群还没就绪，稍后再执行一次。'
 	},
 	simulated: /(?<![^。<>])[^。<>]*模拟[^。<>]*。/g
 };

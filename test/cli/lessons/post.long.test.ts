@@ -55,7 +55,7 @@ describe('posts in different styles', { timeout: 300_000 }, () => {
 			(node) => `## On ${node}\n${fenced(`${node}$ docker exec $(docker ps -q) true`)}`
 		);
 		const { said, out } = await convert(fenced('docker service create --name web nginx') + commands.join(''), '6');
-		expect(said).toContain('the goal "You\'ve run `docker exec`" is left out');
+		expect(said).toContain('the goal "Run `docker exec`" is left out');
 		expect((await swarmlab('lesson', 'test', '--seeds', '6', out)).code).toBe(0);
 	});
 

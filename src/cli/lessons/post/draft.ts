@@ -51,9 +51,10 @@ export function draftOf(
 	for (const finding of rehearsal.findings) warn(...finding);
 
 	const { intro, steps } = splitIntoSteps(rehearsal.pieces, front.title, texts);
+	const note = { when: 'commands.size() > 0 && commands[commands.size() - 1].code != 0', say: texts.post.failed };
 	const withChecks = (step: DraftStep): SkeletonStep => ({
 		...step,
-		checks: goalsOf(step).map((goal) => ({ ...goal, notYet: texts.post.notYet }))
+		checks: goalsOf(step).map((goal) => ({ ...goal, note }))
 	});
 	const write = (minutes: number): string =>
 		skeleton({ ...settings, minutes, cluster, intro, steps: steps.map(withChecks) });

@@ -29,7 +29,6 @@ export interface RecordedTexts {
 	summary: string;
 	step: (n: number) => string;
 	prose: string;
-	notYet: string;
 	/** The separator between two goals. */
 	semicolon: string;
 	goals: GoalTexts;
@@ -96,8 +95,7 @@ export function recordedLesson(recording: Recording, world: World, texts: Record
 				checks: [
 					{
 						goal: goals.map(({ goal }) => goal).join(texts.semicolon),
-						that: goals.map(({ that }) => that).join(' && '),
-						notYet: texts.notYet
+						that: goals.map(({ that }) => that).join(' && ')
 					}
 				]
 			};

@@ -12,7 +12,7 @@ export interface SkeletonStep {
 	prose: string;
 	/** The step's content, in chronological order. */
 	actions: readonly SkeletonPart[];
-	checks?: { goal: string; that: string; absent?: string; notThere?: string; notYet: string }[];
+	checks?: { goal: string; that: string; note?: { when: string; say: string; isWaiting?: boolean } }[];
 }
 
 export interface SkeletonHead {
@@ -64,17 +64,11 @@ function stepParts({ id, title, prose, actions: all, checks = [] }: SkeletonStep
 			if (action?.type === 'output') parts.push(fence('text', action.text.split('\n')));
 		}
 	}
-	for (const { goal, that, absent, notThere, notYet } of checks) {
-		const reasons = absent ? [`  - when: ${quoted(absent)}`, `    say: ${quoted(notThere ?? notYet)}`] : [];
-		parts.push(
-			fence('check', [
-				`goal: ${quoted(goal)}`,
-				`that: ${quoted(that)}`,
-				'else:',
-				...reasons,
-				`  - say: ${quoted(notYet)}`
-			])
-		);
+	for (const { goal, that, note } of checks) {
+		const lines = [`goal: ${quoted(goal)}`, `that: ${quoted(that)}`];
+		if (note) lines.push('else:', `  - when: ${quoted(note.when)}`, `    say: ${quoted(note.say)}`);
+		if (note?.isWaiting) lines.push('    waiting: true');
+		parts.push(fence('check', lines));
 	}
 	// Add an explicit solution only if the step has faults or waits. Otherwise, the shown commands are the solution.
 	if (checks.length > 0 && shown.length !== all.length) parts.push(fence('solution', actions.flatMap(linesOf)));

@@ -76,6 +76,10 @@ export function suggestGoals(before: Snapshot, after: Snapshot, texts: GoalTexts
 		for (const name of before[collection])
 			if (!after[collection].includes(name)) add('gone', `!('${name}' in ${collection})`, name);
 	}
+	for (const [name, machine] of Object.entries(after.machines)) {
+		if (before.machines[name]?.up === machine.up) continue;
+		add(machine.up ? 'on' : 'off', `${machine.up ? '' : '!'}${member('machines', name)}.up`, name);
+	}
 	if (after.swarm.nodes !== before.swarm.nodes)
 		add('nodes', `swarm.nodes == ${after.swarm.nodes}`, '', after.swarm.nodes);
 	if (after.swarm.managers !== before.swarm.managers)
@@ -92,10 +96,6 @@ export function suggestGoals(before: Snapshot, after: Snapshot, texts: GoalTexts
 				add('label', `${literal(label)} in ${member('nodes', name)}.labels`, name, label);
 		if (was && was.state !== node.state)
 			add('state', `${member('nodes', name)}.state == '${node.state}'`, name, node.state);
-	}
-	for (const [name, machine] of Object.entries(after.machines)) {
-		if (before.machines[name]?.up === machine.up) continue;
-		add(machine.up ? 'on' : 'off', `${machine.up ? '' : '!'}${member('machines', name)}.up`, name);
 	}
 	const answered = (of: Snapshot, service: string): number =>
 		of.requests.filter((request) => request.ok && request.service === service).length;
