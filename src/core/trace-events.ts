@@ -263,6 +263,8 @@ export type Refusal =
 export interface NodeFinding {
 	nodeId: string;
 	refusal: Refusal | undefined;
+	/** The later filters that would reject the node, too. Omitted if there are none. */
+	others?: Refusal[];
 	/** The node's active tasks of the same service, and of all services. */
 	ofService: number;
 	inAll: number;
@@ -545,6 +547,8 @@ export type TraceEvent =
 			daemon: 'up' | 'down' | 'none';
 			/** The daemon's default logging driver. Omitted for json-file. */
 			logDriver?: string;
+			/** True from the start of a reboot until the machine is on again. */
+			isRebooting?: NotInJson<true>;
 			era: string;
 	  }
 	/**

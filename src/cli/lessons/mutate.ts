@@ -1,5 +1,5 @@
 import { formatAction, solutionOf, type Lesson, type Step } from '../../core/lesson/lesson-types.ts';
-import { isReadOnlyCommand } from '../../core/lesson/script/read-only-commands.ts';
+import { onlyLooks } from '../../core/lesson/script/command-effects.ts';
 import type { ActionResult } from '../../core/lesson/run/player.ts';
 import type { Recording } from '../../core/world/recording.ts';
 import { UNCHECKED_ADVICE, cardOf, opensCards } from './cards.ts';
@@ -31,7 +31,7 @@ export function needlessCommands(
 		const copy = new LessonPlay(lesson, entry);
 		copy.attempt({ actions: actions.filter((_, j) => j !== i) });
 		if (!copy.untilDone()) return;
-		const harmless = (left.type === 'command' && isReadOnlyCommand(left.text)) || played[i]!.result.code !== 0;
+		const harmless = (left.type === 'command' && onlyLooks(left.text)) || played[i]!.result.code !== 0;
 		const text = formatProblem(
 			lesson,
 			line,

@@ -258,6 +258,12 @@ export function commandsOf(step: Step): LessonCommand[] {
 /** Returns the actions of the step's main solution, or an empty list if it has none. */
 export const solutionOf = (step: Step): readonly Action[] => step.solutions[0]?.actions ?? [];
 
+/** Returns the fault text of a fault action or a typed `fault` command, or undefined for other actions. */
+export function faultOf(action: Action): string | undefined {
+	if (action.type === 'fault') return action.text;
+	return action.type === 'command' ? /^fault (.*)/.exec(action.text)?.[1] : undefined;
+}
+
 /** Formats an action as a line of a lesson script. */
 export function formatAction(action: Action): string {
 	if (action.type === 'command') return `${action.node}$ ${action.text}`;

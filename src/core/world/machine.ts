@@ -1,4 +1,5 @@
 import type { ProgramEnded } from '../sim/observer.ts';
+import { JsonOmitted } from '../sim/json-omitted.ts';
 import type { Era } from '../era/era.ts';
 import { eraOf } from '../era/eras.ts';
 import { createEngineDisk, Engine } from '../engine/engine.ts';
@@ -118,6 +119,7 @@ export class Machine implements LinuxMachine {
 	private scope!: Scope;
 	private power: 'on' | 'off' = 'on';
 	private paused = false;
+	private isRebooting = false;
 	private readonly clock: MachineClock;
 	private isStopping = false;
 	readonly unit: DockerUnit;
@@ -398,6 +400,7 @@ export class Machine implements LinuxMachine {
 	private powerControl(): PowerControl {
 		const machine = this;
 		const cut = (restarts: boolean): void => {
+			machine.isRebooting = restarts;
 			// Defer the power cut so that the calling program can exit first.
 			machine.sim.after(0, () => {
 				machine.cutPower();
@@ -410,6 +413,7 @@ export class Machine implements LinuxMachine {
 			},
 			cut,
 			shutDown(restarts) {
+				machine.isRebooting = restarts;
 				machine.stopDocker();
 				machine.scope.spawn(
 					(function* () {
@@ -439,6 +443,7 @@ export class Machine implements LinuxMachine {
 	switchOn(): void {
 		if (this.isOn) return;
 		this.power = 'on';
+		this.isRebooting = false;
 		this.host.isUp = true;
 		this.boot();
 	}
@@ -571,6 +576,7 @@ export class Machine implements LinuxMachine {
 			paused: this.paused,
 			daemon: !this.hasDaemon ? 'none' : this.isOn && this.engine.isUp ? 'up' : 'down',
 			...(logDriver === undefined || logDriver === 'json-file' ? {} : { logDriver }),
+			...(this.isRebooting && { isRebooting: new JsonOmitted(true as const) }),
 			era: this.era.id
 		});
 		reportAccess(this.net, this.host);

@@ -8,7 +8,7 @@ import {
 	type Check,
 	type Lesson
 } from '../../../src/core/lesson/lesson-types.ts';
-import { isReadOnlyCommand } from '../../../src/core/lesson/script/read-only-commands.ts';
+import { onlyLooks } from '../../../src/core/lesson/script/command-effects.ts';
 import type { ActionResult } from '../../../src/core/lesson/run/player.ts';
 
 const COMMAND_LIMIT_MS = 90_000;
@@ -31,7 +31,7 @@ export function isAboutLearner({ that }: Check): boolean {
 
 const isLook = ({ action, result }: ActionResult): boolean =>
 	action.type === 'command' &&
-	(result.code !== 0 || isReadOnlyCommand(action.text.replace(/^sleep \d+; |^docker exec (\{\{.*?\}\}|\S+) /, '')));
+	(result.code !== 0 || onlyLooks(action.text.replace(/^sleep \d+; |^docker exec (\{\{.*?\}\}|\S+) /, '')));
 
 /** Returns the words in a command's output, without IDs and times, which differ between runs. */
 const wordsOf = ({ result }: ActionResult): string[] =>

@@ -1,5 +1,4 @@
-import { faultOf } from '../../../core/lesson/guide/learner-actions.ts';
-import { solutionOf, type Action, type Block, type Step } from '../../../core/lesson/lesson-types.ts';
+import { faultOf, solutionOf, type Action, type Block, type Step } from '../../../core/lesson/lesson-types.ts';
 import { readingMs } from './pace.ts';
 
 /** One thing that Watch does. `block` is the index of the block that it's about, or `HEADING`. */

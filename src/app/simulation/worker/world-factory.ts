@@ -1,4 +1,4 @@
-import { Inventory } from '../../../core/lesson/guide/resources.ts';
+import { LostFiles } from '../../../core/lesson/guide/lost-files.ts';
 import { LessonRunner } from '../../../core/lesson/run/runner.ts';
 import type { Files } from '../../../core/sim/fs/files.ts';
 import { withRetry } from '../../ui/loading/retry.ts';
@@ -44,7 +44,7 @@ export async function loadWorldFactory({ recording, lesson, step = 0 }: StartReq
 				(order) => world.sendVisitors(order),
 				watch?.watchFiles(lesson, world, filesOf)
 			);
-			runner.inventory = new Inventory(world, lesson, filesOf);
+			runner.lostFiles = new LostFiles(world, lesson, filesOf);
 			world.onStep((id) => runner.follow(id));
 			keepTracker?.trackKeptObjects(world.inside!, runner);
 			return runner;

@@ -4,16 +4,16 @@ import { lookAhead } from '../../../core/lesson/guide/look-ahead.ts';
 import {
 	doubtsAt,
 	lookAheadKey,
+	needsRuns,
 	obstacleIn,
-	openGoal,
-	unplannedLosses,
+	openCheck,
 	type Obstacle
 } from '../../../core/lesson/guide/obstacle.ts';
-import { suggestsWaiting } from '../../../core/lesson/guide/patience.ts';
 import { runSolutions, type StepRun } from '../../../core/lesson/guide/solution-run.ts';
 import { waitsIn } from '../../../core/lesson/guide/waits.ts';
 import { solutionOf, type Action, type Lesson } from '../../../core/lesson/lesson-types.ts';
 import { playNow } from '../../../core/lesson/run/player.ts';
+import type { CheckState } from '../../../core/lesson/run/runner.ts';
 import { createRng } from '../../../core/sim/rng.ts';
 import { formatProblem, htmlToText } from '../lint.ts';
 import { LessonPlay } from '../play.ts';
@@ -57,21 +57,15 @@ export function testCurious(
 ): CuriousReport {
 	const report: CuriousReport = { detours: 0, obstacles: {}, problems: [] };
 	if (lesson.project || lesson.incident || lesson.isEssay) return report;
-	let runs: StepRun[] | undefined;
-	const solutionRun = (): StepRun[] => {
-		if (runs) return runs;
-		const { runner, machines } = new LessonPlay(lesson);
-		return (runs = playNow(runSolutions(runner, machines)));
-	};
 	for (const number of plays) {
-		const learner = new CuriousLearner(lesson, solutionRun, report, observe);
+		const learner = new CuriousLearner(TerminalPlay.at(lesson, 0), observe);
 		const taken: string[] = [];
 		for (const [index, step] of lesson.steps.entries()) {
 			const rng = createRng(`${lesson.id} ${step.id}`);
 			const kind = DETOUR_KINDS[(rng.int(CURIOUS_PLAYS) + number) % CURIOUS_PLAYS]!;
 			const { world, runner } = learner.play;
-			const present = runner.inventory!.present;
-			const detour = detourOf(kind, { lesson, index, view: world.view, present, rng: rng.fork(String(number)) });
+			const files = runner.lostFiles!.present;
+			const detour = detourOf(kind, { lesson, index, view: world.view, files, rng: rng.fork(String(number)) });
 			if (detour.name) report.detours++;
 			if (detour.name) taken.push(`  In \`${step.id}\`, the learner ${detour.name}.`);
 			try {
@@ -83,6 +77,7 @@ export function testCurious(
 				if (lesson.steps[index + 1]) learner.use(TerminalPlay.at(lesson, index + 1));
 			}
 		}
+		for (const kind of learner.restores) report.obstacles[kind] = (report.obstacles[kind] ?? 0) + 1;
 	}
 	return report;
 }
@@ -95,19 +90,34 @@ export function addCurious(lesson: Lesson, report: LessonReport): void {
 	report.problems.push(...problems);
 }
 
-class CuriousLearner {
+const solutionRuns = new WeakMap<Lesson, StepRun[]>();
+
+function runsOf(lesson: Lesson): StepRun[] {
+	if (!solutionRuns.has(lesson)) {
+		const { runner, machines } = new LessonPlay(lesson);
+		solutionRuns.set(lesson, playNow(runSolutions(runner, machines)));
+	}
+	return solutionRuns.get(lesson)!;
+}
+
+export class CuriousLearner {
 	play!: TerminalPlay;
 	/** The keys of the look-aheads that have ended without reaching the goal. */
 	private readonly inVain = new Set<string>();
 	private hasFailedTest = false;
 
+	/** The kind of each obstacle whose button the learner has pressed. */
+	readonly restores: Obstacle['kind'][] = [];
+
 	constructor(
-		private readonly lesson: Lesson,
-		private readonly solutionRun: () => StepRun[],
-		private readonly report: CuriousReport,
-		private readonly observe: Observer
+		play: TerminalPlay,
+		private readonly observe: Observer = () => {}
 	) {
-		this.use(TerminalPlay.at(lesson, 0));
+		this.use(play);
+	}
+
+	private get lesson(): Lesson {
+		return this.play.lesson;
 	}
 
 	/** Continues in another simulation. */
@@ -132,8 +142,8 @@ class CuriousLearner {
 			const obstacle = this.read(cards.length > 0);
 			const solution = solutionOf(this.play.runner.step);
 			if (obstacle) {
-				if (isHarmless && 'resource' in obstacle && obstacle.cause.step === target)
-					throw new Stuck(`is told that \`${obstacle.resource.trim()}\` is missing, although nothing is wrong.`);
+				if (isHarmless && obstacle.kind !== 'suspected' && obstacle.damage?.cause.step === target)
+					throw new Stuck(`is told to undo \`${obstacle.damage.input.text}\`, although nothing is wrong.`);
 				if (++restores > MAX_RESTORES) throw new Stuck(`keeps going back, and reads: ${this.note()}`);
 				this.restore(obstacle);
 				[cards, retries] = [solutionOf(this.play.runner.step), 0];
@@ -179,38 +189,38 @@ class CuriousLearner {
 		return true;
 	}
 
-	private restore({ kind, cause }: Obstacle): void {
-		this.report.obstacles[kind] = (this.report.obstacles[kind] ?? 0) + 1;
-		this.use(cause ? this.play.undo(cause.t) : TerminalPlay.at(this.lesson, this.index));
-		if (cause) this.play.enter(cause.step);
+	private restore({ kind, damage }: Obstacle): void {
+		this.restores.push(kind);
+		this.use(damage ? this.play.undo(damage.input.t) : TerminalPlay.at(this.lesson, this.index));
+		if (damage) this.play.enter(damage.cause.step);
 	}
 
-	private obstacle(): Obstacle | undefined {
+	/** Returns the notice that the page is showing. */
+	obstacle(): Obstacle | undefined {
 		const where = [this.lesson, this.index, this.play.facts] as const;
-		const runs = unplannedLosses(...where).length > 0 ? this.solutionRun() : undefined;
-		const isInVain = doubtsAt(...where, false) !== undefined && this.inVain.has(lookAheadKey(...where));
-		return obstacleIn(...where, runs, isInVain || this.hasFailedTest);
+		const isInVain =
+			this.hasFailedTest || (doubtsAt(...where, false) !== undefined && this.inVain.has(lookAheadKey(...where)));
+		return obstacleIn(...where, needsRuns(...where, isInVain) ? runsOf(this.lesson) : undefined, isInVain);
 	}
 
-	/** Returns the note below the open goal, as HTML. */
-	private say(): string {
-		const goal = openGoal(this.lesson, this.index, this.play.facts);
-		return this.play.runner.state.steps[this.index]!.checks[goal ?? -1]?.say ?? '';
+	private get check(): CheckState | undefined {
+		return openCheck(this.lesson, this.index, this.play.facts);
 	}
 
-	private note(): string {
-		return htmlToText(this.play.failure?.say ?? this.say()) || 'nothing';
+	/** Returns the note below the open goal. */
+	note(): string {
+		return htmlToText(this.play.failure?.say ?? this.check?.say ?? '') || 'nothing';
 	}
 
 	/**
 	 * Reads the goals, and waits for as long as the page says that this may help.
 	 * @param hasCards true if the learner has more to do, and so doesn't wait
 	 */
-	private read(hasCards: boolean): Obstacle | undefined {
+	read(hasCards: boolean): Obstacle | undefined {
 		const { play, lesson, index } = this;
 		const { world, runner } = play;
 		const state = runner.state.steps[index]!;
-		let [say, since] = [this.say(), world.sim.now];
+		let [say, since] = [this.check?.say, world.sim.now];
 		for (;;) {
 			const obstacle = this.obstacle();
 			if (obstacle || hasCards || this.canLeave() || this.hasFailedTest) return obstacle;
@@ -218,7 +228,8 @@ class CuriousLearner {
 				this.hasFailedTest = !play.untilDone();
 				continue;
 			}
-			if (this.say() !== say) [say, since] = [this.say(), world.sim.now];
+			if (this.check?.say !== say) [say, since] = [this.check?.say, world.sim.now];
+			const isAskedToWait = this.check?.noteKind === 'waiting';
 			const waited = world.sim.now - since;
 			const { isUnderWay } = waitsIn(world);
 			const doubts = doubtsAt(lesson, index, play.facts, isUnderWay);
@@ -227,12 +238,12 @@ class CuriousLearner {
 			if (doubts !== undefined && world.sim.now >= doubts) {
 				// The page looks ahead on a copy. An idle learner sees the same future, so no copy is needed here.
 				const helpsUntil = playNow(lookAhead(runner, play.machines));
-				if (helpsUntil === 0 && suggestsWaiting(say) && waited > IN_VAIN_MS) throw this.waitedInVain(waited);
+				if (helpsUntil === 0 && isAskedToWait && waited > IN_VAIN_MS) throw this.waitedInVain(waited);
 				this.inVain.add(key);
 			} else if (doubts === undefined && !isUnderWay && !state.checks.some(({ waitsUntil }) => waitsUntil)) {
 				return undefined;
 			} else if (waited > PATIENCE_MS) {
-				if (suggestsWaiting(say)) throw this.waitedInVain(waited);
+				if (isAskedToWait) throw this.waitedInVain(waited);
 				return undefined;
 			} else play.until(() => false, 1000);
 		}

@@ -1,8 +1,9 @@
 // The ways in which the curious learner leaves a step's path.
-import { parseResource, type Resource } from '../../../core/lesson/guide/resources.ts';
 import { formatAction, solutionOf, type Action, type Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { Rng } from '../../../core/sim/rng.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
+import type { FileLocation } from '../../../core/world/file-inputs.ts';
+import { chooseBreakage } from './breakages.ts';
 import { respelled } from './respell.ts';
 
 export interface Detour {
@@ -22,7 +23,7 @@ interface Situation {
 	lesson: Lesson;
 	index: number;
 	view: ClusterView;
-	present: ReadonlySet<Resource>;
+	files: readonly FileLocation[];
 	rng: Rng;
 }
 
@@ -48,23 +49,14 @@ const cardsIn = (solution: readonly Action[]): number[] =>
 
 const quoted = (action: Action): string => `\`${formatAction(action).split('\n')[0]}\``;
 
-/** Performs `action` at the start of the solution or before one of its cards. */
-function interrupt(solution: readonly Action[], action: Action, rng: Rng): Detour {
+/** Breaks something at the start of the solution or before one of its cards. */
+const breakSomething: DetourFactory = (solution, { view, files, rng }) => {
+	const actions = chooseBreakage(view, files, rng)?.actions;
+	if (!actions) return undefined;
 	const at = pick(cardsIn(solution), rng) ?? 0;
-	return { name: `runs ${quoted(action)}`, actions: [...solution.slice(0, at), action], rest: solution.slice(at) };
-}
-
-/** Returns the command that removes a resource, or undefined for resources that the learner leaves alone. */
-function removalOf(resource: Resource, view: ClusterView): Action | undefined {
-	const { kind, name } = parseResource(resource);
-	const machine = /^\w+ ([^:]+):/.exec(resource)?.[1] ?? view.leader()?.machine ?? '';
-	if (kind === 'file') return { type: 'command', node: machine, text: `rm ${name}` };
-	if (kind === 'container') return { type: 'command', node: machine, text: `docker rm -f ${name}` };
-	if (kind === 'node') return { type: 'command', node: name, text: 'docker swarm leave --force' };
-	if (machine === '' || name === 'ingress' || !['service', 'network', 'secret', 'config'].includes(kind))
-		return undefined;
-	return { type: 'command', node: machine, text: `docker ${kind} rm ${name}` };
-}
+	const name = `runs ${actions.map(quoted).join(' and ')}`;
+	return { name, actions: [...solution.slice(0, at), ...actions], rest: solution.slice(at) };
+};
 
 export const DETOURS = {
 	ahead(solution, { lesson, index }) {
@@ -97,24 +89,8 @@ export const DETOURS = {
 		const changed = actions.find((one, i) => formatAction(one) !== formatAction(solution[i]!));
 		return changed && { name: `uses other spellings, such as ${quoted(changed)}`, actions, rest: [], isHarmless: true };
 	},
-	remove(solution, { view, present, rng }) {
-		const removals = [...present].flatMap((resource) => removalOf(resource, view) ?? []);
-		// Choose the program first, so that a lesson's many files or nodes don't crowd out its one service.
-		const programOf = (action: Action): string => formatAction(action).replace(/^\S+ (\S+(?: [a-z]+)?).*/, '$1');
-		const program = pick([...new Set(removals.map(programOf))], rng);
-		const removal = pick(
-			removals.filter((one) => programOf(one) === program),
-			rng
-		);
-		return removal && interrupt(solution, removal, rng);
-	},
-	power(solution, { view, rng }) {
-		const machine = pick(
-			[...view.machines.values()].filter(({ power }) => power === 'on'),
-			rng
-		);
-		return machine && interrupt(solution, { type: 'fault', text: `power off ${machine.name}` }, rng);
-	},
+	break: breakSomething,
+	breakAnother: breakSomething,
 	typo(solution, { rng }) {
 		const typos = solution.flatMap((action, at) => {
 			if (action.type !== 'command' || !action.text.startsWith('docker service create')) return [];

@@ -1,4 +1,4 @@
-import type { Moment, StepFacts } from '../../../core/lesson/guide/learner-actions.ts';
+import type { Moment, TracedFacts } from '../../../core/lesson/guide/learner-actions.ts';
 import { environmentBefore } from '../../../core/lesson/guide/missing-actions.ts';
 import { lastUndoableAction } from '../../../core/lesson/guide/undoable-action.ts';
 import { waitsIn } from '../../../core/lesson/guide/waits.ts';
@@ -31,16 +31,16 @@ export class TerminalPlay extends LessonPlay {
 		return play;
 	}
 
-	get facts(): StepFacts {
+	get facts(): TracedFacts {
 		const { retained } = this.world.sim.trace;
 		for (const event of retained.slice(this.seen)) {
-			const { t } = event;
-			if (event.type === 'command') this.moments.push({ t, kind: 'command', text: event.line });
-			if (event.type === 'fault') this.moments.push({ t, kind: 'fault', text: event.text });
-			if (event.type === 'lesson.step') this.moments.push({ t, kind: 'step', text: String(event.number) });
+			const { t, seq } = event;
+			if (event.type === 'command') this.moments.push({ t, seq, kind: 'command', text: event.line });
+			if (event.type === 'fault') this.moments.push({ t, seq, kind: 'fault', text: event.text });
+			if (event.type === 'lesson.step') this.moments.push({ t, seq, kind: 'step', text: String(event.number) });
 		}
 		this.seen = retained.length;
-		return { cluster: this.world.view, timeline: { moments: this.moments }, lessonState: this.runner.state };
+		return { cluster: this.world.view, events: retained, timeline: { moments: this.moments }, lessonState: this.runner.state };
 	}
 
 	type(actions: readonly Action[]): void {

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { variantOf } from '../../../core/lesson/incident/variant.ts';
 import { checksOf, solutionOf, type Lesson } from '../../../core/lesson/lesson-types.ts';
-import { isReadOnlyCommand } from '../../../core/lesson/script/read-only-commands.ts';
+import { onlyLooks } from '../../../core/lesson/script/command-effects.ts';
 import type { ActionResult } from '../../../core/lesson/run/player.ts';
 import type { Snapshot } from '../../../core/lesson/snapshot/snapshot.ts';
 import { seemsDone } from '../../../core/lesson/run/step-state.ts';
@@ -71,7 +71,7 @@ function testStepMutants(play: LessonPlay, name: string, totals: MutationResult)
 	takeEffect(play);
 	const after = runner.snapshots().now;
 	const effective = played.flatMap(({ action, result }, i) =>
-		result.code !== 0 || action.type === 'wait' || (action.type === 'command' && isReadOnlyCommand(action.text))
+		result.code !== 0 || action.type === 'wait' || (action.type === 'command' && onlyLooks(action.text))
 			? []
 			: i
 	);

@@ -122,7 +122,8 @@ export class ContainerNet extends Net {
 
 	override *lookup(name: string, from?: string, isDnsOnly = false): Process<LookupResult> {
 		const known = this.resolve(name, from, isDnsOnly);
-		if (known.length === 0) this.noteDeadEnd({ ...this.departure(name, ''), kind: 'unknown name', name });
+		if (known.length === 0 && isDnsOnly) this.noteUnknown(name);
+		else if (known.length === 0) this.noteDeadEnd({ ...this.departure(name, ''), kind: 'unknown name', name });
 		if (known.length > 0 || !mayBePublic(name)) return known;
 		const forwardsDns = this.routes.forwardsDns();
 		const found = forwardsDns === true ? yield* this.outside.lookup(name, this.machine) : forwardsDns;

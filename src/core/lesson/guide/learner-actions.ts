@@ -1,12 +1,13 @@
 import { firstUnfilledPlaceholder, isSameCommand } from '../script/placeholders.ts';
-import { solutionOf, type Action, type Lesson, type Step } from '../lesson-types.ts';
+import { faultOf, solutionOf, type Action, type Lesson, type Step } from '../lesson-types.ts';
 import type { LessonState } from '../run/runner.ts';
-import { isReadOnlyCommand } from '../script/read-only-commands.ts';
-import type { ClusterView, CommandView } from '../../view/cluster.ts';
+import { onlyLooks } from '../script/command-effects.ts';
+import type { ClusterView, CommandView, SeenEvent } from '../../view/cluster.ts';
 
 /** The start of a command or step, or a fault. `text` is the command line, the step's number or the fault. */
 export interface Moment {
 	t: number;
+	seq: number;
 	kind: 'command' | 'step' | 'fault';
 	text: string;
 }
@@ -18,9 +19,13 @@ export interface StepFacts {
 	lessonState: LessonState | undefined;
 }
 
+/** `StepFacts` with the retained trace, which a diagnosis needs. */
+export type TracedFacts = StepFacts & { events: readonly SeenEvent[] };
+
 /** A command that the learner ran, or a fault that they injected. */
 export interface LearnerAction {
 	t: number;
+	seq: number;
 	/** Index of the step that the learner was reading. */
 	step: number;
 	/** The command, or undefined if the action is a fault. */
@@ -32,19 +37,13 @@ export interface LearnerAction {
 export function learnerActionsIn(moments: readonly Moment[], commands: readonly CommandView[]): LearnerAction[] {
 	let step = 0;
 	let count = 0;
-	return moments.flatMap(({ kind, t, text }): LearnerAction[] => {
+	return moments.flatMap(({ kind, t, seq, text }): LearnerAction[] => {
 		if (kind === 'step') step = Number(text) - 1;
-		if (kind === 'fault') return [{ t, step, command: undefined, text }];
+		if (kind === 'fault') return [{ t, seq, step, command: undefined, text }];
 		const command = kind === 'command' ? commands[count++] : undefined;
 		// Skip `fault` commands, because the resulting fault has its own timeline entry.
-		return command && !command.line.startsWith('fault ') ? [{ t, step, command, text: command.line }] : [];
+		return command && !command.line.startsWith('fault ') ? [{ t, seq, step, command, text: command.line }] : [];
 	});
-}
-
-/** Returns the fault text of a fault action or a typed `fault` command, or undefined for other actions. */
-export function faultOf(action: Action): string | undefined {
-	if (action.type === 'fault') return action.text;
-	return action.type === 'command' ? /^fault (.*)/.exec(action.text)?.[1] : undefined;
 }
 
 const unquoted = (line: string): string => line.replace(/["']/g, '');
@@ -54,16 +53,6 @@ export function matchesAction({ command, text }: LearnerAction, action: Action):
 	return (
 		action.type === 'command' && action.node === command.machine && isSameCommand(unquoted(text), unquoted(action.text))
 	);
-}
-
-/** Matches what learners type to find their way around, which lessons rarely contain. */
-const LOOKS_AROUND =
-	/^(?:cd|clear|date$|echo|env$|head|help|history|hostname$|id|man|nc|pwd|tail|tree|uname|watch|wc|which|whoami)\b[^;&|>]*$| --help$/;
-
-/** Returns true if a command line can't change the cluster or its files. */
-export function onlyLooks(line: string): boolean {
-	const plain = line.trim().replace(/^sudo /, '');
-	return isReadOnlyCommand(plain) || LOOKS_AROUND.test(plain);
 }
 
 /**

@@ -1,5 +1,5 @@
-import { checksOf, solutionOf, type Action, type Lesson, type Step } from '../lesson-types.ts';
-import { isReadOnlyCommand } from '../script/read-only-commands.ts';
+import { checksOf, faultOf, solutionOf, type Action, type Lesson, type Step } from '../lesson-types.ts';
+import { onlyLooks } from '../script/command-effects.ts';
 import type { StepState } from '../run/runner.ts';
 import { lostGoals } from '../run/step-state.ts';
 import { isTurnTaken } from '../turn/turn.ts';
@@ -9,10 +9,8 @@ import { isRepair } from '../../view/text/faults.ts';
 import {
 	compareWithSolution,
 	learnerActionsIn,
-	faultOf,
 	isOptional,
 	matchesAction,
-	onlyLooks,
 	progressIn,
 	type LearnerAction,
 	type StepFacts
@@ -96,7 +94,7 @@ const setsShell = (action: Action): boolean => action.type === 'command' && ENVI
 
 function changes(action: Action): boolean {
 	const fault = faultOf(action);
-	return fault === undefined ? action.type === 'command' && !isReadOnlyCommand(action.text) : !isRepair(fault);
+	return fault === undefined ? action.type === 'command' && !onlyLooks(action.text) : !isRepair(fault);
 }
 
 /**

@@ -1,48 +1,40 @@
 // Finds what keeps a learner from finishing a step, and the action to go back to. The page and the curious learner of
 // `lesson test` both use this.
-import { firstOpenGoal } from '../run/step-state.ts';
-import { isRepair } from '../../view/text/faults.ts';
+import { isOneOf, OUTAGES, rootOf } from '../../view/diagnosis/problem.ts';
 import { checksOf, solutionOf, type Lesson } from '../lesson-types.ts';
+import type { CheckState } from '../run/runner.ts';
+import { firstOpenGoal } from '../run/step-state.ts';
+import { onlyLooks } from '../script/command-effects.ts';
+import { damageIn, isInDoubt, isInSettings, isLoss, isOwnFault, resemblesSolution, type Damage } from './damage.ts';
 import {
+	isChange,
 	learnerActionsIn,
 	matchesAction,
-	onlyLooks,
 	progressIn,
 	type LearnerAction,
-	type StepFacts
+	type StepFacts,
+	type TracedFacts
 } from './learner-actions.ts';
 import { leftOver, waitsUntil } from './left-over.ts';
-import { mentions, stepThatNeeds } from './needs.ts';
-import { suggestsWaiting } from './patience.ts';
-import { parseResource, RESOURCE_KINDS, type Resource } from './resources.ts';
+import { isAbout, isNeededLater, lossKey, redeploys } from './needs.ts';
 import type { StepRun } from './solution-run.ts';
 
 export type Obstacle =
 	/**
-	 * The learner's `cause` removed a resource. This step or a later one needs it, or it's only `suspected` because the
-	 * learner is stuck.
+	 * The learner has broken something that this step is about (`blocking`), or that a `later` one needs. It's only
+	 * `suspected` if the learner is stuck, but nothing links it to the step.
 	 */
-	| { kind: 'needed' | 'neededLater' | 'suspected'; resource: Resource; cause: LearnerAction }
+	| { kind: 'blocking' | 'later' | 'suspected'; damage: Damage }
 	/**
-	 * The learner is stuck after `cause`: a `change` of their own or the first of several, one of this step's commands that they ran `early`, or the
-	 * first action of a step that they ran in another `order`.
+	 * No cause is known, but a restart of the step helps: a note has `asked` for it, the learner has `rewound` into an
+	 * earlier step, or they're `stuck`.
 	 */
-	| { kind: 'change' | 'changes' | 'early' | 'order'; cause: LearnerAction }
-	/** Only a restart of the step is known to help. `rewound` means that the learner has undone an earlier step. */
-	| { kind: 'rewound' | 'unknown'; cause?: undefined };
-
-interface CausedLoss {
-	resource: Resource;
-	cause: LearnerAction;
-	wasAdvised: boolean;
-}
+	| { kind: 'asked' | 'rewound' | 'stuck'; damage?: undefined };
 
 /** How long the cluster must be quiet before a note that suggests waiting is checked, in virtual ms. */
 const QUIET_MS = 3000;
 /** The delay before a look-ahead while the swarm is busy, in virtual ms. Being busy doesn't always lead to the goal. */
 const BUSY_MS = 15_000;
-/** Matches commands that bring Docker or a node back after a while. */
-const STARTS = /\b(?:reboot|(?:re)?start|swarm (?:join|unlock|init))(?![\w-])/;
 
 /** Returns true for faults and for commands that can change something, even if they failed halfway. */
 const mayChange = ({ command }: LearnerAction): boolean => !command || !onlyLooks(command.line);
@@ -56,33 +48,18 @@ const isGuided = ({ project, incident }: Lesson, index: number, { lessonState }:
 	!(lessonState.steps[index]!.done && lessonState.steps[index + 1]?.visited);
 
 /** Returns the index of the first goal that the learner still has to reach, or has undone. */
-export function openGoal(lesson: Lesson, index: number, facts: StepFacts): number | undefined {
+function openGoal(lesson: Lesson, index: number, facts: StepFacts): number | undefined {
 	const state = facts.lessonState?.steps[index];
 	if (!state || state.done) return leftOver(lesson, index, facts).undone[0];
 	return firstOpenGoal(lesson.steps[index]!, state);
 }
 
-/** Returns the missing resources and their causes, oldest first. */
-function lossesIn(facts: StepFacts, actions: readonly LearnerAction[]): CausedLoss[] {
-	const rank = ({ resource }: CausedLoss): number => RESOURCE_KINDS.indexOf(parseResource(resource).kind);
-	return (facts.lessonState?.losses ?? [])
-		.flatMap(({ resource, t, wasAdvised }) => {
-			const cause = actions.findLast((one) => one.t <= t && mayChange(one));
-			return cause ? { resource, cause, wasAdvised } : [];
-		})
-		.sort((a, b) => a.cause.t - b.cause.t || rank(a) - rank(b));
-}
+export const openCheck = (lesson: Lesson, index: number, facts: StepFacts): CheckState | undefined =>
+	facts.lessonState!.steps[index]!.checks[openGoal(lesson, index, facts) ?? -1];
 
-/** Returns true if the action is part of a solution of the step in which the learner performed it. */
-function isPlanned({ steps }: Lesson, cause: LearnerAction): boolean {
-	return steps[cause.step]!.solutions.some(({ actions }) => actions.some((action) => matchesAction(cause, action)));
-}
-
-/** Returns the losses that no solution asked for. If there are any, `obstacleIn` needs the solution's run. */
-export function unplannedLosses(lesson: Lesson, index: number, facts: StepFacts): CausedLoss[] {
-	if (!facts.lessonState?.losses || !isGuided(lesson, index, facts)) return [];
-	const actions = learnerActionsIn(facts.timeline.moments, facts.cluster.commands);
-	return lossesIn(facts, actions).filter(({ cause }) => !isPlanned(lesson, cause));
+/** Returns true if `obstacleIn` needs the solution's run, to tell the learner's damage from the lesson's own. */
+export function needsRuns(lesson: Lesson, index: number, facts: TracedFacts, isInVain: boolean): boolean {
+	return isGuided(lesson, index, facts) && damageIn(lesson, index, facts).some((one) => isInVain || isInDoubt(lesson, one));
 }
 
 /**
@@ -97,7 +74,7 @@ export function doubtsAt(lesson: Lesson, index: number, facts: StepFacts, isUnde
 	const check = state.checks[goal]!;
 	const actions = learnerActionsIn(facts.timeline.moments, facts.cluster.commands);
 	const progress = progressIn(lesson, facts);
-	if (check.waitsUntil || !(suggestsWaiting(check.say) || progress[index]!.isFinished)) return undefined;
+	if (check.waitsUntil || !(check.noteKind === 'waiting' || progress[index]!.isFinished)) return undefined;
 	const last = Math.max(state.enteredAt, ...actions.map(({ t, command }) => Math.max(t, command?.endedAt ?? 0)));
 	if (progress.some(({ own }) => own.length > 0)) return last + (isUnderWay ? BUSY_MS : QUIET_MS);
 	// Looking ahead is expensive, so trust the solution's timing as long as the learner has only followed it.
@@ -124,72 +101,87 @@ export function lookAheadKey(lesson: Lesson, index: number, facts: StepFacts): s
 export function obstacleIn(
 	lesson: Lesson,
 	index: number,
-	facts: StepFacts,
+	facts: TracedFacts,
 	runs: readonly StepRun[] | undefined,
 	isInVain: boolean
 ): Obstacle | undefined {
 	if (!isGuided(lesson, index, facts)) return undefined;
-	const isOpen = !facts.lessonState!.steps[index]!.done || openGoal(lesson, index, facts) !== undefined;
-	const losses = unplannedLosses(lesson, index, facts);
-	const lasting = losses.filter((loss) => !mayReturn(loss, facts) && !(loss.wasAdvised && loss.cause.step === index));
-	const needed = runs && neededLoss(lesson, index, lasting, runs, isOpen);
-	if (needed?.kind === 'needed' || !isOpen || !isInVain) return needed;
-	// Only suspect what the solution has when the step begins, or what the learner has created for this step.
-	const isSuspect = ({ resource, cause }: CausedLoss): boolean =>
-		!!runs?.[index]?.atStart.includes(resource) || (cause.step === index && mentions(lesson, index, resource));
-	const suspects = losses.filter(isSuspect);
-	const named = suspects.find(({ resource }) => mentions(lesson, index, resource));
-	return deadEnd(lesson, index, facts, named ?? suspects[0]) ?? needed;
-}
-
-/** Returns true if the resource may be on its way back, such as Docker on a machine that is booting. */
-function mayReturn({ resource, cause }: CausedLoss, { timeline, cluster }: StepFacts): boolean {
-	const { kind } = parseResource(resource);
-	if (kind === 'machine') return /\breboot\b/.test(cause.text);
-	if (kind !== 'docker' && kind !== 'node' && kind !== 'quorum') return false;
-	return learnerActionsIn(timeline.moments, cluster.commands).some(
-		({ t, text, command }) => t >= cause.t && (command ? STARTS.test(text) && !command.code : isRepair(text))
-	);
-}
-
-function neededLoss(
-	lesson: Lesson,
-	index: number,
-	losses: readonly CausedLoss[],
-	runs: readonly StepRun[],
-	isOpen: boolean
-): Obstacle | undefined {
-	const from = isOpen || checksOf(lesson.steps[index]!).length === 0 ? index : index + 1;
-	const found = losses.flatMap((loss) => {
-		const step = stepThatNeeds(lesson, runs, loss.resource, from);
-		if (step === index) return { kind: 'needed' as const, ...loss };
-		// A fault can be repaired at any time, so it only matters once it's in the way.
-		return step !== undefined && loss.cause.command ? { kind: 'neededLater' as const, ...loss } : [];
+	const step = lesson.steps[index]!;
+	const state = facts.lessonState!.steps[index]!;
+	const run = runs?.[index];
+	const isOpen = !state.done || openGoal(lesson, index, facts) !== undefined;
+	const all = damageIn(lesson, index, facts);
+	const news = all.filter((one) => {
+		if (!isInDoubt(lesson, one) || (isLoss(rootOf(one)) && state.advised?.includes(one.input.seq))) return false;
+		if (run) return !isOwnFault(lesson, index, one, all, runs);
+		// The solution's run takes a few seconds, and most damage is plainly not the step's own.
+		return one.cause.step === index && !resemblesSolution(lesson, one.cause);
 	});
-	return found.find(({ kind }) => kind === 'needed') ?? found[0];
+	const isRelevant = ({ chain }: Damage): boolean => chain.some((fact) => isAbout(lesson, index, fact, run));
+	const blocking = news.find((one) => isRelevant(one) && !isToBeCreated(lesson, index, facts, one, run));
+	if (blocking && (isOpen || checksOf(step).length === 0)) return { kind: 'blocking', damage: blocking };
+	if (isOpen && isInVain && (run || all.length === 0)) {
+		const suspects = all.filter((one) => isSuspect(one, run!)).sort((a, b) => b.input.seq - a.input.seq);
+		const found = deadEnd(lesson, index, facts, suspects.find(isRelevant) ?? suspects[0]);
+		if (found) return found;
+	}
+	if (state.tried && openCheck(lesson, index, facts)?.noteKind === 'restart') return { kind: 'asked' };
+	const from = isOpen ? index : index + 1;
+	const later = runs && news.find(({ chain }) => chain.length === 1 && isNeededLater(lesson, runs, chain[0]!, from));
+	return later && { kind: 'later', damage: later };
+}
+
+/** Returns true if the step has yet to create what the learner has removed, so they're only starting over. */
+function isToBeCreated(lesson: Lesson, index: number, facts: StepFacts, damage: Damage, run?: StepRun): boolean {
+	const root = rootOf(damage);
+	if (!isLoss(root)) return false;
+	const { checks, enteredAt } = facts.lessonState!.steps[index]!;
+	if (run && !run.atStart.includes(lossKey(root)))
+		return !run.atEnd.includes(lossKey(root)) || !checks.some(({ at = Infinity }) => at <= damage.input.t);
+	const step = lesson.steps[index]!;
+	return run ? step.challenge && redeploys(step, root) : progressIn(lesson, facts)[index]!.lastTriedAt > enteredAt;
+}
+
+/** Returns true if the solution ends the step without this problem, and has the object that it's about. */
+function isSuspect(damage: Damage, { atStart, atEnd, faults, lasting }: StepRun): boolean {
+	const root = rootOf(damage);
+	const key = lossKey(root);
+	if (lasting.includes(key) || (damage.isPlanned && (faults.includes(key) || isOneOf(OUTAGES, root)))) return false;
+	const isOfService = isInSettings(damage) || isOneOf(['scaledToZero', 'detached', 'unpublished'], root);
+	const object = isOfService ? lossKey({ kind: 'noService', name: root.name }) : isLoss(root) && key;
+	return !object || atStart.includes(object) || atEnd.includes(object);
 }
 
 /** Explains why the learner is stuck. Returns undefined while the goal's note and the step's text may be enough. */
-function deadEnd(lesson: Lesson, index: number, facts: StepFacts, loss: CausedLoss | undefined): Obstacle | undefined {
-	const step = lesson.steps[index]!;
-	const actions = learnerActionsIn(facts.timeline.moments, facts.cluster.commands);
-	const progress = progressIn(lesson, facts);
-	const { extra, isFinished, isInOrder, isRetried, lastTriedAt } = progress[index]!;
-	const { checks, noteAt = 0 } = facts.lessonState!.steps[index]!;
-	const isMisled = suggestsWaiting(checks[openGoal(lesson, index, facts) ?? -1]?.say ?? '');
+function deadEnd(lesson: Lesson, index: number, facts: StepFacts, damage: Damage | undefined): Obstacle | undefined {
+	const { extra, isFinished, isRetried, lastTriedAt } = progressIn(lesson, facts)[index]!;
+	const { steps } = facts.lessonState!;
+	const check = openCheck(lesson, index, facts);
+	const isMisled = check?.noteKind === 'waiting';
+	if (damage && (isMisled || isFinished)) return { kind: 'suspected', damage };
 	// Any other note gets its chance first: the learner must have tried again since it appeared.
-	if (!isMisled && !(isFinished && lastTriedAt >= noteAt)) return undefined;
-	if (loss) return { kind: 'suspected', ...loss };
-	if (facts.lessonState!.steps.slice(0, index).some(({ done }) => !done)) return { kind: 'rewound' };
+	if (!isMisled && !(isFinished && lastTriedAt >= (steps[index]!.noteAt ?? 0))) return undefined;
+	if (steps.slice(0, index).some(({ done }) => !done)) return { kind: 'rewound' };
 	// In a challenge, the learner's own changes are attempts at the solution.
-	if (extra[0] && !step.challenge) return { kind: extra.length > 1 ? 'changes' : 'change', cause: extra[0] };
-	if (!isFinished) return undefined;
-	const early = firstEarlyAction(lesson, index, facts);
-	if (early) return { kind: 'early', cause: early };
-	if (!isMisled && !isRetried) return undefined;
-	return isInOrder || isRetried
-		? { kind: 'unknown' }
-		: { kind: 'order', cause: actions.find((one) => one.step === index)! };
+	const hasStrayed = extra.length > 0 && !lesson.steps[index]!.challenge;
+	return (isMisled ? isFinished || hasStrayed : isRetried) ? { kind: 'stuck' } : undefined;
+}
+
+/**
+ * Returns true if a goal's note would mislead. Its author didn't foresee the damage, unless the mistake is in settings
+ * that the learner has written for this step.
+ */
+export function overrulesNote(obstacle: Obstacle | undefined, index: number, { noteKind }: CheckState): boolean {
+	if (!obstacle?.damage || obstacle.kind === 'later') return false;
+	if (noteKind === 'waiting' || noteKind === 'restart') return true;
+	return obstacle.kind === 'blocking' && !(isInSettings(obstacle.damage) && obstacle.damage.cause.step === index);
+}
+
+/** Returns the learner's other changes that going back to before some damage would undo. */
+export function changesSince({ cause }: Damage, { timeline, cluster }: StepFacts): LearnerAction[] {
+	return learnerActionsIn(timeline.moments, cluster.commands).filter(
+		(one) => one.t >= cause.t && one.seq !== cause.seq && isChange(one)
+	);
 }
 
 /** Returns the first of this step's commands and faults that the learner ran in the step before it. */

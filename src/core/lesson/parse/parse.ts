@@ -17,6 +17,7 @@ import { diagramsOf, type DiagramName, type Lesson } from '../lesson-types.ts';
 import { readLinks } from './links.ts';
 import { Mistakes } from './mistakes.ts';
 import { splitParts, type Part } from './split-markdown.ts';
+import { withNoteKinds } from './unmarked-notes.ts';
 import type { AdviceResolver } from './yaml-fences.ts';
 
 /** Default lesson settings from course.yaml. */
@@ -65,7 +66,7 @@ export function parseLesson(
 	found?: LessonError[]
 ): Lesson {
 	const mistakes = new Mistakes(file, found);
-	return buildLesson(splitLesson(text, mistakes), id, language, mistakes, defaults, glossary);
+	return withNoteKinds(buildLesson(splitLesson(text, mistakes), id, language, mistakes, defaults, glossary));
 }
 
 const isRepository = (name: unknown): name is string =>

@@ -1,7 +1,7 @@
 import type { Files } from '../../sim/fs/files.ts';
 import type { World } from '../../world/world.ts';
 import { watchFiles } from '../files/file-watch.ts';
-import { Inventory } from '../guide/resources.ts';
+import { LostFiles } from '../guide/lost-files.ts';
 import { trackKeptObjects } from '../incident/keep-tracker.ts';
 import type { Lesson } from '../lesson-types.ts';
 import { LessonRunner } from './runner.ts';
@@ -18,7 +18,7 @@ export function attachRunner(world: World, lesson: Lesson): LessonRunner {
 		(order) => world.sendVisitors(order),
 		files
 	);
-	runner.inventory = new Inventory(world, lesson, filesOf);
+	runner.lostFiles = new LostFiles(world, lesson, filesOf);
 	world.onStep((id) => runner.follow(id));
 	trackKeptObjects(world, runner);
 	return runner;

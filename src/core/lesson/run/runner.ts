@@ -5,7 +5,7 @@ import { evaluateCheck, holds as isTrue, type CheckResult } from '../expressions
 import { snapshotAtStart } from '../expressions/earlier-steps.ts';
 import { Evidence } from '../snapshot/evidence.ts';
 import type { FileWatch } from '../files/file-watch.ts';
-import type { Inventory, Loss } from '../guide/resources.ts';
+import type { LostFile, LostFiles } from '../guide/lost-files.ts';
 import type { KeepTracker } from '../incident/keep-tracker.ts';
 import { milestoneOf, type Milestone } from '../incident/incident.ts';
 import { awaitedResultsOf, checksOf, predictionsOf, type Lesson, type Step } from '../lesson-types.ts';
@@ -53,6 +53,8 @@ export interface StepState {
 	wasAhead?: number;
 	/** The virtual time at which the first open goal last got a note that it hadn't had before. */
 	noteAt?: number;
+	/** The sequence numbers of the commands that began while a note told the learner to remove something. */
+	advised?: number[];
 	/**
 	 * Set when only goals with tests remain. Increases whenever the learner does something that could change the tests'
 	 * result.
@@ -69,8 +71,8 @@ export interface LessonState {
 	moments?: Partial<Record<Milestone, number>>;
 	/** If this world is a copy for testing a step, the virtual time at which it was copied. */
 	copiedAt?: number;
-	/** The resources that have disappeared, such as services and machines, if there are any. */
-	losses?: readonly Loss[];
+	/** The lesson's files that commands have removed, if there are any. */
+	lostFiles?: readonly LostFile[];
 }
 
 /** Events that can change the result of a check. All others are ignored. */
@@ -113,8 +115,8 @@ export class LessonRunner {
 	canBeCopied = true;
 	/** Tracks the objects that an incident's fix must preserve. Only set in worlds that test the fix. */
 	keepTracker: KeepTracker | undefined;
-	/** Tracks the resources that steps may need. Only set in simulated worlds. */
-	inventory: Inventory | undefined;
+	/** Tracks the files that steps may need. Only set in simulated worlds. */
+	lostFiles: LostFiles | undefined;
 	/** Records what the learner did in each step. */
 	private readonly evidence: Evidence;
 	private readonly initialSnapshots = new Map<number, Snapshot>();
@@ -133,7 +135,7 @@ export class LessonRunner {
 	private readonly deadlines: Record<string, number> = {};
 
 	constructor(
-		private readonly sim: Sim,
+		readonly sim: Sim,
 		readonly lesson: Lesson,
 		readonly view: ClusterView,
 		private readonly onChange: () => void = () => {},
@@ -163,6 +165,8 @@ export class LessonRunner {
 		};
 		// The world subscribed `view` before this listener, so `view` is already up to date here.
 		sim.trace.listen((event) => {
+			if (event.type === 'command' && this.state.current >= 0 && this.openCheck?.noteKind === 'removes')
+				this.current.advised = [...(this.current.advised ?? []), event.seq];
 			if (!RELEVANT_EVENTS.has(event.type) || this.state.current < 0) return;
 			if (event.type === 'command.end' || event.type === 'fault') this.markTried();
 			this.scheduleCheck();
@@ -242,7 +246,7 @@ export class LessonRunner {
 			this.evidence.fact('services');
 			return this.onChange();
 		}
-		this.updateLosses();
+		this.updateLostFiles();
 		const step = this.current;
 		const checks = checksOf(this.step);
 		const predictions = predictionsOf(this.step);
@@ -279,22 +283,23 @@ export class LessonRunner {
 		this.onChange();
 	}
 
-	/** The note of the first open goal, which is the one that the learner reads. */
-	private get note(): string {
-		return this.current.checks[firstOpenGoal(this.step, this.current) ?? -1]?.say ?? '';
+	/** The first open goal, whose note is the one that the learner reads. */
+	private get openCheck(): CheckState | undefined {
+		return this.current.checks[firstOpenGoal(this.step, this.current) ?? -1];
 	}
 
 	private recordNote(): void {
-		const { current, note } = this;
+		const { current } = this;
+		const note = this.openCheck?.say ?? '';
 		const seen = this.notes.get(current) ?? new Set();
 		if (note !== '' && !seen.has(note)) current.noteAt = this.sim.now;
 		this.notes.set(current, seen.add(note));
 	}
 
-	private updateLosses(): void {
-		this.inventory?.update(this.note);
-		if (this.inventory?.losses.length) this.state.losses = this.inventory.losses;
-		else delete this.state.losses;
+	private updateLostFiles(): void {
+		const lost = this.lostFiles?.lost;
+		if (lost?.length) this.state.lostFiles = lost;
+		else delete this.state.lostFiles;
 	}
 
 	private markTried(): void {
@@ -341,10 +346,10 @@ export class LessonRunner {
 		const lasting = this.lasting.get(step) ?? results.flatMap((result, index) => (result?.passed ? [index] : []));
 		this.lasting.set(step, lasting);
 		for (const index of lasting) {
-			const { lostAt = this.sim.now, ...state } = step.checks[index]!;
-			const { passed, say, waitsUntil } = results[index]!;
+			const { lostAt = this.sim.now, noteKind: _noteKind, ...state } = step.checks[index]!;
+			const { passed, say, noteKind, waitsUntil } = results[index]!;
 			if (waitsUntil) this.hasWaited(`lost until ${waitsUntil}`, Math.max(1, waitsUntil - this.sim.now));
-			step.checks[index] = { ...state, say, ...(!passed && { lostAt }) };
+			step.checks[index] = { ...state, say, ...(noteKind && { noteKind }), ...(!passed && { lostAt }) };
 		}
 	}
 

@@ -1,5 +1,6 @@
 // Tells from a command's syntax what it can change. Whatever isn't known to be harmless counts as a change.
 import { forEachChild, parse, type Command, type SyntaxNode } from 'unbash';
+import { memoized } from '../../sim/memo.ts';
 import { dockerCommand, dockerWords } from '../snapshot/programs.ts';
 
 const set = (names: string): ReadonlySet<string> => new Set(names.split(/\s+/));
@@ -9,6 +10,10 @@ const PURE = set(': echo false printf seq sleep true');
 /** Programs that use nothing of the machine if they read from a pipe. */
 const FILTERS = set('awk base64 cat column cut grep head jq less more sed sort tail tr uniq wc');
 const READERS = set('df dig du free getent id ls lsmod nc netstat nslookup ping ps pwd ss top uname uptime whoami');
+/** Commands that show something, or only change the shell that runs them. */
+const LOOKS_AROUND = set('[ cd clear export help history man stat test tree type unset which');
+/** Programs that only show something if they have no arguments. */
+const LOOKS_IF_BARE = set('date env hostname visitors');
 
 const DOCKER_READERS =
 	/^docker (?:help|diff|history|images|info|port|search|stats|top|version|stack config|stack services|context show|system df|(?:\w+ )?(?:events|inspect|logs|ls|ps))$/;
@@ -75,6 +80,31 @@ export function changesNothing(line: string): boolean {
 	return everyCommand(line, (words) => onlyReads(words[0] === 'sudo' ? words.slice(1) : words));
 }
 
+/** Returns true if a line can't change the cluster or its files. Unlike for `changesNothing`, it may change its shell. */
+export const onlyLooks = memoized((line: string): boolean =>
+	everyCommand(line, (all) => {
+		const words = all[0] === 'sudo' ? all.slice(1) : all;
+		const [name, ...args] = words;
+		if (name === undefined || LOOKS_AROUND.has(name) || args.at(-1) === '--help') return true;
+		return (args.length === 0 && LOOKS_IF_BARE.has(name)) || onlyReads(words);
+	}, true)
+);
+
+/** Returns the programs of a line, also those in pipes, loops and substitutions. Docker's are named like `docker ps`. */
+export const programsIn = memoized((line: string): { name: string; args: string[] }[] => {
+	const programs: { name: string; args: string[] }[] = [];
+	const visit = (node: SyntaxNode): void => {
+		if (node.type === 'Command') {
+			const words = wordsOf(node).filter((word, i) => i > 0 || word !== 'sudo');
+			const forDocker = dockerWords(words);
+			programs.push(forDocker ? dockerCommand(forDocker) : { name: words[0] ?? '', args: words.slice(1) });
+		}
+		forEachChild(node, visit);
+	};
+	visit(parse(line));
+	return programs;
+});
+
 /**
  * Returns true if a line only needs a docker client, so that it does the same on any computer whose client points at the
  * engine. `sudo docker` doesn't count, because sudo drops the variables that choose the engine.
@@ -100,14 +130,15 @@ function usesClientMachine(words: readonly string[]): boolean {
 /**
  * Tests each command of a line, also in loops and substitutions. Returns false if the line can't be parsed, redirects to or
  * from a file, or sets a variable that chooses programs or engines.
+ * @param maySetAny true to allow those variables
  */
-function everyCommand(line: string, test: (words: string[], isPiped: boolean) => boolean): boolean {
+function everyCommand(line: string, test: (words: string[], isPiped: boolean) => boolean, maySetAny = false): boolean {
 	const passes = (node: SyntaxNode, isPiped: boolean): boolean => {
 		if (node.type === 'Redirect') {
 			const harmless = node.operator.endsWith('&') ? /^(?:[\d-]|\/dev\/null)$/ : /^\/dev\/(?:null|stdout|stderr)$/;
 			return harmless.test(node.target?.value ?? '');
 		}
-		if (node.type === 'Assignment' && /^(?:DOCKER_\w+|PATH|HOME)\+?=/.test(node.text)) return false;
+		if (node.type === 'Assignment' && !maySetAny && /^(?:DOCKER_\w+|PATH|HOME)\+?=/.test(node.text)) return false;
 		if (
 			node.type === 'Command' &&
 			!test(wordsOf(node), isPiped || node.redirects.some(({ type }) => type !== 'Redirect'))

@@ -12,9 +12,11 @@ export function findingOf(info: NodeInfo, task: Task, pipeline: Pipeline, nowMs:
 		const value = labelOf(info.node, key);
 		return value === undefined ? [] : `${key.split('.').slice(2).join('.')}=${value}`;
 	});
+	const [refusal, ...others] = pipeline.refusalsOf(info);
 	return {
 		nodeId: info.id,
-		refusal: pipeline.refusalOf(info),
+		refusal,
+		...(others.length > 0 && { others }),
 		ofService: info.activeTasksOf(task.serviceId),
 		inAll: info.activeTasks,
 		failures: failures >= MAX_FAILURES ? failures : 0,

@@ -39,9 +39,9 @@ export class Pipeline {
 		return true;
 	}
 
-	/** Returns why the node is rejected, if it is, without updating the rejection counts. */
-	refusalOf(info: NodeInfo): Refusal | undefined {
-		return this.checks.find(({ enabled, filter }) => enabled && !filter.check(info))?.filter.refusal(info);
+	/** Returns all reasons for rejecting the node, in the filters' order, without updating the rejection counts. */
+	refusalsOf(info: NodeInfo): Refusal[] {
+		return this.checks.flatMap(({ enabled, filter }) => (enabled && !filter.check(info) ? filter.refusal(info) : []));
 	}
 
 	/** Describes why nodes were rejected, with the most common reason first. Returns '' if none were rejected. */

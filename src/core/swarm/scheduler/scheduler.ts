@@ -371,4 +371,4 @@ class Scheduler {
 }
 
 const refusalsKey = (nodes: readonly NodeFinding[]): string =>
-	JSON.stringify(nodes.map(({ nodeId, refusal }) => [nodeId, refusal]));
+	JSON.stringify(nodes.map(({ nodeId, refusal, others }) => [nodeId, refusal, others]));

@@ -62,7 +62,7 @@ const MAX_CHAIN_LENGTH = 40;
  * @param events the retained trace, sorted by `seq`
  */
 export function causeChain(events: readonly SeenEvent[], seq: number): number[] {
-	const event = find(events, seq);
+	const event = findEvent(events, seq);
 	if (!event) return [];
 	const line = ancestors(events, event);
 	// Find the latest significant event that `seq` caused, directly or indirectly.
@@ -82,13 +82,13 @@ export function causeChain(events: readonly SeenEvent[], seq: number): number[] 
 
 function ancestors(events: readonly SeenEvent[], event: SeenEvent): number[] {
 	const line = [event.seq];
-	for (let next = find(events, event.cause); next; next = find(events, next.cause)) {
+	for (let next = findEvent(events, event.cause); next; next = findEvent(events, next.cause)) {
 		if (isExplanatory(next)) line.push(next.seq);
 	}
 	return line.reverse();
 }
 
-function find(events: readonly SeenEvent[], seq: number): SeenEvent | undefined {
+export function findEvent(events: readonly SeenEvent[], seq: number): SeenEvent | undefined {
 	const event = events[lowerBound(events, seq)];
 	return event?.seq === seq ? event : undefined;
 }

@@ -170,7 +170,7 @@ function isReason(cause: SeenEvent, event: SeenEvent, find: Find): boolean {
  * Returns true if a container's program exited on its own. The command that started it must then not be cited as the
  * reason.
  */
-function endedByItself(event: Extract<SeenEvent, { type: 'container' }>, find: Find): boolean {
+export function endedByItself(event: Extract<SeenEvent, { type: 'container' }>, find: Find): boolean {
 	if (event.state !== 'exited') return false;
 	let cause = find(event.cause);
 	while (cause && !isAction(cause) && cause.type !== 'container' && cause.type !== 'task.state') {

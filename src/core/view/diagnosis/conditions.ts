@@ -1,0 +1,229 @@
+import type { NodeSummary, ServiceSummary, TraceEvent } from '../../trace-events.ts';
+import type { SeenEvent } from '../cluster.ts';
+import { noFaults, reduceFaults } from '../reducers/faults.ts';
+import { withoutId } from '../text/names.ts';
+import { findEvent } from './cause-chain.ts';
+import { factKey, type Fact, type FactKind, type Problem, type UserInput } from './problem.ts';
+import { endedByItself } from './reasons.ts';
+
+type Seen<Type extends TraceEvent['type']> = Extract<SeenEvent, { type: Type }>;
+
+const REMOVED = { network: 'noNetwork', secret: 'noSecret', config: 'noConfig' } as const;
+const SWARM_PORTS = [2377, 4789, 7946];
+
+/**
+ * Tracks the lasting conditions that can be the root of a problem, such as a drained node or a removed service, and the
+ * input with which each began. It only reads events, so it doesn't matter how a command was spelled or run.
+ */
+export class Conditions {
+	/** The key of each condition that has ever begun, in order. */
+	readonly begun: string[] = [];
+	/** All changes to each service, by name. A service that is created again starts a new list. */
+	readonly specs = new Map<string, Seen<'service.change'>[]>();
+	/** The last error that each task's program has logged, by task ID. */
+	readonly errors = new Map<string, string>();
+	/** The virtual time at which each task started running, by task ID. */
+	readonly startedAt = new Map<string, number>();
+	private readonly active = new Map<string, Problem>();
+	private readonly nodes = new Map<string, NodeSummary>();
+	/** The machines that are on and have had Docker running since they booted. */
+	private readonly withDocker = new Set<string>();
+	private readonly members = new Set<string>();
+	private readonly running = new Set<string>();
+	private readonly networkNames = new Map<string, string>();
+	private readonly ports = new Map<string, string[]>();
+	private faults = noFaults();
+	private seen = 0;
+
+	private static readonly cache = new WeakMap<readonly SeenEvent[], Conditions>();
+
+	private constructor(private readonly events: readonly SeenEvent[]) {}
+
+	/** @param events the retained trace. It may grow between calls, and only its new events are then read. */
+	static of(events: readonly SeenEvent[]): Conditions {
+		const conditions = Conditions.cache.get(events) ?? new Conditions(events);
+		Conditions.cache.set(events, conditions);
+		while (conditions.seen < events.length) conditions.apply(events[conditions.seen++]!);
+		return conditions;
+	}
+
+	/** The current conditions, oldest first. Each is a problem with a single fact. */
+	get all(): Problem[] {
+		return [...this.active.values()];
+	}
+
+	/** Returns the current conditions of some kinds, optionally only those of one machine or service. */
+	find(kinds: readonly FactKind[], name?: string): Problem[] {
+		return this.all.filter(({ chain: [fact] }) => kinds.includes(fact!.kind) && (name ?? fact!.name) === fact!.name);
+	}
+
+	/** Follows an event's causes back to a command line or a fault. */
+	inputOf(seq: number): UserInput | undefined {
+		let fault: UserInput | undefined;
+		for (let event = findEvent(this.events, seq); event; event = findEvent(this.events, event.cause)) {
+			if (event.type === 'command') return { seq: event.seq, t: event.t, text: event.line, isFault: false };
+			// Keep going after a fault, because a command line may have injected it.
+			if (event.type === 'fault') fault ??= { seq: event.seq, t: event.t, text: event.text, isFault: true };
+		}
+		return fault;
+	}
+
+	/** Returns the input that last changed an aspect of a service, or that created the service. */
+	lastChange(service: string, aspect: (service: ServiceSummary) => unknown): UserInput | undefined {
+		const changes = this.specs.get(service) ?? [];
+		const valueAt = (i: number): string => JSON.stringify(aspect(changes[i]!.service));
+		const change = changes.findLast((_, i) => i === 0 || valueAt(i) !== valueAt(i - 1));
+		return change && this.inputOf(change.seq);
+	}
+
+	private set(fact: Fact, isTrue: boolean, seq: number): void {
+		const key = factKey(fact);
+		if (!isTrue) this.active.delete(key);
+		else if (!this.active.has(key)) {
+			this.active.set(key, { chain: [fact], input: this.inputOf(seq) });
+			this.begun.push(key);
+		}
+	}
+
+	/** Ends the conditions of some kinds, except for those that `stays` accepts. */
+	private end(kinds: readonly FactKind[], name?: string, stays: (fact: Fact) => boolean = () => false): void {
+		for (const { chain } of this.find(kinds, name)) if (!stays(chain[0]!)) this.active.delete(factKey(chain[0]!));
+	}
+
+	/** Tracks the items that have been taken off a list, such as a node's labels, until they're back. */
+	private trackList(kind: FactKind, name: string, before: string[], after: string[], seq: number): void {
+		for (const detail of [...before, ...after]) this.set({ kind, name, detail }, !after.includes(detail), seq);
+	}
+
+	private apply(event: SeenEvent): void {
+		const { seq } = event;
+		this.applyNetwork(event);
+		switch (event.type) {
+			case 'machine':
+				return this.applyMachine(event);
+			case 'machine.disk':
+				return this.set({ kind: 'diskFull', name: event.where }, event.isFull, seq);
+			case 'engine.swarm':
+				return this.applyMembership(event);
+			case 'node.state':
+			case 'node.spec':
+				return this.applyNode(event);
+			case 'service.change':
+				return this.applyService(event);
+			case 'container':
+				return this.applyContainer(event);
+			case 'object.change':
+				if (event.kind === 'volume' || event.isLocal) return;
+				return this.set({ kind: REMOVED[event.kind], name: event.name }, event.what === 'removed', seq);
+			case 'store.apply':
+				return this.applyStore(event);
+			case 'task.state':
+				if (event.task.state === 'running') this.startedAt.set(event.task.id, event.task.stateAt);
+				return;
+			case 'error':
+				this.errors.set(event.task.slice(event.task.lastIndexOf('.') + 1), event.text.value);
+				return;
+			default:
+				return;
+		}
+	}
+
+	private applyNetwork(event: SeenEvent): void {
+		const { type, seq } = event;
+		if (type === 'net.uplink') this.set({ kind: 'offline', name: '' }, !event.isUp, seq);
+		if (type === 'net.registry') this.set({ kind: 'registryDown', name: '' }, event.state === 'down', seq);
+		if (type === 'net.partition' || type === 'net.heal') this.end(['split']);
+		if (type === 'net.partition') {
+			const [smallest = []] = event.sides.toSorted((a, b) => a.length - b.length);
+			this.set({ kind: 'split', name: '', detail: smallest.join(', ') }, true, seq);
+		}
+		if (type === 'net.access') {
+			const closed = event.ports.filter(({ port, neighbours }) => neighbours && SWARM_PORTS.includes(port));
+			this.end(['blocked'], event.where, ({ detail }) => closed.some(({ port }) => String(port) === detail));
+			for (const { port, neighbours } of closed)
+				this.set({ kind: 'blocked', name: event.where, detail: String(port) }, true, neighbours!.seq || seq);
+		}
+		if (type !== 'fault' && type !== 'net.heal') return;
+		this.faults = reduceFaults(this.faults, event);
+		const cut = this.faults.links.filter(({ isCut, loss }) => isCut || loss === 1);
+		this.end(['cut'], undefined, ({ name, detail }) => cut.some(({ a, b }) => a === name && b === detail));
+		for (const { a, b } of cut) this.set({ kind: 'cut', name: a, detail: b }, true, seq);
+	}
+
+	private applyMachine({ where: name, power, paused, daemon, isRebooting, seq }: Seen<'machine'>): void {
+		if (power === 'off') this.withDocker.delete(name);
+		else if (daemon === 'up') this.withDocker.add(name);
+		this.set({ kind: 'rebooting', name }, !!isRebooting, seq);
+		this.set({ kind: 'off', name }, power === 'off' && !isRebooting, seq);
+		this.set({ kind: 'frozen', name }, paused, seq);
+		this.set({ kind: 'noDocker', name }, daemon !== 'up' && this.withDocker.has(name) && !isRebooting, seq);
+	}
+
+	private applyMembership({ where: name, state, nodeId, seq }: Seen<'engine.swarm'>): void {
+		this.set({ kind: 'locked', name }, state === 'locked', seq);
+		if (state === 'active' && !this.members.has(name)) {
+			this.members.add(name);
+			this.end(['left'], name);
+		} else if (state === 'inactive' && nodeId === '' && this.members.delete(name))
+			this.set({ kind: 'left', name }, true, seq);
+	}
+
+	private applyNode(event: Seen<'node.state' | 'node.spec'>): void {
+		const { node, seq } = event;
+		const name = node.hostname;
+		if (name === '' || (event.type === 'node.state' && event.isFormer)) return;
+		if (event.type === 'node.state' && event.gone) {
+			this.end(['drained', 'paused', 'demoted', 'unlabelled'], name);
+			return this.set({ kind: 'left', name }, true, seq);
+		}
+		const before = this.nodes.get(node.id) ?? node;
+		this.nodes.set(node.id, node);
+		this.set({ kind: 'drained', name }, node.availability === 'drain', seq);
+		this.set({ kind: 'paused', name }, node.availability === 'pause', seq);
+		if (node.role === 'manager' || before.role === 'manager')
+			this.set({ kind: 'demoted', name }, node.role === 'worker', seq);
+		const labelsOf = ({ labels }: NodeSummary): string[] =>
+			Object.entries(labels?.value ?? {}).map(([key, value]) => `${key}=${value}`);
+		this.trackList('unlabelled', name, labelsOf(before), labelsOf(node), seq);
+	}
+
+	private applyService(event: Seen<'service.change'>): void {
+		const { service, what, seq } = event;
+		const { name } = service;
+		if (what === 'created' || !this.specs.has(name)) this.specs.set(name, []);
+		const before = this.specs.get(name)!.at(-1)?.service ?? service;
+		this.specs.get(name)!.push(event);
+		this.set({ kind: 'noService', name }, what === 'removed', seq);
+		if (what === 'removed') return this.end(['scaledToZero', 'detached', 'unpublished'], name);
+		this.set({ kind: 'scaledToZero', name }, service.mode === 'replicated' && service.replicas === 0, seq);
+		const networksOf = ({ networks = [] }: ServiceSummary): string[] =>
+			networks.flatMap(({ id }) => this.networkNames.get(id) ?? []);
+		this.trackList('detached', name, networksOf(before), networksOf(service), seq);
+	}
+
+	/** Reads a service's ports from the store, because the allocator only changes them after the service's update. */
+	private applyStore({ changes, leader, seq }: Seen<'store.apply'>): void {
+		for (const change of changes) {
+			if (change.op !== 'put') continue;
+			if (change.kind === 'network') this.networkNames.set(change.object.id, change.object.name);
+			if (change.kind !== 'service' || !leader) continue;
+			const { id, name, ports } = change.object;
+			const open = ports.flatMap(({ published }) => (published > 0 ? String(published) : []));
+			this.trackList('unpublished', name, this.ports.get(id) ?? [], open, seq);
+			this.ports.set(id, open);
+		}
+	}
+
+	private applyContainer(event: Seen<'container'>): void {
+		const { id, where: machine, state, taskId, seq } = event;
+		const name = withoutId(event.name);
+		const wasRunning = this.running.has(id);
+		const isAlive = state === 'running' || state === 'paused';
+		if (isAlive) this.running.add(id);
+		else this.running.delete(id);
+		if (wasRunning) this.set({ kind: 'containerPaused', name, machine }, state === 'paused', seq);
+		if (taskId !== '' || !(isAlive || wasRunning)) return;
+		const isStopped = !isAlive && !endedByItself(event, (cause) => findEvent(this.events, cause));
+		this.set({ kind: 'noContainer', name, machine }, isStopped, seq);
+	}
+}

@@ -1,0 +1,230 @@
+// Finds out why a service's tasks aren't running, and why a request fails. Each can be the other's cause.
+import type { Hop, NodeFinding, Refusal, ServiceSummary, TaskSummary } from '../../trace-events.ts';
+import type { JourneyView } from '../reducers/journeys.ts';
+import { errorText } from '../text/trace-texts.ts';
+import { diagnoseService } from './hangs.ts';
+import { barriers, nodeProblems, type Situation } from './node-problems.ts';
+import { causedBy, OUTAGES, rootOf, type Fact, type Problem } from './problem.ts';
+
+/** How long a task may wait for room before that's a problem, in virtual ms. Its predecessor may still be stopping. */
+const ROOM_MS = 3000;
+/** If a task has run for this many virtual ms, its service's settings aren't why it fails later. */
+const WORKED_MS = 20_000;
+
+const servicesIn = ({ view }: Situation): ServiceSummary[] => [...(view.bestStore()?.services.values() ?? [])];
+
+const serviceCalled = (situation: Situation, name: string): ServiceSummary | undefined =>
+	servicesIn(situation).find((service) => service.name === name);
+
+/**
+ * Returns why a service isn't running as it should, with one problem for each cause.
+ * @param waiting the services whose diagnosis has led here, in case they depend on each other
+ */
+export function serviceProblems(situation: Situation, name: string, waiting: readonly string[] = []): Problem[] {
+	const { view, conditions } = situation;
+	const service = serviceCalled(situation, name);
+	if (!service) return conditions.find(['noService'], name);
+	const scaled = conditions.find(['scaledToZero'], name);
+	if (scaled.length > 0 || waiting.includes(name)) return scaled;
+	const tasks = [...view.bestStore()!.tasks.values()].filter(
+		({ serviceId, template }) => serviceId === service.id && template === service.template
+	);
+	const found = [
+		...placementProblems(situation, service, tasks),
+		...startProblems(situation, service, tasks, waiting),
+		...conditions.find(['containerPaused']).filter((one) => tasks.some((task) => task.name === rootOf(one).name))
+	];
+	if (!service.updateState.endsWith('paused')) return found;
+	const paused: Fact = { kind: 'updatePaused', name };
+	if (found.length > 0) return causedBy(paused, found);
+	return [{ chain: [paused], input: conditions.lastChange(name, ({ template }) => template) }];
+}
+
+function placementProblems(situation: Situation, service: ServiceSummary, tasks: readonly TaskSummary[]): Problem[] {
+	const { view } = situation;
+	const task = tasks.find(({ state, desired, err }) => state === 'pending' && desired === 'running' && err !== '');
+	if (!task) return [];
+	const findings = view.placements.get(task.id)?.nodes ?? [];
+	const unplaced: Fact = { kind: 'unplaced', name: service.name };
+	const lost = findings.flatMap((finding) => lostPlace(situation, finding));
+	if (lost.length > 0) return causedBy(unplaced, [...new Set(lost)]);
+	// A node that misses a constraint was never a candidate, so the other nodes' refusals explain more.
+	const candidates = findings.filter((one) => !refusalsOf(one).some(({ filter }) => filter === 'constraint'));
+	const refusal =
+		candidates.length > 0
+			? candidates.flatMap(refusalsOf).find(({ filter }) => filter !== 'available')
+			: findings.flatMap(refusalsOf).find(({ filter }) => filter === 'constraint');
+	if (refusal?.filter !== 'constraint' && view.now - task.stateAt < ROOM_MS) return [];
+	const own = refusal && unmetSetting(situation, service, refusal);
+	return own ? causedBy(unplaced, [own]) : [{ chain: [unplaced], input: undefined }];
+}
+
+const refusalsOf = ({ refusal, others = [] }: NodeFinding): Refusal[] => (refusal ? [refusal, ...others] : []);
+
+/** Returns the conditions that keep a task off a node, unless the node wouldn't take the task anyway. */
+function lostPlace(situation: Situation, finding: NodeFinding): Problem[] {
+	const { view, conditions } = situation;
+	const machine = view.machineOfNode(finding.nodeId);
+	const causes = refusalsOf(finding).map((refusal) => {
+		if (refusal.filter === 'available')
+			return [...conditions.find(['drained', 'paused'], machine), ...nodeProblems(situation, machine)];
+		if (refusal.filter !== 'constraint') return [];
+		return conditions.all.filter((one) => {
+			const { kind, name, detail = '' } = rootOf(one);
+			if (kind === 'left') return refusal.constraint === `node.hostname == ${name}`;
+			if (name !== machine) return false;
+			if (kind === 'demoted') return refusal.constraint.startsWith('node.role ');
+			return kind === 'unlabelled' && refusal.constraint === `node.labels.${detail.replace('=', ' == ')}`;
+		});
+	});
+	return causes.every(({ length }) => length > 0) ? causes.flat() : [];
+}
+
+function unmetSetting({ conditions }: Situation, service: ServiceSummary, refusal: Refusal): Problem | undefined {
+	const { name } = service;
+	const blame = (kind: Fact['kind'], detail: string, aspect: (one: ServiceSummary) => unknown): Problem => ({
+		chain: [{ kind, name, detail }],
+		input: conditions.lastChange(name, aspect)
+	});
+	switch (refusal.filter) {
+		case 'constraint': {
+			const constraintsOf = ({ settings }: ServiceSummary): string => settings?.value.constraints.join(', ') ?? '';
+			return blame('constraint', constraintsOf(service), constraintsOf);
+		}
+		case 'resources':
+			return blame('resources', refusal.lacks, (one) => [one.settings?.value.reserved, one.replicas]);
+		case 'port':
+			return blame('hostPort', String(refusal.port), (one) => [one.ports, one.replicas, one.settings?.value.order]);
+		case 'max replicas':
+			return blame('maxReplicas', String(refusal.max), ({ settings, replicas }) => [
+				settings?.value.maxPerNode,
+				settings?.value.order,
+				replicas
+			]);
+		default:
+			return undefined;
+	}
+}
+
+/** Returns why tasks that have a node don't start, or don't keep running. */
+function startProblems(
+	situation: Situation,
+	service: ServiceSummary,
+	tasks: readonly TaskSummary[],
+	waiting: readonly string[]
+): Problem[] {
+	const { view, conditions } = situation;
+	const { name } = service;
+	const trouble = diagnoseService(view, service);
+	if (!trouble || trouble.kind === 'placement') return [];
+	const failing: Fact = { kind: 'failing', name };
+	if (trouble.kind === 'registry') return causedBy(failing, conditions.find(['offline', 'registryDown']));
+	const ended = tasks.filter(({ state }) => ['rejected', 'failed', 'complete'].includes(state));
+	const last = ended.reduce((a, b) => (b.stateAt >= a.stateAt ? b : a));
+	const disk = conditions.find(['diskFull'], view.machineOfNode(last.nodeId));
+	if (disk.length > 0) return causedBy(failing, disk);
+	if (trouble.kind === 'image') {
+		const input = conditions.lastChange(name, ({ image }) => image);
+		return [{ chain: [failing, { kind: 'noImage', name, detail: trouble.image }], input }];
+	}
+	const failures = [...view.journeys.links.values(), ...view.journeys.ways.values()].filter(
+		({ from, failedAt, t }) => from.service === name && failedAt !== undefined && t >= last.createdAt
+	);
+	const needs = failures.map((journey) => requestCauses(situation, journey, [...waiting, name]));
+	const need = needs.find(({ length }) => length > 0);
+	if (need) return causedBy(failing, need);
+	const hasWorked = tasks.some(
+		({ id, state, stateAt }) =>
+			(state === 'running' ? view.now : stateAt) - (conditions.startedAt.get(id) ?? Infinity) > WORKED_MS
+	);
+	// Another service that isn't listening yet may be the cause, so the settings aren't blamed then.
+	const isOwn = !hasWorked && !failures.some((one) => ['no task', 'not listening'].includes(failedHop(one).failure!));
+	const error = errorText(conditions.errors.get(last.id) ?? last.err);
+	const cause: Fact = trouble.kind === 'ending' ? { kind: 'exits', name } : { kind: 'error', name, detail: error };
+	const input = isOwn ? conditions.lastChange(name, ({ template }) => template) : undefined;
+	return [{ chain: [failing, cause], input }];
+}
+
+export const failedHop = ({ hops, failedAt }: JourneyView): Hop => hops[failedAt!]!;
+
+/** Returns those causes of a failed request that still hold. */
+export function requestCauses(situation: Situation, journey: JourneyView, waiting: readonly string[] = []): Problem[] {
+	const { view, conditions } = situation;
+	const hop = failedHop(journey);
+	const { from, to, failure, firewall } = hop;
+	const service = journey.idleService ?? hop.service;
+	const machine = to?.machine ?? '';
+	if (firewall && firewall.action !== 'pass') {
+		const access = view.faults.access?.[firewall.machine]?.find(({ port }) => port === firewall.port);
+		const rule = access?.neighbours ?? access?.outside;
+		const fact: Fact = { kind: 'blocked', name: firewall.machine, detail: String(firewall.port) };
+		return rule ? [{ chain: [fact], input: conditions.inputOf(rule.seq) }] : [];
+	}
+	switch (failure) {
+		case 'no common network':
+			return networkProblems(situation, hop);
+		case 'unknown name':
+			return service ? serviceProblems(situation, service, waiting) : nameProblems(situation, hop);
+		case 'closed':
+			if (service) return serviceProblems(situation, service, waiting);
+			return [...conditions.find(OUTAGES, machine), ...portProblems(situation, hop.port)];
+		case 'unreachable':
+		case 'no answer':
+			return [
+				...conditions.find(OUTAGES, machine),
+				...conditions.find(['containerPaused'], to?.name ?? ''),
+				...barriers(situation, from.machine, machine, to?.kind === 'container' ? ['4789'] : [])
+			];
+		case 'no task':
+		case 'no route':
+		case 'ended':
+		case 'not listening':
+			return serviceProblems(situation, service, waiting);
+		default:
+			return [];
+	}
+}
+
+/** Returns the removed services that had a certain property. */
+const removedWith = ({ conditions }: Situation, has: (service: ServiceSummary) => boolean): Problem[] =>
+	conditions.find(['noService']).filter((one) => has(conditions.specs.get(rootOf(one).name)!.at(-1)!.service));
+
+function portProblems(situation: Situation, port: number): Problem[] {
+	const publishes = ({ ports }: ServiceSummary): boolean => ports.some(({ published }) => published === port);
+	if (servicesIn(situation).some(publishes)) return [];
+	const closed = situation.conditions.find(['unpublished']).filter((one) => rootOf(one).detail === String(port));
+	return [...closed, ...removedWith(situation, publishes)].sort(newestFirst).slice(0, 1);
+}
+
+const newestFirst = (a: Problem, b: Problem): number => (b.input?.seq ?? 0) - (a.input?.seq ?? 0);
+
+function nameProblems(situation: Situation, hop: Hop): Problem[] {
+	const { conditions } = situation;
+	const wanted = hop.name.replace(/^tasks\./, '');
+	const isCalled = ({ name, networks = [] }: ServiceSummary): boolean =>
+		name === wanted || networks.some(({ aliases }) => aliases.includes(wanted));
+	if (servicesIn(situation).some(isCalled)) return [];
+	// A service loses its short name with the network on which it had it.
+	const moved = conditions
+		.find(['detached'])
+		.filter((one) => conditions.specs.get(rootOf(one).name)!.some(({ service }) => isCalled(service)));
+	const gone = [...moved, ...removedWith(situation, isCalled), ...conditions.find(['noContainer'], wanted)];
+	const unknown: Fact = { kind: 'unknownName', name: hop.from.service || hop.from.name, detail: hop.name };
+	return gone.length > 0 ? gone : [{ chain: [unknown], input: undefined }];
+}
+
+function networkProblems(situation: Situation, { from, service }: Hop): Problem[] {
+	const { view, conditions } = situation;
+	const networksOf = (name: string): string[] =>
+		(serviceCalled(situation, name)?.networks ?? []).flatMap(({ id }) => {
+			const network = view.bestStore()!.networks.get(id);
+			return network && !network.ingress ? network.name : [];
+		});
+	if (!serviceCalled(situation, service)) return conditions.find(['noService'], service);
+	if (networksOf(service).some((name) => networksOf(from.service).includes(name))) return [];
+	const leftBy = (one: string, other: string): Problem[] =>
+		conditions.find(['detached'], one).filter((left) => networksOf(other).includes(rootOf(left).detail!));
+	const apart: Fact = { kind: 'apart', name: from.service || from.name, detail: service };
+	const moves = [...leftBy(service, from.service), ...leftBy(from.service, service)];
+	return moves.length > 0 ? causedBy(apart, moves) : [{ chain: [apart], input: undefined }];
+}

@@ -1,0 +1,117 @@
+import type { Fact, FactKind } from '../../core/view/diagnosis/problem.ts';
+import { siteName, visitReason } from '../../core/view/text/visit-reason.ts';
+
+/** A clause for each kind of fact. `name` and `detail` are in backticks, and `fact` has them without. */
+const facts: Record<FactKind, (name: string, detail: string, fact: Fact) => string> = {
+	off: (name) => `${name} is off`,
+	rebooting: (name) => `${name} is rebooting`,
+	frozen: (name) => `${name} is frozen`,
+	noDocker: (name) => `Docker isn't running on ${name}`,
+	locked: (name) => `${name} is locked`,
+	left: (name) => `${name} is no longer in the swarm`,
+	noStack: (name) => `the stack ${name} is gone`,
+	noService: (name) => `the service ${name} is gone`,
+	noContainer: (name) => `the container ${name} isn't running`,
+	noNetwork: (name) => `the network ${name} is gone`,
+	noSecret: (name) => `the secret ${name} is gone`,
+	noConfig: (name) => `the config ${name} is gone`,
+	noFile: (name) => `the file ${name} is gone`,
+	constraint: (_, constraints) => `no node matches ${constraints}`,
+	resources: (_name, _, { detail }) =>
+		`no suitable node has the ${detail === 'cpus' ? 'CPUs' : detail === 'memory' ? 'memory' : 'resources'} that it reserves`,
+	hostPort: (_name, _, { detail }) => `port ${detail} is taken on every suitable node`,
+	maxReplicas: (_name, _, { detail }) => `every suitable node has reached its limit of ${detail} per node`,
+	noImage: (_, image) => `its node can't pull ${image}`,
+	error: (_, error) => `the last error was ${error}`,
+	exits: () => 'its program ends soon after it starts',
+	drained: (name) => `${name} is drained`,
+	paused: (name) => `${name} is paused and takes no new tasks`,
+	demoted: (name) => `${name} is no longer a manager`,
+	unlabelled: (name, label) => `${name} no longer has the label ${label}`,
+	diskFull: (name) => `the disk of ${name} is full`,
+	blocked: (name, _, { detail }) => `a firewall blocks ${detail === '0' ? 'encrypted traffic' : `port ${detail}`} on ${name}`,
+	cut: (name, other) => `the link between ${name} and ${other} is cut`,
+	isolated: (name) => `${name} can't reach the swarm's leader`,
+	joining: (name) => `${name} can't join the swarm`,
+	scaledToZero: (name) => `${name} is scaled to zero`,
+	containerPaused: (name) => `the container ${name} is paused`,
+	detached: (name, network) => `${name} is no longer on the network ${network}`,
+	unpublished: (name, _, { detail }) => `${name} no longer publishes port ${detail}`,
+	unplaced: (name) => `a task of ${name} can't be placed`,
+	failing: (name) => `the tasks of ${name} are failing`,
+	updatePaused: (name) => `the update of ${name} is paused`,
+	unreached: (name, host) => `a connection from ${name} to ${host} failed`,
+	apart: (name, other) => `${name} and ${other} share no network`,
+	unknownName: (name, unknown) => `nothing on the networks of ${name} is called ${unknown}`,
+	request: (_name, _, { name }) => `a request to ${siteName(name)} failed`,
+	reason: (_name, _, { reason }) => visitReason(reason!),
+	noLeader: () => "the managers can't agree on a leader",
+	split: (_, side) => `the network is split between ${side} and the rest`,
+	offline: () => 'the cluster has no internet connection',
+	registryDown: () => 'the registry is down'
+};
+
+/** What the learner did to bring a fact about. The command follows. */
+const deeds: Partial<Record<FactKind, string>> = {
+	off: 'switched it off',
+	rebooting: 'rebooted it',
+	frozen: 'froze it',
+	noDocker: 'stopped it',
+	locked: 'restarted it',
+	left: 'took it out',
+	noStack: 'removed it',
+	noService: 'removed it',
+	noContainer: 'stopped it',
+	noNetwork: 'removed it',
+	noSecret: 'removed it',
+	noConfig: 'removed it',
+	noFile: 'removed it',
+	constraint: 'asked for that',
+	resources: 'asked for that',
+	hostPort: 'asked for that task',
+	maxReplicas: 'asked for that task',
+	noImage: 'chose that image',
+	error: 'deployed this version',
+	exits: 'deployed this version',
+	updatePaused: 'started the update',
+	drained: 'drained it',
+	paused: 'paused it',
+	demoted: 'demoted it',
+	blocked: 'blocked it',
+	scaledToZero: 'scaled it',
+	containerPaused: 'paused it'
+};
+
+const sentence = (clause: string): string => `${clause[0]!.toUpperCase()}${clause.slice(1)}.`;
+
+/** Says what isn't working and why, in a blocked step and behind "Why?". */
+export const diagnosis = {
+	facts,
+	/** Turns clauses into sentences. Each clause is the cause of the one before it. */
+	chain: ([symptom, cause, ...deeper]: readonly string[]): string[] => [
+		sentence(cause ? `${symptom}, because ${cause}` : symptom!),
+		...deeper.map((clause) => `That's because ${clause}.`)
+	],
+	input: (kind: FactKind, input: string): string => `You ${deeds[kind] ?? 'did that'} with ${input}.`,
+	space: ' ',
+	why: 'Why?',
+	whyLong: "Why? See what isn't working",
+	title: "What isn't working",
+	more: (count: number): string => (count === 1 ? "There's one more problem." : `There are ${count} more problems.`),
+	show: 'Show me',
+	goBack: 'Go back to before that',
+	/** @param commands the later commands and faults, of which only the first is quoted */
+	undoes(commands: readonly string[], files: readonly string[]): string {
+		const others = commands.length - 1;
+		const parts = [
+			...commands.slice(0, 1),
+			...(others > 0 ? [others === 1 ? 'one later change' : `${others} later changes`] : []),
+			...(files.length > 0 ? [`your edits to ${files.join(', ')}`] : [])
+		];
+		const last = parts.pop();
+		return last ? `This also undoes ${parts.length > 0 ? `${parts.join(', ')} and ` : ''}${last}. ` : '';
+	},
+	kept: 'Your work is kept as a branch.'
+};
+
+export type DiagnosisTexts = typeof diagnosis;
