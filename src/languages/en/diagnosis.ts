@@ -21,9 +21,9 @@ const facts: Record<FactKind, (name: string, detail: string, fact: Fact) => stri
 		`no suitable node has the ${detail === 'cpus' ? 'CPUs' : detail === 'memory' ? 'memory' : 'resources'} that it reserves`,
 	hostPort: (_name, _, { detail }) => `port ${detail} is taken on every suitable node`,
 	maxReplicas: (_name, _, { detail }) => `every suitable node has reached its limit of ${detail} per node`,
-	noImage: (_, image) => `its node can't pull ${image}`,
+	noImage: (_, image) => `the image ${image} can't be pulled`,
 	error: (_, error) => `the last error was ${error}`,
-	exits: () => 'its program ends soon after it starts',
+	exits: () => 'their program ends soon after it starts',
 	drained: (name) => `${name} is drained`,
 	paused: (name) => `${name} is paused and takes no new tasks`,
 	demoted: (name) => `${name} is no longer a manager`,
@@ -45,7 +45,7 @@ const facts: Record<FactKind, (name: string, detail: string, fact: Fact) => stri
 	unknownName: (name, unknown) => `nothing on the networks of ${name} is called ${unknown}`,
 	request: (_name, _, { name }) => `a request to ${siteName(name)} failed`,
 	reason: (_name, _, { reason }) => visitReason(reason!),
-	noLeader: () => "the managers can't agree on a leader",
+	noLeader: () => 'the swarm has no working leader',
 	split: (_, side) => `the network is split between ${side} and the rest`,
 	offline: () => 'the cluster has no internet connection',
 	registryDown: () => 'the registry is down'
@@ -71,9 +71,6 @@ const deeds: Partial<Record<FactKind, string>> = {
 	hostPort: 'asked for that task',
 	maxReplicas: 'asked for that task',
 	noImage: 'chose that image',
-	error: 'deployed this version',
-	exits: 'deployed this version',
-	updatePaused: 'started the update',
 	drained: 'drained it',
 	paused: 'paused it',
 	demoted: 'demoted it',
@@ -90,9 +87,9 @@ export const diagnosis = {
 	/** Turns clauses into sentences. Each clause is the cause of the one before it. */
 	chain: ([symptom, cause, ...deeper]: readonly string[]): string[] => [
 		sentence(cause ? `${symptom}, because ${cause}` : symptom!),
-		...deeper.map((clause) => `That's because ${clause}.`)
+		...(deeper.length > 0 ? [`That's because ${deeper.join(': ')}.`] : [])
 	],
-	input: (kind: FactKind, input: string): string => `You ${deeds[kind] ?? 'did that'} with ${input}.`,
+	input: (kind: FactKind, input: string): string => kind === 'error' || kind === 'exits' ? `No new task has stayed up since you ran ${input}.` : `You ${deeds[kind] ?? 'did that'} with ${input}.`,
 	space: ' ',
 	why: 'Why?',
 	whyLong: "Why? See what isn't working",

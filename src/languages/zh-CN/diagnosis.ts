@@ -48,17 +48,17 @@ export const diagnosis: DiagnosisTexts = {
 		unknownName: (name, unknown) => `${name} 所在的网络里没有 ${unknown} 这个名字`,
 		request: (_name, _, { name }) => `访问${siteName(name)} 失败`,
 		reason: (_name, _, fact) => reason(fact.reason!).trim(),
-		noLeader: () => '管理节点选不出领导者',
+		noLeader: () => '集群没有可用的领导者',
 		split: (_, side) => `${side} 和其他机器之间出现了网络分区`,
 		offline: () => '集群连不上互联网',
 		registryDown: () => '镜像仓库不可用'
 	},
 	chain: ([symptom, cause, ...deeper]) => [
 		`${symptom}${cause ? `，因为${spaced(cause)}` : ''}。`,
-		...deeper.map((clause) => `这又是因为${spaced(clause)}。`)
+		...(deeper.length > 0 ? [`这又是因为${spaced(deeper.join('：'))}。`] : [])
 	],
 	input: (kind, input) =>
-		kind === 'error' || kind === 'exits' ? `这个版本是你用 ${input} 部署的。` : `起因是你执行了 ${input}。`,
+		kind === 'error' || kind === 'exits' ? `自从你执行 ${input}，新任务就没有稳定运行过。` : `起因是你执行了 ${input}。`,
 	space: '',
 	why: '为什么？',
 	whyLong: '为什么？查看哪里出了问题',

@@ -13,7 +13,7 @@ function isHidden(learner: Guided, action: Action): boolean {
 	const blocks = step.blocks.filter((block) =>
 		block.type === 'command'
 			? action.type === 'command' && block.command.text === action.text && block.command.node === action.node
-			: block.type === 'fault' && matchesAction({ t: 0, step: 0, command: undefined, text: block.text }, action)
+			: block.type === 'fault' && matchesAction({ t: 0, seq: 0, step: 0, command: undefined, text: block.text }, action)
 	);
 	return blocks.length > 0 && !blocks.some((block) => open.includes(block));
 }

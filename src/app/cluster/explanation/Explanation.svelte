@@ -1,6 +1,7 @@
 <!--
 	@component The explanation line: one sentence about the result of the learner's last action, a current failure, or
-	the hovered diagram element. It offers to step through the moments that led to the result.
+	the hovered diagram element. It offers to step through the moments that led to the result. Outside lessons, it
+	also offers to say why something isn't working.
 -->
 <script lang="ts">
 	import type { Snippet } from 'svelte';
@@ -11,6 +12,7 @@
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { explainerFor } from './event-explainer.ts';
+	import { WHY } from './lazy.ts';
 	import { momentsOf } from './moments.svelte.ts';
 	import MomentSteps from './MomentSteps.svelte';
 	import Sentence from './Sentence.svelte';
@@ -21,11 +23,13 @@
 		hasTime?: boolean;
 		/** False for a real swarm, whose earlier states aren't stored. */
 		hasMoments?: boolean;
+		/** False in a post, which has no way to return from a rewind. */
+		canRewind?: boolean;
 		/** Extra buttons to show at the end of the line. */
 		children?: Snippet;
 	}
 
-	let { session, hasTime = true, hasMoments = true, children }: Props = $props();
+	let { session, hasTime = true, hasMoments = true, canRewind = true, children }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.explanation);
 	let texts = $derived(CLUSTER_TEXTS[settings.language]);
@@ -33,6 +37,18 @@
 	let still = $derived(session.selection.still);
 	let hasSteps = $derived(still !== undefined && still.story.moments.length > 1);
 	let isOffered = $derived(hasMoments && moments.story !== undefined && !session.stopped);
+
+	let why = $derived.by(() => {
+		const { timeline } = session.facts.present;
+		const isFree = hasMoments && !session.initial?.lesson && !session.facts.pastView && session.phase === 'live';
+		return isFree && timeline.commands + timeline.faults > 0 ? WHY.current : undefined;
+	});
+	/** Some problems only count once they've lasted, so the diagnosis also runs while nothing happens. */
+	let second = $derived(Math.floor(session.now / 1000));
+	let problems = $derived(
+		why && second >= 0 ? why.whatIsWrong(session.facts.present.cluster, session.facts.past.events) : []
+	);
+	let whyTexts = $derived(problems.length > 0 ? why?.DIAGNOSIS_TEXTS[settings.language].current?.diagnosis : undefined);
 
 	function withReason(event: SeenEvent): TwoParts {
 		const { text, causes } = explainerFor(session.facts.past).explain(event, settings.language);
@@ -84,6 +100,8 @@
 			{#if !still && session.selection.pinned && !session.selection.isHoverPin && !session.facts.pastView}
 				<button class="button ghost small" onclick={() => session.selection.followLatest()}>{t.latest}</button>
 			{/if}
+		{:else if why && whyTexts && problems[0]}
+			<Sentence main={why.problemText({ ...problems[0], input: undefined }, whyTexts).replaceAll('`', '')} rest="" time={undefined} />
 		{:else if session.isCauseHidden || !session.selection.latest}
 			<p class="nothing">{session.isCauseHidden ? t.veiled : t.nothing}</p>
 		{/if}
@@ -96,6 +114,7 @@
 	{#if still}
 		<button class="button small back" onclick={() => void moments.close()}>{settings.t.timeMachine.toNow}</button>
 	{:else}
+		{#if why && whyTexts}<why.Why {session} {problems} t={whyTexts} {canRewind} onleave={() => line.focus()} />{/if}
 		{#if isOffered}
 			<button class="button small offer" aria-label={texts.moments.openLong} onclick={open}
 				><Icon name="step-forward" size={14} /><span>{texts.moments.open}</span></button

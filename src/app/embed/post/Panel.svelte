@@ -65,7 +65,7 @@
 				<div class="picture">
 					{#if layout === 'tabs'}<div class="bar"><DiagramTabs names={app.panels} /></div>{/if}
 					<views.Diagrams {session} {room} hasBar={false} onmachine={app.onmachine} />
-					<views.Explanation {session} hasTime={false}>
+					<views.Explanation {session} hasTime={false} canRewind={false}>
 						{#if layout === 'tabs' && session.facts.pastView}
 							<button class="button small" onclick={() => void session.time.toNow()}
 								>{settings.t.timeMachine.toNow}</button

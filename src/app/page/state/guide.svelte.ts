@@ -230,7 +230,7 @@ export class Guide {
 		if (!this.position.lesson || this.position.lesson.incident || this.isAsked) return false;
 		if (this.state?.testRound !== undefined) return false;
 		if (this.isDone) return this.todo?.kind === 'result';
-		if (this.help.isInVain || this.help.isExplained) return false;
+		if (this.help.isInVain || this.help.isBlocked) return false;
 		if (this.help.isWorthWaiting) return true;
 		const { now } = this.session.playback.status;
 		if (this.state?.checks.some(({ passed, waitsUntil = 0 }) => !passed && now < waitsUntil)) return true;

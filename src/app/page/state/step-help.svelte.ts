@@ -1,7 +1,7 @@
 import type { StepFacts } from '../../../core/lesson/guide/learner-actions.ts';
 import type { Obstacle } from '../../../core/lesson/guide/obstacle.ts';
 import type { Lesson } from '../../../core/lesson/lesson-types.ts';
-import { GUIDANCE } from '../../course/autoplay/lazy.ts';
+import { OBSTACLES } from '../../course/autoplay/lazy.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
 
 export interface LessonPosition {
@@ -16,6 +16,9 @@ export function presentFacts({ facts }: Session): Session['facts']['present'] & 
 	return { ...facts.present, lessonState: facts.presentLesson };
 }
 
+/** The interval at which an idle cluster is diagnosed, in virtual ms. */
+const RECHECK_MS = 2000;
+
 /** Tracks what keeps the learner from finishing the current step, and whether waiting would help. */
 export class StepHelp {
 	/** True if the step's test has failed on the cluster as it is now. */
@@ -27,45 +30,49 @@ export class StepHelp {
 	private readonly context = $derived.by(() => {
 		const { lesson, session, step, isSimulated } = this.position;
 		if (!lesson || !session || !isSimulated || lesson.incident || session.preview) return undefined;
-		const facts = presentFacts(session);
-		const guidance = facts.timeline.commands + facts.timeline.faults > 0 && GUIDANCE.current;
-		if (!guidance) return undefined;
-		return { session, guidance, forecasts: guidance.forecastsOf(session), where: [lesson, step, facts] as const };
+		const facts = { ...presentFacts(session), events: session.facts.past.events };
+		const obstacles = facts.timeline.commands + facts.timeline.faults > 0 && OBSTACLES.current;
+		if (!obstacles) return undefined;
+		return { session, obstacles, forecasts: obstacles.forecastsOf(session), where: [lesson, step, facts] as const };
 	});
 	private readonly isUnderWay = $derived.by(() => this.position.session?.playback.status.waits?.isUnderWay ?? false);
-	private readonly doubtsAt = $derived(this.context?.guidance.doubtsAt(...this.context.where, this.isUnderWay));
+	private readonly doubtsAt = $derived(this.context?.obstacles.doubtsAt(...this.context.where, this.isUnderWay));
 	private readonly key = $derived.by(() => {
 		const { context } = this;
-		return this.doubtsAt === undefined ? undefined : context?.guidance.lookAheadKey(...context.where);
+		return this.doubtsAt === undefined ? undefined : context?.obstacles.lookAheadKey(...context.where);
 	});
 	private readonly isDue = $derived(this.doubtsAt !== undefined && this.now >= this.doubtsAt);
 	private readonly helpsUntil = $derived(
 		this.key === undefined ? undefined : this.context?.forecasts.helpsUntil(this.key)
 	);
-	private readonly hasLosses = $derived(!!this.context?.guidance.unplannedLosses(...this.context.where).length);
 
 	/** True if a look-ahead has shown that waiting brings the open goal closer. */
 	readonly isWorthWaiting = $derived(Number.isFinite(this.helpsUntil) && this.now < this.helpsUntil!);
 	/** True if a look-ahead has shown that waiting doesn't bring the open goal any closer. */
 	readonly isInVain = $derived(this.helpsUntil !== undefined && this.now >= this.helpsUntil);
-	readonly obstacle = $derived.by<Obstacle | undefined>(() => {
-		const { context } = this;
-		return context?.guidance.obstacleIn(...context.where, context.forecasts.runs, this.isInVain || this.hasFailedTest);
+	private readonly isStuck = $derived(this.isInVain || this.hasFailedTest);
+	/** Some problems only count once they've lasted, so the diagnosis also runs while nothing happens. */
+	private readonly period = $derived(Math.floor(this.now / RECHECK_MS));
+	private readonly diagnosis = $derived.by(() => {
+		const { context, isStuck, period } = this;
+		if (!context) return undefined;
+		const { obstacles, forecasts, where } = context;
+		const needsRuns = !forecasts.runs && obstacles.needsRuns(...where, isStuck);
+		return { period, needsRuns, obstacle: obstacles.obstacleIn(...where, forecasts.runs, isStuck) };
 	});
-
-	/** True if a missing resource explains the open goal, or may do so once the solution's run is known. */
-	readonly isExplained = $derived(
-		this.obstacle?.kind === 'needed' || (this.hasLosses && !this.context?.forecasts.runs)
-	);
+	private readonly needsRuns = $derived(this.diagnosis?.needsRuns ?? false);
+	readonly obstacle = $derived<Obstacle | undefined>(this.diagnosis?.obstacle);
+	/** True if the learner has broken something that the step is about. */
+	readonly isBlocked = $derived(this.obstacle?.kind === 'blocking');
 
 	/** True if the learner ran one of this step's commands in the step before it. */
-	readonly hasRunAhead = $derived(this.context?.guidance.firstEarlyAction(...this.context.where) !== undefined);
+	readonly hasRunAhead = $derived(this.context?.obstacles.firstEarlyAction(...this.context.where) !== undefined);
 
 	/** Starts the forecasts that `obstacle` and `isInVain` are waiting for. Call this in an effect. */
 	requestForecasts(): void {
 		const forecasts = this.context?.forecasts;
-		if (this.hasLosses) forecasts?.runSolutions();
-		if (this.isDue && this.key !== undefined && !this.isExplained) forecasts?.lookAhead(this.key);
+		if (this.needsRuns) forecasts?.runSolutions();
+		if (this.isDue && this.key !== undefined && !this.isBlocked) forecasts?.lookAhead(this.key);
 	}
 
 	private get now(): number {

@@ -212,6 +212,11 @@ export class Session {
 		return isBusy ? { reached: this.recorded?.reached ?? 0, isStuck: pulse === 'stuck' } : undefined;
 	}
 
+	/** The inputs that the worker has confirmed. */
+	get inputs(): Recording['inputs'] {
+		return this.recorded?.confirmed(0).inputs ?? [];
+	}
+
 	/** Starts a simulation from `recording`, replacing the current one. */
 	start(recording: Recording, options: StartOptions = {}): Promise<void> {
 		const endPrevious = this.endStarting;
@@ -366,6 +371,8 @@ export class Session {
 		this.recorded = new RecordingCopy(recording);
 		this.recorded.update(recording);
 		this.files.hasSaved = recording.inputs.some(isFileInput);
+		// The highlighted lines of an edit that has been undone now hold other text.
+		for (const tab of this.files.tabs) tab.marked = [];
 		facts.adopt(past);
 		this.selection.adopt();
 		playback.status = { ...playback.status, now: past.t };

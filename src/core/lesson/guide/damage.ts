@@ -31,7 +31,7 @@ export interface Damage extends Problem {
 export const isLoss = (fact: Fact): boolean => isOneOf([...REMOVALS, 'left'], fact);
 
 /** Returns true if a service's own settings are at the root of a problem. */
-export const isInSettings = (problem: Problem): boolean => isOneOf([...SETTING_FAULTS, 'updatePaused'], rootOf(problem));
+export const isInSettings = (problem: Problem): boolean => isOneOf(SETTING_FAULTS, rootOf(problem));
 
 const solutionsIn = ({ steps }: Lesson, index: number): Action[] => steps[index]!.solutions.flatMap((one) => one.actions);
 

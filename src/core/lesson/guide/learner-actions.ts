@@ -3,6 +3,7 @@ import { faultOf, solutionOf, type Action, type Lesson, type Step } from '../les
 import type { LessonState } from '../run/runner.ts';
 import { onlyLooks } from '../script/command-effects.ts';
 import type { ClusterView, CommandView, SeenEvent } from '../../view/cluster.ts';
+import type { UserInput } from '../../view/diagnosis/problem.ts';
 
 /** The start of a command or step, or a fault. `text` is the command line, the step's number or the fault. */
 export interface Moment {
@@ -59,8 +60,15 @@ export function matchesAction({ command, text }: LearnerAction, action: Action):
  * Returns true if the action may have changed the cluster. This includes commands interrupted by Ctrl-C (exit code
  * 130), which only stops the client from waiting.
  */
-export function isChange({ command }: LearnerAction): boolean {
+function isChange({ command }: LearnerAction): boolean {
 	return !command || ([undefined, 0, 130].includes(command.code) && !onlyLooks(command.line));
+}
+
+/** Returns the learner's other changes that going back to before an input would undo. */
+export function changesSince(input: UserInput, { timeline, cluster }: Omit<StepFacts, 'lessonState'>): LearnerAction[] {
+	const actions = learnerActionsIn(timeline.moments, cluster.commands);
+	const own = actions.find(({ seq }) => seq >= input.seq);
+	return actions.filter((one) => one.t >= input.t && one !== own && isChange(one));
 }
 
 /**

@@ -22,6 +22,13 @@ const actionsOf = (step: Step): Action[] => [...solutionOf(step), ...checksOf(st
 const programsOf = (step: Step): ReturnType<typeof programsIn> =>
 	actionsOf(step).flatMap((action) => (action.type === 'command' ? programsIn(action.text) : []));
 
+/** Returns the texts of the lesson's own scripts that a step runs. */
+function scriptsOf({ cluster }: Lesson, step: Step): string[] {
+	const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+	const run = programsOf(step).flatMap(({ name, args }) => (name === 'sh' || name === 'bash' ? args : name));
+	return (cluster.files ?? []).flatMap(({ path, text }) => (run.map(nameOf).includes(nameOf(path)) ? text : []));
+}
+
 const hasName = (source: string, name: string): boolean =>
 	name !== '' && source.split(name.includes('.') ? /[^\w.-]+/ : /[^\w-]+/).includes(name);
 
@@ -35,7 +42,7 @@ export const isInGoals = (step: Step, name: string): boolean => hasName(expressi
 export function isAbout(lesson: Lesson, index: number, fact: Fact, run: StepRun | undefined): boolean {
 	const step = lesson.steps[index]!;
 	const goals = expressionsOf(step);
-	const source = [goals, ...actionsOf(step).map(formatAction)].join('\n');
+	const source = [goals, ...actionsOf(step).map(formatAction), ...scriptsOf(lesson, step)].join('\n');
 	const uses = (name = ''): boolean => hasName(source, name) || !!run?.requested.includes(name);
 	const { kind, name, detail = '' } = fact;
 	if (isOneOf([...OUTAGES, 'isolated', 'joining'], fact)) return uses(name) || READS_ALL_NODES.test(goals);

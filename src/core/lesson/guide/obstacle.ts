@@ -7,7 +7,6 @@ import { firstOpenGoal } from '../run/step-state.ts';
 import { onlyLooks } from '../script/command-effects.ts';
 import { damageIn, isInDoubt, isInSettings, isLoss, isOwnFault, resemblesSolution, type Damage } from './damage.ts';
 import {
-	isChange,
 	learnerActionsIn,
 	matchesAction,
 	progressIn,
@@ -175,13 +174,6 @@ export function overrulesNote(obstacle: Obstacle | undefined, index: number, { n
 	if (!obstacle?.damage || obstacle.kind === 'later') return false;
 	if (noteKind === 'waiting' || noteKind === 'restart') return true;
 	return obstacle.kind === 'blocking' && !(isInSettings(obstacle.damage) && obstacle.damage.cause.step === index);
-}
-
-/** Returns the learner's other changes that going back to before some damage would undo. */
-export function changesSince({ cause }: Damage, { timeline, cluster }: StepFacts): LearnerAction[] {
-	return learnerActionsIn(timeline.moments, cluster.commands).filter(
-		(one) => one.t >= cause.t && one.seq !== cause.seq && isChange(one)
-	);
 }
 
 /** Returns the first of this step's commands and faults that the learner ran in the step before it. */

@@ -9,6 +9,9 @@ import { endedByItself } from './reasons.ts';
 type Seen<Type extends TraceEvent['type']> = Extract<SeenEvent, { type: Type }>;
 
 const REMOVED = { network: 'noNetwork', secret: 'noSecret', config: 'noConfig' } as const;
+/** How long a task must run to show that its version works, in virtual ms. Less is enough if Swarm has stopped it. */
+const WORKED_MS = 20_000;
+const STARTED_MS = 1000;
 const SWARM_PORTS = [2377, 4789, 7946];
 
 /**
@@ -22,8 +25,8 @@ export class Conditions {
 	readonly specs = new Map<string, Seen<'service.change'>[]>();
 	/** The last error that each task's program has logged, by task ID. */
 	readonly errors = new Map<string, string>();
-	/** The virtual time at which each task started running, by task ID. */
-	readonly startedAt = new Map<string, number>();
+	/** When each task ran, by service ID and template, and then by task ID. */
+	private readonly runs = new Map<string, Map<string, { from: number; to?: number; hasFailed?: boolean }>>();
 	private readonly active = new Map<string, Problem>();
 	private readonly nodes = new Map<string, NodeSummary>();
 	/** The machines that are on and have had Docker running since they booted. */
@@ -76,6 +79,20 @@ export class Conditions {
 		return change && this.inputOf(change.seq);
 	}
 
+	/** Returns true if a task of this version of a service has run for long enough to show that its settings work. */
+	hasWorked({ id, template }: ServiceSummary, now: number): boolean {
+		return [...(this.runs.get(`${id} ${template}`)?.values() ?? [])].some(
+			({ from, to, hasFailed }) => (to ?? now) - from > (to === undefined || hasFailed ? WORKED_MS : STARTED_MS)
+		);
+	}
+
+	/** Returns the input that replaced the last version of a service that worked, or that created the service. */
+	firstBadChange(service: string, now: number): UserInput | undefined {
+		const changes = this.specs.get(service) ?? [];
+		const change = changes[changes.findLastIndex((one) => this.hasWorked(one.service, now)) + 1];
+		return change && this.inputOf(change.seq);
+	}
+
 	private set(fact: Fact, isTrue: boolean, seq: number): void {
 		const key = factKey(fact);
 		if (!isTrue) this.active.delete(key);
@@ -118,8 +135,7 @@ export class Conditions {
 			case 'store.apply':
 				return this.applyStore(event);
 			case 'task.state':
-				if (event.task.state === 'running') this.startedAt.set(event.task.id, event.task.stateAt);
-				return;
+				return this.applyTask(event);
 			case 'error':
 				this.errors.set(event.task.slice(event.task.lastIndexOf('.') + 1), event.text.value);
 				return;
@@ -212,6 +228,15 @@ export class Conditions {
 			this.trackList('unpublished', name, this.ports.get(id) ?? [], open, seq);
 			this.ports.set(id, open);
 		}
+	}
+
+	private applyTask({ task: { id, serviceId, template, state }, t }: Seen<'task.state'>): void {
+		const key = `${serviceId} ${template}`;
+		const runs = this.runs.get(key) ?? this.runs.set(key, new Map()).get(key)!;
+		const run = runs.get(id);
+		if (state === 'running' && !run) runs.set(id, { from: t });
+		else if (state !== 'running' && run && run.to === undefined)
+			Object.assign(run, { to: t, hasFailed: state !== 'shutdown' });
 	}
 
 	private applyContainer(event: Seen<'container'>): void {

@@ -8,8 +8,8 @@ import { causedBy, OUTAGES, rootOf, type Fact, type Problem } from './problem.ts
 
 /** How long a task may wait for room before that's a problem, in virtual ms. Its predecessor may still be stopping. */
 const ROOM_MS = 3000;
-/** If a task has run for this many virtual ms, its service's settings aren't why it fails later. */
-const WORKED_MS = 20_000;
+/** How long a task must run to count as recovered, in virtual ms. */
+const STABLE_MS = 5000;
 
 const servicesIn = ({ view }: Situation): ServiceSummary[] => [...(view.bestStore()?.services.values() ?? [])];
 
@@ -36,8 +36,9 @@ export function serviceProblems(situation: Situation, name: string, waiting: rea
 	];
 	if (!service.updateState.endsWith('paused')) return found;
 	const paused: Fact = { kind: 'updatePaused', name };
-	if (found.length > 0) return causedBy(paused, found);
-	return [{ chain: [paused], input: conditions.lastChange(name, ({ template }) => template) }];
+	if (found.length === 0) return [{ chain: [paused], input: undefined }];
+	// A long chain is easier to read without the pause, which its failing tasks imply.
+	return found.flatMap((one) => (one.chain.length > 2 ? one : causedBy(paused, [one])));
 }
 
 function placementProblems(situation: Situation, service: ServiceSummary, tasks: readonly TaskSummary[]): Problem[] {
@@ -55,7 +56,7 @@ function placementProblems(situation: Situation, service: ServiceSummary, tasks:
 			? candidates.flatMap(refusalsOf).find(({ filter }) => filter !== 'available')
 			: findings.flatMap(refusalsOf).find(({ filter }) => filter === 'constraint');
 	if (refusal?.filter !== 'constraint' && view.now - task.stateAt < ROOM_MS) return [];
-	const own = refusal && unmetSetting(situation, service, refusal);
+	const own = refusal && unmetSetting(situation, service, refusal, tasks.some(({ nodeId, state }) => nodeId && state !== 'pending'));
 	return own ? causedBy(unplaced, [own]) : [{ chain: [unplaced], input: undefined }];
 }
 
@@ -80,7 +81,8 @@ function lostPlace(situation: Situation, finding: NodeFinding): Problem[] {
 	return causes.every(({ length }) => length > 0) ? causes.flat() : [];
 }
 
-function unmetSetting({ conditions }: Situation, service: ServiceSummary, refusal: Refusal): Problem | undefined {
+/** @param doSomeFit true if other tasks have found a node, so that the number of replicas can be to blame */
+function unmetSetting({ conditions }: Situation, service: ServiceSummary, refusal: Refusal, doSomeFit: boolean): Problem | undefined {
 	const { name } = service;
 	const blame = (kind: Fact['kind'], detail: string, aspect: (one: ServiceSummary) => unknown): Problem => ({
 		chain: [{ kind, name, detail }],
@@ -92,9 +94,9 @@ function unmetSetting({ conditions }: Situation, service: ServiceSummary, refusa
 			return blame('constraint', constraintsOf(service), constraintsOf);
 		}
 		case 'resources':
-			return blame('resources', refusal.lacks, (one) => [one.settings?.value.reserved, one.replicas]);
+			return blame('resources', refusal.lacks, (one) => [one.settings?.value.reserved, doSomeFit && one.replicas]);
 		case 'port':
-			return blame('hostPort', String(refusal.port), (one) => [one.ports, one.replicas, one.settings?.value.order]);
+			return blame('hostPort', String(refusal.port), (one) => [one.ports, doSomeFit && one.replicas, one.settings?.value.order]);
 		case 'max replicas':
 			return blame('maxReplicas', String(refusal.max), ({ settings, replicas }) => [
 				settings?.value.maxPerNode,
@@ -116,14 +118,19 @@ function startProblems(
 	const { view, conditions } = situation;
 	const { name } = service;
 	const trouble = diagnoseService(view, service);
-	if (!trouble || trouble.kind === 'placement') return [];
 	const failing: Fact = { kind: 'failing', name };
-	if (trouble.kind === 'registry') return causedBy(failing, conditions.find(['offline', 'registryDown']));
-	const ended = tasks.filter(({ state }) => ['rejected', 'failed', 'complete'].includes(state));
-	const last = ended.reduce((a, b) => (b.stateAt >= a.stateAt ? b : a));
+	if (trouble?.kind === 'registry') return causedBy(failing, conditions.find(['offline', 'registryDown']));
+	const last = tasks
+		.filter(({ state }) => ['rejected', 'failed', 'complete'].includes(state))
+		.sort((a, b) => b.stateAt - a.stateAt)[0];
+	// A single failure usually means nothing, but it's enough to pause an update.
+	const hasPaused =
+		service.updateState.endsWith('paused') &&
+		!tasks.some(({ state, stateAt }) => state === 'running' && view.now - stateAt > STABLE_MS);
+	if (!last || (trouble ? trouble.kind === 'placement' : !hasPaused)) return [];
 	const disk = conditions.find(['diskFull'], view.machineOfNode(last.nodeId));
 	if (disk.length > 0) return causedBy(failing, disk);
-	if (trouble.kind === 'image') {
+	if (trouble?.kind === 'image') {
 		const input = conditions.lastChange(name, ({ image }) => image);
 		return [{ chain: [failing, { kind: 'noImage', name, detail: trouble.image }], input }];
 	}
@@ -133,15 +140,11 @@ function startProblems(
 	const needs = failures.map((journey) => requestCauses(situation, journey, [...waiting, name]));
 	const need = needs.find(({ length }) => length > 0);
 	if (need) return causedBy(failing, need);
-	const hasWorked = tasks.some(
-		({ id, state, stateAt }) =>
-			(state === 'running' ? view.now : stateAt) - (conditions.startedAt.get(id) ?? Infinity) > WORKED_MS
-	);
 	// Another service that isn't listening yet may be the cause, so the settings aren't blamed then.
-	const isOwn = !hasWorked && !failures.some((one) => ['no task', 'not listening'].includes(failedHop(one).failure!));
+	const isOwn = !failures.some((one) => ['no task', 'not listening'].includes(failedHop(one).failure!));
 	const error = errorText(conditions.errors.get(last.id) ?? last.err);
-	const cause: Fact = trouble.kind === 'ending' ? { kind: 'exits', name } : { kind: 'error', name, detail: error };
-	const input = isOwn ? conditions.lastChange(name, ({ template }) => template) : undefined;
+	const cause: Fact = last.state === 'complete' ? { kind: 'exits', name } : { kind: 'error', name, detail: error };
+	const input = isOwn ? conditions.firstBadChange(name, view.now) : undefined;
 	return [{ chain: [failing, cause], input }];
 }
 

@@ -53,7 +53,7 @@ export const lesson = {
 			`So far, so good. If nothing changes, you'll reach this goal in ${seconds} s.`,
 		notYet: 'Not yet:',
 		/** Comes before what's left of a goal's note, so it includes the space between sentences. */
-		inVain: "Waiting won't change this. ",
+		inVain: "Waiting won't change this.",
 		more: (count: number): string => (count === 1 ? 'One more goal follows.' : `${count} more goals follow.`),
 		progress: (reached: number, wanted: number): string => `${reached} of ${wanted}`,
 		/** What a step still offers apart from its goals. Commands are in backticks. */

@@ -1,4 +1,4 @@
-import { GUIDANCE } from '../../../../src/app/course/autoplay/lazy.ts';
+import { GUIDANCE, OBSTACLES } from '../../../../src/app/course/autoplay/lazy.ts';
 import { answerKey } from '../../../../src/classroom/progress/progress.ts';
 import { Branches } from '../../../../src/app/simulation/session/branches.svelte.ts';
 import { LessonNotes } from '../../../../src/app/simulation/session/notes.svelte.ts';
@@ -8,7 +8,7 @@ import { timelineAt } from '../../../../src/app/simulation/session/timeline.ts';
 import { Guide } from '../../../../src/app/page/state/guide.svelte.ts';
 import type { LessonPlay } from '../../../../src/cli/lessons/play.ts';
 
-await GUIDANCE.request();
+await Promise.all([GUIDANCE.request(), OBSTACLES.request()]);
 
 /** Plays a lesson without a page, and exposes the state that the page would show. */
 export class Guided {

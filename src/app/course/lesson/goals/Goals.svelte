@@ -85,6 +85,9 @@
 		return () => clearTimeout(timer);
 	});
 	let tried = $derived(!guide.preview && ((guide.state?.tried ?? false) || isSlow));
+	let note = $derived(tried && !isCopy && firstOpen !== undefined ? noteFor(session, lessonNav, firstOpen, t.inVain) : '');
+	/** True if a diagnosis comes first. */
+	let isNoteBelow = $derived(obstacleView !== undefined && (obstacle?.kind === 'blocking' || obstacle?.kind === 'suspected'));
 </script>
 
 {#if guide.goals.length > 0 || hasLine || isCopy || obstacleView}
@@ -121,7 +124,7 @@
 							goal={checks[index]!.goal}
 							check={isCopy ? undefined : states?.[index]}
 							isReached={isReached(index)}
-							say={tried && !isCopy && index === firstOpen ? noteFor(session, lessonNav, index, t.inVain) : ''}
+							say={index === firstOpen && !isNoteBelow ? note : ''}
 							hidden={!shown.includes(index)}
 						/>
 					{/each}
@@ -135,7 +138,7 @@
 					isFolded={isFolded && (compact || (isProject && guide.goalCount > 4))}
 				/>{/if}
 			{#if obstacle && obstacleView}
-				<obstacleView.Obstacle {session} {obstacle} />
+				<obstacleView.Obstacle {session} {obstacle} note={isNoteBelow ? note : ''} />
 			{:else if isFinished}
 				<p class="reached">
 					<Icon name="check" size={18} />{isLast && !lessonNav.isPractice ? t.lessonDone : t.stepDone}

@@ -1,6 +1,6 @@
 import { checksOf, type Lesson } from '../../../../core/lesson/lesson-types.ts';
 import type { CheckResult } from '../../../../core/lesson/expressions/evaluate.ts';
-import { GUIDANCE } from '../../autoplay/lazy.ts';
+import { OBSTACLES } from '../../autoplay/lazy.ts';
 import type { LessonNavigator } from '../../../page/state/lesson-navigator.svelte.ts';
 import type { Session } from '../../../simulation/session/session.svelte.ts';
 
@@ -35,9 +35,8 @@ export function noteFor(
 	inVain: string
 ): string {
 	const reason = reasonFor(session, lesson!, step, check);
-	if (session.facts.pastView) return reason;
-	// A missing resource explains more than the note, whose author may not have foreseen it.
-	if (guide.help.isExplained) return '';
-	const guidance = guide.help.isInVain ? GUIDANCE.loaded : undefined;
-	return guidance?.suggestsWaiting(reason) ? `${inVain}${guidance.withoutPromises(reason)}`.trim() : reason;
+	const state = guide.state?.checks[check];
+	if (session.facts.pastView || !state) return reason;
+	if (OBSTACLES.loaded?.overrulesNote(guide.help.obstacle, step, state)) return '';
+	return guide.help.isInVain && state.noteKind === 'waiting' ? inVain : reason;
 }

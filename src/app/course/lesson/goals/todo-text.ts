@@ -7,7 +7,7 @@ import type { Todo } from '../../../page/state/guide.svelte.ts';
 const MAX_COMMAND_LENGTH = 48;
 
 /** Returns a command line, or only its main program's name if the line is too long or can't be quoted. */
-export function shortCommand(line: string): string {
+function shortCommand(line: string): string {
 	if (line.length <= MAX_COMMAND_LENGTH && !/[`\n]|\{\{/.test(line)) return line;
 	return programName(line.split(/[|;&]/).find((part) => /^\s*(?:sudo )?docker /.test(part)) ?? line);
 }

@@ -1,4 +1,4 @@
-import type { LearnerAction } from '../../../../core/lesson/guide/learner-actions.ts';
+import type { Damage } from '../../../../core/lesson/guide/damage.ts';
 import type { AppState } from '../../../page/state/app-state.svelte.ts';
 
 /** Restarts the lesson at a step, and shows a notice that lets the learner undo the restart. */
@@ -16,7 +16,7 @@ export async function restartAt(app: AppState, index: number): Promise<void> {
  * complete by then, continues with the next one.
  * @param title the title of the notice that offers to undo this
  */
-export async function goBackTo(app: AppState, cause: LearnerAction, title: string): Promise<void> {
+export async function goBackTo(app: AppState, { cause, input }: Damage, title: string): Promise<void> {
 	const { lessonNav } = app;
 	const { session, step } = lessonNav;
 	if (!session) return;
@@ -25,7 +25,7 @@ export async function goBackTo(app: AppState, cause: LearnerAction, title: strin
 	const show = (index: number): void => lessonNav.showStep((lessonNav.targetStep = index), 'replace');
 	if (cause.step !== step) show(cause.step);
 	// Clusters that several labs share can't be rewound.
-	if (!(await time.undo(cause.t))) return restartAt(app, step);
+	if (!(await time.undo(input.t))) return restartAt(app, step);
 	const left = time.branches.others.find((branch) => branch.id === id);
 	if (lessonNav.session !== session || !left) return;
 	if (cause.step < step && lessonNav.guide.canLeave) await lessonNav.goToStep(cause.step + 1);

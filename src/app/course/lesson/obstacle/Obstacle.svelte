@@ -1,56 +1,52 @@
 <!-- @component Says what keeps the learner from finishing the step, with one button that goes back to before it. -->
 <script lang="ts">
+	import { tiePunctuation } from '../../../../common/tie-punctuation.ts';
 	import type { Obstacle } from '../../../../core/lesson/guide/obstacle.ts';
-	import { parseResource } from '../../../../core/lesson/guide/resources.ts';
+	import { DIAGNOSIS_TEXTS } from '../../../cluster/explanation/diagnosis-texts.ts';
+	import ProblemNote from '../../../cluster/explanation/ProblemNote.svelte';
 	import { firstClick } from '../../../ui/dom/first-click.ts';
-	import Icon from '../../../ui/icons/Icon.svelte';
-	import Coded from '../../../ui/widgets/Coded.svelte';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
-	import { shortCommand } from '../goals/todo-text.ts';
 	import { goBackTo, restartAt } from '../navigation/restart.ts';
 	import { OBSTACLE_TEXTS } from './texts.ts';
 
-	let { session, obstacle }: { session: Session; obstacle: Obstacle } = $props();
+	interface Props {
+		session: Session;
+		obstacle: Obstacle;
+		/** The open goal's note as HTML, if it still applies. */
+		note: string;
+	}
+
+	let { session, obstacle, note }: Props = $props();
 	const app = useApp();
 	const { settings, lessonNav } = app;
 	let t = $derived(OBSTACLE_TEXTS[settings.language].current?.obstacle);
-	let command = $derived(obstacle.cause ? shortCommand(obstacle.cause.text) : '');
-
-	let problem = $derived.by(() => {
-		if (!t) return '';
-		if (!('resource' in obstacle)) return t[obstacle.kind](command);
-		const { kind, name } = parseResource(obstacle.resource);
-		return t[obstacle.kind](t.lost[kind](name));
-	});
-
-	/** The sentence that says how far the button rewinds, or '' if the notice already names that command. */
-	let how = $derived.by(() => {
-		const { kind, cause } = obstacle;
-		if (!cause) return t?.howRestart ?? '';
-		const step = cause.step === lessonNav.step ? 0 : cause.step + 1;
-		return step === 0 && kind.startsWith('change') ? '' : (t?.how(command, step) ?? '');
-	});
+	let kept = $derived(DIAGNOSIS_TEXTS[settings.language].current?.diagnosis.kept);
+	let { kind, damage } = $derived(obstacle);
+	let remark = $derived(kind === 'blocking' || kind === 'asked' ? '' : (t?.[kind] ?? ''));
 
 	function restore(): void {
 		// Move the focus first, because the button is about to be removed.
 		document.querySelector<HTMLElement>('#lesson h1')?.focus({ preventScroll: true });
-		void (obstacle.cause ? goBackTo(app, obstacle.cause, t!.wentBack) : restartAt(app, lessonNav.step));
+		void (damage ? goBackTo(app, damage, t!.wentBack) : restartAt(app, lessonNav.step));
 	}
 </script>
 
-{#if t}
-	{@const { cause } = obstacle}
-	<div class="note current" data-obstacle={obstacle.kind}>
-		<Icon name="undo" size={18} />
-		<div>
-			<p role="status"><Coded text={problem} /></p>
-			<button class="button small" disabled={session.time.isChanging} onclick={firstClick(restore)}>
-				{'resource' in obstacle ? t.restore : cause ? t.goBack : settings.t.step.again}
-			</button>
-			<p class="how">
-				<Coded text={how + t.kept} />
-			</p>
+{#if t && kept}
+	<div class="note current" data-obstacle={kind}>
+		<div role="status" aria-atomic="false">
+			{#if damage}
+				{@const when = damage.cause.step === lessonNav.step ? '' : t.toStep(damage.cause.step + 1)}
+				<ProblemNote {session} problem={damage} {remark} {when} onback={restore}>
+					{#if note}<p>{@html tiePunctuation(note)}</p>{/if}
+				</ProblemNote>
+			{:else}
+				{#if remark}<p>{remark}</p>{/if}
+				<button class="button small" disabled={session.time.isChanging} onclick={firstClick(restore)}>
+					{settings.t.step.again}
+				</button>
+				<p class="how">{t.howRestart + kept}</p>
+			{/if}
 		</div>
 	</div>
 {/if}
@@ -61,10 +57,6 @@
 		gap: 0.375rem;
 		justify-items: start;
 		min-width: 0;
-	}
-
-	.note > :global(svg) {
-		flex: none;
 	}
 
 	.how {

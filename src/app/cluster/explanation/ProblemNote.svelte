@@ -1,0 +1,83 @@
+<!-- @component Describes one problem and its cause, with buttons that point at it and that go back to before it. -->
+<script lang="ts">
+	import type { Snippet } from 'svelte';
+	import { changesSince } from '../../../core/lesson/guide/learner-actions.ts';
+	import type { Problem, UserInput } from '../../../core/view/diagnosis/problem.ts';
+	import { isFileInput } from '../../../core/world/file-inputs.ts';
+	import { problemText, quote } from '../../../languages/narration/problem-text.ts';
+	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import { firstClick } from '../../ui/dom/first-click.ts';
+	import Coded from '../../ui/widgets/Coded.svelte';
+	import { DIAGNOSIS_TEXTS } from './diagnosis-texts.ts';
+	import { marksOf } from './problem-marks.ts';
+
+	interface Props {
+		session: Session;
+		problem: Problem;
+		/** Sentences to add to the diagnosis, and to put in front of what going back does. */
+		remark?: string;
+		when?: string;
+		onshow?: () => void;
+		/** Omitted if the cluster can't be rewound. */
+		onback?: ((input: UserInput) => void) | undefined;
+		children?: Snippet;
+	}
+
+	let { session, problem, remark = '', when = '', onshow, onback, children }: Props = $props();
+	const { settings, workspace } = useApp();
+	let t = $derived(DIAGNOSIS_TEXTS[settings.language].current?.diagnosis);
+	let marks = $derived(marksOf(problem, session.selection.names));
+	let input = $derived(onback && problem.input);
+	let undone = $derived.by(() => {
+		if (!input || !t) return '';
+		const since = input.t;
+		const saves = session.files.saveCount > 0 || session.files.hasSaved ? session.inputs.filter(isFileInput) : [];
+		const files = new Set(saves.flatMap((save) => (save.t >= since ? save.path.split('/').at(-1)! : [])));
+		const changes = changesSince(input, session.facts.present).map(({ text }) => quote(text));
+		return t.undoes(changes, [...files].map(quote));
+	});
+
+	function show(): void {
+		workspace.showDiagram(marks.diagram);
+		session.selection.highlightBriefly(marks.things);
+		onshow?.();
+	}
+</script>
+
+{#if t}
+	<div class="problem">
+		<p><Coded text={problemText(problem, t) + remark} /></p>
+		{@render children?.()}
+		{#if input || marks.things.length > 0}
+			<div class="buttons">
+				{#if input}
+					<button class="button small" disabled={session.time.isChanging} onclick={firstClick(() => onback!(input))}
+						>{t.goBack}</button
+					>
+				{/if}
+				{#if marks.things.length > 0}<button class="button small" onclick={show}>{t.show}</button>{/if}
+			</div>
+		{/if}
+		{#if input}<p class="how"><Coded text={when + undone + t.kept} /></p>{/if}
+	</div>
+{/if}
+
+<style>
+	.problem {
+		display: grid;
+		gap: 0.375rem;
+		min-width: 0;
+	}
+
+	.buttons {
+		display: flex;
+		flex-wrap: wrap;
+		gap: 0.375rem;
+	}
+
+	.how {
+		color: var(--ink-2);
+		font-size: 0.78125rem;
+	}
+</style>

@@ -1,0 +1,69 @@
+<!-- @component The "Why?" button of sandboxes and posts, which lists what isn't working. -->
+<script lang="ts">
+	import type { Problem, UserInput } from '../../../core/view/diagnosis/problem.ts';
+	import type { DiagnosisTexts } from '../../../languages/en/diagnosis.ts';
+	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import Popover from '../../ui/widgets/Popover.svelte';
+	import ProblemNote from './ProblemNote.svelte';
+
+	interface Props {
+		session: Session;
+		problems: readonly Problem[];
+		t: DiagnosisTexts;
+		canRewind: boolean;
+		/** Called when a button has closed the list, so that the focus needs a new place. */
+		onleave: () => void;
+	}
+
+	let { session, problems, t, canRewind, onleave }: Props = $props();
+	const MAX_PROBLEMS = 6;
+	let open = $state(false);
+	let button = $state<HTMLElement>();
+	/** Open downwards if there's room, so that the diagram stays in view. */
+	let isLow = $derived(open && button !== undefined && button.getBoundingClientRect().top > innerHeight * 0.66);
+
+	function leave(): void {
+		open = false;
+		onleave();
+	}
+
+	function goBack(input: UserInput): void {
+		leave();
+		void session.time.undo(input.t);
+	}
+</script>
+
+<Popover bind:open label={t.title} role="dialog" side={isLow ? 'above' : 'below'} align="end">
+	{#snippet trigger(opens)}
+		<button class="button small" aria-label={t.whyLong} bind:this={button} {@attach opens}>{t.why}</button>
+	{/snippet}
+	<ul tabindex="-1" data-first>
+		{#each problems.slice(0, MAX_PROBLEMS) as problem, i (i)}
+			<li><ProblemNote {session} {problem} onshow={leave} onback={canRewind ? goBack : undefined} /></li>
+		{/each}
+		{#if problems.length > MAX_PROBLEMS}<li>{t.more(problems.length - MAX_PROBLEMS)}</li>{/if}
+	</ul>
+</Popover>
+
+<style>
+	button {
+		white-space: nowrap;
+	}
+
+	ul {
+		width: min(25rem, calc(100vw - 2rem));
+		margin: 0;
+		padding: 0;
+		outline: none;
+		line-height: 1.4;
+		list-style: none;
+	}
+
+	li {
+		padding: 0.5rem 0.625rem;
+	}
+
+	li + li {
+		border-top: 1px solid var(--line);
+	}
+</style>

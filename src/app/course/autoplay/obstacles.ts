@@ -1,0 +1,9 @@
+export {
+	doubtsAt,
+	firstEarlyAction,
+	lookAheadKey,
+	needsRuns,
+	obstacleIn,
+	overrulesNote
+} from '../../../core/lesson/guide/obstacle.ts';
+export { forecastsOf } from './forecasts.svelte.ts';
