@@ -10,6 +10,8 @@ export const byTier = <T>(usual: T, full: T): T => (IS_FULL ? full : usual);
 export const SAMPLES = {
 	/** Lessons and incidents to test with detours, jumps, skipped steps, other seeds and earlier editions. */
 	lessons: ['first-swarm', 'deep-dive-backup', 'incident-no-leader'],
+	/** Lessons whose steps are broken on purpose, to test the diagnosis. */
+	broken: ['first-swarm', 'deep-dive-logs'],
 	/** Lessons to test with wrong attempts. lessons/lessons.test.ts tries those of the first lesson. */
 	attempted: ['deep-dive-backup', 'deep-dive-services', 'classic-swarm', 'ship-stack'],
 	/** Lessons and incidents to play as earlier versions wrote them. */

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
-import { obstacle } from '../../../src/languages/en/obstacle.ts';
+import { diagnosis } from '../../../src/languages/en/diagnosis.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
-import { axe, useSite } from '../support/site.ts';
+import { axe, startSandbox, useSite } from '../support/site.ts';
 
 const site = useSite().withoutMotion();
 
@@ -37,12 +37,14 @@ it(
 
 it('one button restores a removed service, and the learner can return to their work', async () => {
 	const page = await site.open('#/lesson/first-swarm/scale');
-	await run(page, 'docker service rm web');
+	await run(page, 'docker service ls -q | xargs docker service rm');
+	await run(page, 'touch notes.txt');
 	const notice = page.locator('#goals [data-obstacle]');
-	await expect.poll(() => notice.textContent()).toContain('You removed web, which this step needs.');
+	await expect.poll(() => notice.textContent()).toContain('This also undoes touch notes.txt.');
+	expect(await notice.textContent()).toContain('The service web is gone. You removed it with docker service ls -q | xargs docker service rm.');
 	expect(await axe(page)).toEqual([]);
 	await site.picture(page, 'step-needs');
-	await notice.getByRole('button', { name: obstacle.restore }).click();
+	await notice.getByRole('button', { name: diagnosis.goBack }).click();
 	await expect.poll(() => services(page)).toEqual(['web']);
 	await notice.waitFor({ state: 'detached' });
 	await page.getByRole('button', { name: en.step.kept.back }).click();
@@ -54,8 +56,26 @@ it("a goal stops telling the learner to wait once waiting can't help", { tags: '
 	await page.evaluate(() => window.swarmlab.speed(25));
 	await run(page, 'docker service update -d --replicas 6 --constraint-add node.labels.ssd==yes web');
 	const goals = page.locator('#goals');
-	await expect.poll(() => goals.textContent()).toContain(en.goals.inVain.trim());
-	await goals.getByRole('button', { name: obstacle.goBack }).waitFor();
+	await expect.poll(() => goals.textContent()).toContain('no node matches node.labels.ssd==yes');
+	await goals.getByRole('button', { name: diagnosis.goBack }).waitFor();
 	expect(await goals.textContent()).not.toContain('still starting');
 	await site.picture(page, 'waiting-in-vain');
+});
+
+it('the sandbox says why a task has no node, points at the cause, and goes back to before it', async () => {
+	const page = await site.open('#/sandbox');
+	await startSandbox(page, 1, 2);
+	await run(page, 'docker node update --availability drain wrk1');
+	await run(page, 'docker service create -d --name db --constraint node.hostname==wrk1 redis');
+	const why = page.getByRole('button', { name: diagnosis.whyLong });
+	const list = page.getByRole('dialog', { name: diagnosis.title });
+	await why.click();
+	await expect.poll(() => list.textContent()).toContain("A task of db can't be placed, because wrk1 is drained.");
+	expect(await axe(page)).toEqual([]);
+	await list.getByRole('button', { name: diagnosis.show }).click();
+	await page.locator('#diagram RING').first().waitFor();
+	await why.click();
+	await list.getByRole('button', { name: diagnosis.goBack }).click();
+	await why.waitFor({ state: 'detached' });
+	await expect.poll(() => services(page)).toEqual([]);
 });

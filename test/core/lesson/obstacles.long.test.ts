@@ -1,15 +1,18 @@
 // Tests the message that a learner sees when a step can't be finished any more, and where its button takes them.
 import { describe, expect, it } from 'vitest';
-import { testCurious } from '../../../src/cli/lessons/curious/curious-learner.ts';
+import { CuriousLearner, testCurious } from '../../../src/cli/lessons/curious/curious-learner.ts';
 import { TerminalPlay } from '../../../src/cli/lessons/curious/terminal-play.ts';
 import { LessonPlay } from '../../../src/cli/lessons/play.ts';
 import { lookAhead } from '../../../src/core/lesson/guide/look-ahead.ts';
 import { doubtsAt, obstacleIn, type Obstacle } from '../../../src/core/lesson/guide/obstacle.ts';
-import { suggestsWaiting, withoutPromises } from '../../../src/core/lesson/guide/patience.ts';
+import { changesSince } from '../../../src/core/lesson/guide/learner-actions.ts';
 import { runSolutions } from '../../../src/core/lesson/guide/solution-run.ts';
-import type { Action, Lesson } from '../../../src/core/lesson/lesson-types.ts';
+import { checksOf, type Action, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
 import { playNow } from '../../../src/core/lesson/run/player.ts';
+import { rootOf } from '../../../src/core/view/diagnosis/problem.ts';
+
+const UNPLACEABLE = 'docker service update -d --constraint-add node.labels.x==y web';
 
 const fence = (name: string, ...lines: string[]): string => ['```' + name, ...lines, '```'].join('\n');
 const step = (id: string, commands: string[], that: string, say = 'The replicas are still starting.'): string =>
@@ -56,25 +59,44 @@ const obstacleOf = (play: TerminalPlay, isInVain = false, of = lesson): Obstacle
 
 describe('missing prerequisites of a step', () => {
 	it.each([
-		['scale', ['docker service rm web', 'docker service ls'], 'needed', 'service web'],
-		['read', ['docker service remove web'], 'neededLater', 'service web'],
-		['read', ['rm note.txt'], 'needed', 'file mgr1:/root/note.txt'],
-		['scale', ['power off mgr1'], 'needed', 'machine mgr1'],
-		['scale', ['power off mgr2', 'power off mgr3'], 'needed', 'quorum ']
-	])('are reported in `%s` after %j, and going back restores them', (id, lines, kind, resource) => {
-		const play = after(id, ...lines);
-		const obstacle = obstacleOf(play);
-		expect(obstacle).toMatchObject({ kind, resource });
-		const restored = play.undo(obstacle!.cause!.t);
-		expect([obstacleOf(restored), restored.runner.inventory!.present.has(resource as 'quorum ')]).toEqual([
-			undefined,
-			true
-		]);
+		['scale', ['docker service rm web'], 'blocking', 'noService web'],
+		['scale', ['docker service ls -q | xargs docker service rm'], 'blocking', 'noService web'],
+		['scale', ['touch notes.txt', 'docker service ls && docker service rm web'], 'blocking', 'noService web'],
+		['read', ['docker service remove web'], 'later', 'noService web'],
+		['read', ['rm note.txt'], 'blocking', 'noFile /root/note.txt'],
+		['scale', ['power off mgr1'], 'blocking', 'off mgr1'],
+		['scale', ['power off mgr2', 'power off mgr3'], 'blocking', 'off mgr3']
+	])('are reported in `%s` after %j, and going back restores them', (id, lines, kind, root) => {
+		const play = after(id, ...lines, 'touch later.txt');
+		const { damage, ...obstacle } = obstacleOf(play)!;
+		const cause = rootOf(damage!);
+		expect([obstacle.kind, `${cause.kind} ${cause.name}`, damage!.input.text]).toEqual([kind, root, lines.at(-1)]);
+		const undone = changesSince(damage!.input, play.facts).map(({ text }) => text);
+		if (root !== 'off mgr1' && root !== 'off mgr3') expect(undone).toEqual(['touch later.txt']);
+		expect(obstacleOf(play.undo(damage!.input.t))).toBeUndefined();
+	});
+
+	it("are reported before the solution's run is known, unless the step does something similar", () => {
+		const kindAfter = (id: string): string | undefined => {
+			const { runner, facts } = after(id, 'docker service remove web');
+			return obstacleIn(lesson, runner.state.current, facts, undefined, false)?.kind;
+		};
+		expect([kindAfter('scale'), kindAfter('remove')]).toEqual(['blocking', undefined]);
+	});
+
+	it("are all that's reported in a challenge", () => {
+		const challenge = { ...lesson, steps: lesson.steps.map((one) => ({ ...one, challenge: true })) };
+		const [removed, unplaced] = ['docker service rm web', `${UNPLACEABLE}; sleep 20`].map(
+			(line) => obstacleOf(after('scale', line), true, challenge)?.damage?.input.text
+		);
+		expect([removed, unplaced]).toEqual(['docker service rm web', undefined]);
 	});
 
 	it.each([
 		['scale', ['rm note.txt']],
 		['scale', ['power off wrk1']],
+		['scale', ['reboot']],
+		['scale', ['systemctl restart docker']],
 		['scale', ['power off mgr1', 'power on mgr1']],
 		['scale', ['docker service create -d --name mine nginx', 'docker service rm mine']],
 		['create', ['docker service create -d --name web redis', 'docker service rm web']],
@@ -101,12 +123,11 @@ describe('waiting', () => {
 		expect(playNow(lookAhead(runner, machines))).toBeGreaterThan(0);
 	});
 
-	it("doesn't help if replicas can't start, so the page offers to rewind to before the likely cause", () => {
-		const change = 'docker service update -d --constraint-add node.labels.x==y web';
-		const play = after('scale', change, 'docker service scale -d web=2');
+	it("doesn't help if replicas can't start, so the page offers to rewind to before the cause", () => {
+		const play = after('scale', UNPLACEABLE, 'docker service scale -d web=2');
 		expect(doubtsAt(lesson, 2, play.facts, false)).toBeLessThan(play.world.sim.now + 5000);
 		expect(playNow(lookAhead(play.runner, play.machines))).toBe(0);
-		expect(obstacleOf(play, true)).toMatchObject({ kind: 'change', cause: { text: change } });
+		expect(obstacleOf(play, true)).toMatchObject({ kind: 'blocking', damage: { input: { text: UNPLACEABLE } } });
 	});
 
 	it("doesn't help after rewinding to a time when an earlier step was incomplete", () => {
@@ -116,22 +137,47 @@ describe('waiting', () => {
 		expect(obstacleOf(play, true)).toEqual({ kind: 'rewound' });
 	});
 
+});
+
+describe('the keys of a note', () => {
+	const kindsOf = (...says: string[]): unknown[] =>
+		lessonOf(...says.map((say, i) => step(`s${i}`, ['ls'], 'false', say))).steps.map(
+			(one) => checksOf(one)[0]!.else[0]!.kind
+		);
+
 	it.each([
-		['The swarm is still replacing the replicas.', ''],
-		[
-			'Traefik is starting. If it takes more than a minute, read its log.',
-			'If it takes more than a minute, read its log.'
-		],
-		['Some of the five containers aren’t running yet.', 'Some of the five containers aren’t running yet.'],
-		['管理节点已经发现了。继续观察图中的变化。', '管理节点已经发现了。']
-	])('is suggested by "%s"', (say, rest) => {
-		expect([suggestsWaiting(say), withoutPromises(say)]).toEqual([true, rest]);
+		['The swarm is still replacing the replicas.', 'waiting'],
+		['Please wait.', 'waiting'],
+		['管理节点已经发现了。继续观察图中的变化。', 'waiting'],
+		['Run `docker service rm web`, and try again.', 'removes'],
+		['Traefik is starting. If it takes more than a minute, read its log.', undefined],
+		['The container is restarting because the password is wrong.', undefined],
+		['你还没有扩容。', undefined]
+	])('follow from "%s" in a lesson that has none', (say, kind) => expect(kindsOf(say)).toEqual([kind]));
+
+	it('decide alone in a lesson that has one', () => {
+		expect(kindsOf('It is still starting.', 'Have a coffee.\n    waiting: true')).toEqual([undefined, 'waiting']);
 	});
 
-	it.each(['Docker is still running on <code>wrk1</code>.', 'You haven’t scaled it yet.', '你还没有扩容。'])(
-		'isn’t suggested by "%s"',
-		(say) => expect([suggestsWaiting(say), withoutPromises(say)]).toEqual([false, say])
-	);
+	it.each([
+		['waiting: soon', '`waiting` must be true or false'],
+		['waiting: true\n    restart: true', "can't have both `waiting` and `restart`"],
+		['silent: true', "a `silent` item can't have a `say`"]
+	])('are checked: %j', (keys, message) => expect(() => kindsOf(`Text\n    ${keys}`)).toThrow(message));
+
+	it.each([
+		['restart', 'ls', 'asked'],
+		['removes', 'docker service rm web', undefined],
+		['waiting', 'docker service rm web', 'blocking']
+	])('with `%s`, make `%s` lead to the obstacle %s', (key, text, kind) => {
+		const own = lessonOf(
+			step('create', ['docker service create -d --name web nginx'], 'services.web.running == 1'),
+			step('scale', ['docker service scale -d web=2'], 'services.web.running == 2', `Text\n    ${key}: true`)
+		);
+		const play = TerminalPlay.at(own, 1);
+		play.type([{ type: 'command', node: 'mgr1', text }]);
+		expect(new CuriousLearner(play).obstacle()?.kind).toBe(kind);
+	});
 });
 
 it('the simulated "curious learner" reports a step that can\'t be finished', () => {

@@ -222,6 +222,13 @@ describe('shared advice', () => {
 		]);
 	});
 
+	it.each([
+		['its key', 'en: Soon {service}.\n  zh-CN: 好。\n  waiting: true'],
+		["the original's wording, if the lesson has no keys", 'en: The {service} is still starting.\n  zh-CN: 好。']
+	])('asks for patience in each language, because of %s', (_, entry) => {
+		expect(reasons({ 'advice.yaml': `missing:\n  ${entry}` })).toMatchObject([{ kind: 'waiting' }, { kind: 'waiting' }]);
+	});
+
 	it("is overridden by an item's own `when` and by the lesson's own file", () => {
 		expect(reasons(en('web }', 'web, when: "false" }'))[1]).toEqual({ when: 'false', say: '没有 web。' });
 		const own = { 'advice.yaml': 'missing:\n  en: Try {service} with ${tag} or {{end}}' };

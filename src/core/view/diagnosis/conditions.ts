@@ -21,7 +21,7 @@ const SWARM_PORTS = [2377, 4789, 7946];
 export class Conditions {
 	/** The key of each condition that has ever begun, in order. */
 	readonly begun: string[] = [];
-	/** All changes to each service, by name. A service that is created again starts a new list. */
+	/** The changes to each service since its creation, by name, without those that were rolled back. */
 	readonly specs = new Map<string, Seen<'service.change'>[]>();
 	/** The last error that each task's program has logged, by task ID. */
 	readonly errors = new Map<string, string>();
@@ -71,11 +71,11 @@ export class Conditions {
 		return fault;
 	}
 
-	/** Returns the input that last changed an aspect of a service, or that created the service. */
+	/** Returns the input that last changed an aspect of a service. Changes to the value `false` don't count. */
 	lastChange(service: string, aspect: (service: ServiceSummary) => unknown): UserInput | undefined {
 		const changes = this.specs.get(service) ?? [];
 		const valueAt = (i: number): string => JSON.stringify(aspect(changes[i]!.service));
-		const change = changes.findLast((_, i) => i === 0 || valueAt(i) !== valueAt(i - 1));
+		const change = changes.findLast((_, i) => valueAt(i) !== 'false' && (i === 0 || valueAt(i) !== valueAt(i - 1)));
 		return change && this.inputOf(change.seq);
 	}
 
@@ -208,7 +208,10 @@ export class Conditions {
 		const { name } = service;
 		if (what === 'created' || !this.specs.has(name)) this.specs.set(name, []);
 		const before = this.specs.get(name)!.at(-1)?.service ?? service;
-		this.specs.get(name)!.push(event);
+		const changes = this.specs.get(name)!;
+		const isUndo = what === 'rolled back' && changes.at(-2)?.service.template === service.template;
+		if (isUndo) changes.pop();
+		else changes.push(event);
 		this.set({ kind: 'noService', name }, what === 'removed', seq);
 		if (what === 'removed') return this.end(['scaledToZero', 'detached', 'unpublished'], name);
 		this.set({ kind: 'scaledToZero', name }, service.mode === 'replicated' && service.replicas === 0, seq);

@@ -1,13 +1,12 @@
 // Finds out why a service's tasks aren't running, and why a request fails. Each can be the other's cause.
-import type { Hop, NodeFinding, Refusal, ServiceSummary, TaskSummary } from '../../trace-events.ts';
+import type { Hop, ServiceSummary, TaskSummary } from '../../trace-events.ts';
 import type { JourneyView } from '../reducers/journeys.ts';
 import { errorText } from '../text/trace-texts.ts';
 import { diagnoseService } from './hangs.ts';
-import { barriers, nodeProblems, type Situation } from './node-problems.ts';
+import { barriers, type Situation } from './node-problems.ts';
+import { placementProblems } from './placement-problems.ts';
 import { causedBy, OUTAGES, rootOf, type Fact, type Problem } from './problem.ts';
 
-/** How long a task may wait for room before that's a problem, in virtual ms. Its predecessor may still be stopping. */
-const ROOM_MS = 3000;
 /** How long a task must run to count as recovered, in virtual ms. */
 const STABLE_MS = 5000;
 
@@ -39,73 +38,6 @@ export function serviceProblems(situation: Situation, name: string, waiting: rea
 	if (found.length === 0) return [{ chain: [paused], input: undefined }];
 	// A long chain is easier to read without the pause, which its failing tasks imply.
 	return found.flatMap((one) => (one.chain.length > 2 ? one : causedBy(paused, [one])));
-}
-
-function placementProblems(situation: Situation, service: ServiceSummary, tasks: readonly TaskSummary[]): Problem[] {
-	const { view } = situation;
-	const task = tasks.find(({ state, desired, err }) => state === 'pending' && desired === 'running' && err !== '');
-	if (!task) return [];
-	const findings = view.placements.get(task.id)?.nodes ?? [];
-	const unplaced: Fact = { kind: 'unplaced', name: service.name };
-	const lost = findings.flatMap((finding) => lostPlace(situation, finding));
-	if (lost.length > 0) return causedBy(unplaced, [...new Set(lost)]);
-	// A node that misses a constraint was never a candidate, so the other nodes' refusals explain more.
-	const candidates = findings.filter((one) => !refusalsOf(one).some(({ filter }) => filter === 'constraint'));
-	const refusal =
-		candidates.length > 0
-			? candidates.flatMap(refusalsOf).find(({ filter }) => filter !== 'available')
-			: findings.flatMap(refusalsOf).find(({ filter }) => filter === 'constraint');
-	if (refusal?.filter !== 'constraint' && view.now - task.stateAt < ROOM_MS) return [];
-	const own = refusal && unmetSetting(situation, service, refusal, tasks.some(({ nodeId, state }) => nodeId && state !== 'pending'));
-	return own ? causedBy(unplaced, [own]) : [{ chain: [unplaced], input: undefined }];
-}
-
-const refusalsOf = ({ refusal, others = [] }: NodeFinding): Refusal[] => (refusal ? [refusal, ...others] : []);
-
-/** Returns the conditions that keep a task off a node, unless the node wouldn't take the task anyway. */
-function lostPlace(situation: Situation, finding: NodeFinding): Problem[] {
-	const { view, conditions } = situation;
-	const machine = view.machineOfNode(finding.nodeId);
-	const causes = refusalsOf(finding).map((refusal) => {
-		if (refusal.filter === 'available')
-			return [...conditions.find(['drained', 'paused'], machine), ...nodeProblems(situation, machine)];
-		if (refusal.filter !== 'constraint') return [];
-		return conditions.all.filter((one) => {
-			const { kind, name, detail = '' } = rootOf(one);
-			if (kind === 'left') return refusal.constraint === `node.hostname == ${name}`;
-			if (name !== machine) return false;
-			if (kind === 'demoted') return refusal.constraint.startsWith('node.role ');
-			return kind === 'unlabelled' && refusal.constraint === `node.labels.${detail.replace('=', ' == ')}`;
-		});
-	});
-	return causes.every(({ length }) => length > 0) ? causes.flat() : [];
-}
-
-/** @param doSomeFit true if other tasks have found a node, so that the number of replicas can be to blame */
-function unmetSetting({ conditions }: Situation, service: ServiceSummary, refusal: Refusal, doSomeFit: boolean): Problem | undefined {
-	const { name } = service;
-	const blame = (kind: Fact['kind'], detail: string, aspect: (one: ServiceSummary) => unknown): Problem => ({
-		chain: [{ kind, name, detail }],
-		input: conditions.lastChange(name, aspect)
-	});
-	switch (refusal.filter) {
-		case 'constraint': {
-			const constraintsOf = ({ settings }: ServiceSummary): string => settings?.value.constraints.join(', ') ?? '';
-			return blame('constraint', constraintsOf(service), constraintsOf);
-		}
-		case 'resources':
-			return blame('resources', refusal.lacks, (one) => [one.settings?.value.reserved, doSomeFit && one.replicas]);
-		case 'port':
-			return blame('hostPort', String(refusal.port), (one) => [one.ports, doSomeFit && one.replicas, one.settings?.value.order]);
-		case 'max replicas':
-			return blame('maxReplicas', String(refusal.max), ({ settings, replicas }) => [
-				settings?.value.maxPerNode,
-				settings?.value.order,
-				replicas
-			]);
-		default:
-			return undefined;
-	}
 }
 
 /** Returns why tasks that have a node don't start, or don't keep running. */
