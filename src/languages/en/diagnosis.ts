@@ -29,7 +29,8 @@ const facts: Record<FactKind, (name: string, detail: string, fact: Fact) => stri
 	demoted: (name) => `${name} is no longer a manager`,
 	unlabelled: (name, label) => `${name} no longer has the label ${label}`,
 	diskFull: (name) => `the disk of ${name} is full`,
-	blocked: (name, _, { detail }) => `a firewall blocks ${detail === '0' ? 'encrypted traffic' : `port ${detail}`} on ${name}`,
+	blocked: (name, _, { detail }) =>
+		`a firewall blocks ${detail === '0' ? 'encrypted traffic' : `port ${detail}`} on ${name}`,
 	cut: (name, other) => `the link between ${name} and ${other} is cut`,
 	isolated: (name) => `${name} can't reach the swarm's leader`,
 	joining: (name) => `${name} can't join the swarm`,
@@ -38,6 +39,7 @@ const facts: Record<FactKind, (name: string, detail: string, fact: Fact) => stri
 	detached: (name, network) => `${name} is no longer on the network ${network}`,
 	unpublished: (name, _, { detail }) => `${name} no longer publishes port ${detail}`,
 	unplaced: (name) => `a task of ${name} can't be placed`,
+	stranded: (name) => `${name} has lost its tasks`,
 	failing: (name) => `the tasks of ${name} are failing`,
 	updatePaused: (name) => `the update of ${name} is paused`,
 	unreached: (name, host) => `a connection from ${name} to ${host} failed`,
@@ -89,7 +91,10 @@ export const diagnosis = {
 		sentence(cause ? `${symptom}, because ${cause}` : symptom!),
 		...(deeper.length > 0 ? [`That's because ${deeper.join(': ')}.`] : [])
 	],
-	input: (kind: FactKind, input: string): string => kind === 'error' || kind === 'exits' ? `No new task has stayed up since you ran ${input}.` : `You ${deeds[kind] ?? 'did that'} with ${input}.`,
+	input: (kind: FactKind, input: string): string =>
+		kind === 'error' || kind === 'exits'
+			? `No new task has stayed up since you ran ${input}.`
+			: `You ${deeds[kind] ?? 'did that'} with ${input}.`,
 	space: ' ',
 	why: 'Why?',
 	whyLong: "Why? See what isn't working",

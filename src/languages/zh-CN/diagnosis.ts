@@ -41,6 +41,7 @@ export const diagnosis: DiagnosisTexts = {
 		detached: (name, network) => `${name} 已经不在 ${network} 网络里`,
 		unpublished: (name, _, { detail }) => `${name} 不再发布 ${detail} 端口`,
 		unplaced: (name) => `${name} 有任务无法调度`,
+		stranded: (name) => `${name} 的任务都不可用了`,
 		failing: (name) => `${name} 的任务运行失败`,
 		updatePaused: (name) => `${name} 的更新暂停了`,
 		unreached: (name, host) => `${name} 访问 ${host} 失败`,
@@ -58,7 +59,9 @@ export const diagnosis: DiagnosisTexts = {
 		...(deeper.length > 0 ? [`这又是因为${spaced(deeper.join('：'))}。`] : [])
 	],
 	input: (kind, input) =>
-		kind === 'error' || kind === 'exits' ? `自从你执行 ${input}，新任务就没有稳定运行过。` : `起因是你执行了 ${input}。`,
+		kind === 'error' || kind === 'exits'
+			? `自从你执行 ${input}，新任务就没有稳定运行过。`
+			: `起因是你执行了 ${input}。`,
 	space: '',
 	why: '为什么？',
 	whyLong: '为什么？查看哪里出了问题',

@@ -41,7 +41,9 @@ it('one button restores a removed service, and the learner can return to their w
 	await run(page, 'touch notes.txt');
 	const notice = page.locator('#goals [data-obstacle]');
 	await expect.poll(() => notice.textContent()).toContain('This also undoes touch notes.txt.');
-	expect(await notice.textContent()).toContain('The service web is gone. You removed it with docker service ls -q | xargs docker service rm.');
+	expect(await notice.textContent()).toContain(
+		'The service web is gone. You removed it with docker service ls -q | xargs docker service rm.'
+	);
 	expect(await axe(page)).toEqual([]);
 	await site.picture(page, 'step-needs');
 	await notice.getByRole('button', { name: diagnosis.goBack }).click();
@@ -73,7 +75,7 @@ it('the sandbox says why a task has no node, points at the cause, and goes back 
 	await expect.poll(() => list.textContent()).toContain("A task of db can't be placed, because wrk1 is drained.");
 	expect(await axe(page)).toEqual([]);
 	await list.getByRole('button', { name: diagnosis.show }).click();
-	await page.locator('#diagram RING').first().waitFor();
+	await page.locator('#diagram :is(.pointed-ring, [data-pointed])').first().waitFor();
 	await why.click();
 	await list.getByRole('button', { name: diagnosis.goBack }).click();
 	await why.waitFor({ state: 'detached' });

@@ -136,7 +136,6 @@ describe('waiting', () => {
 		play.type([{ type: 'command', node: 'mgr1', text: 'docker service ls' }]);
 		expect(obstacleOf(play, true)).toEqual({ kind: 'rewound' });
 	});
-
 });
 
 describe('the keys of a note', () => {

@@ -226,7 +226,10 @@ describe('shared advice', () => {
 		['its key', 'en: Soon {service}.\n  zh-CN: 好。\n  waiting: true'],
 		["the original's wording, if the lesson has no keys", 'en: The {service} is still starting.\n  zh-CN: 好。']
 	])('asks for patience in each language, because of %s', (_, entry) => {
-		expect(reasons({ 'advice.yaml': `missing:\n  ${entry}` })).toMatchObject([{ kind: 'waiting' }, { kind: 'waiting' }]);
+		expect(reasons({ 'advice.yaml': `missing:\n  ${entry}` })).toMatchObject([
+			{ kind: 'waiting' },
+			{ kind: 'waiting' }
+		]);
 	});
 
 	it("is overridden by an item's own `when` and by the lesson's own file", () => {

@@ -74,7 +74,13 @@ test.each(lessons)("$id: a step's own faults aren't reported, however they're sp
 });
 
 test.each([
-	['ship-resources', 'fit', 'mgr1', 'docker node update --availability drain wrk1', /placed, because `wrk1` is drained/],
+	[
+		'ship-resources',
+		'fit',
+		'mgr1',
+		'docker node update --availability drain wrk1',
+		/placed, because `wrk1` is drained/
+	],
 	['ship-resources', 'measure', 'mgr1', 'docker stack rm shop', /he stack `shop` is gone/],
 	['ship-script', 'status', 'mgr1', 'rm deploy.sh', /deploy.sh` is gone/],
 	['deep-dive-logs', 'driver', 'mgr1', 'docker service rm api', /he service `api` is gone/],
@@ -86,7 +92,8 @@ test.each([
 	const play = TerminalPlay.at(lesson, index);
 	const learner = new CuriousLearner(play);
 	play.type([{ type: 'command', node, text }]);
-	for (const action of solutionOf(lesson.steps[index]!)) if (learner.obstacle()?.kind !== 'blocking') play.type([action]);
+	for (const action of solutionOf(lesson.steps[index]!))
+		if (learner.obstacle()?.kind !== 'blocking') play.type([action]);
 	const obstacle = learner.read(false);
 	expect(obstacle).toMatchObject({ kind: 'blocking', damage: { input: { text } } });
 	expect(problemText(obstacle!.damage!, diagnosis)).toMatch(sentence);

@@ -101,7 +101,11 @@
 				<button class="button ghost small" onclick={() => session.selection.followLatest()}>{t.latest}</button>
 			{/if}
 		{:else if why && whyTexts && problems[0]}
-			<Sentence main={why.problemText({ ...problems[0], input: undefined }, whyTexts).replaceAll('`', '')} rest="" time={undefined} />
+			<Sentence
+				main={why.problemText({ ...problems[0], input: undefined }, whyTexts).replaceAll('`', '')}
+				rest=""
+				time={undefined}
+			/>
 		{:else if session.isCauseHidden || !session.selection.latest}
 			<p class="nothing">{session.isCauseHidden ? t.veiled : t.nothing}</p>
 		{/if}

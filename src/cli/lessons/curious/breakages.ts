@@ -53,9 +53,11 @@ const BREAKAGES = {
 	object({ view, leader }) {
 		const store = view.stores.get(leader);
 		const networks = [...(store?.networks.values() ?? [])].flatMap(({ name, ingress }) => (ingress ? [] : name));
-		return Object.entries({ network: networks, secret: store?.secrets.values(), config: store?.configs.values() }).flatMap(
-			([kind, names = []]) => [...names].map((name) => command(name, leader, `docker ${kind} rm ${name}`))
-		);
+		return Object.entries({
+			network: networks,
+			secret: store?.secrets.values(),
+			config: store?.configs.values()
+		}).flatMap(([kind, names = []]) => [...names].map((name) => command(name, leader, `docker ${kind} rm ${name}`)));
 	},
 	file: ({ files }) => files.map(({ machine, path }) => command(path, machine, `rm ${path}`)),
 	container: (scene) =>
@@ -134,7 +136,9 @@ export function chooseBreakage(
 	// Old clients never wait for an update, and don't know the flag.
 	const isOld = view.machines.get(leader)?.era.startsWith('1.');
 	const disguised = actions.flatMap((one): Action[] =>
-		one.type === 'command' ? disguise(isOld ? one.text.replace(' -d ', ' ') : one.text).map((text) => ({ ...one, text })) : [one]
+		one.type === 'command'
+			? disguise(isOld ? one.text.replace(' -d ', ' ') : one.text).map((text) => ({ ...one, text }))
+			: [one]
 	);
 	return { kind, objects, actions: disguised };
 }

@@ -40,7 +40,12 @@ export class TerminalPlay extends LessonPlay {
 			if (event.type === 'lesson.step') this.moments.push({ t, seq, kind: 'step', text: String(event.number) });
 		}
 		this.seen = retained.length;
-		return { cluster: this.world.view, events: retained, timeline: { moments: this.moments }, lessonState: this.runner.state };
+		return {
+			cluster: this.world.view,
+			events: retained,
+			timeline: { moments: this.moments },
+			lessonState: this.runner.state
+		};
 	}
 
 	type(actions: readonly Action[]): void {

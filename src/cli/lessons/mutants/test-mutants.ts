@@ -71,9 +71,7 @@ function testStepMutants(play: LessonPlay, name: string, totals: MutationResult)
 	takeEffect(play);
 	const after = runner.snapshots().now;
 	const effective = played.flatMap(({ action, result }, i) =>
-		result.code !== 0 || action.type === 'wait' || (action.type === 'command' && onlyLooks(action.text))
-			? []
-			: i
+		result.code !== 0 || action.type === 'wait' || (action.type === 'command' && onlyLooks(action.text)) ? [] : i
 	);
 	// Set a timeout, because a deploy that waits for a broken service never ends.
 	const limitMs = Math.round((after.clock - before.clock) * 1000) + TIMEOUT_MARGIN_MS;

@@ -33,15 +33,17 @@ export const isLoss = (fact: Fact): boolean => isOneOf([...REMOVALS, 'left'], fa
 /** Returns true if a service's own settings are at the root of a problem. */
 export const isInSettings = (problem: Problem): boolean => isOneOf(SETTING_FAULTS, rootOf(problem));
 
-const solutionsIn = ({ steps }: Lesson, index: number): Action[] => steps[index]!.solutions.flatMap((one) => one.actions);
+const solutionsIn = ({ steps }: Lesson, index: number): Action[] =>
+	steps[index]!.solutions.flatMap((one) => one.actions);
 
 /** Returns the problems that the learner's actions have caused, and that the current step may reveal. */
 export function damageIn(lesson: Lesson, index: number, facts: TracedFacts): Damage[] {
 	const { cluster, events, timeline, lessonState } = facts;
 	const actions = learnerActionsIn(timeline.moments, cluster.commands);
-	const files = (lessonState?.lostFiles ?? []).map(
-		(file): Problem => ({ chain: [fileFact(file)], input: Conditions.of(events).inputOf(file.command) })
-	);
+	const files = (lessonState?.lostFiles ?? []).map((file): Problem => ({
+		chain: [fileFact(file)],
+		input: Conditions.of(events).inputOf(file.command)
+	}));
 	return [...diagnose(cluster, events), ...files].flatMap((problem) => {
 		const { input, chain } = problem;
 		const root = rootOf(problem);
@@ -71,7 +73,8 @@ export function resemblesSolution(lesson: Lesson, { command, step }: LearnerActi
 	if (!command) return solutions.some((action) => faultOf(action) !== undefined);
 	const names = programsIn(command.line).map(({ name }) => name);
 	return solutions.some(
-		(one) => one.type === 'command' && !onlyLooks(one.text) && programsIn(one.text).some(({ name }) => names.includes(name))
+		(one) =>
+			one.type === 'command' && !onlyLooks(one.text) && programsIn(one.text).some(({ name }) => names.includes(name))
 	);
 }
 
@@ -90,7 +93,13 @@ const ALTERNATIVES: readonly (readonly FactKind[])[] = [
  * Returns true if the step's solution has the same fault, or one that the learner may have replaced with this one.
  * @param all all damage, to count how many faults the learner already has
  */
-export function isOwnFault(lesson: Lesson, index: number, damage: Damage, all: Damage[], runs: readonly StepRun[]): boolean {
+export function isOwnFault(
+	lesson: Lesson,
+	index: number,
+	damage: Damage,
+	all: Damage[],
+	runs: readonly StepRun[]
+): boolean {
 	const root = rootOf(damage);
 	const { faults } = runs[index]!;
 	// The learner's timing differs from the solution's, so a planned fault can last into a later step.

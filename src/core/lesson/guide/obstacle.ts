@@ -58,7 +58,9 @@ export const openCheck = (lesson: Lesson, index: number, facts: StepFacts): Chec
 
 /** Returns true if `obstacleIn` needs the solution's run, to tell the learner's damage from the lesson's own. */
 export function needsRuns(lesson: Lesson, index: number, facts: TracedFacts, isInVain: boolean): boolean {
-	return isGuided(lesson, index, facts) && damageIn(lesson, index, facts).some((one) => isInVain || isInDoubt(lesson, one));
+	return (
+		isGuided(lesson, index, facts) && damageIn(lesson, index, facts).some((one) => isInVain || isInDoubt(lesson, one))
+	);
 }
 
 /**

@@ -15,7 +15,8 @@ const PROMISES: readonly RegExp[] = [
 	/很快就?会|马上就|跳过等待|继续(?:观察|看)|还需?要几秒|大约要等|^先等|稍等|再给.{1,4}几秒|会等待?.秒|每.{1,3}秒会?重试|^这?(?:大约|可能|最多)?需要.{1,10}(?:秒|分钟)/
 ];
 /** Matches sentences that give an instruction, a condition or a reason, which stay useful when waiting doesn't help. */
-const INSTRUCTION = /<code>docker |\bbecause\b|因为|^(?:If|Once|When)\b|^You (?!can click)|^(?:如果|要是)|你(?!可以)|^等.*[再后]/;
+const INSTRUCTION =
+	/<code>docker |\bbecause\b|因为|^(?:If|Once|When)\b|^You (?!can click)|^(?:如果|要是)|你(?!可以)|^等.*[再后]/;
 /** Sentences that are true either way, but suggest that it's a matter of time. */
 const NOT_YET: readonly RegExp[] = [
 	/n't (?:\w+ )?(?:running|ready|answering|responding|back|marked|noticed|reacted|finished|replaced|given up|contacted)\b.* yet\b/,
@@ -29,7 +30,9 @@ function kindOf({ say }: GoalNote): NoteKind | undefined {
 	if (REMOVAL.test(say)) return 'removes';
 	const sentences = say.split(/(?<=[.!?] |[。！？])/).map((one) => one.replaceAll('’', "'").trim());
 	if (sentences.some((one) => INSTRUCTION.test(one))) return undefined;
-	return sentences.some((one) => [...PROMISES, ...NOT_YET].some((pattern) => pattern.test(one))) ? 'waiting' : undefined;
+	return sentences.some((one) => [...PROMISES, ...NOT_YET].some((pattern) => pattern.test(one)))
+		? 'waiting'
+		: undefined;
 }
 
 const notesOf = ({ steps }: Lesson): GoalNote[] => steps.flatMap(checksOf).flatMap((check) => check.else);

@@ -82,12 +82,16 @@ export function changesNothing(line: string): boolean {
 
 /** Returns true if a line can't change the cluster or its files. Unlike for `changesNothing`, it may change its shell. */
 export const onlyLooks = memoized((line: string): boolean =>
-	everyCommand(line, (all) => {
-		const words = all[0] === 'sudo' ? all.slice(1) : all;
-		const [name, ...args] = words;
-		if (name === undefined || LOOKS_AROUND.has(name) || args.at(-1) === '--help') return true;
-		return (args.length === 0 && LOOKS_IF_BARE.has(name)) || onlyReads(words);
-	}, true)
+	everyCommand(
+		line,
+		(all) => {
+			const words = all[0] === 'sudo' ? all.slice(1) : all;
+			const [name, ...args] = words;
+			if (name === undefined || LOOKS_AROUND.has(name) || args.at(-1) === '--help') return true;
+			return (args.length === 0 && LOOKS_IF_BARE.has(name)) || onlyReads(words);
+		},
+		true
+	)
 );
 
 /** Returns the programs of a line, also those in pipes, loops and substitutions. Docker's are named like `docker ps`. */

@@ -63,7 +63,8 @@ export function parseTranslation(
 			splitFrontMatter(text, file).lineOf('original'),
 			`${name} is a translation, too. Name the file that has the commands.`
 		);
-	const buildOriginal = (): Lesson => buildLesson(theirs, id, original.language, new Mistakes(original.file), defaults, glossary);
+	const buildOriginal = (): Lesson =>
+		buildLesson(theirs, id, original.language, new Mistakes(original.file), defaults, glossary);
 	// Parse the original first, so that its errors are reported with its own file and line numbers.
 	const checked = original.isChecked ? undefined : buildOriginal();
 	const own = splitLesson(text, mistakes);

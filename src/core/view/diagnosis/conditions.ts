@@ -34,7 +34,7 @@ export class Conditions {
 	private readonly members = new Set<string>();
 	private readonly running = new Set<string>();
 	private readonly networkNames = new Map<string, string>();
-	private readonly ports = new Map<string, string[]>();
+	private readonly services = new Map<string, ServiceSummary>();
 	private faults = noFaults();
 	private seen = 0;
 
@@ -207,7 +207,6 @@ export class Conditions {
 		const { service, what, seq } = event;
 		const { name } = service;
 		if (what === 'created' || !this.specs.has(name)) this.specs.set(name, []);
-		const before = this.specs.get(name)!.at(-1)?.service ?? service;
 		const changes = this.specs.get(name)!;
 		const isUndo = what === 'rolled back' && changes.at(-2)?.service.template === service.template;
 		if (isUndo) changes.pop();
@@ -215,21 +214,24 @@ export class Conditions {
 		this.set({ kind: 'noService', name }, what === 'removed', seq);
 		if (what === 'removed') return this.end(['scaledToZero', 'detached', 'unpublished'], name);
 		this.set({ kind: 'scaledToZero', name }, service.mode === 'replicated' && service.replicas === 0, seq);
-		const networksOf = ({ networks = [] }: ServiceSummary): string[] =>
-			networks.flatMap(({ id }) => this.networkNames.get(id) ?? []);
-		this.trackList('detached', name, networksOf(before), networksOf(service), seq);
 	}
 
-	/** Reads a service's ports from the store, because the allocator only changes them after the service's update. */
+	/** Reads ports and networks from the store, because the allocator only changes them after the service's update. */
 	private applyStore({ changes, leader, seq }: Seen<'store.apply'>): void {
+		const networksOf = ({ networks = [] }: ServiceSummary): string[] =>
+			networks.flatMap(({ id }) => this.networkNames.get(id) ?? []);
+		const portsOf = ({ ports }: ServiceSummary): string[] =>
+			ports.flatMap(({ published }) => (published > 0 ? String(published) : []));
 		for (const change of changes) {
 			if (change.op !== 'put') continue;
-			if (change.kind === 'network') this.networkNames.set(change.object.id, change.object.name);
+			if (change.kind === 'network' && !change.object.ingress)
+				this.networkNames.set(change.object.id, change.object.name);
 			if (change.kind !== 'service' || !leader) continue;
-			const { id, name, ports } = change.object;
-			const open = ports.flatMap(({ published }) => (published > 0 ? String(published) : []));
-			this.trackList('unpublished', name, this.ports.get(id) ?? [], open, seq);
-			this.ports.set(id, open);
+			const service = change.object;
+			const before = this.services.get(service.id) ?? service;
+			this.services.set(service.id, service);
+			this.trackList('detached', service.name, networksOf(before), networksOf(service), seq);
+			this.trackList('unpublished', service.name, portsOf(before), portsOf(service), seq);
 		}
 	}
 

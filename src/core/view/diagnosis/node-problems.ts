@@ -31,7 +31,9 @@ export function nodeProblems(situation: Situation, name: string): Problem[] {
 	if (outages.some((one) => !isJoining || rootOf(one).kind !== 'left')) return outages;
 	if (swarm !== 'active' && swarm !== 'pending') return [];
 	const majority = majorityIn(view) ?? [];
-	const ways = view.managers().flatMap((one) => (majority.includes(one) ? [barriers(situation, name, one, ['2377'])] : []));
+	const ways = view
+		.managers()
+		.flatMap((one) => (majority.includes(one) ? [barriers(situation, name, one, ['2377'])] : []));
 	// A node falls back to any manager that it knows, but a joining machine only knows one.
 	if (!isJoining && ways.some((way) => way.length === 0)) return [];
 	return causedBy({ kind: isJoining ? 'joining' : 'isolated', name }, [...new Set(ways.flat())]);

@@ -8,7 +8,11 @@ import { causedBy, OUTAGES, rootOf, type Fact, type Problem } from './problem.ts
 const ROOM_MS = 3000;
 
 /** @param tasks the tasks of the service's current version */
-export function placementProblems(situation: Situation, service: ServiceSummary, tasks: readonly TaskSummary[]): Problem[] {
+export function placementProblems(
+	situation: Situation,
+	service: ServiceSummary,
+	tasks: readonly TaskSummary[]
+): Problem[] {
 	const { view } = situation;
 	const unplaced: Fact = { kind: 'unplaced', name: service.name };
 	const task = tasks.find((one) => one.state === 'pending' && isWanted(one) && one.err !== '');
@@ -23,7 +27,14 @@ export function placementProblems(situation: Situation, service: ServiceSummary,
 	// A node that misses a constraint was never a candidate, so only the other nodes' refusals count.
 	const candidates = findings.filter((_, i) => unmet[i] === undefined);
 	const refusal = candidates.flatMap(refusalsOf).find(({ filter }) => filter !== 'available');
-	const own = refusal && unmetSetting(situation, service, refusal, tasks.some(({ nodeId, state }) => nodeId && state !== 'pending'));
+	const own =
+		refusal &&
+		unmetSetting(
+			situation,
+			service,
+			refusal,
+			tasks.some(({ nodeId, state }) => nodeId && state !== 'pending')
+		);
 	return own ? causedBy(unplaced, [own]) : [{ chain: [unplaced], input: undefined }];
 }
 
@@ -71,7 +82,12 @@ function lostPlace(situation: Situation, finding: NodeFinding): Problem[] {
 }
 
 /** @param doSomeFit true if other tasks have found a node, so that the number of replicas can be to blame */
-function unmetSetting({ conditions }: Situation, service: ServiceSummary, refusal: Refusal, doSomeFit: boolean): Problem | undefined {
+function unmetSetting(
+	{ conditions }: Situation,
+	service: ServiceSummary,
+	refusal: Refusal,
+	doSomeFit: boolean
+): Problem | undefined {
 	const { name } = service;
 	const blame = (kind: Fact['kind'], detail: string, aspect: (one: ServiceSummary) => unknown): Problem => ({
 		chain: [{ kind, name, detail }],
@@ -81,7 +97,11 @@ function unmetSetting({ conditions }: Situation, service: ServiceSummary, refusa
 		case 'resources':
 			return blame('resources', refusal.lacks, (one) => [one.settings?.value.reserved, doSomeFit && one.replicas]);
 		case 'port':
-			return blame('hostPort', String(refusal.port), (one) => [one.ports, doSomeFit && one.replicas, one.settings?.value.order]);
+			return blame('hostPort', String(refusal.port), (one) => [
+				one.ports,
+				doSomeFit && one.replicas,
+				one.settings?.value.order
+			]);
 		case 'max replicas':
 			return blame('maxReplicas', String(refusal.max), ({ settings, replicas }) => [
 				settings?.value.maxPerNode,
@@ -92,4 +112,3 @@ function unmetSetting({ conditions }: Situation, service: ServiceSummary, refusa
 			return undefined;
 	}
 }
-

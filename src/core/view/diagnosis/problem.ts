@@ -5,7 +5,15 @@ export const OUTAGES = ['off', 'rebooting', 'frozen', 'noDocker', 'locked', 'lef
 /** Objects that no longer exist or run. */
 export const REMOVALS = ['noStack', 'noService', 'noContainer', 'noNetwork', 'noSecret', 'noConfig', 'noFile'] as const;
 /** Ways in which a service's own settings keep its tasks from running. */
-export const SETTING_FAULTS = ['constraint', 'resources', 'hostPort', 'maxReplicas', 'noImage', 'error', 'exits'] as const;
+export const SETTING_FAULTS = [
+	'constraint',
+	'resources',
+	'hostPort',
+	'maxReplicas',
+	'noImage',
+	'error',
+	'exits'
+] as const;
 
 export type FactKind =
 	| (typeof OUTAGES | typeof REMOVALS | typeof SETTING_FAULTS)[number]
@@ -25,6 +33,7 @@ export type FactKind =
 	| 'detached'
 	| 'unpublished'
 	| 'unplaced'
+	| 'stranded'
 	| 'failing'
 	| 'updatePaused'
 	| 'unreached'

@@ -1,6 +1,7 @@
 // Finds out why a service's tasks aren't running, and why a request fails. Each can be the other's cause.
 import type { Hop, ServiceSummary, TaskSummary } from '../../trace-events.ts';
 import type { JourneyView } from '../reducers/journeys.ts';
+import { isWanted } from '../task-states.ts';
 import { errorText } from '../text/trace-texts.ts';
 import { diagnoseService } from './hangs.ts';
 import { barriers, type Situation } from './node-problems.ts';
@@ -30,6 +31,7 @@ export function serviceProblems(situation: Situation, name: string, waiting: rea
 	);
 	const found = [
 		...placementProblems(situation, service, tasks),
+		...strandedProblems(situation, service, tasks),
 		...startProblems(situation, service, tasks, waiting),
 		...conditions.find(['containerPaused']).filter((one) => tasks.some((task) => task.name === rootOf(one).name))
 	];
@@ -38,6 +40,20 @@ export function serviceProblems(situation: Situation, name: string, waiting: rea
 	if (found.length === 0) return [{ chain: [paused], input: undefined }];
 	// A long chain is easier to read without the pause, which its failing tasks imply.
 	return found.flatMap((one) => (one.chain.length > 2 ? one : causedBy(paused, [one])));
+}
+
+/** Returns the outages that have taken all of a service's tasks, while the managers still count on those tasks. */
+function strandedProblems(
+	{ view, conditions }: Situation,
+	{ name }: ServiceSummary,
+	tasks: readonly TaskSummary[]
+): Problem[] {
+	const outages = tasks
+		.filter(isWanted)
+		.map(({ nodeId }) => conditions.find(['off', 'rebooting', 'frozen', 'left'], view.machineOfNode(nodeId)));
+	return outages.every(({ length }) => length > 0)
+		? causedBy({ kind: 'stranded', name }, [...new Set(outages.flat())])
+		: [];
 }
 
 /** Returns why tasks that have a node don't start, or don't keep running. */
@@ -74,7 +90,7 @@ function startProblems(
 	if (need) return causedBy(failing, need);
 	// Another service that isn't listening yet may be the cause, so the settings aren't blamed then.
 	const isOwn = !failures.some((one) => ['no task', 'not listening'].includes(failedHop(one).failure!));
-	const error = errorText(conditions.errors.get(last.id) ?? last.err);
+	const error = errorText(conditions.errors.get(last.id) ?? last.err).replace(/\.$/, '');
 	const cause: Fact = last.state === 'complete' ? { kind: 'exits', name } : { kind: 'error', name, detail: error };
 	const input = isOwn ? conditions.firstBadChange(name, view.now) : undefined;
 	return [{ chain: [failing, cause], input }];

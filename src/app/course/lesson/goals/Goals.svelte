@@ -85,9 +85,13 @@
 		return () => clearTimeout(timer);
 	});
 	let tried = $derived(!guide.preview && ((guide.state?.tried ?? false) || isSlow));
-	let note = $derived(tried && !isCopy && firstOpen !== undefined ? noteFor(session, lessonNav, firstOpen, t.inVain) : '');
+	let note = $derived(
+		tried && !isCopy && firstOpen !== undefined ? noteFor(session, lessonNav, firstOpen, t.inVain) : ''
+	);
 	/** True if a diagnosis comes first. */
-	let isNoteBelow = $derived(obstacleView !== undefined && (obstacle?.kind === 'blocking' || obstacle?.kind === 'suspected'));
+	let isNoteBelow = $derived(
+		obstacleView !== undefined && (obstacle?.kind === 'blocking' || obstacle?.kind === 'suspected')
+	);
 </script>
 
 {#if guide.goals.length > 0 || hasLine || isCopy || obstacleView}
