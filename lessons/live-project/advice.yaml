@@ -22,9 +22,6 @@ swarm-closed:
   when: "!isConnected"
   en: A firewall closes one of the swarm's ports to the other servers, too.
   zh-CN: 防火墙把某个集群端口对其他服务器也关闭了。
-swarm-first:
-  en: Form the swarm first.
-  zh-CN: 先把集群建起来。
 no-ssh:
   when: test.output.contains('no SSH')
   en: Your laptop can't reach every server over SSH any more.
@@ -87,10 +84,6 @@ not-encrypted:
   when: "!isEncrypted"
   en: One of the app's networks isn't encrypted. The one to the proxy counts, too. A network that already exists keeps its old options.
   zh-CN: 应用有网络没有加密，连接代理的网络也算在内。已经存在的网络会保留原来的选项。
-app-first:
-  when: "!hasApp"
-  en: Deploy the app first.
-  zh-CN: 先部署应用。
 no-proxy:
   en: Visitors arrive at all three servers, so a service has to answer on port 443 of each.
   zh-CN: 访客会到达三台服务器中的任意一台，所以每台的 443 端口都要有服务响应。

@@ -1,8 +1,3 @@
-shop-missing:
-  when: "!has(services.proxy_traefik) || !has(services.shop_web)"
-  en: The shop or its proxy is missing. Run `./start.sh` on `srv1`.
-  zh-CN: 茶叶店或代理不存在。在 `srv1` 上执行 `./start.sh`。
-
 nobody-visiting:
   when: "!visitors.on"
   en: There's no traffic. Generate some with `visitors https://shop.example.com`.
