@@ -6,8 +6,4 @@ registry-down:
 replacing-replicas:
   en: The swarm is replacing the replicas, one at a time.
   zh-CN: 集群正在逐个替换副本。
-
-scaled-to-zero:
-  when: services.shop_web.desired == 0
-  en: "`shop_web` is scaled to zero. Deploy the file with three replicas."
-  zh-CN: "`shop_web` 已经缩容到 0。把副本数设为 3，重新部署。"
+  waiting: true

@@ -1,12 +1,8 @@
-task-failed:
-  when: tasks.exists(t, t.service.startsWith('{stack}_') && t.error != '' && (t.state == 'pending' && t.desired in ['running', 'ready'] || t.state in ['rejected', 'failed'] && t.since > time - 10.0))
-  en: A task couldn't start. To see why, run `docker stack ps --no-trunc {stack}` or check the service's logs. Then fix the file and redeploy, if you haven't already.
-  zh-CN: 有任务启动失败，原因可以在 `docker stack ps --no-trunc {stack}` 或服务日志里找到。修正文件后重新部署。
-
 wrong-stack-for-file:
   when: services.exists(s, services[s].stack != '' && !(s in ['shop_web', 'proxy_traefik', 'poll_poll', 'poll_redis']))
   en: You've deployed a file under the wrong stack name. Find that stack with `docker service ls`, remove it with `docker stack rm`, and redeploy as `shop`, `proxy` or `poll`.
   zh-CN: 部署时写错了 stack 名称。用 `docker service ls` 找出这个 stack，用 `docker stack rm` 删除，再以 `shop`、`proxy` 或 `poll` 为名重新部署。
+  removes: true
 
 version-not-deployed:
   when: "!files['{file}'].deployed"

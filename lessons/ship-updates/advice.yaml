@@ -9,6 +9,7 @@ stack-name-required:
   zh-CN: 这次部署失败了。stack 的名字必须是 `shop`。
 
 update-running:
-  when: "!runningFor('shop_web', 4) || tasksOf('shop_web').exists(t, t.state == 'running' && !t.running)"
+  when: services.shop_web.desired > 0 && (!runningFor('shop_web', 4) || tasksOf('shop_web').exists(t, t.state == 'running' && !t.running))
   en: The update hasn't finished yet. Keep watching the visitors.
   zh-CN: 更新还没有结束，继续观察访客。
+  waiting: true
