@@ -45,7 +45,12 @@ export function* openConnection(
 	// A container's network records its own connections.
 	const leg = 'outside' in net ? undefined : { from: hostname, asked: to.address, key: `tcp/${url.port}` };
 	if (to.machine === undefined && !isBridged) {
-		if (leg) journeyOf(net.sim.trace)?.legs.push({ ...leg, kind: 'no route', address: to.address });
+		const journey = journeyOf(net.sim.trace);
+		if (leg && journey) {
+			journey.legs.push({ ...leg, kind: 'no route', address: to.address });
+			// No machine receives this request, so no other event says that it has begun.
+			if (journey.by === 'command') net.sim.trace.reportJourney?.(journey);
+		}
 		yield* sleep(Math.min(timeoutMs, NO_ROUTE_MS));
 		throw new NetError(timeoutMs < NO_ROUTE_MS ? 'timeout' : 'unreachable');
 	}
