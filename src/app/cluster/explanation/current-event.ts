@@ -57,8 +57,19 @@ function relevantEvent(headline: SeenEvent | undefined, view: ClusterView, past:
 	if (news.type === 'visit') {
 		const site = view.visitors.get(news.site);
 		if (news.failure || !site || visitorsState(site) !== 'served') return undefined;
+		news = stillWaiting(since, view, past) ?? news;
 	}
 	return news.seq > since || (isOngoingProblem(news) && news.seq > view.step.seq) ? news : undefined;
+}
+
+/** Returns the scheduler's last report after the event numbered `since` about a task that still fits nowhere. */
+function stillWaiting(since: number, view: ClusterView, past: EventLog): SeenEvent | undefined {
+	const tasks = view.bestStore()?.tasks;
+	const found = past.events.findLast((one) => {
+		const task = one.type === 'scheduler.wait' ? tasks?.get(one.taskId) : undefined;
+		return one.seq <= since || (task?.state === 'pending' && ['ready', 'running'].includes(task.desired));
+	});
+	return found && found.seq > since ? found : undefined;
 }
 
 /**

@@ -43,6 +43,20 @@ test("what a command does decides whether it replaces a request, and not how it'
 	expect(after('sh probe.sh')).toMatch(/^The request from web\.\d to nosuch failed/);
 });
 
+test('a request to nowhere replaces the previous one at once', () => {
+	const { after } = withWeb();
+	after('curl mgr1');
+	expect(after('curl 172.17.0.99', 0.5)).toContain('172.17.0.99');
+});
+
+test("the visitors' recovery doesn't hide a task that still fits nowhere", () => {
+	const { after } = withWeb();
+	after('docker service scale -d web=0; visitors 80', 20);
+	expect(after('docker service update -d --replicas 3 --replicas-max-per-node 1 web', 60)).toMatch(/web\.3/);
+	after('docker service scale -d web=0', 20);
+	expect(after('docker service scale -d web=2', 60)).toMatch(/succeed now/);
+});
+
 test('names the firewall that stops a plain connection', () => {
 	const { after } = withWeb();
 	expect(after('nc -z wrk1 80')).toMatch(/^Your connection to wrk1:80 reached web\.\d/);
