@@ -1,11 +1,5 @@
 # Items of `else` that goals in several lessons share. See docs/lessons/goals.md.
 
-file-missing:
-  when: "!('{file}' in files)"
-  en: "`{file}` is missing."
-  zh-CN: "`{file}` 不见了。"
-  restart: true
-
 file-invalid:
   when: "!files['{file}'].valid"
   en: "`{file}` isn't valid YAML. Open it in the Files tab, and check the indentation and quotes."
@@ -55,19 +49,10 @@ stack-service-missing:
   en: There's no `{service}` service. Deploy `{file}` as the `{stack}` stack.
   zh-CN: "`{service}` 服务不存在。把 `{file}` 部署为 `{stack}`。"
 
-redeploy-service:
-  when: "!has(services.{service})"
-  en: There's no `{service}` service. Redeploy the `{stack}` stack.
-  zh-CN: "`{service}` 服务不存在。重新部署 `{stack}`。"
-
 wrong-service-name:
   en: You've created a service with a different name. Look it up with `docker service ls`, remove it with `docker service rm`, and try again.
   zh-CN: 你创建的服务名称不对。用 `docker service ls` 找到它，用 `docker service rm` 删除，再重新创建。
   removes: true
-
-service-not-created:
-  en: You haven't created a service called `{service}` yet.
-  zh-CN: 你还没有创建名为 `{service}` 的服务。
 
 task-unschedulable:
   when: tasks.exists(t, t.service.startsWith('{stack}_') && t.desired in ['running', 'ready'] && t.state == 'pending' && t.error != '')
@@ -153,16 +138,6 @@ no-traffic:
   when: "!('8082' in visitors.at) || !visitors.at['8082'].on"
   en: There's no traffic. Generate some with `visitors 8082`.
   zh-CN: 当前没有模拟访客。执行 `visitors 8082` 重新开始模拟访问。
-
-blog-or-db-missing:
-  when: "!('shop_blog' in services) || !('shop_db' in services)"
-  en: The `shop` stack isn't deployed, or it's missing `blog` or `db`. If the deploy failed, read the error and try again.
-  zh-CN: "`shop` 还没有部署，或者缺少 `blog` 或 `db`。如果部署失败了，看一下报错再重试。"
-
-run-start-script:
-  when: "!has(services.{service})"
-  en: "`{service}` doesn't exist. Run `./start.sh` on `mgr1`."
-  zh-CN: "`{service}` 不存在。在 `mgr1` 上执行 `./start.sh`。"
 
 looked-too-early:
   en: You looked too early to see the result. Look again now.
