@@ -70,6 +70,11 @@
 		min-width: 0;
 	}
 
+	/* A quoted command can be longer than a line, which would leave its full stop on a line of its own. */
+	:global(#lesson) .problem :global(code) {
+		display: inline;
+	}
+
 	.buttons {
 		display: flex;
 		flex-wrap: wrap;

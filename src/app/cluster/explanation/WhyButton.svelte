@@ -3,6 +3,7 @@
 	import type { Problem, UserInput } from '../../../core/view/diagnosis/problem.ts';
 	import type { DiagnosisTexts } from '../../../languages/en/diagnosis.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
 	import Popover from '../../ui/widgets/Popover.svelte';
 	import ProblemNote from './ProblemNote.svelte';
 
@@ -35,7 +36,7 @@
 
 <Popover bind:open label={t.title} role="dialog" side={isLow ? 'above' : 'below'} align="end">
 	{#snippet trigger(opens)}
-		<button class="button small" aria-label={t.whyLong} bind:this={button} {@attach opens}>{t.why}</button>
+		<button class="button small" aria-label={t.whyLong} bind:this={button} {@attach opens}><Icon name="bolt" size={14} />{t.why}</button>
 	{/snippet}
 	<ul tabindex="-1" data-first>
 		{#each problems.slice(0, MAX_PROBLEMS) as problem, i (i)}
@@ -47,6 +48,7 @@
 
 <style>
 	button {
+		gap: 0.25rem;
 		white-space: nowrap;
 	}
 
