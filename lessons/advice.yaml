@@ -164,3 +164,30 @@ volume-read-as-drive:
   when: services.{service}.mounts.exists(m, m.target.matches('^[a-zA-Z]:'))
   en: Docker reads a single letter before a colon as a Windows drive, so the task can't start. Give the volume a longer name, and redeploy.
   zh-CN: Docker 把冒号前的单个字母当成了 Windows 盘符，所以任务无法启动。给卷换一个长一点的名字，再重新部署。
+
+# The course doesn't use the rest, but lessons that people keep in this folder may.
+
+file-missing:
+  when: "!('{file}' in files)"
+  en: "`{file}` is missing."
+  zh-CN: "`{file}` 不见了。"
+  restart: true
+
+redeploy-service:
+  when: "!has(services.{service})"
+  en: There's no `{service}` service. Redeploy the `{stack}` stack.
+  zh-CN: "`{service}` 服务不存在。重新部署 `{stack}`。"
+
+service-not-created:
+  en: You haven't created a service called `{service}` yet.
+  zh-CN: 你还没有创建名为 `{service}` 的服务。
+
+blog-or-db-missing:
+  when: "!('shop_blog' in services) || !('shop_db' in services)"
+  en: The `shop` stack isn't deployed, or it's missing `blog` or `db`. If the deploy failed, read the error and try again.
+  zh-CN: "`shop` 还没有部署，或者缺少 `blog` 或 `db`。如果部署失败了，看一下报错再重试。"
+
+run-start-script:
+  when: "!has(services.{service})"
+  en: "`{service}` doesn't exist. Run `./start.sh` on `mgr1`."
+  zh-CN: "`{service}` 不存在。在 `mgr1` 上执行 `./start.sh`。"

@@ -136,11 +136,16 @@ export function obstacleIn(
 function isToBeCreated(lesson: Lesson, index: number, facts: StepFacts, damage: Damage, run?: StepRun): boolean {
 	const root = rootOf(damage);
 	if (!isLoss(root)) return false;
-	const { checks, enteredAt } = facts.lessonState!.steps[index]!;
-	if (run && !run.atStart.includes(lossKey(root)))
-		return !run.atEnd.includes(lossKey(root)) || !checks.some(({ at = Infinity }) => at <= damage.input.t);
+	const { t } = damage.input;
+	// Until the run is known, any earlier change in this step may have created the object.
+	if (!run)
+		return learnerActionsIn(facts.timeline.moments, facts.cluster.commands).some(
+			(one) => one.step === index && one.t < t && mayChange(one)
+		);
 	const step = lesson.steps[index]!;
-	return run ? step.challenge && redeploys(step, root) : progressIn(lesson, facts)[index]!.lastTriedAt > enteredAt;
+	if (run.atStart.includes(lossKey(root))) return step.challenge && redeploys(step, root);
+	const { checks } = facts.lessonState!.steps[index]!;
+	return !run.atEnd.includes(lossKey(root)) || !checks.some(({ at = Infinity }) => at <= t);
 }
 
 /** Returns true if the solution ends the step without this problem, and has the object that it's about. */

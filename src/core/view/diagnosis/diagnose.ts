@@ -96,7 +96,10 @@ function requestProblems(situation: Situation, journey: JourneyView): Problem[] 
 	const { view } = situation;
 	const { from, site, host } = journey;
 	const isGone = from.service !== '' && situation.conditions.find(['noService'], from.service).length > 0;
-	if (isGone) return [];
+	// The view doesn't have a standalone container's networks and aliases, so any later change may have repaired those.
+	const isUnchecked = from.kind === 'container' && (from.service === '' || failedHop(journey).service === '');
+	if (isGone || (isUnchecked && view.commands.some(({ seq, hasWritten }) => seq > journey.seq && hasWritten)))
+		return [];
 	const symptom: Fact =
 		from.kind === 'container'
 			? { kind: 'unreached', name: from.service || withoutId(from.name), detail: host }

@@ -48,12 +48,11 @@ function strandedProblems(
 	{ name }: ServiceSummary,
 	tasks: readonly TaskSummary[]
 ): Problem[] {
-	const outages = tasks
-		.filter(isWanted)
-		.map(({ nodeId }) => conditions.find(['off', 'rebooting', 'frozen', 'left'], view.machineOfNode(nodeId)));
-	return outages.every(({ length }) => length > 0)
-		? causedBy({ kind: 'stranded', name }, [...new Set(outages.flat())])
-		: [];
+	const nodes = new Set(tasks.filter(isWanted).map(({ nodeId }) => nodeId));
+	const outages = [...nodes].map((id) =>
+		conditions.find(['off', 'rebooting', 'frozen', 'left'], view.machineOfNode(id))
+	);
+	return outages.every(({ length }) => length > 0) ? causedBy({ kind: 'stranded', name }, outages.flat()) : [];
 }
 
 /** Returns why tasks that have a node don't start, or don't keep running. */

@@ -23,7 +23,7 @@
 	let t = $derived(settings.t.command);
 	let kind = $derived(isRepair(text) ? t.repair : t.fault);
 	/** The card always reads as a command that can be typed, whatever its chip says. */
-	let shown = $derived(kind === 'fault' ? text : `fault ${text}`);
+	let shown = $derived((kind === 'fault' ? text : `fault ${text}`).replaceAll('|', '\\|'));
 	let error = $state('');
 
 	/**
