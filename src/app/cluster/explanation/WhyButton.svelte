@@ -36,7 +36,9 @@
 
 <Popover bind:open label={t.title} role="dialog" side={isLow ? 'above' : 'below'} align="end">
 	{#snippet trigger(opens)}
-		<button class="button small" aria-label={t.whyLong} bind:this={button} {@attach opens}><Icon name="bolt" size={14} />{t.why}</button>
+		<button class="button small" aria-label={t.whyLong} bind:this={button} {@attach opens}
+			><Icon name="bolt" size={14} />{t.why}</button
+		>
 	{/snippet}
 	<ul tabindex="-1" data-first>
 		{#each problems.slice(0, MAX_PROBLEMS) as problem, i (i)}
