@@ -17,7 +17,13 @@ const TRUE_ANYWAY = [
 	// The registry refuses a request without a password, also for a mistyped path.
 	'live-registry lock, goal 2: mistyped',
 	// The typo only breaks `grep`, after curl has received the payment key.
-	'live-running dashboard, goal 2: mistyped'
+	'live-running dashboard, goal 2: mistyped',
+	// nc has scanned the other ports by the time it gets to the mistyped one.
+	'live-firewall scan, goal 2: mistyped as `nc -zv -w 2 203.0.113.11 22 80 2377 6379 7946x`',
+	'live-project checklist, goal 1: mistyped as `nc -zv -w 1 203.0.113.11 22 80 443 2377 5000 7946x`',
+	// The swarm's ports count, too, and they answer before the shop is deployed.
+	'live-firewall scan, goal 2: first',
+	'live-firewall scan, goal 2: without'
 ];
 const slipped = files
 	.filter(({ id, language }) => language === 'en' && isChosen(id, SAMPLES.slipped))
