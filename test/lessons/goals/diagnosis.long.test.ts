@@ -82,6 +82,7 @@ test.each([
 		/placed, because `wrk1` is drained/
 	],
 	['ship-resources', 'measure', 'mgr1', 'docker stack rm shop', /he stack `shop` is gone/],
+	['ship-updates', 'open', 'wrk2', 'iptables -I INPUT -p udp --dport 4789 -j DROP', /blocks port 4789 on `wrk2`/],
 	['ship-script', 'status', 'mgr1', 'rm deploy.sh', /deploy.sh` is gone/],
 	['deep-dive-logs', 'driver', 'mgr1', 'docker service rm api; sleep 20', /he service `api` is gone/],
 	['quick-start-names', 'tasks', 'node1', 'docker swarm leave', /`node1` is no longer in the swarm/],

@@ -111,7 +111,8 @@ export function obstacleIn(
 	const state = facts.lessonState!.steps[index]!;
 	const run = runs?.[index];
 	const isOpen = !state.done || openGoal(lesson, index, facts) !== undefined;
-	const all = damageIn(lesson, index, facts);
+	// If one of the lesson's own commands fails, the learner's other changes are the likelier cause.
+	const all = damageIn(lesson, index, facts).sort((a, b) => Number(a.isPlanned) - Number(b.isPlanned));
 	const news = all.filter((one) => {
 		if (!isInDoubt(lesson, one) || (isLoss(rootOf(one)) && state.advised?.includes(one.input.seq))) return false;
 		if (run) return !isOwnFault(lesson, index, one, all, runs);

@@ -11,7 +11,7 @@ export interface Situation {
 }
 
 /** Returns what separates two machines: a partition, a cut link, or a firewall in front of one of `ports` on `to`. */
-export function barriers({ view, conditions }: Situation, from: string, to: string, ports: string[]): Problem[] {
+function barriers({ view, conditions }: Situation, from: string, to: string, ports: string[]): Problem[] {
 	if (from === to || from === '' || to === '') return [];
 	const sideOf = (name: string): number => view.partition.findIndex((side) => side.includes(name));
 	return conditions.all.filter((one) => {
@@ -21,6 +21,11 @@ export function barriers({ view, conditions }: Situation, from: string, to: stri
 		return kind === 'blocked' && name === to && ports.includes(detail);
 	});
 }
+
+/** Like `barriers`, for traffic that has to arrive at `ports` on both machines. */
+export const barriersBetween = (situation: Situation, a: string, b: string, ports: string[]): Problem[] => [
+	...new Set([...barriers(situation, a, b, ports), ...barriers(situation, b, a, ports)])
+];
 
 /** Returns why a node is out of contact with the managers, or [] if nothing is known to be in its way. */
 export function nodeProblems(situation: Situation, name: string): Problem[] {
@@ -44,10 +49,7 @@ export function leaderProblems(situation: Situation): Problem[] {
 	const { view, conditions } = situation;
 	const managers = view.managers();
 	const up = managers.filter((name) => conditions.find(OUTAGES, name).length === 0);
-	const between = (a: string, b: string): Problem[] => [
-		...barriers(situation, a, b, ['2377']),
-		...barriers(situation, b, a, ['2377'])
-	];
+	const between = (a: string, b: string): Problem[] => barriersBetween(situation, a, b, ['2377']);
 	const contacts = (name: string): number => up.filter((other) => between(name, other).length === 0).length;
 	if (up.some((name) => contacts(name) > managers.length / 2)) return [];
 	const causes = new Set([

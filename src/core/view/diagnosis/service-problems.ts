@@ -4,7 +4,7 @@ import type { JourneyView } from '../reducers/journeys.ts';
 import { isWanted } from '../task-states.ts';
 import { errorText } from '../text/trace-texts.ts';
 import { diagnoseService } from './hangs.ts';
-import { barriers, type Situation } from './node-problems.ts';
+import { barriersBetween, type Situation } from './node-problems.ts';
 import { placementProblems } from './placement-problems.ts';
 import { causedBy, OUTAGES, rootOf, type Fact, type Problem } from './problem.ts';
 
@@ -78,8 +78,10 @@ function startProblems(
 	const disk = conditions.find(['diskFull'], view.machineOfNode(last.nodeId));
 	if (disk.length > 0) return causedBy(failing, disk);
 	if (trouble?.kind === 'image') {
-		const input = conditions.lastChange(name, ({ image }) => image);
-		return [{ chain: [failing, { kind: 'noImage', name, detail: trouble.image }], input }];
+		const noImage: Fact = { kind: 'noImage', name, detail: trouble.image };
+		const causes = registryProblems(situation, last, [...waiting, name]);
+		if (causes.length > 0) return causedBy(failing, causedBy(noImage, causes));
+		return [{ chain: [failing, noImage], input: conditions.lastChange(name, ({ image }) => image) }];
 	}
 	const failures = [...view.journeys.links.values(), ...view.journeys.ways.values()].filter(
 		({ from, failedAt, t }) => from.service === name && failedAt !== undefined && t >= last.createdAt
@@ -93,6 +95,22 @@ function startProblems(
 	const cause: Fact = last.state === 'complete' ? { kind: 'exits', name } : { kind: 'error', name, detail: error };
 	const input = isOwn ? conditions.firstBadChange(name, view.now) : undefined;
 	return [{ chain: [failing, cause], input }];
+}
+
+/** Returns what keeps a task's node from the registry, if a service of this swarm publishes that registry's port. */
+function registryProblems(situation: Situation, task: TaskSummary, waiting: readonly string[]): Problem[] {
+	const { view } = situation;
+	const port = Number(/^[^/:]+:(\d+)\//.exec(task.image)?.[1]);
+	const registry = servicesIn(situation).find(({ ports }) => ports.some(({ published }) => published === port));
+	if (!registry) return portProblems(situation, port);
+	const from = view.machineOfNode(task.nodeId);
+	const hosts = [...view.bestStore()!.tasks.values()]
+		.filter((one) => one.serviceId === registry.id && isWanted(one))
+		.map(({ nodeId }) => view.machineOfNode(nodeId));
+	return [
+		...serviceProblems(situation, registry.name, waiting),
+		...hosts.flatMap((to) => barriersBetween(situation, from, to, ['4789']))
+	];
 }
 
 export const failedHop = ({ hops, failedAt }: JourneyView): Hop => hops[failedAt!]!;
@@ -123,7 +141,7 @@ export function requestCauses(situation: Situation, journey: JourneyView, waitin
 			return [
 				...conditions.find(OUTAGES, machine),
 				...conditions.find(['containerPaused'], to?.name ?? ''),
-				...barriers(situation, from.machine, machine, to?.kind === 'container' ? ['4789'] : [])
+				...barriersBetween(situation, from.machine, machine, to?.kind === 'container' ? ['4789'] : [])
 			];
 		case 'no task':
 		case 'no route':
