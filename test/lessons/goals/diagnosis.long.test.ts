@@ -100,3 +100,32 @@ test.each([
 	expect(problemText(obstacle!.damage!, diagnosis)).toMatch(sentence);
 	expect(overrulesNote(obstacle, index, { passed: false, say: 'A note', at: undefined })).toBe(true);
 });
+
+test.each([
+	[
+		'quick-start-names/tasks',
+		'suspected',
+		['moby$ fault block node1 4789', 'moby$ docker exec {{container redis1}} ping -c1 tasks.redis2 | tail -2']
+	],
+	[
+		'deep-dive-logs/daemon',
+		undefined,
+		[
+			`wrk1$ echo '{ "log-driver": "syslog" }' > /etc/docker/daemon.json`,
+			'wrk1$ service docker restart',
+			'wrk1$ service docker restart',
+			'mgr1$ docker service create --name talk --network app --constraint node.hostname==wrk1 example/api:v1',
+			'mgr1$ journalctl | grep ready',
+			'mgr1$ journalctl | grep ready'
+		]
+	]
+])("%s: after the learner's own attempt, the notice is %s", (place, kind, lines) => {
+	const [id, stepId] = place.split('/');
+	const lesson = lessonOf(id!);
+	const play = TerminalPlay.at(
+		lesson,
+		lesson.steps.findIndex((step) => step.id === stepId)
+	);
+	play.type(lines.map((line) => ({ type: 'command', node: line.slice(0, 4), text: line.slice(6) })));
+	expect(new CuriousLearner(play).read(false)?.kind).toBe(kind);
+});

@@ -54,7 +54,7 @@ export function damageIn(lesson: Lesson, index: number, facts: TracedFacts): Dam
 		if (isGone && cause.command && cause.command.code === undefined) return [];
 		const isPlanned = solutionsIn(lesson, cause.step).some((action) => matchesAction(cause, action));
 		// Finding out why an attempt fails is part of a challenge, so only name what's plainly gone, or was broken before.
-		const isPlain = isGone && (chain.length === 1 || chain[0]!.kind === 'noLeader');
+		const isPlain = (isGone || root.kind === 'scaledToZero') && (chain.length === 1 || chain[0]!.kind === 'noLeader');
 		if (lesson.steps[index]!.challenge && (isPlanned || (cause.step === index && !isPlain))) return [];
 		return { chain, input, cause, isPlanned };
 	});

@@ -1,7 +1,7 @@
 import { firstUnfilledPlaceholder, isSameCommand } from '../script/placeholders.ts';
 import { faultOf, solutionOf, type Action, type Lesson, type Step } from '../lesson-types.ts';
 import type { LessonState } from '../run/runner.ts';
-import { onlyLooks } from '../script/command-effects.ts';
+import { onlyLooks, programsIn } from '../script/command-effects.ts';
 import type { ClusterView, CommandView, SeenEvent } from '../../view/cluster.ts';
 import type { UserInput } from '../../view/diagnosis/problem.ts';
 
@@ -99,6 +99,8 @@ export interface StepProgress {
 	extra: LearnerAction[];
 	/** True if each command and fault of the solution has been tried and has ended, is optional, or can't be run now. */
 	isFinished: boolean;
+	/** Like `isFinished`, but other arguments count too, if the same program has run on the same machine. */
+	isAttempted: boolean;
 	/** True if the commands and faults that have been tried were in the solution's order. */
 	isInOrder: boolean;
 	/** True if a command or fault of the solution has been tried again. */
@@ -111,9 +113,8 @@ export interface StepProgress {
 export function isOptional({ blocks }: Step, action: Action): boolean {
 	return blocks.some((block) => {
 		if (block.type === 'fault') return block.isOptional && block.text === faultOf(action);
-		return (
-			block.type === 'command' && block.isOptional && action.type === 'command' && block.command.text === action.text
-		);
+		if (block.type !== 'command' || action.type !== 'command') return false;
+		return block.isOptional && block.command.text === action.text && block.command.node === action.node;
 	});
 }
 
@@ -122,6 +123,11 @@ function isBlocked(action: Action, cluster: ClusterView): boolean {
 	if (action.type !== 'command') return false;
 	const { power, paused } = cluster.machines.get(action.node) ?? {};
 	return power === 'off' || !!paused || firstUnfilledPlaceholder(action.text, action.node, cluster) !== undefined;
+}
+
+function runsSameProgram({ command }: LearnerAction, action: Action): boolean {
+	if (action.type !== 'command' || command?.code === undefined || command.machine !== action.node) return false;
+	return programsIn(command.line).some(({ name }) => name === programsIn(action.text)[0]?.name);
 }
 
 /** Compares the learner's actions in each step with that step's solution. */
@@ -141,6 +147,10 @@ export function progressIn({ steps }: Lesson, { cluster, timeline }: StepFacts):
 			own,
 			extra: own.filter((performed) => !following.includes(performed)),
 			isFinished: history.length > 0 && done.length > 0 && done.every(isTried),
+			isAttempted:
+				history.length > 0 &&
+				done.length > 0 &&
+				done.every((one, i) => isTried(one, i) || history.some((other) => runsSameProgram(other, solution[i]!))),
 			isInOrder: times.every((t, i) => t >= (times[i - 1] ?? 0)),
 			isRetried: following.length > times.length,
 			lastTriedAt: following.at(-1)?.t ?? -1

@@ -75,7 +75,7 @@ export function doubtsAt(lesson: Lesson, index: number, facts: StepFacts, isUnde
 	const check = state.checks[goal]!;
 	const actions = learnerActionsIn(facts.timeline.moments, facts.cluster.commands);
 	const progress = progressIn(lesson, facts);
-	if (check.waitsUntil || !(check.noteKind === 'waiting' || progress[index]!.isFinished)) return undefined;
+	if (check.waitsUntil || !(check.noteKind === 'waiting' || progress[index]!.isAttempted)) return undefined;
 	const last = Math.max(state.enteredAt, ...actions.map(({ t, command }) => Math.max(t, command?.endedAt ?? 0)));
 	if (progress.some(({ own }) => own.length > 0)) return last + (isUnderWay ? BUSY_MS : QUIET_MS);
 	// Looking ahead is expensive, so trust the solution's timing as long as the learner has only followed it.
@@ -161,11 +161,12 @@ function isSuspect(damage: Damage, { atStart, atEnd, faults, lasting }: StepRun)
 
 /** Explains why the learner is stuck. Returns undefined while the goal's note and the step's text may be enough. */
 function deadEnd(lesson: Lesson, index: number, facts: StepFacts, damage: Damage | undefined): Obstacle | undefined {
-	const { extra, isFinished, isRetried, lastTriedAt } = progressIn(lesson, facts)[index]!;
+	const { extra, isAttempted, isFinished, isRetried, lastTriedAt } = progressIn(lesson, facts)[index]!;
 	const { steps } = facts.lessonState!;
 	const check = openCheck(lesson, index, facts);
 	const isMisled = check?.noteKind === 'waiting';
-	if (damage && (isMisled || isFinished)) return { kind: 'suspected', damage };
+	const hasFailedTest = steps[index]!.testRound !== undefined;
+	if (damage && (isMisled || isAttempted || hasFailedTest)) return { kind: 'suspected', damage };
 	// Any other note gets its chance first: the learner must have tried again since it appeared.
 	if (!isMisled && !(isFinished && lastTriedAt >= (steps[index]!.noteAt ?? 0))) return undefined;
 	if (steps.slice(0, index).some(({ done }) => !done)) return { kind: 'rewound' };

@@ -2,7 +2,7 @@
 import type { Hop, ServiceSummary, TaskSummary } from '../../trace-events.ts';
 import type { JourneyView } from '../reducers/journeys.ts';
 import { isWanted } from '../task-states.ts';
-import { errorText } from '../text/trace-texts.ts';
+import { errorText, parseTaskError } from '../text/trace-texts.ts';
 import { diagnoseService } from './hangs.ts';
 import { barriersBetween, type Situation } from './node-problems.ts';
 import { placementProblems } from './placement-problems.ts';
@@ -75,7 +75,11 @@ function startProblems(
 		service.updateState.endsWith('paused') &&
 		!tasks.some(({ state, stateAt }) => state === 'running' && view.now - stateAt > STABLE_MS);
 	if (!last || (trouble ? trouble.kind === 'placement' : !hasPaused)) return [];
-	const disk = conditions.find(['diskFull'], view.machineOfNode(last.nodeId));
+	const hasStarted = last.state === 'complete' || parseTaskError(last.err).kind === 'exit';
+	if (!hasStarted && tasks.filter(isWanted).every(({ state }) => state === 'running') && tasks.some(isWanted))
+		return [];
+	const machine = view.machineOfNode(last.nodeId);
+	const disk = conditions.find(['diskFull'], machine);
 	if (disk.length > 0) return causedBy(failing, disk);
 	if (trouble?.kind === 'image') {
 		const noImage: Fact = { kind: 'noImage', name, detail: trouble.image };
@@ -91,9 +95,11 @@ function startProblems(
 	if (need) return causedBy(failing, need);
 	// Another service that isn't listening yet may be the cause, so the settings aren't blamed then.
 	const isOwn = !failures.some((one) => ['no task', 'not listening'].includes(failedHop(one).failure!));
+	// So may the machine's own log driver.
+	const mayBeMachine = !hasStarted && !service.logDriver && view.machines.get(machine)?.logDriver !== 'json-file';
 	const error = errorText(conditions.errors.get(last.id) ?? last.err).replace(/\.$/, '');
 	const cause: Fact = last.state === 'complete' ? { kind: 'exits', name } : { kind: 'error', name, detail: error };
-	const input = isOwn ? conditions.firstBadChange(name, view.now) : undefined;
+	const input = isOwn && !mayBeMachine ? conditions.firstBadChange(name, view.now) : undefined;
 	return [{ chain: [failing, cause], input }];
 }
 

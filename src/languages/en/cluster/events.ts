@@ -377,7 +377,7 @@ export const events: Sentences = {
 				return `${where} is now ${manager ? 'a manager' : 'a worker'} in the swarm`;
 			case 'inactive':
 				if (nodeId !== '') return `${where} stopped its manager, but the swarm's data is still on its disk`;
-				return `${where} is now a standalone Docker host`;
+				return `${where} is outside the swarm, as a standalone Docker host`;
 			case 'pending':
 				return nodeId === '' ? `${where} is joining the swarm` : `${where} is starting its swarm node`;
 			case 'locked':

@@ -366,7 +366,7 @@ export const events: Sentences = {
 				return `${where} 现在是集群的${manager ? '管理节点' : '工作节点'}`;
 			case 'inactive':
 				if (nodeId !== '') return `${where} 不再作为管理节点运行，但集群数据还在磁盘上`;
-				return `${where} 现在是独立的 Docker 主机`;
+				return `${where} 不在集群里，是独立的 Docker 主机`;
 			case 'pending':
 				return nodeId === '' ? `${where} 正在加入集群` : `${where} 正在启动集群节点`;
 			case 'locked':
