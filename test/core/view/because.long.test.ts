@@ -26,7 +26,10 @@ test('a join is attributed to the join command, not to the manager being Ready',
 test('a machine leaves because of the command, not because its containers are removed', () => {
 	const story = Story.swarm(1, 1).do('docker service create -d --name web --replicas 4 nginx');
 	story.do('wrk1$ docker swarm leave');
-	expectAll(story.lines('wrk1 is now a standalone').slice(1), / because you ran docker swarm leave on wrk1$/);
+	expectAll(
+		story.lines('wrk1 is outside the swarm, as a standalone').slice(1),
+		/ because you ran docker swarm leave on wrk1$/
+	);
 	expectAll(story.lines('wrk1 was marked Down'), / because you ran docker swarm leave on wrk1$/);
 });
 
