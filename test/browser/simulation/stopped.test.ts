@@ -73,6 +73,7 @@ it('stops a sandbox that hangs, offers recovery again after a reload, and keeps 
 	await shows(page, 'mgr1', /cat notes\nmine\n/);
 	// Comparing branches must not trigger the hang again.
 	await page.getByRole('button', { name: /branches/i }).click();
+	await page.getByRole('dialog').locator('button.toggle').click();
 	await page.getByRole('dialog').getByRole('table').waitFor();
 	expect(await page.getByRole('dialog').textContent()).toContain('x=hangs');
 });
