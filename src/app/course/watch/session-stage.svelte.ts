@@ -94,7 +94,7 @@ export class SessionStage<View> implements Stage {
 		this.page.act(action, block);
 		await playInRealTime(playActions([action], this.machines), () => this.director.isClosed);
 		await this.director.unlessClosed();
-		return action.type === 'command' ? (terminals.lastPrinted[action.node]?.text ?? '') : '';
+		return action.type === 'command' ? (terminals.lastPrinted(action.node) ?? '') : '';
 	}
 
 	/** Waits in real time at first, and then faster and faster. Everything is still simulated. */

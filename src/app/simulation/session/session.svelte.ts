@@ -374,6 +374,7 @@ export class Session {
 		// The highlighted lines of an edit that has been undone now hold other text.
 		for (const tab of this.files.tabs) tab.marked = [];
 		facts.adopt(past);
+		this.terminals.outputs.keepOnly(facts.present.cluster.commands.filter(({ code }) => code !== undefined));
 		this.selection.adopt();
 		playback.status = { ...playback.status, now: past.t };
 		this.notes.dropClicks(facts.present.cluster.commands.length);
@@ -556,6 +557,7 @@ export class Session {
 	}
 
 	private handleFrame(...[status, events, lesson, printed]: Parameters<SourceListener['frame']>): void {
+		for (const one of printed) this.terminals.outputs.add(one);
 		this.facts.apply(events, lesson);
 		this.selection.apply(events);
 		this.playback.setStatus(status);
@@ -566,9 +568,6 @@ export class Session {
 		if (events.length > 0) this.facts.emit(events);
 		if (!events.every(isNoise)) this.files.invalidate();
 		this.playback.tick();
-		for (const one of printed) this.terminals.lastPrinted[one.machine] = one;
-		// Collect command output for the print view, which only lessons have.
-		if (this.initial?.lesson) for (const one of printed) void this.terminals.storeOutput(one);
 	}
 
 	/** Resets all per-simulation state, and returns the new generation number. */

@@ -2,12 +2,11 @@ import type { LessonCommand } from '../../../core/lesson/lesson-types.ts';
 import type { CommandView } from '../../../core/view/cluster.ts';
 import { isForOtherRole, textToInsert, tokenFor, type Token, type Tokens } from '../../panes/xterm/tokens.ts';
 import type { EditedLine } from '../../panes/xterm/edited-line.ts';
-import { plainText } from '../../panes/xterm/plain-text.ts';
 import { mayNeedRepair } from '../../panes/xterm/pasted-prompt.ts';
 import { Screens, type ScreenListener, type ScreenAppearance } from '../../panes/xterm/screens.ts';
-import type { CommandOutput } from '../worker/protocol.ts';
 import { closeColumn, nextColumn, showIn, split, type Columns } from './columns.ts';
 import type { Facts } from './facts.svelte.ts';
+import { Outputs } from './outputs.ts';
 import type { PaneName } from './pane-names.ts';
 import type { Preview } from './preview.ts';
 import { programName } from './program-name.ts';
@@ -29,6 +28,7 @@ export interface TerminalsListener extends Pick<
 /** The state of a session's terminals: which are visible, and their input and output. */
 export class Terminals {
 	readonly screens: Screens;
+	readonly outputs = new Outputs();
 	/** The terminals that are shown side by side. Commands go to the active one. */
 	columns = $state.raw<Columns>({ machines: [], active: '' });
 	/** The pane that is shown instead of the terminals, if any. */
@@ -51,8 +51,6 @@ export class Terminals {
 	copied = $state.raw<{ lines: number | undefined } | undefined>();
 	/** The last token that each terminal has printed, for pasting on another machine. */
 	tokens = $state.raw<Tokens>({});
-	/** The output of each machine's last command, including control sequences. */
-	lastPrinted = $state<Record<string, CommandOutput>>({});
 	/** Called before the line at the prompt is replaced. */
 	onReplace: (() => void) | undefined;
 	/** The line being edited at each machine's prompt. */
@@ -60,8 +58,6 @@ export class Terminals {
 	private machines = $state.raw<readonly string[]>([]);
 	/** Machines where a program waits for input. */
 	private read = $state.raw<readonly string[]>([]);
-	/** The plain-text output of the lesson's commands, keyed by machine name and command ID. */
-	private printed = $state.raw<Readonly<Record<string, string>>>({});
 	private readonly hasPrinted = new Set<string>();
 	/** The last paste, until the line is submitted or replaced. */
 	private pasted = '';
@@ -200,15 +196,10 @@ export class Terminals {
 		if (machines.join() !== this.read.join()) this.read = machines;
 	}
 
-	/** Returns a command's output as plain text, or undefined if the command wasn't run in a terminal. */
-	printedBy({ machine, id }: Pick<CommandView, 'machine' | 'id'>): string | undefined {
-		return this.printed[`${machine} ${id}`];
-	}
-
-	async storeOutput({ machine, id, text }: CommandOutput): Promise<void> {
-		const { cluster } = this.facts;
-		const plain = await plainText(text);
-		if (this.facts.cluster === cluster) this.printed = { ...this.printed, [`${machine} ${id}`]: plain };
+	/** Returns the output of a machine's last finished command, including control sequences. */
+	lastPrinted(machine: string): string | undefined {
+		const last = this.facts.cluster.commands.findLast((one) => one.machine === machine && one.code !== undefined);
+		return last && this.outputs.of(last);
 	}
 
 	preview(): Preview {
@@ -219,8 +210,7 @@ export class Terminals {
 	}
 
 	reset(): void {
-		this.printed = {};
-		this.lastPrinted = {};
+		this.outputs.keepOnly([]);
 		this.punctuationWarning = this.copied = undefined;
 		this.lines = {};
 		this.tokens = {};

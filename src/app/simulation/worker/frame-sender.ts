@@ -133,7 +133,7 @@ export class FrameSender {
 		const lesson = this.changedLessonState();
 		const { now, ...rest } = status;
 		const key = JSON.stringify(rest);
-		if (lesson === undefined && key === this.lastPosted && this.events.every(isNoise)) {
+		if (lesson === undefined && key === this.lastPosted && !this.printed.hasNews && this.events.every(isNoise)) {
 			if (now === this.lastNow && this.events.length === 0) return;
 			const step = this.clockStep(status.speed);
 			if (!force && Math.floor(now / step) === Math.floor(this.lastNow / step)) return;

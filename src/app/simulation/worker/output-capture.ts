@@ -1,38 +1,42 @@
+import { appendOutput } from '../../../common/append-output.ts';
 import type { CommandOutput } from './protocol.ts';
 
-/** The maximum number of characters to capture per command. */
-const MAX_LENGTH = 16_384;
-
-/** Captures the terminal output of each command, for the lesson's print view. */
+/** Assigns terminal output to the commands that printed it. */
 export class OutputCapture {
-	private readonly open = new Map<string, { id: number; text: string }>();
-	private ended: CommandOutput[] = [];
+	private readonly open = new Map<string, CommandOutput>();
+	private readonly unsent = new Set<CommandOutput>();
+
+	get hasNews(): boolean {
+		return this.unsent.size > 0;
+	}
 
 	begin(machine: string, id: number): void {
-		this.open.set(machine, { id, text: '' });
+		const command = { machine, id, text: '' };
+		this.open.set(machine, command);
+		this.unsent.add(command);
 	}
 
 	add(machine: string, text: string): void {
 		const command = this.open.get(machine);
-		if (command && command.text.length < MAX_LENGTH) command.text = (command.text + text).slice(0, MAX_LENGTH);
+		if (!command) return;
+		command.text = appendOutput(command.text, text);
+		this.unsent.add(command);
 	}
 
 	end(machine: string, id: number): void {
-		const command = this.open.get(machine);
-		if (command?.id !== id) return;
-		this.open.delete(machine);
-		this.ended.push({ machine, ...command });
+		if (this.open.get(machine)?.id === id) this.open.delete(machine);
 	}
 
-	/** Returns the output of the commands that have finished since the last call. */
+	/** Returns what each command has printed since the last call. */
 	take(): CommandOutput[] {
-		const { ended } = this;
-		this.ended = [];
-		return ended;
+		const taken = [...this.unsent].map((command) => ({ ...command }));
+		for (const command of this.unsent) command.text = '';
+		this.unsent.clear();
+		return taken;
 	}
 
 	clear(): void {
 		this.open.clear();
-		this.ended = [];
+		this.unsent.clear();
 	}
 }

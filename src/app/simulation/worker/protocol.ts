@@ -39,7 +39,7 @@ export type FromWorker =
 	| { type: 'frame'; status: Status; events: SeenEvent[]; lesson?: LessonState; printed?: CommandOutput[] }
 	| { type: 'stopped'; stopped: Stopped };
 
-/** The terminal output of a finished command. */
+/** What a command has printed on its terminal since the last frame. */
 export interface CommandOutput {
 	machine: string;
 	/** The command's ID. */

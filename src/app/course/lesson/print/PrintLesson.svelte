@@ -7,6 +7,7 @@
 	import type { Lesson } from '../../../../core/lesson/lesson-types.ts';
 	import ProgressCell from '../../../ui/icons/ProgressCell.svelte';
 	import Logo from '../../../ui/icons/Logo.svelte';
+	import { resultOf } from '../../../simulation/session/command-result.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../../page/settings/settings.svelte.ts';
 	import PrintFigure from './PrintFigure.svelte';
@@ -38,6 +39,9 @@
 		return { intro: numberLinks(lesson.intro, targets), steps, answers, targets };
 	});
 
+	/** Maximum lines of one command's output. */
+	const MAX_LINES = 80;
+
 	/** Returns the output of a step's commands, by block index. */
 	function outputs(index: number): Map<number, string> {
 		const since = session.facts.timeline.moments.find(
@@ -45,7 +49,10 @@
 		)?.t;
 		if (since === undefined) return new Map();
 		const printed = [...runsOf(lesson.steps[index]!, session.facts.cluster.commands, since, session.notes.clicks)].map(
-			([block, run]) => [block, session.terminals.printedBy(run) ?? ''] as const
+			([block, run]) => {
+				const lines = resultOf(session.terminals.outputs, run, settings.language)?.lines ?? [];
+				return [block, (lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES), '…'] : lines).join('\n')] as const;
+			}
 		);
 		return new Map(printed);
 	}

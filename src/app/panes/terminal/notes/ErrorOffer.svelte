@@ -22,8 +22,7 @@
 			!mayPrintErrors(last)
 		)
 			return '';
-		const output = session.terminals.lastPrinted[machine];
-		if (last.code !== undefined) return output?.id === last.id ? output.text : '';
+		if (last.code !== undefined) return session.terminals.outputs.of(last) ?? '';
 		// The command is still running, so use the task error that its progress bar shows.
 		const hang = session.playback.status.waits?.hangs[machine];
 		return hang && 'error' in hang ? hang.error : '';

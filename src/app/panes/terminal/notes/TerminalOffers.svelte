@@ -26,7 +26,7 @@
 	);
 	/** Only load this component once a command has finished or is hanging. */
 	let ErrorOffer = $derived(
-		!isEmbedded && (terminals.lastPrinted[machine] ?? session.playback.status.waits?.hangs[machine])
+		!isEmbedded && (terminals.lastPrinted(machine) !== undefined || session.playback.status.waits?.hangs[machine])
 			? ERROR_OFFER.current?.default
 			: undefined
 	);
