@@ -5,6 +5,7 @@ import { frame } from './page/frame.ts';
 import { givenFiles } from './page/file-import.ts';
 import { learnerTexts } from './page/learner.ts';
 import { lesson } from './page/lesson.ts';
+import { narrow } from './page/narrow.ts';
 import { predictions } from './page/predictions.ts';
 import { sandbox } from './page/sandbox.ts';
 import { stepLinkTexts } from './page/step-link.ts';
@@ -23,6 +24,7 @@ export const page = {
 	editor,
 	givenFiles,
 	learner: learnerTexts,
+	narrow,
 	stepLink: stepLinkTexts,
 	timeMachine
 };

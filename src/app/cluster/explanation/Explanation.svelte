@@ -25,11 +25,12 @@
 		hasMoments?: boolean;
 		/** False in a post, which has no way to return from a rewind. */
 		canRewind?: boolean;
+		isNarrow?: boolean;
 		/** Extra buttons to show at the end of the line. */
 		children?: Snippet;
 	}
 
-	let { session, hasTime = true, hasMoments = true, canRewind = true, children }: Props = $props();
+	let { session, hasTime = true, hasMoments = true, canRewind = true, isNarrow = false, children }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.explanation);
 	let texts = $derived(CLUSTER_TEXTS[settings.language]);
@@ -85,7 +86,7 @@
 
 <section
 	class="explanation"
-	class:phone={settings.layout === 'phone'}
+	class:phone={isNarrow || settings.layout === 'phone'}
 	class:stepping={still}
 	class:single={still && !hasSteps}
 	id="explanation"
@@ -152,8 +153,11 @@
 	}
 
 	.phone {
-		height: 3.375rem;
-		padding: 0 0.25rem 0 0.75rem;
+		gap: 0;
+		height: 3.125rem;
+		padding: 0 0 0 0.625rem;
+		border-top: 1px solid var(--line);
+		font-size: 0.8125rem;
 	}
 
 	.explanation:focus-visible {
@@ -180,7 +184,21 @@
 		white-space: nowrap;
 	}
 
-	.phone .offer span {
+	/* On a phone, the buttons are two short lines of text, to leave the sentence its room. */
+	.phone:not(.stepping) :global(.button.small:not(.popover *)) {
+		width: min-content;
+		min-width: 2.75rem;
+		padding: 0 0.3125rem;
+		border: 0;
+		background: none;
+		font-size: 0.75rem;
+		line-height: 1.25;
+		text-decoration-line: underline;
+		text-decoration-color: var(--honey);
+		white-space: normal;
+	}
+
+	.phone:not(.stepping) :global(.button.small:not(.popover *) svg) {
 		display: none;
 	}
 

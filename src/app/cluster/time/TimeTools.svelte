@@ -11,6 +11,7 @@
 	import SkipWait from './SkipWait.svelte';
 	import UndoButtons from './UndoButtons.svelte';
 	import { keepTypingFocus } from './keep-typing-focus.ts';
+	import { watchPause } from './pause.svelte.ts';
 
 	let { session }: { session: Session } = $props();
 	const { settings, workspace } = useApp();
@@ -20,16 +21,7 @@
 	let speed = $derived(session.playback.status.speed);
 	let isPast = $derived(session.facts.pastView !== undefined);
 	let idle = $derived(session.phase !== 'live' || session.stopped !== undefined);
-
-	/** Delay before "paused" is shown, in ms. It hides the brief pauses that occur during startup and undo. */
-	const PAUSED_DELAY_MS = 400;
-	let isStill = $derived(!playing && !idle);
-	let isPaused = $state(false);
-	$effect(() => {
-		if (!isStill) return void (isPaused = false);
-		const timer = setTimeout(() => (isPaused = true), PAUSED_DELAY_MS);
-		return () => clearTimeout(timer);
-	});
+	const pause = watchPause(() => session);
 </script>
 
 <div class="time-tools" data-playing={playing}>
@@ -39,7 +31,7 @@
 		<time class="past">{formatClock(session.now)}</time>
 		<BackToPresent {session} />
 	{:else}
-		{#if isPaused}
+		{#if pause.isShown}
 			<time>{formatClock(session.now)}</time>
 			<span class="state">{t.paused}</span>
 			<button

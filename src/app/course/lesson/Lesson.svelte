@@ -3,7 +3,7 @@
 	and navigation buttons.
 -->
 <script lang="ts">
-	import { tick, untrack } from 'svelte';
+	import { tick, untrack, type Snippet } from 'svelte';
 	import { checksOf, solutionOf, type Block } from '../../../core/lesson/lesson-types.ts';
 	import ProgressCell from '../../ui/icons/ProgressCell.svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
@@ -17,6 +17,7 @@
 	import LessonFoot from './navigation/LessonFoot.svelte';
 	import { ENDING, INCIDENT, LESSON_EXTRAS, WATCH } from './lazy.ts';
 	import { highlightFromText } from './highlight-from-text.ts';
+	import { useNarrow } from './narrow.ts';
 	import Prose from './Prose.svelte';
 	import { bringIntoView, clippedQuestion, isBelow, nextAction, showNew } from './scrolling.ts';
 	import LiveRegion from './LiveRegion.svelte';
@@ -30,6 +31,7 @@
 	let { session, frame }: { session: Session; frame?: EmbedFrame } = $props();
 	const { settings, workspace, lessonNav, saving, lessons, course, views } = useApp();
 	const { guide } = lessonNav;
+	const narrow = useNarrow();
 	const announcer = new Announcer();
 	let t = $derived(settings.t.step);
 	let lesson = $derived(lessonNav.lesson!);
@@ -59,7 +61,7 @@
 	/** Below this pane height in pixels, the goal list is collapsed to leave space for the text. */
 	const COMPACT_BELOW = 560;
 	let size = $state.raw<DOMRectReadOnly | undefined>();
-	let isLow = $derived(size !== undefined && size.height < COMPACT_BELOW * settings.scale);
+	let isLow = $derived(narrow !== undefined || (size !== undefined && size.height < COMPACT_BELOW * settings.scale));
 	let isCompact = $derived(settings.layout === 'phone' || isLow);
 
 	async function goToStep(index: number, takesFocus = false, isOfferDeclined = false): Promise<void> {
@@ -86,6 +88,7 @@
 		if (what === 'lines' && linesShown === 0 && !(await lessons.maySee(lessonId, id))) return;
 		const extras = await LESSON_EXTRAS.request().catch(() => undefined);
 		if (what === 'hints' && !frame && !lessonNav.watch) extras?.recordHint(lessonId, id);
+		if (narrow) workspace.showLesson();
 		session.notes[what][id] = Math.min(most, (session.notes[what][id] ?? 0) + 1);
 		await tick();
 		if (!pane) return;
@@ -123,9 +126,9 @@
 		if (question && !untrack(() => guide.nextAction && !guide.isAsked)) showNew(question);
 	});
 
-	// In the compact layout, scroll to the next action after each command.
+	// In a low pane, scroll to the next action after each command, unless its result is in the text.
 	$effect(() => {
-		if (!pane || guide.lastAction < 0 || !announcer.isEnabled || !untrack(() => isCompact)) return;
+		if (!pane || narrow || guide.lastAction < 0 || !announcer.isEnabled || !untrack(() => isCompact)) return;
 		const next = nextAction(pane);
 		if (!next || !isBelow(next, pane.querySelector('.scroll')!)) return;
 		bringIntoView(pane.querySelector('[data-ahead]:not(:empty)') ?? next);
@@ -243,19 +246,22 @@
 		{#if nothingThere}<p class="nothing" {@attach bringIntoView}>{settings.t.hint.nothingThere}</p>{/if}
 		{#if classwork && isAtEnd && isLow}<classwork.HandIn isBrief />{/if}
 	</StepScroller>
-	{#if incident}<incident.Tests {session} />{:else}<Goals {session} compact={isCompact} />{/if}
-	{#if classwork && isAtEnd && !isLow}<classwork.HandIn isBrief />{/if}
-	{#if lessonNav.watch && WATCH.loaded}
-		<WATCH.loaded.WatchFoot {announcer} isReadOnly={frame?.isWatched ?? false} />
-	{:else}
-		<LessonFoot
-			{session}
-			{frame}
-			onturn={(...turn) => void goToStep(...turn)}
-			onhint={nextHint}
-			onsolution={hasSolution ? nextLine : undefined}
-		/>
-	{/if}
+	{#snippet foot(goal?: Snippet)}
+		{#if classwork && isAtEnd && !isLow}<classwork.HandIn isBrief />{/if}
+		{#if lessonNav.watch && WATCH.loaded}
+			<WATCH.loaded.WatchFoot {announcer} isReadOnly={frame?.isWatched ?? false} />
+		{:else}
+			<LessonFoot
+				{session}
+				{frame}
+				{goal}
+				onturn={(...turn) => void goToStep(...turn)}
+				onhint={nextHint}
+				onsolution={hasSolution ? nextLine : undefined}
+			/>
+		{/if}
+	{/snippet}
+	{#if incident}<incident.Tests {session} />{@render foot()}{:else}<Goals {session} compact={isCompact} {foot} />{/if}
 </section>
 <Terms bind:this={terms} terms={lesson.terms} />
 

@@ -7,6 +7,7 @@
 	import Icon from '../../ui/icons/Icon.svelte';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { useNarrow } from './narrow.ts';
 	import {
 		bringIntoView,
 		clippedQuestion,
@@ -27,6 +28,7 @@
 
 	let { session, here, onclick, children }: Props = $props();
 	const settings = useSettings();
+	const narrow = useNarrow();
 	let scroller: HTMLElement;
 
 	/**
@@ -40,6 +42,7 @@
 		if (shown !== '' && shown !== key) {
 			restoring = undefined;
 			session.notes.scroll = 0;
+			scroller.removeAttribute('data-held');
 			// Scroll in the next frame, to avoid forcing an extra layout now.
 			requestAnimationFrame(() => scroller?.scrollTo(0, 0));
 		} else if (isComplete && shown === '' && session.notes.scroll > 0) {
@@ -86,7 +89,10 @@
 	}
 	let hasPressed = false;
 	function pressed(event: MouseEvent): void {
-		hasPressed = true;
+		hasPressed = !narrow;
+		// A command's result appears in the text, so nothing may scroll it away.
+		const isCommand = event.composedPath().some((one) => one instanceof Element && one.matches('.command'));
+		scroller.toggleAttribute('data-held', narrow !== undefined && isCommand);
 		onclick(event);
 	}
 	function watchSize(content: HTMLElement): () => void {
@@ -120,7 +126,7 @@
 	}
 </script>
 
-<div class="scroller">
+<div class="scroller" class:narrow class:behind={narrow && narrow.front !== 'lesson'}>
 	<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 	<div class="scroll" bind:this={scroller} onclick={pressed} onscroll={scrolled}>
 		<div {@attach watchSize}>{@render children()}</div>
@@ -189,6 +195,17 @@
 		overflow: hidden;
 		font-weight: 600;
 		text-overflow: ellipsis;
+	}
+
+	.narrow .scroll {
+		padding: 0.25rem 1.125rem 1.5rem;
+	}
+
+	/* Stay laid out behind the terminal, which keeps the scroll position. */
+	.behind {
+		position: absolute;
+		inset: 37% 0 3.25rem;
+		visibility: hidden;
 	}
 
 	/* Very short embeds have no space for a full-width indicator. */

@@ -30,6 +30,7 @@ export function bringIntoView(element: Element): void {
 /** Scrolls a newly revealed block into view, while keeping the next action and any new prediction result visible. */
 export function showNew(element: Element): void {
 	const scroller = element.closest('.scroll');
+	if (scroller?.hasAttribute('data-held')) return;
 	const next = scroller && nextAction(scroller);
 	const top = (one: Element): number => one.getBoundingClientRect().top;
 	if (next && top(next) > top(scroller) && top(next) < top(element)) bringIntoView(next);

@@ -199,9 +199,8 @@ export class LessonWatch implements Watching {
 			workspace.diagram.bring(view.diagram);
 			workspace.companion = view.companion;
 		}
-		// On a small screen, the text shares its space with the diagram or the terminal.
+		// A low window shows either the diagram or the terminal.
 		if (kind === 'moment') workspace.companion = 'diagram';
-		else if (kind === 'question' && this.app.settings.layout === 'phone') workspace.companion = undefined;
 		this.block = block;
 	}
 

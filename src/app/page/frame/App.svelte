@@ -17,7 +17,7 @@
 	import Announcements from './Announcements.svelte';
 	import DesktopLayout from './layouts/DesktopLayout.svelte';
 	import { followLearner } from './layouts/follow-learner.svelte.ts';
-	import PhoneLayout from './layouts/PhoneLayout.svelte';
+	import NarrowLayout from './layouts/NarrowLayout.svelte';
 	import SheetLayout from './layouts/SheetLayout.svelte';
 	import NoticeBar from './NoticeBar.svelte';
 	import {
@@ -58,7 +58,7 @@
 	const pageBefore = deferredValue(() => router.route.page);
 	let drawnViews = $derived(drawings.isDue && pageBefore.current === router.route.page ? views : undefined);
 	let desktop = $derived(isDesktop(settings.layout));
-	let Layout = $derived(desktop ? DesktopLayout : settings.layout === 'phone' ? PhoneLayout : SheetLayout);
+	let Layout = $derived(desktop ? DesktopLayout : settings.layout === 'sheet' ? SheetLayout : NarrowLayout);
 	// svelte-ignore state_referenced_locally
 	followLearner(app);
 
@@ -172,11 +172,7 @@
 
 		:global(:root:not([data-keyboard])) main {
 			flex: none;
-			height: 26rem;
-		}
-
-		:global(:root:not([data-keyboard])) main:has(:global(.peek, .diagram-peek)) {
-			height: 42rem;
+			height: 38rem;
 		}
 	}
 

@@ -26,9 +26,9 @@ const isList = (value: unknown): value is readonly unknown[] => Array.isArray(va
 
 /** Tracks which panes, panels and dialogs are visible. */
 export class Workspace {
-	/** The selected pane on a small screen. */
+	/** The selected pane on a small screen. In the narrow layout, 'diagram' enlarges the diagram. */
 	area = $state<Area>('lesson');
-	/** The pane that a small screen shows below or beside the lesson text. */
+	/** The pane that a low window shows beside the lesson text. */
 	companion = $state<'terminal' | 'diagram' | undefined>();
 	enlarged = $state<'terminal' | 'diagram' | undefined>();
 	/** A large copy of the step's figure, which covers the stage until the learner asks for a diagram. */
@@ -42,6 +42,8 @@ export class Workspace {
 	onHint: (() => void) | undefined;
 	/** The handler for the shortcuts that do what Back and Next do, set by the lesson's footer. */
 	onTurn: ((by: 1 | -1) => void) | undefined;
+	/** True in the narrow layout, which shows the diagram beside any other pane. */
+	isDiagramOnTop = false;
 	/** False for a real swarm, which doesn't provide the data for the optional panels. */
 	hasExtras = true;
 
@@ -102,7 +104,7 @@ export class Workspace {
 		if (name) this.diagram.bring(name);
 		this.figure = undefined;
 		this.companion = 'diagram';
-		if (this.area === 'terminal') this.area = 'diagram';
+		if (this.area === 'terminal' && !this.isDiagramOnTop) this.area = 'diagram';
 		if (this.enlarged === 'terminal') this.enlarged = undefined;
 	}
 

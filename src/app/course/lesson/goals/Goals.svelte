@@ -1,5 +1,6 @@
 <!-- @component Lists the step's goals and any other remaining work, pinned above the navigation buttons. -->
 <script lang="ts">
+	import type { Snippet } from 'svelte';
 	import { checksOf } from '../../../../core/lesson/lesson-types.ts';
 	import { firstClick } from '../../../ui/dom/first-click.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -8,6 +9,8 @@
 	import Coded from '../../../ui/widgets/Coded.svelte';
 	import { AUTOPLAY } from '../../autoplay/lazy.ts';
 	import Goal from './Goal.svelte';
+	import GoalLine from './GoalLine.svelte';
+	import { useNarrow } from '../narrow.ts';
 	import { OBSTACLE, TESTING } from '../lazy.ts';
 	import { noteFor } from './reason.ts';
 	import { todoText } from './todo-text.ts';
@@ -16,10 +19,13 @@
 		session: Session;
 		/** True to save space by showing only the first unreached goal until the list is expanded. */
 		compact?: boolean;
+		/** Renders the footer. In the narrow layout, it gets the line that stands in for the list. */
+		foot: Snippet<[Snippet | undefined]>;
 	}
 
-	let { session, compact = false }: Props = $props();
+	let { session, compact = false, foot }: Props = $props();
 	const { settings, lessonNav } = useApp();
+	const narrow = useNarrow();
 	const { guide } = lessonNav;
 	let t = $derived(settings.t.goals);
 	let checks = $derived(checksOf(guide.step));
@@ -92,14 +98,51 @@
 	let isNoteBelow = $derived(
 		obstacleView !== undefined && (obstacle?.kind === 'blocking' || obstacle?.kind === 'suspected')
 	);
+
+	/** What needs the learner's decision, if anything. The narrow layout only opens the list by itself for that. */
+	let urgent = $derived(
+		[
+			obstacleView && obstacle?.kind,
+			failed >= 0 && 'failed',
+			isCopy && 'copy',
+			testing?.stepTestOf(session).result === 'crashed' && 'crashed'
+		]
+			.filter(Boolean)
+			.join()
+	);
+	let scene = $derived(`${guide.step.id} ${urgent} ${isFinished}`);
+	/** The scene in which the learner has opened or closed the list. */
+	let toggledIn = $state<string>();
+	let isOpen = $derived(!narrow || (urgent !== '') !== (toggledIn === scene));
+	function toggle(): void {
+		toggledIn = toggledIn === scene ? undefined : scene;
+		expandedStep = isOpen && urgent === '' ? guide.step.id : undefined;
+	}
+	let hasList = $derived(guide.goals.length > 0 || hasLine || isCopy || obstacleView !== undefined);
+	let done = $derived(isLast && !lessonNav.isPractice ? t.lessonDone : t.stepDone);
 </script>
 
-{#if guide.goals.length > 0 || hasLine || isCopy || obstacleView}
+{#snippet line()}
+	<GoalLine {isFinished} share={reached / Math.max(1, guide.goalCount)} {isOpen} onclick={toggle}>
+		{#if isFinished}{done}
+		{:else if guide.todo}<Coded text={todoText(guide.todo, t, guide.askedFor)} />
+		{:else if firstOpen !== undefined}{@html checks[firstOpen]!.goal}
+		{:else}{t.reached(reached, guide.goalCount)}{/if}
+	</GoalLine>
+{/snippet}
+
+{#if !isOpen && note !== '' && !lessonNav.watch}
+	<!-- The goal's line opens the same note for keyboards and screen readers. -->
+	<div class="folded-note" aria-hidden="true" onclick={toggle}>{@html note}</div>
+{/if}
+{#if hasList}
 	<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 	<div
 		class="goals"
 		id="goals"
 		class:compact
+		class:narrow
+		hidden={!isOpen}
 		role="group"
 		aria-label={t.title}
 		tabindex={isFolded && compact ? undefined : 0}
@@ -145,7 +188,7 @@
 				<obstacleView.Obstacle {session} {obstacle} note={isNoteBelow ? note : ''} />
 			{:else if isFinished}
 				<p class="reached">
-					<Icon name="check" size={18} />{isLast && !lessonNav.isPractice ? t.lessonDone : t.stepDone}
+					<Icon name="check" size={18} />{done}
 				</p>
 			{:else if guide.todo}
 				<p class="todo">
@@ -163,6 +206,7 @@
 		</div>
 	</div>
 {/if}
+{@render foot(narrow && hasList ? line : undefined)}
 
 <style>
 	.goals {
@@ -178,6 +222,21 @@
 
 	.compact {
 		padding: 0.5rem 1.125rem;
+	}
+
+	.narrow {
+		max-height: 36vh;
+	}
+
+	.folded-note {
+		flex: none;
+		overflow: hidden;
+		padding: 0.1875rem 0.625rem;
+		background: var(--honey-soft);
+		font-size: 0.75rem;
+		text-overflow: ellipsis;
+		white-space: nowrap;
+		cursor: pointer;
 	}
 
 	.all,

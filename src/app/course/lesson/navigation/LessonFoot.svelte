@@ -1,12 +1,14 @@
 <!--
 	@component The lesson's footer, with the Back, Watch, Hint, "Stuck?" and Next buttons. In the last step, Next opens the next
-	lesson.
+	lesson. The narrow layout shows the goal instead, and has all buttons but Next in the menu.
 -->
 <script lang="ts">
+	import type { Snippet } from 'svelte';
 	import { classOf, courseOf } from '../../../work/progress/learner.ts';
 	import { pageTurn } from '../../../ui/dom/clicker.ts';
 	import { firstClick } from '../../../ui/dom/first-click.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
+	import type { IconName } from '../../../ui/icons/icons.ts';
 	import { lessons } from '../../catalog/site-index.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
@@ -14,11 +16,14 @@
 	import Popover from '../../../ui/widgets/Popover.svelte';
 	import type { EmbedFrame } from '../embed-frame.ts';
 	import { INCIDENT, LESSON_EXTRAS } from '../lazy.ts';
+	import { useNarrow } from '../narrow.ts';
 	import { pageThrough } from '../scrolling.ts';
+	import PaneSwitch from './PaneSwitch.svelte';
 
 	interface Props {
 		session: Session;
 		frame: EmbedFrame | undefined;
+		goal: Snippet | undefined;
 		/** Opens a step. With `takesFocus`, its heading gets the focus, which also announces it. */
 		onturn: (index: number, takesFocus: boolean, isOfferDeclined?: boolean) => void;
 		onhint: () => void;
@@ -26,9 +31,10 @@
 		onsolution: (() => void) | undefined;
 	}
 
-	let { session, frame, onturn, onhint, onsolution }: Props = $props();
+	let { session, frame, goal, onturn, onhint, onsolution }: Props = $props();
 	const app = useApp();
 	const { settings, lessonNav, workspace } = app;
+	const narrow = useNarrow();
 	const { guide } = lessonNav;
 	let t = $derived(settings.t.step);
 	let first = $derived(lessonNav.isPractice ? lessonNav.step : (frame?.first ?? 0));
@@ -95,6 +101,22 @@
 		else if (nextLesson) app.go({ page: 'lesson', lesson: nextLesson.id, step: '' });
 	}
 	const watch = (): void => app.go({ page: 'lesson', lesson: lessonNav.lesson!.id, step: watchedStep(guide.step.id) });
+	const takeShortcut = (): void => void LESSON_EXTRAS.request().then((extras) => extras.jumpTo(app, jump));
+	let canWatch = $derived(
+		!lessonNav.isPractice && !!lessonNav.lesson && app.lessons.canWatch(lessonNav.lesson, lessonNav.step)
+	);
+	/** True if the buttons are in the menu. A read-only embed has no menu. */
+	let isFolded = $derived(narrow !== undefined && !frame?.isWatched);
+	let rows = $derived.by(() => {
+		const row = (icon: IconName, name: string, act: (() => unknown) | undefined) => ({ icon, name, act });
+		return [
+			hasHints && row('hint', t.hint, guide.isAsked ? undefined : onhint),
+			lessonNav.step > first && row('chevron-left', t.back, () => onturn(lessonNav.step - 1, false)),
+			jump >= 0 && !lessonNav.isPractice && row('flag', jump > 0 ? t.challengeFirst : t.lessonFirst, takeShortcut),
+			canWatch && row('play', t.watch, watch),
+			!frame && row('replicas', settings.t.narrow.diagrams, () => (workspace.area = 'diagram'))
+		].filter((one) => one !== false);
+	});
 	let why = $derived(next ? t.notOver : t.notOverLast);
 
 	$effect(() => {
@@ -126,13 +148,14 @@
 <div role="status">
 	{#if lessonNav.isSkipping || isRefused}<p class="why">{lessonNav.isSkipping ? t.skipping : why}</p>{/if}
 </div>
-<footer>
-	{#if lessonNav.isPractice}
+<footer class:narrow>
+	{#if narrow}<PaneSwitch {session} />{/if}
+	{#if isFolded}
+		{@render goal?.()}
+	{:else if lessonNav.isPractice}
 		<!-- No Back button, because a practice session has only one step. -->
 	{:else if jump >= 0}
-		<button
-			class="button ghost shortcut"
-			onclick={firstClick(() => void LESSON_EXTRAS.request().then((extras) => extras.jumpTo(app, jump)))}
+		<button class="button ghost shortcut" onclick={firstClick(takeShortcut)}
 			>{jump > 0 ? t.challengeFirst : t.lessonFirst}</button
 		>
 	{:else if !incident}
@@ -142,20 +165,26 @@
 			onclick={() => onturn(lessonNav.step - 1, false)}><Icon name="chevron-left" /><span>{t.back}</span></button
 		>
 	{/if}
-	{#if !lessonNav.isPractice && lessonNav.lesson && app.lessons.canWatch(lessonNav.lesson, lessonNav.step)}
+	{#if canWatch && !isFolded}
 		<button class="button ghost watch" title={t.watchWhat} onclick={firstClick(watch)}
 			><Icon name="play" size={14} /><span>{t.watch}</span></button
 		>
 	{/if}
 	{#if !frame?.isWatched}
-		{#if hasHints}
+		{#if hasHints && !isFolded}
 			<button class="button ghost" disabled={guide.isAsked} onclick={firstClick(onhint)}>{t.hint}</button>
 		{:else if incident && guide.isDone && !session.isCauseHidden}
 			<incident.FixButton {session} isRepeat />
 		{/if}
-		<Popover bind:open={isStuckOpen} label={t.stuck.title} side="above" lazy={LESSON_EXTRAS}>
+		<Popover
+			bind:open={isStuckOpen}
+			label={isFolded ? settings.t.narrow.more : t.stuck.title}
+			side="above"
+			lazy={LESSON_EXTRAS}
+		>
 			{#snippet trigger(opens)}
-				<button class="button ghost stuck" {@attach opens}>{t.stuck.title}<Icon name="chevron-down" size={14} /></button
+				<button class="button ghost stuck" aria-label={isFolded ? settings.t.narrow.more : undefined} {@attach opens}
+					>{#if isFolded}<Icon name="more" />{:else}{t.stuck.title}<Icon name="chevron-down" size={14} />{/if}</button
 				>
 			{/snippet}
 			{@const extras = LESSON_EXTRAS.loaded}
@@ -163,6 +192,7 @@
 				<extras.Stuck
 					{session}
 					{first}
+					rows={isFolded ? rows : []}
 					{onsolution}
 					onskip={next && (() => onturn(lessonNav.step + 1, true))}
 					onchoose={() => (isStuckOpen = false)}
@@ -200,6 +230,15 @@
 		min-height: 3.5rem;
 		padding: 0.375rem 0.75rem 0.375rem 0.625rem;
 		border-top: 1px solid var(--line);
+	}
+
+	.narrow {
+		min-height: 3.25rem;
+		padding: 0.1875rem 0.375rem;
+	}
+
+	.narrow .next {
+		padding-inline: 0.625rem 0.25rem;
 	}
 
 	.button {

@@ -17,6 +17,8 @@
 		session: Session;
 		/** Index of the step that the lesson begins with. */
 		first: number;
+		/** Rows to put first, for buttons that the footer has no room for. A row without `act` is disabled. */
+		rows: readonly { icon: IconName; name: string; act: (() => unknown) | undefined }[];
 		/** Reveals the solution. Undefined if the step has none. */
 		onsolution: (() => void) | undefined;
 		onskip: (() => void) | undefined;
@@ -24,7 +26,7 @@
 		onchoose: () => void;
 	}
 
-	let { session, first, onsolution, onskip, onchoose }: Props = $props();
+	let { session, first, rows, onsolution, onskip, onchoose }: Props = $props();
 	const app = useApp();
 	const { settings, lessonNav, workspace } = app;
 	let t = $derived(settings.t.step);
@@ -57,6 +59,8 @@
 	</button>
 {/snippet}
 
+{#each rows as { icon, name, act } (name)}{@render row(icon, name, '', act)}{/each}
+{#if rows.length > 0}<hr />{/if}
 {#if workspace.askForHelp}
 	{@const { text, detail, run } = workspace.askForHelp}
 	{@render row('flag', text, detail, run)}

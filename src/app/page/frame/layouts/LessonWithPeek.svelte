@@ -5,7 +5,6 @@
 	import { useApp } from '../../state/app-state.svelte.ts';
 	import CatchUpBar from '../../../panes/terminal/CatchUpBar.svelte';
 	import { SMALL_SCREEN } from '../../../panes/terminal/lazy.ts';
-	import { beginsWithDiagram } from './follow-learner.svelte.ts';
 	import type { LayoutProps } from './layout-props.ts';
 	import { watchQuestions, type QuestionFit } from './questions.ts';
 
@@ -60,7 +59,7 @@
 	}
 
 	function answered(): void {
-		if (beginsWithDiagram(app)) workspace.companion ??= 'diagram';
+		if (workspace.step()?.show.includes('diagram')) workspace.companion ??= 'diagram';
 	}
 </script>
 

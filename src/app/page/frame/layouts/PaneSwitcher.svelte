@@ -15,7 +15,7 @@
 	);
 
 	function choose(name: 'terminal' | 'diagram'): void {
-		// Select the lesson too, so that it stays visible if the phone is rotated.
+		// Select the lesson too, so that it stays visible if the window becomes narrow.
 		workspace.showLesson();
 		workspace.companion = name;
 	}

@@ -1,17 +1,14 @@
 <!--
-	@component The layout for tablets, zoomed windows and phones in landscape. The lesson is a collapsible sheet at the
+	@component The layout for tablets and zoomed windows. The lesson is a collapsible sheet at the
 	top or left.
 -->
 <script lang="ts">
 	import { innerHeight, innerWidth } from 'svelte/reactivity/window';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { useApp } from '../../state/app-state.svelte.ts';
-	import TerminalPane from '../../../panes/terminal/TerminalPane.svelte';
 	import Workbench from './Workbench.svelte';
 	import PaneSwitcher from './PaneSwitcher.svelte';
 	import type { LayoutProps } from './layout-props.ts';
-	import SmallTimeBar from './SmallTimeBar.svelte';
-	import WholeDiagram from './WholeDiagram.svelte';
 
 	let { session, lesson, views }: LayoutProps = $props();
 	const { settings, workspace } = useApp();
@@ -32,52 +29,28 @@
 	});
 </script>
 
-{#if !lesson && settings.layout === 'landscape'}
-	<div class="column">
-		<div class="halves">
-			<div class="column"><WholeDiagram {session} {views} /></div>
-			<div class="column"><TerminalPane {session} /></div>
+<div class="sheets">
+	{#if lesson && !workspace.enlarged}
+		<div class="sheet" class:folded>
+			{@render lesson()}
+			<button
+				class="icon-button fold"
+				aria-label={folded ? t.unfold : t.fold}
+				aria-expanded={!folded}
+				onclick={() => (folded = !folded)}><span><Icon name="chevron-down" /></span></button
+			>
 		</div>
-		<SmallTimeBar {session} {views} />
-	</div>
-{:else}
-	<div class="sheets">
-		{#if lesson && !workspace.enlarged}
-			<div class="sheet" class:folded>
-				{@render lesson()}
-				<button
-					class="icon-button fold"
-					aria-label={folded ? t.unfold : t.fold}
-					aria-expanded={!folded}
-					onclick={() => (folded = !folded)}><span><Icon name="chevron-down" /></span></button
-				>
-			</div>
-		{/if}
-		{#if hasBoth}<Workbench {session} {views} />{:else}<PaneSwitcher {session} {views} />{/if}
-	</div>
-{/if}
+	{/if}
+	{#if hasBoth}<Workbench {session} {views} />{:else}<PaneSwitcher {session} {views} />{/if}
+</div>
 
 <style>
-	.sheets,
-	.column,
-	.halves {
+	.sheets {
 		display: flex;
 		flex: 1;
 		flex-direction: column;
 		min-width: 0;
 		min-height: 0;
-	}
-
-	.halves {
-		flex-direction: row;
-	}
-
-	.column + .column {
-		border-left: 1px solid var(--line);
-	}
-
-	.column > :global(.pane) {
-		flex: 1;
 	}
 
 	.sheet {

@@ -1,4 +1,4 @@
-import { tick, untrack } from 'svelte';
+import { untrack } from 'svelte';
 import { solutionOf } from '../../../../core/lesson/lesson-types.ts';
 import { CLUSTER_VIEWS } from '../../../cluster/views/lazy.ts';
 import { quotesOf } from '../../../panes/xterm/scrolling/quoted-output.ts';
@@ -26,19 +26,6 @@ function followEvents(app: AppState): void {
 	$effect(() => app.session?.facts.watch((events) => CLUSTER_VIEWS.loaded?.followSubject(app, events)));
 }
 
-/** The minimum phone height, in pixels, for showing the diagram together with enough lesson text. */
-const TALL_PHONE = 740;
-
-/**
- * Returns true if the current step should open with the diagram visible. On a short phone, the diagram only appears
- * after the first command or fault.
- */
-export function beginsWithDiagram({ workspace, settings, lessonNav }: AppState): boolean {
-	if (!workspace.step()?.show.includes('diagram')) return false;
-	const hasRoom = settings.layout !== 'phone' || innerHeight >= TALL_PHONE * settings.scale;
-	return hasRoom || !lessonNav.guide.step.blocks.some(({ type }) => type === 'command' || type === 'fault');
-}
-
 /** Shows the lesson text when a step begins, and also the diagram if the step requests it. */
 function followSteps(app: AppState): void {
 	const { workspace, settings, lessonNav } = app;
@@ -54,13 +41,13 @@ function followSteps(app: AppState): void {
 			workspace.companion = undefined;
 			if (!step) return;
 			if (!hasDesktopLayout || lesson !== before) workspace.showLesson();
-			if (beginsWithDiagram(app)) workspace.showDiagram();
+			if (step.show.includes('diagram')) workspace.showDiagram();
 		});
 	});
 }
 
 /**
- * Shows the terminal when the learner taps a command in the lesson. Switches to the diagram if the step uses it and the
+ * In a low window, shows the terminal when the learner clicks a command in the lesson. Switches to the diagram if the step uses it and the
  * command prints only progress.
  */
 function followCommands(app: AppState): void {
@@ -79,15 +66,15 @@ function followCommands(app: AppState): void {
 			workspace.companion = 'terminal';
 			if (workspace.area === 'diagram') workspace.area = 'lesson';
 		});
-		// Opening the terminal has shrunk the lesson pane, so scroll the command's Run button back into view.
-		void tick().then(() => document.querySelector('#lesson .command.typed')?.scrollIntoView({ block: 'nearest' }));
 	});
 
 	$effect(() => {
 		const step = workspace.step();
-		const command = tracked && app.session?.facts.cluster.commands[tracked.index];
+		// Read the commands first, because `tracked` isn't reactive, and the effect must depend on them.
+		const commands = app.session?.facts.cluster.commands;
+		const command = tracked && commands?.[tracked.index];
 		if (!tracked || !command || tracked.step !== step?.key || !step?.show.includes('diagram')) return;
-		const { playing, waits } = app.session.playback.status;
+		const { playing, waits } = app.session!.playback.status;
 		// A stuck command switches back to the terminal, which explains why the command is waiting.
 		const isStuck = command.code === undefined && (!playing || waits?.hangs[command.machine]);
 		if (command.code || (isStuck && !tracked.wasStuck)) workspace.companion = 'terminal';

@@ -1,0 +1,36 @@
+<!-- @component The narrow layout's button that switches between the lesson and the terminal. -->
+<script lang="ts">
+	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import type { Session } from '../../../simulation/session/session.svelte.ts';
+	import Icon from '../../../ui/icons/Icon.svelte';
+	import { useNarrow } from '../narrow.ts';
+
+	let { session }: { session: Session } = $props();
+	const { settings, workspace } = useApp();
+	const narrow = useNarrow()!;
+	let other = $derived<'lesson' | 'terminal'>(narrow.front === 'lesson' ? 'terminal' : 'lesson');
+
+	function change(): void {
+		if (other === 'lesson') return workspace.showLesson();
+		// The button promises a prompt, even if the Browser tab was open last.
+		if (session.terminals.pane) session.terminals.show(session.terminals.shown);
+		workspace.showTerminal();
+	}
+</script>
+
+{#if narrow.hasTerminal || other === 'lesson'}
+	<button class="button switch" onclick={change}><Icon name={other} />{settings.t.pane[other]}</button>
+{/if}
+
+<style>
+	.button.switch {
+		flex: none;
+		flex-direction: column;
+		gap: 0.125rem;
+		min-width: 3.25rem;
+		min-height: 2.75rem;
+		padding: 0 0.25rem;
+		font-size: 0.75rem;
+		line-height: 1;
+	}
+</style>

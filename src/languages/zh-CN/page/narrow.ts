@@ -1,0 +1,8 @@
+import type { PageTexts } from '../../en/page.ts';
+
+export const narrow: PageTexts['narrow'] = {
+	enlarge: '放大图示',
+	shrink: '缩小图示',
+	more: '提示和更多操作',
+	diagrams: '其他图示和时间线'
+};
