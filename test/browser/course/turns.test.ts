@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { turn as t } from '../../../src/languages/en/turn.ts';
 import { axe, prompted, typeLine, useSite } from '../support/site.ts';
+import { showPane } from '../support/touch.ts';
 
 const site = useSite().withoutMotion();
 
@@ -25,7 +26,7 @@ it("describes a command in words, accepts the learner's own version, and reveals
 
 	// A phone's terminal offers the step's commands, but only those that have been revealed.
 	await page.setViewportSize({ width: 390, height: 844 });
-	await page.locator('nav.bottom button').first().click();
+	await showPane(page, 'lesson');
 	await turns
 		.last()
 		.getByRole('button', { name: t.terminal('mgr1') })

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { breaking as t } from '../../../src/languages/en/cluster/breaking.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { startSandbox, useSite } from '../support/site.ts';
-import { dragFinger } from '../support/touch.ts';
+import { dragFinger, showPane } from '../support/touch.ts';
 import { waitForAnimations } from '../support/waits.ts';
 import { chooseDiagram, fromMore } from '../support/workspace.ts';
 
@@ -14,7 +14,7 @@ async function raft(options: BrowserContextOptions = {}): Promise<Page> {
 	const page = await site.open('#/sandbox', options);
 	await startSandbox(page, 3, 2);
 	if (options.hasTouch) {
-		await page.locator('.bottom button', { hasText: 'Diagram' }).tap();
+		await showPane(page, 'diagram');
 		await chooseDiagram(page, 'raft');
 	} else await page.locator('[role=tab][data-name=raft]').click();
 	await page.waitForSelector('.focus [data-role=leader]');

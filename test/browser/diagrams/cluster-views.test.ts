@@ -3,6 +3,7 @@ import type { BrowserContextOptions, Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { inTerminal, isFocused, screen, useSite } from '../support/site.ts';
+import { showPane } from '../support/touch.ts';
 import { waitForPanes, waitForPage } from '../support/waits.ts';
 import { skipStep } from '../support/workspace.ts';
 import { byTier } from '../../tiers.ts';
@@ -150,7 +151,7 @@ describe('a phone', { tags: 'full' }, () => {
 
 	it('explains a mark on a tap, and opens its menu as a bottom sheet on a long press', async () => {
 		const page = await sandbox(phone);
-		await page.locator('.bottom button', { hasText: 'Diagram' }).tap();
+		await showPane(page, 'diagram');
 		const mark = page.locator('.focus [data-machine=wrk1][data-mark^=node]');
 		await mark.tap({ position: { x: 20, y: 20 } });
 		await expect.poll(() => page.locator('.explanation strong').textContent()).toContain('wrk1');

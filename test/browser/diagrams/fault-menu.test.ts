@@ -5,7 +5,7 @@ import { breaking as t } from '../../../src/languages/en/cluster/breaking.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { breaking as zh } from '../../../src/languages/zh-CN/cluster/breaking.ts';
 import { isFocused, startSandbox, useSite } from '../support/site.ts';
-import { centre, PHONE } from '../support/touch.ts';
+import { centre, PHONE, showPane } from '../support/touch.ts';
 import { waitForAnimations, waitVirtual } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
@@ -153,7 +153,7 @@ it(
 		await run('visitors 80 --every 2s --expect mine');
 		await run('docker service update -d --constraint-rm node.hostname==wrk1 --constraint-add node.hostname==mgr2 web');
 		await hurry(page, 30_000);
-		await page.locator('.bottom button', { hasText: 'Diagram' }).tap();
+		await showPane(page, 'diagram');
 		// Later events (the task starting, requests failing) must not replace this explanation.
 		await expect.poll(() => page.locator('#explanation').textContent()).toContain('web.1 left its data on wrk1');
 		await page.locator('.focus [data-mark^=visit]').last().tap();
@@ -170,7 +170,7 @@ it(
 
 it('the network is cut with a finger by picking the sides', { tags: 'full' }, async () => {
 	const page = await sandbox(PHONE);
-	await page.locator('.bottom button', { hasText: 'Diagram' }).tap();
+	await showPane(page, 'diagram');
 	const worker = page.locator('.focus [data-machine=wrk1]').first();
 	await worker.tap();
 	await worker.tap();
@@ -227,7 +227,7 @@ describe('a custom fault value', () => {
 
 	it('is chosen with a finger, in Chinese', { tags: 'full' }, async () => {
 		const page = await sandbox({ ...PHONE, locale: 'zh-CN' });
-		await page.locator('.bottom button', { hasText: '图' }).tap();
+		await showPane(page, 'diagram');
 		const worker = page.locator('.focus [data-machine=wrk1]').first();
 		// Tap twice: the first tap shows an explanation, and the second opens the menu.
 		await worker.tap();

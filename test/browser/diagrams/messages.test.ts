@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { CLUSTER_TEXTS } from '../../../src/languages/narration/cluster-texts.ts';
 import { labelFaults } from '../support/readable.ts';
 import { useSite } from '../support/site.ts';
+import { showPane } from '../support/touch.ts';
 import { pauseClock } from '../support/waits.ts';
 import { chooseLanguage } from '../support/workspace.ts';
 
@@ -112,7 +113,7 @@ it('fits narrow windows, works in Chinese, and only draws the visible part', { t
 	await chooseLanguage(page, 'zh-CN');
 	await expect.poll(() => labels(page)).toContainEqual(expect.stringMatching(/ 向 mgr\d 发送了心跳。用时 /));
 	await page.setViewportSize({ width: 390, height: 844 });
-	await page.locator('.bottom button').last().click();
+	await showPane(page, 'diagram');
 	await page.waitForSelector(ARROWS);
 	await expect.poll(() => labelFaults(page)).toEqual([]);
 	await site.picture(page, 'messages-phone');

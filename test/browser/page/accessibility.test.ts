@@ -13,6 +13,7 @@ import {
 	typeLine,
 	useSite
 } from '../support/site.ts';
+import { showPane } from '../support/touch.ts';
 import { listenTo } from '../support/waits.ts';
 import { skipStep } from '../support/workspace.ts';
 import { byTier } from '../../tiers.ts';
@@ -61,7 +62,7 @@ async function columns(page: Page, node: string): Promise<{ machine: number; dra
 describe('on a phone', () => {
 	it('a finger scrolls the terminal up and down', { tags: 'full' }, async () => {
 		const page = await site.open(AT, PHONE);
-		await page.locator('nav.bottom button').nth(1).tap();
+		await showPane(page, 'terminal');
 		await page.evaluate(() => window.swarmlab.type('seq 1 200\r'));
 		await shows(page, 'pi6', /200\nroot@pi6 \$$/);
 		await expect.poll(() => view(page)).toContain('200');
@@ -88,7 +89,7 @@ describe('on a phone', () => {
 
 	it('the prompt stays above the on-screen keyboard', { tags: 'full' }, async () => {
 		const page = await site.open(AT, PHONE);
-		await page.locator('nav.bottom button').nth(1).tap();
+		await showPane(page, 'terminal');
 		await prompted(page, 'pi6');
 		// Headless Chromium has no on-screen keyboard, so fake one that's 336 px tall.
 		await page.evaluate(() => {
@@ -105,7 +106,7 @@ describe('on a phone', () => {
 
 	it('smart quotes and dashes are converted to ASCII while typing', { tags: 'full' }, async () => {
 		const page = await site.open(AT, PHONE);
-		await page.locator('nav.bottom button').nth(1).tap();
+		await showPane(page, 'terminal');
 		const field = page.locator('.line input');
 		await field.tap();
 		await page.keyboard.insertText('docker ps —format “{{.Names}}”');
@@ -127,7 +128,7 @@ describe('tables', { tags: 'full' }, () => {
 				viewport: { width, height: 844 },
 				hasTouch: width < 640
 			});
-			if (width < 640) await page.locator('nav.bottom button').nth(1).tap();
+			if (width < 640) await showPane(page, 'terminal');
 			const node = await page.locator('[role=tab][data-machine][aria-selected=true]').getAttribute('data-machine');
 			await prompted(page, node!);
 			const before = await columns(page, node!);

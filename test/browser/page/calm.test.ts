@@ -3,7 +3,7 @@ import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { useSite } from '../support/site.ts';
-import { PHONE } from '../support/touch.ts';
+import { PHONE, showPane } from '../support/touch.ts';
 import { waitForPage } from '../support/waits.ts';
 import { openExtra } from '../support/workspace.ts';
 
@@ -107,7 +107,7 @@ it(
 		await page.waitForSelector('[data-question]');
 		await expect.poll(() => height(page, '#lesson')).toBe(whole);
 
-		await page.locator('nav.bottom button', { hasText: en.pane.terminal }).tap();
+		await showPane(page, 'terminal');
 		await page.setViewportSize({ width: 720, height: 450 });
 		await page.locator('#lesson h1').waitFor();
 		await page.setViewportSize(PHONE.viewport);

@@ -5,6 +5,7 @@ import { seenBy } from '../../../src/languages/en/cluster/seen-by.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { waitForPage, waitForFrames } from '../support/waits.ts';
 import { axe, enterTerminal, isFocused, screen, startSandbox, tabTo, useSite } from '../support/site.ts';
+import { showPane } from '../support/touch.ts';
 import { chooseLanguage, fromMenu, fromMore, openExtra } from '../support/workspace.ts';
 import { widthsFor } from '../support/looks.ts';
 import { byTier } from '../../tiers.ts';
@@ -92,7 +93,7 @@ describe('every width', () => {
 		});
 		await page.locator('.command .body').first().tap();
 		await page.getByRole('button', { name: 'Run', exact: true }).tap();
-		await page.locator('nav.bottom button').nth(1).tap();
+		await showPane(page, 'terminal');
 		await expect.poll(() => screen(page, 'pi6')).toContain('linux/arm');
 	});
 });

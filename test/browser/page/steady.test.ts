@@ -29,7 +29,7 @@ it("typing goes to the terminal after a click on a time button, a paused command
 	await typeLine(page, 'true');
 
 	await page.setViewportSize({ width: 390, height: 844 });
-	await page.waitForSelector('nav.bottom');
+	await page.waitForSelector('[data-front]');
 	await openExtra(page, 'timeline');
 	const undo = page.getByRole('button', { name: en.timeMachine.undo });
 	const place = await undo.boundingBox();

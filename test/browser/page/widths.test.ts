@@ -3,6 +3,7 @@
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { screen, useSite } from '../support/site.ts';
+import { showPane } from '../support/touch.ts';
 import { waitForPage } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
@@ -13,7 +14,7 @@ const joined = async (page: Page): Promise<string> => (await screen(page, 'mgr1'
 const prompts = (...lines: string[]): string => lines.map((line) => `root@mgr1$${line}`.replace(/\s/g, '')).join('');
 
 async function showTerminal(page: Page): Promise<void> {
-	await page.locator('.bottom button', { hasText: 'Terminal' }).tap();
+	await showPane(page, 'terminal');
 	await page.locator('.xterm-screen').waitFor();
 }
 

@@ -28,3 +28,10 @@ export async function centre(mark: Locator): Promise<Point> {
 	const box = (await mark.boundingBox())!;
 	return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
+
+/** Brings a pane of the narrow layout to the front. The diagram is enlarged. */
+export async function showPane(page: Page, pane: 'lesson' | 'terminal' | 'diagram'): Promise<void> {
+	const front = (): Promise<string | null> => page.locator('[data-front]').getAttribute('data-front');
+	if ((pane === 'diagram') !== ((await front()) === 'diagram')) await page.locator('#explanation .enlarge').click();
+	if ((await front()) !== pane) await page.locator('button.switch').click();
+}
