@@ -10,6 +10,7 @@ import { momentChecks } from './checkers/moments.ts';
 import { accountChecks } from './checkers/one-account.ts';
 import { replicasLayoutChecks } from './checkers/replicas-layout.ts';
 import { sameTrace } from './checkers/same-trace.ts';
+import { fitsStrip } from './checkers/strip.ts';
 import { COURSE, courseLesson } from './course.ts';
 import { guidedLessons } from './guided.ts';
 
@@ -64,6 +65,7 @@ export function playLessons(ids: readonly string[]): LessonReport[] {
 		accountChecks(),
 		momentChecks(),
 		replicasLayoutChecks(),
+		fitsStrip,
 		errorOffers,
 		guide,
 		sameTrace

@@ -6,6 +6,12 @@ import type { StillOf } from '../../../core/view/moments/story.ts';
  */
 export type DiagramSize = 'focus' | 'peek' | 'phone';
 
+/** The height, in px, that the phone layouts need for all their details. */
+const MIN_PHONE_HEIGHT = 300;
+
+/** Returns true in a narrow and low panel, such as the one above a phone's lesson. Diagrams drop details to fit it. */
+export const isStrip = (size: DiagramSize, height: number): boolean => size === 'phone' && height < MIN_PHONE_HEIGHT;
+
 /** Props of every component that draws a view model. The view model is replaced on each change, and never mutated. */
 export interface DrawingProps<View> {
 	view: View;

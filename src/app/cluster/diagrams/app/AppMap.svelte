@@ -10,7 +10,7 @@
 	import type { AppNote } from '../../../../languages/narration/app-text.ts';
 	import type { AppViewModel } from '../../../../core/view/app/app.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
-	import type { DrawingProps } from '../diagram-props.ts';
+	import { isStrip, type DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import { availableSpace } from '../frame/size.svelte.ts';
 	import { MotionState } from '../frame/motion-state.svelte.ts';
@@ -47,7 +47,8 @@
 	let texts = $derived(CLUSTER_TEXTS[language]);
 	let isPhone = $derived(size === 'phone' || space.width < 480);
 	let noteLines = $derived(space.width < 700 ? 3 : 2);
-	let mapHeight = $derived(space.height - NOTE.line - 10);
+	let isLow = $derived(isStrip(size, space.height));
+	let mapHeight = $derived(space.height - (isLow ? 0 : NOTE.line) - 10);
 	// A link without a target is only drawn while its requests are failing.
 	let whole = $derived({ ...view, links: view.links.filter(({ to, isFailing }) => to !== '' || isFailing) });
 	let structure = $derived(layoutKey(whole));
@@ -55,7 +56,7 @@
 		void structure;
 		return arrange(
 			untrack(() => whole),
-			{ width: space.width, height: mapHeight, isPhone },
+			{ width: space.width, height: mapHeight, isPhone, isStrip: isLow },
 			chosen,
 			texts
 		);
@@ -63,7 +64,11 @@
 	let shown = $derived(collapseStacks(whole, layout.folded));
 	let labels = $derived(linkLabels(shown, layout, texts));
 	let bottom = $derived(Math.max(layout.height, max([...labels.values()].flat(), ({ y }) => y + 3) ?? 0));
-	let caption = $derived(captionOf(notes, space.width - 2 * NOTE.margin, isPhone ? 5 : noteLines, texts));
+	let caption = $derived.by(() => {
+		const most = isLow ? Math.floor((mapHeight - bottom) / NOTE.line) : isPhone ? 5 : noteLines;
+		const lines = captionOf(notes, space.width - 2 * NOTE.margin, most, texts);
+		return isLow && lines.length > most ? [] : lines;
+	});
 	/** If the diagram has to scroll, put the caption above it instead of below. */
 	let above = $derived(
 		layout.height > space.height && caption.length > 0 ? Math.max(2, caption.length) * NOTE.line + 4 : 0

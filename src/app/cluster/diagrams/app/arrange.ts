@@ -25,7 +25,7 @@ const PREFERRED_GAP = 84;
  */
 export function arrange(
 	view: AppViewModel,
-	space: Extent & { isPhone: boolean },
+	space: Extent & { isPhone: boolean; isStrip?: boolean },
 	chosen: ReadonlyMap<string, boolean>,
 	texts: ClusterTexts
 ): Arrangement {
@@ -42,12 +42,15 @@ export function arrange(
 				})
 			);
 		if (space.isPhone)
-			return { ...layOutRows(shown, cards(space.width * (1 - GUTTER) - MARGIN - STACK.side - 1), space.width), folded };
+			return {
+				...layOutRows(shown, cards(space.width * (1 - GUTTER) - MARGIN - STACK.side - 1), space.width, space.isStrip),
+				folded
+			};
 		const wide = layOutColumns(shown, cards(220), space.width);
 		return { ...(wide.gap >= PREFERRED_GAP ? wide : layOutColumns(shown, cards(150), space.width)), folded };
 	};
 	const isLarge = view.boxes.length > LARGE_BOX_COUNT;
-	if (space.isPhone) return attempt('networks', isLarge ? 1 : Infinity);
+	if (space.isPhone && !space.isStrip) return attempt('networks', isLarge ? 1 : Infinity);
 	const choices: [Detail, open: number][] = isLarge
 		? [
 				['networks', 1],
@@ -62,6 +65,7 @@ export function arrange(
 				['networks', 1],
 				['belongings', 1]
 			];
+	if (space.isStrip) choices.push(['name', isLarge ? 1 : Infinity], ['name', 1]);
 	let tried: Arrangement | undefined;
 	for (const choice of choices) {
 		tried = attempt(...choice);

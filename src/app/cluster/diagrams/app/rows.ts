@@ -15,20 +15,27 @@ const elbow = line<Point>(
 /**
  * Lays out the boxes vertically for phones, in the order that a request reaches them. Each caller's links run down a
  * separate lane on the left.
+ * @param isTight true to save height, by leaving less room around the links' labels
  */
-export function layOutRows(view: AppViewModel, cards: ReadonlyMap<string, Card>, width: number): AppLayout {
+export function layOutRows(
+	view: AppViewModel,
+	cards: ReadonlyMap<string, Card>,
+	width: number,
+	isTight = false
+): AppLayout {
 	const x = Math.round(width * GUTTER);
 	const wide = Math.max(width - x - MARGIN - STACK.side, max(cards.values(), (card) => card.width) ?? 0);
 	const arriving = group(view.links, ({ from, to }) => to || from);
 	const boxes = new Map<string, PlacedBox>();
-	let y = MARGIN;
+	let y = isTight ? MARGIN / 2 : MARGIN;
 	for (const members of group(sortByRequestOrder(view), ({ stack, key }) => stack || key).values()) {
 		const { stack } = members[0]!;
-		if (stack) y += STACK.top;
+		// The first stack's title fits beside the visitors.
+		if (stack) y = isTight && boxes.size === 1 && boxes.has(OUTSIDE) ? y : y + STACK.top;
 		for (const { key } of members) {
 			const card = cards.get(key)!;
 			const links = arriving.get(key)?.length ?? 0;
-			const height = key === OUTSIDE ? card.height : Math.max(card.height, links * LINK_PITCH + 22);
+			const height = key === OUTSIDE ? card.height : Math.max(card.height, links * LINK_PITCH + (isTight ? 7 : 22));
 			const across = key === OUTSIDE ? { x: MARGIN / 2, width: card.width } : { x, width: wide };
 			boxes.set(key, { card, ...across, y, height, tabY: height / 2 });
 			y += key === OUTSIDE ? 24 + links * LINK_PITCH : height + 6;

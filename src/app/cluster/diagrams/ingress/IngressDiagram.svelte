@@ -7,7 +7,7 @@
 	import { ingressText } from '../../../../languages/narration/ingress-text.ts';
 	import type { IngressViewModel } from '../../../../core/view/ingress/ingress.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
-	import type { DrawingProps } from '../diagram-props.ts';
+	import { isStrip, type DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
 	import { enlarger } from '../frame/enlarge.ts';
@@ -23,6 +23,7 @@
 	import { limitItems, type IngressLayout } from './ingress-layout.ts';
 	import { thumbnailLayout, verticalLayout } from './rail.ts';
 	import { smallLaneLayout } from './small-lanes.ts';
+	import { stripLayout } from './strip-layout.ts';
 
 	interface Props extends DrawingProps<IngressViewModel> {
 		/** Called when the user selects another request or port. If undefined, the drop-down is hidden. */
@@ -30,6 +31,8 @@
 	}
 
 	const MAX_LANES = 8;
+	/** The height of the drop-down list and its caption on a phone, in px. */
+	const CHOICE_HEIGHT = 74;
 
 	let { view: current, speed, playing, size, language, still, onfocus, onmenu, onshow }: Props = $props();
 	const motion = new MotionState();
@@ -47,6 +50,7 @@
 	/** True if there's no port to draw. Machines with a public address or a firewall are still worth drawing. */
 	let isIdle = $derived(view.stages.length === 0);
 	let isDrawn = $derived(!isIdle || (!peek && Object.keys(view.access).length > 0));
+	let isLow = $derived(isStrip(size, height) && !isIdle);
 	const enlarge = enlarger();
 	let whole = $derived.by(() => {
 		if (peek)
@@ -54,6 +58,7 @@
 				...(smallLaneLayout(view, { width, height }, t) ?? thumbnailLayout(view, { width, height }, t)),
 				zoom: 1
 			};
+		if (isLow) return { ...stripLayout(view, { width, height }, t), zoom: 1 };
 		const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
 		const rows = all ? view.rows : limitItems(view.rows, MAX_LANES, ({ machine }) => touched.has(machine));
 		// Always reserve space for the drop-down list of requests, even before it appears.
@@ -105,7 +110,7 @@
 								{place}
 								{flight}
 								hasLane={lane !== undefined}
-								isSmall={peek}
+								isSmall={layout.isSmall ?? false}
 								{texts}
 							/>{/each}
 					</g>
@@ -130,12 +135,17 @@
 				{#each layout.gates as place, i (i)}<IngressGate {place} />{/each}
 			</Drawing>
 		</div>
-		{#if !peek && layout.lanes.length > 0 && view.rows.length > MAX_LANES}
+		{#if !peek && !isLow && layout.lanes.length > 0 && view.rows.length > MAX_LANES}
 			<button class="button small page-sized" onclick={() => (all = !all)}
 				>{all ? t.fewerNodes : t.allNodes(view.rows.length)}</button
 			>
 		{/if}
-		{#if !peek && !isIdle && !still}<IngressChoice {view} {language} namesPorts={layout.hasHiddenPorts} {onshow} />{/if}
+		{#if !peek && !isIdle && !still && (!isLow || layout.height + CHOICE_HEIGHT <= height)}<IngressChoice
+				{view}
+				{language}
+				namesPorts={layout.hasHiddenPorts}
+				{onshow}
+			/>{/if}
 	</div>
 {/if}
 

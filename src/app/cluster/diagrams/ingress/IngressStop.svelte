@@ -15,7 +15,7 @@
 		flight: IngressRequest | undefined;
 		/** True if the machine is drawn as a lane. If false, the box of its port represents the machine. */
 		hasLane: boolean;
-		/** True in a thumbnail, where the box only has room for its label. */
+		/** True in a thumbnail or a strip, where the box only has room for its label. */
 		isSmall: boolean;
 		texts: ClusterTexts;
 	}
@@ -67,7 +67,12 @@
 			><StateIcon state={task.state} health={task.health} /></g
 		>
 	{/if}
-	{#if isSmall}<text aria-hidden="true" class="small" x={width / 2} y={height / 2 + 3.8}>{label}</text>
+	{#if isSmall}<text
+			aria-hidden="true"
+			class="small"
+			x={(width - (stop.tag ? tagWidth(stop.tag) : 0)) / 2}
+			y={height / 2 + 3.8}>{label}</text
+		>
 	{:else}<text aria-hidden="true" x={task ? STOP.afterIcon : STOP.inset} y={kind === 'tasks' ? 14 : 15}>{label}</text
 		>{/if}
 	{#if stop.count > 0 && !isSmall}
@@ -78,7 +83,7 @@
 		{@const across = tagWidth(stop.tag)}
 		<g class="tag" transform="translate({width - across - 2} 2)" aria-hidden="true" data-note>
 			<rect width={across} height={height - 4} rx="3" />
-			<text x={across / 2} y="13">{stop.tag}</text>
+			<text x={across / 2} y={height / 2 + 2}>{stop.tag}</text>
 		</g>
 	{/if}
 	<rect class="ring" x="-3.5" y="-3.5" width={width + 7} height={height + 7} rx="6" />

@@ -10,8 +10,8 @@ import type { Point } from '../motion.ts';
 import type { LaneTexts } from './lane-texts.ts';
 
 /**
- * Positions of all elements of the Ingress diagram. Computed by lanes.ts, by small-lanes.ts for thumbnails, or by
- * rail.ts if lanes don't fit.
+ * Positions of all elements of the Ingress diagram. Computed by lanes.ts, by small-lanes.ts for thumbnails and
+ * strips, or by rail.ts if lanes don't fit.
  */
 export interface IngressLayout extends Extent {
 	/** One lane per machine. A lane whose `mark` is undefined represents everything outside the cluster. */
@@ -27,6 +27,8 @@ export interface IngressLayout extends Extent {
 	hops: PlacedHop[];
 	/** True if some published ports didn't fit into the drawing. */
 	hasHiddenPorts: boolean;
+	/** True if the stops only have room for their labels. */
+	isSmall?: boolean;
 }
 
 export interface Lane extends Box {

@@ -7,7 +7,7 @@
 	import { raftText } from '../../../../languages/narration/text-alternative.ts';
 	import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 	import { RAFT_DETAILS } from '../lazy.ts';
-	import { coarseTime, type DrawingProps } from '../diagram-props.ts';
+	import { coarseTime, isStrip, type DrawingProps } from '../diagram-props.ts';
 	import Drawing from '../frame/Drawing.svelte';
 	import Empty from '../frame/Empty.svelte';
 	import { enlarger } from '../frame/enlarge.ts';
@@ -72,24 +72,27 @@
 			(drawnWidth) =>
 				raftLayout(view, size, {
 					width: drawnWidth,
-					height: hasBeliefs ? height - (view.beliefs.length + 1) * BELIEF_ROW_HEIGHT : height,
+					// In a strip, the table is below the visible part.
+					height:
+						hasBeliefs && !isStrip(size, height) ? height - (view.beliefs.length + 1) * BELIEF_ROW_HEIGHT : height,
 					texts,
 					hasLog: log,
 					isStage: space.isStage
 				})
 		)
 	);
+	let isSmall = $derived(layout.isSmall);
 	/** Update the election timers at most 30 times per second, which looks smooth and saves DOM updates. */
 	let grain = $derived(33 * Math.max(speed, 0.1));
 	let timerNow = $derived(Math.floor(now / grain) * grain);
 	let textNow = $derived(coarseTime(now, speed));
 	let { links, taken, forward } = $derived.by(() => {
-		const placed = raftLinks(view, layout, peek);
-		return { ...placed, forward: forwardArrow(view, layout, peek ? '' : t.forward, placed.taken) };
+		const placed = raftLinks(view, layout, isSmall);
+		return { ...placed, forward: forwardArrow(view, layout, isSmall ? '' : t.forward, placed.taken) };
 	});
 	let leader = $derived(view.managers.find(({ role }) => role === 'leader'));
 	let footWordings = $derived.by(() => {
-		if (size !== 'peek') return [t.gauge(view.quorum), view.quorum.holds ? t.nobody : t.cannot];
+		if (!isSmall) return [t.gauge(view.quorum), view.quorum.holds ? t.nobody : t.cannot];
 		if (!leader) return view.quorum.holds ? [t.nobody] : [t.cannot, t.nobody];
 		const leads = `${leader.machine} ${t.role.leader}`;
 		return [t.sub(leader) ? `${leads}${texts.comma}${t.sub(leader)}` : leads, leads, leader.machine];
@@ -124,10 +127,10 @@
 					<rect {x} {y} {width} {height} rx="6" fill={side.isMajority ? 'none' : `url(#${uid}-hatch)`} />
 					<!-- Only the frame is hatched, because labels are hard to read on hatching. -->
 					{#if !side.isMajority}
-						{@const rim = peek ? 3 : 5}
+						{@const rim = isSmall ? 3 : 5}
 						<rect class="ground" x={x + rim} y={y + rim} width={width - 2 * rim} height={height - 2 * rim} rx="3" />
 					{/if}
-					{#if peek}
+					{#if isSmall}
 						<text class="letter" x={x + 6} y={y + 13}>{tag}</text>
 					{:else}
 						{#each lines as line, i (i)}
@@ -141,7 +144,7 @@
 				</g>
 			{/each}
 			{#each links as link (link.name)}
-				<RaftLink {link} {peek} onmenu={(mark) => onmenu(link.machine, mark)} />
+				<RaftLink {link} peek={isSmall} onmenu={(mark) => onmenu(link.machine, mark)} />
 			{/each}
 			{#if forward}<RaftForward arrow={forward} />{/if}
 			{#each layout.cuts as cut (cut.x)}
@@ -166,7 +169,7 @@
 					<RaftManager
 						{manager}
 						radius={layout.radius}
-						{size}
+						size={isSmall ? 'peek' : size}
 						{texts}
 						now={timerNow}
 						reduced={motion.reduced}
@@ -188,13 +191,13 @@
 				{playing}
 				{moves}
 				reduced={motion.reduced}
-				{peek}
+				peek={isSmall}
 				{texts}
 			/>
 			{#each links as { name, trouble } (name)}
-				{#if trouble}<RaftLinkFault {trouble} {peek} />{/if}
+				{#if trouble}<RaftLinkFault {trouble} peek={isSmall} />{/if}
 			{/each}
-			{#if view.partition && !peek}
+			{#if view.partition && !isSmall}
 				{@const tagWidth = textWidth(cutTag, 12.5, 'sans', 600) + 20}
 				{#each layout.cuts.slice(0, 1) as cut (cut.x)}
 					<g

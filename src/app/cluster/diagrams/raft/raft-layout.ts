@@ -1,6 +1,6 @@
 import type { RaftViewModel, Side } from '../../../../core/view/raft/raft.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
-import type { DiagramSize } from '../diagram-props.ts';
+import { isStrip, type DiagramSize } from '../diagram-props.ts';
 import type { Point } from '../motion.ts';
 import type { Box, Extent } from '../layout/boxes.ts';
 import { logLayout, logWidthBeside, type LogLayout } from './raft-log.ts';
@@ -22,6 +22,8 @@ export interface RaftLayout extends Extent {
 	log: LogLayout | undefined;
 	/** Position of the one-line summary that replaces the quorum gauge in small diagrams. */
 	foot: Point | undefined;
+	/** True if the managers have no labels, as in a thumbnail. */
+	isSmall: boolean;
 }
 
 interface SideLayout extends Box {
@@ -58,6 +60,8 @@ const SIZES: readonly RingSize[] = [
 ];
 /** The most compact ring size, used on phones when the quorum gauge doesn't fit. */
 const LOWEST: RingSize = { radius: 27, depth: 36, minGap: 4 };
+/** The sizes with labels that a strip tries, before it settles for the thumbnail's. */
+const STRIP_SIZES: readonly RingSize[] = [LOWEST, { radius: 22, depth: 28, minGap: 4 }];
 const ENLARGED = { from: 560, size: { radius: 46, depth: 170, minGap: 60 } };
 /** Larger sizes, which are tried first on the stage. */
 const STAGE_SIZES: readonly RingSize[] = [
@@ -97,10 +101,21 @@ export function raftLayout(view: RaftViewModel, size: DiagramSize, options: Layo
 	} else if (size === 'phone' && !view.partition && !hasLog && layout.gauge && layout.gauge.y + LINE > options.height) {
 		layout = placeMachines(view, LOWEST, false, options, true);
 	}
+	if (!hasLog && isStrip(size, options.height) && layout.height > options.height) return stripLayout(view, options);
 	if (!hasLog) return layout;
 	const at = beside > 0 ? { x: layout.width + 12, y: MARGIN } : { x: 12, y: layout.height + MARGIN };
 	const log = logLayout(view, { ...at, width: (beside || options.width) - 24 }, beside > 0, options.texts);
 	return { ...layout, log, width: layout.width + beside, height: Math.max(layout.height, log.y + log.height) };
+}
+
+/** Fits the diagram into a strip. The ring shrinks first, then the other machines go, and then the managers' labels. */
+function stripLayout(view: RaftViewModel, options: LayoutOptions): RaftLayout {
+	for (const shown of [view, { ...view, workers: [], outsiders: [] }])
+		for (const ring of STRIP_SIZES) {
+			const layout = placeMachines(shown, ring, false, options, true);
+			if (layout.height <= options.height) return layout;
+		}
+	return raftLayout(view, 'peek', options);
 }
 
 const heightOfSides = ({ cuts, height }: RaftLayout): number => (cuts[0] ? cuts[0].y2 + 2 : height);
@@ -128,7 +143,8 @@ function placeMachines(
 		cuts: [],
 		gauge: undefined,
 		log: undefined,
-		foot: undefined
+		foot: undefined,
+		isSmall: isPeek
 	};
 	if (view.managers.length === 0) {
 		const area = { x: MARGIN, y: 0, width: options.width - 2 * MARGIN };

@@ -11,7 +11,8 @@
 	import type { DiagramProps } from '../diagram.ts';
 	import { reuseIfEqual } from '../frame/reuse-unchanged.ts';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
-	import { measuredSize } from '../frame/size.svelte.ts';
+	import { isStrip } from '../diagram-props.ts';
+	import { availableSpace, measuredSize } from '../frame/size.svelte.ts';
 	import RolloutDiagram from './RolloutDiagram.svelte';
 
 	let { source, now, speed, playing, form, narrow, language, onpick, onlook, presentStep }: DiagramProps = $props();
@@ -46,6 +47,7 @@
 	/** On phones, put the controls below the chart, because vertical space is scarce. */
 	let isBelow = $derived(form === 'full' && narrow);
 	const controls = measuredSize(190, 30);
+	const panel = availableSpace('phone', 0, Infinity);
 
 	/** Shows the rollout at the time `at`. If that is the latest rollout, the diagram follows new rollouts again. */
 	function turnTo(at: number | undefined): void {
@@ -100,7 +102,7 @@
 			/>
 		{/snippet}
 	</DrawingOrText>
-	{#if isBelow}{@render choices()}{/if}
+	{#if isBelow && !isStrip('phone', panel.height)}{@render choices()}{/if}
 </div>
 
 <style>

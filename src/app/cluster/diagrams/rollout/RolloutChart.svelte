@@ -104,7 +104,7 @@
 			<rect
 				class="ring"
 				x={PAD - 5}
-				y="7"
+				y={layout.title[0]!.y - 11}
 				width={Math.max(0, space.width - space.reserved - 2 * PAD + 10)}
 				height={layout.title.length * 20 + 1}
 				rx="4"

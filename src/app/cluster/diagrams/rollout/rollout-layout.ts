@@ -14,7 +14,7 @@ import {
 import { CLUSTER_TEXTS } from '../../../../languages/narration/cluster-texts.ts';
 import type { ClusterTexts } from '../../../../languages/en/cluster.ts';
 import type { Language } from '../../../../core/locale/languages.ts';
-import type { DiagramSize } from '../diagram-props.ts';
+import { isStrip, type DiagramSize } from '../diagram-props.ts';
 import { textWidth, wrap } from '../layout/text.ts';
 import { Labels, LINE, PX, widthOf, type Label } from './labels.ts';
 import { bracketOf, isIdle, lanesOf, PITCH, placeBar, type BarLayout, type Bracket, type Span } from './lanes.ts';
@@ -63,6 +63,8 @@ export class RolloutLayout {
 	private readonly texts: ClusterTexts['rollout'];
 	private readonly edge: number;
 	private readonly hasNotes: boolean;
+	/** True in a strip, where the bars come first, and the texts below them only get the height that's left. */
+	private readonly isLow: boolean;
 
 	constructor(
 		private readonly rollout: Rollout,
@@ -73,6 +75,8 @@ export class RolloutLayout {
 		this.texts = CLUSTER_TEXTS[language].rollout;
 		this.edge = width - PAD;
 		this.hasNotes = size === 'focus' && width >= 560;
+		this.isLow = isStrip(size, space.height);
+		if (this.isLow) this.height = 4;
 		const names = [this.texts.updateRow, ...rollout.rows.map(({ name }) => name)];
 		if (rollout.visitors.length > 0) names.push(CLUSTER_TEXTS[language].visitors.title);
 		if (rollout.visitors.length > 1) names.push(...rollout.visitors.map(({ site }) => site));
@@ -96,14 +100,17 @@ export class RolloutLayout {
 		if (rollout.flags.length + rollout.waits.length > 0) this.placeUpdate();
 		const legend = size === 'peek' ? [] : this.legendLines();
 		const below =
-			size === 'peek' ? rollout.visitors.length * LINE : AXIS + rollout.visitors.length * (this.hasNotes ? 32 : 48);
-		this.placeRows(space.height - this.height - below - legend.length * (LINE + 2) - 8);
+			size === 'peek'
+				? rollout.visitors.length * LINE
+				: AXIS + rollout.visitors.length * (this.hasNotes || this.isLow ? 32 : 48);
+		this.placeRows(space.height - this.height - below - (this.isLow ? 0 : legend.length * (LINE + 2)) - 8);
 		for (const row of rollout.visitors) this.placeVisitors(row);
 		this.bottom = this.height;
 		if (size !== 'peek') this.placeAxis();
 		if (!this.hasNotes && size !== 'peek')
-			for (const text of countdowns(rollout, language)) this.paragraph(text, 'strong');
-		for (const line of legend) {
+			for (const text of countdowns(rollout, language))
+				if (this.hasRoomFor(this.linesOf(text).length * LINE)) this.paragraph(text, 'strong');
+		for (const line of this.hasRoomFor(legend.length * (LINE + 2)) ? legend : []) {
 			const y = this.nextLine(LINE + 2);
 			for (const { key, x, text } of line) {
 				this.legend.push({ key, x, y });
@@ -121,9 +128,16 @@ export class RolloutLayout {
 		return this.height - height / 2;
 	}
 
+	private hasRoomFor(height: number): boolean {
+		return !this.isLow || this.height + height + 6 <= this.space.height;
+	}
+
+	private linesOf(text: string): string[] {
+		return wrap(text, this.edge - PAD, PX, 'sans', 600);
+	}
+
 	private paragraph(text: string, tone: Label['tone']): void {
-		for (const line of wrap(text, this.edge - PAD, PX, 'sans', 600))
-			this.labels.putAt(line, PAD, this.nextLine(LINE), tone);
+		for (const line of this.linesOf(text)) this.labels.putAt(line, PAD, this.nextLine(LINE), tone);
 	}
 
 	private rowName(wordings: readonly string[], y: number): boolean {
@@ -145,10 +159,10 @@ export class RolloutLayout {
 		const { text, y } = this.title.at(-1)!;
 		const settings = rollout.update ? texts.update(rollout.update) : '';
 		const beside = PAD + textWidth(text, TITLE_PX, 'sans', 600) + 14;
-		if (!this.labels.put([settings], [beside, right], y, 'quiet')) this.paragraph(settings, 'quiet');
+		if (!this.labels.put([settings], [beside, right], y, 'quiet') && !this.isLow) this.paragraph(settings, 'quiet');
 		if (rollout.culprit) this.paragraph(texts.cause(rollout.culprit), hasCompleted(rollout.culprit) ? 'plain' : 'bad');
 		if (rollout.leftOut > 0) this.paragraph(texts.leftOut(rollout.leftOut), 'quiet');
-		this.height += 5;
+		if (!this.isLow) this.height += 5;
 	}
 
 	private placeUpdate(): void {
@@ -192,8 +206,14 @@ export class RolloutLayout {
 		const needed = sum(counts, (count) => Math.max(count, rollout.status === 'updating' ? 2 : 1));
 		const roomy = (space - rows.length * 3) / needed;
 		const isSmall = this.space.size === 'peek';
-		const isShared = roomy < PITCH.labelled && (isSmall || needed > 4);
-		const least = isSmall ? 1 : !isShared ? PITCH.labelled : rows.length <= 6 ? PITCH.single : PITCH.least;
+		const isShared = roomy < PITCH.labelled && (isSmall || this.isLow || needed > 4);
+		const least = isSmall
+			? 1
+			: !isShared
+				? PITCH.labelled
+				: rows.length <= 6 && !this.isLow
+					? PITCH.single
+					: PITCH.least;
 		const pitch = Math.max(least, Math.min(PITCH.most, isShared ? space / rows.length : roomy));
 		const height = pitch >= PITCH.single ? Math.max(12, pitch - 8) : pitch * 0.7;
 		for (const [r, { name, key, bars }] of rows.entries()) {
@@ -283,7 +303,7 @@ export class RolloutLayout {
 		const why = whyFailed(row, this.language);
 		this.height += 2;
 		if (!this.hasNotes || !labels.put([count], [x(rollout.to) + 8, this.edge], y, tone))
-			this.paragraph(why ? texts.about(count, why) : count, tone);
+			this.paragraph(why && !this.isLow ? texts.about(count, why) : count, tone);
 		else if (why) {
 			const left = Math.max(PAD, Math.min(strip.failed[0]![0], this.edge - widthOf(why)));
 			labels.put([why], [left, this.edge], this.nextLine(LINE), 'bad');
