@@ -175,8 +175,8 @@ describe('a phone', { tags: 'full' }, () => {
 		let counted = 0;
 		for (const width of [390, 360]) {
 			const page = await site.open('#/lesson/pi-swarm-mode/init', { ...phone, viewport: { width, height: 844 } });
-			for (const pane of ['Lesson', 'Terminal', 'Diagram']) {
-				await page.locator('.bottom button', { hasText: pane }).tap();
+			for (const pane of ['lesson', 'terminal', 'diagram'] as const) {
+				await showPane(page, pane);
 				await waitForPanes(page);
 				// Measure the controls, except for glossary terms in the text, which are only as tall as their line.
 				const sizes = await page
@@ -200,13 +200,13 @@ describe('a phone', { tags: 'full' }, () => {
 		expect(counted).toBeGreaterThan(60);
 	});
 
-	it('in landscape shows the lesson beside the terminal or the diagram', async () => {
+	it('in landscape shows the diagram beside the lesson or the terminal', async () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/init', { ...phone, viewport: { width: 844, height: 390 } });
 		const lesson = (await page.locator('#lesson').boundingBox())!;
 		expect(await page.locator('#lesson h1').textContent()).toBe('Create a swarm');
 		expect(lesson.x + lesson.width).toBeLessThanOrEqual((await page.locator('#diagram').boundingBox())!.x);
-		await page.getByRole('radio', { name: en.pane.terminal }).tap();
-		expect(lesson.x + lesson.width).toBeLessThanOrEqual((await page.locator('#terminal').boundingBox())!.x);
+		await showPane(page, 'terminal');
+		expect(await page.locator('#terminal').boundingBox()).toMatchObject({ x: lesson.x, width: lesson.width });
 		expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(844);
 	});
 });

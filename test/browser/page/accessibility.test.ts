@@ -66,25 +66,42 @@ describe('on a phone', () => {
 		await page.evaluate(() => window.swarmlab.type('seq 1 200\r'));
 		await shows(page, 'pi6', /200\nroot@pi6 \$$/);
 		await expect.poll(() => view(page)).toContain('200');
-		await swipe(page, { x: 150, y: 150 }, { x: 150, y: 380 });
+		await swipe(page, { x: 150, y: 420 }, { x: 150, y: 650 });
 		await expect.poll(() => view(page)).not.toContain('200');
 		// The distance of a fling depends on the browser's speed, so scrolling back may take several swipes.
 		const goBack = async (): Promise<string> => {
-			await swipe(page, { x: 150, y: 380 }, { x: 150, y: 100 });
+			await swipe(page, { x: 150, y: 650 }, { x: 150, y: 400 });
 			return view(page);
 		};
 		await expect.poll(goBack, { interval: 300 }).toContain('200');
 	});
 
-	it('a command that is tapped shows its output below the lesson', async () => {
-		const page = await site.open(AT, PHONE);
-		await page.locator('.command .body').first().tap();
-		await page.getByRole('button', { name: 'Run', exact: true }).tap();
-		await expect.poll(() => view(page)).toContain('linux/arm');
-		expect(await page.locator('#lesson h1').isVisible()).toBe(true);
+	it('one tap runs a command, with the diagram above it and the goal below', async () => {
+		const page = await site.open('#/lesson/first-swarm/scale', { ...PHONE, viewport: { width: 390, height: 664 } });
+		const card = page.locator('.command .body').first();
+		const goal = page.locator('#lesson footer .goal-line');
+		const before = await card.boundingBox();
+		await page.evaluate(() => window.swarmlab.speed(10));
+		await card.tap();
+		await expect.poll(() => goal.textContent()).toContain(en.goals.stepDone);
+		await page.evaluate(() => window.swarmlab.speed(1));
+		expect(await page.locator('.command .result').textContent()).toContain('converged');
+		expect((await card.boundingBox())!.y).toBe(before!.y);
+		const diagram = (await page.locator('#diagram').boundingBox())!;
+		const task = (await page.locator('#diagram').getByText('web.6').first().boundingBox())!;
+		expect(task.y + task.height).toBeLessThan(diagram.y + diagram.height);
+		const lines = await page
+			.locator('#lesson .scroll')
+			.evaluate((text) => text.clientHeight / parseFloat(getComputedStyle(text.querySelector('.prose')!).lineHeight));
+		expect(lines).toBeGreaterThanOrEqual(10);
 		await site.picture(page, 'everyone-phone-output');
-		await page.getByRole('button', { name: en.terminal.closePeek }).tap();
-		await expect.poll(() => page.locator('.xterm-rows').count()).toBe(0);
+
+		await showPane(page, 'terminal');
+		expect([await goal.isVisible(), await page.locator('#diagram').boundingBox()]).toEqual([true, diagram]);
+		await page.getByRole('button', { name: en.narrow.more }).tap();
+		await page.getByRole('menuitem', { name: en.step.hint }).tap();
+		await page.locator('#lesson .ladder .hint').waitFor();
+		expect(await axe(page)).toEqual([]);
 	});
 
 	it('the prompt stays above the on-screen keyboard', { tags: 'full' }, async () => {
@@ -98,7 +115,7 @@ describe('on a phone', () => {
 		});
 		const bottom = (selector: string) =>
 			page.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
-		await expect.poll(() => bottom('.line input')).toBeLessThanOrEqual(844 - 336);
+		await expect.poll(() => bottom('.line textarea')).toBeLessThanOrEqual(844 - 336);
 		await expect.poll(() => bottom('.xterm-screen')).toBeLessThan(844 - 336);
 		expect(await page.locator('.xterm-rows > div').count()).toBeGreaterThan(7);
 		await site.picture(page, 'everyone-phone-keyboard');
@@ -107,7 +124,7 @@ describe('on a phone', () => {
 	it('smart quotes and dashes are converted to ASCII while typing', { tags: 'full' }, async () => {
 		const page = await site.open(AT, PHONE);
 		await showPane(page, 'terminal');
-		const field = page.locator('.line input');
+		const field = page.locator('.line textarea');
 		await field.tap();
 		await page.keyboard.insertText('docker ps —format “{{.Names}}”');
 		expect(await field.inputValue()).toBe('docker ps --format "{{.Names}}"');

@@ -87,31 +87,16 @@ it('hides the small diagrams during a prediction, and switches to Ingress on a r
 	expect(await page.evaluate(() => document.activeElement?.getAttribute('data-name'))).toBe('replicas');
 });
 
-it(
-	'on a phone, shows a fault below the text, and begins every step and lesson with its text',
-	{ tags: 'full' },
-	async () => {
-		const page = await site.open('#/lesson/first-swarm/scale', PHONE);
-		const whole = await height(page, '.both');
-		await page.getByRole('button', { name: en.diagram.close }).tap();
-		await page.evaluate(() => window.swarmlab.fault('power off wrk2'));
-		await page.waitForSelector('#diagram [data-machine=wrk2]');
-		expect(await page.locator('#lesson h1').isVisible()).toBe(true);
-		await page.getByRole('button', { name: en.timeMachine.undo }).tap();
+it('on a phone, begins every step and lesson with its text', { tags: 'full' }, async () => {
+	const page = await site.open('#/lesson/first-swarm/scale', PHONE);
+	await showPane(page, 'terminal');
+	await page.evaluate(() => window.swarmlab.goto(5));
+	await page.waitForSelector('[data-question]');
 
-		await page.locator('.command .body').first().tap();
-		await page.waitForSelector('.xterm-rows');
-		expect(await height(page, '#lesson')).toBeLessThan(whole);
-		// The next step begins with a question, so the lesson pane returns to its full height to fit the answers.
-		await page.evaluate(() => window.swarmlab.goto(5));
-		await page.waitForSelector('[data-question]');
-		await expect.poll(() => height(page, '#lesson')).toBe(whole);
-
-		await showPane(page, 'terminal');
-		await page.setViewportSize({ width: 720, height: 450 });
-		await page.locator('#lesson h1').waitFor();
-		await page.setViewportSize(PHONE.viewport);
-		await page.evaluate(() => void (location.hash = '#/lesson/pi-swarm-mode'));
-		await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Replace the proxy');
-	}
-);
+	await showPane(page, 'terminal');
+	await page.setViewportSize({ width: 720, height: 450 });
+	await page.locator('#terminal').waitFor();
+	await page.setViewportSize(PHONE.viewport);
+	await page.evaluate(() => void (location.hash = '#/lesson/pi-swarm-mode'));
+	await expect.poll(() => page.locator('#lesson h1').textContent()).toBe('Replace the proxy');
+});

@@ -59,7 +59,7 @@ describe('every width', () => {
 					['diagram', '#diagram svg'],
 					['lesson', '#lesson h1']
 				] as const) {
-					await page.locator('nav.bottom button').nth(['lesson', 'terminal', 'diagram'].indexOf(pane)).click();
+					await showPane(page, pane);
 					await expect
 						.poll(() => page.locator(holds).first().isVisible(), { message: `${pane} at ${width}` })
 						.toBe(true);
@@ -83,18 +83,6 @@ describe('every width', () => {
 				await expect.poll(() => page.locator('#lesson h1').textContent()).toMatch(/\p{Script=Han}/u);
 			}
 		}
-	});
-
-	it('a phone types a command with two taps and shows what it prints', { tags: 'full' }, async () => {
-		const page = await site.open('#/lesson/pi-swarm-mode/version', {
-			viewport: { width: 390, height: 844 },
-			hasTouch: true,
-			isMobile: true
-		});
-		await page.locator('.command .body').first().tap();
-		await page.getByRole('button', { name: 'Run', exact: true }).tap();
-		await showPane(page, 'terminal');
-		await expect.poll(() => screen(page, 'pi6')).toContain('linux/arm');
 	});
 });
 

@@ -186,8 +186,8 @@
 
 	/* On a phone, the buttons are two short lines of text, to leave the sentence its room. */
 	.phone:not(.stepping) :global(.button.small:not(.popover *)) {
-		width: min-content;
 		min-width: 2.75rem;
+		max-width: 3.875rem;
 		padding: 0 0.3125rem;
 		border: 0;
 		background: none;

@@ -261,7 +261,7 @@
 			/>
 		{/if}
 	{/snippet}
-	{#if incident}<incident.Tests {session} />{@render foot()}{:else}<Goals {session} compact={isCompact} {foot} />{/if}
+	{#if incident}<incident.Tests {session} {foot} />{:else}<Goals {session} compact={isCompact} {foot} />{/if}
 </section>
 <Terms bind:this={terms} terms={lesson.terms} />
 

@@ -1,18 +1,22 @@
 <!-- @component Lists an incident's goals with the results of the last test, and the risks that a fix leaves. -->
 <script lang="ts">
+	import type { Snippet } from 'svelte';
 	import { whyFixFailed } from '../../../../common/fix-failure.ts';
 	import { checksOf } from '../../../../core/lesson/lesson-types.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import Goal from '../goals/Goal.svelte';
+	import GoalLine from '../goals/GoalLine.svelte';
+	import { useNarrow } from '../narrow.ts';
 	import TestActivity from '../testing/TestActivity.svelte';
 	import { fixTestOf } from './fix-test.svelte.ts';
 	import { isRecovering } from './recovering.ts';
 	import Remarks from './Remarks.svelte';
 	import { incidentTexts } from './texts.ts';
 
-	let { session }: { session: Session } = $props();
+	let { session, foot }: { session: Session; foot: Snippet<[Snippet | undefined]> } = $props();
+	const narrow = useNarrow();
 	const { settings, lessonNav } = useApp();
 	const { guide } = lessonNav;
 	let t = $derived(incidentTexts(settings));
@@ -32,14 +36,35 @@
 		return failure ? (guide.isDone ? t.stillSolved : t.notPassed) : '';
 	});
 
+	/** The narrow layout opens the list for each test and its verdict, until the learner closes it. */
+	let isOpen = $derived(!narrow || status !== '');
+
 	function showFailure(list: HTMLElement): void {
 		const goal = failure && list.children[failure.passed];
 		if (goal) requestAnimationFrame(() => goal.scrollIntoView({ block: 'nearest' }));
 	}
 </script>
 
+{#snippet line()}
+	<GoalLine
+		isFinished={isPassed}
+		share={(failure?.passed ?? 0) / checks.length}
+		{isOpen}
+		onclick={() => (isOpen = !isOpen)}>{settings.t.goals.title}</GoalLine
+	>
+{/snippet}
+
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="goals" id="goals" role="group" aria-label={settings.t.goals.title} tabindex="0" aria-live="polite">
+<div
+	class="goals"
+	class:narrow
+	hidden={!isOpen}
+	id="goals"
+	role="group"
+	aria-label={settings.t.goals.title}
+	tabindex="0"
+	aria-live="polite"
+>
 	<!-- Hide the goals once the incident has ended, to leave space for the debrief. -->
 	<ul hidden={guide.isDone ? !failure : session.isCauseHidden && !session.isUnsolved} {@attach showFailure}>
 		{#each checks as { goal }, index (index)}
@@ -64,9 +89,10 @@
 	{/if}
 	{#if isPassed && isRecovering(session)}<p>{t.recovering}</p>{/if}
 </div>
+{@render foot(narrow && line)}
 
 <style>
-	.goals,
+	.goals:not([hidden]),
 	ul:not([hidden]) {
 		display: grid;
 		gap: 0.5rem;
@@ -103,9 +129,8 @@
 		font-weight: 600;
 	}
 
-	@media (max-width: 639.98px) {
-		.goals {
-			padding: 0.5rem 1.125rem;
-		}
+	.narrow {
+		max-height: 24vh;
+		padding: 0.5rem 1.125rem;
 	}
 </style>

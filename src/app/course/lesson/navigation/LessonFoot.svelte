@@ -180,6 +180,7 @@
 			bind:open={isStuckOpen}
 			label={isFolded ? settings.t.narrow.more : t.stuck.title}
 			side="above"
+			align={narrow ? 'end' : 'start'}
 			lazy={LESSON_EXTRAS}
 		>
 			{#snippet trigger(opens)}
