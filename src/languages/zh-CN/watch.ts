@@ -7,7 +7,7 @@ export const watch: WatchTexts = {
 	again: '重播',
 	watching: '正在自动演示这节课。',
 	typeToTakeOver: '正在演示。想自己动手，直接输入命令就行。',
-	paused: '已暂停。可以点按箭头逐步查看。',
+	paused: '已暂停。可以点击箭头逐步查看。',
 	pausedWithKeys: '已暂停。可以用 PageDown 和 PageUp 逐步查看。',
 	question: '你觉得会怎样？这里的回答不会保存。',
 	fast: (speed) => `这段等待较长，正以 ${speed} 倍速快进。`,

@@ -1,4 +1,4 @@
-// Tests a lesson's command cards: the first click or Enter types the command, and the second runs it.
+// Tests a lesson's command cards: the first click types the command, and the second runs it. Enter runs it at once.
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { pauseClock } from '../support/waits.ts';
@@ -28,8 +28,6 @@ describe('a command card', () => {
 		const page = await site.open('#/lesson/pi-swarm-mode/version');
 		const command = page.locator('.command .body').first();
 		await command.focus();
-		await page.keyboard.press('Enter');
-		await shows(page, 'pi6', /docker version$/);
 		await page.keyboard.press('Enter');
 		await shows(page, 'pi6', 'OS/Arch:      linux/arm');
 		expect(await isFocused(command)).toBe(true);

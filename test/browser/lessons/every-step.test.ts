@@ -8,6 +8,7 @@ import { checksOf, type DiagramName, type Lesson, type Step } from '../../../src
 import type { Language } from '../../../src/core/locale/languages.ts';
 import { labelsIn } from '../support/readable.ts';
 import { beside, serveSite } from '../support/site.ts';
+import { showPane } from '../support/touch.ts';
 import { waitForPanes } from '../support/waits.ts';
 import { chooseDiagram, chooseLanguage } from '../support/workspace.ts';
 import { byTier, SAMPLES } from '../../tiers.ts';
@@ -26,7 +27,7 @@ interface Screen {
 	rows: number;
 }
 
-const PHONE: Screen = { width: 390, height: 844, rows: 18 };
+const PHONE: Screen = { width: 390, height: 844, rows: 16 };
 const LAPTOP: Screen = { width: 1366, height: 768, rows: 14 };
 const SCREENS: readonly Screen[] = [PHONE, LAPTOP, { width: 1440, height: 900, rows: 18 }];
 
@@ -62,7 +63,7 @@ async function visit(lesson: Lesson, context: TestContext): Promise<void> {
 	async function lookAt(step: Step, screen: Screen): Promise<void> {
 		await devtools.send('Emulation.setTouchEmulationEnabled', { enabled: screen === PHONE });
 		await page.setViewportSize(screen);
-		await page.waitForSelector('nav.bottom', { state: screen === PHONE ? 'attached' : 'detached' });
+		await page.waitForSelector('[data-front]', { state: screen === PHONE ? 'attached' : 'detached' });
 		const diagrams = new Set([diagramBefore, step.view ?? lesson.view[0]].filter((name) => name !== undefined));
 		for (const fault of await faultsOf(page, step, screen, [...diagrams]))
 			faults.push(`${step.id}, ${screen.width} px, ${language}: ${fault}`);
@@ -128,8 +129,7 @@ async function skipQuestions(page: Page): Promise<string[]> {
 async function faultsOf(page: Page, step: Step, screen: Screen, diagrams: readonly DiagramName[]): Promise<string[]> {
 	const faults: string[] = [];
 	const show = async (area: 'lesson' | 'terminal' | 'diagram'): Promise<void> => {
-		const place = ['lesson', 'terminal', 'diagram'].indexOf(area);
-		if (screen === PHONE) await page.locator('nav.bottom button').nth(place).dispatchEvent('click');
+		if (screen === PHONE) await showPane(page, area);
 		await page.waitForSelector(`#${area}`, { state: 'attached' });
 		await settled(page);
 	};
@@ -160,7 +160,7 @@ async function faultsOf(page: Page, step: Step, screen: Screen, diagrams: readon
 
 /** Returns the displayed goals and to-do line, and whether each is in view. A phone only shows the next one. */
 function goalsIn(page: Page): Promise<{ text: string; isInView: boolean }[]> {
-	return page.locator('#lesson .goals :is(li, .todo, .reached):visible').evaluateAll((goals) =>
+	return page.locator('#lesson :is(.goals :is(li, .todo, .reached), .goal-line):visible').evaluateAll((goals) =>
 		goals.map((goal) => {
 			const { left, top, bottom, width } = goal.getBoundingClientRect();
 			const isInView = [top + 2, bottom - 2].every((y) =>

@@ -106,6 +106,9 @@ export class Learner {
 	async command(node: string, line: string, lines: readonly string[] = []): Promise<void> {
 		await this.toTerminal(node);
 		await this.type(line);
+		await this.expect
+			.poll(() => screen(this.page, node), { interval: 20 })
+			.not.toMatch(new RegExp(`root@${node} \\$$`));
 		await this.runsLine(node, lines, async (_, answer) => {
 			await this.toTerminal(node);
 			const control = /^\^(.)$/.exec(answer)?.[1];
@@ -134,21 +137,19 @@ export class Learner {
 		await this.until(() => card.locator('.done').waitFor());
 	}
 
-	/** Activates a command card twice, to type and run it, and then the cards for its input lines. */
+	/** Activates a command card, and then the cards for its input lines. */
 	async press(command: Locator, node: string, lines: readonly string[] = []): Promise<void> {
-		await this.use(command);
+		await this.toLesson();
+		await tabTo(this.page, command);
 		await this.runsLine(node, lines, (n) => this.use(command.locator('xpath=..').locator('.line').nth(n)));
 	}
 
-	/** Presses Enter once the command is at the prompt, enters its input lines, and waits for it to exit. */
+	/** Presses Enter to run a command, enters its input lines, and waits for it to exit. */
 	private async runsLine(
 		node: string,
 		lines: readonly string[],
 		answer: (n: number, line: string) => Promise<void>
 	): Promise<void> {
-		await this.expect
-			.poll(() => screen(this.page, node), { interval: 20 })
-			.not.toMatch(new RegExp(`root@${node} \\$$`));
 		const before = await this.ended(node);
 		await this.page.keyboard.press('Enter');
 		for (const [n, line] of lines.entries()) {

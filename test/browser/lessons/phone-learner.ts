@@ -1,6 +1,6 @@
 import type { Locator } from 'playwright';
 import { keysOf } from '../../../src/core/shell/terminal/keys.ts';
-import { screen } from '../support/site.ts';
+import { showPane } from '../support/touch.ts';
 import { pauseClock, waitForAnimations } from '../support/waits.ts';
 import { Learner } from './learner.ts';
 
@@ -14,7 +14,7 @@ export class PhoneLearner extends Learner {
 	results = 0;
 
 	override async toLesson(): Promise<void> {
-		await this.page.locator('nav.bottom button').first().dispatchEvent('click');
+		await showPane(this.page, 'lesson');
 	}
 
 	protected override async setPlaying(playing: boolean, speed = 100): Promise<void> {
@@ -33,8 +33,8 @@ export class PhoneLearner extends Learner {
 	override async use(fault: Locator): Promise<void> {
 		const text = (await fault.locator('code').textContent())!;
 		await fault.click();
-		await this.page.locator('.diagram-peek .focus > *').first().waitFor();
-		await this.lookFor(`what follows ${text}`, seesNextAction);
+		await this.page.locator('#diagram .focus > *').first().waitFor();
+		await this.lookFor(`what follows ${text}`);
 	}
 
 	override async reveal(button: Locator): Promise<void> {
@@ -46,30 +46,30 @@ export class PhoneLearner extends Learner {
 		await this.page.locator('.cm-editor').waitFor();
 		await this.toLesson();
 		await card.locator('.done').waitFor();
-		await this.lookFor('what follows a change', seesNextAction);
+		await this.lookFor('what follows a change');
 	}
 
 	override async press(command: Locator, node: string, lines: readonly string[] = []): Promise<void> {
 		const text = (await command.locator('code').textContent())!;
-		await command.click();
-		await this.expect.poll(() => screen(this.page, node)).not.toMatch(new RegExp(`root@${node} \\$$`));
-		await this.runs(node, text, lines, () => this.page.locator('#lesson .command .below button').click());
-		await this.lookFor(`what follows ${text}`, seesNextAction);
+		await this.runs(node, lines, () => command.click());
+		await this.lookFor(`the result of ${text}`, () => command.evaluate(seesCardResult, node));
+		await this.lookFor(`what follows ${text}`);
 	}
 
 	override async command(node: string, line: string, lines: readonly string[] = []): Promise<void> {
-		await this.page.locator('nav.bottom button').nth(1).dispatchEvent('click');
+		await showPane(this.page, 'terminal');
 		await this.send(node, line);
-		await this.runs(node, line, lines, () => this.send(node, '\r'));
+		await this.runs(node, lines, () => this.send(node, '\r'));
+		await this.lookFor(`the result of ${line}`, () => this.page.evaluate(seesResult));
 		await this.toLesson();
-		await this.lookFor(`what follows ${line}`, seesNextAction);
+		await this.lookFor(`what follows ${line}`);
 	}
 
 	private send(node: string, keys: string): Promise<void> {
 		return this.page.evaluate(([text, name]) => window.swarmlab.type(text, { node: name }), [keys, node] as const);
 	}
 
-	private async runs(node: string, text: string, lines: readonly string[], enter: () => Promise<void>): Promise<void> {
+	private async runs(node: string, lines: readonly string[], enter: () => Promise<void>): Promise<void> {
 		const before = await this.ended(node);
 		await this.setPlaying(true, 1);
 		await enter();
@@ -78,33 +78,52 @@ export class PhoneLearner extends Learner {
 			await this.send(node, keysOf(line));
 		}
 		await this.until(() => this.expect.poll(() => this.ended(node)).toBeGreaterThan(before));
-		await this.lookFor(`the result of ${text}`, seesResult);
 		this.results++;
 	}
 
 	/** Requires `sees` to pass twice in a row, so that an element that only scrolls past doesn't count. */
-	private async lookFor(what: string, sees: () => true | string): Promise<void> {
+	private async lookFor(what: string, sees = () => this.page.evaluate(seesNextAction)): Promise<void> {
 		let seen: true | string = '';
 		for (let look = 0; look < LOOKS; look++) {
 			const before = seen;
 			await waitForAnimations(this.page);
-			seen = await this.page.evaluate(sees);
+			seen = await sees();
 			if (seen === true && before === true) return;
 		}
 		this.unseen.push(`${what}: ${seen}`);
 	}
 }
 
-/** Runs in the page. Returns true if the command's result is visible, or else a description of the problem. */
+/** Runs in the page. Returns true if the result below a card is in view, or else a description of the problem. */
+function seesCardResult(card: Element, node: string): true | string {
+	const output = card.parentElement!.querySelector('.result .output');
+	const lines = window.swarmlab.screen(node).split('\n').slice(0, -1);
+	const isError = (line: string): boolean => /^(\S+: )?Error\b/.test(line);
+	if (!output) {
+		const [last, end] = [lines.join(''), card.querySelector('code')!.textContent].map((text) =>
+			text.replace(/\s/g, '')
+		);
+		return (
+			last!.endsWith(end!.slice(-3)) || card.parentElement!.querySelector('.lines') !== null || 'there is no result'
+		);
+	}
+	const own = lines.slice(lines.findLastIndex((line) => /^root@\S+ \$ /.test(line)) + 1);
+	if (own.slice(-4).some(isError) && !output.textContent.includes('Error')) return 'the error is left out';
+	const [box, view] = [output.getBoundingClientRect(), card.closest('.scroll')!.getBoundingClientRect()];
+	if (box.top < view.top || box.bottom > view.bottom) return 'the output is out of view';
+	const hidden = [...output.querySelectorAll('th')].find(
+		(th) => /^(NODE|AVAILABILITY|REPLICAS)$/.test(th.textContent) && th.getBoundingClientRect().right > view.right
+	);
+	return hidden && hidden.closest('div')!.scrollLeft === 0 ? `${hidden.textContent} is out of view` : true;
+}
+
+/** Runs in the page. Returns true if the terminal shows the command's result, or else a description of the problem. */
 function seesResult(): true | string {
 	const lines = window.swarmlab.screen().split('\n').slice(0, -1);
 	const output = lines.slice(lines.findLastIndex((line) => /^root@\S+ \$ /.test(line)) + 1).map((line) => line.trim());
 	const error = output.slice(-4).findLast((line) => /^(\S+: )?Error\b/.test(line));
 	const rows = document.querySelector<HTMLElement>('.xterm-rows');
-	if (!rows) {
-		const end = document.querySelector('.diagram-peek samp')?.textContent.replace(/\s/g, '');
-		return (!error && Boolean(end) && lines.join('').replace(/\s/g, '').endsWith(end!)) || 'the terminal is closed';
-	}
+	if (!rows) return 'the terminal is closed';
 	const shown = [...rows.children].map((row) => row.textContent.replaceAll('\u00a0', ' ').trim());
 	if (error && !shown.includes(error)) return 'the error is out of view';
 	// Long output may be scrolled to its start or to the lines that the lesson quotes, but never back to an earlier command.
@@ -132,7 +151,8 @@ function seesNextAction(): true | string {
 	const next = document.querySelector(
 		'#lesson :is(.ask, .block[data-next], [data-ahead] :is([data-question], [data-next]))'
 	);
-	if (!next) return isInView(document.querySelector('#goals, #lesson footer .next')) || 'the goals are out of view';
+	if (!next)
+		return isInView(document.querySelector('#lesson footer :is(.goal-line, .next)')) || 'the goals are out of view';
 	const named = document.querySelector('[data-below=next], [data-below=question]');
 	return isInView(next) || isInView(named) || `out of view: ${next.textContent.slice(0, 60)}`;
 }

@@ -3,6 +3,7 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { enterTerminal, prompted, screen, shows, typeLine, useSite } from '../support/site.ts';
+import { PHONE, showPane, TABLET } from '../support/touch.ts';
 import { waitVirtual } from '../support/waits.ts';
 
 const site = useSite().withoutMotion();
@@ -200,10 +201,9 @@ describe('typing', () => {
 });
 
 it("a phone's input box offers the shell's history and completion as editable text", async () => {
-	const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-	const page = await site.open('#/lesson/pi-swarm-mode/before', phone);
-	await page.locator('nav.bottom button').nth(1).tap();
-	const field = page.locator('.line input');
+	const page = await site.open('#/lesson/pi-swarm-mode/before', PHONE);
+	await showPane(page, 'terminal');
+	const field = page.locator('.line textarea');
 	const press = (name: string) => page.locator('#terminal').getByRole('button', { name, exact: true }).tap();
 	const holds = (text: string) => expect.poll(() => field.inputValue()).toBe(text);
 	await prompted(page, 'pi6');
@@ -218,6 +218,7 @@ it("a phone's input box offers the shell's history and completion as editable te
 	await press(en.terminal.send);
 	await shows(page, 'pi6', /^web=5\nroot@pi6 \$$/m);
 
+	await field.tap();
 	await press(en.terminal.earlier);
 	await holds('echo web=5');
 	await press(en.terminal.earlier);
@@ -230,16 +231,34 @@ it("a phone's input box offers the shell's history and completion as editable te
 	await holds('');
 });
 
-it(
-	"a phone offers the step's commands with their machine, and with the token filled in",
-	{ tags: 'full' },
-	async () => {
-		const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-		const page = await site.open('#/lesson/first-swarm/join', phone);
-		await page.locator('nav.bottom button').nth(1).tap();
-		await prompted(page, 'mgr1');
-		await page.locator('.chips .chip').getByText('wrk1$').tap();
-		await page.locator('#terminal').getByRole('button', { name: en.terminal.send, exact: true }).tap();
-		await shows(page, 'wrk1', /This node joined/);
-	}
-);
+it("a phone's card runs on one tap and shows its result, or opens its command for editing", async () => {
+	const page = await site.open('#/lesson/first-swarm/join', PHONE);
+	const cards = page.locator('#lesson .command');
+	const card = cards.first().locator('.body');
+	await prompted(page, 'mgr1');
+	await card.tap({ trial: true });
+	const { y } = (await card.boundingBox())!;
+	await card.tap();
+	await cards.first().locator('.result').getByText('This node joined').waitFor();
+	expect((await card.boundingBox())!.y).toBe(y);
+
+	await cards.nth(1).getByRole('button', { name: en.command.edit }).tap();
+	await expect.poll(() => page.locator('.line textarea:focus').inputValue()).toMatch(/SWMTKN-1-\S+ \S+:2377$/);
+	await page.keyboard.insertText('; echo changed');
+	await page.keyboard.press('Enter');
+	await shows(page, 'wrk2', /This node joined.*\nchanged/);
+
+	await showPane(page, 'lesson');
+	await cards.first().getByRole('button', { name: en.command.allOutput }).tap();
+	await page.locator('[data-terminal=wrk1]').waitFor();
+});
+
+it("a tablet runs a card on one tap, has the phone's keys, and doesn't open its keyboard", async () => {
+	const page = await site.open('#/lesson/first-swarm', TABLET);
+	await prompted(page, 'mgr1');
+	await page.locator('#lesson .command .body').tap();
+	await shows(page, 'mgr1', /join-token manager[^]*\$$/);
+	await page.getByRole('button', { name: en.terminal.earlier }).tap();
+	await shows(page, 'mgr1', /\$ docker swarm init$/);
+	expect(await page.locator('textarea:focus').count()).toBe(0);
+});

@@ -73,15 +73,15 @@ it('names the hidden columns, and scrolls to them with keys, a click and the whe
 });
 
 it(
-	"scrolls by touch in a phone's output preview, keeps the names in view, and says how many lines follow",
+	"scrolls by touch in a phone's terminal, keeps the names in view, and says how many lines follow",
 	{ tags: 'full' },
 	async () => {
-		const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+		const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 		const page = await site.open('#/lesson/first-swarm', phone);
 		const command = page.locator('#lesson .command .body').first();
 		await command.tap();
-		await expect.poll(() => page.locator('.peek .xterm-rows').textContent()).toContain('docker swarm init');
-		await command.tap();
+		await page.locator('#lesson .command .check').waitFor();
+		await page.locator('#lesson .all-output').tap();
 		await expect.poll(() => page.locator('[data-way=down]').innerText()).toMatch(/^\d+ more lines?$/);
 		expect(await isInView(page, 'Swarm initialized')).toBe(true);
 		await page.locator('[data-way=down]').tap();
@@ -93,7 +93,7 @@ it(
 		await page.evaluate(() => window.swarmlab.type(' '));
 		await expect.poll(() => page.locator('[data-way=right]').textContent()).toContain('AVAILABILITY');
 		expect(await page.locator('.kept-column').count()).toBe(0);
-		const { y } = (await page.locator('.peek .place').boundingBox())!;
+		const { y } = (await page.locator('#terminal .place').boundingBox())!;
 		const finger = await page.context().newCDPSession(page);
 		await finger.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 370, y: y + 20 }] });
 		for (let x = 350; x > 10; x -= 20)

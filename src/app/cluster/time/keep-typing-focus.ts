@@ -7,10 +7,10 @@ import type { Session } from '../../simulation/session/session.svelte.ts';
  * Svelte attachment that stops a button from taking the focus on click. The focus stays in the current terminal or
  * editor, or moves to the terminal, so the user can keep typing.
  */
-export function keepTypingFocus({ terminals }: Session, settings: Pick<Settings, 'touch'>): Attachment<HTMLElement> {
+export function keepTypingFocus({ terminals }: Session, settings: Pick<Settings, 'hasTouch'>): Attachment<HTMLElement> {
 	return (button) =>
 		on(button, 'mousedown', (event) => {
-			if (settings.touch) return;
+			if (settings.hasTouch) return;
 			event.preventDefault();
 			if (!document.activeElement?.closest('.xterm, .cm-editor, .web')) terminals.screens.focus(terminals.shown);
 		});

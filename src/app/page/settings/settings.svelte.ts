@@ -1,4 +1,5 @@
 import { createContext } from 'svelte';
+import { MediaQuery } from 'svelte/reactivity';
 import { isLanguage, preferredLanguage, SOURCE_LANGUAGE, type Language } from '../../../core/locale/languages.ts';
 import { classOf, currentLearner } from '../../work/progress/learner.ts';
 import type { ScreenAppearance } from '../../panes/xterm/screens.ts';
@@ -24,6 +25,7 @@ export class Settings {
 	language = $state<Language>(SOURCE_LANGUAGE);
 	theme = $state<ThemeChoice>(loadValue('theme', isTheme) ?? 'system');
 	private systemDark = $state(matchMedia('(prefers-color-scheme: dark)').matches);
+	private readonly coarsePointer = new MediaQuery('(pointer: coarse)');
 	singleKeys = $state(loadValue('keys', isBoolean) ?? true);
 	screenReader = $state(loadValue('reader', isBoolean) ?? false);
 	asText = $state(loadValue('text', isBoolean) ?? false);
@@ -42,6 +44,8 @@ export class Settings {
 
 	/** True in the phone layouts, which use a custom input row and open menus from the bottom. */
 	touch = $derived(this.layout === 'phone' || this.layout === 'landscape');
+	/** True on phones and tablets, where focusing a terminal or a field opens the on-screen keyboard. */
+	hasTouch = $derived(this.touch || this.coarsePointer.current);
 	t = $derived(textsOf(this.language));
 	colorScheme = $derived<'light' | 'dark'>(this.theme === 'system' ? (this.systemDark ? 'dark' : 'light') : this.theme);
 

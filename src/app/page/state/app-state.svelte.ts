@@ -174,7 +174,7 @@ export class AppState implements AppContext {
 		session.terminals.show(machine);
 		workspace.showTerminal();
 		// Don't wait for the next frame: the learner may already be typing.
-		void tick().then(() => session.terminals.screens.focus(machine));
+		void tick().then(() => session.terminals.focus(machine));
 	}
 
 	newSession(source: Source = createLiveSource()): Session {

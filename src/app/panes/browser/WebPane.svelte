@@ -35,7 +35,7 @@
 		if (!web.wantsFocus) return;
 		web.wantsFocus = false;
 		// On touch screens, focus the button instead, because the keyboard would cover the page.
-		(settings.touch ? goButton : field).focus();
+		(settings.hasTouch ? goButton : field).focus();
 	});
 
 	const addressOf = (name: string): string => session.machines.find((known) => known.name === name)?.address ?? name;

@@ -88,7 +88,7 @@
 		const { importFiles: giveFiles } = await FILE_IMPORT.request();
 		const problem = await giveFiles(session, target, picked, settings.t.givenFiles);
 		importError = problem?.text ?? '';
-		session.files.wantsFocus = !problem && !settings.touch;
+		session.files.wantsFocus = !problem && !settings.hasTouch;
 	}
 
 	function drag(event: DragEvent): void {
@@ -117,7 +117,7 @@
 
 	function hide(): void {
 		files.hide();
-		if (!settings.touch) session.terminals.screens.focus(session.terminals.shown);
+		if (!settings.hasTouch) session.terminals.screens.focus(session.terminals.shown);
 	}
 </script>
 

@@ -45,12 +45,12 @@
 		if (!listed || !session.files.wantsFocus) return;
 		session.files.wantsFocus = false;
 		// Don't focus the text field on touch screens, because that would open the keyboard.
-		untrack(() => root.querySelector<HTMLElement>(settings.touch ? 'li button' : 'li button, input')?.focus());
+		untrack(() => root.querySelector<HTMLElement>(settings.hasTouch ? 'li button' : 'li button, input')?.focus());
 	});
 
 	function open(path: string): void {
 		session.files.open(machine, fullPath(path, folder));
-		session.files.wantsFocus = !settings.touch;
+		session.files.wantsFocus = !settings.hasTouch;
 	}
 
 	function submit(event: Event): void {
@@ -90,7 +90,7 @@
 	<div class="own">
 		<button type="button" class="button" onclick={() => pickFiles().then(ongive)}>{t.own}</button>
 		<button type="button" class="button" onclick={() => pickFiles('folder').then(ongive)}>{t.ownFolder}</button>
-		{#if !settings.touch}<p>{t.drop}</p>{/if}
+		{#if !settings.hasTouch}<p>{t.drop}</p>{/if}
 	</div>
 </div>
 

@@ -24,11 +24,11 @@
 
 	function show(tab: OpenFile | undefined): void {
 		files.shown = tab;
-		files.wantsFocus = !settings.touch;
+		files.wantsFocus = !settings.hasTouch;
 	}
 
 	async function close(tab: OpenFile): Promise<void> {
-		if (await files.close(tab)) files.wantsFocus = !settings.touch;
+		if (await files.close(tab)) files.wantsFocus = !settings.hasTouch;
 	}
 
 	const inView: Attachment<HTMLElement> = (tab) => {

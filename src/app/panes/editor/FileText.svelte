@@ -58,7 +58,7 @@
 		if (files.tabs.length === 1) files.hide();
 		terminals.show(terminal);
 		await tick();
-		if (!settings.touch) terminals.screens.focus(terminal);
+		if (!settings.hasTouch) terminals.screens.focus(terminal);
 	}
 
 	onMount(() => {
@@ -135,7 +135,7 @@
 </script>
 
 <div class="text" bind:this={place} onfocusout={() => queueMicrotask(() => session.files.saveNow())}></div>
-<p class="hint" class:visually-hidden={settings.touch && !isVi} id={hintId}>
+<p class="hint" class:visually-hidden={settings.hasTouch && !isVi} id={hintId}>
 	{isVi ? t.vimKeys(':wq', ':q!') : t.leave}
 </p>
 <ProblemList
@@ -144,7 +144,7 @@
 	onchoose={({ line }) => editor?.goTo(line)}
 	onreplace={replace}
 />
-{#if settings.touch && editor}<EditorKeys {editor} vimKey={vim?.vimKey} />{/if}
+{#if settings.hasTouch && editor}<EditorKeys {editor} vimKey={vim?.vimKey} />{/if}
 
 <style>
 	.text {

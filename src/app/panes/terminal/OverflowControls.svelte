@@ -27,7 +27,7 @@
 
 	/** Approximate widths in pixels of a character, an unlabelled button, a line-count button and the shortcut hint. */
 	const WIDTH = { letter: 7, button: 44, lines: 120, keys: 64 };
-	let hasKeys = $derived(hasFocus && !settings.touch && room > 240 * settings.scale);
+	let hasKeys = $derived(hasFocus && !settings.hasTouch && room > 240 * settings.scale);
 	let letters = $derived.by(() => {
 		const others = (sight.isScrolled ? WIDTH.button : 0) + (sight.below || above ? WIDTH.lines : 0);
 		return (room / settings.scale - WIDTH.button - others - (hasKeys ? WIDTH.keys : 0)) / WIDTH.letter;

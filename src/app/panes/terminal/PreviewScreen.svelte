@@ -36,7 +36,7 @@
 			focus: () => isOver && session.terminals.screens.focus(machine)
 		});
 		const hadFocus = preview.hasFocus && machine === session.terminals.shown;
-		if (hadFocus && !settings.touch && document.activeElement === document.body) screen.click();
+		if (hadFocus && !settings.hasTouch && document.activeElement === document.body) screen.click();
 		const observer = new ResizeObserver(() => (screen.scrollTop = screen.scrollHeight));
 		observer.observe(screen);
 		return () => observer.disconnect();

@@ -69,7 +69,7 @@
 	let offersWidth = $derived(offersBox?.width ?? 0);
 	/** True if the offers take the reminder's place, because the output reaches the bottom. */
 	let isFootTaken = $derived(offersWidth > 0 && sight !== undefined && sight.used + 2 > sight.rows);
-	let hasReminder = $derived(hasFocus && !settings.touch && !isFootTaken && !notesBox?.height);
+	let hasReminder = $derived(hasFocus && !settings.hasTouch && !isFootTaken && !notesBox?.height);
 	/** The width in pixels that the scroll buttons have to leave free. */
 	let takenWidth = $derived(Math.max(offersWidth, hasReminder ? (reminderBox?.width ?? 0) : 0));
 	/** The offset in pixels at which notes can start: below the output, the offers and the scroll buttons. */

@@ -24,7 +24,7 @@
 
 	function split(): void {
 		terminals.split();
-		terminals.screens.focus(terminals.shown);
+		if (!settings.hasTouch) terminals.screens.focus(terminals.shown);
 	}
 
 	const toggleSize = (): void => void (workspace.enlarged = isEnlarged ? undefined : 'terminal');

@@ -82,11 +82,10 @@
 	let isSandbox = $derived(router.route.page === 'sandbox' && hasFiles && !isEmbedded);
 	let Suggestions = $derived(isSandbox && hasTerminals ? SUGGESTIONS.current?.default : undefined);
 
-	let small = $derived(touch ? SMALL_SCREEN.current : undefined);
-	let phoneInput = $state<{ focus: () => void }>();
+	let small = $derived(settings.hasTouch ? SMALL_SCREEN.current : undefined);
 	function leadToInput({ target }: MouseEvent): void {
 		if ((target as Element).closest('button, a')) return;
-		if (phoneInput) phoneInput.focus();
+		if (terminals.field) terminals.field.focus();
 		// Treat a click on the terminal's margin as a click on the terminal.
 		else if (hasTerminals && (target as Element).matches('.place, .terminal, .beyond'))
 			terminals.screens.focus((target as Element).closest<HTMLElement>('[data-terminal]')!.dataset['terminal']!);
@@ -132,7 +131,10 @@
 			{/if}
 		</div>
 		<Copied {terminals} />
-		{#if small && (hasTerminals || CatchingUp)}<small.PhoneInput {session} bind:this={phoneInput} />{/if}
+		{#if small && (hasTerminals || CatchingUp)}
+			{#if touch}<small.PhoneInput {session} />
+			{:else}<small.TerminalKeys onkey={(sent) => terminals.screens.type(terminals.shown, sent)} />{/if}
+		{/if}
 	</div>
 </section>
 

@@ -63,7 +63,7 @@
 
 	function open(name: string): void {
 		terminals.show(name);
-		if (!settings.touch) terminals.screens.focus(name);
+		if (!settings.hasTouch) terminals.screens.focus(name);
 	}
 
 	function pressFiles(): void {

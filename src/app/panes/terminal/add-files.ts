@@ -56,5 +56,5 @@ async function importAndNotify(session: Session, app: AppState, machine: string,
 	if (files.length === 0) return;
 	const { importFiles: giveFiles } = await FILE_IMPORT.request();
 	app.notices.note = await giveFiles(session, machine, files, app.settings.t.givenFiles);
-	if (!app.settings.touch) session.terminals.screens.focus(machine);
+	if (!app.settings.hasTouch) session.terminals.screens.focus(machine);
 }

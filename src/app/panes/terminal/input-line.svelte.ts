@@ -1,7 +1,7 @@
 import { CLEAR_LINE } from '../../simulation/session/terminals.svelte.ts';
 
-/** Joins backslash-continued lines. A single-line input would drop the newlines but keep the backslashes. */
-export const joinContinuedLines = (command: string): string => command.replace(/(?:(?<!\s)\s+)?\\\n\s*/g, ' ');
+/** Joins backslash-continued lines, because the field is too narrow for their layout. */
+const joinContinuedLines = (command: string): string => command.replace(/(?:(?<!\s)\s+)?\\\n\s*/g, ' ');
 
 /**
  * Keeps the phone's input field in sync with the shell's command line. Edits stay local until a key such as Tab or

@@ -1,6 +1,6 @@
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 
-/** The terminal components that only phones need. */
+/** The terminal components that only phones and tablets need. */
 export const SMALL_SCREEN = new Lazy(() => import('./small-screen.ts'));
 /** The scroll buttons for terminal output that's out of view. */
 export const OVERFLOW_CONTROLS = new Lazy(() => import('./OverflowControls.svelte'));

@@ -140,7 +140,8 @@ export class Screen {
 
 	/** After the next command finishes, scrolls to the start of its output or to the first of the `quotes`. */
 	showFrom(quotes: readonly string[]): void {
-		this.pendingCommand = { quotes };
+		// A command that's typed and run at once is never seen at its prompt.
+		this.pendingCommand = { quotes, ...(this.edited.current?.isCommand && { line: this.edited.count }) };
 	}
 
 	/** Clears the screen for a new simulation. */

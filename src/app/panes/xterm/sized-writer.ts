@@ -1,5 +1,6 @@
 import type { Terminal } from '@xterm/xterm';
 import { splitAtSizeMarks, type TerminalSize } from '../../../core/shell/terminal/size-mark.ts';
+import { LiveProgress } from './live-progress.ts';
 import { resizeWithCursor } from './resize-with-cursor.ts';
 import { withWrappedNotes } from './wrapped-notes.ts';
 import { writeInChunks } from './write-in-chunks.ts';
@@ -44,6 +45,7 @@ export class SizedWriter {
 	private isResizing = false;
 	/** Writes that xterm hasn't finished. */
 	private undrawn = 0;
+	private readonly progress = new LiveProgress(() => ({ ...this.planned, visibleColumns: this.noteColumns }));
 
 	constructor(private readonly terminal: Terminal) {
 		this.targetSize = this.planned = { columns: terminal.cols, rows: terminal.rows };
@@ -80,10 +82,13 @@ export class SizedWriter {
 			// In replayed output, the narrowest size is the container's. Wider ones may be for tables.
 			this.noteColumns = Math.min(this.noteColumns, size?.columns ?? Infinity);
 			const wrapped = withWrappedNotes(text, this.noteColumns);
-			const shown = withClearPrompts(withBrokenProgress(wrapped, this.planned.columns));
+			// `LiveProgress` needs whole updates, but a real machine's output can be split anywhere.
+			const shown = withClearPrompts(
+				this.printedFor ? this.progress.render(wrapped) : withBrokenProgress(wrapped, this.planned.columns)
+			);
 			if (i === pieces.length - 1 && isSame(this.planned, this.targetSize))
 				return this.enqueue(() => writeInChunks(this.terminal, shown, drawn));
-			if (text !== '') this.enqueue(() => writeInChunks(this.terminal, shown, () => {}));
+			if (shown !== '') this.enqueue(() => writeInChunks(this.terminal, shown, () => {}));
 		}
 		this.queueResize(this.targetSize);
 		this.enqueue(() => this.terminal.write('', drawn));
@@ -95,6 +100,7 @@ export class SizedWriter {
 	 */
 	private queueResize(size: TerminalSize, isDrawn = false): void {
 		if (isSame(size, this.planned)) return;
+		const erased = this.progress.erase();
 		this.planned = size;
 		const resize = (): void =>
 			resizeWithCursor(this.terminal, size, () => {
@@ -103,9 +109,11 @@ export class SizedWriter {
 			});
 		this.enqueue(() => {
 			this.isResizing = true;
-			if (isDrawn) resize();
-			else this.terminal.write('', resize);
+			if (isDrawn && erased === '') resize();
+			else this.terminal.write(erased, resize);
 		});
+		const redrawn = this.progress.draw();
+		if (redrawn !== '') this.enqueue(() => this.terminal.write(redrawn));
 	}
 
 	private enqueue(step: () => void): void {

@@ -47,9 +47,9 @@ export class LessonNotes {
 	revealed = $state<Record<string, boolean>>({});
 	/**
 	 * The lesson command that has been typed into a terminal but not run yet. `after` is the number of commands that had
-	 * run before it.
+	 * run before it. `isSent` is true if Enter has been sent, too.
 	 */
-	typed = $state<{ key: string; machine: string; after: number } | undefined>();
+	typed = $state<{ key: string; machine: string; after: number; isSent: boolean } | undefined>();
 	/** For each busy terminal, the first command that was clicked meanwhile. It's typed once the terminal is free. */
 	queued = $state<Record<string, string>>({});
 	/** The virtual time at which each step was first entered, by step ID. */

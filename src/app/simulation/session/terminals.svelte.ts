@@ -53,6 +53,8 @@ export class Terminals {
 	tokens = $state.raw<Tokens>({});
 	/** Called before the line at the prompt is replaced. */
 	onReplace: (() => void) | undefined;
+	/** The text field that takes the terminal's input on phones. */
+	field: HTMLElement | undefined;
 	/** The line being edited at each machine's prompt. */
 	private lines = $state.raw<Readonly<Record<string, EditedLine | undefined>>>({});
 	private machines = $state.raw<readonly string[]>([]);
@@ -107,6 +109,12 @@ export class Terminals {
 		this.columns = showIn(this.columns, machine);
 		if (this.unread.has(machine)) this.unread = new Set([...this.unread].filter((name) => name !== machine));
 		this.listener.shown();
+	}
+
+	/** Moves the focus to where the learner types a machine's commands. */
+	focus(machine: string): void {
+		if (this.field) this.field.focus();
+		else this.screens.focus(machine);
 	}
 
 	showPane(pane: PaneName): void {

@@ -36,7 +36,7 @@
 	export function showLine(line: number): void {
 		editor?.mark([line]);
 		place.scrollIntoView({ block: 'nearest' });
-		if (!settings.touch) editor?.focus();
+		if (!settings.hasTouch) editor?.focus();
 	}
 
 	export const write = (changed: string): void => editor?.change(changed);

@@ -25,7 +25,7 @@
 
 	function dismiss(): void {
 		isHidden = true;
-		if (!app.settings.touch) session.terminals.screens.focus(session.terminals.shown);
+		if (!app.settings.hasTouch) session.terminals.screens.focus(session.terminals.shown);
 	}
 </script>
 

@@ -41,5 +41,5 @@ export async function openStack(
 	session.terminals.show(machine);
 	const problem = await giveFiles(session, machine, files, t);
 	if (problem) notices.note = problem;
-	else if (!settings.touch) session.terminals.screens.focus(machine);
+	else if (!settings.hasTouch) session.terminals.screens.focus(machine);
 }

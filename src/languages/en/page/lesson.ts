@@ -3,7 +3,7 @@ export const lesson = {
 		/** Width, in pixels, of the longest hint next to a command. */
 		hintWidth: 114,
 		click: 'click to type',
-		tap: 'tap to type',
+		tap: 'tap to run',
 		/** The ↵ character is rendered as a key cap. */
 		again: 'click again or press ↵ to run',
 		running: 'running…',
@@ -24,11 +24,12 @@ export const lesson = {
 			if (name === 'unlock-key') return 'turn on autolock first';
 			return name === 'cluster-token' ? 'run swarm create first' : 'create a swarm first';
 		},
-		run: 'Run',
+		edit: 'Change the command first',
+		allOutput: 'All output',
+		answer: 'Type in the terminal',
 		inside: 'Lines to type into the program',
 		typeInside: 'click to send',
 		afterCommand: 'run the command first',
-		typedInto: (machine: string): string => `Typed into ${machine}.`,
 		label: (machine: string, command: string): string => `${machine}: ${command}`,
 		fault: 'fault',
 		repair: 'repair',
@@ -37,8 +38,9 @@ export const lesson = {
 		act: 'click to run',
 		/** In this and the following texts, commands and names are in backticks. */
 		busy: (machine: string, program: string): string => `\`${program}\` is still running on ${machine}.`,
-		/** Either `queued` or `notQueued` is appended to the `busy` message. */
+		/** One of the next three texts is appended to the `busy` message. */
 		queued: ' This command will be typed as soon as that one has ended.',
+		queuedToRun: ' This command will run as soon as that one has ended.',
 		notQueued: ' Try this command again when the terminal is free.',
 		stillRunning: 'This command is still running.',
 		stop: 'Stop it with Ctrl-C',

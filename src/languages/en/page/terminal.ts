@@ -12,7 +12,6 @@ export const terminal = {
 		paused: 'paused',
 		machines: 'Machines',
 		allMachines: (machines: number): string => `All ${machines} machines`,
-		fromStep: 'From this step',
 		input: (machine: string): string => `Command for ${machine}`,
 		send: 'Run',
 		earlier: 'Previous command',

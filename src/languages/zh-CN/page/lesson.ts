@@ -11,7 +11,7 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 	command: {
 		hintWidth: 94,
 		click: '点击输入',
-		tap: '点按输入',
+		tap: '点击运行',
 		again: '再点一次或按 ↵ 运行',
 		running: '运行中…',
 		done: '已运行',
@@ -28,11 +28,12 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 			if (name === 'unlock-key') return '需要先开启自动锁定';
 			return name === 'cluster-token' ? '需要先执行 swarm create' : '需要先创建集群';
 		},
-		run: '运行',
+		edit: '先修改命令',
+		allOutput: '完整输出',
+		answer: '到终端里输入',
 		inside: '在程序里输入的内容',
 		typeInside: '点击发送',
 		afterCommand: '先运行命令',
-		typedInto: (machine) => `已输入到 ${machine}。`,
 		label: (machine, command) => `${machine}：${command}`,
 		fault: '故障',
 		repair: '修复',
@@ -40,6 +41,7 @@ export const lesson: Pick<PageTexts, 'command' | 'goals' | 'step' | 'hint' | 'te
 		act: '点击运行',
 		busy: (machine, program) => `${machine} 上的 \`${program}\` 还在运行。`,
 		queued: '等它结束后，这条命令会自动输入。',
+		queuedToRun: '等它结束后，这条命令会自动运行。',
 		notQueued: '等终端空闲后，再点一次这条命令。',
 		stillRunning: '这条命令还在运行。',
 		stop: '按 Ctrl-C 中止',

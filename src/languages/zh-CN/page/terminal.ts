@@ -12,7 +12,6 @@ export const terminal: Pick<PageTexts, 'terminal' | 'panes'> = {
 		paused: '已暂停',
 		machines: '机器',
 		allMachines: (machines) => `全部 ${machines} 台机器`,
-		fromStep: '本步命令',
 		input: (machine) => `要在 ${machine} 上运行的命令`,
 		send: '运行',
 		earlier: '上一条命令',

@@ -130,3 +130,42 @@ it('wraps a replayed note for the container, even if a table had widened the ter
 	await screen.draw(`${sizeMark(narrow)}ID\r\n${sizeMark({ columns: 100, rows: 10 })}${note}\r\n`);
 	expect(linesOf(screen.terminal)).toEqual(['ID', "Swarmlab doesn't simulate", 'plugins.']);
 });
+
+/** Runs a command while its terminal goes through `sizes`. Returns its output as drawn live, and after a reload. */
+async function progressOf(command: string, ...sizes: [columns: number, rows: number][]): Promise<string[][]> {
+	const cluster = { machines: numberedMachines(1, 0), formed: true, network: DEFAULT_NETWORK };
+	const world = createWorld({ version: 1, seed: 1, era: '28.2', cluster, lesson: '', inputs: [], end: 0 });
+	const machine = world.terminal('mgr1');
+	const live = newScreen({ columns: 80, rows: 24 });
+	let printed = '';
+	machine.onOutput((text) => (printed += text));
+	for (let i = 0, drawn = 0; i < 60; i++) {
+		const [columns, rows] = sizes[i % sizes.length]!;
+		if (live.writer.resize({ columns, rows })) machine.resize(columns, rows);
+		if (i === 0) machine.input(`echo above; ${command}\r`);
+		world.sim.runUntil(world.sim.now + 500);
+		await live.draw(printed.slice(drawn));
+		drawn = printed.length;
+	}
+	const again = newScreen(live.writer.size);
+	await again.draw(printed);
+	return [live, again].map(({ terminal }) => {
+		const lines = linesOf(terminal).map((line) => line.replace(/ +\[=*> *\]/, '').replace(/ +/g, ' '));
+		return lines.slice(lines.indexOf('above'));
+	});
+}
+
+it.each([
+	['docker service create --name web --replicas 9 nginx', 'verify: Service', Infinity],
+	['docker pull nginx', 'Status: Downloaded', Infinity],
+	// These two cut their lines to the terminal's width.
+	['echo FROM nginx > Dockerfile; docker build .', '[+] Building', 12],
+	['echo "services: {a: {image: nginx}}" > compose.yaml; docker compose up -d', ' ✔ Container', 12]
+])('the progress of `%s` reads the same in a small or resized terminal', async (command, result, length) => {
+	const starts = (lines: string[]): string[] => lines.map((line) => line.slice(0, length));
+	const [wanted] = await progressOf(command, [130, 50]);
+	expect(wanted!.filter((line) => line.startsWith(result))).toHaveLength(1);
+	const small = await progressOf(command, [44, 6]);
+	const resized = await progressOf(command, [130, 20], [44, 6], [80, 9]);
+	for (const lines of [...small, ...resized]) expect(starts(lines)).toEqual(starts(wanted!));
+});

@@ -35,11 +35,10 @@ describe('the driver of a world', () => {
 		desk.driver.receive({ type: 'input', machine: 'mgr1', text: 'echo two\r' });
 		desk.pass(1000);
 		const printed = desk.posted.flatMap((message) => (message.type === 'frame' ? (message.printed ?? []) : []));
-		expect(printed.map(({ machine, text }) => [machine, text.split('\r\n')[1]])).toEqual([
-			['mgr1', 'hostname'],
-			['mgr1', 'echo two']
-		]);
-		expect(new Set(printed.map(({ id }) => id)).size).toBe(2);
+		const texts = new Map<number, string>();
+		for (const { id, text } of printed) texts.set(id, (texts.get(id) ?? '') + text);
+		expect([...texts.values()].map((text) => text.split('\r\n')[1])).toEqual(['hostname', 'echo two']);
+		expect(new Set(printed.map(({ machine }) => machine))).toEqual(new Set(['mgr1']));
 	});
 
 	it('posts "started" between the old world\'s messages and the new world\'s', async () => {

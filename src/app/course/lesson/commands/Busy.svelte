@@ -19,9 +19,11 @@
 		isSame: boolean;
 		/** True if the clicked command will be typed once the terminal is free. */
 		isQueued: boolean;
+		/** True if it will then be run, too. */
+		willRun: boolean;
 	}
 
-	let { session, machine, line, isSame, isQueued }: Props = $props();
+	let { session, machine, line, isSame, isQueued, willRun }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.command);
 	let program = $derived(programName(line));
@@ -33,7 +35,13 @@
 </script>
 
 <div class="note busy" {@attach bringIntoView}>
-	<p><Coded text={isSame ? t.stillRunning : t.busy(machine, program) + (isQueued ? t.queued : t.notQueued)} /></p>
+	<p>
+		<Coded
+			text={isSame
+				? t.stillRunning
+				: t.busy(machine, program) + (isQueued ? (willRun ? t.queuedToRun : t.queued) : t.notQueued)}
+		/>
+	</p>
 	<button class="button small" onclick={stop}>{session.terminals.reader(machine) ? t.quit(program) : t.stop}</button>
 </div>
 

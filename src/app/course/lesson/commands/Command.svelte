@@ -1,6 +1,6 @@
 <!--
-	@component A clickable command in a lesson. The first click types it into its machine's terminal, and a second click
-	or Enter runs it.
+	@component A command in a lesson. A tap or Enter runs it. With a mouse, the first click types it into its machine's
+	terminal and the second runs it, unless the terminal is behind the lesson.
 -->
 <script lang="ts">
 	import { untrack } from 'svelte';
@@ -17,8 +17,9 @@
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import MachineGlyph from '../../../ui/icons/MachineGlyph.svelte';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
-	import { useSettings } from '../../../page/settings/settings.svelte.ts';
-	import { LESSON_EXTRAS } from '../lazy.ts';
+	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { LESSON_EXTRAS, RESULT } from '../lazy.ts';
+	import { useNarrow } from '../narrow.ts';
 	import { clickKey } from '../../catalog/step-run.ts';
 	import CodeLines from '../../../ui/widgets/CodeLines.svelte';
 	import OptionalTag from './OptionalTag.svelte';
@@ -39,9 +40,14 @@
 	}
 
 	let { session, id, node, text, typedLines = [], run, isMeantToFail, isOptional, refusal }: Props = $props();
-	const settings = useSettings();
+	const app = useApp();
+	const { settings } = app;
+	const narrow = useNarrow();
 	let t = $derived(settings.t.command);
-	let typed = $derived(session.notes.typed?.key === id);
+	let isOneTap = $derived(settings.hasTouch || narrow !== undefined);
+	let canEdit = $derived(isOneTap && !refusal && narrow?.hasTerminal !== false);
+	let Result = $derived(narrow && RESULT.current?.default);
+	let typed = $derived(session.notes.typed?.key === id && !session.notes.typed.isSent);
 	let mark = $derived(markOfMachine(session.facts.cluster, node, session.shapeOf(node)));
 	/**
 	 * The command text to display. Placeholders such as join tokens are filled in, abbreviated, once their values are
@@ -65,11 +71,17 @@
 	let wasClickedWhileBusy = $state(false);
 	/** True if the terminal can accept a command. This is briefly false after a restart or an undo. */
 	let isFree = $derived(running === undefined && session.phase === 'live' && !session.time.isChanging);
-	let ready = $derived(settings.touch ? t.tap : t.click);
+	/** True while the card has the keyboard's focus, so that Enter would run it. */
+	let hasKeyboard = $state(false);
+	let ready = $derived(settings.hasTouch ? t.tap : isOneTap || hasKeyboard ? t.act : t.click);
+	/** True if the last press asked to run the command, and not only to type it. */
+	let willRun = $state(false);
+	/** True from a press until the learner turns to something else. */
+	let isFollowed = $state(false);
 	let phase = $derived.by(() => {
 		if (refusal) return 'held';
 		if (reader !== undefined) return run && run.code === undefined ? 'running' : 'held';
-		if (typed) return 'typed';
+		if (typed) return isOneTap ? 'ready' : 'typed';
 		if (run) return run.code === undefined ? 'running' : 'ran';
 		return down ? 'down' : blank ? 'blank' : 'ready';
 	});
@@ -117,15 +129,18 @@
 
 	function answer(index: number, event: MouseEvent): void {
 		sentTo[index] = run?.id;
+		isFollowed = true;
 		session.terminals.show(node);
 		session.input(node, keysOf(typedLines[index]!));
 		// Move focus to the terminal, because this button is disabled when the program ends and later keystrokes would be
 		// lost.
-		if (event.detail > 0 && !settings.touch) session.terminals.screens.focus(node);
+		if (isByMouse(event) && !isOneTap) session.terminals.screens.focus(node);
 	}
 
 	function send(): void {
-		if (typed) {
+		// If the terminal is out of sight, its line may no longer be what the card says.
+		if (typed && !narrow) {
+			if (!willRun) return;
 			session.notes.typed = undefined;
 			session.input(node, '\r');
 			return;
@@ -134,8 +149,10 @@
 		// instead.
 		session.input(node, session.terminals.screens.line(node).startsWith('>') ? '\x03' : '\x05\x15');
 		session.terminals.screens.type(node, fillCommand(text, node, session.facts.cluster));
+		// Send Enter separately, because grading treats a line that's replaced and submitted in one input as autoplay.
+		if (willRun) session.terminals.screens.type(node, '\r');
 		const after = session.facts.cluster.commands.length;
-		session.notes.typed = { key: id, machine: node, after };
+		session.notes.typed = { key: id, machine: node, after, isSent: willRun };
 		session.notes.clicks[clickKey(node, after)] = id;
 	}
 
@@ -150,43 +167,69 @@
 
 	// Reset the "typed" state once any command runs on the machine, because the input line has been consumed.
 	$effect(() => {
-		if (!typed) return;
-		const later = session.facts.cluster.commands.slice(session.notes.typed?.after);
+		if (session.notes.typed?.key !== id) return;
+		const later = session.facts.cluster.commands.slice(session.notes.typed.after);
 		if (later.some(({ machine }) => machine === node)) session.notes.typed = undefined;
 	});
 
-	function press(event: MouseEvent): void {
-		if (refusal) return;
-		const byKeyboard = event.detail === 0;
+	/** Returns false for a finger, a key or a screen reader. Some screen readers fake a click, but don't move the pointer. */
+	function isByMouse(event: MouseEvent & { pointerType?: string }): boolean {
+		return event.detail > 0 && event.pointerType !== 'touch' && (event.currentTarget as Element).matches(':hover');
+	}
+
+	function request(shouldRun: boolean): void {
 		session.terminals.show(node);
 		if (blank && !typed) return;
-		wasClickedWhileBusy = !isFree;
+		willRun = shouldRun;
+		wasClickedWhileBusy = !isFree && !(narrow && isOwnRun);
 		if (isFree) send();
 		else if (!isOwnRun) session.notes.queued[node] ??= id;
-		if (!byKeyboard && !settings.touch) session.terminals.screens.focus(node);
+	}
+
+	/** A second tap within this many ms is part of a double tap, and doesn't run the command again. */
+	const DOUBLE_TAP_MS = 400;
+	let tappedAt = -Infinity;
+
+	function press(event: MouseEvent): void {
+		if (refusal) return;
+		if (isByMouse(event) && !isOneTap) {
+			request(typed);
+			if (!blank) session.terminals.screens.focus(node);
+			return;
+		}
+		isFollowed = true;
+		if (event.timeStamp - tappedAt < DOUBLE_TAP_MS) return;
+		tappedAt = event.timeStamp;
+		request(true);
+	}
+
+	function edit(): void {
+		request(false);
+		app.openTerminal(node);
 	}
 </script>
 
-<div class="command {phase}" class:tall>
+<svelte:document onpointerdown={() => (isFollowed = false)} onwheel={() => (isFollowed = false)} />
+
+<div class="command {phase}" class:tall class:editable={canEdit}>
 	<div bind:contentRect={bounds}></div>
 	<button
 		class="body"
 		aria-label={`${t.label(node, shown)}. ${isOptional ? `${t.optional}. ` : ''}${hintText}`}
 		aria-disabled={down || !!refusal || blank !== undefined}
 		onclick={press}
+		onfocus={({ currentTarget }) => (hasKeyboard = currentTarget.matches(':focus-visible'))}
+		onblur={() => queueMicrotask(() => (hasKeyboard = false))}
 	>
 		<span class="node"><MachineGlyph {mark} size={15} />{node}</span>
 		<code><CodeLines text={shown} /></code>
 		<span class="hint">
 			{#if isOptional}<OptionalTag />{/if}
 			{#if phase === 'typed'}
-				<!-- Touch devices show a Run button below instead of this hint. -->
-				{#if !settings.touch}
-					<span class="again"
-						>{#each t.again.split(/(↵)/) as part, i (i)}{#if part === '↵'}<span class="key">↵</span
-								>{:else}{part}{/if}{/each}</span
-					>
-				{/if}
+				<span class="again"
+					>{#each t.again.split(/(↵)/) as part, i (i)}{#if part === '↵'}<span class="key">↵</span
+							>{:else}{part}{/if}{/each}</span
+				>
 			{:else if phase === 'ran' && run}
 				{#if run.code}<span class:exit={!isMeantToFail}>{hintText}</span>{:else}<span class="check"
 						><Icon name="check" size={13} /></span
@@ -197,10 +240,13 @@
 			{/if}
 		</span>
 	</button>
+	{#if canEdit}
+		<button class="edit" aria-label={t.edit} title={t.edit} onclick={edit}><Icon name="edit" /></button>
+	{/if}
 	<div role="status">
 		{#if wasClickedWhileBusy && running !== undefined}
 			{@const extras = LESSON_EXTRAS.current}
-			{#if extras}<extras.Busy {session} machine={node} line={running} isSame={isOwnRun} {isQueued} />{/if}
+			{#if extras}<extras.Busy {session} machine={node} line={running} isSame={isOwnRun} {isQueued} {willRun} />{/if}
 		{/if}
 	</div>
 	{#if typedLines.length > 0}
@@ -222,12 +268,7 @@
 			{/each}
 		</ol>
 	{/if}
-	{#if typed && settings.touch}
-		<div class="below">
-			<span>{t.typedInto(node)}</span>
-			<button class="button primary" onclick={press}>{t.run} <Icon name="chevron-right" /></button>
-		</div>
-	{/if}
+	{#if Result && run}<Result {session} {run} {isFollowed} />{/if}
 </div>
 
 <style>
@@ -413,23 +454,31 @@
 		color: var(--ink-3);
 	}
 
-	.below .button {
-		flex: none;
-		white-space: nowrap;
+	.editable {
+		position: relative;
 	}
 
-	.below {
-		display: flex;
-		gap: 0.5rem;
-		align-items: center;
-		justify-content: space-between;
-		padding-top: 0.375rem;
+	.editable .hint {
+		padding-right: 2.75rem;
+		white-space: normal;
+	}
+
+	.edit {
+		position: absolute;
+		top: 0;
+		right: 0;
+		display: grid;
+		place-items: center;
+		width: 2.75rem;
+		height: 3rem;
 		color: var(--ink-2);
 	}
 
-	@media (max-width: 639.98px), (pointer: coarse) {
-		.body {
-			min-height: 3rem;
-		}
+	.tall .edit {
+		top: -0.5625rem;
+	}
+
+	.editable .body {
+		min-height: 3rem;
 	}
 </style>

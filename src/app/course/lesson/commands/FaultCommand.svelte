@@ -24,6 +24,7 @@
 	let kind = $derived(isRepair(text) ? t.repair : t.fault);
 	/** The card always reads as a command that can be typed, whatever its chip says. */
 	let shown = $derived((kind === 'fault' ? text : `fault ${text}`).replaceAll('|', '\\|'));
+	let ready = $derived(settings.hasTouch ? t.tap : t.act);
 	let error = $state('');
 
 	/**
@@ -37,14 +38,14 @@
 
 <button
 	onclick={firstClick(() => void press())}
-	aria-label={`${kind}: ${shown}. ${isOptional ? `${t.optional}. ` : ''}${done ? t.done : t.act}`}
+	aria-label={`${kind}: ${shown}. ${isOptional ? `${t.optional}. ` : ''}${done ? t.done : ready}`}
 >
 	<span class="chip" class:repair={isRepair(text)}><Icon name={faultIcon(text)} />{kind}</span>
 	<code><CodeWords text={shown} /></code>
 	<span class="hint">
 		{#if isOptional}<OptionalTag />{/if}
 		{#if done}<span class="check"><Icon name="check" size={13} /></span>
-		{:else}{t.act}{/if}
+		{:else}{ready}{/if}
 	</span>
 </button>
 {#if error}<p class="error" role="status">{error}</p>{/if}

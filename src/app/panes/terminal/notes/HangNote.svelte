@@ -31,7 +31,7 @@
 
 	/** Moves the focus to the terminal, because the clicked button is about to be removed. */
 	function leave(): void {
-		if (!settings.touch) session.terminals.screens.focus(machine);
+		if (!settings.hasTouch) session.terminals.screens.focus(machine);
 	}
 </script>
 

@@ -18,7 +18,7 @@
 	});
 
 	function play(): void {
-		if (!settings.touch) session.terminals.screens.focus(machine);
+		if (!settings.hasTouch) session.terminals.screens.focus(machine);
 		session.playback.play();
 	}
 </script>

@@ -40,7 +40,7 @@
 
 	function fix(): void {
 		terminals.replaceLine(machine, PUNCTUATION.loaded!.repaired(command!));
-		if (!settings.touch) terminals.screens.focus(machine);
+		if (!settings.hasTouch) terminals.screens.focus(machine);
 	}
 </script>
 

@@ -30,7 +30,7 @@
 	});
 
 	function runRepair(fault: string): void {
-		if (!settings.touch) terminals.screens.focus(machine);
+		if (!settings.hasTouch) terminals.screens.focus(machine);
 		void session.fault(fault);
 	}
 </script>

@@ -33,6 +33,7 @@
 
 	function insertToken(): void {
 		terminals.insertToken(machine);
+		// On a tablet, the learner needs the keyboard, too, to press Enter.
 		terminals.screens.focus(machine);
 	}
 </script>

@@ -53,6 +53,16 @@ export function nameColumn([first, second]: Table): Column {
 	return first!.name === 'ID' && second && /^(HOST)?NAME$/.test(second.name) ? second : first!;
 }
 
+/** Matches the headings of the most useful columns in `node ls`, `service ls` and `stack ps`. */
+const KEY_COLUMNS = /^(?:NODE|REPLICAS|AVAILABILITY|(?:MANAGER )?STATUS|\w+ STATE)$/;
+
+/** Returns the columns to show if a table doesn't fit: those that the lesson quotes, or else the status columns. */
+export function keyColumns(table: Table, quotes: readonly string[], areNamesPinned: boolean): Column[] {
+	const quoted = table.filter(({ name }) => quotes.includes(name));
+	const hasNames = areNamesPinned && nameColumn(table) !== table[0];
+	return quoted.length > 0 ? quoted : table.filter(({ name }) => hasNames && KEY_COLUMNS.test(name));
+}
+
 /**
  * Returns the width of the widest table, or 0 if there is none. Widening the terminal stops all lines from wrapping, so
  * a table is ignored if a long line follows it, or if its command printed a long error.

@@ -1,5 +1,5 @@
 import { PROMPT } from '../buffer-lines.ts';
-import { nameColumn, tablesOf, type Column, type Table } from './tables.ts';
+import { keyColumns, nameColumn, tablesOf, type Column, type Table } from './tables.ts';
 
 /** The part of a wide terminal that's in view, in characters. */
 interface Span {
@@ -13,9 +13,6 @@ const MAX_PINNED_SHARE = 0.45;
 const OVERLAP = 4;
 /** Rounding tolerance in characters, because browsers scroll by whole pixels. */
 const SLACK = 0.3;
-
-/** Matches the headings of the most useful columns in `node ls`, `service ls` and `stack ps`. */
-const KEY_COLUMNS = /^(?:NODE|REPLICAS|AVAILABILITY|(?:MANAGER )?STATUS|\w+ STATE)$/;
 
 /** Works out what's clipped in a terminal that's wider than its container, and where to scroll to show it. */
 export class WideRows {
@@ -69,9 +66,7 @@ export class WideRows {
 	keyColumnsOffset(quotes: readonly string[]): number {
 		const table = this.lastTable;
 		if (!table) return 0;
-		const quoted = table.filter(({ name }) => quotes.includes(name));
-		const hasNames = this.pinnedWidth > 0 && nameColumn(table) !== table[0];
-		const wanted = quoted.length > 0 ? quoted : table.filter(({ name }) => hasNames && KEY_COLUMNS.test(name));
+		const wanted = keyColumns(table, quotes, this.pinnedWidth > 0);
 		if (wanted.length === 0) return 0;
 		const rows = this.rows.filter((row) => row.table === table);
 		const end = Math.max(...rows.map(({ text }) => text.slice(0, wanted.at(-1)!.end).trimEnd().length));

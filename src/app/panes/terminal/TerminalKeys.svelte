@@ -1,0 +1,56 @@
+<!-- @component The keys that a shell needs and that an on-screen keyboard lacks or hides. -->
+<script lang="ts">
+	import { useSettings } from '../../page/settings/settings.svelte.ts';
+
+	/** `onkey` gets the characters that the key sends to a terminal. */
+	let { onkey }: { onkey: (sent: string) => void } = $props();
+	const settings = useSettings();
+	let t = $derived(settings.t.terminal);
+	let keys = $derived<{ label: string; name?: string; sent: string }[]>([
+		{ label: 'Tab', sent: '\t' },
+		{ label: '↑', name: t.earlier, sent: '\x1b[A' },
+		{ label: '↓', name: t.later, sent: '\x1b[B' },
+		{ label: '^C', sent: '\x03' },
+		...['-', '=', '/', ':', '|'].map((sign) => ({ label: sign, sent: sign }))
+	]);
+
+	/** Leaves the focus where it is, so that the on-screen keyboard stays open. */
+	const keepFocus = (event: MouseEvent): void => event.preventDefault();
+</script>
+
+<div class="keys">
+	{#each keys as { label, name, sent } (label)}
+		<button class="cap" aria-label={name} onmousedown={keepFocus} onclick={() => onkey(sent)}>{label}</button>
+	{/each}
+</div>
+
+<style>
+	.keys {
+		display: grid;
+		flex: none;
+		grid-auto-columns: minmax(44px, 1fr);
+		grid-auto-flow: column;
+		border-block: 1px solid var(--line);
+		background: var(--panel);
+		overflow-x: auto;
+		scrollbar-width: none;
+	}
+
+	.cap {
+		min-height: 2.75rem;
+		font: 400 0.875rem/1 var(--mono);
+		text-align: center;
+	}
+
+	.cap + .cap {
+		box-shadow: inset 1px 0 var(--line);
+	}
+
+	.cap:focus-visible {
+		outline-offset: -3px;
+	}
+
+	.cap:active {
+		background: var(--line);
+	}
+</style>
