@@ -24,7 +24,7 @@ it("describes a command in words, accepts the learner's own version, and reveals
 	expect(await axe(page)).toEqual([]);
 	await site.picture(page, 'turns/revealed');
 
-	// A phone's terminal offers the step's commands, but only those that have been revealed.
+	// On a phone, the machine's button leads to the command field.
 	await page.setViewportSize({ width: 390, height: 844 });
 	await showPane(page, 'lesson');
 	await turns
@@ -32,6 +32,5 @@ it("describes a command in words, accepts the learner's own version, and reveals
 		.getByRole('button', { name: t.terminal('mgr1') })
 		.click();
 	await turns.last().waitFor({ state: 'hidden' });
-	await page.getByRole('button', { name: /docker service scale shop_poll=5/ }).waitFor();
-	expect(await page.getByRole('button', { name: /deploy -c/ }).count()).toBe(0);
+	await page.locator('#terminal .line textarea:focus').waitFor();
 });

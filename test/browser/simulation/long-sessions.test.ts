@@ -59,7 +59,7 @@ it('shows the saved work during the replay, and loses no keystroke, even across 
 it("keeps a phone's command until the cluster has caught up", { tags: 'full' }, async () => {
 	const page = await site.open('#/sandbox', PHONE);
 	await page.getByRole('button', { name: /^Start/ }).click();
-	const input = page.locator('#terminal .line input');
+	const input = page.locator('#terminal .line textarea');
 	await input.fill('echo before-$?');
 	await input.press('Enter');
 	await shows(page, 'mgr1', 'before-0');
