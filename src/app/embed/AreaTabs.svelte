@@ -1,14 +1,12 @@
-<!--
-	@component Tabs that switch between lesson, terminal and diagram when the frame is too small to show them together.
--->
+<!-- @component Tabs that switch between terminal and diagram when the frame is too low to show both. -->
 <script lang="ts">
-	import type { Area } from '../work/saving/ui-state.ts';
+	import type { Part } from './layout.ts';
 	import { useSettings } from '../page/settings/settings.svelte.ts';
 
 	interface Props {
-		parts: readonly Area[];
-		shown: Area;
-		onchoose: (part: Area) => void;
+		parts: readonly Part[];
+		shown: Part;
+		onchoose: (part: Part) => void;
 	}
 
 	let { parts, shown, onchoose }: Props = $props();

@@ -1,6 +1,6 @@
 <!--
 	@component The root of an embedded lesson, sandbox or fire drill. The lesson text is shown beside the cluster, or
-	above a small view of the cluster in narrow frames.
+	below the diagram in narrow frames.
 -->
 <script lang="ts">
 	import { untrack } from 'svelte';
@@ -11,18 +11,18 @@
 	import Lesson from '../course/lesson/Lesson.svelte';
 	import { LESSON_EXTRAS } from '../course/lesson/lazy.ts';
 	import { followLearner } from '../page/frame/layouts/follow-learner.svelte.ts';
-	import LessonWithPeek from '../page/frame/layouts/LessonWithPeek.svelte';
+	import NarrowLayout from '../page/frame/layouts/NarrowLayout.svelte';
 	import { DRILL_PAGE, KEYS_PANEL, KEYS_TEXTS } from '../page/frame/lazy.ts';
 	import { shortcuts } from '../page/frame/shortcuts.ts';
 	import Stopped from '../page/frame/Stopped.svelte';
 	import StorageNotice from '../page/frame/StorageNotice.svelte';
 	import { AUTOPLAY } from '../course/autoplay/lazy.ts';
-	import type { Area } from '../work/saving/ui-state.ts';
 	import { provideApp } from '../page/state/app-state.svelte.ts';
 	import { SMALL_SCREEN } from '../panes/terminal/lazy.ts';
+	import TerminalPane from '../panes/terminal/TerminalPane.svelte';
 	import WithSession from '../simulation/session/WithSession.svelte';
 	import Announcements from './Announcements.svelte';
-	import { computeLayout } from './layout.ts';
+	import { computeLayout, type Part } from './layout.ts';
 	import Cluster from './Cluster.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';
 	import { enforceOptions, suspendWhileHidden } from './follow-host.svelte.ts';
@@ -50,15 +50,17 @@
 	let isDrill = $derived(app.router.route.page === 'drill');
 	let width = $state(innerWidth);
 	let height = $state(innerHeight);
-	let { isNarrow, parts, shown, hasTimeBar } = $derived(
-		computeLayout({ width, height, hasLesson: lesson !== undefined }, options, workspace)
-	);
+	let { isNarrow, parts, shown, hasTimeBar } = $derived(computeLayout({ width, height }, options, workspace));
+
+	let hasChoice = $derived(!isDrill && parts.length > 1 && shown !== 'both');
+	/** True if a time bar or the narrow layout's explanation line has "Skip the wait" and "Back to now". */
+	let hasTimeButtons = $derived(isNarrow ? shown !== 'terminal' || (hasTimeBar && !lesson) : hasTimeBar);
 
 	let column = $state<{ giveWay: () => void }>();
-	function choose(part: Area): void {
+	function choose(part: Part): void {
 		column?.giveWay();
-		if (isNarrow || !lesson) workspace.area = part;
-		else if (part !== 'lesson') {
+		if (!lesson) workspace.area = part;
+		else {
 			// Keep the lesson as the active area, so that its text stays visible if the frame becomes narrow.
 			workspace.showLesson();
 			workspace.companion = part;
@@ -69,7 +71,7 @@
 	$effect(() => {
 		if (session?.phase !== 'live') return;
 		if (lesson) for (const part of [LESSON_EXTRAS, AUTOPLAY]) part.request().catch(() => {});
-		if (settings.touch || (isNarrow && lesson)) SMALL_SCREEN.request().catch(() => {});
+		if (settings.touch) SMALL_SCREEN.request().catch(() => {});
 	});
 
 	$effect(() => {
@@ -91,10 +93,6 @@
 	<a class="button next" href={app.fullPageUrl} target="_blank" title={t.fullPageWhat}
 		>{t.fullPage}<Icon name="expand" size={14} /></a
 	>
-{/snippet}
-
-{#snippet tabs()}
-	{#if !isDrill && parts.length > 1 && shown !== 'both'}<AreaTabs {parts} {shown} onchoose={choose} />{/if}
 {/snippet}
 
 {#snippet notes()}
@@ -121,7 +119,7 @@
 	<Header {app}>
 		<WithSession {session}
 			>{#snippet children(session)}
-				{#if views && !hasTimeBar}<views.SkipWait {session} />
+				{#if views && !hasTimeButtons}<views.SkipWait {session} />
 					{#if session.facts.pastView && !session.facts.isCopy}
 						<button class="button small" onclick={() => void session.time.toNow()}
 							>{settings.t.timeMachine.toNow}</button
@@ -129,7 +127,16 @@
 					{/if}{/if}
 			{/snippet}</WithSession
 		>
-		{#if !isNarrow}{@render tabs()}{/if}
+		{#if hasChoice && isNarrow}
+			<button
+				class="icon-button"
+				aria-label={settings.t.pane.diagram}
+				title={settings.t.pane.diagram}
+				aria-pressed={shown === 'diagram'}
+				onclick={() => (workspace.area = shown !== 'diagram' ? 'diagram' : lesson ? 'lesson' : 'terminal')}
+				><Icon name="replicas" /></button
+			>
+		{:else if hasChoice && shown !== 'both'}<AreaTabs {parts} {shown} onchoose={choose} />{/if}
 	</Header>
 	{@render notes()}
 	{#if isDrill}
@@ -142,19 +149,29 @@
 					{#snippet text()}
 						<Lesson {session} frame={{ ...app.range, isWatched: options.readonly, onward }} />
 					{/snippet}
-					{#if shown === 'lesson'}
-						<!-- The diagram gets less height than the terminal, because its explanation is shown above it. -->
-						{@const share = workspace.companion === 'diagram' ? 0.38 : 0.45}
-						<LessonWithPeek {session} lesson={text} {views} {share} onmachine={app.onmachine} />
+					{#if isNarrow}
+						<NarrowLayout
+							{session}
+							{views}
+							lesson={lesson && text}
+							areas={shown === 'terminal' ? [shown] : parts}
+							panels={app.panels}
+							onmachine={app.onmachine}
+							{hasTimeBar}
+							canRewind={hasTimeBar && !options.readonly}
+						>
+							{#snippet terminal()}
+								<TerminalPane {session} isEmbedded offered={app.offered} hasFiles={!options.readonly} />
+							{/snippet}
+						</NarrowLayout>
 					{:else}
-						{#if lesson && !isNarrow}<TextColumn bind:this={column}>{@render text()}</TextColumn>{/if}
+						{#if lesson}<TextColumn bind:this={column}>{@render text()}</TextColumn>{/if}
 						<Cluster {app} {session} {views} {shown} {hasTimeBar} />
 					{/if}
 				{/snippet}</WithSession
 			>
 		</main>
 	{/if}
-	{#if isNarrow}<nav aria-label={settings.t.pane.views}>{@render tabs()}</nav>{/if}
 {/snippet}
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
@@ -208,6 +225,7 @@
 	}
 
 	main {
+		--narrow-stage: min(42%, 19rem);
 		display: flex;
 		flex: 1;
 		min-height: 0;
@@ -215,14 +233,6 @@
 
 	main > :global(*) {
 		min-width: 0;
-	}
-
-	nav {
-		flex: none;
-	}
-
-	nav:has(:global(.parts)) {
-		border-top: 1px solid var(--line);
 	}
 
 	/* Make the lesson more compact than on the full page. */
@@ -257,8 +267,6 @@
 		--tab-padding: 0.5625rem;
 	}
 
-	/* Hide the tabs while the on-screen keyboard is open, to leave space for the terminal. */
-	:global([data-keyboard]) nav,
 	.readonly :global(.pane .input) {
 		display: none;
 	}

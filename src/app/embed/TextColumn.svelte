@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
 	import { tick, type Snippet } from 'svelte';
-	import { watchQuestions } from '../page/frame/layouts/questions.ts';
+	import { watchQuestions } from './questions.ts';
 
 	let { children }: { children: Snippet } = $props();
 	let column = $state<HTMLElement>();

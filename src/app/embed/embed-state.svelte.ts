@@ -13,7 +13,7 @@ import { AppState } from '../page/state/app-state.svelte.ts';
 import type { DiagramSetting } from '../page/state/diagram-choice.svelte.ts';
 import { saveRecording } from '../page/state/recording-files.ts';
 import { TerminalTap } from './blocks/terminal-tap.ts';
-import { allowedAreas } from './layout.ts';
+import { allowedAreas, MIN_STACKED_HEIGHT } from './layout.ts';
 import { machineNamed } from './machine-names.ts';
 import { stopSharing } from './share-worker.ts';
 import type { EmbedOptions } from './options.ts';
@@ -130,8 +130,9 @@ export class EmbedState extends AppState {
 		// The first of the named diagrams is shown at the start, even if the first step names another one.
 		const [panel] = this.namedPanels;
 		if (panel) this.workspace.diagram.bring(panel);
-		// A sandbox normally starts with the terminal. Show the diagram instead if the author has listed specific diagrams.
-		if (this.options.panels.length > 0 && this.options.view === 'both' && !this.lesson) this.workspace.area = 'diagram';
+		// A low sandbox normally starts with the terminal. Show the diagram instead if the author has listed diagrams.
+		const isLowSandbox = !this.lesson && !this.isPost && innerHeight < MIN_STACKED_HEIGHT;
+		if (isLowSandbox && this.options.panels.length > 0 && this.options.view === 'both') this.workspace.area = 'diagram';
 		if (this.options.at) await this.lookAt(this.options.at);
 	}
 

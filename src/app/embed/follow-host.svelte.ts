@@ -12,7 +12,7 @@ export function enforceOptions(app: EmbedState): void {
 		if (app.session?.phase === 'live') untrack(() => app.showAllowedTerminal());
 	});
 
-	// In single-view and read-only embeds, show the cluster below the text as soon as a step starts.
+	// In single-view and read-only embeds, show the cluster beside the text as soon as a step starts.
 	const key = $derived(workspace.step()?.key);
 	$effect(() => {
 		void key;

@@ -54,6 +54,8 @@ export const postButtons = {
 	runAnyway: 'Run anyway',
 	seriesStart: 'Start of this series',
 	continues: "This page continues a series. It uses the cluster from the earlier pages, which you haven't run.",
+	runFirstPage: 'Run the first page for me',
+	noFirstPage: "The first page's commands can't be loaded from here. Run them on that page, then come back.",
 	toStart: 'Go to the first page',
 	byItself: 'Run this page by itself',
 	inSeries: 'Part of a series',

@@ -52,11 +52,9 @@ function playerOf(app: EmbedState, lab: Lab): BlockPlayer {
 				app.saveInHost();
 				if (requests) app.emit({ type: 'prepared' });
 			},
-			onMachine(machine) {
-				session.terminals.show(machine);
-				if (app.isPost) app.workspace.showTerminal();
-			},
+			onMachine: (machine) => session.terminals.show(machine),
 			onFailure(action, result, isSetup) {
+				if (app.isPost) app.workspace.showTerminal();
 				const note = failureNotice(app, action, result, isSetup);
 				if (!note) return;
 				app.notices.note = note;

@@ -3,27 +3,25 @@
 	import type { Snippet } from 'svelte';
 	import DiagramTabs from '../../cluster/views/DiagramTabs.svelte';
 	import { viewsFor } from '../../cluster/views/lazy.ts';
+	import NarrowLayout from '../../page/frame/layouts/NarrowLayout.svelte';
 	import TerminalPane from '../../panes/terminal/TerminalPane.svelte';
 	import WithSession from '../../simulation/session/WithSession.svelte';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { PANEL_TEXTS } from '../blocks/texts.ts';
 	import type { EmbedState } from '../embed-state.svelte.ts';
-	import AreaTabs from '../AreaTabs.svelte';
 	import ResetButton from '../ResetButton.svelte';
 	import ShareButton from '../ShareButton.svelte';
 	import { arrangePanel } from './arrange-panel.ts';
 
 	let { app, notes }: { app: EmbedState; notes: Snippet } = $props();
-	let { session, settings, workspace, options } = $derived(app);
+	let { session, settings, options } = $derived(app);
 	let t = $derived(PANEL_TEXTS[settings.language]);
 	let views = $derived(viewsFor(session, settings.language));
 	let width = $state(innerWidth);
 	let height = $state(innerHeight);
 	let layout = $derived(arrangePanel(width, height));
-	let hasDiagram = $derived(layout !== 'tabs' || workspace.area === 'diagram');
-	/** The maximum fraction of the height that the diagram takes in the stacked layout. */
-	const DIAGRAM_SHARE = 0.42;
-	let room = $derived(layout === 'stacked' ? Math.round(height * DIAGRAM_SHARE) : undefined);
+	/** A panel that's at least this many pixels high is at the window's side, because a sheet is lower. */
+	const SIDE_HEIGHT = 500;
 
 	const collapse = (): void => app.emit({ type: 'fold' });
 
@@ -34,7 +32,7 @@
 	function collapseOnEscape({ key, target, isComposing }: KeyboardEvent): void {
 		if (key !== 'Escape' || isComposing || session?.facts.pastView || session?.selection.still) return;
 		if ((target as Element).closest('.xterm, .cm-editor, input, select')) return;
-		if (!document.querySelector('dialog[open], [role=menu], [role=dialog], .picture > .over')) collapse();
+		if (!document.querySelector('dialog[open], [role=menu], [role=dialog], :is(.picture, .stage) > .over')) collapse();
 	}
 </script>
 
@@ -42,69 +40,66 @@
 
 <main data-layout={layout}>
 	<h1 class="visually-hidden">{app.title}</h1>
-	<div class="bar head">
-		{#if layout === 'tabs'}
-			<AreaTabs
-				parts={['terminal', 'diagram']}
-				shown={hasDiagram ? 'diagram' : 'terminal'}
-				onchoose={(part) => (workspace.area = part)}
-			/>
-		{:else}<DiagramTabs names={app.panels} />{/if}
+	<div class="head">
+		<DiagramTabs names={app.panels} />
 		<div class="buttons">
 			{#if options.controls.has('share')}<ShareButton />{/if}
 			{#if options.controls.has('reset')}<ResetButton label={t.restart} question={t.restartTitle} />{/if}
 			<button class="button ghost small hide" title={t.hideWhat} onclick={collapse}
-				>{t.hide}<Icon name={layout === 'stacked' ? 'chevron-right' : 'chevron-down'} size={14} /></button
+				>{t.hide}<Icon name={height >= SIDE_HEIGHT ? 'chevron-right' : 'chevron-down'} size={14} /></button
 			>
 		</div>
 	</div>
 	<div class="notices">{@render notes()}</div>
 	<WithSession {session}
 		>{#snippet children(session)}
-			{#if views && hasDiagram}
-				<div class="picture">
-					{#if layout === 'tabs'}<div class="bar"><DiagramTabs names={app.panels} /></div>{/if}
-					<views.Diagrams {session} {room} hasBar={false} onmachine={app.onmachine} />
-					<views.Explanation {session} hasTime={false} canRewind={false}>
-						{#if layout === 'tabs' && session.facts.pastView}
-							<button class="button small" onclick={() => void session.time.toNow()}
-								>{settings.t.timeMachine.toNow}</button
-							>
-						{/if}
-					</views.Explanation>
-				</div>
-			{/if}
-			<!-- Keep the terminal laid out behind the diagram, because running programs depend on its size. -->
-			<div class="terminals" class:behind={layout === 'tabs' && hasDiagram}>
+			{#snippet terminal()}
 				<TerminalPane {session} isEmbedded offered={app.offered} hasFiles={!options.readonly} />
-			</div>
+			{/snippet}
+			{#if layout === 'narrow'}
+				<NarrowLayout
+					{session}
+					{views}
+					{terminal}
+					panels={[]}
+					onmachine={app.onmachine}
+					hasTimeBar={false}
+					canRewind={false}
+				/>
+			{:else}
+				{#if views}
+					<div class="picture">
+						<views.Diagrams {session} hasBar={false} onmachine={app.onmachine} />
+						<views.Explanation {session} hasTime={false} canRewind={false} isNarrow />
+					</div>
+				{/if}
+				<div class="terminals">{@render terminal()}</div>
+			{/if}
 		{/snippet}</WithSession
 	>
 </main>
 
 <style>
 	main {
+		--narrow-stage: min(48%, 25rem);
 		display: grid;
 		flex: 1;
-		grid-template: 'head' auto 'notices' auto 'picture' auto 'terminals' minmax(0, 1fr) / minmax(0, 1fr);
+		grid-template: 'head' auto 'notices' auto 'cluster' minmax(0, 1fr) / minmax(0, 1fr);
 		min-height: 0;
 	}
 
 	[data-layout='beside'] {
 		grid-template:
 			'terminals head' auto 'terminals notices' auto 'terminals picture' minmax(0, 1fr)
-			/ minmax(0, 1fr) max(23.75rem, 48%);
+			/ minmax(0, 1fr) clamp(48%, 23.75rem, 56%);
 	}
 
-	.bar {
+	.head {
 		display: flex;
 		flex: none;
 		height: max(2.125rem, var(--hit));
 		border-bottom: 1px solid var(--line);
 		container-type: inline-size;
-	}
-
-	.head {
 		grid-area: head;
 	}
 
@@ -141,56 +136,28 @@
 		min-height: 0;
 	}
 
-	[data-layout='tabs'] .picture {
-		grid-area: terminals;
-	}
-
-	.picture > :global(.explanation) {
-		height: 2.875rem;
-		padding-left: 0.75rem;
-		border-top: 1px solid var(--line);
-	}
-
-	/* An empty explanation keeps its height, so that the terminal doesn't jump. */
-	.picture > :global(.explanation:not(:has(.told > *))) {
-		border-color: transparent;
-		background: var(--paper);
-	}
-
 	.terminals {
 		display: grid;
 		grid-area: terminals;
 		grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-	}
-
-	[data-layout='beside'] .terminals {
 		border-right: 1px solid var(--line-2);
 	}
 
-	/* Move the active tab's indicator to the bottom, so that it doesn't touch the indicator of the tabs above. */
-	[data-layout='tabs'] .terminals :global(.tabs .tab::before) {
-		inset: auto 0 0;
-	}
-
-	.behind {
-		visibility: hidden;
-	}
-
-	.terminals :global(.pane .input) {
+	main :global(.pane .input) {
 		padding-block: 0.25rem;
 	}
 
-	.terminals :global(.input .line) {
+	main :global(.input .line) {
 		grid-template-columns: minmax(0, 1fr) 3.25rem;
 	}
 
 	/* Hide the machine name to leave space for typing. The tab already shows it. */
-	.terminals :global(.input .line .machine) {
+	main :global(.input .line .machine) {
 		display: none;
 	}
 
 	/* On phones, hide the row above the input until it's focused, to leave space for output. */
-	.terminals :global(.input:not(:focus-within) .above) {
+	main :global(.input:not(:focus-within) .above) {
 		display: none;
 	}
 </style>

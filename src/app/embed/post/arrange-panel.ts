@@ -1,9 +1,9 @@
-/** Minimum panel height, in pixels, for showing the diagram above the terminal. */
-const STACKED_HEIGHT = 500;
-const BESIDE_WIDTH = 740;
+/** Minimum panel widths, in pixels, for showing the diagram beside the terminal. */
+const BESIDE_WIDTH = { usual: 740, low: 560 };
+/** A panel below this many pixels has too few rows of output under a diagram. */
+const LOW_HEIGHT = 340;
 
-/** Chooses the panel's layout. `tabs` means that the diagram and the terminal don't fit together. */
-export function arrangePanel(width: number, height: number): 'stacked' | 'beside' | 'tabs' {
-	if (width >= BESIDE_WIDTH && width > height) return 'beside';
-	return height >= STACKED_HEIGHT ? 'stacked' : 'tabs';
+/** Chooses the panel's layout. In `narrow`, the diagram is above the terminal. */
+export function arrangePanel(width: number, height: number): 'narrow' | 'beside' {
+	return width > height && width >= BESIDE_WIDTH[height < LOW_HEIGHT ? 'low' : 'usual'] ? 'beside' : 'narrow';
 }

@@ -1,3 +1,2 @@
 export { default as TerminalKeys } from './TerminalKeys.svelte';
 export { default as PhoneInput } from './PhoneInput.svelte';
-export { default as TerminalPeek } from './TerminalPeek.svelte';

@@ -11,7 +11,6 @@
 	import Lesson from '../../course/lesson/Lesson.svelte';
 	import Workbench from '../../page/frame/layouts/Workbench.svelte';
 	import { followLearner } from '../../page/frame/layouts/follow-learner.svelte.ts';
-	import LessonWithPeek from '../../page/frame/layouts/LessonWithPeek.svelte';
 	import { isDesktop } from '../../page/settings/layout.ts';
 	import Segmented from '../../ui/widgets/Segmented.svelte';
 	import Separator from '../../ui/widgets/Separator.svelte';
@@ -164,11 +163,8 @@
 				{/if}
 				<Workbench {session} {views} real={{ diagram, explanation, terminal }} />
 			{:else if pane === 'lesson'}
-				<!--
-					Preview only the terminal next to the lesson. The usual diagram preview needs data that a real swarm doesn't
-					expose.
-				-->
-				<LessonWithPeek {session} {lesson} views={undefined} />
+				<!-- A real swarm's results don't appear in the lesson's cards, so the terminal stays in view. -->
+				<div class="both">{@render lesson()}{@render terminal()}</div>
 			{:else if pane === 'terminal'}
 				{@render terminal()}
 			{:else}
@@ -279,6 +275,11 @@
 	.whole {
 		display: flex;
 		flex-direction: column;
+	}
+
+	.both {
+		display: grid;
+		grid-template: minmax(0, 3fr) minmax(0, 2fr) / 100%;
 	}
 
 	.happened {

@@ -25,8 +25,6 @@ export const diagrams = {
 			beliefs: 'What each manager knows',
 			images: 'Images on each node'
 		},
-		open: 'Open the diagram',
-		close: 'Close the diagram',
 		focus: (name: string): string => `Switch to ${name}`,
 		/** Replaces a small diagram while it could give away the answer to a prediction. */
 		veiled: 'Appears after your prediction',

@@ -48,9 +48,6 @@ export const terminal = {
 			`Insert the join command${isForManagers ? ' for managers' : ''} from ${machine}`,
 		insertKey: (machine: string): string => `Insert the unlock key from ${machine}`,
 		insertToken: (machine: string): string => `Insert the token from ${machine}`,
-		open: 'Open terminal',
-		toDiagram: 'Show the diagram',
-		closePeek: 'Close terminal',
 		starting: (machines: number): string => `Starting ${units(machines, 'machine')}…`,
 		catchingUp: "Your cluster is catching up. What you type runs when it's ready.",
 		replaying: (done: number, commands: number): string => `Replaying commands: ${done} of ${commands}`

@@ -18,8 +18,6 @@ export const diagrams: Pick<PageTexts, 'diagramNames' | 'diagram' | 'explanation
 		more: '更多',
 		moreTitle: '更多图示和工具',
 		extras: { peeks: '侧边小图', log: 'Raft 日志', beliefs: '各管理节点的视角', images: '各节点上的镜像' },
-		open: '打开图示',
-		close: '关闭图示',
 		focus: (name) => `切换到：${name}`,
 		veiled: '做出预测后显示',
 		onlyManager: (name, leads) => `只有 ${name} 一个管理节点，${leads ? '它就是领导者' : '目前没有领导者'}`,

@@ -44,9 +44,6 @@ export const terminal: Pick<PageTexts, 'terminal' | 'panes'> = {
 		insertCommand: (machine, isForManagers) => `插入 ${machine} 显示的${isForManagers ? '管理节点' : ''}加入命令`,
 		insertKey: (machine) => `插入 ${machine} 显示的解锁密钥`,
 		insertToken: (machine) => `插入 ${machine} 显示的令牌`,
-		open: '打开终端',
-		toDiagram: '查看图示',
-		closePeek: '关闭终端',
 		starting: (machines) => `正在启动 ${machines} 台机器…`,
 		catchingUp: '正在恢复集群。现在输入的内容会在恢复后执行。',
 		replaying: (done, commands) => `正在重放命令（${done}/${commands}）`

@@ -6,6 +6,8 @@ import { sheetOf } from './widget.ts';
  */
 const SIDE = { window: 960, text: 460, least: 400, most: 600, share: 0.36 };
 const SHEET = { least: 200, most: 480, share: 0.52 };
+/** An upright window's sheet is higher, because it has the diagram above the terminal. */
+const UPRIGHT_SHEET = { ...SHEET, share: 0.62 };
 /** The height that a button bar needs below its code block, in pixels. */
 export const BAR_SPACE = 44;
 
@@ -76,7 +78,7 @@ export class DockSpace {
 	}
 
 	#makeBelow(text: Element): DockPlacement {
-		const size = shareOf(innerHeight, SHEET);
+		const size = shareOf(innerHeight, innerHeight > innerWidth ? UPRIGHT_SHEET : SHEET);
 		const scroller = scrollerOf(text);
 		this.#styleRoot(`scroll-padding-bottom:${size + BAR_SPACE}px!important`);
 		if (scroller === document.scrollingElement) {

@@ -41,6 +41,8 @@ export interface PlannedBlock {
 	element: Element;
 }
 
+const FETCH_TIMEOUT_MS = 10_000;
+
 export function findPagePosts(sources: readonly Element[]): FoundPost[] {
 	const places = findPosts(sources);
 	const page = pageName(location.href);
@@ -49,6 +51,19 @@ export function findPagePosts(sources: readonly Element[]): FoundPost[] {
 	const titleOf = ({ root }: PostPlace): string =>
 		((root?.closest('article') ?? root)?.querySelector(HEADINGS) ?? root)?.textContent ?? '';
 	return places.map((place) => readPost(place, places.length > 1 ? `${page} ${keyOf(titleOf(place))}` : page));
+}
+
+/** Downloads and plans a series' first page. Returns undefined if that's blocked, or if its HTML has no commands. */
+export async function fetchFirstPage(address: string): Promise<PagePlan | undefined> {
+	try {
+		const response = await fetch(address, { mode: 'same-origin', signal: AbortSignal.timeout(FETCH_TIMEOUT_MS) });
+		const page = new DOMParser().parseFromString(await response.text(), 'text/html');
+		const [place] = findPosts([...page.querySelectorAll('swarm-lab[post],script[post],script[data-post]')]);
+		const plan = response.ok && place ? readPost(place, '').plan() : undefined;
+		return plan?.blocks.length ? plan : undefined;
+	} catch {
+		return undefined;
+	}
 }
 
 function readPost({ source, selector, root }: PostPlace, name: string): FoundPost {
@@ -88,7 +103,9 @@ function withElements(
 	root: Element | null
 ): PagePlan {
 	const taken = new Set(
-		[...document.querySelectorAll('swarm-lab[for]:not([post])')].map((lab) => codeFor(lab)?.element)
+		[...(root?.ownerDocument ?? document).querySelectorAll('swarm-lab[for]:not([post])')].map(
+			(lab) => codeFor(lab)?.element
+		)
 	);
 	const [keyOf, setupKeyOf] = [createKeys(), createKeys()];
 	const found = blocks.flatMap((block) => {

@@ -3,12 +3,12 @@ import type { News, PostStart } from '../../protocol.ts';
 import { appearanceOf, type Appearance } from './appearance.ts';
 import { ButtonBar, type BarOwner } from './button-bar.ts';
 import { Dock, type DockOwner } from './dock.ts';
-import type { FoundPost, PagePlan } from './find-post.ts';
+import { fetchFirstPage, type FoundPost, type PagePlan } from './find-post.ts';
 import { isShown } from './gap.ts';
 import { Notices } from './notices.ts';
 import { PanelLab } from './panel-lab.ts';
 import { PostWork } from './post-work.ts';
-import type { Note, Run } from './progress.ts';
+import { fileOf, type Note, type Run } from './progress.ts';
 import { offerFor, seriesNote } from './questions.ts';
 
 /** What a post needs from the page, which may have other posts too. */
@@ -30,7 +30,7 @@ export class LivePost implements BarOwner, DockOwner {
 	/** The bars by their blocks' keys, in the post's order. */
 	#bars = new Map<string, ButtonBar>();
 	/** The unfinished runs, with the keys of their set-up. The first is currently playing. */
-	#queue: { run: Run; bar: ButtonBar; setUp: string[] }[] = [];
+	#queue: { run: Run; bar: ButtonBar; setUp: string[]; isFirstPage?: boolean }[] = [];
 	/** The bar at which the playing block is waiting for an answer. */
 	#asking: ButtonBar | undefined;
 	#layoutRequest = 0;
@@ -177,13 +177,7 @@ export class LivePost implements BarOwner, DockOwner {
 					this.#offerEarlier(bar);
 				}
 			);
-		else if (href && this.#work.lacksEarlierPages && !this.hasCluster && !this.lab)
-			bar.offer(
-				{ lines: [texts.continues], link: { text: texts.toStart, href }, answers: [texts.byItself] },
-				(answer) => {
-					if (answer === 0) this.#offerEarlier(bar);
-				}
-			);
+		else if (href && this.#needsFirstPage) this.#offerFirstPage(bar, href, true);
 		else this.#offerEarlier(bar);
 	}
 
@@ -213,6 +207,62 @@ export class LivePost implements BarOwner, DockOwner {
 		this.#dock?.remove();
 		this.#dock = undefined;
 		this.#notices.remove();
+	}
+
+	get #needsFirstPage(): boolean {
+		return this.#work.lacksEarlierPages && !this.hasCluster && (!this.lab || this.lab.hasFailed);
+	}
+
+	#offerFirstPage(bar: ButtonBar, href: string, canRun: boolean): void {
+		const { texts } = this.appearance;
+		const answers = [...(canRun ? [texts.runFirstPage] : []), texts.byItself];
+		const lines = [canRun ? texts.continues : texts.noFirstPage];
+		bar.offer({ lines, link: { text: texts.toStart, href }, answers }, (answer) => {
+			if (answer === answers.length - 1) this.#offerEarlier(bar);
+			else if (answer === 0)
+				void fetchFirstPage(href).then((plan) => {
+					this.maybeFollowOtherTab();
+					if (!this.#needsFirstPage || !this.#bars.has(bar.planned.key)) return;
+					if (plan) void this.#runFirstPage(plan, bar);
+					else this.#offerFirstPage(bar, href, false);
+				});
+		});
+	}
+
+	/** Plays the series' first page as if the reader had been there, and then goes on with the pressed button. */
+	async #runFirstPage({ cluster, blocks }: PagePlan, bar: ButtonBar): Promise<void> {
+		const lab = this.start();
+		if (!lab) return;
+		const page = this.#work.beginFirstPage(cluster);
+		this.current = bar;
+		this.#plan = { ...this.#plan, cluster };
+		this.update(this.found);
+		const entry = { run: bar.beginRun(), bar, setUp: [], isFirstPage: true };
+		this.#queue.push(entry);
+		this.#advance();
+		this.#openDock();
+		const runs = blocks
+			.filter(({ element }) => !element.closest('[hidden]'))
+			.map(async ({ key, setupKey, block: { actions, setup } }) => {
+				const outcome = (await lab.send('block', { actions, setup, isHurried: true })) as ActionResult[];
+				page.setUp.push(setupKey);
+				page.runs[key] = {
+					machines: actions.map(({ machine }) => machine),
+					file: fileOf(actions),
+					choice: '',
+					outcome
+				};
+			});
+		await Promise.allSettled(runs);
+		if (!this.#queue.includes(entry)) return;
+		if (lab.hasFailed) return this.#handle({ type: 'restart' });
+		this.#queue.shift();
+		this.#save();
+		bar.restore(undefined);
+		this.update(this.found, false);
+		// The machines that this page adds only appear when the panel starts.
+		if (this.machines.length > cluster.machines.length) this.#closeLab();
+		this.#offerEarlier(bar);
 	}
 
 	#offerEarlier(bar: ButtonBar): void {
@@ -277,6 +327,8 @@ export class LivePost implements BarOwner, DockOwner {
 	/** Asks at the playing block's button. Dismissing the question declines it, so that later blocks don't wait forever. */
 	#ask(question: Question, reply: (answer?: number) => void): void {
 		const [playing] = this.#queue;
+		// The reader has already asked for the first page's swarm.
+		if (playing?.isFirstPage && question.type !== 'choose') return reply(0);
 		const bar = [playing?.bar, this.current].find((one) => one?.maybeShow());
 		if (!playing || !bar) return reply();
 		playing.run.outcome = 'asking';
@@ -302,7 +354,7 @@ export class LivePost implements BarOwner, DockOwner {
 			case 'request': {
 				const reply = (value?: PostStart | number): void => lab?.reply(news.number, value);
 				if (news.request.type !== 'start') return this.#ask(news.request, reply);
-				if (this.hasCluster) lab?.beginRestoring();
+				if (this.#work.lab) lab?.beginRestoring();
 				return reply({ cluster: this.#plan.cluster, lab: this.#work.lab });
 			}
 			case 'save':

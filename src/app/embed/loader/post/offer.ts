@@ -39,7 +39,7 @@ export class Offer {
 		this.#element.replaceChildren(
 			elementOf(['div', { id: 'question' }, ...lines.map((line) => ['p', {}, line] as const)]),
 			elementOf(['div', { class: 'choices' }, ...buttons(choices)]),
-			elementOf(['div', { class: 'answers' }, ...links, ...buttons(answers)])
+			elementOf(['div', { class: 'answers' }, ...buttons(answers), ...links])
 		);
 		for (const [i, answer] of [...this.#element.querySelectorAll('button')].entries())
 			answer.onclick = () => this.close(i);

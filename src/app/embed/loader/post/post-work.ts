@@ -30,6 +30,8 @@ interface SavedWork {
 	lab: unknown;
 }
 
+const newPage = (inherited: number): PageWork => ({ inherited, runs: {}, setUp: [], skipsEarlier: false });
+
 /** A reader's work on a post, or on the series that it belongs to. */
 export class PostWork {
 	page!: PageWork;
@@ -102,6 +104,13 @@ export class PostWork {
 		return { ...plan, cluster: grownCluster(cluster, plan.cluster) };
 	}
 
+	/** Begins the series with its first page's machines, and returns the record of that page's runs. */
+	beginFirstPage(cluster: PostCluster): PageWork {
+		const first = newPage(0);
+		this.#adopt({ cluster, pages: { [this.#post.series!.name]: first }, lab: undefined });
+		return first;
+	}
+
 	/** @param json the panel's state, if it has changed */
 	save(cluster: PostCluster, json?: string): void {
 		const lab: unknown = json ? JSON.parse(json) : this.#saved?.lab;
@@ -159,7 +168,7 @@ export class PostWork {
 	#adopt(saved: SavedWork | undefined): void {
 		const inherited = saved?.cluster.machines.length ?? 0;
 		this.#saved = saved;
-		this.page = saved?.pages[this.#name] ?? { inherited, runs: {}, setUp: [], skipsEarlier: false };
+		this.page = saved?.pages[this.#name] ?? newPage(inherited);
 		this.isUnsaved = this.isOutdated = false;
 	}
 }

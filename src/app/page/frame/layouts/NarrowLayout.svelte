@@ -75,7 +75,7 @@
 	{#if areas.includes('diagram') && !isEditing}
 		<div class="stage">
 			{#if views}
-				{#if isEnlarged && panels}<div class="tabs"><DiagramTabs names={panels} /></div>{/if}
+				{#if isEnlarged && panels?.length}<div class="tabs"><DiagramTabs names={panels} /></div>{/if}
 				<views.Diagrams {session} hasBar={isEnlarged && !panels} {onmachine} />
 				<views.Explanation {session} hasTime={false} isNarrow {canRewind}>
 					{#if !showsTimeBar}<views.TimeButton {session} />{/if}

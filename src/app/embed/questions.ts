@@ -1,18 +1,8 @@
 /** The CSS selector for unanswered questions. */
 const QUESTION = '[data-question]';
 
-/** Describes how well a visible question fits into the lesson pane. */
-export interface QuestionFit {
-	/** Returns true if all of the question's choices are visible. */
-	isWhole(): boolean;
-	/** Returns true if the pane is tall enough to show the whole question. */
-	fits(): boolean;
-}
-
 interface Listener {
-	/** Called when the learner scrolls the lesson or clicks on a question. */
-	wentOn?(): void;
-	makeRoom(question: QuestionFit): void;
+	makeRoom(): void;
 	answered(): void;
 }
 
@@ -30,13 +20,9 @@ export function watchQuestions(container: HTMLElement, listener: Listener) {
 		if (hadQuestion && !question) listener.answered();
 		hadQuestion = question !== null;
 		if (!question) return;
-		const box = (): DOMRect => question.getBoundingClientRect();
-		const viewport = (): DOMRect => (question.closest('.scroll') ?? container).getBoundingClientRect();
-		if (box().top >= viewport().bottom || box().bottom <= viewport().top) return;
-		listener.makeRoom({
-			isWhole: () => box().bottom <= viewport().bottom,
-			fits: () => box().height <= viewport().height
-		});
+		const box = question.getBoundingClientRect();
+		const viewport = (question.closest('.scroll') ?? container).getBoundingClientRect();
+		if (box.top < viewport.bottom && box.bottom > viewport.top) listener.makeRoom();
 	}
 
 	const scheduleCheck = (): void => void (frame ||= requestAnimationFrame(check));
@@ -45,13 +31,6 @@ export function watchQuestions(container: HTMLElement, listener: Listener) {
 	const sizes = new ResizeObserver(scheduleCheck);
 	sizes.observe(container);
 	container.addEventListener('scroll', scheduleCheck, { capture: true });
-	function onInteraction({ type, target }: Event): void {
-		if (type === 'click' && !(target as Element).closest(`${QUESTION}, .more-below`)) return;
-		listener.wentOn?.();
-		scheduleCheck();
-	}
-	for (const type of ['click', 'wheel', 'touchmove'])
-		container.addEventListener(type, onInteraction, { passive: true, capture: true });
 	return {
 		destroy() {
 			changes.disconnect();
