@@ -61,10 +61,12 @@ export function serveBlog(lab: string, posts: Readonly<Record<string, string>>, 
 		if (path === '/theme.css' || path === '/code.css') return { type: 'text/css', content: read(path) };
 		const embeds = posts[path.slice(1)];
 		if (embeds === undefined) return undefined;
+		// A series reads its first page for readers who arrive at a later one.
+		const own = embeds.includes(' series=') ? "; connect-src 'self'" : '';
 		return {
 			type: 'text/html; charset=utf-8',
 			content: read('post.html').replace('<!-- embeds -->', embeds.replaceAll('LAB', lab)),
-			headers: { 'content-security-policy': embeds.includes('isolation="inline"') ? inline : framed }
+			headers: { 'content-security-policy': embeds.includes('isolation="inline"') ? inline : framed + own }
 		};
 	}, host);
 }

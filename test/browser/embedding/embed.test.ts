@@ -263,13 +263,13 @@ describe('a running lesson', () => {
 						.toBe(true);
 			}
 		};
-		await atEachSize(['#lesson h1', '#lesson .prose p', '#lesson .goals', '#lesson footer']);
+		await atEachSize(['#lesson h1', '#lesson .prose p', '#lesson :is(.goals, .goal-line):visible', '#lesson footer']);
 
-		// A command's output appears below the text.
+		// A command's output appears in its card, and the diagram stays in view.
 		await page.setViewportSize(sizes[2]!);
 		await page.locator('#lesson .command .body').first().click();
-		await expect.poll(() => page.locator('.peek .xterm-rows').textContent()).toContain('docker swarm init');
-		expect(await isWhole('#lesson .goals')).toBe(true);
+		await expect.poll(() => page.locator('.command .result').textContent()).toContain('Swarm initialized');
+		for (const part of ['#diagram', '#lesson .goal-line']) expect(await isWhole(part), part).toBe(true);
 
 		await page.evaluate(() => window.swarmlab.goto(5));
 		await atEachSize(['[data-question] h2', '[data-answers]'], () =>
@@ -496,6 +496,9 @@ describe('a running lesson', () => {
 		);
 		await frame.locator('#lesson p.reached').waitFor();
 		expect(await news()).toEqual([]);
+		// All three machines and their tasks fit into the blog's column.
+		const overflow = () => frame.locator('#diagram .focus').evaluate((box) => box.scrollHeight - box.clientHeight);
+		await expect.poll(overflow).toBe(0);
 	});
 
 	it("offers a link to the reader's session, if the author enables that", { tags: 'full' }, async () => {

@@ -193,8 +193,8 @@ it('runs a post on one cluster beside the text, for a reader who starts in the m
 	expect(await output('hostname; docker service ls -q')).toBe('omega\n');
 });
 
-it('shows Ingress for a request, and Replicas again when a service changes', async () => {
-	await open('mesh');
+it('keeps the diagram in view on a phone, follows requests and changes, and says why a task waits', async () => {
+	await open('mesh', 390);
 	const main = (): Promise<string | null> =>
 		panel().locator('[data-name][aria-selected=true]').getAttribute('data-name');
 	await button(0).click();
@@ -205,6 +205,31 @@ it('shows Ingress for a request, and Replicas again when a service changes', asy
 	await expect.poll(main).toBe('ingress');
 	await output('docker service scale -d web=2');
 	await expect.poll(main).toBe('replicas');
+	expect(await panel().locator('#terminal').isVisible()).toBe(true);
+
+	await output('docker service create -d --name lost --constraint node.labels.a==b nginx');
+	for (const [width, layout] of [
+		[390, 'narrow'],
+		[900, 'beside']
+	] as const) {
+		await page.setViewportSize({ width, height: 800 });
+		await panel().locator(`[data-layout=${layout}] #explanation [aria-haspopup=dialog]`).click();
+		await panel().getByRole('dialog').getByText('node.labels.a').first().click();
+		await page.keyboard.press('Escape');
+	}
+});
+
+it("runs a series' first page for a reader who arrives at the second", async () => {
+	await open('two', 1440, () => page.route('**/one', (route) => route.abort(), { times: 1 }));
+	const runFirst = page.getByRole('button', { name: 'Run the first page for me' });
+	await button(0).click();
+	await runFirst.click();
+	await page.getByRole('dialog', { name: "can't be loaded" }).press('Escape');
+	await button(0).click();
+	await runFirst.click();
+	await expect.poll(() => status(0)).toBe('Ran on beta');
+	await page.goto(`${blog.origin}/one`);
+	expect(await status(0)).toBe('Ran on alpha');
 });
 
 it("keeps the page's last block above the sheet, and offers earlier blocks only once", { tags: 'full' }, async () => {

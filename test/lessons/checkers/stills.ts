@@ -10,6 +10,7 @@ import {
 import { momentLayout, storyView } from '../../../src/app/cluster/diagrams/ingress/ingress-still.ts';
 import { laneLayout } from '../../../src/app/cluster/diagrams/ingress/lanes.ts';
 import { verticalLayout } from '../../../src/app/cluster/diagrams/ingress/rail.ts';
+import { stripLayout } from '../../../src/app/cluster/diagrams/ingress/strip-layout.ts';
 import { SUBTITLE } from '../../../src/app/cluster/diagrams/glyphs/machine-row.ts';
 import { boxAround, overlap, type Box, type Extent } from '../../../src/app/cluster/diagrams/layout/boxes.ts';
 import { textWidth } from '../../../src/app/cluster/diagrams/layout/text.ts';
@@ -199,7 +200,7 @@ function checkIngress(still: StillOf<IngressViewModel>, space: Extent, texts: Cl
 	const moment = still.moments[still.index]!;
 	const view = storyView(still, texts);
 	const whole =
-		(space.width > 400 ? laneLayout(view, view.rows, space, texts) : undefined) ??
+		(space.width > 400 ? laneLayout(view, view.rows, space, texts) : stripLayout(view, space, texts.ingress, true)) ??
 		verticalLayout(view, space.width, texts.ingress);
 	const layout = momentLayout(whole, view, moment, texts.ingress);
 	const { stops, hops, labels, lanes } = layout;
@@ -223,7 +224,9 @@ function checkIngress(still: StillOf<IngressViewModel>, space: Extent, texts: Cl
 	if (tagged.length !== (moment.tag ? 1 : 0)) problems.push(`${tagged.length} tags are drawn`);
 	for (const { stop, label, width, isDimmed } of tagged) {
 		if (isDimmed || (stop.task && stop.task.id !== moment.tasks?.[0])) problems.push(`the tag is on ${stop.name}`);
-		const nameEnd = (stop.task ? STOP.afterIcon : STOP.inset) + textWidth(label, STOP.px, 'mono');
+		const nameEnd = layout.isSmall
+			? textWidth(label, 11, 'mono')
+			: (stop.task ? STOP.afterIcon : STOP.inset) + textWidth(label, STOP.px, 'mono');
 		if (nameEnd + tagWidth(stop.tag!) + 2 > width) problems.push(`the tag covers ${stop.name}`);
 	}
 	for (const [i, { end }] of hops.entries()) {

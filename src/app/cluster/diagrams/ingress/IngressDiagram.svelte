@@ -58,7 +58,7 @@
 				...(smallLaneLayout(view, { width, height }, t) ?? thumbnailLayout(view, { width, height }, t)),
 				zoom: 1
 			};
-		if (isLow) return { ...stripLayout(view, { width, height }, t), zoom: 1 };
+		if (isLow) return { ...stripLayout(view, { width, height }, t, still !== undefined), zoom: 1 };
 		const touched = new Set(flight?.path.flatMap(({ from, to }) => [from.machine, to?.machine]));
 		const rows = all ? view.rows : limitItems(view.rows, MAX_LANES, ({ machine }) => touched.has(machine));
 		// Always reserve space for the drop-down list of requests, even before it appears.

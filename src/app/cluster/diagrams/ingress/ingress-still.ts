@@ -25,15 +25,13 @@ export function storyView({ moments, frames }: StillOf<IngressViewModel>, texts:
 /** Returns the part of a story's layout that is known in `moment`, with everything dimmed that it isn't about. */
 export function momentLayout(
 	layout: IngressLayout,
-	{ stages, flight }: IngressViewModel,
+	{ stages }: IngressViewModel,
 	{ hop, tag, machines = [] }: Moment,
 	texts: ClusterTexts['ingress']
 ): IngressLayout {
 	/** The last stage that the request has reached, and the one in which the routing mesh is choosing a task. */
 	const reached = hop ? hop.index + 1 : Infinity;
 	const choosing = tag ? reached + 1 : -1;
-	const withoutOutcome = (text: string, request: typeof flight): string =>
-		hop && request ? text.replace(clientLabel(request, texts), texts.client(request)) : text;
 	const stops = layout.stops.map((place) => {
 		const { stop } = place;
 		const stage = stages.findIndex((one) => one.stops.includes(stop));
@@ -41,7 +39,10 @@ export function momentLayout(
 		return {
 			...place,
 			stop: { ...stop, isChosen, tag: stage === choosing ? stop.tag : undefined },
-			label: withoutOutcome(place.label, stop.request),
+			label:
+				hop && stop.request
+					? place.label.replace(clientLabel(stop.request, texts), texts.client(stop.request))
+					: place.label,
 			isDimmed: !isChosen && stage !== choosing
 		};
 	});
@@ -51,9 +52,7 @@ export function momentLayout(
 		...layout,
 		stops,
 		lanes: layout.lanes.map((lane) => ({ ...lane, isDimmed: lane.mark !== undefined && !isNamed(lane.mark.machine) })),
-		labels: layout.labels
-			.filter(({ kind }) => !hop || kind !== 'reason')
-			.map((label) => ({ ...label, text: withoutOutcome(label.text, flight) })),
+		labels: layout.labels.filter(({ kind }) => !hop || kind !== 'reason'),
 		hops: hop ? layout.hops.slice(0, reached).map((one) => ({ ...one, back: '' })) : layout.hops
 	};
 }
