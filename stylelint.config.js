@@ -5,6 +5,8 @@ export default {
 	// Has a <style> whose text is computed.
 	ignoreFiles: ['src/app/course/lesson/print/PrintLesson.svelte'],
 	rules: {
+		// WebKit ignores this shorthand if it has a style, a colour or a thickness.
+		'declaration-property-value-disallowed-list': { 'text-decoration': [/\s/] },
 		'plugin/no-unsupported-browser-features': [
 			true,
 			{

@@ -80,7 +80,7 @@ chapters:
   - id: ship-your-app
     title:
       en: Ship your app
-      zh-CN: 上线你的应用
+      zh-CN: 部署你的应用
     summary:
       en: Take a tea shop's website from a Compose file to production, with its own image, a database, secrets and HTTPS.
       zh-CN: 从一个 Compose 文件出发，把茶叶店的网站部署到生产环境：构建镜像、连接数据库、保管密码、启用 HTTPS。
@@ -102,7 +102,7 @@ chapters:
   - id: go-live
     title:
       en: Go live
-      zh-CN: 正式上线
+      zh-CN: 搭建生产集群
     summary:
       en: Turn three rented servers into a safe swarm, with a firewall, a private registry and real certificates.
       zh-CN: 把三台租来的服务器搭成安全的集群：配好防火墙、私有镜像仓库和正式的证书。

@@ -21,7 +21,7 @@
 	import { SMALL_SCREEN } from '../panes/terminal/lazy.ts';
 	import TerminalPane from '../panes/terminal/TerminalPane.svelte';
 	import WithSession from '../simulation/session/WithSession.svelte';
-	import Announcements from './Announcements.svelte';
+	import Announcements from '../page/frame/Announcements.svelte';
 	import { computeLayout, type Part } from './layout.ts';
 	import Cluster from './Cluster.svelte';
 	import type { EmbedState } from './embed-state.svelte.ts';

@@ -8,7 +8,7 @@ const groups: Group[] = [
 		title: 'Lesson and diagrams',
 		rows: [
 			['Alt+[ ]', "Previous step, or next step once you've finished this one"],
-			['Alt+PgUp PgDn', 'The same, on any keyboard layout'],
+			['Alt+PgUp PgDn', 'The same, on any keyboard layout, and also while you type'],
 			['PgUp PgDn', 'While you watch a lesson: step back or forward'],
 			['Enter', 'On a command: type it, then run it'],
 			['1–4', 'In a question: choose an answer'],
@@ -41,6 +41,7 @@ const groups: Group[] = [
 			['Ctrl+C', 'Stop a running command'],
 			['Shift+← →', 'Scroll a wide table'],
 			['Shift+↑ ↓', 'Select lines'],
+			['Alt+R', 'Read recent output as text, also from inside the terminal'],
 			['Ctrl+Shift+C', 'Copy what you selected, or the last output'],
 			['Ctrl+V', 'Paste'],
 			['F2', 'Insert a token or join command from another terminal']
@@ -61,7 +62,7 @@ const groups: Group[] = [
 export const keys = {
 	title: 'Keyboard shortcuts',
 	single:
-		'In a lesson or sandbox, what you type goes to the terminal. Shortcuts with Alt work outside text fields, the terminal and the editor. If your keyboard needs AltGr for a sign, press Alt and the key where a US keyboard has that sign.',
+		'In a lesson or sandbox, what you type goes to the terminal. Most shortcuts with Alt only work outside text fields, the terminal and the editor. If your keyboard needs AltGr for a sign, press Alt and the key where a US keyboard has that sign.',
 	mac: 'On a Mac, Alt is Option. If Option and a key type a character such as @, ] or ł, hold Control too. Paste, find and undo with ⌘ instead of Ctrl.',
 	enabled: 'Use / and ? without Alt on pages that have no terminal',
 	groups,

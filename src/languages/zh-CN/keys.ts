@@ -4,7 +4,7 @@ import type { KeysTexts } from '../en/keys.ts';
 export const keys: KeysTexts = {
 	title: '键盘快捷键',
 	single:
-		'在课程和沙盒里，直接打字会输入到终端。带 Alt 的快捷键要在输入框、终端和编辑器之外使用。如果某个符号在你的键盘上要用 AltGr 输入，就按 Alt 加美式键盘上该符号所在的键。',
+		'在课程和沙盒里，直接打字会输入到终端。带 Alt 的快捷键大多要在输入框、终端和编辑器之外使用。如果某个符号在你的键盘上要用 AltGr 输入，就按 Alt 加美式键盘上该符号所在的键。',
 	mac: '在 Mac 上，Alt 就是 Option。如果 Option 加某个键会输入 @、] 或 ł 这样的字符，就同时按住 Control。粘贴、查找和撤销用 ⌘ 代替 Ctrl。',
 	enabled: '在没有终端的页面上，/ 和 ? 不用加 Alt',
 	groups: [
@@ -12,7 +12,7 @@ export const keys: KeysTexts = {
 			title: '课程和图示',
 			rows: [
 				['Alt+[ ]', '上一步；完成当前步骤后，进入下一步'],
-				['Alt+PgUp PgDn', '同上，适用于任何键盘布局'],
+				['Alt+PgUp PgDn', '同上，适用于任何键盘布局，输入时也能用'],
 				['PgUp PgDn', '观看演示时：后退或前进一步'],
 				['Enter', '在命令上：先输入，再按一次运行'],
 				['1–4', '在问题里：选择答案'],
@@ -45,6 +45,7 @@ export const keys: KeysTexts = {
 				['Ctrl+C', '中断正在执行的命令'],
 				['Shift+← →', '左右滚动较宽的表格'],
 				['Shift+↑ ↓', '选择整行'],
+				['Alt+R', '以文本形式阅读最近的输出，在终端里也能用'],
 				['Ctrl+Shift+C', '复制选中的内容，或上一条命令的输出'],
 				['Ctrl+V', '粘贴'],
 				['F2', '插入其他终端显示的令牌或加入命令']

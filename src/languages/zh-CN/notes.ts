@@ -150,7 +150,7 @@ const sentences = {
 	"Swarmlab simulates Traefik 2 and 3. Version 1 starts here, but it doesn't route anything.":
 		'Swarmlab 模拟的是 Traefik 2 和 3。版本 1 可以启动，但不会转发任何请求。',
 	"Swarmlab doesn't simulate Let's Encrypt (ACME) for machines without a public address, so Traefik shows its default certificate unless you give it one of your own. You can try it in the chapter “Go live”.":
-		"Swarmlab 不为没有公网地址的机器模拟 Let's Encrypt（ACME）。如果你没有提供证书，Traefik 会使用默认证书。可以在“正式上线”一章里试用。",
+		"Swarmlab 不为没有公网地址的机器模拟 Let's Encrypt（ACME）。如果你没有提供证书，Traefik 会使用默认证书。可以在“搭建生产集群”一章里试用。",
 	"Swarmlab's Traefik only has a few of the real one's debug lines.": 'Swarmlab 的 Traefik 只会输出一小部分调试日志。',
 	"Swarmlab doesn't simulate FastCGI, so wordpress:fpm serves no pages. The tags with Apache do.":
 		'Swarmlab 不模拟 FastCGI，所以 wordpress:fpm 无法提供页面。可以改用带 Apache 的标签。',

@@ -20,7 +20,7 @@ export function localSource(): Source {
 		for (const message of desk.posted.splice(0))
 			for (const listener of listeners) {
 				if (message.type === 'output') listener.output(message.machine, message.text);
-				else if (message.type === 'frame') listener.frame(message.status, message.events, undefined, []);
+				else if (message.type === 'frame') listener.frame(message.status, message.events, undefined, message.printed ?? []);
 				else if (message.type === 'recorded') listener.recorded(message.first, message.inputs);
 				else if (message.type === 'stopped') listener.stopped(message.stopped);
 			}
@@ -48,7 +48,7 @@ export function localSource(): Source {
 export function openSession(source: Source): { session: Session; printed: Record<string, string> } {
 	vi.stubGlobal('addEventListener', () => {});
 	vi.stubGlobal('document', { addEventListener() {} });
-	const session = new Session(source, { ground: 'light', reader: false, scale: 1, language: 'en' });
+	const session = new Session(source, { ground: 'light', scale: 1, language: 'en' });
 	const printed: Record<string, string> = {};
 	const { screens } = session.terminals;
 	screens.write = (machine, text) => void (printed[machine] = (printed[machine] ?? '') + text);

@@ -126,7 +126,7 @@ describe('a learner who has misspelt an image', () => {
 		const page = await site.open('#/lesson/first-swarm/service');
 		const next = page.locator('#lesson footer .next');
 		const goals = page.locator('#lesson .goals');
-		const news = page.locator('#lesson-news');
+		const news = page.locator('#spoken');
 		const title = await page.locator('#lesson h1').textContent();
 		const place = await next.boundingBox();
 		await enterTerminal(page, 'mgr1');

@@ -13,7 +13,10 @@ function skipDay(): void {
 }
 
 it('lets a learner try the challenge first, shows the ending, and offers the challenge afresh the next day', async () => {
-	const page = await site.open('#/lesson/first-swarm', { viewport: { width: 1366, height: 768 } });
+	const page = await site.open('#/lesson/first-swarm', { viewport: { width: 1366, height: 768 }, userAgent: 'AppleWebKit/605.1.15 Version/18.5 Safari/605.1.15' });
+	await page.evaluate(() => {
+		navigator.storage.persist = () => Promise.resolve(document.body.toggleAttribute('data-persists'));
+	});
 	const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 	const progress = (): Promise<unknown> =>
 		page.evaluate(() => JSON.parse(localStorage.getItem('swarmlab.progress.first-swarm')!) as unknown);
@@ -36,6 +39,8 @@ it('lets a learner try the challenge first, shows the ending, and offers the cha
 	await page.getByRole('button', { name: 'Two, like before' }).click();
 	await solve(9);
 	await expect.poll(progress).toMatchObject({ done: ['back'] });
+	// Neither Safari's storage warning nor Firefox's prompt interrupts the success.
+	expect(await page.locator('.storage, [data-persists]').count()).toBe(0);
 	// The success, the closing text and the start of the key points are in view. The rest follows below them.
 	const hidden = (): Promise<string[]> =>
 		page.locator('#ending :is(.success, .closing p, .closing + div h2)').evaluateAll((all) => {

@@ -25,14 +25,14 @@ it('answering keeps the focus in place, and the verdict is announced once the ou
 	await tabTo(page, page.locator('#lesson button:has(> .chip)'));
 	await page.keyboard.press('Enter');
 	await expect
-		.poll(() => page.locator('#lesson-news').textContent())
+		.poll(() => page.locator('#spoken').textContent())
 		.toContain(en.command.caused(false, 'power off leader'));
 	await page.evaluate(() => window.swarmlab.speed(25));
 	await expect.poll(() => kept.locator('.outcome').count()).toBe(1);
 	expect(await kept.locator('p').count()).toBe(1);
 	expect(await kept.locator('.asked').textContent()).toMatch(/^The leader loses power\. What/);
 	const outcome = await kept.locator('.outcome').textContent();
-	await expect.poll(() => page.locator('#lesson-news').textContent()).toContain(outcome);
+	await expect.poll(() => page.locator('#spoken').textContent()).toContain(outcome);
 	// The prediction's result now appears below the fault's button, which must keep the focus.
 	expect(await page.locator('.block:has(button:focus > .chip) + .block .kept').count()).toBe(1);
 	expect(await axe(page)).toEqual([]);

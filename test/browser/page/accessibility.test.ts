@@ -9,7 +9,6 @@ import {
 	screen,
 	shows,
 	startSandbox,
-	tabTo,
 	typeLine,
 	useSite
 } from '../support/site.ts';
@@ -167,21 +166,36 @@ describe('tables', { tags: 'full' }, () => {
 });
 
 describe('without a mouse', () => {
-	it('one of the first controls turns on screen reader output for the terminal', async () => {
-		const page = await site.open(AT);
-		await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-		const presses = await tabTo(page, page.getByRole('button', { name: en.terminal.readAloud }));
-		expect(presses).toBeLessThan(6);
-		await page.keyboard.press('Enter');
-		const command = page.locator('.command .body').first();
-		await command.focus();
-		await page.keyboard.press('Enter');
-		await shows(page, 'pi6', /docker version$/);
-		await page.keyboard.press('Enter');
-		await expect.poll(() => page.locator('#spoken').textContent()).toContain('linux/arm');
-		expect(await page.locator('#spoken').getAttribute('aria-live')).toBe('polite');
-		// xterm's own live region must be off, or output would be announced twice.
-		expect(await page.locator('.xterm .live-region').getAttribute('aria-live')).toBe('off');
+	it("a screen reader gets each result before the lesson's reaction, and the way to the next step", async () => {
+		const page = await site.open('#/lesson/first-swarm');
+		const paragraphs = await page.locator('#spoken[aria-live=polite]').evaluateHandle((region) => {
+			const added: string[] = [];
+			new MutationObserver((changes) => {
+				for (const { addedNodes } of changes)
+					for (const { textContent } of addedNodes) if (textContent) added.push(textContent);
+			}).observe(region, { childList: true });
+			return added;
+		});
+		const heard = async (): Promise<string> => (await paragraphs.jsonValue()).join('\n');
+		await enterTerminal(page, 'mgr1');
+		await typeLine(page, 'docker swarm init');
+		await expect.poll(heard).toContain(en.live.next);
+		expect(await heard()).toMatch(
+			/^mgr1: Swarm initialized.* SWMTKN-1-\w{4}… .*instructions\.\sGoal reached[^]*Step complete/m
+		);
+		await typeLine(page, 'docker node ls');
+		await expect.poll(heard).toMatch(/^mgr1: ID, HOSTNAME, .* mgr1, Ready, Active, Leader/m);
+		await typeLine(page, 'sleep 1; seq 40');
+		await expect.poll(heard).toContain(en.live.shortened(40));
+		await page.keyboard.press('Alt+r');
+		const output = page.getByRole('dialog', { name: en.live.output });
+		expect((await output.locator('pre').first().innerText()).split('\n')).toHaveLength(40);
+		await page.keyboard.press('Escape');
+		await page.locator('.xterm textarea:focus').waitFor({ state: 'attached' });
+		for (const once of ['Swarm initialized', 'HOSTNAME', en.goals.stepDone])
+			expect((await heard()).split(once), once).toHaveLength(2);
+		await page.keyboard.press('Alt+PageDown');
+		await page.locator('#lesson h1:focus', { hasText: 'Add two machines' }).waitFor();
 	});
 
 	it('the shortcuts for the next and previous step keep a visible focus in the lesson', { tags: 'full' }, async () => {

@@ -60,7 +60,8 @@
 		margin-bottom: 0.25rem;
 		color: var(--ink);
 		font-size: 0.9375rem;
-		text-decoration: underline var(--line-2);
+		text-decoration: underline;
+		text-decoration-color: var(--line-2);
 		text-underline-offset: 3px;
 	}
 </style>

@@ -143,7 +143,9 @@
 	}
 
 	:is(h2, ul) a {
-		text-decoration: underline var(--line-2) 1px;
+		text-decoration: underline;
+		text-decoration-color: var(--line-2);
+		text-decoration-thickness: 1px;
 		text-underline-offset: 0.2em;
 	}
 

@@ -1,15 +1,23 @@
-<!-- @component The lesson's ARIA live region. It announces goals, faults and other updates to screen readers. -->
+<!-- @component Announces the lesson's goals, faults and other updates in the page's live region. -->
 <script lang="ts">
 	import { untrack } from 'svelte';
 	import { checksOf } from '../../../core/lesson/lesson-types.ts';
 	import { isRepair } from '../../../core/view/text/faults.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
+	import { speech } from '../../ui/dom/speech.svelte.ts';
 	import { noteFor } from './goals/reason.ts';
 	import { todoText } from './goals/todo-text.ts';
 	import { textContentOf, type Announcer } from './announcer.svelte.ts';
 
-	let { session, announcer }: { session: Session; announcer: Announcer } = $props();
+	interface Props {
+		session: Session;
+		announcer: Announcer;
+		/** The index of the last step that an embed shows. */
+		last?: number | undefined;
+	}
+
+	let { session, announcer, last }: Props = $props();
 	const { settings, lessonNav } = useApp();
 	const { guide } = lessonNav;
 	let t = $derived(settings.t);
@@ -29,30 +37,38 @@
 	});
 
 	/** Announces each entry of `lines` when its key first appears. */
-	function announceNew(lines: () => Record<string, string>): void {
+	function announceNew(how: 'announce' | 'react', lines: () => Record<string, string>): void {
 		let before: Record<string, string> = {};
 		$effect(() => {
 			const now = lines();
-			for (const [key, line] of Object.entries(now)) if (!(key in before)) announcer.announce(line);
+			for (const [key, line] of Object.entries(now)) if (!(key in before)) announcer[how](line);
 			before = now;
 		});
 	}
 
-	announceNew(() =>
+	announceNew('announce', () =>
 		Object.fromEntries(guide.faults.map(({ seq, text }) => [seq, t.command.caused(isRepair(text), text)]))
 	);
-	announceNew(() => {
+	announceNew('react', () => {
 		const reached = checks.flatMap(({ goal }, i) =>
 			guide.state?.checks[i]?.passed && !guide.undone.includes(i)
 				? [[i, t.live.goal(textContentOf(goal))] as const]
 				: []
 		);
-		const isLast = lessonNav.step === (lessonNav.lesson?.steps.length ?? 0) - 1;
-		const isOver = guide.isOver && (checks.length > 0 || isLast);
-		return {
-			...Object.fromEntries(reached),
-			...(isOver && { over: isLast && !lessonNav.isPractice ? t.goals.lessonDone : t.goals.stepDone })
-		};
+		return Object.fromEntries(reached);
+	});
+
+	$effect(() => {
+		const { step, lesson, isPractice, isSimulated, watch } = lessonNav;
+		const isLast = step === (lesson?.steps.length ?? 0) - 1;
+		if (!guide.canLeave) announcer.completions.clear();
+		if (!isReady || !guide.isOver || (checks.length === 0 && !isLast)) return;
+		if (isLast && !isPractice) return announcer.complete('step', t.goals.lessonDone);
+		const hasNext = isSimulated && !isPractice && !watch && step !== last;
+		const text = hasNext ? `${t.goals.stepDone} ${t.live.next}` : t.goals.stepDone;
+		// Wait for the text that the goals have revealed, so that the way on comes last.
+		const timer = setTimeout(() => announcer.complete('step', text));
+		return () => clearTimeout(timer);
 	});
 
 	/** The announcement for what's still missing. It only covers the first unreached goal. */
@@ -70,30 +86,12 @@
 	$effect(() => {
 		const text = missing;
 		const key = `${untrack(() => here)} ${text}`;
-		if (text === '' || key === lastMissing) return;
+		// A reason would be out of date by the time that the running command's result has been read.
+		if (text === '' || key === lastMissing || speech.isHeld) return;
 		const timer = setTimeout(() => {
 			lastMissing = key;
-			announcer.announce(text);
+			announcer.react(text);
 		}, DEBOUNCE_MS);
 		return () => clearTimeout(timer);
 	});
-
-	/** Moves the live region to `body`, so that it still works when a small screen hides the lesson pane. */
-	function moveToBody(region: HTMLElement): () => void {
-		document.body.append(region);
-		return () => region.remove();
-	}
 </script>
-
-<div hidden>
-	<div id="lesson-news" class="visually-hidden" aria-live="polite" {@attach moveToBody}>
-		{#each announcer.lines as line (line)}<p>{line.text}</p>{/each}
-	</div>
-</div>
-
-<style>
-	#lesson-news {
-		position: fixed;
-		top: 0;
-	}
-</style>

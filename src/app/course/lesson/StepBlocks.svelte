@@ -46,7 +46,7 @@
 		// Watch scrolls to each block and announces it when it gets there.
 		if (!announcer.isEnabled || untrack(() => lessonNav.watch)) return;
 		showNew(element);
-		announcer.announceElement(element);
+		announcer.react(element);
 	}
 </script>
 

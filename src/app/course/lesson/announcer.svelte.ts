@@ -1,35 +1,46 @@
-/** How long an announcement stays in the live region. Screen readers pick it up much sooner. */
-const RETAIN_MS = 10_000;
+import { shortenTokens } from '../../simulation/session/spoken-lines.ts';
+import { speech } from '../../ui/dom/speech.svelte.ts';
 
-/** Collects a step's announcements for screen readers. */
+/** Passes a step's announcements on to screen readers. */
 export class Announcer {
-	lines = $state.raw<readonly { text: string }[]>([]);
 	/**
 	 * True once the step has rendered. Earlier announcements are dropped, so that the initial content isn't read out as
 	 * new.
 	 */
 	isEnabled = false;
+	/** The parts of the step's completion that have been announced. They're shown anew after each further command. */
+	readonly completions = new Set<'step' | 'ending'>();
 
 	announce(text: string): void {
-		const line = { text: text.replace(/\s+/g, ' ').trim() };
-		if (!this.isEnabled || line.text === '') return;
-		// Defer the update, so that a calling effect doesn't become dependent on `lines`.
-		queueMicrotask(() => (this.lines = [...this.lines, line]));
-		setTimeout(() => (this.lines = this.lines.filter((other) => other !== line)), RETAIN_MS);
+		if (this.isEnabled) speech.say(spokenText(text));
 	}
 
 	announceElement(element: Element): void {
-		this.announce(
-			element.querySelector(':scope > * > button[aria-label], :scope > button[aria-label]')?.ariaLabel ??
-				element.textContent
-		);
+		if (this.isEnabled) speech.say(spokenText(element));
+	}
+
+	/** Announces something that a command may have caused, after that command's result. */
+	react(content: string | Element): void {
+		if (this.isEnabled) speech.react(spokenText(content));
+	}
+
+	complete(part: 'step' | 'ending', content: string | Element): void {
+		if (!this.completions.has(part)) this.react(content);
+		this.completions.add(part);
 	}
 
 	/** Clears and disables announcements. Called when the step changes. */
 	reset(): void {
 		this.isEnabled = false;
-		this.lines = [];
+		this.completions.clear();
+		speech.dropReactions();
 	}
+}
+
+function spokenText(content: string | Element): string {
+	if (typeof content === 'string') return shortenTokens(content.replace(/\s+/g, ' '));
+	const button = content.querySelector(':scope > * > button[aria-label], :scope > button[aria-label]');
+	return spokenText(button?.ariaLabel ?? content.textContent);
 }
 
 /** Returns the text content of an HTML fragment. */

@@ -47,7 +47,7 @@ export class SessionStage<View> implements Stage {
 
 	constructor(
 		private readonly session: Session,
-		private readonly settings: Pick<Settings, 'language' | 'screenReader'>,
+		private readonly settings: Pick<Settings, 'language'>,
 		private readonly page: Surroundings<View>
 	) {
 		const { playback, terminals, facts, files } = session;
@@ -76,7 +76,7 @@ export class SessionStage<View> implements Stage {
 				isOver: () => this.director.isClosed
 			},
 			{
-				isInstant: () => settings.screenReader || matchMedia('(prefers-reduced-motion: reduce)').matches,
+				isInstant: () => matchMedia('(prefers-reduced-motion: reduce)').matches,
 				sleep: (ms) => this.sleep(ms)
 			}
 		);

@@ -1,7 +1,11 @@
-<!-- @component Live regions that announce cluster and terminal events to screen readers. -->
+<!-- @component Live regions that tell screen readers about commands, the cluster and the lesson. -->
 <script lang="ts">
 	import { isRepair } from '../../../core/view/text/faults.ts';
+	import { ResultReader } from '../../simulation/session/result-reader.ts';
+	import { altShortcut } from '../../ui/dom/keyboard.ts';
+	import { speech } from '../../ui/dom/speech.svelte.ts';
 	import { useApp } from '../state/app-state.svelte.ts';
+	import { OUTPUT_DIALOG } from './lazy.ts';
 
 	const app = useApp();
 	let t = $derived(app.settings.t);
@@ -32,24 +36,44 @@
 		return () => clearTimeout(timer);
 	});
 
-	let ended = $state('');
 	$effect(() => {
-		const last = session?.facts.cluster.commands.findLast((command) => command.code !== undefined);
-		if (last?.code) ended = t.live.ended(last.machine, last.code);
-		else if (last) ended = '';
+		if (!session) return;
+		const reader = new ResultReader(session, app.settings, speech, () => app.lessonNav.isSkipping);
+		return () => reader.stop();
 	});
+
+	let isOutputOpen = $state(false);
+	/** Handles Alt+R while capturing, so that it also works in a terminal. */
+	function openOutput(event: KeyboardEvent): void {
+		if (!session || altShortcut(event) !== 'R' || document.querySelector('dialog[open]')) return;
+		event.preventDefault();
+		event.stopPropagation();
+		isOutputOpen = true;
+	}
 </script>
 
-<p class="visually-hidden" role="status">{ended}</p>
+<svelte:window onkeydowncapture={openOutput} />
+
+{#if session}
+	<!-- This button is for screen readers on touch screens. Keyboards have the shortcut. -->
+	<button class="visually-hidden" tabindex="-1" aria-keyshortcuts="Alt+R" onclick={() => (isOutputOpen = true)}
+		>{t.live.output}</button
+	>
+	{#if isOutputOpen && OUTPUT_DIALOG.current}
+		<OUTPUT_DIALOG.current.default {session} onclose={() => (isOutputOpen = false)} />
+	{/if}
+{/if}
 <p class="visually-hidden" aria-live="polite" id="time-status">{time && t.live[time]}</p>
 <p hidden id="leave-terminal">{t.terminal.leave}</p>
 <p class="visually-hidden" aria-live="polite">{fault}</p>
 <div class="visually-hidden" aria-live="polite" id="spoken">
-	{#if session?.terminals.spoken.text}
-		{#key session.terminals.spoken}
-			{#each session.terminals.spoken.text.split('\n') as line, i (i)}<p>{line}</p>{/each}
-			{#if session.terminals.spoken.more > 0}<p>{t.terminal.more(session.terminals.spoken.more)}</p>{/if}
-		{/key}
-	{/if}
+	{#each speech.paragraphs as paragraph (paragraph)}<p>{paragraph.text}</p>{/each}
 </div>
 <p class="visually-hidden" role="alert">{alarm}</p>
+
+<style>
+	.visually-hidden {
+		position: fixed;
+		top: 0;
+	}
+</style>

@@ -44,14 +44,6 @@
 		{t.enabled}
 	</label>
 	<p>{t.single}</p>
-	<label>
-		<input
-			type="checkbox"
-			checked={settings.screenReader}
-			onchange={(event) => settings.setScreenReader(event.currentTarget.checked)}
-		/>
-		{settings.t.terminal.readAloud}
-	</label>
 </dialog>
 
 <style>

@@ -1,6 +1,5 @@
 <!-- @component Skip links for keyboard users. They come first in the tab order, and are only visible while focused. -->
 <script lang="ts">
-	import Icon from '../../ui/icons/Icon.svelte';
 	import { useApp } from '../state/app-state.svelte.ts';
 	import { focusPane } from './shortcuts.ts';
 
@@ -19,13 +18,6 @@
 		>
 		<button class="button" onclick={() => focusPane(app, 'diagram')}>{t.skip.diagram}</button>
 	{/if}
-	<button
-		class="button"
-		aria-pressed={settings.screenReader}
-		onclick={() => settings.setScreenReader(!settings.screenReader)}
-	>
-		{#if settings.screenReader}<Icon name="check" size={14} />{/if}{t.terminal.readAloud}
-	</button>
 </div>
 
 <style>

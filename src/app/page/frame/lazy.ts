@@ -16,6 +16,7 @@ export const DRILL_PAGE = new Lazy(() => import('../../tools/drill/DrillPage.sve
 export const SANDBOX_START = new Lazy(() => import('../../tools/sandbox/Choose.svelte'));
 /** The contents of the top bar's menus. */
 export const MENUS = new Lazy(() => import('./menus.ts'));
+export const OUTPUT_DIALOG = new Lazy(() => import('./OutputDialog.svelte'));
 export const KEYS_PANEL = new Lazy(() => import('./KeysPanel.svelte'));
 export const KEYS_TEXTS = byLanguage(
 	(language) => new Lazy(() => import(`../../../languages/${language}/keys.ts`) as Promise<{ keys: KeysTexts }>)

@@ -2,7 +2,7 @@ import { flushSync, tick } from 'svelte';
 import { diagramOfKey } from '../../../core/lesson/lesson-types.ts';
 import { CLUSTER_VIEWS, viewsFor } from '../../cluster/views/lazy.ts';
 import { openSearch } from '../../course/search/open-search.ts';
-import { altShortcut, hasOptionKey, isComposing, typedCharacter } from '../../ui/dom/keyboard.ts';
+import { altShortcut, hasOptionKey, isComposing, isStepKey, typedCharacter } from '../../ui/dom/keyboard.ts';
 import type { AppState } from '../state/app-state.svelte.ts';
 import { typingToTerminal } from './typing.ts';
 
@@ -39,8 +39,9 @@ function open({ workspace, session }: AppState, pane: Pane): void {
 }
 
 /**
- * Returns the handler for keys pressed outside text fields. While a cluster is shown, shortcuts require Alt, and other
- * typing goes to the terminal. That includes what is typed with Option or AltGr.
+ * Returns the handler for keys pressed outside text fields, and for the keys that turn the step.
+ * While a cluster is shown, shortcuts require Alt, and other typing goes to the terminal.
+ * That includes what is typed with Option or AltGr.
  * @param hasTerminal returns false if there is no terminal to type into
  * @param hasSearch false in an embed, whose host page may have a search of its own
  */
@@ -53,7 +54,8 @@ export function shortcuts(
 	/** True after Alt+T, when the next digit selects a terminal. */
 	let isChoosingTerminal = false;
 	return (event) => {
-		if (!isTextInput(event.target) && !isComposing(event) && handle(event)) event.preventDefault();
+		if (isTextInput(event.target) && !isStepKey(event)) return;
+		if (!isComposing(event) && handle(event)) event.preventDefault();
 	};
 
 	function handle(event: KeyboardEvent): boolean {

@@ -27,7 +27,6 @@ export class Settings {
 	private systemDark = $state(matchMedia('(prefers-color-scheme: dark)').matches);
 	private readonly coarsePointer = new MediaQuery('(pointer: coarse)');
 	singleKeys = $state(loadValue('keys', isBoolean) ?? true);
-	screenReader = $state(loadValue('reader', isBoolean) ?? false);
 	asText = $state(loadValue('text', isBoolean) ?? false);
 	/** True in presentation mode, which enlarges everything for a projector. */
 	isPresenting = $state(isDeck(location.search));
@@ -76,7 +75,7 @@ export class Settings {
 
 	get screenOptions(): ScreenAppearance {
 		const scale = this.scale * (this.isPresenting ? PRESENTED_TERMINAL : 1);
-		return { ground: this.colorScheme, reader: this.screenReader, scale, language: this.language };
+		return { ground: this.colorScheme, scale, language: this.language };
 	}
 
 	/** Loads a language's texts. Await this before calling `setLanguage`. */
@@ -101,12 +100,6 @@ export class Settings {
 	setSingleKeys(on: boolean): void {
 		this.singleKeys = on;
 		saveValue('keys', on);
-	}
-
-	setScreenReader(on: boolean): void {
-		this.screenReader = on;
-		saveValue('reader', on);
-		this.onChange();
 	}
 
 	setAsText(on: boolean): void {

@@ -51,7 +51,6 @@ export class Sandboxes {
 		const autosaver = saving.createAutosaver(session, savedId, opening.isShared, (id) => {
 			const isCopy = storedAs !== undefined && storedAs !== id;
 			storedAs = id;
-			if (session.facts.cluster.commands.length > 0 && !session.errorEntry) saving.warnings.noteExpiry('recording');
 			if (!isCopy) return;
 			// Another tab has changed the same sandbox, so this tab's copy was saved under a new ID. Update the URL to match.
 			app.notices.note = { tone: 'plain', ...app.settings.t.otherTab.sandbox };

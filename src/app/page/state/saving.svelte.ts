@@ -90,8 +90,9 @@ export class Saving {
 	 * @param savedId the ID of the saved session that is being resumed, if any
 	 */
 	autosaveLesson(lesson: Lesson, session: Session, savedId?: string, isShared?: boolean): void {
-		if (this.course.seedOf(lesson.id) !== undefined) ATTEMPTS.request().catch(() => {});
-		if (lesson.project && !isShared) this.protect('recording');
+		const isHomework = this.course.seedOf(lesson.id) !== undefined;
+		if (isHomework) ATTEMPTS.request().catch(() => {});
+		if ((lesson.project || isHomework) && !isShared) this.protect(lesson.project ? 'recording' : 'progress');
 		this.lessonAutosaver = this.createAutosaver(session, savedId, isShared, (id) => {
 			if (this.lessonNav.isPractice) return this.writeProgress();
 			rememberTab(lesson.id, id);
@@ -169,7 +170,6 @@ export class Saving {
 			...(Object.keys(first).length > 0 && { first }),
 			tries: triesOf(lesson, facts, notes)
 		});
-		if (this.progress.done.includes(ids.at(-1)!)) this.protect('progress');
 		if (this.course.seedOf(lesson.id) !== undefined && !this.lessonAutosaver?.isShared)
 			ATTEMPTS.current?.saveSessionAttempt(this.worlds, session, (id) => this.course.seedOf(id));
 	}

@@ -24,7 +24,9 @@ const colours = HighlightStyle.define([
 const underline = (style: string, colour: string): Record<string, string> => ({
 	backgroundImage: 'none',
 	padding: '0',
-	textDecoration: `underline ${style} ${colour}`,
+	textDecorationLine: 'underline',
+	textDecorationStyle: style,
+	textDecorationColor: colour,
 	textDecorationSkipInk: 'none',
 	textUnderlineOffset: '3px'
 });

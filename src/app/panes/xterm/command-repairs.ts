@@ -16,6 +16,8 @@ export const repairsOf = (text: string): Repair[] => new Scanner(text).scan();
 const HERE_DOCUMENT = /<<-?[ \t]*["'“”‘’\\]?([a-z_][\w.-]*)/iy;
 const DASHES = /[-–—―‒−‐‑－﹣]+/y;
 const OPTION = /\w[\w.-]{0,60}=?/y;
+/** Matches the end of a line that's continued by an indented line or an option. */
+const LINE_BREAK = /\r?\n[ \t-]/y;
 const LETTER = /\p{L}/u;
 
 /** Reads just enough of the shell's syntax to tell code from text. */
@@ -43,9 +45,10 @@ class Scanner {
 		const plain = asciiOf(sign) ?? sign;
 		if (plain === '"' || plain === "'") return this.readQuoted(sign, plain);
 		if (plain === '-' && this.word === '') return this.readDashes();
-		if (sign === '\\') return this.readEscape();
+		if (sign === '\\') return this.readEscape(sign);
 		const delimiter = sign === '<' && text[at - 1] !== '<' && this.match(HERE_DOCUMENT, at)?.[1];
 		if (delimiter) this.delimiters.push(delimiter);
+		if (sign === '、' && this.word === '' && this.match(LINE_BREAK, at + 1)) return this.readEscape(sign);
 		this.replace(sign, this.isJoiner(at) ? sign : plain);
 		if (plain === '#' && this.word === '') this.at = this.lineEnd();
 		else if (!/[\s;|&()`]/.test(plain)) this.word += plain;
@@ -61,8 +64,9 @@ class Scanner {
 		this.skipPrompt();
 	}
 
-	private readEscape(): void {
-		const next = this.signAt(++this.at);
+	private readEscape(backslash: string): void {
+		this.replace(backslash, '\\');
+		const next = this.signAt(this.at);
 		if (next === '\r' || next === '\n') {
 			this.at = Math.min(this.lineEnd() + 1, this.text.length);
 			this.skipContinuationPrompt();

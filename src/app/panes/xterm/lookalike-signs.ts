@@ -14,7 +14,8 @@ const ASCII_EQUIVALENTS: Readonly<Record<string, string>> = {
 	'’': "'",
 	'′': "'",
 	'，': ',',
-	'、': ',',
+	// Pinyin input methods type this for the slash and backslash keys.
+	'、': '/',
 	'。': '.',
 	'…': '...',
 	'【': '[',

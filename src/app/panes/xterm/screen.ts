@@ -2,7 +2,8 @@ import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import { DEFAULT_TERMINAL_SIZE } from '../../../core/shell/terminal/terminal-size.ts';
 import { copyText } from '../../ui/dom/copy-text.ts';
-import { cursorRow, linesFrom } from './buffer-lines.ts';
+import { speech } from '../../ui/dom/speech.svelte.ts';
+import { cursorRow, lastOutput, linesFrom } from './buffer-lines.ts';
 import { findToken } from './tokens.ts';
 import { countLines, textToCopy } from './copied-text.ts';
 import { EditedLines } from './edited-line.ts';
@@ -12,7 +13,6 @@ import { LocalEcho } from './local-echo.ts';
 import { handleKeys } from './screen-keys.ts';
 import type { ScreenListener, ScreenAppearance } from './screens.ts';
 import { SizedWriter } from './sized-writer.ts';
-import { OutputAnnouncer } from './output-announcer.ts';
 import { columnsFor } from './scrolling/tables.ts';
 import { rowToShow } from './scrolling/quoted-output.ts';
 import { TERMINAL_THEMES } from './theme.ts';
@@ -20,6 +20,8 @@ import { scrollByTouch } from './scrolling/touch-scroll.ts';
 import { LOOK_BACK, SCROLLBAR, Viewport } from './scrolling/viewport.ts';
 
 const SCROLLBACK = 5000;
+/** How long the shell gets to answer a key before the command line is announced, in real ms. */
+const ECHO_MS = 200;
 /** A character's width as a fraction of the font size, and the pixels beside a terminal that fills the window. */
 const ESTIMATE = { cell: 0.6, margins: 40 };
 /**
@@ -43,7 +45,7 @@ export class Screen {
 	readonly viewport: Viewport;
 	private readonly writer: SizedWriter;
 	private readonly fitter = new FitAddon();
-	private readonly announcer: OutputAnnouncer;
+	private lineTimer: ReturnType<typeof setTimeout> | undefined;
 	private readonly echo: LocalEcho;
 	private readonly edited: EditedLines;
 	/**
@@ -75,7 +77,6 @@ export class Screen {
 		this.writer.noteColumns = Math.floor(
 			(innerWidth - ESTIMATE.margins) / (FONT_SIZE * shared.look.scale * ESTIMATE.cell)
 		);
-		this.announcer = new OutputAnnouncer(terminal, (text, more) => listener.announce(machine, text, more));
 		this.echo = new LocalEcho(terminal);
 		this.edited = new EditedLines(terminal);
 		terminal.registerLinkProvider({ provideLinks: (row, callback) => callback(linksIn(terminal, row, listener)) });
@@ -83,32 +84,29 @@ export class Screen {
 			// Drop xterm's replies to queries in replayed output, because the recording already contains them.
 			if (shared.isStarting) return;
 			if (text !== '\r') this.pendingCommand = undefined;
-			// Only echo locally if no output is pending. Screen reader mode uses the shell's own echo.
+			else clearTimeout(this.lineTimer);
+			// Only echo locally if no output is pending.
 			const isDrawn = this.undrawn === 0 && !this.writer.isBusy;
-			if (isDrawn && !shared.look.reader) this.echo.type(text);
+			if (isDrawn) this.echo.type(text);
 			this.send(text);
 		});
 		handleKeys(terminal, {
 			copy: () => void this.copy(),
-			announce: (text) => listener.announce(machine, text, 0),
+			announce: (text) => speech.say(text),
 			insertToken: () => listener.insertToken(machine),
 			scroll: (way) => this.viewport.scroll(way),
-			changesLine: () => shared.look.reader && this.announcer.line(),
+			changesLine: () => this.announceLine(),
 			input: (text) => listener.input(machine, text)
 		});
 	}
 
 	/** Applies the display options that differ from `before`. */
 	applyAppearance(before: ScreenAppearance): void {
-		const { ground, scale, reader } = this.shared.look;
+		const { ground, scale } = this.shared.look;
 		const { options } = this.terminal;
 		if (ground !== before.ground) options.theme = TERMINAL_THEMES[ground];
 		// The container scales too, which triggers a refit.
 		if (scale !== before.scale) options.fontSize = FONT_SIZE * scale;
-		if (reader === before.reader) return;
-		options.screenReaderMode = reader;
-		this.muteXterm();
-		this.announcer.skip();
 	}
 
 	write(text: string): void {
@@ -132,7 +130,6 @@ export class Screen {
 		const change = this.echo.rollBack() + (isMore ? text.slice(before.length) : `\x1bc${text}`);
 		this.shared.inTurn(change, (shown) =>
 			this.writer.write(shown, () => {
-				this.announcer.skip();
 				this.shared.listener.lineChanged(this.machine, this.edited.current);
 			})
 		);
@@ -151,7 +148,6 @@ export class Screen {
 		this.terminal.reset();
 		// Also queue a reset, because output from the previous simulation may still be pending.
 		this.shared.inTurn('\x1bc', (reset) => this.writer.write(reset));
-		this.announcer.skip();
 	}
 
 	dispose(): void {
@@ -178,7 +174,6 @@ export class Screen {
 		element.style.setProperty('text-spacing-trim', 'space-all');
 		scrollByTouch(terminal, element);
 		this.viewport.open(element);
-		this.muteXterm();
 		// Handle the browser's Copy command when nothing is selected. xterm.js only handles it for a selection.
 		element.addEventListener('copy', (event) => {
 			if (terminal.hasSelection()) return;
@@ -263,6 +258,13 @@ export class Screen {
 		return linesFrom(this.terminal, cursorRow(this.terminal)).at(-1)?.text ?? '';
 	}
 
+	/** What the last command has printed, as far as it's still in the buffer. */
+	get lastOutput(): string {
+		return lastOutput(linesFrom(this.terminal, 0))
+			.map(({ text }) => text)
+			.join('\n');
+	}
+
 	/** The text on the screen, without trailing whitespace. */
 	get text(): string {
 		const buffer = this.terminal.buffer.active;
@@ -280,13 +282,12 @@ export class Screen {
 		return rows.join('\n').replace(/[$#]$/, '$& ');
 	}
 
-	/** Scans new output for the command line, wide tables and tokens, and announces it to screen readers. */
+	/** Scans new output for the command line, wide tables and tokens. */
 	private scanOutput(): void {
 		// Callbacks of earlier writes can still fire after disposal.
 		if (this.isDisposed) return;
 		const { terminal, machine } = this;
-		const { listener, look } = this.shared;
-		if (look.reader && terminal.element?.isConnected) this.announcer.printed();
+		const { listener } = this.shared;
 		const edited = this.edited.current;
 		listener.lineChanged(machine, edited);
 		// Scroll to the cursor when the line changes, because the terminal may have been resized since the page typed into
@@ -319,16 +320,20 @@ export class Screen {
 		if (row !== undefined) this.viewport.showRow(row);
 	}
 
-	/**
-	 * Disables xterm's live region, which announces single characters and stops after 20 lines. `OutputAnnouncer`
-	 * replaces it.
-	 */
-	private muteXterm(): void {
-		this.terminal.element?.querySelector('.live-region')?.setAttribute('aria-live', 'off');
+	/** Announces the command line after completion or history has changed it, and any completions listed above it. */
+	private announceLine(): void {
+		const { terminal } = this;
+		const from = cursorRow(terminal);
+		clearTimeout(this.lineTimer);
+		this.lineTimer = setTimeout(() => {
+			if (this.isDisposed || document.activeElement !== terminal.textarea) return;
+			const lines = linesFrom(terminal, Math.min(from, cursorRow(terminal)));
+			for (const { text } of lines.length > 1 ? lines.slice(1) : lines) speech.say(text);
+		}, ECHO_MS);
 	}
 }
 
-function newTerminal({ ground, reader, scale }: ScreenAppearance): Terminal {
+function newTerminal({ ground, scale }: ScreenAppearance): Terminal {
 	return new Terminal({
 		allowProposedApi: true,
 		cols: DEFAULT_TERMINAL_SIZE.columns,
@@ -344,7 +349,6 @@ function newTerminal({ ground, reader, scale }: ScreenAppearance): Terminal {
 		minimumContrastRatio: 4.5,
 		overviewRuler: { width: SCROLLBAR },
 		scrollback: SCROLLBACK,
-		screenReaderMode: reader,
 		theme: TERMINAL_THEMES[ground]
 	});
 }

@@ -25,8 +25,6 @@ export interface ScreenListener {
 	picked(thing: ClusterObject): void;
 	/** Called with the last token found in the terminal's recent output. */
 	token(machine: string, token: Token): void;
-	/** Announces text to screen readers. `more` is the number of omitted lines. */
-	announce(machine: string, text: string, more: number): void;
 	/** Called with the number of copied lines, or undefined if the browser denied clipboard access. */
 	copied(lines: number | undefined): void;
 	/** Handles F2 by typing a token from another terminal. Returns false if there's no token. */
@@ -35,8 +33,6 @@ export interface ScreenListener {
 
 export interface ScreenAppearance {
 	ground: 'light' | 'dark';
-	/** True in screen reader mode. */
-	reader: boolean;
 	/** The font size multiplier. */
 	scale: number;
 	/** The language of Swarmlab's own notes in the terminal. */
@@ -134,6 +130,10 @@ export class Screens {
 
 	text(machine: string): string {
 		return this.ready?.of(machine).text ?? '';
+	}
+
+	lastOutput(machine: string): string {
+		return this.ready?.of(machine).lastOutput ?? '';
 	}
 
 	lastRows(): Record<string, string> {

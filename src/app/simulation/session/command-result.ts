@@ -23,7 +23,7 @@ const BAR = / ?\[(?:=*> *|[⠀-⣿]+)\]/g;
 
 /** Returns a command's result, or undefined if its output is unknown. Reactive readers follow new output. */
 export function resultOf(
-	outputs: Outputs,
+	outputs: Pick<Outputs, 'of'>,
 	command: Pick<CommandView, 'machine' | 'id' | 'code'>,
 	language: Language
 ): CommandResult | undefined {

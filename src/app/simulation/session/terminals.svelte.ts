@@ -45,8 +45,6 @@ export class Terminals {
 	 * the next command is typed.
 	 */
 	punctuationWarning = $state.raw<{ machine: string; text: string } | undefined>();
-	/** The latest output of a visible terminal, for screen readers to announce. */
-	spoken = $state.raw<{ machine: string; text: string; more: number }>({ machine: '', text: '', more: 0 });
 	/** The result of the last copy from a terminal. `lines` is undefined if the browser denied clipboard access. */
 	copied = $state.raw<{ lines: number | undefined } | undefined>();
 	/** The last token that each terminal has printed, for pasting on another machine. */
@@ -55,6 +53,8 @@ export class Terminals {
 	onReplace: (() => void) | undefined;
 	/** The text field that takes the terminal's input on phones. */
 	field: HTMLElement | undefined;
+	/** Called with new output that completes a line. */
+	onLines: ((machine: string, text: string) => void) | undefined;
 	/** The line being edited at each machine's prompt. */
 	private lines = $state.raw<Readonly<Record<string, EditedLine | undefined>>>({});
 	private machines = $state.raw<readonly string[]>([]);
@@ -74,7 +74,6 @@ export class Terminals {
 				...listener,
 				pasted: (machine, text) => this.checkPaste(machine, text),
 				lineChanged: (machine, line) => this.setLine(machine, line),
-				announce: (machine, text, more) => (this.spoken = { machine, text, more }),
 				copied: (lines) => (this.copied = { lines }),
 				token: (machine, token) => this.setToken(machine, token),
 				insertToken: (machine) => this.insertToken(machine)
@@ -140,6 +139,7 @@ export class Terminals {
 	/** @param isLive false for replayed output, which doesn't mark the terminal as unread */
 	write(machine: string, text: string, isLive: boolean): void {
 		this.screens.write(machine, text);
+		if (isLive && text.includes('\n')) this.onLines?.(machine, text);
 		// Don't mark the terminal as unread for its first prompt, or for a prompt that is redrawn after a resize.
 		const isFirst = !this.hasPrinted.has(machine);
 		this.hasPrinted.add(machine);

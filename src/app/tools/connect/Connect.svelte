@@ -8,6 +8,7 @@
 	import { stayAboveKeyboard } from '../../ui/dom/above-keyboard.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import Logo from '../../ui/icons/Logo.svelte';
+	import Announcements from '../../page/frame/Announcements.svelte';
 	import Lesson from '../../course/lesson/Lesson.svelte';
 	import Workbench from '../../page/frame/layouts/Workbench.svelte';
 	import { followLearner } from '../../page/frame/layouts/follow-learner.svelte.ts';
@@ -174,11 +175,7 @@
 	{/if}
 </div>
 
-<div class="visually-hidden" aria-live="polite">
-	{#if session?.terminals.spoken.text}
-		{#key session.terminals.spoken}<p>{session.terminals.spoken.text}</p>{/key}
-	{/if}
-</div>
+<Announcements />
 
 <style>
 	.connect {

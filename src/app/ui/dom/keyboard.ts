@@ -49,6 +49,9 @@ export function altShortcut(event: KeyPress, hasOption = hasOptionKey()): string
 	return /^[a-z\d,./?[\]]$/i.test(key) ? key.toUpperCase() : keyName(event);
 }
 
+/** Returns true for Alt+PageUp and Alt+PageDown. They type nothing, so they turn the step even in a field or terminal. */
+export const isStepKey = (event: KeyPress): boolean => /^Page(?:Up|Down)$/.test(altShortcut(event) ?? '');
+
 const PUNCTUATION: Readonly<Record<string, string>> = {
 	Comma: ',',
 	Period: '.',

@@ -1,8 +1,8 @@
 let isAsked = false;
 
 /**
- * Asks the browser not to evict the site's storage. Firefox prompts the user, so only call this once there's work worth
- * keeping.
+ * Asks the browser not to evict the site's storage. Firefox prompts the user, so only call this for a project or a
+ * class's work.
  */
 export function askToPersist(): void {
 	if (isAsked || typeof window === 'undefined' || window.parent !== window) return;

@@ -86,6 +86,15 @@ export const frame = {
 		resumed: 'Time is running again.',
 		noLeader: "The swarm has no leader, so it can't be changed right now.",
 		goal: (goal: string): string => `Goal reached: ${goal}`,
+		next: 'Press Alt+Page Down for the next step.',
+		/** The name of the dialog with the whole output, and of its button. */
+		output: 'Recent output',
+		noOutput: "You haven't run a command yet.",
+		shortened: (lines: number): string =>
+			`That was part of ${lines === 1 ? 'a long line' : `${lines} lines`}. To read it all, open Recent output with Alt+R.`,
+		incomplete: 'The shell is waiting for more. Ctrl+C cancels.',
+		running: (machine: string): string => `The command on ${machine} is running.`,
+		finished: (machine: string): string => `The command on ${machine} has finished.`,
 		ended: (machine: string, code: number): string => `The command on ${machine} finished with exit code ${code}.`
 	}
 };

@@ -29,16 +29,13 @@ export const terminal = {
 		},
 		punctuation: (chinese: boolean, found: readonly string[], needs: readonly string[]): string => {
 			if (needs.length > 0)
-				return `This line contains ${chinese ? 'Chinese punctuation' : 'smart quotes or dashes'}. The shell needs ${list(needs)} instead of ${list(found)} here.`;
+				return `This line contains ${chinese ? 'Chinese punctuation' : 'smart quotes or dashes'}. The shell needs ${list(needs)} instead of ${chinese ? 'the full-width ' : ''}${list(found)} here.`;
 			return chinese
 				? 'This line contains full-width spaces, letters or digits. The shell needs ordinary ones.'
 				: "This line contains characters that the shell can't read.";
 		},
 		prompt: (prompt: string): string => `You've copied the prompt "${prompt}" too. It isn't part of the command.`,
 		fixPunctuation: 'Fix it',
-		readAloud: 'Read terminal output aloud',
-		/** Announced by screen readers if they only read part of the output. */
-		more: (lines: number): string => `${units(lines, 'more line')} in the terminal.`,
 		addFiles: 'Add files',
 		copy: 'Copy output',
 		copied: (lines: number): string => `Copied ${units(lines, 'line')}.`,

@@ -81,6 +81,13 @@ export const frame: Pick<
 		resumed: '时间已恢复。',
 		noLeader: '集群没有领导者，暂时无法修改。',
 		goal: (goal) => `目标已达成：${goal}`,
+		next: '按 Alt+Page Down 进入下一步。',
+		output: '最近的输出',
+		noOutput: '你还没有执行过命令。',
+		shortened: (lines) => `输出共 ${lines} 行，以上只是一部分。按 Alt+R 打开“最近的输出”，可以阅读全文。`,
+		incomplete: '命令还没输完，按 Ctrl+C 可以取消。',
+		running: (machine) => `${machine} 上的命令正在执行。`,
+		finished: (machine) => `${machine} 上的命令已执行完毕。`,
 		ended: (machine, code) => `${machine} 上的命令已结束，退出码为 ${code}。`
 	}
 };

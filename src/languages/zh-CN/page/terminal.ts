@@ -27,15 +27,15 @@ export const terminal: Pick<PageTexts, 'terminal' | 'panes'> = {
 		},
 		punctuation: (chinese, found, needs) => {
 			if (needs.length > 0)
-				return `这一行含有${chinese ? '中文标点' : '特殊的引号或破折号'}，需要把 ${list(found)} 换成 ${list(needs)} 才能执行。`;
+				return chinese
+					? `这一行含有中文标点，需要把全角的 ${list(found)} 换成半角的 ${list(needs)} 才能执行。`
+					: `这一行含有特殊的引号或破折号，需要把 ${list(found)} 换成 ${list(needs)} 才能执行。`;
 			return chinese
 				? '这一行含有全角的空格、字母或数字，命令行只能识别半角字符。'
 				: '这一行含有命令行无法识别的字符。';
 		},
 		prompt: (prompt) => `你把提示符“${prompt}”也复制进来了，它不是命令的一部分。`,
 		fixPunctuation: '改正',
-		readAloud: '朗读终端输出',
-		more: (lines) => `终端里还有 ${lines} 行。`,
 		addFiles: '添加文件',
 		copy: '复制输出',
 		copied: (lines) => `已复制 ${lines} 行。`,

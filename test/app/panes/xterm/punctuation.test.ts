@@ -44,6 +44,8 @@ const TRAPS: readonly (readonly [name: string, pasted: string, meant: string])[]
 		'docker service create --mount type=volume，target=/data redis',
 		'docker service create --mount type=volume,target=/data redis'
 	],
+	['a slash from a Pinyin keyboard', 'ls 、etc、docker 、', 'ls /etc/docker /'],
+	['a backslash from a Pinyin keyboard', 'docker ps 、\n  -a', 'docker ps \\\n  -a'],
 	['a Chinese full stop', 'curl 192。168.65.2', 'curl 192.168.65.2'],
 	['full-width parentheses', 'docker rm $（docker ps -q）', 'docker rm $(docker ps -q)'],
 	['full-width letters and digits', 'ｄｏｃｋｅｒ ps -ｎ ２', 'docker ps -n 2'],
@@ -76,14 +78,14 @@ test('each trap is explained in both languages', () => {
 		return [en, zhCN].map((messages) => messages.terminal.punctuation(chinese, found, needs));
 	};
 	expect(told('docker service create ——name web “nginx”')).toEqual([
-		'This line contains Chinese punctuation. The shell needs -- and " instead of ——, “ and ” here.',
-		'这一行含有中文标点，需要把 ——、“ 和 ” 换成 -- 和 " 才能执行。'
+		'This line contains Chinese punctuation. The shell needs -- and " instead of the full-width ——, “ and ” here.',
+		'这一行含有中文标点，需要把全角的 ——、“ 和 ” 换成半角的 -- 和 " 才能执行。'
 	]);
 	expect(told('docker service update –publish-add 80:80 web')).toEqual([
 		'This line contains smart quotes or dashes. The shell needs -- instead of – here.',
 		'这一行含有特殊的引号或破折号，需要把 – 换成 -- 才能执行。'
 	]);
-	expect(told('docker service scale web＝5')[1]).toBe('这一行含有中文标点，需要把 ＝ 换成 = 才能执行。');
+	expect(told('docker service scale web＝5')[1]).toBe('这一行含有中文标点，需要把全角的 ＝ 换成半角的 = 才能执行。');
 	expect(told('docker\u00a0ps\u200b')[0]).toBe("This line contains characters that the shell can't read.");
 	for (const wide of ['docker\u3000ps', 'ｄｏｃｋｅｒ ps']) expect(told(wide)[1]).toContain('全角');
 	console.log(`${TRAPS.length} traps`);

@@ -78,7 +78,7 @@
 
 	function appear(section: HTMLElement): void {
 		untrack(() => {
-			if (checksOf(step).length > 0 && announcer.isEnabled) announcer.announceElement(section);
+			if (checksOf(step).length > 0) announcer.complete('ending', section);
 			// Close the diagram on phones, where it would leave space for only two lines of text.
 			if (step.challenge && settings.layout === 'phone') workspace.companion = undefined;
 		});
