@@ -20,7 +20,8 @@ export function localSource(): Source {
 		for (const message of desk.posted.splice(0))
 			for (const listener of listeners) {
 				if (message.type === 'output') listener.output(message.machine, message.text);
-				else if (message.type === 'frame') listener.frame(message.status, message.events, undefined, message.printed ?? []);
+				else if (message.type === 'frame')
+					listener.frame(message.status, message.events, undefined, message.printed ?? []);
 				else if (message.type === 'recorded') listener.recorded(message.first, message.inputs);
 				else if (message.type === 'stopped') listener.stopped(message.stopped);
 			}

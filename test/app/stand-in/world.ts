@@ -149,6 +149,7 @@ export function createWorld(recording: Recording): WorldApi {
 					}
 				},
 				resize() {},
+				pendingOutput: () => '',
 				onOutput(listener) {
 					terminal.hear = listener;
 					listener(terminal.pending);

@@ -13,7 +13,10 @@ function skipDay(): void {
 }
 
 it('lets a learner try the challenge first, shows the ending, and offers the challenge afresh the next day', async () => {
-	const page = await site.open('#/lesson/first-swarm', { viewport: { width: 1366, height: 768 }, userAgent: 'AppleWebKit/605.1.15 Version/18.5 Safari/605.1.15' });
+	const page = await site.open('#/lesson/first-swarm', {
+		viewport: { width: 1366, height: 768 },
+		userAgent: 'AppleWebKit/605.1.15 Version/18.5 Safari/605.1.15'
+	});
 	await page.evaluate(() => {
 		navigator.storage.persist = () => Promise.resolve(document.body.toggleAttribute('data-persists'));
 	});

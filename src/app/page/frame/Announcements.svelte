@@ -4,6 +4,7 @@
 	import { ResultReader } from '../../simulation/session/result-reader.ts';
 	import { altShortcut } from '../../ui/dom/keyboard.ts';
 	import { speech } from '../../ui/dom/speech.svelte.ts';
+	import { isEmbedded } from '../routing/address.ts';
 	import { useApp } from '../state/app-state.svelte.ts';
 	import { OUTPUT_DIALOG } from './lazy.ts';
 
@@ -28,7 +29,8 @@
 	/** Pauses shorter than this aren't announced, because Undo and tests pause the simulation briefly. */
 	const PAUSE_MS = 500;
 	let isInView = $derived(session?.phase === 'live' && ['lesson', 'sandbox'].includes(app.router.route.page));
-	let isPaused = $derived(!session?.playback.isRunning);
+	// An embed also stops whenever it's scrolled out of view.
+	let isPaused = $derived(!(isEmbedded ? session?.playback.shouldResume : session?.playback.isRunning));
 	let time = $state<'paused' | 'resumed'>();
 	$effect(() => {
 		const next = isInView ? (isPaused ? 'paused' : 'resumed') : undefined;

@@ -77,6 +77,7 @@ export function withSizeMarks(world: World, machine: string): ReturnType<WorldAp
 			if (isOwed) tty.whenShown(() => (isOwed = false));
 			return isOwed;
 		},
+		pendingOutput: () => withoutSizeMarks(world.machine(machine).tty.pendingOutput),
 		onOutput(listener) {
 			let last = '';
 			terminal.onOutput((text) => {

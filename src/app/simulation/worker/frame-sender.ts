@@ -65,10 +65,10 @@ export class FrameSender {
 		this.lessonText = '';
 	}
 
-	add(event: SeenEvent): void {
+	add(event: SeenEvent, pending = ''): void {
 		this.events.push(event);
-		if (event.type === 'command') this.printed.begin(event.where, event.id);
-		else if (event.type === 'command.end') this.printed.end(event.where, event.id);
+		if (event.type === 'command') this.printed.begin(event.where, event.id, pending);
+		else if (event.type === 'command.end') this.printed.end(event.where, event.id, pending);
 	}
 
 	print(machine: string, text: string): void {

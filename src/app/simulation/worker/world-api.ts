@@ -22,6 +22,8 @@ export interface WorldApi {
 		isRead(): boolean;
 		/** Returns true if the shell is at its prompt, but part of the typed line hasn't been echoed yet. */
 		hasPendingEcho(): boolean;
+		/** Returns the output that has been written, but hasn't reached `onOutput` yet. */
+		pendingOutput(): string;
 		onOutput(listener: (text: string) => void): void;
 	};
 	/** Runs a command line outside the terminal, and calls `done` when it exits. */

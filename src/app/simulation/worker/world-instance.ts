@@ -5,7 +5,8 @@ import { History } from './history.ts';
 import type { WorldFactory, WorldApi } from './world-api.ts';
 
 export interface WorldListener {
-	add(event: SeenEvent): void;
+	/** @param pending for a command's start or end, the output that its terminal has yet to deliver */
+	add(event: SeenEvent, pending?: string): void;
 	print(machine: string, text: string): void;
 	announce(input: Input): void;
 }
@@ -35,17 +36,22 @@ export class WorldInstance {
 		this.world = world;
 		const { sim } = world;
 		if (hasHistory) this.history = new History(world.view);
+		const terminals = new Map<string, ReturnType<WorldApi['terminal']>>();
 		const handleEvent = (event: SeenEvent): void => {
 			const isAction = event.type === 'command' || event.type === 'fault';
 			if (isAction && this.lesson?.isInHistory) event = { ...event, isHistory: true };
 			this.history?.add(event);
-			this.listener?.add(event);
+			const terminal =
+				event.type === 'command' || event.type === 'command.end' ? terminals.get(event.where) : undefined;
+			this.listener?.add(event, terminal?.pendingOutput());
 		};
 		// Include the events that were traced while the world was being constructed.
 		for (const event of sim.trace.retained) handleEvent(event);
 		sim.trace.listen(handleEvent);
 		for (const { name } of world.machines) {
-			world.terminal(name).onOutput((text) => {
+			const terminal = world.terminal(name);
+			terminals.set(name, terminal);
+			terminal.onOutput((text) => {
 				this.history?.print(name, sim.now, text);
 				this.listener?.print(name, text);
 			});

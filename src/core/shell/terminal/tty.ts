@@ -114,6 +114,11 @@ export class Tty implements TerminalControl {
 		return () => this.resizeListeners.delete(listener);
 	}
 
+	/** Output that has been written, but not yet delivered. */
+	get pendingOutput(): string {
+		return this.outgoing;
+	}
+
 	/** Calls `listener` once all pending output has been delivered, or immediately if the terminal has closed. */
 	whenShown(listener: () => void): void {
 		if (this.outgoing === '' || this.scope.isEnded) listener();

@@ -42,6 +42,8 @@ it('reads each result in one paragraph, also if it repeats', async () => {
 	expect(await hear('docker swarm join-token -q worker\r')).toEqual(like(/^boss: SWMTKN-1-\w{4}…\.$/));
 	expect(await hear('true\r')).toEqual([en.live.finished('boss')]);
 	expect(await hear('echo a\recho b\r')).toEqual(['boss: a. boss: b.']);
+	// The terminal is still showing the typed line when this command ends.
+	expect(await hear(`echo c #${'x'.repeat(600)}\r`)).toEqual(['boss: c.']);
 	expect(await hear('seq 99\r')).toEqual([`boss: 1. 2. 3. 4. 5. 6. …. 97. 98. 99. ${en.live.shortened(99)}`]);
 });
 
