@@ -35,7 +35,7 @@
 </script>
 
 <!-- The buttons stay focusable at both ends, so that the arrow keys keep working. -->
-<div class="steps" role="group" aria-label={t.openLong}>
+<div class="steps" role="toolbar" aria-label={t.openLong}>
 	<button
 		class="button small"
 		aria-label={t.previous}
