@@ -3,6 +3,7 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import {
+	axe,
 	enterTerminal,
 	inTerminal,
 	prompted,

@@ -184,7 +184,7 @@
 	bind:contentRect={size}
 	{@attach highlightFromText(session)}
 >
-	<LiveRegion {session} {announcer} />
+	<LiveRegion {session} {announcer} last={frame?.last} />
 	<StepScroller {session} here={`${lesson.id}/${step.id}`} onclick={handleClick}>
 		{#if ending && lessonNav.isPractice}<ending.PracticeNote />{/if}
 		{#if incident}<incident.Head />
