@@ -11,7 +11,7 @@
 	const pause = watchPause(() => session);
 </script>
 
-<div>
+<div data-playing={session.playback.isRunning}>
 	{#if session.facts.isCopy}
 		<!-- The goals have the button that leaves a test's copy. -->
 	{:else if session.facts.pastView}
