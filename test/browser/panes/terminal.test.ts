@@ -234,7 +234,7 @@ it("a phone's input box offers the shell's history and completion as editable te
 it("a phone's card runs on one tap and shows its result, or opens its command for editing", async () => {
 	const page = await site.open('#/lesson/first-swarm/join', PHONE);
 	const cards = page.locator('#lesson .command');
-	const card = cards.first().locator('.body');
+	const card = cards.first().locator('> .body');
 	await prompted(page, 'mgr1');
 	await card.tap({ trial: true });
 	const { y } = (await card.boundingBox())!;
@@ -256,7 +256,7 @@ it("a phone's card runs on one tap and shows its result, or opens its command fo
 it("a tablet runs a card on one tap, has the phone's keys, and doesn't open its keyboard", async () => {
 	const page = await site.open('#/lesson/first-swarm', TABLET);
 	await prompted(page, 'mgr1');
-	await page.locator('#lesson .command .body').tap();
+	await page.locator('#lesson .command > .body').tap();
 	await shows(page, 'mgr1', /join-token manager[^]*\$$/);
 	await page.getByRole('button', { name: en.terminal.earlier }).tap();
 	await shows(page, 'mgr1', /\$ docker swarm init$/);

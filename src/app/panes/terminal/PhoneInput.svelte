@@ -110,7 +110,7 @@
 				aria-label={t.input(machine)}
 				autocapitalize="none"
 				autocomplete="off"
-				autocorrect="off"
+				{...{ autocorrect: 'off' }}
 				spellcheck="false"
 				enterkeyhint="send"></textarea>
 		</div>
