@@ -14,6 +14,7 @@ export default {
 				// Missing somewhere, but the page works without them.
 				ignore: [
 					'css-media-scripting',
+					'css-resize',
 					'css-scrollbar',
 					'css-selection',
 					'css-touch-action',

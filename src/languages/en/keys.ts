@@ -10,7 +10,7 @@ const groups: Group[] = [
 			['Alt+[ ]', "Previous step, or next step once you've finished this one"],
 			['Alt+PgUp PgDn', 'The same, on any keyboard layout, and also while you type'],
 			['PgUp PgDn', 'While you watch a lesson: step back or forward'],
-			['Enter', 'On a command: type it, then run it'],
+			['Enter', 'On a command: run it'],
 			['1–4', 'In a question: choose an answer'],
 			['Alt+H', 'Show the next hint'],
 			[`Alt+${DIAGRAM_KEYS}`, 'Switch to another diagram'],

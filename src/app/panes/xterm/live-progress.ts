@@ -3,11 +3,16 @@ import { widthOf } from './scrolling/tables.ts';
 
 /** Matches an update of one line, as from `docker service scale` or `docker pull`. A new line begins with a line feed. */
 const LINE = /(?<added>\r\n(?=\x1b\[1A))?\x1b\[(?<up>\d{1,3})A\x1b\[2K\r(?<line>[^\r\n\x1b]*)\r\x1b\[\d+B/;
-const BUILD_FRAME = /(?:\x1b\[\d+A\r\x1b\[J)?(?<build>\[\+\] Building \d.*\r+\n(?:(?:\x1b\[[\d;]*m)? => .*\r+\n)*)/;
+/** Matches the first line of a frame of `docker build`, or one of its rows. */
+const BUILD_LINE = /(?:\x1b\[\d+A\r\x1b\[J|^)(?<build>\[\+\] Building \d.*\r\n)|^(?<row>(?:\x1b\[[\d;]*m)? => .*)\r\n/;
 /** Matches a frame of Compose's table, or the sequence that erases it. */
 const COMPOSE_FRAME = /\x1b\[\?25l(?:\x1b\[\d+A)?\x1b\[0G(?<compose>\[\+\] [^]*?)\x1b\[\?25h|\x1b\[\d+A\x1b\[0G\x1b\[J/;
-const UPDATE = new RegExp([LINE, BUILD_FRAME, COMPOSE_FRAME].map(({ source }) => source).join('|'), 'g');
-const MOVES_UP = /\x1b\[\d+A/;
+const UPDATE = new RegExp([LINE, BUILD_LINE, COMPOSE_FRAME].map(({ source }) => source).join('|'), 'gm');
+/** Output arrives in pieces. These match an unfinished update at the end of one, before and during a display. */
+const UNFINISHED_FIRST =
+	/(?:\x1b\[1A(?:\x1b\[2K(?:\r[^\r\n\x1b]*\r?)?)?|\x1b\[\?25l(?:\x1b\[\d+A)?(?:\x1b\[0G(?:[^\x1b]|\x1b\[[\d;]*m)*)?)$/;
+const UNFINISHED = /^(?:\r\n)?(?:[^\n\x1b]|\x1b\[[\d;]*[AGJKm])*$/;
+const MOVES_UP = /\x1b\[(\d+)A/;
 const MIN_BAR = 10;
 
 const cellsOf = (line: string): number => widthOf(line.replace(/\x1b\[[\d;]*m/g, ''));
@@ -19,6 +24,9 @@ const cellsOf = (line: string): number => widthOf(line.replace(/\x1b\[[\d;]*m/g,
  */
 export class LiveProgress {
 	private lines: string[] = [];
+	private isBuild = false;
+	/** Output that may be the start of an update. */
+	private held = '';
 	/** The echo of keys that were typed below the display. */
 	private echo = '';
 	/** What's on the screen, and the number of rows that it takes above the cursor. */
@@ -28,14 +36,24 @@ export class LiveProgress {
 	constructor(private readonly room: () => TerminalSize & { visibleColumns: number }) {}
 
 	/** Returns what to write to the terminal for a program's output. */
-	render(output: string): string {
+	render(piece: string): string {
+		const output = this.held + piece;
 		let shown = '';
 		let from = 0;
 		for (const { 0: update, index, groups } of output.matchAll(UPDATE)) {
+			const { added, up, line, build, row, compose } = groups!;
+			if (row !== undefined && !(this.isBuild && index === from)) continue;
 			shown += this.pass(output.slice(from, index));
 			from = index + update.length;
-			const { added, up, line, build, compose } = groups!;
-			if (!MOVES_UP.test(update)) shown += this.finish();
+			if (row !== undefined) {
+				this.lines.push(row);
+				continue;
+			}
+			const rowsUp = Number(MOVES_UP.exec(update)?.[1] ?? 0);
+			if (rowsUp === 0) shown += this.finish();
+			// Take over the rows that were printed before the display could be recognised.
+			else if (this.lines.length === 0 && !added && (line === undefined || rowsUp === 1)) this.drawn.rows = rowsUp;
+			this.isBuild = build !== undefined;
 			if (line === undefined) this.lines = (build ?? compose ?? '').split('\n').slice(0, -1);
 			else {
 				if (added) this.lines.push('');
@@ -44,7 +62,9 @@ export class LiveProgress {
 				this.lines[this.lines.length - Number(up)] = line;
 			}
 		}
-		return shown + this.pass(output.slice(from)) + this.draw();
+		const rest = output.slice(from);
+		this.held = this.lines.length > 0 && UNFINISHED.test(rest) ? rest : (UNFINISHED_FIRST.exec(rest)?.[0] ?? '');
+		return shown + this.pass(rest.slice(0, rest.length - this.held.length)) + this.draw();
 	}
 
 	/** Returns the sequence that removes the display from the screen. Write it before a resize, and `draw` afterwards. */
@@ -82,6 +102,7 @@ export class LiveProgress {
 		this.echo = '';
 		const text = this.draw(Infinity);
 		this.lines = [];
+		this.isBuild = false;
 		this.drawn = { text: '', rows: 0 };
 		return text + echo;
 	}

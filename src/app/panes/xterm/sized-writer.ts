@@ -82,7 +82,7 @@ export class SizedWriter {
 			// In replayed output, the narrowest size is the container's. Wider ones may be for tables.
 			this.noteColumns = Math.min(this.noteColumns, size?.columns ?? Infinity);
 			const wrapped = withWrappedNotes(text, this.noteColumns);
-			// `LiveProgress` needs whole updates, but a real machine's output can be split anywhere.
+			// `LiveProgress` only knows the simulated programs' escape sequences.
 			const shown = withClearPrompts(
 				this.printedFor ? this.progress.render(wrapped) : withBrokenProgress(wrapped, this.planned.columns)
 			);

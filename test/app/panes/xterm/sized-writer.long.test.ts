@@ -131,7 +131,7 @@ it('wraps a replayed note for the container, even if a table had widened the ter
 	expect(linesOf(screen.terminal)).toEqual(['ID', "Swarmlab doesn't simulate", 'plugins.']);
 });
 
-/** Runs a command while its terminal goes through `sizes`. Returns its output as drawn live, and after a reload. */
+/** Runs a command while its terminal goes through `sizes`. Returns its output as drawn live, at once and in pieces. */
 async function progressOf(command: string, ...sizes: [columns: number, rows: number][]): Promise<string[][]> {
 	const cluster = { machines: numberedMachines(1, 0), formed: true, network: DEFAULT_NETWORK };
 	const world = createWorld({ version: 1, seed: 1, era: '28.2', cluster, lesson: '', inputs: [], end: 0 });
@@ -149,7 +149,11 @@ async function progressOf(command: string, ...sizes: [columns: number, rows: num
 	}
 	const again = newScreen(live.writer.size);
 	await again.draw(printed);
-	return [live, again].map(({ terminal }) => {
+	// A machine can split its output anywhere outside an escape sequence.
+	const split = newScreen(live.writer.size);
+	const pieces = printed.match(/\x1b\].*?\x07|\x1b\[[\d;?]*[a-z]|\[\+\] Building.*\r\n|[^\x1b\r\n]{1,9}|[^]/gi)!;
+	await Promise.all(pieces.map((piece) => split.draw(piece)));
+	return [live, again, split].map(({ terminal }) => {
 		const lines = linesOf(terminal).map((line) => line.replace(/ +\[=*> *\]/, '').replace(/ +/g, ' '));
 		return lines.slice(lines.indexOf('above'));
 	});

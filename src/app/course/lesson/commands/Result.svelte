@@ -48,29 +48,27 @@
 		stopCommand(session, machine);
 	}
 
-	function follow(output: HTMLElement): () => void {
+	function follow(box: HTMLElement): () => void {
 		const observer = new ResizeObserver(() => {
-			if (isFollowed || output.closest('[data-watched]')) bringIntoView(output);
+			if (isFollowed || box.closest('[data-watched]')) bringIntoView(box);
 		});
-		observer.observe(output);
+		observer.observe(box);
 		return () => observer.disconnect();
 	}
 </script>
 
 {#if isRunning || excerpt?.parts.length !== 0}
-	<div class="result">
-		<div {@attach follow}>
-			{#if excerpt}
-				<div class="output">
-					{#if excerpt.hasEarlier}<p class="cut">⋯</p>{/if}
-					{#each excerpt.parts as part, i (i)}
-						{#if typeof part === 'string'}<p>{part}</p>{:else}<ResultTable {...part} {quotes} />{/if}
-					{/each}
-					{#if excerpt.hasLater}<p class="cut">⋯</p>{/if}
-				</div>
-			{/if}
-			{#if isRunning && narrow.front === 'lesson' && !lessonNav.watch}<Hanging {session} {machine} />{/if}
-		</div>
+	<div class="result" {@attach follow}>
+		{#if excerpt}
+			<div class="output">
+				{#if excerpt.hasEarlier}<p class="cut">⋯</p>{/if}
+				{#each excerpt.parts as part, i (i)}
+					{#if typeof part === 'string'}<p>{part}</p>{:else}<ResultTable {...part} {quotes} />{/if}
+				{/each}
+				{#if excerpt.hasLater}<p class="cut">⋯</p>{/if}
+			</div>
+		{/if}
+		{#if isRunning && narrow.front === 'lesson' && !lessonNav.watch}<Hanging {session} {machine} />{/if}
 		{#if !lessonNav.watch}
 			<div class="actions">
 				{#if narrow.hasTerminal}

@@ -9,7 +9,7 @@ const ROWS = 7;
 const COLUMNS = 44;
 /** Matches the progress lines of tasks and image layers, unless they report an error. */
 const ROUTINE =
-	/^(?:\d+\/\d+|\w{12}):(?: (?:new|pending|assigned|accepted|preparing|ready|starting|running|complete|Waiting|Pull\w* .*|Push\w+.*|Download.*|Extracting.*))?$|^ => (?!ERROR|WARN|=> naming)/;
+	/^(?:\d+\/\d+|\w{12}):(?: (?:new|pending|assigned|accepted|preparing|ready|starting|running|complete|Waiting|(?:Pull|Push|Download|Extracting).*))?$|^ => (?!ERROR|WARN|=> naming)/;
 const TOKEN = /(SWMTKN-1-\w{4})[\w-]+/g;
 
 /**

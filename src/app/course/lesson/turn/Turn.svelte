@@ -6,6 +6,7 @@
 	import { shortPath } from '../../../../core/lesson/files/file-names.ts';
 	import { isTurnTaken } from '../../../../core/lesson/turn/turn.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
+	import { speech } from '../../../ui/dom/speech.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import type { BlockProps } from '../blocks.ts';
 	import { watchChange } from '../blocks/watch-change.svelte.ts';
@@ -43,6 +44,12 @@
 	let isNext = $derived(
 		change ? !isDone && first > guide.lastAction : cards.some((card) => card === guide.nextAction?.block)
 	);
+
+	let wasOpen = false;
+	$effect(() => {
+		if (isDone && wasOpen) speech.react(t.finished(textContentOf(block.html)));
+		wasOpen = !isDone && session.phase === 'live' && !session.time.isInPast;
+	});
 </script>
 
 <div
@@ -66,7 +73,7 @@
 			<button class="place" aria-label={t.terminal(machine)} onclick={() => app.openTerminal(machine)}>{machine}</button
 			>
 		{/each}
-		<span class="state" role="status">
+		<span class="state">
 			{#if isDone}
 				<Icon name="check" size={13} /><span aria-hidden="true">{t.done}</span>
 				<span class="visually-hidden">{t.finished(textContentOf(block.html))}</span>
