@@ -7,7 +7,7 @@ import { OutputCapture } from '../../../../src/app/simulation/worker/output-capt
 /** Sends each piece of output from the worker to the page in a frame of its own. */
 function result(code: number | undefined, ...pieces: string[]): CommandResult {
 	const [capture, outputs] = [new OutputCapture(), new Outputs()];
-	capture.begin('mgr1', 1);
+	capture.begin('mgr1', 1, '');
 	for (const piece of pieces) {
 		capture.add('mgr1', piece);
 		for (const output of capture.take()) outputs.add(output);

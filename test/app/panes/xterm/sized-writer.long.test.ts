@@ -149,9 +149,11 @@ async function progressOf(command: string, ...sizes: [columns: number, rows: num
 	}
 	const again = newScreen(live.writer.size);
 	await again.draw(printed);
-	// A machine can split its output anywhere outside an escape sequence.
+	// A machine can split the progress anywhere outside an escape sequence.
 	const split = newScreen(live.writer.size);
-	const pieces = printed.match(/\x1b\].*?\x07|\x1b\[[\d;?]*[a-z]|\[\+\] Building.*\r\n|[^\x1b\r\n]{1,9}|[^]/gi)!;
+	const pieces = printed.match(
+		/^[^]*?above\r\n|\x1b\].*?\x07|\x1b\[[\d;?]*[a-z]|\[\+\] Building.*\r\n|[^\x1b\r\n]{1,9}|[^]/gi
+	)!;
 	await Promise.all(pieces.map((piece) => split.draw(piece)));
 	return [live, again, split].map(({ terminal }) => {
 		const lines = linesOf(terminal).map((line) => line.replace(/ +\[=*> *\]/, '').replace(/ +/g, ' '));
