@@ -3,5 +3,6 @@ export const narrow = {
 	enlarge: 'Enlarge the diagram',
 	shrink: 'Shrink the diagram',
 	more: 'Hints and more',
+	notOver: 'Finish this step first. The ⋯ menu has help.',
 	diagrams: 'Other diagrams and the timeline'
 };

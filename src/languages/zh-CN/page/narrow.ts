@@ -4,5 +4,6 @@ export const narrow: PageTexts['narrow'] = {
 	enlarge: '放大图示',
 	shrink: '缩小图示',
 	more: '提示和更多操作',
+	notOver: '先完成这一步。需要帮助可以打开 ⋯ 菜单。',
 	diagrams: '其他图示和时间线'
 };

@@ -117,7 +117,7 @@
 			!frame && row('replicas', settings.t.narrow.diagrams, () => (workspace.area = 'diagram'))
 		].filter((one) => one !== false);
 	});
-	let why = $derived(next ? t.notOver : t.notOverLast);
+	let why = $derived(isFolded ? settings.t.narrow.notOver : next ? t.notOver : t.notOverLast);
 
 	$effect(() => {
 		workspace.onTurn = (by) => {
