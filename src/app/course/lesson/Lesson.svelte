@@ -116,6 +116,12 @@
 			untrack(() => saving.saveProgress());
 	});
 
+	// The ending must not stay hidden behind the terminal in which the learner has earned it.
+	let isEnded = $derived(isAtEnd && (incident ? true : guide.isOver));
+	$effect(() => {
+		if (narrow && isEnded) workspace.showLesson();
+	});
+
 	// Number of finished commands. When it changes, a partly visible question is scrolled into view, but never past a
 	// command that comes first.
 	let ended = $derived([...guide.runs.values()].filter(({ code }) => code !== undefined).length);

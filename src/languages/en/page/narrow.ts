@@ -4,5 +4,7 @@ export const narrow = {
 	shrink: 'Shrink the diagram',
 	more: 'Hints and more',
 	notOver: 'Finish this step first. The ⋯ menu has help.',
+	lessonDone: 'Lesson complete.',
+	unread: 'with new text',
 	diagrams: 'Other diagrams and the timeline'
 };

@@ -119,7 +119,8 @@
 		expandedStep = isOpen && urgent === '' ? guide.step.id : undefined;
 	}
 	let hasList = $derived(guide.goals.length > 0 || hasLine || isCopy || obstacleView !== undefined);
-	let done = $derived(isLast && !lessonNav.isPractice ? t.lessonDone : t.stepDone);
+	let lessonDone = $derived(narrow ? settings.t.narrow.lessonDone : t.lessonDone);
+	let done = $derived(isLast && !lessonNav.isPractice ? lessonDone : t.stepDone);
 </script>
 
 {#snippet line()}

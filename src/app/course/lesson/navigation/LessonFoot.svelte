@@ -149,7 +149,7 @@
 	{#if lessonNav.isSkipping || isRefused}<p class="why">{lessonNav.isSkipping ? t.skipping : why}</p>{/if}
 </div>
 <footer class:narrow>
-	{#if narrow}<PaneSwitch {session} />{/if}
+	{#if narrow}<PaneSwitch {session} blocks={guide.open.length} />{/if}
 	{#if isFolded}
 		{@render goal?.()}
 	{:else if lessonNav.isPractice}
@@ -238,7 +238,12 @@
 		padding: 0.1875rem 0.375rem;
 	}
 
+	.narrow > :global(.switch) {
+		margin-right: auto;
+	}
+
 	.narrow .next {
+		margin-left: 0;
 		padding-inline: 0.625rem 0.25rem;
 	}
 

@@ -5,10 +5,15 @@
 	import Icon from '../../../ui/icons/Icon.svelte';
 	import { useNarrow } from '../narrow.ts';
 
-	let { session }: { session: Session } = $props();
+	/** `blocks` is the number of the step's blocks that have been revealed. */
+	let { session, blocks = 0 }: { session: Session; blocks?: number } = $props();
 	const { settings, workspace } = useApp();
 	const narrow = useNarrow()!;
 	let other = $derived<'lesson' | 'terminal'>(narrow.front === 'lesson' ? 'terminal' : 'lesson');
+	let seen = $state(Infinity);
+	$effect(() => {
+		if (narrow.front === 'lesson') seen = blocks;
+	});
 
 	function change(): void {
 		if (other === 'lesson') return workspace.showLesson();
@@ -19,11 +24,17 @@
 </script>
 
 {#if narrow.hasTerminal || other === 'lesson'}
-	<button class="button switch" onclick={change}><Icon name={other} />{settings.t.pane[other]}</button>
+	<button class="button switch" onclick={change}
+		><Icon name={other} />{settings.t.pane[other]}{#if other === 'lesson' && blocks > seen}<span
+				role="img"
+				aria-label={settings.t.narrow.unread}
+			></span>{/if}</button
+	>
 {/if}
 
 <style>
 	.button.switch {
+		position: relative;
 		flex: none;
 		flex-direction: column;
 		gap: 0.125rem;
@@ -32,5 +43,14 @@
 		padding: 0 0.25rem;
 		font-size: 0.75rem;
 		line-height: 1;
+	}
+
+	span {
+		position: absolute;
+		inset: 0.1875rem 0.1875rem auto auto;
+		padding: 0.25rem;
+		border: 1px solid var(--outline);
+		border-radius: 50%;
+		background: var(--honey);
 	}
 </style>
