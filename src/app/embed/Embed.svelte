@@ -254,7 +254,7 @@
 		font-size: 0.9375rem;
 	}
 
-	main :global(.lesson footer) {
+	main > :global(.text .lesson footer) {
 		min-height: calc(2.875rem + 1px);
 		padding: 0 0.375rem;
 	}
@@ -267,6 +267,8 @@
 		--tab-padding: 0.5625rem;
 	}
 
+	/* Below a diagram, hide the keys until the input is focused, to leave space for output. */
+	main :global(.stage + .lower .input:not(:focus-within) .above:not(:has(.token))),
 	.readonly :global(.pane .input) {
 		display: none;
 	}

@@ -195,6 +195,8 @@ describe('a running lesson', () => {
 		await page.mouse.wheel(0, 60);
 		await expect.poll(scrolled).toBe(before + 60);
 		await frame.locator('.xterm-screen').first().click();
+		await page.keyboard.type('echo $((6000 + 543))\n');
+		await expect.poll(() => frame.locator('#spoken').textContent()).toContain('6543');
 		await page.keyboard.type('seq 200\n');
 		await expect.poll(() => frame.evaluate(() => window.swarmlab.screen())).toContain('200\nroot@manager');
 		await page.mouse.wheel(0, -120);

@@ -199,6 +199,7 @@ it('keeps the diagram in view on a phone, follows requests and changes, and says
 		panel().locator('[data-name][aria-selected=true]').getAttribute('data-name');
 	await button(0).click();
 	await expect.poll(() => status(0)).toBe('Ran on alpha');
+	await expect.poll(() => panel().locator('#spoken').textContent()).toContain('converged');
 	await panel().locator('#diagram [data-mark]').first().waitFor();
 	expect(await main()).toBe('replicas');
 	await output('curl -s 127.0.0.1');

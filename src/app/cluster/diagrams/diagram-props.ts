@@ -7,7 +7,7 @@ import type { StillOf } from '../../../core/view/moments/story.ts';
 export type DiagramSize = 'focus' | 'peek' | 'phone';
 
 /** The height, in px, that the phone layouts need for all their details. */
-const MIN_PHONE_HEIGHT = 300;
+const MIN_PHONE_HEIGHT = 260;
 
 /** Returns true in a narrow and low panel, such as the one above a phone's lesson. Diagrams drop details to fit it. */
 export const isStrip = (size: DiagramSize, height: number): boolean => size === 'phone' && height < MIN_PHONE_HEIGHT;

@@ -120,7 +120,7 @@ export const replicas: ClusterTexts['replicas'] = {
 			case 'missing':
 				return '缺失';
 			case 'lost':
-				return { runs: '仍在运行', unnoticed: '没有运行', down: `节点失联 ${lasting(age)}` }[task.lost || 'down'];
+				return { runs: '仍在运行', unnoticed: '没有运行', down: '节点失联' }[task.lost || 'down'];
 			case 'pending':
 				return task.err || '等待分配节点';
 			case 'running':

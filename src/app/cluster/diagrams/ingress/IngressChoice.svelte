@@ -85,6 +85,11 @@
 		}
 	}
 
+	/* Leave the strip above a phone's lesson to the drawing. The enlarged diagram has these controls. */
+	:global([data-front]:not([data-front='diagram'])) .choice {
+		display: none;
+	}
+
 	/* Hide the drop-down in figures that aren't interactive. */
 	:global(figure [inert]) select {
 		display: none;

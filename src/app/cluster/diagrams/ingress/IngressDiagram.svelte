@@ -31,8 +31,6 @@
 	}
 
 	const MAX_LANES = 8;
-	/** The height of the drop-down list and its caption on a phone, in px. */
-	const CHOICE_HEIGHT = 74;
 
 	let { view: current, speed, playing, size, language, still, onfocus, onmenu, onshow }: Props = $props();
 	const motion = new MotionState();
@@ -140,7 +138,7 @@
 				>{all ? t.fewerNodes : t.allNodes(view.rows.length)}</button
 			>
 		{/if}
-		{#if !peek && !isIdle && !still && (!isLow || layout.height + CHOICE_HEIGHT <= height)}<IngressChoice
+		{#if !peek && !isIdle && !still}<IngressChoice
 				{view}
 				{language}
 				namesPorts={layout.hasHiddenPorts}

@@ -11,8 +11,7 @@
 	import type { DiagramProps } from '../diagram.ts';
 	import { reuseIfEqual } from '../frame/reuse-unchanged.ts';
 	import DrawingOrText from '../frame/DrawingOrText.svelte';
-	import { isStrip } from '../diagram-props.ts';
-	import { availableSpace, measuredSize } from '../frame/size.svelte.ts';
+	import { measuredSize } from '../frame/size.svelte.ts';
 	import RolloutDiagram from './RolloutDiagram.svelte';
 
 	let { source, now, speed, playing, form, narrow, language, onpick, onlook, presentStep }: DiagramProps = $props();
@@ -47,7 +46,6 @@
 	/** On phones, put the controls below the chart, because vertical space is scarce. */
 	let isBelow = $derived(form === 'full' && narrow);
 	const controls = measuredSize(190, 30);
-	const panel = availableSpace('phone', 0, Infinity);
 
 	/** Shows the rollout at the time `at`. If that is the latest rollout, the diagram follows new rollouts again. */
 	function turnTo(at: number | undefined): void {
@@ -102,7 +100,7 @@
 			/>
 		{/snippet}
 	</DrawingOrText>
-	{#if isBelow && !isStrip('phone', panel.height)}{@render choices()}{/if}
+	{#if isBelow}{@render choices()}{/if}
 </div>
 
 <style>
@@ -149,6 +147,11 @@
 
 	button[aria-disabled='false']:hover {
 		background: var(--hover);
+	}
+
+	/* Leave the strip above a phone's lesson to the drawing. The enlarged diagram has these controls. */
+	:global([data-front]:not([data-front='diagram'])) .episodes {
+		display: none;
 	}
 
 	/* Hide the controls in figures that aren't interactive. */
