@@ -254,6 +254,16 @@
 		font-size: 0.9375rem;
 	}
 
+	/* Below a diagram, a question only fits with its answers side by side. */
+	main :global(.stage + .lower [data-answers]) {
+		display: grid;
+		grid-template-columns: repeat(auto-fit, minmax(9rem, 1fr));
+	}
+
+	main :global(.stage + .lower [data-question] h2) {
+		font-size: 0.875rem;
+	}
+
 	main > :global(.text .lesson footer) {
 		min-height: calc(2.875rem + 1px);
 		padding: 0 0.375rem;
@@ -267,22 +277,13 @@
 		--tab-padding: 0.5625rem;
 	}
 
-	/* Below a diagram, hide the keys until the input is focused, to leave space for output. */
-	main :global(.stage + .lower .input:not(:focus-within) .above:not(:has(.token))),
-	.readonly :global(.pane .input) {
+	.readonly :global(:is(.pane .input, .pane .keys, .command .edit)) {
 		display: none;
 	}
 
 	/* In short frames, hide the goals while a question is open, to make space for its answers. */
 	@media (max-height: 459.98px) {
 		main :global(.lesson:has([data-question]) .goals) {
-			display: none;
-		}
-	}
-
-	/* In short frames, hide the suggestions to make space for the terminal, unless they offer a join token. */
-	@media (max-height: 639.98px) {
-		.embed :global(.pane .chips:not(:has(.token))) {
 			display: none;
 		}
 	}

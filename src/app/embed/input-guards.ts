@@ -22,6 +22,7 @@ export function blockInput(): void {
 	const refuse = (event: Event): void => {
 		const isTab = event instanceof KeyboardEvent && event.key === 'Tab';
 		if (!(event.target as Element).closest(event.type === 'click' ? '.command, .file-card' : '.xterm')) return;
+		if ((event.target as Element).closest('.all-output')) return;
 		event.stopImmediatePropagation();
 		if (!isTab) event.preventDefault();
 	};

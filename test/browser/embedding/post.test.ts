@@ -207,6 +207,9 @@ it('keeps the diagram in view on a phone, follows requests and changes, and says
 	await output('docker service scale -d web=2');
 	await expect.poll(main).toBe('replicas');
 	expect(await panel().locator('#terminal').isVisible()).toBe(true);
+	await panel().getByRole('button', { name: 'Terminal', exact: true }).click();
+	await panel().locator('#diagram').waitFor({ state: 'detached' });
+	await panel().getByRole('tab', { name: 'Replicas' }).click();
 
 	await output('docker service create -d --name lost --constraint node.labels.a==b nginx');
 	for (const [width, layout] of [

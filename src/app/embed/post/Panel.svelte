@@ -14,7 +14,7 @@
 	import { arrangePanel } from './arrange-panel.ts';
 
 	let { app, notes }: { app: EmbedState; notes: Snippet } = $props();
-	let { session, settings, options } = $derived(app);
+	let { session, settings, workspace, options } = $derived(app);
 	let t = $derived(PANEL_TEXTS[settings.language]);
 	let views = $derived(viewsFor(session, settings.language));
 	let width = $state(innerWidth);
@@ -22,6 +22,20 @@
 	let layout = $derived(arrangePanel(width, height));
 	/** A panel that's at least this many pixels high is at the window's side, because a sheet is lower. */
 	const SIDE_HEIGHT = 500;
+	let isLow = $derived(layout === 'narrow' && height < SIDE_HEIGHT);
+	/** True if the reader has given a low panel to the terminal alone. */
+	let isTerminalWhole = $state(false);
+
+	function toggleTerminal(): void {
+		isTerminalWhole = !isTerminalWhole;
+		workspace.showTerminal();
+	}
+
+	/** A diagram's tab brings the diagram back, and a tap on the terminal makes room for typing. */
+	function followTap({ target }: MouseEvent): void {
+		if ((target as Element).closest('.head [role=tab]')) isTerminalWhole = false;
+		else if (settings.touch && (target as Element).closest('.xterm')) isTerminalWhole = true;
+	}
 
 	const collapse = (): void => app.emit({ type: 'fold' });
 
@@ -36,13 +50,27 @@
 	}
 </script>
 
-<svelte:window onkeydowncapture={collapseOnEscape} bind:innerWidth={width} bind:innerHeight={height} />
+<svelte:window
+	onclickcapture={followTap}
+	onkeydowncapture={collapseOnEscape}
+	bind:innerWidth={width}
+	bind:innerHeight={height}
+/>
 
-<main data-layout={layout}>
+<main class:low={isLow} data-layout={layout}>
 	<h1 class="visually-hidden">{app.title}</h1>
 	<div class="head">
 		<DiagramTabs names={app.panels} />
 		<div class="buttons">
+			{#if isLow}
+				<button
+					class="icon-button"
+					aria-label={settings.t.pane.terminal}
+					title={settings.t.pane.terminal}
+					aria-pressed={isTerminalWhole}
+					onclick={toggleTerminal}><Icon name="terminal" /></button
+				>
+			{/if}
 			{#if options.controls.has('share')}<ShareButton />{/if}
 			{#if options.controls.has('reset')}<ResetButton label={t.restart} question={t.restartTitle} />{/if}
 			<button class="button ghost small hide" title={t.hideWhat} onclick={collapse}
@@ -61,6 +89,7 @@
 					{session}
 					{views}
 					{terminal}
+					areas={isLow && isTerminalWhole ? ['terminal'] : ['diagram', 'terminal']}
 					panels={[]}
 					onmachine={app.onmachine}
 					hasTimeBar={false}
@@ -147,17 +176,8 @@
 		padding-block: 0.25rem;
 	}
 
-	main :global(.input .line) {
-		grid-template-columns: minmax(0, 1fr) 3.25rem;
-	}
-
-	/* Hide the machine name to leave space for typing. The tab already shows it. */
-	main :global(.input .line .machine) {
-		display: none;
-	}
-
-	/* On phones, hide the row above the input until it's focused, to leave space for output. */
-	main :global(.input:not(:focus-within) .above) {
+	/* Below a sheet's diagram, the output needs the command field's room. */
+	.low :global(.stage + .lower .input) {
 		display: none;
 	}
 </style>
