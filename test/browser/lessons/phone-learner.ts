@@ -20,7 +20,7 @@ export class PhoneLearner extends Learner {
 	protected override async setPlaying(playing: boolean, speed = 100): Promise<void> {
 		if (!playing) return pauseClock(this.page);
 		await this.page.evaluate((factor) => (window.swarmlab.speed(factor), window.swarmlab.play()), speed);
-		await this.page.waitForSelector('[data-playing=true]');
+		await this.page.waitForSelector('[data-playing=true]', { state: 'attached' });
 	}
 
 	override async predict(number: number): Promise<void> {
