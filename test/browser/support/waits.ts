@@ -88,7 +88,7 @@ export async function waitForAnimations(page: Page): Promise<void> {
 /** Pauses virtual time, and waits until the page shows the time at which it stopped. */
 export async function pauseClock(page: Page): Promise<void> {
 	await page.evaluate(() => window.swarmlab.pause());
-	await page.waitForSelector(':is(#time, .time-tools)[data-playing=false]');
+	await page.waitForSelector(':is(#time, .time-tools, #explanation div)[data-playing=false]', { state: 'attached' });
 }
 
 /** Waits until some virtual time has passed. */
