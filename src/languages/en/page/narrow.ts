@@ -6,5 +6,6 @@ export const narrow = {
 	notOver: 'Finish this step first. The ⋯ menu has help.',
 	lessonDone: 'Lesson complete.',
 	unread: 'with new text',
+	urgent: 'Something is in your way. Tap the goal to see what.',
 	diagrams: 'Other diagrams and the timeline'
 };

@@ -24,7 +24,7 @@
 	}
 
 	let { session, compact = false, foot }: Props = $props();
-	const { settings, lessonNav } = useApp();
+	const { settings, lessonNav, workspace } = useApp();
 	const narrow = useNarrow();
 	const { guide } = lessonNav;
 	let t = $derived(settings.t.goals);
@@ -113,10 +113,13 @@
 	let scene = $derived(`${guide.step.id} ${urgent} ${isFinished}`);
 	/** The scene in which the learner has opened or closed the list. */
 	let toggledIn = $state<string>();
-	let isOpen = $derived(!narrow || (urgent !== '') !== (toggledIn === scene));
+	let isWanted = $derived((urgent !== '') !== (toggledIn === scene));
+	/** The list would leave the terminal no room, so it only opens below the text. */
+	let isOpen = $derived(!narrow || (isWanted && narrow.front === 'lesson'));
 	function toggle(): void {
-		toggledIn = toggledIn === scene ? undefined : scene;
-		expandedStep = isOpen && urgent === '' ? guide.step.id : undefined;
+		if (isOpen || !isWanted) toggledIn = toggledIn === scene ? undefined : scene;
+		expandedStep = isWanted && urgent === '' ? guide.step.id : undefined;
+		workspace.showLesson();
 	}
 	let hasList = $derived(guide.goals.length > 0 || hasLine || isCopy || obstacleView !== undefined);
 	let lessonDone = $derived(narrow ? settings.t.narrow.lessonDone : t.lessonDone);
@@ -132,7 +135,11 @@
 	</GoalLine>
 {/snippet}
 
-{#if !isOpen && note !== '' && !lessonNav.watch}
+{#if !isOpen && urgent !== ''}
+	<div class="folded-note" role="presentation" onclick={toggle}>
+		<span role="alert">{settings.t.narrow.urgent}</span>
+	</div>
+{:else if !isOpen && note !== '' && !lessonNav.watch}
 	<!-- The goal's line opens the same note for keyboards and screen readers. -->
 	<div class="folded-note" aria-hidden="true" onclick={toggle}>{@html note}</div>
 {/if}

@@ -17,7 +17,7 @@
 
 	let { session, foot }: { session: Session; foot: Snippet<[Snippet | undefined]> } = $props();
 	const narrow = useNarrow();
-	const { settings, lessonNav } = useApp();
+	const { settings, lessonNav, workspace } = useApp();
 	const { guide } = lessonNav;
 	let t = $derived(incidentTexts(settings));
 	let checks = $derived(checksOf(guide.step));
@@ -37,7 +37,16 @@
 	});
 
 	/** The narrow layout opens the list for each test and its verdict, until the learner closes it. */
-	let isOpen = $derived(!narrow || status !== '');
+	let isWanted = $derived(status !== '');
+	let isOpen = $derived(!narrow || (isWanted && narrow.front === 'lesson'));
+	$effect(() => {
+		if (narrow && test.isRunning) workspace.showLesson();
+	});
+
+	function toggle(): void {
+		isWanted = !isOpen;
+		workspace.showLesson();
+	}
 
 	function showFailure(list: HTMLElement): void {
 		const goal = failure && list.children[failure.passed];
@@ -46,11 +55,8 @@
 </script>
 
 {#snippet line()}
-	<GoalLine
-		isFinished={isPassed}
-		share={(failure?.passed ?? 0) / checks.length}
-		{isOpen}
-		onclick={() => (isOpen = !isOpen)}>{settings.t.goals.title}</GoalLine
+	<GoalLine isFinished={isPassed} share={(failure?.passed ?? 0) / checks.length} {isOpen} onclick={toggle}
+		>{settings.t.goals.title}</GoalLine
 	>
 {/snippet}
 

@@ -139,6 +139,11 @@
 		background: var(--paper);
 	}
 
+	/* A moment's sentence has a row of its own, which mustn't come out of the diagram's height. */
+	.narrow:not(.landscape) .stage:has(:global(.stepping)) {
+		flex-basis: calc(var(--narrow-stage) + 3.75rem);
+	}
+
 	[data-front='diagram'] .stage {
 		flex: 1;
 		border-bottom: 0;
