@@ -40,7 +40,11 @@ export class Announcer {
 function spokenText(content: string | Element): string {
 	if (typeof content === 'string') return shortenTokens(content.replace(/\s+/g, ' '));
 	const button = content.querySelector(':scope > * > button[aria-label], :scope > button[aria-label]');
-	return spokenText(button?.ariaLabel ?? content.textContent);
+	if (button?.ariaLabel) return spokenText(button.ariaLabel);
+	// Headings have no punctuation, so each ends a line.
+	const copy = content.cloneNode(true) as Element;
+	for (const heading of copy.querySelectorAll('h2, h3')) heading.append('\f');
+	return copy.textContent.split('\f').map(spokenText).join('\n');
 }
 
 /** Returns the text content of an HTML fragment. */

@@ -9,6 +9,7 @@
 	let { session, onclose }: { session: Session; onclose: () => void } = $props();
 	const settings = useSettings();
 	const MAX_COMMANDS = 20;
+	const REFOCUS_MS = 200;
 
 	// The text doesn't follow new output, so that readers keep their place.
 	const results = untrack(() => {
@@ -25,12 +26,20 @@
 	});
 
 	let dialog: HTMLDialogElement;
-	$effect(() => dialog.showModal());
+	let heading: HTMLElement;
+	$effect(() => {
+		// Orca misses the focus that a closing dialog restores, and would then take a terminal's keys for its own.
+		const opener = document.activeElement as HTMLElement | null;
+		opener?.blur();
+		dialog.showModal();
+		heading.focus();
+		return () => setTimeout(() => document.activeElement === document.body && opener?.focus(), REFOCUS_MS);
+	});
 </script>
 
 <dialog bind:this={dialog} aria-labelledby="output-title" {onclose}>
 	<header>
-		<h2 id="output-title">{settings.t.live.output}</h2>
+		<h2 id="output-title" tabindex="-1" bind:this={heading}>{settings.t.live.output}</h2>
 		<button class="icon-button" aria-label={settings.t.recording.dismiss} onclick={() => dialog.close()}
 			><Icon name="cross" size={14} /></button
 		>

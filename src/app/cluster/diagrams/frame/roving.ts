@@ -15,8 +15,9 @@ export function roving(root: HTMLElement | SVGElement, options: RovingOptions) {
 	let { onfocus, onmenu } = options;
 	if (!options.stop) return;
 	root.tabIndex = 0;
-	// Screen readers keep the arrow keys for themselves in documents and groups.
-	root.setAttribute('role', 'application');
+	// Screen readers keep the arrow keys for themselves in documents and groups. Orca also does so if the focus
+	// goes straight to a child of an `application`.
+	root.setAttribute('role', 'toolbar');
 	let lastKey = '';
 	const marks = (): Marked[] => [...root.querySelectorAll<Marked>('[data-mark]')];
 	const markOf = (target: EventTarget | null): Marked | null =>
