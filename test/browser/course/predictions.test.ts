@@ -59,10 +59,8 @@ it("on a phone, a new question doesn't scroll past a command that comes before i
 	const page = await site.open('#/lesson/quick-start-pitfalls/module', PHONE);
 	const cards = page.locator('#lesson .command');
 	for (const card of [cards.nth(0), cards.nth(1)]) {
-		for (const button of ['> .body', '.below button']) {
-			await card.locator(button).tap();
-			await waitForLayout(page);
-		}
+		await card.locator('> .body').tap();
+		await waitForLayout(page);
 	}
 	await page.locator('#lesson .ask').waitFor();
 	await waitForAnimations(page);

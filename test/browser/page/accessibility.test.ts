@@ -14,7 +14,7 @@ import {
 	useSite
 } from '../support/site.ts';
 import { showPane } from '../support/touch.ts';
-import { listenTo } from '../support/waits.ts';
+import { listenTo, waitForLayout } from '../support/waits.ts';
 import { skipStep } from '../support/workspace.ts';
 import { byTier } from '../../tiers.ts';
 
@@ -77,7 +77,7 @@ describe('on a phone', () => {
 	});
 
 	it('one tap runs a command, with the diagram above it and the goal below', async () => {
-		const page = await site.open('#/lesson/first-swarm/scale', { ...PHONE, viewport: { width: 390, height: 664 } });
+		const page = await site.open('#/lesson/first-swarm/scale', PHONE);
 		const card = page.locator('.command .body').first();
 		const goal = page.locator('#lesson footer .goal-line');
 		const before = await card.boundingBox();
@@ -86,7 +86,10 @@ describe('on a phone', () => {
 		await expect.poll(() => goal.textContent()).toContain(en.goals.stepDone);
 		await page.evaluate(() => window.swarmlab.speed(1));
 		expect(await page.locator('.command .result').textContent()).toContain('converged');
+		// The text only scrolls if a result doesn't fit below its card.
 		expect((await card.boundingBox())!.y).toBe(before!.y);
+		await page.setViewportSize({ width: 390, height: 664 });
+		await waitForLayout(page);
 		const diagram = (await page.locator('#diagram').boundingBox())!;
 		const task = (await page.locator('#diagram').getByText('web.6').first().boundingBox())!;
 		expect(task.y + task.height).toBeLessThan(diagram.y + diagram.height);

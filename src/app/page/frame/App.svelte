@@ -127,7 +127,13 @@
 							{@const Text = session.errorEntry ? ERROR_EXAMPLE.current?.default : Lesson}
 							{#if Text && lessonText.isDue}<Text {session} />{/if}
 						{/snippet}
-						<Layout {session} lesson={hasLesson || session.errorEntry ? lesson : undefined} views={drawnViews} />
+						<!--
+							Orca jumps to any tab that gets selected, unless a plain container holds both it and the text being read.
+							The ID keeps this one in the accessibility tree.
+						-->
+						<div id="panes" style:display="contents">
+							<Layout {session} lesson={hasLesson || session.errorEntry ? lesson : undefined} views={drawnViews} />
+						</div>
 					{/snippet}
 				</WithSession>
 			{/if}
