@@ -225,7 +225,7 @@
 	}
 
 	main {
-		--narrow-stage: min(42%, 19rem);
+		--narrow-stage: min(41%, 19rem);
 		display: flex;
 		flex: 1;
 		min-height: 0;
@@ -254,10 +254,15 @@
 		font-size: 0.9375rem;
 	}
 
-	/* Below a diagram, a question only fits with its answers side by side. */
+	/* Below a diagram, a question only fits with its short answers side by side. */
 	main :global(.stage + .lower [data-answers]) {
-		display: grid;
-		grid-template-columns: repeat(auto-fit, minmax(9rem, 1fr));
+		display: flex;
+		flex-wrap: wrap;
+		gap: 0.25rem;
+	}
+
+	main :global(.stage + .lower [data-answers] > *) {
+		flex: auto;
 	}
 
 	main :global(.stage + .lower [data-question] h2) {
@@ -271,6 +276,11 @@
 
 	:global(:root:not([data-used])) main :global(:is(.focus, .scroll)) {
 		overflow: hidden;
+	}
+
+	/* A story's stills and buttons need more than a frame's low strip. */
+	.embed :global(.stage:has(.stepping)) {
+		min-height: min(18.5rem, 85%);
 	}
 
 	.embed :global(.pane) {
