@@ -51,7 +51,7 @@ export const postButtons: PostButtonTexts = {
 	seriesStart: '本系列的第一篇',
 	continues: '本文是系列文章中的一篇，要用到前几篇搭好的集群，而你还没有执行过那几篇的命令。',
 	runFirstPage: '先帮我执行第一篇',
-	noFirstPage: '这里读取不到第一篇的命令。请先去第一篇执行，再回来继续。',
+	noFirstPage: '这里读取不到第一篇的命令。可以先去第一篇执行，再回来继续。',
 	toStart: '去第一篇',
 	byItself: '单独执行这一篇',
 	inSeries: '系列文章',

@@ -141,9 +141,7 @@ export const replicas = {
 			case 'missing':
 				return 'missing';
 			case 'lost':
-				return { runs: 'still running', unnoticed: 'not running', down: 'node down' }[
-					task.lost || 'down'
-				];
+				return { runs: 'still running', unnoticed: 'not running', down: 'node down' }[task.lost || 'down'];
 			case 'pending':
 				return task.err || 'needs a node';
 			case 'running':

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { isStrip } from '../../../../src/app/cluster/diagrams/diagram-props.ts';
 import { boxAround, overlap, type Box } from '../../../../src/app/cluster/diagrams/layout/boxes.ts';
 import { messagePath, raftLinks, stationaryPosition } from '../../../../src/app/cluster/diagrams/raft/raft-links.ts';
 import { entryLines } from '../../../../src/app/cluster/diagrams/raft/raft-log.ts';
@@ -15,7 +16,9 @@ const PANES = [
 	{ size: 'focus', width: 973, height: 244 },
 	{ size: 'focus', width: 683, height: 316, isStage: true },
 	{ size: 'phone', width: 390, height: 600 },
+	{ size: 'phone', width: 320, height: 260 },
 	{ size: 'phone', width: 320, height: 235 },
+	{ size: 'phone', width: 320, height: 150 },
 	{ size: 'peek', width: 244, height: 130 }
 ] as const;
 const texts = CLUSTER_TEXTS.en;
@@ -70,7 +73,9 @@ it('nothing overlaps or sticks out, from one manager to the largest sandbox, how
 						const places = raftLayout(view, size, { ...pane, texts, hasLog });
 						const boxes = boxesOf(places);
 						expect(places.managers.size, where).toBe(managers);
-						expect(places.workers.size, where).toBe(size === 'peek' ? 0 : workers);
+						// A strip leaves out the workers rather than scroll.
+						if (isStrip(size, height) && !hasLog) expect(places.height, where).toBeLessThanOrEqual(height);
+						else expect(places.workers.size, where).toBe(size === 'peek' ? 0 : workers);
 						if (boxes.some((a, i) => boxes.slice(i + 1).some((b) => overlap(a, b)))) faults.push(`overlap: ${where}`);
 						if (
 							boxes.some(

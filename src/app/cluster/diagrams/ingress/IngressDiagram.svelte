@@ -138,12 +138,7 @@
 				>{all ? t.fewerNodes : t.allNodes(view.rows.length)}</button
 			>
 		{/if}
-		{#if !peek && !isIdle && !still}<IngressChoice
-				{view}
-				{language}
-				namesPorts={layout.hasHiddenPorts}
-				{onshow}
-			/>{/if}
+		{#if !peek && !isIdle && !still}<IngressChoice {view} {language} namesPorts={layout.hasHiddenPorts} {onshow} />{/if}
 	</div>
 {/if}
 
