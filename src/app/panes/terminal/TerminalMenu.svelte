@@ -49,22 +49,20 @@
 			><Icon name="open" />{t.terminal.addFiles}</button
 		>
 	{/if}
-	{#if !settings.touch}
-		{#if settings.layout !== 'sheet' && session.machines.length > 1}
-			<button
-				class="row"
-				role="menuitem"
-				title={terminals.canSplit ? undefined : t.pane.splitFull}
-				disabled={!terminals.canSplit}
-				onclick={choose(split)}><Icon name="columns" />{t.pane.split}</button
-			>
-		{/if}
-		<button class="row" role="menuitem" onclick={choose(toggleSize)}
-			><Icon name={isEnlarged ? 'shrink' : 'expand'} />{isEnlarged ? t.pane.shrink : t.pane.enlarge}<kbd
-				aria-hidden="true">Alt+Z</kbd
-			></button
+	{#if !settings.touch && settings.layout !== 'sheet' && session.machines.length > 1}
+		<button
+			class="row"
+			role="menuitem"
+			title={terminals.canSplit ? undefined : t.pane.splitFull}
+			disabled={!terminals.canSplit}
+			onclick={choose(split)}><Icon name="columns" />{t.pane.split}</button
 		>
 	{/if}
+	<button class="row" role="menuitem" onclick={choose(toggleSize)}
+		><Icon name={isEnlarged ? 'shrink' : 'expand'} />{isEnlarged
+			? t.pane.shrink
+			: t.pane.enlarge}{#if !settings.touch}<kbd aria-hidden="true">Alt+Z</kbd>{/if}</button
+	>
 </Popover>
 
 <style>

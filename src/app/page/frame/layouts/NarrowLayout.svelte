@@ -53,7 +53,8 @@
 	});
 	let front = $derived(!below || (workspace.area === 'diagram' && areas.includes('diagram')) ? 'diagram' : below);
 	let isEnlarged = $derived(front === 'diagram');
-	let isEditing = $derived(front === 'terminal' && session.files.isOpen && session.terminals.isBehindEditor);
+	let isEditing = $derived(session.files.isOpen && session.terminals.isBehindEditor);
+	let isTerminalWhole = $derived(front === 'terminal' && (isEditing || workspace.enlarged === 'terminal'));
 	let showsTimeBar = $derived(hasTimeBar && (isEnlarged || !lesson || workspace.isOpen('timeline')));
 	let sizeLabel = $derived(isEnlarged ? t.narrow.shrink : t.narrow.enlarge);
 
@@ -72,7 +73,7 @@
 </script>
 
 <div class="narrow" class:landscape={settings.layout === 'landscape' && !isEnlarged} data-front={front}>
-	{#if areas.includes('diagram') && !isEditing}
+	{#if areas.includes('diagram') && !isTerminalWhole}
 		<div class="stage">
 			{#if views}
 				{#if isEnlarged && panels?.length}<div class="tabs"><DiagramTabs names={panels} /></div>{/if}

@@ -90,7 +90,7 @@
 				onreset={() => settings.setTerminalHeight(undefined)}
 			/>
 		{/if}
-		<div class="terminal" style:flex={workspace.enlarged ? undefined : `0 0 ${terminalHeight}px`}>
+		<div class="terminal" style:--flex={workspace.enlarged ? undefined : `0 0 ${terminalHeight}px`}>
 			{#if real}{@render real.terminal()}{:else}<TerminalPane {session} />{/if}
 		</div>
 	{/if}
@@ -133,8 +133,17 @@
 
 	.terminal {
 		display: grid;
-		flex: 1;
+		flex: var(--flex, 1);
 		grid-template: 100% / 100%;
 		min-height: 0;
+	}
+
+	/* On a tablet, the diagram makes way for the on-screen keyboard. */
+	:global([data-keyboard]) .bench:has(> .terminal) > :global(.diagrams) {
+		display: none;
+	}
+
+	:global([data-keyboard]) .terminal {
+		flex: 1;
 	}
 </style>
