@@ -71,11 +71,13 @@ const PATHS: Record<Command, readonly [method: string, path: string]> = {
 
 async function openSession(driver: string, browser: string, stop: () => Promise<void>): Promise<Connection> {
 	while (!(await isReady(driver))) await sleep(50);
-	const options = { binary: browser, args: ['--automation', '--geometry=1440x960'] };
+	const options = { binary: browser, args: ['--automation'] };
 	const { sessionId } = (await request('POST', `${driver}/session`, {
 		capabilities: { alwaysMatch: { 'webkitgtk:browserOptions': options } }
 	})) as { sessionId: string };
 	const session = `${driver}/session/${sessionId}`;
+	// MiniBrowser ignores --geometry under automation.
+	await request('POST', `${session}/window/rect`, { width: 1440, height: 960 });
 	return {
 		send(command, parameters = {}) {
 			const [method, path] = PATHS[command];
