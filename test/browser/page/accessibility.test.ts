@@ -172,12 +172,12 @@ describe('tables', { tags: 'full' }, () => {
 describe('without a mouse', () => {
 	it("a screen reader gets each result before the lesson's reaction, and the way to the next step", async () => {
 		const page = await site.open('#/lesson/first-swarm');
-		const paragraphs = await page.locator('#spoken[aria-live=polite]').evaluateHandle((region) => {
+		const paragraphs = await page.locator('#spoken:has(> [aria-live=polite])').evaluateHandle((region) => {
 			const added: string[] = [];
 			new MutationObserver((changes) => {
 				for (const { addedNodes } of changes)
 					for (const { textContent } of addedNodes) if (textContent) added.push(textContent);
-			}).observe(region, { childList: true });
+			}).observe(region, { childList: true, subtree: true });
 			return added;
 		});
 		const heard = async (): Promise<string> => (await paragraphs.jsonValue()).join('\n');

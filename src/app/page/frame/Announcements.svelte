@@ -3,7 +3,7 @@
 	import { isRepair } from '../../../core/view/text/faults.ts';
 	import { ResultReader } from '../../simulation/session/result-reader.ts';
 	import { altShortcut } from '../../ui/dom/keyboard.ts';
-	import { speech } from '../../ui/dom/speech.svelte.ts';
+	import { REGIONS, speech } from '../../ui/dom/speech.svelte.ts';
 	import { isEmbedded } from '../routing/address.ts';
 	import { useApp } from '../state/app-state.svelte.ts';
 	import { OUTPUT_DIALOG } from './lazy.ts';
@@ -68,8 +68,14 @@
 <p class="visually-hidden" aria-live="polite" id="time-status">{time && t.live[time]}</p>
 <p hidden id="leave-terminal">{t.terminal.leave}</p>
 <p class="visually-hidden" aria-live="polite">{fault}</p>
-<div class="visually-hidden" aria-live="polite" id="spoken">
-	{#each speech.paragraphs as paragraph (paragraph)}<p>{paragraph.text}</p>{/each}
+<div class="visually-hidden" id="spoken">
+	{#each { length: REGIONS }, i (i)}
+		<div aria-live="polite">
+			{#each speech.paragraphs.filter(({ region }) => region === i) as paragraph (paragraph)}<p>
+					{paragraph.text}
+				</p>{/each}
+		</div>
+	{/each}
 </div>
 <p class="visually-hidden" role="alert">{alarm}</p>
 

@@ -2,12 +2,15 @@
 const COLLECT_MS = 300;
 /** How long a paragraph stays in the live region. Screen readers pick it up much sooner. */
 const RETAIN_MS = 10_000;
+/** How many live regions take turns. A busy Orca skips an addition if the same region has had another one since. */
+export const REGIONS = 6;
 
-/** Puts what screen readers should say in order, for a single live region. */
+/** Puts what screen readers should say in order. */
 export class Speech {
-	paragraphs = $state.raw<readonly { text: string }[]>([]);
+	paragraphs = $state.raw<readonly { text: string; region: number }[]>([]);
 	/** True while reactions are waiting for a command's result. */
 	isHeld = $state(false);
+	private count = 0;
 	private texts: string[] = [];
 	private reactions: string[] = [];
 	private timer: ReturnType<typeof setTimeout> | undefined;
@@ -36,9 +39,9 @@ export class Speech {
 		this.timer ??= setTimeout(() => {
 			this.timer = undefined;
 			const due = [...this.texts.splice(0), ...(this.isHeld ? [] : this.reactions.splice(0))];
-			const paragraph = { text: due.flatMap(sentencesOf).join(' ') };
-			if (paragraph.text === '') return;
-			this.paragraphs = [...this.paragraphs, paragraph];
+			const text = due.flatMap(sentencesOf).join(' ');
+			if (text === '') return;
+			this.paragraphs = [...this.paragraphs, { text, region: this.count++ % REGIONS }];
 			setTimeout(() => (this.paragraphs = this.paragraphs.slice(1)), RETAIN_MS);
 		}, COLLECT_MS);
 	}

@@ -36,8 +36,9 @@ async function listen() {
 const like = (...patterns: RegExp[]): unknown[] => patterns.map((pattern): unknown => expect.stringMatching(pattern));
 
 it('reads each result in one paragraph, also if it repeats', async () => {
-	const { hear } = await listen();
+	const { hear, speech } = await listen();
 	for (let i = 0; i < 2; i++) expect(await hear('seq 3\r')).toEqual(['boss: 1. 2. 3.']);
+	expect(speech.paragraphs.map(({ region }) => region)).toEqual([0, 1]);
 	expect(await hear('docker node ls\r')).toEqual(like(/^boss: ID, HOSTNAME.* \w{4}… \*, boss, Ready.* hand, Ready/));
 	expect(await hear('docker swarm join-token -q worker\r')).toEqual(like(/^boss: SWMTKN-1-\w{4}…\.$/));
 	expect(await hear('true\r')).toEqual([en.live.finished('boss')]);
