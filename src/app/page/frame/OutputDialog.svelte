@@ -33,7 +33,7 @@
 		opener?.blur();
 		dialog.showModal();
 		heading.focus();
-		return () => setTimeout(() => document.activeElement === document.body && opener?.focus(), REFOCUS_MS);
+		return () => setTimeout(() => opener?.focus(), REFOCUS_MS);
 	});
 </script>
 
