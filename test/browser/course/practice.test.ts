@@ -58,7 +58,7 @@ it('lets a learner try the challenge first, shows the ending, and offers the cha
 	await expect.poll(hidden).toEqual([]);
 	expect(await axe(page)).toEqual([]);
 	await page.setViewportSize({ width: 390, height: 760 });
-	await page.locator('.phone #ending a').waitFor();
+	await page.locator('.narrow #ending a').waitFor();
 	await expect.poll(hidden).toEqual([]);
 	await page.setViewportSize({ width: 1366, height: 768 });
 	await goHome();
