@@ -25,7 +25,7 @@
 	import { missedPredictions } from './missed.ts';
 
 	let { session, lesson, announcer }: { session: Session; lesson: Lesson; announcer: Announcer } = $props();
-	const { settings, saving, lessonNav, workspace } = useApp();
+	const { settings, saving, lessonNav } = useApp();
 	let t = $derived(PRACTICE_TEXTS[settings.language]);
 	let remember = $derived(
 		lesson.steps
@@ -79,8 +79,6 @@
 	function appear(section: HTMLElement): void {
 		untrack(() => {
 			if (checksOf(step).length > 0) announcer.complete('ending', section);
-			// Close the diagram on phones, where it would leave space for only two lines of text.
-			if (step.challenge && settings.layout === 'phone') workspace.companion = undefined;
 		});
 	}
 
