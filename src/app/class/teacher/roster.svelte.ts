@@ -20,6 +20,7 @@ import { entriesOfClass } from '../../../classroom/table/browser-entries.ts';
 import { tableOf, type TableEntry } from '../../../classroom/table/entries.ts';
 import { TableStore, withoutReplays, type StoredEntry } from './table-store.ts';
 import type { TeacherClient } from '../live/client.ts';
+import { UPLOADS } from '../lazy.ts';
 import { LIVE, liveClass } from '../live/lazy.ts';
 import { SharedTable } from '../live/shared-table.ts';
 import { ReplayPool } from '../grading/replay-pool.svelte.ts';
@@ -96,6 +97,8 @@ class Roster {
 	async sync(client: TeacherClient): Promise<void> {
 		const { results, failure } = client;
 		if (!results || failure) return void (this.hasUploadError = this.shared.hasUnsent);
+		// Learners bring files when the class is down, so load their reader while it's up.
+		void UPLOADS.current;
 		if (this.isSyncing) return;
 		this.isSyncing = true;
 		try {
