@@ -127,7 +127,7 @@ describe('an incident', () => {
 			await press(page, 'The workers lacked the image with the web server');
 			await page.getByText(en.diagnosis.other('The workers lacked the image with the web server')).waitFor();
 			await page.locator('#diagram samp', { hasText: 'bind source path does not exist' }).waitFor();
-			await page.locator('#diagram mark', { hasText: '/pages:/usr/share/nginx/html' }).first().waitFor();
+			await page.locator('#diagram svg', { hasText: '/pages:/usr/share/nginx/html' }).first().waitFor();
 			await page.locator('#clues circle').nth(1).waitFor();
 			expect(await page.locator('#clues svg text').allTextContents()).toEqual(
 				await page.locator('#clues li i').allTextContents()

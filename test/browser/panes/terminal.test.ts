@@ -142,7 +142,7 @@ describe('typing', () => {
 			const note = page.locator('#terminal .punctuation');
 			await page.keyboard.type('echo web');
 			await page.keyboard.insertText('＝');
-			await expect.poll(() => note.textContent()).toContain('needs = instead of ＝');
+			await expect.poll(() => note.textContent()).toContain('needs = instead of the full-width ＝');
 			await page.keyboard.press('Backspace');
 			await note.waitFor({ state: 'detached' });
 			await page.keyboard.insertText('＝');

@@ -174,7 +174,6 @@ describe('the browser', () => {
 	it('fits a phone', { tags: 'full' }, async () => {
 		const page = await swarm();
 		await page.setViewportSize({ width: 390, height: 780 });
-		await page.getByRole('button', { name: 'Terminal', exact: true }).click();
 		await page.locator('[role=tab][data-pane=web]').click();
 		await page.locator('.web form button').first().click();
 		await expect.poll(() => frame(page).locator('h1').textContent()).toBe('Welcome to nginx!');
