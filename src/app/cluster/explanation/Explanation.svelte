@@ -44,7 +44,7 @@
 		const isFree = hasMoments && !session.initial?.lesson && !session.facts.pastView && session.phase === 'live';
 		return isFree && timeline.commands + timeline.faults > 0 ? WHY.current : undefined;
 	});
-	/** Some problems only count once they've lasted, so the diagnosis also runs while nothing happens. */
+	/** Virtual time in whole seconds. It reruns the diagnosis, since some problems only count after a while. */
 	let second = $derived(Math.floor(session.now / 1000));
 	let problems = $derived(
 		why && second >= 0 ? why.whatIsWrong(session.facts.present.cluster, session.facts.past.events) : []

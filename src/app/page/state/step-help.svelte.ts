@@ -51,7 +51,7 @@ export class StepHelp {
 	/** True if a look-ahead has shown that waiting doesn't bring the open goal any closer. */
 	readonly isInVain = $derived(this.helpsUntil !== undefined && this.now >= this.helpsUntil);
 	private readonly isStuck = $derived(this.isInVain || this.hasFailedTest);
-	/** Some problems only count once they've lasted, so the diagnosis also runs while nothing happens. */
+	/** Virtual time in steps of RECHECK_MS. It reruns the diagnosis, since some problems only count after a while. */
 	private readonly period = $derived(Math.floor(this.now / RECHECK_MS));
 	private readonly diagnosis = $derived.by(() => {
 		const { context, isStuck, period } = this;

@@ -14,7 +14,7 @@
 		...['-', '=', '/', ':', '|'].map((sign) => ({ label: sign, sent: sign }))
 	]);
 
-	/** Leaves the focus where it is, so that the on-screen keyboard stays open. */
+	/** Stops a key's button from taking the focus, which would close the on-screen keyboard. */
 	const keepFocus = (event: MouseEvent): void => event.preventDefault();
 </script>
 

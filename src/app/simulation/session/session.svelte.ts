@@ -1,4 +1,4 @@
-import type { Lesson, LessonCommand } from '../../../core/lesson/lesson-types.ts';
+import { commandsOf, type Lesson, type LessonCommand } from '../../../core/lesson/lesson-types.ts';
 import { isNoise } from '../../../core/sim/trace.ts';
 import type { ClusterView } from '../../../core/view/cluster.ts';
 import type { ClusterShape } from '../../../core/world/cluster-shape.ts';
@@ -173,7 +173,7 @@ export class Session {
 				over: (thing) => selection.hoverInTerminal(thing),
 				picked: (thing) => selection.highlightBriefly([thing]),
 				shown: () => void this.time.showTerminals(),
-				stepCommands: () => commandsOf(this.initial?.lesson, facts.presentLesson?.current)
+				stepCommands: () => cardsOf(this.initial?.lesson, facts.presentLesson?.current)
 			},
 			look
 		);
@@ -241,7 +241,7 @@ export class Session {
 		const isReplay = (this.isTouched = recording.inputs.length > 0);
 		// A different lesson starts in a terminal and at normal speed, because timing is part of what lessons teach.
 		const isSameLesson = this.initial?.lesson?.id === lesson?.id;
-		const first = this.initial?.lesson && commandsOf(lesson, step)[0]?.node;
+		const first = this.initial?.lesson && cardsOf(lesson, step)[0]?.node;
 		const pace = playback.begin(isPlaying, desk?.speed ?? (isSameLesson ? playback.speed : 1), isReplay);
 		this.initial = { recording, ...(lesson && { lesson }) };
 		const recorded = (this.recorded = new RecordingCopy(recording));
@@ -582,6 +582,7 @@ export class Session {
 }
 
 /** Returns the commands on the cards of a lesson's step. */
-function commandsOf(lesson: Lesson | undefined, step = 0): LessonCommand[] {
-	return lesson?.steps[step]?.blocks.flatMap((block) => (block.type === 'command' ? block.command : [])) ?? [];
+function cardsOf(lesson: Lesson | undefined, index = 0): LessonCommand[] {
+	const step = lesson?.steps[index];
+	return step ? commandsOf(step) : [];
 }

@@ -1,4 +1,4 @@
-/** How long texts are collected into one paragraph. Orca drops or reorders paragraphs that are added together. */
+/** Time in ms during which announcements join one paragraph. Orca drops or reorders paragraphs added together. */
 const COLLECT_MS = 300;
 /** How long a paragraph stays in the live region. Screen readers pick it up much sooner. */
 const RETAIN_MS = 10_000;

@@ -18,8 +18,8 @@ export type Hang = ServiceProblem | { kind: 'leader' | 'frozen' | 'endless' | 'a
  */
 const EXPLAIN_AFTER_MS = 3000;
 const SLOW_MS = 30_000;
-/** Once a replacement task has run for this long, its predecessor's failure is ignored. */
-const STABLE_MS = 5000;
+/** How long a task must run before earlier failures are ignored, in virtual ms. */
+export const STABLE_MS = 5000;
 
 const WAITS_FOR_TASKS = /\bdocker\b.*\b(?:service (?:create|update|scale|rollback)|stack (?:deploy|up))\b/;
 const NEEDS_MANAGER = /\bdocker (?:service|node|stack|secret|config|network|swarm (?:update|join-token|ca))\b/;

@@ -3,13 +3,10 @@ import type { Hop, ServiceSummary, TaskSummary } from '../../trace-events.ts';
 import type { JourneyView } from '../reducers/journeys.ts';
 import { isWanted } from '../task-states.ts';
 import { errorText, parseTaskError } from '../text/trace-texts.ts';
-import { diagnoseService } from './hangs.ts';
+import { diagnoseService, STABLE_MS } from './hangs.ts';
 import { barriersBetween, type Situation } from './node-problems.ts';
 import { placementProblems } from './placement-problems.ts';
 import { causedBy, OUTAGES, rootOf, type Fact, type Problem } from './problem.ts';
-
-/** How long a task must run to count as recovered, in virtual ms. */
-const STABLE_MS = 5000;
 
 const servicesIn = ({ view }: Situation): ServiceSummary[] => [...(view.bestStore()?.services.values() ?? [])];
 
