@@ -11,6 +11,8 @@ export const LESSON_LIMITS = {
 	expressionSteps: 5_000_000,
 	/** Maximum length of a text or expression in advice.yaml, after substituting placeholders. */
 	advice: 2000,
+	/** Maximum length of a step's caption, in characters. */
+	caption: 200,
 	commandLines: 1000,
 	commandCharacters: 100_000,
 	/** Maximum number of initial files across all machines. They're embedded in every recording and share link. */

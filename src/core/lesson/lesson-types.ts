@@ -8,6 +8,7 @@ import type { Incident } from './incident/incident.ts';
 import type { KeptObject } from './incident/keep.ts';
 import type { TurnCondition } from './turn/turn.ts';
 import type { EraId } from '../era/era.ts';
+import type { Story } from '../view/moments/story.ts';
 import type { ClusterShape } from '../world/cluster-shape.ts';
 import type { FileLocation } from '../world/file-inputs.ts';
 import type { VisitorsRequest } from '../world/outside/visitors-args.ts';
@@ -160,6 +161,10 @@ export interface Step {
 	viewAfter?: DiagramName;
 	/** The UI elements to reveal in this step. */
 	show?: Showable[];
+	/** The step's point, which the film shows over its result. One line of plain text, with code in backticks. */
+	caption?: string;
+	/** The story that the film tells for this step. If omitted, it's the first one of a kind that hasn't been told yet. */
+	story?: Story['kind'] | 'none';
 	/** IDs, such as D17, of the facts from the source article that this step teaches. */
 	covers: string[];
 	/** Simulated traffic to start or stop when the step is first entered. */

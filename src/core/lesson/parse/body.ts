@@ -1,5 +1,6 @@
 import { unknownWord } from '../lesson-error.ts';
 import { checksOf, SHOWABLE, type Action, type Lesson, type Showable, type Step } from '../lesson-types.ts';
+import { storyIn } from './caption.ts';
 import { normalizeFenceName } from './fence-names.ts';
 import type { Definitions } from '../expressions/definitions.ts';
 import { FENCES } from './fences.ts';
@@ -60,16 +61,17 @@ export class BodyParser {
 		else if (this.ids.has(id)) this.mistakes.report(line, `another step already has the ID \`${id}\`.`);
 		this.ids.add(id);
 		const rest = attributes
-			.replace(/#[a-z0-9-]+|\.(?:challenge|setup)\b|(?:covers|show|view|then|was)="[^"]*"/g, '')
+			.replace(/#[a-z0-9-]+|\.(?:challenge|setup)\b|(?:covers|show|story|view|then|was)="[^"]*"/g, '')
 			.trim();
 		if (rest)
 			this.mistakes.report(
 				line,
-				`unknown attribute \`${rest}\` in a heading. Allowed: #id, .challenge, .setup, covers="…", show="…", view="…", then="…", was="…".`
+				`unknown attribute \`${rest}\` in a heading. Allowed: #id, .challenge, .setup, covers="…", show="…", story="…", view="…", then="…", was="…".`
 			);
 		const view = this.diagramIn(/view="([^"]*)"/, attributes, line);
 		const viewAfter = this.diagramIn(/then="([^"]*)"/, attributes, line);
 		const show = this.shownBy(attributes, line);
+		const story = storyIn(attributes, line, this.mistakes);
 		this.step = {
 			id: id || title,
 			was: this.formerIdsOf(attributes, line),
@@ -80,6 +82,7 @@ export class BodyParser {
 			view,
 			...(viewAfter && { viewAfter }),
 			...(show.length > 0 && { show }),
+			...(story && { story }),
 			covers: (/covers="([^"]*)"/.exec(attributes)?.[1] ?? '').split(/\s+/).filter(Boolean),
 			blocks: [],
 			solutions: [],

@@ -1,5 +1,6 @@
 import { VisitorsError, parseVisitorsArgs } from '../../world/outside/visitors-args.ts';
 import { BLOCKS } from './blocks.ts';
+import { readCaption } from './caption.ts';
 import type { Fence } from './fence.ts';
 import { figuresOf } from '../figure/figure.ts';
 import { figureKind, readFigure } from '../figure/read-figure.ts';
@@ -85,6 +86,7 @@ export const FENCES: Readonly<Record<string, (fence: Fence) => void>> = {
 		}
 	},
 	after: readGate,
+	caption: readCaption,
 	...INCIDENT_FENCES,
 	diff: ({ line, fail }) => fail(line, 'say which file this changes: `diff file=compose.yaml`.'),
 	text: sample,

@@ -28,6 +28,7 @@ const TRANSLATABLE = [
 	'note',
 	'turn',
 	'remember',
+	'caption',
 	'diagnosis',
 	'checklist',
 	'download',
