@@ -59,6 +59,12 @@ export class Storyteller {
 		return isCampaign && ofLastAction?.result ? ofLastAction : storyFrom(news);
 	}
 
+	/** Returns all the stories of a command or fault whose results hold in `view`, the most important first. */
+	storiesOf(action: SeenEvent, view: ClusterView): Story[] {
+		const found = this.consequencesOf(action);
+		return STORIES.flatMap((tell) => this.checked(tell(found, view, action)) ?? []);
+	}
+
 	private checked(story: Story | undefined): Story | undefined {
 		return story && story.moments.length >= MIN_MOMENTS ? story : undefined;
 	}

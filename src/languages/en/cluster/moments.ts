@@ -160,6 +160,9 @@ export const moments = {
 	previous: 'Previous moment',
 	next: 'Next moment',
 	position: (n: number, of: number): string => `${n} of ${of}`,
+	/** Labels for the time that a film leaves out, and for the time that it compresses. */
+	later: (ms: number): string => `${lasting(ms)} later`,
+	spedUp: (ms: number): string => `${lasting(ms)}, sped up`,
 	statements,
 	/** Labels of the Raft diagram's stills. */
 	raft: {

@@ -1,0 +1,112 @@
+<!-- @component A scene's diagram, as large as it fits into its positioned parent. It has no menus, and never scrolls. -->
+<script lang="ts">
+	import { untrack } from 'svelte';
+	import type { Language } from '../../../core/locale/languages.ts';
+	import { diagramComponent } from '../diagrams/diagram.ts';
+	import IdleMachines from '../diagrams/frame/IdleMachines.svelte';
+	import { providePanelSizes, Size } from '../diagrams/frame/size.svelte.ts';
+	import { provideStage } from '../diagrams/frame/stage.ts';
+	import type { Scene } from './film.ts';
+
+	interface Props {
+		scene: Scene;
+		language: Language;
+		rate: number;
+		asText: boolean;
+		size: { width: number; height: number } | undefined;
+	}
+
+	/** Diagrams use their phone layout below this width, in px. */
+	const NARROW = 480;
+	/** The largest space that the diagrams fill by themselves, in px. A larger one is zoomed. */
+	const FILLED = { width: 1300, height: 500 };
+
+	let { scene, language, rate, asText, size }: Props = $props();
+	const outer = untrack(() => new Size(size?.width, size?.height));
+	const place = untrack(() => new Size(size?.width, size?.height));
+	const content = new Size();
+	providePanelSizes(() => place);
+	provideStage({ machines: idle });
+
+	// Derive each prop separately, so that a frame only updates what has changed.
+	let { cluster, diagram, now, still, machines, show, isAsked } = $derived(scene);
+	let version = $derived(scene.cluster.version);
+	let source = $derived({ cluster, version });
+	let speed = $derived(scene.speed * rate);
+	let Diagram = $derived(diagramComponent(diagram));
+	let zoom = $derived(asText ? 1 : Math.max(1, Math.min(outer.width / FILLED.width, outer.height / FILLED.height)));
+	/** Shrinks a diagram that's too tall even in its densest form. */
+	let scale = $derived(asText || content.height <= place.height ? 1 : place.height / content.height);
+	const ignore = (): void => {};
+</script>
+
+{#snippet idle()}
+	{#if cluster.classic.managers.size === 0}
+		<IdleMachines {source} {machines} {language} onfocus={ignore} onmenu={ignore} />
+	{/if}
+{/snippet}
+
+<div class="outer" use:outer.observe>
+	<!-- Screen readers use the caption and the text version, which is focusable so that the keyboard can scroll it. -->
+	<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+	<div
+		class="place"
+		class:text={asText}
+		data-diagram={diagram}
+		inert={!asText}
+		tabindex={asText ? 0 : undefined}
+		style:zoom={zoom === 1 ? undefined : zoom}
+		use:place.observe
+	>
+		<div class="content" style:scale={scale === 1 ? undefined : scale} use:content.observe>
+			{#if Diagram && place.width > 0}
+				<Diagram
+					{source}
+					{now}
+					speed={speed || 1}
+					playing={speed > 0}
+					form={asText ? 'text' : 'full'}
+					narrow={place.width < NARROW}
+					{language}
+					{machines}
+					images={show.includes('images')}
+					log={show.includes('log')}
+					beliefs={show.includes('beliefs')}
+					{still}
+					{isAsked}
+					watch={() => ignore}
+					onpick={ignore}
+					onmenu={ignore}
+				/>
+			{/if}
+		</div>
+	</div>
+</div>
+
+<style>
+	.outer {
+		position: absolute;
+		inset: 0;
+		display: flex;
+	}
+
+	.place {
+		display: grid;
+		flex: 1;
+		grid-template-columns: 100%;
+		align-content: safe center;
+		min-width: 0;
+		overflow: hidden;
+	}
+
+	.text {
+		align-content: start;
+		overflow: auto;
+		outline-offset: -3px;
+	}
+
+	.content {
+		position: relative;
+		transform-origin: top;
+	}
+</style>

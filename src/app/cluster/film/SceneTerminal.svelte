@@ -1,0 +1,70 @@
+<!-- @component A scene's command, and as many lines of its output as fit. -->
+<script lang="ts">
+	import type { Scene } from './film.ts';
+
+	let { command, rows }: { command: Scene['command']; rows: number } = $props();
+	let text = $derived(command?.text ?? '');
+	let typed = $derived(command?.typed ?? 0);
+	let lines = $derived(command?.lines ?? []);
+</script>
+
+<div class="terminal" style:--rows={rows}>
+	{#if command}
+		<p class="command">
+			{#if command.machine}<span class="prompt">{command.machine}$</span>{/if}
+			{text.slice(0, typed)}<span class="untyped">{text.slice(typed)}</span>
+		</p>
+		{#each lines as line, i (i)}<p class="line">{line}</p>{/each}
+	{/if}
+</div>
+
+<style>
+	.terminal {
+		box-sizing: content-box;
+		flex: none;
+		height: calc(var(--rows) * 1lh);
+		padding-inline: max(0.8em, 50% - 65ch);
+		overflow: hidden;
+		border-block: 0.4em solid transparent;
+		background: var(--term-bg);
+		color: var(--term-fg);
+		font: var(--terminal-size, 0.9375rem) / 1.35 var(--mono);
+	}
+
+	p {
+		margin: 0;
+	}
+
+	.command {
+		display: -webkit-box;
+		overflow: hidden;
+		font-weight: 600;
+		overflow-wrap: anywhere;
+		-webkit-box-orient: vertical;
+		-webkit-line-clamp: 2;
+		line-clamp: 2;
+	}
+
+	.prompt {
+		color: var(--ok-ink);
+	}
+
+	.line {
+		overflow: hidden;
+		color: var(--ink-2);
+		text-overflow: ellipsis;
+		white-space: pre;
+	}
+
+	@media (prefers-reduced-motion: no-preference) {
+		.untyped {
+			opacity: 0;
+		}
+	}
+
+	@container screen (width < 760px) {
+		.terminal {
+			font-size: var(--terminal-size, 0.8125rem);
+		}
+	}
+</style>

@@ -1,0 +1,112 @@
+<!--
+	@component One scene of a film: the diagram, the caption, and the command with its output. It fills its parent, and
+	needs no session. Await `loadFilm` before mounting it.
+-->
+<script lang="ts">
+	import type { Snippet } from 'svelte';
+	import type { Language } from '../../../core/locale/languages.ts';
+	import Coded from '../../ui/widgets/Coded.svelte';
+	import type { Scene } from './film.ts';
+	import SceneDiagram from './SceneDiagram.svelte';
+	import SceneTerminal from './SceneTerminal.svelte';
+
+	interface Props {
+		scene: Scene;
+		language: Language;
+		/** The factor by which the viewer has sped the film up, or 0 while it's paused. */
+		rate?: number;
+		asText?: boolean;
+		/** The number of lines for the command and its output. With 0, there's no terminal. */
+		rows?: number;
+		/** The diagram's size in px, until it has been measured. A prerendered screen is never measured. */
+		size?: { width: number; height: number };
+		/** True if screen readers should announce each caption. */
+		isAnnounced?: boolean;
+		/** Shown below the caption, such as a hold's buttons. */
+		children?: Snippet;
+	}
+
+	let { scene, language, rate = 0, asText = false, rows = 5, size, isAnnounced = false, children }: Props = $props();
+</script>
+
+<div class="screen">
+	<div class="stage">
+		<SceneDiagram {scene} {language} {rate} {asText} {size} />
+	</div>
+	<div class="band">
+		<p class="caption" aria-live={isAnnounced ? 'polite' : 'off'} aria-atomic="true">
+			{#if scene.skipped}<small>{scene.skipped}</small>{/if}
+			<Coded text={scene.caption} />
+		</p>
+		{@render children?.()}
+	</div>
+	{#if rows > 0}<SceneTerminal command={scene.command} {rows} />{/if}
+</div>
+
+<style>
+	.screen {
+		container: screen / inline-size;
+		display: flex;
+		flex: 1;
+		flex-direction: column;
+		min-width: 0;
+		height: 100%;
+		min-height: 0;
+		background: var(--paper);
+		color: var(--ink);
+	}
+
+	.stage {
+		position: relative;
+		flex: 1;
+		min-height: 0;
+	}
+
+	/* The band has room for a usual caption, so that the diagram keeps its size from one shot to the next. */
+	.band {
+		box-sizing: content-box;
+		display: grid;
+		align-content: center;
+		justify-items: center;
+		gap: 0.4em;
+		min-height: 2lh;
+		padding: 0.4em 0.8em;
+		border-block: 1px solid var(--line);
+		background: var(--honey-soft);
+		font-size: var(--caption-size, 1.25rem);
+		line-height: 1.35;
+		text-align: center;
+	}
+
+	.caption {
+		max-width: 56em;
+		margin: 0;
+		overflow-wrap: anywhere;
+		text-wrap: balance;
+	}
+
+	small {
+		display: inline-block;
+		margin-inline-end: 0.25em;
+		padding: 0 0.5em;
+		border-radius: 1em;
+		background: var(--solid);
+		color: var(--on-solid);
+		font-size: 0.8em;
+		font-weight: 600;
+		vertical-align: 0.08em;
+	}
+
+	@container screen (width < 760px) {
+		.band {
+			min-height: 3lh;
+			font-size: var(--caption-size, 1rem);
+		}
+	}
+
+	@container screen (width < 480px) {
+		.band {
+			min-height: 4lh;
+		}
+	}
+</style>

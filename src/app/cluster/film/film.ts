@@ -1,0 +1,87 @@
+// A film is plain data: a trace, and the shots that show it. `Reel` turns a position in it into a `Scene`.
+import type { DiagramName, Showable } from '../../../core/lesson/lesson-types.ts';
+import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
+import type { Moment, StillOf } from '../../../core/view/moments/story.ts';
+import type { DiagramProps } from '../diagrams/diagram.ts';
+
+export interface Film {
+	title: string;
+	machines: DiagramProps['machines'];
+	/** The trace from the simulation's start. It can be empty if every shot is a still of a story that has its frames. */
+	events: readonly SeenEvent[];
+	stories: readonly FilmStory[];
+	chapters: readonly { id: string; title: string }[];
+	shots: readonly Shot[];
+}
+
+export interface FilmStory {
+	moments: readonly Moment[];
+	/** The cluster in each moment. By default, it's computed from the film's events. */
+	frames?: readonly ClusterView[];
+}
+
+/** A stretch of a film with one diagram and one caption. Its texts are plain, with backticks around code. */
+export interface Shot {
+	/** The index of the shot's chapter. */
+	chapter: number;
+	/** The shot's length, in real ms at normal speed. */
+	ms: number;
+	diagram: DiagramName;
+	/** The diagram's optional parts, such as Raft's log. */
+	show?: readonly Showable[];
+	picture: Run | { story: number; moment: number };
+	caption: string;
+	command?: ShotCommand;
+	/** Says how much time was left out before this shot or is compressed in it, as in "12 s later". */
+	skipped?: string;
+	/** Set if the film waits for the viewer at the shot's end. */
+	hold?: Hold;
+	/** The right choice of the last hold. */
+	answer?: string;
+}
+
+/** A place in the trace: the state after all events up to this virtual time and sequence number. */
+export type Point = Moment['at'];
+
+/** A stretch of the trace. It plays for `ms` of real time once the shot's command has been typed, and then stands still. */
+export interface Run {
+	from: Point;
+	to: Point;
+	ms: number;
+}
+
+/** The command or fault that a shot is about. */
+export interface ShotCommand {
+	/** The prompt's machine. A fault has none. */
+	machine: string | undefined;
+	text: string;
+	/** True if the shot begins by typing the command. */
+	isTyped?: boolean;
+	/** The lines to show, each set from its virtual time on. */
+	output: readonly { t: number; lines: readonly string[] }[];
+}
+
+export interface Hold {
+	/** How long the film waits before it goes on by itself, in real ms. It doesn't count towards the film's length. */
+	ms: number;
+	/** The buttons that end the wait. */
+	choices: readonly string[];
+}
+
+/** Everything that's on the screen at one position of a film. */
+export interface Scene extends Pick<Shot, 'diagram' | 'caption'> {
+	machines: Film['machines'];
+	show: readonly Showable[];
+	/** It's mutated as the film goes on, so draw it before you ask for the next scene. */
+	cluster: ClusterView;
+	/** The virtual time, in ms. */
+	now: number;
+	/** Virtual seconds per real second, or 0 while the picture stands still. */
+	speed: number;
+	still: StillOf<ClusterView> | undefined;
+	/** `typed` is the number of the text's characters that are visible. */
+	command: { machine: string | undefined; text: string; typed: number; lines: readonly string[] } | undefined;
+	skipped: string | undefined;
+	/** True while a question is open, whose answer the diagram mustn't explain. */
+	isAsked: boolean;
+}

@@ -1,0 +1,105 @@
+import { ClusterView } from '../../../core/view/cluster.ts';
+import { frameOf } from '../../../core/view/moments/frame.ts';
+import { reviveView } from '../../../core/view/revive.ts';
+import type { Film, Point, Scene, Shot } from './film.ts';
+import { BEFORE_ENTER_MS, typingMs } from './pace.ts';
+
+type Picture = Pick<Scene, 'cluster' | 'now' | 'speed' | 'still'>;
+
+/** Finds the scene at any position of a film. Positions are real ms at normal speed. */
+export class Reel {
+	/** The position at which each shot begins. */
+	readonly starts: readonly number[];
+	/** The film's length. */
+	readonly ms: number;
+	private cluster = new ClusterView();
+	/** The number of the film's events that have been applied to `cluster`. */
+	private applied = 0;
+	private readonly frames = new Map<number, readonly ClusterView[]>();
+	private readonly stills = new Map<Shot, Picture>();
+
+	constructor(readonly film: Film) {
+		let ms = 0;
+		this.starts = film.shots.map((shot) => (ms += shot.ms) - shot.ms);
+		this.ms = ms;
+	}
+
+	/** Returns the index of the shot that's showing. */
+	shotAt(position: number): number {
+		return Math.max(
+			0,
+			this.starts.findLastIndex((start) => start <= position)
+		);
+	}
+
+	/** Returns the position at which a chapter begins. */
+	startOf(chapter: number): number {
+		return this.starts[this.film.shots.findIndex((shot) => shot.chapter >= chapter)] ?? this.ms;
+	}
+
+	/** Returns a shot's last position, at which its command and its run are over. */
+	endOf(shot: number): number {
+		return this.starts[shot]! + this.film.shots[shot]!.ms - 1;
+	}
+
+	sceneAt(position: number): Scene {
+		const index = this.shotAt(position);
+		const shot = this.film.shots[index]!;
+		const { diagram, caption, show = [], command, skipped, hold } = shot;
+		const elapsed = position - this.starts[index]!;
+		const enterAt = command?.isTyped ? typingMs(command.text) : 0;
+		const picture = this.pictureOf(shot, elapsed - enterAt);
+		const typedShare = elapsed < enterAt ? Math.min(1, elapsed / (enterAt - BEFORE_ENTER_MS)) : 1;
+		const output = elapsed < enterAt ? undefined : command?.output.findLast(({ t }) => t <= picture.now);
+		return {
+			...picture,
+			machines: this.film.machines,
+			diagram,
+			show,
+			caption,
+			skipped,
+			isAsked: hold !== undefined,
+			command: command && {
+				machine: command.machine,
+				text: command.text,
+				typed: Math.floor(command.text.length * typedShare),
+				lines: output?.lines ?? []
+			}
+		};
+	}
+
+	/** @param elapsed the time since the shot's command was entered, which is negative while it's being typed */
+	private pictureOf(shot: Shot, elapsed: number): Picture {
+		const { picture } = shot;
+		if ('story' in picture) {
+			if (!this.stills.has(shot)) this.stills.set(shot, this.stillOf(picture.story, picture.moment));
+			return this.stills.get(shot)!;
+		}
+		const { from, to, ms } = picture;
+		const isRunning = elapsed >= 0 && elapsed < ms;
+		const speed = isRunning ? (to.t - from.t) / ms : 0;
+		const at = isRunning ? { t: Math.floor(from.t + elapsed * speed), seq: to.seq } : elapsed < 0 ? from : to;
+		return { cluster: this.clusterAt(at), now: at.t, speed, still: undefined };
+	}
+
+	private stillOf(story: number, index: number): Picture {
+		const { moments, frames: given } = this.film.stories[story]!;
+		const frames =
+			given ??
+			this.frames.get(story) ??
+			moments.map((moment) => frameOf(reviveView(structuredClone(this.clusterAt(moment.at))), moment));
+		this.frames.set(story, frames);
+		return { cluster: frames[index]!, now: moments[index]!.at.t, speed: 0, still: { moments, index, frames } };
+	}
+
+	private clusterAt({ t, seq }: Point): ClusterView {
+		const { events } = this.film;
+		const isDue = (index: number): boolean => events[index]!.t <= t && events[index]!.seq <= seq;
+		if (this.applied > 0 && !isDue(this.applied - 1)) {
+			this.cluster = new ClusterView();
+			this.applied = 0;
+		}
+		while (this.applied < events.length && isDue(this.applied)) this.cluster.apply(events[this.applied++]!);
+		return this.cluster;
+	}
+}

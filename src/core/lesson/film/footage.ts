@@ -1,0 +1,45 @@
+// What happened when some actions were played. It has no language, and no pace: app/course/watch cuts it into a film.
+import type { SeenEvent } from '../../view/cluster.ts';
+import type { Moment, Story } from '../../view/moments/story.ts';
+import type { Action } from '../lesson-types.ts';
+
+type Point = Moment['at'];
+
+/** One command, fault or file change, and what came of it. */
+export interface Take {
+	action: Exclude<Action, { type: 'wait' }>;
+	/** The command with its placeholders filled in, the fault, or the file's path. */
+	text: string;
+	/** The state just before the action. */
+	from: Point;
+	/** The state just before the next action, or once everything has settled. */
+	to: Point;
+	/** The virtual time at which the command ended. */
+	endedAt: number;
+	/** What the terminal has shown below the command, whenever that changed. */
+	output: { t: number; text: string }[];
+	code: number;
+	/** What the trace shows that the action did. */
+	effect: 'change' | 'request' | 'none';
+	/** The action's stories, the most important first. */
+	stories: Story[];
+}
+
+export interface StepFootage {
+	/** The step's index in its lesson. */
+	index: number;
+	from: Point;
+	/** The state once the step's result has settled. */
+	settled: Point;
+	/** The step's end, after a few more seconds in which to look at the result. */
+	to: Point;
+	takes: (Take & { reachesGoal: boolean })[];
+	/** False if the solution didn't reach the goals. */
+	isDone: boolean;
+}
+
+export interface Footage {
+	machines: { name: string; address: string; role: 'manager' | 'worker' }[];
+	events: SeenEvent[];
+	steps: StepFootage[];
+}
