@@ -57,6 +57,7 @@ const APP = [
 	['work/saving', 'work/links', 'course/autoplay', 'panes/file-import'],
 	['page/state'],
 	['cluster/diagrams', 'panes/browser', 'course/search', 'tools/sandbox', 'api', 'cluster/faults', 'panes/editor'],
+	['cluster/film'],
 	['cluster/explanation'],
 	['tools/drill', 'course/figure', 'course/watch'],
 	['cluster/time', 'panes/terminal'],

@@ -24,6 +24,8 @@ export const moments: typeof english = {
 	previous: '上一个时刻',
 	next: '下一个时刻',
 	position: (n, of) => `${n} / ${of}`,
+	later: (ms) => `${lasting(ms)}后`,
+	spedUp: (ms) => `快进 ${lasting(ms)}`,
 	statements: {
 		event: (_, event) => [event, ''],
 		'under leader': ({ leader }, event) => [event, `，当时的领导者是 ${leader}`],
