@@ -45,5 +45,7 @@ function describe({ diagram, picture, caption, command, skipped, hold, answer }:
 	if (hold) return `${head} ? ${caption}`;
 	if (command?.isTyped === undefined) return `${head} ${answer ? `Answer: ${answer}. ` : ''}${caption}`;
 	const lines = command.output.at(-1)?.lines ?? [];
-	return [`${head} ${command.machine ?? ''}$ ${command.text}`, ...lines].map((line) => line.slice(0, 130)).join('\n       | ');
+	return [`${head} ${command.machine ?? ''}$ ${command.text}`, ...lines]
+		.map((line) => line.slice(0, 130))
+		.join('\n       | ');
 }

@@ -1,8 +1,9 @@
 // Decides which of a lesson's actions and stories its film shows.
 import type { StepFootage } from '../../../core/lesson/film/footage.ts';
 import { isOptional } from '../../../core/lesson/guide/learner-actions.ts';
-import type { Step } from '../../../core/lesson/lesson-types.ts';
+import { faultOf, predictionsOf, type Step } from '../../../core/lesson/lesson-types.ts';
 import type { Story } from '../../../core/view/moments/story.ts';
+import { takeAfter } from './questions.ts';
 
 export type StepTake = StepFootage['takes'][number];
 
@@ -18,7 +19,7 @@ export interface Edit {
 export const FILM_MS = { usual: 200_000, most: 300_000 } as const;
 
 /** How much each kind of material adds. The least is cut first. */
-const WORTH = { extra: 0, repeat: 1, spareStory: 2, goal: 3, action: 4, story: 5 } as const;
+const WORTH = { extra: 0, repeat: 1, spareStory: 2, goal: 3, action: 4, story: 5, fault: 6 } as const;
 /** An extra with a longer output only shows noise. */
 const MAX_EXTRA_LINES = 8;
 
@@ -71,7 +72,8 @@ function storiesOf(step: Step, takes: readonly StepTake[], told: Set<Story['kind
 		const story = step.story ? take.stories.find(({ kind }) => kind === step.story) : take.stories[0];
 		if (story && step.story) return chosen.set(take, story);
 		if (!story || told.has(story.kind) || step.isSetup || isOptional(step, take.action)) continue;
-		told.add(story.kind);
+		// The founding of a swarm doesn't show how other machines join it.
+		if (story.result?.is !== 'founded') told.add(story.kind);
 		chosen.set(take, story);
 	}
 	return chosen;
@@ -86,12 +88,14 @@ function isWorthShowing(step: Step, take: StepTake): boolean {
 /** Returns true for a command that only looks, succeeds, and isn't needed for a goal. */
 const isExtra = ({ effect, code, reachesGoal }: StepTake): boolean => effect === 'none' && code === 0 && !reachesGoal;
 
-/** Returns what could still be cut. A step keeps the story that its author has chosen, and at least one take. */
+/** Returns what could still be cut. A step keeps its author's story, what its predictions are about, and at least one take. */
 function cutsOf(edit: Edit): Cut[] {
 	const { step, takes, stories } = edit;
+	const asked = predictionsOf(step).map((prediction) => takeAfter(prediction, edit));
 	return [...takes].flatMap((take): Cut | [] => {
+		const isNeeded = takes.size === 1 || (take.effect !== 'none' && asked.includes(take));
 		if (!stories.has(take))
-			return takes.size > 1 ? { edit, worth: worthOf(edit, take), apply: () => takes.delete(take) } : [];
+			return !isNeeded ? { edit, worth: worthOf(edit, take), apply: () => takes.delete(take) } : [];
 		const worth = step.caption ? WORTH.spareStory : WORTH.story;
 		return step.story ? [] : { edit, worth, apply: () => stories.delete(take) };
 	});
@@ -99,6 +103,7 @@ function cutsOf(edit: Edit): Cut[] {
 
 function worthOf(edit: Edit, take: StepTake): number {
 	if (isExtra(take)) return WORTH.extra;
+	if (faultOf(take.action) !== undefined) return WORTH.fault;
 	if (isRepeat(edit, take) && take.effect !== 'request') return WORTH.repeat;
 	return take.effect === 'none' && take.code === 0 ? WORTH.goal : WORTH.action;
 }

@@ -22,7 +22,9 @@ export function lessonFilm(lesson: Lesson, { machines, events, steps }: Footage)
 		steps.map((footage) => ({ step: lesson.steps[footage.index]!, footage })),
 		(edit) => stepShots(edit, studio).reduce((sum, { ms }) => sum + ms, 0)
 	);
-	const shots = edits.flatMap((edit, chapter) => withWaits(stepShots(edit, studio), studio).map((shot) => ({ ...shot, chapter })));
+	const shots = edits.flatMap((edit, chapter) =>
+		withWaits(stepShots(edit, studio), studio).map((shot) => ({ ...shot, chapter }))
+	);
 	const chapters = edits.map(({ step: { id, title } }) => ({ id, title }));
 	return { title: lesson.title, machines, events, stories, chapters, shots };
 }

@@ -1,9 +1,16 @@
 import { answerKey } from '../../../classroom/progress/progress.ts';
-import { faultOf, predictionsOf, type Action, type Block, type Lesson } from '../../../core/lesson/lesson-types.ts';
+import type { StepFootage } from '../../../core/lesson/film/footage.ts';
+import {
+	faultOf,
+	predictionsOf,
+	type Action,
+	type Block,
+	type Lesson,
+	type Step
+} from '../../../core/lesson/lesson-types.ts';
 import { shownOrder } from '../../../core/lesson/questions/shown-order.ts';
 import type { Hold, Point } from '../../cluster/film/film.ts';
 import { readingMs } from '../../cluster/film/pace.ts';
-import type { Edit } from './edit-list.ts';
 
 /** A prediction, as a film asks it. Its texts are plain, with backticks around code. */
 export interface Question {
@@ -19,27 +26,44 @@ export interface Question {
 /** How long a film waits for an answer, beyond the time to read the question, in real ms. */
 const THINKING_MS = 20_000;
 
-/** Returns a step's predictions. Each is asked before the first action whose card follows it. */
-export function questionsOf({ step, footage }: Edit, lesson: Lesson): Question[] {
+/** A longer explanation is cut after the sentence that reaches this reading time, in real ms. */
+const BECAUSE_MS = 5000;
+
+interface FilmedStep {
+	step: Step;
+	footage: StepFootage;
+}
+
+/** Returns the first take that follows a block in its step's text. */
+export function takeAfter(block: Block, { step, footage }: FilmedStep): StepFootage['takes'][number] | undefined {
+	let next = 0;
+	for (const earlier of step.blocks.slice(0, step.blocks.indexOf(block))) {
+		const shown = footage.takes.findIndex(({ action }, index) => index >= next && shows(earlier, action));
+		if (shown >= 0) next = shown + 1;
+	}
+	return footage.takes[next];
+}
+
+/** Returns a step's predictions. Each is asked before the action that follows it. */
+export function questionsOf({ step, footage }: FilmedStep, lesson: Lesson): Question[] {
 	return predictionsOf(step).map((prediction) => {
-		const earlier = step.blocks.slice(0, step.blocks.indexOf(prediction));
-		let asked = 0;
-		for (const block of earlier) {
-			const shown = footage.takes.findIndex(({ action }, index) => index >= asked && shows(block, action));
-			if (shown >= 0) asked = shown + 1;
-		}
 		const ask = codedText(prediction.ask);
 		const order = shownOrder(prediction, lesson, answerKey(step, prediction));
 		const choices = order.map((index) => codedText(prediction.choices[index]!.html));
 		const right = prediction.choices.find((choice) => choice.right)!;
 		return {
-			at: footage.takes[asked]?.from ?? footage.settled,
+			at: takeAfter(prediction, { step, footage })?.from ?? footage.settled,
 			ask,
 			hold: { ms: readingMs([ask, ...choices].join(' ')) + THINKING_MS, choices },
 			answer: codedText(right.html),
-			because: codedText(right.because) || step.title
+			because: beginningOf(codedText(right.because)) || step.title
 		};
 	});
+}
+
+function beginningOf(text: string): string {
+	const ends = [...text.matchAll(/[.!?](?= )|[。！？]/g)].map(({ index }) => text.slice(0, index + 1));
+	return ends.find((beginning) => readingMs(beginning) >= BECAUSE_MS) ?? text;
 }
 
 function shows(block: Block, action: Action): boolean {

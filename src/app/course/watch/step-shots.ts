@@ -71,7 +71,7 @@ export function stepShots(edit: Edit, studio: Studio): Shot[] {
 	const question = questions.at(-1);
 	const caption = step.caption ?? question?.because ?? resultOf(edit, last, studio) ?? step.title;
 	// Without anything to add, the step's last shot is its end.
-	if (!question && caption === shots.at(-1)?.caption) return shots;
+	if (!question && shots.some((shot) => shot.caption === caption)) return shots;
 	const ms = readingMs(caption) + (question ? readingMs(question.answer) : 0);
 	const picture = { from: footage.settled, to: footage.to, ms: Math.max(ms, footage.to.t - footage.settled.t) };
 	const diagram = diagramOf(edit, last, studio.lesson);
@@ -159,7 +159,7 @@ function diagramOf({ step }: Edit, take: Take | undefined, lesson: Lesson): Diag
 	return take.stories[0]?.moments.at(-1)!.diagram ?? usual;
 }
 
-/** Returns the result of a take's story, unless the film has just told it. */
+/** Returns the result of a take's story in one sentence. */
 function resultOf({ stories }: Edit, take: StepTake | undefined, { narrator, lesson }: Studio): string | undefined {
 	const story = take && (stories.get(take) ?? take.stories[0]);
 	if (!story) return undefined;

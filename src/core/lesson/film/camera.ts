@@ -6,7 +6,7 @@ import { currentRequest } from '../../view/requests/current-request.ts';
 import type { World } from '../../world/world.ts';
 import { TypingMachines } from '../figure/typing-machines.ts';
 import { waitsIn } from '../guide/waits.ts';
-import { faultOf, type Action } from '../lesson-types.ts';
+import type { Action } from '../lesson-types.ts';
 import { playActions, type Play } from '../run/player.ts';
 import { fillCommand } from '../script/placeholders.ts';
 import type { Take } from './footage.ts';
@@ -53,11 +53,12 @@ export class Camera {
 		this.machines.onScreen = (shown) => void output.push({ t: sim.now, text: shown });
 		const { result } = (yield* playActions([action], this.machines))[0]!;
 		const events = this.events.slice(first);
-		const event = events.find(({ type }) => type === 'command' || type === 'fault');
-		const command = view.commands.findLast(({ seq }) => seq === event?.seq);
+		// A typed fault's stories are about the fault, rather than about the command.
+		const event = events.find(({ type }) => type === 'fault') ?? events.find(({ type }) => type === 'command');
+		const command = view.commands.find(({ seq }) => seq > from.seq);
 		const request = currentRequest(view);
 		const isRequest = request !== undefined && request.seq > from.seq;
-		const isChange = action.type !== 'command' || faultOf(action) !== undefined || command?.hasWritten;
+		const isChange = action.type === 'change' || event?.type === 'fault' || command?.hasWritten;
 		const story = isRequest ? requestStory(request) : undefined;
 		const take: Take = {
 			action,
