@@ -25,6 +25,7 @@ export function compareLanguages(a: Lesson, b: Lesson): string[] {
 		steps: stepsOf(lesson).map((step) => ({
 			...step,
 			title: '',
+			caption: step.caption === undefined ? undefined : '…',
 			line: 0,
 			solutions: step.solutions.map((s) => s.actions),
 			wrongs: step.wrongs.map((w) => w.attempt.actions),

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { compareLanguages } from '../../../src/cli/lessons/languages.ts';
 import { editionName } from '../../../src/core/grading/edition.ts';
 import type { Lesson } from '../../../src/core/lesson/lesson-types.ts';
 import { parseLesson } from '../../../src/core/lesson/parse/parse.ts';
@@ -81,6 +82,12 @@ describe('a translation', () => {
 		const { steps, misfits } = translate(written.replace('A point.', '要点。'));
 		expect(steps[0]).toMatchObject({ caption: '要点。', story: 'election' });
 		expect(misfits).toBeUndefined();
+	});
+
+	test('that is a complete lesson can word a caption differently, but must have it', () => {
+		const english = parse(fence('caption', 'A point.'));
+		expect(compareLanguages(english, parse(fence('caption', '要点。')))).toEqual([]);
+		expect(compareLanguages(english, parse(''))).toEqual([expect.stringContaining('`caption` is missing here')]);
 	});
 
 	test("without the caption is reported, and shows the original's", () => {
