@@ -35,8 +35,9 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 	/**
 	 * Runs `act` once the cluster has started, first opening a lesson if the home page is showing. Scripts in other pages expect a URL without a
 	 * fragment to have a running cluster.
+	 * @param needsSession false if a film can answer. Otherwise, the film ends, and its cluster becomes the session.
 	 */
-	const inWorld = async <T>(act: () => T | Promise<T>): Promise<T> => {
+	const inWorld = async <T>(act: () => T | Promise<T>, needsSession = true): Promise<T> => {
 		await app.router.arrived();
 		if (isWaiting()) {
 			app.visit.isScripted = true;
@@ -45,15 +46,17 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 				.finally(() => (opening = undefined));
 		}
 		await opening;
+		if (needsSession) await app.lessonNav.watch?.takeOver();
 		// A recording or a restart replaces the cluster without any navigation.
 		for (let last; last !== app.session;) await (last = app.session)?.started();
 		return act();
 	};
 	/** Like `inWorld`, for actions without a result. Runs synchronously if no lesson has to be opened. */
 	const runInWorld = (act: () => void): void => {
-		if (isWaiting() || opening) void inWorld(act);
+		if (isWaiting() || opening) void inWorld(act, false);
 		else act();
 	};
+	const shown = () => app.lessonNav.watch ?? session();
 	window.swarmlab = {
 		ready,
 		run: (command, options) =>
@@ -71,17 +74,20 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 				await tick();
 				session().terminals.screens.type(name, addresses().keys(name, text));
 			}),
-		screen: (node) => (isWaiting() || opening ? '' : session().terminals.screens.text(machine(node))),
+		screen: (node) =>
+			isWaiting() || opening
+				? ''
+				: (app.lessonNav.watch?.screen(node) ?? session().terminals.screens.text(machine(node))),
 		fault: (text) =>
 			inWorld(async () => {
 				const { error } = await session().fault(text);
 				if (error !== undefined) throw new Error(error);
 			}),
-		pause: () => runInWorld(() => session().playback.pause()),
-		play: () => runInWorld(() => session().playback.play()),
-		speed: (factor) => runInWorld(() => session().playback.setSpeed(factor)),
+		pause: () => runInWorld(() => shown().playback.pause()),
+		play: () => runInWorld(() => shown().playback.play()),
+		speed: (factor) => runInWorld(() => shown().playback.setSpeed(factor)),
 		async goto(step) {
-			await inWorld(() => {});
+			await inWorld(() => {}, false);
 			const steps = app.lessonNav.lesson?.steps ?? [];
 			const index = typeof step === 'number' ? step - 1 : steps.findIndex(({ id }) => id === step);
 			if (app.router.route.page !== 'lesson' || !steps[index]) {
@@ -90,18 +96,18 @@ export function exposePageApi(app: AppState, ready: Promise<void>): void {
 			await app.lessonNav.playTo(index);
 		},
 		async reset() {
-			await inWorld(() => {});
+			await inWorld(() => {}, false);
 			if (app.router.route.page === 'lesson') await app.lessonNav.playTo(0);
 			else {
 				const initial = session().initial?.recording;
 				if (initial) await session().start((await RECORDINGS.request()).beginningOf(initial));
 			}
 		},
-		snapshot: () => inWorld(() => session().call('snapshot')),
-		recording: () => inWorld(() => session().recording()),
+		snapshot: () => inWorld(() => app.lessonNav.watch?.snapshot() ?? session().call('snapshot'), false),
+		recording: () => inWorld(() => app.lessonNav.watch?.recording() ?? session().recording(), false),
 		hash: () => inWorld(() => session().call('hash')),
 		get now() {
-			return isWaiting() || opening ? 0 : session().now;
+			return isWaiting() || opening ? 0 : shown().now;
 		}
 	};
 }

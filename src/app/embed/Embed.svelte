@@ -10,6 +10,7 @@
 	import Icon from '../ui/icons/Icon.svelte';
 	import Lesson from '../course/lesson/Lesson.svelte';
 	import { LESSON_EXTRAS } from '../course/lesson/lazy.ts';
+	import { WATCH } from '../course/watch/lazy.ts';
 	import { followLearner } from '../page/frame/layouts/follow-learner.svelte.ts';
 	import NarrowLayout from '../page/frame/layouts/NarrowLayout.svelte';
 	import { DRILL_PAGE, KEYS_PANEL, KEYS_TEXTS } from '../page/frame/lazy.ts';
@@ -34,7 +35,7 @@
 
 	let { app, isSeen }: { app: EmbedState; isSeen: () => boolean } = $props();
 	// svelte-ignore state_referenced_locally
-	const { settings, notices, workspace } = app;
+	const { settings, notices, workspace, lessonNav } = app;
 	untrack(() => {
 		provideApp(app);
 		offerTerminals(() => app.writableMachines);
@@ -52,7 +53,7 @@
 	let height = $state(innerHeight);
 	let { isNarrow, parts, shown, hasTimeBar } = $derived(computeLayout({ width, height }, options, workspace));
 
-	let hasChoice = $derived(!isDrill && parts.length > 1 && shown !== 'both');
+	let hasChoice = $derived(!isDrill && !lessonNav.watch && parts.length > 1 && shown !== 'both');
 	/** True if a time bar or the narrow layout's explanation line has "Skip the wait" and "Back to now". */
 	let hasTimeButtons = $derived(isNarrow ? shown !== 'terminal' || (hasTimeBar && !lesson) : hasTimeBar);
 
@@ -142,6 +143,11 @@
 	{#if isDrill}
 		{@const drill = DRILL_PAGE.current}
 		{#if drill}<drill.default />{/if}
+	{:else if lessonNav.watch && WATCH.loaded}
+		{@const embed = { isReadOnly: options.readonly, isSeen: isSeen(), view: options.view }}
+		<main>
+			{#key lessonNav.watch}<WATCH.loaded.Watch {embed} />{/key}
+		</main>
 	{:else}
 		<main>
 			<WithSession {session}

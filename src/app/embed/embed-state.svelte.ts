@@ -13,7 +13,7 @@ import { AppState } from '../page/state/app-state.svelte.ts';
 import type { DiagramSetting } from '../page/state/diagram-choice.svelte.ts';
 import { saveRecording } from '../page/state/recording-files.ts';
 import { TerminalTap } from './blocks/terminal-tap.ts';
-import { allowedAreas, MIN_STACKED_HEIGHT } from './layout.ts';
+import { MIN_STACKED_HEIGHT } from './layout.ts';
 import { machineNamed } from './machine-names.ts';
 import { stopSharing } from './share-worker.ts';
 import type { EmbedOptions } from './options.ts';
@@ -83,7 +83,6 @@ export class EmbedState extends AppState {
 
 	override readonly offersWatch: boolean;
 	override readonly offersFaults: boolean;
-	override readonly hasDiagrams: boolean;
 	readonly isPost: boolean = false;
 	/** The most recently created session. */
 	lab: Lab | undefined;
@@ -100,7 +99,6 @@ export class EmbedState extends AppState {
 		super(VIEWS, { settings: new FrameSettings() });
 		this.offersWatch = options.watch;
 		this.offersFaults = options.controls.has('faults') && !options.readonly;
-		this.hasDiagrams = allowedAreas(options.view).includes('diagram');
 		const step = options.variant || (options.watch ? watchedStep(options.steps.first) : options.steps.first);
 		this.router.route = options.state
 			? { page: 'shared', link: options.state }
@@ -126,7 +124,7 @@ export class EmbedState extends AppState {
 		if (note && this.options.lesson && this.options.lesson !== this.lesson?.id)
 			this.problem = `${note.title} ${note.text}`.trim();
 		if (this.lesson?.incident) stopSharing();
-		if (!this.session) await this.openSandbox();
+		if (!this.session && !this.lessonNav.watch) await this.openSandbox();
 		// The first of the named diagrams is shown at the start, even if the first step names another one.
 		const [panel] = this.namedPanels;
 		if (panel) this.workspace.diagram.bring(panel);
@@ -172,7 +170,7 @@ export class EmbedState extends AppState {
 
 	/** Restores the embed to its initial state. */
 	async reset(): Promise<void> {
-		if (this.lessonNav.watch) await this.lessonNav.watch.goTo(this.range.first);
+		if (this.lessonNav.watch) this.lessonNav.watch.goTo(this.range.first);
 		else if (this.router.route.page === 'lesson') await this.lessonNav.playTo(this.range.first);
 		else if (this.options.drill) await this.showDrill();
 		else if (this.options.state) await this.reopen();

@@ -1,4 +1,5 @@
 import { checksOf } from '../../core/lesson/lesson-types.ts';
+import type { SeenEvent } from '../../core/view/cluster.ts';
 import { isSignificant } from '../simulation/session/event-log.ts';
 import { triesOf } from '../simulation/session/tries.ts';
 import { preferredLanguage } from '../../core/locale/languages.ts';
@@ -20,7 +21,7 @@ export function connectToHost(app: EmbedState, ready: Promise<void>): void {
 		type: 'ready',
 		lesson: app.lessonNav.lesson?.id ?? '',
 		steps: app.lessonNav.lesson?.steps.slice(app.range.first, app.range.last + 1).map(({ id }) => id) ?? [],
-		machines: app.session?.machines.map(({ name }) => name) ?? []
+		machines: (app.session?.machines ?? app.lesson?.cluster.machines ?? []).map(({ name }) => name)
 	});
 	const emit = openPorts(
 		(call) => keepAwake(() => handleCall(app, call)),
@@ -82,11 +83,13 @@ function reportProgress(app: EmbedState, emit: (news: News) => void): void {
 }
 
 function reportEvents(app: EmbedState, emit: (news: News) => void): void {
-	$effect(() =>
-		app.session?.facts.watch((events) => {
-			for (const event of events) if (isSignificant(event)) emit({ type: 'event', event });
-		})
-	);
+	const report = (events: readonly SeenEvent[]): void => {
+		for (const event of events) if (isSignificant(event)) emit({ type: 'event', event });
+	};
+	$effect(() => app.session?.facts.watch(report));
+	$effect(() => {
+		if (app.lessonNav.watch) app.lessonNav.watch.onEvents = report;
+	});
 
 	$effect(() => {
 		const stopped = app.session?.stopped;
@@ -121,18 +124,20 @@ function reportHeight(report: (height: number) => void): void {
 
 function handleCall(app: EmbedState, call: Call): unknown {
 	const { swarmlab } = window;
+	/** Resolves when there's a session. A film ends for that, and its cluster becomes the session. */
+	const inSession = (): Promise<void> => swarmlab.ready.then(() => app.lessonNav.watch?.takeOver());
 	switch (call.type) {
 		case 'run':
-			return swarmlab.ready.then(() => {
+			return inSession().then(() => {
 				const { node = '' } = call;
 				const name = machineNamed(app.session?.machines ?? [], node)?.name ?? node;
 				return swarmlab.run(call.command, name ? { node: name } : {});
 			});
 		case 'play':
 			if (typeof call.code !== 'string') throw new Error('swarm-lab: "play" needs the text of a block as its "code"');
-			return app.options.drill ? swarmlab.ready.then(() => drill(call.code)) : play(app, call.code);
+			return app.options.drill ? swarmlab.ready.then(() => drill(call.code)) : play(app, call.code, inSession());
 		case 'block':
-			return swarmlab.ready.then(async () => {
+			return inSession().then(async () => {
 				await app.resetting;
 				// Capture the lab before the player has loaded, so that the block doesn't run in a new cluster after a reset.
 				const { lab } = app;
@@ -156,11 +161,11 @@ function handleCall(app: EmbedState, call: Call): unknown {
 		case 'setLang':
 			return app.setLanguage(preferredLanguage([call.lang, ...navigator.languages]));
 		case 'share':
-			return swarmlab.ready.then(() => share(app));
+			return inSession().then(() => share(app));
 		case 'undo':
-			return swarmlab.ready.then(() => app.session?.time.undo());
+			return inSession().then(() => app.session?.time.undo());
 		case 'seek':
-			return swarmlab.ready.then(() => app.session && seek(app, call.by));
+			return inSession().then(() => app.session && seek(app, call.by));
 		default:
 			throw new Error(`swarm-lab: there's no call "${String((call as { type: unknown }).type)}"`);
 	}
@@ -192,8 +197,8 @@ async function drill(text: string): Promise<void> {
 }
 
 /** Types the commands of a code block into the terminals. */
-function play(app: EmbedState, code: string): Promise<void> {
-	const loaded = Promise.all([BLOCKS.request(), window.swarmlab.ready]);
+function play(app: EmbedState, code: string, ready: Promise<void>): Promise<void> {
+	const loaded = Promise.all([BLOCKS.request(), ready]);
 	const playNow = async (): Promise<void> => {
 		const [{ playCode }] = await loaded;
 		if (app.lab) await playCode(app, app.lab, code);

@@ -1,11 +1,11 @@
 <!-- @component The bar below the slides, for jumping to a part or a slide, and for doing without a clicker. -->
 <script lang="ts">
-	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import { parseRoute } from '../../page/routing/route.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
 	import { useProjection } from './projection.svelte.ts';
 	import type { Slide } from './slides.ts';
+	import { FIRST } from './slideshow.svelte.ts';
 
-	const settings = useSettings();
 	const projection = useProjection();
 	const { show, feed } = projection;
 	let { t } = $derived(projection);
@@ -17,7 +17,7 @@
 		const number = slides.filter(({ kind }) => kind === one.kind).indexOf(one) + 1;
 		if (one.kind === 'watch') return one.steps.map(({ title }, i) => t.step(i + 1, title));
 		if (one.kind === 'poll' || one.kind === 'figure') return [t[one.kind](number)];
-		return [{ title: t.start, challenge: settings.t.step.challenge, discuss: t.discuss }[one.kind]];
+		return [{ title: t.start, discuss: t.discuss }[one.kind]];
 	}
 
 	const jump = (index: number): void => show.goTo(part.id, stops[index]!.id, stops[index]!.click);
@@ -29,9 +29,9 @@
 
 <nav aria-label={t.title}>
 	{#if projection.interruption}
-		<strong>{t.cluster}</strong>
+		<strong>{parseRoute(projection.interruption).page === 'lesson' ? show.lesson?.title : t.cluster}</strong>
 	{:else}
-		<select aria-label={t.part} value={part.id} onchange={({ currentTarget }) => show.goTo(currentTarget.value)}>
+		<select aria-label={t.part} value={part.id} onchange={({ currentTarget }) => show.goTo(currentTarget.value, FIRST)}>
 			{#each parts as one (one.id)}<option value={one.id}
 					>{one.kind === 'activity' ? one.title : t.parts[one.kind]}</option
 				>{/each}

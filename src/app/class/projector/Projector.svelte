@@ -12,16 +12,16 @@
 	import Bar from './Bar.svelte';
 	import Card from './Card.svelte';
 	import FigureSlide from './FigureSlide.svelte';
+	import FilmSlide from './FilmSlide.svelte';
 	import PollSlide from './PollSlide.svelte';
 	import { listenToTeacher } from './project.ts';
 	import { Projection, provideProjection } from './projection.svelte.ts';
 	import TitleSlide from './TitleSlide.svelte';
-	import WatchSlide from './WatchSlide.svelte';
 
 	/** `children` shows the app's route: a lesson, or a learner's cluster. */
 	let { children }: { children: Snippet } = $props();
 	const app = useApp();
-	const { settings, notices, lessonNav } = app;
+	const { settings, notices } = app;
 	const projection = provideProjection(new Projection(app));
 	const { show, feed } = projection;
 	const keys = new SlideKeys();
@@ -58,7 +58,7 @@
 
 	function handleKey(event: KeyboardEvent): void {
 		const by = keys.turnOf(event);
-		const isTyping = !lessonNav.watch && document.activeElement?.closest('#terminal');
+		const isTyping = document.activeElement?.closest('#terminal');
 		const needsArrows = isTyping || projection.interruption || document.querySelector('dialog[open], [role=menu]');
 		if (!by || (needsArrows && !pageTurn(event))) return;
 		if (isTyping && document.activeElement?.closest('[data-full-screen]')) return;
@@ -103,16 +103,11 @@
 				{#if slide.kind === 'title'}
 					<TitleSlide {part} />
 				{:else if slide.kind === 'watch'}
-					<WatchSlide {slide}>{@render children()}</WatchSlide>
+					<FilmSlide {slide} />
 				{:else if slide.kind === 'poll'}
 					<PollSlide {slide} isRevealed={click > 0} />
 				{:else if slide.kind === 'figure'}
 					<FigureSlide {slide} />
-				{:else if slide.kind === 'challenge'}
-					<Card topic="{topic} · {settings.t.step.challenge}">
-						<h1>{slide.title}</h1>
-						<p>{t.solve}</p>
-					</Card>
 				{:else}
 					<Card topic="{topic} · {t.discuss}">
 						<h1><Coded text={slide.ask} /></h1>

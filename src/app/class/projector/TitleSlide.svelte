@@ -6,6 +6,7 @@
 	import { writeRoute } from '../../page/routing/route.ts';
 	import { siteAddress } from '../../page/routing/site-address.ts';
 	import { useSettings } from '../../page/settings/settings.svelte.ts';
+	import Icon from '../../ui/icons/Icon.svelte';
 	import Coded from '../../ui/widgets/Coded.svelte';
 	import { liveClass } from '../live/lazy.ts';
 	import { dueText } from '../time-text.ts';
@@ -19,7 +20,9 @@
 	const projection = useProjection();
 	let { t } = $derived(projection);
 	let { plan, learners } = $derived(projection.feed);
-	let { lesson } = $derived(projection.show);
+	const { show } = projection;
+	let { lesson } = $derived(show);
+	let hasFilm = $derived(show.slides.some(({ kind }) => kind === 'watch'));
 	let assignment = $derived(assignmentOf(plan));
 	let classLink = $derived(siteAddress() + (plan ? writeRoute({ page: 'class', link: writePlan(plan) }) : ''));
 	/** A live class takes everybody from its start page to the form for joining. */
@@ -34,6 +37,9 @@
 		{#if lesson}
 			<p><Coded text={lesson.summary} /></p>
 			<p class="aside">{part.isAssigned ? t.assigned : (lesson.incident ?? lesson.project) ? t.solve : t.open}</p>
+			{#if hasFilm}
+				<p><button class="button" onclick={() => show.goTo(part.id, 'watch')}><Icon name="play" />{t.film}</button></p>
+			{/if}
 		{:else if part.lesson}
 			<p role="alert">{t.notLoaded}</p>
 		{/if}

@@ -32,18 +32,16 @@ export class Projection {
 	});
 
 	constructor(private readonly app: AppState) {
-		const { feed, show } = this;
+		const { feed } = this;
 		$effect(() => feed.connect());
 		$effect(() => this.loadNearby());
 		$effect(() => {
 			if (feed.plan?.ready === this.preview) this.preview = undefined;
 		});
-		const isWatching = $derived(show.slide.kind === 'watch');
 		$effect(() => {
 			const { interruption } = this;
-			// A route without a cluster ends Watch, and pauses the simulation.
-			if (interruption || !isWatching)
-				untrack(() => app.go(interruption ? parseRoute(interruption) : { page: 'class' }));
+			// A route without a cluster pauses the simulation.
+			untrack(() => app.go(interruption ? parseRoute(interruption) : { page: 'class' }));
 		});
 	}
 

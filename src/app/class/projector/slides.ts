@@ -7,8 +7,8 @@ import type { Activity, Part } from './parts.ts';
 
 export type Slide = { id: string } & (
 	| { kind: 'title' }
+	/** The lesson's film. It's only shown on request, so the clicker passes it. */
 	| { kind: 'watch'; lesson: Lesson; steps: Step[] }
-	| { kind: 'challenge'; title: string }
 	| { kind: 'poll'; lesson: Lesson; step: Step; question: BlockOf<'predict' | 'quiz'> }
 	| { kind: 'figure'; figure: PlanFigure; setting: Setting }
 	| { kind: 'discuss'; ask: string; answer: string | undefined }
@@ -30,20 +30,15 @@ export function slidesOf(part: Part, lesson: Lesson | undefined): Slide[] {
 	);
 	// A figure can show the very setting that an assigned lesson asks for.
 	if (part.isAssigned) return [title, ...discussion(part)];
-	return [title, ...(lesson ? lessonSlides(lesson) : []), ...figures, ...discussion(part)];
+	if (!part.lesson) return [title, ...figures, ...discussion(part)];
+	// The room guesses what a figure will show before the lesson tells them.
+	return [...figures, title, ...(lesson ? lessonSlides(lesson) : []), ...discussion(part)];
 }
 
-/** Returns how far a slide goes: 1 if a click reveals an answer, and the last step's index for a lesson. */
+/** Returns how far a slide goes: 1 if a click reveals an answer, and the last step's index for a film. */
 export function lastClickOf(slide: Slide): number {
 	if (slide.kind === 'watch') return slide.steps.length - 1;
 	return Number(slide.kind === 'poll' || slide.kind === 'figure' || (slide.kind === 'discuss' && !!slide.answer));
-}
-
-/** Returns the slide for one of a step's blocks, if that's a question. */
-export function pollOf(lesson: Lesson, step: Step, index: number): SlideOf<'poll'> | undefined {
-	const question = step.blocks[index];
-	if (question?.type !== 'predict' && question?.type !== 'quiz') return undefined;
-	return { kind: 'poll', id: `answers.${answerKey(step, question).replace('/', '.')}`, lesson, step, question };
 }
 
 function lessonSlides(lesson: Lesson): Slide[] {
@@ -52,9 +47,15 @@ function lessonSlides(lesson: Lesson): Slide[] {
 	// The steps after a challenge would begin with its solution in the terminal.
 	const steps = lesson.steps.slice(0, challenge && lesson.steps.indexOf(challenge));
 	const slides: Slide[] = steps.length > 0 ? [{ kind: 'watch', id: 'watch', lesson, steps }] : [];
-	if (challenge) slides.push({ kind: 'challenge', id: 'challenge', title: challenge.title });
 	const asking = lesson.steps.filter((step) => !step.challenge);
-	return [...slides, ...asking.flatMap((step) => step.blocks.flatMap((_, i) => pollOf(lesson, step, i) ?? []))];
+	return [...slides, ...asking.flatMap((step) => pollsOf(lesson, step))];
+}
+
+function pollsOf(lesson: Lesson, step: Step): Slide[] {
+	return step.blocks.flatMap((question): Slide | [] => {
+		if (question.type !== 'predict' && question.type !== 'quiz') return [];
+		return { kind: 'poll', id: `answers.${answerKey(step, question).replace('/', '.')}`, lesson, step, question };
+	});
 }
 
 /** Splits the plan's question from the answer in brackets, which begins after the end of a sentence. */

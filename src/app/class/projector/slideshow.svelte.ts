@@ -2,7 +2,8 @@ import type { Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { Part } from './parts.ts';
 import { lastClickOf, slidesOf, type Slide } from './slides.ts';
 
-/** Stands for the last slide of a part, whose lesson may not have loaded yet. */
+/** Stand for the first and the last slide of a part, whose lesson may not have loaded yet. */
+export const FIRST = '_first';
 const LAST = '_last';
 
 interface Source {
@@ -39,7 +40,7 @@ export class Slideshow {
 	}
 
 	get slide(): Slide {
-		return this.chosen ?? this.slides[0]!;
+		return this.chosen ?? this.slides.find(({ kind }) => kind === 'title')!;
 	}
 
 	/** How far the slide has got (see `lastClickOf`). */
@@ -52,6 +53,7 @@ export class Slideshow {
 		this.goTo(this.part.id, this.slide.id, click);
 	}
 
+	/** Goes to a slide, by default the part's title. */
 	goTo(part: string, slide = '', click = 0): void {
 		const index = Math.max(
 			0,
@@ -79,15 +81,17 @@ export class Slideshow {
 	/** Leaves the slide. Going back never reveals an answer, because the teacher may have jumped over its question. */
 	turn(by: -1 | 1): void {
 		const { parts, part, slides, slide } = this;
-		const next = slides[slides.findIndex(({ id }) => id === slide.id) + by];
+		const stops = slides.filter(({ kind, id }) => kind !== 'watch' || id === slide.id);
+		const next = stops[stops.findIndex(({ id }) => id === slide.id) + by];
 		const nextPart = parts[parts.findIndex(({ id }) => id === part.id) + by];
-		if (next) this.goTo(part.id, next.id, by < 0 && next.kind === 'watch' ? lastClickOf(next) : 0);
-		else if (nextPart) this.goTo(nextPart.id, by < 0 ? LAST : '');
+		if (next) this.goTo(part.id, next.id);
+		else if (nextPart) this.goTo(nextPart.id, by < 0 ? LAST : FIRST);
 	}
 
 	private get chosen(): Slide | undefined {
 		const { part, slides, place } = this;
 		if (part.id !== place.part) return undefined;
-		return place.slide === LAST ? slides.at(-1) : slides.find(({ id }) => id === place.slide);
+		if (place.slide === LAST) return slides.findLast(({ kind }) => kind !== 'watch');
+		return place.slide === FIRST ? slides[0] : slides.find(({ id }) => id === place.slide);
 	}
 }

@@ -16,6 +16,7 @@
 		/** The factor by which the viewer has sped the film up, or 0 while it's paused. */
 		rate?: number;
 		asText?: boolean;
+		hasDiagram?: boolean;
 		/** The number of lines for the command and its output. With 0, there's no terminal. */
 		rows?: number;
 		/** The diagram's size in px, until it has been measured. A prerendered screen is never measured. */
@@ -26,12 +27,22 @@
 		children?: Snippet;
 	}
 
-	let { scene, language, rate = 0, asText = false, rows = 5, size, isAnnounced = false, children }: Props = $props();
+	let {
+		scene,
+		language,
+		rate = 0,
+		asText = false,
+		hasDiagram = true,
+		rows = 5,
+		size,
+		isAnnounced = false,
+		children
+	}: Props = $props();
 </script>
 
 <div class="screen">
 	<div class="stage">
-		<SceneDiagram {scene} {language} {rate} {asText} {size} />
+		{#if hasDiagram}<SceneDiagram {scene} {language} {rate} {asText} {size} />{/if}
 	</div>
 	<div class="band">
 		<p class="caption" aria-live={isAnnounced ? 'polite' : 'off'} aria-atomic="true">

@@ -14,6 +14,10 @@ export class Player {
 	/** True if the film goes on by itself, which includes waiting at a hold. */
 	isPlaying = $state(false);
 	speed = $state(1);
+	/** False while nobody can see the film, which then stands still. */
+	isSeen = true;
+	/** True if holds only end when the viewer ends them. */
+	isPatient = false;
 	/** How long the film has been waiting at the current hold, in real ms. */
 	held = $state(0);
 	/** What the viewer chose at the last hold, if anything. */
@@ -40,7 +44,7 @@ export class Player {
 			this.frame = requestAnimationFrame(next);
 			const now = performance.now();
 			if (now - last < FRAME_MS) return;
-			this.advance(Math.min(MAX_LAG_MS, now - last));
+			if (this.isSeen) this.advance(Math.min(MAX_LAG_MS, now - last));
 			last = now;
 		};
 		this.frame = requestAnimationFrame(next);
@@ -85,7 +89,7 @@ export class Player {
 		const end = this.reel.endOf(this.index);
 		const to = this.position + ms * this.speed;
 		if (to <= end) this.position = to;
-		else if (!hold || (this.held += ms * this.speed) >= hold.ms) this.seek(end + 1);
+		else if (!hold || (!this.isPatient && (this.held += ms * this.speed) >= hold.ms)) this.seek(end + 1);
 		else this.position = end;
 	}
 

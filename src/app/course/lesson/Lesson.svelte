@@ -15,7 +15,7 @@
 	import type { EmbedFrame } from './embed-frame.ts';
 	import Goals from './goals/Goals.svelte';
 	import LessonFoot from './navigation/LessonFoot.svelte';
-	import { ENDING, INCIDENT, LESSON_EXTRAS, WATCH } from './lazy.ts';
+	import { ENDING, INCIDENT, LESSON_EXTRAS } from './lazy.ts';
 	import { highlightFromText } from './highlight-from-text.ts';
 	import { useNarrow } from './narrow.ts';
 	import Prose from './Prose.svelte';
@@ -87,7 +87,7 @@
 		const lessonId = lesson.id;
 		if (what === 'lines' && linesShown === 0 && !(await lessons.maySee(lessonId, id))) return;
 		const extras = await LESSON_EXTRAS.request().catch(() => undefined);
-		if (what === 'hints' && !frame && !lessonNav.watch) extras?.recordHint(lessonId, id);
+		if (what === 'hints' && !frame) extras?.recordHint(lessonId, id);
 		if (narrow) workspace.showLesson();
 		session.notes[what][id] = Math.min(most, (session.notes[what][id] ?? 0) + 1);
 		await tick();
@@ -208,30 +208,22 @@
 		{#if step.challenge && !incident}<p class="challenge">
 				<ProgressCell state="challenge" size={16} />{t.challenge}
 			</p>{/if}
-		<h1 bind:this={heading} tabindex="-1" data-watched={lessonNav.watch?.block === -1 || undefined}>{step.title}</h1>
+		<h1 bind:this={heading} tabindex="-1">{step.title}</h1>
 		{#if session.notes.skipped[step.id] && !frame?.isWatched}<p class="note">
 				<Icon name="chevron-right" size={18} />{t.skipped}
 			</p>{/if}
-		{#if !frame?.isWatched && !incident && !lessonNav.watch}<StepStatus {session} />{/if}
+		{#if !frame?.isWatched && !incident}<StepStatus {session} />{/if}
 		<article lang={lesson.language}>
 			{#if lessonNav.step === 0 && lesson.intro}<Prose html={lesson.intro} />{/if}
 			<StepBlocks
 				{session}
 				{announcer}
-				open={(frame?.isWatched && !lessonNav.watch ? step.blocks : guide.open).filter(
-					(block) => !closingBlocks.includes(block)
-				)}
+				open={(frame?.isWatched ? step.blocks : guide.open).filter((block) => !closingBlocks.includes(block))}
 			/>
 		</article>
-		{#if guide.canUnfold && !frame?.isWatched && !lessonNav.watch}<button class="unfold jump" onclick={unfold}
-				>{t.unfold}</button
-			>{/if}
+		{#if guide.canUnfold && !frame?.isWatched}<button class="unfold jump" onclick={unfold}>{t.unfold}</button>{/if}
 		{#if incident}<incident.Debrief {session} />
-		{:else if ending && (guide.isOver || (frame?.isWatched && !lessonNav.watch))}<ending.Ending
-				{session}
-				{lesson}
-				{announcer}
-			/>{/if}
+		{:else if ending && (guide.isOver || frame?.isWatched)}<ending.Ending {session} {lesson} {announcer} />{/if}
 		{#if (hintsShown > 0 || linesShown > 0) && (!incident || session.isUnsolved)}
 			{@const extras = LESSON_EXTRAS.current}
 			{#if extras}
@@ -254,18 +246,14 @@
 	</StepScroller>
 	{#snippet foot(goal?: Snippet)}
 		{#if classwork && isAtEnd && !isLow}<classwork.HandIn isBrief />{/if}
-		{#if lessonNav.watch && WATCH.loaded}
-			<WATCH.loaded.WatchFoot {announcer} isReadOnly={frame?.isWatched ?? false} />
-		{:else}
-			<LessonFoot
-				{session}
-				{frame}
-				{goal}
-				onturn={(...turn) => void goToStep(...turn)}
-				onhint={nextHint}
-				onsolution={hasSolution ? nextLine : undefined}
-			/>
-		{/if}
+		<LessonFoot
+			{session}
+			{frame}
+			{goal}
+			onturn={(...turn) => void goToStep(...turn)}
+			onhint={nextHint}
+			onsolution={hasSolution ? nextLine : undefined}
+		/>
 	{/snippet}
 	{#if incident}<incident.Tests {session} {foot} />{:else}<Goals {session} compact={isCompact} {foot} />{/if}
 </section>

@@ -59,12 +59,12 @@
 	});
 
 	$effect(() => {
-		const { step, lesson, isPractice, isSimulated, watch } = lessonNav;
+		const { step, lesson, isPractice, isSimulated } = lessonNav;
 		const isLast = step === (lesson?.steps.length ?? 0) - 1;
 		if (!guide.canLeave) announcer.completions.clear();
 		if (!isReady || !guide.isOver || (checks.length === 0 && !isLast)) return;
 		if (isLast && !isPractice) return announcer.complete('step', t.goals.lessonDone);
-		const hasNext = isSimulated && !isPractice && !watch && step !== last;
+		const hasNext = isSimulated && !isPractice && step !== last;
 		const text = hasNext ? `${t.goals.stepDone} ${t.live.next}` : t.goals.stepDone;
 		// Wait for the text that the goals have revealed, so that the way on comes last.
 		const timer = setTimeout(() => announcer.complete('step', text));
@@ -73,7 +73,6 @@
 
 	/** The announcement for what's still missing. It only covers the first unreached goal. */
 	let missing = $derived.by(() => {
-		if (lessonNav.watch) return '';
 		const open = guide.goals.find((i) => !guide.state?.checks[i]?.passed || guide.undone.includes(i));
 		if (open === undefined)
 			return guide.todo && 'action' in guide.todo

@@ -43,8 +43,7 @@
 		block.type === 'command' ? block.command.text.replace(/\{\{.*/s, '…') : block.type === 'fault' ? block.text : '';
 
 	function appear(element: HTMLElement): void {
-		// Watch scrolls to each block and announces it when it gets there.
-		if (!announcer.isEnabled || untrack(() => lessonNav.watch)) return;
+		if (!announcer.isEnabled) return;
 		showNew(element);
 		announcer.react(element);
 	}
@@ -58,7 +57,6 @@
 			class="block"
 			data-ahead={place > guide.lastAction ? '' : undefined}
 			data-next={i === guide.nextAction?.index ? nameOf(block) : undefined}
-			data-watched={i === lessonNav.watch?.block || undefined}
 			{@attach appear}
 		>
 			{#if BlockView}<BlockView

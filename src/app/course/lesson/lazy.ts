@@ -16,7 +16,6 @@ export const PRINT = new Lazy(async () => {
 export const INCIDENT = new Lazy(() => import('./incident/incident.ts'));
 export const TESTING = new Lazy(() => import('./testing/testing.ts'));
 export const OBSTACLE = new Lazy(() => import('./obstacle/obstacle.ts'));
-export const WATCH = new Lazy(() => import('./navigation/watch.ts'));
 export const ENDING = new Lazy(() => import('./ending/ending.ts'));
 /** A command's result below its card, which only the narrow layout shows. */
 export const RESULT = new Lazy(() => import('./commands/Result.svelte'));

@@ -15,6 +15,7 @@ import { questionsOf, type Question } from './questions.ts';
 export interface Studio {
 	lesson: Lesson;
 	narrator: Narrator;
+	translateNote(line: string): string;
 	/** The events that change a diagram. */
 	changes: readonly SeenEvent[];
 	/** The film's stories. Shots refer to them by index. */
@@ -53,9 +54,9 @@ export function stepShots(edit: Edit, studio: Studio): Shot[] {
 	for (const [index, beat] of beats.entries()) {
 		if (beat.kind === 'take') {
 			add(takeShot(edit, beat.take, beats[index + 1], studio));
-			left = { command: commandOf(edit, beat.take) };
+			left = { command: commandOf(edit, beat.take, studio) };
 		} else if (beat.kind === 'moment') {
-			const { output, ...command } = commandOf(edit, beat.take);
+			const { output, ...command } = commandOf(edit, beat.take, studio);
 			const shown = output.findLast(({ t }) => (beat.isLast ? t <= beat.at.t + OUTPUT_LAG_MS : t < beat.at.t));
 			add({ ...beat.shot, command: { ...command, output: [{ t: 0, lines: shown?.lines ?? [] }] } });
 		} else if (beat.kind === 'question') {
@@ -108,7 +109,7 @@ function beatsOf({ takes, stories }: Edit, questions: readonly Question[], studi
 function takeShot(edit: Edit, take: StepTake, next: Beat | undefined, studio: Studio): Shot {
 	const { lesson, changes } = studio;
 	const isTyped = take.action.type !== 'change' && !isRepeat(edit, take);
-	const command = { ...commandOf(edit, take), isTyped };
+	const command = { ...commandOf(edit, take, studio), isTyped };
 	const shot = { chapter: 0, caption: edit.step.title, command };
 	const enterMs = isTyped ? typingMs(command.text) : 0;
 	if (next?.kind === 'moment' && next.take === take) {
@@ -133,7 +134,7 @@ function takeShot(edit: Edit, take: StepTake, next: Beat | undefined, studio: St
 	};
 }
 
-function commandOf({ step }: Edit, { action, text, output }: Take): ShotCommand {
+function commandOf({ step }: Edit, { action, text, output }: Take, studio: Studio): ShotCommand {
 	if (action.type === 'fault') return { machine: undefined, text, output: [] };
 	if (action.type === 'change') {
 		const changed = action.lines.filter((line) => line !== HUNK_SEPARATOR && !line.startsWith(' '));
@@ -145,7 +146,10 @@ function commandOf({ step }: Edit, { action, text, output }: Take): ShotCommand 
 	return {
 		machine: action.node,
 		text,
-		output: output.map(({ t, text: shown }) => ({ t, lines: outputLines(shown, expected) }))
+		output: output.map(({ t, text: shown }) => ({
+			t,
+			lines: outputLines(shown, expected).map((line) => studio.translateNote(line))
+		}))
 	};
 }
 

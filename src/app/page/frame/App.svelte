@@ -10,6 +10,7 @@
 	import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
 	import Lesson from '../../course/lesson/Lesson.svelte';
 	import { PRINT } from '../../course/lesson/lazy.ts';
+	import { WATCH } from '../../course/watch/lazy.ts';
 	import { isDesktop } from '../settings/layout.ts';
 	import { provideApp, type AppState } from '../state/app-state.svelte.ts';
 	import { SMALL_SCREEN } from '../../panes/terminal/lazy.ts';
@@ -115,6 +116,10 @@
 	{:else if router.route.page === 'cheat-sheet'}
 		{@const sheet = CHEAT_SHEET.current}
 		{#if sheet}<sheet.default route={router.route} />{/if}
+	{:else if hasLesson && lessonNav.watch && WATCH.loaded}
+		<main>
+			{#key lessonNav.watch}<WATCH.loaded.Watch />{/key}
+		</main>
 	{:else if start || (session && belowBar.isDue)}
 		<main aria-busy={(!start && !lessonText.isDue) || undefined}>
 			{#if !start && !hasLesson}<h1 class="visually-hidden">{t.top.sandbox}</h1>{/if}

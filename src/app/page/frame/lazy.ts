@@ -3,7 +3,8 @@ import { byLanguage } from '../../../core/locale/languages.ts';
 import { CLUSTER_VIEWS } from '../../cluster/views/lazy.ts';
 import { COURSE_TITLES } from '../../course/catalog/site-index.ts';
 import { lazyModulesFor } from '../../course/lesson/blocks.ts';
-import { INCIDENT, WATCH } from '../../course/lesson/lazy.ts';
+import { INCIDENT } from '../../course/lesson/lazy.ts';
+import { WATCH } from '../../course/watch/lazy.ts';
 import { Lazy } from '../../ui/loading/lazy.svelte.ts';
 import type { LazyViews } from '../state/app-context.ts';
 

@@ -15,7 +15,6 @@ import { beginSpare } from '../../simulation/worker-client/spare.ts';
 import type { AppContext, LazyViews } from './app-context.ts';
 import { Course } from './course.svelte.ts';
 import { DiagramChoice, type DiagramSetting } from './diagram-choice.svelte.ts';
-import { withInputListener } from './input-listener.ts';
 import { Lessons } from './lessons.svelte.ts';
 import { Notices } from './notices.svelte.ts';
 import type { OpenOptions } from './replay.ts';
@@ -53,14 +52,13 @@ export class AppState implements AppContext {
 	readonly offersWatch: boolean = true;
 	/** False if the page has no controls that break or repair machines. */
 	readonly offersFaults: boolean = true;
-	/** False in an embed that only shows the terminal. */
-	readonly hasDiagrams: boolean = true;
 	private readonly sessions = new Set<Session>();
 
 	/** The displayed session, or undefined on pages without a cluster. */
 	readonly session = $derived.by<Session | undefined>(() => {
 		const { page } = this.router.route;
-		return page === 'lesson' ? this.lessonNav.session : page === 'sandbox' ? this.sandboxes.session : undefined;
+		if (page === 'lesson') return this.lessonNav.watch ? undefined : this.lessonNav.session;
+		return page === 'sandbox' ? this.sandboxes.session : undefined;
 	});
 	private readonly shownStep = $derived.by<ShownStep | undefined>(() => {
 		const { lesson, step: index } = this.lessonNav;
@@ -178,8 +176,7 @@ export class AppState implements AppContext {
 	}
 
 	newSession(source: Source = createLiveSource()): Session {
-		const heard = withInputListener(source, (keys) => this.lessonNav.watch?.handleInput(keys));
-		const session = new Session(heard, this.settings.screenOptions);
+		const session = new Session(source, this.settings.screenOptions);
 		this.sessions.add(session);
 		return session;
 	}

@@ -1,9 +1,11 @@
 import type { EraId } from '../../../core/era/era.ts';
 import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
 import type { Lesson, Step } from '../../../core/lesson/lesson-types.ts';
+import type { SeenEvent } from '../../../core/view/cluster.ts';
+import type { Recording } from '../../../core/world/recording.ts';
 import { AUTOPLAY } from '../../course/autoplay/lazy.ts';
 import type { Session } from '../../simulation/session/session.svelte.ts';
-import { PRACTICE_STEP, watchedStep } from '../routing/route.ts';
+import { PRACTICE_STEP } from '../routing/route.ts';
 import { Guide } from './guide.svelte.ts';
 import type { Router } from './router.svelte.ts';
 import type { Workspace } from './workspace.svelte.ts';
@@ -25,15 +27,23 @@ export interface NavigationListener {
 	restarted(): void;
 }
 
-/** A lesson that is playing itself. Implemented in course/watch. */
+/** A lesson's film, which is shown instead of a session. Implemented in course/watch. */
 export interface Watching {
-	/** The index of the block that Watch is at, or -1 for the step's heading. */
-	readonly block: number | undefined;
-	goTo(index: number): Promise<void>;
-	/** Called before each input to the cluster. `keys` is set for typing. */
-	handleInput(keys?: string): void;
-	/** Ends Watch, and makes its session the learner's. */
-	takeOver(): void;
+	readonly playback: Pick<Session['playback'], 'play' | 'pause' | 'setSpeed'>;
+	/** The virtual time of the cluster that's shown, in ms. */
+	readonly now: number;
+	/** Called with the events that the film has just passed. */
+	onEvents: (events: readonly SeenEvent[]) => void;
+	/** Returns the command and the output that are shown, if they're that machine's. */
+	screen(machine: string | undefined): string;
+	snapshot(): unknown;
+	/** Returns the recording of the cluster that's shown, unless the film couldn't be made. */
+	recording(): Recording | undefined;
+	goTo(index: number): void;
+	/** Ends the film, and makes the cluster that's shown the learner's. */
+	takeOver(): Promise<void>;
+	/** Ends the film, and leaves it to the caller to start the learner's session. */
+	release(): void;
 	close(): void;
 }
 
@@ -46,7 +56,7 @@ export class LessonNavigator {
 	step = $state(0);
 	/** True while a skipped step's commands are being autoplayed. */
 	isSkipping = $state(false);
-	/** Set while the lesson is playing itself, in a session that isn't saved. */
+	/** Set while the lesson's film is shown instead of its session. */
 	watch = $state.raw<Watching | undefined>();
 	/** The ID of the request for help whose cluster the teacher has opened. That session isn't saved. */
 	helpRequest = $state<string | undefined>();
@@ -139,7 +149,7 @@ export class LessonNavigator {
 	async playTo(index: number, era?: EraId): Promise<void> {
 		const { lesson, session } = this;
 		if (!lesson || !session) return;
-		this.watch?.takeOver();
+		this.watch?.release();
 		const again = lesson.steps.slice(index).map(({ id }) => id);
 		for (const step of again) session.notes.resetStep(step);
 		if (!this.isPractice) this.listener.reopened(lesson, again);
@@ -203,7 +213,7 @@ export class LessonNavigator {
 		this.session?.enterStep(index);
 		// Leave the URL alone if the learner has navigated to another page in the meantime, or if it names a request.
 		if (!entry || this.helpRequest || router.route.page !== 'lesson') return;
-		const id = this.isPractice ? PRACTICE_STEP : this.watch ? watchedStep(step.id) : step.id;
+		const id = this.isPractice ? PRACTICE_STEP : step.id;
 		router.write({ page: 'lesson', lesson: lesson.id, step: id }, entry);
 	}
 

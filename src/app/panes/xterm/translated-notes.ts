@@ -23,3 +23,9 @@ export function withTranslatedNotes(text: string, language: Language): string {
 	const translate = TRANSLATORS[language]?.loaded;
 	return translate ? text.replace(NOTE, (_, colour: string, note: string) => colour + (translate(note) ?? note)) : text;
 }
+
+/** Returns a function that translates a line of plain output if it's a note. */
+export async function translatorOfNotes(language: Language): Promise<(line: string) => string> {
+	const translate = await TRANSLATORS[language]?.request();
+	return (line) => (line.startsWith('Swarmlab') ? translate?.(line) : undefined) ?? line;
+}

@@ -1,6 +1,7 @@
 // What happened when some actions were played. It has no language, and no pace: app/course/watch cuts it into a film.
 import type { SeenEvent } from '../../view/cluster.ts';
 import type { Moment, Story } from '../../view/moments/story.ts';
+import type { Recording } from '../../world/recording.ts';
 import type { Action } from '../lesson-types.ts';
 
 type Point = Moment['at'];
@@ -42,4 +43,6 @@ export interface Footage {
 	machines: { name: string; address: string; role: 'manager' | 'worker' }[];
 	events: SeenEvent[];
 	steps: StepFootage[];
+	/** Replays all of it. */
+	recording: Recording;
 }

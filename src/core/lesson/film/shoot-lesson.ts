@@ -7,44 +7,19 @@ import type { LessonRunner } from '../run/runner.ts';
 import { lostGoals, seemsDone } from '../run/step-state.ts';
 import { TEST_MARKS } from '../run/test-marks.ts';
 import { Camera } from './camera.ts';
+import type { StepRange } from './film-range.ts';
 import type { Footage, StepFootage } from './footage.ts';
-
-/** The indexes of a film's first and last step. */
-export interface StepRange {
-	first: number;
-	last: number;
-}
 
 /** How long the cluster runs on after a step's result, so that it's alive behind the caption. In virtual ms. */
 const TAIL_MS = 6000;
 
-/**
- * Returns the steps of the film that has the step `index`. Challenges divide a lesson into films. One that has a
- * caption is the last step of the film before it.
- */
-export function filmRange({ steps }: Lesson, index: number, within?: StepRange): StepRange {
-	const before = steps.findLastIndex(({ challenge }, i) => challenge && i < index);
-	const next = steps.findIndex(({ challenge }, i) => challenge && i >= index);
-	const last = next < 0 ? steps.length - 1 : steps[next]!.caption ? next : next - 1;
-	return { first: Math.max(before + 1, within?.first ?? 0), last: Math.min(last, within?.last ?? Infinity) };
-}
-
-/**
- * Plays a lesson's solutions in a new world, and returns the footage of the steps in `range`.
- * @param onStep called with each step's index before it's played
- */
-export function* shootLesson(
-	lesson: Lesson,
-	range: StepRange,
-	world: World,
-	onStep: (index: number) => void = () => {}
-): Play<Footage> {
+/** Plays a lesson's solutions in a new world, and returns the footage of the steps in `range`. */
+export function* shootLesson(lesson: Lesson, range: StepRange, world: World): Play<Footage> {
 	const runner = attachRunner(world, lesson);
 	const camera = new Camera(world);
 	const steps: StepFootage[] = [];
 	yield* camera.machines.wait(0);
 	for (let index = 0; index <= range.last; index++) {
-		onStep(index);
 		const isShown = index >= range.first;
 		const footage = yield* shootStep(index, isShown && lesson.steps[index]!.challenge, camera, runner);
 		if (isShown) steps.push(footage);
@@ -53,7 +28,8 @@ export function* shootLesson(
 	const machines = cluster.machines.map((shape) => {
 		return { name: shape.name, role: shape.role, address: shape.public ?? addressOf(cluster, shape) };
 	});
-	return { machines, events: camera.events, steps };
+	const { outcome: _, ...recording } = world.recording();
+	return { machines, events: camera.events, steps, recording };
 }
 
 /** @param isSecret true if only the step's cards may be played, and not its solution */

@@ -160,9 +160,10 @@ export const moments = {
 	previous: 'Previous moment',
 	next: 'Next moment',
 	position: (n: number, of: number): string => `${n} of ${of}`,
-	/** Labels for the time that a film leaves out, and for the time that it compresses. */
+	/** Labels for the time that a film leaves out or compresses, and for the commands that it leaves out. */
 	later: (ms: number): string => `${lasting(ms)} later`,
 	spedUp: (ms: number): string => `${lasting(ms)}, sped up`,
+	leftOut: (n: number): string => `${count(n, 'command')} not shown`,
 	statements,
 	/** Labels of the Raft diagram's stills. */
 	raft: {

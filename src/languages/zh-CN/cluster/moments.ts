@@ -26,6 +26,7 @@ export const moments: typeof english = {
 	position: (n, of) => `${n} / ${of}`,
 	later: (ms) => `${lasting(ms)}后`,
 	spedUp: (ms) => `快进 ${lasting(ms)}`,
+	leftOut: (n) => `略过 ${n} 条命令`,
 	statements: {
 		event: (_, event) => [event, ''],
 		'under leader': ({ leader }, event) => [event, `，当时的领导者是 ${leader}`],

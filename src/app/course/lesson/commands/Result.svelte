@@ -50,7 +50,7 @@
 
 	function follow(box: HTMLElement): () => void {
 		const observer = new ResizeObserver(() => {
-			if (isFollowed || box.closest('[data-watched]')) bringIntoView(box);
+			if (isFollowed) bringIntoView(box);
 		});
 		observer.observe(box);
 		return () => observer.disconnect();
@@ -68,15 +68,13 @@
 				{#if excerpt.hasLater}<p class="cut">⋯</p>{/if}
 			</div>
 		{/if}
-		{#if isRunning && narrow.front === 'lesson' && !lessonNav.watch}<Hanging {session} {machine} />{/if}
-		{#if !lessonNav.watch}
-			<div class="actions">
-				{#if narrow.hasTerminal}
-					<button class="all-output" onclick={showTerminal}>{reader ? t.answer : t.allOutput}</button>
-				{/if}
-				{#if isRunning}<button class="stop" onclick={stop}>{reader ? t.quit(reader) : t.stop}</button>{/if}
-			</div>
-		{/if}
+		{#if isRunning && narrow.front === 'lesson'}<Hanging {session} {machine} />{/if}
+		<div class="actions">
+			{#if narrow.hasTerminal}
+				<button class="all-output" onclick={showTerminal}>{reader ? t.answer : t.allOutput}</button>
+			{/if}
+			{#if isRunning}<button class="stop" onclick={stop}>{reader ? t.quit(reader) : t.stop}</button>{/if}
+		</div>
 	</div>
 {/if}
 

@@ -59,11 +59,7 @@
 	let { step } = $derived(lessonNav.guide);
 	let closingBlocks = $derived(closingBlocksOf(step));
 	let isOwnSuccess = $derived(
-		step.challenge &&
-			checksOf(step).length > 0 &&
-			lessonNav.guide.isOver &&
-			!session.notes.played[step.id] &&
-			!lessonNav.watch
+		step.challenge && checksOf(step).length > 0 && lessonNav.guide.isOver && !session.notes.played[step.id]
 	);
 	/**
 	 * True if scrolling to the summary would skip no unread content. Steps without goals are excluded, because they are

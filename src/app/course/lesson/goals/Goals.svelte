@@ -139,7 +139,7 @@
 	<div class="folded-note" role="presentation" onclick={toggle}>
 		<span role="alert">{settings.t.narrow.urgent}</span>
 	</div>
-{:else if !isOpen && note !== '' && !lessonNav.watch}
+{:else if !isOpen && note !== ''}
 	<!-- The goal's line opens the same note for keyboards and screen readers. -->
 	<div class="folded-note" aria-hidden="true" onclick={toggle}>{@html note}</div>
 {/if}

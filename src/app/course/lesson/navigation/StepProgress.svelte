@@ -56,7 +56,7 @@
 	function choose(index: number): void {
 		open = false;
 		if (index === lessonNav.step) return;
-		if (lessonNav.watch ?? (reachable(index) && !playsProject(index))) onturn(index);
+		if (reachable(index) && !playsProject(index)) onturn(index);
 		else jump = index;
 	}
 </script>

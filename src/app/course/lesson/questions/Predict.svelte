@@ -76,7 +76,7 @@
 					<span class="verdict">{t.right}</span>
 				{:else if said}
 					{@html tiePunctuation(t.youSaid(said.html))}
-				{:else if !outcome && !lessonNav.watch}
+				{:else if !outcome}
 					{t.skipped}
 				{/if}
 				{#if outcome}{@html tiePunctuation(outcome.because)}{/if}

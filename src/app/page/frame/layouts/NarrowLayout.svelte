@@ -48,7 +48,7 @@
 	let lastBelow: Area = 'lesson';
 	let below = $derived.by((): Area | undefined => {
 		if (workspace.area !== 'diagram') lastBelow = workspace.area;
-		if (lesson && (lastBelow === 'lesson' || !hasTerminal || lessonNav.watch)) return 'lesson';
+		if (lesson && (lastBelow === 'lesson' || !hasTerminal)) return 'lesson';
 		return hasTerminal ? 'terminal' : undefined;
 	});
 	let front = $derived(!below || (workspace.area === 'diagram' && areas.includes('diagram')) ? 'diagram' : below);

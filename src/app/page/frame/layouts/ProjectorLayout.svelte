@@ -6,25 +6,22 @@
 	import type { LayoutProps } from './layout-props.ts';
 
 	let { session, lesson, views }: LayoutProps = $props();
-	const { workspace, lessonNav } = useApp();
-	let isWatching = $derived(lessonNav.watch !== undefined);
-	let hasTimeline = $derived(!isWatching && workspace.isOpen('timeline'));
+	const { workspace } = useApp();
+	let hasTimeline = $derived(workspace.isOpen('timeline'));
 </script>
 
-<div class="panes" class:watching={isWatching}>
+<div class="panes">
 	{#if workspace.enlarged !== 'terminal'}
 		<div class="upper">
 			{#if lesson && !workspace.enlarged}<div class="text">{@render lesson()}</div>{/if}
 			<div class="picture">
-				{#if views}<views.Diagrams {session} isStage hasBar={!isWatching} />{:else}<DiagramPlaceholder />{/if}
+				{#if views}<views.Diagrams {session} isStage />{:else}<DiagramPlaceholder />{/if}
 			</div>
 		</div>
 	{/if}
 	{#if views}
 		<div class="lines">
-			<views.Explanation {session} hasTime={hasTimeline}
-				>{#if !isWatching}<views.TimeTools {session} />{/if}</views.Explanation
-			>
+			<views.Explanation {session} hasTime={hasTimeline}><views.TimeTools {session} /></views.Explanation>
 			{#if hasTimeline}<views.Controls {session} compact hasSkip={false} />{/if}
 		</div>
 	{/if}
@@ -74,14 +71,8 @@
 		zoom: 1.12;
 	}
 
-	.watching :global(#explanation) {
-		height: 2.75rem;
-		font-size: 1rem;
-	}
-
 	/* The projector's bar replaces the lesson's navigation, which could also play a solution. */
-	.text :global(#lesson :is(nav.progress, footer)),
-	.watching :global(:is(#goals, #explanation .button)) {
+	.text :global(#lesson :is(nav.progress, footer)) {
 		display: none;
 	}
 </style>

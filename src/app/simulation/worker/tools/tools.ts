@@ -5,6 +5,9 @@ import { measure } from '../../../../core/lesson/experiment/measure.ts';
 import type { ExportFormat } from '../../../../core/lesson/export/export-session.ts';
 import type { ProjectFacts } from '../../../../core/lesson/export/folder/project-folder.ts';
 import type { Titles } from '../../../../core/lesson/export/titles.ts';
+import type { StepRange } from '../../../../core/lesson/film/film-range.ts';
+import type { Footage } from '../../../../core/lesson/film/footage.ts';
+import { lessonRecording } from '../../../../core/lesson/run/lesson-recording.ts';
 import { attachRunner } from '../../../../core/lesson/run/attach-runner.ts';
 import { readClueValues, type ClueValue } from '../../../../core/lesson/incident/clues.ts';
 import { learnerStartIndex, MILESTONES } from '../../../../core/lesson/incident/incident.ts';
@@ -33,6 +36,11 @@ const drillPictures = () => withRetry(() => import('../../../../core/drill/outpu
 const TOOLS = {
 	/** Takes one measurement for an experiment. */
 	measure,
+	/** Plays some of a lesson's steps, for its film. */
+	async lessonFootage(lesson: Lesson, range: StepRange): Promise<Footage> {
+		const { shootLesson } = await withRetry(() => import('../../../../core/lesson/film/shoot-lesson.ts'));
+		return playNow(shootLesson(lesson, range, new World(lessonRecording(lesson))));
+	},
 	/** Converts a recording to the Markdown draft of a lesson. */
 	async recordedLesson(recording: Recording, language: Language): Promise<string> {
 		const texts: unknown = await withRetry(() => import(`../../../../languages/${language}/authoring.ts`));

@@ -1,2 +1,0 @@
-export { openWatch } from '../../watch/open-watch.ts';
-export { default as WatchFoot } from './WatchFoot.svelte';
