@@ -11,14 +11,14 @@
 
 	interface Props {
 		screening: Screening;
-		view?: 'both' | 'diagram' | 'terminal';
+		only?: 'diagram' | 'terminal' | undefined;
 		/** The line below the last caption. */
 		ending: string;
 		/** The buttons that lead out of the film. */
 		children: Snippet;
 	}
 
-	let { screening, view = 'both', ending, children }: Props = $props();
+	let { screening, only, ending, children }: Props = $props();
 	const settings = useSettings();
 	let t = $derived(WATCH_TEXTS[settings.language]);
 	let { player, lesson, failure } = $derived(screening);
@@ -26,7 +26,7 @@
 	let answer = $derived(player?.shot.answer);
 	let height = $state(innerHeight);
 	/** The terminal's rows. A question needs their room for its choices. */
-	let rows = $derived(view === 'diagram' || hold ? 0 : height < 330 ? 2 : height < 520 ? 3 : height < 700 ? 5 : 6);
+	let rows = $derived(only === 'diagram' || hold ? 0 : height < 330 ? 2 : height < 520 ? 3 : height < 700 ? 5 : 6);
 	/** The seconds before a hold runs out at which the countdown appears. */
 	const COUNTDOWN_S = 10;
 	let seconds = $derived(player && hold ? Math.ceil((hold.ms - player.held) / player.speed / 1000) : Infinity);
@@ -54,7 +54,7 @@
 			language={lesson.language}
 			rate={player.isPlaying ? player.speed : 0}
 			asText={settings.asText}
-			hasDiagram={view !== 'terminal'}
+			hasDiagram={only !== 'terminal'}
 			isAnnounced
 			{rows}
 		>

@@ -10,7 +10,7 @@
 
 	interface Props {
 		/** Set in an embed. `view` is the part of the cluster that its author has chosen. */
-		embed?: { isReadOnly: boolean; isSeen: boolean; view: 'both' | 'diagram' | 'terminal' };
+		embed?: { isReadOnly: boolean; isSeen: boolean; view: string };
 	}
 
 	let { embed }: Props = $props();
@@ -37,7 +37,7 @@
 	{#if !embed}<h1 class="visually-hidden">{t.title(lesson.title)}</h1>{/if}
 	<LessonFilm
 		{screening}
-		view={embed?.view ?? 'both'}
+		only={embed?.view === 'diagram' || embed?.view === 'terminal' ? embed.view : undefined}
 		ending={challenge !== undefined && !embed?.isReadOnly ? t.challenge(lesson.steps[challenge]!.title) : t.end}
 	>
 		{#if !embed?.isReadOnly}

@@ -25,6 +25,8 @@ export interface Studio {
 /** The time to look at a result, and at each line of its output, in real ms. */
 const LOOK_MS = 1000;
 const LINE_MS = 450;
+/** The time to read a command after it has been typed, in real ms for each character, and at most. */
+const COMMAND_MS = { character: 30, most: 2500 };
 /** How long after a story's last moment a command's output still belongs to it, in virtual ms. */
 const OUTPUT_LAG_MS = 500;
 /** Runs that are at least this much faster than real time say so. */
@@ -49,6 +51,10 @@ export function stepShots(edit: Edit, studio: Studio): Shot[] {
 		const diagram = shots.at(-1)?.diagram ?? diagramOf(edit, [...edit.takes][0], studio.lesson);
 		shots.push({ chapter: 0, diagram, show: step.show ?? [], ...shot });
 	};
+	if (footage.index === 0) {
+		const { summary } = studio.lesson;
+		add({ ms: readingMs(summary), picture: standing(footage.from), caption: summary, diagram: stepView(edit, studio) });
+	}
 	/** The last take's command, as it stays below a shot that has none of its own. */
 	let left: { command?: ShotCommand } = {};
 	for (const [index, beat] of beats.entries()) {
@@ -61,7 +67,7 @@ export function stepShots(edit: Edit, studio: Studio): Shot[] {
 			add({ ...beat.shot, command: { ...command, output: [{ t: 0, lines: shown?.lines ?? [] }] } });
 		} else if (beat.kind === 'question') {
 			const { ask, hold } = beat.question;
-			add({ ms: LOOK_MS, picture: standing(beat.at), caption: ask, hold, diagram: step.view ?? lessonView(studio) });
+			add({ ms: LOOK_MS, picture: standing(beat.at), caption: ask, hold, diagram: stepView(edit, studio) });
 		} else {
 			const { because, answer } = beat.question;
 			add({ ...left, ms: readingMs(because), picture: standing(beat.at), caption: because, answer });
@@ -82,6 +88,10 @@ export function stepShots(edit: Edit, studio: Studio): Shot[] {
 
 const lessonView = ({ lesson }: Pick<Studio, 'lesson'>): DiagramName =>
 	lesson.view[0] === 'ingress' ? 'replicas' : lesson.view[0]!;
+
+/** Returns the diagram for the time before a step's actions. Ingress has nothing to show until there's a request. */
+const stepView = ({ step }: Edit, studio: Studio): DiagramName =>
+	step.view === 'ingress' ? 'replicas' : (step.view ?? lessonView(studio));
 
 function beatsOf({ takes, stories }: Edit, questions: readonly Question[], studio: Studio): Beat[] {
 	const { lesson, narrator } = studio;
@@ -111,9 +121,9 @@ function takeShot(edit: Edit, take: StepTake, next: Beat | undefined, studio: St
 	const isTyped = take.action.type !== 'change' && !isRepeat(edit, take);
 	const command = { ...commandOf(edit, take, studio), isTyped };
 	const shot = { chapter: 0, caption: edit.step.title, command };
-	const enterMs = isTyped ? typingMs(command.text) : 0;
+	const readMs = Math.min(COMMAND_MS.most, command.text.length * COMMAND_MS.character);
 	if (next?.kind === 'moment' && next.take === take) {
-		const ms = typingMs(command.text) + LOOK_MS / 2;
+		const ms = typingMs(command.text) + readMs;
 		const typed = { ...command, isTyped: true, output: [] };
 		const diagram = next.shot.diagram === 'ingress' ? 'replicas' : next.shot.diagram;
 		return { ...shot, command: typed, diagram, ms, picture: standing(take.from) };
@@ -124,11 +134,11 @@ function takeShot(edit: Edit, take: StepTake, next: Beat | undefined, studio: St
 	const virtualMs = t - take.from.t;
 	const picture = { from: take.from, to: { t, seq: limit.seq }, ms: runMs(virtualMs) };
 	const isFast = virtualMs >= NOTABLE_WAIT_MS && virtualMs >= picture.ms * NOTABLE_SPEED;
-	const lines = command.output.at(-1)?.lines.length ?? 0;
+	const lookMs = LOOK_MS * (take.effect === 'request' ? 2 : 1) + (command.output.at(-1)?.lines.length ?? 0) * LINE_MS;
 	return {
 		...shot,
 		diagram: diagramOf(edit, take, lesson),
-		ms: enterMs + picture.ms + LOOK_MS * (take.effect === 'request' ? 2 : 1) + lines * LINE_MS,
+		ms: (isTyped ? typingMs(command.text) : 0) + Math.max(picture.ms, isTyped ? readMs : 0) + lookMs,
 		picture,
 		...(isFast && { skipped: CLUSTER_TEXTS[lesson.language].moments.spedUp(virtualMs) })
 	};
