@@ -30,8 +30,8 @@ export const SAMPLES = {
 	slipped: ['quick-start-pitfalls'],
 	/** Lessons to test with alternative spellings of their commands. */
 	respelled: ['ship-changes', 'ship-proxy', 'live-domain'],
-	/** Lessons to play in Watch mode. */
-	watched: ['first-swarm', 'deep-dive-lock', 'pi-swarm-mode'],
+	/** Lessons whose films are checked. */
+	watched: ['first-swarm', 'access-mesh', 'deep-dive-managers', 'classic-swarm', 'ship-stack'],
 	/** Lessons to play in a browser. The Raspberry Pi lesson has its own browser test. */
 	played: ['ship-changes'],
 	/** Lessons whose layout is checked on a laptop and a phone. */

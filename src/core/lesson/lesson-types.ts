@@ -163,7 +163,7 @@ export interface Step {
 	show?: Showable[];
 	/** The step's point, which the film shows over its result. One line of plain text, with code in backticks. */
 	caption?: string;
-	/** The story that the film tells for this step. If omitted, it's the first one of a kind that hasn't been told yet. */
+	/** The story that the film tells for this step. If omitted, it tells those of kinds that it hasn't told yet. */
 	story?: Story['kind'] | 'none';
 	/** IDs, such as D17, of the facts from the source article that this step teaches. */
 	covers: string[];

@@ -70,13 +70,25 @@ it('a clicker reveals each answer after its question, and none on its way back',
 		Array.from({ length }, () => (show.step(by), placeOf(show)))
 			.join(' ')
 			.replaceAll('a/', '');
-	expect(walk(1, 13)).toBe(
-		'title watch watch+ challenge answers.one.quiz answers.one.quiz+ ' +
-			'figure.mesh.1 figure.mesh.1+ figure.mesh.2 figure.mesh.2+ discuss discuss+ break/title'
+	expect(walk(1, 10)).toBe(
+		'figure.mesh.1 figure.mesh.1+ figure.mesh.2 figure.mesh.2+ title answers.one.quiz answers.one.quiz+ ' +
+			'discuss discuss+ break/title'
 	);
-	expect(walk(-1, 10)).toBe(
-		'discuss figure.mesh.2 figure.mesh.1 answers.one.quiz challenge watch+ watch title _join/title _join/title'
-	);
+	expect(walk(-1, 7)).toBe('discuss answers.one.quiz title figure.mesh.2 figure.mesh.1 _join/title _join/title');
+});
+
+it('the film is only shown on request, ends before the challenge, and leads on to the answers', () => {
+	const show = new Slideshow({ parts: partsWith, lesson: () => LESSON });
+	show.goTo('a', 'watch');
+	expect([0, 1].map(() => (show.step(1), placeOf(show)))).toEqual(['a/watch+', 'a/answers.one.quiz']);
+	show.goTo('a', 'watch');
+	show.step(-1);
+	expect(placeOf(show)).toBe('a/title');
+});
+
+it('an address without a slide, or with the slide that used to announce the challenge, shows the title', () => {
+	const show = new Slideshow({ parts: partsWith, lesson: () => LESSON });
+	expect(['', 'challenge'].map((slide) => (show.goTo('a', slide), placeOf(show)))).toEqual(['a/title', 'a/title']);
 });
 
 it('incidents, projects and assigned lessons are never played', () => {
@@ -104,7 +116,7 @@ it('the place survives a change of the plan, and a lesson that fails to load is 
 	show.goTo('a');
 	show.step(1);
 	lessons = ['b', 'a'];
-	expect(placeOf(show)).toBe('a/figure.mesh.1');
+	expect(placeOf(show)).toBe('a/discuss');
 	lessons = ['b'];
 	expect(placeOf(show)).toBe('break/title');
 });

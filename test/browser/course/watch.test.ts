@@ -1,5 +1,7 @@
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
+import type { Snapshot } from '../../../src/core/lesson/snapshot/snapshot.ts';
+import { film } from '../../../src/languages/en/film.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { watch as t } from '../../../src/languages/en/watch.ts';
 import { axe, enterTerminal, screen, shows, useSite } from '../support/site.ts';
@@ -12,43 +14,49 @@ const stored = (page: Page) => page.evaluate(() => ({ ...localStorage }));
 const ticks = async (page: Page): Promise<unknown> =>
 	(JSON.parse((await stored(page))['swarmlab.progress.first-swarm'] as string) as { done: unknown }).done;
 
-it("plays a lesson up to its challenge, steps with a clicker's keys, and leaves the learner's work alone", async () => {
+it("plays a lesson's film up to its challenge, holds at predictions, and leaves the learner's work alone", async () => {
 	const page = await site.open('#/lesson/first-swarm');
 	await page.evaluate(() => window.swarmlab.run('docker swarm init; touch mine', { node: 'mgr1' }));
 	await page.getByRole('button', { name: /^Next: / }).click();
 	await heading(page).toBe('Add two machines');
 	await page.getByRole('button', { name: en.step.watch, exact: true }).click();
-	await holdsAt(page, 'text');
+	await holdsAt(page, 'film');
 	const before = await stored(page);
 	expect(new URL(page.url()).hash).toBe('#/lesson/first-swarm/_watch.join');
-
-	await enterTerminal(page, 'mgr1');
+	await page.getByText('wrk1 asked to join the swarm.').waitFor();
 	await page.keyboard.press('PageDown');
-	await page.waitForSelector('[data-watched] .prose');
-	await page.keyboard.press('PageDown');
-	await holdsAt(page, 'output');
-	await shows(page, 'wrk1', 'This node joined a swarm');
-	await page.keyboard.press('PageUp');
-	await holdsAt(page, 'text');
-	await page.getByRole('button', { name: t.forward }).click();
-	await holdsAt(page, 'output');
+	await page.waitForSelector('[data-playing=false]');
+	expect(await page.getByRole('button', { name: film.play, exact: true }).count()).toBe(1);
 
-	await page.getByRole('button', { name: /^5\. Cut the power/ }).click();
-	await heading(page).toBe('Cut the power');
-	await holdsAt(page, 'text');
-	await page.evaluate(() => window.swarmlab.speed(50));
-	await page.keyboard.press('Alt+P');
+	// The arrow keys go from step to step.
+	const scrubber = page.getByRole('slider', { name: film.position });
+	for (const title of ['Run a web server', 'Run six copies', 'Cut the power']) {
+		await scrubber.press('ArrowRight');
+		expect(await scrubber.getAttribute('aria-valuetext')).toBe(title);
+	}
+	await holdsAt(page, 'question');
+	expect(await axe(page)).toEqual([]);
+	await page.getByLabel(film.speed).selectOption('2');
+	await page.getByRole('button', { name: 'Six', exact: true }).click();
+	await page.getByText('The leader marked wrk2 Down').waitFor();
+	await scrubber.press('End');
 	await page.getByRole('button', { name: t.tryChallenge }).waitFor();
 	expect(await axe(page)).toEqual([]);
-	await page.reload();
-	await holdsAt(page, 'text');
-	await heading(page).toBe('Cut the power');
 	expect(await stored(page)).toEqual(before);
 
-	await enterTerminal(page, 'mgr1');
-	await page.keyboard.type('ls\r');
+	await page.getByRole('button', { name: t.exit }).click();
+	await heading(page).toBe('Add two machines');
+	await page.getByRole('button', { name: t.left.goOn }).waitFor();
+
+	await page.goto('about:blank');
+	await page.goto(`${site.origin}/#/lesson/first-swarm/_watch.lose`);
+	await holdsAt(page, 'question');
+	await page.getByRole('button', { name: t.try }).click();
+	await heading(page).toBe('Cut the power');
 	await page.getByText(t.takenOver.title).waitFor();
-	await expect.poll(() => stored(page)).not.toEqual(before);
+	await enterTerminal(page, 'mgr1');
+	await page.keyboard.type('docker service ls; ls\r');
+	await shows(page, 'mgr1', '6/6');
 	expect(await ticks(page)).toEqual(['init']);
 	expect(await screen(page, 'mgr1')).not.toContain('mine');
 	await page.getByRole('button', { name: t.takenOver.back }).waitFor();
@@ -63,6 +71,26 @@ it("plays a lesson up to its challenge, steps with a clicker's keys, and leaves 
 	await page.getByRole('button', { name: en.otherTab.lesson.open }).click();
 	await heading(page).toBe('Add two machines');
 	expect((await page.evaluate(() => window.swarmlab.run('ls', { node: 'mgr1' }))).stdout).toContain('mine');
+});
+
+it("window.swarmlab reads the film's cluster, and a command takes over where the film is", async () => {
+	const page = await site.open('#/lesson/first-swarm/_watch.scale');
+	const desired = (): Promise<unknown> =>
+		page.evaluate(async () => ((await window.swarmlab.snapshot()) as Snapshot).services['web']?.desired);
+	expect(await desired()).toBe(1);
+	await page.getByText('The leader created 5 tasks').waitFor();
+	await page.evaluate(() => window.swarmlab.pause());
+	await page.waitForSelector('[data-playing=false]');
+	await page.keyboard.press('PageDown');
+	await page.keyboard.press('PageDown');
+	expect(await desired()).toBe(6);
+	const format = '{{.Spec.Mode.Replicated.Replicas}}';
+	const { stdout } = await page.evaluate(
+		(line) => window.swarmlab.run(line, { node: 'mgr1' }),
+		`docker service inspect -f '${format}' web`
+	);
+	expect(stdout).toBe('6\n');
+	await heading(page).toBe('Run six copies');
 });
 
 it("doesn't start for an incident or a challenge, even by address", { tags: 'full' }, async () => {

@@ -105,6 +105,10 @@
 		outline-offset: -3px;
 	}
 
+	[inert] :global(:is(select, button)) {
+		visibility: hidden;
+	}
+
 	.content {
 		position: relative;
 		transform-origin: top;

@@ -26,7 +26,7 @@
 	let answer = $derived(player?.shot.answer);
 	let height = $state(innerHeight);
 	/** The terminal's rows. A question needs their room for its choices. */
-	let rows = $derived(only === 'diagram' || hold ? 0 : height < 330 ? 2 : height < 520 ? 3 : height < 700 ? 5 : 6);
+	let rows = $derived(only === 'diagram' || hold ? 0 : height < 330 ? 2 : height < 520 ? 3 : 5);
 	/** The seconds before a hold runs out at which the countdown appears. */
 	const COUNTDOWN_S = 10;
 	let seconds = $derived(player && hold ? Math.ceil((hold.ms - player.held) / player.speed / 1000) : Infinity);
@@ -68,7 +68,7 @@
 					>
 				</div>
 			{/if}
-			<p class="aside" role="status">
+			<p class="aside" class:visually-hidden={answer === undefined && !player.isOver} role="status">
 				{#if answer !== undefined}
 					{#if player.choice === answer}<Icon name="check" />{/if}
 					<Coded text={player.choice === answer ? t.right(answer) : t.answer(answer)} />
@@ -116,11 +116,6 @@
 		margin: 0;
 		color: var(--ink-2);
 		font-size: max(0.8125rem, 0.8em);
-	}
-
-	/* The empty status stays in the page, so that screen readers announce what appears in it. */
-	.aside:not(:has(*)):not(.card *) {
-		position: absolute;
 	}
 
 	.aside :global(svg) {

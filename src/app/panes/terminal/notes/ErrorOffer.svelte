@@ -3,6 +3,7 @@
 	import { mayPrintErrors, withUntruncatedErrors } from '../../../../core/lesson/errors/command-output.ts';
 	import { errorsPage } from '../../../course/errors/addresses.ts';
 	import { ERRORS } from '../../../course/errors/lazy.ts';
+	import { isProjector } from '../../../page/routing/projector-address.ts';
 	import { useApp } from '../../../page/state/app-state.svelte.ts';
 	import type { Session } from '../../../simulation/session/session.svelte.ts';
 	import Icon from '../../../ui/icons/Icon.svelte';
@@ -17,6 +18,8 @@
 		const last = session.facts.cluster.commands.findLast((command) => command.machine === machine);
 		if (
 			!last ||
+			// The projector's window follows no links.
+			isProjector ||
 			(isScorm && session === app.lessonNav.session) ||
 			!mayOfferErrors(app, session) ||
 			!mayPrintErrors(last)
