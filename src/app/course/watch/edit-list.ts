@@ -68,10 +68,13 @@ export function isRepeat({ takes }: Edit, take: StepTake): boolean {
 function storiesOf(step: Step, takes: readonly StepTake[], told: Set<Story['kind']>): Edit['stories'] {
 	const chosen: Edit['stories'] = new Map();
 	if (step.story === 'none') return chosen;
-	for (const take of takes) {
+	// A step's last request is the one that it has been leading up to.
+	const needed = takes.filter(({ action }) => !isOptional(step, action));
+	const candidates = step.story === 'request' ? needed.toReversed() : needed;
+	for (const take of step.story ? [...candidates, ...takes] : candidates) {
 		const story = step.story ? take.stories.find(({ kind }) => kind === step.story) : take.stories[0];
 		if (story && step.story) return chosen.set(take, story);
-		if (!story || told.has(story.kind) || step.isSetup || isOptional(step, take.action)) continue;
+		if (!story || told.has(story.kind) || step.isSetup) continue;
 		// The founding of a swarm doesn't show how other machines join it.
 		if (story.result?.is !== 'founded') told.add(story.kind);
 		chosen.set(take, story);
@@ -81,8 +84,8 @@ function storiesOf(step: Step, takes: readonly StepTake[], told: Set<Story['kind
 
 function isWorthShowing(step: Step, take: StepTake): boolean {
 	if (isOptional(step, take.action)) return false;
-	const lines = take.output.at(-1)?.text.split('\n').length ?? 0;
-	return !isExtra(take) || (lines > 0 && lines <= MAX_EXTRA_LINES);
+	const text = take.output.at(-1)?.text ?? '';
+	return !isExtra(take) || (text !== '' && text.split('\n').length <= MAX_EXTRA_LINES);
 }
 
 /** Returns true for a command that only looks, succeeds, and isn't needed for a goal. */

@@ -45,7 +45,10 @@ const standing = (at: Point): Shot['picture'] => ({ from: at, to: at, ms: 0 });
 export function stepShots(edit: Edit, studio: Studio): Shot[] {
 	const { step, footage } = edit;
 	const questions = questionsOf(edit, studio.lesson);
-	const beats = beatsOf(edit, questions, studio);
+	const final = [...edit.takes].at(-1);
+	// A repair that only tidies up after the step's point has been made would take that point out of the picture.
+	const tidying = final?.isRepair && final.isAnswered && !edit.stories.has(final) ? final : undefined;
+	const beats = beatsOf(edit, questions, studio).filter((beat) => beat.kind !== 'take' || beat.take !== tidying);
 	const shots: Shot[] = [];
 	const add = (shot: Omit<Shot, 'chapter' | 'diagram'> & Partial<Shot>): void => {
 		const diagram = shots.at(-1)?.diagram ?? diagramOf(edit, [...edit.takes][0], studio.lesson);
@@ -74,15 +77,17 @@ export function stepShots(edit: Edit, studio: Studio): Shot[] {
 		}
 	}
 
-	const last = [...edit.takes].at(-1);
+	const last = [...edit.takes].findLast((take) => take !== tidying);
 	const question = questions.at(-1);
 	const caption = step.caption ?? question?.because ?? resultOf(edit, last, studio) ?? step.title;
 	// Without anything to add, the step's last shot is its end.
 	if (!question && shots.some((shot) => shot.caption === caption)) return shots;
 	const ms = readingMs(caption) + (question ? readingMs(question.answer) : 0);
-	const picture = { from: footage.settled, to: footage.to, ms: Math.max(ms, footage.to.t - footage.settled.t) };
+	const tail = { from: footage.settled, to: footage.to, ms: Math.max(ms, footage.to.t - footage.settled.t) };
+	const picture = tidying ? standing(tidying.from) : tail;
 	const diagram = diagramOf(edit, last, studio.lesson);
 	add({ ...left, ms, picture, caption, diagram, ...(question && { answer: question.answer }) });
+	if (tidying) add({ ...takeShot(edit, tidying, undefined, studio), caption });
 	return shots;
 }
 
@@ -151,6 +156,10 @@ function commandOf({ step }: Edit, { action, text, output }: Take, studio: Studi
 		const lines = outputLines(changed.join('\n'));
 		return { machine: undefined, text: `${action.machine}:${text}`, output: [{ t: 0, lines }] };
 	}
+	// A here-document is easier to read as lines below its command.
+	const [first, ...rest] = text.split('\n');
+	if (first!.includes('<<') && !output.at(-1)?.text)
+		return { machine: action.node, text: first!, output: [{ t: 0, lines: outputLines(rest.slice(0, -1).join('\n')) }] };
 	const card = commandsOf(step).findIndex((one) => one.node === action.node && one.text === action.text);
 	const expected = step.expects.flatMap(({ command, pattern }) => (command === card ? pattern : []));
 	return {

@@ -3,11 +3,13 @@ import type { Moment } from '../../view/moments/story.ts';
 import { Storyteller } from '../../view/moments/storyteller.ts';
 import { requestStory } from '../../view/moments/request.ts';
 import { currentRequest } from '../../view/requests/current-request.ts';
+import { isRepair } from '../../view/text/faults.ts';
 import type { World } from '../../world/world.ts';
 import { TypingMachines } from '../figure/typing-machines.ts';
 import { waitsIn } from '../guide/waits.ts';
 import type { Action } from '../lesson-types.ts';
 import { playActions, type Play } from '../run/player.ts';
+import { changesNothing } from '../script/command-effects.ts';
 import { fillCommand } from '../script/placeholders.ts';
 import type { Take } from './footage.ts';
 
@@ -57,8 +59,10 @@ export class Camera {
 		const event = events.find(({ type }) => type === 'fault') ?? events.find(({ type }) => type === 'command');
 		const command = view.commands.find(({ seq }) => seq > from.seq);
 		const request = currentRequest(view);
-		const isRequest = request !== undefined && request.seq > from.seq;
+		const isRequest = request !== undefined && request.seq > from.seq && view.classic.managers.size === 0;
 		const isChange = action.type === 'change' || event?.type === 'fault' || command?.hasWritten;
+		// The trace doesn't report files, variables or background programs.
+		const mayChange = action.type === 'command' && !changesNothing(text) && result.code === 0;
 		const story = isRequest ? requestStory(request) : undefined;
 		const take: Take = {
 			action,
@@ -68,7 +72,10 @@ export class Camera {
 			endedAt: sim.now,
 			output,
 			code: result.code,
-			effect: isRequest ? 'request' : isChange || command?.hasActed ? 'change' : 'none',
+			effect: isRequest ? 'request' : isChange || command?.hasActed || mayChange ? 'change' : 'none',
+			isRepair: events.some((one) =>
+				one.type === 'fault' ? isRepair(one.text) : one.type === 'machine' && one.daemon !== 'down'
+			),
 			stories: story ? [story] : []
 		};
 		this.open.set(take, story ? undefined : event);

@@ -20,8 +20,9 @@ export interface Take {
 	/** What the terminal has shown below the command, whenever that changed. */
 	output: { t: number; text: string }[];
 	code: number;
-	/** What the trace shows that the action did. */
 	effect: 'change' | 'request' | 'none';
+	/** True if the action has ended a fault, or brought a machine or its Docker back. */
+	isRepair: boolean;
 	/** The action's stories, the most important first. */
 	stories: Story[];
 }
@@ -34,7 +35,8 @@ export interface StepFootage {
 	settled: Point;
 	/** The step's end, after a few more seconds in which to look at the result. */
 	to: Point;
-	takes: (Take & { reachesGoal: boolean })[];
+	/** `isAnswered` is true if the step has predictions, and their results were known before the take. */
+	takes: (Take & { reachesGoal: boolean; isAnswered: boolean })[];
 	/** False if the solution didn't reach the goals. */
 	isDone: boolean;
 }

@@ -43,8 +43,9 @@ function* shootStep(index: number, isSecret: boolean, camera: Camera, runner: Le
 	const takes: StepFootage['takes'] = [];
 	for (const action of isSecret ? openCardsOf(step) : solutionOf(step)) {
 		const before = reached();
+		const isAnswered = state().verdicts.length > 0 && state().verdicts.every(Boolean);
 		const take = yield* camera.play(action);
-		if (take) takes.push(Object.assign(take, { reachesGoal: reached() > before }));
+		if (take) takes.push(Object.assign(take, { reachesGoal: reached() > before, isAnswered }));
 	}
 	const isDone = (): boolean =>
 		isSecret ? state().verdicts.every(Boolean) : seemsDone(state()) && lostGoals(step, state()).length === 0;

@@ -62,8 +62,8 @@ it('no speed passes over a shot', () => {
 	expect([play(100), play(100)]).toEqual(['ask', 'result']);
 });
 
-it('a long output is cut down to its first line and the lines that the lesson expects', () => {
-	const text = ['ID  NAME', 'a', 'b', 'c', 'd', '', 'converged'].join('\n');
-	expect(outputLines(text, ['*converged*'])).toEqual(['ID  NAME', 'a', 'b', 'converged …']);
+it('a long output is cut down to its first and last line, and those that the lesson expects', () => {
+	const text = ['ID  NAME', 'a', 'b', 'c lost', 'd', '', 'converged'].join('\n');
+	expect(outputLines(text, ['*lost*'])).toEqual(['ID  NAME', 'a …', 'c lost …', 'converged']);
 	expect(outputLines('one\n\ntwo')).toEqual(['one', 'two']);
 });

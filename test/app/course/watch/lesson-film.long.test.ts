@@ -50,7 +50,8 @@ it.each(ids)('the film of %s reaches its goals, runs forwards, and is short and 
 			if (step.story) expect(told.length > 0, `${step.id}: story`).toBe(step.story !== 'none');
 			for (const { caption } of told) expect(caption).not.toMatch(/\byour?\b|你/i);
 			const needed = takes.flatMap(({ action, text }) => (isOptional(step, action) ? [] : text));
-			for (const { command } of step.story ? [] : shots) if (command?.machine) expect(needed).toContain(command.text);
+			for (const { command } of step.story ? [] : shots)
+				if (command?.machine) expect(needed.join('\n')).toContain(command.text);
 			// A wait that's left out says how long it was.
 			for (const [i, shot] of shots.entries())
 				if (i > 0 && timesOf(shot, film)[0]! - timesOf(shots[i - 1]!, film).at(-1)! >= 2000)
