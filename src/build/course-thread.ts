@@ -9,13 +9,19 @@ import { byLanguage, type Language } from '../core/locale/languages.ts';
 import { lessonPageStyles } from '../site/built-page.ts';
 import { readErrors } from '../site/errors/read-errors.ts';
 import { lessonFiles, type LessonFiles } from '../site/lesson-files.ts';
+import { writeLinkPreviews } from '../site/previews/link-previews.ts';
+import type { Pictures } from '../site/previews/picture.ts';
 import { inProject } from '../site/project-paths.ts';
 import { readLessons } from '../site/read-lessons.ts';
 import { loadDrawing } from '../site/stills/load-drawing.ts';
 import { lessonsWithStills } from '../site/stills/with-stills.ts';
 
 let read: ReturnType<typeof readLessons>;
+let pictures: Promise<Pictures> | undefined;
 let errors: Record<Language, ErrorEntry[]>;
+
+const drawPictures = (): Promise<Pictures> =>
+	(pictures ??= loadDrawing().then((drawing) => drawing.drawPictures(read.lessons.map(({ lesson }) => lesson))));
 
 const courseThread = {
 	/** Parses the lessons. Must be called before the other methods. */
@@ -30,14 +36,15 @@ const courseThread = {
 		return lessonFiles(read.lessons, read.course, read.essays);
 	},
 
-	/** Returns the files with the start page's still. */
+	/** Returns the files with the start page's tour. */
 	async tourStills(): Promise<[path: string, text: string][]> {
 		return (await loadDrawing()).tourStills();
 	},
 
-	/** Simulates the essays' figures in advance, so that `writePages` has less to do once the app is built. */
+	/** Simulates the essays' figures and the previews in advance, so that `writePages` has less to do once the app is built. */
 	async playFigures(): Promise<void> {
 		(await loadDrawing()).playFigures(read.essays.map(({ lesson }) => lesson));
+		await drawPictures();
 	},
 
 	/** Writes a page and a preview for each lesson, as well as the essays, errors.html and the example post. */
@@ -50,8 +57,9 @@ const courseThread = {
 			writeFileSync(join(site, name), text);
 		for (const [name, text] of await examplePages(inProject('src'), index, address))
 			writeFileSync(join(site, name), text);
-		writeLessonPages(site, lessons, read.course, lessonPageStyles(), address);
+		writeLessonPages(site, lessons, read.course, lessonPageStyles(), address, await drawPictures());
 		await writeFigurePages(site, essays, { lessons, address });
+		if (address !== undefined) await writeLinkPreviews(site, address);
 	}
 };
 export type CourseThread = typeof courseThread;

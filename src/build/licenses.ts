@@ -58,7 +58,7 @@ function withoutRepeats(notices: readonly string[]): string[] {
 	});
 }
 
-function noticeOf(folder: string): string {
+export function noticeOf(folder: string): string {
 	const read = (name: string): string => readFileSync(resolve(folder, name), 'utf8').replaceAll('\r\n', '\n');
 	const { name, version, license } = JSON.parse(read('package.json')) as Record<string, string | undefined>;
 	const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice|third-?party-?notice)/i.test(file));

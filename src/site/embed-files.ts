@@ -2,19 +2,28 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { PREVIEW_STYLES } from '../app/embed/loader/styles.ts';
-import { glyphOf, nodesOf, shortState, type PreviewNode } from '../app/embed/loader/nodes.ts';
-import { MARK, type PreviewData, type PreviewTexts } from '../app/embed/loader/preview.ts';
+import { nodesOf, type PreviewNode } from '../app/embed/loader/nodes.ts';
+import { button, MARK, type Card, type PreviewData, type PreviewTexts } from '../app/embed/loader/preview.ts';
 import type { Tree } from '../app/embed/loader/tree.ts';
 import type { Lesson } from '../core/lesson/lesson-types.ts';
 import { joinsAtStart } from '../core/world/cluster-shape.ts';
 import { textsIn } from '../languages/all.ts';
 import { byLanguage, SOURCE_LANGUAGE, LANGUAGES, type Language } from '../core/locale/languages.ts';
 import { escapeText } from '../core/formats/html.ts';
+import { badge, previewImage } from './previews/image.ts';
+import { pictureStyles, type LessonPictures, type Pictures } from './previews/picture.ts';
 
-type Preview = Omit<PreviewData, 'styles' | 'mark'>;
+interface Preview {
+	texts: Record<Language, PreviewTexts>;
+	nodes: PreviewNode[];
+	pictures?: LessonPictures | undefined;
+}
 
 /** Default size of an embedded lab, in pixels. */
 const SIZE = { width: 720, height: 520 };
+
+/** The lesson whose diagram stands for the whole site, if the site has it. */
+const SITE_SUBJECT = 'first-swarm';
 
 /** The nodes shown in the fire drill's preview. */
 const DRILL_NODES = nodesOf(
@@ -24,12 +33,12 @@ const DRILL_NODES = nodesOf(
 
 /**
  * Writes each lesson's preview to the site's `embed` folder: ID.js for `<swarm-lab>`, and ID.svg (or ID.LANGUAGE.svg)
- * for sites that only allow images. Also writes badge.svg.
+ * for sites that only allow images. Also writes badge.svg, and _site.svg for the site as a whole.
  * @param site the folder with index.html and embed-live.html
  * @param lessons all lessons, in every language
  * @param address the site's URL; if given, an oEmbed response is written to ID.json
  */
-export function writeEmbedFiles(site: string, lessons: readonly Lesson[], address?: string): void {
+export function writeEmbedFiles(site: string, lessons: readonly Lesson[], address?: string, pictures?: Pictures): void {
 	const live = join(site, 'embed-live.html');
 	// Skip old builds that don't support embedding.
 	if (!existsSync(live)) return;
@@ -52,6 +61,9 @@ export function writeEmbedFiles(site: string, lessons: readonly Lesson[], addres
 		const t = textsIn(language).preview;
 		draw('badge', language, badge(t.badge, t.badgeWidth));
 		draw('_drill', language, previewImage(drills[language], DRILL_NODES));
+		const first = pictures?.get(SITE_SUBJECT) ?? [...(pictures?.values() ?? [])][0];
+		const whole = { ...sandbox[language], title: t.site, frame: t.site };
+		draw('_site', language, previewImage(whole, DRILL_NODES, first?.[language].wide));
 	}
 	for (const id of new Set(lessons.map((lesson) => lesson.id))) {
 		const own = lessons.filter((lesson) => lesson.id === id);
@@ -61,8 +73,9 @@ export function writeEmbedFiles(site: string, lessons: readonly Lesson[], addres
 			(node) => members.find(({ name }) => name === node.name) ?? node
 		);
 		const texts = byLanguage((language) => textsOf(language, nodes, kB, own));
-		write(id, { texts, nodes });
-		for (const { language } of own) draw(id, language, previewImage(texts[language], nodes));
+		const drawn = pictures?.get(id);
+		write(id, { texts, nodes, pictures: drawn });
+		for (const { language } of own) draw(id, language, previewImage(texts[language], nodes, drawn?.[language].wide));
 		if (address !== undefined) writeOembed(site, own[0]!, address);
 	}
 }
@@ -88,9 +101,26 @@ export function postPreviews(live: string): [path: string, script: string][] {
 /** Reads an embedded lab's download size from embed-live.html, in kB. */
 const downloadSize = (live: string): number => Number(/data-embed="(\d+)"/.exec(live)?.[1]);
 
-function previewScript(data: Preview): string {
+function previewScript({ texts, nodes, pictures }: Preview): string {
+	const all = Object.values(pictures ?? {}).flatMap(({ wide, narrow }) => [wide, narrow]);
+	const preview: PreviewData = {
+		texts: byLanguage((language) => cardOf(texts[language], pictures?.[language])),
+		nodes,
+		styles: PREVIEW_STYLES + pictureStyles(all, 'both')
+	};
+	return `document.currentScript.preview=${JSON.stringify(preview)};\n`;
+}
+
+function cardOf(t: PreviewTexts, picture: LessonPictures[Language] | undefined): Card {
 	const mark: Tree = ['svg', { class: 'mark', width: 20, viewBox: '0 0 24 24' }, ...MARK];
-	return `document.currentScript.preview=${JSON.stringify({ ...data, styles: PREVIEW_STYLES, mark })};\n`;
+	const offerOf = (label: string): Tree[] => [['b', {}, t.head], ['span', {}, t.text], button(label)];
+	return {
+		...t,
+		header: ['header', {}, mark, ['b', {}, t.title], ['span', {}, t.aside]],
+		...(picture && { picture: ['div', { class: 'diagram picture' }, picture.wide.tree, picture.narrow.tree] }),
+		offer: offerOf(t.start),
+		...(t.watch !== undefined && { watchOffer: offerOf(t.watch) })
+	};
 }
 
 /** @param kB the download size of an embedded lab, excluding its lesson */
@@ -121,7 +151,8 @@ function textsOf(
 		open: t.open,
 		frame: t.frame(title)
 	};
-	if (!lesson?.incident) return texts;
+	if (!lesson) return texts;
+	if (!lesson.incident) return { ...texts, watch: t.watch };
 	return {
 		...texts,
 		aside: `${t.incident}${t.comma}${t.minutes(lesson.minutes)}`,
@@ -146,91 +177,6 @@ function drillTexts(language: Language, sandbox: PreviewTexts): PreviewTexts {
 function externalLessonTexts(language: Language, sandbox: PreviewTexts): PreviewTexts {
 	const t = textsIn(language).preview;
 	return { ...sandbox, title: t.elsewhere, machines: t.machinesLater, frame: t.frame(t.elsewhere) };
-}
-
-/**
- * Styles for the preview images. They follow the system's colour scheme, because an image can't read the host page's
- * theme.
- */
-const IMAGE_STYLES = `:root{color-scheme:light dark;--paper:#f2f5f5;--panel:#fff;--line:#d5dcdd;--line-2:#7b888e;--ink:#12181b;--ink-2:#3f4c52;--honey:#e69f00}
-@media(prefers-color-scheme:dark){:root{--paper:#0c1113;--panel:#13191c;--line:#283237;--line-2:#6f7e85;--ink:#e7edef;--ink-2:#b2bec3;--honey:#efae2b}}
-text{fill:var(--ink-2);font:500 13px system-ui,sans-serif}
-.title{fill:var(--ink);font-weight:600}.end{text-anchor:end}.middle{fill:var(--panel);font-weight:600;text-anchor:middle}
-.name{fill:var(--ink);font:600 13px ui-monospace,Menlo,Consolas,monospace}.state{font-size:12px}
-.sheet,.node{fill:var(--panel);stroke:var(--line-2)}.paper{fill:var(--paper)}.rule{fill:var(--line)}.button{fill:var(--ink)}
-.apart{fill:none;stroke-dasharray:4 4}
-.glyph,.mark path{fill:none;stroke:var(--ink);stroke-width:1.6;stroke-linejoin:round}.mark .full{fill:var(--ink)}
-.leader,.mark .leader{fill:var(--honey)}`;
-
-function previewImage(t: PreviewTexts, nodes: readonly PreviewNode[]): string {
-	const { width } = SIZE;
-	const height = 260;
-	const image: Tree = [
-		'svg',
-		{
-			xmlns: 'http://www.w3.org/2000/svg',
-			width,
-			height,
-			viewBox: `0 0 ${width} ${height}`,
-			role: 'img',
-			'aria-label': t.frame
-		},
-		['style', {}, IMAGE_STYLES],
-		['rect', { class: 'sheet', x: 0.5, y: 0.5, width: width - 1, height: height - 1, rx: 8 }],
-		['svg', { x: 12, y: 9, width: 20, height: 20, viewBox: '0 0 24 24' }, ['g', { class: 'mark' }, ...MARK]],
-		['text', { class: 'title', x: 42, y: 24 }, t.title],
-		['text', { class: 'end', x: width - 14, y: 24 }, t.aside],
-		['rect', { class: 'paper', x: 1, y: 38, width: width - 2, height: 160 }],
-		['text', { x: 14, y: 64 }, t.machines],
-		['g', { transform: 'translate(14 76)' }, ...nodeImages(nodes, width - 28, 104)],
-		['rect', { class: 'rule', x: 1, y: 38, width: width - 2, height: 1 }],
-		['rect', { class: 'rule', x: 1, y: 198, width: width - 2, height: 1 }],
-		['rect', { class: 'button', x: width / 2 - 80, y: 211, width: 160, height: 36, rx: 6 }],
-		['text', { class: 'middle', x: width / 2, y: 233.5 }, t.start]
-	];
-	return `${serialize(image)}\n`;
-}
-
-/** Draws the machines in one or two rows. Machines that don't fit are summarised as "+N". */
-function nodeImages(nodes: readonly PreviewNode[], width: number, height: number): Tree[] {
-	const gap = 6;
-	// Each character of a name is about 7.9 px wide. The label "Reachable" needs the width of five characters.
-	const needed = Math.max(5, ...nodes.map(({ name }) => name.length)) * 7.9 + 40;
-	const columns = Math.max(1, Math.min(nodes.length, Math.floor((width + gap) / (needed + gap))));
-	const rows = nodes.length > columns ? 2 : 1;
-	const cell = { width: (width + gap) / columns - gap, height: (height + gap) / rows - gap };
-	return nodes.slice(0, rows * columns).map((node, i, shown) => {
-		const transform = `translate(${(i % columns) * (cell.width + gap)} ${Math.floor(i / columns) * (cell.height + gap)})`;
-		if (i === shown.length - 1 && nodes.length > shown.length)
-			return ['text', { transform, class: 'name', x: 8, y: 29 }, `+${nodes.length - i}`];
-		return [
-			'g',
-			{ transform },
-			['rect', { class: node.state ? 'node' : 'node apart', ...cell, rx: 6 }],
-			['g', { transform: 'translate(8 8)' }, glyphOf(node)],
-			['text', { class: 'name', x: 30, y: 20.5 }, node.name],
-			['text', { class: 'state', x: 9, y: 40 }, shortState(node)]
-		];
-	});
-}
-
-function badge(text: string, width: number): string {
-	const image: Tree = [
-		'svg',
-		{ xmlns: 'http://www.w3.org/2000/svg', width, height: 28, role: 'img', 'aria-label': text },
-		['style', {}, IMAGE_STYLES],
-		['rect', { class: 'sheet', x: 0.5, y: 0.5, width: width - 1, height: 27, rx: 6 }],
-		['svg', { x: 7, y: 5, width: 18, height: 18, viewBox: '0 0 24 24' }, ['g', { class: 'mark' }, ...MARK]],
-		// Force the text's width, because system fonts vary.
-		['text', { class: 'title', x: 31, y: 18.5, textLength: width - 39, lengthAdjust: 'spacingAndGlyphs' }, text]
-	];
-	return `${serialize(image)}\n`;
-}
-
-function serialize([tag, attributes, ...content]: Tree): string {
-	const given = Object.entries(attributes).map(([name, value]) => ` ${name}="${escapeText(String(value))}"`);
-	const inside = content.map((part) => (typeof part === 'string' ? escapeText(part) : serialize(part)));
-	return `<${tag}${given.join('')}>${inside.join('')}</${tag}>`;
 }
 
 /**

@@ -5,6 +5,8 @@ import { join } from 'node:path';
 export const FILE_LIST = 'files.json';
 /** Matches the files with earlier lesson editions. They aren't cached offline, because only teachers need them. */
 const EDITIONS = /^lessons\/[^/]+\/editions-\w+\.json$/;
+/** Matches the previews' images, which only other sites show. */
+const IMAGES = /^embed\/[^/]+\.png$/;
 
 /** Writes files.json, which lists the files to cache for offline use, with their hashes. */
 export function writeFileList(site: string): void {
@@ -14,7 +16,9 @@ export function writeFileList(site: string): void {
 /** Returns the text of files.json for a site's files, as `readSite` returns them. */
 export function fileList(files: ReadonlyMap<string, Uint8Array>): string {
 	// Skip dotfiles, which many servers refuse to serve.
-	const names = [...files.keys()].filter((name) => !EDITIONS.test(name) && !name.startsWith('.')).sort();
+	const names = [...files.keys()]
+		.filter((name) => !EDITIONS.test(name) && !IMAGES.test(name) && !name.startsWith('.'))
+		.sort();
 	const hashes = names.map((name) => [name, createHash('sha256').update(files.get(name)!).digest('hex').slice(0, 16)]);
 	return `${JSON.stringify(Object.fromEntries(hashes), undefined, '\t')}\n`;
 }

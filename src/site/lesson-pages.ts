@@ -6,6 +6,7 @@ import { escapeText } from '../core/formats/html.ts';
 import { writeEmbedFiles } from './embed-files.ts';
 import { firstScreen } from './first-screen.ts';
 import { lessonPage } from './lesson-page.ts';
+import type { Pictures } from './previews/picture.ts';
 
 /**
  * Writes each lesson's page and embed preview next to a site's index.html. Call `loadLanguages` first.
@@ -17,7 +18,8 @@ export function writeLessonPages(
 	lessons: readonly Lesson[],
 	course: Course,
 	styles: string,
-	address: string | undefined
+	address: string | undefined,
+	pictures?: Pictures
 ): void {
 	const index = readFileSync(join(site, 'index.html'), 'utf8');
 	for (const id of new Set(lessons.map((lesson) => lesson.id))) {
@@ -29,7 +31,7 @@ export function writeLessonPages(
 				: lessonPage(index, styles, own, course, firstScreen(own[0]!))
 		);
 	}
-	writeEmbedFiles(site, lessons, address);
+	writeEmbedFiles(site, lessons, address, pictures);
 }
 
 /**

@@ -2,11 +2,14 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import type { Course } from '../core/lesson/course/course.ts';
 import { writeLessonPages } from './lesson-pages.ts';
+import { builtCourse } from './built-course.ts';
 import { builtPage, COURSE, lessonPageStyles } from './built-page.ts';
 import { withSiteUrl } from './essay/address.ts';
 import { courseEssays } from './essay/course-essays.ts';
 import { writeFileList } from './file-list.ts';
 import { hasIndex, lessonFiles, withIndex, type ReadLesson } from './lesson-files.ts';
+import { withoutLinkPreview, writeLinkPreviews } from './previews/link-previews.ts';
+import type { Pictures } from './previews/picture.ts';
 import type { readLessons } from './read-lessons.ts';
 import { loadDrawing } from './stills/load-drawing.ts';
 import { hasFigures, lessonsWithStills } from './stills/with-stills.ts';
@@ -22,7 +25,8 @@ export function writeSite(
 	lessons: readonly ReadLesson[],
 	course: Course,
 	address?: string,
-	ownEssays: readonly ReadLesson[] = []
+	ownEssays: readonly ReadLesson[] = [],
+	pictures?: Pictures
 ): void {
 	const write = (name: string, content: string | Uint8Array): void => {
 		const file = join(folder, name);
@@ -33,17 +37,17 @@ export function writeSite(
 	const { index, shown, files } = lessonFiles(lessons, course, [...ownEssays, ...builtEssays]);
 	for (const [name, content] of files) write(name, content);
 	for (const [name, content] of builtPage()) {
-		const html = name.endsWith('.html') ? Buffer.from(content).toString() : '';
+		const html = name.endsWith('.html') ? withoutLinkPreview(Buffer.from(content).toString()) : '';
 		if (/<html[^>]* data-(?:errors|example)/.test(html)) write(name, withSiteUrl(html, address));
 		else if (!/<html[^>]* data-essay=/.test(html)) write(name, hasIndex(html) ? withIndex(html, index) : content);
 		else if (builtEssays.length > 0) write(name, withSiteUrl(html, address));
 	}
-	writeLessonPages(folder, shown, course, lessonPageStyles(), address);
+	writeLessonPages(folder, shown, course, lessonPageStyles(), address, pictures);
 	writeFileList(folder);
 }
 
 /**
- * Like `writeSite`, but also renders the figures' still images and the author's essays.
+ * Like `writeSite`, but also renders the figures' still images, the previews' diagrams and the author's essays.
  * @throws LessonError, InputError
  */
 export async function writeDrawnSite(
@@ -53,13 +57,29 @@ export async function writeDrawnSite(
 ): Promise<void> {
 	const isOwn = ({ file }: ReadLesson): boolean => !file.path.startsWith(COURSE + sep);
 	const own = essays.filter(isOwn);
-	writeSite(folder, await lessonsWithStills(lessons), course, address, own);
-	if (own.length === 0 && !lessons.some(hasFigures)) return;
-	const { writeFigurePages } = await loadDrawing();
-	await writeFigurePages(
-		folder,
-		own.map(({ lesson }) => lesson),
-		{ lessons: lessons.map(({ lesson }) => lesson), address }
-	);
+	const built = await builtPreviews(lessons.filter((one) => !isOwn(one)));
+	const undrawn = lessons.map(({ lesson }) => lesson).filter(({ id }) => !built.has(`embed/${id}.js`));
+	const pictures = undrawn.length > 0 ? await (await loadDrawing()).drawPictures(undrawn) : undefined;
+	const site = { lessons: lessons.map(({ lesson }) => lesson), address };
+	writeSite(folder, await lessonsWithStills(lessons), course, address, own, pictures);
+	for (const [name, content] of built) writeFileSync(join(folder, name), content);
+	if (own.length > 0 || lessons.some(hasFigures))
+		await (
+			await loadDrawing()
+		).writeFigurePages(
+			folder,
+			own.map(({ lesson }) => lesson),
+			site
+		);
+	if (address !== undefined) await writeLinkPreviews(folder, address);
 	writeFileList(folder);
+}
+
+/** Returns the previews of built-in lessons from an up-to-date build, which saves simulating them again. */
+async function builtPreviews(lessons: readonly ReadLesson[]): Promise<Map<string, Uint8Array>> {
+	const names = new Set(['_site', ...lessons.map(({ lesson }) => lesson.id)]);
+	const files = lessons.length > 0 ? await builtCourse() : undefined;
+	return new Map(
+		[...(files ?? [])].filter(([path]) => names.has(/^embed\/([^/.]+)(?:\.[\w-]+)?\.(?:js|svg)$/.exec(path)?.[1] ?? ''))
+	);
 }

@@ -1,13 +1,14 @@
-import { cpSync, writeFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, type Plugin } from 'vite';
 import { packCourse } from '../../site/built-course.ts';
 import { pageToPack } from '../../site/built-page.ts';
 import { editionFiles } from '../../site/editions.ts';
 import { packFiles } from '../../site/packed-page.ts';
+import { RASTERIZER_FILES } from '../../site/previews/rasterizer.ts';
 import { SVELTE_FOR_STILLS, withoutWorker } from '../../site/stills/load-drawing.ts';
-import { licenses } from '../licenses.ts';
+import { licenses, noticeOf } from '../licenses.ts';
 import { declarations } from './declarations.ts';
 
 /**
@@ -56,6 +57,8 @@ await build({
 });
 writeFileSync('lib/swarmlab.d.ts', declarations());
 writeFileSync('lib/editions.br', packFiles(editionFiles()));
+for (const file of RASTERIZER_FILES) cpSync(`node_modules/${file}`, `lib/png/${basename(file)}`);
+appendFileSync('lib/licenses.txt', rasterizerNotices());
 
 // If $SWARMLAB_DIST is set, reuse the build in that folder.
 const dist = process.env['SWARMLAB_DIST'] ?? 'dist';
@@ -66,3 +69,16 @@ if (course) writeFileSync(`lib/${course.name}`, course.bytes);
 else console.warn(`${dist} is out of date or was built with SWARMLAB_URL, so "swarmlab class" will start slowly.`);
 // Ship a readable copy of the licences, because page.br is compressed.
 cpSync(`${dist}/licenses.txt`, 'lib/page-licenses.txt');
+
+/** Returns the notices for `lib/png`, which isn't bundled. resvg's package has no licence file. */
+function rasterizerNotices(): string {
+	const { version } = JSON.parse(readFileSync('node_modules/@resvg/resvg-wasm/package.json', 'utf8')) as {
+		version: string;
+	};
+	const resvg = `@resvg/resvg-wasm ${version} (MPL-2.0)
+
+png/index.mjs and png/index_bg.wasm are unchanged copies. They're subject to the Mozilla Public License 2.0
+(https://mozilla.org/MPL/2.0/), and their source code is at https://github.com/yisibl/resvg-js.`;
+	const fonts = ['sans', 'mono'].map((face) => noticeOf(`node_modules/@fontsource/ibm-plex-${face}`));
+	return [resvg, ...fonts].map((notice) => `\n${'='.repeat(72)}\n${notice}\n`).join('');
+}

@@ -15,6 +15,9 @@ export const preview = {
 	headOf: (machines: number): string => `A Docker Swarm cluster with ${units(machines, 'machine')}, right on this page`,
 	text: 'It runs entirely in your browser. Nothing to install, nothing uploaded.',
 	start: 'Start the lab',
+	watch: 'Watch',
+	/** The title of the picture in link previews of pages that aren't lessons. */
+	site: 'Swarmlab: learn Docker Swarm in your browser',
 	loads: (kB: number): string => `Loads ${kB} kB.`,
 	open: 'Open as a full page',
 	run: 'Run these commands',

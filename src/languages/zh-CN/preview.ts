@@ -13,6 +13,8 @@ export const preview: PreviewTexts = {
 	headOf: (machines) => `就在本页运行一个有 ${machines} 台机器的 Docker Swarm 集群`,
 	text: '完全在你的浏览器里运行，无需安装，也不会上传任何内容。',
 	start: '启动实验',
+	watch: '观看演示',
+	site: 'Swarmlab：在浏览器里学 Docker Swarm',
 	loads: (kB) => `需要加载 ${kB} kB。`,
 	open: '打开完整页面',
 	run: '运行这些命令',

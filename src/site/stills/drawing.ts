@@ -11,6 +11,7 @@ export { loadLanguages } from '../../languages/all.ts';
 export { errorPages } from '../errors/error-pages.ts';
 export { examplePages } from '../example-post/example-pages.ts';
 export { writeLessonPages } from '../lesson-pages.ts';
+export { drawPictures } from '../previews/draw-pictures.ts';
 export { withStills } from './lesson-stills.ts';
 export { playFigures } from './still.ts';
 export { tourStills } from './tour-still.ts';

@@ -58,10 +58,23 @@ it('the tags that `site --url` prints show a lab', async () => {
 	const host = await serveStatic(out);
 	onTestFinished(() => (host.close(), rmSync(out, { recursive: true })));
 	const { stdout } = await swarmlab('site', 'lessons/first-swarm', '--out', out, '--url', host.origin);
+	expect(readFileSync(join(out, 'first-swarm.html'), 'utf8')).toContain(
+		`"og:image" content="${host.origin}/embed/first-swarm.png"`
+	);
+	expect(readdirSync(join(out, 'embed'))).toContain('first-swarm.png');
 	const page = await openPost(stdout.match(/^<.*/gm)!.join(''), host.origin);
 	await page.getByRole('button', { name: 'Start the lab' }).click();
 	expect(await run(page, 'hostname')).toMatchObject({ stdout: 'mgr1\n' });
 	expect(errors).toEqual([]);
+});
+
+it('offers to watch a lesson that has `watch`', async () => {
+	const page = await openPost(
+		SCRIPT + ['watch', 'watch sync', ''].map((more) => `<swarm-lab lesson="access-mesh" ${more}></swarm-lab>`).join('')
+	);
+	await expect
+		.poll(() => page.locator('swarm-lab button').allTextContents())
+		.toEqual(['Watch', 'Start the lab', 'Start the lab']);
 });
 
 it(

@@ -144,7 +144,13 @@ describe("a lab that hasn't been started", () => {
 	it('is a small preview with the first diagram, and nothing runs', async () => {
 		await openPost('three');
 		await startButton(2).waitFor();
-		await expect.poll(() => page.locator('swarm-lab .node').count()).toBe(3 + 6 + 2);
+		const pictures = page.locator('swarm-lab .picture > svg:visible');
+		await expect.poll(() => pictures.count()).toBe(2);
+		expect(await pictures.allTextContents()).toEqual([
+			expect.stringContaining('curl'),
+			expect.stringContaining('Leader')
+		]);
+		expect(await page.locator('swarm-lab .nodes .node').count()).toBe(2);
 		expect(await page.locator('iframe').count()).toBe(0);
 		expect([...lab.requested].sort()).toEqual([
 			'/embed.js',

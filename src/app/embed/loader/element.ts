@@ -10,7 +10,7 @@ import { load, script, site } from './load.ts';
 import { OVERRIDES, STYLES } from './styles.ts';
 import { nodesOf, type PreviewNode } from './nodes.ts';
 import { loadPost, type PanelLink } from './post/link.ts';
-import { drawPreview, drawProblem, type PreviewData, type PreviewTexts } from './preview.ts';
+import { drawPreview, drawProblem, type Card, type PreviewData } from './preview.ts';
 import { languageAt, themeAt } from './host-page.ts';
 import { elementOf } from './tree.ts';
 
@@ -296,8 +296,10 @@ class SwarmLab extends HTMLElement {
 		if (this.#frame || language !== this.#language) return;
 		this.#previewSheet.replaceSync(data.styles);
 		const nodes = lesson || data.nodes[0] ? data.nodes : sandbox(this.#attribute('cluster') ?? '');
+		// Labs that share a cluster can't be watched.
+		const isWatched = this.matches('[watch]:not([sync])');
 		this.#box.replaceChildren(
-			...(block ? [block.draw(this, t)] : drawPreview(t, data.mark, nodes, page).map(elementOf))
+			...(block ? [block.draw(this, t)] : drawPreview(t, nodes, page, isWatched).map(elementOf))
 		);
 		const button = this.#box.querySelector('button')!;
 		button.onclick = () => {
@@ -332,7 +334,7 @@ class SwarmLab extends HTMLElement {
 }
 
 /** Loads a preview and its texts. Returns [] if the site has no preview with that name. */
-async function loadPreview(name: string, language: string): Promise<[PreviewTexts, PreviewData] | []> {
+async function loadPreview(name: string, language: string): Promise<[Card, PreviewData] | []> {
 	const { preview } = await load<{ preview?: PreviewData }>(`embed/${encodeURIComponent(name)}.js`);
 	if (!preview) return [];
 	const offered = Object.keys(preview.texts) as Language[];

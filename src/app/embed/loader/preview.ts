@@ -11,6 +11,8 @@ export interface PreviewTexts {
 	head: string;
 	text: string;
 	start: string;
+	/** Replaces `start` if the element has `watch`. Only set for lessons that can play themselves. */
+	watch?: string;
 	/** Explains that the site has no figures. Only set in a copy for posts. */
 	noFigure?: string;
 	/** The label of the Run button below a code block. */
@@ -25,13 +27,22 @@ export interface PreviewTexts {
 	frame: string;
 }
 
+/** A preview's texts, and the parts that the site draws in advance to keep embed.js small. */
+export interface Card extends PreviewTexts {
+	header: Tree;
+	/** The lesson's main diagram, in a wide and a narrow layout. It's shown instead of the machines. */
+	picture?: Tree;
+	/** The heading, the text and the button that starts the lab. */
+	offer: Tree[];
+	watchOffer?: Tree[];
+}
+
 /** The data of a preview, loaded from embed/ID.js for a lesson, or from a file such as embed/_sandbox.js. */
 export interface PreviewData {
-	texts: Record<Language, PreviewTexts>;
+	texts: Record<Language, Card>;
 	/** The lesson's machines. Empty for a sandbox. */
 	nodes: PreviewNode[];
 	styles: string;
-	mark: Tree;
 }
 
 /** The Swarmlab logo, as 24×24 SVG paths. */
@@ -42,18 +53,12 @@ export const MARK: readonly Tree[] = [
 ];
 
 /** @param page the lesson's URL on the full site */
-export function drawPreview(t: PreviewTexts, mark: Tree, nodes: readonly PreviewNode[], page: string): Tree[] {
+export function drawPreview(card: Card, nodes: readonly PreviewNode[], page: string, isWatched: boolean): Tree[] {
+	const offer = (isWatched && card.watchOffer) || card.offer;
 	return [
-		['header', {}, mark, ['b', {}, t.title], ['span', {}, t.aside]],
-		['div', { class: 'diagram' }, ['span', {}, t.machines], drawNodes(nodes)],
-		[
-			'div',
-			{ class: 'start' },
-			['b', {}, t.head],
-			['span', {}, t.text],
-			button(t.start),
-			['span', {}, `${t.loads} `, link(page, t.open)]
-		]
+		card.header,
+		card.picture ?? ['div', { class: 'diagram' }, ['span', {}, card.machines], drawNodes(nodes)],
+		['div', { class: 'start' }, ...offer, ['span', {}, `${card.loads} `, link(page, card.open)]]
 	];
 }
 

@@ -1,0 +1,137 @@
+// Draws the previews for sites that only allow images.
+import { glyphOf, shortState, type PreviewNode } from '../../app/embed/loader/nodes.ts';
+import { MARK, type PreviewTexts } from '../../app/embed/loader/preview.ts';
+import type { Tree } from '../../app/embed/loader/tree.ts';
+import { escapeText } from '../../core/formats/html.ts';
+import { PICTURE_SIZES, pictureStyles, type Picture, type Theme } from './picture.ts';
+
+/** An image's size, in px. It has the proportions of a link preview, which is 1200 by 630. */
+const SIZE = { width: 720, height: 378 };
+const HEADER_HEIGHT = 38;
+const FOOTER_HEIGHT = 56;
+
+const COLORS = {
+	light: {
+		paper: '#f2f5f5',
+		panel: '#fff',
+		rule: '#d5dcdd',
+		line: '#7b888e',
+		ink: '#12181b',
+		text: '#3f4c52',
+		honey: '#e69f00'
+	},
+	dark: {
+		paper: '#0c1113',
+		panel: '#13191c',
+		rule: '#283237',
+		line: '#6f7e85',
+		ink: '#e7edef',
+		text: '#b2bec3',
+		honey: '#efae2b'
+	}
+};
+const TEXT_STYLES = `.label,.title,.middle,.state{font-family:system-ui,sans-serif;font-size:13px;font-weight:500}
+.title,.middle{font-weight:600}.end{text-anchor:end}.middle{text-anchor:middle}.state{font-size:12px}
+.name{font-family:ui-monospace,Menlo,Consolas,monospace;font-size:13px;font-weight:600}`;
+
+/** Styles for the images. They follow the system's colour scheme, because an image can't read the host page's theme. */
+function imageStyles(pictures: readonly Picture[] = []): string {
+	const colored = (theme: Theme): string => {
+		const { paper, panel, rule, line, ink, text, honey } = COLORS[theme];
+		return `.label,.state{fill:${text}}.title,.name,.button{fill:${ink}}.middle{fill:${panel}}
+.sheet,.node{fill:${panel};stroke:${line}}.paper{fill:${paper}}.rule{fill:${rule}}.apart{fill:none;stroke-dasharray:4 4}
+.glyph,.mark path{fill:none;stroke:${ink};stroke-width:1.6;stroke-linejoin:round}.mark .full{fill:${ink}}
+.leader,.mark .leader{fill:${honey}}${pictureStyles(pictures, theme)}`;
+	};
+	return `${TEXT_STYLES}\n${colored('light')}\n@media(prefers-color-scheme:dark){${colored('dark')}}`;
+}
+
+/** Removes an image's dark colours, because the rasteriser doesn't know media queries. */
+export const inLightColors = (svg: string): string => svg.replace(/@media[^<]*/, '');
+
+/** Draws a preview with the lesson's diagram or, if there's none, with its machines. */
+export function previewImage(t: PreviewTexts, nodes: readonly PreviewNode[], picture?: Picture): string {
+	const { width, height } = SIZE;
+	const bottom = height - FOOTER_HEIGHT;
+	const image: Tree = [
+		'svg',
+		{
+			xmlns: 'http://www.w3.org/2000/svg',
+			...SIZE,
+			viewBox: `0 0 ${width} ${height}`,
+			role: 'img',
+			'aria-label': t.frame
+		},
+		['style', {}, imageStyles(picture && [picture])],
+		['rect', { class: 'sheet', x: 0.5, y: 0.5, width: width - 1, height: height - 1, rx: 8 }],
+		['svg', { x: 12, y: 9, width: 20, height: 20, viewBox: '0 0 24 24' }, ['g', { class: 'mark' }, ...MARK]],
+		['text', { class: 'title', x: 42, y: 24 }, t.title],
+		['text', { class: 'label end', x: width - 14, y: 24 }, t.aside],
+		picture ? diagramImage(picture) : machinesImage(nodes),
+		['rect', { class: 'rule', x: 1, y: HEADER_HEIGHT, width: width - 2, height: 1 }],
+		['rect', { class: 'rule', x: 1, y: bottom, width: width - 2, height: 1 }],
+		['text', { class: 'label', x: 14, y: bottom + 32.5 }, t.machines],
+		['rect', { class: 'button', x: width / 2 - 80, y: bottom + 10, width: 160, height: 36, rx: 6 }],
+		['text', { class: 'middle', x: width / 2, y: bottom + 32.5 }, t.start],
+		['text', { class: 'title end', x: width - 14, y: bottom + 32.5 }, 'Swarmlab']
+	];
+	return `${serialize(image)}\n`;
+}
+
+function diagramImage({ tree: [tag, attributes, ...content] }: Picture): Tree {
+	const place = { x: (SIZE.width - PICTURE_SIZES.wide.width) / 2, y: HEADER_HEIGHT + 6, ...PICTURE_SIZES.wide };
+	return [tag, { ...attributes, ...place, overflow: 'visible' }, ...content];
+}
+
+function machinesImage(nodes: readonly PreviewNode[]): Tree {
+	const [width, height, rowsHeight] = [SIZE.width, SIZE.height - HEADER_HEIGHT - FOOTER_HEIGHT, 104];
+	const transform = `translate(14 ${HEADER_HEIGHT + (height - rowsHeight) / 2})`;
+	return [
+		'g',
+		{},
+		['rect', { class: 'paper', x: 1, y: HEADER_HEIGHT, width: width - 2, height }],
+		['g', { transform }, ...nodeImages(nodes, width - 28, rowsHeight)]
+	];
+}
+
+/** Draws the machines in one or two rows. Machines that don't fit are summarised as "+N". */
+function nodeImages(nodes: readonly PreviewNode[], width: number, height: number): Tree[] {
+	const gap = 6;
+	// Each character of a name is about 7.9 px wide. The label "Reachable" needs the width of five characters.
+	const needed = Math.max(5, ...nodes.map(({ name }) => name.length)) * 7.9 + 40;
+	const columns = Math.max(1, Math.min(nodes.length, Math.floor((width + gap) / (needed + gap))));
+	const rows = nodes.length > columns ? 2 : 1;
+	const cell = { width: (width + gap) / columns - gap, height: (height + gap) / rows - gap };
+	return nodes.slice(0, rows * columns).map((node, i, shown) => {
+		const transform = `translate(${(i % columns) * (cell.width + gap)} ${Math.floor(i / columns) * (cell.height + gap)})`;
+		if (i === shown.length - 1 && nodes.length > shown.length)
+			return ['text', { transform, class: 'name', x: 8, y: 29 }, `+${nodes.length - i}`];
+		return [
+			'g',
+			{ transform },
+			['rect', { class: node.state ? 'node' : 'node apart', ...cell, rx: 6 }],
+			['g', { transform: 'translate(8 8)' }, glyphOf(node)],
+			['text', { class: 'name', x: 30, y: 20.5 }, node.name],
+			['text', { class: 'state', x: 9, y: 40 }, shortState(node)]
+		];
+	});
+}
+
+export function badge(text: string, width: number): string {
+	const image: Tree = [
+		'svg',
+		{ xmlns: 'http://www.w3.org/2000/svg', width, height: 28, role: 'img', 'aria-label': text },
+		['style', {}, imageStyles()],
+		['rect', { class: 'sheet', x: 0.5, y: 0.5, width: width - 1, height: 27, rx: 6 }],
+		['svg', { x: 7, y: 5, width: 18, height: 18, viewBox: '0 0 24 24' }, ['g', { class: 'mark' }, ...MARK]],
+		// Force the text's width, because system fonts vary.
+		['text', { class: 'title', x: 31, y: 18.5, textLength: width - 39, lengthAdjust: 'spacingAndGlyphs' }, text]
+	];
+	return `${serialize(image)}\n`;
+}
+
+function serialize([tag, attributes, ...content]: Tree): string {
+	const given = Object.entries(attributes).map(([name, value]) => ` ${name}="${escapeText(String(value))}"`);
+	const inside = content.map((part) => (typeof part === 'string' ? escapeText(part) : serialize(part)));
+	return `<${tag}${given.join('')}>${inside.join('')}</${tag}>`;
+}

@@ -1,0 +1,93 @@
+// Plays the beginning of a lesson, until its main diagram has something to show.
+import { World } from '../../common/eager-world.ts';
+import { playAutomatic } from '../../core/lesson/incident/automatic-actions.ts';
+import { variantOf } from '../../core/lesson/incident/variant.ts';
+import type { DiagramName, Lesson } from '../../core/lesson/lesson-types.ts';
+import { attachRunner } from '../../core/lesson/run/attach-runner.ts';
+import { lessonRecording } from '../../core/lesson/run/lesson-recording.ts';
+import { playNow } from '../../core/lesson/run/player.ts';
+import { playStep, WorldMachines } from '../../core/lesson/run/world-machines.ts';
+import type { ClusterView } from '../../core/view/cluster.ts';
+import { ingressView } from '../../core/view/ingress/ingress.ts';
+import { incidentView } from '../../core/view/perspectives/incident-view.ts';
+import { reviveView } from '../../core/view/revive.ts';
+import { runningTasks } from '../../core/view/running.ts';
+
+/** A diagram, and the state to draw in it. */
+export interface Subject {
+	diagram: DiagramName;
+	cluster: ClusterView;
+	now: number;
+}
+
+interface Motif {
+	diagram: DiagramName;
+	isShown: (cluster: ClusterView) => boolean;
+}
+
+function hasRoutedRequest(cluster: ClusterView): boolean {
+	const { flight } = ingressView(cluster, () => 'worker');
+	return flight !== undefined && !flight.failure && !flight.isPast && !flight.isWaiting && flight.path.length > 1;
+}
+
+/** What's worth a preview, best first. Networks is missing because it's laid out as HTML, which an image can't hold. */
+const MOTIFS: readonly Motif[] = [
+	{ diagram: 'ingress', isShown: hasRoutedRequest },
+	{ diagram: 'raft', isShown: (cluster) => cluster.leader() !== undefined && cluster.managers().length > 2 },
+	{ diagram: 'app', isShown: (cluster) => (cluster.bestStore()?.services.size ?? 0) > 1 },
+	{ diagram: 'classic', isShown: (cluster) => cluster.classic.decisionCount > 2 },
+	{ diagram: 'classic', isShown: (cluster) => cluster.classic.managers.size > 0 },
+	{ diagram: 'replicas', isShown: (cluster) => runningTasks(cluster).size > 1 },
+	{ diagram: 'replicas', isShown: (cluster) => runningTasks(cluster).size > 0 },
+	{ diagram: 'replicas', isShown: (cluster) => (cluster.bestStore()?.nodes.size ?? 0) > 1 }
+];
+
+/** The number of simulation steps after which a single running task will do. It keeps the build short. */
+const PATIENCE = 2000;
+/** How long a preview waits for the cluster to settle, in virtual ms. */
+const SETTLE_MS = 30_000;
+
+/** Returns the subject of a lesson's preview, or undefined if its cluster stays empty until the learner takes over. */
+export function subjectOf(written: Lesson): Subject | undefined {
+	const lesson = variantOf(written, written.seed);
+	const main = lesson.incident ? 'replicas' : lesson.view[0];
+	let wanted = MOTIFS.filter(({ diagram }) => diagram === main || diagram === 'replicas');
+	let subject: Subject | undefined;
+	const world = new World(lessonRecording(lesson));
+	for (const cluster of lesson.incident ? beforeIncident(lesson, world) : beforeChallenge(lesson, world)) {
+		const best = wanted.findIndex(({ isShown }) => isShown(cluster));
+		if (best >= 0) {
+			const { diagram } = wanted[best]!;
+			subject = { diagram, cluster: best === 0 ? cluster : reviveView(structuredClone(cluster)), now: world.sim.now };
+			wanted = wanted.slice(0, best);
+		}
+		const willDo = subject !== undefined && main === 'replicas' && runningTasks(subject.cluster).size > 0;
+		if (wanted.length === 0 || (willDo && world.sim.steps > PATIENCE)) break;
+	}
+	return subject;
+}
+
+/** Yields the cluster after each step, and stops at the first challenge. */
+function* beforeChallenge(lesson: Lesson, world: World): Generator<ClusterView> {
+	const runner = attachRunner(world, lesson);
+	const machines = new WorldMachines(world);
+	for (const [index, step] of lesson.steps.entries()) {
+		if (step.challenge) break;
+		playNow(playStep(lesson, index, machines, runner));
+		// Let the arrows of a step's requests fade, because they'd cover each other.
+		if (lesson.cluster.classic) playNow(machines.wait(SETTLE_MS));
+		yield world.view;
+	}
+	yield world.view;
+}
+
+/** Yields the cluster during the setup that all of an incident's causes share, as a learner would be allowed to see it. */
+function* beforeIncident({ incident }: Lesson, world: World): Generator<ClusterView> {
+	const machines = new WorldMachines(world);
+	for (const action of incident!.history.before) {
+		playNow(playAutomatic([action], machines));
+		if (action.type === 'wait') yield incidentView(world.view);
+	}
+	playNow(machines.wait(SETTLE_MS));
+	yield incidentView(world.view);
+}

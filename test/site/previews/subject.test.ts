@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { commandsOf, type Lesson } from '../../../src/core/lesson/lesson-types.ts';
+import { ingressView } from '../../../src/core/view/ingress/ingress.ts';
+import { runningTasks } from '../../../src/core/view/running.ts';
+import { findLessons } from '../../../src/site/find-lessons.ts';
+import { subjectOf } from '../../../src/site/previews/subject.ts';
+import { courseLesson } from '../../lessons/course.ts';
+
+const { files } = findLessons(['lessons']);
+const lessonOf = (id: string): Lesson =>
+	courseLesson(files.find(({ path }) => path.includes(id) && path.endsWith('en.md'))!);
+
+it('shows a request in a lesson whose main diagram is Ingress', () => {
+	const { diagram, cluster } = subjectOf(lessonOf('access-mesh'))!;
+	expect(diagram).toBe('ingress');
+	expect(ingressView(cluster, () => 'worker').flight?.status).toBe(200);
+});
+
+it("never plays a challenge's solution", () => {
+	const lesson = lessonOf('first-swarm');
+	const first = lesson.steps.findIndex((step) => commandsOf(step).some(({ text }) => text.includes('service create')));
+	expect(runningTasks(subjectOf(lesson)!.cluster).size).toBeGreaterThan(1);
+	const steps = lesson.steps.map((step, index) => ({ ...step, challenge: index === first }));
+	expect(runningTasks(subjectOf({ ...lesson, steps })!.cluster).size).toBe(0);
+});
+
+it("never plays an incident's cause", () => {
+	const lesson = lessonOf('incident-old-prices');
+	const marked = { type: 'command', node: 'mgr1', text: 'echo cause' } as const;
+	const causes = lesson.incident!.causes.map((cause) => ({ ...cause, history: [marked, ...cause.history] }));
+	const { cluster } = subjectOf({ ...lesson, incident: { ...lesson.incident!, causes } })!;
+	expect(runningTasks(cluster).size).toBeGreaterThan(1);
+	expect(cluster.commands.map(({ line }) => line)).not.toContain(marked.text);
+});
