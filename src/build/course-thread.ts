@@ -37,8 +37,8 @@ const courseThread = {
 	},
 
 	/** Returns the files with the start page's tour. */
-	async tourStills(): Promise<[path: string, text: string][]> {
-		return (await loadDrawing()).tourStills();
+	async tourFiles(): Promise<[path: string, text: string][]> {
+		return (await loadDrawing()).tourFiles();
 	},
 
 	/** Simulates the essays' figures and the previews in advance, so that `writePages` has less to do once the app is built. */

@@ -38,7 +38,7 @@ export function coursePlugins(folder: string, address: string | undefined): { da
 		},
 		transformIndexHtml: async (page) => withIndex(page, (await reading).index),
 		async generateBundle() {
-			const files = [...(await reading).files, ...(await thread.tourStills())];
+			const files = [...(await reading).files, ...(await thread.tourFiles())];
 			for (const [fileName, source] of files) this.emitFile({ type: 'asset', fileName, source });
 		},
 		async closeBundle() {

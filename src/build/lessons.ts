@@ -10,7 +10,7 @@ import { loadDrawing } from '../site/stills/load-drawing.ts';
 import { lessonsWithStills } from '../site/stills/with-stills.ts';
 import { findLessons, lessonsAffectedBy, readEdited, SAVE_DEBOUNCE_MS } from '../site/find-lessons.ts';
 
-/** Serves the lessons, and the start page's still, from Vite's dev server. Lesson errors appear in Vite's error overlay. */
+/** Serves the lessons, and the start page's tour, from Vite's dev server. Lesson errors appear in Vite's error overlay. */
 export function lessons(folder: string): Plugin {
 	const root = resolve(folder);
 	let cached: Promise<LessonFiles> | undefined;
@@ -20,7 +20,7 @@ export function lessons(folder: string): Plugin {
 		return (cached = lessonsWithStills(lessons).then((drawn) => lessonFiles(drawn, course, essays)));
 	};
 	const filesFor = async (address: string): Promise<LessonFiles['files']> =>
-		address.startsWith('tour/') ? new Map(await (await loadDrawing()).tourStills()) : (await current()).files;
+		address.startsWith('tour/') ? new Map(await (await loadDrawing()).tourFiles()) : (await current()).files;
 	return {
 		name: 'swarmlab-lessons',
 		apply: 'serve',

@@ -1,21 +1,23 @@
-/** Captions for the tour on the start page. */
+/** Texts for the tour on the start page. Its visitors may never have heard of Swarm. */
 export const demo = {
 	title: 'A quick tour of a swarm',
-	scenes: {
-		scale: {
-			before: "Three machines are running two replicas of a web server. Let's scale it to six.",
-			after: "All six replicas are running. Here's how the swarm got there."
-		},
-		request: {
-			before: "Every machine accepts requests on port 8080. Let's send one.",
-			after: "One of the replicas has answered. Here's the way that the request took."
-		},
-		leader: {
-			before: "mgr1 is the leader, which makes all the changes. Let's cut its power.",
-			after: 'The other two managers have elected a new leader.'
-		}
-	},
-	end: 'All six replicas are running again, and nobody had to repair anything. In the lessons, you type the commands.'
+	pull: 'Pull the plug',
+	pullAgain: 'Pull its plug',
+	next: 'Next',
+	again: 'Replay',
+	firstLesson: 'First lesson',
+	chapters: { healing: 'A machine fails', request: 'A request', election: 'The leader fails' },
+	captions: {
+		start: 'Four machines, called a swarm, are running eight copies of a website. What if one loses power?',
+		workerOff: (worker: string): string => `${worker} is off, so two of the eight copies have stopped.`,
+		healing: 'The swarm notices, and starts two new copies on the other machines.',
+		request: 'The website is still up. Any running machine can pass a request to a copy.',
+		leader: (leader: string): string =>
+			`Three of the machines manage the swarm, and ${leader} leads them. What if it fails too?`,
+		leaderOff: (leader: string): string => `${leader} is off. The other two managers stop hearing from it.`,
+		election: (leader: string): string => `They hold a vote, and ${leader} becomes the new leader.`,
+		end: 'Eight copies are running again, and nobody had to fix anything. Try it yourself in the first lesson.'
+	}
 };
 
 export type DemoTexts = typeof demo;

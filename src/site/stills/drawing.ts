@@ -14,7 +14,7 @@ export { writeLessonPages } from '../lesson-pages.ts';
 export { drawPictures } from '../previews/draw-pictures.ts';
 export { withStills } from './lesson-stills.ts';
 export { playFigures } from './still.ts';
-export { tourStills } from './tour-still.ts';
+export { tourFiles } from './tour-still.ts';
 export { essayPages };
 
 /** Writes the essay pages and the figures' iframe pages into a site. */

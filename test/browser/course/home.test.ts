@@ -8,7 +8,7 @@ import { demo as demoWords } from '../../../src/languages/en/demo.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { search as enSearch } from '../../../src/languages/en/search.ts';
 import { search as zhSearch } from '../../../src/languages/zh-CN/search.ts';
-import { watch as watchWords } from '../../../src/languages/en/watch.ts';
+import { film as filmWords } from '../../../src/languages/en/film.ts';
 import { page as zhCN } from '../../../src/languages/zh-CN/page.ts';
 import { loadCourse } from '../../../src/site/find-lessons.ts';
 import { incidents } from '../../lessons/incidents/incidents.ts';
@@ -95,19 +95,20 @@ describe('the start page', () => {
 	});
 
 	it(
-		"links to the first lesson on a phone's first screen, and simulates nothing out of view",
+		"has the tour's diagram, its button and the first lesson on a phone's first screen, and pauses out of view",
 		{ tags: 'full' },
 		async () => {
 			for (const locale of ['en-US', 'zh-CN']) {
 				const page = await site.open('', { ...MOVING, locale, viewport: { width: 360, height: 640 }, hasTouch: true });
-				const start = (await page.locator('.route .primary').boundingBox())!;
-				expect(start.y + start.height).toBeLessThan(640);
-				const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
-				expect(loaded.join()).not.toContain('live-tour');
-				await page.locator('.demo').scrollIntoViewIfNeeded();
 				await page.waitForSelector('.demo[data-playing=true]');
-				await page.locator('h1').scrollIntoViewIfNeeded();
+				for (const part of ['[data-diagram]', '.actions button', 'a[href="#/lesson/first-swarm"]']) {
+					const { y, height } = (await page.locator(`.demo ${part}`).boundingBox())!;
+					expect(y + height, part).toBeLessThan(640);
+				}
+				await page.locator('.only').scrollIntoViewIfNeeded();
 				await page.waitForSelector('.demo[data-playing=false]');
+				await page.locator('h1').scrollIntoViewIfNeeded();
+				await page.waitForSelector('.demo[data-playing=true]');
 				await page.context().close();
 			}
 		}
@@ -176,27 +177,43 @@ describe('the start page', () => {
 });
 
 describe('the tour on the start page', () => {
-	it("doesn't autoplay with reduced motion, steps through its scenes, has a text version, and stops when you leave", async () => {
+	const { captions } = demoWords;
+	const caption = (page: Page) => expect.poll(() => page.locator('.demo .caption:visible').textContent());
+
+	it('waits for the visitor with reduced motion, works with the keyboard, and has a text version', async () => {
 		const page = await site.open('', { reducedMotion: 'reduce' });
-		const caption = () => expect.poll(() => page.locator('.demo .caption').textContent());
-		await page.locator('.demo .main .still.wide', { hasText: 'web.2' }).waitFor();
-		expect(await page.locator('.demo pre').textContent()).toContain('2/2');
-		expect(await page.locator('.demo .stage > * > strong').allTextContents()).toEqual(['Replicas', 'Raft', 'Ingress']);
-		await page.getByRole('button', { name: watchWords.forward }).click();
-		await caption().toContain(demoWords.scenes.scale.after);
+		await page.waitForSelector('.demo[data-shot="0"][data-playing=false]');
+		await caption(page).toContain(captions.start);
+		await page.getByRole('button', { name: demoWords.pull }).press('Enter');
+		await caption(page).toContain(captions.workerOff('wrk1'));
+		await page.keyboard.press('Enter');
+		await caption(page).toContain(captions.healing);
 		await page.keyboard.press('PageDown');
-		await page.waitForSelector('.demo[data-hold=moment][data-playing=false]');
-		await caption().toContain('docker service scale');
+		await caption(page).toContain(captions.request);
 		await page.keyboard.press('PageUp');
-		await caption().toContain(demoWords.scenes.scale.after);
-		await page.getByRole('button', { name: en.diagram.asText }).click();
-		await expect.poll(() => page.locator('.demo').getByRole('table').first().textContent()).toContain('web.6');
+		await caption(page).toContain(captions.healing);
+		expect(await page.locator('.demo').getAttribute('data-playing')).toBe('false');
+		await page.getByRole('button', { name: filmWords.asText }).click();
+		await expect.poll(() => page.locator('.demo').getByRole('table').first().textContent()).toContain('web.8');
 		expect(await axe(page)).toEqual([]);
 		expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('nginx');
-		// One worker runs the start page's demo, and a spare one is ready for the first lesson.
-		expect(page.workers()).toHaveLength(2);
-		await page.getByRole('link', { name: en.home.all }).click();
+		// The tour needs no worker. This is the spare one for the first lesson.
 		await expect.poll(() => page.workers().length).toBe(1);
+	});
+
+	it('remembers a press on its still, keeps its size, and goes on by itself', async () => {
+		const page = await site.open('#/contents', MOVING);
+		let release = (): void => {};
+		const released = new Promise<void>((resolve) => (release = resolve));
+		await page.route('**/tour/film-*', (route) => released.then(() => route.continue()));
+		await page.evaluate(() => (location.hash = '#/'));
+		await page.locator('.demo .still:visible', { hasText: 'web.8' }).waitFor();
+		const before = await page.locator('.demo').boundingBox();
+		await page.getByRole('button', { name: demoWords.pull }).click();
+		release();
+		await caption(page).toContain(captions.workerOff('wrk1'));
+		expect(await page.locator('.demo').boundingBox()).toEqual(before);
+		await page.waitForSelector('.demo[data-shot="2"]');
 	});
 });
 

@@ -3,6 +3,7 @@
 	see their unfinished work and a practice suggestion.
 -->
 <script lang="ts">
+	import { MediaQuery } from 'svelte/reactivity';
 	import { errorsPage } from '../errors/addresses.ts';
 	import { liveClass } from '../../class/live/lazy.ts';
 	import { overview } from '../catalog/overview.ts';
@@ -38,21 +39,32 @@
 	let review = $derived(chooseReview(app.course.entries, works, now));
 	let sandbox = $derived(saving.worlds.of('')[0]);
 	let classwork = $derived(app.course.assignment && app.views.classwork.current);
+	const oneColumn = new MediaQuery('(max-width: 999.98px)');
+	/** In a single column, newcomers see the tour first. Everybody else has work to continue. */
+	let isTourFirst = $derived(oneColumn.current && !goOn && !app.course.assignment);
 </script>
 
 <svelte:document onvisibilitychange={() => (now = Date.now())} />
 
-<main>
+{#snippet essays()}
+	{#each ESSAYS?.[settings.language] ?? [] as { page, title, minutes } (page)}
+		<p class="essay">{t.ratherRead}<a class="jump" href={page}>{title}</a>{t.essay(minutes)}</p>
+	{/each}
+{/snippet}
+
+{#snippet tour()}<Demo lesson={goOn ? undefined : next?.id} />{/snippet}
+
+<main class:tour-first={isTourFirst}>
 	<header>
 		<Logo size={44} />
 		<div>
 			<h1>{settings.t.contents.title}</h1>
 			<p>{settings.t.contents.lead}</p>
-			{#each ESSAYS?.[settings.language] ?? [] as { page, title, minutes } (page)}
-				<p>{t.ratherRead}<a class="jump" href={page}>{title}</a>{t.essay(minutes)}</p>
-			{/each}
+			{#if !isTourFirst}{@render essays()}{/if}
 		</div>
 	</header>
+
+	{#if isTourFirst}<div>{@render tour()}{@render essays()}</div>{/if}
 
 	<div class="learn">
 		{#if classwork}<classwork.HandIn />{/if}
@@ -107,7 +119,7 @@
 	</div>
 
 	<div class="try">
-		<Demo />
+		{#if !isTourFirst}{@render tour()}{/if}
 		<section class="card" aria-labelledby="home-sandbox">
 			<div>
 				<p>{t.sandboxFor}</p>
@@ -180,13 +192,14 @@
 		word-break: keep-all;
 	}
 
-	header p {
+	header p,
+	.essay {
 		max-width: 42rem;
 		margin-top: 0.375rem;
 		font-size: 0.9375rem;
 	}
 
-	header a {
+	.essay a {
 		color: var(--ink);
 		font-weight: 600;
 	}
@@ -253,6 +266,26 @@
 		header {
 			flex-direction: column;
 			gap: 0.75rem;
+		}
+
+		/* The tour's diagram and buttons have to fit on a phone's first screen. */
+		.tour-first {
+			gap: 0.75rem;
+			padding: 0.75rem 0.75rem 2rem;
+		}
+
+		.tour-first header > :global(svg) {
+			display: none;
+		}
+
+		.tour-first h1 {
+			font-size: 1.125rem;
+			text-wrap: balance;
+		}
+
+		.tour-first header p {
+			margin-top: 0.25rem;
+			font-size: 0.875rem;
 		}
 	}
 </style>

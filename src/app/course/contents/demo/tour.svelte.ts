@@ -1,79 +1,76 @@
-import type { DemoTexts } from '../../../../languages/en/demo.ts';
-import { momentsOf } from '../../../cluster/explanation/moments.svelte.ts';
-import type { AppState } from '../../../page/state/app-state.svelte.ts';
-import type { Session } from '../../../simulation/session/session.svelte.ts';
-import { renewSpare } from '../../../simulation/worker-client/spare.ts';
-import { SessionStage } from '../../watch/session-stage.svelte.ts';
-import { playTour } from './play-tour.ts';
-import { INITIAL_RECORDING, SCENES, TERMINAL_MACHINE } from './story.ts';
+import type { Language } from '../../../../core/locale/languages.ts';
+import type { Film } from '../../../cluster/film/film.ts';
+import type { Player } from '../../../cluster/film/player.svelte.ts';
+import { Lazy } from '../../../ui/loading/lazy.svelte.ts';
+import { loadData } from '../../catalog/site-index.ts';
+import { filmFile } from './still.ts';
 
-/** The start page's tour. It has a session of its own, which is never saved. */
+export const LIVE = new Lazy(() => import('./live-tour.ts'));
+
+/** Loads the tour's film, and only lets it play while it can be seen. */
 export class Tour {
-	readonly session: Session;
-	/** Undefined while the machines are starting. */
-	stage = $state.raw<SessionStage<undefined> | undefined>();
-	/** The index of the scene that's shown. The end comes after the last one. */
-	scene = $state(0);
-	private hasGoneWrong = $state(false);
-	/** True once the scene's command has had its result. */
-	private hasResult = $state(false);
+	/** Undefined until the film has loaded. */
+	player = $state.raw<Player>();
+	private language: Language | undefined;
+	private isSeen = false;
+	/** True if the visitor has pressed the button before the film was there. */
+	private isPressed = false;
 
-	/** @param texts returns the captions. Importing them here would cost the start page a request for a shared chunk. */
+	/** @param resumes true if the film should play as soon as it's loaded and seen */
 	constructor(
-		private readonly app: AppState,
-		private readonly texts: () => DemoTexts
-	) {
-		this.session = app.newSession();
-		// The tour has taken the spare worker, so start a new spare for the first lesson.
-		renewSpare();
+		private resumes: boolean,
+		private readonly isMotionReduced: boolean
+	) {}
+
+	/** Loads the film in a language, and continues at the same shot. If that fails, the next call tries again. */
+	async load(language: Language): Promise<void> {
+		if (language === this.language) return;
+		this.language = language;
+		try {
+			const [live, film] = await Promise.all([LIVE.request(), loadData<Film>(filmFile(language))]);
+			await live.loadFilm(film, language);
+			if (language === this.language) this.show(new live.Player(film));
+		} catch {
+			if (language === this.language) this.language = undefined;
+		}
 	}
 
-	get hasFailed(): boolean {
-		return this.hasGoneWrong || this.session.stopped !== undefined;
+	setSeen(isSeen: boolean): void {
+		const { player } = this;
+		this.isSeen = isSeen;
+		if (!player) return;
+		if (isSeen && this.resumes) player.play();
+		this.resumes = !isSeen && (this.resumes || player.isPlaying);
+		if (!isSeen) player.pause();
 	}
 
-	get caption(): string {
-		const { language } = this.app.settings;
-		const texts = this.texts();
-		const moments = momentsOf(this.session);
-		const scene = SCENES[this.scene];
-		if (moments.index !== undefined) return moments.sentence(moments.index, language);
-		return scene ? texts.scenes[scene.name][this.hasResult ? 'after' : 'before'] : texts.end;
-	}
-
-	async start(isPlaying: boolean): Promise<void> {
-		const { app, session } = this;
-		this.stage?.close();
-		this.stage = undefined;
-		this.show(0, false);
-		const columns = { machines: [TERMINAL_MACHINE], active: TERMINAL_MACHINE };
-		await session.start(INITIAL_RECORDING, { desk: { columns } });
-		if (session.phase !== 'live') return;
-		const stage = new SessionStage(session, app.settings, {
-			hasDiagrams: true,
-			view: () => undefined,
-			show: ({ kind, block }) => this.show(block, kind !== 'text'),
-			act() {}
-		});
-		stage.director.isPlaying = isPlaying;
-		this.stage = stage;
-		void this.play(stage);
+	/** Pulls the plug or goes to the next shot, and starts again after the last one. */
+	press(): void {
+		const { player } = this;
+		this.isPressed = !player;
+		if (!player) return;
+		const isLast = player.index === player.film.shots.length - 1;
+		if (isLast) player.seek(0);
+		if (this.isMotionReduced && !player.isPlaying) {
+			if (!isLast) player.step(1);
+		} else if (isLast) player.play();
+		else player.choose();
 	}
 
 	close(): void {
-		this.stage?.director.close();
-		this.app.closeSession(this.session);
+		this.language = undefined;
+		this.player?.close();
 	}
 
-	private async play(stage: SessionStage<undefined>): Promise<void> {
-		this.hasGoneWrong = !(await playTour(stage, this.session.facts.present.cluster, this.texts()));
-		await stage.hold({ kind: 'end', block: SCENES.length, ms: Infinity });
-	}
-
-	private show(scene: number, hasResult: boolean): void {
-		this.scene = scene;
-		this.hasResult = hasResult;
-		if (momentsOf(this.session).index === undefined)
-			this.app.workspace.diagram.bring(SCENES[scene]?.diagram ?? 'replicas');
+	private show(player: Player): void {
+		const before = this.player;
+		if (before) {
+			this.resumes ||= before.isPlaying;
+			player.seek(before.isPlaying ? player.reel.starts[before.index]! : player.reel.endOf(before.index));
+			before.close();
+		}
+		this.player = player;
+		if (this.isPressed) this.press();
+		this.setSeen(this.isSeen);
 	}
 }
