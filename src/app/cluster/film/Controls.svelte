@@ -31,7 +31,7 @@
 		{#each [...new Set([...SPEEDS, player.speed])] as speed (speed)}<option value={speed}>{speed}×</option>{/each}
 	</select>
 	<button
-		class="icon-button"
+		class="icon-button text-version"
 		aria-label={t.asText}
 		aria-pressed={settings.asText}
 		title={t.asText}
@@ -76,11 +76,18 @@
 
 	@container controls (width < 560px) {
 		.scrubber {
-			flex-basis: 100%;
+			flex-basis: calc(100% - 6rem);
 			order: -1;
+			padding-inline: 0.5rem;
 		}
 
 		.remaining {
+			order: -1;
+			min-width: 4.5rem;
+			text-align: end;
+		}
+
+		.text-version {
 			margin-inline-end: auto;
 		}
 	}

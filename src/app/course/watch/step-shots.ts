@@ -87,7 +87,7 @@ export function stepShots(edit: Edit, studio: Studio): Shot[] {
 	const picture = tidying ? standing(tidying.from) : tail;
 	const diagram = diagramOf(edit, last, studio.lesson);
 	add({ ...left, ms, picture, caption, diagram, ...(question && { answer: question.answer }) });
-	if (tidying) add({ ...takeShot(edit, tidying, undefined, studio), caption });
+	if (tidying) add(takeShot(edit, tidying, undefined, studio));
 	return shots;
 }
 

@@ -46,7 +46,7 @@ it.each(ids)('the film of %s reaches its goals, runs forwards, and is short and 
 			const shots = film.shots.filter((shot) => shot.chapter === chapter);
 			const told = shots.filter(({ picture }) => 'story' in picture);
 			expect(shots.filter(({ hold }) => hold)).toHaveLength(predictionsOf(step).length);
-			if (step.caption) expect(shots.at(-1)!.caption).toBe(step.caption);
+			if (step.caption) expect(shots.slice(-2).map(({ caption }) => caption)).toContain(step.caption);
 			if (step.story) expect(told.length > 0, `${step.id}: story`).toBe(step.story !== 'none');
 			for (const { caption } of told) expect(caption).not.toMatch(/\byour?\b|你/i);
 			const needed = takes.flatMap(({ action, text }) => (isOptional(step, action) ? [] : text));
