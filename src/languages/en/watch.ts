@@ -1,11 +1,6 @@
 /** Texts for a lesson's film. */
 export const watch = {
 	title: (lesson: string): string => `Film: ${lesson}`,
-	controls: 'Watch controls',
-	back: 'Step back',
-	forward: 'Step forward',
-	again: 'Replay',
-	fast: (speed: number): string => `Fast-forwarding through a wait at ${speed}× speed.`,
 	preparing: 'Simulating the lesson…',
 	failed: (error: string): string =>
 		`Swarmlab couldn't make this film (${error}). You can still do the lesson yourself.`,

@@ -2,11 +2,6 @@ import type { WatchTexts } from '../en/watch.ts';
 
 export const watch: WatchTexts = {
 	title: (lesson) => `演示：${lesson}`,
-	controls: '演示控制',
-	back: '后退一步',
-	forward: '前进一步',
-	again: '重播',
-	fast: (speed) => `这段等待较长，正以 ${speed} 倍速快进。`,
 	preparing: '正在模拟这节课……',
 	failed: (error) => `Swarmlab 没能生成演示（${error}）。你仍然可以自己动手学这节课。`,
 	question: '你觉得会怎样？这里的回答不会保存。',

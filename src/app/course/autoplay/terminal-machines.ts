@@ -29,7 +29,7 @@ export function playInTerminals<Result>(
  * the results are empty.
  */
 export class TerminalMachines implements Machines {
-	constructor(protected readonly stage: AutoplayTarget) {}
+	constructor(private readonly stage: AutoplayTarget) {}
 
 	get cluster(): ClusterView {
 		return this.stage.cluster;
@@ -54,18 +54,13 @@ export class TerminalMachines implements Machines {
 		const before = cluster.commands.length;
 		const own = (): CommandView[] => cluster.commands.slice(before).filter(({ machine }) => machine === node);
 		const hasEnded = (): boolean => own().length > 0 && own().every(({ code }) => code !== undefined);
-		yield* this.type(node, text);
+		for (const keys of keysOfCommand(text)) stage.input(node, keys);
 		for (const answer of typed) {
 			if (yield* awaited(stage.until(hasEnded, BEFORE_TYPING_MS))) break;
 			stage.input(node, keysOf(answer));
 		}
 		yield stage.until(hasEnded, COMMAND_LIMIT_MS);
 		return { code: own().at(-1)?.code ?? -1, stdout: '', stderr: '' };
-	}
-
-	/** Types a command, and presses Enter. */
-	protected *type(machine: string, text: string): Play {
-		for (const keys of keysOfCommand(text)) this.stage.input(machine, keys);
 	}
 
 	*fault(text: string): Play<string | undefined> {

@@ -31,11 +31,6 @@ export function beginSpare(): void {
 	isDeferred = false;
 }
 
-/** Starts a new spare worker if there is none, so that the next simulation starts quickly. */
-export function renewSpare(): void {
-	spare ??= begin();
-}
-
 /**
  * Returns an unused worker, preferably the spare one.
  * @param onFailure called if the worker fails to load or throws
