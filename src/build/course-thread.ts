@@ -9,6 +9,7 @@ import { byLanguage, type Language } from '../core/locale/languages.ts';
 import { lessonPageStyles } from '../site/built-page.ts';
 import { readErrors } from '../site/errors/read-errors.ts';
 import { lessonFiles, type LessonFiles } from '../site/lesson-files.ts';
+import { picturesOf } from '../site/previews/cached-pictures.ts';
 import { writeLinkPreviews } from '../site/previews/link-previews.ts';
 import type { Pictures } from '../site/previews/picture.ts';
 import { inProject } from '../site/project-paths.ts';
@@ -20,8 +21,7 @@ let read: ReturnType<typeof readLessons>;
 let pictures: Promise<Pictures> | undefined;
 let errors: Record<Language, ErrorEntry[]>;
 
-const drawPictures = (): Promise<Pictures> =>
-	(pictures ??= loadDrawing().then((drawing) => drawing.drawPictures(read.lessons.map(({ lesson }) => lesson))));
+const drawPictures = (): Promise<Pictures> => (pictures ??= picturesOf(read.lessons.map(({ lesson }) => lesson)));
 
 const courseThread = {
 	/** Parses the lessons. Must be called before the other methods. */

@@ -8,6 +8,7 @@ import { withSiteUrl } from './essay/address.ts';
 import { courseEssays } from './essay/course-essays.ts';
 import { writeFileList } from './file-list.ts';
 import { hasIndex, lessonFiles, withIndex, type ReadLesson } from './lesson-files.ts';
+import { picturesOf } from './previews/cached-pictures.ts';
 import { withoutLinkPreview, writeLinkPreviews } from './previews/link-previews.ts';
 import type { Pictures } from './previews/picture.ts';
 import type { readLessons } from './read-lessons.ts';
@@ -59,7 +60,7 @@ export async function writeDrawnSite(
 	const own = essays.filter(isOwn);
 	const built = await builtPreviews(lessons.filter((one) => !isOwn(one)));
 	const undrawn = lessons.map(({ lesson }) => lesson).filter(({ id }) => !built.has(`embed/${id}.js`));
-	const pictures = undrawn.length > 0 ? await (await loadDrawing()).drawPictures(undrawn) : undefined;
+	const pictures = await picturesOf(undrawn);
 	const site = { lessons: lessons.map(({ lesson }) => lesson), address };
 	writeSite(folder, await lessonsWithStills(lessons), course, address, own, pictures);
 	for (const [name, content] of built) writeFileSync(join(folder, name), content);

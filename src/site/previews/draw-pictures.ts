@@ -6,22 +6,16 @@ import tokens from '../../app/ui/styles/tokens.css?raw';
 import type { Lesson } from '../../core/lesson/lesson-types.ts';
 import { byLanguage, type Language } from '../../core/locale/languages.ts';
 import { renderComponent } from '../stills/render-component.ts';
-import { PICTURE_SIZES, type LessonPictures, type Picture, type Pictures } from './picture.ts';
+import { PICTURE_SIZES, type LessonPictures, type Picture } from './picture.ts';
 import { plainSvg } from './plain-svg.ts';
 import { subjectOf, type Subject } from './subject.ts';
 
-/** Simulates the beginning of each lesson, and draws the diagram for its preview. */
-export async function drawPictures(lessons: readonly Lesson[]): Promise<Pictures> {
+/** Simulates the beginning of a lesson, and draws the diagram for its preview, if it has one. */
+export async function drawPictures(lesson: Lesson): Promise<LessonPictures | undefined> {
 	const modules = [...Object.values(DIAGRAMS).map(({ parts }) => parts), ...Object.values(LAZY_CLUSTER_TEXTS)];
 	await Promise.all(modules.flatMap((module) => (module instanceof Lazy ? [module.request()] : [])));
-	const pictures = new Map<string, LessonPictures>();
-	for (const id of new Set(lessons.map((lesson) => lesson.id))) {
-		const lesson = lessons.find((one) => one.id === id)!;
-		const subject = subjectOf(lesson);
-		const drawn = subject && draw(subject, lesson);
-		if (drawn) pictures.set(id, drawn);
-	}
-	return pictures;
+	const subject = subjectOf(lesson);
+	return subject && draw(subject, lesson);
 }
 
 function draw({ diagram: name, cluster, now }: Subject, lesson: Lesson): LessonPictures | undefined {
