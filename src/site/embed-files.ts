@@ -156,7 +156,6 @@ function textsOf(
 	return {
 		...texts,
 		aside: `${t.incident}${t.comma}${t.minutes(lesson.minutes)}`,
-		machines: `${texts.machines}${t.comma}${t.beforeIncident}`,
 		head: t.incidentHead
 	};
 }

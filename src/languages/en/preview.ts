@@ -24,7 +24,6 @@ export const preview = {
 	noCode: 'This lab found no code. Put its element directly below a code block, or around one.',
 	starting: 'Starting the lab…',
 	incident: 'Incident',
-	beforeIncident: 'before the incident',
 	incidentHead: 'This cluster is broken. Can you fix it?',
 	drill: {
 		title: 'Fire drill',

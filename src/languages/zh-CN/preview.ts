@@ -21,7 +21,6 @@ export const preview: PreviewTexts = {
 	noCode: '没有找到代码。把这个元素紧接着放在代码块下面，或者用它包住代码块。',
 	starting: '正在启动实验…',
 	incident: '故障',
-	beforeIncident: '故障发生前',
 	incidentHead: '这个集群出问题了，你能修好吗？',
 	drill: {
 		title: '故障演练',

@@ -1,6 +1,6 @@
 // Plays the beginning of a lesson, until its main diagram has something to show.
 import { World } from '../../common/eager-world.ts';
-import { playAutomatic } from '../../core/lesson/incident/automatic-actions.ts';
+import { historyOf, playAutomatic } from '../../core/lesson/incident/automatic-actions.ts';
 import { variantOf } from '../../core/lesson/incident/variant.ts';
 import type { DiagramName, Lesson } from '../../core/lesson/lesson-types.ts';
 import { attachRunner } from '../../core/lesson/run/attach-runner.ts';
@@ -54,7 +54,7 @@ export function subjectOf(written: Lesson): Subject | undefined {
 	let wanted = MOTIFS.filter(({ diagram }) => diagram === main || diagram === 'replicas');
 	let subject: Subject | undefined;
 	const world = new World(lessonRecording(lesson));
-	for (const cluster of lesson.incident ? beforeIncident(lesson, world) : beforeChallenge(lesson, world)) {
+	for (const cluster of lesson.incident ? aroundIncident(lesson, world) : beforeChallenge(lesson, world)) {
 		const best = wanted.findIndex(({ isShown }) => isShown(cluster));
 		if (best >= 0) {
 			const { diagram } = wanted[best]!;
@@ -81,13 +81,20 @@ function* beforeChallenge(lesson: Lesson, world: World): Generator<ClusterView> 
 	yield world.view;
 }
 
-/** Yields the cluster during the setup that all of an incident's causes share, as a learner would be allowed to see it. */
-function* beforeIncident({ incident }: Lesson, world: World): Generator<ClusterView> {
+/**
+ * Yields an incident's cluster before anything goes wrong, and then as the learner finds it. It's filtered as on the page,
+ * and the steps in between are left out, because they'd give the cause away.
+ */
+function* aroundIncident(lesson: Lesson, world: World): Generator<ClusterView> {
 	const machines = new WorldMachines(world);
-	for (const action of incident!.history.before) {
+	const [before, after] = historyOf(lesson);
+	for (const action of before) {
 		playNow(playAutomatic([action], machines));
 		if (action.type === 'wait') yield incidentView(world.view);
 	}
-	playNow(machines.wait(SETTLE_MS));
+	if (before.length > 0) playNow(machines.wait(SETTLE_MS));
+	yield incidentView(world.view);
+	if (runningTasks(world.view).size > 0) return;
+	playNow(playAutomatic(after, machines));
 	yield incidentView(world.view);
 }

@@ -24,11 +24,18 @@ it("never plays a challenge's solution", () => {
 	expect(runningTasks(subjectOf({ ...lesson, steps })!.cluster).size).toBe(0);
 });
 
-it("never plays an incident's cause", () => {
+it("stops before an incident's trigger if tasks are running by then", () => {
 	const lesson = lessonOf('incident-old-prices');
-	const marked = { type: 'command', node: 'mgr1', text: 'echo cause' } as const;
-	const causes = lesson.incident!.causes.map((cause) => ({ ...cause, history: [marked, ...cause.history] }));
+	const trigger = { type: 'command', node: 'mgr1', text: 'echo trigger' } as const;
+	const causes = lesson.incident!.causes.map((cause) => ({ ...cause, history: [trigger], turn: 0 }));
 	const { cluster } = subjectOf({ ...lesson, incident: { ...lesson.incident!, causes } })!;
 	expect(runningTasks(cluster).size).toBeGreaterThan(1);
-	expect(cluster.commands.map(({ line }) => line)).not.toContain(marked.text);
+	expect(cluster.commands.map(({ line }) => line)).not.toContain(trigger.text);
+});
+
+it("hides an incident's errors and settings", () => {
+	const { services, tasks } = subjectOf(lessonOf('incident-fine-on-the-laptop'))!.cluster.bestStore()!;
+	expect(services.size).toBeGreaterThan(0);
+	expect([...services.values()].filter(({ settings }) => settings)).toEqual([]);
+	expect([...tasks.values()].filter(({ err }) => err !== '')).toEqual([]);
 });
