@@ -75,7 +75,9 @@ try {
 	);
 	const course = sizeOf(names.filter((name) => /\/lib\/course-\w+\.br$/.test(name)));
 	check(`its built course has ${Math.round(course / 1000)} kB, which is less than 600`, course < 600e3);
-	const bytes = sizeOf(names) - sizeOf(sources) - sizeOf(docs) - editions - notices - course;
+	const png = sizeOf(names.filter((name) => name.includes('/lib/png/')));
+	check(`its PNG converter and fonts have ${(png / 1e6).toFixed(2)} MB, which is less than 2.8`, png < 2.8e6);
+	const bytes = sizeOf(names) - sizeOf(sources) - sizeOf(docs) - editions - notices - course - png;
 	// The limit is above the 5 MB goal, because the simulation is bundled twice: for Node and for the page.
 	check(`the rest has ${(bytes / 1e6).toFixed(2)} MB, which is less than 8.15`, bytes < 8.15e6);
 	check(
@@ -220,7 +222,9 @@ function checkPages(): void {
 	for (const step of jobs.build.steps) if (step.run) execFileSync('bash', ['-ec', step.run], { cwd: runner, env });
 	check(
 		'its workflow writes the site, with a pinned version',
-		['hello.html', 'embed/hello.json', 'v1/hello.html'].every((name) => existsSync(join(runner, 'site', name)))
+		['hello.html', 'embed/hello.json', 'embed/hello.png', 'v1/hello.html'].every((name) =>
+			existsSync(join(runner, 'site', name))
+		)
 	);
 }
 

@@ -39,6 +39,7 @@ const MOTIFS: readonly Motif[] = [
 	{ diagram: 'classic', isShown: (cluster) => cluster.classic.managers.size > 0 },
 	{ diagram: 'replicas', isShown: (cluster) => runningTasks(cluster).size > 1 },
 	{ diagram: 'replicas', isShown: (cluster) => runningTasks(cluster).size > 0 },
+	{ diagram: 'replicas', isShown: (cluster) => (cluster.bestStore()?.services.size ?? 0) > 0 },
 	{ diagram: 'replicas', isShown: (cluster) => (cluster.bestStore()?.nodes.size ?? 0) > 1 }
 ];
 

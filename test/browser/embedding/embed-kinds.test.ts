@@ -140,6 +140,9 @@ function unreadable(previews: Element[]): string[] {
 		const found: string[] = [];
 		while (walker.nextNode()) {
 			const text = walker.currentNode;
+			// An SVG text is measured as a whole, so only visit its first node.
+			const label = text.parentElement!.closest('text');
+			if (label && document.createTreeWalker(label, NodeFilter.SHOW_TEXT).nextNode() !== text) continue;
 			const range = document.createRange();
 			range.selectNode(text);
 			const places = ['.node, :has(> rect.node)', '.diagram'].map((part) => text.parentElement!.closest(part));
@@ -147,7 +150,10 @@ function unreadable(previews: Element[]): string[] {
 				(place) => (place?.querySelector(':scope > rect') ?? place)?.getBoundingClientRect() ?? []
 			);
 			// A DOM Range ignores SVG's textLength, so measure the <text> element instead.
-			for (const a of (text.parentElement!.closest('text') ?? range).getClientRects()) {
+			for (const box of (label ?? range).getClientRects()) {
+				// A diagram's lines are set closer than their boxes are high, so leave out the space around the letters.
+				const leading = label?.closest('svg[role=img]:is(.picture > *, svg *)') ? box.height / 5 : 0;
+				const a = new DOMRect(box.x, box.y + leading, box.width, box.height - 2 * leading);
 				const leaves = bounds.some((b) => a.left < b.left || a.right > b.right || a.top < b.top || a.bottom > b.bottom);
 				const touches = seen.some(
 					(b) => Math.min(a.right - b.left, b.right - a.left, a.bottom - b.top, b.bottom - a.top) > 1
