@@ -21,7 +21,7 @@
 		const texts = SHARE_TEXTS[settings.language];
 		const number = new Intl.NumberFormat(settings.language);
 		const moment = await session.call('moment');
-		const link = await linkTo(session, moment, '');
+		const link = await linkTo(session, moment, { diagram: app.workspace.focus });
 		if (link.length > MAX_LINK_LENGTH) {
 			const text = texts.tooLong(number.format(link.length), number.format(MAX_LINK_LENGTH));
 			notices.note = { tone: 'bad', title: '', text };

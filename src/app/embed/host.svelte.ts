@@ -183,10 +183,10 @@ function seek(app: EmbedState, by: number): Promise<void> {
 }
 
 /** Returns a link that reproduces the current session. */
-async function share({ session }: EmbedState): Promise<string> {
+async function share({ session, workspace }: EmbedState): Promise<string> {
 	if (!session) throw new Error('swarm-lab: no machines are running');
 	const { linkTo } = await LINK_BUILDER.request();
-	return linkTo(session, await session.call('moment'), '');
+	return linkTo(session, await session.call('moment'), { diagram: workspace.focus });
 }
 
 /** Runs the fire drill on the given stack file. */

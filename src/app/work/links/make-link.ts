@@ -1,3 +1,4 @@
+import type { DiagramName } from '../../../core/lesson/lesson-types.ts';
 import { lessonRecording } from '../../../core/lesson/run/lesson-recording.ts';
 import { siteAddress } from '../../page/routing/site-address.ts';
 import { fileVersionOf } from '../../simulation/session/file-version.ts';
@@ -12,17 +13,17 @@ import { mergeKeystrokes } from './merge-keystrokes.ts';
 
 export { MAX_LINK_LENGTH } from './link.ts';
 
-/**
- * Returns a link to a session, including all its branches.
- * @param openAt an earlier time to display when the link is opened
- */
-export function linkTo(
-	session: Session,
-	moment: HashedRecording,
-	note: string,
-	openAt?: SharedMoment
-): Promise<string> {
-	return addressOf(session, moment, { note, openAt, hasBranches: true });
+interface LinkOptions {
+	note?: string;
+	/** An earlier time to display when the link is opened. */
+	openAt?: SharedMoment | undefined;
+	/** The diagram to display when the link is opened. */
+	diagram?: DiagramName | undefined;
+}
+
+/** Returns a link to a session, including all its branches. */
+export function linkTo(session: Session, moment: HashedRecording, options: LinkOptions = {}): Promise<string> {
+	return addressOf(session, moment, { ...options, hasBranches: true });
 }
 
 /**
@@ -32,21 +33,17 @@ export function linkTo(
 export async function fittingLink(
 	session: Session,
 	moment: HashedRecording,
-	note: string,
-	openAt?: SharedMoment
+	options: LinkOptions = {}
 ): Promise<{ link: string; leftOut: number }> {
-	const link = await linkTo(session, moment, note, openAt);
+	const link = await linkTo(session, moment, options);
 	const leftOut = link.length > MAX_LINK_LENGTH ? session.time.branches.others.length : 0;
-	return {
-		link: leftOut > 0 ? await addressOf(session, moment, { note, openAt, hasBranches: false }) : link,
-		leftOut
-	};
+	return { link: leftOut > 0 ? await addressOf(session, moment, { ...options, hasBranches: false }) : link, leftOut };
 }
 
 async function addressOf(
 	session: Session,
 	{ hash, recording }: HashedRecording,
-	{ note, openAt, hasBranches }: { note: string; openAt: SharedMoment | undefined; hasBranches: boolean }
+	{ note = '', openAt, diagram, hasBranches }: LinkOptions & { hasBranches: boolean }
 ): Promise<string> {
 	const { terminals } = session;
 	const lesson = session.initial?.lesson;
@@ -70,6 +67,7 @@ async function addressOf(
 			// Omit fractional sequence numbers, which belong to display-only events and can change between versions. The page
 			// then picks an event itself.
 			...(openAt && { moment: { t: openAt.t, seq: Number.isInteger(openAt.seq) ? openAt.seq : 0 } }),
+			...(diagram && { diagram }),
 			terminals: [terminals.shown, ...terminals.columns.machines.filter((name) => name !== terminals.shown)]
 		},
 		lesson !== undefined && findStartByChecksum(lessonRecording(lesson), startChecksum(recording)) !== undefined

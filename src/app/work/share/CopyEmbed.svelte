@@ -28,7 +28,7 @@
 		if (lesson === undefined) {
 			const fitting = await session
 				.call('moment')
-				.then((moment) => fittingLink(session, moment, ''))
+				.then((moment) => fittingLink(session, moment))
 				.catch(() => undefined);
 			// Limit the length, because the link becomes part of the iframe's URL, and servers only accept about 8,000
 			// characters.

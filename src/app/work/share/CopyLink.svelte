@@ -18,6 +18,7 @@
 
 	/** The link captures the session as it was when the menu opened. */
 	const captured = capture();
+	const diagram = app.workspace.focus;
 	let at = $state(0);
 	let note = $state('');
 	let link = $state('');
@@ -43,7 +44,7 @@
 	async function make(text: string): Promise<void> {
 		try {
 			const { recording, hash, pastView } = await captured;
-			const fitting = await fittingLink(session, { recording, hash }, text, pastView);
+			const fitting = await fittingLink(session, { recording, hash }, { note: text, openAt: pastView, diagram });
 			if (text !== note) return;
 			at = pastView?.t ?? recording.end;
 			({ link, leftOut } = fitting);
