@@ -59,6 +59,7 @@ const APP = [
 	['cluster/diagrams', 'panes/browser', 'course/search', 'tools/sandbox', 'api', 'cluster/faults', 'panes/editor'],
 	['cluster/film'],
 	['cluster/explanation'],
+	['cluster/pictures'],
 	['tools/drill', 'course/figure', 'course/watch'],
 	['cluster/time', 'panes/terminal'],
 	['course/lesson'],

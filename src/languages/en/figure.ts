@@ -62,7 +62,7 @@ export const figure = {
 	share: 'Embed or save',
 	saveOnly: 'Save',
 	embed: { element: 'Copy the embed code', frame: 'Copy it as a plain iframe' },
-	save: (format: string): string => `Save as ${format}`,
+	save: 'Save as a GIF, PNG or SVG…',
 	copied: "Copied. Paste it into your page's HTML.",
 	copyByHand: "Copy this into your page's HTML:",
 	failed: "Swarmlab couldn't play this figure. The problem isn't Swarm, or anything you did.",

@@ -60,7 +60,7 @@ export const figure: FigureTexts = {
 	share: '嵌入或保存',
 	saveOnly: '保存',
 	embed: { element: '复制嵌入代码', frame: '复制 iframe 代码' },
-	save: (format) => `保存为 ${format}`,
+	save: '保存为 GIF、PNG 或 SVG…',
 	copied: '已复制，粘贴到网页的 HTML 里即可。',
 	copyByHand: '把这段代码复制到网页的 HTML 里：',
 	failed: 'Swarmlab 没能播放这张图。问题不在 Swarm，也和你的操作无关。',

@@ -11,6 +11,7 @@ import { playFigure } from '../../../src/core/lesson/figure/play-now.ts';
 import { figure as en } from '../../../src/languages/en/figure.ts';
 import { findLessons, readLesson } from '../../../src/site/find-lessons.ts';
 import { swarmlab } from '../../cli/swarmlab.ts';
+import { downloadPicture } from '../support/picture-dialog.ts';
 import { axe, shows, textOf, useSite } from '../support/site.ts';
 import { waitForPage, waitForFrames } from '../support/waits.ts';
 
@@ -142,8 +143,9 @@ it('can be saved, embedded and printed without having been played', { tags: 'ful
 		await button(figure, en.share).click();
 		await figure.getByRole('menuitem', { name }).click();
 	};
-	const [download] = await Promise.all([page.waitForEvent('download'), choose(en.save('SVG'))]);
-	expect(await textOf(download)).toMatch(/wrk2.*Replicas: 5/s);
+	await choose(en.save);
+	const svg = await textOf(await downloadPicture(page, 'svg'));
+	for (const text of ['wrk2', 'Replicas: 5']) expect(svg).toContain(`>${text}</text>`);
 	await choose(en.embed.element);
 	expect(await figure.getByRole('textbox').inputValue()).toContain('figure="with-figures/spread"');
 	expect(await figure.getAttribute('data-state')).toBe('still');

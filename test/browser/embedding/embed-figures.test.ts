@@ -8,6 +8,7 @@ import { figureFrame } from '../../../src/languages/en/figure-frame.ts';
 import { figure as zh } from '../../../src/languages/zh-CN/figure.ts';
 import { serveStatic } from '../../harness/static-site.ts';
 import { NONCE, serveBlog, serveLab, type Served } from '../blog/blog.ts';
+import { downloadPicture } from '../support/picture-dialog.ts';
 import { DIST, isComplaint, textOf, picture } from '../support/site.ts';
 import { WAIT_TIMEOUT_MS, throttled } from '../support/waits.ts';
 
@@ -125,13 +126,13 @@ it("the manual's own figure plays, is saved as SVG and PNG, and opens with a ter
 	await expect.poll(() => heard.result.at(-1)).toBe('Running: 9');
 	await fitted(frame);
 
-	const saved = async (format: string): Promise<Buffer> => {
-		const [file] = await Promise.all([page.waitForEvent('download'), choose(frame, en.saveOnly, en.save(format))]);
-		return buffer(await file.createReadStream());
+	const saved = async (format: 'png' | 'svg'): Promise<Buffer> => {
+		await choose(frame, en.saveOnly, en.save);
+		return buffer(await (await downloadPicture(page, format, frame)).createReadStream());
 	};
-	const svg = String(await saved('SVG'));
+	const svg = String(await saved('svg'));
 	for (const text of ['wrk2', 'Replicas: 9', 'Running: 9']) expect(svg).toContain(`>${text}</text>`);
-	const png = await saved('PNG');
+	const png = await saved('png');
 	expect(svg).toMatch(new RegExp(`viewBox="\\S+ \\S+ ${png.readUInt32BE(16) / 2} ${png.readUInt32BE(20) / 2}"`));
 
 	const [tab] = await Promise.all([page.waitForEvent('popup'), frame.getByRole('button', { name: en.open }).click()]);
@@ -200,8 +201,8 @@ it('a figure plays by itself in a sandboxed frame', { tags: 'full' }, async () =
 it("a figure that hasn't played is saved with all of its marks", { tags: 'full' }, async () => {
 	const page = await openPost(`${SCRIPT}<swarm-lab figure="log"></swarm-lab>`);
 	await ready(page);
-	const [file] = await Promise.all([page.waitForEvent('download'), choose(frameIn(page), en.share, en.save('SVG'))]);
-	const svg = await textOf(file);
+	await choose(frameIn(page), en.share, en.save);
+	const svg = await textOf(await downloadPicture(page, 'svg', frameIn(page)));
 	expect(svg).toContain('>mgr1</text>');
 	expect(svg.match(/<[^<]* opacity="0"/g)).toBeNull();
 });

@@ -9,6 +9,7 @@ import { describe, expect, it } from 'vitest';
 import type { DiagramName } from '../../../src/core/lesson/lesson-types.ts';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { share } from '../../../src/languages/en/share.ts';
+import { downloadPicture } from '../support/picture-dialog.ts';
 import { enterTerminal, OUTPUT, prompted, startSandbox, textOf, typeLine, useSite } from '../support/site.ts';
 import { chooseDiagram } from '../support/workspace.ts';
 
@@ -22,6 +23,11 @@ async function saved(page: Page, name: string): Promise<string> {
 	return textOf(download);
 }
 
+async function savedPicture(page: Page, format: 'png' | 'svg'): Promise<string> {
+	await page.getByRole('button', { name: share.saveAs.diagram }).click();
+	return textOf(await downloadPicture(page, format));
+}
+
 /** Saves a diagram as SVG, and checks that it renders as a standalone image. */
 async function drawing(page: Page, name: DiagramName): Promise<string> {
 	mkdirSync(OUTPUT, { recursive: true });
@@ -29,7 +35,7 @@ async function drawing(page: Page, name: DiagramName): Promise<string> {
 	await chooseDiagram(page, name);
 	await page.getByRole('button', { name: en.top.share }).click();
 	await page.getByRole('button', { name: share.saveAs.saveAs }).click();
-	const svg = await saved(page, share.saveAs.svg(diagram));
+	const svg = await savedPicture(page, 'svg');
 	writeFileSync(join(OUTPUT, `${diagram}.svg`), svg);
 	expect(svg).not.toMatch(/ opacity="0"|var\(|light-dark|class=|style=|NaN|undefined|foreignObject|color\(/);
 	// Load the SVG in an <img>, which blocks external resources and rejects invalid markup.
@@ -46,7 +52,6 @@ async function drawing(page: Page, name: DiagramName): Promise<string> {
 	expect(size.height, diagram).toBeGreaterThan(80);
 	if (process.env['PICTURES']) await other.screenshot({ path: join(OUTPUT, `${diagram}.png`), fullPage: true });
 	await other.close();
-	await page.keyboard.press('Escape');
 	return svg;
 }
 
@@ -70,9 +75,8 @@ describe('"Save as"', () => {
 		expect(markdown).toContain('3/3: running');
 		const cast = await saved(page, share.saveAs.cast);
 		expect(JSON.parse(cast.split('\n')[0]!)).toMatchObject({ version: 2 });
-		expect(await saved(page, share.saveAs.png(en.diagramNames.replicas[0]))).toMatch(/^.PNG/);
+		expect(await savedPicture(page, 'png')).toMatch(/^.PNG/);
 
-		await page.keyboard.press('Escape');
 		for (const diagram of ['replicas', 'raft', 'ingress', 'messages'] as const)
 			expect(await drawing(page, diagram), diagram).toContain('mgr1</text>');
 		await page.evaluate(async () => {

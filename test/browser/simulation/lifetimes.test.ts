@@ -3,6 +3,7 @@ import type { Page } from 'playwright';
 import { describe, expect, it } from 'vitest';
 import { page as en } from '../../../src/languages/en/page.ts';
 import { share } from '../../../src/languages/en/share.ts';
+import { downloadPicture } from '../support/picture-dialog.ts';
 import { startSandbox, textOf, useSite } from '../support/site.ts';
 import { waitForPanes } from '../support/waits.ts';
 
@@ -49,10 +50,8 @@ describe('pending work', () => {
 		const page = await sandbox();
 		await page.getByRole('button', { name: en.top.share }).click();
 		await page.getByRole('button', { name: share.saveAs.saveAs }).click();
-		const download = page.waitForEvent('download');
-		await page.getByRole('button', { name: share.saveAs.svg(en.diagramNames.replicas[0]) }).click();
-		await page.keyboard.press('Escape');
-		const svg = await textOf(await download);
+		await page.getByRole('button', { name: share.saveAs.diagram }).click();
+		const svg = await textOf(await downloadPicture(page, 'svg'));
 		expect(svg).toContain('wrk1');
 		expect(svg).not.toContain('NaN');
 	});

@@ -26,11 +26,21 @@
 		/** False in a post, which has no way to return from a rewind. */
 		canRewind?: boolean;
 		isNarrow?: boolean;
+		/** Called to save the story that's being stepped through as a picture. */
+		onsave: () => void;
 		/** Extra buttons to show at the end of the line. */
 		children?: Snippet;
 	}
 
-	let { session, hasTime = true, hasMoments = true, canRewind = true, isNarrow = false, children }: Props = $props();
+	let {
+		session,
+		hasTime = true,
+		hasMoments = true,
+		canRewind = true,
+		isNarrow = false,
+		onsave,
+		children
+	}: Props = $props();
 	const settings = useSettings();
 	let t = $derived(settings.t.explanation);
 	let texts = $derived(CLUSTER_TEXTS[settings.language]);
@@ -117,6 +127,12 @@
 				: ''}{said.parts.join('')}{/if}
 	</p>
 	{#if still}
+		{#if hasSteps}<button
+				class="button small save"
+				aria-label={texts.moments.save}
+				title={texts.moments.save}
+				onclick={onsave}><Icon name="save" size={14} />GIF</button
+			>{/if}
 		<button class="button small back" onclick={() => void moments.close()}>{settings.t.timeMachine.toNow}</button>
 	{:else}
 		{#if why && whyTexts}<why.Why {session} {problems} t={whyTexts} {canRewind} onleave={() => line.focus()} />{/if}

@@ -11,7 +11,12 @@ export interface Narrator {
 }
 
 /** Words a statement for a viewer, who hasn't run the command or caused the fault. */
-export function captionOf(statement: Statement, story: Story, narrator: Narrator, language: Language): string {
+export function captionOf(
+	statement: Statement,
+	story: Story | undefined,
+	narrator: Narrator,
+	language: Language
+): string {
 	const told = 'event' in statement ? { ...statement, event: { ...statement.event, isHistory: true } } : statement;
 	return narrator.word(told as Statement, story, language).join('') + CLUSTER_TEXTS[language].stop;
 }

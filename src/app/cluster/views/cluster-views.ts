@@ -1,5 +1,5 @@
 export { diagramComponent } from '../diagrams/diagram.ts';
-export { default as Explanation } from '../explanation/Explanation.svelte';
+export { default as Explanation } from './ExplanationLine.svelte';
 export { default as RequestSentence } from '../explanation/RequestSentence.svelte';
 export { default as Controls } from '../time/Controls.svelte';
 export { default as SkipWait } from '../time/SkipWait.svelte';

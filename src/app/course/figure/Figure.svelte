@@ -32,7 +32,6 @@
 	let { figure, language, words, still, name, onresult }: Props = $props();
 	// svelte-ignore state_referenced_locally
 	const player = new Player(figure, language, still?.outcome, (outcome) => onresult?.(outcome));
-	let drawing = $state<HTMLElement>();
 
 	async function autoplay(): Promise<void> {
 		// Compute the final frame before playing, because it determines the diagram's height.
@@ -56,7 +55,7 @@
 >
 	{#snippet controls()}<Controls {player} {words} />{/snippet}
 	<Commands {player} {words} />
-	<Stage {player} {still} bind:drawing />
+	<Stage {player} {still} />
 	<Results {player} {words} />
-	<Foot {player} {words} {name} {drawing}><TextVersion {player} {words} still={still?.text} /></Foot>
+	<Foot {player} {words} {name}><TextVersion {player} {words} still={still?.text} /></Foot>
 </Frame>

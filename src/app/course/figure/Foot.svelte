@@ -1,26 +1,23 @@
 <!-- @component A figure's footer, with actions to open it in the sandbox, embed it, or save it as an image. -->
 <script lang="ts">
-	import { tick, type Snippet } from 'svelte';
+	import type { Snippet } from 'svelte';
 	import type { FigureTexts } from '../../../languages/en/figure.ts';
 	import { copyText } from '../../ui/dom/copy-text.ts';
 	import { firstClick } from '../../ui/dom/first-click.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import type { PictureFormat } from '../../ui/pictures/save-picture.ts';
 	import Popover from '../../ui/widgets/Popover.svelte';
-	import { describe } from './choices.ts';
-	import { SHARING } from './lazy.ts';
+	import { PICTURE, SHARING } from './lazy.ts';
 	import type { Player } from './player.svelte.ts';
 
 	interface Props {
 		player: Player;
 		words: FigureTexts;
 		name: string | undefined;
-		drawing: HTMLElement | undefined;
 		/** Content shown in the same row, before the buttons. */
 		children: Snippet;
 	}
 
-	let { player, words, name, drawing, children }: Props = $props();
+	let { player, words, name, children }: Props = $props();
 	let { figure, language } = $derived(player);
 	let title = $derived(figure.caption.replaceAll('`', ''));
 	let menuName = $derived(name ? words.share : words.saveOnly);
@@ -52,12 +49,10 @@
 		notice = { text: (await copyText(code)) ? words.copied : words.copyByHand, code };
 	}
 
-	async function save(format: PictureFormat): Promise<void> {
-		if (!(await player.shownRun())) return;
-		await tick();
-		const result = player.isAtEnd ? player.result!.result.replaceAll('`', '') : '';
-		const notes = [title, describe(figure, player, words), result].filter(Boolean);
-		await SHARING.loaded!.savePicture(drawing!, { name: figure.id, title, notes }, format);
+	async function save(): Promise<void> {
+		if (player.state === 'playing' && !player.isStarting) player.toggle();
+		const [{ saveFigurePicture }, run] = await Promise.all([PICTURE.request(), player.shownRun()]);
+		if (run) saveFigurePicture(player, run, words, name);
 	}
 </script>
 
@@ -87,15 +82,13 @@
 					>
 				{/each}
 			{/if}
-			{#each ['svg', 'png'] as const as format (format)}
-				<button
-					type="button"
-					class="row"
-					role="menuitem"
-					disabled={player.state === 'failed'}
-					onclick={() => attempt(() => save(format))}><Icon name="save" />{words.save(format.toUpperCase())}</button
-				>
-			{/each}
+			<button
+				type="button"
+				class="row"
+				role="menuitem"
+				disabled={player.state === 'failed'}
+				onclick={() => attempt(save)}><Icon name="save" />{words.save}</button
+			>
 		</Popover>
 	</div>
 	<div aria-live="polite">

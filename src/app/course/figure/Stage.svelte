@@ -13,13 +13,11 @@
 	interface Props {
 		player: Player;
 		still: StillPicture | undefined;
-		/** The element around the live diagram. */
-		drawing?: HTMLElement | undefined;
 		/** True to scale the diagram up or down to the space that the parent gives it, as on a slide. */
 		fills?: boolean;
 	}
 
-	let { player, still, drawing = $bindable(), fills = false }: Props = $props();
+	let { player, still, fills = false }: Props = $props();
 	/** The layout width on a slide, in pixels. A narrow layout can be enlarged more. */
 	const SLIDE_WIDTH = 680;
 	const stage = new Size();
@@ -57,7 +55,6 @@
 			style:width="{width}px"
 			style:margin-left="{-width / 2}px"
 			style:transform={Math.abs(scale - 1) > 0.005 ? `scale(${scale})` : undefined}
-			bind:this={drawing}
 			use:drawn.observe
 		>
 			<svelte:boundary onerror={(error) => player.fail(String(error))}>

@@ -10,3 +10,5 @@ export const FIGURE_TEXTS = byLanguage(
 export const LIVE = new Lazy(() => import('./live.ts'));
 /** Lazy module for sandbox links, image export and embed codes. */
 export const SHARING = new Lazy(() => import('./sharing.ts'));
+/** Lazy module with the dialog that saves a figure as a picture. */
+export const PICTURE = new Lazy(() => import('./save-figure.ts'));

@@ -29,11 +29,26 @@ export class Stills {
 		if (session.phase !== 'live' || session.stopped || session.time.isInPast) return;
 		const request = (this.request = {});
 		const shown = session.selection.still;
-		const frames =
-			shown?.story === story ? shown.frames : await Promise.all(story.moments.map((one) => this.frameOf(one)));
+		const frames = shown?.story === story ? shown.frames : await this.fetchFrames(story);
 		if (request !== this.request) return;
 		const { at } = story.moments[index]!;
 		session.selection.still = { story, index, t: at.t, cluster: frames[index]!, frames };
+	}
+
+	/** Returns the cluster in each of a story's moments, without showing them. */
+	async framesOf(story: Story): Promise<readonly ClusterView[]> {
+		const { selection, playback, time } = this.session;
+		if (selection.still?.story === story) return selection.still.frames;
+		try {
+			return await this.fetchFrames(story);
+		} finally {
+			if (!this.request && !time.isInPast) playback.backInPresent();
+		}
+	}
+
+	/** The worker pauses the simulation for this. */
+	private fetchFrames(story: Story): Promise<ClusterView[]> {
+		return Promise.all(story.moments.map((one) => this.frameOf(one)));
 	}
 
 	private async frameOf(moment: Moment): Promise<ClusterView> {

@@ -4,7 +4,7 @@ import type { SeenEvent } from '../../../core/view/cluster.ts';
 import { EventFilter, FILTER_SPEED } from '../worker/event-filter.ts';
 import type { FigureResult, FigureCommand } from '../worker/figures.ts';
 import type { HashedRecording } from '../worker/protocol.ts';
-import { callFigures } from './figure-worker.ts';
+import { callFigures, nextRunId } from './figure-worker.ts';
 
 /** The interval between frames, in real ms. */
 const FRAME_MS = 33;
@@ -35,8 +35,6 @@ const speedFor = (ms: number): number =>
 		? Math.max(0.1, Math.ceil((10 * ms) / DURATION_MS.least) / 10)
 		: Math.max(1, Math.round(ms / DURATION_MS.usual));
 
-let runs = 0;
-
 /**
  * Plays an animated figure in real time. The worker simulates ahead of the playback, so pauses and slow computers can't
  * change the result.
@@ -48,7 +46,7 @@ export class FigurePlayback {
 	from = 0;
 	/** The text of the most recent command or fault. */
 	running = '';
-	private readonly id = ++runs;
+	private readonly id = nextRunId();
 	private readonly presses: string[];
 	private readonly isInstant: boolean;
 	private readonly collapse = new EventFilter();

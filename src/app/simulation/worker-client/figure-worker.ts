@@ -10,6 +10,10 @@ let watchdog: Watchdog | undefined;
 /** The reject callbacks of all pending calls. */
 const pending = new Set<(error: Error) => void>();
 
+let runs = 0;
+/** Returns the ID by which the worker knows a new run of a figure. */
+export const nextRunId = (): number => ++runs;
+
 /** Terminates the worker and rejects all pending calls. The next call starts a new worker. */
 function abort(message: string): void {
 	client?.worker.giveUp?.();

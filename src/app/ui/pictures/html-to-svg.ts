@@ -98,7 +98,7 @@ function linesOf(text: Text): Line[] {
 		else lines.push({ start: index, end, top });
 	}
 	return lines.map(({ start, end }) => ({
-		text: text.data.slice(start, end).replace(/\s+/g, ' '),
+		text: text.data.slice(start, end).replace(/\s+/g, ' ').replaceAll('\u2060', ''),
 		box: boxFrom(start, end)
 	}));
 }

@@ -17,11 +17,26 @@ export function standaloneSvg(picture: HTMLElement, title: string, notes: readon
 	const y = Math.floor(box.y - MARGIN);
 	const width = Math.ceil(box.right + MARGIN) - x;
 	const height = Math.ceil(bottom + MARGIN) - y;
+	return documentOf(svg, new DOMRect(x, y, width, height), title, backgroundOf(picture));
+}
+
+/**
+ * Serialises an element and all that's in it as an SVG document of the same size.
+ * @param rewrite changes each text, for example to mask passwords
+ */
+export function tracedSvg(element: HTMLElement, title: string, rewrite: (text: string) => string): string {
+	const { x, y, width, height } = element.getBoundingClientRect();
+	const svg = svgElement('svg', {}, svgElement('g', { transform: `translate(${-x} ${-y})` }, ...htmlToSvg(element)));
+	const texts = document.createTreeWalker(svg, NodeFilter.SHOW_TEXT);
+	while (texts.nextNode()) texts.currentNode.nodeValue = rewrite(texts.currentNode.nodeValue!);
+	return documentOf(svg, new DOMRect(0, 0, width, Math.round(height)), title, backgroundOf(element));
+}
+
+function documentOf(svg: SVGElement, { x, y, width, height }: DOMRect, title: string, fill: string): string {
 	svg.setAttribute('viewBox', `${x} ${y} ${width} ${height}`);
 	svg.setAttribute('width', String(width));
 	svg.setAttribute('height', String(height));
 	svg.setAttribute('role', 'img');
-	const fill = backgroundOf(picture);
 	svg.prepend(svgElement('title', {}, title), svgElement('rect', { x, y, width, height, fill }));
 	return `<?xml version="1.0" encoding="UTF-8"?>\n${new XMLSerializer().serializeToString(svg)}\n`;
 }

@@ -1,6 +1,6 @@
 const NAMESPACE = 'http://www.w3.org/2000/svg';
 /** Commonly installed fonts, since an exported file can't use the page's web fonts. */
-const FONTS = {
+export const FONTS = {
 	sans: "Arial, Helvetica, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif",
 	mono: "Menlo, Consolas, 'DejaVu Sans Mono', 'Courier New', monospace"
 };

@@ -1,25 +1,23 @@
 <!--
 	@component The Share menu's "Save as" rows. They export the session as a script, transcript or asciicast, a project as
-	a folder, and the diagram as an image.
+	a folder, and the diagram as a picture.
 -->
 <script lang="ts">
-	import { mount, unmount } from 'svelte';
 	import type { ExportFormat } from '../../../core/lesson/export/export-session.ts';
 	import { titlesOf } from '../../../core/lesson/export/titles.ts';
 	import { download } from '../../ui/dom/download.ts';
 	import Icon from '../../ui/icons/Icon.svelte';
-	import { viewsFor } from '../../cluster/views/lazy.ts';
+	import { SESSION_PICTURE } from '../../cluster/pictures/lazy.ts';
 	import { saveFolder } from '../../course/lesson/blocks/save-folder.ts';
 	import { useApp } from '../../page/state/app-state.svelte.ts';
 	import { useTool } from '../../simulation/worker-client/client.ts';
-	import { savePicture, type PictureFormat } from '../../ui/pictures/save-picture.ts';
 	import { SHARE_TEXTS } from '../links/texts.ts';
-	import DiagramCopy from './DiagramCopy.svelte';
 	import type { RowProps } from './row-props.ts';
 
 	// The menu stays open, because the user may want several files.
-	let { session }: RowProps = $props();
-	const { settings, workspace } = useApp();
+	let { session, close }: RowProps = $props();
+	const app = useApp();
+	const { settings } = app;
 	let t = $derived(SHARE_TEXTS[settings.language].saveAs);
 	let isOpen = $state(false);
 	let isWorking = $state(false);
@@ -30,8 +28,6 @@
 		session.shape?.classic !== undefined ? undefined : session.initial?.lesson?.project ? 'folder' : 'sh'
 	);
 	const helpId = $props.id();
-	let Diagram = $derived(viewsFor(session, settings.language)?.diagramComponent(workspace.focus));
-	let diagramName = $derived(settings.t.diagramNames[workspace.focus][0]);
 	const fileName = (): string => session.initial?.lesson?.id ?? 'swarmlab';
 
 	/** @param make saves a file, and returns its name */
@@ -64,27 +60,12 @@
 		return name;
 	}
 
-	/** Draws the diagram outside the menu, so that it's still saved if the menu closes in the meantime. */
-	async function drawn(format: PictureFormat): Promise<string> {
-		const names = { name: `${fileName()}-${workspace.focus}`, title: diagramName };
-		const target = document.body.appendChild(document.createElement('div'));
-		const props = { session, Diagram: Diagram!, language: settings.language, log: workspace.isOpen('log') };
-		const copy = mount(DiagramCopy, { target, props });
-		try {
-			// Wait several frames, because the diagram needs one to measure itself and another for layout before its
-			// animations start.
-			for (let i = 0; i < 6; i++) {
-				await new Promise((resolve) => requestAnimationFrame(resolve));
-				for (const animation of target.getAnimations({ subtree: true })) {
-					if (Number.isFinite(Number(animation.effect?.getComputedTiming().endTime))) animation.finish();
-					else animation.cancel();
-				}
-			}
-			return await savePicture(target.firstElementChild as HTMLElement, names, format);
-		} finally {
-			void unmount(copy);
-			target.remove();
-		}
+	async function openPicture(): Promise<void> {
+		// Close the menu first, so that the dialog gives the focus back to the Share button.
+		close();
+		// The lazy loader shows its own notice if it fails.
+		const [module] = await Promise.all([SESSION_PICTURE.request().catch(() => undefined), session.started()]);
+		module?.saveSessionPicture(session, app);
 	}
 </script>
 
@@ -104,11 +85,7 @@
 		{#each ['md', 'cast'] as const as form (form)}
 			<button class="row" aria-disabled={isWorking} onclick={() => void save(() => written(form))}>{t[form]}</button>
 		{/each}
-		{#if Diagram}{#each ['svg', 'png'] as const as format (format)}
-				<button class="row" aria-disabled={isWorking} onclick={() => void save(() => drawn(format))}
-					>{t[format](diagramName)}</button
-				>{/each}
-		{/if}
+		<button class="row" aria-haspopup="dialog" onclick={() => void openPicture()}>{t.diagram}</button>
 	</div>
 {/if}
 <p role="status">{said}</p>

@@ -40,7 +40,7 @@ export class Storyteller {
 		// A story that was over before the last action or step isn't what has just happened.
 		const cutoff = Math.max(since, news.seq > view.step.seq ? view.step.seq : 0);
 		const storyFrom = (event: SeenEvent | undefined): Story | undefined => {
-			const action = event && this.actionOf(event);
+			const action = event && actionOf(event, this.log);
 			if (!action) return undefined;
 			const found = this.consequencesOf(action);
 			for (const tell of STORIES) {
@@ -69,18 +69,19 @@ export class Storyteller {
 		return story && story.moments.length >= MIN_MOMENTS ? story : undefined;
 	}
 
-	private actionOf(event: SeenEvent): SeenEvent | undefined {
-		let cause: SeenEvent | undefined = event;
-		for (let hops = 0; cause && hops < MAX_HOPS; hops++) {
-			if (cause.type === 'command' || cause.type === 'fault') return cause;
-			cause = this.log.find(cause.cause);
-		}
-		return undefined;
-	}
-
 	private consequencesOf(action: SeenEvent): Consequences {
 		const found = this.cache.find((one) => one.action === action) ?? new Consequences(action, this.log);
 		this.cache = [found, ...this.cache.filter((one) => one !== found)].slice(0, CACHED_ACTIONS);
 		return found.catchUp();
 	}
+}
+
+/** Returns the command or fault that led to an event. */
+export function actionOf(event: SeenEvent, log: EventSource): SeenEvent | undefined {
+	let cause: SeenEvent | undefined = event;
+	for (let hops = 0; cause && hops < MAX_HOPS; hops++) {
+		if (cause.type === 'command' || cause.type === 'fault') return cause;
+		cause = log.find(cause.cause);
+	}
+	return undefined;
 }

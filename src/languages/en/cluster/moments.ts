@@ -157,6 +157,7 @@ const statements: Statements = {
 export const moments = {
 	open: 'Step through',
 	openLong: 'Step through what just happened',
+	save: 'Save as a GIF',
 	previous: 'Previous moment',
 	next: 'Next moment',
 	position: (n: number, of: number): string => `${n} of ${of}`,

@@ -21,6 +21,7 @@ const ROLES = { manager: '管理节点', worker: '工作节点' };
 export const moments: typeof english = {
 	open: '逐步回看',
 	openLong: '逐步回看刚才发生的事',
+	save: '保存为 GIF 动图',
 	previous: '上一个时刻',
 	next: '下一个时刻',
 	position: (n, of) => `${n} / ${of}`,

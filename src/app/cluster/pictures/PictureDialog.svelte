@@ -1,0 +1,179 @@
+<!-- @component The dialog that saves a story, a figure or a diagram as a GIF, PNG or SVG, with Markdown for a post. -->
+<script lang="ts">
+	import { onMount } from 'svelte';
+	import type { PictureTexts } from '../../../languages/en/picture.ts';
+	import { download } from '../../ui/dom/download.ts';
+	import Segmented from '../../ui/widgets/Segmented.svelte';
+	import { draw, type Drawn } from './draw.ts';
+	import { MAX_FRAMES, MAX_MEGABYTES, TooLargeError } from './frames.ts';
+	import MarkdownField from './MarkdownField.svelte';
+	import Preview from './Preview.svelte';
+	import type { PictureFormat, Subject } from './subject.ts';
+
+	let { subject, t, onclose }: { subject: Subject; t: PictureTexts; onclose: () => void } = $props();
+	const id = $props.id();
+	let formats = $derived<PictureFormat[]>(subject.film ? ['gif', 'png', 'svg'] : ['png', 'svg']);
+	let format = $derived(formats[0]!);
+	let file = $derived(`${subject.name.replace(/[^\p{L}\d._-]+/gu, '-')}.${format}`);
+	let dialog: HTMLDialogElement;
+	let drawn = $state.raw<Drawn>();
+	let progress = $state(0);
+	let failure = $state.raw<Error>();
+	let isSaved = $state(false);
+	let job: AbortController | undefined;
+
+	async function start(): Promise<void> {
+		job?.abort();
+		const { signal } = (job = new AbortController());
+		drawn = failure = undefined;
+		progress = 0;
+		isSaved = false;
+		try {
+			const result = await draw(subject, format, {
+				signal,
+				onprogress: (share) => !signal.aborted && (progress = share)
+			});
+			if (!signal.aborted) drawn = result;
+		} catch (error) {
+			if (!signal.aborted) failure = error instanceof Error ? error : new Error(String(error));
+		}
+	}
+
+	onMount(() => {
+		dialog.showModal();
+		void start();
+		return () => job?.abort();
+	});
+
+	function choose(chosen: PictureFormat): void {
+		if (chosen === format) return;
+		format = chosen;
+		void start();
+	}
+
+	function save(): void {
+		if (!drawn) return;
+		download(drawn.file, file, drawn.file.type);
+		isSaved = true;
+	}
+
+	let status = $derived.by(() => {
+		if (!drawn) return failure ? '' : t.drawing;
+		const size = `${new Intl.NumberFormat(subject.language).format(Math.ceil(drawn.file.size / 1000))} kB`;
+		return isSaved ? t.saved(file) : t.ready(size, drawn.ms && Math.round(drawn.ms / 1000));
+	});
+</script>
+
+<dialog bind:this={dialog} lang={subject.language} aria-labelledby={id} {onclose}>
+	<header>
+		<h2 {id}>{t.title}</h2>
+		<Segmented
+			label={t.format}
+			options={formats.map((value) => ({ value, text: t.formats[value] }))}
+			value={format}
+			onchange={choose}
+		/>
+	</header>
+	<div class="body">
+		<div class="picture">
+			{#if drawn}
+				<Preview {drawn} {t} />
+			{:else if failure instanceof TooLargeError}
+				<p role="alert">{t.tooLarge(MAX_FRAMES, MAX_MEGABYTES)}</p>
+			{:else if failure}
+				<p role="alert">{t.failed} <code>{failure.message}</code></p>
+				<button class="button" onclick={() => void start()}>{t.retry}</button>
+			{:else}
+				<progress aria-label={t.drawing} value={progress}></progress>
+			{/if}
+		</div>
+		<MarkdownField {file} alt={drawn?.alt} link={subject.link} {t} />
+	</div>
+	<footer>
+		<p role="status">{status}</p>
+		<button class="button" onclick={() => dialog.close()}>{drawn || failure ? t.close : t.cancel}</button>
+		<button class="button primary" aria-disabled={!drawn} onclick={save}>{t.save(format.toUpperCase())}</button>
+	</footer>
+</dialog>
+
+<style>
+	dialog {
+		width: 47rem;
+		max-height: calc(100% - 1rem);
+		padding: 0;
+		font-size: 0.875rem;
+		overflow-wrap: anywhere;
+	}
+
+	dialog[open] {
+		display: flex;
+		flex-direction: column;
+	}
+
+	header,
+	footer {
+		display: flex;
+		flex-wrap: wrap;
+		align-items: center;
+		gap: 0.5rem;
+		padding: 0.75rem 1rem;
+	}
+
+	h2,
+	footer p {
+		margin-inline-end: auto;
+	}
+
+	footer {
+		justify-content: flex-end;
+		border-top: 1px solid var(--line);
+		color: var(--ink-2);
+	}
+
+	.button:not(.primary) {
+		color: var(--ink);
+	}
+
+	[aria-disabled='true'] {
+		opacity: 0.45;
+		cursor: default;
+	}
+
+	.body {
+		display: grid;
+		grid-template-columns: 22.5rem minmax(0, 1fr);
+		grid-auto-rows: max-content;
+		align-items: start;
+		gap: 1rem;
+		padding: 0 1rem 1rem;
+		overflow-y: auto;
+	}
+
+	.picture {
+		display: grid;
+		place-content: center;
+		place-items: center;
+		gap: 0.5rem;
+		min-height: 18rem;
+		border-radius: 6px;
+		background: var(--sunk);
+	}
+
+	.picture p {
+		padding: 0 1rem;
+	}
+
+	progress {
+		accent-color: var(--honey);
+	}
+
+	@media (width < 680px) {
+		.body {
+			grid-template-columns: minmax(0, 1fr);
+		}
+
+		footer p {
+			flex-basis: 100%;
+		}
+	}
+</style>

@@ -1,0 +1,104 @@
+import { mount, unmount } from 'svelte';
+import { Lazy } from '../../ui/loading/lazy.svelte.ts';
+import { creditedSite } from '../../ui/pictures/credit.ts';
+import { canvasOf } from '../../ui/pictures/save-picture.ts';
+import { tracedSvg } from '../../ui/pictures/standalone-svg.ts';
+import type { Scene } from '../film/film.ts';
+import { loadFilm } from '../film/load-film.ts';
+import { Reel } from '../film/reel.ts';
+import { framesOf, MAX_MEGABYTES, TooLargeError } from './frames.ts';
+import Sheet from './Sheet.svelte';
+import type { PictureFormat, Subject } from './subject.ts';
+
+const ENCODER = new Lazy(() => import('../../ui/pictures/gif-writer.ts'));
+/** The share of a GIF's time that goes into measuring its scenes. */
+const MEASURING = 0.25;
+
+export interface Drawn {
+	file: Blob;
+	alt: string;
+	/** An SVG document of the picture, or of a GIF's last frame. */
+	poster: string;
+	/** A GIF's length in ms. */
+	ms?: number;
+}
+
+/** The functions that Sheet.svelte exports. */
+interface SheetApi {
+	show(scene: Scene, share?: number): Promise<HTMLElement>;
+	measure(): void;
+	fit(): void;
+}
+
+interface Job {
+	signal: AbortSignal;
+	/** Called with the share of the work that's done. */
+	onprogress(share: number): void;
+}
+
+/** @throws TooLargeError, or the signal's reason once it's aborted */
+export function draw(subject: Subject, format: PictureFormat, job: Job): Promise<Drawn> {
+	return format === 'gif' ? drawGif(subject, job) : drawStill(subject, format);
+}
+
+async function drawStill(subject: Subject, format: 'png' | 'svg'): Promise<Drawn> {
+	const { scene, heading, alt } = subject.still;
+	await loadFilm({ shots: [scene] }, subject.language);
+	const layout = { heading, hasTerminal: scene.command !== undefined, hasRun: false };
+	const poster = await withSheet(subject, layout, async (sheet) => {
+		await sheet.show(scene);
+		sheet.measure();
+		sheet.fit();
+		return tracedSvg(await sheet.show(scene), alt, subject.mask);
+	});
+	const file =
+		format === 'svg' ? new Blob([poster], { type: 'image/svg+xml' }) : await (await canvasOf(poster)).convertToBlob();
+	return { file, alt, poster };
+}
+
+async function drawGif(subject: Subject, job: Job): Promise<Drawn> {
+	const [{ film, heading, alt }, { GifWriter }] = await Promise.all([subject.film!(), ENCODER.request()]);
+	await loadFilm(film, subject.language);
+	const reel = new Reel(film);
+	const frames = framesOf(reel);
+	const ms = frames.reduce((sum, frame) => sum + frame.ms, 0);
+	const hasTerminal = film.shots.some(({ command }) => command);
+	const hasRun = film.shots.some(({ picture }) => 'ms' in picture);
+	const sceneOf = (frame: number): Scene => {
+		job.signal.throwIfAborted();
+		return reel.sceneAt(frames[frame]!.position);
+	};
+	return withSheet(subject, { heading, hasTerminal, hasRun }, async (sheet) => {
+		for (const i of frames.keys()) {
+			await sheet.show(sceneOf(i));
+			sheet.measure();
+			job.onprogress((MEASURING * (i + 1)) / frames.length);
+		}
+		sheet.fit();
+		const gif = new GifWriter();
+		let poster = '';
+		for (const [i, frame] of frames.entries()) {
+			const share = (i + 1) / frames.length;
+			poster = tracedSvg(await sheet.show(sceneOf(i), share), alt, subject.mask);
+			const canvas = await canvasOf(poster);
+			gif.add(canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height), frame.ms);
+			if (gif.size > MAX_MEGABYTES * 1e6) throw new TooLargeError();
+			job.onprogress(MEASURING + (1 - MEASURING) * share);
+		}
+		return { file: new Blob([gif.finish()], { type: 'image/gif' }), alt, poster, ms };
+	});
+}
+
+async function withSheet<T>(
+	{ language, Above }: Subject,
+	layout: { heading: readonly string[]; hasTerminal: boolean; hasRun: boolean },
+	use: (sheet: SheetApi) => Promise<T>
+): Promise<T> {
+	const props = { ...layout, language, site: creditedSite(), ...(Above && { Above }) };
+	const sheet = mount(Sheet, { target: document.body, props }) as SheetApi;
+	try {
+		return await use(sheet);
+	} finally {
+		void unmount(sheet);
+	}
+}

@@ -1,0 +1,51 @@
+import type { Language } from '../../../core/locale/languages.ts';
+import type { ClusterView, SeenEvent } from '../../../core/view/cluster.ts';
+import type { Statement, Story } from '../../../core/view/moments/story.ts';
+import { actionOf } from '../../../core/view/moments/storyteller.ts';
+import type { EventExplainer } from '../explanation/event-explainer.ts';
+import type { Film, ShotCommand } from '../film/film.ts';
+import { captionOf, storyShots } from '../film/story-shots.ts';
+import type { Mask } from './mask.ts';
+import { shownCommand, shownOutput } from './shown-command.ts';
+
+/** What a session knows about its past. */
+export interface Past {
+	explainer: EventExplainer;
+	machines: Film['machines'];
+	language: Language;
+	mask: Mask;
+	/** Returns what a command has printed, or undefined if that's unknown. */
+	outputOf(command: Extract<SeenEvent, { type: 'command' }>): string | undefined;
+}
+
+/** Returns a film with one shot for each moment of a story, below which is the command or fault that began it. */
+export function storyFilm(story: Story, frames: readonly ClusterView[], past: Past): Film {
+	const { explainer, machines, language, mask } = past;
+	const command = commandBehind(eventsOf(story, explainer), past);
+	const shots = storyShots(story, 0, explainer, language).map((shot, i, all) => {
+		const masked = { ...shot, caption: mask(shot.caption) };
+		// The first caption already describes a fault.
+		if (!command || (i === 0 && !command.machine)) return masked;
+		// The output would give the result away, so it only appears in the last shot.
+		return { ...masked, command: i === all.length - 1 ? command : { ...command, output: [] } };
+	});
+	const title = shots.at(-1)!.caption;
+	const stories = [{ moments: story.moments, frames }];
+	return { title, machines, events: [], stories, chapters: [{ id: story.kind, title }], shots };
+}
+
+/** Returns the command or fault that caused the first of `events` whose cause is known. */
+export function commandBehind(events: readonly SeenEvent[], past: Past): ShotCommand | undefined {
+	const action = events.map((event) => actionOf(event, past.explainer)).find(Boolean);
+	if (!action) return undefined;
+	if (action.type !== 'command')
+		return { machine: undefined, text: plainCaption({ is: 'event', event: action }, past), output: [] };
+	const lines = shownOutput(past.outputOf(action) ?? '', past.mask);
+	return { machine: action.where, text: shownCommand(action.line, past.mask), output: [{ t: 0, lines }] };
+}
+
+const plainCaption = (statement: Statement, { explainer, language, mask }: Past): string =>
+	mask(captionOf(statement, undefined, explainer, language)).replaceAll('`', '');
+
+const eventsOf = ({ moments }: Story, log: EventExplainer): SeenEvent[] =>
+	moments.flatMap(({ statement, at }) => ('event' in statement ? statement.event : (log.find(at.seq) ?? [])));

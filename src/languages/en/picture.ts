@@ -1,0 +1,33 @@
+/** Texts for the dialog that saves a story, a figure or a diagram as a picture. */
+export const picture = {
+	title: 'Save as a picture',
+	format: 'Format',
+	formats: { gif: 'Animated GIF', png: 'PNG', svg: 'SVG' },
+	drawing: 'Drawing the picture…',
+	ready: (size: string, seconds: number | undefined): string =>
+		seconds === undefined ? `The picture has ${size}.` : `The GIF has ${size}, and plays for ${seconds} s.`,
+	play: 'Play',
+	stop: 'Stop',
+	tooLarge: (frames: number, megabytes: number): string =>
+		`This is too much for a GIF, which can have ${frames} frames and ${megabytes} MB. Save a shorter run, or choose PNG.`,
+	failed: "Swarmlab couldn't draw this picture. It isn't anything you did.",
+	retry: 'Try again',
+	markdown: 'Markdown for your post',
+	copy: 'Copy Markdown',
+	copied: 'Copied.',
+	notCopied: "Your browser didn't copy it. Copy it from the field.",
+	masked: 'Tokens and passwords are masked where Swarmlab recognizes them. Check the picture before you publish it.',
+	link: { session: 'Link the picture to this cluster', figure: 'Link the picture to the live figure' },
+	linkHasInput: "The link contains everything that was typed, including passwords. They aren't masked there.",
+	noLink: {
+		local: "There's no link to the cluster, because your readers can't reach this site.",
+		long: "There's no link to the cluster, because this session is too long for one.",
+		failed: "The link to the cluster couldn't be created."
+	},
+	save: (format: string): string => `Save as ${format}`,
+	saved: (file: string): string => `Saved as ${file}.`,
+	cancel: 'Cancel',
+	close: 'Close'
+};
+
+export type PictureTexts = typeof picture;

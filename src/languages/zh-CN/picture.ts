@@ -1,0 +1,32 @@
+import type { PictureTexts } from '../en/picture.ts';
+
+export const picture: PictureTexts = {
+	title: '保存为图片',
+	format: '格式',
+	formats: { gif: 'GIF 动图', png: 'PNG', svg: 'SVG' },
+	drawing: '正在生成图片…',
+	ready: (size, seconds) =>
+		seconds === undefined ? `图片大小为 ${size}。` : `动图大小为 ${size}，时长 ${seconds} 秒。`,
+	play: '播放',
+	stop: '停止',
+	tooLarge: (frames, megabytes) =>
+		`内容太多了：动图最多 ${frames} 帧、${megabytes} MB。请缩短演示过程，或者改存为 PNG。`,
+	failed: 'Swarmlab 没能生成这张图片，这不是你的操作造成的。',
+	retry: '重试',
+	markdown: '贴到文章里的 Markdown',
+	copy: '复制 Markdown',
+	copied: '已复制。',
+	notCopied: '浏览器没能复制，请从文本框里手动复制。',
+	masked: 'Swarmlab 能识别的令牌和密码都已打码。发布前请再检查一遍图片。',
+	link: { session: '点击图片时打开这个集群', figure: '点击图片时打开可交互的原图' },
+	linkHasInput: '链接里有输入过的全部内容，其中的密码不会打码。',
+	noLink: {
+		local: '读者访问不到这个站点，所以没有附上集群的链接。',
+		long: '这个会话太长，放不进链接，所以没有附上集群的链接。',
+		failed: '没能生成集群的链接。'
+	},
+	save: (format) => `保存为 ${format}`,
+	saved: (file) => `已保存为 ${file}。`,
+	cancel: '取消',
+	close: '关闭'
+};

@@ -1,0 +1,75 @@
+// Tests a story's way from the explanation line into a post: the GIF, its Markdown and its link.
+import { buffer } from 'node:stream/consumers';
+import type { Page } from 'playwright';
+import { expect, it } from 'vitest';
+import { moments } from '../../../src/languages/en/cluster/moments.ts';
+import { picture } from '../../../src/languages/en/picture.ts';
+import { downloadPicture } from '../support/picture-dialog.ts';
+import { axe, isFocused, prompted, startSandbox, textOf, typeLine, useSite, enterTerminal } from '../support/site.ts';
+
+const site = useSite().withoutMotion();
+const PUBLISHED = 'https://swarmlab.example';
+
+/** Decodes a GIF with the browser's own decoder, and returns each frame's size, length and checksum. */
+function decode(page: Page, gif: Buffer): Promise<{ width: number; ms: number; sum: number }[]> {
+	return page.evaluate(async (base64) => {
+		const data = Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0));
+		const decoder = new ImageDecoder({ data, type: 'image/gif' });
+		await decoder.tracks.ready;
+		const frames = [];
+		for (let frameIndex = 0; frameIndex < decoder.tracks.selectedTrack!.frameCount; frameIndex++) {
+			const { image } = await decoder.decode({ frameIndex });
+			const pixels = new Uint8Array(image.allocationSize());
+			await image.copyTo(pixels);
+			frames.push({ width: image.codedWidth, ms: image.duration! / 1000, sum: pixels.reduce((a, b) => a + b, 0) });
+			image.close();
+		}
+		return frames;
+	}, gif.toString('base64'));
+}
+
+it("saves a request's story as a GIF without its password, and links it to the same diagram", async () => {
+	const page = await site.open('#/sandbox');
+	await startSandbox(page, 1, 2);
+	await page.evaluate(async () => {
+		window.swarmlab.speed(10);
+		await window.swarmlab.run('docker service create --name web -p 80:80 --constraint node.hostname==wrk2 nginx');
+		window.swarmlab.speed(1);
+	});
+	await enterTerminal(page, 'mgr1');
+	await typeLine(page, 'curl -sI http://ann:hunter2@wrk1');
+	await prompted(page, 'mgr1');
+	await page.getByRole('button', { name: moments.openLong }).click();
+	const button = page.getByRole('button', { name: moments.save });
+	const dialog = page.getByRole('dialog', { name: picture.title });
+	const markdown = dialog.getByRole('textbox');
+
+	await button.press('Enter');
+	await dialog.getByText(picture.noLink.local).waitFor();
+	await page.keyboard.press('Escape');
+	await expect.poll(() => isFocused(button)).toBe(true);
+	await expect.poll(() => page.locator('body > .sheet').count()).toBe(0);
+
+	// A live class's address takes the place of the page's own in all links.
+	await page.evaluate((address) => (document.documentElement.dataset['room'] = address), PUBLISHED);
+	await button.press('Enter');
+	await dialog.getByText(picture.linkHasInput).waitFor();
+	// With reduced motion, the preview stands still.
+	expect(await dialog.getByRole('img').getAttribute('src')).toMatch(/^data:image\/svg/);
+	expect(await axe(page)).toEqual([]);
+	const [, alt, link] = /^\[!\[(.*)\]\(swarmlab-ingress\.gif\)\]\((.*)\)$/.exec(await markdown.inputValue())!;
+	expect(alt).toMatch(/^mgr1 sent a request to wrk1\./);
+	const frames = await decode(page, await buffer(await (await downloadPicture(page, 'gif')).createReadStream()));
+	expect(frames.map(({ width }) => width)).toEqual([800, 800, 800, 800]);
+	expect(new Set(frames.map(({ sum }) => sum)).size).toBe(4);
+	for (const { ms } of frames) expect(ms).toBeGreaterThan(2000);
+
+	await button.press('Enter');
+	const svg = await textOf(await downloadPicture(page, 'svg'));
+	for (const text of ['curl -sI http://ann:••••••@wrk1', 'Swarmlab', 'swarmlab.example'])
+		expect(svg).toContain(`>${text}</text>`);
+	expect(svg).not.toContain('hunter2');
+
+	const reader = await site.open(link!.replace(`${PUBLISHED}/`, ''));
+	await reader.locator('[data-name=ingress][aria-selected=true]').waitFor();
+});
