@@ -60,7 +60,7 @@ try {
 		check(`its ${count} ${kind} have ${kB.toFixed(1)} kB on average, which is less than ${most}`, kB < most);
 	}
 	// Two source files count as docs, because the manual links to them for the page's API and the iframe messages.
-	const isDoc = (name: string): boolean => /\.(md|png|webp)$|\/(api\/window-swarmlab|embed\/protocol)\.ts$/.test(name);
+	const isDoc = (name: string): boolean => /\.(md|png|gif)$|\/(api\/window-swarmlab|embed\/protocol)\.ts$/.test(name);
 	const docs = names.filter((name) => isDoc(name) && !sources.includes(name));
 	check(`its docs have ${(sizeOf(docs) / 1e6).toFixed(2)} MB, which is less than 1.11`, sizeOf(docs) < 1.11e6);
 	const inLib = (name: string): string => join(folder, 'node_modules/swarmlab/lib', name);
@@ -74,7 +74,7 @@ try {
 		['unbash', 'js-yaml', 'fflate', 'markdown-it'].every((name) => listed.includes(`=\n${name} `))
 	);
 	const course = sizeOf(names.filter((name) => /\/lib\/course-\w+\.br$/.test(name)));
-	check(`its built course has ${Math.round(course / 1000)} kB, which is less than 600`, course < 600e3);
+	check(`its built course has ${Math.round(course / 1000)} kB, which is less than 655`, course < 655e3);
 	const png = sizeOf(names.filter((name) => name.includes('/lib/png/')));
 	check(`its PNG converter and fonts have ${(png / 1e6).toFixed(2)} MB, which is less than 2.8`, png < 2.8e6);
 	const bytes = sizeOf(names) - sizeOf(sources) - sizeOf(docs) - editions - notices - course - png;

@@ -50,10 +50,13 @@ it("has all the code of the simulation, the panes, the diagrams and a post's pan
 	const copied = new Set(sourcesOf(copy));
 	expect(copied.size).toBeGreaterThan(500);
 	const leftOut = sourcesOf('dist').filter((source) => !copied.has(source));
-	// Only figures and the start page's tour use these.
+	// Only figures, the lessons' films and the start page's tour use these.
 	expect([...new Set(leftOut.map((source) => source.replace(/^.*src\//, '')))].sort()).toEqual([
 		'app/cluster/diagrams/frame/Still.svelte',
-		'app/cluster/diagrams/frame/still.ts'
+		'app/cluster/diagrams/frame/still.ts',
+		...['Controls.svelte', 'Scrubber.svelte', 'keys.ts', 'output-lines.ts', 'player.svelte.ts', 'texts.ts'].map(
+			(name) => `app/cluster/film/${name}`
+		)
 	]);
 });
 
