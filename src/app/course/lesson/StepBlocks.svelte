@@ -1,6 +1,5 @@
 <!-- @component Renders a step's blocks in order, and scrolls newly revealed blocks into view. -->
 <script lang="ts">
-	import { untrack } from 'svelte';
 	import type { Block } from '../../../core/lesson/lesson-types.ts';
 	import { runsOf } from '../catalog/step-run.ts';
 	import type { Session } from '../../simulation/session/session.svelte.ts';

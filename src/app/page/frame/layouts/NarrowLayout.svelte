@@ -41,7 +41,7 @@
 		hasTimeBar = true,
 		canRewind = true
 	}: Props = $props();
-	const { settings, workspace, lessonNav } = useApp();
+	const { settings, workspace } = useApp();
 	let t = $derived(settings.t);
 	let hasTerminal = $derived(areas.includes('terminal'));
 	/** The pane that the learner returns to from the enlarged diagram. */
