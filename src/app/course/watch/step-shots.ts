@@ -1,6 +1,6 @@
 import type { Take } from '../../../core/lesson/film/footage.ts';
 import { HUNK_SEPARATOR } from '../../../core/lesson/files/change.ts';
-import { commandsOf, type DiagramName, type Lesson } from '../../../core/lesson/lesson-types.ts';
+import { commandsOf, diagramsOf, type DiagramName, type Lesson } from '../../../core/lesson/lesson-types.ts';
 import type { SeenEvent } from '../../../core/view/cluster.ts';
 import type { Story } from '../../../core/view/moments/story.ts';
 import { CLUSTER_TEXTS } from '../../../languages/narration/cluster-texts.ts';
@@ -92,7 +92,7 @@ export function stepShots(edit: Edit, studio: Studio): Shot[] {
 }
 
 const lessonView = ({ lesson }: Pick<Studio, 'lesson'>): DiagramName =>
-	lesson.view[0] === 'ingress' ? 'replicas' : lesson.view[0]!;
+	lesson.view[0] === 'ingress' ? 'replicas' : (lesson.view[0] ?? diagramsOf(lesson.cluster)[0]!);
 
 /** Returns the diagram for the time before a step's actions. Ingress has nothing to show until there's a request. */
 const stepView = ({ step }: Edit, studio: Studio): DiagramName =>
