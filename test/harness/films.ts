@@ -40,12 +40,12 @@ for (const file of guidedLessons().files) {
 	}
 }
 
-function describe({ diagram, picture, caption, command, skipped, hold, answer }: Shot): string {
+function describe({ diagram, picture, caption, result, command, skipped, hold, answer }: Shot): string {
 	const head = `[${diagram}${'story' in picture ? ', moment' : ''}]${skipped ? ` (${skipped})` : ''}`;
 	if (hold) return `${head} ? ${caption}`;
 	if (command?.isTyped === undefined) return `${head} ${answer ? `Answer: ${answer}. ` : ''}${caption}`;
 	const lines = command.output.at(-1)?.lines ?? [];
-	return [`${head} ${command.machine ?? ''}$ ${command.text}`, ...lines]
+	return [`${head} ${command.machine ?? ''}$ ${command.text}`, ...lines, ...(result ? [`=> ${result}`] : [])]
 		.map((line) => line.slice(0, 130))
 		.join('\n       | ');
 }

@@ -14,7 +14,7 @@
 			{#if command.machine}<span class="prompt">{command.machine}$</span>{/if}
 			{text.slice(0, typed)}<span class="untyped">{text.slice(typed)}</span>
 		</p>
-		{#each lines as line, i (i)}<p class="line">{line}</p>{/each}
+		{#each lines as line, i (i)}<p class="line" class:wraps={lines.length <= 2}>{line}</p>{/each}
 	{/if}
 </div>
 
@@ -54,6 +54,12 @@
 		color: var(--ink-2);
 		text-overflow: ellipsis;
 		white-space: pre;
+	}
+
+	/* An error is one long line, and says what matters at its end. */
+	.wraps {
+		overflow-wrap: anywhere;
+		white-space: pre-wrap;
 	}
 
 	@media (prefers-reduced-motion: no-preference) {

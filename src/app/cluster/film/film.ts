@@ -31,6 +31,8 @@ export interface Shot {
 	show?: readonly Showable[];
 	picture: Run | { story: number; moment: number };
 	caption: string;
+	/** Replaces the caption once the shot's run is over. */
+	result?: string;
 	command?: ShotCommand;
 	/** Says how much time was left out before this shot or is compressed in it, as in "12 s later". */
 	skipped?: string;

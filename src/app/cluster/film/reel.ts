@@ -45,7 +45,7 @@ export class Reel {
 	sceneAt(position: number): Scene {
 		const index = this.shotAt(position);
 		const shot = this.film.shots[index]!;
-		const { diagram, caption, show = [], command, skipped, hold } = shot;
+		const { diagram, caption, result, show = [], command, skipped, hold } = shot;
 		const elapsed = position - this.starts[index]!;
 		const enterAt = command?.isTyped ? typingMs(command.text) : 0;
 		const picture = this.pictureOf(shot, elapsed - enterAt);
@@ -56,7 +56,7 @@ export class Reel {
 			machines: this.film.machines,
 			diagram,
 			show,
-			caption,
+			caption: (elapsed >= enterAt && picture.speed === 0 ? result : undefined) ?? caption,
 			skipped,
 			isAsked: hold !== undefined,
 			command: command && {

@@ -19,7 +19,7 @@ export interface Edit {
 export const FILM_MS = { usual: 200_000, most: 300_000 } as const;
 
 /** How much each kind of material adds. The least is cut first. */
-const WORTH = { extra: 0, repeat: 1, spareStory: 2, goal: 3, action: 4, story: 5, fault: 6 } as const;
+const WORTH = { extra: 0, repeat: 1, spareStory: 2, look: 3, action: 4, goal: 5, story: 6, fault: 7 } as const;
 /** An extra with a longer output only shows noise. */
 const MAX_EXTRA_LINES = 8;
 
@@ -65,6 +65,12 @@ export function isRepeat({ takes }: Edit, take: StepTake): boolean {
 	return before !== undefined && before.code === take.code && head(before) === head(take);
 }
 
+/** Returns a step's last take if it's a repair that only tidies up after the step's point has been made. */
+export function tidyingOf({ footage, stories }: Edit): StepTake | undefined {
+	const last = footage.takes.at(-1);
+	return last?.isRepair && last.isAnswered && !stories.has(last) ? last : undefined;
+}
+
 function storiesOf(step: Step, takes: readonly StepTake[], told: Set<Story['kind']>): Edit['stories'] {
 	const chosen: Edit['stories'] = new Map();
 	if (step.story === 'none') return chosen;
@@ -106,7 +112,9 @@ function cutsOf(edit: Edit): Cut[] {
 
 function worthOf(edit: Edit, take: StepTake): number {
 	if (isExtra(take)) return WORTH.extra;
+	if (take === tidyingOf(edit)) return WORTH.repeat;
 	if (faultOf(take.action) !== undefined) return WORTH.fault;
 	if (isRepeat(edit, take) && take.effect !== 'request') return WORTH.repeat;
-	return take.effect === 'none' && take.code === 0 ? WORTH.goal : WORTH.action;
+	if (take.effect === 'none' && take.code === 0) return WORTH.look;
+	return take.reachesGoal ? WORTH.goal : WORTH.action;
 }

@@ -27,22 +27,24 @@ export function lessonFilm(lesson: Lesson, footage: Footage, translateNote = (li
 		steps.map((one) => ({ step: lesson.steps[one.index]!, footage: one })),
 		(edit) => stepShots(edit, studio).reduce((sum, { ms }) => sum + ms, 0)
 	);
-	const shots = edits.flatMap((edit, chapter) =>
-		withGaps(stepShots(edit, studio), edit, studio).map((shot) => ({ ...shot, chapter }))
-	);
+	const uncut = edits.flatMap((edit, chapter) => stepShots(edit, studio).map((shot) => ({ ...shot, chapter })));
+	const shots = withGaps(uncut, edits, studio);
 	const chapters = edits.map(({ step: { id, title } }) => ({ id, title }));
 	return { title: lesson.title, machines, events, stories, chapters, shots };
 }
 
 /** Labels each shot that jumps ahead with the time that has passed, and with the changes that weren't shown. */
-function withGaps(shots: readonly Shot[], { footage, takes }: Edit, { lesson, stories }: Studio): Shot[] {
+function withGaps(shots: readonly Shot[], edits: readonly Edit[], { lesson, stories }: Studio): Shot[] {
 	const { language } = lesson;
 	const pointOf = ({ picture }: Shot, end: 'from' | 'to'): Point =>
 		'story' in picture ? stories[picture.story]!.moments[picture.moment]!.at : picture[end];
-	let hidden = footage.takes.filter((take) => take.effect === 'change' && !takes.has(take));
+	let hidden = edits.flatMap(({ footage, takes }) =>
+		footage.takes.filter((take) => take.effect === 'change' && !takes.has(take))
+	);
 	return shots.map((shot, index) => {
 		const from = pointOf(shot, 'from');
-		const later = index > 0 && skippedLabel(from.t - pointOf(shots[index - 1]!, 'to').t, language);
+		const before = shots[index - 1];
+		const later = before?.chapter === shot.chapter && skippedLabel(from.t - pointOf(before, 'to').t, language);
 		const count = hidden.filter((take) => take.from.seq < from.seq && take.from.t <= from.t).length;
 		hidden = hidden.slice(count);
 		const labels = [later, count > 0 && CLUSTER_TEXTS[language].moments.leftOut(count), shot.skipped].filter(Boolean);

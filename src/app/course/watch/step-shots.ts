@@ -8,7 +8,7 @@ import type { Point, Shot, ShotCommand } from '../../cluster/film/film.ts';
 import { outputLines } from '../../cluster/film/output-lines.ts';
 import { NOTABLE_WAIT_MS, readingMs, runMs, typingMs } from '../../cluster/film/pace.ts';
 import { captionOf, storyShots, type Narrator } from '../../cluster/film/story-shots.ts';
-import { isRepeat, type Edit, type StepTake } from './edit-list.ts';
+import { isRepeat, tidyingOf, type Edit, type StepTake } from './edit-list.ts';
 import { questionsOf, type Question } from './questions.ts';
 
 /** What all the steps of a film share. */
@@ -28,7 +28,7 @@ const LINE_MS = 450;
 /** The time to read a command after it has been typed, in real ms for each character, and at most. */
 const COMMAND_MS = { character: 30, most: 2500 };
 /** How long after a story's last moment a command's output still belongs to it, in virtual ms. */
-const OUTPUT_LAG_MS = 500;
+const OUTPUT_LAG_MS = 1000;
 /** Runs that are at least this much faster than real time say so. */
 const NOTABLE_SPEED = 1.5;
 
@@ -45,9 +45,7 @@ const standing = (at: Point): Shot['picture'] => ({ from: at, to: at, ms: 0 });
 export function stepShots(edit: Edit, studio: Studio): Shot[] {
 	const { step, footage } = edit;
 	const questions = questionsOf(edit, studio.lesson);
-	const final = [...edit.takes].at(-1);
-	// A repair that only tidies up after the step's point has been made would take that point out of the picture.
-	const tidying = final?.isRepair && final.isAnswered && !edit.stories.has(final) ? final : undefined;
+	const tidying = tidyingOf(edit);
 	const beats = beatsOf(edit, questions, studio).filter((beat) => beat.kind !== 'take' || beat.take !== tidying);
 	const shots: Shot[] = [];
 	const add = (shot: Omit<Shot, 'chapter' | 'diagram'> & Partial<Shot>): void => {
@@ -66,7 +64,9 @@ export function stepShots(edit: Edit, studio: Studio): Shot[] {
 			left = { command: commandOf(edit, beat.take, studio) };
 		} else if (beat.kind === 'moment') {
 			const { output, ...command } = commandOf(edit, beat.take, studio);
-			const shown = output.findLast(({ t }) => (beat.isLast ? t <= beat.at.t + OUTPUT_LAG_MS : t < beat.at.t));
+			// The answers to earlier requests would look like the answer to the one that's on its way.
+			const until = beat.isLast ? beat.at.t + OUTPUT_LAG_MS : beat.take.effect === 'request' ? 0 : beat.at.t;
+			const shown = output.findLast(({ t }) => t < until);
 			add({ ...beat.shot, command: { ...command, output: [{ t: 0, lines: shown?.lines ?? [] }] } });
 		} else if (beat.kind === 'question') {
 			const { ask, hold } = beat.question;
@@ -79,15 +79,15 @@ export function stepShots(edit: Edit, studio: Studio): Shot[] {
 
 	const last = [...edit.takes].findLast((take) => take !== tidying);
 	const question = questions.at(-1);
-	const caption = step.caption ?? question?.because ?? resultOf(edit, last, studio) ?? step.title;
+	const caption = step.caption ?? question?.because ?? resultOf(edit, last, studio) ?? headingOf(edit, studio.lesson);
 	// Without anything to add, the step's last shot is its end.
-	if (!question && shots.some((shot) => shot.caption === caption)) return shots;
+	if (!question && shots.some((shot) => shot.caption === caption || shot.result === caption)) return shots;
 	const ms = readingMs(caption) + (question ? readingMs(question.answer) : 0);
 	const tail = { from: footage.settled, to: footage.to, ms: Math.max(ms, footage.to.t - footage.settled.t) };
 	const picture = tidying ? standing(tidying.from) : tail;
 	const diagram = diagramOf(edit, last, studio.lesson);
 	add({ ...left, ms, picture, caption, diagram, ...(question && { answer: question.answer }) });
-	if (tidying) add(takeShot(edit, tidying, undefined, studio));
+	if (tidying && edit.takes.has(tidying)) add(takeShot(edit, tidying, undefined, studio));
 	return shots;
 }
 
@@ -97,6 +97,9 @@ const lessonView = ({ lesson }: Pick<Studio, 'lesson'>): DiagramName =>
 /** Returns the diagram for the time before a step's actions. Ingress has nothing to show until there's a request. */
 const stepView = ({ step }: Edit, studio: Studio): DiagramName =>
 	step.view === 'ingress' ? 'replicas' : (step.view ?? lessonView(studio));
+
+const headingOf = ({ step, footage }: Edit, { language }: Lesson): string =>
+	CLUSTER_TEXTS[language].moments.step(footage.index + 1, step.title);
 
 function beatsOf({ takes, stories }: Edit, questions: readonly Question[], studio: Studio): Beat[] {
 	const { lesson, narrator } = studio;
@@ -125,7 +128,7 @@ function takeShot(edit: Edit, take: StepTake, next: Beat | undefined, studio: St
 	const { lesson, changes } = studio;
 	const isTyped = take.action.type !== 'change' && !isRepeat(edit, take);
 	const command = { ...commandOf(edit, take, studio), isTyped };
-	const shot = { chapter: 0, caption: edit.step.title, command };
+	const shot = { chapter: 0, caption: headingOf(edit, lesson), command };
 	const readMs = Math.min(COMMAND_MS.most, command.text.length * COMMAND_MS.character);
 	if (next?.kind === 'moment' && next.take === take) {
 		const ms = typingMs(command.text) + readMs;
@@ -139,12 +142,17 @@ function takeShot(edit: Edit, take: StepTake, next: Beat | undefined, studio: St
 	const virtualMs = t - take.from.t;
 	const picture = { from: take.from, to: { t, seq: limit.seq }, ms: runMs(virtualMs) };
 	const isFast = virtualMs >= NOTABLE_WAIT_MS && virtualMs >= picture.ms * NOTABLE_SPEED;
-	const lookMs = LOOK_MS * (take.effect === 'request' ? 2 : 1) + (command.output.at(-1)?.lines.length ?? 0) * LINE_MS;
+	const result = take.effect === 'request' ? resultOf(edit, take, studio) : undefined;
+	const lookMs = Math.max(
+		LOOK_MS + (command.output.at(-1)?.lines.length ?? 0) * LINE_MS,
+		result ? readingMs(result) : 0
+	);
 	return {
 		...shot,
 		diagram: diagramOf(edit, take, lesson),
 		ms: (isTyped ? typingMs(command.text) : 0) + Math.max(picture.ms, isTyped ? readMs : 0) + lookMs,
 		picture,
+		...(result && { result }),
 		...(isFast && { skipped: CLUSTER_TEXTS[lesson.language].moments.spedUp(virtualMs) })
 	};
 }
