@@ -5,7 +5,7 @@ export const watch = {
 	failed: (error: string): string =>
 		`Swarmlab couldn't make this film (${error}). You can still do the lesson yourself.`,
 	question: "What do you think? Your answer isn't saved.",
-	skip: 'Just show me',
+	skip: 'Show me',
 	goingOn: (seconds: number): string => `Going on in ${seconds} s`,
 	answer: (choice: string): string => `The answer: ${choice}`,
 	right: (choice: string): string => `You were right: ${choice}`,

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Resvg from '@resvg/resvg-wasm';
-import type { Language } from '../../core/locale/languages.ts';
+import { LANGUAGE_INFO, type Language } from '../../core/locale/languages.ts';
 import { inPackage, inProject } from '../project-paths.ts';
 
 const RESVG = '@resvg/resvg-wasm/index.mjs';
@@ -31,7 +31,7 @@ const CHINESE = /[\p{Script=Han}\u3000-\u303f\uff00-\uffef]/u;
 const SUBSTITUTES: Readonly<Record<string, string>> = { '→': '›', '←': '‹', '\u202f': '\u00a0' };
 
 export interface Rasterizer {
-	/** Returns true if there's a font for the language. */
+	/** Returns true if there's a font for the language, judging by its own name. */
 	canDraw: (language: Language) => boolean;
 	/** Leaves out the characters for which there's no font. */
 	toPng: (svg: string, width: number) => Uint8Array;
@@ -48,7 +48,7 @@ export async function loadRasterizer(chineseFonts: readonly string[] = CHINESE_F
 	const drawable = (text: string): string =>
 		text.replace(NOT_LATIN, (sign) => SUBSTITUTES[sign] ?? (file !== undefined && CHINESE.test(sign) ? sign : ''));
 	return {
-		canDraw: (language) => language !== 'zh-CN' || file !== undefined,
+		canDraw: (language) => drawable(LANGUAGE_INFO[language].name) === LANGUAGE_INFO[language].name,
 		toPng(svg, width) {
 			const named = drawable(svg)
 				.replaceAll('currentcolor', 'currentColor')

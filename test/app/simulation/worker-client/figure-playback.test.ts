@@ -9,7 +9,9 @@ import { ClusterView } from '../../../../src/core/view/cluster.ts';
 import { World } from '../../../../src/common/eager-world.ts';
 
 let worker: Figures;
+let runs = 0;
 vi.mock('../../../../src/app/simulation/worker-client/figure-worker.ts', () => ({
+	nextRunId: () => ++runs,
 	callFigures: async (name: keyof Figures, ...given: unknown[]): Promise<unknown> =>
 		structuredClone((await Reflect.apply(worker[name], worker, structuredClone(given))) as unknown)
 }));
