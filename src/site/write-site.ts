@@ -47,8 +47,25 @@ export function writeSite(
 	writeFileList(folder);
 }
 
+const isOwn = ({ file }: ReadLesson): boolean => !file.path.startsWith(COURSE + sep);
+
+/** Like `writeSite`, but each lesson's preview has its diagram. */
+export async function writeSiteWithPreviews(
+	folder: string,
+	lessons: readonly ReadLesson[],
+	course: Course,
+	address?: string,
+	ownEssays: readonly ReadLesson[] = []
+): Promise<void> {
+	const built = await builtPreviews(lessons.filter((one) => !isOwn(one)));
+	const undrawn = lessons.map(({ lesson }) => lesson).filter(({ id }) => !built.has(`embed/${id}.js`));
+	writeSite(folder, lessons, course, address, ownEssays, await picturesOf(undrawn));
+	for (const [name, content] of built) writeFileSync(join(folder, name), content);
+	writeFileList(folder);
+}
+
 /**
- * Like `writeSite`, but also renders the figures' still images, the previews' diagrams and the author's essays.
+ * Like `writeSiteWithPreviews`, but also renders the figures' still images and the author's essays.
  * @throws LessonError, InputError
  */
 export async function writeDrawnSite(
@@ -56,22 +73,17 @@ export async function writeDrawnSite(
 	{ lessons, essays, course }: ReturnType<typeof readLessons>,
 	address?: string
 ): Promise<void> {
-	const isOwn = ({ file }: ReadLesson): boolean => !file.path.startsWith(COURSE + sep);
 	const own = essays.filter(isOwn);
-	const built = await builtPreviews(lessons.filter((one) => !isOwn(one)));
-	const undrawn = lessons.map(({ lesson }) => lesson).filter(({ id }) => !built.has(`embed/${id}.js`));
-	const pictures = await picturesOf(undrawn);
-	const site = { lessons: lessons.map(({ lesson }) => lesson), address };
-	writeSite(folder, await lessonsWithStills(lessons), course, address, own, pictures);
-	for (const [name, content] of built) writeFileSync(join(folder, name), content);
-	if (own.length > 0 || lessons.some(hasFigures))
-		await (
-			await loadDrawing()
-		).writeFigurePages(
+	await writeSiteWithPreviews(folder, await lessonsWithStills(lessons), course, address, own);
+	if (own.length > 0 || lessons.some(hasFigures)) {
+		const { writeFigurePages } = await loadDrawing();
+		const site = { lessons: lessons.map(({ lesson }) => lesson), address };
+		await writeFigurePages(
 			folder,
 			own.map(({ lesson }) => lesson),
 			site
 		);
+	}
 	if (address !== undefined) await writeLinkPreviews(folder, address);
 	writeFileList(folder);
 }

@@ -67,7 +67,7 @@ try {
 	const editions = sizeOf([inLib('editions.br')]);
 	check(`the editions of its lessons have ${Math.round(editions / 1000)} kB, which is less than 150`, editions < 150e3);
 	const notices = sizeOf(['licenses.txt', 'page-licenses.txt'].map(inLib));
-	check(`its licence notices have ${Math.round(notices / 1000)} kB, which is less than 163`, notices < 163e3);
+	check(`its licence notices have ${Math.round(notices / 1000)} kB, which is less than 176`, notices < 176e3);
 	const listed = readFileSync(inLib('licenses.txt'), 'utf8');
 	check(
 		"they include the command's libraries",
@@ -79,7 +79,7 @@ try {
 	check(`its PNG converter and fonts have ${(png / 1e6).toFixed(2)} MB, which is less than 2.8`, png < 2.8e6);
 	const bytes = sizeOf(names) - sizeOf(sources) - sizeOf(docs) - editions - notices - course - png;
 	// The limit is above the 5 MB goal, because the simulation is bundled twice: for Node and for the page.
-	check(`the rest has ${(bytes / 1e6).toFixed(2)} MB, which is less than 8.15`, bytes < 8.15e6);
+	check(`the rest has ${(bytes / 1e6).toFixed(2)} MB, which is less than 8.9`, bytes < 8.9e6);
 	check(
 		'it has no other TypeScript sources and no tests',
 		!names.some((name) => !isDoc(name) && /(?<!\.d)\.ts$|\.test\./.test(name))

@@ -6,7 +6,7 @@ import { readSite } from '../../site/file-list.ts';
 import { LESSON_FILES } from '../../site/find-lessons.ts';
 import { InputError } from '../../site/input-error.ts';
 import { readLessons } from '../../site/read-lessons.ts';
-import { writeSite } from '../../site/write-site.ts';
+import { writeSiteWithPreviews } from '../../site/write-site.ts';
 
 /**
  * Parses the lessons in these folders, and returns the files of their site.
@@ -21,7 +21,7 @@ export async function prepareSite(paths: readonly string[]): Promise<Map<string,
 		);
 	const folder = mkdtempSync(join(tmpdir(), 'swarmlab-class-'));
 	try {
-		writeSite(folder, lessons, course);
+		await writeSiteWithPreviews(folder, lessons, course);
 		return readSite(folder);
 	} finally {
 		rmSync(folder, { recursive: true });

@@ -142,7 +142,8 @@ function takeShot(edit: Edit, take: StepTake, next: Beat | undefined, studio: St
 	const virtualMs = t - take.from.t;
 	const picture = { from: take.from, to: { t, seq: limit.seq }, ms: runMs(virtualMs) };
 	const isFast = virtualMs >= NOTABLE_WAIT_MS && virtualMs >= picture.ms * NOTABLE_SPEED;
-	const result = take.effect === 'request' ? resultOf(edit, take, studio) : undefined;
+	// The step's own caption follows its last take at once.
+	const result = take.effect === 'request' && next ? resultOf(edit, take, studio) : undefined;
 	const lookMs = Math.max(
 		LOOK_MS + (command.output.at(-1)?.lines.length ?? 0) * LINE_MS,
 		result ? readingMs(result) : 0
