@@ -52,7 +52,8 @@ export function stepShots(edit: Edit, studio: Studio): Shot[] {
 		const diagram = shots.at(-1)?.diagram ?? diagramOf(edit, [...edit.takes][0], studio.lesson);
 		shots.push({ chapter: 0, diagram, show: step.show ?? [], ...shot });
 	};
-	if (footage.index === 0) {
+	// A first step without actions is an introduction already.
+	if (footage.index === 0 && edit.takes.size > 0) {
 		const { summary } = studio.lesson;
 		add({ ms: readingMs(summary), picture: standing(footage.from), caption: summary, diagram: stepView(edit, studio) });
 	}
@@ -82,7 +83,7 @@ export function stepShots(edit: Edit, studio: Studio): Shot[] {
 	const caption = step.caption ?? question?.because ?? resultOf(edit, last, studio) ?? headingOf(edit, studio.lesson);
 	// Without anything to add, the step's last shot is its end.
 	if (!question && shots.some((shot) => shot.caption === caption || shot.result === caption)) return shots;
-	const ms = readingMs(caption) + (question ? readingMs(question.answer) : 0);
+	const ms = readingMs(`${caption} ${question?.answer ?? ''}`);
 	const tail = { from: footage.settled, to: footage.to, ms: Math.max(ms, footage.to.t - footage.settled.t) };
 	const picture = tidying ? standing(tidying.from) : tail;
 	const diagram = diagramOf(edit, last, studio.lesson);
