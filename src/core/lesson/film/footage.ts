@@ -33,9 +33,9 @@ export interface StepFootage {
 	from: Point;
 	/** The state once the step's result has settled. */
 	settled: Point;
-	/** The step's end, after a few more seconds in which to look at the result. */
+	/** The state at the step's end, a few seconds after `settled`, so that viewers can look at the result. */
 	to: Point;
-	/** `isAnswered` is true if the step has predictions, and their results were known before the take. */
+	/** The step's takes. `isAnswered` marks those that begin when its predictions already have their results. */
 	takes: (Take & { reachesGoal: boolean; isAnswered: boolean })[];
 	/** False if the solution didn't reach the goals. */
 	isDone: boolean;
